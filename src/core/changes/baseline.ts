@@ -130,7 +130,7 @@ export function asSet(marks: readonly Json[]): Json {
 }
 
 /** Under this key, a baseline lists the `lateFields` that it has recorded. */
-const RECORDED = '@recorded';
+export const RECORDED = '@recorded';
 /** A baseline has a setting's `keyMarks` under this prefix and its path. */
 export const KEY_MARKS = '@keys.';
 
@@ -290,19 +290,26 @@ export function unrecordedKeys(baseline: Baseline, { settings }: UndeclaredField
     .map((setting) => asUnrecorded(changeOfKeys(setting, null)));
 }
 
+/** The same for SSH keys of which the `baseline` has only the number. */
+export function countedKeys(baseline: Baseline, { settings }: UndeclaredFields): readonly UnmanagedField[] {
+  return settings
+    .filter((one) => one.keyMarks && keyMarksIn(baseline, one) === null)
+    .map((one) => asUnrecorded(changeOfKeys({ ...one, mark: one.keyMarks ?? 0 }, null)));
+}
+
 /** The parts of the resource that a comparison with this baseline can't check, such as secret values. */
 export function omissionsOf(baseline: Baseline, now: UndeclaredFields): readonly Omission[] {
   const hasHiddenValue = ({ value, mark }: Setting) =>
     holdsHiddenSetting(value) && !textsIn(mark).every((text) => FINGERPRINT.test(text));
   const read = now.settings.filter(({ path }) => !now.presumed?.some((outer) => isAtOrBelow(path, outer)));
-  const uncompared = read.filter((one) => hasHiddenValue(one) || (one.keyMarks && keyMarksIn(baseline, one) === null));
+  const keys = [...unrecordedKeys(baseline, now), ...countedKeys(baseline, now)];
   const unrecordedCode = read.filter(({ isDeployedCode, path }) => isDeployedCode && markAt(baseline, path) === null);
   return [
     ...now.omitted,
     ...(now.moved ?? []).filter(({ path }) => read.some((one) => isAtOrBelow(one.path, path))),
     ...unrecordedCode.map(({ path }) => ({ reason: 'unrecorded_code', path }) as const),
-    ...uncompared.map(({ path }) => ({ reason: 'undeclared_values', path }) as const),
-    ...unrecordedKeys(baseline, now).map(({ path, of }) => ({ reason: 'unrecorded_keys', path, of }) as const),
+    ...read.filter(hasHiddenValue).map(({ path }) => ({ reason: 'undeclared_values', path }) as const),
+    ...keys.map(({ path, of }) => ({ reason: 'unrecorded_keys', path, of }) as const),
     ...unrecordedSettings(baseline, now).map(({ path }) => ({ reason: 'unrecorded_fields', path }) as const),
   ];
 }

@@ -1,5 +1,6 @@
 import {
   baselineOf,
+  countedKeys,
   dangerousValues,
   differencesSince,
   type FindUndeclared,
@@ -185,10 +186,12 @@ export function valuesToAccept(run: ObservedStep, { memory }: Owned): readonly U
   const now = run.live?.undeclared?.(run.recorded);
   if (now === undefined) return null;
   if (memory?.baseline === undefined) return [...dangerousValues(now, judgeOf(run)), ...unrecordedKeys({}, now)];
-  const unrecorded = neverRecorded(run, memory.baseline, now);
+  const unrecorded = [...neverRecorded(run, memory.baseline, now), ...countedKeys(memory.baseline, now)];
+  if (unrecorded.length === 0) return null;
   // Completing the baseline also accepts the changes since the earlier baseline, so the reviewer must see those changes
   // too.
-  return unrecorded.length === 0 ? null : [...differencesSince(memory.baseline, now, judgeOf(run)), ...unrecorded];
+  const changes = differencesSince(memory.baseline, now, judgeOf(run));
+  return [...changes, ...unrecorded.filter(({ path }) => !changes.some((one) => one.path === path))];
 }
 
 function neverRecorded(run: ObservedStep, baseline: Baseline, now: UndeclaredFields): readonly UnmanagedField[] {

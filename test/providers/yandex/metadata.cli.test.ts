@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { changesSince, omissionsOf } from '../../../src/core/changes/baseline.ts';
+import { encodeRow } from '../../../src/eventlog/rows/encode.ts';
 import { yandexCatalogue } from '../../../src/providers/yandex/catalogue.ts';
 import { undeclaredOf } from '../../../src/providers/yandex/compare.ts';
 import { copying } from '../../support/cloud/shared-set-up.ts';
@@ -78,6 +79,26 @@ describe("a machine's metadata", () => {
     expect(await night('--strict')).toBe(0);
   });
 
+  test('adopt --baseline records the keys of which a baseline has only the number', async () => {
+    const cloud = await standing();
+    const log = cloud.readText('.infra/eventlog.jsonl');
+    const rows = log
+      .trimEnd()
+      .split('\n')
+      .map((line) => JSON.parse(line, (key, value) => (key.startsWith('@keys.') ? undefined : value)));
+    const [last, row] = [rows.at(-1), rows.findLast((one) => one.provider_fact?.resource_type === 'instance')];
+    const place = { sequence: last.global_sequence + 1, prev: last.hash, recordedAt: last.recorded_at };
+    cloud.writeText('.infra/eventlog.jsonl', log + encodeRow(row, row, place).line);
+    expect((await reportWithText(cloud, 'drift')).stdout).toContain('unrecorded_keys');
+    await adopt(cloud, '--baseline');
+    expect((await reportWithText(cloud, 'drift')).stdout).not.toContain('unrecorded_keys');
+    cloud.fake.change(({ resources }) => {
+      for (const { metadata } of Object.values(resources.instance))
+        Object.assign(metadata, { 'ssh-keys': 'eve:ssh-ed25519 BBBB' });
+    });
+    expect(await undeclared(cloud)).toMatchObject([{ before: 1, actual: 1, danger: 'public-access' }]);
+  });
+
   test('a found machine has its live metadata as the baseline, and a failed read is a gap', async () => {
     const cloud = await standing();
     tamper(cloud);
@@ -111,7 +132,7 @@ test('a baseline with only the number of SSH keys is compared by that, and says 
   const baseline = { [path]: 1 };
   const judge = { catalogue: yandexCatalogue, resourceType: 'instance' };
   expect(changesSince(baseline, one, judge)).toEqual([]);
-  expect(omissionsOf(baseline, one)).toContainEqual({ reason: 'undeclared_values', path });
+  expect(omissionsOf(baseline, one)).toContainEqual({ reason: 'unrecorded_keys', path });
   expect(changesSince(baseline, withKeys('SHA256:a', 'SHA256:b'), judge)).toMatchObject([
     { before: 1, actual: 2, danger: 'public-access' },
   ]);

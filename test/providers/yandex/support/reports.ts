@@ -14,8 +14,8 @@ export async function undeclared(cloud: YcCloud) {
   return resources.flatMap((one: { unmanaged_fields: object[] }) => one.unmanaged_fields);
 }
 
-export async function adopt(cloud: YcCloud): Promise<void> {
-  expect((await reportWithText(cloud, `adopt --confirm ${(await reportWithText(cloud, 'adopt')).digest}`)).code).toBe(
-    0,
-  );
+export async function adopt(cloud: YcCloud, ...flags: string[]): Promise<void> {
+  const line = ['adopt', ...flags].join(' ');
+  const { digest } = await reportWithText(cloud, line);
+  expect((await reportWithText(cloud, `${line} --confirm ${digest}`)).code).toBe(0);
 }
