@@ -17,6 +17,7 @@ import {
   withoutSecrets,
 } from './lossless.ts';
 import type { RowId } from './row-order.ts';
+import { withMarksUnpacked } from './stored-marks.ts';
 
 /** One row, as a fold takes it. */
 export interface Entry extends RowId {
@@ -184,7 +185,7 @@ export function acceptFact(value: LosslessJson | undefined): ProviderFact | null
   if (isListOfTexts(value['depends_on'])) fields['depends_on'] = value['depends_on'];
   if (isListOfTexts(value['results_of'])) fields['results_of'] = value['results_of'];
   if (isFieldMemory(value['memory'])) fields['memory'] = toJson(value['memory']);
-  return fact as ProviderFact;
+  return withMarksUnpacked(fact as ProviderFact);
 }
 
 function isListOfTexts(value: LosslessJson | undefined): boolean {
