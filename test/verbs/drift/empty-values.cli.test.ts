@@ -159,3 +159,23 @@ test.each([{}, { scheduling: { onHostMaintenance: 'MIGRATE' } }])(
     expect((await cloud.run(['plan', 'playbook.yaml', '--revert'])).stdout).not.toContain('automaticRestart');
   },
 );
+
+test('the report says why --revert leaves a first empty object that no update clears', async () => {
+  const cloud = await shop();
+  await byHand(cloud, 'ann', `PATCH pubsub v1/${MAIL}`, {
+    subscription: { retryPolicy: {} },
+    updateMask: 'retryPolicy',
+  });
+  const { code, stdout } = await cloud.run(['drift', 'playbook.yaml']);
+  expect([code, stdout]).toEqual([2, expect.stringMatching(/retryPolicy.*empty\s+object/s)]);
+  expect(stdout).toContain('The undo below does not cover 1 undeclared field');
+});
+
+test('the log has an empty choice only under the key that 0.9.0 passes over', async () => {
+  const cloud = await shop();
+  await push(cloud, { noWrapper: {} });
+  await adopt(cloud);
+  const log = cloud.readText('.infra/eventlog.jsonl');
+  expect(log).toContain(`"@recorded":[{"${path}":"{}"}]`);
+  expect(log.replaceAll(/"@recorded":\[.*?\]/g, '')).not.toContain('"{}"');
+});

@@ -81,7 +81,7 @@ class Undoing {
   }
 
   /** For a field that had no value. `objects` are the undeclared ones around it. */
-  #unset(own: FieldPlace, objects: readonly FieldPlace[]): Reversal {
+  #unset(own: FieldPlace, objects: readonly FieldPlace[]): Reversal | Irreversible {
     const setTo = (value: Json) => ({ paths: [own.path], sets: { keys: own.declared, value } });
     const liveAt = ({ live }: FieldPlace) => memberAt(this.#input.live, live) ?? null;
     // Several APIs take an object with `enabled: false`, but leave the feature on if the object is cleared.
@@ -89,6 +89,9 @@ class Undoing {
     const added = objects.find((object) => this.#isAddedWhole(object));
     // No update clears a `false` or `0`, or an object of them, so the default is written out.
     const usual = displacedDefault(liveAt(own), own.field);
+    const cleared = added ?? own;
+    if (usual === null && isLikeNull(liveAt(cleared), cleared.field))
+      return { paths: [own.path], why: 'infra sends no update that only clears an empty object.' };
     if (added === undefined || (usual !== null && isAbsent(liveAt(added), added.field))) return setTo(usual);
     const paths = pathsOf(this.#fields).filter((one) => isAtOrBelow(one, added.path));
     return { paths, within: added.path, sets: { keys: added.declared, value: null } };
@@ -173,6 +176,11 @@ class Undoing {
     }
     return places;
   }
+}
+
+/** Whether a declared `null` matches this live object. One with a state, such as `ttlConfig`, is cleared. */
+function isLikeNull(live: Json, field: Field): boolean {
+  return isJsonObject(live) && isAbsent(live, field) && !Object.keys(live).some((key) => field.at(key).isOutputOnly);
 }
 
 function hasArguments({ path }: Field, value: Json): boolean {
