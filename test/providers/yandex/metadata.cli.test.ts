@@ -68,7 +68,8 @@ describe("a machine's metadata", () => {
     ]);
     expect([await night('--known', 'old.json'), await night('--known', 'old.json')]).toEqual([2, 0]);
     cloud.fake.addFaults({ match: 'compute instance get', action: DENIED, times: 1 });
-    expect([await night('--known', 'old.json'), await night('--known', 'old.json')]).toEqual([0, 0]);
+    // The report of the failed read lacks the key, so the next one tells of it again.
+    expect([await night('--known', 'old.json'), await night('--known', 'old.json')]).toEqual([0, 2]);
     setKeys((keys) => keys.replace(key, 'BBBB'));
     expect(await night('--known', 'old.json')).toBe(2);
     setKeys(() => `eve:ssh-ed25519 ${key}`);
