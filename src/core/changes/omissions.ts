@@ -4,7 +4,6 @@ import type { GapReason } from '../documents/gaps.ts';
 export const LEFT_OUT = {
   login_keys: "expiring SSH and Windows keys of Google's own logins",
   moved_fields: 'fields that Google moves by itself',
-  upgraded_versions: 'versions that Yandex Cloud upgrades by itself',
   create_only: 'fields under create_only',
   unknown_fields: 'fields that this version of infra does not know',
   shared_elements: 'list elements that Google or other steps may add',

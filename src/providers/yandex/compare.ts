@@ -193,18 +193,11 @@ export function undeclaredOf(
       withoutInput: Object.keys(watchedSettings),
       onUnlessSet: settable.filter(({ isOnUnlessSet }) => isOnUnlessSet).map(fieldKey),
       differsFromUnset: (keys) => !isEmptyMark(defaultAt(keys) ?? null),
-      moved: upgradedVersion(fields),
       undo: undoOf(all, watchedFields),
       omitted: unwatchedParts(live, objectOf(desired)),
       ...(live.isMetadataPresumed && { presumed: ['metadata'] }),
     };
   };
-}
-
-/** The cloud leaves a Kubernetes version whose support has ended, unless automatic upgrades are off. */
-function upgradedVersion(fields: JsonObject): readonly Omission[] {
-  const upgradesItself = objectOf(fields['maintenance_policy'])['auto_upgrade'] === true;
-  return upgradesItself ? [{ reason: 'upgraded_versions', path: 'version' }] : [];
 }
 
 function unwatchedParts({ kind }: Pick<Live, 'kind'>, desired: JsonObject): readonly Omission[] {

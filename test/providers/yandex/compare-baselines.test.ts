@@ -3,7 +3,6 @@ import { expect, test } from 'vitest';
 import {
   baselineOf,
   changesSince,
-  differencesSince,
   omissionsOf,
   undoOfChanges,
   unrecordedValues,
@@ -80,18 +79,6 @@ test.each<[JsonObject, string]>([
 
 const ofGroup = { ...judge, resourceType: 'kubernetes_node_group' };
 const nodeGroup = (fields: JsonObject) => undeclaredOf({ kind: ofGroup.resourceType, fields, labels: {} })({});
-
-test.each([
-  { upgrades: true, changed: [], leftOut: ['version'] },
-  { upgrades: false, changed: ['version'], leftOut: [] },
-])('with auto_upgrade: $upgrades, a new version changes $changed', ({ upgrades, changed, leftOut }) => {
-  const at = (version: string) => nodeGroup({ version, maintenance_policy: { auto_upgrade: upgrades } });
-  const [baseline, now] = [baselineOf(at('1.30')), at('1.31')];
-  expect(pathsOf(changesSince(baseline, now, ofGroup))).toEqual(changed);
-  expect(pathsOf(omissionsOf(baseline, now))).toEqual(leftOut);
-  // An adoption covers it either way, as in released digests.
-  expect(pathsOf(differencesSince(baseline, now, ofGroup))).toEqual(['version']);
-});
 
 test('a 0 in place of a default is a change, and its undo brings the default back', () => {
   const usual = { max_expansion: 3, max_unavailable: 0 };
