@@ -1,4 +1,4 @@
-// What a nightly job keeps for its next run, in a hidden comment at the end of its issue.
+// The memory that a nightly job keeps for its next run, in a hidden comment at the end of its issue.
 import { deflateSync, inflateSync } from 'node:zlib';
 import * as z from 'zod/mini';
 import { AUTHOR_TOOLS } from '../core/documents/enums.ts';

@@ -1,4 +1,4 @@
-// What a provider needs and says when it checks that the names in a plan's writes fit together.
+// A provider's input and findings when it checks that the names in a plan's writes fit together.
 
 import type { Diagnostic } from '../diagnostics.ts';
 import type { ValueObject } from '../values/value.ts';

@@ -1,4 +1,4 @@
-// What the API tables don't say about short forms: where a `location` is no region, and where labels go.
+// The facts about short forms that the API tables lack: where a `location` is no region, and where labels go.
 
 import type { ValueObject } from '../../../core/values/value.ts';
 import type { ShortFormRules } from '../generic/model/refine.ts';

@@ -7,7 +7,7 @@ export interface Reference {
   /** The kinds that the field can name. Google's own resources, such as machine types, have templates between spaces. */
   readonly to: readonly string[];
   /**
-   * What becomes of a bare id:
+   * The treatment of a bare id:
    * - `completed`: Google takes only a path, so infra makes one in the step's own project and place.
    * - `refused`: Google takes no id, and the id is not enough for a path. The plan warns.
    * - `sent`: Google takes it, or may. Completing it would change the digest of a working playbook.
@@ -36,7 +36,7 @@ export interface Reference {
   /** For `completed`: the start of a link, if the field takes no relative name. */
   readonly base?: string;
   /**
-   * What a bare id means in a Terraform state. Null: only Google can tell. By default, the import completes an
+   * The meaning of a bare id in a Terraform state. Null: only Google can tell. By default, the import completes an
    * id if a playbook's would be.
    */
   readonly inTerraform?: string | null;
