@@ -294,7 +294,7 @@ class Element {
 
   async write(operation: WriteOperation, writing: Writing): Promise<WriteResult> {
     const { CheckedWrite } = await import('../../writes/checked-write.ts');
-    const { readAgain, whyNotToSend } = await import('../../writes/rereading.ts');
+    const { readAgain } = await import('../../writes/rereading.ts');
     const { backOff } = await import('../../writes/writing.ts');
     const { isConflict } = await import('../../generic/write/write-verdicts.ts');
     const checked = new CheckedWrite(operation, writing);
@@ -309,12 +309,8 @@ class Element {
       const key = await liveKey(desired, observation?.id, reads);
       if (key.kind === 'failed') return failed(operation, key.why);
       const now = await readAgain(operation, observe, reads);
-      if (pendingOperation === null) {
-        if (change === 'delete' && now.kind === 'absent') return noop();
-        if (change !== 'delete' && now.kind === 'present' && now.change.kind === 'none') return noop(now);
-        const whyNot = whyNotToSend(operation, now);
-        if (whyNot) return notSent(operation, whyNot);
-      }
+      const unsent = await resultWithoutRequest(operation, now);
+      if (unsent !== null) return unsent;
       const live = this.#elementsIn(perimeter.value, desired);
       const request = this.#request(operation, key.value, live, textAt(perimeter.value, 'etag'));
       const sent = await checked.send(request, { observe, operations: { prefix: 'v1/' } });
@@ -325,6 +321,17 @@ class Element {
     const detail = `Somebody else changed the access policy in each of ${MAX_ROUNDS} attempts.`;
     return failed(operation, diagnostic('CONFLICT', detail, { retryable: true, hint: 'Run again.' }));
   }
+}
+
+/** Ends a write that is needless, or must not be sent, after the read `now`. A resumed one always goes on. */
+async function resultWithoutRequest(operation: WriteOperation, now: Observation): Promise<WriteResult | null> {
+  const { whyNotToSend } = await import('../../writes/rereading.ts');
+  const { change, pendingOperation } = operation;
+  if (pendingOperation !== null) return null;
+  if (change === 'delete' && now.kind === 'absent') return noop();
+  if (change !== 'delete' && now.kind === 'present' && now.change.kind === 'none') return noop(now);
+  const whyNot = whyNotToSend(operation, now);
+  return whyNot ? notSent(operation, whyNot) : null;
 }
 
 function readPerimeter(desired: ValueObject, reads: Reads): Promise<Answer<JsonObject>> {
