@@ -40,13 +40,12 @@ export function checkNames(steps: readonly NamingStep[]): NameFindings {
   const ofKind = once(({ kind }: KindDefinition) =>
     steps.filter(({ spec }) => spec.kind === 'ensure' && spec.resourceType === kind),
   );
-  const isDeclared = ({ kind, id }: Named) =>
-    ofKind(kind)
-      .map(kind.nameAsId === undefined ? idOf : nameOf)
-      .includes(id);
+  const declaredIds = once(
+    (kind: KindDefinition) => new Set(ofKind(kind).map(kind.nameAsId === undefined ? idOf : nameOf)),
+  );
   const undeclared = steps.flatMap((step) =>
     newIds(step)
-      .filter((named) => !isDeclared(named))
+      .filter(({ kind, id }) => !declaredIds(kind).has(id))
       .map((named) => asReference(step, named, ofKind(named.kind))),
   );
   return { warnings: [], undeclared };

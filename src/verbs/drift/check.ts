@@ -88,14 +88,13 @@ async function checkSubject(request: CheckRequest, subject: Subject, around: Sur
   const isOwnedElsewhere = owned === null && around.ownership.withId(id).some((one) => isOfStack(request, one));
   const ownedLive = owned === null ? null : live;
   const stale = (await around.stale).get(urn) ?? [];
-  const ignores = [...request.ignores, ...((live && expected.ignoresIn?.(live)) ?? [])];
   const words = subject.declaration?.action.words;
   return {
     violations: isOwnedElsewhere || policies === undefined ? [] : await violationsOf(policies, subject, seen),
     entry: isOwnedElsewhere
       ? null
       : {
-          ...compare({ ...request, ignores }, subject, seen, { unmanaged, stale }),
+          ...compare(withIgnoresOfParts(request, subject, live), subject, seen, { unmanaged, stale }),
           source: declaredBy?.source,
           step: declaredBy && { address: declaredBy.address, action: declaredBy.action, words },
           isEnforced,
@@ -118,6 +117,15 @@ async function checkSubject(request: CheckRequest, subject: Subject, around: Sur
         : uncomparedSecretsOf({ address: declaredBy?.address ?? step ?? urn, step: declaredBy, desired }, ownedLive),
     resolved: owned === null && step !== null && !('why' in seen) ? [step, { urn, id }] : null,
   };
+}
+
+function withIgnoresOfParts(
+  request: CheckRequest,
+  { expected }: Subject,
+  live: PresentObservation | null,
+): CheckRequest {
+  const ofParts = (live && expected.ignoresIn?.(live)) ?? [];
+  return ofParts.length === 0 ? request : { ...request, ignores: [...request.ignores, ...ofParts] };
 }
 
 function undeclaredDrift(
