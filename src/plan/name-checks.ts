@@ -31,7 +31,7 @@ export async function withNameChecks(planning: Planning, planned: PlanRun): Prom
 async function checkNames(planning: Planning, planned: PlanRun) {
   const { steps } = planned;
   const writing = [...steps.values()].filter((run) => writeOf(run) !== null);
-  const findings = [...new Set(writing.map(({ item }) => item.catalogue))].flatMap((catalogue) => {
+  const checks = [...new Set(writing.map(({ item }) => item.catalogue))].map((catalogue) => {
     const items = [...planning.prepared.declared.values()].filter((item) => item.catalogue === catalogue);
     const named = items.map(({ step, spec, declaration }): NamingStep => {
       const run = steps.get(step.address);
@@ -47,6 +47,7 @@ async function checkNames(planning: Planning, planned: PlanRun) {
     });
     return catalogue.checkNames?.(named) ?? [];
   });
+  const findings = (await Promise.all(checks)).flat();
   const undeclared = findings.flatMap((one) => one.undeclared);
   const verdicts =
     undeclared.length === 0 ? [] : await Promise.all(undeclared.map(judgeOf(planning, planned, writing)));

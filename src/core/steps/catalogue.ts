@@ -244,8 +244,8 @@ export interface PlanCatalogue extends DangerCatalogue {
   stoppedBy?(resourceType: string): StoppedBy | undefined;
   /** A live value of the field at `path`, with its references as short as the step would write them. */
   spelledFor?(step: Step, path: string, value: Json): Spelled | undefined;
-  /** Checks the references and places in the writes among all of a run's steps. */
-  checkNames?(steps: readonly NamingStep[]): NameFindings;
+  /** Checks the references, places and values in the writes among all of a run's steps. */
+  checkNames?(steps: readonly NamingStep[]): NameFindings | Promise<NameFindings>;
   /** The fields that a step may declare instead of `field`, such as the other members of a "one of" group. */
   alternativesTo?(resourceType: string, field: string): readonly string[];
   /** How the provider reaches its cloud, `rest` or `yc`. Plans and results print it under the JSON key `backend`. */

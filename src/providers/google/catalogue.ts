@@ -50,7 +50,6 @@ import { usageIndex } from './link/name-index.ts';
 import { isRollingOut, type Known, needsIndex, withoutUsers } from './link/needs.ts';
 import { overlapOfUpdate } from './link/read-overlap.ts';
 import { ingressIndex, upkeepIndex } from './link/upkeep.ts';
-import { checkNames } from './name-checks/name-checks.ts';
 import { CHOSEN, projectIdOf, projectUrn, type UrnsOf } from './names.ts';
 import { kind as projectKind } from './services/cloudresourcemanager/project.ts';
 import { withMainName } from './tables/name-forms.ts';
@@ -68,7 +67,7 @@ export const googleCatalogue: ProviderCatalogue = {
   link: (steps, strictness, _stackOf, isDry) => link(steps, strictness, isDry),
   bearingOf,
   placeKeysUsedBy,
-  checkNames,
+  checkNames: async (steps) => (await import('./name-checks/name-checks.ts')).checkNames(steps),
   spelledFor: (step, path, value) => {
     const api = GENERIC_KINDS.byAction(step.action)?.api;
     return api && withShortReferences(api, step, path, value);

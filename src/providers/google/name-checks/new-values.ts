@@ -1,0 +1,58 @@
+// The values that a step's write sends anew. Only those get a warning that Google may refuse them, so a working
+// resource gets none.
+
+import { type Keys, memberAt, withoutPositions } from '../../../core/paths.ts';
+import type { NamingStep } from '../../../core/steps/name-checks.ts';
+import { isHidden } from '../../../core/values/hidden.ts';
+import { isMap, jsonEquals, objectOf, type Value, type ValueObject } from '../../../core/values/value.ts';
+
+/** A value inside a resource. */
+export interface FieldValue {
+  /** With list positions. */
+  readonly path: Keys;
+  readonly value: Value;
+  /** The objects around the value, the outermost first. */
+  readonly around: readonly ValueObject[];
+}
+
+/** The values at a dotted path without list positions. A list gives each of its elements. */
+export function valuesAt(fields: ValueObject, path: string): FieldValue[] {
+  return valuesAtKeys({ path: [], value: fields, around: [] }, path.split('.'));
+}
+
+function valuesAtKeys({ path, value, around }: FieldValue, keys: Keys): FieldValue[] {
+  if (Array.isArray(value))
+    return value.flatMap((item, at) => valuesAtKeys({ path: [...path, `${at}`], value: item, around }, keys));
+  const [key, ...rest] = keys;
+  if (key === undefined) return value === null ? [] : [{ path, value, around }];
+  if (!isMap(value) || !Object.hasOwn(value, key)) return [];
+  return valuesAtKeys({ path: [...path, key], value: value[key] ?? null, around: [...around, value] }, rest);
+}
+
+/** Those of the step's `valuesAt` that it writes anew. A secret is left out, and an unknown value is not. */
+export function newValuesAt(step: NamingStep, path: string): FieldValue[] {
+  return valuesAt(step.desired, path).filter((one) => !isHidden(one.value) && writesAnew(step, one.path));
+}
+
+/**
+ * A create writes every value anew. An update does if it changes the field, or a member of it, and the live resource
+ * does not have that value there in any element.
+ */
+export function writesAnew({ write, live, desired }: NamingStep, path: Keys): boolean {
+  if (write !== 'update' || live === null) return write !== null;
+  const { diff, leaves } = live.change;
+  const [top = ''] = path;
+  if (!Object.hasOwn(diff, top)) return false;
+  const keys = path.filter((_, at) => !Array.isArray(memberAt(desired, path.slice(0, at))));
+  const field = `${keys.join('.')}.`;
+  const changed = leaves.filter((leaf) => leaf.field === top).map((leaf) => `${withoutPositions(leaf.path)}.`);
+  if (changed.length > 0 && !changed.some((other) => other.startsWith(field) || field.startsWith(other))) return false;
+  const value = memberAt(desired, path);
+  const before = valuesAtKeys({ path: [], value: objectOf(live.resource), around: [] }, keys);
+  return !before.some((old) => isSame(old.value, value));
+}
+
+/** Google returns a 64-bit number as a string. */
+function isSame(live: Value, declared: unknown): boolean {
+  return typeof declared === 'number' ? String(live) === String(declared) : jsonEquals(live, declared);
+}
