@@ -64,7 +64,6 @@ const NO_HINTS: Readonly<Record<string, readonly string[]>> = {
   // These tell which version or command failed, or was recorded.
   'providers/yandex/children/lost-operation.ts': ['yc ${'],
   'providers/yandex/yc/errors.ts': ['yc ${'],
-  'providers/yandex/yc/other-services.ts': ['yc ${'],
   'providers/yandex/yc/reads.ts': ['yc ${'],
   'providers/yandex/yc/taped-read.ts': ['yc ${'],
 };

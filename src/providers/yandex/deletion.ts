@@ -13,7 +13,8 @@ import type { Live } from './live.ts';
 import { withCheckedMarks } from './made-by-cloud.ts';
 import type { KindDefinition } from './model.ts';
 import { isStrangers, ownerOf, ownerOfUrn, standingOf, urnOfLive } from './ownership.ts';
-import { OTHER_SERVICES, otherContents } from './yc/other-services.ts';
+import { OTHER_KINDS } from './yc/other-kinds.ts';
+import { listOther } from './yc/other-reads.ts';
 import { inFolder, listAll, listOrCause, openReads, type Reads, type Yc } from './yc/reads.ts';
 
 /** The id of the first of `addresses` that a machine uses, or the empty string. */
@@ -192,6 +193,15 @@ export async function heldWarnings(live: Live, target: Target, reads: Reads): Pr
   return reasons.length === 0 ? [] : [diagnostic('STILL_HELD', [...reasons, heldAfter.text].join(' '), { hint })];
 }
 
+const FURTHER_CONTENTS = OTHER_KINDS.filter(({ holdsNothing }) => !holdsNothing);
+
+async function otherContents(yc: Yc): Promise<readonly string[]> {
+  const lists = FURTHER_CONTENTS.map(async (kind) =>
+    (await listOther(yc, kind)).map(({ id }) => `${kind.command.join(' ')} ${id}`),
+  );
+  return (await Promise.all(lists)).flat();
+}
+
 /** A folder's deletion takes all its contents, so it must have none. Throws DiagnosticError if a kind can't be listed. */
 export async function folderContents(yc: Yc, folderId: string): Promise<readonly Diagnostic[]> {
   if (folderId === yc.settings.folderId)
@@ -209,6 +219,6 @@ export async function folderContents(yc: Yc, folderId: string): Promise<readonly
     return [
       diagnostic('CONFLICT', `The folder is not empty: ${shortList(names)}.`, { hint: 'Delete its contents first.' }),
     ];
-  const detail = `The folder has none of the ${kinds.length + OTHER_SERVICES.length} kinds that infra lists. Any other resource, such as a queue or a backup, is deleted with it after 24 hours.`;
+  const detail = `The folder has none of the ${kinds.length + FURTHER_CONTENTS.length} kinds that infra lists. Any other resource, such as a queue or a backup, is deleted with it after 24 hours.`;
   return [diagnostic('CONTENTS_GO', detail, { severity: 'warning', hint: 'Check the folder in the console.' })];
 }

@@ -2,6 +2,7 @@ import { ClientFailure, invalid, invalidField, LookupFailure, notFound } from '.
 import { message } from '../cli/output.ts';
 import type { Image } from '../options.ts';
 import { isWellFormed } from '../world/ids.ts';
+import { storedOf } from '../world/services.ts';
 import { newImage } from '../world/state.ts';
 import type { World } from '../world/world.ts';
 import { type Call, type Command, folderOf, TARGET } from './command.ts';
@@ -14,6 +15,9 @@ export const getImage: Command = {
   words: 'compute image get',
   flags: TARGET,
   run(call) {
+    const asked = call.flags.text('id') ?? call.operands[0];
+    const own = storedOf(call.world.state, 'compute image').find((one) => one.id === asked);
+    if (own !== undefined) return { output: own.row };
     const { id, folderId, createdAt, name, family, minDiskGib } = findImage(call);
     const identity = { id, folder_id: folderId, created_at: createdAt, name, family };
     const sizes = { storage_size: String(2 * 2 ** 30), min_disk_size: String(minDiskGib * 2 ** 30) };

@@ -1,8 +1,11 @@
-import { type Command, folderOf } from '../resources/command.ts';
+import { ClientFailure } from '../cli/failures.ts';
+import { type Call, type Command, folderOf } from '../resources/command.ts';
 import { storedOf } from '../world/services.ts';
-import { limited } from './define.ts';
+import type { Stored } from '../world/state.ts';
+import { operationsCommand } from './changes.ts';
+import { limited, stored } from './define.ts';
 
-/** The fake only lists these. A test puts their rows into the state. */
+/** The fake only reads these. A test puts their rows into the state. */
 const GROUPS = [
   'application-load-balancer backend-group',
   'application-load-balancer http-router',
@@ -14,6 +17,7 @@ const GROUPS = [
   'compute image',
   'compute instance-group',
   'compute snapshot',
+  'compute snapshot-schedule',
   'container registry',
   'dataproc cluster',
   'datatransfer endpoint',
@@ -38,14 +42,53 @@ const GROUPS = [
   'ydb database',
 ];
 
-export const otherCommands: readonly Command[] = GROUPS.map((group) => ({
-  words: `${group} list`,
-  flags: { limit: 'int' },
-  columns: ['id', 'name'],
-  run(call) {
-    const folderId = folderOf(call);
-    call.world.checkReadable(folderId);
-    const own = storedOf(call.world.state, group).filter((one) => one.folderId === folderId);
-    return { output: limited(call, own).map(({ row }) => row) };
-  },
-}));
+const WITHOUT_OPERATIONS = /^(cdn|container|datatransfer|managed-gitlab|managed-ytsaurus|ydb) /;
+
+function target(words: string, { world, flags, operands }: Call): Stored {
+  const noun = words.replace(/.* /, '').replaceAll('-', ' ');
+  const id = flags.text('id') ?? operands[0];
+  if (id === undefined) throw new ClientFailure(`${noun} id or name must be specified`);
+  return stored({ words, noun, idPrefix: '' }, world, id);
+}
+
+function listCommand(group: string): Command {
+  return {
+    words: `${group} list`,
+    flags: { limit: 'int' },
+    columns: ['id', 'name'],
+    run(call) {
+      const folderId = folderOf(call);
+      call.world.checkReadable(folderId);
+      const own = storedOf(call.world.state, group).filter((one) => one.folderId === folderId);
+      return { output: limited(call, own).map(({ row }) => row) };
+    },
+  };
+}
+
+function getCommand(group: string): Command {
+  return {
+    words: `${group} get`,
+    flags: group.startsWith('datatransfer') ? {} : { id: 'string' },
+    run: (call) => ({ output: target(group, call).row }),
+  };
+}
+
+function partsCommand(group: string, part: string): Command {
+  return {
+    words: `${group} list-${part}`,
+    flags: { id: 'string', limit: 'int' },
+    columns: ['id', 'name'],
+    run: (call) => ({ output: [...limited(call, target(group, call).parts[part] ?? [])] }),
+  };
+}
+
+export const otherCommands: readonly Command[] = [
+  ...GROUPS.map(listCommand),
+  // An image's `get` knows the public images too.
+  ...GROUPS.filter((group) => group !== 'compute image').map(getCommand),
+  ...GROUPS.filter((group) => !WITHOUT_OPERATIONS.test(group)).map((group) =>
+    operationsCommand(group, (call) => target(group, call).id),
+  ),
+  partsCommand('compute instance-group', 'instances'),
+  partsCommand('compute snapshot-schedule', 'snapshots'),
+];

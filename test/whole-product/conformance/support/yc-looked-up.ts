@@ -14,6 +14,7 @@ const LISTED = [
   'compute image',
   'compute instance-group',
   'compute snapshot',
+  'compute snapshot-schedule',
   'container registry',
   'dataproc cluster',
   'datatransfer endpoint',
@@ -37,6 +38,14 @@ const LISTED = [
   'managed-ytsaurus cluster',
   'ydb database',
 ];
+
+/** Their APIs have no list of a resource's operations. */
+const WITHOUT_OPERATIONS = /^(cdn|container|datatransfer|managed-gitlab|managed-ytsaurus|ydb) /;
+const READS = LISTED.flatMap((group) => [
+  [`${group} list`, ['limit']],
+  [`${group} get`, group.startsWith('datatransfer') ? [] : ['id']],
+  ...(WITHOUT_OPERATIONS.test(group) ? [] : [[`${group} list-operations`, ['id', 'name', 'limit']]]),
+]);
 
 const CREATE = ['name', 'async', 'description', 'labels'];
 const MAINTENANCE = [
@@ -75,12 +84,14 @@ const TRIGGERS = Object.entries(TRIGGER_SOURCES).flatMap(([type, own]) => {
 
 /** Flags of the commands that the transcript lacks, from en/cli/cli-ref of github.com/yandex-cloud/docs in 2026. */
 export const LOOKED_UP: Readonly<Record<string, readonly string[]>> = {
-  ...Object.fromEntries(LISTED.map((group) => [`${group} list`, ['limit']])),
+  ...Object.fromEntries(READS),
   ...Object.fromEntries(TRIGGERS),
   'cloud-registry registry update': [...CHANGE, 'new-name', 'new-description', 'labels'],
   'compute image get': ['id', 'name'],
   'compute instance attach-disk': [...CHANGE, 'disk-id', 'device-name'],
   'compute instance detach-disk': [...CHANGE, 'disk-id'],
+  'compute instance-group list-instances': ['id', 'name', 'limit'],
+  'compute snapshot-schedule list-snapshots': ['id', 'name', 'limit'],
   'compute instance get': ['id', 'name', 'full'],
   'iam access-key delete': ['id'],
   'iam access-key list': ['service-account-id', 'service-account-name', 'limit'],
