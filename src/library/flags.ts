@@ -93,7 +93,7 @@ const COMMON_FLAGS = {
   emulator: toggle('--emulator', 'use the built-in emulator, with its own log and plans'),
   credential: single(
     '--credential <name>',
-    "a credential from your config.yaml, or gcp_adc for your gcloud login (default: the stack's, or the playbook's)",
+    "a credential from your config.yaml, gcp_adc for your gcloud login, or yc_profile for your yc login (default: the stack's, or the playbook's)",
   ),
   impersonate: single(
     '--impersonate <account>',
@@ -202,7 +202,7 @@ export const FLAGS = {
   ),
   fromTerraform: repeated(
     '--from-terraform <source>',
-    "Terraform's states: a .tfstate, the output of terraform show -json, - for stdin, a folder, or a gs:// object or prefix (repeatable)",
+    "Terraform's states: a .tfstate, the output of terraform show -json, - for stdin, a folder, or a gs:// or s3:// object or prefix (repeatable)",
   ),
   short: toggle(
     '--short',
@@ -325,7 +325,7 @@ export const CONNECTION_FLAGS = [
 
 /** For `inventory` and `import`. */
 export const SCOPE_FLAGS: FlagList = [
-  { ...FLAGS.provider, unset: 'google' },
+  reworded('provider', "the cloud to read (default: the credential's, else google)"),
   'from',
   'kinds',
   'folder',
@@ -407,7 +407,7 @@ export const METHOD_FLAGS = {
     ...STACKS_FLAGS,
     reworded(
       'fromTerraform',
-      "compare with Terraform's states instead of the log; takes a .tfstate, the output of terraform show -json, - for stdin, a folder, or a gs:// object or prefix (repeatable)",
+      "compare with Terraform's states instead of the log; takes a .tfstate, the output of terraform show -json, - for stdin, a folder, or a gs:// or s3:// object or prefix (repeatable)",
     ),
     reworded('targets', 'check only this resource, named by its step or its URN (repeatable)'),
     'steps',
@@ -423,7 +423,7 @@ export const METHOD_FLAGS = {
     'unmanaged',
     reworded(
       'fromTerraform',
-      "with --unmanaged: count what Terraform's states have as owned; takes a .tfstate, the output of terraform show -json, - for stdin, a folder, or a gs:// object or prefix (repeatable)",
+      "with --unmanaged: count what Terraform's states have as owned; takes a .tfstate, the output of terraform show -json, - for stdin, a folder, or a gs:// or s3:// object or prefix (repeatable)",
     ),
     reworded('from', 'with --unmanaged: search this organisation, folder, project or Yandex folder instead'),
     ...WATCH_FLAGS,

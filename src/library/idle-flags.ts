@@ -84,7 +84,8 @@ export function idleFlags(verb: string, line: CommandLine): readonly Diagnostic[
 
 /** The emulator uses no credential, but the command refuses an unknown name. That error needs no warning before it. */
 export async function withoutRefused(host: System, flags: Flags): Promise<Flags> {
-  if (!flags.emulator || flags.credential === null || flags.credential === 'gcp_adc') return flags;
+  if (!flags.emulator || flags.credential === null) return flags;
+  if ((await import('./workspace/authority.ts')).builtInCredential(flags.credential) !== null) return flags;
   const { loadCallerConfig } = await import('../playbook/config/caller.ts');
   const { config } = await loadCallerConfig(host);
   return Object.hasOwn(config?.credentials ?? {}, flags.credential) ? flags : { ...flags, credential: null };

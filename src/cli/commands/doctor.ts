@@ -10,7 +10,7 @@ import { calling, type MethodRun } from '../run-method.ts';
 export const command: CommandSpec = {
   operands: [],
   flags: [
-    reworded('provider', 'only this cloud'),
+    reworded('provider', 'only this cloud (default: that of --credential, else both)'),
     reworded('from', 'check permissions on organizations/N, folders/N, projects/p, or a Yandex folder id'),
     reworded('folder', 'a folder of Yandex Cloud'),
     reworded('stack', 'sign in as this stack does'),

@@ -19,7 +19,7 @@ export const command: CommandSpec = {
     'leaveOut',
     reworded(
       'fromTerraform',
-      'take the resources of a .tfstate, or of terraform show -json (a state or a plan); - is stdin. With --unmanaged: leave out what these states have, also those of a folder or a gs:// prefix (repeatable)',
+      'take the resources of a .tfstate, or of terraform show -json (a state or a plan); - is stdin. With --unmanaged: leave out what these states have, also those of a folder or a gs:// or s3:// prefix (repeatable)',
     ),
     'live',
     'short',
@@ -33,7 +33,7 @@ export const command: CommandSpec = {
     'infra import --from projects/acme-logs --kind storage.buckets --credential reader',
     'infra import --from projects/acme-shop --unmanaged --credential reader --stack prod > found.yaml',
     'infra import --from-terraform terraform.tfstate --live --credential reader --stack prod --out org.yaml',
-    'infra import --provider yandex --folder b1gexamplefolder0001 --credential sandbox --stack gateway > gateway.yaml',
+    'infra import --folder b1gexamplefolder0001 --credential yc_profile --stack gateway > gateway.yaml',
   ],
   run: calling('import', ({ operands: [resource = null] }) => ({ resource }), show),
 };

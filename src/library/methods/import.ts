@@ -4,6 +4,7 @@ import { ALL_KINDS } from '../../core/documents/inventory.ts';
 import { runImport } from '../../verbs/import.ts';
 import type { ImportReport } from '../../views/model/verbs/import.ts';
 import { completeCommands } from '../hints/next-command.ts';
+import { withProviderOfCredential } from '../playbooks/scope-authority.ts';
 import type { Call } from '../run/call.ts';
 import { withScope } from '../run/cloud-scope.ts';
 import { locateGoogleResource, shortener } from '../wiring/catalogues.ts';
@@ -22,7 +23,7 @@ export async function importResources(
   if (resource !== null && file !== null)
     throw failure('USAGE', '--from-terraform imports a whole state, so it takes no resource.');
   const report = await (file === null
-    ? fromCloud(call, resource)
+    ? fromCloud(await withProviderOfCredential(call), resource)
     : (await import('./import/terraform.ts')).fromTerraform(call, file));
   listener.stream({ type: 'import_result', playbook: report.text });
   listener.stream({ type: 'summary', summary: { steps: report.steps }, ...coverageOf(report) });

@@ -5,7 +5,8 @@ import { targetsOfStep } from '../../plan/prepare/prepare.ts';
 import type { Call } from '../run/call.ts';
 import { authorityOf, stackAuthority, stackOf, suitsProvider, targetOf } from '../workspace/authority.ts';
 import { configuredPaths } from '../workspace/configuration.ts';
-import type { LoadedPlaybook, Workspace } from '../workspace/workspace.ts';
+import { type LoadedPlaybook, openWorkspace, type Workspace } from '../workspace/workspace.ts';
+import { lastAppliedLender } from './for-reading.ts';
 import { loadWhatLoads } from './stack-source.ts';
 
 interface ScopeAuthority {
@@ -42,6 +43,23 @@ export async function scopeAuthority(
   const isInUse = hasSteps || provider === (call.flags.provider ?? 'google');
   if (own.auth === null || !isInUse || !suitsProvider(own.auth, provider)) return ofCaller;
   return { own, target: targetsOfStep(own)[0] ?? ofCaller.target };
+}
+
+/**
+ * Gives `--provider` its default for `import` and `inventory`: the cloud of the caller's credential. A stack's credential
+ * yields to a playbook that signs in to Google.
+ */
+export async function withProviderOfCredential(call: Call): Promise<Call> {
+  const { flags } = call;
+  if (flags.provider !== null) return call;
+  const workspace = await openWorkspace(call);
+  const lacksGoogle = async () =>
+    !flags.emulator &&
+    (await scopeAuthority(call, workspace, 'google', await lastAppliedLender(call, workspace))).own.auth === null;
+  const isYandex =
+    suitsProvider(stackAuthority(call, workspace, 'yandex').auth, 'yandex') &&
+    (flags.credential !== null || (await lacksGoogle()));
+  return { ...call, flags: { ...flags, provider: isYandex ? 'yandex' : 'google' } };
 }
 
 function stackOfPlaybook(loaded: LoadedPlaybook | null): string | null {

@@ -14,8 +14,13 @@ import type { LoadedPlaybook, Workspace } from './workspace.ts';
 
 type Caller = Pick<Call, 'flags' | 'catalogues'>;
 
-/** The one credential that needs no config.yaml: Google's application default credentials. */
-const LOGIN = 'gcp_adc';
+/** The credentials that need no config.yaml: Google's application default credentials, and yc's profile "default". */
+const LOGINS = { google: 'gcp_adc', yandex: 'yc_profile' } as const;
+
+export function builtInCredential(name: string): AuthSpec | null {
+  const type = Object.values(LOGINS).find((login) => login === name);
+  return type === undefined ? null : { type, credential: null, scopes: [], token: null, tokenEnv: null };
+}
 
 /** The auth, endpoint and settings with which a command reads resources that it knows from the log. */
 export interface Authority {
@@ -107,16 +112,16 @@ function mergedSettings({ config }: Workspace, stack: string, declared: Step['se
 function credentialSpec(name: string, { config }: Workspace, forOwnEndpoint: boolean): AuthSpec {
   const names = Object.keys(config.credentials);
   const credential = names.includes(name) ? config.credentials[name] : undefined;
-  if (credential === undefined && name === LOGIN)
-    return { type: LOGIN, credential: null, scopes: [], token: null, tokenEnv: null };
   if (credential === undefined) {
+    const builtIn = builtInCredential(name);
+    if (builtIn !== null) return builtIn;
     const known = names.length === 0 ? 'none is configured' : `there are ${names.join(', ')}`;
     const detail = `The credential ${name} is not in your config.yaml: ${known}.`;
     throw failure(
       'UNKNOWN_CREDENTIAL',
       detail,
-      didYouMean(name, names) ??
-        `add it under credentials in ~/.config/infra/config.yaml, such as ${name}: { type: ${LOGIN} }, or { type: yc_profile } for Yandex`,
+      didYouMean(name, [...names, ...Object.values(LOGINS)]) ??
+        `add it under credentials in ~/.config/infra/config.yaml, such as ${name}: { type: ${LOGINS.google} }, or { type: ${LOGINS.yandex} } for Yandex`,
     );
   }
   const tokenEnv = forOwnEndpoint ? (credential.token_env ?? null) : null;
@@ -178,8 +183,9 @@ export function endpointText(endpoint: EndpointSpec): JsonObject {
 }
 
 export function credentialWays(provider: string): string {
-  const named = '--credential <name> of your own config.yaml';
-  return provider === 'google' ? `--credential ${LOGIN} for your gcloud login, ${named}` : named;
+  const login =
+    provider === 'yandex' ? `${LOGINS.yandex} for yc's profile "default"` : `${LOGINS.google} for your gcloud login`;
+  return `--credential ${login}, --credential <name> of your own config.yaml`;
 }
 
 /** The error of a command that has neither a playbook nor a credential. */
