@@ -27,6 +27,7 @@ export const command: CommandSpec = {
     'infra drift org.yaml --strict',
     'infra drift org.yaml --known yesterday.json --out today.json',
     'infra drift --from-terraform gs://acme-tfstate/ --credential gcp_adc --who',
+    'infra drift --from-terraform s3://acme-tfstate/ --credential yc_profile --who',
     'infra drift org.yaml --out markdown=drift.md',
   ],
   run: calling('drift', asPlaybooks, show),

@@ -49,7 +49,7 @@ export const PROVIDERS = {
   STATES_DENIED: entry(
     'auth',
     "The bucket of Terraform's states refused",
-    'Cloud Storage refuses to list or read a source of `--from-terraform`. You may lack a role, or the bucket has a problem with billing, its encryption key or a quota.',
+    'The store refuses to list or read a source of `--from-terraform`. You may lack a role, or the bucket has a problem with billing, its encryption key or a quota.',
   ),
   STATES_UNAVAILABLE: entry(
     'provider',

@@ -29,7 +29,7 @@ export async function awsCredentials(
   const keys = () =>
     provider().catch(() => {
       // The library's message may quote a credential process's output.
-      const detail = "AWS's credential chain gave no keys for the event log: no variables, usable profile or role.";
+      const detail = "AWS's credential chain gave no keys for the s3:// bucket: no variables, usable profile or role.";
       throw failure('AUTHENTICATION', detail, 'set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_PROFILE');
     });
   // Signing in may take longer than a request to the store is allowed to.

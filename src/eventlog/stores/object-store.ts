@@ -6,7 +6,7 @@ export interface Listed {
   readonly name: string;
   /** By the store's own clock. */
   readonly ageMs: number;
-  /** In bytes. Only Cloud Storage gives it. */
+  /** In bytes. Only buckets give it. */
   readonly size?: number;
 }
 

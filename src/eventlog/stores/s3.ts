@@ -59,6 +59,7 @@ export async function openS3(location: BucketLocation, http: HttpClient, env: En
       const items = (xml.match(/<Contents>.*?<\/Contents>/gs) ?? []).map((item) => ({
         name: textOf(item, 'Key').slice(prefix.length),
         ageMs: ageIn(answer, textOf(item, 'LastModified')),
+        ...(textOf(item, 'Size') !== '' && { size: Number(textOf(item, 'Size')) }),
       }));
       return { items, next: textOf(xml, 'NextContinuationToken') || null };
     },

@@ -26,7 +26,7 @@ export const STATE_SUFFIX = '.tfstate';
 /** The `terraform.tfstate` in there holds only the backend's settings, and modules bring the states of their tests. */
 export const WORKING_FOLDER = '.terraform';
 
-export const isInBucket = (source: string) => source.startsWith('gs://');
+export const isInBucket = (source: string) => /^(gs|s3):\/\//.test(source);
 
 /** The names of a state's lock in the backends gcs, s3 and local. */
 export function locksOf(path: string): readonly string[] {

@@ -43,7 +43,7 @@ interface Taken<T> extends Version {
 
 /** Downloads overlap, so that many small states don't cost a round trip each. Together they fit the limit of one. */
 const MOST_AHEAD = 24;
-const GIVE_A_STATE = "give a .tfstate, the backend's gs://bucket/prefix, or the output of `terraform state pull`";
+const GIVE_A_STATE = "give a .tfstate, the backend's gs:// or s3:// URL, or the output of `terraform state pull`";
 
 /**
  * Parses the states one after another, and keeps only what `take` makes of each. It also gets a state that later proves
@@ -57,7 +57,7 @@ export async function readStates<T>(
 ): Promise<ReadStates<T>> {
   const sources = call.flags.fromTerraform;
   checkSources(sources, workspace);
-  const buckets = sources.some(isInBucket) ? await openStateBuckets(call, workspace, readers) : null;
+  const buckets = sources.some(isInBucket) ? openStateBuckets(call, workspace, readers) : null;
   try {
     const { files, excluded, excludes } = await filesOf(call, buckets);
     const all: Taken<T>[] = [];
@@ -110,13 +110,13 @@ function isPlaceholder({ isListed, size }: StateFile): boolean {
 /** No message quotes a URL, which may have a password. */
 function checkSources(sources: readonly string[], workspace: Workspace): void {
   if (sources.includes(''))
-    throw failure('USAGE', '--from-terraform is empty.', 'give a file, a folder or a gs:// URL');
+    throw failure('USAGE', '--from-terraform is empty.', 'give a file, a folder, or a gs:// or s3:// URL');
   if (sources.includes('-') && hasLogOnStdin(workspace))
     throw failure('USAGE', "A state and an event log can't both be on stdin.", 'give one of them as a file');
   const [scheme] = sources.flatMap((source) => (isInBucket(source) ? [] : (/^\w{2,20}:\/\//.exec(source) ?? [])));
   if (scheme === undefined) return;
   const hint = 'pipe `terraform state pull` into --from-terraform -, or copy the states to a folder';
-  throw failure('USAGE', `--from-terraform reads gs:// and local files, but not ${scheme}.`, hint);
+  throw failure('USAGE', `--from-terraform reads gs://, s3:// and local files, but not ${scheme}.`, hint);
 }
 
 async function filesOf({ host, flags }: Call, buckets: StateBuckets | null) {

@@ -1,8 +1,10 @@
-// The `gs://` sources of `--from-terraform`, through the event log's client for Cloud Storage.
+// The `gs://` and `s3://` sources of `--from-terraform`, through the event log's clients.
 import { type Diagnostic, DiagnosticError, diagnostic, diagnosticsOf, failure } from '../../core/diagnostics.ts';
 import { baseUrlOf } from '../../core/steps/services.ts';
+import { lazily } from '../../core/values/value.ts';
 import { endpointOf } from '../../eventlog/stores/bucket.ts';
 import { cloudStorage, STORAGE_HOST, type StorageAccess } from '../../eventlog/stores/cloud-storage.ts';
+import type { BucketLocation } from '../../eventlog/stores/location.ts';
 import { RetryingStore } from '../../eventlog/stores/retrying-store.ts';
 import { HttpClient } from '../../http/client.ts';
 import { readProxy } from '../../http/proxy.ts';
@@ -19,28 +21,39 @@ import { tokenSupply } from './shared-log.ts';
 /** How long a failing request is repeated. */
 const PATIENCE_MS = 30_000;
 
+const S3_HINT =
+  "Set AWS_ENDPOINT_URL, AWS_REGION and the keys as the `backend` block has them. Yandex's endpoint is https://storage.yandexcloud.net, and the keys need storage.viewer.";
+
 export interface StateBuckets {
   /** An object, or the states below a prefix. Throws DiagnosticError. */
   filesOf(url: string): Promise<readonly StateFile[]>;
   close(): Promise<void>;
 }
 
-/** Signs in as the command does for the cloud. Throws DiagnosticError. */
-export async function openStateBuckets(call: Call, workspace: Workspace, readers: Readers): Promise<StateBuckets> {
-  const access = await accessOf(call, workspace, readers);
+/** Signs in to Cloud Storage as the command does for the cloud, and to S3 as the shared log does. Throws DiagnosticError. */
+export function openStateBuckets(call: Call, workspace: Workspace, readers: Readers): StateBuckets {
+  if (call.flags.offline) throw failure('USAGE', "--offline can't read states in a bucket.");
+  const access = lazily(() => accessOf(call, workspace, readers));
   const http = new HttpClient({ bodyBytes: MAX_BYTES }, readProxy(call.host.env));
-  const filesOf = (url: string) => {
-    const [, bucket, path = ''] = /^gs:\/\/([a-z0-9][a-z0-9._-]*)(?:\/(\P{Cc}*))?$/u.exec(url) ?? [];
+  const openStore = async (location: BucketLocation) =>
+    location.store === 'gs'
+      ? cloudStorage(location, http, await access())
+      : (await import('../../eventlog/stores/s3.ts')).openS3(location, http, call.host.env);
+  const filesOf = async (url: string) => {
+    const scheme = url.startsWith('gs:') ? 'gs' : 's3';
+    const [, bucket, path = ''] = /^\w+:\/\/([a-z0-9][a-z0-9._-]*)(?:\/(\P{Cc}*))?$/u.exec(url) ?? [];
     if (bucket === undefined || path.includes('*'))
-      throw failure('USAGE', 'States in a bucket are written gs://bucket/prefix or gs://bucket/object, without a *.');
-    const store = cloudStorage({ store: 'gs', url: `gs://${bucket}`, bucket, prefix: '' }, http, access);
+      throw failure(
+        'USAGE',
+        `States in a bucket are written ${scheme}://bucket/prefix or ${scheme}://bucket/object, without a *.`,
+      );
+    const store = await openStore({ store: scheme, url: `${scheme}://${bucket}`, bucket, prefix: '' });
     return filesIn(new RetryingStore(store, PATIENCE_MS, call.deadline), path);
   };
   return { filesOf, close: () => http.close() };
 }
 
 async function accessOf(call: Call, workspace: Workspace, readers: Readers): Promise<StorageAccess> {
-  if (call.flags.offline) throw failure('USAGE', "--offline can't read states in a bucket.");
   const standIn = endpointOf(call.host.env['STORAGE_EMULATOR_HOST'], 'STORAGE_EMULATOR_HOST');
   if (standIn !== null) return { standIn };
   const { own: authority } = await scopeAuthority(call, workspace, 'google', await lastAppliedLender(call, workspace));
@@ -55,9 +68,9 @@ async function accessOf(call: Call, workspace: Workspace, readers: Readers): Pro
 
 async function filesIn(store: RetryingStore, path: string): Promise<readonly StateFile[]> {
   const isPrefix = path === '' || path.endsWith('/');
-  const bytes = isPrefix ? null : await store.get(path).catch(reworded);
+  const bytes = isPrefix ? null : await store.get(path).catch(reworded(store));
   if (bytes === null) return listedFiles(store, isPrefix ? path : `${path}/`);
-  // Cloud Storage answers 403 for a missing object if the caller may not list the bucket.
+  // A store answers 403 for a missing object if the caller may not list the bucket.
   const locks = await Promise.allSettled(locksOf(path).map((lock) => store.get(lock)));
   const isLocked = locks.some((lock) => lock.status === 'fulfilled' && lock.value !== null);
   const name = `${store.url}/${path}`;
@@ -65,7 +78,7 @@ async function filesIn(store: RetryingStore, path: string): Promise<readonly Sta
 }
 
 async function listedFiles(store: RetryingStore, prefix: string): Promise<readonly StateFile[]> {
-  const listed = await store.list(prefix).catch(reworded);
+  const listed = await store.list(prefix).catch(reworded(store));
   const paths = new Set(listed.map(({ name }) => name));
   const isState = (path: string) =>
     path.endsWith(STATE_SUFFIX) && !path.slice(prefix.length).split('/').includes(WORKING_FOLDER);
@@ -75,7 +88,7 @@ async function listedFiles(store: RetryingStore, prefix: string): Promise<readon
       const name = `${store.url}/${path}`;
       const read = async () => {
         if (size > MAX_BYTES) throw failure('FILE_UNREADABLE', `${name} ${TOO_LARGE}.`);
-        const bytes = await store.get(path).catch(reworded);
+        const bytes = await store.get(path).catch(reworded(store));
         if (bytes === null)
           throw failure('FILE_UNREADABLE', `${name} was deleted while infra read the states.`, 'try again');
         return bytes;
@@ -92,10 +105,13 @@ async function listedFiles(store: RetryingStore, prefix: string): Promise<readon
 }
 
 /** The client's codes and hints are about an event log. */
-function reworded(error: unknown): never {
+function reworded({ url }: RetryingStore): (error: unknown) => never {
+  const ofStore = url.startsWith('s3:') ? { hint: S3_HINT } : {};
   const ofStates = (why: Diagnostic) => {
-    if (why.code === 'LOG_DENIED') return diagnostic('STATES_DENIED', why.detail);
-    return why.code === 'LOG_UNAVAILABLE' ? diagnostic('STATES_UNAVAILABLE', why.detail) : why;
+    if (why.code === 'LOG_DENIED') return diagnostic('STATES_DENIED', why.detail, ofStore);
+    return why.code === 'LOG_UNAVAILABLE' ? diagnostic('STATES_UNAVAILABLE', why.detail, ofStore) : why;
   };
-  throw new DiagnosticError(diagnosticsOf(error).map(ofStates));
+  return (error) => {
+    throw new DiagnosticError(diagnosticsOf(error).map(ofStates));
+  };
 }

@@ -86,7 +86,11 @@ describe('what is no state is an error beside a good one, and nothing is searche
     ['code', 'FILE_UNREADABLE: There is no Terraform state in code.'],
     ['moved', 'FILE_UNREADABLE: There is no Terraform state in moved, only zero bytes in moved/terraform.tfstate.'],
     ['large', 'FILE_UNREADABLE: large/big.tfstate is larger than 64 MiB.'],
-    ['s3://key:secret@bucket', 'USAGE: --from-terraform reads gs:// and local files, but not s3://.'],
+    ['https://key:secret@host', 'USAGE: --from-terraform reads gs://, s3:// and local files, but not https://.'],
+    [
+      's3://key:secret@bucket',
+      'USAGE: States in a bucket are written s3://bucket/prefix or s3://bucket/object, without a *.',
+    ],
   ])('%s', async (source, said) => {
     const cloud = await shop();
     for (const path of ['code/main.tf', 'moved/terraform.tfstate', 'large/big.tfstate']) cloud.writeText(path, '');
