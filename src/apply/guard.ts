@@ -30,7 +30,7 @@ export async function guardLatePlaces(execution: Execution, run: StepRun, desire
   const { catalogue, declaration, step } = run.item;
   if (step.guard === null) return [];
   const hasSameGuard = (other: StepRun) => jsonEquals(other.item.step.guard, step.guard);
-  const places = catalogue.placesOf?.(declaration, desired, null) ?? [];
+  const places = catalogue.guard.placesOf(declaration, desired, null);
   const written = dependenciesOf(execution, run).filter((other) => other.endedAs('changed'));
   // Such a step may have taken a place out of the guard, so no earlier read counts.
   if (written.some((other) => (other.change === 'move' || other.change === 'replace') && !hasSameGuard(other)))

@@ -271,8 +271,8 @@ export class Races {
   /** A URN may name a container that no field does, such as the folder in which a provider sends its commands. */
   #settingsOf({ provider, resource_type, urn, desired }: ProviderFact): readonly string[] {
     const catalogue = this.#ownership.catalogues.get(provider);
-    const declaration = catalogue?.settingsOf && catalogue.declarationOf(resource_type, urn, desired);
-    return declaration ? Object.values(catalogue.settingsOf?.(declaration) ?? {}).map(String) : [];
+    const declaration = catalogue?.labels && catalogue.declarationOf(resource_type, urn, desired);
+    return declaration ? Object.values(catalogue.labels?.settingsOf(declaration) ?? {}).map(String) : [];
   }
 }
 
@@ -313,7 +313,7 @@ class WriteIndex {
   #keysOf(names: readonly string[], isLookup: boolean): ReadonlySet<string> {
     const ownership = this.#ownership;
     const keysOf = (name: string) => {
-      const within = ownership.catalogueOf(name)?.namedWithin?.(name);
+      const within = ownership.catalogueOf(name)?.aliases?.namedWithin(name);
       if (within == null) return [name];
       const { before, after, isNumber, declaration } = within;
       const isLinked = !isNumber && ownership.entryOf(declaration.address)?.resourceId != null;

@@ -192,7 +192,7 @@ function differenceFromPlan({ deletedUrns }: Execution, run: StepRun, now: StepR
   const losses = furtherLosses(run.assessment, now.assessment, deletedUrns);
   if (losses !== null) return losses.words;
   // This run may have changed the etag itself, by deleting a cluster's node pools or an instance's databases.
-  const weMovedTheEtag = run.item.spec.generic !== undefined && run.dependencies.some((one) => one.endedAs('deleted'));
+  const weMovedTheEtag = run.item.spec.traits?.partsMoveEtag && run.dependencies.some((one) => one.endedAs('deleted'));
   const compared = weMovedTheEtag ? (['state'] as const) : (['state', 'etag'] as const);
   const changed = compared.filter((key) => before[key] !== after[key]);
   return changed.length === 0 ? null : `${changed.join(', ')} changed`;

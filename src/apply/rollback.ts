@@ -225,7 +225,7 @@ export async function* undoCreates<T extends Create>(recorder: Recorder, rollbac
 async function addLiveNames(graph: UseGraph, { ownership, creates }: Rollback<Create>): Promise<void> {
   for (const create of creates) {
     const owned = ownership.entryOf(create.fact.urn);
-    if (owned === null || !ownership.catalogueOf(owned.urn)?.hasLiveNames?.(owned.resourceType)) continue;
+    if (owned === null || !ownership.catalogueOf(owned.urn)?.uses.hasLiveNames(owned.resourceType)) continue;
     const access = create.resource == null ? await create.access() : null;
     if (access === null) graph.addCandidates([{ ...owned, live: create.resource }]);
     else if (!('code' in access)) graph.addRead(owned, await access.provider.openSession().observe(access.target));

@@ -90,7 +90,7 @@ async function replace(execution: Execution, run: StepRun, deletion: StepRun): P
   const { ports, journal } = execution;
   const startedAt = ports.clock.now();
   const create = operationOf(execution, run);
-  const unreadable = await providerOf(run).checkSecrets?.(create, execution.hooks);
+  const unreadable = await providerOf(run).checkSecrets(create, execution.hooks);
   if (unreadable) return finish(execution, run, ended('failed', run.locate(unreadable)));
 
   const emit: typeof ports.emit = (event) => {
@@ -284,7 +284,7 @@ async function logIntents(
 function takenAlong({ item: { catalogue, spec, declaration }, urn, owned, live }: StepRun): readonly string[] {
   const states = [owned?.lastDesired, live?.actual]
     .filter(isJsonObject)
-    .flatMap((fields) => catalogue.dataStateOf?.(spec.resourceType, fields) ?? []);
+    .map((fields) => catalogue.deletion.dataStateOf(spec.resourceType, fields));
   const names = [...(declaration.sameAs ?? []), ...states.flatMap(({ takesAlong }) => takesAlong)];
   return [...new Set(names)].filter((name) => name !== urn);
 }

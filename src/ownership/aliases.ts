@@ -77,7 +77,9 @@ export async function resolveAliases(ownership: Ownership, questions: readonly A
  */
 function hasNumberedUrn(ownership: Ownership, questions: readonly AliasQuestion[]): boolean {
   const urns = [...ownership.model.owned.keys(), ...questions.map(({ urn }) => urn)];
-  return urns.some((urn) => /[:/]\d+(?![\w-])/.test(urn) && ownership.catalogueOf(urn)?.namedWithin?.(urn)?.isNumber);
+  return urns.some(
+    (urn) => /[:/]\d+(?![\w-])/.test(urn) && ownership.catalogueOf(urn)?.aliases?.namedWithin(urn)?.isNumber,
+  );
 }
 
 /**
@@ -88,7 +90,7 @@ function hasNumberedUrn(ownership: Ownership, questions: readonly AliasQuestion[
  */
 function unlinkedPairs(ownership: Ownership, questions: readonly AliasQuestion[]): readonly Pair[] {
   const parse = <T extends { readonly urn: string }>(item: T) => {
-    const within = ownership.catalogueOf(item.urn)?.namedWithin?.(item.urn);
+    const within = ownership.catalogueOf(item.urn)?.aliases?.namedWithin(item.urn);
     return within == null ? [] : [{ ...item, ...within }];
   };
   const asked = questions.flatMap(parse);
@@ -112,6 +114,6 @@ function lacksOtherName(ownership: Ownership): (name: Name) => boolean {
   const isOneResource = (urns: readonly string[]) => new Set(urns.map((urn) => ownership.canonicalUrn(urn))).size === 1;
   const numbered = new Set([...urnsByResourceId(ownership.model).values()].filter(isOneResource).flat());
   const staysNumber = (urn: string) =>
-    ownership.catalogueOf(urn)?.namedWithin?.(ownership.canonicalUrn(urn))?.isNumber === true;
+    ownership.catalogueOf(urn)?.aliases?.namedWithin(ownership.canonicalUrn(urn))?.isNumber === true;
   return ({ urn, isNumber, declaration }) => (isNumber ? staysNumber(urn) : !numbered.has(declaration.address));
 }

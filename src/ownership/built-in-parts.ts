@@ -15,7 +15,8 @@ export function holdersOfParts({ ownership, containment, candidates }: Related):
     const parents = containment.parentsOf(key);
     if (!byKey.has(key) && !parents.some((parent) => byKey.has(parent))) continue;
     const containers = parents.flatMap((parent) => ownership.resources.get(parent) ?? []);
-    if (!containers.some((container) => ownership.catalogueOf(part.urn)?.isBuiltInPart?.(part, container))) continue;
+    if (!containers.some((container) => ownership.catalogueOf(part.urn)?.deletion.isBuiltInPart(part, container)))
+      continue;
     const around = containment
       .ancestorsOf(key)
       .flatMap((outer) => byKey.get(outer) ?? [])

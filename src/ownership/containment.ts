@@ -60,7 +60,7 @@ export class Containment {
    */
   possibleParents(placed: Placed): readonly ResourceKey[] {
     const { catalogues, model } = this.#ownership;
-    const mayBeInside = catalogues.get(placed.provider)?.mayBeInside?.(placed) ?? null;
+    const mayBeInside = catalogues.get(placed.provider)?.deletion.mayBeInside(placed) ?? null;
     if (mayBeInside === null || this.#namedParents(placed).length > 0) return [];
     return [...model.owned.values()]
       .filter((outer) => outer.urn !== placed.urn && outer.provider === placed.provider && mayBeInside(outer))
@@ -125,7 +125,9 @@ export function referencesAmong(
   resources: readonly (Placed & Identified)[],
 ): (user: Placed) => readonly ResourceKey[] {
   const byProvider = groupBy(resources, ({ provider }) => provider);
-  const finderOf = once((provider) => ownership.catalogues.get(provider)?.usesAmong?.(byProvider.get(provider) ?? []));
+  const finderOf = once((provider) =>
+    ownership.catalogues.get(provider)?.uses.usesAmong(byProvider.get(provider) ?? []),
+  );
   return (user) => {
     const urns = byProvider.has(user.provider) ? finderOf(user.provider)?.(user) : [];
     return urns?.map((urn) => ownership.keyOf(urn)) ?? [];

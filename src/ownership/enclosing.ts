@@ -7,8 +7,8 @@ import type { Ownership, Placed } from './identity.ts';
  * the resources that `inner` only depends on. `inner` itself need not be owned.
  */
 export function enclosing(ownership: Ownership, inner: Placed & Pick<Owned, 'service'>): readonly Owned[] {
-  const catalogue = ownership.catalogues.get(inner.provider);
-  if (catalogue?.parentOf !== undefined) return ownership.withId(catalogue.parentOf(inner));
+  const parentOf = ownership.catalogues.get(inner.provider)?.deletion.parentOf;
+  if (parentOf) return ownership.withId(parentOf(inner));
   if (!ownership.hasTrait(inner, 'endsWithContainer')) return [];
   const parents = new Containment(ownership).around(inner).flatMap((key) => ownership.resources.get(key) ?? []);
   // Different services share cloud ids such as `projects/p/instances/main`.

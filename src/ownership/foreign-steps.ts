@@ -68,8 +68,7 @@ export class ForeignSteps {
   declaring(claim: Owned): readonly Match[] {
     const named = this.#byKey.get(this.#ownership.keyOf(claim.urn)) ?? [];
     const alike = (this.#unmatched.get(claim.resourceType) ?? []).filter((item) => this.#mayMean(item, claim));
-    const hasKnownIdentity = (item: LinkedStep) =>
-      item.catalogue.identityOf !== undefined && isKnown(this.#withIds(item));
+    const hasKnownIdentity = (item: LinkedStep) => item.catalogue.labels !== null && isKnown(this.#withIds(item));
     return [
       ...named.map((item) => ({ item, isCertain: true })),
       ...alike.map((item) => ({ item, isCertain: hasKnownIdentity(item) })),
@@ -85,7 +84,7 @@ export class ForeignSteps {
     if (name === null) return null;
     this.#byUniqueName ??= new Map(
       [...ownership.model.owned.values()].map((one) => [
-        ownership.catalogueOf(one.urn)?.uniqueName?.(one) ?? null,
+        ownership.catalogueOf(one.urn)?.deletion.uniqueName(one) ?? null,
         one,
       ]),
     );
@@ -95,7 +94,7 @@ export class ForeignSteps {
   readonly #withIds = once((item: LinkedStep): ValueObject => {
     const idOf = ({ address, path }: Reference) => {
       const other = path === 'resource.id' ? this.#steps.get(address) : undefined;
-      return other?.catalogue.identityOf === undefined ? undefined : (this.#meantBy(other)?.resourceId ?? undefined);
+      return other?.catalogue.labels ? (this.#meantBy(other)?.resourceId ?? undefined) : undefined;
     };
     return resolveValue(item.declaration.desired, idOf, () => undefined) as ValueObject;
   });
@@ -111,11 +110,12 @@ export class ForeignSteps {
     const { catalogue, declaration, spec, step } = item;
     if (step.provider !== claim.provider) return false;
     const recorded = objectOf(claim.lastDesired);
-    if (catalogue.identityOf !== undefined) {
+    const { labels } = catalogue;
+    if (labels !== null) {
       const assumed = this.#assuming(item, claim);
-      const identityOf = (values: ValueObject) => catalogue.identityOf?.(spec.resourceType, displayObject(values));
+      const identityOf = (values: ValueObject) => labels.identityOf(spec.resourceType, displayObject(values));
       const name = uniqueNameOf(item, assumed);
-      const mayHaveName = name === null || name === catalogue.uniqueName?.(claim);
+      const mayHaveName = name === null || name === catalogue.deletion.uniqueName(claim);
       return mayHaveName && identityOf(assumed) === identityOf(recorded);
     }
     const urn = this.#finalUrnOf(item);
@@ -172,7 +172,7 @@ export class ForeignSteps {
   });
 
   readonly #nameOf = once((urn: string) =>
-    this.#ownership.catalogueOf(urn)?.namedWithin?.(this.#ownership.canonicalUrn(urn)),
+    this.#ownership.catalogueOf(urn)?.aliases?.namedWithin(this.#ownership.canonicalUrn(urn)),
   );
 
   /** Whether the URNs differ only in that one has a project's id, and the other a number that the log can't place. */
@@ -184,7 +184,7 @@ export class ForeignSteps {
 
 function uniqueNameOf({ catalogue, spec, declaration: { urn } }: LinkedStep, values: ValueObject): string | null {
   if (urn === null) return null;
-  return catalogue.uniqueName?.({ resourceType: spec.resourceType, urn, lastDesired: displayObject(values) }) ?? null;
+  return catalogue.deletion.uniqueName({ resourceType: spec.resourceType, urn, lastDesired: displayObject(values) });
 }
 
 /** `projects/<unknown>/topics/jobs` fits `projects/acme/topics/jobs`, and no topic of another name. */

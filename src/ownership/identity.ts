@@ -153,7 +153,7 @@ export class Ownership {
       this.#spellingIds.add(id);
       return this.#urnsById.get(id) ?? [];
     };
-    const canonical = this.catalogueOf(urn)?.canonicalUrn?.(urn, urnsOf) ?? urn;
+    const canonical = this.catalogueOf(urn)?.aliases?.canonicalUrn(urn, urnsOf) ?? urn;
     this.#canonical.set(urn, canonical);
     return canonical;
   }
@@ -165,7 +165,7 @@ export class Ownership {
   readonly urnMeantBy = once((word): string => {
     const { owned, tombstones } = this.model;
     const isLogged = owned.has(word) || tombstones.has(word);
-    const isMeant = isLogged ? null : this.catalogueOf(word)?.aliasTestOf?.(word, (id) => this.withId(id));
+    const isMeant = isLogged ? null : this.catalogueOf(word)?.aliases?.aliasTestOf(word, (id) => this.withId(id));
     const [meant, other] = isMeant == null ? [] : [...owned.values()].filter(isMeant);
     return meant === undefined || other !== undefined ? word : meant.urn;
   });
@@ -178,7 +178,7 @@ export class Ownership {
 
   /** The entries whose URN names the project as `urn` does, and has another form of the resource's own name. */
   underOtherForms(urn: string): readonly Owned[] {
-    const projectOf = (one: string) => this.catalogueOf(one)?.namedWithin?.(one)?.declaration.address;
+    const projectOf = (one: string) => this.catalogueOf(one)?.aliases?.namedWithin(one)?.declaration.address;
     return this.ownedAs(urn)
       .filter((other) => other.urn !== urn && this.canonicalUrn(other.urn) === this.canonicalUrn(urn))
       .filter((other) => projectOf(urn) !== undefined && projectOf(other.urn) === projectOf(urn));
@@ -227,7 +227,7 @@ export class Ownership {
    */
   deletedWith(container: string): readonly Owned[] {
     this.#byContainer ??= new Index(this.model.owned.values(), (item) => {
-      const parent = this.catalogues.get(item.provider)?.parentOf?.(item);
+      const parent = this.catalogues.get(item.provider)?.deletion.parentOf?.(item);
       if (parent !== undefined) return [parent];
       if (this.hasTrait(item, 'endsWithContainer')) return this.containersOf(item).map((one) => this.canonicalUrn(one));
       // An element always ends with its list, which is in its first container.
@@ -375,7 +375,9 @@ export class Ownership {
 
   #dataStates({ provider, resourceType, lastDesired }: Typed, live: Json | undefined): readonly DataState[] {
     const catalogue = this.catalogues.get(provider);
-    return [lastDesired, live].filter(isJsonObject).flatMap((one) => catalogue?.dataStateOf?.(resourceType, one) ?? []);
+    return [lastDesired, live]
+      .filter(isJsonObject)
+      .flatMap((one) => catalogue?.deletion.dataStateOf(resourceType, one) ?? []);
   }
 
   hasTrait({ provider, resourceType }: Pick<Owned, 'provider' | 'resourceType'>, trait: keyof ResourceTraits): boolean {
@@ -384,7 +386,7 @@ export class Ownership {
 
   /** Whether resources of the type of `group` can list `member`. */
   isGroupOf(group: Pick<Owned, 'resourceType'>, member: Pick<Owned, 'provider' | 'resourceType'>): boolean {
-    const { memberOf = [] } = this.catalogues.get(member.provider)?.traitsOf(member.resourceType) ?? {};
+    const memberOf = this.catalogues.get(member.provider)?.traitsOf(member.resourceType).memberOf ?? [];
     return memberOf.includes(group.resourceType);
   }
 

@@ -17,8 +17,8 @@ export interface Claim {
 async function withJudges({ catalogues, model }: Ownership, claims: readonly Claim[]) {
   const takenOver = claims.filter(({ owned }) => wasTakenOver(owned));
   const groups = [...groupBy(takenOver, ({ owned }) => owned.provider)].map(async ([provider, own]) => {
-    const judge = await catalogues.get(provider)?.originsAmong?.([...model.owned.values()]);
-    return judge === undefined ? [] : own.map((claim) => ({ ...claim, judge }));
+    const judge = await catalogues.get(provider)?.deletion.originsAmong([...model.owned.values()]);
+    return judge ? own.map((claim) => ({ ...claim, judge })) : [];
   });
   return (await Promise.all(groups)).flat();
 }

@@ -44,7 +44,7 @@ export function providerRequest(
 ): ProviderRequest {
   const { provider } = declaration.action;
   const { auth, endpoint, settings = null } = given;
-  const scope = catalogues.get(provider)?.settingsOf?.(declaration);
+  const scope = catalogues.get(provider)?.labels?.settingsOf(declaration);
   return { provider, auth, endpoint, settings: scope === undefined ? settings : { ...settings, ...scope } };
 }
 

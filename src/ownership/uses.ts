@@ -251,13 +251,14 @@ export class UseGraph {
       case 'public grant':
         return this.#publicGrants().get(this.#ownership.keyOf(user.urn)) ?? [];
       default:
-        return keysOf(this.#needs(user.provider)[sort]?.(user));
+        return keysOf(this.#needs(user.provider)?.[sort]?.(user));
     }
   }
 
   #withoutOwnNames({ provider, resourceType }: User, values: Json): JsonObject {
     const fields = omit(objectOf(values), OWN_NAMES);
-    const isOwnAddress = 'address' in fields && this.#ownership.catalogues.get(provider)?.hasLiveNames?.(resourceType);
+    const isOwnAddress =
+      'address' in fields && this.#ownership.catalogues.get(provider)?.uses.hasLiveNames(resourceType);
     return isOwnAddress ? omit(fields, ['address']) : fields;
   }
 
@@ -301,10 +302,10 @@ export class UseGraph {
   }
 
   #indexNeeds() {
-    return once((provider: string): Needs => {
+    return once((provider: string): Needs | undefined => {
       const isOwn = (one: Resource) => one.provider === provider;
       const [candidates, all] = [[...this.#candidates.values()].filter(isOwn), this.#all().filter(isOwn)];
-      return this.#ownership.catalogues.get(provider)?.needsAmong?.(candidates, all, this.#isDestroy) ?? {};
+      return this.#ownership.catalogues.get(provider)?.uses.needsAmong(candidates, all, this.#isDestroy);
     });
   }
 
@@ -352,7 +353,7 @@ export class UseGraph {
     // Until a rotation has ended, the step's old keys are the same resource as its new one.
     const olderKeys = resource.memory?.keys?.older.map((resourceId) => ({ ...resource, resourceId })) ?? [];
     const catalogue = ownership.catalogues.get(resource.provider);
-    const names = [resource, ...olderKeys].flatMap((one) => catalogue?.namesOf?.(one, idOf) ?? []);
+    const names = [resource, ...olderKeys].flatMap((one) => catalogue?.uses.namesOf(one, idOf) ?? []);
     return names.filter((name) => index.add(name, ownership.keyOf(resource.urn))).length > 0;
   }
 
@@ -403,5 +404,5 @@ export function publicGrantsIn(
 
 /** All that a read shows of a resource, including the values that a plan hides. Never print it. */
 export function liveStateOf(ownership: Ownership, { provider }: Placed, seen: PresentObservation): JsonObject {
-  return { ...objectOf(seen.resource), ...ownership.catalogues.get(provider)?.liveValues?.(seen, 'before') };
+  return { ...objectOf(seen.resource), ...ownership.catalogues.get(provider)?.uses.liveValues(seen, 'before') };
 }

@@ -14,7 +14,7 @@ import { withSuccessors } from './prepare/link.ts';
 import type { StepRun } from './step-run.ts';
 
 function bearsOnAccess({ item: { catalogue, spec } }: StepRun): boolean {
-  return catalogue.affectsAccess?.(spec.resourceType) === true;
+  return catalogue.access.affectsAccess(spec.resourceType);
 }
 
 function changeOf({ change }: StepRun): AccessWrite['change'] {
@@ -77,7 +77,7 @@ async function findingsOn(context: PlanContext, judged: readonly StepRun[], all:
       const { address, item, desired, live } = run;
       return { address, declaration: item.declaration, desired, change: changeOf(run), live, isOwn: own.has(address) };
     });
-    const findings = (await context.sessionOf(provider).reviewAccess?.({ writes, granted })) ?? [];
+    const findings = await context.sessionOf(provider).reviewAccess({ writes, granted });
     return findings.flatMap((finding) => {
       const run = own.get(finding.address);
       return run === undefined ? [] : { ...finding, run };

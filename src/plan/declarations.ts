@@ -143,7 +143,7 @@ export class Declarations {
   /** The steps without a URN that match the claim: a skipped step that applied it last, or one that may mean it. */
   #byLog(claim: Owned): readonly Declarer[] {
     const isApart = (urn: string | null) =>
-      urn !== null && this.#ownership.catalogueOf(urn)?.areApart?.(urn, claim.urn);
+      urn !== null && this.#ownership.catalogueOf(urn)?.labels?.areApart(urn, claim.urn);
     const possible = (this.#unresolved.get(claim.resourceType) ?? [])
       .filter((one) => mayBeOf(one.playbook, claim.stack) && this.#mayMean(one, claim) && !isApart(one.urn))
       .filter((one) => !this.#hasOtherParent(one, claim));

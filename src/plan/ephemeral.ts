@@ -34,7 +34,7 @@ export function followsEphemeralStack({ step, spec }: PreparedStep): boolean {
  */
 export function withoutCloudGuard(item: PreparedStep, { model }: Ownership): PreparedStep | null {
   if (item.stack === null || !model.isEphemeral?.(item.stack) || !followsEphemeralStack(item)) return null;
-  const desired = item.catalogue.withGuardOff?.(item.declaration) ?? null;
+  const desired = item.catalogue.deletion.withGuardOff(item.declaration);
   return desired && { ...item, declaration: { ...item.declaration, desired } };
 }
 

@@ -54,7 +54,7 @@ interface MoveCheck {
 /** The errors for each move that would take `place` out of the guard, by itself or with a container. */
 async function movesOutOfGuard({ session, guard, created, moves }: MoveCheck, place: string) {
   if (moves.length === 0) return [];
-  const ancestry = (await session.ancestryOf?.(place, guard)) ?? [];
+  const ancestry = await session.ancestryOf(place, guard);
   const checks = moves
     .filter(({ liveId }) => ancestry.includes(liveId ?? ''))
     .map(async (move) =>
@@ -76,7 +76,8 @@ export function newPlaces(runs: readonly StepRun[]): NewPlaces {
   // step creates.
   if (runs.every(({ item }) => item.step.guard === null)) return places;
   for (const run of runs) {
-    const place = run.change === 'create' ? run.item.catalogue.createdPlace?.(run.item.declaration, run.desired) : null;
+    const place =
+      run.change === 'create' ? run.item.catalogue.guard.createdPlace(run.item.declaration, run.desired) : null;
     if (place != null) places.set(place, run);
   }
   return places;
@@ -88,7 +89,7 @@ export function newPlaces(runs: readonly StepRun[]): NewPlaces {
  */
 export function existingPlaces(run: StepRun, created: NewPlaces, guard = run.item.step.guard): readonly string[] {
   const { item, desired, live, deletion } = run;
-  const places = item.catalogue.placesOf?.(item.declaration, desired, live?.change.normalized ?? null) ?? [];
+  const places = item.catalogue.guard.placesOf(item.declaration, desired, live?.change.normalized ?? null);
   const existing = places.flatMap((place) => {
     const creator = created.get(place);
     if (creator === undefined) return place;

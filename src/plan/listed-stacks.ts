@@ -203,7 +203,7 @@ export function handOverHint(ownership: Ownership, urn: string, why: Phrase | un
   }
   // Without the target, that stack would also take every grant and API that the two stacks share.
   const takeOver = infra('plan', '--stack', stack, '--take-over', claim.stack, '--target', address);
-  const unmark = ownership.catalogues.get(claim.provider)?.unmarkingOf?.(claim) ?? null;
+  const unmark = ownership.catalogues.get(claim.provider)?.labels?.unmarkingOf(claim) ?? null;
   const way = unmark === null ? 'apply this plan' : advice`run ${unmark} and then apply this plan`;
   return advice`To delete it, first remove the step ${address} from stack ${stack}. To move it there, ${way}: ${takeOver}`;
 }

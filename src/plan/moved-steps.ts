@@ -72,7 +72,7 @@ async function hasLeftItsStack(context: Planning, claim: Owned): Promise<boolean
  */
 export async function remarking(context: Planning, run: StepRun): Promise<PreparedStep | null> {
   const { item, observation: seen, ownership } = run;
-  if (run.kind !== 'ensure' || run.change !== 'blocked' || item.catalogue.marks === undefined) return null;
+  if (run.kind !== 'ensure' || run.change !== 'blocked' || item.catalogue.labels === null) return null;
   if (seen?.kind !== 'unreadable' || !mayMoveTo(run)) return null;
   const claim =
     ownership.entryOf(seen.takenBy ?? '') ?? ownership.withId(textAt(item.declaration.options, 'resource_id'))[0];

@@ -45,7 +45,7 @@ async function checkNames(planning: Planning, planned: PlanRun) {
         lacksHolder,
       };
     });
-    return catalogue.checkNames?.(named) ?? [];
+    return catalogue.checkNames(named);
   });
   const findings = (await Promise.all(checks)).flat();
   const undeclared = findings.flatMap((one) => one.undeclared);
@@ -69,7 +69,9 @@ function writeOf(run: StepRun | undefined): NamingStep['write'] {
 /** Returns a function that gives an undeclared reference its warning, if it deserves one. A failed read is `unknown`. */
 function judgeOf({ ownership, prepared }: Planning, { steps, sessionOf }: PlanRun, writing: readonly StepRun[]) {
   const creates = writing.filter(({ change }) => change === 'create');
-  const created = new Set(creates.map(({ item, desired }) => item.catalogue.createdPlace?.(item.declaration, desired)));
+  const created = new Set(
+    creates.map(({ item, desired }) => item.catalogue.guard.createdPlace(item.declaration, desired)),
+  );
   const guardOf = ({ item }: StepRun) => JSON.stringify(item.step.guard);
   const placesUnder = once(
     (guard) =>

@@ -32,7 +32,7 @@ export class PlanAhead {
   readonly #byName = new Map<string | null, Step[]>();
   #unindexed: readonly Step[] = [];
   #logged: Ownership | undefined;
-  /** The forecast's steps of generic kinds. As peers they only decide whether a resource is read from a list. */
+  /** The forecast's steps that can be read from a list. As peers they only decide whether a resource is read so. */
   #forecast: readonly Declaration[] = [];
 
   constructor(ports: EnginePorts) {
@@ -113,7 +113,7 @@ export class PlanAhead {
       planned: () => undefined,
       isReached: () => false,
     };
-    this.#forecast = context.peers.filter(({ action }) => action.generic !== undefined);
+    this.#forecast = context.peers.filter(({ action }) => action.traits?.isReadFromList);
     await readAhead(ahead, context, items);
   }
 
@@ -159,6 +159,6 @@ export class PlanAhead {
 
   readonly #ownBearingOf = once((step: Step): Bearing => {
     if (step.skip !== null) return { knownAs: [], looksFor: [] };
-    return this.#ports.catalogues.get(step.provider)?.bearingOf?.(step) ?? ANY_BEARING;
+    return this.#ports.catalogues.get(step.provider)?.bearingOf(step) ?? ANY_BEARING;
   });
 }

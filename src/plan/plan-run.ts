@@ -108,8 +108,7 @@ export function batchOf({ item: { declaration, step } }: StepRun): string {
  * the addresses of its steps.
  */
 function batchesOf(runs: readonly StepRun[]): readonly PlannedBatch[] {
-  const limitOf = ({ item, write }: StepRun) =>
-    item.catalogue.batchLimit?.(item.declaration, write) ?? Number.POSITIVE_INFINITY;
+  const limitOf = ({ item, write }: StepRun) => item.catalogue.batchLimit(item.declaration, write);
   const batches: PlannedBatch[] = [];
   for (const group of groupBy(runs.filter(hasPendingWrite), (run) => `${limitOf(run)} ${batchOf(run)}`).values()) {
     const [first] = group;

@@ -40,7 +40,9 @@ export function showStep(run: PlannedStep): PlanStep {
     present: run.present,
     record: run.record,
     depends_on: item.dependsOn,
-    input: item.spec.generic ? displayObject(step.input) : (redact(displayObject(step.input)) as JsonObject),
+    input: item.spec.traits?.findsSecretsByPlace
+      ? displayObject(step.input)
+      : (redact(displayObject(step.input)) as JsonObject),
     desired: run.kind === 'read' ? null : displayObject(desired),
     actual: live?.actual ?? null,
     recorded,
@@ -82,7 +84,7 @@ export function dangerContextOf(run: PlannedStep): DangerContext {
   const { catalogue, spec } = run.item;
   const traits = kind === 'delete' || change === 'replace' ? catalogue.traitsOf(spec.resourceType) : null;
   const holdsData =
-    traits?.holdsData && !catalogue.dataStateOf?.(spec.resourceType, objectOf(live?.resource)).storesNothing;
+    traits?.holdsData && !catalogue.deletion.dataStateOf(spec.resourceType, objectOf(live?.resource)).storesNothing;
   return {
     catalogue,
     change: live?.change ?? null,

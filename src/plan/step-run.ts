@@ -482,9 +482,9 @@ export class StepRun {
     if (isKnown(this.desired)) return this.desired;
     const { step, catalogue, declaration } = this.item;
     const resolved = resolveInput(step, this.desired, results) as ValueObject;
-    const problems = catalogue.validateResolved(declaration, resolved);
+    const problems = catalogue.lateValues.validate(declaration, resolved);
     if (problems.length > 0) throw new DiagnosticError(problems.map((problem) => inputDiagnostic(step, problem)));
-    return catalogue.complete?.(declaration, resolved) ?? resolved;
+    return catalogue.lateValues.complete(declaration, resolved);
   }
 
   /** A copy of the step with other desired values. Its notes go to this step. */

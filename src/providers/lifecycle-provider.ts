@@ -156,7 +156,7 @@ export interface ReadSession {
   /** Says what a write would meet. It shares the reads of an `observe` that got the same `target`. */
   assess(write: Write, target: Target): Promise<Assessment | Unreadable>;
   /** The advice to give in place of `--replace`, if the kind or the `live` resource rules that out. It reads nothing. */
-  insteadOfReplacement?(
+  insteadOfReplacement(
     declaration: Declaration,
     desired: ValueObject,
     live: PresentObservation,
@@ -164,17 +164,17 @@ export interface ReadSession {
   read(declaration: Declaration, desired: ValueObject): Promise<ReadResult>;
   /** True only if the cloud says that the resource does not exist, and `unknown` if the one read fails. */
   isMissing?(reference: UndeclaredReference): Promise<boolean | 'unknown'>;
-  /** The policy that an authoritative step covers. Only for clouds whose grants take that input. */
-  surveyPolicy?(target: Target, query: PolicyQuery): Promise<PolicySurvey>;
-  /** Judges the policies as they would be after all of a plan's writes. Only for clouds that can lock one out. */
-  reviewAccess?(query: AccessQuery): Promise<readonly AccessFinding[]>;
+  /** The policy that an authoritative step covers. Absent in a cloud whose grants don't take that input. */
+  surveyPolicy(target: Target, query: PolicyQuery): Promise<PolicySurvey>;
+  /** Judges the policies as they would be after all of a plan's writes. Its findings are lockouts. */
+  reviewAccess(query: AccessQuery): Promise<readonly AccessFinding[]>;
   /**
    * The live checks of the playbook's `guard`: the organisation's name, the billing account's parent, and the ancestry
    * of the given parents. A failed read gives a warning, which blocks a write but no plan.
    */
   checkGuard(guard: GuardSpec, parents: readonly string[]): Promise<readonly Diagnostic[]>;
-  /** The cloud ids of a guard's place and of all that it lies in, as far as they can be read. For clouds with moves. */
-  ancestryOf?(place: string, guard: GuardSpec): Promise<readonly string[]>;
+  /** The cloud ids of a guard's place and of all that it lies in, as far as they can be read. Only a move needs them. */
+  ancestryOf(place: string, guard: GuardSpec): Promise<readonly string[]>;
 }
 
 /** A provider that can only read. Drift, inventory, import and adopt get this one. */
@@ -362,12 +362,12 @@ export interface LifecycleProvider extends CloudProvider {
   /** A session for one step, whose reads wait out the refusals that recent changes explain. */
   openPatientSession?(step: WaitingStep, hooks: WriteHooks): ReadSession;
   /** Why a write's secrets can't be read, or null. A replacement asks before it deletes. */
-  checkSecrets?(operation: WriteOperation, hooks: WriteHooks): Promise<Diagnostic | null>;
+  checkSecrets(operation: WriteOperation, hooks: WriteHooks): Promise<Diagnostic | null>;
   /**
    * Whether the run's own identity is this member of a grant, or belongs to it. `unlikely` is for a person, if nothing
    * shows whose credential the run has.
    */
-  isCaller?(member: string): 'maybe' | 'unlikely' | 'no';
+  isCaller(member: string): 'maybe' | 'unlikely' | 'no';
   /** Only for clouds that can say whether they would take a write. */
   readonly preflight?: CheckWrites;
   /** Only for clouds whose APIs have to be enabled. */

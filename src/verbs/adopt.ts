@@ -55,7 +55,7 @@ export interface AcceptedLine {
 export function acceptedLines(playbook: Playbook, adopted: readonly PlanStep[], catalogues: Catalogues) {
   const steps = new Map(playbook.steps.map((step) => [step.address, step]));
   return adopted.flatMap(({ address, provider, diff, source }) => {
-    const marks = Object.keys(catalogues.get(provider)?.marks ?? {});
+    const marks = Object.keys(catalogues.get(provider)?.labels?.marks ?? {});
     const declared = Object.entries(diff).filter(([field]) => !marks.includes(field));
     return declared.map(([field, { desired, actual }]): AcceptedLine => {
       const step = steps.get(address);

@@ -262,12 +262,12 @@ function addNewlyKeyed(declared: Declarations, ownership: Ownership, stack: stri
   const names = new Set(
     declared.resources.flatMap(({ item: { spec, declaration, catalogue }, urn, owned }) => {
       if (owned !== null || urn === null || declaration.options['positional_ids'] === undefined) return [];
-      return catalogue.uniqueName?.({ ...spec, urn, lastDesired: displayObject(declaration.desired) }) ?? [];
+      return catalogue.deletion.uniqueName({ ...spec, urn, lastDesired: displayObject(declaration.desired) }) ?? [];
     }),
   );
   if (names.size === 0) return;
   for (const owned of detectOrphansScoped(ownership, stack, declared)) {
-    const name = ownership.catalogues.get(owned.provider)?.uniqueName?.(owned);
+    const name = ownership.catalogues.get(owned.provider)?.deletion.uniqueName(owned);
     if (names.has(name ?? '') && /\[\d+\]/.test(owned.step ?? '')) declared.urns.add(owned.urn);
   }
 }

@@ -241,7 +241,7 @@ function howToCheck(recovering: Recovering, { intent, operationName, namedOperat
   const declaration = catalogue?.declarationOf(fact.resource_type, urn, fact.desired);
   const resourceId = fact.resource_id ?? null;
   const operation = namedOperation ?? operationName;
-  const lookup = declaration && catalogue?.lookupOf?.(declaration, { change, nonce, resourceId, operation });
+  const lookup = declaration && catalogue?.lookupOf(declaration, { change, nonce, resourceId, operation });
   if (!lookup && operationName)
     return `Its operation ${operationName} may still run: apply the same digest again later.`;
   const command = abandonCommand(recovering, urn);

@@ -106,7 +106,8 @@ function aliasesIn(all: readonly Held[], { catalogues, model, live }: AccessRequ
   const searched = (live ?? []).flatMap((found) => found.searched ?? []);
   const liveMembers = new Map(searched.flatMap(({ members = [] }) => [...members]));
   const storedMember = ({ provider, resourceType, urn, lastDesired, resourceId }: Owned) =>
-    liveMembers.get(urn) ?? catalogues.get(provider)?.storedMemberOf?.(resourceType, objectOf(lastDesired), resourceId);
+    liveMembers.get(urn) ??
+    catalogues.get(provider)?.aliases?.storedMemberOf(resourceType, objectOf(lastDesired), resourceId);
   return all.flatMap(({ holder, urn }): readonly Alias[] => {
     const owned = model.owned.get(urn ?? '');
     const [named, stored] = [holder.toLowerCase(), owned && storedMember(owned)?.toLowerCase()];

@@ -27,6 +27,10 @@ it('writes the marks anywhere, but tests for them only in hidden.ts', () => {
   expect(testing.map(({ path }) => path)).toEqual(['src/core/values/hidden.ts']);
 });
 
+it("leaves the mark `generic` to Google's own code: the engine asks an action's traits", () => {
+  expect(filesWith(/\.generic\b/).filter((path) => !path.includes('/google'))).toEqual([]);
+});
+
 // These lists may only shrink.
 it('reads a mark from text only in the stored forms: a validated name, a report, a row of the log and a recording', () => {
   expect(filesWith(/\bafterUnknownParts\(/)).toEqual([

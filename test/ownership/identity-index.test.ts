@@ -67,7 +67,10 @@ it('a new fact indexes only its own resource', () => {
     indexed.push(urn);
     return urn;
   };
-  let ownership = empty({ ...googleCatalogue, canonicalUrn });
+  let ownership = empty({
+    ...googleCatalogue,
+    aliases: googleCatalogue.aliases && { ...googleCatalogue.aliases, canonicalUrn },
+  });
   for (let at = 0; at < 100; at += 1)
     ownership = ownership.advance(factOf(`acme-${at}`, { resource_id: `projects/${at}` }));
   expect(indexed).toHaveLength(100);

@@ -6,7 +6,11 @@ import { googleCatalogue } from '../../src/providers/google/catalogue.ts';
 import { fact } from '../core/support/facts.ts';
 
 /** Here `1` is another spelling of `one`. */
-const catalogue = { ...googleCatalogue, canonicalUrn: (urn: string) => urn.replace(/:1(?=\/|$)/, ':one') };
+const canonicalUrn = (urn: string) => urn.replace(/:1(?=\/|$)/, ':one');
+const catalogue = {
+  ...googleCatalogue,
+  aliases: googleCatalogue.aliases && { ...googleCatalogue.aliases, canonicalUrn },
+};
 const ownershipOf = (facts: Parameters<typeof foldFacts>[0]) =>
   new Ownership(new Map([['google', catalogue]]), foldFacts(facts));
 const gone = { verb: 'delete', outcome: 'deleted' } as const;

@@ -18,8 +18,8 @@ import {
 it('builds the graph only for a plan that removes something, and then once', async () => {
   const cloud = await openProject();
   await applySteps(cloud, [topic('old'), topic('stays')]);
-  const indexed = vi.spyOn(googleCatalogue, 'usesAmong');
-  const named = vi.spyOn(googleCatalogue, 'namesOf');
+  const indexed = vi.spyOn(googleCatalogue.uses, 'usesAmong');
+  const named = vi.spyOn(googleCatalogue.uses, 'namesOf');
   onTestFinished(() => void vi.restoreAllMocks());
   declareAfresh(cloud, [topic('old'), topic('stays'), topic('new')]);
   await cloud.applied('--prune');

@@ -52,6 +52,7 @@ function catalogue(provider: string, actions: readonly ActionSpec[]): ActionCata
       return actions.find((known) => known.name === name || known.name === full) ?? null;
     },
     actionNames: () => actions.map((known) => known.name),
+    shortForm: null,
     expandInput: (_spec, input) => SERVICE_LISTS.split(input),
   };
 }

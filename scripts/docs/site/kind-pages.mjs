@@ -47,7 +47,7 @@ export function kindPages(code, manual) {
           steps.length === 0 ? written.get(kind) : stringify(steps, { lineWidth: 0, aliasDuplicateObjects: false }),
         fields: fieldsAt(kind),
         inputsBelow: (field) => inputsBelow(field, (path) => fieldsAt(kind, path)),
-        result: catalogue.resultOf(ensure),
+        result: catalogue.results.shapeOf(ensure),
         types: types.get(ensure.name) ?? [],
       });
       return { kind, text };

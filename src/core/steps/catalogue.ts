@@ -31,8 +31,11 @@ import type { Succession } from './succession.ts';
 
 /**
  * The half of a provider that works offline and has no side effects. Each layer of the engine takes only its own part.
+ *
+ * No member is optional, because a forgotten fact would read as "nothing is in the way". A provider that has none of a
+ * sort says so, with null or an empty result.
  */
-export interface ProviderCatalogue extends ActionCatalogue, OwnershipCatalogue, PlanCatalogue, ApplyCatalogue {}
+export interface ProviderCatalogue extends ActionCatalogue, OwnershipCatalogue, PlanCatalogue {}
 
 /**
  * Whether a resource keeps running with a secret's older version, because it reads the latest only when it starts.
@@ -66,8 +69,8 @@ export type NeedSort =
   /** Its billing, its further APIs and its way to the network. */
   | 'upkeep';
 
-/** For each sort, a function that lists the URNs which a resource needs in that way. */
-export type Needs = Partial<Record<NeedSort, (user: Placed & LiveState) => readonly string[]>>;
+/** For each sort, a function that lists the URNs which a resource needs in that way. Null if the cloud has none. */
+export type Needs = Readonly<Record<NeedSort, ((user: Placed & LiveState) => readonly string[]) | null>>;
 
 /**
  * Why a resource with the values `desired` can't be written after another step has applied the values `other`, or null
@@ -123,8 +126,8 @@ export interface ActionCatalogue {
    * Splits an input that lists several services or grants into one input for each. Null if there is nothing to split.
    */
   expandInput(action: ActionSpec, input: ValueObject): Expansion | null;
-  /** The keys of place with which the provider completes this step's input. Default: none. */
-  placeKeysUsedBy?(action: ActionSpec, step: WrittenInput): UsedKeys;
+  /** Null if steps have no short form. */
+  readonly shortForm: ShortForm | null;
 }
 
 /**
@@ -132,24 +135,8 @@ export interface ActionCatalogue {
  * protection from the resource's fact alone.
  */
 export interface OwnershipCatalogue extends Pick<DangerCatalogue, 'grantsIn'> {
-  /** The maps in which the provider puts its ownership marks, such as Yandex's `labels`, each with a test for its keys. */
-  readonly marks?: Readonly<Record<string, (key: string) => boolean>>;
   /** The URN of the step's resource. Null for a read step, and while the URN depends on an unknown value. */
   urnOf(declaration: Declaration, desired: ValueObject): string | null;
-  /** For a grant with this cloud id: the member as the cloud stores it, which an alias is not. Null for anything else. */
-  storedMemberOf?(resourceType: string, desired: ValueObject, id: string | null): string | null;
-  /**
-   * The canonical form of a URN, such as with the project's id in place of its number. `urnsOf` gives the URNs that the
-   * log has for a cloud id.
-   */
-  canonicalUrn?(urn: string, urnsOf: (id: string) => readonly string[]): string;
-  /**
-   * Returns a test for whether an earlier release would have given this URN to an owned resource. `withId` finds that
-   * resource's containers in the log. Null if releases had no other URNs of this form.
-   */
-  aliasTestOf?(urn: string, withId: (id: string) => readonly Placed[]): ((owned: Placed) => boolean) | null;
-  /** Finds the part of a URN that has two forms, such as a project's id or number. Null if there is no such part. */
-  namedWithin?(urn: string): NamedWithin | null;
   /** Translates a fact that another tool wrote: returns its URN and desired values in `infra`'s form. */
   fromForeign(resourceType: string, urn: string, desired: Json): MappedForeign;
   /**
@@ -157,103 +144,24 @@ export interface OwnershipCatalogue extends Pick<DangerCatalogue, 'grantsIn'> {
    * first. Null for an unknown resource type.
    */
   declarationOf(resourceType: string, urn: string, desired: Json): Declaration | null;
-  /** The declaration that a step would have for a live grant, so that policies can judge it. */
-  declarationOfGrant?(grant: UncoveredGrant): Declaration | null;
-  /** The connection settings that the resource's URN implies, such as its Yandex folder. They override the caller's. */
-  settingsOf?(declaration: Declaration): JsonObject;
   /** The action and input of a step that would delete this owned resource. Null for an unknown resource type. */
   removalOf(resourceType: string, urn: string, desired: Json): RemovalStep | null;
-  /** Whether the cloud has no way to delete the step's resource. Default: false. */
-  lacksDelete?(declaration: Declaration): boolean;
-  /**
-   * Whether `part` comes and goes with `container`, as the NS record of a zone's apex does. The cloud then refuses to
-   * create or delete it alone. Default: false.
-   */
-  isBuiltInPart?(part: Placed, container: Placed): boolean;
-  /** Judges whose resources these owned ones are. Default: all are people's. */
-  originsAmong?(all: readonly Identified[]): Promise<ClaimedOrigins>;
   /** The URNs or cloud ids of a resource's containers and dependencies, as far as its fact shows them. */
   containersOf(resourceType: string, urn: string, desired: Json): readonly string[];
-  /**
-   * Returns a test for whether `inner` might be inside `outer` although `containersOf` does not list `outer`, as a
-   * project might be in a folder further up. Null, the default, if that is true of no resource.
-   */
-  mayBeInside?(inner: Placed): ((outer: Identified) => boolean) | null;
-  /**
-   * Returns a function that lists the URNs of the `candidates` that a given resource uses: its enabled API, and the
-   * resources that its fields name.
-   */
-  usesAmong?(candidates: readonly Identified[]): (user: Placed) => readonly string[];
-  /** Indexes the `candidates` for deletion that a resource may need. `all` has the provider's other resources too. */
-  needsAmong?(candidates: readonly (Identified & LiveState)[], all: readonly Identified[], isDestroy: boolean): Needs;
-  /**
-   * The texts that mean this resource wherever they stand: its full names, unique id, email, URL and reserved address.
-   * `idOf` gives the cloud id that the log has for a URN.
-   */
-  namesOf?(resource: Identified & LiveState, idOf: (urn: string) => string | null): readonly string[];
-  /** Whether only a read shows some of the names of such a resource. */
-  hasLiveNames?(resourceType: string): boolean;
-  /** The settable fields of a live resource, `before` or `after` its step's update. They may hold secrets. */
-  liveValues?(seen: PresentObservation, side: 'before' | 'after'): JsonObject;
-  /**
-   * The cloud id of the resource whose delete takes this one along, as a secret takes its entries. Only a provider whose
-   * `containersOf` also lists mere dependencies has it.
-   */
-  parentOf?(resource: Placed): string | undefined;
-  /** The resources on which a grant gives access. */
-  scopeOf?(grant: Placed): GrantScope;
-  /** Whether the cloud is still rolling out a change, although the `live` fields already show the new values. */
-  isRollingOut?(live: Json): boolean;
-  /**
-   * If the cloud requires the resource's name to be unique in some scope: that scope and name, as one key. Else null.
-   */
-  uniqueName?(resource: Placed): string | null;
-  /** If the resource carries its stack's name in the cloud: the command that removes it, so that another may take over. */
-  unmarkingOf?(resource: Placed & { readonly resourceId: string | null }): Hint | null;
-  /** Whether the two URNs alone show that they name different resources, so that no read is needed to tell. */
-  areApart?(urn: string, other: string): boolean;
-  /**
-   * Only for a provider whose URNs come from the steps' addresses: the values that tell one resource from another, such
-   * as its name, as one key.
-   */
-  identityOf?(resourceType: string, desired: JsonObject): string;
   traitsOf(resourceType: string): ResourceTraits;
-  /** The protection that follows from a resource's `fields`, which may be its desired values or the cloud's JSON. */
-  dataStateOf?(resourceType: string, fields: JsonObject): DataState;
+  readonly uses: UseFacts;
+  readonly deletion: DeletionFacts;
+  readonly access: AccessFacts;
+  /** Null if a resource has only one URN. */
+  readonly aliases: UrnAliases | null;
+  /** Null if a URN comes from the resource's name in the cloud. */
+  readonly labels: LabelOwnership | null;
 }
 
-/** The part of a provider's catalogue that the planner uses: it checks inputs, and lists the requests of a change. */
+/** The part of a provider's catalogue that `plan` and `apply` use: it checks inputs, and lists a change's requests. */
 export interface PlanCatalogue extends DangerCatalogue {
-  /** Only for the kind of a secret's version. */
-  missesVersion?(resourceType: string): MissesVersion | undefined;
-  /**
-   * The step's desired values with the cloud's deletion protection turned off. Null if the step does not turn it on.
-   */
-  withGuardOff?(declaration: Declaration): ValueObject | null;
-  /** Whether a create with these fields copies data, as from a snapshot, a backup or a primary. */
-  namesSource?(fields: JsonObject): boolean;
-  /**
-   * The rules for when one resource of this type takes the place of another. Undefined if two such resources can exist
-   * together under different names, and each works as soon as it exists.
-   */
-  successionOf?(resourceType: string): Succession | undefined;
-  /**
-   * Returns the check for whether another step's values stop the container of a resource of this type, as a step can
-   * stop the Cloud SQL instance of a database user. Undefined if the type has no container that can be stopped.
-   */
-  stoppedBy?(resourceType: string): StoppedBy | undefined;
-  /** A live value of the field at `path`, with its references as short as the step would write them. */
-  spelledFor?(step: Step, path: string, value: Json): Spelled | undefined;
-  /** Checks the references, places and values in the writes among all of a run's steps. */
-  checkNames?(steps: readonly NamingStep[]): NameFindings | Promise<NameFindings>;
-  /** The fields that a step may declare instead of `field`, such as the other members of a "one of" group. */
-  alternativesTo?(resourceType: string, field: string): readonly string[];
   /** How the provider reaches its cloud, `rest` or `yc`. Plans and results print it under the JSON key `backend`. */
   readonly backend: string;
-  /** The keys of a resource's JSON that no update changes, so the plan knows their values. Default: `name` and `id`. */
-  readonly identifiers?: readonly string[];
-  /** The shape of `steps.<step>.resource` for this action, against which references are checked. Default: any shape. */
-  resultOf?(action: ActionSpec): ResultShape;
   /**
    * Turns this provider's unskipped steps into declarations: checks their inputs, and derives their URNs and their
    * dependencies on each other. `strictness` says whether a badly formed value is an error or a warning. `stackOf`
@@ -265,59 +173,198 @@ export interface PlanCatalogue extends DangerCatalogue {
     stackOf: (step: Step) => string | null,
     isDry?: (step: Step) => boolean,
   ): LinkResult;
-  /** Lets a caller link a step without those that can't bear on it. Without this, or with null, any step can. */
-  bearingOf?(step: Step): Bearing | null;
+  /** Lets a caller link a step without those that can't bear on it. Null if any step can. */
+  bearingOf(step: Step): Bearing | null;
+  /** Checks the references, places and values in the writes among all of a run's steps. */
+  checkNames(steps: readonly NamingStep[]): NameFindings | Promise<NameFindings>;
+  /** How many steps with the same batch key may share one request. */
+  batchLimit(declaration: Declaration, change: WriteChange): number;
+  /** The write requests that the change would send, with the main request last. `step` supplies the endpoint. */
+  requests(context: ChangeContext, step: Step): readonly PlannedRequest[];
+  /** The requests that a read step would send, in order. */
+  readRequests(declaration: Declaration, desired: ValueObject, step: Step): readonly PlannedRequest[];
+  /** Tells the user how to check by hand whether an interrupted request took effect. */
+  lookupOf(declaration: Declaration, interrupted: Interrupted): Hint | null;
+  readonly guard: GuardFacts;
+  readonly results: ResultFacts;
+  readonly lateValues: LateValues;
+  readonly updates: UpdateFacts;
+}
+
+/** Who uses a resource. A use that is missing here lets a prune delete a resource that is in use. */
+export interface UseFacts {
   /**
-   * Whether `field`, which is part of the resource's identity, may have this `value` that is unknown until the apply.
-   * Undefined leaves it to the default rule: a plain reference may wait, and a computed expression may not.
+   * Returns a function that lists the URNs of the `candidates` that a given resource uses: its enabled API, and the
+   * resources that its fields name.
    */
-  mayWait?(declaration: Declaration, field: string, value: Value): boolean | undefined;
+  usesAmong(candidates: readonly Identified[]): (user: Placed) => readonly string[];
+  /** Indexes the `candidates` for deletion that a resource may need. `all` has the provider's other resources too. */
+  needsAmong(candidates: readonly (Identified & LiveState)[], all: readonly Identified[], isDestroy: boolean): Needs;
   /**
-   * The reach of a planned update into a read step's result: it updates the `same` resource that the step reads, may
-   * change `some` other part of the result, or changes `none`. Default: `some`.
+   * The texts that mean this resource wherever they stand: its full names, unique id, email, URL and reserved address.
+   * `idOf` gives the cloud id that the log has for a URN.
    */
-  overlapOf?(read: Pick<PlannedUpdate, 'declaration' | 'desired'>, update: PlannedUpdate): Overlap;
-  /** Checks the values that were still unknown during `link`, now that other steps' results have filled them in. */
-  validateResolved(declaration: Declaration, desired: ValueObject): readonly InputProblem[];
+  namesOf(resource: Identified & LiveState, idOf: (urn: string) => string | null): readonly string[];
+  /** Whether only a read shows some of the names of such a resource. */
+  hasLiveNames(resourceType: string): boolean;
+  /** The settable fields of a live resource, `before` or `after` its step's update. They may hold secrets. */
+  liveValues(seen: PresentObservation, side: 'before' | 'after'): JsonObject;
+  /** Whether the cloud is still rolling out a change, although the `live` fields already show the new values. */
+  isRollingOut(live: Json): boolean;
+}
+
+/** The reach of a delete or a replacement, and the protections against it. The type's traits have the rest. */
+export interface DeletionFacts {
+  /** The protection that follows from a resource's `fields`, which may be its desired values or the cloud's JSON. */
+  dataStateOf(resourceType: string, fields: JsonObject): DataState;
   /**
-   * Normalises the values that `validateResolved` accepted, and adds the fields that are derived from them. A provider
-   * leaves it out if it has nothing to do there.
+   * The cloud id of the resource whose delete takes this one along, as a secret takes its entries. Null for a provider
+   * whose `containersOf` lists no mere dependencies: the trait `endsWithContainer` then decides.
    */
-  complete?(declaration: Declaration, desired: ValueObject): ValueObject;
+  readonly parentOf: ((resource: Placed) => string | undefined) | null;
   /**
-   * The reverse of `complete`: returns `desired` as it was while the unknown values in `input` were not yet filled in.
+   * Returns a test for whether `inner` might be inside `outer` although `containersOf` does not list `outer`, as a
+   * project might be in a folder further up. Null if that is true of no resource.
    */
-  defer?(declaration: Declaration, desired: ValueObject, input: ValueObject): ValueObject;
+  mayBeInside(inner: Placed): ((outer: Identified) => boolean) | null;
+  /**
+   * Whether `part` comes and goes with `container`, as the NS record of a zone's apex does. The cloud then refuses to
+   * create or delete it alone.
+   */
+  isBuiltInPart(part: Placed, container: Placed): boolean;
+  /** Whether the cloud has no way to delete the step's resource. */
+  lacksDelete(declaration: Declaration): boolean;
+  /** Judges whose resources these owned ones are. Null if all are people's. */
+  originsAmong(all: readonly Identified[]): Promise<ClaimedOrigins | null>;
+  /**
+   * The step's desired values with the cloud's deletion protection turned off. Null if the step does not turn it on.
+   */
+  withGuardOff(declaration: Declaration): ValueObject | null;
+  /** Whether a create with these fields copies data, as from a snapshot, a backup or a primary. */
+  namesSource(fields: JsonObject): boolean;
+  /**
+   * The rules for when one resource of this type takes the place of another. Undefined if two such resources can exist
+   * together under different names, and each works as soon as it exists.
+   */
+  successionOf(resourceType: string): Succession | undefined;
+  /**
+   * If the cloud requires the resource's name to be unique in some scope: that scope and name, as one key. Else null.
+   */
+  uniqueName(resource: Placed): string | null;
+}
+
+/** Grants, and the writes that change who has access. */
+export interface AccessFacts {
+  /** The resources on which a grant gives access. */
+  scopeOf(grant: Placed): GrantScope;
+  /** The declaration that a step would have for a live grant, so that policies can judge it. */
+  declarationOfGrant(grant: UncoveredGrant): Declaration | null;
+  /** Whether a write of this type can change who may set an IAM policy. A session's `reviewAccess` judges those. */
+  affectsAccess(resourceType: string): boolean;
+}
+
+/** For a cloud in which one resource has several URNs. */
+export interface UrnAliases {
+  /**
+   * The canonical form of a URN, such as with the project's id in place of its number. `urnsOf` gives the URNs that the
+   * log has for a cloud id.
+   */
+  canonicalUrn(urn: string, urnsOf: (id: string) => readonly string[]): string;
+  /**
+   * Returns a test for whether an earlier release would have given this URN to an owned resource. `withId` finds that
+   * resource's containers in the log. Null if releases had no other URNs of this form.
+   */
+  aliasTestOf(urn: string, withId: (id: string) => readonly Placed[]): ((owned: Placed) => boolean) | null;
+  /** Finds the part of a URN that has two forms, such as a project's id or number. Null if there is no such part. */
+  namedWithin(urn: string): NamedWithin | null;
+  /** For a grant with this cloud id: the member as the cloud stores it, which an alias is not. Null for anything else. */
+  storedMemberOf(resourceType: string, desired: ValueObject, id: string | null): string | null;
+}
+
+/** For a cloud in which a URN comes from the step's address, and a resource carries its owner in labels. */
+export interface LabelOwnership {
+  /** The maps in which the provider puts its ownership marks, such as Yandex's `labels`, each with a test for its keys. */
+  readonly marks: Readonly<Record<string, (key: string) => boolean>>;
+  /** The values that tell one resource from another, such as its name, as one key. */
+  identityOf(resourceType: string, desired: JsonObject): string;
+  /** Whether the two URNs alone show that they name different resources, so that no read is needed to tell. */
+  areApart(urn: string, other: string): boolean;
+  /** The connection settings that the resource's URN implies, such as its Yandex folder. They override the caller's. */
+  settingsOf(declaration: Declaration): JsonObject;
+  /** The command that removes its stack's name from the resource, so that another stack may take over. */
+  unmarkingOf(resource: Placed & { readonly resourceId: string | null }): Hint | null;
+}
+
+/** For a cloud whose steps may leave out their place, and shorten the names of other resources. */
+export interface ShortForm {
+  /** The keys of place with which the provider completes this step's input. */
+  placeKeysUsedBy(action: ActionSpec, step: WrittenInput): UsedKeys;
+  /** A live value of the field at `path`, with its references as short as the step would write them. */
+  spelledFor(step: Step, path: string, value: Json): Spelled | undefined;
+}
+
+/** The places that a playbook's `guard` judges. */
+export interface GuardFacts {
   /**
    * The ways in which the step's values break its `guard`, as far as they show without a read of the cloud: the step
    * names another organisation, billing account or Yandex folder than the guard pins. Empty if there is none. Apart from
    * the step's identity it looks at no nested value, so a plan need not wait for those before it reads ahead.
    */
-  checkGuard(guard: GuardSpec, declaration: Declaration, desired: ValueObject): readonly InputProblem[];
-  /** Whether a write of this type can change who may set an IAM policy. A session's `reviewAccess` judges those. */
-  affectsAccess?(resourceType: string): boolean;
-  /** How many steps with the same batch key may share one request. Default: no limit. */
-  batchLimit?(declaration: Declaration, change: WriteChange): number;
-  /** The write requests that the change would send, with the main request last. `step` supplies the endpoint. */
-  requests(context: ChangeContext, step: Step): readonly PlannedRequest[];
-  /** The requests that a read step would send, in order. */
-  readRequests(declaration: Declaration, desired: ValueObject, step: Step): readonly PlannedRequest[];
-}
-
-/** The part of a provider's catalogue that `apply` and `recover` use for the checks and lookups around a write. */
-export interface ApplyCatalogue {
+  check(guard: GuardSpec, declaration: Declaration, desired: ValueObject): readonly InputProblem[];
   /**
    * The containers and accounts that a step acts on or refers to. Before a write, the cloud is asked whether each is
-   * inside the organisation that the step's `guard` pins. Default: none.
+   * inside the organisation that the step's `guard` pins.
    */
-  placesOf?(declaration: Declaration, desired: ValueObject, actual: Json): readonly string[];
+  placesOf(declaration: Declaration, desired: ValueObject, actual: Json): readonly string[];
   /**
    * The container among `placesOf` that the step itself creates, and that therefore can't be read in advance. Else
    * null.
    */
-  createdPlace?(declaration: Declaration, desired: ValueObject): string | null;
-  /** Tells the user how to check by hand whether an interrupted request took effect. */
-  lookupOf?(declaration: Declaration, interrupted: Interrupted): Hint | null;
+  createdPlace(declaration: Declaration, desired: ValueObject): string | null;
+}
+
+/** The results that other steps read as `steps.<step>.resource`. */
+export interface ResultFacts {
+  /** The keys of a resource's JSON that no update changes, so the plan knows their values. */
+  readonly identifiers: readonly string[];
+  /** The shape of `steps.<step>.resource` for this action, against which references are checked. */
+  shapeOf(action: ActionSpec): ResultShape;
+  /**
+   * The reach of a planned update into a read step's result: it updates the `same` resource that the step reads, may
+   * change `some` other part of the result, or changes `none`.
+   */
+  overlapOf(read: Pick<PlannedUpdate, 'declaration' | 'desired'>, update: PlannedUpdate): Overlap;
+}
+
+/** The values that are unknown during `link`, because other steps' results fill them in. */
+export interface LateValues {
+  /**
+   * Whether `field`, which is part of the resource's identity, may have this `value` that is unknown until the apply.
+   * Undefined leaves it to the default rule: a plain reference may wait, and a computed expression may not.
+   */
+  mayWait(declaration: Declaration, field: string, value: Value): boolean | undefined;
+  /** Checks the values once they are filled in. */
+  validate(declaration: Declaration, desired: ValueObject): readonly InputProblem[];
+  /** Normalises the values that `validate` accepted, and adds the fields that are derived from them. */
+  complete(declaration: Declaration, desired: ValueObject): ValueObject;
+  /**
+   * The reverse of `complete`: returns `desired` as it was while the unknown values in `input` were not yet filled in.
+   * Null if `complete` derives no field that a digest covers.
+   */
+  readonly defer: ((declaration: Declaration, desired: ValueObject, input: ValueObject) => ValueObject) | null;
+}
+
+/** How an update bears on the step's other fields, and on other steps. */
+export interface UpdateFacts {
+  /** The fields that a step may declare instead of `field`, such as the other members of a "one of" group. */
+  alternativesTo(resourceType: string, field: string): readonly string[];
+  /** Only for the kind of a secret's version. */
+  missesVersion(resourceType: string): MissesVersion | undefined;
+  /**
+   * Returns the check for whether another step's values stop the container of a resource of this type, as a step can
+   * stop the Cloud SQL instance of a database user. Undefined if the type has no container that can be stopped.
+   */
+  stoppedBy(resourceType: string): StoppedBy | undefined;
 }
 
 /** The container of a grant. */

@@ -41,30 +41,18 @@ export interface ActionSpec extends ResultSources {
   readonly inputKeys: readonly string[];
   /** The inputs that name local files, which are read before the plan. */
   readonly fileInputs?: readonly FileInput[] | undefined;
-  /** The `MODIFIER_KEYS`, such as `revision`, that this action accepts although it is not a generic action. */
+  /** The `MODIFIER_KEYS`, such as `revision`, that this action accepts. */
   readonly modifiers?: readonly string[] | undefined;
   /** The inputs that may list several values, which `expandInput` splits into one step each. */
   readonly listKeys?: readonly string[] | undefined;
-  /**
-   * Set for a generic action, whose input is the API's own fields. The provider then checks the input's keys, and the
-   * step accepts all `MODIFIER_KEYS`.
-   */
-  readonly generic?: {
-    isWriteOnly(path: Keys): boolean;
-    isSecret?(path: Keys): boolean;
-    refusesLiteral?(path: Keys): boolean;
-    /** Whether no update can change the field. */
-    isFixed?(path: Keys): boolean;
-    /** The fields inside the one at `path`, which has no list positions. Null if it takes any key, as a map does. */
-    keysAt?(path: Keys): readonly string[] | null;
-    /** If the kind's `labels` are no labels of the user's: whether a key of them has a meaning for this input. */
-    labelTest?: ((input: ValueObject) => (key: string) => boolean) | undefined;
-  };
+  /** The action is built from the API's description. Only its provider asks that; the engine asks the `traits`. */
+  readonly generic?: true;
+  readonly traits?: ActionTraits;
+  /** Set if the input is the API's own fields. */
+  readonly fieldMarks?: FieldMarks;
   /** The inputs that `desired` has under another key, or not at all (null). */
   readonly desiredKeys?: Readonly<Record<string, string | null>>;
-  /**
-   * Which inputs and results are secret. An action that is not generic refuses a secret in any input not listed here.
-   */
+  /** The secret inputs and results. Unless it `findsSecretsByPlace`, an action refuses a secret in any other input. */
   readonly secrets?: {
     /** The inputs that are always secret. */
     readonly inputs?: readonly string[];
@@ -86,6 +74,37 @@ export interface ActionSpec extends ResultSources {
    * change would alter it: `{ address: ['address'], gatewayAddress: [] }`.
    */
   readonly stableResults?: Readonly<Record<string, readonly string[]>> | undefined;
+}
+
+/** The ways in which the engine treats an action's steps differently. An action without them has none of these. */
+export interface ActionTraits {
+  /** The provider checks the input's keys, and a step is still valid without a field that the provider refuses. */
+  readonly checksOwnKeys: boolean;
+  /** Any field takes a secret. The loader finds and hides each by its place, so no report hides a value by its key. */
+  readonly findsSecretsByPlace: boolean;
+  /** The step's fact records the memory of its change. */
+  readonly keepsFieldMemory: boolean;
+  /** Its fact's `depends_on` also has the grants that it names, and the inferred dependencies that can take hours. */
+  readonly recordsWiderOrder: boolean;
+  /** Only a read gives the resource's `name`: the log's cloud id does not stand in for it. */
+  readonly needsReadForName: boolean;
+  /** The resource is read from its parent's list if enough other steps share that list. */
+  readonly isReadFromList: boolean;
+  /** The delete of a part, such as a cluster's node pool, changes the resource's etag. */
+  readonly partsMoveEtag: boolean;
+}
+
+/** The API's own statements about the fields of an input. */
+export interface FieldMarks {
+  isWriteOnly(path: Keys): boolean;
+  isSecret?(path: Keys): boolean;
+  refusesLiteral?(path: Keys): boolean;
+  /** Whether no update can change the field. */
+  isFixed?(path: Keys): boolean;
+  /** The fields inside the one at `path`, which has no list positions. Null if it takes any key, as a map does. */
+  keysAt?(path: Keys): readonly string[] | null;
+  /** If the kind's `labels` are no labels of the user's: whether a key of them has a meaning for this input. */
+  labelTest?: ((input: ValueObject) => (key: string) => boolean) | undefined;
 }
 
 /** A problem in a step's input. `path` leads from `input` to the faulty value. */
@@ -380,33 +399,36 @@ export interface LinkResult {
  */
 export type FormatStrictness = 'error' | 'warning';
 
-/** The properties of a resource type by which the engine identifies, keeps and deletes its resources. */
+/**
+ * The properties of a resource type by which the engine identifies, keeps and deletes its resources. Those that bear on
+ * a delete are required.
+ */
 export interface ResourceTraits {
   /** Such a resource is protected from deletion unless its facts record `protect: false`. */
   readonly protectedByDefault: boolean;
   /**
    * The resource is a data store, such as a dataset. As long as it is kept from deletion, its contents are kept too.
    */
-  readonly holdsData?: boolean;
+  readonly holdsData: boolean;
   /** A plan shows the resource's deletion as the danger `data-loss`. Unlike `holdsData`, this gives no protection. */
-  readonly losesData?: boolean;
+  readonly losesData: boolean;
   /** A delete only schedules the destruction of its data. Until then, a read warns with `DESTRUCTION_SCHEDULED`. */
-  readonly isDestroyedLater?: boolean;
+  readonly isDestroyedLater: boolean;
   /** The cloud has its own deletion protection setting for such a resource. */
-  readonly canBeGuarded?: boolean;
+  readonly canBeGuarded: boolean;
   /** The cloud itself refuses to delete the resource while its container's deletion protection is on. */
-  readonly inheritsGuard?: boolean;
+  readonly inheritsGuard: boolean;
   /** No way of deleting waives the protection of the resource, for itself or its contents: an encryption key. */
-  readonly hasFirmProtection?: boolean;
+  readonly hasFirmProtection: boolean;
   /** The cloud refuses to delete the resource while it is in use, and no read can list its users. */
-  readonly hasUnlistedUsers?: boolean;
+  readonly hasUnlistedUsers: boolean;
   /** The cloud refuses to delete the resource while it is in use, and a plan reads the list of its users. */
-  readonly hasListedUsers?: boolean;
+  readonly hasListedUsers: boolean;
   /**
    * The cloud deletes the resource together with its container, even if it refuses to delete the resource alone because
    * it is in use. An example is a Cloud SQL database with open sessions.
    */
-  readonly yieldsToContainer?: boolean;
+  readonly yieldsToContainer: boolean;
   /** Deleting the resource also deletes its contents, as with a project. */
   readonly takesContents: boolean;
   /** The resources that need this resource count as its contents, and its protection covers them too. */
@@ -414,17 +436,17 @@ export interface ResourceTraits {
   /** The cloud deletes the resource when its container is deleted. */
   readonly endsWithContainer: boolean;
   /** Some resources of the type come and go with their container, as the catalogue's `isBuiltInPart` tells by name. */
-  readonly mayBeBuiltInPart?: boolean;
+  readonly mayBeBuiltInPart: boolean;
   /** The resource only points at another one, as a DNS record does. It runs nothing that an old value could break. */
-  readonly onlyPoints?: boolean;
+  readonly onlyPoints: boolean;
   /** An earlier revision of the resource may still have traffic, as with a Cloud Run service. */
-  readonly hasRevisions?: boolean;
+  readonly hasRevisions: boolean;
   /** The top-level fields whose former values stay in use until a roll-out has ended, such as a group's template. */
-  readonly rolledOutFields?: readonly string[];
+  readonly rolledOutFields: readonly string[] | null;
   /** The resource is a key: a credential that other steps use, and that must work until they have its successor. */
-  readonly isKey?: boolean;
+  readonly isKey: boolean;
   /** The resource is a grant: it gives a member access. */
-  readonly isGrant?: boolean;
+  readonly isGrant: boolean;
   /** The access that a resource with these fields gives. Without `accessList`, the resource is nothing but that. */
   readonly accessIn?: ((fields: JsonObject) => readonly Access[]) | undefined;
   /** The resource lists its own grants in `field`, as a dataset does in `access`. */
@@ -435,15 +457,15 @@ export interface ResourceTraits {
     isShared(fields: ValueObject): boolean;
   };
   /** The types of the groups that can list the resource. A delete takes it out, and a group's step adds it again. */
-  readonly memberOf?: readonly string[];
+  readonly memberOf: readonly string[];
   /** The resource is one element of another resource's list. An update of that resource leaves it alone. */
-  readonly isElement?: boolean;
+  readonly isElement: boolean;
   /**
    * A project has one such resource, and everything that runs in the project needs it. An example is an enabled API.
    */
-  readonly isProjectWide?: boolean;
+  readonly isProjectWide: boolean;
   /** The resource looks after a container, so it stays if that is kept: a project's billing link, API or budget. */
-  readonly isUpkeep?: boolean;
+  readonly isUpkeep: boolean;
   /** The resource is one setting of its container. So its first step edits that setting, and undoes nobody's change. */
   readonly isSettingOfParent?: boolean;
   /** Only for a member's place in a group, which gives it the group's roles: the group's cloud id, and the address. */

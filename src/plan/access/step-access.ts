@@ -50,7 +50,7 @@ export function withAppliedEntries(run: StepRun, desired: ValueObject, staying: 
 export function droppedFromList(run: StepRun, seen: PresentObservation): readonly Access[] {
   const list = accessListOf(run.item);
   if (list === undefined || seen.change.diff[list] === undefined) return [];
-  const after = run.item.catalogue.liveValues?.(seen, 'after') ?? seen.change.after;
+  const after = run.item.catalogue.uses.liveValues(seen, 'after');
   return accessBeyond(accessOfEntries(run, seen.change.before[list]), accessOfEntries(run, after[list]));
 }
 

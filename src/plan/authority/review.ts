@@ -55,7 +55,7 @@ function reviewBy<Instance extends Covering>(
   });
   const reviews = [...groups.values()].flatMap((instances) =>
     instances.slice(0, 1).map(async (lead) => {
-      const survey = (await lead.session.surveyPolicy?.(lead.target, declared.query)) ?? NO_POLICY;
+      const survey = await lead.session.surveyPolicy(lead.target, declared.query);
       const roles = new Set(instances.map(({ item }) => item.declaration.authority?.role));
       const covers = ({ role }: JsonObject) => roles.has(null) || roles.has(String(role));
       const covered = survey.kind === 'read' ? survey.grants.filter(({ desired }) => covers(desired)) : [];
@@ -88,8 +88,6 @@ async function unknownRolesOf<Instance extends Covering>(instances: readonly Ins
   });
   return (await Promise.all(checks)).flat();
 }
-
-const NO_POLICY: PolicySurvey = { kind: 'absent', grantsCreator: false };
 
 /**
  * Lists what authoritative steps never remove from their IAM policies, grouped by the reason: the undeclared grants

@@ -49,7 +49,7 @@ export function whyHidesFailure({ live, item }: StepRun): readonly Diagnostic[] 
 export function liveOutsideGuard({ item: { step, catalogue, declaration }, live }: StepRun): readonly Diagnostic[] {
   if (step.guard === null || live === null) return [];
   const guard = { ...step.guard, requireOrg: null, requireOrgDisplayName: null };
-  return catalogue
-    .checkGuard(guard, declaration, live.change.normalized)
+  return catalogue.guard
+    .check(guard, declaration, live.change.normalized)
     .map(({ code, detail, hint }) => diagnostic(code, detail, { hint: hint ?? null }));
 }

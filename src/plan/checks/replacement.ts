@@ -56,7 +56,7 @@ export async function insteadOfReplacement(
   { provider, item, desired, live }: StepRun,
 ): Promise<string | undefined> {
   if (provider === null || live === null) return undefined;
-  return await sessionOf(provider).insteadOfReplacement?.(item.declaration, desired, live);
+  return await sessionOf(provider).insteadOfReplacement(item.declaration, desired, live);
 }
 
 /** Lifting a protection does not help while others need the resource, or the cloud objects. Its error then has no hint. */
@@ -138,7 +138,7 @@ async function whyRetained(context: PlanContext, run: StepRun, owned: Owned, liv
 
 /** Where the logical id ties a step to its resource, another name alone would rename the old resource. */
 export function anotherName({ catalogue }: PreparedStep): string {
-  return catalogue.identityOf === undefined ? 'another name' : 'another name and logical_id';
+  return catalogue.labels === null ? 'another name' : 'another name and logical_id';
 }
 
 function renameHint(run: StepRun): string {

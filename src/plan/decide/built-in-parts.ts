@@ -22,7 +22,7 @@ export function isPartOfNew(run: DecidedStep, others: readonly DecidedStep[]): b
     if (other.item.step.provider !== step.provider || !CHANGE_TRAITS[other.change].makesResource) return false;
     const results = (address: string) => (address === other.address ? expectedResult(other) : undefined);
     const desired = resolveReferences(step, run.desired, results) as ValueObject;
-    return catalogue.isBuiltInPart?.(placed(run, desired), placed(other, other.desired));
+    return catalogue.deletion.isBuiltInPart(placed(run, desired), placed(other, other.desired));
   });
 }
 

@@ -534,7 +534,7 @@ function publishLive(run: Deciding): void {
   const isComplete = change !== 'none' || live.readiness?.kind !== 'in_progress';
   if (isAsDeclared || change === 'adopt') run.publish(live.resource, isComplete);
   else {
-    const { identifiers = ['name', 'id'] } = run.item.catalogue;
+    const { identifiers } = run.item.catalogue.results;
     const fields = Object.entries(isJsonObject(live.resource) ? live.resource : {});
     run.publish(Object.fromEntries(fields.filter(([key]) => identifiers.includes(key))), false);
   }

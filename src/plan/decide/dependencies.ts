@@ -67,7 +67,7 @@ export function lacksAuth(run: DecidedStep | undefined): boolean {
  */
 export async function whyStopped(context: PlanContext, run: StepRun): Promise<readonly Diagnostic[]> {
   const { catalogue, spec, dependsOn, isPruned } = run.item;
-  const stoppedBy = catalogue.stoppedBy?.(spec.resourceType);
+  const stoppedBy = catalogue.updates.stoppedBy(spec.resourceType);
   if (stoppedBy === undefined || !hasPendingWrite(run)) return [];
   // A pruned resource is deleted after all the playbook's steps, so any of them may stop its container. Only ensure
   // steps are awaited: a destroy from the log lists this very step in `order`, and it must not wait for itself.

@@ -60,7 +60,9 @@ function meansAnother(run: StepRun, last: Owned): boolean {
 /** Whether the step's former resource holds data, and the step creates the new one without a source. */
 export function startsEmpty({ former, change, item, desired, ownership }: PlannedStep): boolean {
   if (former === null || change !== 'create') return false;
-  const old = ownership.catalogueOf(former.urn)?.dataStateOf?.(former.resourceType, objectOf(former.lastDesired));
+  const old = ownership
+    .catalogueOf(former.urn)
+    ?.deletion.dataStateOf(former.resourceType, objectOf(former.lastDesired));
   const hasData = (ownership.holdsData(former) || ownership.hasTrait(former, 'losesData')) && !old?.storesNothing;
-  return hasData && !item.catalogue.namesSource?.(displayObject(desired));
+  return hasData && !item.catalogue.deletion.namesSource(displayObject(desired));
 }

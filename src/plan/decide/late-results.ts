@@ -41,7 +41,7 @@ export function stableResults({ live, diff, desired, item: { spec } }: DecidedSt
     // only if it equals the declared map, because the cloud may add members to it.
     const mayMove = keys.some((key) => /^\d+$/.test(key)) && isTouched(path);
     const isAsDeclared = !mayMove && jsonEquals(value, memberAt(declared, keys));
-    const isFixed = typeof value !== 'object' && spec.generic?.isFixed?.(keys) === true;
+    const isFixed = typeof value !== 'object' && spec.fieldMarks?.isFixed?.(keys) === true;
     return isAsDeclared || (isFixed && !isTouched(path)) ? value : undefined;
   };
 }

@@ -143,7 +143,7 @@ export class LiveSteps {
   #needsCloud({ declaration: { desired, lookups } }: PreparedStep): boolean {
     const isInLog = ({ address, path, tailOf = path }: Reference) => {
       const other = this.#request.prepared.declared.get(address);
-      const isLogged = other?.spec.kind === 'ensure' && other.spec.generic === undefined;
+      const isLogged = other?.spec.kind === 'ensure' && !other.spec.traits?.needsReadForName;
       return tailOf === 'resource.name' && isLogged && !this.#needsCloud(other);
     };
     return lookups !== undefined || undecidedIn(desired).length > 0 || !referencesIn(desired).every(isInLog);

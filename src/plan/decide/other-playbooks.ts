@@ -35,8 +35,9 @@ function renamedBy(run: DecidedStep): readonly Renamed[] {
   const { catalogue, declaration, spec } = run.item;
   const formerClaims = () => entriesOfStep(run).filter(({ urn, stack }) => urn !== run.urn && stack === run.stack);
   const byClaim = (claim: Owned): Renamed => ({ urn: claim.urn, claim, isByAddress: false });
-  if (catalogue.identityOf !== undefined) {
-    const identityOf = (values: JsonObject) => catalogue.identityOf?.(spec.resourceType, values);
+  const { labels } = catalogue;
+  if (labels !== null) {
+    const identityOf = (values: JsonObject) => labels.identityOf(spec.resourceType, values);
     const before = run.owned === undefined ? valuesBefore(run) : objectOf(run.owned.lastDesired);
     const declared = identityOf(displayObject(run.desired));
     const isOther = identityOf(before) !== declared;
@@ -93,7 +94,7 @@ async function judgeRename(context: StackRun, run: DecidedStep, renamed: Renamed
 /** Whether two steps that share a resource ask for the same name and parent. */
 function agree(theirs: LinkedStep, ours: LinkedStep): boolean {
   const wish = ({ catalogue, spec, declaration: { urn, desired, options } }: LinkedStep) => {
-    const identity = catalogue.identityOf?.(spec.resourceType, displayObject(desired));
+    const identity = catalogue.labels?.identityOf(spec.resourceType, displayObject(desired));
     // Steps of one address may refer to parents with different logical ids.
     return identity === undefined ? displayObject(desired) : [urn, identity, options['dependencies']];
   };

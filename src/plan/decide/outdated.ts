@@ -29,7 +29,7 @@ export function isOutdated(item: PreparedStep, desired: ValueObject, owned: Owne
  */
 export function isUnfinished({ catalogue }: PreparedStep, seen: Observation | null): boolean {
   if (seen?.kind !== 'present') return false;
-  return failureOf(seen) !== undefined || catalogue.isRollingOut?.(seen.resource) === true;
+  return failureOf(seen) !== undefined || catalogue.uses.isRollingOut(seen.resource);
 }
 
 /** Whether the resource has machines that keep their former values until a person updates them, also after this plan. */
@@ -38,7 +38,7 @@ export function awaitsManualRollout(item: PreparedStep, seen: Observation | null
 }
 
 export function rollsOutToMachines({ catalogue, spec }: PreparedStep): boolean {
-  return catalogue.traitsOf(spec.resourceType).rolledOutFields !== undefined;
+  return catalogue.traitsOf(spec.resourceType).rolledOutFields !== null;
 }
 
 /** Whether a declared value may equal the recorded value. Any part of it that is still unknown is assumed to match. */

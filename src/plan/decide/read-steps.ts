@@ -55,7 +55,7 @@ function overlapOf({ item, desired }: StepRun, write: StepRun): Overlap {
     isMove: write.change === 'move' || 'parent' in write.diff,
     isStated: step.dependsOn.includes(write.address) && references.every(({ address }) => address !== write.address),
   };
-  return catalogue.overlapOf?.({ declaration, desired }, update) ?? 'some';
+  return catalogue.results.overlapOf({ declaration, desired }, update);
 }
 
 /** The values that the update of a resource leaves alone are known for a read of that resource too. */

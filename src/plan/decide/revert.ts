@@ -58,7 +58,7 @@ function whyStepIsLeftAlone(run: StepRun): { readonly why: string; readonly hint
     };
   if (run.change === 'blocked') return { why: 'The step is blocked.', hint: "Fix the step's error first." };
   // A provider with `defer` reads the step's input again once it is known, which would lose the additions.
-  return isKnown(run.desired) || run.item.catalogue.defer === undefined ? null : { why: WAITS, hint: AFTERWARDS };
+  return isKnown(run.desired) || run.item.catalogue.lateValues.defer === null ? null : { why: WAITS, hint: AFTERWARDS };
 }
 
 const WAITS = 'A value of the step is unknown until apply.';

@@ -108,7 +108,8 @@ function byFieldRules(
   const [field = ''] = edit.keys;
   const rule = declaration.fields[field];
   const isDisplaced =
-    !(field in run.desired) && catalogue.alternativesTo?.(spec.resourceType, field).some((key) => key in run.desired);
+    !(field in run.desired) &&
+    catalogue.updates.alternativesTo(spec.resourceType, field).some((key) => key in run.desired);
   if (isDisplaced || isModifier(field)) return null;
   // An edited identity field has no effect if the URN stays the same. If the URN changed, the step only names the same
   // resource in another way.

@@ -39,7 +39,7 @@ export interface Collision {
 }
 
 export function successionOf({ item: { catalogue, spec } }: StepRun): Succession {
-  return catalogue.successionOf?.(spec.resourceType) ?? {};
+  return catalogue.deletion.successionOf(spec.resourceType) ?? {};
 }
 
 export function leavingResources(runs: readonly StepRun[], undeclared: readonly Owned[]): readonly Leaving[] {

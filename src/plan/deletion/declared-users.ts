@@ -71,7 +71,7 @@ async function ofUnselected(context: Planning, item: PreparedStep, owned: Owned 
   const { desired, seen } = await readAsDeclared(context, address);
   const lag = isOutdated(item, desired, owned, seen) ? phrase('update_unselected') : null;
   // An outdated resource has its live values as it is now.
-  const live = lag === null && seen.kind === 'present' ? item.catalogue.liveValues?.(seen, 'before') : undefined;
+  const live = lag === null && seen.kind === 'present' ? item.catalogue.uses.liveValues(seen, 'before') : undefined;
   const resolved = { ...declared, resource: { ...resource, lastDesired: displayObject(desired), live } };
   return [resolved, ...asItIsNow(context, item, { owned, desired, seen, lag })];
 }
@@ -162,7 +162,7 @@ function afterApply(run: StepRun, owned: Owned | null): User {
     urn: urn ?? owned?.urn ?? address,
     stack,
     lastDesired: displayObject(desired),
-    live: isNew ? undefined : item.catalogue.liveValues?.(live, change === 'adopt' ? 'before' : 'after'),
+    live: isNew ? undefined : item.catalogue.uses.liveValues(live, change === 'adopt' ? 'before' : 'after'),
     secretInputs: item.step.secrets,
     resultsOf: resultSources(run),
     formerKeys: isNew ? undefined : formerKeysOf({ lastDesired: displayObject(desired) }, owned ?? undefined),

@@ -25,7 +25,7 @@ export function orderByFreedNames(prepared: Prepared, model: OwnershipModel): Pr
   const freedBy = new Map<string | null, string>();
   for (const [address, item] of prepared.steps) {
     const owned = model.owned.get(item.declaration.urn ?? '');
-    const name = owned === undefined || item.held !== null ? null : (item.catalogue.uniqueName?.(owned) ?? null);
+    const name = owned === undefined || item.held !== null ? null : item.catalogue.deletion.uniqueName(owned);
     if (name !== null && (item.spec.kind === 'delete' || uniqueName(item) !== name)) freedBy.set(name, address);
   }
   if (freedBy.size === 0) return prepared;
@@ -46,7 +46,7 @@ export function uniqueName(
 ): string | null {
   const { urn } = declaration;
   if (urn === null) return null;
-  return catalogue.uniqueName?.({ resourceType: spec.resourceType, urn, lastDesired: displayObject(desired) }) ?? null;
+  return catalogue.deletion.uniqueName({ resourceType: spec.resourceType, urn, lastDesired: displayObject(desired) });
 }
 
 /** Takes the step's resource for absent, if one of the `earlier` steps frees the name that another resource has. */
@@ -79,7 +79,7 @@ function endsUse(user: StepRun, { liveId }: StepRun): boolean {
   if (live === null || liveId === null || (change !== 'update' && change !== 'replace') || !hasPendingWrite(user))
     return false;
   const hasId = (side: 'before' | 'after') =>
-    textsIn(item.catalogue.liveValues?.(live, side)).some((text) => text.includes(liveId));
+    textsIn(item.catalogue.uses.liveValues(live, side)).some((text) => text.includes(liveId));
   return hasId('before') && !hasId('after');
 }
 

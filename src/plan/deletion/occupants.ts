@@ -72,8 +72,8 @@ function removesOccupant(other: StepRun, run: StepRun, { relation }: Occupant): 
     urn: urn ?? '',
     lastDesired: displayObject(desired),
   });
-  const usedBy = run.item.catalogue.usesAmong?.([{ ...placed(run), resourceId: run.liveId }]);
-  return relation === 'user' && other.change !== 'create' && (usedBy?.(placed(other)).length ?? 0) === 0;
+  const usedBy = run.item.catalogue.uses.usesAmong([{ ...placed(run), resourceId: run.liveId }]);
+  return relation === 'user' && other.change !== 'create' && usedBy(placed(other)).length === 0;
 }
 
 interface StepIndex {

@@ -53,17 +53,17 @@ function mayBeCallers(run: StepRun, isDestroy: boolean): boolean {
   const { item, provider } = run;
   if (!run.ownership.hasTrait(item.spec, 'isGrant')) return false;
   const [grant] = item.catalogue.grantsIn(item.spec.resourceType, objectOf(resourceOfStep(run).lastDesired));
-  const answer = grant && provider?.isCaller?.(grant.member);
+  const answer = grant && provider?.isCaller(grant.member);
   return answer === 'maybe' || (answer === 'unlikely' && isDestroy);
 }
 
 /** The grants by container. An outer container comes first, so that its grants wait for those of the inner ones. */
 function widestFirst(ownership: Ownership, own: readonly StepRun[]) {
   const containment = new Containment(ownership);
-  const scoped = own.flatMap((run) => {
-    const scope = run.item.catalogue.scopeOf?.(resourceOfStep(run));
+  const scoped = own.map((run) => {
+    const scope = run.item.catalogue.access.scopeOf(resourceOfStep(run));
     const ancestors = containment.ancestorsOf(ownership.keyOf(run.urn ?? '')).length;
-    return scope === undefined ? [] : { run, ancestors, ...scope };
+    return { run, ancestors, ...scope };
   });
   scoped.sort((one, other) => one.depth - other.depth || one.ancestors - other.ancestors);
   const groups = groupBy(scoped, ({ run, container, depth }) =>

@@ -71,7 +71,7 @@ export async function enterCandidates(
     !isForeign &&
     !whyUndeletable &&
     graph.asRead(owned) === owned &&
-    ownership.catalogueOf(owned.urn)?.hasLiveNames?.(owned.resourceType);
+    ownership.catalogueOf(owned.urn)?.uses.hasLiveNames(owned.resourceType);
   if (read !== undefined)
     await Promise.all(
       candidates.filter(hasUnreadNames).map(async ({ owned }) => graph.addRead(owned, await read(owned))),

@@ -225,7 +225,7 @@ function wantedByBlockedSteps(ownership: Ownership, resources: readonly Owned[],
   const blocked = planned.filter(({ change, item }) => change === 'blocked' && item.spec.kind === 'ensure');
   const wantedBy = new Map(blocked.map(({ item, address }) => [uniqueName(item), address]));
   return resources.flatMap((owned) => {
-    const name = ownership.catalogueOf(owned.urn)?.uniqueName?.(owned) ?? null;
+    const name = ownership.catalogueOf(owned.urn)?.deletion.uniqueName(owned) ?? null;
     const address = name === null ? undefined : wantedBy.get(name);
     return address === undefined ? [] : [[owned.urn, phrase('name_declared_by', address)]];
   });

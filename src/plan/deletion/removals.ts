@@ -167,7 +167,7 @@ function wayForFormer({ kind, why }: Reason, { ownership, prepared }: Planning, 
   const owned = ownership.entryOf(item.step.address, item.stack);
   if (!isOfProtection || owned === null || !hasStep(prepared, owned)) return null;
   const guard = ownership.guardOf(owned);
-  const id = item.catalogue.identityOf === undefined ? '' : ' its former folder and logical_id, and';
+  const id = item.catalogue.labels === null ? '' : ' its former folder and logical_id, and';
   const subject = kind === 'needed' ? 'the protected resource that it would take along' : 'it';
   // Without the key, a short report can fold the elements of a loop.
   return advice`Step ${withoutKeys(owned.step ?? '')} now means another resource, so leave that step as it is. To delete the old ${mention(owned.urn)}, declare ${subject} in a new step with${id} protect: false${guard === null ? '' : ` and ${guard} off`}, apply that, then remove the new step. To keep it unmanaged: ${infra('forget', owned.urn)}`;
@@ -194,7 +194,7 @@ function hintToDelete(reason: Reason, context: Planning, item: PreparedStep): Hi
   if (rollout !== null) return `${rollout} Then prune again.`;
   if (mentions(why, 'user_until_update')) return AFTER_UPDATE;
   if (kind === 'needed') return hintToEndNeed(reason, context, item);
-  if (why.key === 'built_in_part' || (kind === 'found' && catalogue.lacksDelete?.(declaration) === true))
+  if (why.key === 'built_in_part' || (kind === 'found' && catalogue.deletion.lacksDelete(declaration)))
     return advice`The cloud has no way to delete it. To keep it unmanaged: ${infra('forget', step.address)}`;
   if (kind === 'protected' || kind === 'contained') return hintToUnprotect(reason, context, item);
   if (kind === 'found')

@@ -88,7 +88,7 @@ function droppedFor(ownership: Ownership, runs: readonly StepRun[], next: StepRu
   const others = [...ownership.model.owned.values()].filter(
     ({ resourceType, urn }) => resourceType === spec.resourceType && urn !== next.urn,
   );
-  const usedBy = catalogue.usesAmong?.(others) ?? (() => []);
+  const usedBy = catalogue.uses.usesAmong(others);
   const dropped = users.flatMap((user) => {
     const uses = (lastDesired: StepRun['recorded']) => usedBy({ ...user.item.spec, urn: user.urn ?? '', lastDesired });
     const kept = uses(displayObject(user.desired));

@@ -33,7 +33,7 @@ export function asDigested(
   wasPending?: (placeholder: string) => boolean,
 ): StepRun {
   const { step, catalogue, declaration } = run.item;
-  const fields = writtenFields(run.item) ?? (wasPending && catalogue.defer ? step.input : null);
+  const fields = writtenFields(run.item) ?? (wasPending && catalogue.lateValues.defer ? step.input : null);
   const wasLate = (value: Unknown) => wasPending?.(String(display(value))) === true;
   // A blocked step is digested as it is, because resolving its references may throw.
   if (fields === null || (run.change === 'blocked' && !isKnown(step.input))) return run;
@@ -55,7 +55,7 @@ export function asDigested(
   const written = resolveValue(Object.fromEntries(changing), lookup, () => undefined);
   const restored = (value: Value) => restore(value, written) as ValueObject;
   const copy = run.withValues(
-    catalogue.defer?.(declaration, run.desired, restored(resolveReferences(step, step.input, resultOf))) ??
+    catalogue.lateValues.defer?.(declaration, run.desired, restored(resolveReferences(step, step.input, resultOf))) ??
       restored(run.desired),
   );
   planRequests(copy, options);
@@ -72,7 +72,7 @@ export function asDigested(
 export function writtenFields({ step, spec, catalogue }: PreparedStep): ValueObject | null {
   if (step.inputWithReferences === undefined) return null;
   // A provider with `defer` gets the whole input, and decides itself which of the derived fields wait for a reference.
-  if (catalogue.defer !== undefined) return step.inputWithReferences();
+  if (catalogue.lateValues.defer !== null) return step.inputWithReferences();
   if (spec.converge === 'ensure_project') {
     const { labels = null, displayName = null, display_name = displayName } = step.inputWithReferences();
     return { labels, display_name };

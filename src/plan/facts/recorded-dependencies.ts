@@ -11,19 +11,17 @@ const MOST_RECORDED = 200;
  * the steps have left the playbook. Empty for other steps. It lists only the dependencies that a provider can't infer
  * from the fact later: mostly the ensure steps that this step names in `depends_on` or refers to, also by way of a read
  * step.
- * Resources without which this resource can't exist, such as its project, are always left out. A generic kind, whose
- * input is the API's own JSON, also lists its inferred dependencies whose writes can take hours. Any other kind leaves
- * out grants.
+ * Resources without which this resource can't exist, such as its project, are always left out. An action with the
+ * trait `recordsWiderOrder` also lists its inferred dependencies whose writes can take hours. Any other leaves out
+ * grants.
  */
 export function recordedDependencies({ kind, item, dependencies }: DeclaredStep): readonly string[] {
   if (kind !== 'ensure' || dependencies.length === 0) return [];
-  const isGeneric = item.spec.generic !== undefined;
   const stated = new Set([...item.step.dependsOn, ...(item.declaration.recordedOrder ?? [])]);
   const isRecorded = ({ address, item: { spec } }: DeclaredStep) => {
     if (item.declaration.needs.includes(address)) return false;
-    if (isGeneric) return stated.has(address) || spec.waitsLong === true;
-    // A pruned grant that has to wait can't share the single write of its IAM policy. So a built-in kind records no
-    // dependency on a grant; only generic kinds do.
+    if (item.spec.traits?.recordsWiderOrder) return stated.has(address) || spec.waitsLong === true;
+    // A pruned grant that has to wait can't share the single write of its IAM policy.
     return stated.has(address) && spec.isGrant !== true;
   };
   const found = new Set(dependencies.filter(isRecorded));

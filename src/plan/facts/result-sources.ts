@@ -44,7 +44,7 @@ function mayPassOn({ item: { step, catalogue, declaration }, desired }: StepRun,
   if (kind !== 'ensure' || item.step.selectedStack !== step.selectedStack || item.step.provider !== step.provider)
     return false;
   const resource = { declaration: item.declaration, desired: other.desired, id, isMove: false, isStated: false };
-  return catalogue.overlapOf?.({ declaration, desired }, resource) !== 'none';
+  return catalogue.results.overlapOf({ declaration, desired }, resource) !== 'none';
 }
 
 /** For a resource that may still have the values of its `former` fact. */
@@ -82,8 +82,8 @@ export function withServingValues(run: DecidedStep, fact: ProviderFact): Provide
 export function withValuesOfOldMachines(run: DecidedStep, fact: ProviderFact): ProviderFact {
   const { catalogue, spec } = run.item;
   const fields = catalogue.traitsOf(spec.resourceType).rolledOutFields;
-  if (fields === undefined || run.live === null) return fact;
-  const earlier = catalogue.isRollingOut?.(run.live.resource) ? listOf(newestEntry(run)?.memory?.serving) : [];
+  if (fields === null || run.live === null) return fact;
+  const earlier = catalogue.uses.isRollingOut(run.live.resource) ? listOf(newestEntry(run)?.memory?.serving) : [];
   const isEdited = run.change === 'update' && fields.some((field) => field in run.diff);
   const replaced = Object.entries(run.live.change.normalized).filter(([key]) => key === 'name' || fields.includes(key));
   const latest = hideLike(Object.fromEntries(replaced), [fact.desired]);

@@ -13,7 +13,7 @@ import {
   stackName,
 } from '../../core/log/fold.ts';
 import { hideLike } from '../../core/secrets/secret-places.ts';
-import type { OwnershipCatalogue } from '../../core/steps/catalogue.ts';
+import type { LabelOwnership } from '../../core/steps/catalogue.ts';
 import { failureOf } from '../../core/steps/readiness.ts';
 import type { Declaration } from '../../core/steps/resource.ts';
 import { localAddress } from '../../core/steps/step.ts';
@@ -93,7 +93,7 @@ export function stepFact(run: DecidedStep, outcome: FactOutcome, overrides: Fact
     step: localAddress(step),
     ...(step.auth?.credential == null ? {} : { credential: step.auth.credential }),
     ...(playbook === '' ? {} : { playbook }),
-    ...(spec.generic === undefined || run.kind === 'delete' ? {} : { memory: run.live?.change.memory ?? {} }),
+    ...(spec.traits?.keepsFieldMemory && run.kind !== 'delete' ? { memory: run.live?.change.memory ?? {} } : {}),
     ...(dependsOn.length === 0 ? {} : { depends_on: dependsOn }),
   };
 }
@@ -467,11 +467,11 @@ function presentValues(run: ObservedStep): JsonObject {
  * The values that an adoption records: the live values of the declared fields, leaving out a field that the live
  * resource lacks. Of a merged map such as `labels`, it records only the declared keys, so that infra never removes
  * other people's keys. That last rule does not apply to a provider that marks its resources with labels
- * (`catalogue.marks`).
+ * (`catalogue.labels`).
  */
 function adoptedDesired(run: ObservedStep): JsonObject {
   const live = presentValues(run);
-  if (run.item.catalogue.marks !== undefined) return live;
+  if (run.item.catalogue.labels !== null) return live;
   const { desired, fields } = run.item.declaration;
   const maps = Object.entries(desired).filter(([field]) => fields[field] === 'merged' && field in live);
   return { ...live, ...managedFields(Object.fromEntries(maps), live, fields) };
@@ -485,7 +485,7 @@ function adoptedDesired(run: ObservedStep): JsonObject {
 export function editedDesired({ item, desired, live }: ObservedStep): JsonObject | null {
   const leaves = (live?.change.leaves ?? []).map((leaf) => ({
     ...leaf,
-    actual: item.catalogue.spelledFor?.(item.step, leaf.path, leaf.actual)?.declared ?? leaf.actual,
+    actual: item.catalogue.shortForm?.spelledFor(item.step, leaf.path, leaf.actual)?.declared ?? leaf.actual,
   }));
   const declared = displayObject(desired);
   const edits = withWholeBlocks(leaves, declared).map((difference) => inputEdits(declared, difference) ?? []);
@@ -544,13 +544,13 @@ export function withDroppedLabels({ ownership, item }: Author, hasMoved = false)
   if (owned.playbook === null && owned.origin === 'adopted') return declaration;
   // The labels with which a provider marks ownership are in the fact too, but they must never be removed.
   const { lastDesired } = owned;
-  const applied = catalogue?.marks === undefined ? lastDesired : withoutMarks(objectOf(lastDesired), catalogue.marks);
+  const applied = catalogue?.labels ? withoutMarks(objectOf(lastDesired), catalogue.labels.marks) : lastDesired;
   const fields = withDroppedKeys(declaration.fields, applied, declaration.desired);
   return fields === declaration.fields ? declaration : { ...declaration, fields };
 }
 
 /** Only the maps that hold marks, and in them only the user's own keys. */
-function withoutMarks(applied: JsonObject, marks: NonNullable<OwnershipCatalogue['marks']>): JsonObject {
+function withoutMarks(applied: JsonObject, marks: LabelOwnership['marks']): JsonObject {
   return mapMembers(marks, (isMark, field) => {
     const map = objectOf(applied[field]);
     return omit(map, Object.keys(map).filter(isMark));

@@ -68,7 +68,7 @@ function abandonHint(
   const { urn, operation: change, operation_id: nonce, provider_fact: fact } = intent;
   const declaration = change === 'create' ? catalogue.declarationOf(fact.resource_type, urn, fact.desired) : null;
   const operation = namedOperation ?? operationName;
-  const lookup = declaration && catalogue.lookupOf?.(declaration, { change, nonce, resourceId: null, operation });
+  const lookup = declaration && catalogue.lookupOf(declaration, { change, nonce, resourceId: null, operation });
   if (!lookup) return null;
   return advice`To look: ${lookup}. If it appears, plan again. When you know that it was never made: ${infra('recover', '--abandon', urn)}`;
 }

@@ -93,7 +93,7 @@ export function verdictOn(author: Author, open: OpenIntent, evidence: IntentEvid
 function isSameResource({ ownership }: Author, { intent }: OpenIntent, seen: Observation): boolean {
   if (seen.kind !== 'present' || seen.byName !== true || seen.id !== intent.provider_fact.resource_id) return false;
   const owned = ownership.model.owned.get(intent.urn);
-  if (owned !== undefined && ownership.catalogueOf(owned.urn)?.parentOf?.(owned) !== undefined) return false;
+  if (owned !== undefined && ownership.catalogueOf(owned.urn)?.deletion.parentOf?.(owned) !== undefined) return false;
   return !hasOtherMark(owned, seen);
 }
 

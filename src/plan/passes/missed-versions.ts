@@ -9,7 +9,7 @@ export function warnOfMissedVersions(draft: PlanDraft): void {
   const existing = lazily(() => existingResources(draft));
   for (const run of draft.runs) {
     if (run.kind !== 'ensure' || !hasPendingWrite(run)) continue;
-    const misses = run.item.catalogue.missesVersion?.(run.item.spec.resourceType);
+    const misses = run.item.catalogue.updates.missesVersion(run.item.spec.resourceType);
     const missed = misses ? existing().filter((resource) => misses(run.desired, resource)) : [];
     if (missed.length === 0) continue;
     const names = shortList(missed.map(({ address }) => address));

@@ -76,11 +76,13 @@ export function standIn(step: Step, action: ActionSpec, real: ProviderCatalogue,
   const catalogue: ProviderCatalogue = {
     ...real,
     urnOf: ({ urn }) => urn,
-    validateResolved: () => [],
-    complete: (_, desired) => desired,
-    defer: (_, desired) => desired,
-    checkGuard: () => [],
-    placesOf: () => [],
+    lateValues: {
+      ...real.lateValues,
+      validate: () => [],
+      complete: (_, desired) => desired,
+      defer: (_, desired) => desired,
+    },
+    guard: { ...real.guard, check: () => [], placesOf: () => [] },
     requests: () => [],
     readRequests: () => [],
   };
@@ -97,7 +99,10 @@ export function lateIdentities(
 ): readonly { readonly field: string; readonly late: readonly Reference[] }[] {
   return Object.entries(desired).flatMap(([field, value]) => {
     const late = referencesIn(value).filter(isLate);
-    if (late.length === 0 || (catalogue.mayWait?.(declaration, field, value) ?? undecidedIn(value).length === 0))
+    if (
+      late.length === 0 ||
+      (catalogue.lateValues.mayWait(declaration, field, value) ?? undecidedIn(value).length === 0)
+    )
       return [];
     return catalogue.urnOf(declaration, { ...displayObject(desired), [field]: value }) === null ? { field, late } : [];
   });

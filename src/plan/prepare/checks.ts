@@ -174,7 +174,7 @@ function resultShape(
 ): ResultShape {
   const catalogue = catalogues.get(step.provider);
   const action = catalogue?.findAction(step.action, null) ?? null;
-  const returned = action === null ? 'any' : (catalogue?.resultOf?.(action) ?? 'any');
+  const returned = action === null ? 'any' : (catalogue?.results.shapeOf(action) ?? 'any');
   const hasMember = action?.member !== undefined && typeof returned === 'object' && 'keys' in returned;
   const resource = hasMember ? { keys: { ...returned.keys, member: 'value' as const } } : returned;
   const more = withExecKeys ? Object.fromEntries(EXEC_KEYS.map((key) => [key, 'any' as const])) : {};

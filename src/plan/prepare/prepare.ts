@@ -223,7 +223,7 @@ export async function checkLocally(ports: EnginePorts, { steps, verb }: Prepared
 /** Checks the step's guard against the inputs that are known so far, without any request. Returns the violations. */
 export function checkGuardOffline({ step, catalogue, declaration }: PreparedStep, desired = declaration.desired) {
   if (step.guard === null) return [];
-  return catalogue.checkGuard(step.guard, declaration, desired).map((problem) => inputDiagnostic(step, problem));
+  return catalogue.guard.check(step.guard, declaration, desired).map((problem) => inputDiagnostic(step, problem));
 }
 
 function destinationOf(items: Prepared['steps'], { defaults = [], isFromLog }: Playbook, options: VerbOptions): string {

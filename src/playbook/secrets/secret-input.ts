@@ -36,7 +36,7 @@ export class SecretInput {
 
   split(): Pick<Step, 'input' | 'secrets'> {
     const { action, renderer } = this.#of;
-    const takesSecrets = action.generic !== undefined || action.secrets !== undefined;
+    const takesSecrets = action.traits?.findsSecretsByPlace || action.secrets !== undefined;
     if (this.#input === null) {
       // The error may quote a variable that turns out to be secret, or miss one that this command does not need.
       if (takesSecrets) eachLeaf(this.#traced, (_, keys) => this.#markVariables(this.#traced, keys));
@@ -57,7 +57,7 @@ export class SecretInput {
     this.#markVariables(this.#input, keys);
     const place = `"${placeText(this.#input, keys)}"`;
     const { inputs = [], mayBeSecret = [] } = action.secrets ?? {};
-    if (action.generic === undefined && ![...inputs, ...mayBeSecret].includes(keys.join('.')))
+    if (!action.traits?.findsSecretsByPlace && ![...inputs, ...mayBeSecret].includes(keys.join('.')))
       renderer.refuseSecret(nodeAt(node, keys), `${place} of ${action.name}`, secret);
     else if (secret.refs.length === 0 && secret.reveal() === '' && this.#of.environment.needsSecrets)
       renderer.findings.invalid(
@@ -71,21 +71,21 @@ export class SecretInput {
 
   /** Null if the value is public, or is a literal that the kind will refuse. */
   #secretByPlace(leaf: Value, keys: Keys): Secret | null {
-    const { generic, fileInputs } = this.#of.action;
+    const { traits, fileInputs } = this.#of.action;
     // The keys of an archive are the names of files, and its values their paths.
     if (keys[0] === 'archive' && fileInputs?.includes('archive')) return null;
     if (isUnknown(leaf)) return this.#resultByPlace(leaf, keys);
     if (typeof leaf !== 'string' && typeof leaf !== 'number') return null;
     // In a secret's place the mark was pasted from a plan. It must not overwrite the secret, so it is never sent.
     if (isHidden(leaf))
-      return generic === undefined || this.#isSecretPlace(this.#input, keys) || this.#refusesLiteral(keys)
+      return !traits?.findsSecretsByPlace || this.#isSecretPlace(this.#input, keys) || this.#refusesLiteral(keys)
         ? null
         : Secret.lookAlike();
     const isSecret =
       leaf === ''
         ? this.#isSecretPlace(this.#input, keys)
         : this.#isMarked(keys) ||
-          (generic !== undefined && isSecretLeaf(leaf, this.#input, keys)) ||
+          (traits?.findsSecretsByPlace && isSecretLeaf(leaf, this.#input, keys)) ||
           this.#isVariableInWriteOnlyField(String(leaf), keys);
     if (!isSecret) return null;
     const traced = memberAt(this.#traced, keys);
@@ -117,24 +117,26 @@ export class SecretInput {
   }
 
   #refusesLiteral(keys: Keys): boolean {
-    const { kind, generic } = this.#of.action;
-    return kind === 'ensure' && generic?.refusesLiteral?.(keys) === true;
+    const { kind, fieldMarks } = this.#of.action;
+    return kind === 'ensure' && fieldMarks?.refusesLiteral?.(keys) === true;
   }
 
   #isMarked(keys: Keys): boolean {
-    const { generic, secrets } = this.#of.action;
-    return generic?.isSecret?.(keys) === true || secrets?.inputs?.includes(keys.join('.')) === true;
+    const { fieldMarks, secrets } = this.#of.action;
+    return fieldMarks?.isSecret?.(keys) === true || secrets?.inputs?.includes(keys.join('.')) === true;
   }
 
   #isSecretPlace(root: Rendered, keys: Keys): boolean {
-    return this.#isMarked(keys) || (this.#of.action.generic !== undefined && isSecretPlace(root, keys));
+    return this.#isMarked(keys) || (this.#of.action.traits?.findsSecretsByPlace === true && isSecretPlace(root, keys));
   }
 
   /** The tables don't mark every secret. Such a variable is hidden in this field, and stays visible elsewhere. */
   #isVariableInWriteOnlyField(text: string, keys: Keys): boolean {
     const { environment, action } = this.#of;
     const isInText = (value: string) => text === value || (value.length >= SHORTEST && text.includes(value.trim()));
-    return Object.values(environment.exposed).map(String).some(isInText) && action.generic?.isWriteOnly(keys) === true;
+    return (
+      Object.values(environment.exposed).map(String).some(isInText) && action.fieldMarks?.isWriteOnly(keys) === true
+    );
   }
 
   /** A variable that reaches one secret place is secret everywhere. */

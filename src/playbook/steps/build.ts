@@ -144,10 +144,9 @@ export class StepBuilder {
     const { input: given, secrets } = readInput(entry, chosen, renderer);
     const ofInput = renderer.takeSources();
     const ownTool = entry.written.tool.kind === 'provider' ? entry.written.tool.node : null;
-    const input =
-      action.generic === undefined
-        ? checkInputKeys(entry, chosen, renderer, given)
-        : withoutStrayLabels(given, chosen, ownTool, () => new Renderer(entry.context, iteration));
+    const input = action.traits?.checksOwnKeys
+      ? withoutStrayLabels(given, chosen, ownTool, () => new Renderer(entry.context, iteration))
+      : checkInputKeys(entry, chosen, renderer, given);
     const rendered = { tool, entry, iter: iteration.iter, dataReads: renderer.dataReads, locate: findings.locate };
     const { parts, writtenAs } = expand(rendered, chosen, renderer, input);
     this.#count += Math.max(1, parts.length);

@@ -18,7 +18,7 @@ export function withoutStrayLabels(
   const { labels } = input;
   const ownNode = child(child(written, 'input'), 'labels');
   const merged = child(child(tool, 'input'), 'labels');
-  const hasMeaning = merged === null || merged === ownNode ? undefined : action.generic?.labelTest?.(input);
+  const hasMeaning = merged === null || merged === ownNode ? undefined : action.fieldMarks?.labelTest?.(input);
   if (hasMeaning === undefined || !isMap(labels)) return input;
   const own = ownNode && (renderer().omits(ownNode) ? null : renderer().shown(ownNode));
   const kept = Object.entries(labels).filter(([key]) => hasMeaning(key) || (isMap(own) && key in own));

@@ -100,14 +100,13 @@ function readPoll(field: Field): Step['poll'] | null {
 
 /** Renders the keys beside `input` that only some kinds take. The provider checks their values. */
 export function readModifiers(tool: MapNode, action: ActionSpec, renderer: Renderer): Pick<Step, 'modifiers'> {
-  const taken = action.generic === undefined ? action.modifiers : MODIFIER_KEYS;
   const modifiers: Record<string, Value> = {};
   for (const key of MODIFIER_KEYS) {
     const entry = tool.entries.get(key);
     if (entry === undefined || renderer.omits(entry.value)) continue;
-    if (taken?.includes(key)) modifiers[key] = renderer.value(entry.value, key) ?? null;
+    if (action.modifiers?.includes(key)) modifiers[key] = renderer.value(entry.value, key) ?? null;
     else if (takesKey(action.provider, key))
       renderer.findings.add('UNKNOWN_KEY', `${action.name} takes no "${key}".`, entry, { hint: 'remove it' });
   }
-  return taken === undefined ? {} : { modifiers };
+  return action.modifiers === undefined ? {} : { modifiers };
 }

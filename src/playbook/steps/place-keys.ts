@@ -24,7 +24,7 @@ export function usePlaceKeys(
     );
   };
   if (step.commonKeys === undefined || !PLACE_KEYS.some(needsCheck)) return step.input;
-  const used = chosen.catalogue.placeKeysUsedBy?.(chosen.action, step) ?? new Map<PlaceKey, null>();
+  const used = chosen.catalogue.shortForm?.placeKeysUsedBy(chosen.action, step) ?? new Map<PlaceKey, null>();
   let { input } = step;
   for (const [key, inputKey] of used) {
     const place = level.place(key);

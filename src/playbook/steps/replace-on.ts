@@ -51,13 +51,13 @@ function nearlyNamedBy(path: string, input: Rendered): string | undefined {
 }
 
 /** Null if the path is right. */
-function correctionOf(path: string, { generic, inputKeys, desiredKeys }: ActionSpec): string | null {
+function correctionOf(path: string, { fieldMarks, inputKeys, desiredKeys }: ActionSpec): string | null {
   if (!PATH.test(path) || /\[(\d+|\*|['"].*)\]/.test(path))
     return 'write a dotted path, and name an element by its name or key: "metadata.items[startup-script]"';
   const keys = withoutPositions(path).split('.');
   const inputs = inputKeys.filter((key) => desiredKeys?.[key] !== null);
   for (const [depth, key] of keys.entries()) {
-    const known = generic?.keysAt?.(keys.slice(0, depth)) ?? (depth === 0 ? inputs : null);
+    const known = fieldMarks?.keysAt?.(keys.slice(0, depth)) ?? (depth === 0 ? inputs : null);
     if (known === null) return null;
     if (!known.includes(key)) return didYouMean(key, known) ?? `use one of ${shortList([...new Set(known)])}`;
   }

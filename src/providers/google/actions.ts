@@ -1,7 +1,7 @@
 /// <reference types="vite/types/importMeta.d.ts" />
 
 import type { ActionSpec, Declaration } from '../../core/steps/resource.ts';
-import type { StepKind } from '../../core/steps/step.ts';
+import { MODIFIER_KEYS, type StepKind } from '../../core/steps/step.ts';
 import { inputKeysOf } from '../kit/inputs.ts';
 import type { DefaultsByKind } from './definition/default-values.ts';
 import type { ActionDefinition, ReadDefinition, ResourceDefinition } from './definition/define-resource.ts';
@@ -107,6 +107,20 @@ const SET_AT_CREATION = {
   projectNumber: [],
 };
 
+const GENERIC_ACTION: Pick<ActionSpec, 'generic' | 'modifiers' | 'traits'> = {
+  generic: true,
+  modifiers: MODIFIER_KEYS,
+  traits: {
+    checksOwnKeys: true,
+    findsSecretsByPlace: true,
+    keepsFieldMemory: true,
+    recordsWiderOrder: true,
+    needsReadForName: true,
+    isReadFromList: true,
+    partsMoveEtag: true,
+  },
+};
+
 function actionsOf(definition: Kind): readonly (readonly [string, GoogleAction])[] {
   const resource = isResource(definition) ? definition : null;
   return definition.actions.map((action) => {
@@ -119,7 +133,7 @@ function actionsOf(definition: Kind): readonly (readonly [string, GoogleAction])
       converge: action.converge ?? USUAL_CONVERGE[action.kind],
       isGrant: resource?.traits?.isGrant,
       waitsLong: typeof resource?.write === 'function' && resource.traits?.isGrant !== true,
-      ...(action.generic === undefined ? {} : { generic: action.generic }),
+      ...(action.generic === undefined ? {} : { ...GENERIC_ACTION, fieldMarks: action.generic }),
       ...(action.secrets === undefined ? {} : { secrets: action.secrets }),
       words: planWordsFor(definition, action, RULE_BOOK),
       stableResults: { ...SET_AT_CREATION, ...RULE_BOOK.ofService(definition.service).stableResults },

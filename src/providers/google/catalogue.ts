@@ -15,7 +15,6 @@ import {
   isKnown,
   type Json,
   type JsonObject,
-  mapMembers,
   objectOf,
   once,
   textAt,
@@ -59,88 +58,25 @@ import type { ApiRequest } from './transport/client.ts';
 export const googleCatalogue: ProviderCatalogue = {
   provider: 'google',
   backend: 'rest',
-  identifiers: ['name', 'id', 'projectId', 'selfLink', 'email', 'uniqueId', 'namespacedName', 'writerIdentity'],
   findAction: (action, service) => findAction(action, service)?.spec ?? null,
   actionNames: (near) => [...ACTIONS.keys(), ...(near === undefined ? [] : GENERIC_KINDS.actionsNear(near))],
-  resultOf: ({ name }) => actionNamed(name)?.action.result ?? actionNamed(name)?.definition.result ?? 'any',
   expandInput: ({ name }, input) => actionNamed(name)?.action.expand?.split(input) ?? null,
   link: (steps, strictness, _stackOf, isDry) => link(steps, strictness, isDry),
   bearingOf,
-  placeKeysUsedBy,
   checkNames: async (steps) => (await import('./name-checks/name-checks.ts')).checkNames(steps),
-  spelledFor: (step, path, value) => {
-    const api = GENERIC_KINDS.byAction(step.action)?.api;
-    return api && withShortReferences(api, step, path, value);
-  },
   urnOf: (declaration, desired) =>
     declaration.urn ?? withLogicalId(resourceOf(declaration)?.urn(desired) ?? null, declaration.logicalId),
-  storedMemberOf: (resourceType, desired, id) => kindOfType(resourceType)?.storedMemberOf?.(desired, id) ?? null,
   declarationOf,
-  declarationOfGrant: ({ urn, resource, role, member, condition, membership }) =>
-    membership === undefined
-      ? declarationOf('binding', urn, { resource, role, member, ...(condition && { condition }) })
-      : declarationOf(membership.resourceType, urn, membership.fields),
   removalOf: (resourceType, urn, lastDesired) => {
     const { resource, desired } = readFact({ resourceType, urn, lastDesired });
     if (resource === null) return null;
     return { action: actionOf(resource, 'delete')?.name ?? '', input: desired, ...resource.removal?.(desired, urn) };
   },
-  lacksDelete: (declaration) => resourceOf(declaration)?.lacksDelete?.(declaration.desired) === true,
-  isBuiltInPart: (part, container) => {
-    const { resource, desired } = readFact(part);
-    return resource?.isBuiltInPart?.(desired, readFact(container).desired) === true;
-  },
-  originsAmong: async (all) => (await import('./inventory/claimed-origins.ts')).claimedOrigins(all),
   containersOf: (resourceType, urn, lastDesired) => {
     const { resource, desired } = readFact({ resourceType, urn, lastDesired });
     return resource?.containers(urn, desired) ?? [];
   },
-  usesAmong: (candidates) => {
-    const usedBy = usageIndex(candidates.map(knownOf));
-    return (user) => usedBy(knownOf(user)).map(({ urn }) => urn);
-  },
-  needsAmong: (candidates, all, isDestroy) => {
-    const known = candidates.map(knownOf);
-    const allKnown = () => all.map(knownOf);
-    const finders = {
-      ...needsIndex(known, allKnown, isDestroy),
-      upkeep: upkeepIndex(known, allKnown),
-      ingress: ingressIndex(known, allKnown),
-    };
-    return mapMembers(finders, (find) => (user: Placed) => find(knownOf(user)).map(({ urn }) => urn));
-  },
-  namesOf: (resource, idOf) => fullNames(knownOf(resource), idOf),
-  hasLiveNames: (resourceType) => addressFields(resourceType).length > 0,
-  missesVersion: (resourceType) => kindOfType(resourceType)?.missesVersion,
-  liveValues: (seen, side) => withoutUsers(settableValues(seen, side)),
-  scopeOf: (grant) => {
-    const { resource, desired } = readFact(grant);
-    return scopeOfPolicy(textAt(desired, 'resource'), resource?.containers(grant.urn, desired) ?? []);
-  },
-  isRollingOut,
-  mayBeInside: (inner) => {
-    if (definitionOf(inner.resourceType, inner.urn)?.placeKey !== 'parent') return null;
-    const placed = { ...inner, lastDesired: fromForeign(inner.resourceType, inner.urn, inner.lastDesired).desired };
-    return (outer) => definitionOf(outer.resourceType, outer.urn)?.nesting?.mayHold(outer, placed) === true;
-  },
-  successionOf: (resourceType) => SUCCESSORS.get(resourceType),
-  stoppedBy: (resourceType) => RULE_BOOK.ofKind(resourceType).order?.stoppedBy,
-  canonicalUrn,
-  aliasTestOf: (urn, withId) => RESOURCES.flatMap((kind) => kind.aliasTestOf?.(urn, withId) ?? [])[0] ?? null,
-  namedWithin,
   traitsOf: once((resourceType) => ({ ...USUAL_TRAITS, ...definitionOf(resourceType, '')?.traits })),
-  namesSource,
-  dataStateOf: (resourceType, fields) => dataStateOf(RULE_BOOK.ofKind(resourceType), fields),
-  withGuardOff: ({ action, desired }) => withGuardOff(RULE_BOOK.ofKind(action.resourceType), desired),
-  mayWait: ({ action }, field, value) =>
-    action.isGrant && field === 'member' ? memberMayWait(action, value) : undefined,
-  overlapOf: overlapOfUpdate,
-  validateResolved,
-  complete,
-  placesOf,
-  createdPlace,
-  affectsAccess: once((resourceType) => definitionOf(resourceType, '')?.accessEffect !== undefined),
-  checkGuard: checkGuardOffline,
   dangersOf: (resourceType, before, after) => {
     const rules = kindOfType(resourceType)?.dangers;
     return rules === undefined ? [] : fieldDangers(rules, before, after);
@@ -166,6 +102,94 @@ export const googleCatalogue: ProviderCatalogue = {
     return [plannedRequest(request, step.endpoint, desired)];
   },
   fromForeign,
+  lookupOf: () => null,
+  uses: {
+    usesAmong: (candidates) => asUrns(usageIndex(candidates.map(knownOf))),
+    needsAmong: (candidates, all, isDestroy) => {
+      const known = candidates.map(knownOf);
+      const allKnown = () => all.map(knownOf);
+      const { access, parts, revision, pinned } = needsIndex(known, allKnown, isDestroy);
+      return {
+        access: asUrns(access),
+        parts: asUrns(parts),
+        revision: asUrns(revision),
+        pinned: asUrns(pinned),
+        upkeep: asUrns(upkeepIndex(known, allKnown)),
+        ingress: asUrns(ingressIndex(known, allKnown)),
+      };
+    },
+    namesOf: (resource, idOf) => fullNames(knownOf(resource), idOf),
+    hasLiveNames: (resourceType) => addressFields(resourceType).length > 0,
+    liveValues: (seen, side) => withoutUsers(settableValues(seen, side)),
+    isRollingOut,
+  },
+  deletion: {
+    dataStateOf: (resourceType, fields) => dataStateOf(RULE_BOOK.ofKind(resourceType), fields),
+    parentOf: null,
+    mayBeInside: (inner) => {
+      if (definitionOf(inner.resourceType, inner.urn)?.placeKey !== 'parent') return null;
+      const placed = { ...inner, lastDesired: fromForeign(inner.resourceType, inner.urn, inner.lastDesired).desired };
+      return (outer) => definitionOf(outer.resourceType, outer.urn)?.nesting?.mayHold(outer, placed) === true;
+    },
+    isBuiltInPart: (part, container) => {
+      const { resource, desired } = readFact(part);
+      return resource?.isBuiltInPart?.(desired, readFact(container).desired) === true;
+    },
+    lacksDelete: (declaration) => resourceOf(declaration)?.lacksDelete?.(declaration.desired) === true,
+    originsAmong: async (all) => (await import('./inventory/claimed-origins.ts')).claimedOrigins(all),
+    withGuardOff: ({ action, desired }) => withGuardOff(RULE_BOOK.ofKind(action.resourceType), desired),
+    namesSource,
+    successionOf: (resourceType) => SUCCESSORS.get(resourceType),
+    // A URN has the resource's name, so two resources with one name have one URN.
+    uniqueName: () => null,
+  },
+  access: {
+    scopeOf: (grant) => {
+      const { resource, desired } = readFact(grant);
+      return scopeOfPolicy(textAt(desired, 'resource'), resource?.containers(grant.urn, desired) ?? []);
+    },
+    declarationOfGrant: ({ urn, resource, role, member, condition, membership }) =>
+      membership === undefined
+        ? declarationOf('binding', urn, { resource, role, member, ...(condition && { condition }) })
+        : declarationOf(membership.resourceType, urn, membership.fields),
+    affectsAccess: once((resourceType) => definitionOf(resourceType, '')?.accessEffect !== undefined),
+  },
+  guard: {
+    check: checkGuardOffline,
+    placesOf,
+    createdPlace,
+  },
+  results: {
+    identifiers: ['name', 'id', 'projectId', 'selfLink', 'email', 'uniqueId', 'namespacedName', 'writerIdentity'],
+    shapeOf: ({ name }) => actionNamed(name)?.action.result ?? actionNamed(name)?.definition.result ?? 'any',
+    overlapOf: overlapOfUpdate,
+  },
+  lateValues: {
+    mayWait: ({ action }, field, value) =>
+      action.isGrant && field === 'member' ? memberMayWait(action, value) : undefined,
+    validate: validateResolved,
+    complete,
+    defer: null,
+  },
+  updates: {
+    alternativesTo: () => [],
+    missesVersion: (resourceType) => kindOfType(resourceType)?.missesVersion,
+    stoppedBy: (resourceType) => RULE_BOOK.ofKind(resourceType).order?.stoppedBy,
+  },
+  aliases: {
+    canonicalUrn,
+    aliasTestOf: (urn, withId) => RESOURCES.flatMap((kind) => kind.aliasTestOf?.(urn, withId) ?? [])[0] ?? null,
+    namedWithin,
+    storedMemberOf: (resourceType, desired, id) => kindOfType(resourceType)?.storedMemberOf?.(desired, id) ?? null,
+  },
+  shortForm: {
+    placeKeysUsedBy,
+    spelledFor: (step, path, value) => {
+      const api = GENERIC_KINDS.byAction(step.action)?.api;
+      return api && withShortReferences(api, step, path, value);
+    },
+  },
+  labels: null,
 };
 
 const USUAL_TRAITS: ResourceTraits = {
@@ -173,6 +197,25 @@ const USUAL_TRAITS: ResourceTraits = {
   takesContents: false,
   isContainer: false,
   endsWithContainer: true,
+  holdsData: false,
+  losesData: false,
+  canBeGuarded: false,
+  inheritsGuard: false,
+  hasFirmProtection: false,
+  isKey: false,
+  isGrant: false,
+  isDestroyedLater: false,
+  hasUnlistedUsers: false,
+  hasListedUsers: false,
+  yieldsToContainer: false,
+  mayBeBuiltInPart: false,
+  onlyPoints: false,
+  hasRevisions: false,
+  rolledOutFields: null,
+  memberOf: [],
+  isElement: false,
+  isProjectWide: false,
+  isUpkeep: false,
 };
 
 const kindOfType = once((resourceType) => definitionOf(resourceType, ''));
@@ -196,6 +239,10 @@ function knownOf(placed: Placed & Partial<Known>): Known {
   const known = KNOWN.get(placed) ?? { urn, resourceId, creationMark, live, pinning, memory, ...readFact(placed) };
   KNOWN.set(placed, known);
   return known;
+}
+
+function asUrns(find: (user: Known) => readonly Known[]): (user: Placed) => readonly string[] {
+  return (user) => find(knownOf(user)).map(({ urn }) => urn);
 }
 
 /** Keys that NoETL records beside the inputs of services and grants. */

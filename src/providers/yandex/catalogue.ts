@@ -65,74 +65,111 @@ import { readSettings } from './yc/settings.ts';
 export const yandexCatalogue: ProviderCatalogue = {
   provider: 'yandex',
   backend: 'yc',
-  marks: { labels: isReservedLabel },
   leftByRuns: Object.keys(AT_REST),
-  alternativesTo: (resourceType, field) => alternativesTo(kindOf(resourceType), field),
-  identifiers: ['name', 'id', 'url', 'host', 'port', 'zone', 'challenge_cname'],
   findAction: (action) => ACTIONS.get(action)?.spec ?? null,
   actionNames: () => [...ACTIONS.keys()],
-  resultOf: ({ name }) => {
-    const { verb, definition } = actionNamed(name);
-    const shape = resultShape(definition);
-    return verb === 'list' || verb === 'discover' ? { keys: { resources: { items: shape } } } : shape;
-  },
   batchLimit: () => 1,
   expandInput: () => null,
   link: (steps, _strictness, stackOf) => link(steps, stackOf),
   urnOf: (declaration) => declaration.urn,
   declarationOf,
-  declarationOfGrant,
-  settingsOf: ({ options }) => ({ folder_id: textAt(options, 'folder_id') }),
   lookupOf: lookupCommands,
-  unmarkingOf: unlabelCommand,
   removalOf,
   containersOf,
-  parentOf,
-  needsAmong: (candidates) => ({ access: grantsAmong(candidates) }),
-  namesOf,
-  hasLiveNames: (resourceType) => liveNameKeys(resourceType).length > 0,
-  liveValues,
-  scopeOf: ({ lastDesired }) => scopeOf(objectOf(lastDesired)),
-  successionOf: (resourceType) => findKind(resourceType)?.succession,
-  uniqueName: ({ resourceType, urn, lastDesired }) => {
-    const [owner, name] = [ownerOfUrn(urn, {}), textAt(objectOf(lastDesired), 'name')];
-    return owner === null || name === '' || findKind(resourceType)?.child !== undefined
-      ? null
-      : [owner.folderId, resourceType, name].join('/');
-  },
-  areApart,
-  identityOf: (resourceType, desired) => {
-    const { child } = kindOf(resourceType);
-    if (child === undefined) return textAt(desired, 'name');
-    return JSON.stringify([
-      ...[...child.parents, child.cloudField ?? ''].map((field) => desired[field]),
-      child.keyOf?.(desired),
-    ]);
-  },
   traitsOf,
-  // Addresses are left out: they never had this, and a destroy's digest covers why a resource stays.
-  dataStateOf: (resourceType, fields) => ({
-    deletionGuard:
-      fields['deletion_protection'] === true && !findKind(resourceType)?.isListedByDefault
-        ? 'deletion_protection'
-        : null,
-    holdsData: false,
-    takesAlong: [],
-  }),
-  namesSource: (fields) => SOURCES_OF_DATA.some((key) => fields[key]),
-  withGuardOff,
-  overlapOf,
-  validateResolved,
-  complete,
-  defer,
-  checkGuard: checkGuardOffline,
   checkNames,
-  placesOf,
   dangersOf: (resourceType, before, after) => fieldDangers(findKind(resourceType)?.dangers ?? {}, before, after),
   grantsIn: (resourceType, fields) => (findKind(resourceType)?.isGrant ? grantsOf(fields) : []),
   requests,
   readRequests,
   fromForeign: (_resourceType, urn, desired) => ({ urn, desired }),
+  bearingOf: () => null,
+  uses: {
+    usesAmong: () => () => [],
+    needsAmong: (candidates) => ({
+      access: grantsAmong(candidates),
+      parts: null,
+      revision: null,
+      pinned: null,
+      ingress: null,
+      upkeep: null,
+    }),
+    namesOf,
+    hasLiveNames: (resourceType) => liveNameKeys(resourceType).length > 0,
+    liveValues,
+    isRollingOut: () => false,
+  },
+  deletion: {
+    // Addresses are left out: they never had this, and a destroy's digest covers why a resource stays.
+    dataStateOf: (resourceType, fields) => ({
+      deletionGuard:
+        fields['deletion_protection'] === true && !findKind(resourceType)?.isListedByDefault
+          ? 'deletion_protection'
+          : null,
+      holdsData: false,
+      takesAlong: [],
+    }),
+    parentOf,
+    mayBeInside: () => null,
+    isBuiltInPart: () => false,
+    lacksDelete: () => false,
+    originsAmong: async () => null,
+    withGuardOff,
+    namesSource: (fields) => SOURCES_OF_DATA.some((key) => fields[key]),
+    successionOf: (resourceType) => findKind(resourceType)?.succession,
+    uniqueName: ({ resourceType, urn, lastDesired }) => {
+      const [owner, name] = [ownerOfUrn(urn, {}), textAt(objectOf(lastDesired), 'name')];
+      return owner === null || name === '' || findKind(resourceType)?.child !== undefined
+        ? null
+        : [owner.folderId, resourceType, name].join('/');
+    },
+  },
+  access: {
+    scopeOf: ({ lastDesired }) => scopeOf(objectOf(lastDesired)),
+    declarationOfGrant,
+    affectsAccess: () => false,
+  },
+  guard: {
+    check: checkGuardOffline,
+    placesOf,
+    createdPlace: () => null,
+  },
+  results: {
+    identifiers: ['name', 'id', 'url', 'host', 'port', 'zone', 'challenge_cname'],
+    shapeOf: ({ name }) => {
+      const { verb, definition } = actionNamed(name);
+      const shape = resultShape(definition);
+      return verb === 'list' || verb === 'discover' ? { keys: { resources: { items: shape } } } : shape;
+    },
+    overlapOf,
+  },
+  lateValues: {
+    mayWait: () => undefined,
+    validate: validateResolved,
+    complete,
+    defer,
+  },
+  updates: {
+    alternativesTo: (resourceType, field) => alternativesTo(kindOf(resourceType), field),
+    missesVersion: () => undefined,
+    stoppedBy: () => undefined,
+  },
+  aliases: null,
+  shortForm: null,
+  labels: {
+    marks: { labels: isReservedLabel },
+    identityOf: (resourceType, desired) => {
+      const { child } = kindOf(resourceType);
+      if (child === undefined) return textAt(desired, 'name');
+      return JSON.stringify([
+        ...[...child.parents, child.cloudField ?? ''].map((field) => desired[field]),
+        child.keyOf?.(desired),
+      ]);
+    },
+    areApart,
+    settingsOf: ({ options }) => ({ folder_id: textAt(options, 'folder_id') }),
+    unmarkingOf: unlabelCommand,
+  },
 };
 
 /** The fields that fill a new disk or machine. */
@@ -177,6 +214,18 @@ function traitsOf(resourceType: string): ResourceTraits {
     protectedByDefault: false,
     takesContents: false,
     endsWithContainer: false,
+    isDestroyedLater: false,
+    hasUnlistedUsers: false,
+    hasListedUsers: false,
+    yieldsToContainer: false,
+    mayBeBuiltInPart: false,
+    onlyPoints: false,
+    hasRevisions: false,
+    rolledOutFields: null,
+    memberOf: [],
+    isElement: false,
+    isProjectWide: false,
+    isUpkeep: false,
     holdsData,
     losesData,
     isContainer,

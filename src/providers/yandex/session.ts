@@ -48,6 +48,11 @@ export function openSession(yc: Yc): ReadSession {
       ),
     assess: (write, target) =>
       assess(write, target, lookUp(target)).catch((error: unknown) => unreadable(target, error)),
+    insteadOfReplacement: async () => undefined,
+    // No grant is authoritative, none is judged for a lockout, and no step moves a folder.
+    surveyPolicy: async () => ({ kind: 'absent', grantsCreator: false }),
+    reviewAccess: async () => [],
+    ancestryOf: async () => [],
     read: (declaration, desired) =>
       read(declaration, desired, reads).then(
         (resource) => ({ kind: 'done', resource }),

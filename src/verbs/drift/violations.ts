@@ -33,7 +33,7 @@ export async function withGrantViolations(
   if (policies === undefined) return report;
   const found = (report.grants ?? []).map(async (grant) => {
     const { urn, stack } = grant;
-    const declaration = catalogues.get(urn.slice(0, urn.indexOf(':')))?.declarationOfGrant?.(grant);
+    const declaration = catalogues.get(urn.slice(0, urn.indexOf(':')))?.access.declarationOfGrant(grant);
     return declaration ? await judged(policies, { declaration, live: null, address: null, stack, urn }) : [];
   });
   return { ...report, violations: [...(report.violations ?? []), ...(await Promise.all(found)).flat()] };

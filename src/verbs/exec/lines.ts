@@ -227,7 +227,7 @@ function callOf(run: StepRun, request: PlannedRequest | undefined): Json {
  * `dnsAuthorizations`.
  */
 function hidden({ item }: StepRun, value: Json): Json {
-  return item.spec.generic === undefined ? redact(value) : hideSecretPlaces(value);
+  return item.spec.traits?.findsSecretsByPlace ? hideSecretPlaces(value) : redact(value);
 }
 
 function driftOf({ item, observation, live }: StepRun, desired: Json): JsonObject {

@@ -17,7 +17,7 @@ export class Scene extends House {
   readonly #moment: Moment;
   #lateTrouble = (): unknown => undefined;
   catalogue: Partial<ProviderCatalogue> = {};
-  session: Pick<ReadSession, 'reviewAccess'> = {};
+  session: Partial<Pick<ReadSession, 'reviewAccess'>> = {};
   /** What a read of the box `it` also shows. */
   seen: Partial<PresentObservation> = {};
   assessment: Partial<Assessment> = {};

@@ -101,7 +101,12 @@ const CASES: readonly Case[] = [
     says: /stopped: Red is forbidden/,
     steps: (scene) => {
       const problem = { path: ['color'], code: 'GUARD', detail: 'Red is forbidden.' } as const;
-      scene.catalogue = { checkGuard: (_guard, _declaration, values) => (values['color'] === 'red' ? [problem] : []) };
+      scene.catalogue = {
+        guard: {
+          ...memoryCatalogue.guard,
+          check: (_guard, _declaration, values) => (values['color'] === 'red' ? [problem] : []),
+        },
+      };
       scene.meet(() => scene.cloud.changeBox('it', { color: 'red' }));
       return [dropBox('it', { guard: ORG_GUARD })];
     },
@@ -256,7 +261,12 @@ const CASES: readonly Case[] = [
     at: ['plan'],
     says: BY_OBSTACLE,
     steps: (scene) => {
-      scene.catalogue = { stoppedBy: () => (_own, container) => (container['title'] === 'stopped' ? OBSTACLE : null) };
+      scene.catalogue = {
+        updates: {
+          ...memoryCatalogue.updates,
+          stoppedBy: () => (_own, container) => (container['title'] === 'stopped' ? OBSTACLE : null),
+        },
+      };
       return [box('it', { title: 'stopped' }), shelf('inside', { parent: 'by-name/it' })];
     },
   },
@@ -265,7 +275,15 @@ const CASES: readonly Case[] = [
     at: WHEN_PLANNED,
     says: /stopped: The playbook "org" applied/,
     steps: (scene) => {
-      scene.catalogue = { identityOf: (_type, values) => String(values['title']) };
+      scene.catalogue = {
+        labels: {
+          marks: {},
+          identityOf: (_type, values) => String(values['title']),
+          areApart: () => false,
+          settingsOf: () => ({}),
+          unmarkingOf: () => null,
+        },
+      };
       scene.playbook = { name: 'another' };
       return [UPDATE];
     },
@@ -275,7 +293,7 @@ const CASES: readonly Case[] = [
     at: ['exec'],
     says: BY_OBSTACLE,
     steps: (scene) => {
-      scene.catalogue = { affectsAccess: () => true };
+      scene.catalogue = { access: { ...memoryCatalogue.access, affectsAccess: () => true } };
       scene.session = { reviewAccess: async ({ writes }) => writes.map(({ address }) => ({ address, why: OBSTACLE })) };
       return [UPDATE];
     },

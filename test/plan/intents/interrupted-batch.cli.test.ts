@@ -38,7 +38,8 @@ it.each(['apply', 'exec'])('%s resumes an interrupted batch without indexing the
   const rows = readFileSync(log, 'utf8');
   writeFileSync(log, rows.slice(0, rows.indexOf('\n', rows.lastIndexOf('"provider.intent"')) + 1));
 
-  const spelled = vi.spyOn(googleCatalogue, 'canonicalUrn');
+  if (googleCatalogue.aliases === null) throw new Error('Google has aliases');
+  const spelled = vi.spyOn(googleCatalogue.aliases, 'canonicalUrn');
   onTestFinished(() => spelled.mockRestore());
   if (verb === 'exec') expectExit(await infraInside(['exec', 'grants.yaml', '--emulator'], { cwd }), 0);
   else expect((await run('apply', '--confirm', digest)).summary).toMatchObject({ changed: 0, noop: 41 });

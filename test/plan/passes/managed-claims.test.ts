@@ -9,7 +9,9 @@ import { MemoryPool } from '../../support/in-memory/provider.ts';
 async function planOf(step: StepMaker, origin: 'found' | 'created' = 'found') {
   const originsAmong = async () => ({ managerOf: async () => 'a cluster', unwatchedBeside: () => null });
   const { cloud } = new House();
-  const catalogues = new Map([[PROVIDER, { ...memoryCatalogue, originsAmong }]]);
+  const catalogues = new Map([
+    [PROVIDER, { ...memoryCatalogue, deletion: { ...memoryCatalogue.deletion, originsAmong } }],
+  ]);
   const house = new House({ catalogues, pool: new MemoryPool(cloud) });
   cloud.addBox('disk');
   house.log.remember(boxFact('disk', { origin, playbook: 'org', playbook_stack: '<unscoped>' }));

@@ -136,7 +136,7 @@ it.each([
   const known: Readonly<Record<string, readonly string[]>> = {
     'projects/1001': ['google:cloudresourcemanager:project:1001', NAMED],
   };
-  expect(googleCatalogue.canonicalUrn?.(urn, (id) => known[id] ?? [])).toBe(one ?? urn);
+  expect(googleCatalogue.aliases?.canonicalUrn(urn, (id) => known[id] ?? [])).toBe(one ?? urn);
 });
 
 const DECLARED: readonly (readonly [action: string, input: Record<string, Json>])[] = [

@@ -9,7 +9,7 @@ describe('the guard without a network', () => {
   const guard = guardOf({ requireOrg: '1', requireBillingAccount: '0A1B2C-3D4E5F-6A7B8C' });
   const check = (action: string, input: Record<string, Json>) => {
     const declaration = declared(stepOf('s', action, input));
-    return googleCatalogue.checkGuard(guard, declaration, declaration.desired);
+    return googleCatalogue.guard.check(guard, declaration, declaration.desired);
   };
 
   it.each<[string, Record<string, Json>, string]>([

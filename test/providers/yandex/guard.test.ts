@@ -7,7 +7,7 @@ it('refuses another folder than the guard pins, offline', () => {
   const guard = { requireOrg: null, requireOrgDisplayName: null, requireBillingAccount: null, requireCloudId: null };
   const declaration = declared(network());
   const check = (requireFolder: string) =>
-    yandexCatalogue.checkGuard({ ...guard, requireFolder }, declaration, declaration.desired);
+    yandexCatalogue.guard.check({ ...guard, requireFolder }, declaration, declaration.desired);
   expect(check(FOLDER)).toEqual([]);
   expect(check('b1gother').map(({ code }) => code)).toEqual(['GUARD']);
 });

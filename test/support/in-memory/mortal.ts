@@ -61,6 +61,8 @@ export class MortalProcess {
       checkAuthentication: () => provider.checkAuthentication(),
       openSession: () => provider.openSession(),
       close: () => provider.close(),
+      checkSecrets: (operation, hooks) => provider.checkSecrets(operation, hooks),
+      isCaller: (member) => provider.isCaller(member),
       write: (operations, hooks) => this.#deadly('write', () => provider.write(operations, hooks)),
     };
   }

@@ -48,6 +48,9 @@ export class MemoryProvider implements LifecycleProvider {
     this.#cloud = cloud;
   }
 
+  readonly checkSecrets: LifecycleProvider['checkSecrets'] = async () => null;
+  readonly isCaller: LifecycleProvider['isCaller'] = () => 'no';
+
   async checkAvailability(): Promise<ProviderStatus> {
     return { identity: this.identity, available: true, authenticated: null, errorCode: null };
   }

@@ -19,6 +19,11 @@ export class MemorySession implements ReadSession {
     this.#cloud = cloud;
   }
 
+  readonly insteadOfReplacement: ReadSession['insteadOfReplacement'] = async () => undefined;
+  readonly surveyPolicy: ReadSession['surveyPolicy'] = async () => ({ kind: 'absent', grantsCreator: false });
+  readonly reviewAccess: ReadSession['reviewAccess'] = async () => [];
+  readonly ancestryOf: ReadSession['ancestryOf'] = async () => [];
+
   async resolve({ desired }: Target): Promise<Resolution> {
     const parent = desired['parent'];
     if (typeof parent !== 'string' || !parent.startsWith(BY_NAME)) return { kind: 'resolved', desired };

@@ -174,7 +174,7 @@ function valuesToWrite(step: Step, adopted: PlanStep, catalogue: ProviderCatalog
     const namesNone = (danger: DescribedDanger) => !differences.some(({ path }) => overlap(danger.path, path));
     return differences.map(({ path, desired, actual, unsetPath }) => {
       const dangers = caused.filter((danger) => overlap(danger.path, path) || namesNone(danger));
-      const spelled = (value: Json) => catalogue.spelledFor?.(step, path, value)?.written ?? value;
+      const spelled = (value: Json) => catalogue.shortForm?.spelledFor(step, path, value)?.written ?? value;
       return { step, path, desired: spelled(desired), actual: spelled(actual), unsetPath, dangers };
     });
   });
@@ -188,10 +188,11 @@ function causedBy(field: string, live: JsonObject, dangersWith: (fields: JsonObj
 }
 
 /** A provider's ownership marks share their map with the step's own labels. */
-function isMark(path: string, { input, commonKeys }: Step, { marks = {} }: ProviderCatalogue): boolean {
+function isMark(path: string, { input, commonKeys }: Step, { labels }: ProviderCatalogue): boolean {
   const [field = '', ...key] = path.split('.');
   return (
-    Object.hasOwn(marks, field) && !Object.hasOwn({ ...commonKeys?.labels, ...mapAt(input, field) }, key.join('.'))
+    Object.hasOwn(labels?.marks ?? {}, field) &&
+    !Object.hasOwn({ ...commonKeys?.labels, ...mapAt(input, field) }, key.join('.'))
   );
 }
 

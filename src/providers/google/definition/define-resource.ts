@@ -1,13 +1,14 @@
 import type { FindUndeclared } from '../../../core/changes/baseline.ts';
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import type { Waiting } from '../../../core/poll-until.ts';
-import type { MissesVersion, OwnershipCatalogue, StoppedBy } from '../../../core/steps/catalogue.ts';
+import type { MissesVersion, StoppedBy, UrnAliases } from '../../../core/steps/catalogue.ts';
 import type { WrittenInput } from '../../../core/steps/common-keys.ts';
 import type {
   ActionSpec,
   ChangeContext,
   Declaration,
   Expansion,
+  FieldMarks,
   Identified,
   Observation,
   Placed,
@@ -53,7 +54,7 @@ export interface ActionDefinition extends ResultSources {
   /** Overrides the kind's `result` for this action. */
   readonly result?: ResultShape;
   readonly input: readonly InputField[];
-  readonly generic?: ActionSpec['generic'];
+  readonly generic?: FieldMarks;
   readonly secrets?: ActionSpec['secrets'];
   readonly fileInputs?: ActionSpec['fileInputs'];
   readonly expand?: ListInputs;
@@ -223,7 +224,7 @@ export interface ResourceDefinition extends ReadDefinition {
   /** Replaces references to other steps by names that are known before those steps run. */
   readonly linkSteps?: (desired: ValueObject, stepAt: (address: string) => LinkedStep | undefined) => ValueObject;
   /** Set if earlier releases gave this kind's resources other URNs. */
-  readonly aliasTestOf?: OwnershipCatalogue['aliasTestOf'];
+  readonly aliasTestOf?: UrnAliases['aliasTestOf'];
   /** Set for the kind that `placeKey` refers to. */
   readonly nesting?: {
     /** The resource's segment in a path of display names, and in its URN. */

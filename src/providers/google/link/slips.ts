@@ -68,7 +68,7 @@ function slipIn(text: string, keys: Keys, { spec }: Draft): Found | null {
   if (text === '' || isHidden(text)) return null;
   const { valueForms, otherPlaces } = RULE_BOOK.ofService(spec.service);
   const key = String(keys.at(-1));
-  const isField = () => spec.generic?.keysAt?.(keys.slice(0, -1))?.includes(key) === true;
+  const isField = () => spec.fieldMarks?.keysAt?.(keys.slice(0, -1))?.includes(key) === true;
   const ofMember = valueForms?.[`${keys.at(-2)}.${key}`];
   const form = ofMember ?? (valueForms && Object.hasOwn(valueForms, key) ? valueForms[key] : undefined);
   if (form !== undefined) {

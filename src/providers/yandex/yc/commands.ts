@@ -1,6 +1,6 @@
 import { type Advice, advice, harmless, onRealCloud, quoteArgument } from '../../../core/advice.ts';
 import { droppedKeys } from '../../../core/changes/diff.ts';
-import type { OwnershipCatalogue } from '../../../core/steps/catalogue.ts';
+import type { LabelOwnership } from '../../../core/steps/catalogue.ts';
 import type { Declaration, Interrupted } from '../../../core/steps/resource.ts';
 import {
   displayObject,
@@ -237,12 +237,7 @@ export function lookupCommands(declaration: Declaration, interrupted: Interrupte
 }
 
 /** The command that takes a stack's labels off its resource. Null for a kind without labels. */
-export const unlabelCommand: NonNullable<OwnershipCatalogue['unmarkingOf']> = ({
-  urn,
-  resourceType,
-  resourceId,
-  lastDesired,
-}) => {
+export const unlabelCommand: LabelOwnership['unmarkingOf'] = ({ urn, resourceType, resourceId, lastDesired }) => {
   const [definition, owner] = [findKind(resourceType), ownerOfUrn(urn, {})];
   if (definition == null || isChild(definition) || owner === null || resourceId === null) return null;
   const { replacesLabels, labelsFlag = '--labels' } = definition;

@@ -141,7 +141,7 @@ function declare(recorded: LiteralStep, catalogue: ProviderCatalogue) {
   const withheld: string[] = [];
   const declarations = inputs.flatMap((input) => {
     const first = link(recorded, input, catalogue);
-    if (first.declaration !== undefined || action?.generic === undefined) return first.declaration ?? [];
+    if (first.declaration !== undefined || !action?.traits?.checksOwnKeys) return first.declaration ?? [];
     withheld.push(...first.refused);
     const { declaration } = link(
       { ...recorded, modifiers: sparing(recorded.modifiers, first.refused) },

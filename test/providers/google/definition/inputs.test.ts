@@ -303,7 +303,7 @@ describe('inputs', () => {
       stepOf('s', 'cloudresourcemanager.projects.ensure', { project_id: 'acme-prod', parent: 'folders/1', labels }),
     );
     expect(declaration.desired['labels']).toEqual(labels);
-    const settled = googleCatalogue.validateResolved(declaration, {
+    const settled = googleCatalogue.lateValues.validate(declaration, {
       ...declaration.desired,
       labels: { 'Not ok': 'x', ok: 'y' },
     });
@@ -319,7 +319,7 @@ describe('inputs', () => {
       }),
     );
     const validateResolved = (parent: string, a: string) =>
-      googleCatalogue.validateResolved(declaration, { project_id: 'acme-prod', parent, labels: { a } });
+      googleCatalogue.lateValues.validate(declaration, { project_id: 'acme-prod', parent, labels: { a } });
     expect(validateResolved('folders/1', 'ok')).toEqual([]);
     expect(validateResolved('folders/by-display-name/media', 'ok')).toEqual([]);
     expect(validateResolved('projects/1', 'Not ok').map(({ path }) => path)).toEqual([['parent'], ['labels', 'a']]);

@@ -11,8 +11,8 @@ describe("an input from another step's result", () => {
     const declaration = declared(late);
     expect(JSON.stringify(declaration.desired['labels'])).not.toContain('infra-spec');
     const known = (description: string) => ({ ...declaration.desired, description });
-    expect(yandexCatalogue.validateResolved(declaration, known('fine'))).toEqual([]);
-    expect(yandexCatalogue.validateResolved(declaration, known('a\nb')).map(({ path }) => path)).toEqual([
+    expect(yandexCatalogue.lateValues.validate(declaration, known('fine'))).toEqual([]);
+    expect(yandexCatalogue.lateValues.validate(declaration, known('a\nb')).map(({ path }) => path)).toEqual([
       ['description'],
     ]);
     expect(withSpec(declaration, known('fine'))['labels']).toMatchObject({ 'infra-spec': expect.any(String) });
@@ -30,7 +30,7 @@ describe("an input from another step's result", () => {
     expect(diagnostics).toEqual([]);
     const declaration = declarations.get('instance');
     if (declaration === undefined) throw new Error('no declaration');
-    const problems = yandexCatalogue.validateResolved(declaration, { ...declaration.desired, cores: 18 });
+    const problems = yandexCatalogue.lateValues.validate(declaration, { ...declaration.desired, cores: 18 });
     expect(problems.map(({ path }) => path)).toEqual([['cores']]);
   });
 });

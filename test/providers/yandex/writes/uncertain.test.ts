@@ -171,7 +171,7 @@ describe('the operation of a lost create', () => {
     const declaration = declared(network());
     const interrupted = { change: 'create', nonce: NONCE, resourceId: null } as const;
     const hint = (operation: string | null) =>
-      hintText(yandexCatalogue.lookupOf?.(declaration, { ...interrupted, operation }) ?? '');
+      hintText(yandexCatalogue.lookupOf(declaration, { ...interrupted, operation }) ?? '');
     expect(hint(OPERATION)).toContain(`infra-operation: ${NONCE}); yc operation get ${OPERATION}`);
     expect(hint('x; rm -rf ~')).toBe(hint(null));
   });
@@ -179,7 +179,7 @@ describe('the operation of a lost create', () => {
   it('of a change or a deletion comes with a command that shows the resource', () => {
     const interrupted = { change: 'delete', nonce: NONCE, operation: OPERATION } as const;
     const hint = (resourceId: string | null) =>
-      hintText(yandexCatalogue.lookupOf?.(declared(network()), { ...interrupted, resourceId }) ?? '');
+      hintText(yandexCatalogue.lookupOf(declared(network()), { ...interrupted, resourceId }) ?? '');
     expect(hint('enp00000000000000001')).toBe(
       `yc vpc network get --id enp00000000000000001 --folder-id ${FOLDER} --format json; yc operation get ${OPERATION}`,
     );

@@ -24,5 +24,7 @@ it.each([
   ['DELETE_PROTECTION_ENABLED', 'deleteProtectionState'],
   ['DELETE_PROTECTION_DISABLED', null],
 ])("reads Firestore's %s", (deleteProtectionState, guard) => {
-  expect(googleCatalogue.dataStateOf?.('firestore.databases', { deleteProtectionState }).deletionGuard).toBe(guard);
+  expect(googleCatalogue.deletion.dataStateOf('firestore.databases', { deleteProtectionState }).deletionGuard).toBe(
+    guard,
+  );
 });
