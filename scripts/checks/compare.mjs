@@ -5,6 +5,7 @@ import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { root } from '../build/load-source.mjs';
 import { loadBuild } from './compare/build.mjs';
+import { byHandScenarios, terraformScenarios } from './compare/by-hand.mjs';
 import { differences } from './compare/differences.mjs';
 import { fixtureScenarios, recordingScenarios } from './compare/scenarios.mjs';
 
@@ -21,6 +22,8 @@ if (values.recordings !== undefined && !existsSync(given(values.recordings)))
 
 const scenarios = [
   ...fixtureScenarios(),
+  ...byHandScenarios(),
+  ...terraformScenarios(),
   ...recordingScenarios(given(values.recordings) ?? join(root, '../shared')),
 ].filter(({ name }) => filters.length === 0 || filters.some((part) => name.includes(part)));
 if (scenarios.length === 0) refuse(`No scenario's name contains ${filters.join(' or ')}.`);

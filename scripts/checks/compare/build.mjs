@@ -17,6 +17,12 @@ const PRINTED_FORMATS = ['human', 'markdown'];
 let requests = [];
 /** Counted by size, so that a new use of random bytes shifts few of the others. */
 const draws = new Map();
+let losesResponse = false;
+
+/** The cloud carries out the next write over HTTP, and the connection breaks before its response. */
+export function loseNextResponse() {
+  losesResponse = true;
+}
 
 export async function loadBuild(checkout) {
   const source = `export { runCli } from './src/cli/program.ts';
@@ -25,6 +31,7 @@ export async function loadBuild(checkout) {
   const build = await loadSource(source, checkout, { 'fake-yc.cjs': '' }, {}, [keepingPlans(checkout)]);
   return (folder) => {
     draws.clear();
+    losesResponse = false;
     return (...argv) => runCommand(build, folder, argv);
   };
 }
@@ -40,8 +47,6 @@ async function runCommand(build, folder, argv) {
   const text = steady(stdout.join('').replaceAll(folder, '.'));
   const output = text === '' ? {} : JSON.parse(text, (key, value) => (VARYING_KEYS.has(key) ? null : value));
   const sent = requests.map(({ line, body }) => steady(`${line} ${Buffer.concat(body)}`.trim()));
-  const isRead = (line) =>
-    /^GET |^POST \S+:(getIamPolicy|testIamPermissions|search)|^POST \S+\/list[A-Z]|^yc .*\b(get|list)\b/.test(line);
   return {
     exit,
     output,
@@ -56,6 +61,12 @@ async function runCommand(build, folder, argv) {
     reads: sent.filter(isRead),
     writes: sent.filter((line) => !isRead(line)),
   };
+}
+
+function isRead(line) {
+  return /^GET |^POST \S+:(getIamPolicy|testIamPermissions|search)|^POST \S+\/list[A-Z]|^yc .*\b(get|list)\b/.test(
+    line,
+  );
 }
 
 /** Removes the file, so that a command which writes none can't pass with the report of the one before. */
@@ -127,14 +138,18 @@ function hostOf({ createYcInside }, folder, stdout, stderr) {
 }
 
 // Every server of this process is a stand-in for the cloud. Listening for `data` would take the body from it.
-subscribe('http.server.request.start', ({ request }) => {
+subscribe('http.server.request.start', ({ request, response }) => {
   const body = [];
   const push = request.push.bind(request);
   request.push = (chunk) => {
     if (chunk !== null) body.push(chunk);
     return push(chunk);
   };
-  requests.push({ line: `${request.method} ${request.url}`, body });
+  const line = `${request.method} ${request.url}`;
+  requests.push({ line, body });
+  if (!losesResponse || isRead(line)) return;
+  losesResponse = false;
+  response.end = () => response.destroy();
 });
 
 Date.now = () => NOW;

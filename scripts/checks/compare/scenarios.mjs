@@ -1,23 +1,12 @@
-// A scenario takes one playbook through its life, and returns a record of each command by the name of its stage.
+// The scenarios that take one playbook through its life.
 import { once } from 'node:events';
-import {
-  cpSync,
-  existsSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  realpathSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { isMap, parseDocument, visit } from 'yaml';
 import { loadSource, root } from '../../build/load-source.mjs';
-
-const PLAYBOOK = 'playbook.yaml';
+import { inFolder, PLAYBOOK, stagesOf } from './stages.mjs';
 
 export function fixtureScenarios() {
   const inside = (folder) => readdirSync(join(root, 'fixtures', folder)).map((name) => `${folder}/${name}`);
@@ -37,29 +26,6 @@ export function recordingScenarios(shared) {
       name,
       run: (build) => inFolder((folder) => liveRecording(build(folder), folder, join(shared, name))),
     }));
-}
-
-async function inFolder(run) {
-  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'compare-')));
-  try {
-    return await run(folder);
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
-}
-
-/** `carryOut` reviews, and confirms the digest if the review has one. */
-function stagesOf(infra, flags, selection = PLAYBOOK) {
-  const record = {};
-  const look = async (stage, verb, ...more) => {
-    record[stage] = await infra(verb, selection, ...flags, ...more);
-  };
-  const carryOut = async (stage, verb, ...more) => {
-    await look(`review of ${stage}`, verb === 'apply' ? 'plan' : verb, ...more);
-    const { digest } = record[`review of ${stage}`].output;
-    if (digest) await look(stage, verb, ...more, '--confirm', digest);
-  };
-  return { record, look, carryOut };
 }
 
 async function liveFixture(infra, folder, source) {
