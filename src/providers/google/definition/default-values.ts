@@ -1,10 +1,5 @@
-import type { Json, JsonObject } from '../../../core/values/value.ts';
-
-/** The object around a value, and the whole resource. */
-export interface Around {
-  readonly holder: JsonObject;
-  readonly resource: JsonObject;
-}
+import type { Json } from '../../../core/values/value.ts';
+import type { Around } from './field-facts.ts';
 
 export type DefaultValue = Json | RegExp | ((value: Json, around: Around) => boolean);
 
@@ -29,5 +24,3 @@ export interface Defaults {
 
 /** By a service's name, or by kind. */
 export type DefaultsByKind = Readonly<Record<string, Defaults>>;
-
-export const DEFAULT_ACCOUNT = /^\d+-compute@developer\.gserviceaccount\.com$/;

@@ -11,8 +11,8 @@ import { optionsOf } from '../generic/input/parse.ts';
 import { type ApiKind, type Collection, mayOmitName } from '../generic/model/collections.ts';
 import { Field } from '../generic/model/field.ts';
 import { namingOf } from '../generic/model/name-templates.ts';
-import { completedFields } from '../generic/model/references.ts';
-import { BOOKKEEPING, isReported, TOP_IDS, TOP_TIMES } from '../generic/model/reported.ts';
+import { BOOKKEEPING, profileOf, TOP_IDS, TOP_TIMES } from '../generic/model/profile.ts';
+import { completedFields, referenceAt } from '../generic/model/references.ts';
 import { showPattern } from '../tables/names.ts';
 import { documentationOf, serviceNames } from '../tables/tables.ts';
 import { type Describe, describeInput } from './descriptions.ts';
@@ -133,7 +133,7 @@ function explainBuiltIn(name: string, describe?: Describe): Explanation {
   const rules = RULE_BOOK.ofKind(definition.type);
   const inputs = main.action.input.map((input) => {
     const row = inputRow(input, immutable);
-    const traits = row.traits.concat(referenceTrait({ rules }, input.key) ?? []);
+    const traits = row.traits.concat(referenceTrait(referenceAt(rules.references, input.key)) ?? []);
     return { ...row, traits, description: describe && describeInput(describe, main.spec.name, input.key) };
   });
   const collections = GENERIC_KINDS.byAction(main.spec.name)?.api.collections() ?? [];
@@ -180,7 +180,7 @@ function explainGeneric(
   const main = `google.${(actions.find(({ kind }) => kind === 'ensure') ?? actions[0])?.name}`;
   const withKeys = withKeyTraits(main);
   const fieldRow = (one: Field) => {
-    const short = [referenceTrait(api, one.path) ?? []].flat();
+    const short = [referenceTrait(profileOf(one).refersTo) ?? []].flat();
     return withKeys({ name: one.path, type: typeOf(one), traits: [...traitsOf(one, collection, api), ...short] });
   };
   const memberRow = (key: string) => ({ ...fieldRow(object.at(key)), description: describe?.(object, key) });
@@ -241,7 +241,7 @@ function isSetByGoogle(field: Field, api: ApiKind): boolean {
   // Elsewhere the user may choose an `id` or a `kind`.
   const hasOwnIds = rules.changes.knownInDepth === true || rules.import.reported !== undefined;
   const isRecord = (hasOwnIds && TOP_IDS.includes(path)) || TOP_TIMES.includes(path) || DELETION_TIME.test(path);
-  return isRecord || BOOKKEEPING.test(path.replace(/.*\./, '')) || (isReported(field) && !field.hasOwnMethod);
+  return isRecord || BOOKKEEPING.test(path.replace(/.*\./, '')) || (profileOf(field).outputOnly && !field.hasOwnMethod);
 }
 
 function traitsOf(field: Field, collection: Collection, api: ApiKind): string[] {

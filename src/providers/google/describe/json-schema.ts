@@ -21,6 +21,7 @@ import type { GenericDefinition } from '../generic/definition.ts';
 import { SCALARS } from '../generic/input/validate.ts';
 import { Field } from '../generic/model/field.ts';
 import { namingOf } from '../generic/model/name-templates.ts';
+import { referenceAt } from '../generic/model/references.ts';
 import type { Rules } from '../generic/model/refine.ts';
 import { kindsOfPath } from '../tables/names.ts';
 import { serviceNames, tableOf, versionsOf } from '../tables/tables.ts';
@@ -116,7 +117,11 @@ function genericActions({ api, actions }: GenericDefinition, types: ApiTypes): A
   };
   const given = keysByInput(`google.${(actions.find(({ kind }) => kind === 'ensure') ?? actions[0])?.name}`);
   const memberOf = (key: string): [string, JsonSchema] => {
-    const [schema, commonKey, referred] = [schemaOf(key), given.get(key), referenceTrait(api, key)];
+    const [schema, commonKey, referred] = [
+      schemaOf(key),
+      given.get(key),
+      referenceTrait(referenceAt(api.rules.references, key)),
+    ];
     if (commonKey !== undefined) return [key, described(ref('text'), fromKey(commonKey))];
     if (referred === null) return [key, schema];
     return [key, withSentence(schema, `${referred.charAt(0).toUpperCase()}${referred.slice(1)}.`)];

@@ -28,7 +28,7 @@ import { parseStep, writtenAs } from '../generic/input/parse.ts';
 import { withoutLoginItems } from '../generic/merge/login-keys.ts';
 import { mayOmitName } from '../generic/model/collections.ts';
 import type { Field } from '../generic/model/field.ts';
-import { BOOKKEEPING, TOP_IDS, TOP_TIMES } from '../generic/model/reported.ts';
+import { BOOKKEEPING, profileOf, TOP_IDS, TOP_TIMES } from '../generic/model/profile.ts';
 import { filtered } from '../generic/model/requests.ts';
 import { isMadeByRevision, Resource } from '../generic/model/resource.ts';
 import { reportedFailure } from '../generic/read/readiness.ts';
@@ -39,7 +39,7 @@ import { grantsIn, listedGrants } from '../services/cloudresourcemanager/binding
 import { lastId } from '../tables/names.ts';
 import { leftToPipeline } from './deploys.ts';
 import type { Found, GenericFinder } from './generic-finder.ts';
-import { without, withoutReported } from './reported.ts';
+import { withoutReported, withoutRollouts } from './reported.ts';
 import { leaveOutSecrets, mayBeSecret } from './without-secrets.ts';
 
 const ON_BY_DEFAULT =
@@ -65,9 +65,8 @@ export function genericSteps(
   const drafts = found.map((item) => {
     const own = omit(item.body, item.list.rules.import.mirrors?.fields ?? []);
     const imported = withoutLoginItems(importedFields(kind.type, own, item.list), item.list.rules.lists.loginKeys);
-    const { setByRollouts } = item.list.rules.service;
-    const settled = without(imported, item.list.schema, (_, { path }) => setByRollouts?.test(path) === true);
-    const reshaped = item.list.rules.import.reshape?.(objectOf(settled), item) ?? objectOf(settled);
+    const settled = withoutRollouts(imported, item.list.schema);
+    const reshaped = item.list.rules.import.reshape?.(settled, item) ?? settled;
     const { fields, places } = leaveOutSecrets(reshaped, isSecretAt);
     const byKey = withoutName(item, fields);
     const found = byKey && new Resource(item.list.collection, byKey);
@@ -112,7 +111,7 @@ export function importedFields(
   const parts = GENERIC_KINDS.refinements.flatMap(({ naming: { part } }) => (part?.of === type ? part.list : []));
   const { schema, rules, options } = list;
   const current = mapMembers(body, (value, key) => body[rules.compare.currentIn?.[key] ?? key] ?? value);
-  const changing = [...(rules.import.omits ?? []), ...(rules.import.renewedIn?.(body) ?? [])];
+  const changing = Object.keys(body).filter((key) => profileOf(schema.at(key)).notImported?.(body));
   const own = omit(current, ['name', ...TOP_IDS, ...TOP_TIMES, ...parts, ...changing]);
   const fields = filtered(own, schema, (value, field) => value !== null && isSettable(field) && isReadable(field));
   const areOptionsInline = Object.keys(options).length === 0 || rules.naming.context !== undefined;

@@ -1,10 +1,14 @@
 import { isJsonObject, type Json, type JsonObject, jsonEquals, objectOf } from '../../../core/values/value.ts';
 import type { Collection } from '../generic/model/collections.ts';
 import { Field } from '../generic/model/field.ts';
-import { isReported } from '../generic/model/reported.ts';
+import { profileOf } from '../generic/model/profile.ts';
 
 export function withoutReported(fields: JsonObject, collection: Collection): JsonObject {
-  return objectOf(without(fields, new Field(collection), (_, field) => isReported(field)));
+  return objectOf(without(fields, Field.of(collection), (_, field) => profileOf(field).outputOnly));
+}
+
+export function withoutRollouts(fields: JsonObject, schema: Field): JsonObject {
+  return objectOf(without(fields, schema, (_, field) => profileOf(field).moved?.isRollout === true));
 }
 
 /** Also drops the objects that are left empty, unless an empty object has a meaning of its own. */

@@ -1,6 +1,7 @@
 // The table of defaults, for baselines, Terraform's states and imports. It has those that Google's prose or recorded
 // responses show, and overrules the generated tables/documented-defaults.json.
-import { DEFAULT_ACCOUNT, type DefaultsByKind, NEVER } from '../definition/default-values.ts';
+import { type DefaultsByKind, NEVER } from '../definition/default-values.ts';
+import { DEFAULT_ACCOUNT } from '../definition/field-facts.ts';
 import { COMPUTE_DEFAULTS } from './compute/defaults.ts';
 import { CONTAINER_DEFAULTS } from './container/defaults.ts';
 import { RUN_DEFAULTS } from './run/defaults.ts';

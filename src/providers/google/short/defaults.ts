@@ -14,7 +14,7 @@ import {
   type ValueObject,
 } from '../../../core/values/value.ts';
 import { GENERIC_KINDS } from '../actions.ts';
-import type { Around } from '../definition/default-values.ts';
+import type { Around } from '../definition/field-facts.ts';
 import { parseStep } from '../generic/input/parse.ts';
 import type { Collection } from '../generic/model/collections.ts';
 import { isUnasked } from '../generic/model/defaults.ts';

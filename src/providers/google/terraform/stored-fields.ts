@@ -13,7 +13,7 @@ import {
   textAt,
 } from '../../../core/values/value.ts';
 import { GENERIC_KINDS } from '../actions.ts';
-import type { Around } from '../definition/default-values.ts';
+import type { Around } from '../definition/field-facts.ts';
 import { isGeneratedLabel } from '../definition/generated-labels.ts';
 import type { StoredAs, TranslatedStep } from '../definition/terraform-attributes.ts';
 import type { HasNewCode, TypeRule } from '../definition/terraform-rules.ts';
@@ -22,7 +22,7 @@ import { hasDefault, isDefault, isMeantWhenEmpty, mayHaveBecomeZero } from '../g
 import { Field } from '../generic/model/field.ts';
 import { Resource } from '../generic/model/resource.ts';
 import { isPipelineLabel, pipelineSince } from '../inventory/deploys.ts';
-import { without } from '../inventory/reported.ts';
+import { withoutRollouts } from '../inventory/reported.ts';
 import { hasProjectKeys, projectKeysIn } from '../services/compute/terraform-projects.ts';
 import type { Compared } from './references.ts';
 import { typeOf } from './translate.ts';
@@ -68,9 +68,8 @@ export function storedFieldsOf(
   const collection = collectionOf(draft);
   const root = collection ? Field.of(collection) : null;
   // Google's rollouts change these, and a state has them whether or not anybody has set them.
-  const isRolledOut = ({ path, rules }: Field) => rules.service.setByRollouts?.test(path) === true;
-  const settled = root && without(draft.input, root, (_, field) => isRolledOut(field));
-  const { input, keyRings } = withoutLogins(objectOf(settled ?? draft.input), root, values);
+  const settled = root ? withoutRollouts(draft.input, root) : draft.input;
+  const { input, keyRings } = withoutLogins(settled, root, values);
   const stored = new StateFields({
     type,
     root,

@@ -1,9 +1,10 @@
 import { isJsonObject, type Json, type JsonObject, objectOf, onceWeakly } from '../../../core/values/value.ts';
-import type { Around } from '../definition/default-values.ts';
+import type { Around } from '../definition/field-facts.ts';
 import type { Collection } from '../generic/model/collections.ts';
-import { isUnasked, needsHolder } from '../generic/model/defaults.ts';
+import { isUnasked } from '../generic/model/defaults.ts';
 import { Field } from '../generic/model/field.ts';
-import { isAt, isReported } from '../generic/model/reported.ts';
+import { isAt } from '../generic/model/older-tables.ts';
+import { profileOf } from '../generic/model/profile.ts';
 import { without } from '../inventory/reported.ts';
 import { singular } from '../tables/names.ts';
 import { folded } from './locate.ts';
@@ -57,7 +58,7 @@ export function declaredOfLive(collection: Collection, sides: LiveFields): JsonO
     sides.live,
     Field.of(collection),
     (value, field) =>
-      !stored.has(field.path) && (isGoogles(value, field) || (!needsHolder(field) && isUsual(value, field))),
+      !stored.has(field.path) && (isGoogles(value, field) || (!profileOf(field).needsHolder && isUsual(value, field))),
   );
   return withoutDefaults(fields, collection, (value, field) => !stored.has(field.path) && isUsual(value, field));
 }
@@ -124,7 +125,7 @@ function withoutDefaults(fields: Json, collection: Collection, isDefault: (value
 
 /** Whether no step should declare the field. One that a create may choose is not Google's alone. */
 export function isGooglesAlone(field: Field, collection: Collection): boolean {
-  return isReported(field) && !rulesOf(collection).isChosen(field);
+  return profileOf(field).outputOnly && !rulesOf(collection).isChosen(field);
 }
 
 /** A state does not say who chose a value. One that Google may have chosen is kept for a create, and not enforced. */

@@ -15,7 +15,7 @@ import type { WorldState } from '../../../../src/emulator/google/world/state.ts'
 import { GENERIC_KINDS } from '../../../../src/providers/google/actions.ts';
 import { isDefault } from '../../../../src/providers/google/generic/model/defaults.ts';
 import type { Field } from '../../../../src/providers/google/generic/model/field.ts';
-import { isReported } from '../../../../src/providers/google/generic/model/reported.ts';
+import { profileOf } from '../../../../src/providers/google/generic/model/profile.ts';
 import { Resource } from '../../../../src/providers/google/generic/model/resource.ts';
 import { ORG } from '../../../support/cloud/google.ts';
 import { openRealisticCloud } from '../../../support/cloud/realistic.ts';
@@ -161,7 +161,7 @@ function isExcepted(field: Field): boolean {
   const isSetByRollouts = rules.service.setByRollouts?.test(path) === true && isNamedInGuide(path);
   const isMoved =
     isSetByRollouts ||
-    isReported(field) ||
+    profileOf(field).outputOnly ||
     moved.includes(path) ||
     field.isIn('serverRewritten') ||
     field.isIn('notSentBack');

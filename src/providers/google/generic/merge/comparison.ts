@@ -28,8 +28,8 @@ import type { Reads } from '../../reads/reads.ts';
 import { creationMarkIn } from '../deletion/creation-marks.ts';
 import { canClear, changeability, findObstacles, unsendableEmpties } from '../deletion/obstacles.ts';
 import { Field } from '../model/field.ts';
+import { profileOf } from '../model/profile.ts';
 import type { Rules } from '../model/refine.ts';
-import { isReported } from '../model/reported.ts';
 import type { Live } from '../model/requests.ts';
 import { MODIFIER, REVISION, type Resource } from '../model/resource.ts';
 import { type Copies, deployableSources } from '../read/copies.ts';
@@ -97,7 +97,8 @@ export function settableValues({ change }: PresentObservation, side: 'before' | 
   const { input, merged } = change.merge();
   const values = objectOf(input.schema.writablePart(side === 'before' ? input.live : (merged.next ?? null)));
   // A machine's status is a setting only for a step that declares it.
-  const isState = (key: string) => input.schema.at(key).isIn('notSentBack') && isReported(input.schema.at(key));
+  const isState = (key: string) =>
+    input.schema.at(key).isIn('notSentBack') && profileOf(input.schema.at(key)).outputOnly;
   return omit(values, Object.keys(omit(values, Object.keys(input.declared))).filter(isState));
 }
 

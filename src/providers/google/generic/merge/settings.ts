@@ -34,7 +34,7 @@ import { hasChoices } from '../../../kit/dangers.ts';
 import { differsFromUnset, isMeantWhenEmpty } from '../model/defaults.ts';
 import type { Field } from '../model/field.ts';
 import type { GuardingList } from '../model/guarding-lists.ts';
-import { isReported } from '../model/reported.ts';
+import { profileOf } from '../model/profile.ts';
 import { isSentBack, type MergeInput, withoutPayloads } from './field-node.ts';
 import { LOGIN_ITEMS, withLoginKeys } from './login-keys.ts';
 import { fitsIn } from './merge.ts';
@@ -316,30 +316,19 @@ function emptyGuardingLists(schema: Field): Record<string, Json> {
   return Object.fromEntries(lists.map((list) => [list, []]));
 }
 
-/** A baseline has such a field, even if imports leave it out. */
-const isLeftToVerdict = ({ rules, path }: Field) => rules.compare.movedWhile?.[path] !== undefined;
-
 /** Whether people set the field: it is not output only, not part of the resource's identity, and not an etag. */
 const isSetting = onceWeakly((field: Field) => {
+  const { outputOnly, moved } = profileOf(field);
   const isTimestamp = field.type === 'time' && !CHOSEN_TIME.test(field.path);
   const isIdentity = !field.isEntry && IDENTITY.test(field.path);
-  return (
-    isSentBack(field) &&
-    !isGuard(field) &&
-    (!isReported(field) || isLeftToVerdict(field)) &&
-    !isTimestamp &&
-    !isIdentity
-  );
+  const isLeftToVerdict = moved?.onlyIn !== undefined;
+  return isSentBack(field) && !isGuard(field) && (!outputOnly || isLeftToVerdict) && !isTimestamp && !isIdentity;
 });
 
-const isMoved = onceWeakly(
-  (field: Field) =>
-    field.rules.compare.movedByGoogle?.[field.path] !== undefined ||
-    field.rules.compare.unwatched?.includes(field.path) ||
-    field.rules.import.omits?.includes(field.path) ||
-    (field.rules.service.setByRollouts?.test(field.path) && !isLeftToVerdict(field)) ||
-    field.isIn('serverRewritten'),
-);
+function isMoved(field: Field): boolean {
+  const { moved } = profileOf(field);
+  return (moved !== undefined && moved.onlyIn === undefined) || field.isIn('serverRewritten');
+}
 
 /** JSON encodes these types as strings. */
 const NUMBERS_AND_ENUMS: readonly Field['type'][] = ['enum', 'int64', 'duration'];

@@ -14,8 +14,9 @@ import {
   objectOf,
 } from '../../../../core/values/value.ts';
 import { hasChoices } from '../../../kit/dangers.ts';
-import { hasDefault, isDefault, mayHaveBecomeZero, needsHolder } from '../model/defaults.ts';
+import { hasDefault, isDefault, mayHaveBecomeZero } from '../model/defaults.ts';
 import type { Field } from '../model/field.ts';
+import { profileOf } from '../model/profile.ts';
 import type { MergeInput } from './field-node.ts';
 
 /** A field's former and live value. Null stands for none. */
@@ -119,7 +120,7 @@ function isDefaultChange(pair: Pair): boolean {
   if (along.slice(1, -1).some((one) => isBlank(one[lacks]) && hasItsDefault(one))) return true;
   if (after === null && !isEmptyMark(before) && mayHaveBecomeZero(before, field)) return false;
   const lacksHolder = along.length > 2 && isBlank(outer?.[lacks] ?? null);
-  return hasItsDefault(pair) && !(lacksHolder && needsHolder(field));
+  return hasItsDefault(pair) && !(lacksHolder && profileOf(field).needsHolder);
 }
 
 function outwards(pair: Pair): readonly Pair[] {

@@ -11,6 +11,7 @@ import type { LinkProblem } from '../../../kit/inputs.ts';
 import type { Additions } from '../../definition/additions.ts';
 import type { Defaults } from '../../definition/default-values.ts';
 import type { Assess, OrderRules, Permissions, ResourceDefinition, Writer } from '../../definition/define-resource.ts';
+import type { FieldTable } from '../../definition/field-facts.ts';
 import type { AccessRule } from '../../iam/access-effect.ts';
 import type { GrantFields } from '../../iam/field-grants.ts';
 import type { Answer, Reads } from '../../reads/reads.ts';
@@ -581,6 +582,8 @@ export interface Rules {
   readonly lock?: Lock;
   /** The traits that only the engine reads, and that follow from no other rule. */
   readonly traits?: Partial<ResourceTraits>;
+  /** The defaults of its fields, who else moves them, and their other spellings. */
+  readonly fields?: FieldTable;
   /** Its dangerous values and changes, by field. */
   readonly dangers?: DangerRules;
   /** The edits that are not simply in effect once Google has stored them. */

@@ -1,4 +1,5 @@
 import type { Json, JsonObject } from '../../../../core/values/value.ts';
+import type { FieldTable } from '../../definition/field-facts.ts';
 import type { Spellings } from './spelled-names.ts';
 import type { ValueForm } from './value-forms.ts';
 
@@ -66,6 +67,8 @@ export interface ServiceRules {
   readonly fullNames?: Readonly<Record<string, (id: string) => string | null>>;
   /** Matches the address of its service agent, where that lacks the API's own name. */
   readonly agent?: RegExp;
+  /** Like a kind's `fields`, for each of its kinds that has the field. */
+  readonly fields?: FieldTable;
   /** Like a kind's `import.reported`. */
   readonly reported?: readonly string[];
   /** The paths that `import` and baselines leave out: a user may set them, but each deployment or automatic upgrade moves them. */

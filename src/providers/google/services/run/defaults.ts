@@ -1,6 +1,7 @@
 import { valueAt } from '../../../../core/paths.ts';
 import { type JsonObject, jsonEquals, listOf } from '../../../../core/values/value.ts';
-import { DEFAULT_ACCOUNT, type DefaultsByKind } from '../../definition/default-values.ts';
+import type { DefaultsByKind } from '../../definition/default-values.ts';
+import { DEFAULT_ACCOUNT } from '../../definition/field-facts.ts';
 
 const containersOf = (service: JsonObject) => listOf(valueAt(service, 'template.containers'));
 

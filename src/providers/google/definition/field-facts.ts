@@ -1,0 +1,86 @@
+// The notation of a kind's table of fields: the key `fields` of its rules. `profileOf` reads it.
+import type { Json, JsonObject } from '../../../core/values/value.ts';
+
+/** The object around a value, and the whole resource. */
+export interface Around {
+  readonly holder: JsonObject;
+  readonly resource: JsonObject;
+}
+
+/** The empty value of the field's type: `false`, `0` or `{}`. */
+export const ZERO = Symbol('zero');
+/** For `absent`: no value equals the field's absence, whatever Google's description says. */
+export const NEVER = Symbol('never');
+/** For `created`: the value depends on something that infra does not know, such as a version. */
+export const VARIES = Symbol('varies');
+/** For `created`: Google picks a value, such as an address. An import from Terraform does not enforce it. */
+export const PICKED = Symbol('picked');
+
+type Values = (around: Around) => readonly Json[];
+
+/** An object is the default only as a whole. */
+type Usual = Json | RegExp | Values | typeof ZERO;
+
+/** A default that Google spells in several ways. A policy reads the first. */
+export const anyOf =
+  (...values: readonly Json[]): Values =>
+  () =>
+    values;
+
+/** A default that depends on other fields. Undefined: it can't be told. Null: the field stays empty. */
+export function given(valueIn: (around: Around) => Json | undefined): Values {
+  return (around) => [valueIn(around)].filter((value) => value !== undefined);
+}
+
+/** Somebody else than a step who changes a field. `drift` does not report the field while no step declares it. */
+export interface Mover {
+  /** For messages: `autoscaler`. */
+  readonly by: string;
+  /**
+   * Whether the mover has made the live value of the declared one. A plan then leaves it. `next` has at least the
+   * fields that the update sets.
+   */
+  readonly explains?: (declared: Json, live: Json | undefined, resource: JsonObject, next?: JsonObject) => boolean;
+  /** For a version: the hint for a step that declares an older one than the one that runs. */
+  readonly downgradeHint?: string;
+  /**
+   * It moves the field only in such a live resource. Baselines then keep the field, so no digest changes. Without this
+   * member they leave it out.
+   */
+  readonly onlyIn?: (live: JsonObject) => boolean;
+  /** Each deployment or automatic upgrade moves it. So `import` leaves it out, and a state's value is not compared. */
+  readonly isRollout?: true;
+}
+
+export interface NewerForm {
+  /** From the top of the resource. */
+  readonly path: string;
+}
+
+/** The facts about a field that Google's discovery documents leave out. */
+export interface FieldFacts {
+  /** The value that the field's absence from a response means. */
+  readonly absent?: Usual | typeof NEVER;
+  /** Google may omit that value even if a request has set it. So a plan takes the absent field for it. */
+  readonly omitsDefault?: true;
+  /** The value that a create without the field sets, if that is not `absent`. A short import leaves it out. */
+  readonly created?: Usual | typeof VARIES | typeof PICKED;
+  /** People declare the field even with its default. So imports write it, and a state without it did not have it. */
+  readonly alwaysWritten?: true;
+  /** Google alone sets it, although its documents don't say so. Imports and baselines leave it out. */
+  readonly outputOnly?: true;
+  /** For a top-level field: whether imports leave it out of this live resource, as it repeats another or is renewed. */
+  readonly notImported?: (live: JsonObject) => boolean;
+  readonly moved?: Mover;
+  /** The field is the older spelling of this one. Google returns both, and a create refuses them together. */
+  readonly newer?: NewerForm;
+}
+
+/**
+ * By dotted path from the top of the resource, without list positions. `**.mode` is `mode` at any depth. Paths that are
+ * separated by white space share a row. For each fact, a kind's row comes before its service's.
+ */
+export type FieldTable = Readonly<Record<string, FieldFacts>>;
+
+export const ALWAYS = () => true;
+export const DEFAULT_ACCOUNT = /^\d+-compute@developer\.gserviceaccount\.com$/;

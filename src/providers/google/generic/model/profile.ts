@@ -1,0 +1,137 @@
+// A field's profile: its rows in the tables of fields, and behind them the defaults of Google's own descriptions.
+import { fingerprint, isEmptyMark } from '../../../../core/changes/baseline.ts';
+import { groupBy } from '../../../../core/graph.ts';
+import { mapLeaves } from '../../../../core/paths.ts';
+import { type Json, type JsonObject, jsonEquals, onceWeakly } from '../../../../core/values/value.ts';
+import {
+  type Around,
+  type FieldFacts,
+  type FieldTable,
+  NEVER,
+  type NewerForm,
+  PICKED,
+  ZERO,
+} from '../../definition/field-facts.ts';
+import { isGeneratedLabel } from '../../definition/generated-labels.ts';
+import DOCUMENTED from '../../tables/documented-defaults.json' with { type: 'json' };
+import type { Field } from './field.ts';
+import { olderFacts } from './older-tables.ts';
+import { type Reference, referenceAt } from './references.ts';
+import type { Rules } from './refine.ts';
+
+export interface Default {
+  /** Null for the empty value of the field's type. Undefined if the value can't be told. */
+  valueIn(around: Around): Json | undefined;
+  /** The value may be as a baseline has it, with a fingerprint for a string. */
+  accepts(value: Json, around: Around): boolean;
+}
+
+/** Everything that infra knows of a field beyond its type. `FieldFacts` describes the other members. */
+export interface Profile extends Omit<FieldFacts, 'absent' | 'created' | 'outputOnly'> {
+  /** The meaning of the field's absence from a response. Undefined if that is not known. */
+  readonly absent: Default | undefined;
+  /** The value that a create without the field sets. Undefined if that is not known. */
+  readonly created: Default | undefined;
+  /**
+   * The defaults hold only while the object around the field exists, as a description assumes. A probe that has nothing
+   * but defaults is still a probe.
+   */
+  readonly needsHolder: boolean;
+  /** No value equals the field's absence, not even an empty one. */
+  readonly isNeverImplied: boolean;
+  /** Google picks a value unless the create has one. */
+  readonly isPicked: boolean;
+  /** Google alone sets the field, although the API table does not say so. */
+  readonly outputOnly: boolean;
+  readonly refersTo: Reference | undefined;
+}
+
+export const profileOf = onceWeakly((field: Field): Profile => {
+  const { collection, names, rules, path } = field;
+  const older = olderFacts(field);
+  const facts = { ...older.facts, ...factsOf(field) };
+  const byApi: Readonly<Record<string, JsonObject>> = DOCUMENTED;
+  const documented = byApi[`${collection.service}.${collection.version}`]?.[names.member];
+  const listed = facts.created ?? facts.absent;
+  return {
+    ...facts,
+    absent: older.absent ?? defaultFrom(facts.absent ?? (field.zero || documented)),
+    created: older.created ?? defaultFrom(listed ?? documented),
+    needsHolder: listed === undefined && !/(^|_)(DISABLED|NONE|OFF|DEFAULT)$/.test(String(documented)),
+    isNeverImplied: facts.absent === NEVER,
+    isPicked: facts.created === PICKED,
+    outputOnly: isOutputOnly(field, facts),
+    get refersTo() {
+      return referenceAt(rules.references, path);
+    },
+  };
+});
+
+export interface Row {
+  readonly path: string;
+  readonly facts: FieldFacts;
+}
+
+export const rowsIn = onceWeakly((table: FieldTable): readonly Row[] =>
+  Object.entries(table).flatMap(([paths, facts]) => paths.split(/\s+/).map((path) => ({ path, facts }))),
+);
+
+/** The kind's rows, and then its service's. */
+export function rowsOf({ fields, service }: Rules): readonly Row[] {
+  return [fields, service.fields].flatMap((table) => (table === undefined ? [] : rowsIn(table)));
+}
+
+/** The fields that a kind has in two spellings. */
+export const spellingsOf = onceWeakly((rules: Rules): readonly { older: string; newer: NewerForm }[] =>
+  rowsOf(rules).flatMap(({ path, facts: { newer } }) => (newer === undefined ? [] : { older: path, newer })),
+);
+
+const lastKey = (path: string) => path.slice(path.lastIndexOf('.') + 1);
+const rowsByLastKey = onceWeakly((rules: Rules) => groupBy(rowsOf(rules), ({ path }) => lastKey(path)));
+
+/** For each fact, the first row that has it. */
+function factsOf({ rules, path }: Field): FieldFacts {
+  const isAt = (row: Row) => (row.path.startsWith('**.') ? `.${path}`.endsWith(row.path.slice(2)) : row.path === path);
+  const rows = rowsByLastKey(rules).get(lastKey(path))?.filter(isAt) ?? [];
+  return Object.assign({}, ...rows.map(({ facts }) => facts).reverse());
+}
+
+function defaultFrom(rule: FieldFacts['absent' | 'created']): Default | undefined {
+  if (rule === undefined) return undefined;
+  if (rule === ZERO) return { valueIn: () => null, accepts: (value) => isEmptyMark(value) || jsonEquals(value, {}) };
+  if (typeof rule === 'symbol') return { valueIn: () => (rule === NEVER ? null : undefined), accepts: () => false };
+  if (rule instanceof RegExp) return { valueIn: () => undefined, accepts: (value) => rule.test(String(value)) };
+  const valuesIn = typeof rule === 'function' ? rule : () => [rule];
+  return {
+    valueIn: (around) => valuesIn(around)[0],
+    accepts: (value, around) => valuesIn(around).some((usual) => isSameValue(usual, value)),
+  };
+}
+
+/** A 64-bit number may be a string. */
+function isSameValue(usual: Json, value: Json): boolean {
+  if (typeof usual === 'string' && fingerprint(usual) === value) return true;
+  return jsonEquals(mapLeaves(usual, String), mapLeaves(value, String));
+}
+
+/** Counters, health and history, under these names in any kind. */
+const REPORTED_NAME =
+  /^((observedG|metag)eneration|(resource|settings)Version|health(State|Status|Description)?|reconciling|stat(e|us)Message|satisfiesP[zZ][siSI]|(creation|mutation)Records?|upgradeHistory|last(Migrate|Renewal|Sync)Time)$/;
+
+/** Inside another object, these may describe something that the user refers to. */
+const REPORTED_AT_TOP = /^(metadata\.)?(creat(e|ion)Time(stamp)?|updateTime|(created|lastModified)At|generation|uid)$/;
+
+/** Members that Google fills in at any depth. */
+export const BOOKKEEPING = /^(?:etag|selfLink|(?:\w+F|f)ingerprint|effectiveTime)$/;
+/** The ids and times that Google gives to the resource itself. */
+export const TOP_IDS = ['id', 'kind', 'uid', 'generation', 'metageneration', 'projectNumber'];
+export const TOP_TIMES = ['createTime', 'updateTime', 'creationTime', 'timeCreated', 'updated'];
+
+function isOutputOnly(field: Field, { outputOnly }: FieldFacts): boolean {
+  const [, label] = /(?:[lL]abels|annotations)\.(.+)$/.exec(field.path) ?? [];
+  if (label !== undefined) return isGeneratedLabel(label);
+  if (outputOnly) return true;
+  // The keys of a map or of a free-form object are the user's.
+  if (field.isEntry || field.type === 'any' || field.isRequired) return false;
+  return REPORTED_NAME.test(lastKey(field.path)) || REPORTED_AT_TOP.test(field.path);
+}
