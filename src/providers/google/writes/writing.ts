@@ -84,7 +84,9 @@ export function longestWaitSecs({ poll, timeoutMs }: WriteOperation): number {
 
 /** Takes the longest polling limits among the steps. */
 function pollingOf(writing: Writing, batch: Batch, service: string, read: Polling['read']): Polling {
-  const { client, hooks } = writing;
+  const { hooks } = writing;
+  // An API that was enabled just now may accept a write, and still refuse a poll.
+  const client = patientReader(writing.client, writing.patience);
   const timing: Timing = {
     now: () => writing.timing.now(),
     random: writing.timing.random,
