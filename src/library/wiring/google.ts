@@ -4,7 +4,6 @@ import { once } from '../../core/values/value.ts';
 import type { GoogleEmulator } from '../../emulator/google/server.ts';
 import type { OwnAuthority } from '../../ownership/readers.ts';
 import type { Setup } from '../../providers/google/preflight/setup.ts';
-import { WITHOUT_LOGIN_QUOTA } from '../../providers/google/services/login-quota.ts';
 import type { GoogleClient } from '../../providers/google/transport/client.ts';
 import type { Quota } from '../../providers/google/transport/quota-project.ts';
 import type { Tape } from '../../providers/tape.ts';
@@ -94,8 +93,8 @@ async function connectToCloud(context: CloudContext, { auth, endpoint }: OwnAuth
   const credential = await resolveCredential({ auth, endpoint, signIns, ...caller });
   if (credential.kind === 'unusable') return credential;
   const { tokenSource, quotaProject, isQuotaOfLogin, endpoints, proxy } = credential;
-  const quotaExempt = isQuotaOfLogin ? WITHOUT_LOGIN_QUOTA : undefined;
-  return openClient(context, { endpoints, credential: tokenSource, quotaProject, quotaExempt, proxy });
+  const quotaAskedBy = isQuotaOfLogin ? new Set<string>() : undefined;
+  return openClient(context, { endpoints, credential: tokenSource, quotaProject, quotaAskedBy, proxy });
 }
 
 async function connectToEmulator(context: CloudContext, { url }: GoogleEmulator): Promise<Connection> {
@@ -127,7 +126,7 @@ async function openClient(
   });
   const allowed = readOnly ? (await import('../../providers/google/live/reader.ts')).readOnlyClient(full) : full;
   const client = call.tape === undefined ? allowed : await taped(call.tape, allowed);
-  const { credential, quotaProject, quotaExempt } = options;
+  const { credential, quotaProject, quotaAskedBy } = options;
   return {
     kind: 'open',
     client,
@@ -135,7 +134,7 @@ async function openClient(
     about: {
       authenticationSource: credential.description,
       quotaProject,
-      quotaExempt,
+      quotaAskedBy,
       account: credential.account,
       isPerson: credential.isPerson,
     },

@@ -153,9 +153,7 @@ describe('in a company that has enabled only the APIs that it uses', () => {
     const { code, stdout } = await run(drift);
     expect([code, enableCommands(stdout)]).toEqual([
       2,
-      [
-        'gcloud services enable sqladmin cloudasset apikeys essentialcontacts orgpolicy redis workflows --project=acme-shop',
-      ],
+      ['gcloud services enable sqladmin cloudasset apikeys essentialcontacts orgpolicy --project=acme-shop'],
     ]);
     await enableAsTold(stdout);
     const both = [await run(drift), await run(orphans)].map((ended) => ended.stdout + ended.stderr).join('');
@@ -196,9 +194,9 @@ describe('in a company that has enabled only the APIs that it uses', () => {
     const first = [await run(drift), await run(orphans)].map(({ stdout }) => stdout).join('');
     expect(first.match(/team: shop → data\s+by colleague/g)).toHaveLength(2);
     expect(ids.filter((id) => !first.includes(`/${id}`))).toEqual(['maps', 'ledger']);
-    expect(first).toMatch(/Not (checked|searched).*apikeys\.keys.*redis\.instances.*sqladmin\.instances/s);
+    expect(first).toMatch(/Not (checked|searched).*apikeys\.keys.*sqladmin\.instances/s);
     expect(enableCommands(first)).toEqual([
-      'gcloud services enable cloudasset apikeys essentialcontacts orgpolicy redis sqladmin workflows --project=acme-shop',
+      'gcloud services enable cloudasset apikeys essentialcontacts orgpolicy sqladmin --project=acme-shop',
     ]);
 
     await enableAsTold(first);

@@ -50,14 +50,14 @@ test('the tutorial leads from an empty folder to a service, an edit, drift and d
 });
 
 test.each([
-  { parent: ORG, quotaProject: undefined, errors: 0 },
-  { parent: ORG, quotaProject: 'my-sandbox', errors: 1 },
-  { parent: undefined, quotaProject: undefined, errors: 0 },
-  { parent: undefined, quotaProject: 'my-sandbox', errors: 1 },
-  { parent: undefined, quotaProject: 'acme-shop', errors: 0 },
+  { parent: ORG, quotaProject: undefined },
+  { parent: ORG, quotaProject: 'my-sandbox' },
+  { parent: undefined, quotaProject: undefined },
+  { parent: undefined, quotaProject: 'my-sandbox' },
+  { parent: undefined, quotaProject: 'acme-shop' },
 ])(
-  'a person with the organisation $parent and the quota project $quotaProject meets $errors errors without --emulator',
-  async ({ parent, quotaProject, errors }) => {
+  'a person with the organisation $parent and the quota project $quotaProject meets no error without --emulator',
+  async ({ parent, quotaProject }) => {
     const projects = ['acme-shop', 'my-sandbox'].map((projectId) => ({
       projectId,
       billingAccountName: ACCOUNT,
@@ -65,21 +65,13 @@ test.each([
       ...(parent && { parent }),
     }));
     const roots = parent === undefined ? { organizations: [], billingAccounts: [{ id: ACCOUNT_ID }] } : SEED;
-    const { cloud, run, writes, enableAsTold } = await signIn({ seed: { ...roots, projects }, quotaProject });
-    const met: string[] = [];
+    const { cloud, run } = await signIn({ seed: { ...roots, projects }, quotaProject });
     await follow(cloud.folder, async (line) => {
       cloud.clock.advance(TYPING_MS);
-      const type = () => run(line.replace(' --emulator', ''), TERMINAL);
-      const typed = await type();
-      const output = typed.stdout + typed.stderr;
-      const found = output.match(/error\[\w+\]/g) ?? [];
-      if (found.length === 0) return typed;
-      met.push(...found);
-      expect(writes(), output).toEqual([]);
-      await enableAsTold(output);
-      return type();
+      const typed = await run(line.replace(' --emulator', ''), TERMINAL);
+      expect(typed.stdout + typed.stderr).not.toMatch(/error\[\w+\]/);
+      return typed;
     });
-    expect(met).toEqual(Array(errors).fill('error[API_DISABLED]'));
     expect(cloud.projectOf('acme-shop').state).toBe('ACTIVE');
   },
 );

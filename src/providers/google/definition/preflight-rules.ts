@@ -63,6 +63,8 @@ export interface PreflightRules {
    * resource's and in the caller's. `own project`: Google ignores the quota project.
    */
   readonly enabledIn?: 'quota project' | "caller's project" | 'both projects' | 'own project';
+  /** The API is known to refuse a personal login that sends no quota project, so a plan can tell before its first call. */
+  readonly asksForQuotaProject?: boolean;
   /** The service's requests name a project by its number, which `apply` has to read first. */
   readonly needsProjectNumber?: boolean;
   /** The API works in a project where nobody enabled it. */

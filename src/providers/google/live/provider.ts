@@ -56,7 +56,7 @@ export function createGoogleProvider(client: GoogleClient, options: GoogleProvid
   const mutex = new KeyedMutex();
   const seenPlaces = new Map<string, string>();
   const shared = { client, timing, quotaProject: options.quotaProject ?? null, caller: options.account };
-  const quota = { quotaProject: shared.quotaProject, quotaExempt: options.quotaExempt };
+  const quota = { quotaProject: shared.quotaProject, quotaAskedBy: options.quotaAskedBy };
   const trials = new ApiTrials(quota);
   const apiContext = () => ({ reads: new Reads(client), quota, trials, account: options.account });
   return {

@@ -95,9 +95,11 @@ export class Apis {
 
   #placesOf(step: PlannedStep): readonly NeededApi[] {
     const [api, own] = [apiOf(step), projectOf(step)];
-    const { enabledIn } = preflightRulesOf(api);
+    const { enabledIn, asksForQuotaProject } = preflightRulesOf(api);
+    const { quota } = this.#context;
+    const sent = asksForQuotaProject ? quota.quotaProject : quotaProjectFor(quota, api);
     const countsAccount = enabledIn === "caller's project" || enabledIn === 'both projects';
-    const callers = quotaProjectFor(this.#context.quota, api) ?? (countsAccount ? this.#projectOfAccount : null);
+    const callers = sent ?? (countsAccount ? this.#projectOfAccount : null);
     const inOwn = [{ api, project: own, where: `the project ${own}` }];
     const inCallers = callers === null ? [] : [{ api, project: callers, where: `the quota project ${callers}` }];
     const inOther = callers === own ? [] : inCallers;

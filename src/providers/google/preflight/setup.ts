@@ -4,7 +4,7 @@ import { Reads } from '../reads/reads.ts';
 import { enabledServices } from '../services/serviceusage/service.ts';
 import type { GoogleClient } from '../transport/client.ts';
 import { enableCommand, grantCommand, SET_QUOTA_PROJECT } from '../transport/gcloud-command.ts';
-import { type Quota, quotaProjectFor } from '../transport/quota-project.ts';
+import type { Quota } from '../transport/quota-project.ts';
 import { BASE_APIS } from './apis.ts';
 import { smallestRole, smallestRoles } from './roles.ts';
 import { ALL_PREFLIGHT_RULES } from './service-rules.ts';
@@ -28,7 +28,7 @@ export interface Setup {
 export async function checkSetup(client: GoogleClient, quota: Quota, scope: string | null): Promise<Setup> {
   const { quotaProject } = quota;
   // A login's quota project needs none of the base APIs, and no other call of doctor carries it.
-  const isQuotaOfLogin = quotaProjectFor(quota, 'crm') === null;
+  const isQuotaOfLogin = quota.quotaAskedBy !== undefined;
   return {
     quotaProject,
     unusable: quotaProject !== null && isQuotaOfLogin ? await whyUnusable(client, quotaProject) : null,

@@ -9,6 +9,8 @@ export interface FailureSource {
   readonly call: Pick<ApiCall, 'method' | 'path' | 'query'> | null;
   /** The x-goog-user-project that was sent. */
   readonly quotaProject: string | null;
+  /** The caller has a personal login. */
+  readonly isPerson?: boolean | undefined;
   /** The number of the project that the call names by its id, if it is known. */
   readonly projectNumber?: string | undefined;
 }
@@ -100,11 +102,14 @@ export function mayNotExist({ call, message }: Details): boolean {
   return isRead(call) && /may not exist|not found or permission denied/i.test(message);
 }
 
+const CONSUMER_TEXT = /has not been used in project (\S+) before|for consumer 'project(?:_number)?:([^']+)'/;
+
 /** The project that Google counted the call against. */
 export function consumerOf(details: Pick<Details, 'metadata' | 'message' | 'quotaProject'>): string | undefined {
   const { metadata, message, quotaProject } = details;
   const named = consumerIn(metadata) ?? metadata['containerInfo'];
-  return named ?? /has not been used in project (\S+) before/.exec(message)?.[1] ?? quotaProject ?? undefined;
+  const [, disabledIn, limited] = CONSUMER_TEXT.exec(message) ?? [];
+  return named ?? disabledIn ?? limited ?? quotaProject ?? undefined;
 }
 
 /** The id or number of the project that the call is about. Undefined if it names none. */
@@ -130,7 +135,7 @@ export function namesOwnProject(details: Details): boolean {
 }
 
 /** Without a quota project, calls are counted against the projects of gcloud's own client ids. */
-export function lacksQuotaProject(details: Details): boolean {
+export function lacksQuotaProject(details: Parameters<typeof consumerOf>[0]): boolean {
   return ['764086051850', '32555940559'].includes(consumerOf(details) ?? '');
 }
 

@@ -23,10 +23,10 @@ import {
 import { projectInDoubt } from './concern.ts';
 import { callUrl, isCloud } from './endpoints.ts';
 import { type JsonAnswer, Transport } from './exchange.ts';
-import { quotaOf } from './failure-details.ts';
+import { type FailureSource, quotaOf } from './failure-details.ts';
 import { decodeFailure, type FailureContext, failureOf, reconsidered } from './failures.ts';
 import { ProjectNumbers } from './project-numbers.ts';
-import { type Quota, quotaProjectFor } from './quota-project.ts';
+import { type Quota, quotaProjectOf, withQuotaOnDemand } from './quota-project.ts';
 import { type Attempt, isFolderQuota, isRateLimit, Retries, retryAfterMs } from './retry.ts';
 import { Stall } from './stall.ts';
 import { Throttle } from './throttle.ts';
@@ -67,8 +67,7 @@ const MOST_READS_AT_ONCE = 32;
 const REPORTED_WAIT_MS = 3000;
 
 /** Authenticates and retries calls, and decodes refusals. Network and API failures are results, never exceptions. */
-export function createGoogleClient(given: GoogleClientOptions): GoogleClient {
-  const options = { ...given, quotaExempt: new Set(given.quotaExempt) };
+export function createGoogleClient(options: GoogleClientOptions): GoogleClient {
   const { credential, proxy = null, timing = SYSTEM_TIMING } = options;
   const concurrency = options.concurrency ?? (options.readOnly === true ? MOST_READS_AT_ONCE : MOST_AT_ONCE);
   const transport = new Transport({ connections: concurrency, ...options.limits }, proxy, () => credential.issued());
@@ -78,22 +77,23 @@ export function createGoogleClient(given: GoogleClientOptions): GoogleClient {
   const reportWait = waitReporter(options.onWait, timing);
   const numbers = new ProjectNumbers(send);
   const orRunsSignal = once((dropped: AbortSignal) => (options.signal ? firstOf(options.signal, dropped) : dropped));
+  const sendAttempt = withQuotaOnDemand(options, sendOnce);
   let isInstant = false;
   let openCalls = 0;
+
+  function sourceOf(call: ApiCall): FailureSource {
+    return { service: call.service, call, quotaProject: quotaProjectOf(options, call), isPerson: credential.isPerson };
+  }
 
   async function sendOnce(call: ApiCall, url: URL): Promise<{ attempt: Attempt; token: string }> {
     const result = await credential.token();
     if (result.kind === 'failed') return { attempt: { kind: 'withheld', why: result.why }, token: '' };
     const fenced = call.repeatability === 'read' ? undefined : await options.fence?.().catch(causeOf);
     if (fenced) return { attempt: { kind: 'withheld', why: fenced }, token: '' };
+    const source = sourceOf(call);
     const exchange = await transport.send(call, url, headersOf(options, call, result.token));
     if (exchange.kind === 'answered') isInstant = exchange.headers['x-emulator-effects'] === 'instant';
-    const context = {
-      service: call.service,
-      call,
-      quotaProject: quotaProjectOf(options, call),
-      secrets: credential.issued(),
-    };
+    const context = { ...source, secrets: credential.issued() };
     return { attempt: exchange.kind === 'answered' ? readAnswer(exchange, context) : exchange, token: result.token };
   }
 
@@ -114,7 +114,7 @@ export function createGoogleClient(given: GoogleClientOptions): GoogleClient {
     try {
       await everyService.enter();
       const sentAt = timing.now();
-      const { attempt, token } = await sendOnce(call, url).finally(() => everyService.leave());
+      const { attempt, token } = await sendAttempt(call, url).finally(() => everyService.leave());
       const quota = attempt.kind === 'refused' && isOverQuota(attempt) ? quotaOf(attempt.failure) : null;
       const sent = { attempt, token, sentAt, quota, delayMs: retries.delayAfter(attempt) };
       budget.count(sent);
@@ -173,17 +173,11 @@ export function createGoogleClient(given: GoogleClientOptions): GoogleClient {
     if (!(url instanceof URL)) return { kind: 'unsent', diagnostic: url };
     // One signal serves a whole run, and every request listens to it.
     if (signal !== undefined) setMaxListeners(0, signal);
-    const withholdsQuota = options.quotaProject !== null && quotaProjectFor(options, call.service) === null;
-    const result = await sendWithRetries({ ...call, signal }, url);
-    const needsQuota = result.kind === 'refused' && result.failure.diagnostic.code === 'QUOTA_PROJECT';
-    if (!(withholdsQuota && needsQuota)) return result;
-    // The API wants a quota project after all. From now on it gets that of the login.
-    options.quotaExempt.delete(apiAt(call.service));
     return sendWithRetries({ ...call, signal }, url);
   }
 
   async function withConcern(call: ApiCall, failure: ApiFailure): Promise<ApiFailure> {
-    const source = { service: call.service, call, quotaProject: quotaProjectOf(options, call) };
+    const source = sourceOf(call);
     const id = projectInDoubt(failure, source);
     return id === null
       ? failure
@@ -248,10 +242,6 @@ async function isNeeded({ decided, dropped }: NonNullable<ApiCall['early']>): Pr
 
 function isOverQuota(attempt: Attempt): boolean {
   return attempt.kind === 'refused' && isRateLimit(attempt.failure);
-}
-
-function quotaProjectOf(quota: Quota, call: ApiCall): string | null {
-  return call.omitQuotaProject === true ? null : quotaProjectFor(quota, call.service);
 }
 
 function headersOf(options: GoogleClientOptions, call: ApiCall, token: string): Record<string, string> {

@@ -24,6 +24,10 @@ const contentsOf = (id: string) => ({
   secret: `{ step: secret, action: google.secretmanager.secrets.ensure, input: { name: projects/${id}/secrets/key, replication: { automatic: {} } } }`,
   web: `{ step: web, depends_on: [topic], action: google.run.services.ensure, input: { name: projects/${id}/locations/europe-west1/services/web, template: { containers: [{ image: web }] } } }`,
 });
+const budget = (name: string) =>
+  `{ step: ${name}, depends_on: [project], action: google.billingbudgets.budgets.ensure, input: { parent: ${ACCOUNT}, displayName: ${name}, amount: { specifiedAmount: { units: "10" } } } }`;
+const keyPolicy = (id: string) =>
+  `{ step: keys, action: google.orgpolicy.policies.ensure, input: { name: projects/${id}/policies/iam.disableServiceAccountKeyCreation, spec: { rules: [{ enforce: true }] } } }`;
 const commandsIn = (output: string) => [...new Set(output.replace(/ \\\n +/g, ' ').match(/gcloud services .*/g))];
 
 async function personWith(...steps: readonly string[]) {
@@ -36,27 +40,41 @@ async function personWith(...steps: readonly string[]) {
   return { ...person, plan };
 }
 
-test("a new project's plan names all that the login's quota project lacks, and then the apply succeeds", async () => {
-  const { plan, run, calls, writes, enableAsTold } = await personWith(
-    NEW_PROJECT,
-    ...Object.values(contentsOf('acme-new')),
+test("the README's service plans and applies without the login's unrelated quota project", async () => {
+  const services = '[compute, iam, run, secretmanager, servicenetworking, sqladmin]';
+  const { plan, run, calls, cloud } = await personWith(
+    NEW_PROJECT.replace(/services: \[.*?\]/, `services: ${services}`),
+    '{ step: network, use: infra/network }',
+    '{ step: db, use: infra/postgres }',
+    '{ step: app, use: infra/run-service, with: { image: web, database: "{{ steps.db.outputs.connection }}" } }',
   );
-  const command = 'gcloud services enable run.googleapis.com secretmanager.googleapis.com --project=my-sandbox';
-  const refused = await plan();
-  expect([refused.code, commandsIn(refused.output), writes()]).toEqual([4, [command], []]);
-  expect(commandsIn((await plan(' --preflight')).output)).toEqual([command]);
-
-  await enableAsTold(refused.output);
+  const place = 'defaults: { project: acme-new, region: europe-west1,';
+  cloud.writeText('shop.yaml', cloud.readText('shop.yaml').replace('defaults: {', place));
   const applied = await run(`apply --confirm ${digestIn((await plan()).output)}`);
   expect(applied.code, applied.stdout + applied.stderr).toBe(0);
-  const apisWith = (id?: string) =>
-    [...new Set(calls.filter((call) => call.quotaProject === id).map(({ api }) => api))].sort();
-  expect(apisWith('my-sandbox')).toEqual(['run', 'secretmanager']);
-  expect(apisWith(undefined)).toEqual(['cloudbilling', 'cloudresourcemanager', 'iam', 'pubsub', 'serviceusage']);
-
-  calls.length = 0;
   expect((await plan(' --detailed-exitcode')).code).toBe(0);
-  expect(calls.filter(({ request }) => request.includes('my-sandbox'))).toEqual([]);
+  expect(calls.filter((call) => call.quotaProject !== undefined || call.request.includes('my-sandbox'))).toEqual([]);
+});
+
+test("budgets get the login's quota project after one refusal, and the plan says that it lacks their API", async () => {
+  const { plan, run, calls, writes, cloud, enableAsTold } = await personWith(
+    NEW_PROJECT,
+    budget('small'),
+    budget('large'),
+  );
+  const refused = await plan();
+  const number = cloud.projectOf('my-sandbox').name.replace('projects/', '');
+  const command = `gcloud services enable billingbudgets.googleapis.com --project=${number}`;
+  expect([refused.code, commandsIn(refused.output), writes()]).toEqual([4, [command], []]);
+
+  await enableAsTold(refused.output);
+  const digest = digestIn((await plan()).output);
+  calls.length = 0;
+  const applied = await run(`apply --confirm ${digest}`);
+  expect(applied.code, applied.stdout + applied.stderr).toBe(0);
+  const [first, ...later] = calls.filter(({ api }) => api === 'billingbudgets').map((call) => call.quotaProject);
+  expect([first, new Set(later)]).toEqual([undefined, new Set(['my-sandbox'])]);
+  expect(calls.filter((call) => call.api !== 'billingbudgets' && call.quotaProject !== undefined)).toEqual([]);
 });
 
 test('a configured quota project goes to every API, and one command enables all that it lacks', async () => {
@@ -71,24 +89,22 @@ test('a configured quota project goes to every API, and one command enables all 
 });
 
 test('an apply whose own quota project lacks an API is refused before its first write', async () => {
-  const { topic, web } = contentsOf('acme-new');
-  const { plan, run, writes } = await personWith(NEW_PROJECT, topic, web);
+  const { plan, run, writes } = await personWith(NEW_PROJECT, keyPolicy('acme-new'));
   const { output } = await plan('', { env: { GOOGLE_CLOUD_QUOTA_PROJECT: 'none' } });
   const { code, stdout, stderr } = await run(`apply --confirm ${digestIn(output)}`);
   expect([code, commandsIn(stdout + stderr), writes()]).toEqual([
     4,
-    ['gcloud services enable run.googleapis.com --project=my-sandbox'],
+    ['gcloud services enable orgpolicy.googleapis.com --project=my-sandbox'],
     [],
   ]);
 });
 
-test('the command also has the API of a step that waits behind a blocked one, in each project that needs it', async () => {
+test('the command also has the API of a step that waits behind a blocked one', async () => {
   const { topic, web } = contentsOf('acme-shop');
   const { plan, enableAsTold } = await personWith(topic, web);
   const { output } = await plan();
   expect(commandsIn(output), output).toEqual([
-    'gcloud services enable pubsub.googleapis.com run.googleapis.com --project=acme-shop && ' +
-      'gcloud services enable run.googleapis.com --project=my-sandbox',
+    'gcloud services enable pubsub.googleapis.com run.googleapis.com --project=acme-shop',
   ]);
   await enableAsTold(output);
   expect((await plan()).code).toBe(0);
@@ -108,9 +124,7 @@ test.each([
 
 test('a login without a quota project is told to set one only for an API that needs it', async () => {
   const { cloud, run } = await signIn({ seed });
-  const input =
-    '{ name: projects/acme-shop/policies/iam.disableServiceAccountKeyCreation, spec: { rules: [{ enforce: true }] } }';
-  cloud.writeText('shop.yaml', playbook(`{ step: keys, action: google.orgpolicy.policies.ensure, input: ${input} }`));
+  cloud.writeText('shop.yaml', playbook(keyPolicy('acme-shop')));
   const { stdout } = await run('plan shop.yaml');
   expect(stdout).toContain('gcloud auth application-default set-quota-project');
 });
@@ -178,16 +192,39 @@ test('after init, doctor, inventory and import sign in as the playbook does', as
   }
 });
 
-test("an API that usually needs no quota project gets the login's once Google asks for one", async () => {
+const ofGcloud = (reason: string, more = {}) => [
+  { '@type': 'google.rpc.ErrorInfo', reason, metadata: { consumer: 'projects/764086051850', ...more } },
+];
+
+test.each([
+  ['in words', 403, 'The pubsub.googleapis.com API requires a quota project, which is not set by default.', []],
+  ["by a rate limit of gcloud's project", 429, 'Quota exceeded.', ofGcloud('RATE_LIMIT_EXCEEDED')],
+  ['by such a limit in words', 429, "Quota exceeded for consumer 'project_number:764086051850'.", []],
+  ['by a zero quota', 403, 'Quota exceeded.', ofGcloud('RATE_LIMIT_EXCEEDED', { quota_limit_value: '0' })],
+])("an API that asks %s gets the login's quota project for the rest of the run", async (_, code, message, details) => {
   const { cloud, run, calls } = await signIn({ seed, quotaProject: 'acme-shop' });
-  cloud.writeText('shop.yaml', playbook(contentsOf('acme-shop').topic));
-  const message = 'The pubsub.googleapis.com API requires a quota project, which is not set by default.';
-  const body = { error: { code: 403, status: 'PERMISSION_DENIED', message } };
-  cloud.emulator.addFault({ path: '/topics', times: 1, action: { kind: 'respond', status: 403, body } });
+  const { topic } = contentsOf('acme-shop');
+  const other = topic.replace('step: topic', 'step: other').replace('orders', 'returns');
+  cloud.writeText('shop.yaml', playbook(topic, other));
+  const body = { error: { code, message, details } };
+  cloud.emulator.addFault({ path: '/topics', times: 1, action: { kind: 'respond', status: code, body } });
   const { stdout, stderr } = await run('plan shop.yaml');
   expect(stdout + stderr).not.toContain('set-quota-project');
   const sent = calls.filter(({ api }) => api === 'pubsub').map(({ quotaProject }) => quotaProject);
-  expect(sent).toEqual([undefined, 'acme-shop']);
+  expect(sent).toEqual([undefined, 'acme-shop', 'acme-shop']);
+});
+
+test('an apply waits if an API that it has just enabled refuses a poll', async () => {
+  const { plan, run, cloud } = await personWith(
+    '{ step: apis, action: google.serviceusage.services.enable, input: { project_id: acme-shop, services: [compute] } }',
+    '{ step: net, action: google.compute.networks.ensure, input: { name: projects/acme-shop/global/networks/main, autoCreateSubnetworks: false } }',
+  );
+  const metadata = { consumer: 'projects/acme-shop', service: 'compute.googleapis.com' };
+  const details = [{ '@type': 'google.rpc.ErrorInfo', reason: 'SERVICE_DISABLED', metadata }];
+  const body = { error: { code: 403, status: 'PERMISSION_DENIED', message: 'It is disabled.', details } };
+  cloud.emulator.addFault({ path: '/global/operations/', times: 1, action: { kind: 'respond', status: 403, body } });
+  const { code, stdout, stderr } = await run(`apply --confirm ${digestIn((await plan()).output)}`);
+  expect(code, stdout + stderr).toBe(0);
 });
 
 test.each([

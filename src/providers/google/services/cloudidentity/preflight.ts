@@ -1,3 +1,3 @@
 import type { PreflightRules } from '../../definition/preflight-rules.ts';
 
-export const preflight: PreflightRules = { enabledIn: 'quota project' };
+export const preflight: PreflightRules = { enabledIn: 'quota project', asksForQuotaProject: true };

@@ -24,6 +24,6 @@ export const failures: ServiceFailures = {
   ],
   // An instance is being created, restarted or maintained.
   transitionReason: 'invalidState',
-  // The console creates instances without this API, so a person's quota project may well have some.
-  hidesResources: ({ quotaProject }) => quotaProject !== null,
+  // The console creates instances without this API, so a person's project may well have some.
+  hidesResources: ({ quotaProject, isPerson }) => quotaProject !== null || isPerson === true,
 };
