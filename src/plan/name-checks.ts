@@ -1,11 +1,11 @@
-// Warns of the names in a plan's writes that lead nowhere. It runs on the finished plan and only for a review, so it
-// changes no decision and no digest, and an apply sends no request for it.
+// Warns of the names and values in a plan's writes that the cloud will refuse. It runs on the finished plan and only for
+// a review, so it changes no decision and no digest, and an apply sends no request for it.
 
 import type { Diagnostic } from '../core/diagnostics.ts';
-import { namedGap } from '../core/documents/gaps.ts';
+import { type GapReason, namedGap } from '../core/documents/gaps.ts';
 import { hasPendingWrite, type Plan } from '../core/documents/plan.ts';
 import { groupBy } from '../core/graph.ts';
-import type { NamingStep, UndeclaredReference } from '../core/steps/name-checks.ts';
+import type { CatalogueQuestion, NamingStep, UndeclaredReference } from '../core/steps/name-checks.ts';
 import { once } from '../core/values/value.ts';
 import type { Planning } from './context.ts';
 import { existingPlaces } from './guard.ts';
@@ -13,11 +13,19 @@ import type { PlanRun } from './plan-run.ts';
 import { isConverging } from './prepare/prepare.ts';
 import type { StepRun } from './step-run.ts';
 
-/** Returns the finished plan with its warnings, and with the references that could not be checked. */
+/** A warning, or `unknown` if the read that would tell has failed. */
+type Verdict = Diagnostic | 'unknown' | null;
+
+interface Checked {
+  readonly name: string;
+  readonly verdict: Verdict;
+}
+
+/** Returns the finished plan with its warnings, and with the references and values that could not be checked. */
 export async function withNameChecks(planning: Planning, planned: PlanRun): Promise<Plan> {
   const { plan } = planned;
   if (!isConverging(planning.prepared)) return plan;
-  const { warnings, unread } = await checkNames(planning, planned);
+  const { warnings, gaps } = await checkNames(planning, planned);
   // The steps' events are out already, so each warning gets its own.
   for (const diagnostic of warnings) planning.ports.emit({ type: 'diagnostic', diagnostic });
   const byStep = groupBy(warnings, ({ address }) => address);
@@ -25,37 +33,45 @@ export async function withNameChecks(planning: Planning, planned: PlanRun): Prom
     const own = byStep.get(step.address);
     return own === undefined ? step : { ...step, diagnostics: [...step.diagnostics, ...own] };
   });
-  return { ...plan, steps, gaps: [...(plan.gaps ?? []), ...namedGap('unread_references', [...new Set(unread)])] };
+  return { ...plan, steps, gaps: [...(plan.gaps ?? []), ...gaps] };
 }
 
 async function checkNames(planning: Planning, planned: PlanRun) {
   const { steps } = planned;
   const writing = [...steps.values()].filter((run) => writeOf(run) !== null);
-  const checks = [...new Set(writing.map(({ item }) => item.catalogue))].map((catalogue) => {
+  const clouds = [...new Set(writing.map(({ item }) => item.catalogue))].map((catalogue) => {
     const items = [...planning.prepared.declared.values()].filter((item) => item.catalogue === catalogue);
-    const named = items.map(({ step, spec, declaration }): NamingStep => {
-      const run = steps.get(step.address);
-      const lacksHolder = run?.diagnostics.some(({ code }) => code === 'NOT_FOUND') === true;
-      return {
-        step,
-        spec,
-        desired: (run ?? declaration).desired,
-        live: run?.live ?? null,
-        write: writeOf(run),
-        lacksHolder,
-      };
-    });
-    return catalogue.checkNames(named);
+    return { catalogue, named: items.map((item) => namingStep(item, steps.get(item.step.address))) };
   });
-  const findings = (await Promise.all(checks)).flat();
-  const undeclared = findings.flatMap((one) => one.undeclared);
-  const verdicts =
-    undeclared.length === 0 ? [] : await Promise.all(undeclared.map(judgeOf(planning, planned, writing)));
-  const missing = verdicts.filter((verdict) => verdict !== null && verdict !== 'unknown');
-  const warnings = [...findings.flatMap((one) => one.warnings), ...missing];
+  const findings = (await Promise.all(clouds.map(({ catalogue, named }) => catalogue.checkNames(named)))).flat();
+  const review = new Review(planning, planned, writing);
+  const [references, values] = await Promise.all([
+    Promise.all(findings.flatMap(({ undeclared }) => undeclared.map((one) => review.checkReference(one)))),
+    Promise.all(clouds.flatMap(({ named }) => named.map((one) => review.checkValues(one, named)))),
+  ]);
+  const read = [...references, ...values.flat()].map(({ verdict }) => verdict);
+  const warnings = [
+    ...findings.flatMap((one) => one.warnings),
+    ...read.filter((one) => one !== null && one !== 'unknown'),
+  ];
   return {
     warnings: warnings.map((one) => steps.get(one.address ?? '')?.locate(one) ?? one),
-    unread: undeclared.filter((_, at) => verdicts[at] === 'unknown').map(({ name }) => name),
+    gaps: [...unread('unread_references', references), ...unread('unread_catalogues', values.flat())],
+  };
+}
+
+function unread(reason: GapReason, all: readonly Checked[]) {
+  return namedGap(reason, [...new Set(all.filter(({ verdict }) => verdict === 'unknown').map(({ name }) => name))]);
+}
+
+function namingStep({ step, spec, declaration }: StepRun['item'], run: StepRun | undefined): NamingStep {
+  return {
+    step,
+    spec,
+    desired: (run ?? declaration).desired,
+    live: run?.live ?? null,
+    write: writeOf(run),
+    lacksHolder: run?.diagnostics.some(({ code }) => code === 'NOT_FOUND') === true,
   };
 }
 
@@ -66,41 +82,72 @@ function writeOf(run: StepRun | undefined): NamingStep['write'] {
   return run.write === 'create' ? 'create' : 'update';
 }
 
-/** Returns a function that gives an undeclared reference its warning, if it deserves one. A failed read is `unknown`. */
-function judgeOf({ ownership, prepared }: Planning, { steps, sessionOf }: PlanRun, writing: readonly StepRun[]) {
-  const creates = writing.filter(({ change }) => change === 'create');
-  const created = new Set(
-    creates.map(({ item, desired }) => item.catalogue.guard.createdPlace(item.declaration, desired)),
-  );
-  const guardOf = ({ item }: StepRun) => JSON.stringify(item.step.guard);
-  const placesUnder = once(
-    (guard) =>
-      new Set(writing.filter((run) => guardOf(run) === guard).flatMap((run) => existingPlaces(run, new Map()))),
-  );
+const guardOf = ({ item }: StepRun) => JSON.stringify(item.step.guard);
 
-  async function isMissing(run: StepRun, reference: UndeclaredReference): Promise<boolean | 'unknown'> {
-    const [{ guard }, { place }] = [run.item.step, reference];
-    // The emulator lacks all that was made outside infra.
-    if (run.provider === null || (prepared.options.emulator && !reference.isNear())) return false;
-    // A new place has only what the cloud puts there itself, and can't be read yet.
-    if (created.has(place)) return reference.isNear();
-    const session = sessionOf(run.provider);
-    // The guard has checked the places of the writes. To check another, it would have to read outside of them.
-    const isCleared =
-      guard === null ||
-      (placesUnder(guardOf(run)).has(place) && (await session.checkGuard(guard, [place])).length === 0);
-    return isCleared && ((await session.isMissing?.(reference)) ?? false);
+/** Decides which references and catalogues are read, and reads them. */
+class Review {
+  readonly #planning: Planning;
+  readonly #planned: PlanRun;
+  /** The places that the plan creates. They have only what the cloud puts there itself, and can't be read yet. */
+  readonly #newPlaces: ReadonlySet<string | null | undefined>;
+  readonly #placesUnder: (guard: string) => ReadonlySet<string>;
+
+  constructor(planning: Planning, planned: PlanRun, writing: readonly StepRun[]) {
+    this.#planning = planning;
+    this.#planned = planned;
+    const creates = writing.filter(({ change }) => change === 'create');
+    this.#newPlaces = new Set(
+      creates.map(({ item, desired }) => item.catalogue.guard.createdPlace(item.declaration, desired)),
+    );
+    this.#placesUnder = once(
+      (guard) =>
+        new Set(writing.filter((run) => guardOf(run) === guard).flatMap((run) => existingPlaces(run, new Map()))),
+    );
   }
 
-  return async (reference: UndeclaredReference): Promise<Diagnostic | 'unknown' | null> => {
-    const run = steps.get(reference.address);
+  async checkReference(reference: UndeclaredReference): Promise<Checked> {
+    return { name: reference.name, verdict: await this.#verdictOnReference(reference) };
+  }
+
+  async #verdictOnReference(reference: UndeclaredReference): Promise<Verdict> {
+    const { ownership } = this.#planning;
+    const run = this.#planned.steps.get(reference.address);
     const isOwned =
       ownership.entryOf(reference.urn) !== null ||
       ownership.withId(reference.name).some(({ resourceType }) => resourceType === reference.resourceType);
     if (run === undefined || isOwned) return null;
     if (run.provider === null && reference.isStepName) return reference.warning('unread');
-    const answer = await isMissing(run, reference);
+    const answer = await this.#isMissing(run, reference);
     if (answer === 'unknown') return answer;
     return answer ? reference.warning('missing') : null;
-  };
+  }
+
+  async #isMissing(run: StepRun, reference: UndeclaredReference): Promise<boolean | 'unknown'> {
+    // The emulator lacks all that was made outside infra.
+    if (run.provider === null || (this.#planning.prepared.options.emulator && !reference.isNear())) return false;
+    if (this.#newPlaces.has(reference.place)) return reference.isNear();
+    if (!(await this.#guardAllows(run, reference.place))) return false;
+    return (await this.#planned.sessionOf(run.provider).isMissing?.(reference)) ?? false;
+  }
+
+  async checkValues(step: NamingStep, all: readonly NamingStep[]): Promise<readonly Checked[]> {
+    const run = this.#planned.steps.get(step.step.address);
+    if (step.write === null || run?.provider == null) return [];
+    const questions = (await this.#planned.sessionOf(run.provider).catalogueQuestions?.(step, all)) ?? [];
+    return Promise.all(questions.map(async (one) => ({ name: one.value, verdict: await this.#answer(run, one) })));
+  }
+
+  async #answer(run: StepRun, { place, isCustom, ask }: CatalogueQuestion): Promise<Verdict> {
+    if (isCustom && this.#planning.prepared.options.emulator) return null;
+    const isReadable = place === null || (!this.#newPlaces.has(place) && (await this.#guardAllows(run, place)));
+    return isReadable ? ask() : 'unknown';
+  }
+
+  /** The guard has checked the places of the writes. To check another, it would have to read outside of them. */
+  async #guardAllows(run: StepRun, place: string): Promise<boolean> {
+    const { guard } = run.item.step;
+    if (guard === null) return true;
+    if (run.provider === null || !this.#placesUnder(guardOf(run)).has(place)) return false;
+    return (await this.#planned.sessionOf(run.provider).checkGuard(guard, [place])).length === 0;
+  }
 }

@@ -16,7 +16,7 @@ import type { Secret } from '../core/secrets/secret.ts';
 import type { AccessFinding, AccessQuery } from '../core/steps/access.ts';
 import type { PolicyQuery, PolicySurvey } from '../core/steps/authority.ts';
 import type { CreationMark } from '../core/steps/creation-mark.ts';
-import type { UndeclaredReference } from '../core/steps/name-checks.ts';
+import type { CatalogueQuestion, NamingStep, UndeclaredReference } from '../core/steps/name-checks.ts';
 import type { Readiness } from '../core/steps/readiness.ts';
 import type {
   ChangeContext,
@@ -164,6 +164,8 @@ export interface ReadSession {
   read(declaration: Declaration, desired: ValueObject): Promise<ReadResult>;
   /** True only if the cloud says that the resource does not exist, and `unknown` if the one read fails. */
   isMissing?(reference: UndeclaredReference): Promise<boolean | 'unknown'>;
+  /** The questions that a step's new values raise. `all` has the run's steps. Only for clouds that have catalogues. */
+  catalogueQuestions?(step: NamingStep, all: readonly NamingStep[]): Promise<readonly CatalogueQuestion[]>;
   /** The policy that an authoritative step covers. Absent in a cloud whose grants don't take that input. */
   surveyPolicy(target: Target, query: PolicyQuery): Promise<PolicySurvey>;
   /** Judges the policies as they would be after all of a plan's writes. Its findings are lockouts. */

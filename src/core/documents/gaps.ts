@@ -11,6 +11,7 @@ export const GAP_REASONS = [
   'unread_members',
   'unread_policies',
   'unread_references',
+  'unread_catalogues',
   'unsearched_grants',
   'unread_assets',
   'unidentified_types',

@@ -33,6 +33,17 @@ export interface UndeclaredReference {
   warning(knowledge: 'missing' | 'unread'): Diagnostic;
 }
 
+/** A write's new value that only one of the cloud's own catalogues can judge, such as a machine type in a zone. */
+export interface CatalogueQuestion {
+  readonly value: string;
+  /** The place that a guard would check for the read. Null if the catalogue is in none. */
+  readonly place: string | null;
+  /** People make such entries, so an emulator's catalogue lacks them. */
+  readonly isCustom: boolean;
+  /** The warning if the cloud surely lacks the value, and `unknown` if the read fails. */
+  ask(): Promise<Diagnostic | 'unknown' | null>;
+}
+
 export interface NameFindings {
   /** The findings that need no read. Each has its step's address. */
   readonly warnings: readonly Diagnostic[];

@@ -20,6 +20,8 @@ const WORDS: Readonly<Record<GapReason, (number: number, names: readonly string[
   unread_policies: (number) => `the grants of ${count(number, 'resource')} whose policy could not be read`,
   unread_references: (number, names) =>
     `${count(number, 'reference')} whose resource could not be read (${shortList(names)})`,
+  unread_catalogues: (number, names) =>
+    `${count(number, 'value')} whose catalogue could not be read (${shortList(names)})`,
   unsearched_grants: (number) => `the grants on ${count(number, 'Yandex resource')} that no iam.grant step can name`,
   unread_assets: () => 'the resources that the search could not read',
   unidentified_types: (number, names) =>

@@ -1,10 +1,11 @@
 import { createHash } from 'node:crypto';
-import { type JsonObject, objectAt, objectsAt, stringAt, stringsAt } from '../../json.ts';
+import { type JsonObject, objectAt, objectsAt, ownEntry, stringAt, stringsAt } from '../../json.ts';
 import type { EmulatorKnobs } from '../options.ts';
 import { invalidArgument } from '../wire/errors.ts';
 import { sortedBy } from '../wire/paging.ts';
 import type { Binding } from '../world/state.ts';
 import { acceptMember, PUBLIC_MEMBERS } from './members.ts';
+import ROLE_NAMES from './role-names.json' with { type: 'json' };
 
 const BASIC_ROLES = new Set(['roles/owner', 'roles/editor', 'roles/viewer']);
 const MOST_MEMBERS = 1500;
@@ -38,13 +39,22 @@ function acceptBinding(sent: JsonObject, resource: string, knobs: EmulatorKnobs)
   return { role, members, ...(condition === undefined ? {} : { condition }) };
 }
 
+/** The generated list lacks the newer basic roles. */
+export function isPredefinedRole(role: string): boolean {
+  const [, service = '', name = ''] = /^roles\/([^.]*\.)?(.+)$/.exec(role) ?? [];
+  const names = ownEntry<string>(ROLE_NAMES.names, service)?.split(' ') ?? [];
+  return names.includes(name) || /^roles\/(admin|writer|reader)$/.test(role);
+}
+
 function acceptRole(role: string, knobs: EmulatorKnobs): string {
   if (!/^(roles|projects\/[^/]+\/roles|organizations\/\d+\/roles)\/[A-Za-z0-9_.]+$/.test(role)) {
     throw invalidArgument(`Role name must be in the form roles/{role}: ${role}`);
   }
   // The made-up role of a version 1 read can't be granted.
   if (role.includes('_withcond_')) throw invalidArgument(`Role (${role}) does not exist in the resource's hierarchy.`);
-  if (knobs.unknownRoles?.includes(role)) throw invalidArgument(`Role ${role} is not supported for this resource.`);
+  const isUnlisted = knobs.realistic && role.startsWith('roles/') && !isPredefinedRole(role);
+  if (isUnlisted || knobs.unknownRoles?.includes(role))
+    throw invalidArgument(`Role ${role} is not supported for this resource.`);
   return role;
 }
 

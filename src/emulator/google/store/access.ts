@@ -27,6 +27,7 @@ const RESPELLED: readonly (readonly [RegExp, string])[] = [
   [/^servicenetworking\.connections\.list$/, 'servicenetworking.services.get'],
   [/^servicenetworking\.connections\.(create|update)$/, 'servicenetworking.services.addPeering'],
   [/^servicenetworking\.connections\.delete.*/, 'servicenetworking.services.deleteConnection'],
+  [/^container\.serverConfig\..*/, 'container.clusters.list'],
   [/^container\.nodePools\.(?!get|list).*/, 'container.clusters.update'],
 ];
 /** The writes for which Google checks a second permission. */

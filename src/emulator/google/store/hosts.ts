@@ -6,6 +6,7 @@ import { PERIMETERS } from './services/accesscontextmanager.ts';
 import { inBothForms } from './services/alloydb.ts';
 import { BIGQUERY, connectionAccounts } from './services/bigquery.ts';
 import { BIGTABLE } from './services/bigtable.ts';
+import { predefinedRole } from './services/catalogues.ts';
 import { CLOUD_BUILD } from './services/cloudbuild.ts';
 import { CLOUD_FUNCTIONS } from './services/cloudfunctions.ts';
 import { CLOUD_IDENTITY } from './services/cloudidentity.ts';
@@ -89,6 +90,7 @@ const IAM: Host = {
       softDelete: { state: 'DELETED' },
     },
     roles: {
+      publicRead: predefinedRole,
       guard: 'etag',
       softDelete: { deleted: true },
       rewrites: ({ stage }) => ({ stage: stage === 'ALPHA' ? null : stage }),

@@ -1,4 +1,5 @@
 import { isList, isObject, type Json, type JsonObject, objectAt, ownEntry, stringAt } from '../../json.ts';
+import { checkCatalogueValues } from '../realistic/catalogue-values.ts';
 import { checkResource } from '../realistic/checks.ts';
 import { ApiError, invalidArgument, precondition } from '../wire/errors.ts';
 import { page } from '../wire/paging.ts';
@@ -179,6 +180,7 @@ export function save(request: StoreRequest, fields: JsonObject): JsonObject {
   const guard = habits.guard === undefined ? {} : { [habits.guard]: world.nextEtag() };
   const named = { ...fields, ...nameField(request), ...creationMarks(request) };
   if (!playsGoogle(request)) checkResource(withoutZeros(named, request), request);
+  checkCatalogueValues(named, request);
   const answered = (one: JsonObject) =>
     withoutZeros(asAnswered({ ...one, ...habits.rewrites?.(one, request) }, request), request);
   const resource = { ...answered(named), ...guard };

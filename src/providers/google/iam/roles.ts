@@ -12,6 +12,20 @@ const SETTERS: ReadonlyMap<string, string> = new Map(Object.entries(ROLES.setter
 /** The dataset lacks Google's newer basic roles. Admin has the permissions of Owner. */
 const NEWER_BASIC_ROLES = ['roles/admin', 'roles/writer', 'roles/reader'];
 
+/** By the start of a name up to its first dot, the ends of the names. */
+const NAMES: ReadonlyMap<string, string> = new Map(Object.entries(ROLES.names));
+
+export function predefinedRoles(): readonly string[] {
+  const listed = [...NAMES].flatMap(([start, ends]) => ends.split(' ').map((end) => `roles/${start}${end}`));
+  return [...listed, ...NEWER_BASIC_ROLES];
+}
+
+/** Whether the list has the role. Google may have added others since. */
+export function isPredefinedRole(role: string): boolean {
+  const [, start = '', end = ''] = /^roles\/([^.]*\.)?(.+)$/.exec(role) ?? [];
+  return NEWER_BASIC_ROLES.includes(role) || NAMES.get(start)?.split(' ').includes(end) === true;
+}
+
 /** Null: the role is a custom role that can't be read. */
 export type SetsPolicy = (role: string) => boolean | null;
 
@@ -72,13 +86,8 @@ export async function policySetters(
 
 /** A warning for an authoritative step whose role does not seem to exist. `granted` has the live policy's roles. */
 export async function unknownRole(role: string, granted: readonly string[], reads: Reads): Promise<Diagnostic | null> {
-  if (granted.includes(role)) return null;
-  const listed = Object.entries(ROLES.names).flatMap(([start, ends]) =>
-    ends.split(' ').map((end) => `roles/${start}${end}`),
-  );
-  const predefined = [...listed, ...NEWER_BASIC_ROLES];
-  if (predefined.includes(role)) return null;
-  const meant = [...granted, ...predefined].find((one) => one.toLowerCase() === role.toLowerCase());
+  if (granted.includes(role) || isPredefinedRole(role)) return null;
+  const meant = [...granted, ...predefinedRoles()].find((one) => one.toLowerCase() === role.toLowerCase());
   if (meant === undefined && isCustom(role)) {
     const answer = await readRole(role, reads);
     if (answer.kind === 'ok' || answer.status !== 404) return null;

@@ -28,8 +28,8 @@ import { openSecrets } from '../writes/secrets.ts';
 import { patientReads } from '../writes/writing.ts';
 import { writePolicy } from './iam-write.ts';
 import { lanesOf } from './lanes.ts';
-import { missingReferences } from './missing-references.ts';
 import { readingAhead } from './read-ahead.ts';
+import { reviewReads } from './review-reads.ts';
 import { openGoogleSession } from './session.ts';
 import { SingleWrite } from './single-write.ts';
 
@@ -67,7 +67,7 @@ export function createGoogleProvider(client: GoogleClient, options: GoogleProvid
     openSession: () => {
       const { taking, ahead } = readingAhead(client, options.account);
       const reads = new Reads(trials.noting(taking), { caller: options.account, seenPlaces });
-      return { ...openGoogleSession(reads), ahead, isMissing: missingReferences(reads, client) };
+      return { ...openGoogleSession(reads), ahead, ...reviewReads(reads, client) };
     },
     seenPlaces,
     openPatientSession: (step, hooks) => openGoogleSession(patientReads(writingOf([step], { ...shared, hooks }))),

@@ -20,6 +20,7 @@ import {
   ownNameOf,
   parentOf,
 } from './named-resources.ts';
+import { misspeltPermissions } from './permissions.ts';
 
 interface Named extends NamedResource {
   /** The input that names it. */
@@ -27,9 +28,9 @@ interface Named extends NamedResource {
   readonly isLocal?: boolean;
 }
 
-export function checkNames(steps: readonly NamingStep[]): NameFindings {
+export async function checkNames(steps: readonly NamingStep[]): Promise<NameFindings> {
   const declared = new DeclaredNames(steps);
-  const warnings: Diagnostic[] = [];
+  const warnings: Diagnostic[] = await misspeltPermissions(steps);
   const undeclared: UndeclaredReference[] = [];
   for (const step of steps) {
     if (step.write === null) continue;

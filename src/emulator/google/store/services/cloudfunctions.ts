@@ -1,5 +1,6 @@
 import { type JsonObject, objectAt } from '../../../json.ts';
 import { about, type Habits, type Host, idOf, ownerNumber, type StoreRequest, storeKey } from '../request.ts';
+import { RUNTIMES } from './catalogues.ts';
 
 const isSecondGeneration = ({ root }: StoreRequest) => root.startsWith('/v2');
 
@@ -49,4 +50,4 @@ const FUNCTIONS: Habits = {
   },
 };
 
-export const CLOUD_FUNCTIONS: Host = { operations: 'cud', collections: { functions: FUNCTIONS } };
+export const CLOUD_FUNCTIONS: Host = { operations: 'cud', collections: { functions: FUNCTIONS, runtimes: RUNTIMES } };

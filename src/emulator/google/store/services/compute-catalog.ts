@@ -13,18 +13,36 @@ const IMAGE_PROJECTS = `almalinux-cloud centos-cloud cloud-hpc-image-public conf
 const RELEASE = /-v\d{8}.*|(-\d+){3}$/;
 const IMAGE = /^projects\/([^/]+)\/global\/images\/(family\/)?([^/]+)$/;
 
-const notFound = ({ name }: StoreRequest) =>
+export const notFound = ({ name }: StoreRequest) =>
   new ApiError('NOT_FOUND', `The resource '${name}' was not found.`, [], 'notFound');
 
+/** By Compute Engine's "Operating system details", these families have reached their end, and have no image. */
+const RETIRED_FAMILY =
+  /-cloud\/global\/images\/family\/(debian-([7-9]|10)|centos-([6-8]|stream-8)|rhel-[67]|ubuntu-(minimal-)?(1[468]|20)04-lts|windows-20(08|12)-r2(-core)?|cos-(\d\d|10\d)-lts)$/;
+
+export function isRetiredFamily(name: string): boolean {
+  return RETIRED_FAMILY.test(name);
+}
+
+export function readPublicImage(request: StoreRequest): JsonObject | undefined {
+  if (isRetiredFamily(request.name)) throw notFound(request);
+  return publicImage(request);
+}
+
+function imageSizeIn(project: string): string {
+  if (project.startsWith('windows-')) return '50';
+  return /^(almalinux|centos|oracle-linux|rhel|rhel-sap|rocky-linux)-cloud$/.test(project) ? '20' : '10';
+}
+
 /** Any family exists in a public project, and any image whose name has a release. */
-export function publicImage(request: StoreRequest): JsonObject | undefined {
+function publicImage(request: StoreRequest): JsonObject | undefined {
   const [, project = '', isFamily, id = ''] = IMAGE.exec(request.name) ?? [];
   if (!IMAGE_PROJECTS.includes(project)) return undefined;
   if (!isFamily && !RELEASE.test(id)) throw notFound(request);
   const name = isFamily ? `${id}-v20260101` : id;
   const selfLink = linkTo(request, `projects/${project}/global/images/${name}`);
   const family = isFamily ? id : id.replace(RELEASE, '');
-  return { kind: 'compute#image', name, family, status: 'READY', diskSizeGb: '10', selfLink };
+  return { kind: 'compute#image', name, family, status: 'READY', diskSizeGb: imageSizeIn(project), selfLink };
 }
 
 /** The newest image of a family in a project's own images. */

@@ -3,8 +3,9 @@ import { invalidArgument } from '../../wire/errors.ts';
 import { copyPath, refusal } from '../fields.ts';
 import { about, type Habits, type Host, type StoreRequest, storedBelow } from '../request.ts';
 import { update } from '../resources.ts';
+import { MACHINE_TYPES } from './catalogues.ts';
 import { BALANCER_KINDS } from './compute-balancers.ts';
-import { familyImage, PLACES, publicImage } from './compute-catalog.ts';
+import { familyImage, PLACES, readPublicImage } from './compute-catalog.ts';
 import { refuseInUse, respelled, setLabels } from './compute-common.ts';
 import { MACHINE_KINDS } from './compute-machines.ts';
 import { NETWORK_ENDPOINTS } from './compute-members.ts';
@@ -54,7 +55,7 @@ export const COMPUTE: Host = {
   names: 'short',
   items: 'items',
   secondId: 'id',
-  publicRead: publicImage,
+  publicRead: readPublicImage,
   rewrites: respelled,
   beforeDelete: refuseInUse,
   setters: {
@@ -71,6 +72,7 @@ export const COMPUTE: Host = {
     ...BALANCER_KINDS,
     ...MACHINE_KINDS,
     networkEndpointGroups: { methods: NETWORK_ENDPOINTS },
+    machineTypes: MACHINE_TYPES,
     regions: PLACES,
     zones: PLACES,
     reservations: {

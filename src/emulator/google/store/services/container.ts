@@ -27,6 +27,7 @@ import {
   storedBelow,
 } from '../request.ts';
 import { checkGuard, list, read, save, saveNew, update } from '../resources.ts';
+import { SERVER_CONFIG } from './catalogues.ts';
 import { defaultZones, fullVersion, NODE_POOLS, removeGroups } from './container-pools.ts';
 
 /** `desiredX` sets the field `x` of the cluster. */
@@ -284,5 +285,5 @@ export const GKE: Host = {
         'failedPrecondition',
       ),
   },
-  collections: { clusters: CLUSTERS, nodePools: NODE_POOLS },
+  collections: { clusters: CLUSTERS, nodePools: NODE_POOLS, serverConfig: SERVER_CONFIG },
 };

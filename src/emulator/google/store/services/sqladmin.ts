@@ -19,6 +19,7 @@ import {
 } from '../request.ts';
 import { create, read, remove, saveNew, update } from '../resources.ts';
 import { CLIENT_CERTIFICATES, INSTANCE_READS } from './sqladmin-certificates.ts';
+import { listFlags } from './sqladmin-flags.ts';
 
 const PRIVATE_NETWORK = 'settings.ipConfiguration.privateNetwork';
 const DR_REPLICA = 'replicationCluster.failoverDrReplicaName';
@@ -296,5 +297,11 @@ export const CLOUD_SQL: Host = {
         'operationInProgress',
       ),
   },
-  collections: { instances: INSTANCES, databases: DATABASES, users: USERS, sslCerts: CLIENT_CERTIFICATES },
+  collections: {
+    instances: INSTANCES,
+    databases: DATABASES,
+    users: USERS,
+    sslCerts: CLIENT_CERTIFICATES,
+    flags: { publicRead: listFlags },
+  },
 };
