@@ -170,7 +170,7 @@ export const TOOL_KEYS = {
   ),
   zone: optional(
     TEXT,
-    'Google: the zone of a zonal resource with a short name, such as `europe-west1-b`. Templates read it as `infra.zone`.',
+    "Google: the zone of a zonal resource with a short name, such as `europe-west1-b`. In `defaults`, also a Yandex step's `zone_id`. Templates read it as `infra.zone`.",
   ),
   labels: optional(
     MAPPING,

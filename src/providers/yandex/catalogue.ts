@@ -37,6 +37,7 @@ import { accessOfGrant, grantsOf, scopeOf } from './grants.ts';
 import { checkGuardOffline, placesOf } from './guard.ts';
 import { isReservedLabel } from './inputs/labels.ts';
 import { alternativesTo, peerIds, sendsUserData } from './kind.ts';
+import { placeKeysUsedBy } from './link/drafts.ts';
 import { complete, defer, validateResolved } from './link/late-inputs.ts';
 import { link } from './link/link.ts';
 import { SPEC_LABEL } from './live.ts';
@@ -155,7 +156,7 @@ export const yandexCatalogue: ProviderCatalogue = {
     stoppedBy: () => undefined,
   },
   aliases: null,
-  shortForm: null,
+  shortForm: { placeKeysUsedBy, spelledFor: () => undefined },
   labels: {
     marks: { labels: isReservedLabel },
     identityOf: (resourceType, desired) => {

@@ -1,5 +1,6 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
-import type { InputProblem } from '../../../core/steps/resource.ts';
+import type { UsedKeys, WrittenInput } from '../../../core/steps/common-keys.ts';
+import type { ActionSpec, InputProblem } from '../../../core/steps/resource.ts';
 import type { Step } from '../../../core/steps/step.ts';
 import { textAt, type ValueObject } from '../../../core/values/value.ts';
 import { type InputField, type LinkProblem, problem, readInput, textField } from '../../kit/inputs.ts';
@@ -76,11 +77,19 @@ export function draftOf(step: Step, stack: string | null): DraftResult<Draft | R
   };
 }
 
-function readValues(step: Step, { verb, input, definition }: YandexAction, report: Report): ValueObject {
+/** The key `zone` gives the `zone_id` that an input lacks. */
+export function placeKeysUsedBy({ name }: ActionSpec, { input, commonKeys }: WrittenInput): UsedKeys {
+  const takesZone =
+    ACTIONS.get(name)?.input.some(({ key }) => key === 'zone_id') && (input['zone_id'] ?? null) === null;
+  return new Map(takesZone && commonKeys?.zone !== undefined ? [['zone', 'zone_id']] : []);
+}
+
+function readValues(step: Step, { spec, verb, input, definition }: YandexAction, report: Report): ValueObject {
   const ofLabels: LinkProblem[] = [];
   const takesLabels = verb === 'ensure' && input.some(({ key }) => key === 'labels');
   const labelled = takesLabels ? withCommonLabels(step.input, ['labels'], step.commonKeys, ofLabels) : step.input;
-  const written = { ...labelled, ...(verb === 'ensure' ? step.modifiers : {}) };
+  const zone = placeKeysUsedBy(spec, step).has('zone') && { zone_id: step.commonKeys?.zone ?? null };
+  const written = { ...labelled, ...zone, ...(verb === 'ensure' ? step.modifiers : {}) };
   const { values, problems } = readInput(input, written);
   report('input', ...ofLabels, ...problems);
   if (verb !== 'ensure' || definition === null) return values;
