@@ -128,8 +128,17 @@ function leaveOut({ leftOut, nameOf }: Drafting, live: Live, why: string, detail
   return [];
 }
 
-function candidateOf(drafting: Drafting, live: Live): Candidate | [] {
-  const skip = (why: string, detail?: string) => leaveOut(drafting, live, why, detail);
+/** A step needs a name, and most boot disks have none. */
+function withName(live: Live): Live {
+  if (live.name !== '') return live;
+  const name = `${live.kind.replaceAll('_', '-')}-${live.id}`;
+  const importNotes = [...live.importNotes, 'It has no name, and a step needs one. The first apply gives it this one.'];
+  return { ...live, name, fields: { ...live.fields, name }, importNotes };
+}
+
+function candidateOf(drafting: Drafting, listed: Live): Candidate | [] {
+  const live = withName(listed);
+  const skip = (why: string, detail?: string) => leaveOut(drafting, listed, why, detail);
   const standing = standingOf(live.labels, { ...drafting.owner, logicalId: live.labels[RESOURCE_LABEL] ?? '' });
   if (live.isBuiltIn) return skip(whyBuiltIn(live));
   if (live.status === 'DELETING') return skip('resources that are being deleted');
@@ -177,11 +186,8 @@ function linkDependencies(drafting: Drafting, live: Live) {
   const within: Record<string, DraftLink> = {};
   const logicalIds: Record<string, string> = {};
   const ids: Record<string, string> = {};
-  const { isListedByDefault, dependencies } = kindOf(live.kind);
-  for (const stated of dependencies) {
-    const { kind, field, input } = stated;
-    // A machine or subnet is imported only together with its network.
-    const dependency = isListedByDefault && kind.isListedByDefault ? { ...stated, takesId: false } : stated;
+  for (const dependency of kindOf(live.kind).dependencies) {
+    const { kind, field, input } = dependency;
     const id = kind.isUsedByIp ? addressIdOf(live, drafting.addresses) : textAt(live.fields, field);
     if (needsNoInput(dependency, id)) continue;
     const obstacle = whyNotNameable(drafting, dependency, id);

@@ -151,10 +151,6 @@ function liveOf(stored: Stored, listed: readonly Live[] | null, { secrets }: Ter
   if (found === undefined) return 'it is not in the folder that was read';
   const unshown = stored.fromState.map((key) => [key, found.fields[key] || (stored.live?.fields[key] ?? '')]);
   const live = { ...found, fields: { ...found.fields, ...Object.fromEntries(unshown) } };
-  if (nonEmptyTextsIn(live.fields).some((text) => secrets.areIn(text, instance)))
-    return 'a Yandex step takes no sensitive value';
-  if (live.name !== '') return live;
-  const name = `${kind.replaceAll('_', '-')}-${id}`;
-  const importNotes = [...live.importNotes, 'It has no name, and a step needs one. The first apply gives it this one.'];
-  return { ...live, name, fields: { ...live.fields, name }, importNotes };
+  const isSensitive = nonEmptyTextsIn(live.fields).some((text) => secrets.areIn(text, instance));
+  return isSensitive ? 'a Yandex step takes no sensitive value' : live;
 }

@@ -80,7 +80,7 @@ function readerOf(world: Partial<World>, failing: string | null = null) {
   const runner: CommandRunner = {
     run: (command) => {
       const [, kind = ''] = command;
-      const rows = { ...WORLD, ...world }[kind as keyof World];
+      const rows = { ...WORLD, ...world }[kind as keyof World] ?? [];
       const exitCode = kind === failing ? 1 : 0;
       const stderr = exitCode === 0 ? '' : 'ERROR: rpc error: code = PermissionDenied desc = Permission denied';
       const stdout = exitCode === 0 ? JSON.stringify(rows) : '';
@@ -206,15 +206,11 @@ const RULES: Readonly<Record<string, readonly Row[]>> = {
   'has a rule twice': [RULE, { ...RULE, id: 'rule2' }],
 };
 
-describe('an undeclarable resource is omitted with a reason, as are its dependants', () => {
+describe('an undeclarable resource is omitted with a reason', () => {
   it.each(Object.entries(RULES))('a security group that %s', async (_what, rules) => {
     const found = await drafted({ 'security-group': [{ ...GROUP, rules }] });
-    expect(found.leftOut.map(({ why }) => why)).toEqual([
-      'resources that a playbook cannot declare',
-      'resources with a dependency that is not imported',
-    ]);
-    expect(leftOf(found)).toContain('its security group sg1 is left out.');
-    expect(Object.keys(inputsOf(found))).toEqual(['network/net1', 'subnet/sub1', 'address/adr1', 'disk/dsk1']);
+    expect(found.leftOut.map(({ why }) => why)).toEqual(['resources that a playbook cannot declare']);
+    expect(inputsOf(found)['instance/vm1']).toMatchObject({ security_group_id: 'sg1' });
     await imported({ 'security-group': [{ ...GROUP, rules }] });
   });
 
@@ -224,46 +220,50 @@ describe('an undeclarable resource is omitted with a reason, as are its dependan
   });
 
   it.each([
-    ['a network without a name', { network: [row('net1', '')] }, 'network net1: it has no name.', 1],
-    [
-      'a subnet of two ranges',
-      { subnet: [{ ...SUBNET, v4_cidr_blocks: ['10.1.0.0/24', '10.2.0.0/24'] }] },
-      'not an IPv4 network',
-      1,
-    ],
-    ['a disk that is too large', { disk: [{ ...DISK, size: String(9000 * GIB) }] }, '1 to 8192', 1],
-    [
-      'a machine with two groups',
-      { instance: [{ ...MACHINE, network_interfaces: [{ ...NIC, security_group_ids: ['sg1', 'sg2'] }] }] },
-      'more than one security group (sg1, sg2)',
-      0,
-    ],
-    [
-      'a machine on a subnet of another folder',
-      { instance: [{ ...MACHINE, network_interfaces: [{ ...NIC, subnet_id: 'subx' }] }] },
-      'its subnet subx is not in this folder.',
-      0,
-    ],
-    ['a resource being deleted', { disk: [{ ...DISK, status: 'DELETING' }] }, 'disk dsk1 web-disk', 1],
+    ['a disk that is too large', { disk: [{ ...DISK, size: String(9000 * GIB) }] }, '1 to 8192'],
+    ['a resource being deleted', { disk: [{ ...DISK, status: 'DELETING' }] }, 'disk dsk1 web-disk'],
     [
       'a resource of another tool',
       { disk: [{ ...DISK, labels: { 'managed-by': 'terraform' } }] },
       '(managed-by: terraform)',
-      1,
     ],
     [
       'a resource of another stack',
       { disk: [{ ...DISK, labels: { ...OURS, 'infra-stack': 'other' } }] },
       'infra-stack: other',
-      1,
     ],
-    ['a default group', { 'security-group': [{ ...GROUP, default_for_network: true }] }, 'security group sg1', 1],
-  ] as const)('%s', async (_what, world, reason, others) => {
+  ] as const)('%s, and the machine that boots from it', async (_what, world, reason) => {
     const found = await drafted(world);
     expect(leftOf(found)).toContain(reason);
-    expect(leftOf(found).split('\n').length).toBeGreaterThan(others);
+    expect(leftOf(found)).toContain('its disk dsk1 is left out.');
     expect(inputsOf(found)).not.toHaveProperty('instance/vm1');
     await imported(world);
+  });
+});
+
+describe('a machine comes over', () => {
+  const withInterface = (more: Row) => ({ instance: [{ ...MACHINE, network_interfaces: [{ ...NIC, ...more }] }] });
+
+  it.each([
+    ['in a subnet of another folder', withInterface({ subnet_id: 'subx' }), { subnet_id: 'subx' }],
+    [
+      'in a subnet that no step can declare',
+      { subnet: [{ ...SUBNET, v4_cidr_blocks: ['10.1.0.0/24', '10.2.0.0/24'] }] },
+      { subnet_id: 'sub1' },
+    ],
+    [
+      "with its network's default group",
+      { 'security-group': [{ ...GROUP, default_for_network: true }] },
+      { security_group_id: 'sg1' },
+    ],
+  ] as const)('%s', async (_what, world, input) => {
+    expect(inputsOf(await drafted(world))['instance/vm1']).toMatchObject(input);
+    await imported(world);
+  });
+
+  it('with a boot disk that has no name, and so gets one', async () => {
+    const text = await imported({ disk: [{ ...DISK, name: undefined }] });
+    expect(text).toMatch(/It has no name.*name: disk-dsk1.*boot_disk_dependency: disk_dsk1/s);
   });
 });
 
