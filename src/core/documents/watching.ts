@@ -15,6 +15,8 @@ export type Known = Printed<typeof KNOWN>;
 export interface UnmanagedEntry extends Printed<typeof unmanaged> {
   /** Its project or folder. Not part of the JSON. */
   readonly home?: string;
+  /** Its id, where `name` is not that. Not part of the JSON. */
+  readonly cloudId?: string;
   /** Missing if the resource was not read. Not part of the JSON. */
   readonly variant?: Readonly<Partial<Record<(typeof VARIANT_FIELDS)[number], string>>> | undefined;
 }

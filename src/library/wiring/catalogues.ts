@@ -5,6 +5,7 @@ import type { Shortener } from '../../core/documents/short-form.ts';
 import type { StateRecords } from '../../core/documents/terraform-records.ts';
 import type { TerraformWords, UnknownWord } from '../../core/documents/terraform-words.ts';
 import type { TerraformResource, Translator } from '../../core/documents/translation.ts';
+import type { UnmanagedEntry } from '../../core/documents/watching.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
 import type { PolicyCatalogue } from '../../core/policies/catalogue.ts';
 import type { ProviderCatalogue } from '../../core/steps/catalogue.ts';
@@ -111,7 +112,9 @@ export async function foreignClaims(document: TerraformDocument): Promise<Readon
 }
 
 export async function importTargets() {
-  return (await import('../../providers/google/terraform/import-targets.ts')).importTargetOf;
+  const google = await import('../../providers/google/terraform/import-targets.ts');
+  const yandex = await import('../../providers/yandex/import/import-targets.ts');
+  return (resource: UnmanagedEntry) => (resource.urn?.startsWith('yandex:') ? yandex : google).importTargetOf(resource);
 }
 
 export async function foreignResources(

@@ -17,18 +17,19 @@ import {
 import { findKind, kindOf } from './actions.ts';
 import { isChild } from './children/child.ts';
 import { parseChildId } from './children/identity.ts';
-import { surveyReadable } from './import/survey.ts';
+import { surveyAll } from './import/survey.ts';
 import { isId } from './inputs/formats.ts';
 import { plainName } from './inputs/names.ts';
-import type { Live } from './live.ts';
 import type { KindDefinition, OperationMetadata } from './model.ts';
 import { urnOfLive } from './ownership.ts';
 import { findUncoveredGrants, grantKind } from './uncovered-grants.ts';
 import { operationsWords } from './yc/commands.ts';
+import { findOtherKind, type OtherKind } from './yc/other-kinds.ts';
+import { isDeclarable, type Listed } from './yc/other-reads.ts';
 import { openReads, readDocument, type Yc } from './yc/reads.ts';
 
 const BUILT_IN =
-  'resources that the cloud creates and deletes together with a network, a cluster, a node group, a machine or a DNS zone';
+  'resources that the cloud has made for a network, a cluster, a group, a schedule, a machine or a DNS zone';
 const DEFAULTS = 'default log groups, which the cloud creates on first use';
 export const MADE_BY_CLOUD = [BUILT_IN, DEFAULTS];
 
@@ -74,7 +75,7 @@ async function authorsOf(
   nameOf: (id: string) => Promise<string>,
 ): Promise<AuthorAnswer> {
   const [type, id, place] = identityOf(finding);
-  const history = historyOf(findKind(type), id);
+  const history = historyOf(type, id);
   if (typeof history === 'string')
     return { kind: 'unread', place, why: diagnostic('UNSUPPORTED', history), hasNoHistory: true };
   try {
@@ -109,15 +110,18 @@ function identityOf(finding: Finding): readonly [type: string, id: string, place
 
 /** The resource whose operations are read, and those of them that count. */
 interface History {
-  readonly kind: KindDefinition;
+  readonly kind: KindDefinition | OtherKind;
   readonly id: string;
   readonly counts: (metadata: OperationMetadata) => boolean;
 }
 
 /** A child's operations are among its parent's. Returns a string to say why there are none. */
-function historyOf(definition: KindDefinition | null, id: string): History | string {
+function historyOf(type: string, id: string): History | string {
+  const [definition, other] = [findKind(type), findOtherKind(type)];
   const noId = 'The event log has no id for it.';
-  const unlisted = ({ plural }: KindDefinition) => `yc lists no operations of ${plural}.`;
+  const unlisted = ({ plural }: History['kind']) => `yc lists no operations of ${plural}.`;
+  if (other?.lacksOperations) return unlisted(other);
+  if (other !== null && isId(id)) return { kind: other, id, counts: () => true };
   if (definition === null) return noId;
   if (!isChild(definition)) {
     if (definition.lacksOperations || definition.nameAsId !== undefined) return unlisted(definition);
@@ -152,33 +156,49 @@ async function accountName(yc: Yc, id: string): Promise<string> {
 
 async function findUnmanaged(yc: Yc, query: UnmanagedQuery): Promise<UnmanagedSearch> {
   const { folderId: scope } = yc.settings;
-  const listed = await discovery(() => surveyReadable(openReads(yc)));
+  const listed = await discovery(() => surveyAll(openReads(yc)));
   if (listed.kind === 'failed') return failedSearch(scope, listed.why, scope);
   const { unmanaged, managed, leftOut } = sortByOwner(listed.found.lives, query);
   const resources = unmanaged.map((live) => {
     const finding = { about: 'unmanaged', type: live.kind, id: live.id, scope } as const;
-    return { urn: urnOf(live), name: live.name || live.id, kind: live.kind, home: scope, finding };
+    const variant = 'type' in live && live.type !== undefined ? { type: live.type } : undefined;
+    const name = live.name || live.id;
+    return { urn: urnOf(live), name, kind: live.kind, home: scope, cloudId: live.id, variant, finding };
   });
   const failedLists = (listed.found.failedLists ?? []).map((list) => ({ ...list, place: scope }));
   return { resources, managed, leftOut, notSearched: listed.found.notSearched, failedLists, diagnostics: [] };
 }
 
 /** Without ownership labels a resource has no project, stack or logical id, so its cloud id stands for them. */
-function urnOf(live: Live): string {
-  return urnOfLive(live) ?? `yandex:${kindOf(live.kind).service}:${live.kind}:${live.folderId}/${live.id}`;
+function urnOf(live: Listed): string {
+  const { service } = findOtherKind(live.kind) ?? kindOf(live.kind);
+  return (isDeclarable(live) && urnOfLive(live)) || `yandex:${service}:${live.kind}:${live.folderId}/${live.id}`;
 }
 
-export function whyBuiltIn({ kind }: Live): string {
-  return kindOf(kind).hasDefault ? DEFAULTS : BUILT_IN;
+export function whyBuiltIn({ kind }: Listed): string {
+  return findKind(kind)?.hasDefault ? DEFAULTS : BUILT_IN;
 }
 
-export function sortByOwner(lives: readonly Live[], { owned, names, isIgnored }: UnmanagedQuery) {
-  const liveIds = new Set(lives.map(({ id }) => id));
+/** A state may know a record set only by a name that is relative to a zone of another state. */
+function idsInStates({ kind, id }: Listed, byId: ReadonlyMap<string, Listed>): readonly string[] {
+  if (kind !== 'dns_record_set') return [id];
+  const [, zoneId = '', name = '', type] = id.split('/');
+  const holder = byId.get(zoneId);
+  const zone = holder !== undefined && isDeclarable(holder) ? textAt(holder.fields, 'zone') : '';
+  return [id, `${zoneId}/${name === zone ? '@' : name.slice(0, -zone.length - 1)}/${type}`];
+}
+
+export function sortByOwner<Resource extends Listed>(
+  lives: readonly Resource[],
+  { owned, names, isIgnored }: UnmanagedQuery,
+) {
+  const byId = new Map(lives.map((live) => [live.id, live]));
   const ownedIds = new Set(owned.map(({ resourceId }) => resourceId));
   // A step finds its resource by the labels, once the one that the log names is gone.
-  const vacant = new Set(owned.filter(({ resourceId }) => !liveIds.has(resourceId ?? '')).map(({ urn }) => urn));
+  const vacant = new Set(owned.filter(({ resourceId }) => !byId.has(resourceId ?? '')).map(({ urn }) => urn));
   const groups = groupBy(lives, (live): string => {
-    if (ownedIds.has(live.id) || names?.has(live.id) || vacant.has(urnOf(live))) return 'managed';
+    const isInState = names !== undefined && idsInStates(live, byId).some((id) => names.has(id));
+    if (ownedIds.has(live.id) || isInState || vacant.has(urnOf(live))) return 'managed';
     if (live.isBuiltIn) return whyBuiltIn(live);
     return isIgnored(urnOf(live)) ? IGNORED : 'unmanaged';
   });

@@ -21,7 +21,7 @@ import { MADE_BY_CLOUD, sortByOwner, whyBuiltIn } from '../watcher.ts';
 import { openReads, type Yc } from '../yc/reads.ts';
 import { asSpecified, type ImportedInput, inputOf } from './inputs.ts';
 import { type Claim, givenOwner, logicalIdsAmong, ownerOfFolder } from './owner.ts';
-import { surveyNamed, surveyReadable, wholeLives } from './survey.ts';
+import { surveyToImport, wholeLives } from './survey.ts';
 
 const UNREAD = [
   "Not imported, and left unchanged: others' labels, metadata, images, snapshots, secrets' versions and",
@@ -51,11 +51,9 @@ interface Candidate extends ImportedInput {
 export async function draftFolder(yc: Yc, request: DraftRequest) {
   const given = givenOwner(request);
   const nameOf = ({ kind, id, name }: Live) => `${kind.replaceAll('_', ' ')} ${id} ${name}`.trimEnd();
-  const { unmanaged, kinds } = request;
+  const { unmanaged } = request;
   const reads = openReads(yc);
-  const survey = await (unmanaged !== undefined && kinds === undefined
-    ? surveyReadable(reads)
-    : surveyNamed(reads, kinds));
+  const survey = await surveyToImport(reads, request);
   const lives = await wholeLives(reads, survey.lives);
   const drafted = draftLives(lives, yc.settings.folderId, given, nameOf);
   const found = unmanaged === undefined ? drafted : onlyUnmanaged(drafted, lives, unmanaged);

@@ -1,5 +1,6 @@
+import type { DraftRequest } from '../../../core/documents/inventory.ts';
 import type { FailedList } from '../../../core/documents/watching.ts';
-import { sha256Hex } from '../../../core/values/value.ts';
+import { once, sha256Hex } from '../../../core/values/value.ts';
 import { discovery, together } from '../../kit/reading.ts';
 import { BASIC_KINDS, kindOf, kindsNamed } from '../actions.ts';
 import { type ChildKind, isChild, isIssued } from '../children/child.ts';
@@ -10,16 +11,20 @@ import { liveOf } from '../kind.ts';
 import type { Item, Live } from '../live.ts';
 import { withCheckedMarks } from '../made-by-cloud.ts';
 import type { KindDefinition, Parent } from '../model.ts';
-import { listAll, type Reads } from '../yc/reads.ts';
+import { OTHER_KINDS, type OtherKind } from '../yc/other-kinds.ts';
+import { type Listed, listOther } from '../yc/other-reads.ts';
+import { listAll, listOrCause, type Reads } from '../yc/reads.ts';
+import { findMade } from './makers.ts';
 
 const HASH_DIGITS = 8;
 
 const UNKNOWN_KINDS = "Yandex Cloud's kinds that infra does not know";
-const OTHER_KINDS = 'all kinds but networks, subnets, security groups, addresses, disks and machines';
+const UNDECLARABLE = 'the kinds that no step can declare';
+const NOT_BASIC = 'all kinds but networks, subnets, security groups, addresses, disks and machines';
 
 /** Resources of a folder, and the kinds that they don't cover. */
-export interface Survey {
-  readonly lives: readonly Live[];
+export interface Survey<Resource = Live> {
+  readonly lives: readonly Resource[];
   readonly notSearched: readonly string[];
   readonly failedLists?: readonly Omit<FailedList, 'place'>[];
 }
@@ -32,42 +37,80 @@ export async function surveyNamed(reads: Reads, names: readonly string[] | undef
   const kinds = kindsNamed(names);
   const lives = (await together(kinds.filter(isListable).map((kind) => livesOf(reads, kind)))).flat();
   const unlisted = kinds.filter((kind) => !isListable(kind)).map(({ plural }) => plural);
-  const rest = names === undefined ? OTHER_KINDS : names.includes('all') ? UNKNOWN_KINDS : 'all other kinds';
-  return { lives: withBuiltInParts(await withCheckedMarks(reads, lives)), notSearched: [...unlisted, rest] };
+  const rest = names === undefined ? NOT_BASIC : names.includes('all') ? UNDECLARABLE : 'all other kinds';
+  return { lives: await withCheckedMarks(reads, lives), notSearched: [...unlisted, rest] };
 }
 
-/** Every kind but grants. A profile may have no rights in a service, so only a basic kind's failure throws ReadFailed. */
-export async function surveyReadable(reads: Reads): Promise<Survey> {
-  const others = kindsNamed(['all']).filter(({ isListedByDefault }) => !isListedByDefault);
-  const [basic, surveys] = await together([
-    listAll(reads, BASIC_KINDS),
-    together(others.map((kind) => surveyIfReadable(reads, kind))),
+/** For an import. Throws ReadFailed. */
+export async function surveyToImport(reads: Reads, { kinds, unmanaged }: DraftRequest): Promise<Survey> {
+  const survey =
+    unmanaged !== undefined && kinds === undefined
+      ? joinSurveys([await surveyReadable(reads), { lives: [], notSearched: [UNDECLARABLE] }])
+      : await surveyNamed(reads, kinds);
+  // Only its machine tells that a disk is a group's.
+  const lacksMachines = kinds !== undefined && survey.lives.some(({ kind }) => kind === 'disk');
+  const machines = lacksMachines ? (await listOrCause(reads, kindOf('instance'))).found : [];
+  const all = [...survey.lives, ...(await withCheckedMarks(reads, machines))];
+  const { ids, doubts } = await findMade(reads, (kind) => listOther(reads.yc, kind), all);
+  const lives = survey.lives.map((live) => {
+    const makers = doubts.get(live.id);
+    const doubt = `The ${makers} could not be read. If one of them has made this resource, remove the step.`;
+    return { ...live, isBuiltIn: ids.has(live.id), importNotes: [...live.importNotes, ...(makers ? [doubt] : [])] };
+  });
+  return { ...survey, lives };
+}
+
+/** For `orphans`: every kind that `yc` lists, but grants. Throws ReadFailed if a basic kind can't be read. */
+export async function surveyAll(reads: Reads): Promise<Survey<Listed>> {
+  const others = once((kind: OtherKind) => listOther(reads.yc, kind));
+  const [declarable, further] = await together([
+    surveyReadable(reads),
+    together(OTHER_KINDS.map((kind) => surveyIfReadable(kind, () => others(kind)))),
   ]);
-  const lives = [...basic, ...surveys.flatMap((survey) => survey.lives)];
-  const notSearched = surveys.flatMap((survey) => survey.notSearched);
+  const survey = joinSurveys<Listed>([declarable, ...further]);
+  const { ids, doubts } = await findMade(reads, others, survey.lives);
+  // A failed list of makers is among the failed lists already.
+  const unread = [...new Set(doubts.values())].filter(
+    (one) => !survey.notSearched.some((kind) => kind.startsWith(one)),
+  );
   return {
-    lives: withBuiltInParts(await withCheckedMarks(reads, lives)),
-    notSearched: [...notSearched, UNKNOWN_KINDS],
-    failedLists: surveys.flatMap(({ failedLists = [] }) => failedLists),
+    ...survey,
+    lives: survey.lives.map((live) => ({ ...live, isBuiltIn: ids.has(live.id) })),
+    notSearched: [...survey.notSearched, ...unread.map((makers) => `the parts of ${makers}`), UNKNOWN_KINDS],
   };
 }
 
-async function surveyIfReadable(reads: Reads, kind: KindDefinition): Promise<Survey> {
-  if (kind.isGrant || !isListable(kind)) return { lives: [], notSearched: [kind.plural] };
-  const listed = await discovery(() => livesOf(reads, kind));
-  if (listed.kind === 'failed')
-    return {
-      lives: [],
-      notSearched: [`${kind.plural} (${listed.why.code})`],
-      failedLists: [{ kind: kind.kind, why: listed.why.detail }],
-    };
-  return { lives: listed.found, notSearched: [] };
+/** A profile may have no rights in a service, so only a basic kind's failure throws ReadFailed. */
+async function surveyReadable(reads: Reads): Promise<Survey> {
+  const further = kindsNamed(['all']).filter(({ isListedByDefault }) => !isListedByDefault);
+  const surveyOf = async (kind: KindDefinition): Promise<Survey> =>
+    kind.isGrant || !isListable(kind)
+      ? { lives: [], notSearched: [kind.plural] }
+      : await surveyIfReadable(kind, () => livesOf(reads, kind));
+  const [basic, surveys] = await together([listAll(reads, BASIC_KINDS), together(further.map(surveyOf))]);
+  const survey = joinSurveys([{ lives: basic, notSearched: [] }, ...surveys]);
+  return { ...survey, lives: await withCheckedMarks(reads, survey.lives) };
 }
 
-/** A node's boot disk has no mark of its own. */
-function withBuiltInParts(lives: readonly Live[]): readonly Live[] {
-  const diskIds = new Set(lives.filter(({ isBuiltIn }) => isBuiltIn).map(({ fields }) => fields['boot_disk_id']));
-  return lives.map((live) => (diskIds.has(live.id) ? { ...live, isBuiltIn: true } : live));
+async function surveyIfReadable<Resource>(
+  { kind, plural }: KindDefinition | OtherKind,
+  list: () => Promise<readonly Resource[]>,
+): Promise<Survey<Resource>> {
+  const listed = await discovery(list);
+  if (listed.kind !== 'failed') return { lives: listed.found, notSearched: [] };
+  return {
+    lives: [],
+    notSearched: [`${plural} (${listed.why.code})`],
+    failedLists: [{ kind, why: listed.why.detail }],
+  };
+}
+
+function joinSurveys<Resource>(surveys: readonly Survey<Resource>[]): Survey<Resource> {
+  return {
+    lives: surveys.flatMap(({ lives }) => lives),
+    notSearched: surveys.flatMap(({ notSearched }) => notSearched),
+    failedLists: surveys.flatMap(({ failedLists = [] }) => failedLists),
+  };
 }
 
 /** Completes listed resources with the fields that a list lacks. */

@@ -1,13 +1,18 @@
 // Which of Yandex's resources a state owns.
 import type { ForeignClaims } from '../../../core/documents/inventory.ts';
 import { textAt } from '../../../core/values/value.ts';
-import type { TerraformDocument } from '../../kit/terraform/document.ts';
+import type { Instance, TerraformDocument } from '../../kit/terraform/document.ts';
+import { objectsIn } from '../../kit/terraform/json.ts';
 import { storedIn } from './terraform-state.ts';
 
 /** An id is unique in the whole cloud, so the type does not matter. `storedIn` adds boot disks and children. */
 export function yandexClaims({ instances, deposed }: TerraformDocument): ForeignClaims {
   const own = [...instances, ...deposed].filter(({ type, isData }) => type.startsWith('yandex_') && !isData);
-  const ids = own.flatMap((one) => [textAt(one.values, 'id'), ...storedIn(one, own).map(({ id }) => id)]);
+  const ids = own.flatMap((one) => [
+    textAt(one.values, 'id'),
+    ...storedIn(one, own).map(({ id }) => id),
+    ...inlineChildren(one),
+  ]);
   const folders = own.map(({ values }) => textAt(values, 'folder_id')).filter((id) => /^[a-z0-9]+$/.test(id));
   return {
     owned: [],
@@ -15,4 +20,11 @@ export function yandexClaims({ instances, deposed }: TerraformDocument): Foreign
     places: [...new Set(folders)].map((id) => ({ scope: id, settings: { folder_id: id } })),
     unidentified: [],
   };
+}
+
+/** An older PostgreSQL cluster has its users and databases as blocks. */
+function inlineChildren({ type, values }: Instance): readonly string[] {
+  if (type !== 'yandex_mdb_postgresql_cluster') return [];
+  const blocks = [...objectsIn(values['user']), ...objectsIn(values['database'])];
+  return blocks.map((block) => `postgresql_cluster/${textAt(values, 'id')}/${textAt(block, 'name')}`);
 }

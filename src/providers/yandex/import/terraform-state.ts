@@ -36,6 +36,11 @@ export function kindOfType(type: string): string | undefined {
   return (TYPES.get(type) ?? CHILD_TYPES.get(type))?.kind ?? SECRET_TYPES.get(type);
 }
 
+/** Of several types, the first. */
+export function typeOfKind(kind: string): string | undefined {
+  return [...TYPES, ...CHILD_TYPES].find(([, type]) => type.kind === kind)?.[0];
+}
+
 export function hasCounterpart({ type }: Instance): boolean {
   return TYPES.has(type) || CHILD_TYPES.has(type);
 }

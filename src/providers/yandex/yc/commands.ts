@@ -78,8 +78,8 @@ export function getWords(definition: KindDefinition, value: string, by: 'id' | '
   return command(definition, 'get', '--name', value, ...getFlags, ...scopeFlags(definition));
 }
 
-export function operationsWords(definition: KindDefinition, id: string): Words {
-  return command(definition, 'list-operations', id);
+export function operationsWords(kind: Pick<KindDefinition, 'command'>, id: string): Words {
+  return [...kind.command, 'list-operations', id];
 }
 
 export function deleteWords(definition: KindDefinition, id: string): Words {

@@ -18,6 +18,13 @@ export interface OtherResource extends Pick<Live, 'kind' | 'id' | 'name' | 'fold
   readonly partIds: readonly string[];
 }
 
+/** A resource of any kind that `yc` lists. */
+export type Listed = Live | OtherResource;
+
+export function isDeclarable(resource: Listed): resource is Live {
+  return 'fields' in resource;
+}
+
 const balancing = z.optional(z.object({ target_group_id: z.optional(id) }));
 const row = z.object({
   id,

@@ -16,7 +16,7 @@ test("a zone's own records are left out as parts of it", async () => {
     '--kind',
     'dns.record_set',
   ]);
-  expect(stdout + stderr).toMatch(/machine or\s+a DNS zone \(4\)/);
+  expect(stdout + stderr).toMatch(/machine\s+or\s+a\s+DNS\s+zone \(4\)/);
 });
 
 test('inventory and import say that they are partial, and --kind all has the parts of resources too', async () => {
