@@ -52,7 +52,8 @@ describe('an import', () => {
     expectExit(imported, 0);
     expect(changesBetween(before, treeOf(cloud.folder))).toEqual([]);
     expect(cloud.commands.every((words) => words.endsWith(' list'))).toBe(true);
-    expect(cloud.commands).toHaveLength(6);
+    // The six basic kinds, and the instance groups that may have made the machine.
+    expect(cloud.commands).toHaveLength(7);
     expect(imported.stdout).not.toContain('AAAAC3NzaC1lZDI1NTE5');
     cloud.writeText('imported.yaml', imported.stdout);
 

@@ -21,7 +21,7 @@ async function startsByTime(cloud: YcCloud, line: string) {
 
 test.each([
   ['drift playbook.yaml', 2],
-  ['orphans playbook.yaml --unmanaged', 5],
+  ['orphans playbook.yaml --unmanaged', 9],
 ])('%s runs at most %i commands in a row, and eight at once', async (line, most) => {
   const cloud = await openYcCloudInside();
   await cloud.applied();
