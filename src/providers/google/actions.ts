@@ -3,7 +3,6 @@
 import type { ActionSpec, Declaration } from '../../core/steps/resource.ts';
 import { MODIFIER_KEYS, type StepKind } from '../../core/steps/step.ts';
 import { inputKeysOf } from '../kit/inputs.ts';
-import type { DefaultsByKind } from './definition/default-values.ts';
 import type { ActionDefinition, ReadDefinition, ResourceDefinition } from './definition/define-resource.ts';
 import type { Successors } from './definition/successors.ts';
 import { GenericKinds } from './generic/definition.ts';
@@ -24,7 +23,6 @@ interface ServiceFile {
   readonly successors?: Successors;
   readonly shortForms?: ShortForms;
   readonly references?: ReferenceTable;
-  readonly defaults?: DefaultsByKind;
 }
 
 // The bundler finds the files. The excluded ones load only when they are needed.
@@ -33,7 +31,6 @@ const FOLDER_FILES = Object.values(
   import.meta.glob(
     [
       './services/*/*.ts',
-      './services/defaults.ts',
       './services/short-forms.ts',
       './services/references.ts',
       '!**/terraform.ts',
@@ -70,7 +67,6 @@ export const RULE_BOOK = new RuleBook(
   FILES.flatMap(({ refinement }) => refinement ?? []),
   FILES.flatMap(({ service }) => service ?? []),
   Object.assign({}, ...FILES.map(({ shortForms }) => shortForms)),
-  Object.assign({}, ...FILES.map(({ defaults }) => defaults)),
   FILES.find(({ references }) => references)?.references,
 );
 export const GENERIC_KINDS = new GenericKinds(RULE_BOOK);

@@ -15,6 +15,8 @@ export const NEVER = Symbol('never');
 export const VARIES = Symbol('varies');
 /** For `created`: Google picks a value, such as an address. An import from Terraform does not enforce it. */
 export const PICKED = Symbol('picked');
+/** Like `PICKED`, where a plan accepts Google's later moves. So that import needs no `create_only` for it. */
+export const FOLLOWED = Symbol('followed');
 
 type Values = (around: Around) => readonly Json[];
 
@@ -64,7 +66,7 @@ export interface FieldFacts {
   /** Google may omit that value even if a request has set it. So a plan takes the absent field for it. */
   readonly omitsDefault?: true;
   /** The value that a create without the field sets, if that is not `absent`. A short import leaves it out. */
-  readonly created?: Usual | typeof VARIES | typeof PICKED;
+  readonly created?: Usual | typeof VARIES | typeof PICKED | typeof FOLLOWED;
   /** People declare the field even with its default. So imports write it, and a state without it did not have it. */
   readonly alwaysWritten?: true;
   /** Google alone sets it, although its documents don't say so. Imports and baselines leave it out. */
@@ -78,7 +80,7 @@ export interface FieldFacts {
 
 /**
  * By dotted path from the top of the resource, without list positions. `**.mode` is `mode` at any depth. Paths that are
- * separated by white space share a row. For each fact, a kind's row comes before its service's.
+ * separated by spaces share a row. For each fact, a kind's row comes before its service's.
  */
 export type FieldTable = Readonly<Record<string, FieldFacts>>;
 

@@ -34,8 +34,6 @@ export interface TypeRule {
   readonly addedTo?: (own: Instance, instances: readonly Instance[]) => readonly string[];
   /** Removes from the step's input the values that Google, or other resources of the state, have added. */
   readonly ownInput?: (input: JsonObject, instances: readonly Instance[], own: Instance) => JsonObject;
-  /** For `drift`: by the path of a field, the older fields in which Google repeats it. */
-  readonly olderForms?: Readonly<Record<string, readonly string[]>>;
   /** For `drift`: the part of another resource that this one decides, from this one's input. */
   readonly governs?: (input: JsonObject) => Governed;
   /** For `drift`: the fields that the state is sure of, and that a playbook does not need. */
@@ -134,17 +132,6 @@ export interface Joining {
   readonly blockOf: (part: Block) => Block;
 }
 
-/**
- * Values that a user may set, and that Google picks for each resource if nobody did. A path also matches at
- * the end of a longer one. With a leading dot it matches only at the top.
- */
-interface Unasked {
-  /** The paths whose values Google picks unless the create sets them, separated by white space. */
-  readonly chosen?: string;
-  /** Like `chosen`, where a plan accepts Google's later moves. So a step needs no `create_only` for them. */
-  readonly moved?: string;
-}
-
 /** A resource that a live import has read. */
 export interface LiveRead {
   readonly name: string;
@@ -184,8 +171,6 @@ export interface TerraformRules {
   readonly links?: { readonly root: string; readonly version: string; readonly neededIn: string };
   /** Rewrites an id that has a form of its own as a resource name. It is tried on the ids of every type. */
   readonly idAsName?: (id: string) => string;
-  /** The values that Google picks, by the service's name and by kind. */
-  readonly unasked?: Readonly<Record<string, Unasked>>;
   /** The domain of the hosts whose names the service makes of a project and a region. */
   readonly derivedDomain?: string;
   /** By kind: the noun in the name of a step, where that of plans is long or says too little. */

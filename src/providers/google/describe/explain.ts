@@ -239,7 +239,8 @@ function isSetByGoogle(field: Field, api: ApiKind): boolean {
   ];
   if (field.isRequired || field.isWriteOnly || naming.includes(path)) return false;
   // Elsewhere the user may choose an `id` or a `kind`.
-  const hasOwnIds = rules.changes.knownInDepth === true || rules.import.reported !== undefined;
+  const hasOwnIds =
+    rules.changes.knownInDepth === true || Object.values(rules.fields ?? {}).some(({ outputOnly }) => outputOnly);
   const isRecord = (hasOwnIds && TOP_IDS.includes(path)) || TOP_TIMES.includes(path) || DELETION_TIME.test(path);
   return isRecord || BOOKKEEPING.test(path.replace(/.*\./, '')) || (profileOf(field).outputOnly && !field.hasOwnMethod);
 }

@@ -42,10 +42,11 @@ export function googleSchema(services: readonly string[], describe?: Describe): 
 }
 
 /** Many kinds have rules for their deletion, lock, dangers or drift alone. Their fields would multiply the schema's size. */
-function describesFields({ naming, input, changes, compare, lists, choices, health, update }: Rules): boolean {
+function describesFields(rules: Rules): boolean {
+  const { naming, input, changes, compare, lists, choices, health, update, fields = {} } = rules;
   if (input.staysUntyped) return false;
   const keys = Object.keys({ ...naming, ...input, ...changes, ...compare, ...lists, ...choices, ...health, ...update });
-  return keys.some((key) => key !== 'movedWhile');
+  return keys.length > 0 || Object.values(fields).some(({ moved, omitsDefault }) => moved?.explains ?? omitsDefault);
 }
 
 function knownService(given: string): string {

@@ -39,7 +39,7 @@ import { grantsIn, listedGrants } from '../services/cloudresourcemanager/binding
 import { lastId } from '../tables/names.ts';
 import { leftToPipeline } from './deploys.ts';
 import type { Found, GenericFinder } from './generic-finder.ts';
-import { withoutReported, withoutRollouts } from './reported.ts';
+import { withoutOlderForms, withoutReported, withoutRollouts } from './reported.ts';
 import { leaveOutSecrets, mayBeSecret } from './without-secrets.ts';
 
 const ON_BY_DEFAULT =
@@ -65,7 +65,7 @@ export function genericSteps(
   const drafts = found.map((item) => {
     const own = omit(item.body, item.list.rules.import.mirrors?.fields ?? []);
     const imported = withoutLoginItems(importedFields(kind.type, own, item.list), item.list.rules.lists.loginKeys);
-    const settled = withoutRollouts(imported, item.list.schema);
+    const settled = withoutOlderForms(withoutRollouts(imported, item.list.schema), item.list.rules);
     const reshaped = item.list.rules.import.reshape?.(settled, item) ?? settled;
     const { fields, places } = leaveOutSecrets(reshaped, isSecretAt);
     const byKey = withoutName(item, fields);

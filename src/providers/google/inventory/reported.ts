@@ -1,7 +1,10 @@
+import { valueAt } from '../../../core/paths.ts';
 import { isJsonObject, type Json, type JsonObject, jsonEquals, objectOf } from '../../../core/values/value.ts';
 import type { Collection } from '../generic/model/collections.ts';
+import { withoutPaths } from '../generic/model/common-rules.ts';
 import { Field } from '../generic/model/field.ts';
-import { profileOf } from '../generic/model/profile.ts';
+import { profileOf, spellingsOf } from '../generic/model/profile.ts';
+import type { Rules } from '../generic/model/refine.ts';
 
 export function withoutReported(fields: JsonObject, collection: Collection): JsonObject {
   return objectOf(without(fields, Field.of(collection), (_, field) => profileOf(field).outputOnly));
@@ -9,6 +12,14 @@ export function withoutReported(fields: JsonObject, collection: Collection): Jso
 
 export function withoutRollouts(fields: JsonObject, schema: Field): JsonObject {
   return objectOf(without(fields, schema, (_, field) => profileOf(field).moved?.isRollout === true));
+}
+
+/** A create refuses both spellings of a field together. */
+export function withoutOlderForms(fields: JsonObject, rules: Rules): JsonObject {
+  const repeated = spellingsOf(rules).flatMap(({ older, newer }) =>
+    valueAt(fields, newer.path) === undefined ? [] : older,
+  );
+  return withoutPaths(fields, repeated);
 }
 
 /** Also drops the objects that are left empty, unless an empty object has a meaning of its own. */

@@ -3,6 +3,7 @@
 
 import { opensToInternet } from '../../kit/dangers.ts';
 import { allowsEach, runsAs } from '../../kit/widening.ts';
+import { ALWAYS, ZERO } from '../definition/field-facts.ts';
 import type { PreflightRules } from '../definition/preflight-rules.ts';
 import { clashing, type Successors } from '../definition/successors.ts';
 import type { TerraformRules } from '../definition/terraform-rules.ts';
@@ -33,7 +34,10 @@ const unlessForced = (...contents: readonly string[]): RefusedDelete => ({ conte
 
 export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
   agentregistry: { product: 'Agent Registry', kinds: { skills: { deletion: { refused: unlessForced('revisions') } } } },
-  analyticshub: { product: 'BigQuery Sharing' },
+  analyticshub: {
+    product: 'BigQuery Sharing',
+    fields: { 'sharingEnvironmentConfig.defaultExchangeConfig': { absent: ZERO } },
+  },
   apigee: {
     product: 'Apigee',
     terraform: {
@@ -45,13 +49,13 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
         },
       },
     },
-    reported: ['metaData'],
     projectCollection: 'organizations',
     kinds: {
       instances: { deletion: { holdsData: true }, lock: { per: 'organizations' } },
       organizations: { deletion: { holdsData: true } },
       'instances.attachments': { lock: { per: 'organizations', with: 'instances' } },
     },
+    fields: { metaData: { outputOnly: true } },
   },
   apigeeregistry: {
     product: 'Apigee Registry',
@@ -192,16 +196,11 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
   },
   dataflow: {
     product: 'Dataflow',
-    reported: [
-      '.currentState',
-      '.currentStateTime',
-      '.stageStates',
-      '.startTime',
-      '.replacedByJobId',
-      '.executionInfo',
-      '.jobMetadata',
-    ],
     preflight: { alsoEnables: ['bigquery', 'compute', 'monitoring', 'pubsub'], needsBilling: true },
+    fields: {
+      'currentState currentStateTime stageStates startTime': { outputOnly: true },
+      'replacedByJobId executionInfo jobMetadata': { outputOnly: true },
+    },
   },
   dataform: {
     product: 'Dataform',
@@ -225,8 +224,8 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
     product: 'Data Fusion',
     kinds: {
       instances: {
-        compare: { movedWhile: { patchRevision: true } },
         deletion: { holdsData: true, refused: unlessForced('dnsPeerings') },
+        fields: { patchRevision: { moved: { by: 'maintenance', onlyIn: ALWAYS } } },
       },
     },
     successors: {
@@ -248,10 +247,10 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
   },
   datamigration: {
     product: 'Database Migration',
-    reported: ['.state'],
     kinds: {
       connectionProfiles: { dangers: { 'cloudsql.settings.ipConfig.authorizedNetworks.value': opensToInternet() } },
     },
+    fields: { state: { outputOnly: true } },
   },
   dataplex: {
     product: 'Dataplex',
@@ -331,6 +330,7 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
       awsClusters: { deletion: { holdsData: true, refused: { contents: ['awsNodePools'] } } },
       azureClusters: { deletion: { holdsData: true, refused: { contents: ['azureNodePools'] } } },
     },
+    fields: { 'kubeletConfig.cpuCfsQuota': { absent: true }, 'kubeletConfig.cpuManagerPolicy': { absent: 'none' } },
   },
   gkeonprem: {
     product: 'GKE On-Prem',
@@ -384,14 +384,15 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
   },
   memcache: {
     product: 'Memorystore for Memcached',
-    reported: ['instanceMessages'],
-    setByRollouts: /^maintenanceVersion$/,
     idForms: { instances: hostLabel(40) },
     kinds: {
       instances: {
-        compare: { movedWhile: { instanceMessages: true, maintenanceVersion: true } },
         deletion: { holdsData: true },
       },
+    },
+    fields: {
+      instanceMessages: { outputOnly: true, moved: { by: 'maintenance', onlyIn: ALWAYS } },
+      maintenanceVersion: { moved: { by: 'maintenance', onlyIn: ALWAYS, isRollout: true } },
     },
   },
   metastore: {
@@ -547,6 +548,7 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
     product: 'Storage Transfer',
     preflight: { collections: { 'storagetransfer.transferJobs': 'storagetransfer.jobs' } },
   },
+  transcoder: { fields: { '**.segmentDuration': { absent: /^6(\.0)?s$/ } } },
   translate: {
     product: 'Cloud Translation',
     kinds: { adaptiveMtDatasets: { deletion: { holdsData: true } }, datasets: { deletion: { holdsData: true } } },

@@ -205,7 +205,7 @@ function fieldsOf(type: string, attributes: Attributes, located: Located): JsonO
   }
 
   function isDeclared(block: Block, value: Attribute, field: Field, parent: Field, path: Path): boolean {
-    if (!field.isDeclarable || (attributes.isStored && isGooglesAlone(field, located.collection))) {
+    if (!field.isDeclarable || (attributes.isStored && isGooglesAlone(field))) {
       const isSetting = !isEmpty(value) && !repeatsName(path.join('.'), value, located.input);
       const mayBeChosen = !field.isOutputOnly && isSetting && hasTrait('mayBeComputed', type, path);
       attributes.reported.set(path.join('.'), mayBeChosen);

@@ -1,4 +1,5 @@
 // A state's values of the fields that its step does not declare. Its empty and default values are drift's baseline.
+
 import { type FoundFields, isAtOrBelow, isEmptyMark, isRelated, type Setting } from '../../../core/changes/baseline.ts';
 import type { Stored, StoredFields } from '../../../core/documents/terraform-records.ts';
 import { eachLeaf, memberAt, valueAt, withoutPositions, withValue } from '../../../core/paths.ts';
@@ -20,6 +21,7 @@ import type { HasNewCode, TypeRule } from '../definition/terraform-rules.ts';
 import { LOGIN_ITEMS, markOfKeys } from '../generic/merge/login-keys.ts';
 import { hasDefault, isDefault, isMeantWhenEmpty, mayHaveBecomeZero } from '../generic/model/defaults.ts';
 import { Field } from '../generic/model/field.ts';
+import { spellingsOf } from '../generic/model/profile.ts';
 import { Resource } from '../generic/model/resource.ts';
 import { isPipelineLabel, pipelineSince } from '../inventory/deploys.ts';
 import { withoutRollouts } from '../inventory/reported.ts';
@@ -240,11 +242,10 @@ class StateFields implements StoredFields {
   /** An older field has the live value of its newer form, which is judged in its place. */
   #isRepeat({ keys, value }: Setting, { live }: FoundFields): boolean {
     const path = keys.join('.');
-    return Object.entries(TYPES.get(this.#known.type)?.olderForms ?? {}).some(([newer, forms]) =>
-      forms.some(
-        (older) =>
-          isAtOrBelow(path, older) && jsonEquals(valueAt(live, newer + path.slice(older.length)) ?? null, value),
-      ),
+    const { root } = this.#known;
+    return (root === null ? [] : spellingsOf(root.rules)).some(
+      ({ older, newer }) =>
+        isAtOrBelow(path, older) && jsonEquals(valueAt(live, newer.path + path.slice(older.length)) ?? null, value),
     );
   }
 

@@ -1,25 +1,15 @@
-import { isJsonObject, type Json, type JsonObject, objectOf, onceWeakly } from '../../../core/values/value.ts';
+import { isJsonObject, type Json, type JsonObject, objectOf } from '../../../core/values/value.ts';
 import type { Around } from '../definition/field-facts.ts';
 import type { Collection } from '../generic/model/collections.ts';
 import { isUnasked } from '../generic/model/defaults.ts';
 import { Field } from '../generic/model/field.ts';
-import { isAt } from '../generic/model/older-tables.ts';
 import { profileOf } from '../generic/model/profile.ts';
 import { without } from '../inventory/reported.ts';
 import { singular } from '../tables/names.ts';
 import { folded } from './locate.ts';
 import { traitsOf } from './traits.ts';
-import { terraformRulesOf } from './types.ts';
 
 // Server-side defaults: values that a user may set, and that Google returns even if nobody did.
-
-const rulesOf = onceWeakly(({ service, kind }: Collection) => {
-  const rows = [service, `${service}.${kind}`].flatMap((key) => terraformRulesOf(service).unasked?.[key] ?? []);
-  const chosen = rows.flatMap((row) => row.chosen?.split(/\s+/) ?? []);
-  const moved = rows.flatMap((row) => row.moved?.split(/\s+/) ?? []);
-  const isMoved = (field: Field) => moved.some((path) => isAt(field, path));
-  return { isChosen: (field: Field) => isMoved(field) || chosen.some((path) => isAt(field, path)), isMoved };
-});
 
 interface Declared {
   readonly fields: JsonObject;
@@ -36,13 +26,12 @@ interface LiveFields {
 
 /** Whether Google has picked the value, such as an address that nothing reserves. */
 export function isLeftToGoogle(collection: Collection, { live, reserved }: Omit<LiveFields, 'offline'>) {
-  const { isChosen } = rulesOf(collection);
   // People plan their internal addresses, but leave the range of a peering to Google.
   const isPlanned = (value: Json) =>
     collection.kind === 'addresses'
       ? live['addressType'] === 'INTERNAL' && live['purpose'] !== 'VPC_PEERING'
       : reserved.has(value);
-  return (value: Json, field: Field) => isChosen(field) && !isPlanned(value);
+  return (value: Json, field: Field) => profileOf(field).isPicked && !isPlanned(value);
 }
 
 /**
@@ -66,9 +55,8 @@ export function declaredOfLive(collection: Collection, sides: LiveFields): JsonO
 /** The paths of a live step that a create needs, and that Google manages afterwards. */
 export function chosenPaths(collection: Collection, step: Omit<LiveFields, 'offline'>): string[] {
   const [isGoogles, paths] = [isLeftToGoogle(collection, step), new Set<string>()];
-  const { isMoved } = rulesOf(collection);
   without(step.live, Field.of(collection), (value, field) => {
-    if (isGoogles(value, field) && !isMoved(field)) paths.add(field.path);
+    if (isGoogles(value, field) && profileOf(field).isPickedOnce) paths.add(field.path);
     return false;
   });
   return [...paths];
@@ -85,9 +73,7 @@ function pathsIn(value: Json, prefix = ''): string[] {
 
 /** Whether a create without the field may give this value: one that Google picks, or one of the table of defaults. */
 export function mayBeUnasked(value: Json, field: Field, around?: Around): boolean {
-  return (
-    rulesOf(field.collection).isChosen(field) || isUnasked(value, field, around) || /UNSPECIFIED$/.test(String(value))
-  );
+  return profileOf(field).isPicked || isUnasked(value, field, around) || /UNSPECIFIED$/.test(String(value));
 }
 
 /** The end of an attribute's or a field's path, in a form that both share. */
@@ -124,17 +110,17 @@ function withoutDefaults(fields: Json, collection: Collection, isDefault: (value
 }
 
 /** Whether no step should declare the field. One that a create may choose is not Google's alone. */
-export function isGooglesAlone(field: Field, collection: Collection): boolean {
-  return profileOf(field).outputOnly && !rulesOf(collection).isChosen(field);
+export function isGooglesAlone(field: Field): boolean {
+  const { outputOnly, isPicked } = profileOf(field);
+  return outputOnly && !isPicked;
 }
 
 /** A state does not say who chose a value. One that Google may have chosen is kept for a create, and not enforced. */
 export function declaredOfState(stored: JsonObject, collection: Collection): Declared {
-  const { isChosen, isMoved } = rulesOf(collection);
   const createOnly = new Set<string>();
   const fields = without(stored, Field.of(collection), (_, field) => {
-    if (isChosen(field) && !isMoved(field)) createOnly.add(field.path);
-    return isGooglesAlone(field, collection);
+    if (profileOf(field).isPickedOnce) createOnly.add(field.path);
+    return isGooglesAlone(field);
   });
   return { fields: objectOf(fields), createOnly: [...createOnly] };
 }

@@ -143,8 +143,10 @@ function placeOf(id: string, resources: JsonObject): readonly string[] | null {
 }
 
 /** The fields that a kind takes out of the baseline. */
-export function ownExceptions({ compare, import: imported }: Pick<Field['rules'], 'compare' | 'import'>) {
-  return [...(compare.unwatched ?? []), ...(imported.omits ?? [])];
+export function ownExceptions({ fields = {} }: Pick<Field['rules'], 'fields'>) {
+  return Object.entries(fields).flatMap(([paths, { moved }]) =>
+    moved && !moved.explains && !moved.onlyIn ? paths.split(' ') : [],
+  );
 }
 
 export function isNamedInGuide(path: string): boolean {
@@ -157,12 +159,11 @@ function isExcepted(field: Field): boolean {
   const isNamesOnly =
     field.isWriteOnly ||
     /(^|\.)(env|args|commands?|entrypoint|\w*(Args|[aA]rguments|[vV]ariables|[hH]eaders?|[mM]etadata))$/.test(path);
-  const moved = [...Object.keys(rules.compare.movedByGoogle ?? {}), ...ownExceptions(rules).filter(isNamedInGuide)];
-  const isSetByRollouts = rules.service.setByRollouts?.test(path) === true && isNamedInGuide(path);
+  const { moved, outputOnly } = profileOf(field);
   const isMoved =
-    isSetByRollouts ||
-    profileOf(field).outputOnly ||
-    moved.includes(path) ||
+    outputOnly ||
+    moved?.explains !== undefined ||
+    (moved !== undefined && moved.onlyIn === undefined && isNamedInGuide(path)) ||
     field.isIn('serverRewritten') ||
     field.isIn('notSentBack');
   const isIdentity =

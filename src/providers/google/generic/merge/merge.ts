@@ -10,7 +10,9 @@ import {
   objectOf,
 } from '../../../../core/values/value.ts';
 import { mergePatch } from '../../tables/tables.ts';
+import { isDefault } from '../model/defaults.ts';
 import type { Field } from '../model/field.ts';
+import { profileOf } from '../model/profile.ts';
 import { withDerived } from './derived.ts';
 import { isAppliedSwitch, lackedEmpty, returnedEmpty } from './empty-values.ts';
 import {
@@ -94,13 +96,12 @@ function mergeValue(merger: Merger, node: FieldNode, declared: Json): Merged {
   }
   // A list's elements have its path, and the remaining rules are about the list.
   if (node.isElement) return merged;
-  const causeIn = (resource: JsonObject) =>
-    field.rules.compare.movedByGoogle?.[field.path]?.(declared, live, resource, input.updated ?? input.declared) ??
-    null;
-  const cause = causeIn(input.live) && causeIn(input.updated ?? input.live);
-  return cause === null
-    ? markFixed(input, markUnset(merged, node), node, declared)
-    : yielded(input, node, declared, cause);
+  const { moved } = profileOf(field);
+  const isMovedIn = (resource: JsonObject) =>
+    moved?.explains?.(declared, live, resource, input.updated ?? input.declared);
+  if (moved && isMovedIn(input.live) && isMovedIn(input.updated ?? input.live))
+    return yielded(input, node, declared, moved.by);
+  return markFixed(input, markUnset(merged, node), node, declared);
 }
 
 function mergeByShape(merger: Merger, node: FieldNode, declared: Json): Merged {
@@ -171,7 +172,9 @@ function mergeScalar(input: MergeInput, node: FieldNode, declared: Json): Merged
 
 function isSameScalar(input: MergeInput, node: FieldNode, declared: Json): boolean {
   const { field, live } = node;
-  if (field.isIn('onUnlessSet') && (declared ?? true) === true) return live !== false;
+  // `null` leaves a switch on that is on by default.
+  if (profileOf(field).omitsDefault && isDefault(declared ?? true, field))
+    return live == null || isDefault(live, field);
   if (declared === null) return (isAbsent(live, field) && !isSwitchedOn(input, node)) || isDefaultZero(input, node);
   if (live === undefined) return isAbsent(declared, field);
   if (typeof live === 'object') return false;

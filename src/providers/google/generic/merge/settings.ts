@@ -34,7 +34,7 @@ import { hasChoices } from '../../../kit/dangers.ts';
 import { differsFromUnset, isMeantWhenEmpty } from '../model/defaults.ts';
 import type { Field } from '../model/field.ts';
 import type { GuardingList } from '../model/guarding-lists.ts';
-import { profileOf } from '../model/profile.ts';
+import { profileOf, rowsOf } from '../model/profile.ts';
 import { isSentBack, type MergeInput, withoutPayloads } from './field-node.ts';
 import { LOGIN_ITEMS, withLoginKeys } from './login-keys.ts';
 import { fitsIn } from './merge.ts';
@@ -81,8 +81,8 @@ export function undeclaredFields(
 }
 
 function movedFields({ schema, live }: MergeInput): readonly Omission[] {
-  return Object.entries(schema.rules.compare.movedWhile ?? {}).flatMap(([path, holds]) =>
-    holds === true || holds(objectOf(live)) ? { reason: 'moved_fields', path } : [],
+  return rowsOf(schema.rules).flatMap(({ path, facts }) =>
+    facts.moved?.onlyIn?.(objectOf(live)) ? { reason: 'moved_fields', path } : [],
   );
 }
 

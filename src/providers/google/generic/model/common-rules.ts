@@ -1,5 +1,6 @@
 import { valueAt } from '../../../../core/paths.ts';
 import { isJsonObject, type Json, type JsonObject, jsonEquals, objectOf } from '../../../../core/values/value.ts';
+import type { Mover } from '../../definition/field-facts.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import type { Completion, Same } from './refine.ts';
 
@@ -18,11 +19,6 @@ export function unless(key: string, ...values: readonly Json[]) {
 /** Google returns the name of an allocated range, or `auto`, as the block that it took. */
 export const allocatedRange: Same = (declared, live) =>
   typeof declared === 'string' && /^[a-z][^/]*$/.test(declared) && /^[\d.]+\/\d+$/.test(String(live));
-
-/** Google omits a field that has its default, even if the request set it. */
-export function unansweredDefault(value: string): Same {
-  return (declared, live) => declared === value && live === undefined;
-}
 
 /** Treats two values as equal if `plain` maps them to the same string. */
 export function synonyms(plain: (value: string) => string): Same {
@@ -72,28 +68,23 @@ export function isUpgrade(declared: Json, live: Json | undefined): boolean {
 }
 
 /** Each rotation moves the time of the next one forward. */
-export function rotated(declared: Json, live: Json | undefined): string | null {
-  const hasPassed = Date.parse(String(declared)) < Math.min(Date.now(), Date.parse(String(live)));
-  return hasPassed ? 'rotation' : null;
-}
+export const ROTATION: Mover = {
+  by: 'rotation',
+  explains: (declared, live) => Date.parse(String(declared)) < Math.min(Date.now(), Date.parse(String(live))),
+};
 
-/**
- * Google's maintenance installs newer releases, such as `POSTGRES_16_4.R20240910.01_02`, `20240910_01_00` or
- * `MEMORYSTORE_20240910_01_00`.
- */
-export function maintained(declared: Json, live: Json | undefined): string | null {
+/** Google's releases are like `POSTGRES_16_4.R20240910.01_02`, `20240910_01_00` or `MEMORYSTORE_20240910_01_00`. */
+function isNewerRelease(declared: Json, live: Json | undefined): boolean {
   const [ours, theirs] = [declared, live].map((version) =>
     /^(?:(\w+)\.R|[A-Z]+_)?(\d{8}[\d._]*)$/.exec(String(version))?.slice(1).reverse().join(' '),
   );
-  const isNewer = ours !== undefined && theirs !== undefined && theirs.localeCompare(ours, 'en', { numeric: true }) > 0;
-  return isNewer ? 'maintenance' : null;
+  return ours !== undefined && theirs !== undefined && theirs.localeCompare(ours, 'en', { numeric: true }) > 0;
 }
 
+export const MAINTENANCE: Mover = { by: 'maintenance', explains: isNewerRelease, isRollout: true };
+
 /** For kinds whose `maintenanceVersion` only keeps the last version that somebody asked for. */
-export const EFFECTIVE_MAINTENANCE = {
-  currentIn: { maintenanceVersion: 'effectiveMaintenanceVersion' },
-  movedByGoogle: { maintenanceVersion: maintained },
-};
+export const EFFECTIVE_MAINTENANCE = { currentIn: { maintenanceVersion: 'effectiveMaintenanceVersion' } };
 
 /** Completes a request's body by the top-level fields that `implied` finds. A field that is sent already stays. */
 export function withFields(implied: (body: JsonObject, desired: JsonObject) => JsonObject | false): Completion {

@@ -29,7 +29,6 @@ const PATH_RULES = {
   ordered: (rules: Rules) => rules.lists.ordered,
   exact: (rules: Rules) => rules.compare.exact,
   keepFalse: (rules: Rules) => rules.compare.keepFalse,
-  onUnlessSet: (rules: Rules) => rules.compare.onUnlessSet,
   notReturned: (rules: Rules) => rules.compare.notReturned,
   serverRewritten: (rules: Rules) => rules.compare.serverRewritten,
   removeFirst: (rules: Rules) => rules.update.removeFirst,

@@ -7,6 +7,7 @@ import {
   type Around,
   type FieldFacts,
   type FieldTable,
+  FOLLOWED,
   NEVER,
   type NewerForm,
   PICKED,
@@ -15,7 +16,6 @@ import {
 import { isGeneratedLabel } from '../../definition/generated-labels.ts';
 import DOCUMENTED from '../../tables/documented-defaults.json' with { type: 'json' };
 import type { Field } from './field.ts';
-import { olderFacts } from './older-tables.ts';
 import { type Reference, referenceAt } from './references.ts';
 import type { Rules } from './refine.ts';
 
@@ -41,6 +41,8 @@ export interface Profile extends Omit<FieldFacts, 'absent' | 'created' | 'output
   readonly isNeverImplied: boolean;
   /** Google picks a value unless the create has one. */
   readonly isPicked: boolean;
+  /** A plan would enforce that value, so a step that has it needs `create_only`. */
+  readonly isPickedOnce: boolean;
   /** Google alone sets the field, although the API table does not say so. */
   readonly outputOnly: boolean;
   readonly refersTo: Reference | undefined;
@@ -48,18 +50,19 @@ export interface Profile extends Omit<FieldFacts, 'absent' | 'created' | 'output
 
 export const profileOf = onceWeakly((field: Field): Profile => {
   const { collection, names, rules, path } = field;
-  const older = olderFacts(field);
-  const facts = { ...older.facts, ...factsOf(field) };
+  const facts = factsOf(field);
   const byApi: Readonly<Record<string, JsonObject>> = DOCUMENTED;
   const documented = byApi[`${collection.service}.${collection.version}`]?.[names.member];
   const listed = facts.created ?? facts.absent;
+  const isPicked = listed === PICKED || listed === FOLLOWED;
   return {
     ...facts,
-    absent: older.absent ?? defaultFrom(facts.absent ?? (field.zero || documented)),
-    created: older.created ?? defaultFrom(listed ?? documented),
-    needsHolder: listed === undefined && !/(^|_)(DISABLED|NONE|OFF|DEFAULT)$/.test(String(documented)),
+    absent: defaultFrom(facts.absent ?? (field.zero || documented)),
+    created: defaultFrom(listed ?? documented),
+    needsHolder: (listed === undefined || isPicked) && !/(^|_)(DISABLED|NONE|OFF|DEFAULT)$/.test(String(documented)),
     isNeverImplied: facts.absent === NEVER,
-    isPicked: facts.created === PICKED,
+    isPicked,
+    isPickedOnce: facts.created === PICKED,
     outputOnly: isOutputOnly(field, facts),
     get refersTo() {
       return referenceAt(rules.references, path);
@@ -67,19 +70,12 @@ export const profileOf = onceWeakly((field: Field): Profile => {
   };
 });
 
-export interface Row {
-  readonly path: string;
-  readonly facts: FieldFacts;
+function rowsIn(table: FieldTable) {
+  return Object.entries(table).flatMap(([paths, facts]) => paths.split(' ').map((path) => ({ path, facts })));
 }
-
-export const rowsIn = onceWeakly((table: FieldTable): readonly Row[] =>
-  Object.entries(table).flatMap(([paths, facts]) => paths.split(/\s+/).map((path) => ({ path, facts }))),
-);
 
 /** The kind's rows, and then its service's. */
-export function rowsOf({ fields, service }: Rules): readonly Row[] {
-  return [fields, service.fields].flatMap((table) => (table === undefined ? [] : rowsIn(table)));
-}
+export const rowsOf = onceWeakly(({ fields = {}, service }: Rules) => [fields, service.fields ?? {}].flatMap(rowsIn));
 
 /** The fields that a kind has in two spellings. */
 export const spellingsOf = onceWeakly((rules: Rules): readonly { older: string; newer: NewerForm }[] =>
@@ -91,8 +87,11 @@ const rowsByLastKey = onceWeakly((rules: Rules) => groupBy(rowsOf(rules), ({ pat
 
 /** For each fact, the first row that has it. */
 function factsOf({ rules, path }: Field): FieldFacts {
-  const isAt = (row: Row) => (row.path.startsWith('**.') ? `.${path}`.endsWith(row.path.slice(2)) : row.path === path);
-  const rows = rowsByLastKey(rules).get(lastKey(path))?.filter(isAt) ?? [];
+  const isAt = (listed: string) => (listed.startsWith('**.') ? `.${path}`.endsWith(listed.slice(2)) : listed === path);
+  const rows =
+    rowsByLastKey(rules)
+      .get(lastKey(path))
+      ?.filter((row) => isAt(row.path)) ?? [];
   return Object.assign({}, ...rows.map(({ facts }) => facts).reverse());
 }
 

@@ -9,7 +9,6 @@ import type { DangerRules } from '../../../kit/dangers.ts';
 import type { EditEffect } from '../../../kit/effects.ts';
 import type { LinkProblem } from '../../../kit/inputs.ts';
 import type { Additions } from '../../definition/additions.ts';
-import type { Defaults } from '../../definition/default-values.ts';
 import type { Assess, OrderRules, Permissions, ResourceDefinition, Writer } from '../../definition/define-resource.ts';
 import type { FieldTable } from '../../definition/field-facts.ts';
 import type { AccessRule } from '../../iam/access-effect.ts';
@@ -189,23 +188,10 @@ interface CompareRules {
    */
   readonly resolved?: ByPath<{ readonly field: string; name(declared: string, parent: string): string | null }>;
   /**
-   * Fields that Google changes because the resource asks for it. The function names the cause, or null for none.
-   * `next` has at least the fields that the update sets.
-   */
-  readonly movedByGoogle?: ByPath<
-    (declared: Json, live: Json | undefined, resource: JsonObject, next?: JsonObject) => string | null
-  >;
-  /** For a version in `movedByGoogle`: the hint for a step that declares an older one than the one that runs. */
-  readonly downgradeHints?: ByPath<string>;
-  /**
    * Fields whose new value triggers a one-time action. Google forgets the value later, and refuses it a second time, so
    * only an edit sends it. Without a fact, the function says whether the action may have run already.
    */
   readonly commands?: ByPath<(resource: JsonObject) => boolean>;
-  /** Undeclared fields that Google or other resources change, so baselines leave them out. */
-  readonly unwatched?: Paths;
-  /** Undeclared fields that Google moves in such a live resource. Only `drift` leaves them out, so no digest changes. */
-  readonly movedWhile?: ByPath<true | ((live: JsonObject) => boolean)>;
   /**
    * The settings of other resources that can override this one's, for `drift` to name as not checked. `entries` has the
    * steps of list elements.
@@ -225,8 +211,6 @@ interface CompareRules {
   readonly serverRewritten?: Paths;
   /** Fields whose `false`, `0` or `{}` differs from no value. */
   readonly keepFalse?: Paths;
-  /** Top-level switches that are on unless they are `false`, whether or not Google returns them. */
-  readonly onUnlessSet?: Paths;
   /** Objects and maps that are managed whole: a key that is left out has to be empty. */
   readonly exact?: Paths;
   /** Dropped fields that `--prune` keeps, beyond protection, backups, retention and keys. Only `null` clears them. */
@@ -532,11 +516,6 @@ export type Reshape = (
 
 /** How `import` finds the resource and writes its step. */
 interface ImportRules {
-  /**
-   * Fields that Google alone sets, although its documents don't mark them as output only. A path also matches at the
-   * end of a longer one. With a leading dot it matches only at the top.
-   */
-  readonly reported?: Paths;
   /** Top-level fields whose members Google wrongly calls output only. `import` writes those that a step may declare. */
   readonly keeps?: Paths;
   /** For `import`, where the path has no parent: the patterns of the parents that a list takes, such as `tagKeys/*`. */
@@ -545,16 +524,12 @@ interface ImportRules {
   readonly listOptions?: JsonObject;
   /** List and create take the parent as a full resource name, with a project's number. */
   readonly listedByFullName?: boolean;
-  /** Top-level fields that `import` leaves out, because they repeat another field or change by themselves. */
-  readonly omits?: Paths;
   /**
    * A child kind whose resources Google also returns in these top-level fields. `import` gives each child its own step.
    */
   readonly mirrors?: { readonly kind: string; readonly fields: Paths };
   /** The locations that `import` looks in. Default: all. */
   readonly locations?: readonly string[];
-  /** Like `omits`, for the fields that Google renews only in some resources of the kind. */
-  readonly renewedIn?: (live: JsonObject) => Paths;
   /** Makes the fields such that a create accepts them, as where Google returns one setting in two forms. */
   readonly reshape?: Reshape;
 }
@@ -621,8 +596,6 @@ export interface Rules {
   readonly service: ServiceRules;
   /** From `services/short-forms.ts`. */
   readonly shortForm: ShortFormRules;
-  /** From `services/defaults.ts`: the kind's entry, and then its service's. */
-  readonly defaults: readonly Defaults[];
   /** From `services/references.ts`. */
   readonly references: References;
 }
@@ -646,7 +619,6 @@ export const NO_RULES: Rules = {
   import: {},
   service: {},
   shortForm: {},
-  defaults: [],
   references: {},
 };
 
@@ -656,7 +628,7 @@ export interface Refinement extends Rules {
 }
 
 /** A kind's rules as a person writes them: only the groups that it needs. */
-export type KindRules = Partial<Omit<Rules, 'service' | 'shortForm' | 'defaults' | 'references'>>;
+export type KindRules = Partial<Omit<Rules, 'service' | 'shortForm' | 'references'>>;
 
 /** A file in `services/` exports the result as `refinement`. */
 export function refine(kind: string, rules: KindRules): Refinement {

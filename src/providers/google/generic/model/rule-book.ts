@@ -1,5 +1,4 @@
 import { lazily, once } from '../../../../core/values/value.ts';
-import type { DefaultsByKind } from '../../definition/default-values.ts';
 import type { ReferenceTable } from './references.ts';
 import { NO_RULES, type Refinement, type Rules, type ShortFormRules } from './refine.ts';
 import type { Service, ServiceRules } from './service-rules.ts';
@@ -13,7 +12,6 @@ export class RuleBook {
   readonly services: readonly Service[];
   readonly spelledNames: SpelledNames;
   readonly #shortForms: ShortForms;
-  readonly #defaults: DefaultsByKind;
   readonly #references: ReferenceTable['byKind'];
   readonly #byKind: ReadonlyMap<string, Refinement>;
   readonly #byService: ReadonlyMap<string, Service>;
@@ -22,11 +20,9 @@ export class RuleBook {
     refinements: readonly Refinement[],
     services: readonly Service[],
     shortForms: ShortForms = {},
-    defaults: DefaultsByKind = {},
     references: ReferenceTable = { byKind: {}, byFieldName: [] },
   ) {
     this.#references = references.byKind;
-    this.#defaults = defaults;
     this.#shortForms = shortForms;
     this.refinements = refinements;
     this.services = services;
@@ -45,7 +41,6 @@ export class RuleBook {
       ...(this.#byKind.get(kind) ?? NO_RULES),
       service: this.ofService(kind.replace(/\..*/, '')),
       shortForm: this.#shortFormOf(kind),
-      defaults: [kind, kind.replace(/\..*/, '')].flatMap((key) => this.#defaults[key] ?? []),
       get references() {
         return references();
       },

@@ -69,10 +69,6 @@ export interface ServiceRules {
   readonly agent?: RegExp;
   /** Like a kind's `fields`, for each of its kinds that has the field. */
   readonly fields?: FieldTable;
-  /** Like a kind's `import.reported`. */
-  readonly reported?: readonly string[];
-  /** The paths that `import` and baselines leave out: a user may set them, but each deployment or automatic upgrade moves them. */
-  readonly setByRollouts?: RegExp;
 
   /**
    * The service's resource names that start outside any project, folder or organisation. The playbook's `guard` reads

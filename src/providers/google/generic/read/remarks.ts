@@ -8,6 +8,7 @@ import { fixedButUnknown, sentDespiteProvider } from '../deletion/obstacles.ts';
 import { type FieldNode, type Finding, ofKind, type Stay } from '../merge/field-node.ts';
 import { isAbsent, isFreeText } from '../merge/scalars.ts';
 import type { Field } from '../model/field.ts';
+import { profileOf } from '../model/profile.ts';
 import type { Live } from '../model/requests.ts';
 import type { Resource } from '../model/resource.ts';
 import { type Decided, revisedFields, writeOnlyFields } from '../write/edit.ts';
@@ -125,7 +126,7 @@ export function keptFromFormerUrn(resource: Resource, live: Live, { recorded, ur
 
 function movedNote({ node, actual, cause }: Extract<Finding, { kind: 'yielded' }>, decided: Decided): Diagnostic[] {
   if (cause === null) return [];
-  const hint = node.field.rules.compare.downgradeHints?.[node.field.path];
+  const hint = profileOf(node.field).moved?.downgradeHint;
   if (hint !== undefined) {
     const detail = `${node.path} stays ${JSON.stringify(actual)}. The declared version is older, and infra sends no downgrade where ${cause} may apply.`;
     return [diagnostic(runsAsApplied(node, decided) ? 'ACTION_NEEDED' : 'FIELD_MOVED', detail, { hint })];

@@ -5,6 +5,7 @@ import type { Changed } from '../merge/field-node.ts';
 import { type CallsFor, elementAt, type FieldEdit, listCalls, type MethodCall } from '../model/calls.ts';
 import { ApiKind } from '../model/collections.ts';
 import { Field, type FieldType } from '../model/field.ts';
+import { profileOf } from '../model/profile.ts';
 import type { Setter } from '../model/refine.ts';
 import { guardsOf, methodNamed } from '../model/requests.ts';
 import { Resource } from '../model/resource.ts';
@@ -87,10 +88,10 @@ function childAt({ rules, name, fields }: Resource, list: string, position: numb
 
 /** Null for a field that may be immutable, and for one that Google moves: only the child's own step can judge those. */
 function routeInChild(child: Resource, keys: Keys): Route | null {
-  const { schema, rules, fields } = child;
+  const { schema, fields } = child;
   const path = keys.join('.');
   const mayBeFixed = fieldsAlong(schema, keys).some((field) => field.isIn('fixed') || field.mayBeFixed);
-  const isMoved = rules.compare.movedByGoogle?.[path]?.(valueAt(fields, path) ?? null, undefined, fields) != null;
+  const isMoved = profileOf(schema.atPath(path)).moved?.explains?.(valueAt(fields, path) ?? null, undefined, fields);
   return mayBeFixed || isMoved ? null : routeOf(child, keys);
 }
 

@@ -1,6 +1,7 @@
 import { displayObject, type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
 import { keepsFor, opensToInternet, opensWith, protects, stopsAt, withDefault } from '../../../kit/dangers.ts';
 import { allowsEach } from '../../../kit/widening.ts';
+import { ALWAYS } from '../../definition/field-facts.ts';
 import { withFields } from '../../generic/model/common-rules.ts';
 import { type Completion, type Derivation, refine } from '../../generic/model/refine.ts';
 import { describeService, hostLabel } from '../../generic/model/service-rules.ts';
@@ -9,6 +10,7 @@ import { loginAccess } from '../../iam/member-access.ts';
 export const service = describeService('alloydb', {
   product: 'AlloyDB',
   idForms: { 'clusters.instances': hostLabel(63), backups: hostLabel(63) },
+  fields: { activationPolicy: { absent: 'ALWAYS' } },
 });
 
 /** A secondary cluster and its instance have creates of their own. */
@@ -73,8 +75,6 @@ const instance = refine('alloydb.clusters.instances', {
   coversMethods: { createsecondary: 'google.alloydb.clusters.instances' },
   requests: { complete: { create: secondaryIf(isSecondaryInstance) } },
   changes: { knownInDepth: true, fixed: ['instanceType', 'networkConfig.allocatedIpRangeOverride'] },
-  // Only the beta API shows whether a read pool has an autoscaler.
-  compare: { movedWhile: { 'readPoolConfig.nodeCount': true } },
   update: { derived: MACHINE_SIZE },
   effects: [
     {
@@ -93,6 +93,10 @@ const instance = refine('alloydb.clusters.instances', {
   },
   deletion: { holdsData: true, refusal: (live) => (isSecondaryInstance(live) ? GOES_WITH_CLUSTER : null) },
   lock: { per: 'clusters' },
+  fields: {
+    // Only the beta API shows whether a read pool has an autoscaler.
+    'readPoolConfig.nodeCount': { moved: { by: 'autoscaler', onlyIn: ALWAYS } },
+  },
 });
 
 export const refinement = [

@@ -6,9 +6,12 @@ import { copiesObjectsOnce } from '../storage/object-sources.ts';
 
 export const service = describeService('appengine', {
   product: 'App Engine',
-  reported: ['.diskUsageBytes', '.createdBy', '.versionUrl', 'managedCertificate.status'],
   projectCollection: 'apps',
   otherPlaces: ['europe-west', 'us-central'],
+  fields: {
+    servingStatus: { absent: 'SERVING' },
+    'diskUsageBytes createdBy versionUrl managedCertificate.status': { outputOnly: true },
+  },
 });
 
 const CLOSED = ['INGRESS_TRAFFIC_ALLOWED_INTERNAL_ONLY', 'INGRESS_TRAFFIC_ALLOWED_INTERNAL_AND_LB'];

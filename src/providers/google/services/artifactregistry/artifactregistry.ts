@@ -1,4 +1,5 @@
 import { protects } from '../../../kit/dangers.ts';
+import { ZERO } from '../../definition/field-facts.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { describeService, PAGE_SIZE } from '../../generic/model/service-rules.ts';
 import { CLEANUP_DANGERS } from './cleanup.ts';
@@ -9,6 +10,7 @@ export const service = describeService('artifactregistry', {
   referredTo: {
     byText: [[/^([a-z\d-]+)-[a-z]+\.pkg\.dev\/([^/]+)\/([^/]+)/, 'projects/$2/locations/$1/repositories/$3']],
   },
+  fields: { 'dockerConfig mavenConfig': { absent: ZERO }, mode: { absent: 'STANDARD_REPOSITORY' } },
 });
 
 const UPSTREAMS = ['apt', 'common', 'docker', 'maven', 'npm', 'python', 'yum'];

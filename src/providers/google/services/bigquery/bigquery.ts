@@ -3,6 +3,7 @@ import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../.
 import { expiresAfter, keepsFor, protects, withDefault } from '../../../kit/dangers.ts';
 import { defaultKey } from '../../../kit/effects.ts';
 import { admitsIf, allowsEach, guardsUntilDeleted } from '../../../kit/widening.ts';
+import { VARIES, ZERO } from '../../definition/field-facts.ts';
 import { synonyms } from '../../generic/model/common-rules.ts';
 import { type Completion, ignoreCase, refine, type Same, type SharedLists } from '../../generic/model/refine.ts';
 import { describeService, lettersAnd } from '../../generic/model/service-rules.ts';
@@ -22,7 +23,6 @@ import { setAfterViewCreate, whyColumnsAreRefused, whyReplicaIsRefused, withColu
 export const service = describeService('bigquery', {
   product: 'BigQuery',
   idForms: { datasets: lettersAnd('_', 1024) },
-  reported: ['.datasetReference', '.tableReference'],
   referredTo: {
     byText: [
       [
@@ -36,6 +36,13 @@ export const service = describeService('bigquery', {
       routineId: 'projects/{project}/datasets/{datasetId}/routines/{routineId}',
     },
     inCode: { fields: /\.(query|definitionBody)$/, namesIn: tablesInQuery },
+  },
+  fields: {
+    '**.policyTags isCaseInsensitive': { absent: ZERO },
+    maxTimeTravelHours: { absent: '168' },
+    storageBillingModel: { absent: 'LOGICAL' },
+    '**.fields.mode': { absent: 'NULLABLE', created: VARIES },
+    'datasetReference tableReference': { outputOnly: true },
   },
 });
 

@@ -41,9 +41,12 @@ export const refinement = [
     },
   }),
   refine('bigtableadmin.instances.clusters', {
-    // A step declares the size unless an autoscaler sets it.
-    compare: { movedWhile: { serveNodes: ({ clusterConfig }) => 'clusterAutoscalingConfig' in Object(clusterConfig) } },
     deletion: { holdsData: true, refused: { contents: ['backups'] } },
+    fields: {
+      serveNodes: {
+        moved: { by: 'autoscaler', onlyIn: ({ clusterConfig }) => 'clusterAutoscalingConfig' in Object(clusterConfig) },
+      },
+    },
   }),
   refine('bigtableadmin.instances.clusters.backups', { deletion: { holdsData: true } }),
   refine('bigtableadmin.instances.logicalViews', { deletion: { guard: 'deletionProtection' } }),

@@ -4,7 +4,14 @@ import { refine, usualPermissions } from '../../generic/model/refine.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 import { asWhole } from '../../tables/names.ts';
 
-export const service = describeService('billingbudgets', { product: 'Cloud Billing' });
+export const service = describeService('billingbudgets', {
+  product: 'Cloud Billing',
+  fields: {
+    'thresholdRules.spendBasis': { absent: 'CURRENT_SPEND' },
+    'budgetFilter.calendarPeriod': { absent: 'MONTH' },
+    'budgetFilter.creditTypesTreatment': { absent: 'INCLUDE_ALL_CREDITS' },
+  },
+});
 
 export const refinement = refine('billingbudgets.budgets', {
   example: {

@@ -8,5 +8,5 @@ export const service = describeService('cloudbuild', { product: 'Cloud Build' })
 export const refinement = refine('cloudbuild.triggers', {
   update: { repeats: ['id'] },
   dangers: { serviceAccount: runsAs({ hasDefault: true }), 'approvalConfig.approvalRequired': protects() },
-  import: { reported: ['.resourceName', 'pubsubConfig.state', 'pubsubConfig.subscription', 'webhookConfig.state'] },
+  fields: { 'resourceName pubsubConfig.state pubsubConfig.subscription webhookConfig.state': { outputOnly: true } },
 });

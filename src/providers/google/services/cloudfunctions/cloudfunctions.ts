@@ -1,6 +1,7 @@
 import { textAt, type ValueObject } from '../../../../core/values/value.ts';
 import { protects, restricts } from '../../../kit/dangers.ts';
 import { loosens, runsAs } from '../../../kit/widening.ts';
+import { DEFAULT_ACCOUNT, PICKED, ZERO } from '../../definition/field-facts.ts';
 import { amountOf, sameQuantity, within } from '../../generic/model/common-rules.ts';
 import { type Derivation, refine } from '../../generic/model/refine.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
@@ -13,6 +14,11 @@ export const service = describeService('cloudfunctions', {
   valueForms: { availableCpu: PROCESSORS, availableMemory: MEMORY },
   stableResults: { url: [], 'serviceConfig.uri': [], 'serviceConfig.service': [] },
   agent: /gcf-admin-robot/,
+  fields: {
+    'serviceConfig.minInstanceCount minInstances **.automaticUpdatePolicy': { absent: ZERO },
+    '**.serviceAccountEmail': { absent: DEFAULT_ACCOUNT },
+    'eventTrigger.triggerRegion **.sourceUploadUrl **.storageSource.generation': { created: PICKED },
+  },
 });
 
 const CLOSED = ['ALLOW_INTERNAL_ONLY', 'ALLOW_INTERNAL_AND_GCLB'];

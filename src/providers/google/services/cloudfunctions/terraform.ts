@@ -24,7 +24,6 @@ export const terraform: TerraformRules = {
   // The collection depends on the event's type.
   addresses: (one) => [[String(blockOf(one['service_config'])?.['uri']), 'serviceConfig.uri']],
   derivedDomain: 'cloudfunctions.net',
-  unasked: { cloudfunctions: { chosen: 'eventTrigger.triggerRegion sourceUploadUrl storageSource.generation' } },
   nameResult: { field: 'name' },
   imports: {
     'cloudfunctions.functions': ({ name, variant }) => {

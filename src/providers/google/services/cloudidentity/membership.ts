@@ -122,10 +122,7 @@ export const refinement = refine(MEMBERSHIP, {
   changes: { knownInDepth: true },
   compare: { same: { 'preferredMemberKey.id': ignoreCase } },
   update: { calls: { roles: roleCalls } },
-  import: {
-    listOptions: { view: 'FULL' },
-    reported: ['restrictionEvaluations'],
-  },
+  import: { listOptions: { view: 'FULL' } },
   // The member may be a group itself.
   order: { uses: (desired) => groupNames(textAt(membershipOf(desired), 'member')) },
   grants,
@@ -142,4 +139,5 @@ export const refinement = refine(MEMBERSHIP, {
         traits?.uniqueUrn?.({ preferredMemberKey: desired['memberKey'] ?? null, ...desired }) ?? null,
     },
   }),
+  fields: { 'roles.restrictionEvaluations': { outputOnly: true } },
 });

@@ -1,5 +1,6 @@
 import { protects } from '../../../kit/dangers.ts';
-import { rotated } from '../../generic/model/common-rules.ts';
+import { PICKED, ZERO } from '../../definition/field-facts.ts';
+import { ROTATION } from '../../generic/model/common-rules.ts';
 import { refine, usualPermissions } from '../../generic/model/refine.ts';
 import { REVISION } from '../../generic/model/resource.ts';
 import { describeService, lettersAnd, PAGE_SIZE } from '../../generic/model/service-rules.ts';
@@ -37,7 +38,6 @@ const key = refine('cloudkms.keyRings.cryptoKeys', {
     },
     complete: { create: withFirstRotation, update: withNextRotation },
   },
-  compare: { movedByGoogle: { nextRotationTime: rotated } },
   effects: [
     {
       sort: 'new parts',
@@ -53,6 +53,12 @@ const key = refine('cloudkms.keyRings.cryptoKeys', {
     ...withDestruction(withRevisions(built)),
     write: async (operation, writing) => (await import('./key-write.ts')).writeKey(built, operation, writing),
   }),
+  fields: {
+    rotationPeriod: { absent: ZERO },
+    nextRotationTime: { created: PICKED, moved: ROTATION },
+    versionTemplate: { absent: { algorithm: 'GOOGLE_SYMMETRIC_ENCRYPTION', protectionLevel: 'SOFTWARE' } },
+    destroyScheduledDuration: { absent: '2592000s' },
+  },
 });
 
 const version = refine('cloudkms.keyRings.cryptoKeys.cryptoKeyVersions', {

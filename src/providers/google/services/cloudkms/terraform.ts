@@ -2,7 +2,6 @@ import { importedByName, type TerraformRules } from '../../definition/terraform-
 
 export const terraform: TerraformRules = {
   prefixes: ['kms'],
-  unasked: { cloudkms: { chosen: 'nextRotationTime' } },
   nameResult: { field: 'name' },
   nouns: { 'cloudkms.keyRings.cryptoKeys': 'key' },
   imports: {

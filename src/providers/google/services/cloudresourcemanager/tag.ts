@@ -1,5 +1,6 @@
 import { advice, onRealCloud } from '../../../../core/advice.ts';
 import { textAt } from '../../../../core/values/value.ts';
+import { ALWAYS } from '../../definition/field-facts.ts';
 import { refine, usualPermissions } from '../../generic/model/refine.ts';
 
 const key = refine('cloudresourcemanager.tagKeys', {
@@ -52,13 +53,14 @@ const binding = refine('cloudresourcemanager.tagBindings', {
         : { ...request, service: `${location}-cloudresourcemanager.googleapis.com` };
     },
   },
-  import: { listedByFullName: true, omits: ['tagValueNamespacedName'] },
+  import: { listedByFullName: true },
   lock: { per: 'parent', with: 'tagKeys' },
   permissions: {
     ...usualPermissions('resourcemanager.tagValueBindings'),
     update: [],
     read: ['resourcemanager.hierarchyNodes.listTagBindings'],
   },
+  fields: { tagValueNamespacedName: { notImported: ALWAYS, moved: { by: 'tagValue' } } },
 });
 
 export const refinement = [key, value, binding];

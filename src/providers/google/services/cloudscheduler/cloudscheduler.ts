@@ -1,6 +1,7 @@
 import type { Json } from '../../../../core/values/value.ts';
 import { stopsAt } from '../../../kit/dangers.ts';
 import { runsAs } from '../../../kit/widening.ts';
+import { ZERO } from '../../definition/field-facts.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { describeService, lettersAnd, PAGE_SIZE } from '../../generic/model/service-rules.ts';
 import { CRON, TIME_ZONE } from '../../generic/model/value-forms.ts';
@@ -10,6 +11,13 @@ export const service = describeService('cloudscheduler', {
   valueForms: { schedule: CRON, timeZone: TIME_ZONE },
   idForms: { jobs: lettersAnd('-_', 500) },
   wholeLists: { version: 'v1', page: PAGE_SIZE, kinds: ['jobs'] },
+  fields: {
+    'retryConfig.retryCount': { absent: ZERO },
+    state: { absent: 'ENABLED' },
+    timeZone: { absent: 'Etc/UTC' },
+    '**.headers.User-Agent': { absent: /^(Google-Cloud-Scheduler$|AppEngine-Google;)/ },
+    '**.headers.Content-Type': { absent: 'application/octet-stream' },
+  },
 });
 
 const withoutFinalSlash = (uri: Json | undefined) => String(uri).replace(/^([^?]*)\/(?=\?|$)/, '$1');

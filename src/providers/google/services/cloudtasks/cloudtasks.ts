@@ -1,6 +1,7 @@
 import { objectOf } from '../../../../core/values/value.ts';
 import { stopsAt } from '../../../kit/dangers.ts';
 import { runsAs } from '../../../kit/widening.ts';
+import { ZERO } from '../../definition/field-facts.ts';
 import { withMask } from '../../generic/model/common-rules.ts';
 import { type Completion, refine } from '../../generic/model/refine.ts';
 import { describeService, lettersAnd, PAGE_SIZE } from '../../generic/model/service-rules.ts';
@@ -9,6 +10,7 @@ export const service = describeService('cloudtasks', {
   product: 'Cloud Tasks',
   idForms: { queues: lettersAnd('-', 100) },
   wholeLists: { version: 'v2', page: PAGE_SIZE, kinds: ['queues'] },
+  fields: { 'stackdriverLoggingConfig.samplingRatio': { absent: ZERO }, state: { absent: 'RUNNING' } },
 });
 
 const BY_MEMBERS = ['rateLimits', 'retryConfig'];

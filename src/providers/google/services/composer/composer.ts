@@ -120,5 +120,5 @@ export const refinement = refine('composer.environments', {
     'config.recoveryConfig.scheduledSnapshotsConfig.enabled': protects(),
   },
   deletion: { holdsData: true },
-  import: { reported: ['.state'] },
+  fields: { state: { outputOnly: true } },
 });

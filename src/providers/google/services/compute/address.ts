@@ -1,4 +1,5 @@
-import { unansweredDefault, withFields } from '../../generic/model/common-rules.ts';
+import { PICKED } from '../../definition/field-facts.ts';
+import { withFields } from '../../generic/model/common-rules.ts';
 import { refine, usualPermissions } from '../../generic/model/refine.ts';
 import { COMPUTE_LINKS } from './users.ts';
 
@@ -16,10 +17,14 @@ export const refinement = refine('compute.addresses', {
   },
   create: { mayDrop: ['labels'], onlyRegional: ({ subnetwork }) => (subnetwork ? "a subnet's address" : null) },
   changes: { knownInDepth: true },
-  compare: { same: { ipVersion: unansweredDefault('IPV4'), addressType: unansweredDefault('EXTERNAL') } },
   deletion: {
     alsoDeletes: 'the reservation of its IP address, which may not be available again',
     refused: { listsUsers: { ...COMPUTE_LINKS, field: 'users' } },
   },
   permissions: { ...usualPermissions('compute.addresses'), update: ['compute.addresses.setLabels'] },
+  fields: {
+    address: { created: PICKED },
+    addressType: { absent: 'EXTERNAL', omitsDefault: true },
+    ipVersion: { absent: 'IPV4', omitsDefault: true },
+  },
 });

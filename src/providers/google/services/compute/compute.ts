@@ -1,5 +1,6 @@
 import { jsonEquals, objectOf, textAt } from '../../../../core/values/value.ts';
 import { loosens } from '../../../kit/widening.ts';
+import { ALWAYS, ZERO } from '../../definition/field-facts.ts';
 import { ONE_AT_A_TIME } from '../../generic/model/calls.ts';
 import { synonyms } from '../../generic/model/common-rules.ts';
 import { refine, type Same } from '../../generic/model/refine.ts';
@@ -35,7 +36,6 @@ export const service = describeService('compute', {
       'urlMaps',
     ],
   },
-  reported: ['.region', '.zone', '.status'],
   agent: /@cloudservices\./,
   hasSortedEnums: true,
   hasAggregatedLists: true,
@@ -47,6 +47,13 @@ export const service = describeService('compute', {
       [/^((?:zones|regions)\/[^/]+)\/instanceGroups\/(.+)/, 'projects/{project}/$1/instanceGroupManagers/$2'],
       [/^(projects\/.+\/)?instanceGroups\/(.+)/, '$1instanceGroupManagers/$2'],
     ],
+  },
+  fields: {
+    'region zone status': { outputOnly: true },
+    'logConfig.enable **.logConfig iap': { absent: ZERO },
+    '**.networkTier': { absent: 'PREMIUM' },
+    '**.stackType': { absent: 'IPV4_ONLY' },
+    '**.compressionMode': { absent: 'DISABLED' },
   },
 });
 
@@ -61,6 +68,9 @@ const sameProjects: Same = (declared, live, _resource, _step, numberOf) => {
 };
 
 export const refinement = [
+  refine('compute.httpHealthChecks', {
+    fields: { port: { absent: 80 }, requestPath: { absent: '/' }, 'checkIntervalSec timeoutSec': { absent: 5 } },
+  }),
   refine('compute.images', {
     health: { states: { PENDING: 'in_progress' } },
     deletion: { holdsData: true },
@@ -89,16 +99,16 @@ export const refinement = [
       repeats: ['name'],
       setters: [{ method: 'resize', slots: { 'specificReservation.count': 'specificSkuCount' } }],
     },
+    fields: { shareSettings: { absent: { shareType: 'LOCAL' } } },
   }),
   refine('compute.resourcePolicies', { deletion: { refused: { users: usersAmong(['disks', 'instances']) } } }),
   refine('compute.sslPolicies', {
     deletion: { refused: { users: usersAmong(['targetHttpsProxies', 'targetSslProxies']) } },
   }),
   refine('compute.targetPools', {
-    // A managed group adds and removes its machines.
-    compare: { movedWhile: { instances: true } },
     update: { clashingMembers: { healthChecks: ONE_AT_A_TIME } },
     deletion: { refused: { users: usersAmong(['forwardingRules']) } },
+    fields: { instances: { moved: { by: 'a managed group', onlyIn: ALWAYS } } },
   }),
   refine('compute.vpnGateways', { deletion: { refused: { users: usersAmong(['vpnTunnels']) } } }),
 ];

@@ -58,5 +58,5 @@ export const refinement = refine('compute.disks', {
     holdsData: true,
     refused: { listsUsers: { ...COMPUTE_LINKS, field: 'users', remedy: 'Detach the disk first.' } },
   },
-  import: { reported: ['licenseCodes'] },
+  fields: { physicalBlockSizeBytes: { absent: '4096' }, licenseCodes: { outputOnly: true } },
 });

@@ -2,6 +2,7 @@ import { valueAt } from '../../../../core/paths.ts';
 import { isJsonObject, isKnown, type JsonObject, type ValueObject } from '../../../../core/values/value.ts';
 import { protects, restricts } from '../../../kit/dangers.ts';
 import { formatProblem, type LinkProblem, problem } from '../../../kit/inputs.ts';
+import { VARIES, ZERO } from '../../definition/field-facts.ts';
 import { withFields } from '../../generic/model/common-rules.ts';
 import { type Derivation, type Refusal, refine } from '../../generic/model/refine.ts';
 import { whyLimitIsRefused, whyTtlIsRefused, withoutUnusedTtls } from './backend-settings.ts';
@@ -60,6 +61,7 @@ const healthCheck = refine('compute.healthChecks', {
   choices: { alternatives: [PROTOCOLS.map((protocol) => `${protocol}HealthCheck`)] },
   deletion: { refused: { users: usersAmong(['backendServices', 'instanceGroupManagers']) } },
   dangers: { 'logConfig.enable': protects() },
+  fields: { '**.requestPath': { absent: '/' }, '**.port': { created: VARIES } },
 });
 
 const limits = (...names: string[]) => names.map((name) => `backends.max${name}`);
@@ -107,6 +109,12 @@ const backendService = refine('compute.backendServices', {
     edgeSecurityPolicy: protects(),
   },
   deletion: { refused: { users: usersAmong(['forwardingRules', 'targetSslProxies', 'targetTcpProxies', 'urlMaps']) } },
+  fields: {
+    affinityCookieTtlSec: { absent: ZERO },
+    'backends.capacityScaler': { absent: 1 },
+    portName: { absent: 'http' },
+    protocol: { created: 'HTTP' },
+  },
 });
 
 const backendBucket = refine('compute.backendBuckets', {
@@ -167,6 +175,7 @@ const proxies = [
     lists: { ordered: ['sslCertificates'] },
     dangers: { sslPolicy: protects(), serverTlsPolicy: protects(), authorizationPolicy: restricts() },
     deletion: { refused: { users: usersAmong(['forwardingRules']) } },
+    fields: { quicOverride: { absent: 'NONE' } },
   }),
   refine('compute.targetSslProxies', {
     changes: { knownInDepth: true },
@@ -180,6 +189,7 @@ const proxies = [
   }),
 ];
 
+const isManaged = ({ type }: JsonObject) => type === 'MANAGED';
 const withoutFinalDot = (domain: string) => domain.replace(/\.$/, '');
 
 function warnOfSelfManaged({ managed, type = null }: ValueObject): LinkProblem[] {
@@ -197,14 +207,15 @@ const certificate = refine('compute.sslCertificates', {
   },
   changes: { knownInDepth: true },
   compare: {
-    movedByGoogle: { certificate: (_declared, _live, { type }) => (type === 'MANAGED' ? 'renewal' : null) },
     same: {
       'managed.domains': (declared, live) =>
         typeof declared === 'string' && withoutFinalDot(declared) === withoutFinalDot(String(live)),
     },
   },
-  import: { renewedIn: ({ type }) => (type === 'MANAGED' ? ['certificate'] : []) },
   deletion: { refused: { users: usersAmong(['targetHttpsProxies', 'targetSslProxies']) } },
+  fields: {
+    certificate: { notImported: isManaged, moved: { by: 'renewal', explains: (_, __, live) => isManaged(live) } },
+  },
 });
 
 export const refinement = [healthCheck, backendService, backendBucket, urlMap, ...proxies, certificate];

@@ -28,6 +28,7 @@ import { anyCpuPlatform, within } from '../../generic/model/common-rules.ts';
 import { refine, type Same } from '../../generic/model/refine.ts';
 import { lastId, relativeName } from '../../tables/names.ts';
 import { BOOT_SCRIPTS } from './boot-scripts.ts';
+import { MACHINE_FIELDS, TEMPLATE_FIELDS } from './fields.ts';
 import { whyNoRestart, withMachineDisks, withoutInitializeParams, withTemplateDisks } from './machine-disks.ts';
 import { isSwitchable, schedulingCalls } from './machine-scheduling.ts';
 import { itemsOfProject, projectItems } from './overrides.ts';
@@ -273,8 +274,6 @@ const machine = refine('compute.instances', {
     ],
   },
   compare: {
-    // A machine gets other ephemeral addresses at each start.
-    unwatched: ['networkInterfaces.accessConfigs.natIP', 'networkInterfaces.ipv6AccessConfigs.externalIpv6'],
     same: { 'serviceAccounts.email': defaultAccount, minCpuPlatform: anyCpuPlatform, status: reachesStatus },
     overriddenBy: (live, _entries, reads) => itemsOfProject(live, reads),
     // A machine can't be without these.
@@ -324,9 +323,7 @@ const machine = refine('compute.instances', {
     takesAlong: { words: 'the data on its disks with autoDelete', linksIn: autoDeletedDisks },
   },
   replacement: { refusal: lostDisks, needs: ['machineType', 'disks', 'networkInterfaces'] },
-  import: {
-    reported: ['networkInterfaces.name', 'disks.guestOsFeatures', 'disks.diskSizeGb', 'disks.licenses'],
-  },
+  fields: MACHINE_FIELDS,
 });
 
 /** Terraform sends a disk's size in two fields. Other tools send one, and Google returns only what it was sent. */
@@ -353,7 +350,7 @@ const template = refine('compute.instanceTemplates', {
   },
   dangers: { 'properties.networkInterfaces.accessConfigs': externalAddress },
   deletion: { refused: { users: usersAmong(['instanceGroupManagers']) } },
-  import: { reported: ['networkInterfaces.name'] },
+  fields: TEMPLATE_FIELDS,
 });
 
 export const refinement = [machine, template];

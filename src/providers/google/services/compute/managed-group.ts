@@ -1,8 +1,8 @@
 import { valueAt } from '../../../../core/paths.ts';
-import { type JsonObject, listOf, objectOf, omit, textAt } from '../../../../core/values/value.ts';
+import { type JsonObject, listOf, objectOf, omit } from '../../../../core/values/value.ts';
 import { stopsAt } from '../../../kit/dangers.ts';
+import { ZERO } from '../../definition/field-facts.ts';
 import type { CallsFor } from '../../generic/model/calls.ts';
-import { unansweredDefault } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { ROLLED_OUT, ROLLING_UPDATE, unfinishedRollout } from './group-rollout.ts';
 import { usersAmong } from './users.ts';
@@ -30,13 +30,6 @@ const manager = refine('compute.instanceGroupManagers', {
     fixed: ['baseInstanceName', 'distributionPolicy.zones'],
   },
   compare: {
-    same: {
-      'updatePolicy.replacementMethod': unansweredDefault('SUBSTITUTE'),
-      'updatePolicy.instanceRedistributionType': unansweredDefault('PROACTIVE'),
-    },
-    movedByGoogle: {
-      targetSize: (_, __, { status }) => (textAt(objectOf(status), 'autoscaler') === '' ? null : 'autoscaler'),
-    },
     // Clearing these would delete machines, or the disks that they keep.
     keptByPrune: { targetSize: true, instanceTemplate: true, versions: true, statefulPolicy: true },
   },
@@ -55,11 +48,26 @@ const manager = refine('compute.instanceGroupManagers', {
   deletion: { refused: { users: usersAmong(['autoscalers', 'backendServices']) } },
   replacement: { contents: [] },
   import: { reshape: withOneTemplateField },
+  fields: {
+    'instanceLifecyclePolicy instanceFlexibilityPolicy **.resourcePolicies standbyPolicy': { absent: ZERO },
+    'statefulPolicy statefulPolicy.preservedState updatePolicy': { absent: ZERO },
+    'updatePolicy.replacementMethod': { absent: 'SUBSTITUTE', omitsDefault: true },
+    'updatePolicy.instanceRedistributionType': { absent: 'PROACTIVE', omitsDefault: true },
+    listManagedInstancesResults: { absent: 'PAGELESS' },
+    'versions.targetSize': { absent: {} },
+    targetSize: {
+      moved: { by: 'autoscaler', explains: (_, __, group) => Boolean(valueAt(group, 'status.autoscaler')) },
+    },
+  },
 });
 
 const autoscaler = refine('compute.autoscalers', {
   health: { states: { PENDING: 'in_progress' } },
   changes: { knownInDepth: true },
+  fields: {
+    'autoscalingPolicy.mode': { absent: 'ON' },
+    'autoscalingPolicy.cpuUtilization.predictiveMethod': { absent: 'NONE' },
+  },
 });
 
 export const refinement = [manager, autoscaler];

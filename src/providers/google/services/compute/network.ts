@@ -1,5 +1,6 @@
 import { displayObject, type JsonObject, objectOf, textAt, type ValueObject } from '../../../../core/values/value.ts';
 import { type LinkProblem, problem } from '../../../kit/inputs.ts';
+import { ZERO } from '../../definition/field-facts.ts';
 import { withoutIdleBlock } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/refine.ts';
 import type { OwnList } from '../../generic/model/refused-delete.ts';
@@ -66,6 +67,13 @@ export const refinement = refine('compute.networks', {
       listsUsers: PEERINGS,
       boundBy: DNS_POLICIES,
     },
+  },
+  fields: {
+    'routingConfig enableUlaInternalIpv6': { absent: ZERO },
+    mtu: { absent: 1460 },
+    'routingConfig.routingMode': { absent: 'REGIONAL' },
+    'routingConfig.bgpBestPathSelectionMode': { absent: 'LEGACY' },
+    networkFirewallPolicyEnforcementOrder: { absent: 'AFTER_CLASSIC_FIREWALL' },
   },
 });
 

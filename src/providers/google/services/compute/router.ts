@@ -8,6 +8,7 @@ import {
   type ValueObject,
 } from '../../../../core/values/value.ts';
 import { protects } from '../../../kit/dangers.ts';
+import { VARIES, ZERO } from '../../definition/field-facts.ts';
 import { unless } from '../../generic/model/common-rules.ts';
 import { type KindRules, refine } from '../../generic/model/refine.ts';
 import { LINKED_INTERFACES, withOwnLists } from './router-lists.ts';
@@ -34,6 +35,7 @@ const router = refine('compute.routers', {
   replacement: { needs: ['network'] },
   create: { backLink: LINKED_INTERFACES },
   extend: withOwnLists,
+  fields: { '**.advertiseMode': { absent: 'DEFAULT' } },
 });
 
 const WITH_ROUTER = { per: 'routers', with: 'routers' };
@@ -74,6 +76,10 @@ const nat = refine('compute.routers.nats', {
   },
   create: { refusal: whyRuleLacksRanges },
   dangers: { 'logConfig.enable': protects() },
+  fields: {
+    'enableDynamicPortAllocation enableEndpointIndependentMapping': { absent: ZERO },
+    'logConfig.enable': { created: VARIES },
+  },
 });
 
 const routerInterface = refine('compute.routers.interfaces', {
@@ -129,6 +135,7 @@ const peer = refine('compute.routers.bgpPeers', {
           },
   },
   dangers: { md5AuthenticationKeyName: protects() },
+  fields: { advertiseMode: { absent: 'DEFAULT' } },
 });
 
 /** The name of the element of the same router that a field names. */

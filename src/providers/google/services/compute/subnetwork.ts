@@ -1,5 +1,6 @@
 import { protects } from '../../../kit/dangers.ts';
 import { containsRange } from '../../../kit/narrowing.ts';
+import { ALWAYS, ZERO } from '../../definition/field-facts.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { warnIfLogsStayOff, withoutIdleLogs } from './network.ts';
 import { usersAmong } from './users.ts';
@@ -32,11 +33,7 @@ export const refinement = refine('compute.subnetworks', {
     removeFirst: ['secondaryIpRanges'],
     oneFieldPerUpdate: true,
   },
-  import: {
-    reshape: withoutIdleLogs,
-    // The older name of `logConfig.enable`.
-    omits: ['enableFlowLogs'],
-  },
+  import: { reshape: withoutIdleLogs },
   dangers: { 'logConfig.enable': protects() },
   deletion: {
     refused: {
@@ -44,4 +41,12 @@ export const refinement = refine('compute.subnetworks', {
     },
   },
   replacement: { needs: ['network', 'ipCidrRange'] },
+  fields: {
+    'allowSubnetCidrRoutesOverlap privateIpGoogleAccess': { absent: ZERO },
+    purpose: { absent: 'PRIVATE' },
+    privateIpv6GoogleAccess: { absent: 'DISABLE_GOOGLE_ACCESS' },
+    'logConfig.aggregationInterval': { absent: 'INTERVAL_5_SEC' },
+    'logConfig.flowSampling': { absent: 0.5 },
+    enableFlowLogs: { notImported: ALWAYS, moved: { by: 'logConfig.enable' } },
+  },
 });

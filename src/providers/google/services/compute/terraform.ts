@@ -210,11 +210,6 @@ export const terraform: TerraformRules = {
       holderId: 'projects/{project}/global/networks/{network}/peerings/{peering}',
     },
   },
-  unasked: {
-    'compute.addresses': { chosen: '.address' },
-    'compute.forwardingRules': { chosen: '.IPAddress' },
-    'compute.instances': { chosen: 'networkIP natIP externalIpv6 ipv6Address disks.guestOsFeatures', moved: '.status' },
-  },
   nameResult: { field: 'selfLink', kinds: /^compute\.\w+$/, isForOwnApi: true },
   ownParts: {
     'compute.forwardingRules': withBareAddress('IPAddress'),

@@ -35,6 +35,7 @@ import {
 } from './cluster-requests.ts';
 import { CLUSTER_EFFECTS, POOL_EFFECTS } from './effects.ts';
 import { unfinishedEncryption } from './encryption.ts';
+import { CLUSTER_FIELDS, GKE_FIELDS, POOL_FIELDS } from './fields.ts';
 import { importedCluster, importedPool } from './imported.ts';
 import { unwatchedDefaultPool } from './managed-pools.ts';
 
@@ -42,16 +43,8 @@ export const service = describeService('container', {
   product: 'GKE',
   stableResults: { endpoint: ['controlPlaneEndpointsConfig', 'privateClusterConfig'] },
   idForms: { clusters: hostLabel(40) },
-  setByRollouts: /^((nodePools\.)?version|\S*nodeImageConfig)$/,
-  reported: [
-    '.instanceGroupUrls',
-    '.currentMasterVersion',
-    'ipAllocationPolicy.clusterIpv4Cidr',
-    'ipAllocationPolicy.servicesIpv4Cidr',
-    'upgradeOptions',
-    'conditions',
-  ],
   agent: /@cloudservices\./,
+  fields: GKE_FIELDS,
 });
 
 /** Google resolves `latest`, `-`, `1.34` and `1.34.1` to a full version, such as `1.34.1-gke.100`. */
@@ -59,12 +52,6 @@ function meansVersion(declared: Json, live: Json | undefined): boolean {
   if (declared === 'latest' || declared === '-') return true;
   return live === declared || ['.', '-'].some((separator) => String(live).startsWith(`${declared}${separator}`));
 }
-
-function isNewer(live: Json | undefined, declared: Json): boolean {
-  return typeof live === 'string' && live.localeCompare(String(declared), 'en', { numeric: true }) > 0;
-}
-
-const upgraded = (declared: Json, live: Json | undefined) => (isNewer(live, declared) ? 'auto-upgrade' : null);
 
 /** The console rewrites a daily window as one on each day of the week. */
 const sameRecurrence = synonyms((rule) => rule.replace(/^FREQ=WEEKLY;BYDAY=MO,TU,WE,TH,FR,SA,SU$/, 'FREQ=DAILY'));
@@ -147,14 +134,6 @@ const pool = refine('container.clusters.nodePools', {
   },
   compare: {
     same: { version: meansVersion, ...sameNodes('config') },
-    movedByGoogle: {
-      version: (declared, live, nodes) =>
-        valueAt(nodes, 'management.autoUpgrade') === true && isNewer(live, declared) ? 'auto-upgrade' : null,
-      // The size is set last, so an autoscaler that the same update turns on owns it by then.
-      initialNodeCount: (_, __, nodes, next) =>
-        [nodes, next].some((one) => valueAt(one, 'autoscaling.enabled') === true) ? 'autoscaler' : null,
-    },
-    downgradeHints: { version: 'To downgrade the nodes, also declare management: { autoUpgrade: false }.' },
     // Clearing the count would remove every node, and the others have no empty value.
     keptByPrune: Object.fromEntries(
       [
@@ -206,6 +185,7 @@ const pool = refine('container.clusters.nodePools', {
   effects: POOL_EFFECTS,
   import: { reshape: importedPool },
   lock: { per: 'clusters', with: 'clusters' },
+  fields: POOL_FIELDS,
 });
 
 /** A pool's rule for the pools that a cluster declares itself. */
@@ -267,8 +247,6 @@ const cluster = refine('container.clusters', {
     },
   },
   compare: {
-    // `nodeConfig` mirrors the first node pool, which is a resource of its own.
-    unwatched: ['nodeConfig'],
     unwatchedParts: unwatchedDefaultPool,
     currentIn: { initialClusterVersion: 'currentMasterVersion' },
     same: {
@@ -277,16 +255,6 @@ const cluster = refine('container.clusters', {
       ...sameNodes('nodePools.config', 'nodeConfig', AUTO_POOLS),
       'maintenancePolicy.window.recurringWindow.recurrence': sameRecurrence,
       'databaseEncryption.state': encryptsSecrets,
-    },
-    movedByGoogle: {
-      // GKE upgrades every control plane, and lowers none to an earlier minor version.
-      initialClusterVersion: upgraded,
-      'nodePools.version': upgraded,
-    },
-    downgradeHints: {
-      initialClusterVersion: 'Declare the version that the control plane runs.',
-      'nodePools.version':
-        'To downgrade the nodes, declare the pool as google.container.clusters.nodePools, with management: { autoUpgrade: false }.',
     },
     keptByPrune: {
       ...inPools(pool.compare.keptByPrune),
@@ -375,6 +343,7 @@ const cluster = refine('container.clusters', {
     reshape: importedCluster,
   },
   replacement: { isNoLoss: ({ name }) => name === 'default-pool' },
+  fields: CLUSTER_FIELDS,
 });
 
 export const refinement = [cluster, pool];

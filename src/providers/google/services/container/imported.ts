@@ -1,23 +1,13 @@
 // GKE returns many settings in an older and a newer form, and a create refuses the two together. An import keeps one.
+
 import { valueAt, withValue } from '../../../../core/paths.ts';
 import { type Json, type JsonObject, jsonEquals, objectOf, textAt } from '../../../../core/values/value.ts';
 import { within, withoutIdleBlock, withoutPaths } from '../../generic/model/common-rules.ts';
 import type { Reshape } from '../../generic/model/refine.ts';
 import { projectOf } from '../../tables/names.ts';
+import { IP_ENDPOINTS } from './fields.ts';
 
-const IP_ENDPOINTS = 'controlPlaneEndpointsConfig.ipEndpointsConfig';
 const RANGE_OF_GKE = /^gke-.+-(pods|services)-\w{8}$/;
-
-/** Each newer form, with the older ones that repeat it. */
-export const NEWER_FORMS: Readonly<Record<string, readonly string[]>> = {
-  'ipAllocationPolicy.clusterIpv4CidrBlock': ['clusterIpv4Cidr'],
-  'binaryAuthorization.evaluationMode': ['binaryAuthorization.enabled'],
-  'networkConfig.defaultEnablePrivateNodes': ['privateClusterConfig.enablePrivateNodes'],
-  [`${IP_ENDPOINTS}.authorizedNetworksConfig`]: ['masterAuthorizedNetworksConfig'],
-  [`${IP_ENDPOINTS}.enablePublicEndpoint`]: ['privateClusterConfig.enablePrivateEndpoint'],
-  [`${IP_ENDPOINTS}.globalAccess`]: ['privateClusterConfig.masterGlobalAccessConfig'],
-  [`${IP_ENDPOINTS}.privateEndpointSubnetwork`]: ['privateClusterConfig.privateEndpointSubnetwork'],
-};
 
 /** Autopilot decides these itself. */
 const OF_AUTOPILOT = [
@@ -46,12 +36,7 @@ const MEANT_BY_EMPTY: Readonly<Record<string, Json>> = {
 
 export const importedCluster: Reshape = (fields, { name, body }) => {
   const isAutopilot = valueAt(fields, 'autopilot.enabled') === true;
-  const repeated = [
-    ...Object.entries(NEWER_FORMS).flatMap(([newer, older]) => (valueAt(fields, newer) === undefined ? [] : older)),
-    ...repeatedTelemetry(fields),
-    ...repeatedRanges(fields),
-    ...(isAutopilot ? OF_AUTOPILOT : []),
-  ];
+  const repeated = [...repeatedTelemetry(fields), ...repeatedRanges(fields), ...(isAutopilot ? OF_AUTOPILOT : [])];
   const cluster = ['masterAuthorizedNetworksConfig', `${IP_ENDPOINTS}.authorizedNetworksConfig`].reduce(
     (rest, block) => withoutIdleBlock(rest, block, 'enabled'),
     withoutPaths(fields, repeated),

@@ -13,7 +13,6 @@ import {
 } from '../../definition/terraform-attributes.ts';
 import { keyedBy, type LiveRead, named, type TerraformRules, withoutUsual } from '../../definition/terraform-rules.ts';
 import { isZone } from '../../tables/names.ts';
-import { NEWER_FORMS } from './imported.ts';
 import { isManagedPool } from './managed-pools.ts';
 import { POOL_LIST } from './terraform-lists.ts';
 
@@ -76,7 +75,6 @@ export const terraform: TerraformRules = {
     container_cluster: named('container.clusters', `${CLUSTERS}/{name}`, {
       rename: CLUSTER_NAMES,
       prepare: withAuthorizationBlock,
-      olderForms: NEWER_FORMS,
       assumed: { 'ipAllocationPolicy.useRoutes': true, [`${IP_ENDPOINTS}.enablePublicEndpoint`]: true },
       // The provider reads these from `networkConfig`, and from a pool's instance groups.
       unread: ['network', 'subnetwork', 'nodePools.initialNodeCount'],
@@ -123,7 +121,6 @@ export const terraform: TerraformRules = {
     container_engine_versions:
       "no step reads GKE's versions. Declare a prefix such as 1.34, or take a version from GKE's release notes",
   },
-  unasked: { container: { chosen: '.clusterIpv4Cidr', moved: '.initialClusterVersion .version nodePools.version' } },
   ownParts: { 'container.clusters': ownCluster },
   sameAsNoValue:
     /=0$|\.(flexStart|singleProcessOomKill|respectPdb\w+|disableL4Lb\w+|enable(Cilium\w+|Fqdn)NetworkPolicy)=false$/,

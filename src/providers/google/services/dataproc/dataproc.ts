@@ -1,20 +1,16 @@
 import { valueAt } from '../../../../core/paths.ts';
-import type { Json, JsonObject } from '../../../../core/values/value.ts';
+import type { Mover } from '../../definition/field-facts.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 
 export const service = describeService('dataproc', { product: 'Dataproc' });
 
-function autoscaled(_declared: Json, _live: Json | undefined, cluster: JsonObject): string | null {
-  return valueAt(cluster, 'config.autoscalingConfig.policyUri') ? 'autoscaling' : null;
-}
+const AUTOSCALING: Mover = {
+  by: 'autoscaling',
+  explains: (_declared, _live, cluster) => Boolean(valueAt(cluster, 'config.autoscalingConfig.policyUri')),
+};
 
 export const refinement = refine('dataproc.clusters', {
-  compare: {
-    movedByGoogle: {
-      'config.workerConfig.numInstances': autoscaled,
-      'config.secondaryWorkerConfig.numInstances': autoscaled,
-    },
-  },
   deletion: { holdsData: true },
+  fields: { 'config.workerConfig.numInstances config.secondaryWorkerConfig.numInstances': { moved: AUTOSCALING } },
 });

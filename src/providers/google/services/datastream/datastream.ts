@@ -1,8 +1,12 @@
+import { ZERO } from '../../definition/field-facts.ts';
 import { synonyms } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 
-export const service = describeService('datastream', { product: 'Datastream' });
+export const service = describeService('datastream', {
+  product: 'Datastream',
+  fields: { 'destinationConfig.bigqueryDestinationConfig.merge': { absent: ZERO } },
+});
 
 const connection = refine('datastream.privateConnections', {
   deletion: { refused: { contents: ['routes'], option: 'force' } },

@@ -4,5 +4,5 @@ import { describeService } from '../../generic/model/service-rules.ts';
 export const service = describeService('dlp', { product: 'Sensitive Data Protection' });
 
 export const refinement = refine('dlp.storedInfoTypes', {
-  import: { reported: ['.currentVersion', '.pendingVersions'] },
+  fields: { 'currentVersion pendingVersions': { outputOnly: true } },
 });

@@ -1,5 +1,6 @@
 import { textAt } from '../../../../core/values/value.ts';
 import { protects } from '../../../kit/dangers.ts';
+import { ZERO } from '../../definition/field-facts.ts';
 import type { Same } from '../../generic/model/refine.ts';
 import { ignoreCase, type Rules, refine, usualPermissions } from '../../generic/model/refine.ts';
 import { describeService, hostLabel, MAX_RESULTS } from '../../generic/model/service-rules.ts';
@@ -55,10 +56,6 @@ const zone = refine('dns.managedZones', {
     defaults: { description: '' },
     additions: { description: null },
   },
-  import: {
-    // Google sets these, though its document does not mark them as output only.
-    omits: ['nameServers', 'creationTime', 'id'],
-  },
   dangers: { 'dnssecConfig.state': protects('on', 'transfer'), 'cloudLoggingConfig.enableLogging': protects() },
   deletion: {
     refused: {
@@ -72,6 +69,11 @@ const zone = refine('dns.managedZones', {
     },
   },
   replacement: { needs: ['dnsName'] },
+  fields: {
+    privateVisibilityConfig: { absent: ZERO },
+    visibility: { absent: 'public' },
+    'nameServers creationTime id': { outputOnly: true },
+  },
 });
 
 const record = refine('dns.managedZones.rrsets', {

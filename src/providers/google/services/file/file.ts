@@ -47,7 +47,7 @@ export const refinement = [
   refine('file.instances.shares', { deletion: { holdsData: true } }),
   refine('file.instances.snapshots', { deletion: { holdsData: true } }),
   refine('file.volumePools', { deletion: { holdsData: true, refused: { contents: ['volumes'], option: 'force' } } }),
-  refine('file.volumePools.volumes', { deletion: { holdsData: true }, import: { reported: ['.state'] } }),
+  refine('file.volumePools.volumes', { deletion: { holdsData: true }, fields: { state: { outputOnly: true } } }),
 ];
 
 function keepsShares(declared: Json, live: Json | undefined): boolean {

@@ -3,6 +3,7 @@ import { refusedCharacter } from '../../../../core/text/characters.ts';
 import { type JsonObject, textAt, type ValueObject } from '../../../../core/values/value.ts';
 import { protects } from '../../../kit/dangers.ts';
 import { formatProblem, type LinkProblem } from '../../../kit/inputs.ts';
+import { given } from '../../definition/field-facts.ts';
 import { refine, usualPermissions } from '../../generic/model/refine.ts';
 import type { AccessEffect } from '../../iam/access-effect.ts';
 import { sameMember } from '../../iam/members.ts';
@@ -37,6 +38,7 @@ export const refinement = refine('iam.serviceAccounts', {
   },
   dangers: { disabled: protects() },
   accessEffect,
+  fields: { accountId: { created: given(({ resource }) => /\/([^/@]+)@/.exec(String(resource['name']))?.[1]) } },
 });
 
 function check(desired: ValueObject): readonly LinkProblem[] {

@@ -18,7 +18,7 @@ export const refinement = [
       fixed: ['metricDescriptor.metricKind', 'metricDescriptor.valueType'],
     },
     order: { aliases: metricAliases },
-    import: { reported: ['metricDescriptor.name', 'metricDescriptor.type'] },
+    fields: { 'metricDescriptor.name metricDescriptor.type': { outputOnly: true } },
   }),
   refine('logging.exclusions', { lock: { per: 'parent' } }),
 ];

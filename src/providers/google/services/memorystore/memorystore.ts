@@ -1,13 +1,13 @@
 import { type Json, objectOf } from '../../../../core/values/value.ts';
 import { keepsFor, protects } from '../../../kit/dangers.ts';
-import { EFFECTIVE_MAINTENANCE, isUpgrade, unless } from '../../generic/model/common-rules.ts';
+import { EFFECTIVE_MAINTENANCE, isUpgrade, MAINTENANCE, unless } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { primaryFirst } from '../../generic/model/secondaries.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 
 export const service = describeService('memorystore', {
   product: 'Memorystore for Valkey',
-  setByRollouts: /^maintenanceVersion$/,
+  fields: { 'zoneDistributionConfig.mode': { absent: 'MULTI_ZONE' }, maintenanceVersion: { moved: MAINTENANCE } },
 });
 
 /** For one declared connection Google makes two: the one for clients, and another for readers or for the nodes. */

@@ -9,7 +9,10 @@ import { metricAliases, namedInQueries } from './queries.ts';
 
 export const service = describeService('monitoring', {
   product: 'Cloud Monitoring',
-  reported: ['conditions.name', 'verificationStatus', '.validity', 'internalCheckers.state'],
+  fields: {
+    enabled: { absent: true },
+    'conditions.name verificationStatus validity internalCheckers.state': { outputOnly: true },
+  },
 });
 
 /** A policy or channel without `enabled` is on. */
@@ -24,7 +27,6 @@ const alertPolicy = refine('monitoring.alertPolicies', {
   order: { uses: namedInQueries },
   naming: { renamedBy: 'displayName' },
   changes: { knownInDepth: true },
-  compare: { onUnlessSet: ['enabled'] },
   lists: { ordered: ['conditions.conditionThreshold.denominatorAggregations'], sets: ['notificationChannels'] },
   health: {
     failure: ({ validity }) => {
@@ -34,6 +36,7 @@ const alertPolicy = refine('monitoring.alertPolicies', {
   },
   lock: { per: 'projects' },
   dangers: { enabled: SWITCHED_OFF },
+  fields: { enabled: { omitsDefault: true } },
 });
 
 const CREDENTIALS = within('labels', ['auth_token', 'password', 'service_key']);
@@ -43,12 +46,12 @@ const channel = refine('monitoring.notificationChannels', {
   compare: {
     // Google returns these credentials truncated, or not at all.
     serverRewritten: CREDENTIALS,
-    onUnlessSet: ['enabled'],
   },
   secrets: { mayBeLiteral: CREDENTIALS },
   deletion: { refused: { users: { kinds: ['monitoring.alertPolicies'] }, option: 'force' } },
   lock: { per: 'projects', with: 'alertPolicies' },
   dangers: { enabled: SWITCHED_OFF },
+  fields: { enabled: { omitsDefault: true } },
 });
 
 const PORTS = new Map<Json, number>([
@@ -66,6 +69,12 @@ const uptimeCheck = refine('monitoring.uptimeCheckConfigs', {
   update: { derived: { 'httpCheck.port': { from: 'httpCheck.useSsl', value: (ssl = false) => PORTS.get(ssl) } } },
   lock: { per: 'projects', with: 'alertPolicies' },
   dangers: { disabled: turnsOff },
+  fields: {
+    period: { absent: '60s' },
+    checkerType: { absent: 'STATIC_IP_CHECKERS' },
+    'httpCheck.requestMethod': { absent: 'GET' },
+    'contentMatchers.matcher': { absent: 'CONTAINS_STRING' },
+  },
 });
 
 const LAYOUTS = ['gridLayout', 'mosaicLayout', 'rowLayout', 'columnLayout'];

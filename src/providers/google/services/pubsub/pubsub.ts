@@ -1,5 +1,6 @@
 import { expiresAfter, keepsFor, protects, withDefault } from '../../../kit/dangers.ts';
 import { runsAs } from '../../../kit/widening.ts';
+import { NEVER, ZERO } from '../../definition/field-facts.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { describeService, type IdForm, PAGE_SIZE } from '../../generic/model/service-rules.ts';
 
@@ -21,6 +22,7 @@ const topic = refine('pubsub.topics', {
   create: { refusesDuplicate: true, answersAsRead: true },
   deletion: { alsoDeletes: 'its link to its subscriptions, which a new topic of that name does not get back' },
   dangers: { kmsKeyName: protects(), messageRetentionDuration: keepsFor },
+  fields: { messageRetentionDuration: { absent: ZERO } },
 });
 
 const subscription = refine('pubsub.subscriptions', {
@@ -46,6 +48,18 @@ const subscription = refine('pubsub.subscriptions', {
     'pushConfig.oidcToken.serviceAccountEmail': runsAs(),
     messageRetentionDuration: withDefault('604800s', keepsFor),
   },
+  fields: {
+    'pushConfig pushConfig.pubsubWrapper cloudStorageConfig.textConfig': { absent: ZERO },
+    ackDeadlineSeconds: { absent: 10 },
+    messageRetentionDuration: { absent: '604800s' },
+    retryPolicy: { absent: NEVER },
+    // A policy without a `ttl` never expires.
+    expirationPolicy: { absent: NEVER, created: { ttl: '2678400s' } },
+  },
 });
 
-export const refinement = [topic, subscription, refine('pubsub.snapshots', { import: { reported: ['.expireTime'] } })];
+export const refinement = [
+  topic,
+  subscription,
+  refine('pubsub.snapshots', { fields: { expireTime: { outputOnly: true } } }),
+];

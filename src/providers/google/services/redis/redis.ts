@@ -1,6 +1,7 @@
 import { type JsonObject, objectOf } from '../../../../core/values/value.ts';
 import { protects } from '../../../kit/dangers.ts';
-import { allocatedRange, EFFECTIVE_MAINTENANCE, isUpgrade, maintained } from '../../generic/model/common-rules.ts';
+import { PICKED, ZERO } from '../../definition/field-facts.ts';
+import { allocatedRange, EFFECTIVE_MAINTENANCE, isUpgrade, MAINTENANCE } from '../../generic/model/common-rules.ts';
 import { type Completion, type Refusal, refine } from '../../generic/model/refine.ts';
 import { primaryFirst } from '../../generic/model/secondaries.ts';
 import { describeService, hostLabel, PAGE_SIZE } from '../../generic/model/service-rules.ts';
@@ -10,8 +11,15 @@ export const service = describeService('redis', {
   idForms: { instances: hostLabel(40), clusters: hostLabel(63) },
   stableResults: { host: [], port: [] },
   wholeLists: { version: 'v1', page: PAGE_SIZE, kinds: ['instances'] },
-  reported: ['availableMaintenanceVersions'],
-  setByRollouts: /^maintenanceVersion$/,
+  fields: {
+    connectMode: { absent: 'DIRECT_PEERING' },
+    transitEncryptionMode: { absent: 'DISABLED' },
+    readReplicasMode: { absent: 'READ_REPLICAS_DISABLED' },
+    persistenceConfig: { absent: { persistenceMode: 'DISABLED' } },
+    'locationId alternativeLocationId reservedIpRange': { created: PICKED },
+    maintenanceVersion: { moved: MAINTENANCE },
+    availableMaintenanceVersions: { outputOnly: true },
+  },
 });
 
 const WITH_REPLICAS = 'READ_REPLICAS_ENABLED';
@@ -64,7 +72,6 @@ export const refinement = [
       // Google returns the block that it took from the range.
       serverRewritten: ['reservedIpRange'],
       keptByPrune: { readReplicasMode: true },
-      movedByGoogle: { maintenanceVersion: maintained },
       same: { reservedIpRange: (declared, live) => declared === live, secondaryIpRange: allocatedRange },
     },
     update: { ownUpdates: [['readReplicasMode', 'secondaryIpRange']], refusal: whyReplicasAreRefused },
@@ -102,7 +109,14 @@ export const refinement = [
       complete: { create: withBackupMode, update: withBackupMode },
     },
     deletion: { holdsData: true, guard: 'deletionProtectionEnabled' },
-    import: { reported: ['maintenanceVersion'], keeps: ['crossClusterReplicationConfig'] },
+    import: { keeps: ['crossClusterReplicationConfig'] },
+    fields: {
+      zoneDistributionConfig: { absent: ZERO },
+      authorizationMode: { absent: 'AUTH_MODE_DISABLED' },
+      transitEncryptionMode: { absent: 'TRANSIT_ENCRYPTION_MODE_DISABLED' },
+      'automatedBackupConfig.automatedBackupMode': { absent: 'DISABLED' },
+      maintenanceVersion: { outputOnly: true },
+    },
   }),
   refine('redis.clusters.tokenAuthUsers', { deletion: { refused: { contents: ['authTokens'], option: 'force' } } }),
 ];

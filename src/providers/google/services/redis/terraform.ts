@@ -12,6 +12,5 @@ export const terraform: TerraformRules = {
       holderId: 'projects/{project}/locations/{region}/clusters/{name}',
     },
   },
-  unasked: { redis: { chosen: 'locationId alternativeLocationId reservedIpRange' } },
   nouns: { 'redis.instances': 'redis' },
 };

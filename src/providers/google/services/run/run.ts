@@ -9,6 +9,7 @@ import { MEMORY, PROCESSORS } from '../../generic/model/value-forms.ts';
 import { copiesObjects, copiesObjectsOnce } from '../storage/object-sources.ts';
 import { DERIVED } from './derived.ts';
 import { EXECUTION, refuseLongTokens } from './executions.ts';
+import { JOB_FIELDS, RUN_FIELDS, SERVICE_FIELDS } from './fields.ts';
 import { PINNABLE_REVISIONS, starvedRevision } from './revisions.ts';
 
 export const service = describeService('run', {
@@ -18,8 +19,6 @@ export const service = describeService('run', {
   idForms: { services: { ...hostLabel(49), older: hostLabel(63).pattern }, jobs: hostLabel(63) },
   stableResults: { uri: ['defaultUriDisabled'], urls: ['defaultUriDisabled'] },
   wholeLists: { version: 'v2', page: PAGE_SIZE, kinds: ['jobs', 'services'] },
-  reported: ['.status'],
-  setByRollouts: /^(client|clientVersion|(start|run)ExecutionToken|template\.revision|spec\.template\.metadata\.name)$/,
   agent: /serverless-robot/,
   referredTo: {
     byText: [
@@ -27,6 +26,7 @@ export const service = describeService('run', {
       [/^(projects\/.+)(?::run|\/executions)$/, '$1'],
     ],
   },
+  fields: RUN_FIELDS,
 });
 
 const STAGES: readonly Json[] = ['ALPHA', 'BETA', 'GA'];
@@ -118,6 +118,7 @@ const runService = refine('run.services', {
     'template.encryptionKey': protects(),
   },
   order: { revisions: PINNABLE_REVISIONS },
+  fields: SERVICE_FIELDS,
 });
 
 const jobRules = containerRules('template.template');
@@ -133,6 +134,7 @@ const job = refine('run.jobs', {
     'template.template.encryptionKey': protects(),
     'template.template.serviceAccount': RUNS_AS,
   },
+  fields: JOB_FIELDS,
 });
 
 const workerPool = refine('run.workerPools', {

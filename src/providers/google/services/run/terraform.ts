@@ -61,7 +61,6 @@ export const terraform: TerraformRules = {
   },
   // API version 1 has its own form of names.
   idAsName: (id) => id.replace(/^(locations\/[^/]+)\/namespaces(\/[^/]+)/, 'projects$2/$1'),
-  unasked: { run: { chosen: '.client .clientVersion template.revision' } },
   nameResult: { field: 'name' },
   sameAsNoValue: /(gpuZonalRedundancyDisabled|useDefault|manualInstanceCount)=/,
   meantWhenZero: (path, block) => path.endsWith('manualInstanceCount') && block['scaling_mode'] === 'MANUAL',

@@ -2,7 +2,7 @@ import { displayObject, type JsonObject, jsonEquals, objectOf, omit } from '../.
 import { expiresAfter, protects } from '../../../kit/dangers.ts';
 import { defaultKey } from '../../../kit/effects.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
-import { rotated } from '../../generic/model/common-rules.ts';
+import { ROTATION } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/refine.ts';
 
 /** The secret alone. secret-version.ts gives it a value. */
@@ -11,7 +11,7 @@ export const refinement = refine('secretmanager.secrets', {
   example: { project: 'acme-ci', name: 'deploy-key', replication: { automatic: {} } },
   create: { refusesDuplicate: true, answersAsRead: true },
   changes: { knownInDepth: true, fixed: ['replication'] },
-  compare: { movedByGoogle: { 'rotation.nextRotationTime': rotated }, keepFalse: ['replication.automatic'] },
+  compare: { keepFalse: ['replication.automatic'] },
   deletion: { alsoDeletes: 'all its versions, at once and for good', holdsData: true },
   import: {
     // Regional secrets have a host for each region, and no list across them.
@@ -42,6 +42,7 @@ export const refinement = refine('secretmanager.secrets', {
       return isKept ? { ...seen, asRecorded: objectOf(target.recorded) } : seen;
     },
   }),
+  fields: { 'rotation.nextRotationTime': { moved: ROTATION } },
 });
 
 /**

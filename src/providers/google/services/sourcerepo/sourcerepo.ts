@@ -20,5 +20,5 @@ export const refinement = refine('sourcerepo.repos', {
     complete: { update: withTopics },
   },
   deletion: { holdsData: true },
-  import: { reported: ['.url', '.size'] },
+  fields: { 'url size': { outputOnly: true } },
 });

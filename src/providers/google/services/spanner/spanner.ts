@@ -1,6 +1,7 @@
 import { advice, onRealCloud } from '../../../../core/advice.ts';
-import { type Json, type JsonObject, listOf, objectOf, omit, textAt } from '../../../../core/values/value.ts';
+import { type JsonObject, listOf, objectOf, omit, textAt } from '../../../../core/values/value.ts';
 import { protects } from '../../../kit/dangers.ts';
+import type { Mover } from '../../definition/field-facts.ts';
 import type { CallsFor } from '../../generic/model/calls.ts';
 import { withMask } from '../../generic/model/common-rules.ts';
 import { type Completion, type Refusal, refine } from '../../generic/model/refine.ts';
@@ -8,8 +9,7 @@ import { describeService, hostLabel } from '../../generic/model/service-rules.ts
 
 export const service = describeService('spanner', { product: 'Spanner', idForms: { instances: hostLabel(64) } });
 
-const autoscaled = (_declared: Json, _live: Json | undefined, { autoscalingConfig }: JsonObject) =>
-  autoscalingConfig === undefined ? null : 'autoscalingConfig';
+const AUTOSCALING: Mover = { by: 'autoscalingConfig', explains: (_, __, instance) => 'autoscalingConfig' in instance };
 
 const CAPACITIES = ['nodeCount', 'processingUnits', 'autoscalingConfig'];
 
@@ -48,7 +48,6 @@ const instance = refine('spanner.instances', {
     },
     uncertain: ['instanceType'],
   },
-  compare: { movedByGoogle: { nodeCount: autoscaled, processingUnits: autoscaled } },
   update: {
     // Google returns the capacity in both units, but accepts only one.
     notSentBack: ['nodeCount', 'processingUnits'],
@@ -68,6 +67,7 @@ const instance = refine('spanner.instances', {
   },
   import: { reshape: withOneCapacity },
   dangers: { defaultBackupScheduleType: protects('AUTOMATIC') },
+  fields: { 'nodeCount processingUnits': { moved: AUTOSCALING } },
 });
 
 const UPDATE_DDL = { verb: 'PATCH', path: 'projects/*/instances/*/databases/*/ddl', operation: true } as const;

@@ -4,7 +4,7 @@ import { type JsonObject, jsonEquals, objectOf, textAt } from '../../../../core/
 import { keepsFor, opensToInternet, opensWith, protects, stopsAt, withDefault } from '../../../kit/dangers.ts';
 import { problem } from '../../../kit/inputs.ts';
 import { allowsEach, loosens } from '../../../kit/widening.ts';
-import { isNoSmaller, isUpgrade, maintained, within } from '../../generic/model/common-rules.ts';
+import { isNoSmaller, isUpgrade, within } from '../../generic/model/common-rules.ts';
 import { NO_REPLACEMENT } from '../../generic/model/issued-secret.ts';
 import { type Completion, ignoreCase, refine, type Same, type SharedLists } from '../../generic/model/refine.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
@@ -12,6 +12,7 @@ import { loginAccess } from '../../iam/member-access.ts';
 import { lastId } from '../../tables/names.ts';
 import { DR_PART, drReplica, instanceNamed, NAMED_DR_REPLICA } from './dr-replica.ts';
 import { INSTANCE_EFFECTS } from './effects.ts';
+import { INSTANCE_FIELDS, SQL_FIELDS } from './fields.ts';
 import { OWN_UPDATES, stopComesLast, whyStoppedIsRefused, withoutCollation } from './instance-updates.ts';
 import { doubtOfInstance, setAfterReplicaCreate, withoutBinaryLog } from './new-instance.ts';
 import {
@@ -34,31 +35,6 @@ export const service = describeService('sqladmin', {
     },
   },
   stableResults: { connectionName: [], serviceAccountEmailAddress: [], ipAddresses: ['settings.ipConfiguration'] },
-  reported: [
-    '.project',
-    '.instance',
-    '.state',
-    'backendType',
-    'connectionName',
-    'ipAddresses',
-    'ipv6Address',
-    'serverCaCert',
-    'gceZone',
-    'secondaryGceZone',
-    'serviceAccountEmailAddress',
-    'replicaNames',
-    'currentDiskSize',
-    'maxDiskSize',
-    'sqlNetworkArchitecture',
-    'suspensionReason',
-    'scheduledMaintenance',
-    'passwordPolicy.status',
-    'iamStatus',
-    'outOfDiskReport',
-    'diskEncryptionStatus',
-    'failoverReplica.available',
-  ],
-  setByRollouts: /^maintenanceVersion$/,
   agent: /cloud-sql/,
   referredTo: {
     byText: [
@@ -66,6 +42,7 @@ export const service = describeService('sqladmin', {
       [/(?<![\w-])([a-z][\w-]+):[a-z]+-[a-z]+\d+:([a-z][\w-]*)/, 'projects/$1/instances/$2'],
     ],
   },
+  fields: SQL_FIELDS,
 });
 
 const SYSTEM_DATABASE = /^(postgres|mysql|sys|(information|performance)_schema|master|model|msdb|tempdb)$/;
@@ -128,17 +105,6 @@ const instance = refine('sqladmin.instances', {
     },
   },
   compare: {
-    // A failover swaps the zones.
-    unwatched: ['settings.locationPreference'],
-    movedByGoogle: {
-      [DISK_SIZE]: (declared, live, { settings }) => {
-        const resizesItself = objectOf(settings)['storageAutoResize'] !== false;
-        return resizesItself && Number(live) > Number(declared) ? 'storageAutoResize' : null;
-      },
-      maintenanceVersion: maintained,
-      nodeCount: (_declared, _live, { settings }) =>
-        objectOf(objectOf(settings)['readPoolAutoScaleConfig'])['enabled'] === true ? 'readPoolAutoScaleConfig' : null,
-    },
     same: {
       // An empty object turns nothing on. Terraform's state has one for every instance.
       replicationCluster: (declared, live) => live === undefined && jsonEquals(declared, {}),
@@ -203,6 +169,7 @@ const instance = refine('sqladmin.instances', {
     contents: ['databases'],
     isNoLoss: ({ name }) => SYSTEM_DATABASE.test(String(name)),
   },
+  fields: INSTANCE_FIELDS,
 });
 
 /** Users and databases live in the database server, so they can't be written while the instance is stopped. */

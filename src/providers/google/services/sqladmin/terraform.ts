@@ -77,7 +77,6 @@ export const terraform: TerraformRules = {
     }),
     sql_ssl_cert: { holdsSecret: true },
   },
-  unasked: { sqladmin: { chosen: 'locationPreference' } },
   sameAsNoValue: 'all',
   addresses: (instance) => [
     ...blocksOf(instance['ip_address']).map(

@@ -11,6 +11,7 @@ import {
   withDefault,
 } from '../../../kit/dangers.ts';
 import { defaultKey } from '../../../kit/effects.ts';
+import { NEVER, ZERO } from '../../definition/field-facts.ts';
 import { type Completion, ignoreCase, type Refusal, refine } from '../../generic/model/refine.ts';
 import { occupantNamed } from '../../generic/model/refused-delete.ts';
 import type { Live } from '../../generic/model/requests.ts';
@@ -100,16 +101,6 @@ export const refinement = refine('storage.buckets', {
   lock: { per: 'b' },
   extend: withEmptying,
   replacement: { contents: ['o', 'managedFolders', 'notificationConfigs'] },
-  import: {
-    reported: [
-      'locationType',
-      'bucketPolicyOnly',
-      'lockedTime',
-      '.owner',
-      'toggleTime',
-      'terminalStorageClassUpdateTime',
-    ],
-  },
   order: {
     scheme: 'gs://',
     otherApis: () => ['storage-api.googleapis.com', 'storage-component.googleapis.com'],
@@ -117,6 +108,18 @@ export const refinement = refine('storage.buckets', {
       const bucket = textAt(desired, 'name').slice('b/'.length);
       return bucket === '' ? [] : [bucket, `gs://${bucket}`, `projects/_/buckets/${bucket}`];
     },
+  },
+  fields: {
+    storageClass: { absent: 'STANDARD' },
+    rpo: { absent: 'DEFAULT' },
+    'versioning versioning.enabled hierarchicalNamespace hierarchicalNamespace.enabled': { absent: ZERO },
+    'lifecycle softDeletePolicy defaultEventBasedHold retentionPolicy.retentionPeriod': { absent: ZERO },
+    'iamConfiguration **.uniformBucketLevelAccess **.uniformBucketLevelAccess.enabled': { absent: ZERO },
+    'iamConfiguration.publicAccessPrevention': { absent: 'inherited' },
+    'lifecycle.rule.condition.age': { absent: NEVER },
+    'softDeletePolicy.retentionDurationSeconds': { created: '604800' },
+    'locationType owner iamConfiguration.bucketPolicyOnly **.lockedTime': { outputOnly: true },
+    'autoclass.toggleTime autoclass.terminalStorageClassUpdateTime': { outputOnly: true },
   },
 });
 

@@ -1,4 +1,5 @@
 import { display, joined, type ValueObject } from '../../../../core/values/value.ts';
+import { PICKED } from '../../definition/field-facts.ts';
 import { pieceOf } from '../../generic/input/short-name.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { PUBLIC_ACL } from './bucket.ts';
@@ -12,20 +13,12 @@ export const refinement = refine('storage.buckets.objects', {
   dangers: { '@options.predefinedAcl': PUBLIC_ACL },
   grants: { lists: ['acl'], member: ['entity', 'domain'] },
   replacement: { needs: ['content'] },
-  import: {
-    reported: [
-      '.bucket',
-      '.size',
-      '.md5Hash',
-      '.crc32c',
-      '.mediaLink',
-      '.owner',
-      'timeStorageClassUpdated',
-      'timeFinalized',
-      'componentCount',
-    ],
-  },
   extend: withContent,
+  fields: {
+    storageClass: { created: PICKED },
+    'bucket size md5Hash crc32c mediaLink owner': { outputOnly: true },
+    'timeStorageClassUpdated timeFinalized componentCount': { outputOnly: true },
+  },
 });
 
 /** `bucket` and a plain `name` make the full name. The usual short inputs can't, because this name may have slashes. */

@@ -44,5 +44,5 @@ export const refinement = [
     naming: { filters: ['object_name_prefix', 'event_types'] },
     lock: { per: 'b', with: 'buckets' },
   }),
-  refine('storage.buckets.anywhereCaches', { import: { reported: ['.state', '.pendingUpdate'] } }),
+  refine('storage.buckets.anywhereCaches', { fields: { 'state pendingUpdate': { outputOnly: true } } }),
 ];

@@ -14,7 +14,6 @@ export const terraform: TerraformRules = {
       options: { project: '{project}' },
       explained: { notes: ['There is no force_destroy: a delete empties only a bucket of an ephemeral stack.'] },
       prepare: withUniformAccess,
-      olderForms: { 'iamConfiguration.uniformBucketLevelAccess': ['iamConfiguration.bucketPolicyOnly'] },
       computed: ['url', 'time_created', 'updated'],
       implied: ['lifecycle_rule.condition.send_age_if_zero'],
       rename: {
@@ -48,7 +47,6 @@ export const terraform: TerraformRules = {
   parts: {
     storage_default_object_acl: { holder: 'storage_bucket', fields: ['defaultObjectAcl'], holderId: 'b/{bucket}' },
   },
-  unasked: { 'storage.buckets.objects': { chosen: '.storageClass' } },
   nameResult: { field: 'name', kinds: /^storage\.buckets$/ },
   sameAsNoValue: 'all',
   meantWhenZero: (path) => /(^|\.)retentionDurationSeconds$/.test(path),

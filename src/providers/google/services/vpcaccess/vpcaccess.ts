@@ -4,6 +4,7 @@ import { describeService } from '../../generic/model/service-rules.ts';
 
 export const service = describeService('vpcaccess', {
   product: 'Serverless VPC Access',
+  fields: { maxThroughput: { created: 300 } },
 });
 
 const LIMITS = ['minInstances', 'maxInstances'];

@@ -11,6 +11,7 @@ import {
 import { GENERIC_KINDS } from '../../../../../src/providers/google/actions.ts';
 import { type Collection, kindNames } from '../../../../../src/providers/google/generic/model/collections.ts';
 import { Field } from '../../../../../src/providers/google/generic/model/field.ts';
+import { rowsOf } from '../../../../../src/providers/google/generic/model/profile.ts';
 import { mergePatch, serviceNames } from '../../../../../src/providers/google/tables/tables.ts';
 import type { ApiRequest } from '../../../../../src/providers/google/transport/client.ts';
 import { casesOf } from '../../../../support/soak.ts';
@@ -140,8 +141,8 @@ async function checkEdit(collection: Collection, author: Author): Promise<boolea
   const showable = scalars(declared).map((text) => text.replace(/.*=/, ''));
   const carried = scalars(shown[0]?.body).filter((text) => !showable.includes(text.replace(/.*=/, '')));
   const repeats = collection.update?.repeats ?? collection.rules.update.repeats;
-  if (collection.rules.compare.movedByGoogle === undefined && repeats === undefined)
-    expect(carried, context).toEqual([]);
+  const mayYield = rowsOf(collection.rules).some(({ facts }) => facts.moved?.explains !== undefined);
+  if (!mayYield && repeats === undefined) expect(carried, context).toEqual([]);
   expect((await merging(collection, declared, after, applied(declared, { memory }))).changes, context).toEqual({});
   return true;
 }

@@ -5,11 +5,10 @@ import {
   anyCpuPlatform,
   isNoSmaller,
   isUpgrade,
-  maintained,
-  rotated,
+  MAINTENANCE,
+  ROTATION,
   sameQuantity,
   synonyms,
-  unansweredDefault,
   unless,
   withFields,
   withMask,
@@ -24,8 +23,9 @@ const RULES = {
   isUpgrade,
   sameQuantity,
   anyCase: synonyms((text) => text.toLowerCase()),
-  defaultsToAuto: unansweredDefault('AUTO'),
 };
+const rotated = (declared: string, live: string) => ROTATION.explains?.(declared, live, {});
+const maintained = (declared: string, live: string) => MAINTENANCE.explains?.(declared, live, {});
 const REQUEST = { service: 'compute.googleapis.com', method: 'PATCH', path: 'a' } as const;
 
 test.each<[keyof typeof RULES, Json, Json | undefined, boolean]>([
@@ -35,9 +35,6 @@ test.each<[keyof typeof RULES, Json, Json | undefined, boolean]>([
   ['anyCpuPlatform', 'Automatic', 'AMD Milan', false],
   ['anyCase', 'EU', 'eu', true],
   ['anyCase', 'EU', undefined, false],
-  ['defaultsToAuto', 'AUTO', undefined, true],
-  ['defaultsToAuto', 'AUTO', 'OFF', false],
-  ['defaultsToAuto', 'OFF', undefined, false],
   ['sameQuantity', 1, '1000m', true],
   ['sameQuantity', '1Gi', '1024Mi', true],
   ['sameQuantity', '1G', '1Gi', false],
@@ -54,7 +51,7 @@ test.each<[keyof typeof RULES, Json, Json | undefined, boolean]>([
 
 test('only a time that has passed was moved by a rotation', () => {
   const [past, future, later] = ['2020-01-01T00:00:00Z', '2998-01-01T00:00:00Z', '2999-01-01T00:00:00Z'];
-  expect([rotated(past, later), rotated(future, later), rotated(past, past)]).toEqual(['rotation', null, null]);
+  expect([rotated(past, later), rotated(future, later), rotated(past, past)]).toEqual([true, false, false]);
 });
 
 test.each([
@@ -62,11 +59,7 @@ test.each([
   ['20240910_01_00', '20240910_02_00'],
   ['MEMORYSTORE_20240910_01_00', 'MEMORYSTORE_20250112_00_00'],
 ])('maintenance moves %s to %s, and never back', (older, newer) => {
-  expect([maintained(older, newer), maintained(newer, older), maintained(older, older)]).toEqual([
-    'maintenance',
-    null,
-    null,
-  ]);
+  expect([maintained(older, newer), maintained(newer, older), maintained(older, older)]).toEqual([true, false, false]);
 });
 
 test('a field is ruled out only by a sibling that is declared with another value', () => {

@@ -1,9 +1,12 @@
 import { expect, test } from 'vitest';
 import type { JsonObject } from '../../../../../src/core/values/value.ts';
+import { RULE_BOOK } from '../../../../../src/providers/google/actions.ts';
+import { withoutOlderForms } from '../../../../../src/providers/google/inventory/reported.ts';
 import { importedCluster, importedPool } from '../../../../../src/providers/google/services/container/imported.ts';
 
 const name = 'projects/shop/locations/z/clusters/main';
-const cluster = (fields: JsonObject, body = fields) => importedCluster(fields, { name, body, above: {} });
+const cluster = (fields: JsonObject, body = fields) =>
+  importedCluster(withoutOlderForms(fields, RULE_BOOK.ofKind('container.clusters')), { name, body, above: {} });
 const OWN_POOLS = { '@options': { removeDefaultNodePool: true } };
 const [LOGS, METRICS] = [
   { loggingConfig: { componentConfig: { enableComponents: ['WORKLOADS'] } } },

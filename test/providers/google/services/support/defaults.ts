@@ -1,9 +1,17 @@
-import { type Json, type JsonObject, jsonEquals } from '../../../../../src/core/values/value.ts';
-import type { Defaults } from '../../../../../src/providers/google/definition/default-values.ts';
+import type { Json, JsonObject } from '../../../../../src/core/values/value.ts';
+import { GENERIC_KINDS } from '../../../../../src/providers/google/actions.ts';
+import { isUnasked } from '../../../../../src/providers/google/generic/model/defaults.ts';
+import { Field } from '../../../../../src/providers/google/generic/model/field.ts';
 
-/** Whether the entry for `path` takes the value for a default. `around` is both the resource and the value's holder. */
-export function isDefault(defaults: Defaults | undefined, path: string, value: Json, around: JsonObject): boolean {
-  const rule = defaults?.ofCreate?.[path] ?? defaults?.values?.[path];
-  if (rule instanceof RegExp) return rule.test(String(value));
-  return typeof rule === 'function' ? rule(value, { holder: around, resource: around }) : jsonEquals(rule, value);
+/** The field in the kind's default version. */
+export function fieldOf(kind: string, path: string): Field {
+  const api = GENERIC_KINDS.named(kind)?.api;
+  const collection = api?.collections(api.versions[0] ?? '').find(({ type }) => type !== undefined);
+  if (collection === undefined) throw new Error(`There is no kind ${kind}.`);
+  return path.split('.').reduce((outer, key) => outer.innermost.at(key), Field.of(collection));
+}
+
+/** Whether a short import leaves the value out. `around` is both the resource and the value's holder. */
+export function isLeftOut(kind: string, path: string, value: Json, around: JsonObject): boolean {
+  return isUnasked(value, fieldOf(kind, path), { holder: around, resource: around });
 }

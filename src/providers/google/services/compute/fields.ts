@@ -1,0 +1,40 @@
+import { textAt } from '../../../../core/values/value.ts';
+import { anyOf, type FieldTable, FOLLOWED, given, PICKED, ZERO } from '../../definition/field-facts.ts';
+
+const SHIELDED = { enableVtpm: true, enableIntegrityMonitoring: true };
+
+/** A template has a machine's fields below `properties`. */
+export const TEMPLATE_FIELDS: FieldTable = {
+  '**.tags **.metadata **.canIpForward **.displayDevice **.enableDisplay': { absent: ZERO },
+  '**.advancedMachineFeatures **.confidentialInstanceConfig **.enableConfidentialCompute': { absent: ZERO },
+  '**.scheduling **.preemptible **.maxRunDuration.seconds': { absent: ZERO },
+  '**.automaticRestart': { absent: true },
+  '**.onHostMaintenance': { absent: 'MIGRATE' },
+  '**.provisioningModel': { absent: 'STANDARD' },
+  '**.disks.mode': { absent: 'READ_WRITE' },
+  '**.disks.type': { absent: 'PERSISTENT' },
+  '**.disks.interface': { absent: 'SCSI' },
+  '**.deviceName': {
+    absent: /^persistent-disk-\d+$/,
+    // Google numbers the other disks by their position.
+    created: given(({ holder }) => (holder['boot'] === true ? 'persistent-disk-0' : undefined)),
+  },
+  '**.diskName': { created: given(({ resource }) => /\/instances\/([^/]+)$/.exec(textAt(resource, 'name'))?.[1]) },
+  '**.networkInterfaces.name': { outputOnly: true },
+  '**.accessConfigs.type': { absent: 'ONE_TO_ONE_NAT' },
+  '**.networkPerformanceConfig': { absent: { totalEgressBandwidthTier: 'DEFAULT' } },
+  '**.shieldedInstanceConfig': { created: anyOf(SHIELDED, { ...SHIELDED, enableSecureBoot: false }) },
+};
+
+export const MACHINE_FIELDS: FieldTable = {
+  ...TEMPLATE_FIELDS,
+  'deletionProtection startRestricted': { absent: ZERO },
+  status: { created: FOLLOWED },
+  params: { created: {} },
+  shieldedInstanceIntegrityPolicy: { created: { updateAutoLearnPolicy: true } },
+  'disks.diskSizeGb disks.licenses': { outputOnly: true },
+  'disks.guestOsFeatures': { outputOnly: true, created: PICKED },
+  '**.networkIP **.ipv6Address **.natIP **.externalIpv6': { created: PICKED },
+  'networkInterfaces.accessConfigs.natIP': { moved: { by: 'each start' } },
+  'networkInterfaces.ipv6AccessConfigs.externalIpv6': { moved: { by: 'each start' } },
+};

@@ -1,0 +1,131 @@
+import { valueAt } from '../../../../core/paths.ts';
+import { type Json, textAt } from '../../../../core/values/value.ts';
+import {
+  anyOf,
+  type FieldTable,
+  FOLLOWED,
+  given,
+  type Mover,
+  PICKED,
+  VARIES,
+  ZERO,
+} from '../../definition/field-facts.ts';
+import { locationIn } from '../../tables/names.ts';
+
+export const IP_ENDPOINTS = 'controlPlaneEndpointsConfig.ipEndpointsConfig';
+const PUBLIC_ENDPOINT = { enabled: true, enablePublicEndpoint: true };
+const POD_LIMIT = { maxPodsPerNode: '110' };
+/** Without authorized networks, every address has access. */
+const UNRESTRICTED = anyOf({}, { gcpPublicCidrsAccessEnabled: true });
+
+function isNewer(declared: Json, live: Json | undefined): boolean {
+  return typeof live === 'string' && live.localeCompare(String(declared), 'en', { numeric: true }) > 0;
+}
+
+const UPGRADE: Mover = { by: 'auto-upgrade', explains: isNewer };
+
+/** Most are of nodes: of a pool, or of a cluster that declares its pools itself. */
+export const GKE_FIELDS: FieldTable = {
+  'config **.config.loggingConfig **.variantConfig **.windowsNodeConfig **.advancedMachineFeatures': { absent: ZERO },
+  '**.networkConfig **.queuedProvisioning **.secondaryBootDiskUpdateStrategy': { absent: ZERO },
+  '**.autoscaling **.minNodeCount **.totalMinNodeCount': { absent: ZERO },
+  '**.variantConfig.variant': { absent: 'DEFAULT' },
+  '**.serviceAccount': { absent: 'default' },
+  '**.upgradeSettings': { created: anyOf({ maxSurge: 1, strategy: 'SURGE' }, { maxSurge: 1 }) },
+  '**.upgradeSettings.strategy': { absent: 'SURGE' },
+  '**.management': { created: { autoUpgrade: true, autoRepair: true } },
+  '**.config.metadata': { created: { 'disable-legacy-endpoints': 'true' } },
+  '**.config.shieldedInstanceConfig': { created: { enableIntegrityMonitoring: true } },
+  '**.config.diskSizeGb': { created: 100 },
+  '**.config.diskType': { created: 'pd-balanced' },
+  '**.imageType': { created: 'COS_CONTAINERD' },
+  '**.nodeImageConfig': { moved: { by: 'auto-upgrade', isRollout: true } },
+  '**.podRange ipAllocationPolicy.clusterSecondaryRangeName': { created: /^gke-.+-pods-\w{8}$/ },
+  'instanceGroupUrls currentMasterVersion **.upgradeOptions **.conditions': { outputOnly: true },
+  'ipAllocationPolicy.clusterIpv4Cidr ipAllocationPolicy.servicesIpv4Cidr': { outputOnly: true },
+};
+
+export const POOL_FIELDS: FieldTable = {
+  version: {
+    created: FOLLOWED,
+    moved: {
+      by: 'auto-upgrade',
+      explains: (declared, live, pool) => valueAt(pool, 'management.autoUpgrade') === true && isNewer(declared, live),
+      downgradeHint: 'To downgrade the nodes, also declare management: { autoUpgrade: false }.',
+      isRollout: true,
+    },
+  },
+  initialNodeCount: {
+    moved: {
+      by: 'autoscaler',
+      // The size is set last, so an autoscaler that the same update turns on owns it by then.
+      explains: (_, __, pool, next) => [pool, next].some((one) => valueAt(one, 'autoscaling.enabled') === true),
+    },
+  },
+};
+
+export const CLUSTER_FIELDS: FieldTable = {
+  // GKE upgrades every control plane, and lowers none to an earlier minor version.
+  initialClusterVersion: {
+    created: FOLLOWED,
+    moved: { ...UPGRADE, downgradeHint: 'Declare the version that the control plane runs.' },
+  },
+  'nodePools.version': {
+    created: FOLLOWED,
+    moved: {
+      ...UPGRADE,
+      downgradeHint:
+        'To downgrade the nodes, declare the pool as google.container.clusters.nodePools, with management: { autoUpgrade: false }.',
+      isRollout: true,
+    },
+  },
+  nodeConfig: { moved: { by: 'the first node pool' } },
+  locations: { absent: given(({ resource }) => [resource['zone'] ?? locationIn(textAt(resource, 'name'))]) },
+  'nodePools.locations': { absent: given(({ resource }) => resource['locations']) },
+  defaultMaxPodsConstraint: { absent: anyOf(POD_LIMIT, {}) },
+  'nodePools.maxPodsConstraint': { absent: given(({ resource }) => resource['defaultMaxPodsConstraint'] ?? POD_LIMIT) },
+  'autopilot autopilot.enabled enterpriseConfig costManagementConfig verticalPodAutoscaling': { absent: ZERO },
+  'nodePoolAutoConfig nodePoolDefaults **.nodeConfigDefaults **.nodeConfigDefaults.loggingConfig': { absent: ZERO },
+  '**.maintenancePolicy **.window notificationConfig **.pubsub **.pubsub.enabled': { absent: ZERO },
+  '**.defaultComputeClassConfig **.defaultComputeClassConfig.enabled': { absent: ZERO },
+  'autoscaling.autoscalingProfile': { absent: 'BALANCED' },
+  'monitoringConfig.advancedDatapathObservabilityConfig': { absent: ZERO },
+  'monitoringConfig.advancedDatapathObservabilityConfig.relayMode': { absent: 'DISABLED' },
+
+  'addonsConfig **.horizontalPodAutoscaling **.httpLoadBalancing **.dnsCacheConfig': { absent: ZERO },
+  '**.gcsFuseCsiDriverConfig **.gcpFilestoreCsiDriverConfig **.configConnectorConfig': { absent: ZERO },
+  'addonsConfig.kubernetesDashboard addonsConfig.networkPolicyConfig': { created: { disabled: true } },
+  'addonsConfig.gcePersistentDiskCsiDriverConfig': { created: { enabled: true } },
+
+  'ipAllocationPolicy **.podCidrOverprovisionConfig networkPolicy networkPolicy.enabled': { absent: ZERO },
+  'networkConfig.defaultSnatStatus networkConfig.serviceExternalIpsConfig': { absent: ZERO },
+  clusterIpv4Cidr: { created: PICKED, newer: { path: 'ipAllocationPolicy.clusterIpv4CidrBlock' } },
+  'ipAllocationPolicy.servicesSecondaryRangeName': { created: /^gke-.+-services-\w{8}$/ },
+  'ipAllocationPolicy.stackType': { absent: 'IPV4' },
+  'ipAllocationPolicy.networkTierConfig.networkTier': { absent: 'NETWORK_TIER_DEFAULT' },
+  '**.networkConfig.datapathProvider': { absent: 'LEGACY_DATAPATH' },
+
+  'privateClusterConfig controlPlaneEndpointsConfig **.dnsEndpointConfig': { absent: ZERO },
+  '**.allowExternalTraffic **.enableK8sCertsViaDns **.enableK8sTokensViaDns': { absent: ZERO },
+  [IP_ENDPOINTS]: { absent: anyOf(PUBLIC_ENDPOINT, { ...PUBLIC_ENDPOINT, authorizedNetworksConfig: {} }) },
+  [`${IP_ENDPOINTS}.authorizedNetworksConfig`]: { absent: UNRESTRICTED },
+  masterAuthorizedNetworksConfig: { absent: UNRESTRICTED, newer: { path: `${IP_ENDPOINTS}.authorizedNetworksConfig` } },
+  'privateClusterConfig.enablePrivateNodes': { newer: { path: 'networkConfig.defaultEnablePrivateNodes' } },
+  'privateClusterConfig.enablePrivateEndpoint': { newer: { path: `${IP_ENDPOINTS}.enablePublicEndpoint` } },
+  'privateClusterConfig.masterGlobalAccessConfig': { newer: { path: `${IP_ENDPOINTS}.globalAccess` } },
+  'privateClusterConfig.privateEndpointSubnetwork': { newer: { path: `${IP_ENDPOINTS}.privateEndpointSubnetwork` } },
+
+  'legacyAbac legacyAbac.enabled masterAuth masterAuth.clientCertificateConfig': { absent: ZERO },
+  'authenticatorGroupsConfig binaryAuthorization securityPostureConfig userManagedKeysConfig': { absent: ZERO },
+  'binaryAuthorization.enabled': { absent: ZERO, newer: { path: 'binaryAuthorization.evaluationMode' } },
+  'securityPostureConfig.mode': { created: 'BASIC' },
+  'securityPostureConfig.vulnerabilityMode': { absent: 'VULNERABILITY_DISABLED' },
+  databaseEncryption: { absent: { state: 'DECRYPTED' } },
+  shieldedNodes: { created: { enabled: true } },
+  // A newer version of GKE creates a cluster with stricter settings.
+  'anonymousAuthenticationConfig.mode': { absent: 'ENABLED', created: VARIES },
+  rbacBindingConfig: {
+    absent: { enableInsecureBindingSystemAuthenticated: true, enableInsecureBindingSystemUnauthenticated: true },
+    created: VARIES,
+  },
+};
