@@ -20,6 +20,7 @@ const RELEASES = {
   '0.7.0': 'd9e362d',
   '0.8.0': '067bf31',
   '0.9.0': 'e6936c5',
+  '0.10.0': 'd030711',
 };
 
 function exportsOf(folder) {

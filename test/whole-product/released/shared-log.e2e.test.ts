@@ -6,7 +6,7 @@ import { BUCKET } from '../../support/scenes/team-project.ts';
 import { differences } from './compare.ts';
 import { json, leftFolder, released } from './left-folder.ts';
 
-const FIXTURES = ['0.3.0/team', '0.4.0/team', '0.5.0/team', '0.6.0/team', '0.7.0/team'];
+const FIXTURES = ['0.3.0/team', '0.4.0/team', '0.5.0/team', '0.6.0/team', '0.7.0/team', '0.10.0/team'];
 
 /** A bucket with the objects that a release left, and a machine that has no plan of its own. */
 async function leftBucket(fixture: string) {
