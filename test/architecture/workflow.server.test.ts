@@ -1,0 +1,21 @@
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { ROOT } from '../support/program/cli-process.ts';
+
+const WORKFLOW = '.github/workflows/ci.yml';
+const read = (path: string) => readFileSync(join(ROOT, path), 'utf8');
+
+test("the repository's workflow passes actionlint", () => {
+  const { error, status, stdout } = spawnSync('actionlint', [WORKFLOW], { cwd: ROOT, encoding: 'utf8' });
+  expect({ error, status, stdout }).toEqual({ error: undefined, status: 0, stdout: '' });
+});
+
+test("it runs the README's two commands and the linter on Node 20 and 24", () => {
+  const { strategy, steps } = parse(read(WORKFLOW)).jobs.check;
+  const ofReadme = [...read('README.md').matchAll(/^npm ci && (npm (?:run demo|test))\b/gm)].map(([, line]) => line);
+  expect(steps.flatMap(({ run }: { run?: string }) => run ?? [])).toEqual(['npm ci', ...ofReadme, 'npm run lint']);
+  expect([ofReadme.length, strategy.matrix.node]).toEqual([2, [20, 24]]);
+});
