@@ -1,10 +1,13 @@
-import { ClientFailure, invalidField, precondition } from '../cli/failures.ts';
+import { objectAt } from '../../json.ts';
+import { ClientFailure, invalidField, notFound, precondition } from '../cli/failures.ts';
 import { type Flags, lacking } from '../cli/flags.ts';
 import { int64 } from '../cli/output.ts';
 import type { Image } from '../options.ts';
 import { checkZone, newZonalId } from '../world/ids.ts';
+import { storedOf } from '../world/services.ts';
 import type { Disk } from '../world/state.ts';
 import type { World } from '../world/world.ts';
+import type { Call } from './command.ts';
 import { commandsOf, labelEdits, type ZonalBase } from './define.ts';
 import { sourceImage } from './image.ts';
 
@@ -32,8 +35,9 @@ export const diskCommands = commandsOf({
     'source-image-family': 'string',
     'source-image-folder-id': 'string',
     'source-snapshot-id': 'string',
+    'kms-key-id': 'string',
     ...lacking('source-snapshot-name', 'disk-placement-group-id', 'disk-placement-group-name'),
-    ...lacking('kms-key-id', 'kms-key-name', 'hardware-generation-id', 'hardware-features'),
+    ...lacking('kms-key-name', 'hardware-generation-id', 'hardware-features'),
   },
   required: ['zone'],
   updateFlags: { size: 'string' },
@@ -48,9 +52,13 @@ export const diskCommands = commandsOf({
     source_snapshot_id: disk.sourceSnapshotId,
     instance_ids: holders(world, disk.id),
     disk_placement_policy: {},
+    kms_key: disk.kmsKey,
     hardware_generation: { legacy_features: { pci_topology: 'PCI_TOPOLOGY_V1' } },
   }),
-  create: (call, base) => newDisk({ ...base, zoneId: call.flags.text('zone') ?? '' }, call.flags, sourceImage(call)),
+  create: (call, base) => ({
+    ...newDisk({ ...base, zoneId: call.flags.text('zone') ?? '' }, call.flags, sourceImage(call)),
+    kmsKey: encryptionKey(call),
+  }),
   update({ flags }, disk) {
     const text = flags.text('size');
     if (text === undefined) return;
@@ -64,6 +72,15 @@ export const diskCommands = commandsOf({
     if (holders(world, disk.id).length > 0) throw precondition(`The disk ${disk.id} is being used`);
   },
 });
+
+/** Nothing keeps the key from being deleted later. */
+function encryptionKey({ flags, world }: Call): Disk['kmsKey'] {
+  const id = flags.text('kms-key-id');
+  if (id === undefined) return undefined;
+  const key = storedOf(world.state, 'kms symmetric-key').find((one) => one.id === id);
+  if (key === undefined) throw notFound(`Symmetric key ${id} not found`);
+  return { key_id: id, version_id: String(objectAt(key.row, 'primary_version')?.['id']) };
+}
 
 export function holders(world: World, diskId: string): readonly string[] {
   return world

@@ -27,6 +27,7 @@ import {
   serviceCommands,
   targetIn,
 } from './define.ts';
+import { KEY } from './security.ts';
 import { bytes, choice, each, idOf, idsOf, PROTECTION, within } from './values.ts';
 
 const CLUSTER: Service = {
@@ -63,6 +64,7 @@ const CLUSTER: Service = {
       'update',
     ),
     'connection-pool-discard': { type: 'bool', path: 'config.pooler_config.pool_discard', only: 'update' },
+    'disk-encryption-key-id': idOf(KEY, 'disk_encryption_key_id', 'create'),
     'security-group-ids': idsOf('security_group', 'security_group_ids'),
     ...PROTECTION,
   },

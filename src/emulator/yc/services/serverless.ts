@@ -1,11 +1,11 @@
-import { type JsonObject, objectAt, objectsAt } from '../../json.ts';
-import { ClientFailure, invalid } from '../cli/failures.ts';
+import { isList, type JsonObject, objectAt, objectsAt } from '../../json.ts';
+import { ClientFailure, invalid, notFound } from '../cli/failures.ts';
 import { message } from '../cli/output.ts';
 import type { Call, Command } from '../resources/command.ts';
 import { parseBytes } from '../resources/disk.ts';
 import { byId } from '../resources/lookup.ts';
 import { newId } from '../world/ids.ts';
-import { partOf } from '../world/services.ts';
+import { partOf, storedOf } from '../world/services.ts';
 import type { Row, Stored } from '../world/state.ts';
 import { answer, isBusy, timeAfter } from './changes.ts';
 import {
@@ -163,8 +163,31 @@ function deploy({ service, parent, settings }: Deployments, call: Call) {
   };
   applySettings(call, row, Object.entries(settings));
   row['log_options'] = logOptions(objectAt(row, 'log_options'), call);
-  owner.parts['deployments'] = [...earlier.map((old) => ({ ...old, status: 'OBSOLETE', tags: undefined })), row];
+  owner.parts['deployments'] = [...earlier.map((old) => withoutTags(old, tagsOf(row))), row];
   return { stored: owner, response: message(row) };
+}
+
+function tagsOf({ tags }: Row): readonly string[] {
+  return isList(tags) ? tags.map(String) : [];
+}
+
+/** A tag stays on its version until another version gets it, and that version can be called by it. */
+function withoutTags(older: Row, lost: readonly string[]): Row {
+  const tags = tagsOf(older).filter((tag) => !lost.includes(tag));
+  return tags.length === 0 ? { ...older, status: 'OBSOLETE', tags: undefined } : { ...older, tags };
+}
+
+function removeTag({ flags, world }: Call) {
+  const [id, tag] = [flags.text('id'), flags.text('tag') ?? ''];
+  for (const owner of storedOf(world.state, FUNCTION.words)) {
+    const versions = partOf(owner, 'deployments');
+    const at = versions.findIndex((version) => version['id'] === id);
+    if (at < 0) continue;
+    const untagged = withoutTags(versions[at] ?? {}, [tag]);
+    versions[at] = untagged;
+    return { stored: owner, response: message(untagged) };
+  }
+  throw notFound(`Version ${id} not found`);
 }
 
 /** Newest first. While a deployment runs, its predecessor still serves. */
@@ -205,4 +228,11 @@ function deploymentCommands(deployments: Deployments): readonly Command[] {
 export const serverlessCommands: readonly Command[] = [
   ...[CONTAINER, FUNCTION].flatMap(serviceCommands),
   ...[REVISIONS, VERSIONS].flatMap(deploymentCommands),
+  {
+    words: `${VERSIONS.words} remove-tag`,
+    flags: { id: 'string', tag: 'string', async: 'bool' },
+    required: ['id', 'tag'],
+    isChange: true,
+    run: (call) => answer(call, `${VERSIONS.words} remove-tag`, () => removeTag(call)),
+  },
 ];

@@ -75,6 +75,7 @@ export interface Disk extends Resource {
   readonly blockSize: number;
   readonly sourceImageId: string;
   readonly sourceSnapshotId?: string | undefined;
+  readonly kmsKey?: { readonly key_id: string; readonly version_id: string } | undefined;
 }
 
 export interface AttachedDisk {
