@@ -5,6 +5,7 @@ import type { ProviderFact } from '../core/log/facts.ts';
 import { addressInStack } from '../core/steps/step.ts';
 import { isJsonObject, lazily } from '../core/values/value.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
+import { liveFields } from '../ownership/live-guards.ts';
 import { comesWithContainer } from '../plan/decide/built-in-parts.ts';
 import { isPromptRevocation } from '../plan/deletion/phases.ts';
 import { factsOfWrite, intendedFact, ownFact } from '../plan/facts/step-facts.ts';
@@ -282,7 +283,7 @@ async function logIntents(
 
 /** The other URNs of a deleted grant, and the ids of resources that go with the step's without being inside it. */
 function takenAlong({ item: { catalogue, spec, declaration }, urn, owned, live }: StepRun): readonly string[] {
-  const states = [owned?.lastDesired, live?.actual]
+  const states = [owned?.lastDesired, live && liveFields(live)]
     .filter(isJsonObject)
     .map((fields) => catalogue.deletion.dataStateOf(spec.resourceType, fields));
   const names = [...(declaration.sameAs ?? []), ...states.flatMap(({ takesAlong }) => takesAlong)];

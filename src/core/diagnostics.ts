@@ -59,7 +59,7 @@ export interface Diagnostic extends Hinted {
   readonly resourceId?: string | undefined;
   /** The resource whose grants could not be read. */
   readonly grantsOn?: string | undefined;
-  /** For a warning among a delete's obstacles: released plans lack it, so the dependencies that it adds are soft. */
+  /** For a delete's warning that released plans lack: no digest covers it, or the dependencies that it adds. */
   readonly isSoft?: boolean;
   /**
    * For an uncertain write: the code of the error that the cloud returned, with its usual cause. It never quotes the

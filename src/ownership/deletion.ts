@@ -83,6 +83,8 @@ export interface Staying {
   readonly users?: readonly Dependant[];
   /** A leftover keeps nothing if it is deleted together with its container, unless another playbook declares it. */
   readonly leftovers?: readonly Leftover[];
+  /** By cloud id, the resources that a candidate would take along although a step declares them. */
+  readonly declaredAlong?: ReadonlyMap<string, Phrase> | undefined;
   /** Says why a resource stays for another playbook of the stack. Undefined if it does not. */
   readonly elsewhere?: ((resource: Placed) => Phrase | undefined) | undefined;
 }

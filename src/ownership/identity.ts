@@ -370,7 +370,11 @@ export class Ownership {
 
   /** The owned resources that the cloud deletes with `resource` although they are not inside it: a machine's disks. */
   takenAlongBy(resource: Typed, live?: Json): readonly Owned[] {
-    return this.#dataStates(resource, live).flatMap(({ takesAlong }) => takesAlong.flatMap((id) => this.withId(id)));
+    return this.idsTakenAlongBy(resource, live).flatMap((id) => this.withId(id));
+  }
+
+  idsTakenAlongBy(resource: Typed, live?: Json): readonly string[] {
+    return this.#dataStates(resource, live).flatMap(({ takesAlong }) => takesAlong);
   }
 
   #dataStates({ provider, resourceType, lastDesired }: Typed, live: Json | undefined): readonly DataState[] {

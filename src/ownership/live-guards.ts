@@ -20,14 +20,19 @@ export interface Deleted {
  * Reads the owned resources whose kind has a deletion protection in the cloud, because somebody may have turned it on
  * by hand. It covers the resources of `deletions`, their direct containers and their contents, and returns each
  * resource's JSON whether the protection is on or off. A resource that is absent or can't be read is left out, so its
- * last applied values decide.
+ * last applied values decide. It also reads each deleted resource that may take others along.
  */
 export async function readLiveGuards(
   ownership: Ownership,
   deletions: readonly Deleted[],
   sessionOf: Sessions,
 ): Promise<LiveResources> {
-  const guardable = [...ownership.model.owned.values()].filter((owned) => ownership.hasTrait(owned, 'canBeGuarded'));
+  const carriers = new Set(
+    deletions.flatMap(({ owned }) => (ownership.hasTrait(owned, 'takesOthersAlong') ? owned : [])),
+  );
+  const guardable = [...ownership.model.owned.values()].filter(
+    (owned) => carriers.has(owned) || ownership.hasTrait(owned, 'canBeGuarded'),
+  );
   const live = new Map<ResourceKey, Json>();
   if (guardable.length === 0) return live;
   const containment = new Containment(ownership);

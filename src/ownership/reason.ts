@@ -1,4 +1,5 @@
 import type { Hint } from '../core/advice.ts';
+import type { Code } from '../core/diagnostics.ts';
 import type { Owned } from '../core/log/fold.ts';
 import type { Phrase } from '../core/steps/phrases.ts';
 import type { User } from './uses.ts';
@@ -7,9 +8,18 @@ import type { User } from './uses.ts';
 export interface Reason {
   /**
    * The class of the reason. `shared` means that the resource stays only because another stack claims it, so this stack
-   * may give up its own claim.
+   * may give up its own claim. A `holder` would take along a resource that stays.
    */
-  readonly kind: 'shared' | 'protected' | 'found' | 'declared' | 'undeletable' | 'contained' | 'part' | 'needed';
+  readonly kind:
+    | 'shared'
+    | 'protected'
+    | 'found'
+    | 'declared'
+    | 'undeletable'
+    | 'contained'
+    | 'part'
+    | 'needed'
+    | 'holder';
   /** The reason as data. The plan shows it as the step's `held`, and the plan's digest covers it. */
   readonly why: Phrase;
   /** Tells the user how to get the resource deleted, in cases where applying `protect: false` to it would not do. */
@@ -18,4 +28,10 @@ export interface Reason {
   readonly user?: User | undefined;
   /** For `contained`: the protected container, and the field of the cloud's own protection if that is on. */
   readonly shield?: { readonly container: Owned; readonly guard: string | null };
+}
+
+/** The code of the diagnostic that has a reason's own hint. */
+export function codeOf({ kind }: Reason): Code {
+  if (kind === 'holder') return 'IN_USE';
+  return kind === 'declared' ? 'OTHER_PLAYBOOK' : 'PROTECTED';
 }

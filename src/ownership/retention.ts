@@ -91,6 +91,7 @@ const RULES: readonly (readonly [Exclude<keyof DeletionRules, 'retention'>, Rule
   ['keepUpkeepOfKept', 'needs'],
   ['keepLocked'],
   ['keepIngressOfOldMachines', 'needs'],
+  ['keepHoldersOfStaying'],
 ];
 
 /**
@@ -184,6 +185,21 @@ class DeletionRules {
   keepHoldersOfProtected(): void {
     for (const [key, { owned }] of this.#candidates)
       this.retention.keepFor(key, this.#protection.ofAttached(owned, this.#takenAlongBy(owned)));
+  }
+
+  /** Keeps a machine whose delete would take along a disk that is kept, or whose step stays. */
+  keepHoldersOfStaying(): void {
+    const { ownership, staying } = this.#deletion;
+    const hint = "Delete both in one run, or remove that resource's step. To keep it, first turn its auto-delete off.";
+    for (const [key, { owned, isForeign }] of this.#candidates)
+      for (const id of isForeign ? [] : ownership.idsTakenAlongBy(owned, this.#liveOf(owned))) {
+        const keys = ownership.withId(id).map(({ urn }) => ownership.keyOf(urn));
+        const candidate = keys.find((one) => this.#candidates.has(one));
+        const why =
+          candidate === undefined ? staying?.declaredAlong?.get(id) : this.retention.reasons.get(candidate)?.why;
+        const name = ownership.withId(id)[0]?.urn ?? id;
+        if (why !== undefined) this.retention.keep(key, 'holder', phrase('takes_declared_along', name, why), hint);
+      }
   }
 
   /**

@@ -59,7 +59,7 @@ export type UseSort =
 export const STATED: readonly UseSort[] = ['reference', 'mention', 'live', 'result'];
 
 /** What a running resource can't lose for a moment. */
-export const RUNS_ON: readonly UseSort[] = ['reference', 'live', 'access', 'parts', 'pinned', 'revision'];
+export const RUNS_ON: readonly UseSort[] = ['reference', 'live', 'access', 'latest', 'parts', 'pinned', 'revision'];
 
 /** What a resource keeps if nobody looks after it any more. */
 export const KEPT_NEEDS: readonly UseSort[] = [...RUNS_ON, 'upkeep'];
@@ -67,7 +67,7 @@ export const KEPT_NEEDS: readonly UseSort[] = [...RUNS_ON, 'upkeep'];
 /** The uses that lead to the grants with which a resource, or an earlier revision of it, acts. */
 export const ACTS_WITH: readonly UseSort[] = ['access', 'pinned', 'revision'];
 
-const USES: readonly UseSort[] = [...STATED, 'access', 'parts', 'pinned', 'revision', 'upkeep', 'former key'];
+const USES: readonly UseSort[] = [...STATED, 'access', 'latest', 'parts', 'pinned', 'revision', 'upkeep', 'former key'];
 
 export interface Use {
   readonly key: ResourceKey;
@@ -145,7 +145,7 @@ export class UseGraph {
       this.#needs = this.#indexNeeds();
       this.#dependencies = this.#indexDependencies();
       this.#publicGrants = this.#indexPublicGrants();
-      this.#forget('parts');
+      this.#forget('parts', 'latest');
       if (known === undefined) this.#forget(...AMONG_CANDIDATES);
     }
   }

@@ -102,6 +102,8 @@ export interface Target {
   readonly deletedId?: string | undefined;
   /** The URNs that the log has for a cloud id. */
   readonly urnsOf?: ((id: string) => readonly string[]) | undefined;
+  /** The kind of the step that this run has for the owned resource of a cloud id. A prune counts. */
+  readonly stepFor?: ((id: string) => Declaration['action']['kind'] | undefined) | undefined;
   /** The URNs of the resources of the step's stack. They tell where the users of its resource may lie. */
   readonly stackUrns?: (() => readonly string[]) | undefined;
   /** The ownership model of all stacks. Only a plan passes it. */

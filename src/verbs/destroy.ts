@@ -10,7 +10,7 @@ import { ownedReader, type ReadOwned } from '../ownership/gone.ts';
 import type { Ownership, ResourceKey } from '../ownership/identity.ts';
 import { readLiveGuards } from '../ownership/live-guards.ts';
 import { readSessions } from '../ownership/readers.ts';
-import type { Reason } from '../ownership/reason.ts';
+import { codeOf, type Reason } from '../ownership/reason.ts';
 import { isRecordOf, shiftedPosition } from '../ownership/step-resources.ts';
 import { useGraph } from '../ownership/uses.ts';
 import type { Planning } from '../plan/context.ts';
@@ -19,6 +19,7 @@ import { resolveInterruptedCreates } from '../plan/deletion/interrupted-creates.
 import { type DeletionPlan, planDeletions, verdictOf } from '../plan/deletion/plan-deletions.ts';
 import { endOfUse } from '../plan/deletion/remaining-users.ts';
 import { notPruned } from '../plan/deletion/removals.ts';
+import { declaredAlong } from '../plan/deletion/taken-along.ts';
 import { followsEphemeralStack } from '../plan/ephemeral.ts';
 import type { IntendedVerdict, PreparedStep } from '../plan/prepare/link.ts';
 import type { Prepared } from '../plan/prepare/prepare.ts';
@@ -113,13 +114,18 @@ function formerResources({ declared, playbook }: Prepared, all: Teardowns, owner
 async function planTeardowns(planning: Planning, all: Teardowns, leftovers: Leftovers): Promise<DeletionPlan> {
   const { ownership, sessionOf, openIntents, prepared } = planning;
   const readers = ownedOnes(all).map(({ owned, item }) => ({ owned, open: () => planning.open(item) }));
+  const candidates = ownedOnes(all).map((one) => candidateOf(one, all, ownership));
+  const live = await readLiveGuards(ownership, readers, sessionOf);
   const deletion: Deletion = {
     way: 'destroy',
     ownership,
     graph: useGraph(planning),
-    candidates: ownedOnes(all).map((one) => candidateOf(one, all, ownership)),
-    live: await readLiveGuards(ownership, readers, sessionOf),
-    staying: await needsOfTheRest(planning, leftovers, all),
+    candidates,
+    live,
+    staying: {
+      ...(await needsOfTheRest(planning, leftovers, all)),
+      declaredAlong: await declaredAlong(planning, { candidates, live }),
+    },
     found: prepared.options.includeFound ? 'delete' : 'keep',
   };
   const read = ownedReader(ownership, readers, sessionOf, openIntents);
@@ -195,8 +201,9 @@ function remarkOn(planning: Planning, one: Teardown, kept: Reason): Diagnostic |
     });
   }
   if (kept.hint === undefined) return undefined;
-  if (kept.kind !== 'declared') return diagnostic('PROTECTED', kept.hint, { severity: 'warning' });
-  return diagnostic('OTHER_PLAYBOOK', sentence`It stays: ${phraseSentence(kept.why)}.`, {
+  const code = codeOf(kept);
+  if (code === 'PROTECTED') return diagnostic(code, kept.hint, { severity: 'warning' });
+  return diagnostic(code, sentence`It stays: ${phraseSentence(kept.why)}.`, {
     severity: 'warning',
     hint: kept.hint,
   });

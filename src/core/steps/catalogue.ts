@@ -58,6 +58,8 @@ export interface LiveState {
 export type NeedSort =
   /** The grants of the account that it runs as, and those of the cloud's agents on the resources that it names. */
   | 'access'
+  /** The versions of a secret that it reads as the latest. Unlike `parts`, this is no guess. */
+  | 'latest'
   /** The contents of a resource that it names, such as a secret's versions, and whatever has an address that it names. */
   | 'parts'
   /** An earlier revision serves, whose fields are not known. This is a guess by kind, within the resource's project. */

@@ -253,6 +253,8 @@ export type Observation =
        * fields.
        */
       readonly undeclared?: FindUndeclared | undefined;
+      /** Further live values, before or after the update, that only the graph of uses reads. Nothing stores or prints them. */
+      readonly usage?: ((side: 'before' | 'after') => JsonObject) | undefined;
       /**
        * Why an edit of the playbook sends nothing to the cloud, or null if the edit does take effect. If a kind leaves
        * this out, the rules in `Declaration.fields` decide.
@@ -416,6 +418,8 @@ export interface ResourceTraits {
   readonly isDestroyedLater: boolean;
   /** The cloud has its own deletion protection setting for such a resource. */
   readonly canBeGuarded: boolean;
+  /** Its delete may take along resources outside it, and only a read shows which: see `DataState.takesAlong`. */
+  readonly takesOthersAlong: boolean;
   /** The cloud itself refuses to delete the resource while its container's deletion protection is on. */
   readonly inheritsGuard: boolean;
   /** No way of deleting waives the protection of the resource, for itself or its contents: an encryption key. */

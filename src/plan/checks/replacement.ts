@@ -9,12 +9,13 @@ import { displayObject, type Json, jsonEquals, objectOf, referencesIn } from '..
 import { coOwnersOf } from '../../ownership/claims.ts';
 import type { Placed } from '../../ownership/identity.ts';
 import { type LiveResources, liveFields, readLiveGuards } from '../../ownership/live-guards.ts';
-import type { Reason } from '../../ownership/reason.ts';
+import { codeOf, type Reason } from '../../ownership/reason.ts';
 import { stepNameOf } from '../../ownership/selection.ts';
 import { useGraph } from '../../ownership/uses.ts';
 import type { PlanContext } from '../context.ts';
 import { readAsDeclared } from '../decide/live-steps.ts';
 import { planDeletions } from '../deletion/plan-deletions.ts';
+import { declaredAlong } from '../deletion/taken-along.ts';
 import { adviseBoth, warmUpOf } from '../deletion/warm-up.ts';
 import { fullStepName, type PreparedStep } from '../prepare/link.ts';
 import { declaredElsewhere } from '../stack-declarations.ts';
@@ -92,18 +93,17 @@ export function isGrantOn({ spec, declaration }: PreparedStep, { address }: Step
 async function whyRetained(context: PlanContext, run: StepRun, owned: Owned, live: LiveResources) {
   const { prepared } = context;
   const { ownership, address, item } = run;
+  const step = { isProtected: item.step.protect === true, hasOwnRelease: item.step.hasOwnRelease };
+  const candidates = [{ owned, name: address, step }];
   const { outcomes } = await planDeletions({
     way: 'replacement',
     ownership,
     graph: useGraph(context),
-    candidates: [
-      {
-        owned,
-        name: address,
-        step: { isProtected: item.step.protect === true, hasOwnRelease: item.step.hasOwnRelease },
-      },
-    ],
-    staying: { elsewhere: await declaredElsewhere(context) },
+    candidates,
+    staying: {
+      elsewhere: await declaredElsewhere(context),
+      declaredAlong: await declaredAlong(context, { candidates, live }),
+    },
     live,
     found: prepared.options.includeFound ? 'delete' : 'keep',
   });
@@ -118,7 +118,7 @@ async function whyRetained(context: PlanContext, run: StepRun, owned: Owned, liv
   const then = ` Only then can ${flags} delete it and create it again.`;
   if (reason.hint !== undefined) {
     const hint = joinHints([reason.hint, reason.kind === 'protected' ? lifting + then : ''], '');
-    return [diagnostic(reason.kind === 'declared' ? 'OTHER_PLAYBOOK' : 'PROTECTED', detail, { hint })];
+    return [diagnostic(codeOf(reason), detail, { hint })];
   }
   if (reason.kind === 'shared') {
     const takeOvers = coOwnersOf(ownership, owned).map(({ stack }) => `--take-over ${quoteArgument(stack)}`);

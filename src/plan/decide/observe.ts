@@ -201,6 +201,7 @@ export function targetOf(context: TargetContext, run: StepRun, hasMoved: boolean
     interrupted: intent?.operation === 'delete' ? undefined : intent?.provider_fact,
     deletedId: run.deletedId,
     urnsOf: (id) => ownership.withId(id).map(({ urn }) => urn),
+    stepFor: (id) => stepFor(context, id)?.spec.kind,
     stackUrns: () => [...urnsOfStack(ownership.model, run.stack), ...declaredUrns(context, run.stack)],
     logged: ownership.model,
     storesNewKey: run.storesNewKey,
@@ -216,6 +217,13 @@ function purposeOf({ prepared }: TargetContext, { kind, item }: DeclaredStep): T
   if (kind === 'delete') return 'delete';
   if (item.reconcile === 'adopt') return 'adopt';
   return isConverging(prepared) && item.reconcile === 'enforce' && item.held === null ? 'enforce' : 'compare';
+}
+
+function stepFor({ prepared, ownership }: TargetContext, id: string) {
+  const urns = ownership.withId(id).map(({ urn }) => urn);
+  if (urns.length === 0) return undefined;
+  const pruned = urns.flatMap((urn) => prepared.declared.get(urn) ?? []);
+  return pruned[0] ?? [...prepared.steps.values()].find(({ declaration }) => urns.includes(declaration.urn ?? ''));
 }
 
 function declaredUrns({ prepared }: TargetContext, stack: string): readonly string[] {

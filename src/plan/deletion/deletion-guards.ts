@@ -5,12 +5,14 @@ import type { Hold } from '../../core/steps/hold.ts';
 import { phraseSentence } from '../../core/steps/phrases.ts';
 import type { EventLog } from '../../eventlog/event-log.ts';
 import type { ResourceKey } from '../../ownership/identity.ts';
+import { codeOf } from '../../ownership/reason.ts';
 import { useGraph } from '../../ownership/uses.ts';
 import type { PlanContext } from '../context.ts';
 import { declaredElsewhere } from '../stack-declarations.ts';
 import type { StepRun } from '../step-run.ts';
 import { planDeletions } from './plan-deletions.ts';
 import { protectionOfDelete } from './protection-of-delete.ts';
+import { declaredAlong } from './taken-along.ts';
 
 /** The error for a planned delete that would delete the event log too, such as the delete of the log's bucket. */
 export async function whyTakesLogAlong(run: StepRun, log: EventLog): Promise<readonly Diagnostic[]> {
@@ -33,20 +35,26 @@ export async function whyDeleteIsHeld(context: PlanContext, run: StepRun): Promi
   const owned = asClaimed(run);
   const isWritten = !item.isPruned && context.prepared.verb !== 'destroy' && item.declaration.replacedBy === undefined;
   const { step, live } = await protectionOfDelete(context, run, isWritten);
+  const candidates = [{ owned, name: address, step }];
   const { outcomes } = await planDeletions({
     way: 'delete step',
     ownership,
     graph: useGraph(context),
-    candidates: [{ owned, name: address, step }],
-    staying: { elsewhere: isWritten ? await declaredElsewhere(context) : undefined },
+    candidates,
+    staying: isWritten
+      ? {
+          elsewhere: await declaredElsewhere(context),
+          declaredAlong: await declaredAlong(context, { candidates, live }),
+        }
+      : {},
     live,
     absent: absentBefore(run),
   });
   const outcome = outcomes.get(address);
   if (outcome?.kind !== 'keep') return null;
   const { kind, why, hint = null } = outcome.reason;
-  if (kind === 'declared') {
-    const warning = diagnostic('OTHER_PLAYBOOK', sentence`It stays: ${phraseSentence(why)}.`, {
+  if (kind === 'declared' || kind === 'holder') {
+    const warning = diagnostic(codeOf(outcome.reason), sentence`It stays: ${phraseSentence(why)}.`, {
       severity: 'warning',
       hint,
     });

@@ -31,6 +31,7 @@ import { pruneAlone } from './delete-first.ts';
 import { uniqueName } from './obstacles.ts';
 import { enterCandidates, type Outcome, planDeletions, verdictOf } from './plan-deletions.ts';
 import { AFTER_DEFERRAL, notPruned, removalsOf } from './removals.ts';
+import { declaredAlong } from './taken-along.ts';
 import { playbookOf, type Undeclared } from './undeclared.ts';
 
 /**
@@ -62,14 +63,18 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
     whyUndeletable: undeletable.get(owned.urn),
   }));
   await enterCandidates({ ownership, graph, candidates }, read);
+  const live = await readLiveGuards(ownership, readers, context.sessionOf);
   const { outcomes, gone, order, staysPublic } = await planDeletions(
     {
       way: 'prune',
       ownership,
       graph,
       candidates,
-      live: await readLiveGuards(ownership, readers, context.sessionOf),
-      staying: await stayingBeside(within, undeclared, planned, read),
+      live,
+      staying: {
+        ...(await stayingBeside(within, undeclared, planned, read)),
+        declaredAlong: await declaredAlong(within, { candidates, live }),
+      },
       leaving: stepsThatMoveOrDelete(ownership, planned),
       revokesLeavers: isApply,
       found: wayWithFound(context.prepared),

@@ -117,7 +117,7 @@ export function digestEntry(run: PlannedStep, options: VerbOptions): DigestEntry
  * replacement.
  */
 function digestedDeletion({ ownership, urn, live, assessment, requests, diagnostics }: PlannedStep): JsonObject {
-  const lost = diagnostics.find(({ code }) => code === 'GRANTS_LOST');
+  const lost = diagnostics.find(({ code, isSoft }) => code === 'GRANTS_LOST' && !isSoft);
   return {
     recorded_by: ownership.entryOf(urn ?? '')?.lastExecutionId ?? null,
     etag: live?.etag ?? null,

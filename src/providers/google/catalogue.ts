@@ -111,6 +111,7 @@ export const googleCatalogue: ProviderCatalogue = {
       const { access, parts, revision, pinned } = needsIndex(known, allKnown, isDestroy);
       return {
         access: asUrns(access),
+        latest: null,
         parts: asUrns(parts),
         revision: asUrns(revision),
         pinned: asUrns(pinned),
@@ -200,6 +201,7 @@ const USUAL_TRAITS: ResourceTraits = {
   holdsData: false,
   losesData: false,
   canBeGuarded: false,
+  takesOthersAlong: false,
   inheritsGuard: false,
   hasFirmProtection: false,
   isKey: false,

@@ -9,14 +9,16 @@ import { objectOf, textAt } from '../../core/values/value.ts';
 import type { Target } from '../lifecycle-provider.ts';
 import { kindOf } from './actions.ts';
 import { readClaims } from './claims.ts';
-import { deletionBlockers, foreignUsers, heldWarnings, logWriterWarnings } from './deletion.ts';
+import { deletionBlockers, furtherUsers, heldWarnings, logWriterWarnings } from './deletion.ts';
 import { listInStack } from './folders.ts';
 import type { Live } from './live.ts';
 import { checkLiveNeighbours } from './live-neighbours.ts';
+import { lostGrants } from './lost-grants.ts';
 import type { KindDefinition } from './model.ts';
 import { effectsOfUpdate } from './running.ts';
 import { Search } from './search.ts';
 import { readinessOf } from './statuses.ts';
+import { triggersLeftBehind } from './tagged-versions.ts';
 import type { Reads } from './yc/reads.ts';
 
 /** The resource that the create `replaces` is deleted first, so it is no obstacle. */
@@ -46,7 +48,7 @@ export async function assessUpdate(live: Live, change: Change, target: Target, r
   const found = blocker ?? (await misfit(live, target, reads));
   const { obstacles, warnings } = bySeverity(found === null ? [] : [found]);
   const ofStatus = readinessErrors(failureOf({ readiness: readinessOf(live) }));
-  const effects = effectsOfUpdate(live, change);
+  const effects = [...effectsOfUpdate(live, change), ...(await triggersLeftBehind(live, change, target, reads))];
   return { obstacles: [...namesakes, ...obstacles, ...ofStatus], warnings: [...effects, ...warnings], exclusiveUses };
 }
 
@@ -56,12 +58,13 @@ export async function assessDelete(live: Live, target: Target, reads: Reads): Pr
   const held = await heldWarnings(live, target, reads);
   // Among the obstacles, so that the planner drops the writers that it deletes first.
   const writers = await logWriterWarnings(live, target, reads);
-  const foreign = bySeverity(await foreignUsers(live, target, reads));
+  const further = await furtherUsers(live, [live.id], target, reads);
+  const grants = await lostGrants(live, target, reads);
   const notes = definition.deleteNotes?.(live, target.declaration.replacedBy?.desired) ?? [];
   const lostParts = definition.lostParts?.(live) ?? [];
   return {
-    obstacles: [...blockers, ...foreign.obstacles, ...writers],
-    warnings: [...foreign.warnings, ...held, ...notes],
+    obstacles: [...blockers, ...further.obstacles, ...writers],
+    warnings: [...further.warnings, ...held, ...notes, ...grants],
     ...(lostParts.length > 0 && { lostParts }),
   };
 }

@@ -1,16 +1,6 @@
 import type { UncoveredGrant } from '../../core/documents/reports.ts';
-import { groupBy } from '../../core/graph.ts';
-import { textsIn } from '../../core/paths.ts';
-import type { LiveState, Overlap, PlannedUpdate, ProviderCatalogue } from '../../core/steps/catalogue.ts';
-import type {
-  ChangeContext,
-  Declaration,
-  Identified,
-  Placed,
-  PlannedRequest,
-  PresentObservation,
-  ResourceTraits,
-} from '../../core/steps/resource.ts';
+import type { Overlap, PlannedUpdate, ProviderCatalogue } from '../../core/steps/catalogue.ts';
+import type { ChangeContext, Declaration, Placed, PlannedRequest, ResourceTraits } from '../../core/steps/resource.ts';
 import type { Step } from '../../core/steps/step.ts';
 import {
   display,
@@ -40,9 +30,10 @@ import { alternativesTo, peerIds, sendsUserData } from './kind.ts';
 import { placeKeysUsedBy } from './link/drafts.ts';
 import { complete, defer, validateResolved } from './link/late-inputs.ts';
 import { link } from './link/link.ts';
-import { SPEC_LABEL } from './live.ts';
+import { AUTO_DELETED, SPEC_LABEL } from './live.ts';
 import type { KindDefinition, Words } from './model.ts';
 import { checkNames } from './name-checks.ts';
+import { uses } from './needs.ts';
 import { NONCE_LABEL, ownerOf, ownerOfUrn, ownerOptions, ownershipLabels } from './ownership.ts';
 import { resultShape } from './results.ts';
 import { specLabel, withSpec } from './spec.ts';
@@ -85,21 +76,7 @@ export const yandexCatalogue: ProviderCatalogue = {
   readRequests,
   fromForeign: (_resourceType, urn, desired) => ({ urn, desired }),
   bearingOf: () => null,
-  uses: {
-    usesAmong: () => () => [],
-    needsAmong: (candidates) => ({
-      access: grantsAmong(candidates),
-      parts: null,
-      revision: null,
-      pinned: null,
-      ingress: null,
-      upkeep: null,
-    }),
-    namesOf,
-    hasLiveNames: (resourceType) => liveNameKeys(resourceType).length > 0,
-    liveValues,
-    isRollingOut: () => false,
-  },
+  uses,
   deletion: {
     // Addresses are left out: they never had this, and a destroy's digest covers why a resource stays.
     dataStateOf: (resourceType, fields) => ({
@@ -108,7 +85,7 @@ export const yandexCatalogue: ProviderCatalogue = {
           ? 'deletion_protection'
           : null,
       holdsData: false,
-      takesAlong: [],
+      takesAlong: listAt(fields, AUTO_DELETED).map(String),
     }),
     parentOf,
     mayBeInside: () => null,
@@ -176,18 +153,6 @@ export const yandexCatalogue: ProviderCatalogue = {
 /** The fields that fill a new disk or machine. */
 const SOURCES_OF_DATA = ['snapshot_id', 'image_id', 'image_family', 'boot_disk_id'];
 
-/** A read shows the same ids as one field and as a list, so an update of either outdates the other. */
-function liveValues({ undeclared, change, resource }: PresentObservation, side: 'before' | 'after'): JsonObject {
-  const values = { ...undeclared?.({}).live, ...change[side] };
-  const definition = findKind(textAt(objectOf(resource), 'kind'));
-  if (side === 'before' || definition === null) return values;
-  const alternatives = Object.keys(change.diff).flatMap((field) => alternativesTo(definition, field));
-  return omit(
-    values,
-    alternatives.filter((field) => !(field in change.diff)),
-  );
-}
-
 /** A child, such as a secret's version, may show in its parent. */
 function overlapOf(read: Pick<PlannedUpdate, 'declaration' | 'desired'>, update: PlannedUpdate): Overlap {
   const { definition, verb } = actionNamed(read.declaration.action.name);
@@ -233,6 +198,7 @@ function traitsOf(resourceType: string): ResourceTraits {
     isGrant,
     hasFirmProtection,
     canBeGuarded: isContainer && fields.some(({ input }) => input.key === 'deletion_protection'),
+    takesOthersAlong: resourceType === 'instance',
     inheritsGuard: child?.inheritsProtection === true,
     accessIn: findKind(resourceType)?.isGrant ? accessOfGrant : undefined,
     isKey: child?.keys !== undefined,
@@ -308,32 +274,6 @@ function containersOf(resourceType: string, _urn: string, desired: Json): readon
 function parentOf({ resourceType, lastDesired }: Placed): string | undefined {
   const definition = findKind(resourceType);
   return definition !== null && isChild(definition) ? declaredParent(definition, objectOf(lastDesired))?.id : undefined;
-}
-
-/** The results that name a resource, and that do not have its id as a word. */
-function liveNameKeys(resourceType: string): readonly string[] {
-  const { outputs = [], isUsedByIp } = findKind(resourceType) ?? {};
-  return isUsedByIp ? ['public_addresses'] : outputs.filter((key) => ['url', 'host', 'key_id'].includes(key));
-}
-
-function namesOf({ resourceType, resourceId, live }: Identified & LiveState): readonly string[] {
-  if (resourceId === null || findKind(resourceType)?.isGrant) return [];
-  const addresses = liveNameKeys(resourceType).flatMap((key) => textsIn(objectOf(live)[key]));
-  return [resourceId, ...addresses.map((address) => address.replace(/^https:\/\//, ''))];
-}
-
-/** A resource acts with the grants of its service accounts, and names only the accounts. */
-function grantsAmong(all: readonly Placed[]): (user: Placed & LiveState) => readonly string[] {
-  const grants = all.filter(({ resourceType }) => findKind(resourceType)?.isGrant);
-  const byAccount = groupBy(grants, ({ lastDesired }) => {
-    const fields = objectOf(lastDesired);
-    return textAt(fields, 'service_account_id') || textAt(fields, 'subject').replace(/^serviceAccount:/, '');
-  });
-  return ({ resourceType, urn, lastDesired, live = null }) => {
-    const states = findKind(resourceType)?.isGrant ? [] : [lastDesired, live];
-    const named = states.flatMap((fields) => containersOf(resourceType, urn, fields));
-    return named.flatMap((id) => byAccount.get(id) ?? []).map((grant) => grant.urn);
-  };
 }
 
 /** A child, and a folder, may be the same resource for steps of two folders. No other resource can. */

@@ -1,6 +1,8 @@
 // The obstacles to a deletion that a read can show.
-import { causeOf, type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
+import { causeOf, contentsWarning, type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
+import { textsIn } from '../../core/paths.ts';
+import { bySeverity } from '../../core/steps/write.ts';
 import { listAt, mapAt } from '../../core/values/value.ts';
 import { together } from '../kit/reading.ts';
 import type { Target } from '../lifecycle-provider.ts';
@@ -9,13 +11,17 @@ import { childrenOfDeleted } from './children/observe.ts';
 import { emptyingWarnings } from './emptying.ts';
 import { readsOfStack } from './folders.ts';
 import { canUse } from './kind.ts';
-import type { Live } from './live.ts';
+import { AUTO_DELETED, allUses, type Live } from './live.ts';
 import { withCheckedMarks } from './made-by-cloud.ts';
 import type { KindDefinition } from './model.ts';
 import { isStrangers, ownerOf, ownerOfUrn, standingOf, urnOfLive } from './ownership.ts';
+import { USES } from './uses.ts';
 import { OTHER_KINDS } from './yc/other-kinds.ts';
 import { listOther } from './yc/other-reads.ts';
 import { inFolder, listAll, listOrCause, openReads, type Reads, type Yc } from './yc/reads.ts';
+
+/** A resource to delete. It may be a secret's version. */
+type Used = Pick<Live, 'kind' | 'id' | 'folderId'>;
 
 /** The id of the first of `addresses` that a machine uses, or the empty string. */
 export function addressIdOf({ publicAddresses }: Live, addresses: readonly Live[]): string {
@@ -41,7 +47,7 @@ export async function usersOf(
 ): Promise<{ users: Live[]; problems: Diagnostic[] }> {
   const definition = kindOf(live.kind);
   const isUser = (other: Live) =>
-    definition.isUsedByIp ? addressIdOf(other, [live]) !== '' : other.uses.includes(live.id);
+    definition.isUsedByIp ? addressIdOf(other, [live]) !== '' : blocksDeleteOf(other, live);
   const users: Live[] = [];
   const problems: Diagnostic[] = [];
   const lists = searchedKinds(definition, declared)
@@ -56,6 +62,11 @@ export async function usersOf(
   return { users: [...new Map(responsible.map((user) => [user.id, user])).values()], problems };
 }
 
+function blocksDeleteOf(user: Live, used: Used): boolean {
+  const definition = kindOf(user.kind);
+  return canUse(definition, kindOf(used.kind)) && (definition.blockingUses?.(user) ?? user.uses).includes(used.id);
+}
+
 /** A node's use of a subnet ends with its group. If that group can't be found, the node itself counts. */
 async function responsibleFor(user: Live, used: Live, folders: readonly Reads[]): Promise<Live> {
   const { madeFor } = user;
@@ -66,43 +77,65 @@ async function responsibleFor(user: Live, used: Live, folders: readonly Reads[])
   );
 }
 
-function usersUnknown(live: Live, { yc }: Reads, why: Diagnostic): Diagnostic {
+function usersUnknown(live: Used, { yc }: Reads, why: Diagnostic): Diagnostic {
   const place = ifElsewhere(yc.settings.folderId, live);
   return { ...why, detail: `infra can't tell what uses ${live.id}${place}. ${why.detail}`, isSoft: place !== '' };
 }
 
-function usedBy(user: Live, live: Live): Diagnostic {
+function usedBy(user: Live, live: Used): Diagnostic {
   const detail = `The ${user.kind} ${user.name} (${user.id})${ifElsewhere(user.folderId, live)} uses it.`;
   return diagnostic('CONFLICT', detail, { urn: urnOfLive(user), hint: 'Delete that first.' });
 }
 
 /**
- * Errors for the resources of other owners whose `furtherUses` have this one, and warnings for the reads that failed.
- * The log orders and keeps the stack's own users.
+ * Errors for the further users that the engine does not answer for, and warnings for the reads that failed. `ids` are
+ * those that end with the delete.
  */
-export async function foreignUsers(live: Live, target: Target, reads: Reads): Promise<readonly Diagnostic[]> {
+export async function furtherUsers(used: Used, ids: readonly string[], target: Target, reads: Reads) {
   const declared = listAt(target.declaration.options, 'declared_kinds');
-  const searches = searchedKinds(kindOf(live.kind), declared)
-    .filter(({ furtherUses }) => furtherUses?.kinds.includes(live.kind))
-    .flatMap((kind) => readsOfStack(reads, target).map((one) => foreignUsersIn(one, kind, live, target)));
-  return (await Promise.all(searches)).flat();
+  const searches = searchedKinds(kindOf(used.kind), declared)
+    .filter(({ kind }) => USES[kind]?.further?.includes(used.kind))
+    .flatMap((kind) => readsOfStack(reads, target).map((one) => furtherUsersIn(one, kind, { ...used, ids }, target)));
+  return bySeverity((await Promise.all(searches)).flat());
 }
 
-async function foreignUsersIn(reads: Reads, kind: KindDefinition, live: Live, target: Target) {
+type Ending = Used & { readonly ids: readonly string[] };
+
+async function furtherUsersIn(reads: Reads, kind: KindDefinition, used: Ending, target: Target) {
   const { found, cutOff } = await listOrCause(reads, kind);
   // `usersOf` has reported the lists that it reads too, and the users that they show.
-  let problem = canUse(kind, kindOf(live.kind)) ? null : cutOff;
+  let problem = canUse(kind, kindOf(used.kind)) ? null : cutOff;
   const users: Diagnostic[] = [];
-  const strangers = found.filter((one) => isStrangers(one, target) && !one.uses.includes(live.id));
-  for (const read of await Promise.allSettled(strangers.map((listed) => reads.whole(kind, listed)))) {
+  const suspects = found.filter((one) => !blocksDeleteOf(one, used) && !isLeftToEngine(one, used, target));
+  for (const read of await Promise.allSettled(suspects.map((listed) => reads.whole(kind, listed)))) {
     if (read.status === 'rejected') problem ??= causeOf(read.reason);
-    else if (isStrangers(read.value, target) && kind.furtherUses?.ids(read.value.fields).includes(live.id))
-      users.push(usedBy(read.value, live));
+    // A bucket's row in a list has no labels.
+    else if (!isLeftToEngine(read.value, used, target) && allUses(read.value).some((id) => used.ids.includes(id)))
+      users.push(usedBy(read.value, used));
   }
-  return problem === null ? users : [...users, { ...usersUnknown(live, reads, problem), severity: 'warning' as const }];
+  return problem === null ? users : [...users, { ...usersUnknown(used, reads, problem), severity: 'warning' as const }];
 }
 
-function ifElsewhere(folderId: string, deleted: Live): string {
+/**
+ * The engine answers for the live values of the run's steps, except in a replacement, and for the uses that the stack's
+ * own facts show.
+ */
+function isLeftToEngine(user: Live, used: Ending, target: Target): boolean {
+  const { declaration, logged, stepFor, urnsOf } = target;
+  if (user.madeFor !== undefined && stepFor?.(user.madeFor.id) === 'delete') return true;
+  const isRead = declaration.replacedBy === undefined && stepFor?.(user.id) !== undefined;
+  // Released plans order another stack's user by its obstacle, if an input can name the resource.
+  const isOrderedByObstacle = canUse(kindOf(user.kind), kindOf(used.kind)) || kindOf(used.kind).namedIn !== undefined;
+  // A version has no labels, so its delete step does not know the label `infra-owner`.
+  const isSibling = standingOf(user.labels, { ...ownerOf(declaration), owner: '' }) === 'sibling';
+  if (isStrangers(user, target) && !(isSibling && kindOf(used.kind).child)) return isRead && !isOrderedByObstacle;
+  // Only a plan has the log. It has judged the stack's own users.
+  if (logged === undefined || isRead) return true;
+  const recorded = textsIn(urnsOf?.(user.id).map((urn) => logged.owned.get(urn)?.lastDesired ?? null) ?? []);
+  return used.ids.some((id) => recorded.includes(id));
+}
+
+function ifElsewhere(folderId: string, deleted: Used): string {
   return folderId === deleted.folderId ? '' : ` in the folder ${folderId}`;
 }
 
@@ -125,8 +158,20 @@ export async function deletionBlockers(live: Live, target: Target, reads: Reads)
     ...blockers,
     ...users.map((user) => usedBy(user, live)),
     ...emptyingWarnings(declaration, live),
+    ...(await disksTakenAlong(live, reads)),
     ...problems.map((why) => ({ ...why, severity: 'warning' as const })),
   ];
+}
+
+async function disksTakenAlong({ outputs }: Live, reads: Reads): Promise<readonly Diagnostic[]> {
+  const ids = listAt(outputs, AUTO_DELETED).map(String);
+  if (ids.length === 0) return [];
+  const { found } = await listOrCause(reads, kindOf('disk'));
+  const names = ids.map((id) => {
+    const name = found.find((disk) => disk.id === id)?.name;
+    return name ? `${name} (${id})` : id;
+  });
+  return [contentsWarning('Deleting it also deletes its disks with auto_delete: ', names, names.length)];
 }
 
 /** The resources of these kinds in the stack's folders, with their details. A folder that can't be read is left out. */

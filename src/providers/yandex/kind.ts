@@ -23,6 +23,7 @@ import { plainName } from './inputs/names.ts';
 import { watchedSettingsOf } from './inputs/watched-settings.ts';
 import type { Live } from './live.ts';
 import type { Field, KindDefinition, KindSpec, KindTraits, LinkedStep } from './model.ts';
+import { usedIdsIn } from './uses.ts';
 import type { BaseRow } from './yc/answers.ts';
 
 /** The cloud can make these changes in place, so they never call for a replacement. */
@@ -131,7 +132,8 @@ export function defineKind<Row extends BaseRow>({ row, live, ...traits }: KindSp
     parse: (value) => {
       const { data } = row.safeParse(value);
       if (data === undefined) return null;
-      return liveOf(traits.kind, data, { ...live(data), watchedSettings: watchedSettingsOf(traits.kind, value) });
+      const [uses, watchedSettings] = [usedIdsIn(traits.kind, value), watchedSettingsOf(traits.kind, value)];
+      return liveOf(traits.kind, data, { ...live(data), uses, watchedSettings });
     },
   };
 }

@@ -10,6 +10,15 @@ export interface LiveRule {
   readonly content: JsonObject;
 }
 
+/** A container's revision or a function's version. */
+export interface Deployment {
+  /** The resource's fields are those of this one. */
+  readonly isLatest: boolean;
+  /** Without `$latest`. A tag stays on its version until another version gets it. */
+  readonly tags: readonly string[];
+  readonly uses: readonly string[];
+}
+
 /** A live resource. All other output of `yc` is discarded. */
 export interface Live {
   readonly kind: string;
@@ -42,8 +51,10 @@ export interface Live {
   readonly metadata?: JsonObject | undefined;
   /** `metadata` was not read. */
   readonly isMetadataPresumed?: boolean;
-  /** Ids of the resources that this one depends on. */
+  /** The ids of the resources that it uses, by the table in uses.ts. Those of its `deployments` are not among them. */
   readonly uses: readonly string[];
+  /** The revisions or versions that can get calls. */
+  readonly deployments?: readonly Deployment[];
   readonly rules: readonly LiveRule[];
   /** The cloud creates and deletes it together with another resource. */
   readonly isBuiltIn: boolean;
@@ -59,6 +70,10 @@ export interface Live {
   readonly isDeleted: boolean;
   /** Why the cloud would refuse to delete it. `isUse`: because another resource uses it. */
   readonly deletionObstacle: { readonly detail: string; readonly isUse: boolean } | null;
+}
+
+export function allUses({ uses, deployments = [] }: Live): readonly string[] {
+  return [...uses, ...deployments.flatMap((one) => one.uses)];
 }
 
 /** One row of a parent's list. */
@@ -93,3 +108,6 @@ export interface Removal {
 
 /** The label with a digest of the step's inputs. */
 export const SPEC_LABEL = 'infra-spec';
+
+/** The member of a machine's result that lists the disks which its delete takes along. */
+export const AUTO_DELETED = 'auto_deleted_disks';

@@ -177,11 +177,8 @@ export interface KindTraits {
   readonly hasDefault?: true;
   /** The kinds that can send their logs to it, each with the field that has the `log_group_id`. */
   readonly logWriters?: Readonly<Record<string, string>>;
-  /**
-   * The kinds that it can use beyond `Live.uses`, and the ids of those resources in its fields. The fields may take a
-   * further read, so a deletion looks only at resources that the stack does not own.
-   */
-  readonly furtherUses?: { readonly kinds: readonly string[]; readonly ids: (fields: JsonObject) => readonly string[] };
+  /** The uses in its row of a list that block a delete, whoever owns it. Default: all that its inputs can have. */
+  readonly blockingUses?: (live: Live) => readonly string[];
   /** The resource is a service account: other resources act as it. */
   readonly isAccount?: true;
   /** The status in which other resources can use it. */
@@ -451,7 +448,9 @@ export interface PlannedChildChange extends Pick<Inspection, 'item' | 'desired' 
   readonly changed: readonly string[] | null;
 }
 
-export interface Inspected extends Pick<Item, 'fields' | 'outputs'>, Partial<Pick<PresentObservation, 'warnings'>> {
+export interface Inspected
+  extends Pick<Item, 'fields' | 'outputs'>,
+    Partial<Pick<PresentObservation, 'warnings' | 'usage'>> {
   /** The parts that no read can compare. */
   readonly omitted?: readonly Omission[];
   /** Values for the baseline, where those in `fields` leave something out. It takes the desired value of a step or a fact. */

@@ -22,6 +22,7 @@ import { isId } from './inputs/formats.ts';
 import { leavesOf } from './leaves.ts';
 import type { Live } from './live.ts';
 import { withMetadata } from './metadata.ts';
+import { usageOf } from './needs.ts';
 import { urnOfLive } from './ownership.ts';
 import { resourceOf } from './results.ts';
 import { waitingEdit } from './running.ts';
@@ -130,10 +131,12 @@ async function observe(target: Target, lookup: Lookup): Promise<Observation> {
   if (isChild(definition)) return await observeChild(definition, target, lookup.reads);
   const live = await lookup.live();
   if (live === null) return { kind: 'absent' };
+  const compared = compare(live, target);
   const seen: PresentObservation = {
     kind: 'present',
     id: live.id,
-    ...compare(live, target),
+    ...compared,
+    usage: (side) => usageOf(live, compared.change, target.desired, side),
     ...(live.isDeleted && { softDeleted: { purgeTime: null } }),
     etag: null,
     state: live.status === UNKNOWN_STATUS ? null : live.status,

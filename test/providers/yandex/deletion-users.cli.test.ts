@@ -142,8 +142,8 @@ describe('a user that only its details show', () => {
   }
 
   test.each<[string, Steps, readonly string[]]>([
-    ['serverless container', CONTAINER, ['account', 'net', 'secret']],
-    ['serverless function', FUNCTION, ['account', 'net', 'secret']],
+    ['serverless container', CONTAINER, ['account', 'net', 'password']],
+    ['serverless function', FUNCTION, ['account', 'net', 'password']],
     ['serverless trigger', TRIGGER, ['account', 'app', 'other']],
     ['managed-postgresql cluster', { user: ['postgresql.cluster', cluster] }, ['sub']],
     ['storage bucket', { user: ['storage.bucket', { name: 'user', kms_key_dependency: 'kms' }] }, ['kms']],

@@ -100,6 +100,7 @@ function define(api: ApiKind, book: RuleBook): GenericDefinition {
       protectedByDefault: rules.deletion.holdsData === true,
       holdsData: rules.deletion.holdsData === true,
       canBeGuarded: rules.deletion.guard !== undefined,
+      takesOthersAlong: rules.deletion.takesAlong !== undefined,
       hasUnlistedUsers: rules.deletion.refused?.unlistedUsers !== undefined,
       hasListedUsers: rules.deletion.refused?.users !== undefined,
       hasRevisions: rules.order?.revisions !== undefined,

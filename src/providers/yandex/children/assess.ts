@@ -7,6 +7,7 @@ import { displayObject, listAt, textAt } from '../../../core/values/value.ts';
 import { grantsLost } from '../../kit/lost-grants.ts';
 import type { Target } from '../../lifecycle-provider.ts';
 import { CHILD_KINDS } from '../actions.ts';
+import { furtherUsers } from '../deletion.ts';
 import type { KindDefinition } from '../model.ts';
 import type { Reads } from '../yc/reads.ts';
 import type { ChildKind } from './child.ts';
@@ -64,10 +65,19 @@ async function assessDelete(definition: ChildKind, found: Child, target: Target,
   const lost = await (target.declaration.replacedBy === undefined
     ? listersOf(definition, found, reads, target.peers)
     : lostPermissions(definition, found, reads));
-  const { blockers = [], warnings = [] } = (await removalOf(definition, found, reads)) ?? {};
+  const { blockers = [], warnings = [], leftovers = [] } = (await removalOf(definition, found, reads)) ?? {};
+  const used = { kind: definition.kind, id: found.item.key, folderId: reads.yc.settings.folderId };
+  const ending = [...[found.item, ...found.older].map(({ key }) => key), ...leftovers];
+  const users = await furtherUsers(used, ending, target, reads);
   return {
-    obstacles: [...(await possessionsOf(definition, found, reads)), ...protection, ...lost, ...blockers],
-    warnings,
+    obstacles: [
+      ...(await possessionsOf(definition, found, reads)),
+      ...protection,
+      ...lost,
+      ...blockers,
+      ...users.obstacles,
+    ],
+    warnings: [...warnings, ...users.warnings],
   };
 }
 

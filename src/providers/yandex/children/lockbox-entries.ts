@@ -1,7 +1,7 @@
 // A version can't be edited, and a new one copies the entries of the current one. So an entry's value is also in
 // versions that other steps have added, and a step's own version also holds their entries.
 import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
-import { listAt, textAt } from '../../../core/values/value.ts';
+import { type JsonObject, listAt, textAt } from '../../../core/values/value.ts';
 import type { Item, Removal } from '../live.ts';
 import type { Inspected, Parent, Words } from '../model.ts';
 import { childId, markerOf, shortDigest } from './identity.ts';
@@ -128,6 +128,22 @@ export function currentWriters(items: readonly Item[]): ReadonlyMap<string, stri
 /** The keys whose values the current version has from the step of this marker. */
 export function currentKeysOf(marker: string, items: readonly Item[]): readonly string[] {
   return currentOf(withValuesOf(markerOf({ description: marker })?.step, historyOf(items)))?.ours ?? [];
+}
+
+/**
+ * For the graph of uses: the versions that end with the step of the version `own`, whether the current one is among
+ * them, and the entries that the current one has from that step.
+ */
+export function usageOfVersions(own: Item, items: readonly Item[]): JsonObject {
+  const step = markerOf(own)?.step;
+  const history = withValuesOf(step, historyOf(items));
+  const ending = history.filter((one) => one.isActive && (one.step === step || (one.isRemoval && one.ours.length > 0)));
+  const current = currentOf(history);
+  return {
+    version_ids: ending.map(({ id }) => id),
+    is_current: ending.some((one) => one === current),
+    current_entries: current?.ours ?? [],
+  };
 }
 
 /** How to delete the entries of the step that has added the version `own`. */

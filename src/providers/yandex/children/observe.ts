@@ -185,6 +185,7 @@ export async function describeChild(
       : undefined,
     omitted: async () => own.omitted ?? [],
     warnings: own.warnings ?? [],
+    usage: own.usage,
     change: changeOfFields(target, actual),
   };
 }

@@ -10,7 +10,6 @@ import {
   mapAt,
   objectOf,
   omit,
-  textAt,
   type ValueObject,
 } from '../../../core/values/value.ts';
 import {
@@ -27,7 +26,9 @@ import {
   textField,
 } from '../../kit/inputs.ts';
 import { reference } from '../kind.ts';
+import type { Live } from '../live.ts';
 import type { Field, KindDefinition, Words } from '../model.ts';
+import { usedIdsIn } from '../uses.ts';
 import { id, int, listOf, seconds, word } from '../yc/answers.ts';
 import { mapArgument, properties, quotableRule, repeated } from '../yc/flag-values.ts';
 import { objectsAt, setField, sorted } from './fields.ts';
@@ -84,15 +85,6 @@ export function runtimeFields(account: KindDefinition, network: KindDefinition):
     { input: mapField('environment', readEnvironment), change: 'deploy', mayHoldSecrets: true, takesAnyText: true },
     { input: setField(SECRET, { min: 0, max: 100 }), change: 'deploy', asDeclared: withDeclaredVersions },
     { ...LOG_OPTIONS, change: 'deploy' },
-  ];
-}
-
-/** The ids of the account, the network and the secrets that a revision or a version uses. */
-export function runtimeUses(fields: JsonObject): readonly string[] {
-  return [
-    textAt(fields, 'service_account_id'),
-    textAt(fields, 'network_id'),
-    ...objectsAt(fields, 'lockbox_variables').map((secret) => textAt(secret, 'id')),
   ];
 }
 
@@ -195,7 +187,22 @@ export function runtimeValues(
   };
 }
 
-/** A resource is busy while one of its deployments is still being made. */
-export function deploying(rows: readonly RuntimeRow[]): { readonly status?: string } {
-  return rows.some(({ status }) => status === 'CREATING') ? { status: 'UPDATING' } : {};
+export const LATEST = '$latest';
+
+/**
+ * The deployments among `rows`, which are parsed from `response`. An older one without a tag gets no calls. A resource
+ * is busy while one is still being made.
+ */
+export function deploymentsOf(
+  kind: string,
+  response: unknown,
+  rows: readonly (RuntimeRow & { readonly tags?: readonly string[] })[],
+  latest: RuntimeRow | undefined,
+): Partial<Live> {
+  const deployments = rows.flatMap((row, at) => {
+    const tags = row.tags?.filter((tag) => tag !== LATEST) ?? [];
+    const getsCalls = row === latest || tags.length > 0 || row.status === 'CREATING';
+    return getsCalls ? { isLatest: row === latest, tags, uses: usedIdsIn(kind, Object(response)[at]) } : [];
+  });
+  return { deployments, ...(rows.some(({ status }) => status === 'CREATING') && { status: 'UPDATING' }) };
 }

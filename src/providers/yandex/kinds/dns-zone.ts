@@ -57,7 +57,6 @@ export const dnsZone = defineKind({
   check: checkZone,
   row,
   live: ({ name, description, zone, public_visibility: outside, private_visibility: inside, deletion_protection }) => ({
-    uses: inside?.network_ids ?? [],
     madeFor: networkOfServiceZone(name, inside?.network_ids ?? []),
     deletionObstacle: protectionObstacle(deletion_protection),
     outputs: { zone },

@@ -11,6 +11,7 @@ import { bareSshKey, digestRule, ipv4Rule, matches, pathRule, sshKeyRule, userna
 import { computeName } from '../inputs/names.ts';
 import { checkDiskCount, checkSize, PLATFORM_IDS } from '../inputs/platforms.ts';
 import { added, DESCRIPTION, defineKind, dependency, reference, ZONE } from '../kind.ts';
+import { AUTO_DELETED } from '../live.ts';
 import type { CreateExtras, Words } from '../model.ts';
 import { base, bool, GIB, id, int, ipv4, listOf, statusOf, word } from '../yc/answers.ts';
 import { pairsArgument, properties, repeated } from '../yc/flag-values.ts';
@@ -174,26 +175,26 @@ export const instance = defineKind({
   createFlags: (desired, extras) => [...interfaceFlags(desired, extras), ...metadataFlags(desired, extras)],
   createNotes: unusedUsername,
   forImport: (input, linked) => omit(input, ['ipv4_address', ...(linked.includes('address_id') ? ['nat'] : [])]),
+  // A node's account is a setting of its cluster.
+  blockingUses: ({ uses, madeFor, fields }) =>
+    madeFor?.kind === 'kubernetes_node_group' ? uses.filter((one) => one !== fields['service_account_id']) : uses,
   row,
   live: (found) => {
     const interfaces = found.network_interfaces;
     const [first] = interfaces;
     const nat = first?.primary_v4_address?.one_to_one_nat;
     const groupId = found.labels['managed-kubernetes-node-group-id'];
-    const diskIds = [found.boot_disk, ...found.secondary_disks].flatMap((item) => item?.disk_id ?? []);
+    const takenAlong = [found.boot_disk, ...found.secondary_disks].flatMap((one) =>
+      one?.auto_delete ? one.disk_id : [],
+    );
     return {
       status: statusOf(found.status, STATUSES),
       zoneId: found.zone_id,
       publicAddresses: interfaces.flatMap((item) => item.primary_v4_address?.one_to_one_nat?.address ?? []),
       warnings: found.status === 'STOPPED' && nat !== undefined && nat.address === undefined ? [ADDRESS_LOST] : [],
-      uses: [
-        ...diskIds,
-        // A node's account is a setting of its cluster.
-        groupId ? '' : found.service_account_id,
-        ...interfaces.flatMap((item) => [item.subnet_id, ...item.security_group_ids]),
-      ],
       madeFor: groupId ? { kind: 'kubernetes_node_group', id: groupId } : undefined,
       importNotes: importNotes(found),
+      outputs: takenAlong.length === 0 ? {} : { [AUTO_DELETED]: takenAlong },
       fields: {
         zone_id: found.zone_id,
         hostname: found.fqdn.endsWith('.auto.internal') ? '' : withoutDomain(found.fqdn),

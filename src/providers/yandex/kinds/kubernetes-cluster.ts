@@ -146,11 +146,9 @@ export const kubernetesCluster = defineKind({
     const { network_id, service_account_id, node_service_account_id } = found;
     const { internal_v4_endpoint: inside = '', external_v4_endpoint: outside = '' } = master.endpoints ?? {};
     const keyId = found.kms_provider?.key_id ?? '';
-    const subnets = master.locations.map((one) => one.subnet_id);
     return {
       status: statusOf(found.status, STATUSES),
       health: found.health,
-      uses: [network_id, service_account_id, node_service_account_id, keyId, ...subnets, ...master.security_group_ids],
       outputs: { internal_endpoint: inside, external_endpoint: outside },
       // One location may have three masters.
       running: { master_count: master.etcd_cluster_size || master.locations.length },

@@ -211,7 +211,6 @@ export const kubernetesNodeGroup = defineKind({
     const auto = scale.auto_scale;
     return {
       status: statusOf(found.status, STATUSES),
-      uses: [found.cluster_id, ...subnets, ...groups],
       fields: {
         description: found.description,
         cluster_id: found.cluster_id,

@@ -32,7 +32,6 @@ export const lockboxSecret = defineKind({
   live: ({ description, status, kms_key_id, deletion_protection, current_version }) => ({
     status: statusOf(status, ['CREATING', 'ACTIVE', 'INACTIVE']),
     currentItem: current_version?.id,
-    uses: [kms_key_id],
     deletionObstacle: protectionObstacle(deletion_protection),
     fields: { description, kms_key_id, deletion_protection },
   }),

@@ -15,7 +15,15 @@ import { accepted, asStatic, listField, numberField, objectField, rejected, text
 import { PLACEHOLDERS } from '../../kit/placeholders.ts';
 import { defineChild } from '../children/child.ts';
 import { withEntries } from '../children/identity.ts';
-import { adding, currentKeysOf, laterChanges, payloadOf, REMOVAL, removalOf } from '../children/lockbox-entries.ts';
+import {
+  adding,
+  currentKeysOf,
+  laterChanges,
+  payloadOf,
+  REMOVAL,
+  removalOf,
+  usageOfVersions,
+} from '../children/lockbox-entries.ts';
 import { objectsAt, REVISION } from '../inputs/fields.ts';
 import { entryKeyRule } from '../inputs/formats.ts';
 import { reference } from '../kind.ts';
@@ -138,6 +146,7 @@ async function inspect({ item, applied, desired, itemsOf }: Inspection): Promise
   return {
     ...changes,
     fields: isEdited ? { entries: entriesOf(applied).filter((one) => !rewritten.includes(textAt(one, 'key'))) } : {},
+    usage: (side) => (side === 'before' ? usageOfVersions(item, versions) : {}),
     outputs: { name: `${secretId}/${item.key}/${key}`, lockbox_id: secretId, version_id: item.key, key },
   };
 }

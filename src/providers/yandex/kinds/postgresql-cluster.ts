@@ -1,14 +1,7 @@
 import * as z from 'zod/mini';
 import { diagnostic } from '../../../core/diagnostics.ts';
 import type { InputProblem } from '../../../core/steps/resource.ts';
-import {
-  type Json,
-  type JsonObject,
-  mapMembers,
-  objectOf,
-  textAt,
-  type ValueObject,
-} from '../../../core/values/value.ts';
+import { type Json, type JsonObject, mapMembers, objectOf, type ValueObject } from '../../../core/values/value.ts';
 import { externalAddress, keepsFor, protects, restricts } from '../../kit/dangers.ts';
 import {
   accepted,
@@ -165,7 +158,6 @@ export const postgresqlCluster = defineKind({
   live: ({ config, ...found }) => ({
     status: statusOf(found.status, STATUSES),
     health: found.health,
-    uses: [found.network_id, ...found.security_group_ids],
     deletionObstacle: protectionObstacle(found.deletion_protection),
     outputs: endpointOf(found.id),
     autoscaled: growsByItself(config.disk_size_autoscaling) ? ['disk_size_gib'] : [],
@@ -185,10 +177,6 @@ export const postgresqlCluster = defineKind({
       ...liveService(config, found.maintenance_window),
     },
   }),
-  furtherUses: {
-    kinds: ['subnet'],
-    ids: (fields) => objectsAt(fields, 'hosts').map((host) => textAt(host, 'subnet_id')),
-  },
   details: {
     words: (clusterId) => ['managed-postgresql', 'hosts', 'list', '--cluster-id', clusterId],
     read: (rows) => {

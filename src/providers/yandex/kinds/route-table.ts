@@ -52,7 +52,6 @@ export const routeTable = defineKind({
     changed.includes('static_routes') ? settingsLost(Object.keys(live.otherSettings ?? {})) : [],
   row: z.object({ ...anyBase, network_id: id, static_routes: listOf(route) }),
   live: ({ description, network_id, static_routes: routes }) => ({
-    uses: [network_id, ...routes.flatMap((one) => one.gateway_id ?? [])],
     otherSettings: routeLabels(routes),
     fields: {
       description,

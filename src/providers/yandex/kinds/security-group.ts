@@ -127,7 +127,6 @@ export const securityGroup = defineKind({
     const rules = found.rules.map(liveRule);
     return {
       status: statusOf(found.status, STATUSES),
-      uses: [found.network_id, ...found.rules.flatMap((rule) => rule.security_group_id ?? [])],
       rules,
       madeFor: found.default_for_network ? { kind: network.kind, id: found.network_id } : undefined,
       deletionObstacle: found.default_for_network ? IS_DEFAULT : null,

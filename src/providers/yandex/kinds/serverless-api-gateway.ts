@@ -161,7 +161,6 @@ export const serverlessApiGateway: KindDefinition = defineKind({
     const logOptions = liveLogOptions(found.log_options, found.folder_id);
     return {
       status: statusOf(status, ['CREATING', 'ACTIVE', 'DELETING', 'ERROR', 'UPDATING', 'STOPPED']),
-      uses: [connectivity?.network_id ?? '', ...domains.map((one) => one.certificate_id)],
       rules: parts,
       outputs: addressesOf(domain),
       otherSettings: { log_options: logOptions },

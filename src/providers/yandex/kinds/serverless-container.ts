@@ -11,12 +11,11 @@ import { LOG_DANGERS } from '../inputs/log-options.ts';
 import { longName } from '../inputs/names.ts';
 import { lostByDeployment, otherSettingFlags, otherSettingsOf } from '../inputs/other-settings.ts';
 import {
-  deploying,
+  deploymentsOf,
   RUNTIME_DEFAULTS,
   runtimeFields,
   runtimeFlags,
   runtimeRow,
-  runtimeUses,
   runtimeValues,
   variables,
   wordsField,
@@ -88,7 +87,6 @@ export const serverlessContainer = defineKind({
     outputs: { url },
     fields: { description },
   }),
-  furtherUses: { kinds: ['service_account', 'network', 'lockbox_secret'], ids: runtimeUses },
   details: { words: (containerId) => [...REVISIONS, 'list', '--container-id', containerId], read: activeRevision },
 });
 
@@ -130,7 +128,8 @@ function activeRevision(rows: unknown, folderId: string): Partial<Live> | null {
   const { data } = revisionRows.safeParse(rows);
   const [active, ...more] = data?.filter(({ status }) => status === 'ACTIVE') ?? [];
   if (data === undefined || more.length > 0) return null;
-  if (active === undefined) return deploying(data);
+  const deployed = deploymentsOf('serverless_container', rows, data, active);
+  if (active === undefined) return deployed;
   const { image, resources } = active;
   const fields = {
     ...runtimeValues(active, resources.memory, image.environment, folderId),
@@ -141,5 +140,5 @@ function activeRevision(rows: unknown, folderId: string): Partial<Live> | null {
     command: image.command?.command ?? [],
     args: image.args?.args ?? [],
   };
-  return { ...deploying(data), fields, otherSettings: otherSettingsOf(active, folderId) };
+  return { ...deployed, fields, otherSettings: otherSettingsOf(active, folderId) };
 }

@@ -12,12 +12,12 @@ import { LOG_DANGERS } from '../inputs/log-options.ts';
 import { longName } from '../inputs/names.ts';
 import { lostByDeployment, otherSettingFlags, otherSettingsOf } from '../inputs/other-settings.ts';
 import {
-  deploying,
+  deploymentsOf,
+  LATEST,
   RUNTIME_DEFAULTS,
   runtimeFields,
   runtimeFlags,
   runtimeRow,
-  runtimeUses,
   runtimeValues,
   variables,
 } from '../inputs/serverless.ts';
@@ -96,7 +96,6 @@ export const serverlessFunction = defineKind({
     outputs: { url },
     fields: { description },
   }),
-  furtherUses: { kinds: ['service_account', 'network', 'lockbox_secret'], ids: runtimeUses },
   details: { words: (functionId) => [...VERSIONS, 'list', '--function-id', functionId], read: latestVersion },
 });
 
@@ -170,8 +169,9 @@ function createVersion({
 function latestVersion(rows: unknown, folderId: string): Partial<Live> | null {
   const { data } = versionRows.safeParse(rows);
   if (data === undefined) return null;
-  const latest = data.find(({ tags, status }) => tags.includes('$latest') && status === 'ACTIVE');
-  if (latest === undefined) return deploying(data);
+  const latest = data.find(({ tags, status }) => tags.includes(LATEST) && status === 'ACTIVE');
+  const deployed = deploymentsOf('serverless_function', rows, data, latest);
+  if (latest === undefined) return deployed;
   const [, bucket = '', object = '', digest = ''] = PACKAGE.exec(latest.description) ?? [];
   const fields = {
     ...runtimeValues(latest, latest.resources.memory, latest.environment, folderId),
@@ -180,8 +180,8 @@ function latestVersion(rows: unknown, folderId: string): Partial<Live> | null {
     package_bucket_name: bucket,
     package_object_name: object,
     package_sha256: digest,
-    tags: sorted(latest.tags.filter((tag) => tag !== '$latest')),
+    tags: sorted(latest.tags.filter((tag) => tag !== LATEST)),
   };
   const foreign = digest === '' && latest.description !== '' && { version_description: latest.description };
-  return { ...deploying(data), fields, otherSettings: { ...otherSettingsOf(latest, folderId), ...foreign } };
+  return { ...deployed, fields, otherSettings: { ...otherSettingsOf(latest, folderId), ...foreign } };
 }

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import type { InputProblem } from '../../../core/steps/resource.ts';
 import { inlineValue } from '../../../core/text/inline-value.ts';
-import { type JsonObject, mapAt, objectOf, textAt, type ValueObject } from '../../../core/values/value.ts';
+import { type JsonObject, objectOf, textAt, type ValueObject } from '../../../core/values/value.ts';
 import { accepted, numberField, objectField, problem, textField } from '../../kit/inputs.ts';
 import { runsAs, widening } from '../../kit/widening.ts';
 import { idRule, matches } from '../inputs/formats.ts';
@@ -169,14 +169,11 @@ export const serverlessTrigger = defineKind({
     const fields: JsonObject = { description, type: '', ...liveSource(rule), ...liveAction(rule) };
     return {
       status: statusOf(status, ['ACTIVE', 'PAUSED']),
-      uses: FIELDS.flatMap(({ needs }) => (needs === undefined ? [] : textAt(fields, needs.field))),
       fields,
     };
   },
-  furtherUses: {
-    kinds: ['service_account'],
-    ids: (fields) => [textAt(mapAt(fields, 'dead_letter_queue'), 'service_account_id')],
-  },
+  // A dead letter queue's account is among the further uses, because released plans have no order for it.
+  blockingUses: ({ fields }) => FIELDS.flatMap(({ needs }) => (needs === undefined ? [] : textAt(fields, needs.field))),
   importObstacle: ({ function_id, container_id }) =>
     function_id || container_id ? null : 'it has a type or a target that no input declares.',
 });

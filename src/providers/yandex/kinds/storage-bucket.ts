@@ -1,6 +1,5 @@
 import * as z from 'zod/mini';
 import { creationMark } from '../../../core/steps/creation-mark.ts';
-import { textAt } from '../../../core/values/value.ts';
 import { opensWith, protects } from '../../kit/dangers.ts';
 import { defaultKey } from '../../kit/effects.ts';
 import { choiceField, numberField } from '../../kit/inputs.ts';
@@ -79,7 +78,6 @@ export const storageBucket = defineKind({
   replacesLabels: true,
   // Only `get --full` shows the tags.
   getFlags: ['--full'],
-  furtherUses: { kinds: ['kms_key'], ids: (fields) => [textAt(fields, 'kms_key_id')] },
   fields: [
     {
       input: choiceField('default_storage_class', ['STANDARD', 'COLD', 'ICE'], {
@@ -131,7 +129,6 @@ export const storageBucket = defineKind({
     const keyId = found.encryption?.rules[0]?.kms_master_key_id ?? '';
     return {
       creationMark: found.created_at && creationMark('created_at', found.created_at),
-      uses: [keyId],
       fields: {
         default_storage_class: found.default_storage_class,
         max_size_gib: found.max_size / GIB,

@@ -76,7 +76,6 @@ export const subnet = defineKind({
   row,
   live: ({ name, description, zone_id, network_id, v4_cidr_blocks, route_table_id, dhcp_options }) => ({
     zoneId: zone_id,
-    uses: [network_id, route_table_id],
     madeFor: clusterOfReservation(name),
     fields: {
       description,

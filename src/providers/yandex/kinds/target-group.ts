@@ -37,7 +37,6 @@ export const targetGroup: KindDefinition = defineKind({
     targets: listOf(z.object({ subnet_id: id, address: z.string().check(z.regex(/^[0-9a-f.:]{2,45}$/)) })),
   }),
   live: ({ description, targets }) => ({
-    uses: targets.map((one) => one.subnet_id),
     fields: { description, targets: sorted(targets) },
   }),
 });

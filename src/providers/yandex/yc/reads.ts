@@ -11,6 +11,7 @@ import { plainName } from '../inputs/names.ts';
 import { withArticle } from '../kind.ts';
 import type { Item, Live } from '../live.ts';
 import type { KindDefinition, Parent, Words } from '../model.ts';
+import { usedIdsIn } from '../uses.ts';
 import { id, oneDocument, word } from './answers.ts';
 import { CLOUD, getWords, limitFlags, listWords, suffix } from './commands.ts';
 import {
@@ -187,7 +188,11 @@ async function withDetails(yc: Yc, definition: KindDefinition, live: Live): Prom
   return (await readDetails(yc, definition, live.id))(live);
 }
 
-async function readDetails(yc: Yc, { details, noun }: KindDefinition, value: string): Promise<(live: Live) => Live> {
+async function readDetails(
+  yc: Yc,
+  { details, noun, kind }: KindDefinition,
+  value: string,
+): Promise<(live: Live) => Live> {
   if (details === undefined) return (live) => live;
   const subject = `The details of the ${noun} ${value}`;
   const limit = details.isSingle ? [] : ['--limit', String(API_LIMIT)];
@@ -196,7 +201,8 @@ async function readDetails(yc: Yc, { details, noun }: KindDefinition, value: str
   return (live) => {
     const more = details.read(rows, live.folderId);
     if (more === null) throw badAnswer({ subject, words }, 'the response is no list of the known shape.');
-    return { ...live, ...more, fields: { ...live.fields, ...more.fields } };
+    const uses = more.deployments === undefined ? [...live.uses, ...usedIdsIn(kind, rows)] : live.uses;
+    return { ...live, ...more, uses, fields: { ...live.fields, ...more.fields } };
   };
 }
 

@@ -1,0 +1,80 @@
+// The table of uses. Each id in a response of `yc` is a use, also in a member that no input has, unless it is listed here.
+import { isJsonObject } from '../../core/values/value.ts';
+
+type NoUse =
+  /** It is the resource itself. */
+  | 'own'
+  /** The resource was made from it, and no longer needs it. */
+  | 'history'
+  /** It comes and goes with the resource. */
+  | 'part'
+  /** It uses the resource, or has a role on it. */
+  | 'user';
+
+interface Uses {
+  /** By dotted path without list positions, the ids that are no use. */
+  readonly noUse?: Readonly<Record<string, NoUse>>;
+  /**
+   * The kinds that it can use, although its inputs or its row in a list don't show that. The cloud may delete such a
+   * resource from under its user.
+   */
+  readonly further?: readonly string[];
+}
+
+/** Of every kind: the resource itself, and where it lies. */
+const OWN = ['id', 'folder_id', 'cloud_id'];
+/** The entries of the cloud's catalogues, at any depth. A bucket may have the same name. */
+const CATALOGUES = /^(zone|region|platform|(disk_)?type|(min_)?resource_preset|product)_ids?$/;
+const DEPLOYED = ['service_account', 'network', 'subnet', 'lockbox_secret', 'lockbox_version', 'storage_bucket'];
+
+/** A kind's paths are those of its own message, and of the rows of its `details`. */
+export const USES: Readonly<Record<string, Uses>> = {
+  instance: {
+    noUse: { 'application.cloudbackup.backup_id': 'history' },
+    further: ['kms_key', 'dns_zone', 'lockbox_secret', 'lockbox_version'],
+  },
+  disk: {
+    noUse: { source_image_id: 'history', source_snapshot_id: 'history', instance_ids: 'user' },
+    further: ['kms_key'],
+  },
+  network: { noUse: { default_security_group_id: 'part' } },
+  address: { further: ['subnet', 'dns_zone'] },
+  security_group: { noUse: { 'rules.id': 'part' } },
+  kms_key: { noUse: { 'primary_version.id': 'part', 'primary_version.key_id': 'own' } },
+  kubernetes_node_group: { noUse: { instance_group_id: 'part' }, further: ['dns_zone'] },
+  lockbox_secret: { noUse: { 'current_version.id': 'part', 'current_version.secret_id': 'own' } },
+  network_balancer: { further: ['subnet'] },
+  postgresql_cluster: { noUse: { cluster_id: 'own' }, further: ['subnet', 'kms_key'] },
+  serverless_api_gateway: { noUse: { 'attached_domains.domain_id': 'part' }, further: ['subnet'] },
+  serverless_container: { noUse: { container_id: 'own' }, further: DEPLOYED },
+  serverless_function: { noUse: { function_id: 'own' }, further: DEPLOYED },
+  serverless_trigger: { further: ['service_account', 'serverless_api_gateway', 'storage_bucket'] },
+  storage_bucket: {
+    noUse: { resource_id: 'own', 'cors.id': 'part', 'lifecycle_rules.id': 'part', 'acl.grants.grantee_id': 'user' },
+    further: ['kms_key'],
+  },
+};
+
+/** A function's `named_service_accounts` has ids under names that the user chooses. */
+const ID_PATH = /(^|[._])ids?$|^named_service_accounts\./;
+/** A bucket's id is its name. */
+const ID = /^[a-z0-9][a-z0-9.-]{2,62}$/;
+
+function isUse(kind: string, path: string): boolean {
+  const key = path.slice(path.lastIndexOf('.') + 1);
+  return ID_PATH.test(path) && !OWN.includes(path) && !CATALOGUES.test(key) && !USES[kind]?.noUse?.[path];
+}
+
+/** The ids of the resources that one of `yc`'s objects uses. Nothing else of it is kept. */
+export function usedIdsIn(kind: string, row: unknown): readonly string[] {
+  const ids = new Set<string>();
+  const visit = (value: unknown, path: string): void => {
+    if (typeof value === 'string') {
+      if (isUse(kind, path) && ID.test(value)) ids.add(value);
+    } else if (Array.isArray(value)) for (const item of value) visit(item, path);
+    else if (isJsonObject(value))
+      for (const key in value) if (!key.endsWith('labels')) visit(value[key], path === '' ? key : `${path}.${key}`);
+  };
+  visit(row, '');
+  return [...ids];
+}
