@@ -16,6 +16,8 @@ export type ProtoType =
       /** As in the protos, without `yandex.cloud.`. */
       readonly fullName: string;
       readonly fields: () => ReadonlyMap<string, ProtoType>;
+      /** The name that `yc` prints for a key of `fields`. A number in it may lack its underscore. */
+      readonly nameOf: (key: string) => string;
     };
 
 const SDK = fileURLToPath(new URL('../../../../../node_modules/@yandex-cloud/nodejs-sdk/dist', import.meta.url));
@@ -75,7 +77,9 @@ function declaredType(module: string, name: string): ProtoType {
     let fields: ReadonlyMap<string, ProtoType> | undefined;
     const scope = relative(join(SDK, 'generated/yandex/cloud'), dirname(module));
     const fullName = `${scope}.${name}`.replace(/[/_]/g, '.');
-    return { is: 'message', name, fullName, fields: () => (fields ??= fieldsIn(body, module, name)) };
+    const nameOf = (key: string) =>
+      (new RegExp(`^\\s*(${key})\\??:`, 'im').exec(body)?.[1] ?? key).replace(/[A-Z]/g, '_$&').toLowerCase();
+    return { is: 'message', name, fullName, nameOf, fields: () => (fields ??= fieldsIn(body, module, name)) };
   }
   for (const [, names = '', from = ''] of declarations.matchAll(/^import \{ (.*) \} from '(.*)';/gm)) {
     const imported = names.split(', ').find((one) => one.split(' as ').at(-1) === name);
