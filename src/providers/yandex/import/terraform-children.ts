@@ -1,6 +1,8 @@
 // Terraform's resources that are items of another resource, as `yc` would list them.
 
-import { type JsonObject, listOf, textAt } from '../../../core/values/value.ts';
+import { type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
+import { objectsIn } from '../../kit/terraform/json.ts';
+import { oneDocument } from '../yc/answers.ts';
 
 /** A resource that is one or more items of another one. */
 export interface ChildType {
@@ -12,9 +14,12 @@ export interface ChildType {
   readonly undeclarable?: readonly string[];
 }
 
+const OF_FOLDER = ['folder_id', 'folder_id'] as const;
+const ON_ACCOUNT = ['target_service_account_id', 'service_account_id'] as const;
+
 /** Terraform's types that have `_iam_member` and `_iam_binding`. */
 const GRANTED: Readonly<Record<string, ChildType['parent']>> = {
-  resourcemanager_folder: ['folder_id', 'folder_id'],
+  resourcemanager_folder: OF_FOLDER,
   lockbox_secret: ['lockbox_id', 'secret_id'],
   kms_symmetric_key: ['kms_key_id', 'symmetric_key_id'],
   cloudregistry_registry: ['registry_id', 'registry_id'],
@@ -24,7 +29,7 @@ const GRANTED: Readonly<Record<string, ChildType['parent']>> = {
   mdb_postgresql_cluster: ['cluster_id', 'cluster_id'],
   resourcemanager_cloud: ['cloud_id', 'cloud_id'],
   api_gateway: ['api_gateway_id', 'api_gateway_id'],
-  iam_service_account: ['target_service_account_id', 'service_account_id'],
+  iam_service_account: ON_ACCOUNT,
 };
 
 const OF_ACCOUNT = ['service_account_id', 'service_account_id'] as const;
@@ -43,7 +48,7 @@ export const CHILD_TYPES: ReadonlyMap<string, ChildType> = new Map<string, Child
     {
       kind: 'postgresql_user',
       parent: ['cluster_id', 'cluster_id'],
-      rows: (user) => [withProtection(user)],
+      rows: (user) => [{ ...withProtection(user), permissions: listOf(user['permission']) }],
       undeclarable: ['settings'],
     },
   ],
@@ -68,6 +73,8 @@ export const CHILD_TYPES: ReadonlyMap<string, ChildType> = new Map<string, Child
       (way) => [`yandex_${type}_iam_${way}`, { kind: 'grant', parent, rows: grantRows }] as const,
     ),
   ),
+  ['yandex_resourcemanager_folder_iam_policy', { kind: 'grant', parent: OF_FOLDER, rows: policyRows }],
+  ['yandex_iam_service_account_iam_policy', { kind: 'grant', parent: ON_ACCOUNT, rows: policyRows }],
 ]);
 
 /** Terraform has this switch of a user or a database as a string: `true`, `false` or `unspecified`. */
@@ -85,6 +92,11 @@ function fullName(name: string, zone: string): string | null {
   if (name.endsWith('.')) return name;
   if (zone === '') return null;
   return name === '@' ? zone : `${name}.${zone}`;
+}
+
+/** `policy_data` has the API's own bindings. */
+function policyRows(policy: JsonObject): readonly JsonObject[] {
+  return objectsIn(objectOf(oneDocument(textAt(policy, 'policy_data')))['Bindings']);
 }
 
 function grantRows({ role = null, member, members }: JsonObject): readonly JsonObject[] {

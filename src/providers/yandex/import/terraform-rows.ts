@@ -1,4 +1,4 @@
-import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
+import { type Json, type JsonObject, listOf, mapMembers, objectOf, textAt } from '../../../core/values/value.ts';
 import { objectsIn } from '../../kit/terraform/json.ts';
 import { GIB } from '../yc/answers.ts';
 
@@ -28,13 +28,10 @@ export const DISK_TYPE = 'yandex_compute_disk';
 export const BASIC_TYPES: Readonly<Record<string, TerraformType>> = {
   yandex_vpc_network: { kind: 'network' },
   yandex_vpc_subnet: { kind: 'subnet', row: (subnet) => ({ dhcp_options: blockOf(subnet['dhcp_options']) }) },
-  yandex_vpc_security_group: {
+  yandex_vpc_security_group: { kind: 'security_group', row: groupRow },
+  yandex_vpc_default_security_group: {
     kind: 'security_group',
-    row: (group) => ({
-      rules: ['ingress', 'egress'].flatMap((direction) =>
-        objectsIn(group[direction]).map((rule) => ruleRow(rule, direction)),
-      ),
-    }),
+    row: (group) => ({ ...groupRow(group), default_for_network: true }),
   },
   yandex_vpc_address: {
     kind: 'address',
@@ -92,15 +89,29 @@ export function rowOf({ row }: TerraformType, values: JsonObject): Json {
   });
 }
 
+/** In these maps and documents, an empty string is a value. */
+const FREE_FORM = ['labels', 'node_labels', 'environment', 'policy'];
+
+const isUnset = (value: Json) => value === null || (typeof value === 'string' && /^(\w+_UNSPECIFIED)?$/.test(value));
+
 export function withoutUnset(value: Json): Json {
   if (Array.isArray(value)) return value.map(withoutUnset);
   if (typeof value !== 'object' || value === null) return value;
-  const members = Object.entries(value).filter(([, member]) => member !== null && member !== '');
-  return Object.fromEntries(members.map(([key, member]) => [key, withoutUnset(member)]));
+  const members = Object.entries(value).filter(([, member]) => !isUnset(member));
+  return Object.fromEntries(
+    members.map(([key, member]) => [key, FREE_FORM.includes(key) ? member : withoutUnset(member)]),
+  );
 }
 
+function groupRow(group: JsonObject): JsonObject {
+  const rulesOf = (direction: string) => objectsIn(group[direction]).map((rule) => ruleRow(rule, direction));
+  return { rules: [...rulesOf('ingress'), ...rulesOf('egress')] };
+}
+
+const IPV6_ICMP = 58;
+
 /** Terraform has -1 for a port that is not set. */
-function ruleRow(rule: JsonObject, direction: string): JsonObject {
+export function ruleRow(rule: JsonObject, direction: string): JsonObject {
   const [port = -1, from = -1, to = -1] = ['port', 'from_port', 'to_port'].map((key) => Number(rule[key] ?? -1));
   const range = to > 0 ? { from_port: from, to_port: to } : null;
   return {
@@ -109,10 +120,14 @@ function ruleRow(rule: JsonObject, direction: string): JsonObject {
     id: 'rule',
     direction,
     protocol_name: rule['protocol'] || 'ANY',
+    protocol_number: rule['protocol'] === 'IPV6_ICMP' ? IPV6_ICMP : null,
     ports: port > 0 ? { from_port: port, to_port: port } : range,
     cidr_blocks: { v4_cidr_blocks: listOf(rule['v4_cidr_blocks']), v6_cidr_blocks: listOf(rule['v6_cidr_blocks']) },
   };
 }
+
+/** Terraform stores these by their numbers. */
+const METADATA_OPTIONS = [null, 'ENABLED', 'DISABLED'];
 
 function machineRow(machine: JsonObject): JsonObject {
   const resources = blockOf(machine['resources']);
@@ -122,9 +137,16 @@ function machineRow(machine: JsonObject): JsonObject {
     boot_disk: blockOf(machine['boot_disk']),
     scheduling_policy: blockOf(machine['scheduling_policy']),
     secondary_disks: listOf(machine['secondary_disk']),
+    metadata_options: mapMembers(
+      blockOf(machine['metadata_options']),
+      (number) => METADATA_OPTIONS[Number(number)] ?? null,
+    ),
     network_interfaces: objectsIn(machine['network_interface']).map((nic) => ({
       ...nic,
-      primary_v4_address: { one_to_one_nat: nic['nat'] === true ? { address: nic['nat_ip_address'] ?? null } : null },
+      primary_v4_address: {
+        address: nic['ip_address'] ?? null,
+        one_to_one_nat: nic['nat'] === true ? { address: nic['nat_ip_address'] ?? null } : null,
+      },
     })),
   };
 }

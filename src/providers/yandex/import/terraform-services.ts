@@ -1,6 +1,7 @@
 // Terraform's resources of the kinds beyond the basic ones, as `yc` would show them.
-import { type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
+import { type Json, type JsonObject, listOf, mapMembers, objectOf, textAt } from '../../../core/values/value.ts';
 import { memberOrNull, objectsIn } from '../../kit/terraform/json.ts';
+import { isChoice, normalised } from '../inputs/postgresql-settings.ts';
 import { GIB, oneDocument } from '../yc/answers.ts';
 import { specificationIn } from '../yc/specification.ts';
 import { blockOf, inSeconds, type TerraformType } from './terraform-rows.ts';
@@ -8,6 +9,19 @@ import { apiGatewayRow, maintenanceRow, optionalBlock, triggerRow } from './terr
 
 const MIB = 2 ** 20;
 const RUNTIME_SETTINGS = ['async_invocation', 'mounts', 'storage_mounts'];
+
+const POSTGRESQL: TerraformType = {
+  kind: 'postgresql_cluster',
+  row: postgresqlRow,
+  details: (cluster) => objectsIn(cluster['host']).map(inZone),
+  undeclarable: [
+    'user',
+    'database',
+    'disk_encryption_key_id',
+    'host_group_ids',
+    'config.0.disk_size_autoscaling.0.disk_size_limit',
+  ],
+};
 
 export const SERVICE_TYPES: Readonly<Record<string, TerraformType>> = {
   yandex_iam_service_account: { kind: 'service_account' },
@@ -23,17 +37,10 @@ export const SERVICE_TYPES: Readonly<Record<string, TerraformType>> = {
       };
     },
   },
-  yandex_mdb_postgresql_cluster: {
-    kind: 'postgresql_cluster',
-    row: postgresqlRow,
-    details: (cluster) => objectsIn(cluster['host']).map(inZone),
-    undeclarable: [
-      'user',
-      'database',
-      'disk_encryption_key_id',
-      'host_group_ids',
-      'config.0.disk_size_autoscaling.0.disk_size_limit',
-    ],
+  yandex_mdb_postgresql_cluster: POSTGRESQL,
+  yandex_mdb_postgresql_cluster_v2: {
+    ...POSTGRESQL,
+    details: (cluster) => objectsIn(Object.values(objectOf(cluster['hosts']))).map(inZone),
   },
   yandex_lockbox_secret: { kind: 'lockbox_secret', undeclarable: ['password_payload_specification'] },
   yandex_kms_symmetric_key: {
@@ -114,19 +121,28 @@ export const SERVICE_TYPES: Readonly<Record<string, TerraformType>> = {
 };
 
 function postgresqlRow(cluster: JsonObject): JsonObject {
-  const { postgresql_config: user_config = null, ...config } = blockOf(cluster['config']);
+  const { postgresql_config: settings, ...config } = blockOf(cluster['config']);
   const resources = blockOf(config['resources']);
   const window = blockOf(cluster['maintenance_window']);
-  const blocks = ['access', 'backup_window_start', 'performance_diagnostics', 'pooler_config'];
+  const blocks = ['access', 'backup_window_start', 'performance_diagnostics', 'pooler_config', 'disk_size_autoscaling'];
+  const withoutZeros = (block: JsonObject | null) =>
+    block && mapMembers(block, (value) => (value === 0 ? null : value));
   return {
     maintenance_window: { weekly_maintenance_window: window['type'] === 'WEEKLY' ? window : null },
     config: {
       ...config,
-      ...Object.fromEntries(blocks.map((key) => [key, optionalBlock(config[key])])),
+      ...Object.fromEntries(blocks.map((key) => [key, withoutZeros(optionalBlock(config[key]))])),
       resources: { ...resources, disk_size: Number(resources['disk_size']) * GIB },
-      postgresql_config_any: { user_config },
+      backup_retain_period_days: config['backup_retain_period_days'] || null,
+      postgresql_config_any: { user_config: mapMembers(objectOf(settings), storedSetting) },
     },
   };
+}
+
+/** Null for a choice that Terraform has by its number, which is 0 if it is not set. */
+function storedSetting(value: Json, name: string): Json {
+  const text = String(value ?? '');
+  return isChoice(name) && /^[\d,]*$/.test(text) ? null : normalised(text);
 }
 
 function bucketSettings(bucket: JsonObject): JsonObject {
@@ -251,6 +267,10 @@ function balancerRow(balancer: JsonObject): JsonObject {
     attached_target_groups: objectsIn(balancer['attached_target_group']).map((group) => ({
       ...group,
       health_checks: objectsIn(group['healthcheck']).map((check) => ({
+        interval: inSeconds(check['interval']),
+        timeout: inSeconds(check['timeout']),
+        healthy_threshold: check['healthy_threshold'] || null,
+        unhealthy_threshold: check['unhealthy_threshold'] || null,
         tcp_options: optionalBlock(check['tcp_options']),
         http_options: optionalBlock(check['http_options']),
       })),

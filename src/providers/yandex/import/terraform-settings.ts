@@ -3,9 +3,9 @@ import { type Json, type JsonObject, listOf, mapMembers, objectOf, textAt } from
 import { objectsIn } from '../../kit/terraform/json.ts';
 import { blockOf, inSeconds } from './terraform-rows.ts';
 
-/** Null for a block that the state lacks. */
+/** Null for a block that the state lacks. The provider's newer types store a single block without a list. */
 export function optionalBlock(blocks: Json | undefined): JsonObject | null {
-  return objectsIn(blocks)[0] ?? null;
+  return objectsIn([blocks ?? null].flat())[0] ?? null;
 }
 
 export function maintenanceRow(blocks: Json | undefined): JsonObject | null {

@@ -40,8 +40,12 @@ function readSetting(name: string, value: Value, path: InputPath): Reading {
   return refuse(`must be ${expected}`, didYouMean(text, setting?.choices ?? []) ?? undefined);
 }
 
+export function isChoice(name: string): boolean {
+  return SETTINGS[name]?.choices !== undefined;
+}
+
 /** The cloud keeps a number or a boolean, so it returns `4.0` as `4`. */
-function normalised(text: string): string {
+export function normalised(text: string): string {
   if (/^(true|false)$/i.test(text)) return text.toLowerCase();
   // A longer integer would lose digits.
   return NUMERAL.test(text) && !/^-?[1-9]\d*$/.test(text) ? String(Number(text)) : text;
