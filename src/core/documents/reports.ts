@@ -62,7 +62,9 @@ export interface TerraformRemedies {
 }
 
 /** The numbers of findings that the command which undoes a report's changes leaves as they are. */
-export type NotUndone = Readonly<Record<'grants' | 'unenforced' | 'fields' | 'others' | 'violations', number>>;
+export type NotUndone = Readonly<Record<'grants' | 'unenforced' | 'fields' | 'others' | 'violations', number>> & {
+  readonly providersOfGrants: readonly string[];
+};
 
 export type DriftSummary = Readonly<Record<Verdict | 'ignored' | 'no_baseline', number>>;
 

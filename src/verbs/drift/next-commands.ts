@@ -66,8 +66,10 @@ function notUndone(
   const planned = findings.filter(isPlanned);
   const undone = new Set(planned.filter(({ isEnforced }) => isEnforced !== false).map(({ urn }) => urn));
   const removed = new Set(unallowed);
+  const staying = grants.filter(({ urn }) => !removed.has(urn));
   return {
-    grants: grants.filter(({ urn }) => !removed.has(urn)).length,
+    grants: staying.length,
+    providersOfGrants: [...new Set(staying.map(({ urn }) => urn.slice(0, urn.indexOf(':'))))],
     unenforced: planned.filter(({ urn }) => !undone.has(urn)).length,
     fields: planned
       .filter(({ urn }) => undone.has(urn))

@@ -114,9 +114,22 @@ export function withWaysOut(shown: View, next: WaysOut | null): View {
   ]);
 }
 
-function notUndoneLines({ grants, unenforced, fields, others, violations }: NotUndone): readonly string[] {
+const REVOKING: Readonly<Record<string, string>> = {
+  google: 'an authoritative step removes such grants',
+  yandex: "yc's remove-access-binding revokes such a grant",
+};
+
+function notUndoneLines({
+  grants,
+  providersOfGrants,
+  unenforced,
+  fields,
+  others,
+  violations,
+}: NotUndone): readonly string[] {
   const parts = [
-    grants > 0 && `${count(grants, 'unrecorded grant')} (an authoritative step removes such grants)`,
+    grants > 0 &&
+      `${count(grants, 'unrecorded grant')} (${providersOfGrants.map((provider) => REVOKING[provider]).join('; ')})`,
     unenforced > 0 && `${count(unenforced, 'resource')} that no step enforces`,
     fields > 0 && `${count(fields, 'undeclared field')} that --revert can't put back (its plan says what to do)`,
     others > 0 && `${count(others, 'resource')} without a changed field`,
