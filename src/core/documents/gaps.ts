@@ -60,6 +60,8 @@ export interface Gap {
   readonly names?: readonly string[];
   /** Under `secrets`: the steps whose secret the cloud returns, but this run was not given. */
   readonly unset?: readonly string[];
+  /** Under `other_providers`: some are of a cloud that takes another credential, and this command checks them. */
+  readonly otherCloud?: { readonly title: string; readonly command: string };
 }
 
 /** Turns counts by reason into gaps, and leaves out the reasons whose count is zero. */

@@ -1,6 +1,7 @@
 // The records that `drift --from-terraform` keeps of a state. They are compared with the cloud as a log's facts are.
 
 import type { FoundFields, Setting } from '../changes/baseline.ts';
+import type { Baseline } from '../log/facts.ts';
 import type { Identified } from '../steps/resource.ts';
 import type { Json, JsonObject } from '../values/value.ts';
 
@@ -22,6 +23,8 @@ export interface StoredFields {
   /** The paths of the state's values that no read returns. */
   readonly unreturned: readonly string[];
   stateOf(setting: Setting, now: FoundFields): Stored;
+  /** The state's marks of the undeclared fields, for those that the live resource has lost. */
+  marksOf?(now: FoundFields): Baseline;
   /** Whether this value of the state means the same as no live value. */
   mayBeLeftOut(path: string, value: Json): boolean;
   /** The pipeline whose new deploy explains all these differing paths of the `live` resource, or null. */
@@ -108,12 +111,34 @@ export interface RecordedStep extends LiteralStep, RecordedResource {
   readonly lists: readonly ParentList[];
 }
 
+/** A resource whose desired values the conversion gives itself, without a step. */
+export interface RecordedValues
+  extends Identified,
+    Pick<RecordedStep, 'address' | 'isCompared' | 'unconverted' | 'lists'> {
+  /** The `parent` of its `ListPart`s. */
+  readonly name: string;
+  readonly isOfParent?: boolean;
+  /** Null if only its existence is checked. */
+  readonly stored: StoredFields | null;
+}
+
+/** An `_iam_binding`, or with a null `role` an `_iam_policy`, that has no step. */
+export interface RecordedBinding {
+  readonly address: string;
+  readonly resource: string;
+  readonly role: string | null;
+  /** These open the provider that reads the resource's grants. */
+  readonly settings: JsonObject;
+}
+
 export interface StateRecords {
   readonly steps: readonly RecordedStep[];
+  readonly resources?: readonly RecordedValues[];
+  readonly bindings?: readonly RecordedBinding[];
   readonly governed: readonly Governed[];
   readonly parts: readonly ListPart[];
   readonly parents: readonly ParentOfPart[];
-  /** The resources that have no step. */
+  /** The resources whose fields are not compared. */
   readonly unconverted: readonly RecordedResource[];
   readonly foreign: readonly string[];
   /** The addresses of the tainted and deposed instances. */

@@ -28,7 +28,7 @@ import { refuseExisting } from '../system/new-files.ts';
 import { looksLikeStates } from '../terraform/excluded.ts';
 import { withLogs } from '../wiring/logs.ts';
 import { type Readers, withReaders } from '../wiring/providers.ts';
-import { authorityOf, suitsProvider } from '../workspace/authority.ts';
+import { authorityOf, signsIn } from '../workspace/authority.ts';
 import { configuredPaths, readConfiguration, withEphemeralStacks } from '../workspace/configuration.ts';
 import { type LoadedPlaybook, openWorkspace } from '../workspace/workspace.ts';
 import { sparingDeclared, writeRemoval } from './orphans/plan-destroy.ts';
@@ -75,10 +75,12 @@ async function listOrphans(call: Call, keep: (result: OrphansResult) => OrphansR
   const knownWords = new Set<string>();
   return withLogs(call, loaded, async ({ log }) => {
     const state = withEphemeralStacks(await log.read(authority.target), loaded.config);
-    const terraform = flags.fromTerraform.length === 0 ? null : await claimsBeside(call, loaded);
+    const canSignIn = (provider: string) =>
+      flags.emulator || [...byStack.keys()].some((stack) => signsIn(authority.authOf(stack, provider), provider));
+    const terraform = flags.fromTerraform.length === 0 ? null : await claimsBeside(call, loaded, canSignIn);
     const selection = { targets: flags.targets, excludes: terraform?.excludes ?? flags.excludes };
     const check = async (readers: Readers, [stack, own]: [string, readonly LoadedPlaybook[]], index: number) => {
-      const access = { ...authority, state, catalogues, readers };
+      const access = { ...authority, state, catalogues: terraform?.catalogues ?? catalogues, readers };
       const request: StackCheck = {
         ...access,
         ...selection,
@@ -87,7 +89,7 @@ async function listOrphans(call: Call, keep: (result: OrphansResult) => OrphansR
         now: call.host.now(),
         from: scopeNamed(flags),
         foreign: terraform?.byProvider,
-        canSignIn: (provider) => flags.emulator || suitsProvider(authority.authOf(stack, provider).auth, provider),
+        canSignIn,
         stack,
         playbooks: own.map(({ playbook }) => playbook),
         forCleanUp: file !== null,
@@ -132,9 +134,9 @@ async function listOrphans(call: Call, keep: (result: OrphansResult) => OrphansR
   });
 }
 
-async function claimsBeside(call: Call, loaded: LoadedPlaybook) {
+async function claimsBeside(call: Call, loaded: LoadedPlaybook, canSignIn: (provider: string) => boolean) {
   const { readClaims } = await import('../terraform/claims.ts');
-  return withReaders(call, loaded, [loaded], (readers) => readClaims(call, loaded, readers));
+  return withReaders(call, loaded, [loaded], (readers) => readClaims(call, loaded, readers, canSignIn));
 }
 
 /** All the playbooks, and those of each stack to check. */

@@ -1,12 +1,13 @@
 // What the states of `--from-terraform` own, for `orphans --unmanaged` and `import --unmanaged`.
 import type { ForeignClaims } from '../../core/documents/inventory.ts';
 import type { OwnershipModel } from '../../core/log/fold.ts';
-import { claimsOf } from '../../verbs/drift/terraform/claims.ts';
+import type { Catalogues } from '../../core/steps/catalogue.ts';
 import { TerraformClaims } from '../../verbs/drift/terraform.ts';
 import type { Call } from '../run/call.ts';
-import { foreignClaims, terraformRecords } from '../wiring/catalogues.ts';
+import { foreignClaims } from '../wiring/catalogues.ts';
 import type { Readers } from '../wiring/providers.ts';
 import type { Workspace } from '../workspace/workspace.ts';
+import { CLOUDS, claimsOfStates, convertState, isOfCloud, withOtherCloud } from './conversion.ts';
 import { type ReadStates, readStates } from './states.ts';
 
 export interface OwnedByStates extends Omit<ReadStates<unknown>, 'taken'> {
@@ -15,32 +16,44 @@ export interface OwnedByStates extends Omit<ReadStates<unknown>, 'taken'> {
   readonly byProvider: ReadonlyMap<string, ForeignClaims>;
   /** Under `--grants`: the converted resources and grants, as `drift` has them. */
   readonly model: OwnershipModel | undefined;
+  /** These can declare the resources of the `model`. */
+  readonly catalogues: Catalogues;
   /** No output may have these. */
   readonly secrets: readonly string[];
 }
 
-/** Throws DiagnosticError. */
-export async function readClaims(call: Call, workspace: Workspace, readers: Readers): Promise<OwnedByStates> {
-  const google = call.flags.grants ? call.catalogues.get('google') : undefined;
+/** The resources of a cloud that the command can't sign in to are counted in a gap. Throws DiagnosticError. */
+export async function readClaims(
+  call: Call,
+  workspace: Workspace,
+  readers: Readers,
+  canSignIn = (_provider: string) => true,
+): Promise<OwnedByStates> {
+  const clouds = CLOUDS.filter(canSignIn);
+  const isOfOtherCloud = (type: string) => CLOUDS.some((cloud) => !clouds.includes(cloud) && isOfCloud(type, cloud));
   const { taken, ...leftOut } = await readStates(call, workspace, readers, async ({ document, ...state }) => ({
     name: state.name,
     secrets: document.secrets.texts,
     claims: await foreignClaims(document),
-    converted: google ? [claimsOf(state, await terraformRecords(document), google)] : [],
+    converted: call.flags.grants ? [await convertState({ ...state, document }, clouds, call.catalogues)] : [],
+    ofOtherCloud: document.instances.flatMap(({ type, isData }) => (!isData && isOfOtherCloud(type) ? type : [])),
   }));
+  const { states, catalogues } = await claimsOfStates(
+    taken.flatMap(({ converted }) => converted),
+    call.catalogues,
+  );
+  const unchecked = taken.flatMap(({ ofOtherCloud }) => ofOtherCloud);
+  const gap = { reason: 'other_providers', count: unchecked.length, names: [...new Set(unchecked)].sort() } as const;
   const providers = new Set(taken.flatMap(({ claims }) => [...claims.keys()]));
   const ofProvider = (provider: string) => joinClaims(taken.flatMap(({ claims }) => claims.get(provider) ?? []));
   return {
     states: taken.map(({ name }) => name),
     byProvider: new Map([...providers].map((provider) => [provider, ofProvider(provider)])),
-    model:
-      google &&
-      new TerraformClaims(
-        taken.flatMap(({ converted }) => converted),
-        call.catalogues,
-      ).model,
+    model: call.flags.grants ? new TerraformClaims(states, catalogues).model : undefined,
+    catalogues,
     secrets: taken.flatMap(({ secrets }) => secrets),
     ...leftOut,
+    gaps: [...leftOut.gaps, ...(gap.count === 0 ? [] : [withOtherCloud(gap, 'orphans', call, leftOut.excludes)])],
   };
 }
 

@@ -95,8 +95,12 @@ export async function readTerraformState(text: string, path: string): Promise<St
   return (await import('../../providers/google/terraform/translate.ts')).readTerraformState(text, path);
 }
 
-export async function terraformRecords(document: TerraformDocument): Promise<StateRecords> {
+export async function googleRecords(document: TerraformDocument): Promise<StateRecords> {
   return (await import('../../providers/google/terraform/records.ts')).googleRecords(document);
+}
+
+export async function yandexRecords(documents: readonly TerraformDocument[]) {
+  return (await import('../../providers/yandex/terraform/records.ts')).yandexRecords(documents);
 }
 
 /** By provider. */

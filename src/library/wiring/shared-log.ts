@@ -66,7 +66,7 @@ async function openStore(call: Caller, location: StoreLocation): Promise<ObjectS
 }
 
 /** A playbook's `auth` has no say in who reads the log. */
-async function callersToken({ host, flags, signIns }: Caller): Promise<TokenSupply> {
+export async function callersToken({ host, flags, signIns }: Caller): Promise<TokenSupply> {
   const { resolveCredential } = await import('../../providers/google/transport/credentials.ts');
   const tokenEnv = host.env['GOOGLE_OAUTH_ACCESS_TOKEN'] ? 'GOOGLE_OAUTH_ACCESS_TOKEN' : null;
   const credential = await resolveCredential({

@@ -13,10 +13,10 @@ import { lastAppliedLender } from '../playbooks/for-reading.ts';
 import { scopeAuthority } from '../playbooks/scope-authority.ts';
 import type { Call } from '../run/call.ts';
 import { locksOf, STATE_SUFFIX, type StateFile, WORKING_FOLDER } from '../terraform/state-files.ts';
-import { noAuth } from '../workspace/authority.ts';
+import { noAuth, suitsProvider } from '../workspace/authority.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import type { Readers } from './providers.ts';
-import { tokenSupply } from './shared-log.ts';
+import { callersToken, tokenSupply } from './shared-log.ts';
 
 /** How long a failing request is repeated. */
 const PATIENCE_MS = 30_000;
@@ -30,7 +30,7 @@ export interface StateBuckets {
   close(): Promise<void>;
 }
 
-/** Signs in to Cloud Storage as the command does for the cloud, and to S3 as the shared log does. Throws DiagnosticError. */
+/** Signs in as the shared log does, unless the command has a credential for the store. Throws DiagnosticError. */
 export function openStateBuckets(call: Call, workspace: Workspace, readers: Readers): StateBuckets {
   if (call.flags.offline) throw failure('USAGE', "--offline can't read states in a bucket.");
   const access = lazily(() => accessOf(call, workspace, readers));
@@ -57,6 +57,7 @@ async function accessOf(call: Call, workspace: Workspace, readers: Readers): Pro
   const standIn = endpointOf(call.host.env['STORAGE_EMULATOR_HOST'], 'STORAGE_EMULATOR_HOST');
   if (standIn !== null) return { standIn };
   const { own: authority } = await scopeAuthority(call, workspace, 'google', await lastAppliedLender(call, workspace));
+  if (!suitsProvider(authority.auth, 'google') && !call.flags.emulator) return { token: await callersToken(call) };
   if (authority.auth === null && !call.flags.emulator)
     throw new DiagnosticError([noAuth(call.command, 'google', 'or the states as local files')]);
   const opened = await readers.google.connect(authority);

@@ -15,7 +15,7 @@ import type { LoadedPlaybook, Workspace } from './workspace.ts';
 type Caller = Pick<Call, 'flags' | 'catalogues'>;
 
 /** The credentials that need no config.yaml: Google's application default credentials, and yc's profile "default". */
-const LOGINS = { google: 'gcp_adc', yandex: 'yc_profile' } as const;
+export const LOGINS = { google: 'gcp_adc', yandex: 'yc_profile' } as const;
 
 export function builtInCredential(name: string): AuthSpec | null {
   const type = Object.values(LOGINS).find((login) => login === name);
@@ -88,6 +88,10 @@ export function stackOf({ flags }: Caller, { config }: Workspace): string {
 
 export function suitsProvider(auth: AuthSpec | null, provider: string): boolean {
   return (auth?.type === 'yc_profile') === (provider === 'yandex');
+}
+
+export function signsIn({ auth }: Pick<OwnAuthority, 'auth'>, provider: string): boolean {
+  return auth !== null && suitsProvider(auth, provider);
 }
 
 /** `stacks.<stack>.credential`, if its type suits the provider. */

@@ -1,4 +1,4 @@
-// A machine's metadata, for its baseline. No value leaves this file.
+// A machine's metadata, for its baseline. No outline has a value.
 import * as z from 'zod/mini';
 import { asSet, fingerprint, KEY_MARKS, PRESENT, type UndeclaredFields } from '../../core/changes/baseline.ts';
 import { diagnostic } from '../../core/diagnostics.ts';
@@ -21,7 +21,7 @@ const PREFIX = 'metadata.';
 export const fullView = z.object({ id: z.string(), metadata: z._default(z.record(z.string(), z.string()), {}) });
 
 /** The names of the items, a fingerprint of each SSH key, and whether the serial console is on. */
-function outlineOf(metadata: Readonly<Record<string, string>>): JsonObject {
+export function outlineOf(metadata: Readonly<Record<string, string>>): JsonObject {
   return {
     ...Object.fromEntries(Object.keys(metadata).map((name) => [name, REDACTED])),
     [SSH_KEYS]: (metadata[SSH_KEYS] ?? '')

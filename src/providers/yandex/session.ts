@@ -31,6 +31,9 @@ import { withStaleVersions } from './secret-versions.ts';
 import { readinessOf } from './statuses.ts';
 import { listAll, openReads, type Reads, requireVersion, type Yc } from './yc/reads.ts';
 
+/** The option of a declaration that comes from a Terraform state. */
+export const IN_STATE = 'in_state';
+
 export function openSession(yc: Yc): ReadSession {
   const reads = openReads(yc);
   // `assess` goes on from what `observe` has read for the same target.
@@ -43,10 +46,14 @@ export function openSession(yc: Yc): ReadSession {
   return {
     resolve: async (target) => ({ kind: 'resolved', desired: withResets(target) }),
     observe: (target) =>
-      observe(target, lookUp(target)).then(
-        (seen) => withLeaves(withDangers(seen, target, yandexCatalogue), target),
-        (error: unknown) => unreadable(target, error),
-      ),
+      IN_STATE in target.declaration.options
+        ? import('./terraform/reads.ts')
+            .then(({ observeStored }) => observeStored(target, reads))
+            .catch((error: unknown) => unreadable(target, error))
+        : observe(target, lookUp(target)).then(
+            (seen) => withLeaves(withDangers(seen, target, yandexCatalogue), target),
+            (error: unknown) => unreadable(target, error),
+          ),
     assess: (write, target) =>
       assess(write, target, lookUp(target)).catch((error: unknown) => unreadable(target, error)),
     insteadOfReplacement: async () => undefined,
@@ -66,7 +73,7 @@ export function openSession(yc: Yc): ReadSession {
 
 /** Adds the default of each `isResetIfDropped` field that the stack has applied, and that the step no longer declares. */
 function withResets({ declaration, desired, recorded, history, purpose }: Target): ValueObject {
-  if (!history?.isOurs || purpose === 'adopt') return desired;
+  if (!history?.isOurs || purpose === 'adopt' || recorded === undefined) return desired;
   const isDropped = (key: string) => key in objectOf(recorded) && !(key in desired);
   const resets = kindOf(declaration.action.resourceType)
     .fields.filter(({ isResetIfDropped, input }) => isResetIfDropped && isDropped(input.key))

@@ -1,6 +1,7 @@
 // `--grants`: the access bindings that no stack owns.
 import type { FoundGrants, UncoveredGrant } from '../../core/documents/reports.ts';
 import { compareText } from '../../core/graph.ts';
+import { UNSCOPED } from '../../core/log/facts.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { matchesPattern } from '../../core/text/pattern.ts';
 import { textAt } from '../../core/values/value.ts';
@@ -32,11 +33,16 @@ export function grantKind(): ChildKind {
   return found;
 }
 
-export async function findUncoveredGrants(yc: Yc, { mine, all, leaveOut }: GrantsQuery): Promise<FoundGrants> {
+export async function findUncoveredGrants(
+  yc: Yc,
+  { mine, all, leaveOut, leftOutPolicies = [] }: GrantsQuery,
+): Promise<FoundGrants> {
   const reads = openReads(yc);
   const covered = new Set([...all.owned.values()].map(({ resourceId }) => resourceId));
   const isLeftOut = (member: string) => leaveOut?.some((pattern) => matchesPattern(pattern, member)) ?? false;
-  const results = await Promise.all(policiesOf(mine).map((policy) => liveGrants(policy, reads, covered)));
+  const results = await Promise.all(
+    policiesOf(mine, leftOutPolicies).map((policy) => liveGrants(policy, reads, covered)),
+  );
   const isUnsearched = (owned: Owned) => findKind(owned.resourceType)?.child === undefined && asParent(owned) === null;
   return {
     ...leftOutGrants(
@@ -59,9 +65,13 @@ function nameOf({ kind, id }: Parent): string {
   return `${kind.kind}/${id}`;
 }
 
-/** The policies of the owned resources, and of the resources that the stack grants on. */
-function policiesOf(mine: readonly Owned[]): readonly Policy[] {
+/** The policies of the owned resources, of the resources that the stack grants on, and of those that are `named`. */
+function policiesOf(mine: readonly Owned[], named: readonly string[]): readonly Policy[] {
   const policies = new Map<string, Policy>();
+  for (const name of named) {
+    const parent = parseChildId(grantKind(), name)?.parent;
+    if (parent) policies.set(name, { parent, stack: UNSCOPED, holder: null, isRequired: true });
+  }
   for (const owned of mine) {
     const isGrant = findKind(owned.resourceType)?.isGrant === true;
     const parent = isGrant ? parseChildId(grantKind(), owned.resourceId)?.parent : asParent(owned);

@@ -74,7 +74,7 @@ async function authorsOf(
   { finding, since }: AuthorQuestion,
   nameOf: (id: string) => Promise<string>,
 ): Promise<AuthorAnswer> {
-  const [type, id, place] = identityOf(finding);
+  const [type, id, place] = bootDiskOf(finding) ?? identityOf(finding);
   const history = historyOf(type, id);
   if (typeof history === 'string')
     return { kind: 'unread', place, why: diagnostic('UNSUPPORTED', history), hasNoHistory: true };
@@ -99,6 +99,13 @@ async function authorsOf(
   } catch (error) {
     return { kind: 'unread', place, why: causeOf(error) };
   }
+}
+
+/** Beside a state, a machine stands for its boot disk too. If only that has changed, its operations tell the author. */
+function bootDiskOf(finding: Finding): ReturnType<typeof identityOf> | null {
+  if (finding.about !== 'resource' || !finding.paths?.length) return null;
+  const isOfDisk = finding.paths.every((path) => path.startsWith('boot_disk.'));
+  return isOfDisk ? ['disk', textAt(objectOf(finding.lastDesired), 'boot_disk_id'), finding.urn] : null;
 }
 
 function identityOf(finding: Finding): readonly [type: string, id: string, place: string] {

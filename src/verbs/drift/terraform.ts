@@ -127,7 +127,7 @@ function modelOf(owned: readonly Owned[]): OwnershipModel {
 /** Compares the cloud with the states. `request.state` has the model of the `claims`. */
 export async function findTerraformDrift(request: CheckRequest, claims: TerraformClaims): Promise<DriftReport> {
   const [report, extra] = await Promise.all([compareClaims(request, claims), findExtraMembers(request, claims)]);
-  return extra === null ? report : withFoundGrants(request, report, [extra]);
+  return extra.length === 0 ? report : withFoundGrants(request, report, extra);
 }
 
 async function compareClaims(request: CheckRequest, claims: TerraformClaims): Promise<DriftReport> {
@@ -192,17 +192,27 @@ function gapsOfStates(states: readonly StateClaims[], isChecked: (place: Terrafo
   ].flat();
 }
 
-/** The members that no state has, in the roles and policies that Terraform manages whole. Null if there are none such. */
-async function findExtraMembers(request: CheckRequest, claims: TerraformClaims) {
+/** The members that no state has, in the roles and policies that Terraform manages whole. */
+function findExtraMembers(request: CheckRequest, claims: TerraformClaims) {
   const ownership = new Ownership(request.catalogues, modelOf([]));
   const exclusives = claims.states
     .flatMap((state) => state.exclusives)
     .filter(({ place }) =>
       isSelected(request, (word) => isNameOf(ownership, { urn: '', step: place.address }, word, request)),
     );
-  const provider = exclusives[0]?.provider;
-  if (provider === undefined) return null;
-  const opened = await request.readers.open({ provider, ...request.authOf(UNSCOPED, provider) });
+  const byReader = groupBy(exclusives, ({ provider, settings }) => JSON.stringify([provider, settings]));
+  return Promise.all([...byReader.values()].map((same) => extraMembersOf(same, request, claims)));
+}
+
+/** One reader serves all these `exclusives`. */
+async function extraMembersOf(exclusives: readonly Exclusive[], request: CheckRequest, claims: TerraformClaims) {
+  const { provider = '', settings } = exclusives[0] ?? {};
+  const own = request.authOf(UNSCOPED, provider);
+  const opened = await request.readers.open({
+    provider,
+    ...own,
+    ...(settings && { settings: { ...own.settings, ...settings } }),
+  });
   const byResource = groupBy(exclusives, ({ desired }) => claims.withProjectId(textAt(desired, 'resource')));
   const query = {
     mine: [],

@@ -22,6 +22,8 @@ export async function violationsOf(
 ): Promise<readonly Violation[]> {
   const { urn, stack, step: address, declaration } = checked;
   if (declaration === null || seen.kind !== 'present' || seen.softDeleted) return [];
+  // A state's resource of a kind that no step can write has no fields to judge.
+  if (declaration.action.kind === 'read') return [];
   return await judged(policies, { declaration, live: seen, address, stack, urn });
 }
 

@@ -22,7 +22,8 @@ export async function withApisOfSearch(
   if (advised.length === 0) return diagnostics;
   const reader = await readers.open({ provider, settings: null, ...authOf('', provider) });
   const watcher = reader.kind === 'open' ? reader.provider.watcher : undefined;
-  const warnings = (await watcher?.trySearch?.([...state.model.owned.values()])) ?? [];
+  const owned = [...state.model.owned.values()].filter((one) => one.provider === provider);
+  const warnings = (await watcher?.trySearch?.(owned)) ?? [];
   const further = warnings.filter((one) => advised.some(({ project }) => project === enablingIn(one)?.project));
   return [
     ...diagnostics,

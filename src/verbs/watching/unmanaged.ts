@@ -37,7 +37,7 @@ export interface UnmanagedRequest extends ClaimsRequest, Ignores {
   readonly from: { readonly provider: string; readonly scope: string; readonly settings: JsonObject } | null;
   /** `--from-terraform`, by provider. Without `from`, the places of these resources are searched too. */
   readonly foreign?: ReadonlyMap<string, ForeignClaims> | undefined;
-  /** One credential serves one cloud. If it serves any that `foreign` has, the others' places are only named. */
+  /** One credential serves one cloud. The other cloud's places in `foreign` are only named. */
   readonly canSignIn?: (provider: string) => boolean;
 }
 
@@ -92,7 +92,7 @@ export async function findUnmanaged(request: UnmanagedRequest): Promise<FoundUnm
   });
   const { diagnostics, leftOutPolicies, ...unmanaged } = joinSearches(await Promise.all(searches));
   const owners = request.foreign === undefined ? 'the stack owns nothing' : 'the states have nothing in a project';
-  const nowhere = searches.length === 0 ? [`any place, since ${owners} (--from names one)`] : [];
+  const nowhere = searches.length + skipped.length === 0 ? [`any place, since ${owners} (--from names one)`] : [];
   const notSearched = [...unmanaged.notSearched, ...skipped, ...nowhere];
   const gaps = unidentifiedGaps(request.foreign);
   return { unmanaged: { ...unmanaged, notSearched }, gaps, leftOutPolicies, diagnostics, inquiries };
@@ -108,7 +108,7 @@ function searchesOf(request: UnmanagedRequest): { searches: readonly Search[]; s
   const resources = (request.stacks ?? [stack]).flatMap((one) => [...forStack(state.model, one).owned.values()]);
   const ofLog = byReader(request, null, resources);
   const placed = [...foreign].filter(([, { places }]) => places.length > 0);
-  const isSkipped = (provider: string) => !canSignIn(provider) && placed.some(([other]) => canSignIn(other));
+  const isSkipped = (provider: string) => !canSignIn(provider) && [...request.catalogues.keys()].some(canSignIn);
   const searches = new Map<unknown, Search>(
     ofLog.map((group) => [group, { provider: group.provider, place: { around: group.owned }, reader: group.reader }]),
   );

@@ -64,11 +64,16 @@ const WORDS: Readonly<Record<GapReason, (number: number, names: readonly string[
     `${count(number, 'live field')} whose value in Terraform's state is not sure (${names.join(', ')})`,
   unconverted_fields: (number, names) => `${count(number, 'attribute')} that infra can't convert (${names.join(', ')})`,
   unconverted_resources: (number, names) =>
-    `${count(number, 'resource')} that infra can't convert (${names.join(', ')})`,
-  other_providers: (number, names) => `${count(number, 'resource')} of other providers (${names.join(', ')})`,
+    `${count(number, 'resource')} whose fields were not compared, because infra can't convert them (${names.join(', ')})`,
+  other_providers: (number, names, gap) =>
+    `${count(number, 'resource')} of other providers (${[names.join(', '), ...otherCloudWords(gap)].join('; ')})`,
   leaving_instances: (number, names) => `${count(number, 'tainted or deposed instance')} (${names.join(', ')})`,
   grants: () => 'grants that others made (--grants reads them)',
 };
+
+function otherCloudWords({ otherCloud }: Gap): readonly string[] {
+  return otherCloud === undefined ? [] : [`for those of ${otherCloud.title}, run: ${escapeText(otherCloud.command)}`];
+}
 
 function secretWords(number: number, supplied: readonly string[], unset: readonly string[]): string {
   const named = (steps: readonly string[], why: string) =>
@@ -95,7 +100,8 @@ const FEW_WORDS: Partial<typeof WORDS> = {
   managed_resources: () => 'resources that Google manages',
   unsure_fields: (number) => count(number, 'unsure field'),
   unconverted_fields: (number) => count(number, 'unconverted attribute'),
-  other_providers: (number) => `${count(number, 'resource')} of other providers`,
+  other_providers: (number, _, gap) =>
+    [`${count(number, 'resource')} of other providers`, ...otherCloudWords(gap).map((words) => `(${words})`)].join(' '),
   grants: () => "others' grants (--grants)",
 };
 

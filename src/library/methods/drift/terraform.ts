@@ -6,7 +6,6 @@ import { markKnownDrift } from '../../../core/news/known.ts';
 import { lazily } from '../../../core/values/value.ts';
 import type { CheckRequest } from '../../../verbs/drift/request.ts';
 import { shownPath } from '../../../verbs/drift/sensitive.ts';
-import { claimsOf } from '../../../verbs/drift/terraform/claims.ts';
 import { findTerraformDrift, TerraformClaims, withGrantPlaces } from '../../../verbs/drift/terraform.ts';
 import { withGrantViolations } from '../../../verbs/drift/violations.ts';
 import { withDriftAuthors } from '../../../verbs/watching/authors.ts';
@@ -20,10 +19,10 @@ import { scopeAuthority } from '../../playbooks/scope-authority.ts';
 import type { Call } from '../../run/call.ts';
 import { ownedResources } from '../../run/owned-resources.ts';
 import { openPolicies } from '../../run/policies.ts';
+import { CLOUDS, claimsOfStates, convertState, withOtherCloud } from '../../terraform/conversion.ts';
 import { readStates } from '../../terraform/states.ts';
-import { terraformRecords } from '../../wiring/catalogues.ts';
 import { withReaders } from '../../wiring/providers.ts';
-import { noAuth, stackOf } from '../../workspace/authority.ts';
+import { noAuth, signsIn, stackOf } from '../../workspace/authority.ts';
 import { openWorkspace } from '../../workspace/workspace.ts';
 
 /** A state does not say when it was written. */
@@ -32,34 +31,34 @@ export const HISTORY_MS = 30 * 24 * 60 * 60 * 1000;
 export async function driftFromTerraform(call: Call) {
   const { flags, host } = call;
   checkUsage(call);
-  const catalogues = await call.catalogues.loadAll();
-  const google = catalogues.get('google');
-  if (google === undefined) throw new TypeError('no catalogue of Google');
+  await call.catalogues.loadAll();
   const workspace = await openWorkspace(call);
-  const { own, target, unloaded } = await scopeAuthority(call, workspace, 'google', null);
+  const google = await scopeAuthority(call, workspace, 'google', null);
+  const yandex = await scopeAuthority(call, workspace, 'yandex', null);
+  const authOf = (_stack: string, provider: string) => (provider === 'yandex' ? yandex : google).own;
+  const clouds = CLOUDS.filter((cloud) => signsIn(authOf('', cloud), cloud));
   const { policies, notices } = await openPolicies(call, workspace.config, [stackOf(call, workspace)]);
   return withReaders(call, workspace, [], async (readers) => {
-    const { taken, skipped, failures, gaps, excludes } = await readStates(
-      call,
-      workspace,
-      readers,
-      async ({ document, ...state }) => claimsOf(state, await terraformRecords(document), google),
+    const { taken, skipped, failures, gaps, excludes } = await readStates(call, workspace, readers, (state) =>
+      convertState(state, clouds, call.catalogues),
     );
+    const { states, catalogues } = await claimsOfStates(taken, call.catalogues);
     const ignores = { ignores: workspace.config.ignore, now: host.now() };
-    const claims = new TerraformClaims(taken, catalogues, ignores);
-    const secrets = taken.flatMap((state) => state.secrets);
+    const claims = new TerraformClaims(states, catalogues, ignores);
+    const secrets = states.flatMap((state) => state.secrets);
     const hide = lazily(() => secretHider(secrets));
-    if (own.auth === null && !flags.emulator && !flags.offline && claims.modelWithParents.owned.size > 0)
+    const [first] = claims.modelWithParents.owned.values();
+    if (clouds.length === 0 && !flags.emulator && !flags.offline && first !== undefined)
       throw new DiagnosticError([
         ...failures,
-        unloaded ?? noAuth(call.command, 'google', 'or list a playbook with an auth in infra.yaml'),
+        google.unloaded ?? noAuth(call.command, first.provider, 'or list a playbook with an auth in infra.yaml'),
       ]);
     const request: CheckRequest = {
       state: { model: claims.model },
       catalogues,
       readers,
-      authOf: () => own,
-      target,
+      authOf,
+      target: google.target,
       targets: flags.targets,
       excludes,
       stack: null,
@@ -86,11 +85,16 @@ export async function driftFromTerraform(call: Call) {
     ];
     const failed = failures.length > 0 && { error: true as const };
     const report = withoutSecrets(
-      { ...found, ...failed, gaps: [...gaps, ...(found.gaps ?? [])], diagnostics },
+      {
+        ...found,
+        ...failed,
+        gaps: [...gaps, ...(found.gaps ?? []).map((gap) => withOtherCloud(gap, 'drift', call, excludes))],
+        diagnostics,
+      },
       secrets,
     );
     // The model has the sensitive ranges, members and other dangerous values in clear.
-    const hasSensitive = taken.some((state) => state.claims.some(({ stored }) => stored?.sensitive.length));
+    const hasSensitive = states.some((state) => state.claims.some(({ stored }) => stored?.sensitive.length));
     const model = secrets.length === 0 && !hasSensitive ? claims.model : { ...claims.model, owned: new Map() };
     return { report, owned: ownedResources(catalogues, model) };
   });

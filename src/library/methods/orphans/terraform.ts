@@ -25,7 +25,7 @@ import { ownedResources } from '../../run/owned-resources.ts';
 import { readClaims } from '../../terraform/claims.ts';
 import { withLogs } from '../../wiring/logs.ts';
 import { withReaders } from '../../wiring/providers.ts';
-import { noAuth, stackOf, suitsProvider } from '../../workspace/authority.ts';
+import { noAuth, signsIn, stackOf } from '../../workspace/authority.ts';
 import { openWorkspace } from '../../workspace/workspace.ts';
 import { HISTORY_MS } from '../drift/terraform.ts';
 
@@ -40,16 +40,17 @@ export async function besideTerraform(call: Call, from: UnmanagedRequest['from']
   const google = await scopeAuthority(call, workspace, 'google', applied);
   const yandex = await scopeAuthority(call, workspace, 'yandex', applied);
   const authOf = (_stack: string, provider?: string) => (provider === 'yandex' ? yandex : google).own;
+  const canSignIn = (provider: string) => flags.emulator || signsIn(authOf('', provider), provider);
   const state = await withLogs(call, workspace, ({ log }) => log.read(google.target));
   const report = await withReaders(call, workspace, [], async (readers): Promise<OrphansReport> => {
-    const claims = await readClaims(call, workspace, readers);
+    const claims = await readClaims(call, workspace, readers, canSignIn);
     const { states, byProvider, model, secrets, skipped, excludes } = claims;
     throwErrors(excludes.map(unknownState));
     if (google.own.auth === null && yandex.own.auth === null && !flags.emulator)
       throw new DiagnosticError([google.unloaded ?? noAuth(call.command, 'google', 'or a playbook with an auth')]);
     const request: UnmanagedRequest = {
       state,
-      catalogues,
+      catalogues: claims.catalogues,
       readers,
       authOf,
       target: google.target,
@@ -60,7 +61,7 @@ export async function besideTerraform(call: Call, from: UnmanagedRequest['from']
       historySince: host.now() - HISTORY_MS,
       from,
       foreign: byProvider,
-      canSignIn: (provider) => flags.emulator || suitsProvider(authOf('', provider).auth, provider),
+      canSignIn,
       stack: stackOf(call, workspace),
       stacks: stacksOf(state.model),
     };

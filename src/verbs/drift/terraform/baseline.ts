@@ -24,7 +24,7 @@ export function changesSinceState(stored: StoredFields, now: UndeclaredFields, j
   const known = [...states].flatMap(([path, state]) =>
     typeof state === 'object' ? [[path, state.mark] as const] : [],
   );
-  const baseline = { ...baselineOf(now), ...Object.fromEntries(known) };
+  const baseline = { ...baselineOf(now), ...Object.fromEntries(known), ...stored.marksOf?.(now) };
   const open = now.settings.filter(
     ({ path, mark }) => !isEmptyMark(mark) && typeof states.get(path) === 'string' && states.get(path) !== 'usual',
   );

@@ -7,6 +7,7 @@ import type {
   LiteralStep,
   ParentList,
   RecordedResource,
+  RecordedValues,
   StateRecords,
   StoredFields,
 } from '../../../core/documents/terraform-records.ts';
@@ -20,6 +21,8 @@ import { displayObject, type Json, type JsonObject, omit } from '../../../core/v
 /** One state's claim on one resource or grant. */
 export interface Claim {
   readonly owned: Owned;
+  /** The name by which its parts know it, if that is not its desired `name`. */
+  readonly name?: string;
   readonly place: TerraformPlace;
   readonly isCompared: boolean;
   /** The state has only a part or setting of the resource, so it does not own it. */
@@ -56,6 +59,7 @@ export interface Exclusive {
   readonly role: string | null;
   /** The resource of the policy, and the condition. */
   readonly desired: JsonObject;
+  readonly settings?: JsonObject;
 }
 
 interface UnconvertedField {
@@ -63,7 +67,8 @@ interface UnconvertedField {
   readonly name: string;
 }
 
-export interface StateClaims extends Omit<StateRecords, 'steps' | 'unconverted' | 'parents'> {
+export interface StateClaims
+  extends Omit<StateRecords, 'steps' | 'resources' | 'bindings' | 'unconverted' | 'parents'> {
   readonly name: string;
   readonly isLocked: boolean;
   readonly claims: readonly Claim[];
@@ -76,7 +81,7 @@ export interface StateClaims extends Omit<StateRecords, 'steps' | 'unconverted' 
 
 export function claimsOf(
   { name, isLocked }: Pick<StateClaims, 'name' | 'isLocked'>,
-  { steps, parents, ...records }: StateRecords,
+  { steps, parents, resources = [], bindings = [], ...records }: StateRecords,
   catalogue: ProviderCatalogue,
 ): StateClaims {
   const [claims, exclusives, refused]: [Claim[], Exclusive[], RecordedResource[]] = [[], [], []];
@@ -96,6 +101,9 @@ export function claimsOf(
         claims.push({ owned: ownedOf(urn, declaration, step), place, isCompared, stored, lists, written: [] });
     }
   }
+  for (const { address, isCompared, unconverted } of resources)
+    if (isCompared)
+      unconvertedFields.push(...unconverted.map((field) => ({ place: { state: name, address }, name: field })));
   const unconverted = [...records.unconverted, ...refused];
   const identified = unconverted.flatMap((resource) => resource.identify() ?? []);
   const keyOf = ({ place, owned }: Claim) => `${place.address} ${owned.urn}`;
@@ -109,12 +117,49 @@ export function claimsOf(
     ...records,
     name,
     isLocked,
-    claims: [...claims, ...ofExistence.filter((claim) => !compared.has(keyOf(claim))), ...ofParents],
-    exclusives,
+    claims: [
+      ...claims,
+      ...ofExistence.filter((claim) => !compared.has(keyOf(claim))),
+      ...ofParents,
+      ...resources.flatMap((resource) => claimOfValues(name, resource, catalogue)),
+    ],
+    exclusives: [
+      ...exclusives,
+      ...bindings.map(({ address, resource, ...binding }) => ({
+        ...binding,
+        place: { state: name, address },
+        provider: catalogue.provider,
+        desired: { resource },
+      })),
+    ],
     unconvertedFields,
     unconverted: unconverted.map(({ type }) => type),
     secrets: [records, ...identified, ...parents].flatMap(({ secrets }) => secrets),
   };
+}
+
+/** The claims of one state on two clouds. */
+export function joinClaims(one: StateClaims, other: StateClaims): StateClaims {
+  return {
+    ...one,
+    claims: [...one.claims, ...other.claims],
+    exclusives: [...one.exclusives, ...other.exclusives],
+    governed: [...one.governed, ...other.governed],
+    parts: [...one.parts, ...other.parts],
+    unconverted: [...one.unconverted, ...other.unconverted],
+    unconvertedFields: [...one.unconvertedFields, ...other.unconvertedFields],
+    foreign: one.foreign.filter((type) => other.foreign.includes(type)),
+    leaving: [...one.leaving, ...other.leaving],
+    secrets: [...one.secrets, ...other.secrets],
+  };
+}
+
+function claimOfValues(state: string, resource: RecordedValues, catalogue: ProviderCatalogue): Claim | [] {
+  const { address, urn, name, isCompared, isOfParent = false, stored, lists } = resource;
+  const declaration = catalogue.declarationOf(resource.resourceType, urn, resource.lastDesired);
+  if (declaration === null) return [];
+  const owned = ownedOf(urn, declaration, resource);
+  return { owned, name, place: { state, address }, isCompared, isOfParent, stored, lists, written: [] };
 }
 
 function claimsOfExistence(
@@ -182,7 +227,7 @@ function link({ address, action, modifiers }: LiteralStep, input: Step['input'],
 function ownedOf(
   urn: string,
   { action, desired }: Declaration,
-  { address, resourceId, overrides }: LiteralStep,
+  { address, resourceId, overrides }: Pick<LiteralStep, 'address' | 'resourceId' | 'overrides'>,
 ): Owned {
   const { provider, service, resourceType } = action;
   return {

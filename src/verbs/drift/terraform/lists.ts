@@ -12,7 +12,7 @@ import { isJsonObject, type Json, type JsonObject, listOf, objectOf, textAt } fr
 import type { DriftIgnore } from '../../../playbook/config/project.ts';
 import type { Claim, PlacedPart, StateClaims, WrittenList } from './claims.ts';
 
-export const nameOf = ({ owned }: Claim) => textAt(objectOf(owned.lastDesired), 'name');
+export const nameOf = ({ owned, name }: Claim) => name ?? textAt(objectOf(owned.lastDesired), 'name');
 
 /** Gives each parent its parts. A parent that no state has is read for them alone. */
 export function withListParts(

@@ -1,0 +1,150 @@
+// Splits a state's copy of a resource as a step and its fact would: the values that are set are declared, and the
+// empty and default ones are the baseline.
+import { baselineOf, isAtOrBelow, KEY_MARKS, RECORDED, type Setting } from '../../../core/changes/baseline.ts';
+import type { StoredFields, Stored as StoredValue } from '../../../core/documents/terraform-records.ts';
+import { eachLeaf } from '../../../core/paths.ts';
+import { isSecretLeaf } from '../../../core/secrets/secret-places.ts';
+import {
+  isJsonObject,
+  type Json,
+  type JsonObject,
+  listOf,
+  mapMembers,
+  objectOf,
+  omit,
+  textAt,
+} from '../../../core/values/value.ts';
+import { memberOrNull } from '../../kit/terraform/json.ts';
+import { markedIn } from '../../kit/terraform/sensitive.ts';
+import { kindOf } from '../actions.ts';
+import type { Stored } from '../import/terraform-state.ts';
+import { fieldKey, isUsual } from '../kind.ts';
+import type { Live } from '../live.ts';
+import type { Field } from '../model.ts';
+import { attributesOf, hasValue, lacks } from './attributes.ts';
+import { machineSettings, watchedFieldsOf } from './watched.ts';
+
+/** The other resources of the states, as far as they bear on this one. */
+export interface Surroundings {
+  /** The fields that other resources decide, such as a bucket's ACL. */
+  readonly governed: readonly string[];
+  /** The fields of the boot disk that a machine's own block has made. */
+  readonly bootDisk: JsonObject | undefined;
+  /** Whether a state has reserved this IP address. Any other changes with each start of its machine. */
+  isReserved(address: string): boolean;
+}
+
+export interface ComparedValues {
+  readonly desired: JsonObject;
+  readonly stored: StoredFields;
+  /** The values that look like secrets, and that the state does not mark. */
+  readonly secrets: readonly string[];
+}
+
+export function comparedValuesOf(resource: Stored, copy: Live, around: Surroundings): ComparedValues {
+  const { kind, values, fromState } = resource;
+  const attributes = attributesOf(kind);
+  const fields = { ...copy.fields, ...attributes.fields?.(values) };
+  const ip = textAt(objectOf(memberOrNull(values, 'network_interface', '0')), 'nat_ip_address');
+  const unsure = [
+    ...(attributes.unsure?.(values, fields) ?? []),
+    ...Object.entries(attributes.unconverted ?? {}).map(([path, attribute]) => hasValue(values, attribute) && path),
+    ...fromState,
+    ...around.governed,
+    !around.isReserved(ip) && 'public_address',
+  ].filter((path) => path !== false);
+  const desired = withoutPaths(declaredAmong({ ...copy, fields }), unsure);
+  const { hasMetadata } = kindOf(kind);
+  const further = { folder_id: copy.folderId, ...(hasMetadata && machineSettings(around.bootDisk, ip)) };
+  const metadata = hasMetadata && mapMembers(objectOf(values['metadata']), (value) => String(value));
+  const watched = watchedFieldsOf({ ...copy, fields }, further, metadata)(desired);
+  const marks = omit(baselineOf(watched), [RECORDED]);
+
+  const stateOf = ({ path, keys, value }: Pick<Setting, 'path' | 'keys' | 'value'>): StoredValue => {
+    const [field = '', member = ''] = keys.map(String);
+    // A balancer's health checks are compared in its target groups.
+    if (field === 'health_checks') return 'usual';
+    if (field === 'folder_id') return values['folder_id'] ? { mark: marks[path] ?? null } : 'usual';
+    if (field === 'boot_disk' && marks[path] === undefined) return 'usual';
+    if (unsure.some((outer) => isAtOrBelow(path, outer))) return 'unsure';
+    const [converted, unconverted] = [attributes.converted?.[field], attributes.unconverted?.[field]];
+    const attribute = (converted ?? unconverted)?.replace(/\.$/, `.${member}`);
+    if (attribute === undefined ? !(field in fields) : lacks(values, attribute)) return 'unknown';
+    const unset = attributes.unset?.[field];
+    if (unset !== undefined) return unset.includes(String(value)) ? 'usual' : { mark: unset[0] ?? null };
+    return { mark: unconverted === undefined ? (marks[path] ?? null) : null };
+  };
+  const remembered = watched.settings.filter((one) => {
+    const state = stateOf(one);
+    return typeof state === 'object' && state.mark === one.mark && one.keys[0] !== 'boot_disk';
+  });
+  const { sensitive, secrets } = secretsAmong(desired, resource);
+  const stored: StoredFields = {
+    sensitive,
+    unreturned: fromState.slice(-1),
+    stateOf,
+    marksOf: ({ presumed = [] }) => {
+      const paths = remembered
+        .map(({ path }) => path)
+        .filter((path) => !presumed.some((one) => isAtOrBelow(path, one)));
+      return Object.fromEntries(Object.entries(marks).filter(([path]) => paths.includes(path.replace(KEY_MARKS, ''))));
+    },
+    mayBeLeftOut: () => false,
+    // No pipeline leaves a mark on a revision or a version.
+    deployerOf: () => null,
+  };
+  return { desired, stored, secrets };
+}
+
+/** As an import declares them, but without its checks: the cloud has accepted these values. */
+function declaredAmong({ kind, fields, labels }: Live): JsonObject {
+  const definition = kindOf(kind);
+  const defaulted = Object.keys(definition.defaults?.({}) ?? {});
+  const lists = definition.fields.filter(({ isListOf, input }) => isListOf && listOf(fields[input.key]).length > 1);
+  const isDeclared = (field: Field) => {
+    const [key, value] = [fieldKey(field), fields[fieldKey(field)]];
+    if (field.isListOf !== undefined) return lists.includes(field);
+    if (value === undefined || isUsual(field, fields) || lists.some(({ isListOf }) => isListOf === key)) return false;
+    // `blank` only says that a disk has neither an image nor a snapshot.
+    return key !== 'blank' && (defaulted.includes(key) || !isUnset(value) || (field.isOnUnlessSet && value === false));
+  };
+  const declared = definition.fields.filter(isDeclared).map((field) => [fieldKey(field), fields[fieldKey(field)]]);
+  return { ...Object.fromEntries(declared), ...(!isUnset(labels) && { labels }) };
+}
+
+function isUnset(value: Json): boolean {
+  return typeof value === 'object' ? Object.keys(value ?? {}).length === 0 : !value;
+}
+
+/** A path is a field, or a key of a map. */
+function withoutPaths(fields: JsonObject, paths: readonly string[]): JsonObject {
+  const keysIn = (field: string) =>
+    paths.flatMap((path) => (path.startsWith(`${field}.`) ? path.slice(field.length + 1) : []));
+  return mapMembers(omit(fields, paths), (value, field) => (isJsonObject(value) ? omit(value, keysIn(field)) : value));
+}
+
+/** The fields that have a value which the state marks, or free text which looks like a secret. */
+function secretsAmong(desired: JsonObject, { kind, instance }: Stored) {
+  const marked = markedIn(instance.values, instance.sensitive).map(({ text }) => text);
+  const free = kindOf(kind)
+    .fields.filter(({ mayHoldSecrets }) => mayHoldSecrets)
+    .map(fieldKey);
+  const [sensitive, secrets] = [new Set<string>(), new Set<string>()];
+  eachLeaf(desired, (leaf, keys) => {
+    const [text, field] = [String(leaf), String(keys[0])];
+    const looksSecret = free.includes(field) && isSecretLeaf(leaf, desired, keys);
+    if (looksSecret && text.length >= SHORTEST_COPY) secrets.add(text);
+    const isMarked = marked.some((one) => one === text || (one.length >= SHORTEST_COPY && text.includes(one)));
+    // A specification is one marked string in the state, and a tree here.
+    const isInMarked = free.includes(field) && memberOrNull(instance.sensitive, field) === true;
+    if (isInMarked) sensitive.add(field);
+    else if (looksSecret || isMarked)
+      sensitive.add(
+        keys.filter((_, at) => !Array.isArray(memberOrNull(desired, ...keys.slice(0, at).map(String)))).join('.'),
+      );
+  });
+  return { sensitive: [...sensitive], secrets: [...secrets] };
+}
+
+/** A shorter text may be part of another one by chance. */
+const SHORTEST_COPY = 8;
