@@ -97,7 +97,7 @@ export async function startPostgres() {
   };
 }
 
-export async function startMinio(): Promise<StoreServer> {
+export async function startMinio() {
   const [folder, host] = [dataFolder(), `127.0.0.1:${await freePort()}`];
   const env = {
     HOME: folder,
@@ -108,15 +108,18 @@ export async function startMinio(): Promise<StoreServer> {
   };
   const start = () =>
     spawn(program('minio'), ['server', '--address', host, join(folder, 'data')], { env, stdio: 'ignore' });
-  const ensureBucket = async () => {
-    const request = { service: 's3', region: 'us-east-1', method: 'PUT', host, path: `/${BUCKET}` };
+  const put = async (path: string, body = '') => {
+    const request = { service: 's3', region: 'us-east-1', method: 'PUT', host, path, body };
     const headers = aws4.sign(request, { accessKeyId: 'admin', secretAccessKey: PASSWORD }).headers as Variables;
-    expect([200, 409]).toContain((await fetch(`http://${host}/${BUCKET}`, { method: 'PUT', headers })).status);
+    return (await fetch(`http://${host}${path}`, { method: 'PUT', headers, body })).status;
   };
+  const ensureBucket = async () => expect([200, 409]).toContain(await put(`/${BUCKET}`));
   const access = { AWS_ENDPOINT_URL: `http://${host}`, AWS_ACCESS_KEY_ID: 'admin', AWS_SECRET_ACCESS_KEY: PASSWORD };
   return {
     crashAndRestart: await supervise(folder, start, ensureBucket),
-    newLog: async (name) => ({ ...access, INFRA_EVENTLOG: `s3://${BUCKET}/${name}` }),
+    access,
+    upload: async (name: string, text: string) => expect(await put(`/${BUCKET}/${name}`, text)).toBe(200),
+    newLog: async (name: string) => ({ ...access, INFRA_EVENTLOG: `s3://${BUCKET}/${name}` }),
   };
 }
 
