@@ -13,6 +13,7 @@ import { Field } from '../generic/model/field.ts';
 import { namingOf } from '../generic/model/name-templates.ts';
 import { BOOKKEEPING, profileOf, TOP_IDS, TOP_TIMES } from '../generic/model/profile.ts';
 import { completedFields, referenceAt } from '../generic/model/references.ts';
+import { mainName } from '../tables/name-forms.ts';
 import { showPattern } from '../tables/names.ts';
 import { documentationOf, serviceNames } from '../tables/tables.ts';
 import { type Describe, describeInput } from './descriptions.ts';
@@ -163,7 +164,8 @@ function explainGeneric(
   describe?: Describe,
 ): Explanation {
   const collections = api.collections(version).filter(({ kind }) => `${api.service}.${kind}` === api.name);
-  const collection = collections.find(({ type }) => type !== undefined) ?? api.collections(version)[0];
+  const typed = collections.filter(({ type }) => type !== undefined);
+  const collection = typed.find(hasMainNames) ?? typed[0] ?? api.collections(version)[0];
   if (collection === undefined)
     throw unknown(`google.${api.name} has the versions ${api.versions.join(', ')}.`, version, api.versions);
   let field = new Field(collection);
@@ -215,6 +217,12 @@ function explainGeneric(
   const distinct = Object.entries(facts).map(([key, values]) => [key, [...new Set(values)]]);
   const derived = api.rules.member === undefined ? [] : [{ name: 'member', type: 'text', traits: ['output only'] }];
   return { name, facts: Object.fromEntries(distinct), fields: [...fields, ...derived], ...example };
+}
+
+/** A short name has the main form. The newest version may have only the other one, as Cloud DNS's withdrawn v2 does. */
+function hasMainNames({ service, pattern }: Collection): boolean {
+  const global = pattern.replace('/locations/*/', '/locations/global/');
+  return mainName(service, global) === global;
 }
 
 function typeOf(field: Field): string {

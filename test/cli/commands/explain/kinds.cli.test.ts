@@ -41,6 +41,7 @@ it.each([
   ['google.run.services --api-version v1', 0, /^Options:[^:]*dryRun/m],
   ['yandex.postgresql.cluster', 0, /^Inputs:\n(.* required.*\n){6} {2}description /m],
   ['google.storage.buckets.objects', 0, /bucket +string\n {2}content .*file +string +the path.*Example, to paste/s],
+  ['google.dns.managedZones', 0, /^Version: v1$.*visibility .* public \| private$/ms],
   ['google.storage.bukets', 3, /did you mean "google.storage.buckets"/],
   ['google.storage.buckets.lifecyle', 3, /did you mean "lifecycle"/],
 ])('explains %s', async (subject, exit, expected) => {
