@@ -18,21 +18,16 @@ export const PICKED = Symbol('picked');
 /** Like `PICKED`, where a plan accepts Google's later moves. So that import needs no `create_only` for it. */
 export const FOLLOWED = Symbol('followed');
 
-type Values = (around: Around) => readonly Json[];
+type Computed = (around: Around) => Json | undefined;
 
 /** An object is the default only as a whole. */
-type Usual = Json | RegExp | Values | typeof ZERO;
+type Usual = Json | RegExp | Set<Json> | Computed | typeof ZERO;
 
 /** A default that Google spells in several ways. A policy reads the first. */
-export const anyOf =
-  (...values: readonly Json[]): Values =>
-  () =>
-    values;
+export const anyOf = (...values: readonly Json[]): Usual => new Set(values);
 
 /** A default that depends on other fields. Undefined: it can't be told. Null: the field stays empty. */
-export function given(valueIn: (around: Around) => Json | undefined): Values {
-  return (around) => [valueIn(around)].filter((value) => value !== undefined);
-}
+export const given = (valueIn: Computed): Usual => valueIn;
 
 /** Somebody else than a step who changes a field. `drift` does not report the field while no step declares it. */
 export interface Mover {

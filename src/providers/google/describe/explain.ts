@@ -11,7 +11,7 @@ import { optionsOf } from '../generic/input/parse.ts';
 import { type ApiKind, type Collection, mayOmitName } from '../generic/model/collections.ts';
 import { Field } from '../generic/model/field.ts';
 import { namingOf } from '../generic/model/name-templates.ts';
-import { BOOKKEEPING, profileOf, TOP_IDS, TOP_TIMES } from '../generic/model/profile.ts';
+import { BOOKKEEPING, type Default, profileOf, TOP_IDS, TOP_TIMES } from '../generic/model/profile.ts';
 import { completedFields, referenceAt } from '../generic/model/references.ts';
 import { mainName } from '../tables/name-forms.ts';
 import { showPattern } from '../tables/names.ts';
@@ -258,6 +258,7 @@ function traitsOf(field: Field, collection: Collection, api: ApiKind): string[] 
   const { rules } = collection;
   const { type, values } = field.innermost;
   const isFixed = isImmutable(field, collection);
+  const { created, absent, moved } = profileOf(field);
   const twin = rules.compare.currentIn?.[field.path];
   const isUncertain = field.isUnlisted || field.isIn('uncertain') || (field.mayBeFixed && !isFixed);
   const traits = {
@@ -277,5 +278,14 @@ function traitsOf(field: Field, collection: Collection, api: ApiKind): string[] 
     ...(isFixed ? [] : effectTraits(rules.effects ?? [], field.path)),
     ...(twin === undefined ? [] : [`compared with ${twin}`]),
     ...(type === 'enum' ? [values.filter(Boolean).join(' | ')] : []),
+    ...(field.isRequired ? [] : defaultWords(created ?? absent)),
+    ...(moved === undefined ? [] : [`moved by ${moved.by}`]),
   ];
+}
+
+function defaultWords(usual: Default | undefined): string[] {
+  if (usual === undefined || usual.value === null) return [];
+  if (usual.isComputed) return ["Google's default depends on other fields"];
+  if (usual.value === undefined) return ['Google picks a default'];
+  return [`Google's default: ${typeof usual.value === 'string' ? usual.value : JSON.stringify(usual.value)}`];
 }

@@ -41,7 +41,12 @@ it.each([
   ['google.run.services --api-version v1', 0, /^Options:[^:]*dryRun/m],
   ['yandex.postgresql.cluster', 0, /^Inputs:\n(.* required.*\n){6} {2}description /m],
   ['google.storage.buckets.objects', 0, /bucket +string\n {2}content .*file +string +the path.*Example, to paste/s],
-  ['google.dns.managedZones', 0, /^Version: v1$.*visibility .* public \| private$/ms],
+  ['google.dns.managedZones', 0, /^Version: v1$.*visibility +enum +immutable, public \| private/ms],
+  ['google.run.services', 0, /^ {2}client .*Google picks a default, moved by each deployment$/m],
+  ['google.run.services.ingress', 0, /ingress +enum .*Google's default: INGRESS_TRAFFIC_ALL$/m],
+  ['google.run.services.template', 0, /Concurrency .*Google's default depends on other fields/],
+  ['google.pubsub.subscriptions', 0, /expirationPolicy +object +Google's default: \{"ttl":"2678400s"\}/],
+  ['google.sqladmin.instances.settings', 0, /dataDiskSizeGb .*moved by storageAutoResize/],
   ['google.storage.bukets', 3, /did you mean "google.storage.buckets"/],
   ['google.storage.buckets.lifecyle', 3, /did you mean "lifecycle"/],
 ])('explains %s', async (subject, exit, expected) => {

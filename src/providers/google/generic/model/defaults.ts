@@ -46,7 +46,7 @@ export function differsFromUnset(empty: Json, field: Field): boolean {
 /** The `true` or number that this `false` or `0` stands in place of. Null for any other value. */
 export function displacedDefault(value: Json, field: Field): Json {
   if (value === null || !isEmptyMark(value) || !differsFromUnset(value, field)) return null;
-  const usual = profileOf(field).absent?.valueIn(ALONE) ?? null;
+  const usual = profileOf(field).absent?.value ?? null;
   return typeof usual === 'object' ? null : usual;
 }
 

@@ -20,6 +20,9 @@ import { type Reference, referenceAt } from './references.ts';
 import type { Rules } from './refine.ts';
 
 export interface Default {
+  /** It depends on other fields, so only `valueIn` has the value. */
+  readonly isComputed?: true;
+  readonly value?: Json | undefined;
   /** Null for the empty value of the field's type. Undefined if the value can't be told. */
   valueIn(around: Around): Json | undefined;
   /** The value may be as a baseline has it, with a fingerprint for a string. */
@@ -97,18 +100,22 @@ function factsOf({ rules, path }: Field): FieldFacts {
 
 function defaultFrom(rule: FieldFacts['absent' | 'created']): Default | undefined {
   if (rule === undefined) return undefined;
-  if (rule === ZERO) return { valueIn: () => null, accepts: (value) => isEmptyMark(value) || jsonEquals(value, {}) };
-  if (typeof rule === 'symbol') return { valueIn: () => (rule === NEVER ? null : undefined), accepts: () => false };
-  if (rule instanceof RegExp) return { valueIn: () => undefined, accepts: (value) => rule.test(String(value)) };
-  const valuesIn = typeof rule === 'function' ? rule : () => [rule];
-  return {
-    valueIn: (around) => valuesIn(around)[0],
-    accepts: (value, around) => valuesIn(around).some((usual) => isSameValue(usual, value)),
-  };
+  if (typeof rule === 'function')
+    return { isComputed: true, valueIn: rule, accepts: (value, around) => isSameValue(rule(around), value) };
+  if (rule === ZERO) return constant(null, (value) => isEmptyMark(value) || jsonEquals(value, {}));
+  if (typeof rule === 'symbol') return constant(rule === NEVER ? null : undefined, () => false);
+  if (rule instanceof RegExp) return constant(undefined, (value) => rule.test(String(value)));
+  const values = rule instanceof Set ? [...rule] : [rule];
+  return constant(values[0], (value) => values.some((usual) => isSameValue(usual, value)));
+}
+
+function constant(value: Json | undefined, accepts: Default['accepts']): Default {
+  return { value, valueIn: () => value, accepts };
 }
 
 /** A 64-bit number may be a string. */
-function isSameValue(usual: Json, value: Json): boolean {
+function isSameValue(usual: Json | undefined, value: Json): boolean {
+  if (usual === undefined) return false;
   if (typeof usual === 'string' && fingerprint(usual) === value) return true;
   return jsonEquals(mapLeaves(usual, String), mapLeaves(value, String));
 }
