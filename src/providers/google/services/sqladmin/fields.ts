@@ -19,8 +19,9 @@ const POOL_AUTOSCALER: Mover = {
 };
 
 export const SQL_FIELDS: FieldTable = {
-  charset: { created: 'UTF8' },
-  '**.collation': { created: 'en_US.UTF8' },
+  // These are PostgreSQL's. A database does not show its engine, so no value can be told.
+  charset: { created: /^UTF8$/ },
+  collation: { created: /^en_US\.UTF8$/ },
   'project instance state passwordPolicy.status iamStatus diskEncryptionStatus': { outputOnly: true },
   'backendType connectionName ipAddresses ipv6Address serverCaCert sqlNetworkArchitecture': { outputOnly: true },
   'gceZone secondaryGceZone serviceAccountEmailAddress replicaNames failoverReplica.available': { outputOnly: true },
