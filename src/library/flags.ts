@@ -212,6 +212,7 @@ export const FLAGS = {
 
   // init, ci
   project: single('--project <id>', 'the Google Cloud project'),
+  folderId: single('--folder-id <id>', 'the Yandex Cloud folder'),
   ci: single(
     '--ci <system>',
     'also write a pipeline, and a playbook that creates its service accounts and log: github or gitlab',

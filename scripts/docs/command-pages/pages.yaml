@@ -15,7 +15,7 @@ demo:
 
 init:
   purpose: Starts a repository with a first playbook, an `infra.yaml`, and a schema for your editor. Unlike `terraform init`, it downloads nothing, and you run it only once.
-  see: "[the tutorial](../tutorial.md), [pipelines](../ci.md)"
+  see: "[the tutorial](../tutorial.md), [pipelines](../ci.md), [Yandex Cloud](../reference/yandex.md)"
   exits: { 0: The files are written. }
   examples:
     - { title: Start a repository, in: empty, run: [init --project acme-shop --yes] }

@@ -13,7 +13,9 @@ import { type Initialised, init } from './init/write-files.ts';
 export const command: CommandSpec = {
   operands: [],
   flags: [
+    reworded('provider', 'the cloud to write a playbook for (default google)'),
     'project',
+    'folderId',
     reworded(
       'stack',
       'use this name for the production stack instead of prod, and make it the default stack instead of dev',
@@ -32,6 +34,7 @@ export const command: CommandSpec = {
   ],
   examples: [
     'infra init --project acme-shop',
+    'infra init --provider yandex --folder-id b1gexamplefolder0001',
     'infra init --ci github --project acme-ci --parent organizations/123456789012 --repository-id 4711',
     'infra init --ci gitlab --previews',
   ],

@@ -2,6 +2,7 @@ import { posix } from 'node:path';
 import { advice, finished } from '../../../core/advice.ts';
 import { failure } from '../../../core/diagnostics.ts';
 import { FLAGS, type Flags, flagWords } from '../../../library/flags.ts';
+import type { Cloud } from './cloud.ts';
 
 export interface Question {
   /** Answers go into YAML, shell lines and IAM conditions, so no pattern admits a quote, a space or `$`. */
@@ -13,6 +14,8 @@ export interface Question {
   /** Set if the fallback works on the emulator only: the words for the value to put in its place. */
   readonly standsFor?: string;
   readonly needsPipeline?: true;
+  /** Set if only one cloud has the question. Only Google has pipelines. */
+  readonly cloud?: Cloud;
 }
 
 /** By the flag that answers it, in the order of asking. */
@@ -23,6 +26,15 @@ const QUESTIONS = {
     expected: 'a project id of 6 to 30 lower-case letters, digits and hyphens',
     fallback: 'your-project-id',
     standsFor: "your project's id",
+    cloud: 'google',
+  },
+  folderId: {
+    prompt: 'Yandex Cloud folder id',
+    pattern: /^[a-z][a-z0-9]{19}$/,
+    expected: "a folder's id of 20 lower-case letters and digits: see `yc resource-manager folder list`",
+    fallback: 'b1gyourfolderid00000',
+    standsFor: "your folder's id",
+    cloud: 'yandex',
   },
   stack: {
     prompt: 'Stack beside dev',
@@ -35,6 +47,7 @@ const QUESTIONS = {
     pattern: /^(github|gitlab|none)$/,
     expected: 'github, gitlab or none',
     fallback: 'none',
+    cloud: 'google',
   },
   repositoryId: {
     prompt: "The repository's numeric id",
@@ -50,12 +63,14 @@ const QUESTIONS = {
     pattern: /^((organizations|folders)\/\d{1,25})?$/,
     expected: 'organizations/<number> or folders/<number>',
     fallback: '',
+    cloud: 'google',
   },
   billingAccount: {
     prompt: 'Billing account, if the project has none yet',
     pattern: /^([0-9A-F]{6}(-[0-9A-F]{6}){2})?$/,
     expected: 'an id such as 0A1B2C-3D4E5F-6A7B8C',
     fallback: '',
+    cloud: 'google',
   },
   location: {
     prompt: "Location of the log's bucket",
@@ -88,7 +103,19 @@ const QUESTIONS = {
 
 type Key = keyof typeof QUESTIONS;
 export type Answers = Readonly<Record<Key, string>>;
-const ENTRIES = Object.entries(QUESTIONS) as readonly [Key, Question][];
+
+/** On Yandex Cloud, a stack's name is a label, and part of the example's names. */
+const YANDEX_STACK = {
+  pattern: /^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$/,
+  expected: 'a name of up to 40 lower-case letters, digits and hyphens',
+};
+
+function questionsFor(cloud: Cloud): readonly [Key, Question][] {
+  const stack = { ...QUESTIONS.stack, ...(cloud === 'yandex' && YANDEX_STACK) };
+  return Object.entries({ ...QUESTIONS, stack }) as [Key, Question][];
+}
+
+const CLOUD_NAMES: Readonly<Record<Cloud, string>> = { google: 'Google Cloud', yandex: 'Yandex Cloud' };
 
 const SEE_HELP = advice`see ${finished('infra init --help')}`;
 
@@ -108,16 +135,14 @@ interface Collected {
 export type Ask = (question: Question) => Promise<string | null>;
 
 /** Takes each answer from its flag, else from `ask`, else its fallback. Null if the person gave up. */
-export async function collectAnswers(flags: Flags, ask: Ask): Promise<Collected | null> {
-  for (const [key, { pattern, expected }] of ENTRIES) {
-    if (flags[key] !== null && !pattern.test(flags[key]))
-      throw failure('USAGE', `${flagWords(flags, key).join(' ')}: expected ${expected}.`, SEE_HELP);
-  }
+export async function collectAnswers(flags: Flags, cloud: Cloud, ask: Ask): Promise<Collected | null> {
+  const questions = questionsFor(cloud);
+  for (const [key, question] of questions) checkFlag(flags, key, question, cloud);
   const answers: Partial<Record<Key, string>> = {};
   const placeholders: Placeholder[] = [];
-  for (const [key, question] of ENTRIES) {
-    const isIdle = question.needsPipeline && answers.ci === 'none';
-    if (isIdle && flags[key] !== null)
+  for (const [key, question] of questions) {
+    const isIdle = (question.cloud ?? cloud) !== cloud || (question.needsPipeline && answers.ci === 'none');
+    if (isIdle && question.needsPipeline && flags[key] !== null)
       throw failure('USAGE', `${flagOf(key)} is for a pipeline.`, 'add --ci github or --ci gitlab');
     const answer = flags[key] ?? (isIdle ? '' : await ask(question));
     if (answer === null) return null;
@@ -127,6 +152,18 @@ export async function collectAnswers(flags: Flags, ask: Ask): Promise<Collected 
     answers[key] = answer || fallback;
   }
   return { answers: answers as Answers, placeholders };
+}
+
+function checkFlag(flags: Flags, key: Key, question: Question, cloud: Cloud): void {
+  const given = flags[key];
+  if (given === null) return;
+  const only = question.needsPipeline ? 'google' : (question.cloud ?? cloud);
+  if (only !== cloud && given !== question.fallback) {
+    const detail = `${flagOf(key)} is for ${CLOUD_NAMES[only]}, and this playbook is for ${CLOUD_NAMES[cloud]}.`;
+    throw failure('USAGE', detail, `leave it out, or give --provider ${only}`);
+  }
+  if (!question.pattern.test(given))
+    throw failure('USAGE', `${flagWords(flags, key).join(' ')}: expected ${question.expected}.`, SEE_HELP);
 }
 
 /** The place in the repository for the program's tarball. Null if the jobs get it from elsewhere. */

@@ -10,6 +10,7 @@ import { entryOfStack, pipelineStacks, type StackSettings } from '../../../playb
 import { shellQuote } from '../../../views/shell.ts';
 import { type Answers, vendoredPath } from './answers.ts';
 import { type ApplyJob, applyJobs } from './apply-jobs.ts';
+import type { Cloud } from './cloud.ts';
 import { jobGroups, matrixValues } from './jobs.ts';
 import { GITLAB_FILE, githubPipeline, gitlabPipeline } from './pipelines.ts';
 import { environmentLines, lastingStacks, type NewStack, previewStack, stackLine, yamlText } from './stacks.ts';
@@ -33,6 +34,7 @@ interface Existing {
 
 interface Request {
   readonly cwd: string;
+  readonly cloud: Cloud;
   readonly answers: Answers;
   /** The stack of a command without `--stack`. */
   readonly defaultStack: string;
@@ -44,9 +46,10 @@ interface Request {
 
 const TEMPLATES = 'src/cli/commands/init/templates';
 const STARTER = 'playbook.yaml';
+const STARTER_TEMPLATES: Readonly<Record<Cloud, string>> = { google: 'playbook.yaml', yandex: 'yandex-playbook.yaml' };
 
 export async function scaffoldOf(request: Request): Promise<Scaffold> {
-  const { answers, existing, bootstrap } = request;
+  const { cloud, answers, existing, bootstrap } = request;
   const own = existing.playbooks.filter((path) => path !== `${bootstrap}.yaml`);
   const playbooks = own.length === 0 && !existing.stacks?.size ? [STARTER] : own;
   const stackValue = yamlText(answers.stack);
@@ -54,18 +57,19 @@ export async function scaffoldOf(request: Request): Promise<Scaffold> {
     ...(existing.stacks === null ? lastingStacks(answers) : []),
     ...(request.hasPreviews ? [previewStack(answers)] : []),
   ];
-  const part =
-    answers.ci === 'none' ? await withoutPipeline(answers, playbooks) : await withPipeline(request, playbooks);
+  const part = await partOf(request, playbooks);
   const templates = {
-    ...(playbooks.includes(STARTER) && { [STARTER]: `${TEMPLATES}/playbook.yaml` }),
+    ...(playbooks.includes(STARTER) && { [STARTER]: `${TEMPLATES}/${STARTER_TEMPLATES[cloud]}` }),
     'infra.yaml': `${TEMPLATES}/config.yaml`,
     ...part.templates,
   };
   const config = { defaultStack: yamlText(request.defaultStack), ...configLines(newStacks) };
   const playbookName = generatedName(randomUUID());
   const files = { ...(await fill(templates, { ...answers, ...part.values, ...config, playbookName })) };
-  for (const { key, file, project } of newStacks)
-    Object.assign(files, await fill({ [file]: `${TEMPLATES}/workload.yaml` }, { name: key, project }));
+  for (const { key, file, project } of newStacks) {
+    const place = cloud === 'yandex' ? `folder_id: ${answers.folderId}` : `project: ${project}`;
+    Object.assign(files, await fill({ [file]: `${TEMPLATES}/workload.yaml` }, { name: key, place }));
+  }
   const setStack =
     existing.hasOtherStack && existing.stacks?.size === 0
       ? [`Set stack: ${stackValue} in infra.yaml, unless the playbooks name it in defaults.stack.`]
@@ -95,6 +99,22 @@ interface Part {
   readonly nextSteps: readonly [Hint, ...Hint[]];
 }
 
+async function partOf(request: Request, playbooks: readonly string[]): Promise<Part> {
+  const { cloud, answers } = request;
+  if (cloud === 'yandex') return forYandex(answers, playbooks);
+  return answers.ci === 'none' ? await withoutPipeline(answers, playbooks) : await withPipeline(request, playbooks);
+}
+
+function forYandex({ folderId }: Answers, playbooks: readonly string[]): Part {
+  const check = advice`Check your login: ${finished(`infra doctor --from ${folderId} --credential yc_profile`)}`;
+  return {
+    templates: {},
+    values: { logUrl: 's3://BUCKET/infra' },
+    configEdits: [],
+    nextSteps: [tryOut(playbooks), check],
+  };
+}
+
 async function withoutPipeline(answers: Answers, playbooks: readonly string[]): Promise<Part> {
   const { parent, billingAccount, project, stack } = answers;
   const names = [...(parent === '' ? [] : ['project']), ...(billingAccount === '' ? [] : ['billing']), 'api'];
@@ -105,7 +125,7 @@ async function withoutPipeline(answers: Answers, playbooks: readonly string[]): 
   const check = advice`Check your login: ${finished(`infra doctor --from ${parent || `projects/${project}`}`)}`;
   return {
     templates: {},
-    values: { projectSteps, bucket: 'BUCKET' },
+    values: { projectSteps, logUrl: 'gs://BUCKET/infra' },
     configEdits: [],
     nextSteps: [tryOut(playbooks), check],
   };
@@ -143,6 +163,7 @@ async function withPipeline(request: Request, playbooks: readonly string[]): Pro
       ...(await applyPart(applying, applyJob, { ...answers, ...trust })),
       bootstrap,
       bucket,
+      logUrl,
       pipelineFile: file,
       settings: settings.map((setting) => `# - ${setting}`).join('\n'),
       parent: answers.parent || 'null',

@@ -11,6 +11,7 @@ import type { Invocation } from '../../command.ts';
 import { playbookSchemaText } from '../schema/playbook.ts';
 import { type Ask, collectAnswers, type Placeholder, vendoredPath } from './answers.ts';
 import { bootstrapName, USUAL_BOOTSTRAP } from './bootstrap-name.ts';
+import { chooseCloud, refuseFolderAsProject, refuseYandexPipeline, yandexPlaybook } from './cloud.ts';
 import { ownTarball } from './own-tarball.ts';
 import { scaffoldOf } from './scaffold.ts';
 import { DEV } from './stacks.ts';
@@ -33,17 +34,24 @@ export async function init(request: Pick<Invocation, 'host' | 'flags'>, ask: Ask
   const { host, flags } = request;
   const config = (await exists(join(host.cwd, 'infra.yaml'))) ? await readConfiguration(request) : null;
   const stack = flags.stack ?? (config && mainStack(config));
-  const collected = await collectAnswers({ ...flags, stack }, ask);
+  const playbooks = config === null ? [] : await configuredPaths(host.cwd, config);
+  const yandexFile = await yandexPlaybook(host.cwd, playbooks);
+  const cloud = chooseCloud(flags, yandexFile);
+  refuseYandexPipeline(flags, cloud, yandexFile);
+  // Beside a Yandex playbook, a terminal is not asked for a pipeline either.
+  const ci = yandexFile === null ? flags.ci : 'none';
+  const collected = await collectAnswers({ ...flags, stack, ci }, cloud, ask);
   if (collected === null) return null;
   const { answers } = collected;
+  refuseFolderAsProject(answers.project, flags);
   if (flags.previews && answers.ci === 'none')
     throw failure('USAGE', '--previews is for a pipeline.', 'add --ci github or --ci gitlab');
   if (answers.ci !== 'none') await requireRepositoryRoot(host.cwd);
   const stacks = config?.project?.stacks ?? null;
-  const playbooks = config === null ? [] : await configuredPaths(host.cwd, config);
   const names = [answers.stack, ...(stacks?.keys() ?? [])];
   const { files: filled, nextSteps } = await scaffoldOf({
     cwd: host.cwd,
+    cloud,
     answers,
     defaultStack: flags.stack ?? DEV,
     hasPreviews: flags.previews,

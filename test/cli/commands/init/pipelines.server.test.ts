@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { FakeForge, FORGES } from '../../../support/ci/forge.ts';
 import { initialised, succeed } from '../../../support/ci/repository.ts';
 import { jobFor } from '../../../support/ci/runner.ts';
+import { YANDEX_WORKFLOW } from '../../../support/ci/yandex-workflow.ts';
 import { environment, ROOT } from '../../../support/program/cli-process.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
@@ -43,6 +44,10 @@ test('the workflow for stacks that need each other passes actionlint', async () 
   expect(readFileSync(join(cwd, '.github/workflows/infra.yml'), 'utf8')).toContain('--stacks org,prod');
   execFileSync('git', ['init', '--quiet'], { cwd });
   expectNoFindings('actionlint', [], cwd);
+});
+
+test("the guide's workflow for Yandex Cloud passes actionlint", () => {
+  expectNoFindings('actionlint', ['-'], temporaryFolder(), YANDEX_WORKFLOW);
 });
 
 test('both pipelines install the packed infra without a registry, and it has the templates', {

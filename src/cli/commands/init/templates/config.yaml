@@ -19,4 +19,4 @@ exclusive: true
 playbooks: [playbook.yaml]
 
 # The event log records what each stack owns. It is .infra/eventlog.jsonl until you share it:
-# eventlog: gs://__bucket__/infra
+# eventlog: __logUrl__

@@ -1,2 +1,2 @@
 # The values of the stack __name__. They override the playbook's variables.
-project: __project__
+__place__

@@ -1,0 +1,92 @@
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeEach, expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { FakeForge, FORGE_TOKEN } from '../../../support/ci/forge.ts';
+import { planAndApply, succeed } from '../../../support/ci/repository.ts';
+import { YANDEX_WORKFLOW } from '../../../support/ci/yandex-workflow.ts';
+import { expectExit } from '../../../support/cloud/google.ts';
+import { FOLDER, openYcCloudInside } from '../../../support/cloud/yandex.ts';
+import { runInfra } from '../../../support/program/cli-host.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
+import { writesOf } from '../../../support/yandex-services/steps.ts';
+
+let cwd = '';
+beforeEach(() => {
+  cwd = temporaryFolder();
+});
+const read = (path: string) => readFileSync(join(cwd, path), 'utf8');
+
+test('a Yandex playbook has the same layout, is formatted, and applies on the emulator', async () => {
+  const { written, placeholders } = JSON.parse(await succeed('init --provider yandex --format json', { cwd }));
+  expect(written).toEqual(JSON.parse(await succeed('init --format json', { cwd: temporaryFolder() })).written);
+  expect(placeholders).toEqual(['--folder-id']);
+  for (const path of written.filter((one: string) => one.endsWith('.yaml')))
+    expect(read(path)).not.toMatch(/__[a-zA-Z]+__|google|gs:\/\//);
+  await succeed('fmt --check playbook.yaml infra.yaml', { cwd });
+  await planAndApply('--all --emulator', { cwd });
+  await succeed('plan --all --emulator --detailed-exitcode', { cwd });
+});
+
+test('a terminal is asked only for the folder and the stack', async () => {
+  const answers = ['acme-shop', FOLDER, 'Prod', 'live'];
+  const { code, host } = await runInfra(['init', '--provider', 'yandex'], { cwd, tty: true, answers });
+  expect([code, host.questions.length]).toEqual([0, answers.length]);
+  expect(read('envs/live.yaml')).toContain(`folder_id: ${FOLDER}`);
+});
+
+test.each([
+  [`--project ${FOLDER}`, `infra init --provider yandex --folder-id ${FOLDER}`],
+  [`--folder-id ${FOLDER} --ci github`, 'docs/guides/yandex-pipeline.md'],
+  [`--folder-id ${FOLDER} --project acme-shop`, '--project is for Google Cloud'],
+  [`--folder-id ${FOLDER} --provider google`, '--folder-id is for Yandex Cloud'],
+  ['--provider yandex --branch trunk', '--branch is for Google Cloud'],
+  ['--provider yandex --previews', 'docs/guides/yandex-pipeline.md'],
+  ['--folder-id default', "expected a folder's id"],
+  ['--provider yandex --stack Prod', 'lower-case'],
+])('init %s is refused, and writes nothing', async (flags, words) => {
+  const { code, stderr } = await runInfra(['init', ...flags.split(' ')], { cwd });
+  expect([code, stderr.replace(/\s+/g, ' '), readdirSync(cwd)]).toEqual([3, expect.stringContaining(words), []]);
+});
+
+test('beside a Yandex playbook, with or without an infra.yaml, --ci points to the guide', async () => {
+  await succeed(`init --folder-id ${FOLDER}`, { cwd });
+  for (const flags of ['--ci github', '--ci gitlab --project acme-ci']) {
+    const before = readdirSync(cwd);
+    const { code, stderr } = await runInfra(['init', ...flags.split(' ')], { cwd });
+    expect([code, readdirSync(cwd)]).toEqual([3, before]);
+    expect(stderr).toMatch(/playbook.yaml\s+is\s+a\s+playbook\s+for\s+Yandex.*yandex-pipeline.md/s);
+    rmSync(join(cwd, 'infra.yaml'), { force: true });
+  }
+});
+
+test('a comment about Yandex does not make a playbook one for Yandex', async () => {
+  writeFileSync(join(cwd, 'app.yaml'), '# provider: yandex\nworkflow: []\n');
+  await succeed('init', { cwd });
+  expect(read('playbook.yaml')).toContain('google.pubsub');
+});
+
+test("init's next steps work, and the guide's jobs post a plan and find a stray, without a write", async () => {
+  const cloud = await openYcCloudInside();
+  for (const path of ['playbook.yaml', '.config']) rmSync(join(cloud.folder, path), { recursive: true });
+  const { next_steps: nextSteps } = await cloud.json(`init --provider yandex --folder-id ${FOLDER}`);
+  expectExit(await cloud.run(nextSteps[1].replace(/.*infra /, '').split(' ')), 0);
+  const { digest } = await cloud.json('plan --stack prod');
+  expectExit(await cloud.run(['apply', '--stack', 'prod', '--confirm', digest]), 0);
+  await cloud.yc('vpc', 'network', 'create', '--name', 'stray');
+  await cloud.yc('iam', 'service-account', 'update', '--name', 'worker-prod', '--labels', 'team=other');
+  cloud.resetRequests();
+
+  const forge = await new FakeForge('github').start();
+  const pull = forge.open();
+  const steps: { if?: string; run?: string }[] = parse(YANDEX_WORKFLOW).jobs.check.steps;
+  for (const { if: condition = '', run = '' } of steps.filter((step) => step.run?.startsWith('infra '))) {
+    const event = condition.includes('schedule')
+      ? ({ name: 'schedule' } as const)
+      : ({ name: 'pull_request', pull } as const);
+    expectExit(await cloud.run(run.split(' ').slice(1), { ...forge.variables(event), GITHUB_TOKEN: FORGE_TOKEN }), 0);
+  }
+  const about = (text: string) => ({ body: expect.stringContaining(text) });
+  expect([pull.comments, forge.issues]).toMatchObject([[about('worker-prod')], [about('worker-prod'), about('stray')]]);
+  expect(writesOf(cloud)).toEqual([]);
+});
