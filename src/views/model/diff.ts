@@ -7,7 +7,7 @@ import type { Spelling } from '../../core/log/facts.ts';
 import { withoutPositions } from '../../core/paths.ts';
 import { SOURCES } from '../../core/secrets/secret-sources.ts';
 import { isLongText } from '../../core/text/inline-value.ts';
-import type { Json } from '../../core/values/value.ts';
+import { canonicalJson, isJsonObject, type Json } from '../../core/values/value.ts';
 import { count, escapeText } from '../text.ts';
 import {
   changeDetail,
@@ -157,10 +157,21 @@ const LONGEST_INLINE_LIST = 8;
 
 /** Empty if both values fit on the field's own line. */
 export function changedLines(from: Json, to: Json, places: PlaceNames): readonly ValueLine[] {
-  const lines = shortestDiff(from, to, places);
+  const lines = shortestDiff(orderedLike(to, from), to, places);
   if (lines.length > 0 || ![from, to].some(hasFields)) return lines;
   const linesOf = (value: Json) => (value === null ? [] : valueLines(value, places));
   return [...signed('-', linesOf(from)), ...signed('+', linesOf(to))];
+}
+
+/** Equal values must print the same, although a response has its keys in another order than the playbook. */
+function orderedLike(model: Json | undefined, value: Json): Json {
+  if (Array.isArray(model) && Array.isArray(value)) {
+    const equals = new Map<string, Json>(model.map((item: Json) => [canonicalJson(item), item]));
+    return value.map((item: Json, at) => equals.get(canonicalJson(item)) ?? orderedLike(model[at], item));
+  }
+  if (!isJsonObject(model) || !isJsonObject(value)) return value;
+  const keys = Object.keys({ ...model, ...value }).filter((key) => Object.hasOwn(value, key));
+  return Object.fromEntries(keys.map((key) => [key, orderedLike(model[key], value[key] ?? null)]));
 }
 
 function shortestDiff(from: Json, to: Json, places: PlaceNames): readonly ValueLine[] {

@@ -36,6 +36,18 @@ test('a script inside a list has only its changed lines, below its keys', () => 
   ]);
 });
 
+test('the order of the keys in an element is no change', () => {
+  const [live, declared] = [
+    { port: 80, cidr: 'a' },
+    { cidr: 'a', port: 80 },
+  ];
+  expect(diffOf([live], [{ cidr: 'b', port: 81 }, declared])).toEqual(['field:', '  + • cidr: b', '  +   port: 81']);
+  const signed = diffOf([{ ...live, run: script(1) }], [{ ...declared, run: script(2) }]).filter((line) =>
+    /^ +[-+]/.test(line),
+  );
+  expect(signed).toEqual(['  -     | install 1', '  +     | install 2']);
+});
+
 test('an adoption says which lines are the live ones', () => {
   expect(diffOf(script(1), script(2), 'compare')).toEqual([
     'field: - declared, + live',
