@@ -95,7 +95,7 @@ export const dnsRecordSet = defineChild(
     list: ({ id: zoneId }) => ['dns', 'zone', 'list-records', '--id', zoneId],
     listKey: 'record_sets',
     row: z.object({
-      name: z.string().check(z.regex(/^[^\s-]\S{0,254}$/)),
+      name: z.string(),
       type: word,
       ttl: z._default(int, 0),
       data: listOf(z.string()),

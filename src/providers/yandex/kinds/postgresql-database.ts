@@ -12,7 +12,7 @@ import { freeText, listOf } from '../yc/answers.ts';
 import { postgresqlCluster } from './postgresql-cluster.ts';
 
 const COMMAND = ['managed-postgresql', 'database'];
-const name = z.string().check(z.regex(/^\w[\w.@-]{0,62}$/));
+const name = z.string();
 const localeRule = matches(/^([a-zA-Z_]+\.UTF-8|C)$/, '%s is not a locale such as C or en_US.UTF-8.', /[\w.-]/);
 
 export const postgresqlDatabase = defineChild(

@@ -14,7 +14,7 @@ import { postgresqlCluster } from './postgresql-cluster.ts';
 import { postgresqlDatabase } from './postgresql-database.ts';
 
 const COMMAND = ['managed-postgresql', 'user'];
-const name = z.string().check(z.regex(/^\w[\w.@-]{0,62}$/));
+const name = z.string();
 
 export const postgresqlUser = defineChild(
   {

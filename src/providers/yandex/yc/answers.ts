@@ -5,7 +5,6 @@ import { UNKNOWN_STATUS } from '../../../core/documents/inventory.ts';
 /** Schemas for the JSON of `yc`. They drop every member that they don't name. */
 export const id = z.string().check(z.regex(/^[a-z0-9]{3,50}$/));
 const label = z.string().check(z.regex(/^[-_./\\@0-9a-z]{0,63}$/));
-const name = z.string().check(z.regex(/^([a-zA-Z]([-_a-zA-Z0-9]{0,61}[a-zA-Z0-9])?)?$/));
 /** `yc` prints 64-bit numbers as strings. */
 export const int = z.pipe(
   z.union([z.string().check(z.regex(/^-?\d{1,16}$/)), z.int()]),
@@ -18,10 +17,11 @@ export const bool = z._default(z.boolean(), false);
 
 export const GIB = 2 ** 30;
 
+/** A name is taken as it is: real ones break the documented rules, and only ids enter commands. */
 export const base = {
   id,
   folder_id: id,
-  name: z._default(name, ''),
+  name: freeText,
   description: freeText,
   labels: z._default(z.record(label, label), {}),
 };

@@ -34,7 +34,7 @@ const MALFORMED: readonly [what: string, rows: readonly object[] | string, code:
   ['an id twice', [NET, { ...NET, name: 'other' }], 'INVALID_RESPONSE'],
   ['a row without a folder', [{ id: NET.id }], 'INVALID_RESPONSE'],
   ['a row of another folder', [NET, { ...NET, id: 'enp00000000000000002', folder_id: OTHER_FOLDER }], 'SCOPE_MISMATCH'],
-  ['a name with control characters', [{ ...NET, name: 'a\u001b[31m' }], 'INVALID_RESPONSE'],
+  ['a name that is a number', [{ ...NET, name: 7 }], 'INVALID_RESPONSE'],
   ['labels that are a list', [{ ...NET, labels: ['a'] }], 'INVALID_RESPONSE'],
   ['a label that is a number', [{ ...NET, labels: { a: 1 } }], 'INVALID_RESPONSE'],
   ['a null row', [null as unknown as object], 'INVALID_RESPONSE'],
@@ -46,6 +46,14 @@ test.each(MALFORMED)('%s fails closed', async (_what, rows, code) => {
   expect(await answering(answer).reader.listResources('network')).toMatchObject(failed);
   expect(await answering(answer).reader.discoverInventory()).toMatchObject(failed);
 });
+
+test.each(['Web servers group', '1-й, "old"', '--help', 'a\u001b[31m'])(
+  'the name %j is taken as it is',
+  async (name) => {
+    const { reader } = answering({ 'vpc network list': JSON.stringify([{ ...NET, name }]) });
+    expect(await reader.listResources('network')).toMatchObject({ kind: 'complete', found: [{ name }] });
+  },
+);
 
 test.each(['address', 'instance'])('a malformed endpoint of an %s fails closed', async (kind) => {
   const row = {
