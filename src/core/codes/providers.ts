@@ -103,8 +103,8 @@ export const PROVIDERS = {
     'The step wrote an entry into a Yandex Lockbox secret, but applications no longer get that value. Somebody has removed or overwritten the entry, rolled the secret back, or destroyed its current version. `drift` reports the step as modified.',
   ),
   ENTRY_TAKEN: warn(
-    "The step replaces another step's entry",
-    "This step writes an entry of a Yandex Lockbox secret that another step of the stack wrote before. Applications that read the entry will get this step's value instead.",
+    'The step replaces an entry that it has not written',
+    "This step writes an entry of a Yandex Lockbox secret that another step of the stack wrote before, or that somebody may have written by hand. Applications that read the entry will get this step's value instead.",
   ),
   ENTRY_STAYS: warn(
     'The entries of a deleted key stay',

@@ -1,15 +1,16 @@
 // Keys and versions write entries of a secret, and an entry holds one value. So one step at a time may claim it.
-import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic, failure, shortList } from '../../../core/diagnostics.ts';
 import { groupBy } from '../../../core/graph.ts';
 import type { OwnershipModel } from '../../../core/log/fold.ts';
 import type { Declaration } from '../../../core/steps/resource.ts';
 import { display, textAt, type ValueObject } from '../../../core/values/value.ts';
-import type { Target } from '../../lifecycle-provider.ts';
+import type { Target, WriteOperation } from '../../lifecycle-provider.ts';
 import { CHILD_KINDS, findKind } from '../actions.ts';
+import type { Item } from '../live.ts';
 import { ownerOf } from '../ownership.ts';
 import type { Reads } from '../yc/reads.ts';
 import { shortDigest } from './identity.ts';
-import { currentWriters } from './lockbox-entries.ts';
+import { currentWriters, entriesTakenBy, unknownEntries } from './lockbox-entries.ts';
 import { itemsIn } from './parents.ts';
 
 const OTHER_NAME =
@@ -19,15 +20,42 @@ const OTHER_NAME =
 export async function entryClaims(target: Target, model: OwnershipModel, reads: Reads): Promise<readonly Diagnostic[]> {
   const { declaration, desired } = target;
   const declared = entriesOf(declaration, desired);
-  const versions = CHILD_KINDS.find(({ hasPayload }) => hasPayload);
-  if (declared.length === 0 || versions === undefined) return [];
-  const writers = currentWriters(await itemsIn(versions, textAt(desired, 'lockbox_id'), reads));
+  if (declared.length === 0) return [];
+  const versions = await versionsOf(desired, reads);
+  const writers = currentWriters(versions);
   const wanted = declared.filter((key) => writers.get(key) !== shortDigest(declaration.urn));
   const rivals = declaredToo(target, wanted, new Set(writers.values()));
   if (rivals.length > 0) return rivals;
-  return [...groupBy(wanted, (key) => writers.get(key))].flatMap(([writer, keys]) =>
-    writer == null ? [] : writtenBy(writer, keys, declaration, model),
+  const unknown = unknownEntries(versions, shortDigest(declaration.urn));
+  return [...groupBy(declared, (key) => (wanted.includes(key) ? writers.get(key) : null))].flatMap(([writer, keys]) => {
+    const claims = writer == null ? [] : writtenBy(writer, keys, declaration, model);
+    return claims.length > 0 ? claims : ofUnknownOrigin(keys.filter((key) => unknown.includes(key)));
+  });
+}
+
+/** Throws if a rollback of the create with this nonce would remove or spoil an entry that the secret had before. */
+export async function checkRollback({ declaration, desired, nonce }: UndoneCreate, reads: Reads): Promise<void> {
+  if (findKind(declaration.action.resourceType)?.child?.entryKeys === undefined) return;
+  const taken = entriesTakenBy(nonce, await versionsOf(desired, reads));
+  if (taken.length === 0) return;
+  const detail = `The secret had ${shortList(taken)} before this run, and a rollback would leave no working value there.`;
+  throw failure(
+    'CONFLICT',
+    detail,
+    'To get the former value back, make an earlier version the current one in Lockbox.',
   );
+}
+
+type UndoneCreate = Pick<WriteOperation, 'declaration' | 'desired' | 'nonce'>;
+
+async function versionsOf(desired: ValueObject, reads: Reads): Promise<readonly Item[]> {
+  const versions = CHILD_KINDS.find(({ hasPayload }) => hasPayload);
+  return versions === undefined ? [] : await itemsIn(versions, textAt(desired, 'lockbox_id'), reads);
+}
+
+function ofUnknownOrigin(keys: readonly string[]): readonly Diagnostic[] {
+  const detail = `The secret has ${shortList(keys)} in a version that somebody else has added, and this step would replace that value.`;
+  return keys.length === 0 ? [] : [diagnostic('ENTRY_TAKEN', detail, { hint: OTHER_NAME })];
 }
 
 function entriesOf({ action }: Declaration, desired: ValueObject): readonly string[] {

@@ -19,6 +19,7 @@ interface Version {
   readonly isRemoval: boolean;
   /** The digest of the step that added the version. */
   readonly step: string | null;
+  readonly nonce: string | null;
   /** The keys that this step wrote. */
   readonly written: readonly string[];
   readonly keys: readonly string[];
@@ -39,6 +40,7 @@ function historyOf(items: readonly Item[]): readonly Version[] {
         isCurrent,
         isRemoval: description === REMOVAL,
         step: marker?.step ?? null,
+        nonce: marker?.nonce ?? null,
         written: keys.filter((key) => marker?.entries?.includes(shortDigest(key))),
         keys,
         storesKey: marker?.storesKey === true,
@@ -49,6 +51,11 @@ function historyOf(items: readonly Item[]): readonly Version[] {
 /** The newest version, unless somebody has rolled the secret back. */
 function currentOf<One extends Version>(history: readonly One[]): One | undefined {
   return history.find(({ isCurrent }) => isCurrent) ?? history.at(-1);
+}
+
+/** Whether somebody has added the version without infra. */
+function isStrangers({ step, isRemoval }: Version): boolean {
+  return step === null && !isRemoval;
 }
 
 export function adding(secretId: string, description: string): Words {
@@ -88,7 +95,7 @@ export function laterChanges(
     return names.length === 0 ? [] : [diagnostic('ENTRY_LOST', detail, { hint })];
   };
   // No payload is read, so there is no telling whether a version that somebody else added has kept a value.
-  const hasStranger = later.some(({ step, isRemoval }) => step === null && !isRemoval);
+  const hasStranger = later.some(isStrangers);
   const doubtful = hasStranger ? written.filter((key) => !lost.includes(key)) : [];
   return {
     lost,
@@ -123,6 +130,42 @@ function withValuesOf(step: string | undefined, history: readonly Version[]) {
 /** By key, the digest of the step whose value the current version has. */
 export function currentWriters(items: readonly Item[]): ReadonlyMap<string, string | null> {
   return currentOf(withWriters(historyOf(items)))?.writers ?? new Map();
+}
+
+/**
+ * The keys of the last version whose values may be somebody else's than a step's. No payload is read, so any version of
+ * a stranger may have replaced a value. Only the `step` that wrote an entry trusts a version that has come with other
+ * keys, because it would otherwise warn at each rotation in a secret that it shares with people.
+ */
+function unknownEntriesIn(history: readonly Version[], step: string | null): readonly string[] {
+  const last = history.at(-1);
+  return (last?.isActive ? last.keys : []).filter((key) => {
+    const writtenAt = history.findLastIndex(({ written }) => written.includes(key));
+    const isOwn = history[writtenAt]?.step === step;
+    const isAboutOtherKeys = ({ keys }: Version, before: readonly string[] = []) =>
+      before.includes(key) && (keys.length !== before.length || keys.some((one) => !before.includes(one)));
+    const mayReplace = (version: Version, at: number) =>
+      at > writtenAt && isStrangers(version) && !(isOwn && isAboutOtherKeys(version, history[at - 1]?.keys));
+    return writtenAt < 0 || history.some(mayReplace);
+  });
+}
+
+/** The entries of the current version whose origin is unknown to the step with this digest. */
+export function unknownEntries(items: readonly Item[], step: string): readonly string[] {
+  const history = historyOf(items);
+  const current = currentOf(history);
+  return current === undefined ? [] : unknownEntriesIn(history.slice(0, history.indexOf(current) + 1), step);
+}
+
+/** The entries in which the write with this nonce has replaced a value that was not its own step's. */
+export function entriesTakenBy(nonce: string, items: readonly Item[]): readonly string[] {
+  const history = historyOf(items);
+  const own = history.find((version) => version.nonce === nonce);
+  if (own === undefined) return [];
+  const earlier = history.slice(0, history.indexOf(own));
+  const unknown = unknownEntriesIn(earlier, own.step);
+  const writers = withWriters(earlier).at(-1)?.writers;
+  return own.written.filter((key) => unknown.includes(key) || (writers?.get(key) ?? own.step) !== own.step);
 }
 
 /** The keys whose values the current version has from the step of this marker. */

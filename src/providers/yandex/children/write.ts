@@ -12,6 +12,7 @@ import type { Write } from '../writes/write.ts';
 import type { Reads } from '../yc/reads.ts';
 import { argvOfCommand, type ChildKind } from './child.ts';
 import { childCommands } from './commands.ts';
+import { checkRollback } from './entry-claims.ts';
 import { declaredParent, markerOf, parseChildId } from './identity.ts';
 import { type ChildTarget, describeChild, findChild, removalOf } from './observe.ts';
 import { protectionOf } from './obstacles.ts';
@@ -82,6 +83,7 @@ async function checkedCommands(
   const observation = before?.observation ?? null;
   write.checkPlan(observation);
   if (change === 'delete' && before !== null) {
+    if (write.operation.isRollback) await checkRollback(write.operation, reads);
     throwErrors(before.removal?.blockers ?? []);
     throwErrors(await protectionOf(definition, before.child, reads));
   }

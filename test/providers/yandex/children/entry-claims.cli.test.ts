@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { objectsAt } from '../../../../src/emulator/json.ts';
 import { expectExit } from '../../../support/cloud/google.ts';
 import { copying } from '../../../support/cloud/shared-set-up.ts';
-import type { YcCloud } from '../../../support/cloud/yandex.ts';
+import { outcomes, type YcCloud } from '../../../support/cloud/yandex.ts';
 import { driftOfLog, planned } from '../../../support/yandex-services/documented.ts';
 import {
   declareServices,
@@ -90,6 +90,47 @@ test('a renamed step says that it takes the entry, and the former step reports t
   expectExit(await driftOfLog(cloud), 2);
   declareServices(cloud, { ...BASE, first: SIGNER });
   expect(await planned(cloud, 'first')).toMatch(/ENTRY_LOST: .* has another step's value in authorized_key/);
+});
+
+const addByHand = (cloud: YcCloud, name: string) =>
+  cloud.yc('lockbox', 'secret', 'add-version', '--name', 'app', '--payload', `[{"key":"${name}","text_value":"mine"}]`);
+
+test("a write warns of an entry that may be a person's, and not of a person's other entries", async () => {
+  const cloud = await withSigner();
+  const rotated = key('authorized_key', { revision: 2 });
+  await addByHand(cloud, 'seed');
+  declareServices(cloud, { ...BASE, first: rotated, taken: several('salt', 'seed'), free: version('other') });
+  expect(await planned(cloud, 'taken')).toMatch(
+    /^create\s+ENTRY_TAKEN: The secret has seed in a version that somebody/,
+  );
+  expect(await planned(cloud, 'free')).toBe('create');
+  expect(await planned(cloud, 'first')).not.toContain('ENTRY_TAKEN');
+  await addByHand(cloud, 'authorized_key');
+  expect(await planned(cloud, 'first')).toContain('ENTRY_TAKEN: The secret has authorized_key in a version');
+});
+
+test("a deleted step's entry is a person's once that person has written it", async () => {
+  const cloud = await withSigner();
+  declareServices(cloud, BASE);
+  await cloud.applied('--prune');
+  await addByHand(cloud, 'authorized_key');
+  declareServices(cloud, { ...BASE, later: version('authorized_key') });
+  expect(await planned(cloud, 'later')).toContain('ENTRY_TAKEN');
+});
+
+test.each<[string, string, Step]>([
+  ['changed', 'seed', version('seed')],
+  ['changed', 'seed', key('access_key', { value_entry: 'seed' })],
+  ['changed', 'authorized_key', SIGNER],
+  ['rolled_back', 'other', version('other')],
+  ['rolled_back', 'access_key_id', key('access_key')],
+])('a rollback leaves the outcome %s to a step that writes %s', async (outcome, name, step) => {
+  const cloud = await withSigner();
+  await addByHand(cloud, 'seed');
+  declareServices(cloud, { ...BASE, step, nat: ['vpc.gateway', { name: 'nat' }, { depends_on: ['step'] }] });
+  cloud.fake.addFaults({ match: 'vpc gateway create', action: { kind: 'fail', failure: 'unknown_flag' } });
+  expect(outcomes(await cloud.converge())).toMatchObject({ step: outcome, nat: 'failed' });
+  expect(Object.keys(entries(cloud))).toEqual(expect.arrayContaining(outcome === 'changed' ? [name] : ['seed']));
 });
 
 test('a plan names the keys that go and the entries that stay, and a later step may use those', async () => {
