@@ -41,6 +41,8 @@ export function isCredentialText(text: string): boolean {
   // A URL inside JSON may have its slashes escaped as `\/`.
   const plain = text.replaceAll('\\/', '/');
   if (DSNS.some((dsn) => dsn.test(plain))) return true;
+  // A health check has a URL's path and query alone.
+  if (/^\/\S*$/.test(plain) && QUERY_CREDENTIAL.test(plain)) return true;
   return plain.includes('://') && [...plain.matchAll(URL_PARTS)].some(isCredentialUrl);
 }
 

@@ -22,7 +22,7 @@ import type { LogSnapshot } from './log.ts';
 const FREE_FORM_FIELDS: readonly RegExp[] = [
   /\.(env|metadata\.items)\.value$/i,
   /(variables|envVars|headers|substitutions|annotations|config\.metadata|configOverrides|softwareConfig\.properties)\./i,
-  /\.(env|args|arguments?|commands?|script|body|payload\.data)$/i,
+  /\.(env|args|arguments?|commands?|script|body|payload(\.data)?)$/i,
 ];
 /** A webhook's path or query is its password. */
 const URL_WITH_PATH = /^https?:\/\/[^/?]+(\?|\/.)/i;

@@ -15,6 +15,7 @@ import {
   display,
   displayObject,
   isUnknown,
+  type Json,
   type JsonObject,
   jsonEquals,
   mapAt,
@@ -25,6 +26,7 @@ import {
 import { changeOfFields, undeclaredAmong } from '../kit/change.ts';
 import type { Target } from '../lifecycle-provider.ts';
 import { kindOf } from './actions.ts';
+import { withoutCredentials } from './credentials.ts';
 import { isReservedLabel, unsendableLabels } from './inputs/labels.ts';
 import { fieldKey, isUsual, usualAt } from './kind.ts';
 import { type Live, SPEC_LABEL } from './live.ts';
@@ -53,10 +55,10 @@ export function compare(
   const state = hiddenState(live, target);
   // The live label is left as it is, so that later plans can still warn.
   const keepsLabel = (state === 'changed' || state === 'undeclared') && specOf(desired) !== '';
+  const known = [displayObject(desired), target.recorded ?? null];
   const actual = {
-    ...omit(spelledAsDeclared(live, desired), unset),
+    ...withoutCredentials({ ...omit(spelledAsDeclared(live, desired), unset), ...narrowed(live, desired) }, known),
     ...concealed(live, target),
-    ...narrowed(live, desired),
     labels: comparedLabels(live, target),
   };
   const labels = keepsLabel ? { ...actual.labels, [SPEC_LABEL]: specOf(desired) } : actual.labels;
@@ -172,7 +174,7 @@ export function undeclaredOf(
     );
     const values = settable.map((field) => {
       const value = isUsual(field, fields) ? null : (fields[fieldKey(field)] ?? null);
-      return [fieldKey(field), field.mayHoldSecrets || field.secret ? mapLeaves(value, () => REDACTED) : value];
+      return [fieldKey(field), mayBeSecret(field, value) ? mapLeaves(value, () => REDACTED) : value];
     });
     const foreign = omit(labels, Object.keys(labels).filter(isReservedLabel));
     const choices = settable.filter(({ input }) => input.isChoice).map(fieldKey);
@@ -184,7 +186,7 @@ export function undeclaredOf(
       ...(metadata && { metadata }),
       ...watched?.(objectOf(desired)),
     };
-    const watchedFields = { ...Object.fromEntries(values), ...others };
+    const watchedFields = withoutCredentials({ ...Object.fromEntries(values), ...others });
     const fieldAt = (key?: string) => settable.find((field) => fieldKey(field) === key);
     const defaultAt = ([key = '', ...inner]: Keys) => (key in others ? null : usualAt(fieldAt(key), inner));
     return {
@@ -198,6 +200,11 @@ export function undeclaredOf(
       ...(live.isMetadataPresumed && { presumed: ['metadata'] }),
     };
   };
+}
+
+/** An empty string stands for a field that is not set. */
+function mayBeSecret({ mayHoldSecrets, secret }: Field, value: Json | undefined): boolean {
+  return (mayHoldSecrets === true || secret !== undefined) && value !== '';
 }
 
 function unwatchedParts({ kind }: Pick<Live, 'kind'>, desired: JsonObject): readonly Omission[] {
@@ -252,7 +259,7 @@ function comparedLabels({ labels }: Live, { declaration, desired }: Compared): J
 /** The fields that may hold secrets, with every value hidden that the step neither declares nor has last applied. */
 function concealed({ kind, fields }: Live, { desired, recorded }: Compared): JsonObject {
   const keys = kindOf(kind)
-    .fields.filter(({ mayHoldSecrets }) => mayHoldSecrets)
+    .fields.filter((field) => field.mayHoldSecrets && mayBeSecret(field, fields[fieldKey(field)]))
     .map(fieldKey);
   const isDeclared = (leaf: Rendered, path: Keys) =>
     [desired, objectOf(recorded)].some((values) => memberAt(values, path) === leaf);

@@ -1,6 +1,9 @@
 // A step's result, as later steps read it.
 
 import type { ResultShape } from '../../core/steps/result-shape.ts';
+import { REDACTED } from '../../core/values/hidden.ts';
+import { mapMembers } from '../../core/values/value.ts';
+import { isCredential } from './credentials.ts';
 import type { Live } from './live.ts';
 import type { KindDefinition } from './model.ts';
 
@@ -11,7 +14,9 @@ export function resourceOf(live: Live) {
 
 /** The members that every kind with labels has. */
 export function summaryOf({ id, name, kind, status, zoneId, labels, publicAddresses }: Live) {
-  return { id, name, kind, status, zone_id: zoneId, labels, public_addresses: publicAddresses };
+  // A bucket's tags take any text.
+  const shown = mapMembers(labels, (text) => (isCredential(text) ? REDACTED : text));
+  return { id, name, kind, status, zone_id: zoneId, labels: shown, public_addresses: publicAddresses };
 }
 
 const SUMMARY = {

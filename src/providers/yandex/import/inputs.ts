@@ -1,6 +1,8 @@
-import { isMap, type Json, type JsonObject, listAt, omit, textAt } from '../../../core/values/value.ts';
+import { holdsHidden, REDACTED } from '../../../core/values/hidden.ts';
+import { isMap, type Json, type JsonObject, listAt, mapMembers, omit, textAt } from '../../../core/values/value.ts';
 import { type InputField, type LinkProblem, readInput } from '../../kit/inputs.ts';
 import { kindOf } from '../actions.ts';
+import { withoutCredentials } from '../credentials.ts';
 import { checkValues, fieldKey, isUsual } from '../kind.ts';
 import { type Live, SPEC_LABEL } from '../live.ts';
 import type { KindDefinition } from '../model.ts';
@@ -28,7 +30,11 @@ export function inputOf(definition: KindDefinition, { fields }: Live): ImportedI
   const defaulted = Object.keys(definition.defaults?.({}) ?? {});
   const lacking = required.find((key) => !(key in input));
   if (lacking !== undefined) return `it has no ${lacking}.`;
-  const notes: string[] = [];
+  const hidden = Object.keys(input).filter((key) => holdsHidden(input[key]));
+  const needed = hidden.find((key) => required.includes(key) || defaulted.includes(key));
+  if (needed !== undefined) return `its ${needed} can't be declared, and may hold a secret.`;
+  const notes = hidden.map((key) => `Left as it is: its ${key} may hold a secret.`);
+  input = omit(input, hidden);
   for (const problem of readInput(inputs, input).problems) {
     const key = String(problem.path[0] ?? '');
     if (mayHoldSecrets(definition, key)) return `its ${key} can't be declared, and may hold a secret.`;
@@ -48,6 +54,13 @@ export function inputOf(definition: KindDefinition, { fields }: Live): ImportedI
   const [left] = problemsOf(input);
   if (left !== undefined) return left.detail;
   return { input, notes: [...notes, `Left as it is: ${misfit.detail}`] };
+}
+
+/** For the import of a folder: the resource without the live strings that no playbook should get. */
+export function withoutSecrets(live: Live): Live {
+  const isMessage = (key: string) => mayHoldSecrets(kindOf(live.kind), key) && textAt(live.fields, key) !== '';
+  const fields = mapMembers(withoutCredentials(live.fields), (value, key) => (isMessage(key) ? REDACTED : value));
+  return { ...live, fields };
 }
 
 function isUnset(value: Json): boolean {

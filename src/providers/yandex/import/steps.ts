@@ -19,7 +19,7 @@ import type { KindDefinition } from '../model.ts';
 import { describeOwner, type Owner, RESOURCE_LABEL, standingOf, urnOfLive } from '../ownership.ts';
 import { MADE_BY_CLOUD, sortByOwner, whyBuiltIn } from '../watcher.ts';
 import { openReads, type Yc } from '../yc/reads.ts';
-import { asSpecified, type ImportedInput, inputOf } from './inputs.ts';
+import { asSpecified, type ImportedInput, inputOf, withoutSecrets } from './inputs.ts';
 import { type Claim, givenOwner, logicalIdsAmong, ownerOfFolder } from './owner.ts';
 import { surveyToImport, wholeLives } from './survey.ts';
 
@@ -55,7 +55,7 @@ export async function draftFolder(yc: Yc, request: DraftRequest) {
   const reads = openReads(yc);
   const survey = await surveyToImport(reads, request);
   const lives = await wholeLives(reads, survey.lives);
-  const drafted = draftLives(lives, yc.settings.folderId, given, nameOf);
+  const drafted = draftLives(lives.map(withoutSecrets), yc.settings.folderId, given, nameOf);
   const found = unmanaged === undefined ? drafted : onlyUnmanaged(drafted, lives, unmanaged);
   const remarks = found.remarks.toSpliced(UNREAD.length, 0, MORE_KINDS);
   return { found: { ...found, remarks }, notSearched: survey.notSearched };

@@ -71,7 +71,7 @@ const logSourceRule = matches(
 
 export const SOURCE_FIELDS: readonly Field[] = [
   setting(textField('cron_expression', { rule: cronRule })),
-  setting(optionalText('payload', 4096)),
+  { ...setting(optionalText('payload', 4096)), mayHoldSecrets: true },
   setting(textField('bucket_id', { rule: domainRule })),
   setting(filter(choiceField('events', ['create-object', 'update-object', 'delete-object']))),
   setting(optionalText('prefix', 1024)),

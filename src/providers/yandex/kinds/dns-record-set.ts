@@ -1,12 +1,14 @@
 import { isIPv4, isIPv6 } from 'node:net';
 import * as z from 'zod/mini';
 import type { Diagnostic } from '../../../core/diagnostics.ts';
+import { diagnostic } from '../../../core/diagnostics.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { listAt, textAt, type ValueObject } from '../../../core/values/value.ts';
 import { choiceField, numberField, problem, textField } from '../../kit/inputs.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
 import { defineChild } from '../children/child.ts';
 import { markerOf } from '../children/identity.ts';
+import { isCredential } from '../credentials.ts';
 import { setField, sorted, without } from '../inputs/fields.ts';
 import { domainRule, matches, quoted } from '../inputs/formats.ts';
 import { isSameReference, reference } from '../kind.ts';
@@ -110,10 +112,12 @@ export const dnsRecordSet = defineChild(
       isUsualInBuiltInParent: CLOUDS_OWN_NAME.test(name),
       fields: { name, type, ttl, data: sorted(type === 'TXT' ? data.map(joinPieces) : data) },
       // The server deletes a value only if it is given in the server's normalised form.
-      outputs: { name, type, stored: data, ...(description !== '' && !markerOf({ description }) && { description }) },
+      outputs: { name, type, stored: data, ...(isKept(description) && { description }) },
     }),
     keyOf: ({ name, type }) => `${name}/${type}`,
     inspect: inDeclaredSpelling,
+    changeNotes: async ({ item, changed }) =>
+      changed && isCredential(item.description ?? '') ? [DESCRIPTION_LOST] : [],
     addsFirst: 'data',
     isMarked: true,
     isRepeatable: true,
@@ -126,6 +130,16 @@ export const dnsRecordSet = defineChild(
     remove: (change) => [removing(change, [])],
   },
 );
+
+const DESCRIPTION_LOST = diagnostic(
+  'SETTINGS_LOST',
+  'The update loses the live description, which looks like a secret and must not become an argument of yc.',
+);
+
+/** Whether an update sends this live description again. */
+function isKept(description: string): boolean {
+  return description !== '' && !markerOf({ description }) && !isCredential(description);
+}
 
 function checkData(values: ValueObject) {
   const [type, data] = [textAt(values, 'type'), listAt(values, 'data')];
@@ -242,10 +256,10 @@ function adding(verb: string, { parent, desired, resource, marker }: ChildChange
 function removing({ parent, actual, resource }: ChildChange, kept: readonly unknown[]): Words {
   const { name, ttl, type } = actual;
   const meanings = kept.map((value) => meaningOf(type, String(value)));
-  const isKept = (value: string) => meanings.includes(type === 'TXT' ? joinPieces(value) : meaningOf(type, value));
+  const stays = (value: string) => meanings.includes(type === 'TXT' ? joinPieces(value) : meaningOf(type, value));
   const values = listAt(resource, 'stored')
     .map(String)
-    .filter((value) => !isKept(value));
+    .filter((value) => !stays(value));
   return [
     'dns',
     'zone',
