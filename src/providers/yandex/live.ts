@@ -41,7 +41,7 @@ export interface Live {
   readonly running?: JsonObject;
   /** The settings that no input declares and that an update would reset, unless they have their defaults. */
   readonly otherSettings?: JsonObject | undefined;
-  /** The further settings without an input. They enter only the baseline. */
+  /** The further settings without an input, each null while it has its default. */
   readonly watchedSettings?: JsonObject;
   /** The fields that the cloud raises by itself. */
   readonly autoscaled?: readonly string[];

@@ -6,7 +6,7 @@ import type { Baseline } from '../../core/log/facts.ts';
 import { REDACTED } from '../../core/values/hidden.ts';
 import { type JsonObject, listAt, objectOf, type ValueObject } from '../../core/values/value.ts';
 import { discovery } from '../kit/reading.ts';
-import { sshFingerprint } from '../kit/ssh-keys.ts';
+import { sshFingerprint, sshKeyMarks } from '../kit/ssh-keys.ts';
 import type { Target } from '../lifecycle-provider.ts';
 import { kindOf } from './actions.ts';
 import { sendsUserData } from './kind.ts';
@@ -24,10 +24,7 @@ export const fullView = z.object({ id: z.string(), metadata: z._default(z.record
 export function outlineOf(metadata: Readonly<Record<string, string>>): JsonObject {
   return {
     ...Object.fromEntries(Object.keys(metadata).map((name) => [name, REDACTED])),
-    [SSH_KEYS]: (metadata[SSH_KEYS] ?? '')
-      .split('\n')
-      .filter((line) => line.trim() !== '')
-      .map((line) => sshFingerprint(line) ?? fingerprint(line.trim())),
+    [SSH_KEYS]: sshKeyMarks(metadata[SSH_KEYS] ?? ''),
     [SERIAL_PORT]: /^\s*(1|true)\s*$/i.test(metadata[SERIAL_PORT] ?? ''),
   };
 }

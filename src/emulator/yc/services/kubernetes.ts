@@ -97,12 +97,18 @@ function locations(call: Call, flag: string) {
   );
 }
 
+const IPV6_ADDRESSES: Readonly<Record<string, JsonObject>> = {
+  auto: {},
+  nat: { one_to_one_nat_spec: { ip_version: 'IPV6' } },
+};
+
 function interfaces(call: Call) {
-  return each(call, 'network-interface', ['subnets', 'ipv4-address', 'security-group-ids']).map((one) =>
+  return each(call, 'network-interface', ['subnets', 'ipv4-address', 'ipv6-address', 'security-group-ids']).map((one) =>
     message({
       subnet_ids: one.texts('subnets').map((id) => existing('subnet', id, call)),
       primary_v4_address_spec:
         one.text('ipv4-address') === 'nat' ? { one_to_one_nat_spec: { ip_version: 'IPV4' } } : {},
+      primary_v6_address_spec: IPV6_ADDRESSES[one.text('ipv6-address') ?? ''],
       security_group_ids: one.texts('security-group-ids').map((id) => existing('security_group', id, call)),
     }),
   );

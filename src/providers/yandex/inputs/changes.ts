@@ -59,7 +59,7 @@ export interface Update {
   readonly status: string;
   /** The plan has shown that the machine is stopped and started again. */
   readonly restarts: boolean;
-  /** As in `Live`. A command that would reset one of them sends it again. */
+  /** The live settings that the step does not declare. A command that would reset one of them sends it again. */
   readonly otherSettings?: JsonObject | undefined;
 }
 

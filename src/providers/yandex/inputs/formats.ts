@@ -139,6 +139,13 @@ export function bareSshKey(text: string): string | null {
   return isEd25519 || (type === 'ssh-rsa' && isRsa(fields)) ? `${type} ${encoded}` : null;
 }
 
+/** The user and key in the metadata item `ssh-keys`. Null unless it has just one key, which a step could declare. */
+export function sshLoginOf(item: string): { readonly user: string; readonly key: string } | null {
+  const [, user = '', line = ''] = /^([\w.-]+):(.*)$/.exec(item.trim()) ?? [];
+  const key = bareSshKey(line);
+  return key === null ? null : { user, key };
+}
+
 export function sshKeyRule(text: string): string | null {
   return bareSshKey(text) === null
     ? 'The SSH key is not an OpenSSH public key: ssh-ed25519, or ssh-rsa with 2048 to 16384 bits.'

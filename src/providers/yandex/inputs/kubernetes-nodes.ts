@@ -16,7 +16,7 @@ import { freeText, listOf, word } from '../yc/answers.ts';
 import { listArgument, pairsArgument } from '../yc/flag-values.ts';
 import type { Update } from './changes.ts';
 import { setField, sorted } from './fields.ts';
-import { bareSshKey, matches, quoted, sshKeyRule, usernameRule } from './formats.ts';
+import { bareSshKey, matches, quoted, sshKeyRule, sshLoginOf, usernameRule } from './formats.ts';
 
 const NAME = '[a-zA-Z0-9](?:[\\w.-]{0,61}[a-zA-Z0-9])?';
 const KEY = `(?:[a-z0-9](?:[-a-z0-9.]{0,251}[a-z0-9])?/)?${NAME}`;
@@ -146,8 +146,7 @@ export function liveNodes(
 
 /** No other item of the metadata is read, because it may be a secret. */
 function liveKey(keys: string): JsonObject {
-  const [, user = '', line = ''] = /^([\w.-]+):(.*)$/.exec(keys) ?? [];
-  const key = bareSshKey(line);
-  if (key !== null) return { ssh_username: user, ssh_public_key: key };
+  const login = sshLoginOf(keys);
+  if (login !== null) return { ssh_username: login.user, ssh_public_key: login.key };
   return { ssh_username: '', ssh_public_key: keys === '' ? '' : `(${keys.split('\n').length} other keys)` };
 }

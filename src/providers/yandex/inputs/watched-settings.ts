@@ -1,9 +1,11 @@
-// The settings that no input declares and no update resets, and whose changes `drift` reports. Values that the cloud
-// changes by itself, that can't change, or that may be secret don't belong here.
+// The settings that no input declares, and whose changes `drift` reports. Values that the cloud changes by itself, that
+// can't change, or that may be secret don't belong here.
 
 import { memberAt } from '../../../core/paths.ts';
 import { type Json, type JsonObject, mapMembers, objectOf } from '../../../core/values/value.ts';
+import { sshKeyMarks } from '../../kit/ssh-keys.ts';
 import { objectsAt } from './fields.ts';
+import { sshLoginOf } from './formats.ts';
 import { chosenPart } from './other-settings.ts';
 
 type Read = (row: JsonObject) => unknown;
@@ -52,6 +54,16 @@ const WATCHED: Readonly<Record<string, Readonly<Record<string, Read>>>> = {
     machine_labels: at('node_template.labels'),
     network_acceleration: at('node_template.network_settings.type', 'STANDARD'),
     placement_policy: at('node_template.placement_policy'),
+    ipv6_address: (row) => addressModeOf(nodeInterfaces(row)[0]?.['primary_v6_address_spec']),
+    dns_records: (row) =>
+      ['v4', 'v6'].flatMap(
+        (version) => valueAt(nodeInterfaces(row)[0] ?? {}, `primary_${version}_address_spec.dns_record_specs`) ?? [],
+      ),
+    further_interfaces: (row) => nodeInterfaces(row).slice(1),
+    other_ssh_keys: (row) => {
+      const item = String(valueAt(row, 'node_template.metadata.ssh-keys') ?? '');
+      return sshLoginOf(item) === null ? sshKeyMarks(item).toSorted() : null;
+    },
   },
   postgresql_cluster: {
     autofailover_off: (row) => valueAt(row, 'config.autofailover') === false,
@@ -65,6 +77,16 @@ const WATCHED: Readonly<Record<string, Readonly<Record<string, Read>>>> = {
   },
   network_balancer: { allow_zonal_shift: at('allow_zonal_shift') },
 };
+
+function nodeInterfaces(group: JsonObject): readonly JsonObject[] {
+  return objectsAt(objectOf(group['node_template']), 'network_interface_specs');
+}
+
+/** In the words of `--network-interface`. */
+function addressModeOf(spec: Json | undefined): string | null {
+  if (spec === undefined) return null;
+  return 'one_to_one_nat_spec' in objectOf(spec) ? 'nat' : 'auto';
+}
 
 /** Without its addresses: a dynamic one changes with each start. */
 function interfaceOf(nic: JsonObject) {

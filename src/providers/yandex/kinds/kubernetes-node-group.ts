@@ -14,8 +14,9 @@ import {
   textField,
 } from '../../kit/inputs.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
+import { widening } from '../../kit/widening.ts';
 import type { Target } from '../../lifecycle-provider.ts';
-import type { UpdatedStep } from '../inputs/changes.ts';
+import type { PlannedUpdate, UpdatedStep } from '../inputs/changes.ts';
 import { gibField, KUBERNETES_VERSION, sorted, switchField } from '../inputs/fields.ts';
 import { quoted, zoneRule } from '../inputs/formats.ts';
 import {
@@ -28,6 +29,7 @@ import {
   nodeMaintenanceRow,
 } from '../inputs/kubernetes.ts';
 import { liveNodes, NODE_FIELDS, nodeCommands, nodesRow, nodeTemplateRow } from '../inputs/kubernetes-nodes.ts';
+import { settingsLost } from '../inputs/other-settings.ts';
 import { checkDiskStep, checkSize, PLATFORM_IDS, STEPPED_TYPES } from '../inputs/platforms.ts';
 import { DESCRIPTION, defineKind, reference } from '../kind.ts';
 import type { Live } from '../live.ts';
@@ -102,6 +104,11 @@ const AUTO_SCALE = objectField(
   },
 );
 
+const GAINS_SSH_KEY = widening(
+  (_, had, has) => (has.some((key) => !had.includes(key)) ? ['the nodes have a new SSH key'] : []),
+  'public-access',
+);
+
 const size = z._default(int, 0);
 const row = z.object({
   ...anyBase,
@@ -141,7 +148,7 @@ export const kubernetesNodeGroup = defineKind({
   service: 'kubernetes',
   command: COMMAND,
   noun: 'node group',
-  dangers: { nat: externalAddress, security_group_id: restricts() },
+  dangers: { nat: externalAddress, security_group_id: restricts(), other_ssh_keys: GAINS_SSH_KEY },
   plural: 'node groups',
   hasWideLabels: true,
   scope: { through: 'cluster_id' },
@@ -194,6 +201,7 @@ export const kubernetesNodeGroup = defineKind({
   ],
   together: [['ssh_username', 'ssh_public_key']],
   updateCommands: (change) => [...change.update, ...nodeCommands(COMMAND, change)],
+  updateNotes: lostWithInterface,
   checkLinks: (groups) => groups.flatMap(farFromDeclaredMaster),
   obstacle: farFromLiveMaster,
   oneOf: [['fixed_size', 'auto_scale']],
@@ -237,20 +245,31 @@ export const kubernetesNodeGroup = defineKind({
   },
 });
 
-function interfaceFlags({ subnet_id: subnetId, security_group_id: groupId, nat }: JsonObject): Words {
+function interfaceFlags({
+  subnet_id: subnetId,
+  security_group_id: groupId,
+  nat,
+  ipv6_address: ipv6,
+}: JsonObject): Words {
   return [
     '--network-interface',
     properties({
       subnets: [subnetId],
       'ipv4-address': nat === true ? 'nat' : 'auto',
+      'ipv6-address': ipv6 ?? undefined,
       'security-group-ids': groupId && [groupId],
     }),
   ];
 }
 
 /** The flag replaces the whole interface, so it repeats the live values that the step does not declare. */
-function newInterface({ actual, desired }: UpdatedStep): Words {
-  return interfaceFlags({ ...actual, ...desired });
+function newInterface({ otherSettings, actual, desired }: UpdatedStep): Words {
+  return interfaceFlags({ ...otherSettings, ...actual, ...desired });
+}
+
+function lostWithInterface({ live: { watchedSettings = {} }, changed }: PlannedUpdate): readonly Diagnostic[] {
+  const isSent = changed.includes('nat') || changed.includes('security_group_id');
+  return settingsLost(['dns_records', 'further_interfaces'].filter((key) => isSent && watchedSettings[key]));
 }
 
 function mayHaveNodes(_: EditedValue, { before }: UpdateSides): boolean {

@@ -37,7 +37,10 @@ export async function update(write: Write): Promise<WriteResult> {
   const restarts = planned.restart === 'interrupted' || (planned.restart === 'needed' && before.status === 'RUNNING');
   const commandsFrom = (live: Live) => {
     const actual = withPlannedFields(planned.change, seen(live).change);
-    return updateWords(declaration, desired, { ...live, otherSettings: live.otherSettings ?? {}, restarts, actual });
+    const partlyDeclared = definition.fields.filter((field) => field.comparesDeclaredKeys).map(fieldKey);
+    const wholeMaps = Object.entries(live.fields).filter(([key]) => partlyDeclared.includes(key));
+    const otherSettings = { ...Object.fromEntries(wholeMaps), ...live.watchedSettings, ...live.otherSettings };
+    return updateWords(declaration, desired, { ...live, otherSettings, restarts, actual });
   };
   if (commandsFrom(before).length === 0 && !write.isResumed)
     return { kind: 'noop', id, resource: resourceOf(before), readiness: readinessOf(before) };

@@ -199,8 +199,8 @@ function changeWords(declaration: Declaration, desired: JsonObject, base: Update
   );
   const step = { ...base, desired, folderId: ownerOf(declaration).folderId };
   const flags = fields.flatMap((field) => {
-    const flag = field.updateFlag ?? field.flag;
-    return flagWords(typeof flag === 'function' ? (value) => flag(value, changed, step) : flag, field, changed);
+    const [flag, sent] = [field.updateFlag ?? field.flag, withLiveMembers(field, changed, base)];
+    return flagWords(typeof flag === 'function' ? (value) => flag(value, sent, step) : flag, field, sent);
   });
   const words = commandOn(definition, 'update', base.id, ...flags);
   const typed = subcommand ? words.toSpliced(definition.command.length + 1, 0, subcommand(desired)) : words;
@@ -208,6 +208,14 @@ function changeWords(declaration: Declaration, desired: JsonObject, base: Update
   const changes = (change: Field['change']) =>
     fields.some((field) => field.change === change && fieldKey(field) in changed);
   return updateCommands?.({ ...base, desired, changed, changes, update }) ?? update;
+}
+
+/** A flag may replace its whole map, so it also has the live members that the step does not declare. */
+function withLiveMembers(field: Field, changed: JsonObject, { otherSettings }: UpdateBase): JsonObject {
+  const key = fieldKey(field);
+  const declared = changed[key];
+  if (!field.comparesDeclaredKeys || !isJsonObject(declared)) return changed;
+  return { ...changed, [key]: { ...objectOf(otherSettings?.[key]), ...declared } };
 }
 
 function flagWords(flag: Field['flag'], field: Field, values: JsonObject): Words {

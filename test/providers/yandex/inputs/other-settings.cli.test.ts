@@ -1,6 +1,7 @@
 // An update keeps the settings that no input declares, or the plan says what it loses.
 import { expect, test } from 'vitest';
 import { type JsonObject, objectAt, objectsAt } from '../../../../src/emulator/json.ts';
+import { copying } from '../../../support/cloud/shared-set-up.ts';
 import type { YcCloud } from '../../../support/cloud/yandex.ts';
 import { driftOfLog, inConsole, NETWORK, planned } from '../../../support/yandex-services/documented.ts';
 import {
@@ -136,4 +137,59 @@ test("public access to a bucket's settings is drift, and a step can close it", a
   declareServices(cloud, edited(steps, { files: { public_config_read: false } }));
   await settled(cloud);
   expect(theOne(cloud, 'storage bucket').row['anonymous_access_flags']).toEqual({});
+});
+
+const NODE_GROUP = 'managed-kubernetes node-group';
+const NODES = only(EVERYTHING, 'net', 'gateway', 'routes', 'sub', 'account', 'editor', 'k8s', 'nodes');
+const withNodes = copying(() => openServices(NODES, { operationPolls: 0 }));
+const templateOf = ({ row }: { readonly row: JsonObject }) => objectAt(row, 'node_template') ?? {};
+
+test("an edit of a node group's nat keeps IPv6, and warns of the rest of its interfaces", async () => {
+  const cloud = await withNodes();
+  inConsole(cloud, NODE_GROUP, (group) => {
+    const [nic] = objectsAt(templateOf(group), 'network_interface_specs');
+    const first = { ...nic, primary_v6_address_spec: { dns_record_specs: [{ fqdn: 'node.internal.' }] } };
+    Object.assign(templateOf(group), { network_interface_specs: [first, nic] });
+  });
+  declareServices(cloud, edited(NODES, { nodes: { cores: 4 } }));
+  expect(await planned(cloud, 'nodes')).not.toContain('SETTINGS_LOST');
+  declareServices(cloud, edited(NODES, { nodes: { nat: false } }));
+  expect(await planned(cloud, 'nodes')).toContain(
+    'SETTINGS_LOST: The update loses the live dns_records, further_interfaces,',
+  );
+  await cloud.applied();
+  const [nic] = objectsAt(templateOf(theOne(cloud, NODE_GROUP)), 'network_interface_specs');
+  expect(nic).toHaveProperty('primary_v6_address_spec');
+});
+
+test("an exchange of one of a node group's SSH keys is dangerous drift", async () => {
+  const cloud = await withNodes();
+  const setKeys = (...keys: readonly string[]) =>
+    inConsole(cloud, NODE_GROUP, (group) =>
+      Object.assign(templateOf(group), {
+        metadata: { 'ssh-keys': keys.map((key) => `ops:ssh-ed25519 ${key}`).join('\n') },
+      }),
+    );
+  setKeys('AAAA', 'BBBB');
+  await cloud.confirm('adopt playbook.yaml');
+  setKeys('BBBB', 'AAAA');
+  expect(await driftOfLog(cloud)).toMatchObject({ code: 0 });
+  setKeys('AAAA', 'CCCC');
+  expect(await driftOfLog(cloud)).toMatchObject({
+    code: 2,
+    stdout: expect.stringMatching(/other_ssh_keys.*public-access/s),
+  });
+});
+
+test('an edit of one member of a map keeps the members that the step does not declare', async () => {
+  const steps = (performance_diagnostics: object) =>
+    edited({ ...NETWORK, ...only(EVERYTHING, 'pg') }, { pg: { performance_diagnostics } });
+  const cloud = await openServices(steps({ sessions_sampling_interval: 5, statements_sampling_interval: 90 }), {
+    operationPolls: 0,
+  });
+  declareServices(cloud, steps({ sessions_sampling_interval: 10 }));
+  await cloud.applied();
+  expect(objectAt(theOne(cloud, 'managed-postgresql cluster').row, 'config')).toMatchObject({
+    performance_diagnostics: { sessions_sampling_interval: '10', statements_sampling_interval: '90' },
+  });
 });
