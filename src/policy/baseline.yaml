@@ -95,6 +95,18 @@ condition: |-
 actionType: DENY
 description: No SSH, RDP or database port is open to everybody.
 ---
+name: no-open-ports
+resourceTypes: [yandex.compute.instance]
+condition: resource.nat && !has(resource.security_group_id)
+actionType: DENY
+description: A public machine needs a security group, because the network's default group opens every port.
+---
+name: no-open-ports
+resourceTypes: [yandex.kubernetes.node_group]
+condition: resource.nat && !has(resource.security_group_id)
+actionType: DENY
+description: Public nodes need a security group, because the network's default group opens every port.
+---
 name: no-public-sql
 resourceTypes: [google.sqladmin.instances]
 condition: |-

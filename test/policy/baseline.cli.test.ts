@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { describeShipped, shippedModules } from '../../src/playbook/modules/describe.ts';
+import { KEY } from '../providers/yandex/support/steps.ts';
 import { expectExit } from '../support/cloud/google.ts';
 import { google, type Step } from '../support/cloud/playbooks.ts';
 import { bucket, ensure, findings, openEmptyShop, PROJECT } from '../support/scenes/policies.ts';
@@ -111,9 +112,40 @@ it("finds them in Yandex's kinds", async () => {
       hosts: [{ zone_id: 'ru-central1-a', subnet_id: 'e9b0000000000000000a', assign_public_ip: true }],
       ...input,
     });
+  const placed = { zone_id: 'ru-central1-a', subnet_id: 'e9b0000000000000000a', cores: 2, memory_gib: 4 };
+  const machine = (name: string, input: object) => [
+    step(`${name}_boot`, 'compute.disk', {
+      name,
+      zone_id: placed.zone_id,
+      size_gib: 20,
+      image_family: 'ubuntu-2404-lts',
+    }),
+    step(name, 'compute.instance', {
+      name,
+      ...placed,
+      boot_disk_dependency: `${name}_boot`,
+      ssh_public_key: KEY,
+      ...input,
+    }),
+  ];
+  const nodes = (name: string, input: object) =>
+    step(name, 'kubernetes.node_group', {
+      name,
+      ...placed,
+      cluster_id: 'cat0000000000000000a',
+      fixed_size: 1,
+      ...input,
+    });
   const { plan } = await planned(
     [
       step('net', 'vpc.network', { name: 'net' }),
+      step('ip', 'vpc.address', { name: 'ip', zone_id: placed.zone_id }),
+      ...machine('vm_dynamic', { nat: true }),
+      ...machine('vm_reserved', { address_dependency: 'ip' }),
+      ...machine('vm_guarded', { nat: true, security_group_id: 'enp0000000000000000a' }),
+      ...machine('vm_private', {}),
+      nodes('workers', { nat: true }),
+      nodes('inner', {}),
       group('ssh', { protocol: 'tcp', port: 22 }),
       group('any', { protocol: 'any' }),
       group('web', { protocol: 'tcp', port: 443 }),
@@ -145,6 +177,9 @@ it("finds them in Yandex's kinds", async () => {
     'open no-public-bucket',
     'readers no-public-bucket',
     'ssh no-open-ports',
+    'vm_dynamic no-open-ports',
+    'vm_reserved no-open-ports',
+    'workers no-open-ports',
   ]);
 });
 

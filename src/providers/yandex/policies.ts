@@ -16,7 +16,8 @@ export const yandexPolicies: PolicyCatalogue = {
   kindsNear: () => KINDS.keys(),
   shapesOf: (kind) => [KINDS.get(kind) ?? []].flat().map(shapeOfKind),
   viewOf: ({ declaration, desired, live }, isNew) => {
-    const shown = displayObject(desired);
+    // A machine with a reserved address is public, even while that address's id is unknown.
+    const shown: JsonObject = { ...('address_id' in desired && { nat: true }), ...displayObject(desired) };
     const before = live && {
       ...live.actual,
       labels: objectOf(objectOf(live.resource)['labels'] ?? live.actual['labels']),
