@@ -7,7 +7,7 @@ import { choiceField, problem, textField } from '../../kit/inputs.ts';
 import { fileField, fileFlag, NEGATABLE_PROTECTION, setField, sorted } from '../inputs/fields.ts';
 import { bareDomain, domainRule, matches } from '../inputs/formats.ts';
 import { defineKind, descriptionUpTo, protectionObstacle } from '../kind.ts';
-import { anyBase, bool, freeText, listOf, statusOf, word } from '../yc/answers.ts';
+import { base, bool, freeText, listOf, statusOf, word } from '../yc/answers.ts';
 
 const STATUSES = ['VALIDATING', 'INVALID', 'ISSUED', 'REVOKED', 'RENEWING', 'RENEWAL_FAILED'];
 
@@ -61,7 +61,7 @@ export const certificate = defineKind({
   check: (values) => [...checkOrigin(values), ...checkChallenge(values)],
   checkFiles: checkPair,
   row: z.object({
-    ...anyBase,
+    ...base,
     status: z.optional(word),
     type: z.optional(word),
     domains: listOf(z.string()),

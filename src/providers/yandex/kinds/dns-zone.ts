@@ -7,7 +7,7 @@ import { DELETION_PROTECTION } from '../inputs/fields.ts';
 import { matches } from '../inputs/formats.ts';
 import { DESCRIPTION, defineKind, liveReferences, protectionObstacle, references } from '../kind.ts';
 import type { Live } from '../live.ts';
-import { anyBase, bool, id, listOf } from '../yc/answers.ts';
+import { base, bool, id, listOf } from '../yc/answers.ts';
 import { network } from './network.ts';
 
 /** A private zone may be the root, ".". */
@@ -18,7 +18,7 @@ const zoneNameRule = matches(
 );
 
 const row = z.object({
-  ...anyBase,
+  ...base,
   zone: z.string(),
   public_visibility: z.optional(z.object({})),
   private_visibility: z.optional(z.object({ network_ids: listOf(id) })),

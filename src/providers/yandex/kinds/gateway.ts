@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import { DESCRIPTION, defineKind } from '../kind.ts';
-import { anyBase } from '../yc/answers.ts';
+import { base } from '../yc/answers.ts';
 
 /** A shared egress gateway. It has no network: a route table leads to it. */
 export const gateway = defineKind({
@@ -10,6 +10,6 @@ export const gateway = defineKind({
   plural: 'gateways',
   hasWideLabels: true,
   fields: [DESCRIPTION],
-  row: z.object(anyBase),
+  row: z.object(base),
   live: ({ description }) => ({ fields: { description } }),
 });

@@ -6,7 +6,7 @@ import { NEGATABLE_PROTECTION } from '../inputs/fields.ts';
 import { freeName } from '../inputs/names.ts';
 import { defineKind, descriptionUpTo, protectionObstacle } from '../kind.ts';
 import type { Words } from '../model.ts';
-import { anyBase, bool, seconds, statusOf, word } from '../yc/answers.ts';
+import { base, bool, seconds, statusOf, word } from '../yc/answers.ts';
 
 const HOUR = 3600;
 const ROTATION = '--rotation-period';
@@ -46,7 +46,7 @@ export const kmsKey = defineKind({
   ],
   resentFlags: keptRotation,
   row: z.object({
-    ...anyBase,
+    ...base,
     status: z.optional(word),
     default_algorithm: z._default(word, ''),
     primary_version: z.optional(z.object({ algorithm: z.optional(word) })),

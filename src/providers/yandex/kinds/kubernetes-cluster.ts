@@ -18,7 +18,7 @@ import {
 } from '../inputs/kubernetes.ts';
 import { added, DESCRIPTION, defineKind, liveReferences, reference, references } from '../kind.ts';
 import type { Words } from '../model.ts';
-import { anyBase, freeText, id, int, listOf, statusOf, word } from '../yc/answers.ts';
+import { base, freeText, id, int, listOf, statusOf, word } from '../yc/answers.ts';
 import { properties, repeated } from '../yc/flag-values.ts';
 import { kmsKey } from './kms-key.ts';
 import { network } from './network.ts';
@@ -30,7 +30,7 @@ const STATUSES = ['PROVISIONING', 'RUNNING', 'RECONCILING', 'STOPPING', 'STOPPED
 const USUAL_MASK = 24;
 
 const row = z.object({
-  ...anyBase,
+  ...base,
   status: z.optional(word),
   health: z._default(word, ''),
   network_id: id,

@@ -34,7 +34,7 @@ import { checkDiskStep, checkSize, PLATFORM_IDS, STEPPED_TYPES } from '../inputs
 import { DESCRIPTION, defineKind, reference } from '../kind.ts';
 import type { Live } from '../live.ts';
 import type { KindDefinition, LinkedStep, Words } from '../model.ts';
-import { anyBase, bool, GIB, id, int, listOf, statusOf, word } from '../yc/answers.ts';
+import { base, bool, GIB, id, int, listOf, statusOf, word } from '../yc/answers.ts';
 import { properties } from '../yc/flag-values.ts';
 import { kubernetesCluster } from './kubernetes-cluster.ts';
 import { securityGroup } from './security-group.ts';
@@ -111,7 +111,7 @@ const GAINS_SSH_KEY = widening(
 
 const size = z._default(int, 0);
 const row = z.object({
-  ...anyBase,
+  ...base,
   folder_id: z._default(id, ''),
   cluster_id: id,
   status: z.optional(word),

@@ -3,7 +3,7 @@ import { protects } from '../../kit/dangers.ts';
 import { NEGATABLE_PROTECTION } from '../inputs/fields.ts';
 import { freeName } from '../inputs/names.ts';
 import { defineKind, descriptionUpTo, protectionObstacle, reference } from '../kind.ts';
-import { anyBase, bool, id, statusOf, word } from '../yc/answers.ts';
+import { base, bool, id, statusOf, word } from '../yc/answers.ts';
 import { kmsKey } from './kms-key.ts';
 
 export const lockboxSecret = defineKind({
@@ -23,7 +23,7 @@ export const lockboxSecret = defineKind({
     NEGATABLE_PROTECTION,
   ],
   row: z.object({
-    ...anyBase,
+    ...base,
     status: z.optional(word),
     kms_key_id: z._default(id, ''),
     deletion_protection: bool,

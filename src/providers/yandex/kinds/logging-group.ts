@@ -5,7 +5,7 @@ import { matches } from '../inputs/formats.ts';
 import { logGroupName } from '../inputs/names.ts';
 import { DESCRIPTION, defineKind } from '../kind.ts';
 import { RESOURCE_LABEL } from '../ownership.ts';
-import { anyBase, freeText, seconds, statusOf, word } from '../yc/answers.ts';
+import { base, freeText, seconds, statusOf, word } from '../yc/answers.ts';
 
 const HOUR = 3600;
 
@@ -42,7 +42,7 @@ export const loggingGroup = defineKind({
     },
     { input: textField('data_stream', { rule: streamRule }), change: 'in place', flag: '--data-stream' },
   ],
-  row: z.object({ ...anyBase, status: z.optional(word), retention_period: z.optional(seconds), data_stream: freeText }),
+  row: z.object({ ...base, status: z.optional(word), retention_period: z.optional(seconds), data_stream: freeText }),
   live: ({ name, labels, description, status, retention_period: period, data_stream }) => ({
     status: statusOf(status, ['CREATING', 'ACTIVE', 'DELETING', 'ERROR']),
     isBuiltIn: name === 'default' && !(RESOURCE_LABEL in labels),

@@ -19,7 +19,7 @@ import { longName } from '../inputs/names.ts';
 import { DESCRIPTION, defineKind, protectionObstacle } from '../kind.ts';
 import type { Live } from '../live.ts';
 import type { Words } from '../model.ts';
-import { anyBase, bool, freeText, id, int, listOf, statusOf, word } from '../yc/answers.ts';
+import { base, bool, freeText, id, int, listOf, statusOf, word } from '../yc/answers.ts';
 import { properties, propertyRule, repeated } from '../yc/flag-values.ts';
 import { targetGroup } from './target-group.ts';
 
@@ -95,7 +95,7 @@ const check = z.object({
 });
 
 const row = z.object({
-  ...anyBase,
+  ...base,
   status: z.optional(word),
   type: word,
   deletion_protection: bool,

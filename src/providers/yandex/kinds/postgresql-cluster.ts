@@ -30,7 +30,7 @@ import {
 import { readSettings } from '../inputs/postgresql-settings.ts';
 import { DESCRIPTION, defineKind, liveReferences, protectionObstacle, reference, references } from '../kind.ts';
 import type { Words } from '../model.ts';
-import { anyBase, bool, GIB, id, int, listOf, statusOf, word } from '../yc/answers.ts';
+import { base, bool, GIB, id, int, listOf, statusOf, word } from '../yc/answers.ts';
 import { listArgument, properties, repeated } from '../yc/flag-values.ts';
 import { network } from './network.ts';
 import { securityGroup } from './security-group.ts';
@@ -66,7 +66,7 @@ const autoscalingRow = z.object({
 });
 
 const row = z.object({
-  ...anyBase,
+  ...base,
   status: z.optional(word),
   health: z._default(word, ''),
   environment: word,

@@ -2,7 +2,7 @@ import * as z from 'zod/mini';
 import { choiceField } from '../../kit/inputs.ts';
 import { longName } from '../inputs/names.ts';
 import { defineKind, descriptionUpTo } from '../kind.ts';
-import { anyBase, statusOf, word } from '../yc/answers.ts';
+import { base, statusOf, word } from '../yc/answers.ts';
 
 const FORMATS = ['docker', 'maven', 'npm', 'debian', 'nuget', 'pypi', 'binary', 'go'];
 
@@ -30,7 +30,7 @@ export const registry = defineKind({
     words: (create) =>
       create.map((word, at) => (create[at - 1]?.startsWith('--registry-') ? word.toUpperCase() : word)),
   },
-  row: z.object({ ...anyBase, status: z.optional(word), kind: z._default(word, ''), type: z._default(word, '') }),
+  row: z.object({ ...base, status: z.optional(word), kind: z._default(word, ''), type: z._default(word, '') }),
   live: ({ description, status, kind, type }) => ({
     status: statusOf(status, ['CREATING', 'ACTIVE', 'DELETING']),
     fields: { description, registry_kind: kind.toLowerCase(), registry_type: type.toLowerCase() },

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import { DESCRIPTION, defineKind } from '../kind.ts';
-import { anyBase, id, statusOf, word } from '../yc/answers.ts';
+import { base, id, statusOf, word } from '../yc/answers.ts';
 
 /** Another folder in the cloud of `settings.folder_id`. */
 export const folder = defineKind({
@@ -17,7 +17,7 @@ export const folder = defineKind({
   outputs: ['cloud_id'],
   exampleResults: (example) => ({ cloud_id: example.id }),
   fields: [DESCRIPTION],
-  row: z.object({ ...anyBase, folder_id: z._default(id, ''), cloud_id: id, status: z.optional(word) }),
+  row: z.object({ ...base, folder_id: z._default(id, ''), cloud_id: id, status: z.optional(word) }),
   live: ({ description, status, cloud_id }) => ({
     status: statusOf(status, ['ACTIVE', 'DELETING', 'PENDING_DELETION']),
     isDeleted: status === 'DELETING' || status === 'PENDING_DELETION',

@@ -8,7 +8,7 @@ import { vpcName } from '../inputs/names.ts';
 import { settingsLost } from '../inputs/other-settings.ts';
 import { DESCRIPTION, defineKind, reference } from '../kind.ts';
 import type { Words } from '../model.ts';
-import { anyBase, id, listOf } from '../yc/answers.ts';
+import { base, id, listOf } from '../yc/answers.ts';
 import { properties, repeated } from '../yc/flag-values.ts';
 import { gateway } from './gateway.ts';
 import { network } from './network.ts';
@@ -50,7 +50,7 @@ export const routeTable = defineKind({
   check: checkRoutes,
   updateNotes: ({ live, changed }) =>
     changed.includes('static_routes') ? settingsLost(Object.keys(live.otherSettings ?? {})) : [],
-  row: z.object({ ...anyBase, network_id: id, static_routes: listOf(route) }),
+  row: z.object({ ...base, network_id: id, static_routes: listOf(route) }),
   live: ({ description, network_id, static_routes: routes }) => ({
     otherSettings: routeLabels(routes),
     fields: {

@@ -49,7 +49,7 @@ import {
 import { DESCRIPTION, defineKind, reference } from '../kind.ts';
 import type { Live } from '../live.ts';
 import type { Field, KindDefinition, Words } from '../model.ts';
-import { anyBase, freeText, id, seconds, statusOf, word } from '../yc/answers.ts';
+import { base, freeText, id, seconds, statusOf, word } from '../yc/answers.ts';
 import { pairRule, pairsArgument } from '../yc/flag-values.ts';
 import { certificate } from './certificate.ts';
 import { network } from './network.ts';
@@ -147,7 +147,7 @@ export const serverlessApiGateway: KindDefinition = defineKind({
   lostParts: ({ fields }) => namesIn(fields).toSorted(),
   deleteNotes: lostDomains,
   row: z.object({
-    ...anyBase,
+    ...base,
     status: z.optional(word),
     domain: freeText,
     execution_timeout: z._default(seconds, 300),

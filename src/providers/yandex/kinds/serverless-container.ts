@@ -23,7 +23,7 @@ import {
 import { DESCRIPTION, defineKind } from '../kind.ts';
 import type { Live } from '../live.ts';
 import type { LinkedStep, Words } from '../model.ts';
-import { anyBase, freeText, int, listOf, statusOf, word } from '../yc/answers.ts';
+import { base, freeText, int, listOf, statusOf, word } from '../yc/answers.ts';
 import { listArgument } from '../yc/flag-values.ts';
 import { network } from './network.ts';
 import { serviceAccount } from './service-account.ts';
@@ -81,7 +81,7 @@ export const serverlessContainer = defineKind({
   updateNotes: deploymentNotes,
   check: checkCores,
   checkLinks: (containers) => containers.flatMap(overriddenVariables),
-  row: z.object({ ...anyBase, status: z.optional(word), url: freeText }),
+  row: z.object({ ...base, status: z.optional(word), url: freeText }),
   live: ({ description, status, url }) => ({
     status: statusOf(status, ['CREATING', 'ACTIVE', 'DELETING', 'ERROR']),
     outputs: { url },

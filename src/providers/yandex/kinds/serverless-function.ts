@@ -24,7 +24,7 @@ import {
 import { added, defineKind, descriptionUpTo } from '../kind.ts';
 import type { Live } from '../live.ts';
 import type { Words } from '../model.ts';
-import { anyBase, freeText, int, listOf, statusOf, word } from '../yc/answers.ts';
+import { base, freeText, int, listOf, statusOf, word } from '../yc/answers.ts';
 import { listArgument } from '../yc/flag-values.ts';
 import { network } from './network.ts';
 import { serviceAccount } from './service-account.ts';
@@ -90,7 +90,7 @@ export const serverlessFunction = defineKind({
   archive: { sentAs: SOURCE, read: readPacked },
   updateCommands: ({ update, changes, ...change }) => (changes('deploy') ? [...update, createVersion(change)] : update),
   updateNotes: versionNotes,
-  row: z.object({ ...anyBase, status: z.optional(word), http_invoke_url: freeText }),
+  row: z.object({ ...base, status: z.optional(word), http_invoke_url: freeText }),
   live: ({ description, status, http_invoke_url: url }) => ({
     status: statusOf(status, ['CREATING', 'ACTIVE', 'DELETING', 'ERROR']),
     outputs: { url },

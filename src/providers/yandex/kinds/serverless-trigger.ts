@@ -18,7 +18,7 @@ import {
 } from '../inputs/trigger-sources.ts';
 import { defineKind, descriptionUpTo, fieldKey, reference } from '../kind.ts';
 import type { Field, KindDefinition, Words } from '../model.ts';
-import { anyBase, int, seconds, statusOf, word } from '../yc/answers.ts';
+import { base, int, seconds, statusOf, word } from '../yc/answers.ts';
 import { loggingGroup } from './logging-group.ts';
 import { serverlessContainer } from './serverless-container.ts';
 import { serverlessFunction } from './serverless-function.ts';
@@ -164,7 +164,7 @@ export const serverlessTrigger = defineKind({
   check,
   checkLinks: (triggers) => triggers.flatMap(disputedBatch),
   claims: (values) => (values['queue_id'] ? [`the queue ${values['queue_id']}`] : []),
-  row: z.object({ ...anyBase, status: z.optional(word), rule: z._default(ruleRow, {}) }),
+  row: z.object({ ...base, status: z.optional(word), rule: z._default(ruleRow, {}) }),
   live: ({ description, status, rule }) => {
     const fields: JsonObject = { description, type: '', ...liveSource(rule), ...liveAction(rule) };
     return {

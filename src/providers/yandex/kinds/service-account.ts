@@ -2,7 +2,7 @@ import * as z from 'zod/mini';
 import { textField } from '../../kit/inputs.ts';
 import { quoted } from '../inputs/formats.ts';
 import { DESCRIPTION, defineKind } from '../kind.ts';
-import { anyBase, freeText, statusOf, word } from '../yc/answers.ts';
+import { base, freeText, statusOf, word } from '../yc/answers.ts';
 
 const TIME = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$/;
 
@@ -19,7 +19,7 @@ export const serviceAccount = defineKind({
     DESCRIPTION,
     { input: textField('expires_at', { rule: timeRule, normalize: inUtc }), change: 'replace', flag: '--expires-at' },
   ],
-  row: z.object({ ...anyBase, status: z.optional(word), expires_at: freeText }),
+  row: z.object({ ...base, status: z.optional(word), expires_at: freeText }),
   live: ({ description, status, expires_at }) => ({
     status: statusOf(status, ['CREATING', 'ACTIVE', 'SUSPENDED', 'DELETING']),
     fields: { description, expires_at: inUtc(expires_at) },

@@ -10,7 +10,7 @@ import { longName } from '../inputs/names.ts';
 import { DESCRIPTION, defineKind, peerIds } from '../kind.ts';
 import type { Live } from '../live.ts';
 import type { KindDefinition, Words } from '../model.ts';
-import { anyBase, id, listOf } from '../yc/answers.ts';
+import { base, id, listOf } from '../yc/answers.ts';
 import { properties, repeated } from '../yc/flag-values.ts';
 import { subnet } from './subnet.ts';
 
@@ -33,7 +33,7 @@ export const targetGroup: KindDefinition = defineKind({
   updateCommands: updateTargets,
   obstacle: misplacedTargets,
   row: z.object({
-    ...anyBase,
+    ...base,
     targets: listOf(z.object({ subnet_id: id, address: z.string().check(z.regex(/^[0-9a-f.:]{2,45}$/)) })),
   }),
   live: ({ description, targets }) => ({

@@ -26,9 +26,6 @@ export const base = {
   labels: z._default(z.record(label, label), {}),
 };
 
-/** For the kinds whose names may be any string. */
-export const anyBase = { ...base, name: freeText };
-
 export const timestamp = z.string().check(z.refine((text) => !Number.isNaN(Date.parse(text))));
 /** A duration, which `yc` prints as `90s`. */
 export const seconds = z.pipe(
