@@ -91,13 +91,16 @@ export function reference(
   return { input, change, needs: { kind, field, isRequired: required, byId }, ...(flag === undefined ? {} : { flag }) };
 }
 
-/** A `reference`, and the input `<name>_ids` for several resources. `clear` is the flag that removes them all. */
+/** The input `<name>_ids`, which a step gives in place of a `reference` to one resource. */
+export function idList(name: string, change: Field['change'], min = 1): Field {
+  const input = setField(textField(`${name}_ids`, { rule: idRule }), { min, max: 128 });
+  return { input, change, isListOf: `${name}_id` };
+}
+
+/** A `reference` with its `idList`. `clear` is the flag that removes them all. */
 export function references(name: string, kind: KindDefinition, flag: string, clear?: string): readonly Field[] {
-  const ids = setField(textField(`${name}_ids`, { rule: idRule }), { min: clear === undefined ? 1 : 0, max: 128 });
   const several: Field = {
-    input: ids,
-    change: 'in place',
-    isListOf: `${name}_id`,
+    ...idList(name, 'in place', clear === undefined ? 1 : 0),
     flag: (list) => (list === '' ? [] : [flag, list]),
     updateFlag: (list) => (list === '' && clear !== undefined ? [clear] : [flag, list]),
   };

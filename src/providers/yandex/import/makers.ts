@@ -1,8 +1,9 @@
 // Clusters, groups and schedules make resources by themselves. While its maker exists, such a resource is no orphan.
-import { once, textAt } from '../../../core/values/value.ts';
+import { listAt, once, textAt } from '../../../core/values/value.ts';
 import { discovery, together } from '../../kit/reading.ts';
 import { kindOf } from '../actions.ts';
 import { peerIds } from '../kind.ts';
+import { AUTO_DELETED } from '../live.ts';
 import { RESOURCE_LABEL } from '../ownership.ts';
 import { findOtherKind, type OtherKind } from '../yc/other-kinds.ts';
 import { isDeclarable, type Listed, listMade, type OtherResource } from '../yc/other-reads.ts';
@@ -86,8 +87,8 @@ function hasMade(maker: Listed, resource: Listed, { markOf }: Making): boolean {
 /** The ids of the resources that were made together with this one. */
 function partsOf(resource: Listed): readonly string[] {
   if (!isDeclarable(resource)) return resource.partIds;
-  const { kind, fields } = resource;
-  if (kind === 'instance') return [textAt(fields, 'boot_disk_id')];
+  const { kind, fields, outputs } = resource;
+  if (kind === 'instance') return [textAt(fields, 'boot_disk_id'), ...listAt(outputs, AUTO_DELETED).map(String)];
   return kind === 'network_balancer' ? peerIds(kindOf(kind), fields) : [];
 }
 

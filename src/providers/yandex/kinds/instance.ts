@@ -10,7 +10,7 @@ import { itemNaming, objectsAt, setField, sorted, switchField, without } from '.
 import { bareSshKey, digestRule, ipv4Rule, matches, pathRule, sshKeyRule, usernameRule } from '../inputs/formats.ts';
 import { computeName } from '../inputs/names.ts';
 import { checkDiskCount, checkSize, PLATFORM_IDS } from '../inputs/platforms.ts';
-import { added, DESCRIPTION, defineKind, dependency, reference, ZONE } from '../kind.ts';
+import { added, DESCRIPTION, defineKind, dependency, idList, liveReferences, reference, ZONE } from '../kind.ts';
 import { AUTO_DELETED } from '../live.ts';
 import type { CreateExtras, Words } from '../model.ts';
 import { base, bool, GIB, id, int, ipv4, listOf, statusOf, word } from '../yc/answers.ts';
@@ -100,6 +100,7 @@ export const instance = defineKind({
     nat: externalAddress,
     address_id: externalAddress,
     security_group_id: restricts(),
+    security_group_ids: restricts(),
     service_account_id: runsAs(),
     'metadata.ssh-keys': gainsSshKey,
     'metadata.serial-port-enable': opensWith(true),
@@ -134,6 +135,7 @@ export const instance = defineKind({
     },
     reference('subnet', subnet, 'stop', { required: true }),
     reference('security_group', securityGroup, 'interface'),
+    added(idList('security_group', 'interface')),
     dependency('address', address, 'public address', { required: false }),
     { input: booleanField('nat'), change: 'public address', onlyIfSet: true },
     { input: textField('ssh_username', { rule: usernameRule }), change: 'create only' },
@@ -204,7 +206,7 @@ export const instance = defineKind({
         memory_gib: found.resources.memory / GIB,
         boot_disk_id: found.boot_disk?.disk_id ?? '',
         subnet_id: first?.subnet_id ?? '',
-        security_group_id: [...(first?.security_group_ids ?? [])].sort().join(','),
+        ...liveReferences('security_group', first?.security_group_ids ?? []),
         nat: nat !== undefined,
         description: found.description,
         service_account_id: found.service_account_id,
@@ -266,12 +268,13 @@ function detachedWhileRunning({ live, desired, changed, changes }: PlannedUpdate
 
 function interfaceFlags(desired: JsonObject, { publicAddress }: CreateExtras): Words {
   const isReserved = 'address_id' in desired;
+  const groups = desired['security_group_ids'] ?? desired['security_group_id'];
   const settings = properties({
     'subnet-id': desired['subnet_id'],
     'ipv4-address': desired['ipv4_address'],
     'nat-ip-version': isReserved || desired['nat'] === true ? 'ipv4' : undefined,
     'nat-address': isReserved ? publicAddress : undefined,
-    'security-group-ids': 'security_group_id' in desired ? [desired['security_group_id']] : undefined,
+    'security-group-ids': groups === undefined ? undefined : [groups].flat(),
   });
   return ['--network-interface', settings];
 }

@@ -72,7 +72,10 @@ test("a cluster's volumes and balancers are only counted, unless the cluster is 
 
 test("a group's machines and a schedule's snapshots are only counted, unless their makers are gone", async () => {
   const cloud = await openServices(NETWORK);
-  const [member] = [await machine(cloud, 'member'), await machine(cloud, 'pet')];
+  const [scratch, data] = [await disk(cloud, 'member-scratch'), await disk(cloud, 'data')];
+  const attached = ` --attach-disk disk-id=${scratch},auto-delete=true --attach-disk disk-id=${data},auto-delete=false`;
+  const member = await machine(cloud, 'member', attached);
+  await machine(cloud, 'pet');
   await machine(cloud, 'worker', ' --labels cluster_id=c9qspark000000000001,subcluster_id=c9qdata');
   plant(cloud, 'dataproc cluster', { id: 'c9qspark000000000001', name: 'spark' });
   plant(cloud, 'load-balancer target-group', { id: 'enpgroup000000000001', name: 'members' });
@@ -85,7 +88,7 @@ test("a group's machines and a schedule's snapshots are only counted, unless the
   const nightly = { id: 'fd8nightly0000000001', name: 'nightly' };
   for (const row of [nightly, { id: 'fd8manual00000000001', name: 'manual' }]) plant(cloud, 'compute snapshot', row);
   plant(cloud, 'compute snapshot-schedule', { id: 'fd8schedule000000001', name: 'schedule' }, { snapshots: [nightly] });
-  expect(await orphanNames(cloud)).toEqual(['group', 'manual', 'pet', 'pet-boot', 'schedule', 'spark']);
+  expect(await orphanNames(cloud)).toEqual(['data', 'group', 'manual', 'pet', 'pet-boot', 'schedule', 'spark']);
   for (const flags of ['', ' --kind disk', ' --unmanaged']) {
     const { playbook } = await cloud.json(`${IMPORT}${flags}`);
     expect(playbook).toContain('name: pet-boot');
@@ -102,6 +105,6 @@ test("a group's machines and a schedule's snapshots are only counted, unless the
       delete services[words];
   });
   expect((await orphanNames(cloud)).join(' ')).toBe(
-    'manual member member-boot members nightly pet pet-boot worker worker-boot',
+    'data manual member member-boot member-scratch members nightly pet pet-boot worker worker-boot',
   );
 });

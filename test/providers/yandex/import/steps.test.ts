@@ -251,6 +251,7 @@ describe('a machine comes over', () => {
       { subnet: [{ ...SUBNET, v4_cidr_blocks: ['10.1.0.0/24', '10.2.0.0/24'] }] },
       { subnet_id: 'sub1' },
     ],
+    ['with two groups', withInterface({ security_group_ids: ['sg2', 'sg1'] }), { security_group_ids: ['sg1', 'sg2'] }],
     [
       "with its network's default group",
       { 'security-group': [{ ...GROUP, default_for_network: true }] },

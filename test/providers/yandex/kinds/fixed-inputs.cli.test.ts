@@ -189,7 +189,7 @@ test('each input that infra does not update has a change by hand', () => {
   const lacking = ALL_KINDS.flatMap(({ kind, fields, child }) =>
     fields
       .filter((field) => field.change !== null && !isUpdatable(field))
-      .map(fieldKey)
+      .map((field) => field.isListOf ?? fieldKey(field))
       .filter((key) => BY_HAND[kind]?.[key] === undefined && !child?.parents.includes(key))
       .map((key) => `${kind}.${key}`),
   );

@@ -71,6 +71,7 @@ export const REQUESTS: Readonly<Record<string, Request>> = {
       memory_gib: 'resources_spec.memory',
       subnet_id: 'network_interface_specs.subnet_id',
       security_group_id: 'network_interface_specs.security_group_ids',
+      security_group_ids: 'network_interface_specs.security_group_ids',
       ipv4_address: 'network_interface_specs.primary_v4_address_spec.address',
       preemptible: 'scheduling_policy.preemptible',
       secondary_disks: 'secondary_disk_specs',
