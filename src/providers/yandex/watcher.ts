@@ -187,12 +187,11 @@ export function whyBuiltIn({ kind }: Listed): string {
 }
 
 /** A state may know a record set only by a name that is relative to a zone of another state. */
-function idsInStates({ kind, id }: Listed, byId: ReadonlyMap<string, Listed>): readonly string[] {
-  if (kind !== 'dns_record_set') return [id];
+function idsInStates({ id }: Listed, byId: ReadonlyMap<string, Listed>): readonly string[] {
   const [, zoneId = '', name = '', type] = id.split('/');
   const holder = byId.get(zoneId);
   const zone = holder !== undefined && isDeclarable(holder) ? textAt(holder.fields, 'zone') : '';
-  return [id, `${zoneId}/${name === zone ? '@' : name.slice(0, -zone.length - 1)}/${type}`];
+  return zone === '' ? [id] : [id, `${zoneId}/${name === zone ? '@' : name.slice(0, -zone.length - 1)}/${type}`];
 }
 
 export function sortByOwner<Resource extends Listed>(

@@ -4,10 +4,11 @@ import { discovery, together } from '../../kit/reading.ts';
 import { kindOf } from '../actions.ts';
 import { peerIds } from '../kind.ts';
 import { AUTO_DELETED } from '../live.ts';
+import { withCheckedMarks } from '../made-by-cloud.ts';
 import { RESOURCE_LABEL } from '../ownership.ts';
 import { findOtherKind, type OtherKind } from '../yc/other-kinds.ts';
 import { isDeclarable, type Listed, listMade, type OtherResource } from '../yc/other-reads.ts';
-import { listAll, type Reads } from '../yc/reads.ts';
+import { listAll, listOrCause, type Reads } from '../yc/reads.ts';
 
 interface Making {
   readonly maker: string;
@@ -78,6 +79,13 @@ export async function findMade(reads: Reads, others: OtherLists, resources: read
   await together(checks);
   const parts = resources.filter(({ id }) => ids.has(id)).flatMap(partsOf);
   return { ids: new Set([...ids, ...parts]), doubts };
+}
+
+/** Only its machine tells that a disk is a group's, so a search for disks needs the machines too. */
+export async function machinesOfDisks(reads: Reads, resources: readonly Listed[]): Promise<readonly Listed[]> {
+  const has = (wanted: string) => resources.some(({ kind }) => kind === wanted);
+  if (!has('disk') || has('instance')) return [];
+  return await withCheckedMarks(reads, (await listOrCause(reads, kindOf('instance'))).found);
 }
 
 function hasMade(maker: Listed, resource: Listed, { markOf }: Making): boolean {

@@ -13,8 +13,8 @@ import { withCheckedMarks } from '../made-by-cloud.ts';
 import type { KindDefinition, Parent } from '../model.ts';
 import { OTHER_KINDS, type OtherKind } from '../yc/other-kinds.ts';
 import { type Listed, listOther } from '../yc/other-reads.ts';
-import { listAll, listOrCause, type Reads } from '../yc/reads.ts';
-import { findMade } from './makers.ts';
+import { listAll, type Reads } from '../yc/reads.ts';
+import { findMade, machinesOfDisks } from './makers.ts';
 
 const HASH_DIGITS = 8;
 
@@ -47,10 +47,7 @@ export async function surveyToImport(reads: Reads, { kinds, unmanaged }: DraftRe
     unmanaged !== undefined && kinds === undefined
       ? joinSurveys([await surveyReadable(reads), { lives: [], notSearched: [UNDECLARABLE] }])
       : await surveyNamed(reads, kinds);
-  // Only its machine tells that a disk is a group's.
-  const lacksMachines = kinds !== undefined && survey.lives.some(({ kind }) => kind === 'disk');
-  const machines = lacksMachines ? (await listOrCause(reads, kindOf('instance'))).found : [];
-  const all = [...survey.lives, ...(await withCheckedMarks(reads, machines))];
+  const all = [...survey.lives, ...(await machinesOfDisks(reads, survey.lives))];
   const { ids, doubts } = await findMade(reads, (kind) => listOther(reads.yc, kind), all);
   const lives = survey.lives.map((live) => {
     const makers = doubts.get(live.id);

@@ -9,13 +9,13 @@ test('each file in kinds/ exports the kind of its name, and nothing else', () =>
   expect(files.sort()).toEqual(readdirSync(new URL('kinds', SOURCE)).sort());
 });
 
-test("no file outside kinds/ imports or names a kind, except the tables of Terraform's types", () => {
+test('no file outside kinds/ imports or names a kind, except the tables that relate several kinds', () => {
   const mention = new RegExp(`kinds/[a-z]|'(${ALL_KINDS.map(({ kind }) => kind).join('|')})'`);
   const others = readdirSync(SOURCE, { recursive: true, encoding: 'utf8' }).filter(
     (file) =>
       file.endsWith('.ts') &&
       !file.startsWith('kinds/') &&
-      !/^import\/terraform-(rows|services|children)\.ts$/.test(file),
+      !/^import\/(terraform-(rows|services|children)|import-targets|makers)\.ts$/.test(file),
   );
   // These name an input, a sort of finding, and the commands of services that have no kind.
   const codeOf = (file: string) =>
