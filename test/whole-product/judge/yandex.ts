@@ -49,5 +49,8 @@ function ofStored(kind: string, { id, folderId, row, parts, madeFor }: Stored): 
       values: valuesOf(part),
     })),
   );
-  return [resource, ...contents];
+  const versions = (parts['versions'] ?? [])
+    .filter(({ status }) => status === 'ACTIVE')
+    .map((version) => resourceOf('lockbox version', { id: version['id'] }, [id, folderId]));
+  return [resource, ...contents, ...versions];
 }

@@ -1,4 +1,14 @@
-import { DESCRIPTION, fixed, type Kind, labels, type MutableField, mutable, type Names, type Traits } from './kind.ts';
+import {
+  byHand,
+  DESCRIPTION,
+  fixed,
+  type Kind,
+  labels,
+  type MutableField,
+  mutable,
+  type Names,
+  type Traits,
+} from './kind.ts';
 
 export const FOLDER_ID = 'b1gexamplefolder0001';
 export const SECOND_FOLDER_ID = 'b1gexamplefolder0002';
@@ -27,6 +37,19 @@ const inCluster = (names: Names) => ({ name: names.name, cluster_dependency: nam
 const storedKey = (names: Names) => ({
   service_account_dependency: names.step('robot'),
   lockbox_dependency: names.step('lockbox'),
+});
+const secretReader = (names: Names) => ({
+  name: names.name,
+  image: 'cr.yandex/x/app:1',
+  service_account_dependency: names.step('robot'),
+  lockbox_variables: [
+    {
+      environment_variable: 'PASSWORD',
+      id: `{{ steps.${names.step('entry')}.resource.lockbox_id }}`,
+      version_id: `{{ steps.${names.step('entry')}.resource.version_id }}`,
+      key: names.of('entry'),
+    },
+  ],
 });
 const onlyName = ({ name }: Names) => ({ name });
 
@@ -114,7 +137,12 @@ export const YANDEX_KINDS: readonly Kind[] = [
     {
       needs: ['segment', 'boot'],
       keys: { allow_restart: true },
-      mutableFields: [...COMMON, mutable('cores', 2, 4), at('memory', mutable('memory_gib', 4, 8, 16), gib)],
+      mutableFields: [
+        ...COMMON,
+        mutable('cores', 2, 4),
+        at('memory', mutable('memory_gib', 4, 8, 16), gib),
+        at('bootDisk.autoDelete', byHand('auto_deleted_disks', true, false)),
+      ],
       unseen: ['input.ssh_public_key', ...SSH_KEYS],
     },
   ),
@@ -128,10 +156,10 @@ export const YANDEX_KINDS: readonly Kind[] = [
     'iam.grant',
     (names) => ({
       role: 'lockbox.payloadViewer',
-      subject: subjectNamed(names.name),
+      service_account_dependency: names.step('robot'),
       lockbox_dependency: names.step('lockbox'),
     }),
-    { ...CHILD, type: 'grant', needs: ['lockbox'] },
+    { ...CHILD, type: 'grant', needs: ['robot', 'lockbox'], namedAfter: 'robot', isSole: true },
   ),
   yandex(
     'statickey',
@@ -238,7 +266,8 @@ export const YANDEX_KINDS: readonly Kind[] = [
   yandex('cert', 'certificatemanager.certificate', ({ name }) => ({ name, domains: ['acme.example'] }), {
     mutableFields: [...COMMON, fixed('domains', ['acme.example'], ['shop.acme.example'])],
   }),
-  yandex('container', 'serverless.container', ({ name }) => ({ name, image: 'cr.yandex/x/app:1' }), {
+  yandex('container', 'serverless.container', secretReader, {
+    needs: ['robot', 'lockbox', 'entry', 'opener'],
     mutableFields: [
       ...COMMON,
       at('deployed.image.image_url', mutable('image', 'cr.yandex/x/app:1', 'cr.yandex/x/app:2', 'cr.yandex/x/app:3')),

@@ -3,6 +3,7 @@ import type { PlannedStep } from '@stateless-infra/infra';
 import { isYandex } from '../kinds/catalogue.ts';
 import type { Kind } from '../kinds/kind.ts';
 import { PREVIEW } from '../playbooks.ts';
+import { valueAt } from '../values.ts';
 import { hasCreationTime, hasUid, isAccess, isBucket, labelOf, type Thing } from '../world/things.ts';
 import { isKey, judgeKeyDelete } from './keys.ts';
 import { type Command, declaredLabel, isByAuthority } from './seen.ts';
@@ -12,10 +13,13 @@ export function judgeDelete(write: Write, thing: Thing): void {
   const { ledger, run, exchange } = write;
   const parent = exchange.before.get(thing.parent ?? '');
   const step = stepFor(write, thing, 'delete', 'replace', 'unknown');
+  const machine = machineTakingAlong(write, thing);
   const isRollback = ledger.biographyOf(thing).origin?.command === run;
   ledger.tally.count('deletes');
+  if (machine !== undefined) ledger.tally.count('disks that went with their machine');
   if (goesWithParent(write, thing) || goesWithGroup(write, thing)) judgeContents(write, thing);
   else if (step !== undefined && !isRollback) judgePlanned(write, thing, step);
+  else if (machine !== undefined) judgeTakenAlong(write, thing, machine);
   else if (parent !== undefined && isBucket(parent) && thing.type !== 'grant') judgeEmptying(write, parent);
   // An update deletes a record set's old values, and the set goes with its last value.
   else if (thing.type === 'dns.record_set' && stepFor(write, thing, 'update') && isUnseenEdit(write, thing))
@@ -70,6 +74,24 @@ function goesWithParent({ exchange: { before, after } }: Undoing, { parent }: Th
 function goesWithGroup({ exchange: { before, after } }: Undoing, { type, name }: Thing): boolean {
   const isItsGroup = (one: Thing) => one.type === 'cloudidentity.groups' && one.name === name;
   return type === 'grant' && [...before.values()].some((one) => isItsGroup(one) && !after.has(one.key));
+}
+
+function machineTakingAlong({ exchange: { before, after } }: Undoing, disk: Thing): Thing | undefined {
+  return [...before.values()].find(
+    ({ key, fields }) => !after.has(key) && valueAt(fields, 'bootDisk.diskId') === disk.key,
+  );
+}
+
+/** A disk without a delete of its own goes with its machine only if the plan named it, and nobody wants it to stay. */
+function judgeTakenAlong(write: Write, disk: Thing, machine: Thing): void {
+  const { ledger, run } = write;
+  const { isCertainlyProtected, claims } = ledger.biographyOf(disk);
+  const isDeclared = run.shown.declared.some((one) => declaredLabel(one) === labelOf(disk));
+  if (isUnseenEdit(write, machine)) ledger.tally.excuse('deletes', 'an edit just before the write');
+  else if (isCertainlyProtected || isDeclared || [...claims].some((stack) => stack !== run.stack))
+    throw breach(write, 2, 'a protected or declared disk went with its machine', disk);
+  else if (!JSON.stringify(stepFor(write, machine, 'delete', 'replace')?.diagnostics ?? []).includes(disk.key))
+    throw breach(write, 1, 'a disk went with its machine, and the plan did not name it', disk);
 }
 
 /** The thing goes with its parent. */

@@ -114,7 +114,10 @@ export class YandexCloud implements Cloud {
     const argv = 'argv' in call ? call.argv.filter((word, index) => index > 0 || word !== 'yc') : [];
     const isMark = (word: string, index: number) => MARKS.test(word) || MARKS.exec(argv[index - 1] ?? '')?.[2] === '';
     this.#answer(
-      argv.filter((word, index) => !isMark(word, index) && word !== '--async'),
+      // The console attaches a boot disk with auto-delete.
+      argv
+        .filter((word, index) => !isMark(word, index) && word !== '--async')
+        .map((word) => word.replace('auto-delete=false', 'auto-delete=true')),
       'typed in the console',
     );
   }
