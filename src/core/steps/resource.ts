@@ -449,6 +449,8 @@ export interface ResourceTraits {
   readonly rolledOutFields: readonly string[] | null;
   /** The resource is a key: a credential that other steps use, and that must work until they have its successor. */
   readonly isKey: boolean;
+  /** Tells the user how to end a use that outlasts the edit of the resource's step. */
+  readonly lastingUses?: string | undefined;
   /** The resource is a grant: it gives a member access. */
   readonly isGrant: boolean;
   /** The access that a resource with these fields gives. Without `accessList`, the resource is nothing but that. */

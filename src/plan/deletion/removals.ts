@@ -206,7 +206,8 @@ function hintToEndNeed({ why, user }: Reason, context: Planning, { step }: Prepa
   const way = user ? endOfUse(context, user) : 'Change or prune the resource that needs it; with --target, name both.';
   const together = user && mentions(why, 'user_not_pruned') ? ' With --target, name both.' : '';
   const clearing = mentions(why, 'user_by_live_value') ? ` ${CLEAR_FIELD}` : '';
-  return advice`${way}${together}${clearing} To keep this resource unmanaged: ${infra('forget', step.address)}`;
+  const lasting = user && context.ownership.catalogues.get(user.provider)?.traitsOf(user.resourceType).lastingUses;
+  return advice`${way}${together}${clearing}${clearing && lasting ? ` ${lasting}` : ''} To keep this resource unmanaged: ${infra('forget', step.address)}`;
 }
 
 function hintToUnprotect({ kind, shield }: Reason, context: Planning, { stack, step }: PreparedStep): Hint {

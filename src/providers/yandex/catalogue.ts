@@ -201,6 +201,7 @@ function traitsOf(resourceType: string): ResourceTraits {
     takesOthersAlong: resourceType === 'instance',
     inheritsGuard: child?.inheritsProtection === true,
     accessIn: findKind(resourceType)?.isGrant ? accessOfGrant : undefined,
+    lastingUses: findKind(resourceType)?.lastingUses,
     isKey: child?.keys !== undefined,
   };
 }

@@ -185,6 +185,7 @@ describe("a function's tagged version", () => {
     expect(JSON.stringify(await cloud.json(PRUNE))).toContain(NO_CALLS);
     await cloud.applied();
     expect(await deleted(cloud, PRUNE)).toEqual([]);
+    expect(JSON.stringify(await cloud.json(PRUNE))).toContain('An older version counts while it has a tag');
     const id = String(theOne(cloud, 'serverless function').parts['deployments']?.[0]?.['id']);
     await cloud.yc('serverless', 'function', 'version', 'remove-tag', '--id', id, '--tag', 'stable');
     expect(await deleted(cloud, PRUNE)).toEqual(['old', 'old-role']);

@@ -230,7 +230,7 @@ export const serverlessCommands: readonly Command[] = [
   ...[REVISIONS, VERSIONS].flatMap(deploymentCommands),
   {
     words: `${VERSIONS.words} remove-tag`,
-    flags: { id: 'string', tag: 'string', async: 'bool' },
+    flags: { id: 'string', tag: 'string' },
     required: ['id', 'tag'],
     isChange: true,
     run: (call) => answer(call, `${VERSIONS.words} remove-tag`, () => removeTag(call)),

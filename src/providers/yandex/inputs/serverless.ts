@@ -88,6 +88,8 @@ export function runtimeFields(account: KindDefinition, network: KindDefinition):
   ];
 }
 
+export const LASTING_SECRETS = "A variable without a version_id keeps its secret's version until the next deployment.";
+
 const STORE_IT = 'Store it with yandex.lockbox.version.ensure, and list it under "lockbox_variables".';
 
 const LONGEST_WORD = 4096;

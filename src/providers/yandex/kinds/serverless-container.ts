@@ -12,6 +12,7 @@ import { longName } from '../inputs/names.ts';
 import { lostByDeployment, otherSettingFlags, otherSettingsOf } from '../inputs/other-settings.ts';
 import {
   deploymentsOf,
+  LASTING_SECRETS,
   RUNTIME_DEFAULTS,
   runtimeFields,
   runtimeFlags,
@@ -87,6 +88,7 @@ export const serverlessContainer = defineKind({
     outputs: { url },
     fields: { description },
   }),
+  lastingUses: LASTING_SECRETS,
   details: { words: (containerId) => [...REVISIONS, 'list', '--container-id', containerId], read: activeRevision },
 });
 

@@ -13,6 +13,7 @@ import { longName } from '../inputs/names.ts';
 import { lostByDeployment, otherSettingFlags, otherSettingsOf } from '../inputs/other-settings.ts';
 import {
   deploymentsOf,
+  LASTING_SECRETS,
   LATEST,
   RUNTIME_DEFAULTS,
   runtimeFields,
@@ -96,6 +97,7 @@ export const serverlessFunction = defineKind({
     outputs: { url },
     fields: { description },
   }),
+  lastingUses: `${LASTING_SECRETS} An older version counts while it has a tag: add that to "tags", or run yc serverless function version remove-tag.`,
   details: { words: (functionId) => [...VERSIONS, 'list', '--function-id', functionId], read: latestVersion },
 });
 

@@ -84,6 +84,7 @@ const TRIGGERS = Object.entries(TRIGGER_SOURCES).flatMap(([type, own]) => {
 
 /** Flags of the commands that the transcript lacks, from en/cli/cli-ref of github.com/yandex-cloud/docs in 2026. */
 export const LOOKED_UP: Readonly<Record<string, readonly string[]>> = {
+  'serverless function version remove-tag': ['id', 'tag'],
   ...Object.fromEntries(READS),
   ...Object.fromEntries(TRIGGERS),
   'cloud-registry registry update': [...CHANGE, 'new-name', 'new-description', 'labels'],
