@@ -1,8 +1,6 @@
 // The obstacles to a deletion that a read can show.
-import { causeOf, contentsWarning, type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
+import { contentsWarning, type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
-import { textsIn } from '../../core/paths.ts';
-import { bySeverity } from '../../core/steps/write.ts';
 import { listAt, mapAt } from '../../core/values/value.ts';
 import { together } from '../kit/reading.ts';
 import type { Target } from '../lifecycle-provider.ts';
@@ -11,17 +9,16 @@ import { childrenOfDeleted } from './children/observe.ts';
 import { emptyingWarnings } from './emptying.ts';
 import { readsOfStack } from './folders.ts';
 import { canUse } from './kind.ts';
-import { AUTO_DELETED, allUses, type Live } from './live.ts';
+import { AUTO_DELETED, type Live } from './live.ts';
 import { withCheckedMarks } from './made-by-cloud.ts';
 import type { KindDefinition } from './model.ts';
-import { isStrangers, ownerOf, ownerOfUrn, standingOf, urnOfLive } from './ownership.ts';
-import { USES } from './uses.ts';
+import { ownerOf, ownerOfUrn, standingOf, urnOfLive } from './ownership.ts';
 import { OTHER_KINDS } from './yc/other-kinds.ts';
 import { listOther } from './yc/other-reads.ts';
 import { inFolder, listAll, listOrCause, openReads, type Reads, type Yc } from './yc/reads.ts';
 
 /** A resource to delete. It may be a secret's version. */
-type Used = Pick<Live, 'kind' | 'id' | 'folderId'>;
+export type Used = Pick<Live, 'kind' | 'id' | 'folderId'>;
 
 /** The id of the first of `addresses` that a machine uses, or the empty string. */
 export function addressIdOf({ publicAddresses }: Live, addresses: readonly Live[]): string {
@@ -33,7 +30,7 @@ export function addressIdOf({ publicAddresses }: Live, addresses: readonly Live[
  * A basic resource's users are looked for among the basic kinds and the `declared` ones: a profile may have no rights in
  * other services.
  */
-function searchedKinds(used: KindDefinition, declared: readonly unknown[]): readonly KindDefinition[] {
+export function searchedKinds(used: KindDefinition, declared: readonly unknown[]): readonly KindDefinition[] {
   return LISTED_KINDS.filter(
     ({ kind, isListedByDefault }) => isListedByDefault || !used.isListedByDefault || declared.includes(kind),
   );
@@ -62,7 +59,7 @@ export async function usersOf(
   return { users: [...new Map(responsible.map((user) => [user.id, user])).values()], problems };
 }
 
-function blocksDeleteOf(user: Live, used: Used): boolean {
+export function blocksDeleteOf(user: Live, used: Used): boolean {
   const definition = kindOf(user.kind);
   return canUse(definition, kindOf(used.kind)) && (definition.blockingUses?.(user) ?? user.uses).includes(used.id);
 }
@@ -77,62 +74,14 @@ async function responsibleFor(user: Live, used: Live, folders: readonly Reads[])
   );
 }
 
-function usersUnknown(live: Used, { yc }: Reads, why: Diagnostic): Diagnostic {
+export function usersUnknown(live: Used, { yc }: Reads, why: Diagnostic): Diagnostic {
   const place = ifElsewhere(yc.settings.folderId, live);
   return { ...why, detail: `infra can't tell what uses ${live.id}${place}. ${why.detail}`, isSoft: place !== '' };
 }
 
-function usedBy(user: Live, live: Used): Diagnostic {
+export function usedBy(user: Live, live: Used): Diagnostic {
   const detail = `The ${user.kind} ${user.name} (${user.id})${ifElsewhere(user.folderId, live)} uses it.`;
   return diagnostic('CONFLICT', detail, { urn: urnOfLive(user), hint: 'Delete that first.' });
-}
-
-/**
- * Errors for the further users that the engine does not answer for, and warnings for the reads that failed. `ids` are
- * those that end with the delete.
- */
-export async function furtherUsers(used: Used, ids: readonly string[], target: Target, reads: Reads) {
-  const declared = listAt(target.declaration.options, 'declared_kinds');
-  const searches = searchedKinds(kindOf(used.kind), declared)
-    .filter(({ kind }) => USES[kind]?.further?.includes(used.kind))
-    .flatMap((kind) => readsOfStack(reads, target).map((one) => furtherUsersIn(one, kind, { ...used, ids }, target)));
-  return bySeverity((await Promise.all(searches)).flat());
-}
-
-type Ending = Used & { readonly ids: readonly string[] };
-
-async function furtherUsersIn(reads: Reads, kind: KindDefinition, used: Ending, target: Target) {
-  const { found, cutOff } = await listOrCause(reads, kind);
-  // `usersOf` has reported the lists that it reads too, and the users that they show.
-  let problem = canUse(kind, kindOf(used.kind)) ? null : cutOff;
-  const users: Diagnostic[] = [];
-  const suspects = found.filter((one) => !blocksDeleteOf(one, used) && !isLeftToEngine(one, used, target));
-  for (const read of await Promise.allSettled(suspects.map((listed) => reads.whole(kind, listed)))) {
-    if (read.status === 'rejected') problem ??= causeOf(read.reason);
-    // A bucket's row in a list has no labels.
-    else if (!isLeftToEngine(read.value, used, target) && allUses(read.value).some((id) => used.ids.includes(id)))
-      users.push(usedBy(read.value, used));
-  }
-  return problem === null ? users : [...users, { ...usersUnknown(used, reads, problem), severity: 'warning' as const }];
-}
-
-/**
- * The engine answers for the live values of the run's steps, except in a replacement, and for the uses that the stack's
- * own facts show.
- */
-function isLeftToEngine(user: Live, used: Ending, target: Target): boolean {
-  const { declaration, logged, stepFor, urnsOf } = target;
-  if (user.madeFor !== undefined && stepFor?.(user.madeFor.id) === 'delete') return true;
-  const isRead = declaration.replacedBy === undefined && stepFor?.(user.id) !== undefined;
-  // Released plans order another stack's user by its obstacle, if an input can name the resource.
-  const isOrderedByObstacle = canUse(kindOf(user.kind), kindOf(used.kind)) || kindOf(used.kind).namedIn !== undefined;
-  // A version has no labels, so its delete step does not know the label `infra-owner`.
-  const isSibling = standingOf(user.labels, { ...ownerOf(declaration), owner: '' }) === 'sibling';
-  if (isStrangers(user, target) && !(isSibling && kindOf(used.kind).child)) return isRead && !isOrderedByObstacle;
-  // Only a plan has the log. It has judged the stack's own users.
-  if (logged === undefined || isRead) return true;
-  const recorded = textsIn(urnsOf?.(user.id).map((urn) => logged.owned.get(urn)?.lastDesired ?? null) ?? []);
-  return used.ids.some((id) => recorded.includes(id));
 }
 
 function ifElsewhere(folderId: string, deleted: Used): string {

@@ -132,12 +132,18 @@ describe("a secret's version", () => {
     await cloud.applied('--prune');
   });
 
+  test('is replaced if its container takes the new one', async () => {
+    const cloud = await openServices({ ...BASE, pw: entry('pw'), web: web('pw', ofStep('pw')) });
+    await cloud.applied('--replace', 'pw');
+  });
+
   test('stays if a container names an earlier version of its step', async () => {
     const steps = { ...BASE, pw: entry('pw') };
     const cloud = await openServices(steps);
     const first = String(theOne(cloud, 'lockbox secret').parts['versions']?.[0]?.['id']);
     declareServices(cloud, { ...edited(steps, { pw: { revision: 2 } }), web: web('pw', first) });
     await cloud.applied();
+    expect(await deleted(cloud, 'plan playbook.yaml --replace pw')).toEqual([]);
     declareServices(cloud, { ...BASE, web: web('pw', first) });
     expect(await deleted(cloud, PRUNE)).toEqual([]);
   });

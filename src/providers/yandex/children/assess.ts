@@ -7,7 +7,7 @@ import { displayObject, listAt, textAt } from '../../../core/values/value.ts';
 import { grantsLost } from '../../kit/lost-grants.ts';
 import type { Target } from '../../lifecycle-provider.ts';
 import { CHILD_KINDS } from '../actions.ts';
-import { furtherUsers } from '../deletion.ts';
+import { furtherUsers } from '../further-users.ts';
 import type { KindDefinition } from '../model.ts';
 import type { Reads } from '../yc/reads.ts';
 import type { ChildKind } from './child.ts';
