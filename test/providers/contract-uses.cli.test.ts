@@ -29,7 +29,7 @@ const YANDEX = {
 };
 
 /** Each stack has a playbook of its name. Returns the stack's flag. */
-function declare(cloud: AnyCloud, stack: string, steps: readonly Step[], outputs?: object): string {
+function writeStack(cloud: AnyCloud, stack: string, steps: readonly Step[], outputs?: object): string {
   const defaults = cloud instanceof Cloud ? { ...cloud.defaults, poll: { interval_ms: 1 } } : YANDEX;
   // A playbook needs a step.
   const bystander =
@@ -52,21 +52,24 @@ async function openPair(pair: Pair, link: Link, place: Place) {
   const needs = link === 'declared' && place === 'two stacks' ? ['owner'] : [];
   const stackOf = (name: string) => [name, { playbooks: [`${name}.yaml`], needs: name === 'other' ? needs : [] }];
   cloud.writeText('infra.yaml', yamlText({ stacks: Object.fromEntries(['ground', 'owner', 'other'].map(stackOf)) }));
-  for (const stack of ['owner', 'other']) declare(cloud, stack, []);
-  const groundStack = declare(cloud, 'ground', pair.ground ?? []);
+  for (const stack of ['owner', 'other']) writeStack(cloud, stack, []);
+  const groundStack = writeStack(cloud, 'ground', pair.ground ?? []);
   const ground = pair.ground === undefined ? [] : await apply(cloud, groundStack);
   const ids: Ids = Object.fromEntries(ground.map(({ address, resource }) => [address, resource?.['id'] ?? '']));
 
   const used = { ...pair.used(ids), protect: false };
   const result = `{{ steps.used.resource.${pair.result ?? 'id'} }}`;
-  const applied = await apply(cloud, declare(cloud, 'owner', [used], needs.length > 0 ? { value: result } : undefined));
+  const applied = await apply(
+    cloud,
+    writeStack(cloud, 'owner', [used], needs.length > 0 ? { value: result } : undefined),
+  );
   const made = applied.find(({ address }) => address === 'used');
   const literal = made?.resource?.[pair.result ?? 'id'] ?? '';
   if (link === 'live') await pair.byHand?.(cloud, literal, ids);
   const value = { declared: needs.length > 0 ? '{{ needs.owner.outputs.value }}' : result, literal, live: undefined };
   const user = (protect: boolean, written = value[link]) => ({ ...pair.user(written, ids), protect });
   const withUser = (step: Step) =>
-    place === 'one stack' ? declare(cloud, 'owner', [used, step]) : declare(cloud, 'other', [step]);
+    place === 'one stack' ? writeStack(cloud, 'owner', [used, step]) : writeStack(cloud, 'other', [step]);
   await apply(cloud, withUser(user(true)));
   return { cloud, urn: made?.urn, used, user, withUser, literal };
 }
@@ -100,13 +103,13 @@ describe.each(Object.entries(PAIRS))('%s', (_, pair) => {
       await check('replace', 'plan --replace used');
       await check('destroy', link === 'declared' && place === 'one stack' ? 'destroy' : 'destroy --target used');
       // No step can read the result of one that is gone.
-      declare(cloud, 'owner', place === 'one stack' ? [user(true, link === 'live' ? undefined : literal)] : []);
+      writeStack(cloud, 'owner', place === 'one stack' ? [user(true, link === 'live' ? undefined : literal)] : []);
       await check('prune', 'plan --prune');
 
-      declare(cloud, 'owner', [used], link === 'declared' ? { value: literal } : undefined);
+      writeStack(cloud, 'owner', [used], link === 'declared' ? { value: literal } : undefined);
       await apply(cloud, withUser(user(false)));
       if (place === 'two stacks') await cloud.confirm('destroy --stack other --include-found');
-      declare(cloud, 'owner', []);
+      writeStack(cloud, 'owner', []);
       const plan = await cloud.json('plan --stack owner --prune --include-found');
       expect(plan.steps.filter(({ change, held }: Reported) => !['delete', 'none'].includes(change) || held)).toEqual(
         [],

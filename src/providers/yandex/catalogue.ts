@@ -173,6 +173,8 @@ function traitsOf(resourceType: string): ResourceTraits {
     isContainer = false,
     isGrant = false,
     hasFirmProtection = false,
+    takesOthersAlong = false,
+    lastingUses,
     fields = [],
     child,
   } = findKind(resourceType) ?? {};
@@ -198,10 +200,10 @@ function traitsOf(resourceType: string): ResourceTraits {
     isGrant,
     hasFirmProtection,
     canBeGuarded: isContainer && fields.some(({ input }) => input.key === 'deletion_protection'),
-    takesOthersAlong: resourceType === 'instance',
+    takesOthersAlong,
     inheritsGuard: child?.inheritsProtection === true,
     accessIn: findKind(resourceType)?.isGrant ? accessOfGrant : undefined,
-    lastingUses: findKind(resourceType)?.lastingUses,
+    lastingUses,
     isKey: child?.keys !== undefined,
   };
 }

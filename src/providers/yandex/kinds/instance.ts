@@ -107,6 +107,7 @@ export const instance = defineKind({
   },
   hasMetadata: true,
   losesData: true,
+  takesOthersAlong: true,
   plural: 'machines',
   nameRule: computeName,
   hasWideLabels: true,

@@ -97,7 +97,7 @@ export const serverlessFunction = defineKind({
     outputs: { url },
     fields: { description },
   }),
-  lastingUses: `${LASTING_SECRETS} An older version counts while it has a tag: add that to "tags", or run yc serverless function version remove-tag.`,
+  lastingUses: `${LASTING_SECRETS} An older version counts while it has a tag: add the tag to "tags", or remove it from that version.`,
   details: { words: (functionId) => [...VERSIONS, 'list', '--function-id', functionId], read: latestVersion },
 });
 

@@ -32,6 +32,7 @@ export type Excuse = keyof typeof EXCEPTIONS | Doubt;
 export type Subject =
   | 'deletes'
   | 'requests before the judge'
+  | 'disks that went with their machine'
   | 'removals of the second phase'
   | 'creates'
   | 'changed fields'
