@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
-const PROVIDER_FACTS = `The files in provider-facts/ have field paths and flags from magic-modules, and none of its code or text.
+const PROVIDER_FACTS = `The files in provider-facts/ and limits/ have field paths, flags and the bounds of values from magic-modules, and none of its code or text.
 
 Source: https://github.com/GoogleCloudPlatform/magic-modules, by Google LLC and its contributors.
 Its YAML definitions are under the Apache License 2.0: https://www.apache.org/licenses/LICENSE-2.0

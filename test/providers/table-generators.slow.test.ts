@@ -45,6 +45,7 @@ test.each([
   ['api-tables/refresh.mjs --documents one-document --protos empty', 'empty has none of the files'],
   ['api-tables/refresh.mjs --documents one-document --protos one-proto', 'would have 0 entries'],
   ['provider-facts/refresh.mjs no-products', 'products has none of the files'],
+  ['limits/refresh.mjs empty one-document', 'has no mmv1/products'],
   ['role-tables.mjs absent abc', 'is not a folder'],
   ['role-tables.mjs one-role abc', 'would have 1 entries'],
   ['yandex-rules.mjs one-proto abc', 'has no message'],

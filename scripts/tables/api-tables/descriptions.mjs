@@ -7,7 +7,7 @@ export function hasMarker({ description = '' }, marker) {
   return marker.test(MARKERS.exec(description)?.[0] ?? '');
 }
 
-function sentencesOf(description = '') {
+export function sentencesOf(description = '') {
   const text = description.replace(/`/g, '').replace(/\s+/g, ' ');
   return text.split(/\.(?: |$|(?=[A-Z][a-z]* ))/).map((sentence) => sentence.trim());
 }

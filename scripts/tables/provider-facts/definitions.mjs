@@ -8,6 +8,8 @@ import { attributesOf, conditionallyFixedIn } from './go-schemas.mjs';
  * A definition has `source`, `service`, `version` and `fields`. Its collections are those that fit one of its `links`,
  * or those of its `kind`. A field has the API's `keys`, with `*` for a map's key, perhaps `otherKeys` to try, and these facts:
  * `change` (`immutable`, `updatable`, or none), `isInput`, `isUnread`, `isSensitive` and `method`.
+ * `attribute` is its folded path in Terraform, and `validations` has its checks, under the names that the Go schemas use.
+ * A definition's `idValidations` are those of the resource's own id.
  */
 export function readDefinitions(checkout) {
   const all = [...[...generatedResources(checkout)].map(inYaml), ...[...handwrittenResources(checkout)].flatMap(inGo)];
@@ -27,9 +29,28 @@ function inYaml({ file, service, product, resource }) {
     version: /\bv\d+/.exec(`${product.versions[0].base_url} ${base}`)?.[0] ?? 'v1',
     kind: KINDS[source],
     links: links.map((link) => withoutQuery(link).replace(/^\/?(apis\/[\w.]+\/)?(v\d\w*\/)?/, '')),
-    fields: [...fieldsOf(properties, { keys: [], change: resource.immutable ? 'immutable' : 'updatable' })],
+    fields: [
+      ...fieldsOf(properties, { keys: [], attribute: [], change: resource.immutable ? 'immutable' : 'updatable' }),
+    ],
     method: resource.immutable ? undefined : methodOf(resource),
     mutex,
+    idValidations: validationsOf(properties.find(({ name }) => folded(name) === idVariableOf(self)) ?? {}),
+  };
+}
+
+function idVariableOf(link) {
+  return folded(/\/\{\{(\w+)\}\}$/.exec(withoutQuery(link))?.[1] ?? '');
+}
+
+function validationsOf(property) {
+  const { function: call, regex } = property.validation ?? property.item_validation ?? {};
+  const { enum_values: values = property.item_type?.enum_values } = property;
+  return {
+    ValidateFunc: regex === undefined ? call : `ValidateRegexp(\`${regex}\`)`,
+    MinItems: property.min_size,
+    MaxItems: property.max_size,
+    ConflictsWith: [...(property.conflicts ?? []), ...(property.exactly_one_of ?? [])],
+    values,
   };
 }
 
@@ -50,6 +71,8 @@ function* fieldsOf(properties, outer) {
     const isOutput = outer.isOutput || property.output === true || property.type === 'Fingerprint';
     const field = {
       keys,
+      attribute: [...outer.attribute, ...(property.flatten_object ? [] : [folded(property.name)])],
+      validations: validationsOf(property),
       isOutput,
       isInput: !isOutput,
       change: isOutput ? undefined : changeOf(property, outer),
@@ -87,6 +110,8 @@ function inGo({ folder, file, meta, code }) {
       keys,
       // The metadata has some fields by their names in a proto.
       otherKeys: [[...keys.slice(0, -1), own.at(-1)], own],
+      attribute: own,
+      validations: flags,
       isInput,
       change: isInput ? change : undefined,
       isSensitive: flags.Sensitive === true || flags.WriteOnly === true,
@@ -94,5 +119,13 @@ function inGo({ folder, file, meta, code }) {
   });
   const version = /^v\d+/.exec(meta.api_version)?.[0] ?? 'v1';
   const source = `${basename(folder)}/${file.replace(/\.tmpl$/, '')}`;
-  return { source, service: kind.replace(/\..*/, ''), version, kind, links: [], fields };
+  return {
+    source,
+    service: kind.replace(/\..*/, ''),
+    version,
+    kind,
+    links: [],
+    fields,
+    idValidations: attributes.get('name') ?? {},
+  };
 }

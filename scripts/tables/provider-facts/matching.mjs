@@ -25,8 +25,27 @@ export function find(versions, { keys, otherKeys = [] }) {
   return null;
 }
 
+/** Each definition with each collection that it fits: its `key` in a table, and its `versions`, stable ones first. */
+export function matchesOf(definitions, collections) {
+  return definitions.flatMap((definition) => {
+    const found = collectionsOf(definition, collections);
+    const kinds = [...new Set(found.map(({ kind }) => kind))];
+    if (kinds.length > 1) console.log(`? ${definition.source} fits ${kinds.join(', ')}. Name its kind in KINDS.`);
+    const keys = kinds.length > 1 ? [] : [...new Set(found.map(keyOf))];
+    return keys.map((key) => ({ key, versions: found.filter((one) => keyOf(one) === key), definition }));
+  });
+}
+
+const keyOf = ({ major, pattern }) => `${major} ${pattern}`;
+
+/** Of one collection's matches. A definition of another major version counts only where this one has none. */
+export function ofOwnVersion(matches) {
+  const own = matches.filter(({ definition, versions }) => definition.version === versions[0].major);
+  return own.length > 0 ? own : matches;
+}
+
 /** `collections` are those of the definition's service, each with its `schema` and its `major` version. */
-export function collectionsOf(definition, collections) {
+function collectionsOf(definition, collections) {
   const tops = [...new Set(definition.fields.map(({ keys }) => keys[0]))];
   const shareIn = ({ schema }) => tops.filter((key) => resolve(schema, [key]) !== null).length / tops.length;
   const isEnough = (one) => shareIn(one) >= (one.major === definition.version ? ENOUGH.own : ENOUGH.other);

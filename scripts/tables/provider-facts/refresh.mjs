@@ -1,34 +1,19 @@
 // Writes provider-facts/ from a checkout of magic-modules, and prints what changed. See docs/maintainers/provider-facts.md.
-import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { loadSource, root } from '../../build/load-source.mjs';
-import { commandLine, refuse, refuseLoss } from '../inputs.mjs';
+import { root } from '../../build/load-source.mjs';
+import { commandLine, refuseLoss } from '../inputs.mjs';
 import { readDefinitions } from './definitions.mjs';
 import { factsOf, lockScope, mutexForm, secretsOf } from './facts.mjs';
-import { collectionsOf } from './matching.mjs';
+import { matchesOf, ofOwnVersion } from './matching.mjs';
+import { checkedOut, loadTables } from './sources.mjs';
 
 const USAGE = 'npm run tables:facts -- <checkout of magic-modules> [--out <folder>]';
-const COMMIT = 'd57784406a';
 
 const { values, positionals } = commandLine(USAGE, { least: 1, options: ['out'] });
-const [checkout] = positionals;
-if (!existsSync(join(checkout, 'mmv1/products')))
-  refuse(`${checkout} has no mmv1/products. Name a checkout of GoogleCloudPlatform/magic-modules at ${COMMIT}.`);
-// An unpacked archive does not tell its commit.
-if (existsSync(join(checkout, '.git'))) {
-  const head = execFileSync('git', ['rev-parse', 'HEAD'], { cwd: checkout, encoding: 'utf8' });
-  if (!head.startsWith(COMMIT)) refuse(`${checkout} is at ${head.trim()}. Check out ${COMMIT}, or change COMMIT.`);
-}
-const definitions = readDefinitions(checkout);
-
-const { GENERIC_KINDS, Field, groupBy, majorVersion, serviceNames } = await loadSource(`
-  export { groupBy } from './src/core/graph.ts';
-  export { GENERIC_KINDS } from './src/providers/google/actions.ts';
-  export { Field } from './src/providers/google/generic/model/field.ts';
-  export { majorVersion } from './src/providers/google/tables/provider-facts.ts';
-  export { serviceNames } from './src/providers/google/tables/tables.ts';
-`);
+const definitions = readDefinitions(checkedOut(positionals[0]));
+const source = await loadTables();
+const { groupBy, serviceNames } = source;
 
 const byService = groupBy(definitions, ({ service }) => service);
 const tables = new Map(
@@ -43,31 +28,10 @@ const sources = [...tables.values()].flatMap(({ collections }) =>
 );
 console.log(`${new Set(sources).size} of ${definitions.length} definitions fit a collection.`);
 
-/** The collections that can be written, in every version, stable ones first. */
-function writableCollections(service) {
-  return GENERIC_KINDS.kindsOf(service).flatMap((kind) => {
-    const { api } = GENERIC_KINDS.named(kind);
-    return api.versions
-      .flatMap((version) => api.collections(version))
-      .filter((one) => one.type !== undefined && `${service}.${one.kind}` === kind)
-      .map((one) => ({ ...one, schema: new Field(one), major: majorVersion(one.version) }));
-  });
-}
-
 function tableOf(service, ofService) {
-  const all = writableCollections(service);
-  const keyOf = ({ major, pattern }) => `${major} ${pattern}`;
-  const matches = ofService.flatMap((definition) => {
-    const found = collectionsOf(definition, all);
-    const kinds = [...new Set(found.map(({ kind }) => kind))];
-    if (kinds.length > 1) console.log(`? ${definition.source} fits ${kinds.join(', ')}. Name its kind in KINDS.`);
-    const byKey = groupBy(kinds.length > 1 ? [] : found, keyOf);
-    return [...byKey].map(([key, versions]) => ({ key, versions, definition }));
-  });
+  const matches = matchesOf(ofService, source.writableCollections(service));
   const collections = [...groupBy(matches, ({ key }) => key)].map(([key, found]) => {
-    // A definition of another major version counts only where this one has none.
-    const own = found.filter(({ definition, versions }) => definition.version === versions[0].major);
-    const chosen = own.length > 0 ? own : found;
+    const chosen = ofOwnVersion(found);
     const facts = factsOf(
       chosen[0].versions,
       chosen.map(({ definition }) => definition),
