@@ -18,7 +18,7 @@ export const instance = (settings = {}) =>
     name: INSTANCE,
     region: 'europe-west1',
     databaseVersion: 'POSTGRES_16',
-    settings: { tier: 'db-custom-1-3840', ...settings },
+    settings: { edition: 'ENTERPRISE', tier: 'db-custom-1-3840', ...settings },
   });
 
 export async function applyAsText(cloud: RealisticCloud) {

@@ -12,6 +12,7 @@ import { checkConstraints } from './constraints.ts';
 import { checkDiskQuota } from './disk-quota.ts';
 import { takeTurnAtPolicies } from './org-policies.ts';
 import { releaseAddresses } from './run-traces.ts';
+import { checkValues } from './values.ts';
 
 /** The realistic mode's refusals of a request to the store, whatever its body makes of the resource. */
 export function checkRequest(request: StoreRequest): void {
@@ -26,6 +27,7 @@ export function checkRequest(request: StoreRequest): void {
 /** The realistic mode's refusals of a resource that is about to be saved. */
 export function checkResource(resource: JsonObject, request: StoreRequest): void {
   if (!request.world.knobs.realistic) return;
+  checkValues(resource, request);
   checkStop(resource, stored(request));
   checkInvokerSwitch(resource, request);
   checkComputeReferences(resource, request);

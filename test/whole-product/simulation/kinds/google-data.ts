@@ -61,7 +61,11 @@ export const DATA_KINDS: readonly Kind[] = [
     'sql',
     'sqladmin.instances',
     PROJECT,
-    () => ({ region: REGION, databaseVersion: 'POSTGRES_16', settings: { tier: 'db-custom-1-3840' } }),
+    () => ({
+      region: REGION,
+      databaseVersion: 'POSTGRES_16',
+      settings: { edition: 'ENTERPRISE', tier: 'db-custom-1-3840' },
+    }),
     {
       ...DATA,
       mutableFields: [
