@@ -129,7 +129,7 @@ export const GOOGLE = {
   ),
   DOUBTFUL_VALUE: warn(
     'Google may refuse this value',
-    'The step sets a field to a value that Google accepts only in some cases, or does not document.',
+    'The step sets a value that is beyond its limits, that a catalogue lacks, that another field rules out, or that Google accepts only in some cases.',
   ),
   REFERENCE_NOT_FOUND: warn(
     'A reference leads to no known resource',
@@ -141,7 +141,7 @@ export const GOOGLE = {
   ),
   PLACE_MISMATCH: warn(
     "The resource can't work in this place",
-    'Google has such a resource only in a region, or it needs a subnet, an address or a disk in its own region or zone. infra never changes a place by itself.',
+    'Google has such a resource only in a region, or it needs a subnet, an address, a disk or a part of its load balancer in its own place. infra never changes a place by itself.',
   ),
   OPEN_TO_EVERYBODY: warn(
     'The firewall rule is open to everybody',

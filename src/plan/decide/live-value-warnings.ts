@@ -1,11 +1,13 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
+import { memberAt, withoutPositions } from '../../core/paths.ts';
+import { isCollection } from '../../core/secrets/secret.ts';
 import { jsonEquals } from '../../core/values/value.ts';
 import type { StepRun } from '../step-run.ts';
 
 /**
  * Drops each `DOUBTFUL_VALUE` warning, which says that the cloud may refuse an input, if the live resource shows that
  * the cloud has accepted that input. That is so if the step's resource exists, and either no field of it differs from
- * the step, or the warning is about a field that identifies it, such as its name.
+ * the step, or the warning is about a field that identifies it, or about one value that the update leaves as it is.
  */
 export function dropWarningsForLiveValues(
   diagnostics: readonly Diagnostic[],
@@ -14,7 +16,7 @@ export function dropWarningsForLiveValues(
   return diagnostics.filter((found) => {
     const run = steps.get(found.address ?? '');
     if (found.code !== 'DOUBTFUL_VALUE' || run?.present !== true) return true;
-    return Object.keys(run.diff).length > 0 && !isAboutIdentity(found, run);
+    return Object.keys(run.diff).length > 0 && !isAboutIdentity(found, run) && !isAboutKeptValue(found, run);
   });
 }
 
@@ -22,4 +24,14 @@ function isAboutIdentity({ source }: Diagnostic, { item }: StepRun): boolean {
   return Object.entries(item.declaration.fields).some(
     ([field, rule]) => rule === 'identity' && jsonEquals(source, item.step.positions.get(`input.${field}`)),
   );
+}
+
+/** A warning about an object or a list may depend on the fields beside it. */
+function isAboutKeptValue({ path = [] }: Diagnostic, { item, diff, live }: StepRun): boolean {
+  const [root, ...keys] = path.map(String);
+  if (root !== 'input' || keys.length === 0 || isCollection(memberAt(item.step.input, keys))) return false;
+  const leaves = live?.change.leaves ?? [];
+  const changed = leaves.length > 0 ? leaves.map((leaf) => withoutPositions(leaf.path)) : Object.keys(diff);
+  const field = `${keys.filter((key) => !/^\d+$/.test(key)).join('.')}.`;
+  return !changed.some((other) => field.startsWith(`${other}.`));
 }

@@ -1,5 +1,6 @@
 // The notation of a kind's table of fields: the key `fields` of its rules. `profileOf` reads it.
 import type { Json, JsonObject } from '../../../core/values/value.ts';
+import type { Limits } from '../tables/limits.ts';
 
 /** The object around a value, and the whole resource. */
 export interface Around {
@@ -69,6 +70,8 @@ export interface FieldFacts {
   /** For a top-level field: whether imports leave it out of this live resource, as it repeats another or is renewed. */
   readonly notImported?: (live: JsonObject) => boolean;
   readonly moved?: Mover;
+  /** The limits that no generated row has, or has wrong. A plan warns of a new value beyond them. */
+  readonly limits?: Limits;
   /** The field is the older spelling of this one. Google returns both, and a create refuses them together. */
   readonly newer?: NewerForm;
 }

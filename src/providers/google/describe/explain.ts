@@ -19,6 +19,7 @@ import { documentationOf, serviceNames } from '../tables/tables.ts';
 import { type Describe, describeInput } from './descriptions.ts';
 import EXAMPLES_TEXT from './examples.yaml?raw';
 import { immutableInputs, immutablePaths, isImmutable } from './immutable-fields.ts';
+import { limitWords } from './limit-words.ts';
 import { limitsOf } from './limits.ts';
 import { handWrittenPagesOf, referencePagesOf } from './reference-pages.ts';
 import { keysOf, referenceTrait, shortExample, shortInputsOf, shortStep, withKeyTraits } from './short-form.ts';
@@ -169,29 +170,30 @@ function explainGeneric(
   if (collection === undefined)
     throw unknown(`google.${api.name} has the versions ${api.versions.join(', ')}.`, version, api.versions);
   let field = new Field(collection);
-  let description: string | undefined;
+  let holder = field;
   for (const key of path) {
-    const holder = field.innermost;
+    holder = field.innermost;
     if (!holder.keys.includes(key))
       throw unknown(`google.${api.name} has no field "${path.join('.')}".`, key, holder.keys);
     field = holder.at(key);
-    description = describe?.(holder, key);
   }
   const object = field.innermost;
   const members = object.keys.filter((key) => path.length > 0 || key !== 'name');
   const main = `google.${(actions.find(({ kind }) => kind === 'ensure') ?? actions[0])?.name}`;
   const withKeys = withKeyTraits(main);
-  const fieldRow = (one: Field) => {
+  const memberRow = (outer: Field, key: string) => {
+    const one = outer.at(key);
     const short = [referenceTrait(profileOf(one).refersTo) ?? []].flat();
-    return withKeys({ name: one.path, type: typeOf(one), traits: [...traitsOf(one, collection, api), ...short] });
+    const traits = [...traitsOf(one, collection, api), ...limitWords(outer, key), ...short];
+    return { ...withKeys({ name: one.path, type: typeOf(one), traits }), description: describe?.(outer, key) };
   };
-  const memberRow = (key: string) => ({ ...fieldRow(object.at(key)), description: describe?.(object, key) });
+  const rows = members.map((key) => memberRow(object, key));
   const takesFile = path.length === 0 && actions.some((action) => action.fileInputs !== undefined);
   const example = exampleFor(`google.${api.name}.ensure`, api.rules.example);
-  const fields = inOrderOfUse([...(takesFile ? CONTENT_ROWS : []), ...members.map(memberRow)], example.example, path);
+  const fields = inOrderOfUse([...(takesFile ? CONTENT_ROWS : []), ...rows], example.example, path);
   const name = ['google', api.name, ...path].join('.');
   if (path.length > 0)
-    return { name, facts: {}, fields: [{ ...fieldRow(field), description }, ...fields], ...NO_EXAMPLE };
+    return { name, facts: {}, fields: [memberRow(holder, path.at(-1) ?? ''), ...fields], ...NO_EXAMPLE };
   const inUse = collections.filter((one) => one.version === collection.version);
   const facts = {
     actions: actions.map((action) => `google.${action.name}`),

@@ -23,9 +23,11 @@ import { Field } from '../generic/model/field.ts';
 import { namingOf } from '../generic/model/name-templates.ts';
 import { referenceAt } from '../generic/model/references.ts';
 import type { Rules } from '../generic/model/refine.ts';
+import { validatedIn } from '../generic/model/value-limits.ts';
 import { kindsOfPath } from '../tables/names.ts';
 import { serviceNames, tableOf, versionsOf } from '../tables/tables.ts';
 import { type Describe, describeInput } from './descriptions.ts';
+import { limitWords } from './limit-words.ts';
 import { keysByInput, referenceTrait } from './short-form.ts';
 
 const VERB = '(ensure|delete|describe|list)';
@@ -114,7 +116,7 @@ function genericActions({ api, actions }: GenericDefinition, types: ApiTypes): A
     const schemas = owners.map((resource) => types.member(resource.at(key)));
     const distinct = [...new Map(schemas.map((schema) => [JSON.stringify(schema), schema])).values()];
     const schema = distinct.length > 1 ? anyOf(...distinct) : (distinct[0] ?? ref('text'));
-    return withSentence(schema, owners[0] && types.describe?.(owners[0], key));
+    return owners[0] === undefined ? schema : types.explained(schema, owners[0], key);
   };
   const given = keysByInput(`google.${(actions.find(({ kind }) => kind === 'ensure') ?? actions[0])?.name}`);
   const memberOf = (key: string): [string, JsonSchema] => {
@@ -136,10 +138,12 @@ function genericActions({ api, actions }: GenericDefinition, types: ApiTypes): A
 /** Defines each type of the API tables once. Types may contain themselves. */
 class ApiTypes {
   readonly definitions: Record<string, JsonSchema> = {};
-  readonly describe: Describe | undefined;
+  readonly #describe: Describe | undefined;
+  /** By type: the limits inside each of its definitions. */
+  readonly #variants = new Map<string, string[]>();
 
   constructor(describe: Describe | undefined) {
-    this.describe = describe;
+    this.#describe = describe;
   }
 
   define(name: string, build: () => JsonSchema): JsonSchema {
@@ -155,6 +159,24 @@ class ApiTypes {
     return field.isRequired ? described(schema, 'Required.') : schema;
   }
 
+  /** The limits are only words. A plan merely warns of them, so the schema must reject nothing by them. */
+  explained(schema: JsonSchema, holder: Field, key: string): JsonSchema {
+    const words = limitWords(holder, key);
+    const limits = words.length === 0 ? undefined : `Limits: ${words.join('; ')}.`;
+    return withSentence(withSentence(schema, this.#describe?.(holder, key)), limits);
+  }
+
+  /** A type whose limits depend on where it is used has a definition for each set of them. */
+  #nameOf({ typeName, collection, names }: Field): string {
+    const start = `${names.shape}.`;
+    const inside = [...validatedIn(collection)].filter(([path]) => path.startsWith(start));
+    const variant = JSON.stringify(inside.map(([path, limits]) => [path.slice(start.length), limits]));
+    const variants = this.#variants.get(typeName) ?? [];
+    if (!variants.includes(variant)) this.#variants.set(typeName, [...variants, variant]);
+    const number = this.#variants.get(typeName)?.indexOf(variant) ?? 0;
+    return number === 0 ? typeName : `${typeName}.${number + 1}`;
+  }
+
   #value(field: Field): JsonSchema {
     const { type } = field;
     switch (type) {
@@ -167,7 +189,7 @@ class ApiTypes {
       case 'map':
         return orTemplate({ type: 'object', additionalProperties: this.#value(field.at('*')) });
       case 'object':
-        return orTemplate(this.define(field.typeName, () => this.#object(field)));
+        return orTemplate(this.define(this.#nameOf(field), () => this.#object(field)));
       case 'enum':
         return this.#choice(field);
       case 'int64':
@@ -185,7 +207,7 @@ class ApiTypes {
   }
 
   #object(field: Field): JsonSchema {
-    const schemaOf = (key: string) => withSentence(this.member(field.at(key)), this.describe?.(field, key));
+    const schemaOf = (key: string) => this.explained(this.member(field.at(key)), field, key);
     return closedObject(Object.fromEntries(field.writableKeys.map((key) => [key, schemaOf(key)])));
   }
 

@@ -8,7 +8,7 @@ import { actionNamed, GENERIC_KINDS } from '../actions.ts';
 import { labelsFieldOf } from '../generic/input/complete.ts';
 import type { ApiKind, Collection } from '../generic/model/collections.ts';
 import { type NameTemplate, namingOf } from '../generic/model/name-templates.ts';
-import type { Reference } from '../generic/model/references.ts';
+import { collectionsNamedBy, type Reference } from '../generic/model/references.ts';
 import { underCommonKeys } from '../short/common-keys.ts';
 import { shortTool } from '../short/inputs.ts';
 import { keysUsedBy } from '../short/meaning.ts';
@@ -66,7 +66,7 @@ function idInputsOf(templates: readonly NameTemplate[]): string[] {
 /** Says which kinds a field names, by their collections. Null if the field is no reference. */
 export function referenceTrait(reference: Reference | undefined): string | null {
   if (reference === undefined) return null;
-  const kinds = reference.to.map((target) => /(\w+)(?:\/\{name\})?$/.exec(target)?.[1] ?? target).join(' or ');
+  const kinds = collectionsNamedBy(reference).join(' or ');
   if (reference.takesOthers) return `may refer to ${kinds}`;
   if (reference.bareId === 'completed') return `takes a short name of ${kinds}`;
   if (reference.bareId === 'refused') return `refers to ${kinds} but takes no short name`;

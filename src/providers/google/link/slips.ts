@@ -33,6 +33,7 @@ export function slipWarnings(drafts: readonly Draft[]): readonly Diagnostic[] {
     return diagnostic('DOUBTFUL_VALUE', detail, {
       address: step.address,
       source: placeOf(slip, step),
+      path: ['input', ...slip.keys],
       hint: slip.hint,
     });
   });
@@ -64,7 +65,15 @@ const sortOfField = once((key): PlaceSort | null => {
   return PLACE_FIELD.test(key) ? 'location' : null;
 });
 
-function slipIn(text: string, keys: Keys, { spec }: Draft): Found | null {
+/** A resource's own location must be a region if the step's `region` gave it, unless its kind may be zonal. */
+function sortInName([, sort, place]: RegExpExecArray, keys: Keys, { spec, step }: Draft): PlaceSort {
+  if (sort !== 'location' || place !== (step.input['region'] ?? step.commonKeys?.region)) return sort as PlaceSort;
+  const { location, mayBeZonal } = RULE_BOOK.ofKind(spec.resourceType).shortForm;
+  return /^(name|parent)$/.test(keys.join('.')) && location !== 'zone' && !mayBeZonal ? 'region' : sort;
+}
+
+function slipIn(text: string, keys: Keys, draft: Draft): Found | null {
+  const { spec } = draft;
   if (text === '' || isHidden(text)) return null;
   const { valueForms, otherPlaces } = RULE_BOOK.ofService(spec.service);
   const key = String(keys.at(-1));
@@ -76,7 +85,7 @@ function slipIn(text: string, keys: Keys, { spec }: Draft): Found | null {
     return slip && (ofMember || isField()) ? { ...slip, text, keys: [...keys] } : null;
   }
   const inName = text.includes('s/') ? PLACE_IN_NAME.exec(text) : null;
-  const [sort, place] = inName === null ? [sortOfField(key), text] : [inName[1] as PlaceSort, inName[2] ?? ''];
+  const [sort, place] = inName === null ? [sortOfField(key), text] : [sortInName(inName, keys, draft), inName[2] ?? ''];
   const meant = sort === null ? null : meantPlace(place, sort);
   if (meant === null || otherPlaces?.includes(place)) return null;
   if (inName === null && (!isField() || keys.some((one) => OTHER_CLOUD.test(String(one))))) return null;
@@ -91,6 +100,7 @@ function placeOf({ text, keys }: Found, step: Step) {
     if (String(leaf).includes(text)) paths.push(path);
   });
   const path = paths.find(([top]) => top === keys[0]) ?? paths[0];
-  const ofKey = path === undefined ? step.positions.get(/\d$/.test(text) ? 'region' : 'zone') : undefined;
+  const ofKey =
+    path === undefined ? step.positions.get(text === step.commonKeys?.region ? 'region' : 'zone') : undefined;
   return ofKey ?? sourceOf(step, ['input', ...(path ?? keys)]);
 }

@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../../core/graph.ts';
 import type { NamingStep } from '../../../core/steps/name-checks.ts';
-import { isKnown, isUnknown, lazily, objectOf, once, textAt } from '../../../core/values/value.ts';
+import { isKnown, isUnknown, lazily, objectOf, once, textAt, type Value } from '../../../core/values/value.ts';
 import { nearestDeclared, type Suggestion } from '../../kit/nearest-declared.ts';
 import { actionNamed } from '../actions.ts';
 import { BY_PRODUCTS } from '../services/by-products.ts';
@@ -41,16 +41,16 @@ export class DeclaredNames {
   }
 
   readonly #ofKind = once((kind) => {
-    const all = this.#byKind().get(kind) ?? [];
+    const all = this.ofKind(kind);
     const named = all.filter((one) => nameOf(one) !== '');
     const service = kind.replace(/\..*/, '');
     // `US` and `us` are one location.
     const keyOf = (name: string) =>
       afterProject(mainName(service, name)).replace(/^\/locations\/[A-Z]+/, (place) => place.toLowerCase());
-    const byName = groupBy(named.map(nameOf), keyOf);
+    const byName = groupBy(named, (one) => keyOf(nameOf(one)));
     return {
       named,
-      namesLike: (name: string) => byName.get(keyOf(name)) ?? [],
+      stepsLike: (name: string) => byName.get(keyOf(name)) ?? [],
       byStepName: lazily(() => groupBy(named, ({ step }) => lastId(step.name))),
       lateEndings: [...new Set(all.filter(({ desired }) => !isKnown(desired['name'] ?? null)).map(knownEnding))],
     };
@@ -64,6 +64,23 @@ export class DeclaredNames {
 
   at(address: string): NamingStep | undefined {
     return this.#byAddress().get(address);
+  }
+
+  ofKind(kind: string): readonly NamingStep[] {
+    return this.#byKind().get(kind) ?? [];
+  }
+
+  /** The steps of these kinds that declare the resource. */
+  named(kinds: readonly string[], name: string): readonly NamingStep[] {
+    return kinds
+      .flatMap((kind) => this.#ofKind(kind).stepsLike(name))
+      .filter((one) => mayShareProject(name, nameOf(one)));
+  }
+
+  /** The steps of these kinds whose results an unknown value waits for. */
+  behind(value: Value | undefined, kinds: readonly string[]): readonly NamingStep[] {
+    const sources = isUnknown(value) ? value.refs.flatMap(({ address }) => this.at(address) ?? []) : [];
+    return sources.filter(({ spec }) => kinds.includes(spec.resourceType));
   }
 
   /** The kind of a declared resource of this service in the same collection. */
@@ -91,9 +108,9 @@ export class DeclaredNames {
 
   /** Whether a step declares the resource, may turn out to, or makes it by itself. */
   covers(kind: string, name: string): boolean {
-    const { namesLike, lateEndings } = this.#ofKind(kind);
+    const { lateEndings } = this.#ofKind(kind);
     return (
-      namesLike(name).some((other) => mayShareProject(name, other)) ||
+      this.named([kind], name).length > 0 ||
       lateEndings.some((ending) => name.endsWith(ending)) ||
       this.#byProducts(kind).some((pattern) => pattern.test(name))
     );

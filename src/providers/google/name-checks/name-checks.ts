@@ -1,4 +1,4 @@
-// Checks that the names in a plan's writes fit together. It sends no request: the engine decides what is read.
+// Checks the names and values in a plan's writes. It sends no request: the engine decides what is read.
 
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { type Keys, memberAt } from '../../../core/paths.ts';
@@ -7,10 +7,12 @@ import type { InputProblem } from '../../../core/steps/resource.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
 import { suggestionHint } from '../../kit/nearest-declared.ts';
 import { GENERIC_KINDS } from '../actions.ts';
-import { isPath, type Referring } from '../generic/model/references.ts';
+import { isPath, type Reference, type Referring } from '../generic/model/references.ts';
 import { lastId, parentNameOf } from '../tables/names.ts';
+import { beyondLimits } from './beyond-limits.ts';
+import { clashesOf } from './clashes.ts';
 import { DeclaredNames, nameOf, shortNameOf } from './declared.ts';
-import { elsewhere, hintIfApart, notAPath, outsideRegion } from './misfits.ts';
+import { hintIfApart, misfitOf, outsideRegion } from './misfits.ts';
 import {
   canBeMissing,
   misspeltHolder,
@@ -25,7 +27,7 @@ import { misspeltPermissions } from './permissions.ts';
 interface Named extends NamedResource {
   /** The input that names it. */
   readonly path: Keys;
-  readonly isLocal?: boolean;
+  readonly reference?: Reference;
 }
 
 export async function checkNames(steps: readonly NamingStep[]): Promise<NameFindings> {
@@ -36,9 +38,13 @@ export async function checkNames(steps: readonly NamingStep[]): Promise<NameFind
     if (step.write === null) continue;
     const warn = (problem: InputProblem | null) => problem && warnings.push(stepDiagnostic(step.step, problem));
     warn(outsideRegion(step));
+    beyondLimits(step).forEach(warn);
+    const clashes = clashesOf(step, declared);
+    warnings.push(...clashes.warnings);
+    undeclared.push(...clashes.undeclared);
     const named = undeclaredParent(step, declared);
     for (const referring of newReferences(step)) {
-      const misfit = notAPath(step, referring, declared) ?? elsewhere(step, referring, declared);
+      const misfit = misfitOf(step, referring, declared);
       if (misfit === null) named.push(...undeclaredIn(step, referring, declared));
       else warn(misfit);
     }
@@ -61,9 +67,7 @@ function undeclaredIn(step: NamingStep, referring: Referring, declared: Declared
     (name) => !(reference.takesOthers && declared.isStrangers(name)),
   );
   const kinds = reference.to.filter((target) => !target.includes('/'));
-  const candidates = names.flatMap((name) =>
-    kinds.map((kind) => ({ kind, name, path, isLocal: reference.isLocal === true })),
-  );
+  const candidates = names.flatMap((name) => kinds.map((kind) => ({ kind, name, path, reference })));
   if (candidates.some(({ kind, name }) => declared.covers(kind, name))) return [];
   return candidates.filter(canBeMissing).slice(0, 1);
 }
@@ -82,7 +86,7 @@ function spelledLike(written: string, wrong: string, right: string): string {
 
 function asReference(
   referrer: NamingStep,
-  { kind, name, path, isLocal }: Named,
+  { kind, name, path, reference }: Named,
   declared: DeclaredNames,
 ): UndeclaredReference {
   const { step } = referrer;
@@ -100,7 +104,9 @@ function asReference(
   };
   const hint = () => {
     const found = suggestion();
-    return (isLocal && found?.isNear && hintIfApart(referrer, found.meant)) || suggestionHint(found, inWords);
+    return (
+      (reference && found?.isNear && hintIfApart(referrer, reference, found.meant)) || suggestionHint(found, inWords)
+    );
   };
   return {
     address: step.address,

@@ -2,7 +2,7 @@
 // plan's checks of names all read this table. Make a row `completed` only if Google surely refuses a bare id there.
 // A kind's rows are a function, so that a run makes only those of the kinds that it uses.
 
-import type { Reference, References, ReferenceTable } from '../generic/model/references.ts';
+import { IP_ADDRESS, type Reference, type References, type ReferenceTable } from '../generic/model/references.ts';
 import {
   accountName,
   bucketName,
@@ -22,6 +22,9 @@ const sent = (kind: string, collection?: string): Reference => ({
   ...(collection && { meaning: `projects/{project}/${collection}/{name}` }),
 });
 const local = (reference: Reference): Reference => ({ ...reference, isLocal: true });
+const localOrGlobal = (reference: Reference): Reference => ({ ...local(reference), mayBeGlobal: () => true });
+const localIfRegional = (reference: Reference): Reference => ({ ...local(reference), spansRegions: () => true });
+const alsoTo = (reference: Reference, ...collections: string[]): Reference => ({ ...reference, alsoTo: collections });
 const completedByTerraform = (reference: Reference): Reference => ({
   ...reference,
   inTerraform: reference.to[0] ?? null,
@@ -108,11 +111,11 @@ const DISK_TYPE = completed('zones/{zone}/diskTypes/{name} regions/{region}/disk
 const SNAPSHOT = { ...completed('compute.snapshots'), inTerraform: 'global/snapshots/{name}' };
 const DISK_SOURCES = { sourceImage: IMAGE, sourceSnapshot: SNAPSHOT };
 const SOURCE_DISK = unclearInTerraform(refused('compute.disks', 'projects/<project>/zones/<zone>/disks/<disk>'));
-const RESOURCE_POLICY = completed('compute.resourcePolicies');
+const RESOURCE_POLICY = local(completed('compute.resourcePolicies'));
 const MACHINE = unclearInTerraform(completed('compute.instances'));
 const MACHINE_ID = unclearInTerraform(sent('compute.instances', 'zones/{zone}/instances'));
 const MACHINE_AS_WRITTEN = unclearInTerraform(sent('compute.instances'));
-const TEMPLATE = unclearInTerraform(completed('compute.instanceTemplates'));
+const TEMPLATE = localOrGlobal(unclearInTerraform(completed('compute.instanceTemplates')));
 const IP_COLLECTION = fullOnly('compute.publicDelegatedPrefixes', 'networkconnectivity.internalRanges');
 const encryptionKeys = (...fields: string[]) => below(fields, { ...ENCRYPTED, kmsKeyServiceAccount: ACCOUNT });
 const attachedDisk = () => ({
@@ -135,25 +138,30 @@ const ofMachineAndTemplate = () => ({
     network: { ...NETWORK, keywords: ['default'] },
     subnetwork: SUBNET,
     networkAttachment: NETWORK_ATTACHMENT,
-    networkIP: local(sent('compute.addresses')),
+    networkIP: localIfRegional(sent('compute.addresses')),
     ...below(['accessConfigs', 'ipv6AccessConfigs'], {
       ipCollection: IP_COLLECTION,
       securityPolicy: fullOnly('compute.securityPolicies'),
     }),
-    'accessConfigs.natIP': local(refused('compute.addresses', '"{{ steps.<address>.resource.address }}"')),
+    'accessConfigs.natIP': localIfRegional({
+      ...refused('compute.addresses', '"{{ steps.<address>.resource.address }}"'),
+      takes: IP_ADDRESS,
+    }),
   }),
   'serviceAccounts.email': EMAIL,
 });
 
-const HEALTH_CHECK = unclearInTerraform(completed('compute.healthChecks'));
-const SECURITY_POLICY = completed('compute.securityPolicies');
-const BACKEND_SERVICE = completed('compute.backendServices');
-const BACKEND = completedByTerraform(completed('compute.backendServices', 'compute.backendBuckets'));
+const HEALTH_CHECK = localOrGlobal(
+  unclearInTerraform(alsoTo(completed('compute.healthChecks'), 'httpHealthChecks', 'httpsHealthChecks')),
+);
+const SECURITY_POLICY = local(completed('compute.securityPolicies'));
+const BACKEND_SERVICE = local(completed('compute.backendServices'));
+const BACKEND = local(completedByTerraform(completed('compute.backendServices', 'compute.backendBuckets')));
 const ERROR_PAGES = { errorService: completed('compute.backendBuckets') };
-const URL_MAP = completed('compute.urlMaps');
+const URL_MAP = local(completed('compute.urlMaps'));
 const tls = () => ({
-  sslCertificates: completed('compute.sslCertificates'),
-  sslPolicy: completed('compute.sslPolicies'),
+  sslCertificates: local(alsoTo(completed('compute.sslCertificates'), 'certificates')),
+  sslPolicy: local(completed('compute.sslPolicies')),
   certificateMap: refused(
     'certificatemanager.certificateMaps',
     '//certificatemanager.googleapis.com/projects/<project>/locations/global/certificateMaps/<map>',
@@ -166,6 +174,11 @@ const defaultRoute = () => ({
   ...below('defaultRouteAction', routeAction()),
   ...below('defaultCustomErrorResponsePolicy', ERROR_PAGES),
 });
+/** A cross-region internal balancer has an address in a subnet of each region. */
+const RULE_ADDRESS: Reference = {
+  ...local(sent('compute.addresses')),
+  spansRegions: ({ loadBalancingScheme }) => !/^(EXTERNAL|$)/.test(String(loadBalancingScheme ?? '')),
+};
 const proxies = () => ['Http', 'Https', 'Ssl', 'Tcp', 'Grpc'].map((protocol) => `compute.target${protocol}Proxies`);
 
 const rangeSources = () => ({
@@ -175,7 +188,7 @@ const rangeSources = () => ({
     'networkconnectivity.googleapis.com/projects/<project>/locations/global/internalRanges/<range>',
   ),
 });
-const ROUTER = completed('compute.routers');
+const ROUTER = local(completed('compute.routers'));
 const nat = () => ({
   natIps: ADDRESS,
   drainNatIps: ADDRESS,
@@ -238,7 +251,10 @@ const nodePool = () => ({
   'placementPolicy.policyName': sent('compute.resourcePolicies', 'regions/{region}/resourcePolicies'),
 });
 const inference = () =>
-  below('messageTransforms.aiInference', { endpoint: fullOnly('aiplatform.endpoints'), serviceAccountEmail: EMAIL });
+  below('messageTransforms.aiInference', {
+    endpoint: alsoTo(fullOnly('aiplatform.endpoints'), 'models'),
+    serviceAccountEmail: EMAIL,
+  });
 const revision = () => ({
   serviceAccount: ACCOUNT,
   encryptionKey: KEY,
@@ -377,7 +393,12 @@ const byKind: ReferenceTable['byKind'] = {
     ...below('eventTrigger', {
       pubsubTopic: TOPIC,
       serviceAccountEmail: EMAIL,
-      resource: { to: ['pubsub.topics', 'storage.buckets'], bareId: 'sent', inTerraform: null },
+      resource: {
+        to: ['pubsub.topics', 'storage.buckets'],
+        bareId: 'sent',
+        inTerraform: null,
+        alsoTo: ['databases', 'instances'],
+      },
     }),
     ...below('serviceConfig', { ...functionRuntime(), ...below('directVpcNetworkInterface', IN_NETWORK_BY_ID) }),
     'eventTrigger.channel': sent('eventarc.channels'),
@@ -388,7 +409,9 @@ const byKind: ReferenceTable['byKind'] = {
     sourceArchiveUrl: BUCKET_URL,
   }),
   'cloudidentity.groups.memberships': () => ({ 'preferredMemberKey.id': MEMBER }),
-  'cloudkms.keyRings.cryptoKeys': () => ({ cryptoKeyBackend: fullOnly('cloudkms.ekmConnections') }),
+  'cloudkms.keyRings.cryptoKeys': () => ({
+    cryptoKeyBackend: alsoTo(fullOnly('cloudkms.ekmConnections'), 'singleTenantHsmInstances'),
+  }),
   'cloudresourcemanager.tagBindings': () => ({
     tagValue: {
       ...sent('cloudresourcemanager.tagValues'),
@@ -422,7 +445,7 @@ const byKind: ReferenceTable['byKind'] = {
   'compute.backendServices': () => ({
     network: NETWORK,
     healthChecks: HEALTH_CHECK,
-    'backends.group': completed('compute.instanceGroups', 'compute.networkEndpointGroups'),
+    'backends.group': localIfRegional(completed('compute.instanceGroups', 'compute.networkEndpointGroups')),
     'haPolicy.leader.networkEndpoint.instance': MACHINE_AS_WRITTEN,
     securityPolicy: SECURITY_POLICY,
     edgeSecurityPolicy: SECURITY_POLICY,
@@ -463,14 +486,18 @@ const byKind: ReferenceTable['byKind'] = {
   'compute.firewalls': () => ({ network: PARTIAL_NETWORK, sourceServiceAccounts: EMAIL, targetServiceAccounts: EMAIL }),
   'compute.forwardingRules': () => ({
     ...IN_NETWORK,
-    IPAddress: local(sent('compute.addresses', '{place}/addresses')),
+    IPAddress: { ...RULE_ADDRESS, meaning: 'projects/{project}/{place}/addresses/{name}' },
     backendService: BACKEND_SERVICE,
     target: {
       ...completed(...proxies(), 'compute.targetPools', 'compute.targetInstances', 'compute.targetVpnGateways'),
+      isLocal: true,
+      // A classic balancer in the standard tier has a regional rule and a global proxy.
+      mayBeGlobal: ({ loadBalancingScheme }) => !/_MANAGED$|^INTERNAL/.test(String(loadBalancingScheme)),
+      alsoTo: ['serviceAttachments'],
       // Bundles of Google's APIs, for Private Service Connect.
       keywords: ['all-apis', 'vpc-sc'],
     },
-    IPAddresses: local(sent('compute.addresses')),
+    IPAddresses: RULE_ADDRESS,
     ipCollection: IP_COLLECTION,
   }),
   'compute.healthCheckServices': () => ({ healthChecks: HEALTH_CHECK }),
@@ -479,7 +506,7 @@ const byKind: ReferenceTable['byKind'] = {
     instanceTemplate: TEMPLATE,
     'versions.instanceTemplate': TEMPLATE,
     'autoHealingPolicies.healthCheck': HEALTH_CHECK,
-    targetPools: completed('compute.targetPools'),
+    targetPools: local(completed('compute.targetPools')),
     'distributionPolicy.zones.zone': PARTIAL_ZONE,
     ...below('instanceFlexibilityPolicy.instanceSelections.*.disks', diskOfTemplate()),
     'resourcePolicies.workloadPolicy': RESOURCE_POLICY,
@@ -542,7 +569,10 @@ const byKind: ReferenceTable['byKind'] = {
     nextHopInstance: MACHINE,
     nextHopVpnTunnel: unclearInTerraform(completed('compute.vpnTunnels')),
     nextHopGateway: { ...completed('global/gateways/{name}'), withoutKeys: 'global/gateways/{name}' },
-    nextHopIlb: refused('compute.forwardingRules', 'regions/<region>/forwardingRules/<rule>, or an IP address'),
+    nextHopIlb: {
+      ...refused('compute.forwardingRules', 'regions/<region>/forwardingRules/<rule>, or an IP address'),
+      takes: /[/.:]/,
+    },
     nextHopNetwork: NETWORK,
   }),
   'compute.serviceAttachments': () => ({ natSubnets: SUBNET, 'consumerAcceptLists.networkUrl': NETWORK_LINK }),
@@ -560,7 +590,7 @@ const byKind: ReferenceTable['byKind'] = {
     authorizationPolicy: fullOnly('networksecurity.authorizationPolicies'),
     serverTlsPolicy: fullOnly('networksecurity.serverTlsPolicies'),
   }),
-  'compute.targetInstances': () => ({ instance: MACHINE, network: NETWORK }),
+  'compute.targetInstances': () => ({ instance: local(MACHINE), network: NETWORK }),
   'compute.targetPools': () => ({
     healthChecks: completed('compute.httpHealthChecks'),
     instances: MACHINE_AS_WRITTEN,
@@ -582,9 +612,9 @@ const byKind: ReferenceTable['byKind'] = {
   'compute.vpnGateways': () => ({ network: NETWORK }),
   'compute.vpnTunnels': () => ({
     router: ROUTER,
-    vpnGateway: completed('compute.vpnGateways'),
+    vpnGateway: local(completed('compute.vpnGateways')),
     peerGcpGateway: completed('compute.vpnGateways'),
-    targetVpnGateway: completed('compute.targetVpnGateways'),
+    targetVpnGateway: local(completed('compute.targetVpnGateways')),
     peerExternalGateway: completed('compute.externalVpnGateways'),
   }),
   'container.clusters': () => ({
@@ -694,7 +724,7 @@ const byKind: ReferenceTable['byKind'] = {
     'deadLetterPolicy.deadLetterTopic': TOPIC,
     'bigqueryConfig.table': {
       ...refused('bigquery.datasets.tables', '<project>.<dataset>.<table>'),
-      takes: /[.:].+\./,
+      takes: /[.:].+\.|\/tables\//,
     },
     'cloudStorageConfig.bucket': BUCKET_ID,
     ...below(['bigqueryConfig', 'bigtableConfig', 'cloudStorageConfig', 'pushConfig.oidcToken'], {
@@ -775,6 +805,9 @@ const byKind: ReferenceTable['byKind'] = {
     'encryption.defaultKmsKeyName': KEY,
     'logging.logBucket': BUCKET_ID,
     'ipFilter.vpcNetworkSources.network': fullOnly('compute.networks'),
+  }),
+  'storage.buckets.notificationConfigs': () => ({
+    topic: refused('pubsub.topics', '//pubsub.googleapis.com/projects/<project>/topics/<topic>'),
   }),
   'vpcaccess.connectors': () => ({ network: NETWORK_ID, 'subnet.name': local(SUBNET_ID) }),
 };

@@ -29,6 +29,7 @@ const locationOfLogBucket = (id: unknown) => (id === '_Default' || id === '_Requ
 
 const GLOBAL: ShortFormRules = { location: 'global' };
 const ZONAL: ShortFormRules = { location: 'zone' };
+const ANY_PLACE: ShortFormRules = { mayBeZonal: true };
 
 /** By kind. The `location` of a service, or of a kind, also holds for the kinds inside it. */
 const BY_KIND: ShortForms = {
@@ -37,6 +38,8 @@ const BY_KIND: ShortForms = {
   certificatemanager: GLOBAL,
   'cloudidentity.groups': { labelTest: () => (key) => key.includes('/') },
   cloudquotas: GLOBAL,
+  container: ANY_PLACE,
+  file: ANY_PLACE,
   'file.instances': {
     ...ZONAL,
     locationOf: ({ tier }) => (tier === 'REGIONAL' || tier === 'ENTERPRISE' ? 'region' : undefined),
@@ -51,6 +54,7 @@ const BY_KIND: ShortForms = {
   lustre: ZONAL,
   'monitoring.metricDescriptors': { labelTest: () => () => false },
   'monitoring.notificationChannels': { labelTest: channelLabelTest },
+  netapp: ANY_PLACE,
   'networksecurity.firewallEndpointAssociations': ZONAL,
   'networksecurity.firewallEndpoints': ZONAL,
   'networksecurity.securityProfileGroups': GLOBAL,
@@ -62,10 +66,12 @@ const BY_KIND: ShortForms = {
   'networkservices.tcpRoutes': GLOBAL,
   'networkservices.tlsRoutes': GLOBAL,
   'notebooks.instances': ZONAL,
+  oracledatabase: ANY_PLACE,
   'osconfig.osPolicyAssignments': ZONAL,
   parallelstore: ZONAL,
   parametermanager: GLOBAL,
   privilegedaccessmanager: GLOBAL,
+  pubsublite: ANY_PLACE,
   'sqladmin.instances': {
     placeField: 'region',
     labels: 'settings.userLabels',

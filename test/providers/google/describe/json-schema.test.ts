@@ -21,7 +21,11 @@ test("an input is closed, and has the API's writable fields with their types", (
   );
   const fields = fieldsOf('compute.firewalls');
   expect(fields).not.toHaveProperty('creationTimestamp');
-  expect(fields).toMatchObject({ priority: ref('integer'), sourceRanges: ref('texts') });
+  expect(fields).toMatchObject({
+    priority: { anyOf: [ref('integer')] },
+    targetTags: { anyOf: [ref('texts')] },
+    disabled: ref('boolean'),
+  });
   expect(JSON.stringify(fields.direction)).toMatch(/"enum":\[[^\]]*"INGRESS"/);
 });
 

@@ -12,6 +12,7 @@ import { Field } from '../model/field.ts';
 import { namingOf } from '../model/name-templates.ts';
 import { carriedName } from '../model/requests.ts';
 import { isMadeByRevision, MODIFIER, Resource } from '../model/resource.ts';
+import type { IdForm } from '../model/service-rules.ts';
 import { completeInput, withLabels } from './complete.ts';
 import type { Verb } from './short-name.ts';
 import { Validator } from './validate.ts';
@@ -52,9 +53,13 @@ export function parseStep(
   };
 }
 
-function refusedId({ rules, collection, desired: { name } }: Resource): LinkProblem[] {
+export function idFormOf({ rules, kind, create }: Collection): IdForm | undefined {
   const { idForms = {} } = rules.service;
-  const form = idForms[collection.kind] ?? (collection.create?.carries?.['name'] === '{id}' ? idForms['*'] : undefined);
+  return idForms[kind] ?? (create?.carries?.['name'] === '{id}' ? idForms['*'] : undefined);
+}
+
+function refusedId({ collection, desired: { name } }: Resource): LinkProblem[] {
+  const form = idFormOf(collection);
   if (form === undefined || typeof name !== 'string') return [];
   const id = lastId(name);
   if (form.pattern.test(id)) return [];

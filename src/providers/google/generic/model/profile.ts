@@ -15,9 +15,11 @@ import {
 } from '../../definition/field-facts.ts';
 import { isGeneratedLabel } from '../../definition/generated-labels.ts';
 import DOCUMENTED from '../../tables/documented-defaults.json' with { type: 'json' };
+import type { Limits } from '../../tables/limits.ts';
 import type { Field } from './field.ts';
 import { type Reference, referenceAt } from './references.ts';
 import type { Rules } from './refine.ts';
+import { valueLimitsOf } from './value-limits.ts';
 
 export interface Default {
   /** It depends on other fields, so only `valueIn` has the value. */
@@ -49,6 +51,8 @@ export interface Profile extends Omit<FieldFacts, 'absent' | 'created' | 'output
   /** Google alone sets the field, although the API table does not say so. */
   readonly outputOnly: boolean;
   readonly refersTo: Reference | undefined;
+  /** From all sources. The first use reads the service's generated table. */
+  readonly limits: Limits;
 }
 
 export const profileOf = onceWeakly((field: Field): Profile => {
@@ -67,11 +71,25 @@ export const profileOf = onceWeakly((field: Field): Profile => {
     isPicked,
     isPickedOnce: facts.created === PICKED,
     outputOnly: isOutputOnly(field, facts),
+    get limits() {
+      return limitsOf(field);
+    },
     get refersTo() {
       return referenceAt(rules.references, path);
     },
   };
 });
+
+const limitsOf = onceWeakly((field: Field) => valueLimitsOf(field, factsOf(field).limits));
+
+/** The members of an object that Google refuses beside `key`: those of its `oneof`, and those that its limits exclude. */
+export function rivalsOf(object: Field, key: string): readonly string[] {
+  const field = object.at(key);
+  const { excludes = [] } = limitsOf(field);
+  if (!field.isAlternative) return excludes;
+  const inOneof = object.alternativesTo(key).filter((other) => object.at(other).isAlternative);
+  return [...new Set([...excludes, ...inOneof])];
+}
 
 function rowsIn(table: FieldTable) {
   return Object.entries(table).flatMap(([paths, facts]) => paths.split(' ').map((path) => ({ path, facts })));

@@ -40,8 +40,17 @@ export interface Reference {
    * id if a playbook's would be.
    */
   readonly inTerraform?: string | null;
-  /** The resource must be in the region of the one that names it, and in its zone if both are zonal. */
+  /** The collections of other kinds that a link may lead to. No short name means one of them. */
+  readonly alsoTo?: readonly string[];
+  /**
+   * The resource must be in the region of the one that names it, and in its zone if both are zonal. If that one is
+   * global, it must be global too, unless its kind never is.
+   */
   readonly isLocal?: boolean;
+  /** For `isLocal`: whether a regional or zonal resource with these fields may name a global one. */
+  readonly mayBeGlobal?: (fields: ValueObject) => boolean;
+  /** For `isLocal`: whether a global resource with these fields may name one in any region. */
+  readonly spansRegions?: (fields: ValueObject) => boolean;
 }
 
 /** By a field's path without list positions. `*` stands for the keys of a map. */
@@ -78,6 +87,11 @@ export function referenceAt(references: References, path: string): Reference | u
   return path.split('.').reduce(memberOf, treeOf(references))?.reference;
 }
 
+/** The collection of each of a row's `to`: `networks`. */
+export function collectionsNamedBy({ to }: Reference): string[] {
+  return to.map((target) => /(\w+)(?:\/\{name\})?$/.exec(target)?.[1] ?? target);
+}
+
 /** The paths of the fields in which infra completes a short name. */
 export function completedFields(references: References): string[] {
   return Object.keys(references).filter((path) => references[path]?.bareId === 'completed');
@@ -111,3 +125,5 @@ export function referringValues(references: References, fields: ValueObject): Re
 export function isPath(text: string): boolean {
   return /(?:^|\/)(?:projects|global|regions|zones|locations|accessPolicies)\//.test(text);
 }
+
+export const IP_ADDRESS = /^(?:\d+(?:\.\d+){3}$|[\da-f]*:[\da-f]*:)/i;

@@ -118,6 +118,8 @@ interface NamingRules {
 export interface ShortFormRules {
   /** What the piece `location` is if the input has none. Default: the key `region`. */
   readonly location?: 'zone' | 'global';
+  /** The `location` may be a zone, although the key `region` gives it. */
+  readonly mayBeZonal?: true;
   /** The `location` of the resources that differ from the rest of their kind. */
   readonly locationOf?: (input: ValueObject) => 'region' | 'global' | undefined;
   /** A field that places the resource, and that a step with a short name must have. The key `region` gives `region`. */

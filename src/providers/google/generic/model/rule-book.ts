@@ -49,7 +49,11 @@ export class RuleBook {
 
   #shortFormOf(kind: string): ShortFormRules {
     const outer = kind.includes('.') ? this.#shortFormOf(kind.replace(/\.[^.]*$/, '')) : {};
-    return { ...(outer.location && { location: outer.location }), ...this.#shortForms[kind] };
+    return {
+      ...(outer.location && { location: outer.location }),
+      ...(outer.mayBeZonal && { mayBeZonal: true }),
+      ...this.#shortForms[kind],
+    };
   }
 
   ofService(name: string): ServiceRules {

@@ -1,6 +1,9 @@
 // The forms of values that Google's API descriptions give only as strings.
 import { didYouMean } from '../../../../core/text/nearest.ts';
-import { once } from '../../../../core/values/value.ts';
+import { formatAddress, parseCidr } from '../../../../core/values/cidr.ts';
+import { once, textAt, type ValueObject } from '../../../../core/values/value.ts';
+import type { SharedForm } from '../../tables/limits.ts';
+import { lastId } from '../../tables/names.ts';
 
 /** A value that was probably meant otherwise. `detail` names no field, so that steps with the same slip share it. */
 export interface Slip {
@@ -73,3 +76,86 @@ export const PROCESSORS: ValueForm = (text) =>
   /^\d*\.?\d+m?$/.test(text)
     ? null
     : { detail: `${JSON.stringify(text)} is not a number of processors.`, hint: 'write a number such as 2, or 500m' };
+
+/** A label of a system, such as `run.googleapis.com/startupProbeType`, has its own rules. */
+const SYSTEM_LABEL = /(?:google(?:apis)?\.com|knative\.dev)\//;
+/** Letters of other scripts are taken too. */
+const NOT_IN_LABEL = /\p{Lu}|[^a-z\d_\-\P{ASCII}]/gu;
+
+export function labelSlip(key: string, value: string): Slip | null {
+  const fits = (text: string) => text.search(NOT_IN_LABEL) < 0 && [...text].length <= 63;
+  const isKeyRight = fits(key) && /^\p{L}/u.test(key);
+  if (SYSTEM_LABEL.test(key) || (isKeyRight && fits(value))) return null;
+  const meant = (isKeyRight ? value : key).toLowerCase().replace(NOT_IN_LABEL, '-');
+  const isMended = fits(meant) && (isKeyRight || /^\p{L}/u.test(meant));
+  const rule = 'at most 63 lower-case letters, digits, hyphens and underscores';
+  return {
+    detail: isKeyRight ? `A label's value has ${rule}.` : `A label's key has ${rule}, and starts with a letter.`,
+    hint: isMended ? `write "${meant}"` : `choose another ${isKeyRight ? 'value' : 'key'}`,
+  };
+}
+
+/** Such fields may also take a word, a link or a size such as `/20`. Those are not judged. */
+const LIKE_ADDRESS = /^(?:\d+\.[\d./, ]*|[\da-f]*:[\da-f:.]*(?:\/\d*)?)$/i;
+
+const addressOf = (text: string) => parseCidr(`${text}/${text.includes(':') ? 128 : 32}`);
+
+const RANGE: ValueForm = (text) =>
+  !LIKE_ADDRESS.test(text) || (parseCidr(text) ?? addressOf(text)) !== null
+    ? null
+    : { detail: 'That is no IP address or range.', hint: 'write one range, such as 10.0.0.0/24' };
+
+const BLOCK: ValueForm = (text) => {
+  const range = parseCidr(text);
+  if (range === null) return RANGE(text);
+  if (addressOf(text.replace(/\/.*/, ''))?.first === range.first) return null;
+  const hint = `did you mean "${formatAddress(range.first, range.bits)}/${range.prefix}"?`;
+  return { detail: 'A range starts at the first address of its block.', hint };
+};
+
+const HOST_LABEL: ValueForm = (text) =>
+  /^[a-z]([-a-z\d]*[a-z\d])?$/.test(text)
+    ? null
+    : {
+        detail: 'Google takes lower-case letters, digits and hyphens, with a letter first and no hyphen last.',
+        hint: 'choose another name',
+      };
+
+/** Cloud DNS also takes a wildcard, escapes, and the `/` of a classless reverse zone. */
+const DNS_NAME: ValueForm = (text) => {
+  const parts = text.replace(/\.$/, '').split('.');
+  const isRight = text.length <= 254 && parts.every((part) => /^[^\s:@,]{1,63}$/.test(part));
+  if (isRight || text === '.' || text.includes('\\')) return null;
+  return { detail: 'That is no DNS name.', hint: 'write parts of 1 to 63 characters, such as www.acme.example.' };
+};
+
+const withHost = (numbers: number) => (text: string) => {
+  const words = text.trim().split(/\s+/);
+  const host = words.pop() ?? '';
+  return words.length === numbers && words.every((word) => /^\d+$/.test(word)) && DNS_NAME(host) === null;
+};
+
+/** By a record's type: the test of one value, and an example. */
+const RECORD_DATA: Readonly<Record<string, readonly [(text: string) => boolean, string]>> = {
+  A: [(text) => addressOf(text)?.bits === 32, '192.0.2.1'],
+  AAAA: [(text) => addressOf(text)?.bits === 128, '2001:db8::1'],
+  CAA: [(text) => /^\d+\s+\w+\s+\S/.test(text), '0 issue "pki.goog"'],
+  CNAME: [withHost(0), 'www.acme.example.'],
+  MX: [withHost(1), '10 mail.acme.example.'],
+  NS: [withHost(0), 'ns1.acme.example.'],
+  PTR: [withHost(0), 'www.acme.example.'],
+  SRV: [withHost(3), '10 5 5060 sip.acme.example.'],
+};
+
+function recordSlip(text: string, around: readonly ValueObject[]): Slip | null {
+  const record = around.findLast((one) => 'type' in one) ?? around[0] ?? {};
+  const type = textAt(record, 'type') || lastId(textAt(record, 'name'));
+  const [fits, example] = (Object.hasOwn(RECORD_DATA, type) && RECORD_DATA[type]) || [];
+  if (fits === undefined || fits(text)) return null;
+  return { detail: `That is no value of a record of the type ${type}.`, hint: `write a value such as ${example}` };
+}
+
+/** The forms of texts that many kinds share. `around` has the objects around the text, the outermost first. */
+export const SHARED_FORMS: Readonly<
+  Record<Exclude<SharedForm, 'labels'>, (text: string, around: readonly ValueObject[]) => Slip | null>
+> = { range: RANGE, block: BLOCK, hostLabel: HOST_LABEL, dnsName: DNS_NAME, recordData: recordSlip };

@@ -39,9 +39,10 @@ export const service = describeService('bigquery', {
   },
   fields: {
     '**.policyTags isCaseInsensitive': { absent: ZERO },
-    maxTimeTravelHours: { absent: '168' },
+    maxTimeTravelHours: { absent: '168', limits: { min: 48, max: 168 } },
+    defaultTableExpirationMs: { limits: { min: 3_600_000 } },
     storageBillingModel: { absent: 'LOGICAL' },
-    '**.fields.mode': { absent: 'NULLABLE', created: VARIES },
+    '**.fields.mode': { absent: 'NULLABLE', created: VARIES, limits: { values: ['NULLABLE', 'REQUIRED', 'REPEATED'] } },
     'datasetReference tableReference': { outputOnly: true },
   },
 });

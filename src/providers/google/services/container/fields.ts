@@ -46,6 +46,7 @@ export const GKE_FIELDS: FieldTable = {
 };
 
 export const POOL_FIELDS: FieldTable = {
+  name: { limits: { form: 'hostLabel', maxLength: 40 } },
   version: {
     created: FOLLOWED,
     moved: {

@@ -11,6 +11,7 @@ export const service = describeService('dns', {
   hidesPresence: true,
   product: 'Cloud DNS',
   stableResults: { nameServers: [] },
+  fields: { '**.dnsName': { limits: { form: 'dnsName' } }, '**.rrdatas': { limits: { form: 'recordData' } } },
   idForms: { managedZones: hostLabel(63) },
   wholeLists: { version: 'v1', page: MAX_RESULTS, kinds: ['managedZones', 'managedZones.rrsets'] },
 });
@@ -100,6 +101,7 @@ const record = refine('dns.managedZones.rrsets', {
   update: { replacesWhole: true },
   replacement: { needs: ['rrdatas', 'routingPolicy'] },
   permissions: usualPermissions('dns.resourceRecordSets'),
+  fields: { name: { limits: { form: 'dnsName' } } },
 });
 
 const responseRule = refine('dns.responsePolicies.rules', txtRules('localData.localDatas.'));

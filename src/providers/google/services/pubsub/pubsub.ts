@@ -50,7 +50,7 @@ const subscription = refine('pubsub.subscriptions', {
   },
   fields: {
     'pushConfig pushConfig.pubsubWrapper cloudStorageConfig.textConfig': { absent: ZERO },
-    ackDeadlineSeconds: { absent: 10 },
+    ackDeadlineSeconds: { absent: 10, limits: { min: 10, max: 600 } },
     messageRetentionDuration: { absent: '604800s' },
     retryPolicy: { absent: NEVER },
     // A policy without a `ttl` never expires.

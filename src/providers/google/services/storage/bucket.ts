@@ -26,6 +26,17 @@ const withObjectRetention: Completion = (request, { objectRetention }) =>
     ? { ...request, query: { enableObjectRetention: 'true', ...request.query } }
     : request;
 
+const STORAGE_CLASSES = [
+  'STANDARD',
+  'NEARLINE',
+  'COLDLINE',
+  'ARCHIVE',
+  'RAPID',
+  'MULTI_REGIONAL',
+  'REGIONAL',
+  'DURABLE_REDUCED_AVAILABILITY',
+];
+
 export const refinement = refine('storage.buckets', {
   example: {
     name: 'acme-audit',
@@ -111,11 +122,18 @@ export const refinement = refine('storage.buckets', {
   },
   fields: {
     storageClass: { absent: 'STANDARD' },
-    rpo: { absent: 'DEFAULT' },
+    '**.storageClass **.matchesStorageClass': { limits: { values: STORAGE_CLASSES } },
+    'lifecycle.rule.action.type': {
+      limits: { values: ['Delete', 'SetStorageClass', 'AbortIncompleteMultipartUpload'] },
+    },
+    rpo: { absent: 'DEFAULT', limits: { values: ['DEFAULT', 'ASYNC_TURBO'] } },
     'versioning versioning.enabled hierarchicalNamespace hierarchicalNamespace.enabled': { absent: ZERO },
     'lifecycle softDeletePolicy defaultEventBasedHold retentionPolicy.retentionPeriod': { absent: ZERO },
     'iamConfiguration **.uniformBucketLevelAccess **.uniformBucketLevelAccess.enabled': { absent: ZERO },
-    'iamConfiguration.publicAccessPrevention': { absent: 'inherited' },
+    'iamConfiguration.publicAccessPrevention': {
+      absent: 'inherited',
+      limits: { values: ['inherited', 'enforced', 'unspecified'] },
+    },
     'lifecycle.rule.condition.age': { absent: NEVER },
     'softDeletePolicy.retentionDurationSeconds': { created: '604800' },
     'locationType owner iamConfiguration.bucketPolicyOnly **.lockedTime': { outputOnly: true },

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import type { PlanDocument } from '../../../../support/cloud/contract.ts';
-import { nameWarningsOf } from '../../../../support/cloud/emulated-life.ts';
+import { complaintsOf, nameWarningsOf } from '../../../../support/cloud/emulated-life.ts';
 import { type Cloud, expectExit } from '../../../../support/cloud/google.ts';
 import { yamlText } from '../../../../support/cloud/playbooks.ts';
 
@@ -21,6 +21,7 @@ export async function change(site: Site) {
   const planned = await site.plan('--prune');
   expectExit(planned, 0);
   expect(nameWarningsOf(planned.plan)).toEqual([]);
+  expect(complaintsOf(planned.plan).filter((one) => one.startsWith('DOUBTFUL_VALUE'))).toEqual([]);
   expectExit(await site.run(['apply', '-q', '--confirm', planned.plan.digest ?? '']), 0);
   expectExit(await site.run(['plan', 'playbook.yaml', '--prune', '--detailed-exitcode']), 0);
   const changing = planned.plan.steps.filter(({ change }) => ['create', 'update', 'delete'].includes(change));
