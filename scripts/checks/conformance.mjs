@@ -1,6 +1,6 @@
 // Plans an edit of each field in the provider's facts, and an empty value for each field of the API tables. Replays
-// recorded traffic of Google's APIs, checks yc's command lines, loads Google's policies, and measures drift's verdicts.
-// See docs/maintainers/checks.md.
+// recorded traffic of Google's APIs, checks yc's command lines, loads Google's policies, and measures drift's verdicts
+// and the warnings of values. See docs/maintainers/checks.md.
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -8,6 +8,7 @@ import { parseArgs } from 'node:util';
 import { startVitest } from 'vitest/node';
 
 const SUBFOLDERS = ['recorded', 'recorded-more', 'transcripts'];
+const PARTS = ['facts', 'empty', 'yc', 'policies', 'verdicts', 'refusals', 'accepted'];
 
 const { values, positionals } = commandLine();
 const [given, ...prefixes] = positionals;
@@ -21,7 +22,8 @@ const checksEmpty = prefixes.length === 0 || prefixes.includes('empty');
 const ycReference = join(root, 'reference/examples/yc-commands.json');
 const policies = join(root, 'policies');
 const verdicts = join(root, 'verdicts/run.mjs');
-const google = prefixes.filter((prefix) => !['yc', 'policies', 'verdicts', 'facts', 'empty'].includes(prefix));
+const refusals = join(root, 'refusals/run.mjs');
+const google = prefixes.filter((prefix) => !PARTS.includes(prefix));
 const chosen = checksAll ? recordings : [...new Set(google.flatMap(startingWith))];
 const services = values.service ?? [];
 const isChecked = {
@@ -31,6 +33,8 @@ const isChecked = {
   policies: checksOptional('policies', policies),
   'yc-commands': checksOptional('yc', ycReference),
   verdicts: checksOptional('verdicts', verdicts),
+  refusals: checksOptional('refusals', refusals),
+  'accepted-values': checksOptional('accepted', join(root, 'twin/recordings')),
 };
 
 // Only the gate asks for a sample.
@@ -43,7 +47,16 @@ await startVitest('test', [], {
   include: Object.keys(isChecked)
     .filter((name) => isChecked[name])
     .map((name) => `test/whole-product/conformance/${name}.replay.ts`),
-  provide: { facts: { recordings, services }, services, recordings: chosen, policies, ycReference, verdicts },
+  provide: {
+    facts: { recordings, services },
+    services,
+    recordings: chosen,
+    policies,
+    ycReference,
+    verdicts,
+    refusals,
+    accepted: { root, recordings },
+  },
   reporters: values.report === undefined ? ['dot'] : ['dot', ['json', { outputFile: values.report }]],
 });
 
@@ -81,7 +94,7 @@ function isFolder(path) {
 
 function refuse(reason) {
   console.error(
-    `${reason}\nUsage: npm run conformance -- [<folder> [facts | empty | yc | policies | verdicts | <start of a kind's name>...]] [--service <name>] [--report <file>]`,
+    `${reason}\nUsage: npm run conformance -- [<folder> [${PARTS.join(' | ')} | <start of a kind's name>...]] [--service <name>] [--report <file>]`,
   );
   process.exit(2);
 }

@@ -162,3 +162,9 @@ export const EMULATOR_EXCEPTIONS: Readonly<Record<string, string>> = {
 export const TRANSCRIPT_EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
   'service-gcloud': ['serviceusage GET adds metadata.value'],
 };
+
+/** The warnings on recorded values that Google itself never accepted. */
+export const RIGHTLY_WARNED: readonly RegExp[] = [
+  // The source has edited this body by hand: no machine can be in a subnet of another region.
+  /^compute\.instances: .*europe-west1\/subnetworks\/default.* in europe-west4-a/,
+];

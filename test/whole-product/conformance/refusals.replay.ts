@@ -1,0 +1,34 @@
+// Does a plan name the mistakes that Google would refuse? The recordings bring their own measure.
+import { cpSync, readdirSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { execaNode } from 'execa';
+import { expect, inject, test } from 'vitest';
+import { builtCli } from '../../support/program/built-cli.ts';
+import { ROOT } from '../../support/program/cli-process.ts';
+import { sampleOf } from '../../support/soak.ts';
+
+declare module 'vitest' {
+  interface ProvidedContext {
+    refusals: string;
+  }
+}
+
+test('a plan names 60 % of the reported mistakes and 84 % of the validated ones, and no right step', async () => {
+  const built = dirname(dirname(await builtCli()));
+  cpSync(join(ROOT, 'bin'), join(built, 'bin'), { recursive: true });
+  const all = readdirSync(join(dirname(inject('refusals')), 'cases'));
+  const cases = sampleOf(all, 12);
+  // The measure reads its cases with our YAML reader.
+  const env = { ONLY: cases.join('|'), NODE_PATH: join(ROOT, 'node_modules') };
+  const { stdout } = await execaNode(inject('refusals'), [built], { env, nodeOptions: [] });
+  console.log(stdout.split('\n').at(-1));
+  const shareOf = (word: string) => {
+    const [, count, total] = new RegExp(`${word} (\\d+)/(\\d+)`).exec(stdout) ?? [];
+    return Number(count) / Number(total);
+  };
+  expect(shareOf('quiet'), stdout).toBe(1);
+  // A sample says nothing of the shares.
+  if (cases.length < all.length) return;
+  expect(shareOf('reported'), stdout).toBeGreaterThanOrEqual(0.6);
+  expect(shareOf('validated'), stdout).toBeGreaterThanOrEqual(0.84);
+});
