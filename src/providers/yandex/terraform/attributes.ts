@@ -54,7 +54,7 @@ const KINDS: Readonly<Record<string, KindAttributes>> = {
       security_group_id: 'network_interface.0.security_group_ids',
       ipv4_address: 'network_interface.0.ip_address',
       public_address: 'network_interface.0.nat_ip_address',
-      further_interfaces: 'network_interface',
+      further_interfaces: 'network_interface.1',
       auto_deleted_disks: 'boot_disk.0.auto_delete',
       boot_disk: 'boot_disk.0.initialize_params',
       metadata_options: 'metadata_options.0.',
@@ -122,7 +122,7 @@ const KINDS: Readonly<Record<string, KindAttributes>> = {
   serverless_api_gateway: { converted: named('log_options') },
   storage_bucket: {
     converted: {
-      ...named('default_storage_class', 'policy', 'versioning', 'disabled_statickey_auth'),
+      ...named('acl', 'default_storage_class', 'policy', 'versioning', 'disabled_statickey_auth'),
       ...Object.fromEntries(
         ['read', 'list', 'config_read'].map((key) => [`public_${key}`, `anonymous_access_flags.0.${key}`]),
       ),

@@ -2,7 +2,7 @@
 // empty and default ones are the baseline.
 import { baselineOf, isAtOrBelow, KEY_MARKS, RECORDED, type Setting } from '../../../core/changes/baseline.ts';
 import type { StoredFields, Stored as StoredValue } from '../../../core/documents/terraform-records.ts';
-import { eachLeaf } from '../../../core/paths.ts';
+import { eachLeaf, memberAt } from '../../../core/paths.ts';
 import { isSecretLeaf } from '../../../core/secrets/secret-places.ts';
 import {
   isJsonObject,
@@ -21,8 +21,11 @@ import type { Stored } from '../import/terraform-state.ts';
 import { fieldKey, isUsual } from '../kind.ts';
 import type { Live } from '../live.ts';
 import type { Field } from '../model.ts';
-import { attributesOf, hasValue, lacks } from './attributes.ts';
+import { attributesOf, hasValue, lacks, unknownAttributes } from './attributes.ts';
 import { machineSettings, watchedFieldsOf } from './watched.ts';
+
+/** A shorter text may be part of another one by chance. */
+const SHORTEST_COPY = 8;
 
 /** The other resources of the states, as far as they bear on this one. */
 export interface Surroundings {
@@ -39,10 +42,12 @@ export interface ComparedValues {
   readonly stored: StoredFields;
   /** The values that look like secrets, and that the state does not mark. */
   readonly secrets: readonly string[];
+  /** The attributes that have a value, and are not compared. */
+  readonly unconverted: readonly string[];
 }
 
 export function comparedValuesOf(resource: Stored, copy: Live, around: Surroundings): ComparedValues {
-  const { kind, values, fromState } = resource;
+  const { kind, values, fromState, instance } = resource;
   const attributes = attributesOf(kind);
   const fields = { ...copy.fields, ...attributes.fields?.(values) };
   const ip = textAt(objectOf(memberOrNull(values, 'network_interface', '0')), 'nat_ip_address');
@@ -81,7 +86,7 @@ export function comparedValuesOf(resource: Stored, copy: Live, around: Surroundi
   const { sensitive, secrets } = secretsAmong(desired, resource);
   const stored: StoredFields = {
     sensitive,
-    unreturned: fromState.slice(-1),
+    unreturned: fromState,
     stateOf,
     marksOf: ({ presumed = [] }) => {
       const paths = remembered
@@ -93,7 +98,12 @@ export function comparedValuesOf(resource: Stored, copy: Live, around: Surroundi
     // No pipeline leaves a mark on a revision or a version.
     deployerOf: () => null,
   };
-  return { desired, stored, secrets };
+  const carried = Object.values(attributes.converted ?? {});
+  const unconverted = [
+    ...resource.undeclared.filter((path) => !carried.includes(path)),
+    ...unknownAttributes(instance.type, instance.values),
+  ];
+  return { desired, stored, secrets, unconverted };
 }
 
 /** As an import declares them, but without its checks: the cloud has accepted these values. */
@@ -126,25 +136,20 @@ function withoutPaths(fields: JsonObject, paths: readonly string[]): JsonObject 
 /** The fields that have a value which the state marks, or free text which looks like a secret. */
 function secretsAmong(desired: JsonObject, { kind, instance }: Stored) {
   const marked = markedIn(instance.values, instance.sensitive).map(({ text }) => text);
+  const isMarked = (text: string) =>
+    marked.some((one) => one === text || (one.length >= SHORTEST_COPY && text.includes(one)));
   const free = kindOf(kind)
     .fields.filter(({ mayHoldSecrets }) => mayHoldSecrets)
     .map(fieldKey);
-  const [sensitive, secrets] = [new Set<string>(), new Set<string>()];
+  // A policy or a specification is one marked string in the state, and a tree here.
+  const sensitive = Object.keys(desired).filter((field) => memberOrNull(instance.sensitive, field) === true);
+  const secrets: string[] = [];
   eachLeaf(desired, (leaf, keys) => {
-    const [text, field] = [String(leaf), String(keys[0])];
-    const looksSecret = free.includes(field) && isSecretLeaf(leaf, desired, keys);
-    if (looksSecret && text.length >= SHORTEST_COPY) secrets.add(text);
-    const isMarked = marked.some((one) => one === text || (one.length >= SHORTEST_COPY && text.includes(one)));
-    // A specification is one marked string in the state, and a tree here.
-    const isInMarked = free.includes(field) && memberOrNull(instance.sensitive, field) === true;
-    if (isInMarked) sensitive.add(field);
-    else if (looksSecret || isMarked)
-      sensitive.add(
-        keys.filter((_, at) => !Array.isArray(memberOrNull(desired, ...keys.slice(0, at).map(String)))).join('.'),
-      );
+    const text = String(leaf);
+    const looksSecret = free.includes(String(keys[0])) && isSecretLeaf(leaf, desired, keys);
+    if (looksSecret && text.length >= SHORTEST_COPY) secrets.push(text);
+    const members = keys.filter((_, at) => !Array.isArray(memberAt(desired, keys.slice(0, at))));
+    if (looksSecret || isMarked(text)) sensitive.push(members.join('.'));
   });
-  return { sensitive: [...sensitive], secrets: [...secrets] };
+  return { sensitive: [...new Set(sensitive)], secrets };
 }
-
-/** A shorter text may be part of another one by chance. */
-const SHORTEST_COPY = 8;

@@ -20,11 +20,10 @@ import { CHILD_TYPES } from '../import/terraform-children.ts';
 import { RULE_TYPE, ruleRow, withoutUnset } from '../import/terraform-rows.ts';
 import { SECRET_TYPES } from '../import/terraform-services.ts';
 import { BOOT_DISK, type Stored, storedIn } from '../import/terraform-state.ts';
-import { isId } from '../inputs/formats.ts';
+import { idRule, isId } from '../inputs/formats.ts';
 import { IN_STATE } from '../session.ts';
 import { grantKind } from '../uncovered-grants.ts';
 import { findOtherKind, otherKindOfType } from '../yc/other-kinds.ts';
-import { unknownAttributes } from './attributes.ts';
 import { comparedValuesOf } from './fields.ts';
 import { SHARED_LISTS } from './reads.ts';
 import { ruleKey } from './watched.ts';
@@ -166,9 +165,8 @@ function convert(instance: Instance, context: Context): Converted {
   const other = otherKindOfType(type);
   if (other !== null)
     return { resources: id === '' ? [] : [existence(other.kind, id, folderId, values)], isWhole: false };
-  const policy = context.states.partsOf(id).find((one) => one.type === BUCKET_POLICY)?.values['policy'];
   const neighbours = [...related, ...(context.home ? [context.home] : [])].filter((one) => one.type !== RULE_TYPE);
-  const stored = storedIn(policy ? { ...instance, values: { ...values, policy } } : instance, neighbours);
+  const stored = storedIn(withSeparatePolicy(instance, context.states.partsOf(id)), neighbours);
   const bootDisk = stored.find(({ suffix }) => suffix === BOOT_DISK);
   const isDiskOwn = bootDisk !== undefined && context.states.withId(bootDisk.id).every(({ isData }) => isData);
   const all = stored
@@ -179,6 +177,17 @@ function convert(instance: Instance, context: Context): Converted {
     secrets: all.flatMap(({ secrets = [] }) => secrets),
     isWhole:
       all.length === 0 ? CHILD_TYPES.has(type) && type.endsWith('_iam_binding') : all.every(({ isWhole }) => isWhole),
+  };
+}
+
+function withSeparatePolicy(bucket: Instance, parts: readonly Instance[]): Instance {
+  const part = parts.find(({ type }) => type === BUCKET_POLICY);
+  if (part === undefined) return bucket;
+  const withPolicy = (own: Json, ofPart: Json) => ({ ...objectOf(own), policy: memberOrNull(ofPart, 'policy') });
+  return {
+    ...bucket,
+    values: withPolicy(bucket.values, part.values),
+    sensitive: withPolicy(bucket.sensitive, part.sensitive),
   };
 }
 
@@ -193,14 +202,10 @@ function convertStored(
   bootDisk: JsonObject | undefined,
   context: Context,
 ): Converted {
-  const { kind, id, live, values, instance } = resource;
+  const { kind, id, live, values } = resource;
   const definition = kindOf(kind);
   // The id reaches a command.
-  const isFindable = isChild(definition)
-    ? live !== null
-    : definition.nameAsId
-      ? definition.nameAsId(id) === null
-      : isId(id);
+  const isFindable = isChild(definition) ? live !== null : (definition.nameAsId ?? idRule)(id) === null;
   if (id === '' || !isFindable) return { isWhole: false };
   if (live === null || definition.importObstacle?.(live.fields))
     return { resources: [existence(kind, id, folderId, values)], isWhole: false };
@@ -208,13 +213,12 @@ function convertStored(
   if (isIssued(definition)) return { resources: [found], isWhole: true };
   const parts = context.states.partsOf(id);
   const governed = parts.some(({ type }) => BUCKET_GRANTS.includes(type)) ? ['acl'] : [];
-  const { desired, stored, secrets } = comparedValuesOf(resource, live, {
+  const { desired, stored, secrets, unconverted } = comparedValuesOf(resource, live, {
     isReserved: context.states.isReserved,
     governed,
     bootDisk,
   });
   const parent = resource.parent && { [resource.parent.field]: resource.parent.id };
-  const unconverted = [...resource.undeclared, ...unknownAttributes(instance.type, instance.values)];
   const lists = kind === GROUP ? [rulesList(parts)] : [];
   return {
     resources: [{ ...found, lastDesired: { ...desired, ...parent }, stored, unconverted, lists }],

@@ -4,7 +4,7 @@ import { openProject } from '../../../support/cloud/resources.ts';
 import { FOLDER, OTHER_FOLDER, openYcCloudInside, type YcCloud } from '../../../support/cloud/yandex.ts';
 import { beside } from '../../../support/scenes/terraform-states.ts';
 import { plant } from '../../../support/yandex-services/others.ts';
-import { writesOf } from '../../../support/yandex-services/steps.ts';
+import { EVERYTHING, only, openServices, theOne, writesOf } from '../../../support/yandex-services/steps.ts';
 import { type Resources, stateText } from '../../../support/yandex-services/terraform.ts';
 
 const REDIS = 'c9qredis000000000001';
@@ -129,6 +129,42 @@ test("a container's secret variable is compared, and not shown", async () => {
   const [same, other] = [await drift(cloud, [container('canary-live')]), await drift(cloud, [container('canary')])];
   expect([same.code, other.verdicts]).toEqual([0, { 'yandex_serverless_container.app': 'modified environment' }]);
   expect(same.stdout + other.stdout).not.toContain('canary');
+});
+
+test('a bucket is compared with its separate policy, and a versioning that is off may be suspended', async () => {
+  const cloud = await openYcCloudInside();
+  const statement = (Sid: string) => ({ Statement: [{ Sid, Effect: 'Deny' }] });
+  plant(cloud, 'storage bucket', {
+    id: 'files',
+    name: 'files',
+    versioning: 'VERSIONING_SUSPENDED',
+    policy: statement('live'),
+  });
+  const bucket = { id: 'files', bucket: 'files', folder_id: FOLDER, policy: '', versioning: [{ enabled: false }] };
+  const verdictWith = async (sid: string) => {
+    const part = { 'yandex_storage_bucket_policy.files': { bucket: 'files', policy: JSON.stringify(statement(sid)) } };
+    return Object.values((await drift(cloud, [{ 'yandex_storage_bucket.files': bucket }, part])).verdicts);
+  };
+  expect([await verdictWith('live'), await verdictWith('other')]).toEqual([['in_sync'], ['modified policy']]);
+});
+
+test("--grants advises yc's command for a grant beside a playbook", async () => {
+  const cloud = await openServices(only(EVERYTHING, 'account', 'editor'));
+  cloud.fake.change(({ grants }) => {
+    grants[FOLDER] = [...(grants[FOLDER] ?? []), { role: 'admin', subject: 'userAccount:ajeann' }];
+  });
+  await cloud.yc(
+    'iam',
+    'service-account',
+    'update',
+    '--id',
+    theOne(cloud, 'iam service-account').id,
+    '--description',
+    'x',
+  );
+  const { stdout } = await cloud.run(['drift', 'playbook.yaml', '--grants']);
+  expect(stdout).toContain('remove-access-binding');
+  expect(stdout).not.toContain('authoritative');
 });
 
 describe('a group with separate rules', () => {
