@@ -6,7 +6,7 @@ import { COMMANDS } from '../../../src/emulator/yc/commands.ts';
 import { CHILD_KINDS, LISTED_KINDS } from '../../../src/providers/yandex/actions.ts';
 import { parentsOf } from '../../../src/providers/yandex/children/identity.ts';
 import { beforeFlags } from '../../../src/providers/yandex/yc/errors.ts';
-import { OTHER_KINDS, readsOfOther } from '../../../src/providers/yandex/yc/other-kinds.ts';
+import { GETTABLE_KINDS, readsOfOther } from '../../../src/providers/yandex/yc/other-kinds.ts';
 import { EVENTS, EVENTS_EDITS, POLICIES, POLICIES_EDITS } from '../../support/yandex-services/events.ts';
 import { COMMON, COMMON_EDITS, SETTINGS, SETTINGS_EDITS } from '../../support/yandex-services/settings.ts';
 import {
@@ -93,7 +93,7 @@ test('the reference and the fake have the commands that follow from our tables o
       ...(kind.isGrant ? ['add', 'remove'].map((verb) => [...parent.kind.command, `${verb}-access-binding`]) : []),
     ]),
   );
-  const ofOthers = OTHER_KINDS.flatMap(readsOfOther);
+  const ofOthers = GETTABLE_KINDS.flatMap(readsOfOther);
   const ours = [...ofKinds, ...ofChildren, ...ofOthers].map((words) => words.join(' '));
   expect(ours.filter((words) => flagsOf(words) === null || !COMMANDS.some((one) => one.words === words))).toEqual([]);
 });

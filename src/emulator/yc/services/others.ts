@@ -13,15 +13,21 @@ const GROUPS = [
   'application-load-balancer target-group',
   'audit-trails trail',
   'cdn resource',
+  'compute disk-placement-group',
   'compute filesystem',
+  'compute gpu-cluster',
   'compute image',
   'compute instance-group',
+  'compute placement-group',
   'compute snapshot',
   'compute snapshot-schedule',
   'container registry',
   'dataproc cluster',
   'datatransfer endpoint',
   'datatransfer transfer',
+  'iam api-key',
+  'iam workload-identity federated-credential',
+  'iam workload-identity oidc federation',
   'iot registry',
   'kms asymmetric-encryption-key',
   'kms asymmetric-signature-key',
@@ -39,10 +45,13 @@ const GROUPS = [
   'managed-spark cluster',
   'managed-trino cluster',
   'managed-ytsaurus cluster',
+  'smartcaptcha captcha',
+  'smartwebsecurity security-profile',
+  'vpc private-endpoint',
   'ydb database',
 ];
 
-const WITHOUT_OPERATIONS = /^(cdn|container|datatransfer|managed-gitlab|managed-ytsaurus|ydb) /;
+const WITHOUT_OPERATIONS = /^(cdn|container|datatransfer|iam|managed-gitlab|managed-ytsaurus|smart\w+|ydb) /;
 
 function target(words: string, { world, flags, operands }: Call): Stored {
   const noun = words.replace(/.* /, '').replaceAll('-', ' ');

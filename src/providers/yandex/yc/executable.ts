@@ -10,7 +10,7 @@ import { CHILD_KINDS, LISTED_KINDS } from '../actions.ts';
 import { parentsOf } from '../children/identity.ts';
 import { CLOUD_KIND } from '../cloud.ts';
 import { beforeFlags } from './errors.ts';
-import { OTHER_KINDS, readsOfOther } from './other-kinds.ts';
+import { GETTABLE_KINDS, readsOfOther } from './other-kinds.ts';
 
 export interface ExecutableRequest {
   /** `--yc` or INFRA_YC; null searches PATH. */
@@ -122,7 +122,7 @@ const declaredReads = lazily(() => {
   const children = CHILD_KINDS.flatMap((kind) =>
     parentsOf(kind).map((parent) => beforeFlags(kind.child.list({ ...parent, id: '' }))),
   );
-  const others = OTHER_KINDS.flatMap(readsOfOther);
+  const others = GETTABLE_KINDS.flatMap(readsOfOther);
   const ofCloud = [...CLOUD_KIND.command, 'list-operations'];
   return [
     ...listed,

@@ -87,12 +87,37 @@ export const OTHER_KINDS: readonly OtherKind[] = [
   }),
 ];
 
+/** No search lists these, since each list costs a process. `drift` gets those that a state has. */
+const UNSEARCHED_KINDS: readonly OtherKind[] = [
+  other('compute disk-placement-group', 'yandex_compute_disk_placement_group', 'disk placement group'),
+  other('compute gpu-cluster', 'yandex_compute_gpu_cluster', 'GPU cluster'),
+  other('compute placement-group', 'yandex_compute_placement_group', 'placement group'),
+  other('iam api-key', 'yandex_iam_service_account_api_key', 'API key', NO_HISTORY),
+  other(
+    'iam workload-identity federated-credential',
+    'yandex_iam_workload_identity_federated_credential',
+    'federated credential',
+    NO_HISTORY,
+  ),
+  other(
+    'iam workload-identity oidc federation',
+    'yandex_iam_workload_identity_oidc_federation',
+    'federation',
+    NO_HISTORY,
+  ),
+  other('smartcaptcha captcha', 'yandex_smartcaptcha_captcha', 'captcha', NO_HISTORY),
+  other('smartwebsecurity security-profile', 'yandex_sws_security_profile', 'security profile', NO_HISTORY),
+  other('vpc private-endpoint', 'yandex_vpc_private_endpoint', 'private endpoint'),
+];
+
+export const GETTABLE_KINDS: readonly OtherKind[] = [...OTHER_KINDS, ...UNSEARCHED_KINDS];
+
 export function findOtherKind(name: string): OtherKind | null {
-  return OTHER_KINDS.find(({ kind }) => kind === name) ?? null;
+  return GETTABLE_KINDS.find(({ kind }) => kind === name) ?? null;
 }
 
 export function otherKindOfType(type: string): OtherKind | null {
-  return OTHER_KINDS.find(({ types }) => types.includes(type)) ?? null;
+  return GETTABLE_KINDS.find(({ types }) => types.includes(type)) ?? null;
 }
 
 /** All the commands that infra runs for the kind, up to their first operand. */

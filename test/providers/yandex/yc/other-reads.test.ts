@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { readOnlyRunner } from '../../../../src/providers/yandex/yc/executable.ts';
-import { OTHER_KINDS } from '../../../../src/providers/yandex/yc/other-kinds.ts';
+import { GETTABLE_KINDS } from '../../../../src/providers/yandex/yc/other-kinds.ts';
 import { getOther, listOther } from '../../../../src/providers/yandex/yc/other-reads.ts';
 import { openYcCloudInside } from '../../../support/cloud/yandex.ts';
 import { plant } from '../../../support/yandex-services/others.ts';
@@ -16,7 +16,7 @@ test.each(['named', 'vague'] as const)('a reader lists and gets each kind, if "n
     createYcInside({ stateFile: cloud.fake.stateFile, environment: { HOME: cloud.folder } }),
   );
   const yc = { runner, settings: SETTINGS, profile: 'default' };
-  for (const kind of OTHER_KINDS) {
+  for (const kind of GETTABLE_KINDS) {
     plant(cloud, kind.command.join(' '), { id: THERE, name: 'Any name' });
     expect(await listOther(yc, kind)).toMatchObject([{ kind: kind.kind, id: THERE, name: 'Any name' }]);
     expect([await getOther(yc, kind, THERE), await getOther(yc, kind, GONE)]).toMatchObject([{ id: THERE }, null]);
