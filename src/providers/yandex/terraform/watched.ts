@@ -1,6 +1,6 @@
 // The undeclared fields of a resource beside a state. Both the state's copy and the live resource pass through here.
 import { type FindUndeclared, fingerprint, type Setting } from '../../../core/changes/baseline.ts';
-import { REDACTED } from '../../../core/values/hidden.ts';
+import { isHidden } from '../../../core/values/hidden.ts';
 import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
 import { undeclaredOf } from '../compare.ts';
 import type { Live } from '../live.ts';
@@ -22,7 +22,7 @@ export function watchedFieldsOf(live: Live, further: JsonObject, metadata: Metad
   const find = undeclaredOf({ ...live, watchedSettings, metadata: metadata && outlineOf(metadata) });
   const withFingerprint = (setting: Setting): Setting => {
     const [field, item = ''] = setting.keys;
-    return field === 'metadata' && setting.value === REDACTED
+    return field === 'metadata' && isHidden(setting.value)
       ? { ...setting, mark: fingerprint(metadata?.[item] ?? '') }
       : setting;
   };

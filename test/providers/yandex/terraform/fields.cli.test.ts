@@ -61,7 +61,7 @@ function resourcesOf(cloud: YcCloud): Record<string, JsonObject> {
   );
 }
 
-async function drift(cloud: YcCloud, resources: Resources) {
+async function driftBeside(cloud: YcCloud, resources: Resources) {
   cloud.writeText('terraform.tfstate', stateText(resources));
   const line = 'drift --from-terraform terraform.tfstate --credential yc_profile --format json';
   const { code, stdout } = await cloud.run(line.split(' '));
@@ -195,7 +195,7 @@ test('a state of each kind is quiet, and a change of each input is found', { tim
   const resources = resourcesOf(cloud);
   const kindAt = (address: string) => kindOfType(address.replace(/\..*/, ''));
   expect(new Set(Object.keys(resources).map(kindAt))).toEqual(new Set(ALL_KINDS.map(({ kind }) => kind)));
-  const quiet = await drift(cloud, resources);
+  const quiet = await driftBeside(cloud, resources);
   expect([...quiet.differences].filter(([, paths]) => paths.length > 0)).toEqual([]);
   expect([quiet.code, quiet.differences.size]).toEqual([0, Object.keys(resources).length]);
   expect(quiet.stdout).not.toContain('canary');
@@ -209,7 +209,7 @@ test('a state of each kind is quiet, and a change of each input is found', { tim
   const around = { 'yandex_dns_zone.this': zone };
   for (let round = 0; edits.some((own) => round < own.length); round += 1) {
     const made = edits.flatMap((own) => own[round] ?? []);
-    const { differences } = await drift(cloud, {
+    const { differences } = await driftBeside(cloud, {
       ...around,
       ...Object.fromEntries(made.map(({ address, values }) => [address, values])),
     });

@@ -72,16 +72,22 @@ test("a state at s3:// shows its lock, and the store's refusal is an error", asy
   const { cloud } = await openFolder('locked');
   await minio.upload('locked/terraform.tfstate.tflock', '{}');
   await minio.upload('locked/moved.tfstate', '');
-  const drift = async (source: string, env = {}) => {
+  const driftBeside = async (source: string, env = {}) => {
     const line = `drift --from-terraform s3://${source} --credential yc_profile --format json`;
     const { code, stdout } = await cloud.run(line.split(' '), { ...minio.access, ...env });
     return { code, ...JSON.parse(stdout) };
   };
   for (const path of ['locked', 'locked/terraform.tfstate'])
-    expect(await drift(`${BUCKET}/${path}`)).toMatchObject({ code: 0, resources: [{ terraform: { locked: true } }] });
-  expect(await drift(`${BUCKET}/locked`, { AWS_SECRET_ACCESS_KEY: 'wrong' })).toMatchObject({
+    expect(await driftBeside(`${BUCKET}/${path}`)).toMatchObject({
+      code: 0,
+      resources: [{ terraform: { locked: true } }],
+    });
+  expect(await driftBeside(`${BUCKET}/locked`, { AWS_SECRET_ACCESS_KEY: 'wrong' })).toMatchObject({
     code: 4,
     diagnostics: [{ code: 'STATES_DENIED' }],
   });
-  expect(await drift('no-such-bucket/prod')).toMatchObject({ code: 6, diagnostics: [{ code: 'STATES_UNAVAILABLE' }] });
+  expect(await driftBeside('no-such-bucket/prod')).toMatchObject({
+    code: 6,
+    diagnostics: [{ code: 'STATES_UNAVAILABLE' }],
+  });
 });

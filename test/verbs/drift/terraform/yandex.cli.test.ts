@@ -14,7 +14,7 @@ async function created(cloud: YcCloud, line: string) {
 }
 
 /** Writes the states into the folder `tf`, and gives each entry's verdict and counted paths by its address. */
-async function drift(cloud: YcCloud, states: readonly Resources[], flags = '') {
+async function driftBeside(cloud: YcCloud, states: readonly Resources[], flags = '') {
   for (const [at, state] of states.entries()) cloud.writeText(`tf/${at}.tfstate`, stateText(state));
   cloud.resetRequests();
   const line = `drift --from-terraform tf --credential yc_profile --format json ${flags}`;
@@ -41,7 +41,7 @@ async function openNetwork() {
 test('a further label is harmless, and an unknown attribute costs only itself', async () => {
   const { cloud, network } = await openNetwork();
   await cloud.yc('vpc', 'network', 'add-labels', '--id', network.id, '--labels', 'team=shop');
-  const { code, verdicts, gaps } = await drift(cloud, [
+  const { code, verdicts, gaps } = await driftBeside(cloud, [
     { 'yandex_vpc_network.main': { ...network, routing: [{ mode: 'new' }] } },
   ]);
   expect([code, verdicts]).toEqual([0, { 'yandex_vpc_network.main': 'in_sync labels.team:harmless' }]);
@@ -50,7 +50,9 @@ test('a further label is harmless, and an unknown attribute costs only itself', 
 
 test('a resource that was moved to another folder is modified', async () => {
   const { cloud, network } = await openNetwork();
-  const { verdicts } = await drift(cloud, [{ 'yandex_vpc_network.main': { ...network, folder_id: OTHER_FOLDER } }]);
+  const { verdicts } = await driftBeside(cloud, [
+    { 'yandex_vpc_network.main': { ...network, folder_id: OTHER_FOLDER } },
+  ]);
   expect(verdicts).toEqual({ 'yandex_vpc_network.main': 'modified folder_id:drift' });
 });
 
@@ -67,7 +69,7 @@ test('a kind that no step declares is checked for existence, also under a policy
     'yandex_message_queue.jobs': { id: 'https://queue.example/jobs' },
     'yandex_vpc_network.odd': { id: '--help', folder_id: FOLDER },
   };
-  const { code, verdicts, gaps } = await drift(cloud, [state], '--policy policy.yaml');
+  const { code, verdicts, gaps } = await driftBeside(cloud, [state], '--policy policy.yaml');
   expect([code, verdicts]).toEqual([
     2,
     { 'yandex_mdb_redis_cluster.cache': 'in_sync', 'yandex_mdb_redis_cluster_v2.gone': 'missing' },
@@ -96,8 +98,8 @@ test("a machine's metadata and boot disk are compared, and no value of the metad
       network_interface: [{ subnet_id: subnet.id, nat: false }],
     },
   });
-  expect(await drift(cloud, [machine({ 'user-data': 'canary-live' }, 20)])).toMatchObject({ code: 0 });
-  const { verdicts, stdout } = await drift(cloud, [
+  expect(await driftBeside(cloud, [machine({ 'user-data': 'canary-live' }, 20)])).toMatchObject({ code: 0 });
+  const { verdicts, stdout } = await driftBeside(cloud, [
     machine({ 'user-data': 'canary-old', 'ssh-keys': `a:${KEY}`, role: 'canary' }, 10),
   ]);
   expect(verdicts['yandex_compute_instance.web']?.split(' ').sort()).toEqual([
@@ -109,7 +111,7 @@ test("a machine's metadata and boot disk are compared, and no value of the metad
   ]);
   expect(stdout).not.toContain('canary');
   await created(cloud, `compute disk update --id ${disk.id} --size 30`);
-  const { report } = await drift(cloud, [machine({ 'user-data': 'canary-live' }, 20)], '--who');
+  const { report } = await driftBeside(cloud, [machine({ 'user-data': 'canary-live' }, 20)], '--who');
   expect(report.resources[0].changed_by[0].method).toBe('Update disk');
 });
 
@@ -126,7 +128,10 @@ test("a container's secret variable is compared, and not shown", async () => {
       image: [{ url: 'app:1', environment: { DB_PASSWORD } }],
     },
   });
-  const [same, other] = [await drift(cloud, [container('canary-live')]), await drift(cloud, [container('canary')])];
+  const [same, other] = [
+    await driftBeside(cloud, [container('canary-live')]),
+    await drift(cloud, [container('canary')]),
+  ];
   expect([same.code, other.verdicts]).toEqual([0, { 'yandex_serverless_container.app': 'modified environment' }]);
   expect(same.stdout + other.stdout).not.toContain('canary');
 });
@@ -143,7 +148,7 @@ test('a bucket is compared with its separate policy, and a versioning that is of
   const bucket = { id: 'files', bucket: 'files', folder_id: FOLDER, policy: '', versioning: [{ enabled: false }] };
   const verdictWith = async (sid: string) => {
     const part = { 'yandex_storage_bucket_policy.files': { bucket: 'files', policy: JSON.stringify(statement(sid)) } };
-    return Object.values((await drift(cloud, [{ 'yandex_storage_bucket.files': bucket }, part])).verdicts);
+    return Object.values((await driftBeside(cloud, [{ 'yandex_storage_bucket.files': bucket }, part])).verdicts);
   };
   expect([await verdictWith('live'), await verdictWith('other')]).toEqual([['in_sync'], ['modified policy']]);
 });
@@ -193,7 +198,7 @@ describe('a group with separate rules', () => {
 
   test('is compared with the rules of all states, and not with its copy', async () => {
     const { cloud, group, rule } = await openGroup(live('ingress', 6432, '10.0.0.0/8'));
-    expect(await drift(cloud, [group, rule])).toMatchObject({
+    expect(await driftBeside(cloud, [group, rule])).toMatchObject({
       code: 0,
       verdicts: { 'yandex_vpc_security_group.db': 'in_sync' },
     });
@@ -201,7 +206,7 @@ describe('a group with separate rules', () => {
 
   test('reports an opened rule as lost, and as a dangerous stranger', async () => {
     const { cloud, group, rule } = await openGroup(live('ingress', 6432, '0.0.0.0/0'));
-    const { verdicts, report } = await drift(cloud, [group, rule]);
+    const { verdicts, report } = await driftBeside(cloud, [group, rule]);
     expect(verdicts).toEqual({
       'yandex_vpc_security_group.db': 'modified rules rules[ingress tcp 6432 0.0.0.0/0]:drift',
     });
@@ -211,11 +216,11 @@ describe('a group with separate rules', () => {
   test('is read for its rule if no state has it, and ignore takes the address of that rule', async () => {
     const { cloud, network, rule } = await openGroup(live('ingress', 80, '10.0.0.0/8'));
     const states = [{ ...rule, 'yandex_vpc_network.main': network }];
-    expect((await drift(cloud, states)).verdicts).toMatchObject({
+    expect((await driftBeside(cloud, states)).verdicts).toMatchObject({
       'yandex_vpc_security_group_rule.pg': 'modified rules',
     });
     cloud.writeText('infra.yaml', 'ignore: [{ urn: yandex_vpc_security_group_rule.pg, reason: expected }]');
-    expect(await drift(cloud, states)).toMatchObject({ code: 0 });
+    expect(await driftBeside(cloud, states)).toMatchObject({ code: 0 });
   });
 });
 
@@ -232,7 +237,7 @@ test('an extra member of a binding or a policy is drift, and any other grant tak
     Bindings: [{ role_id: 'viewer', subject: { id: 'ajeours', type: 'userAccount' } }],
   });
   const found = async (state: Resources, flags?: string) => {
-    const { code, report } = await drift(cloud, [state], flags);
+    const { code, report } = await driftBeside(cloud, [state], flags);
     return [code, ...report.grants.map(({ role, member }: Record<string, string>) => `${role} ${member}`)];
   };
   const [, extra, other] = grants;
@@ -275,7 +280,7 @@ describe('a state with the resources of both clouds', () => {
 
   test("with Yandex's credential, Google's are counted with their command", async () => {
     const { cloud, network } = await openNetwork();
-    const { code, verdicts, gaps } = await drift(cloud, [{ ...others, 'yandex_vpc_network.main': network }]);
+    const { code, verdicts, gaps } = await driftBeside(cloud, [{ ...others, 'yandex_vpc_network.main': network }]);
     expect([code, verdicts]).toEqual([0, { 'yandex_vpc_network.main': 'in_sync' }]);
     expect(gaps['other_providers']).toBe(
       '2 resources of other providers (google_pubsub_topic, random_id; for those of Google Cloud, run: infra drift --from-terraform tf --credential gcp_adc)',
