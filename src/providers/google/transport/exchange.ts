@@ -1,5 +1,6 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import { textHider } from '../../../core/secrets/text-hider.ts';
+import { exceededLimit } from '../../../core/text/json-limits.ts';
 import { isJsonObject, type Json, type JsonObject } from '../../../core/values/value.ts';
 import { type Answered, HttpClient, type Limits, type Unanswered } from '../../../http/client.ts';
 import type { HttpProxy } from '../../../http/proxy.ts';
@@ -40,7 +41,7 @@ export class Transport {
 
 /** Null unless the body is a complete JSON object of acceptable depth. */
 function parseBody(body: Buffer, secrets: readonly string[]): JsonObject | null {
-  if (tooDeep(body)) return null;
+  if (exceededLimit(body, { levels: MAX_DEPTH }) !== null) return null;
   const text = body.toString('utf8');
   const long = secrets.filter((secret) => secret.length >= MIN_SECRET_IN_BODY);
   const hide = textHider(long, MIN_SECRET_IN_BODY);
@@ -58,22 +59,4 @@ function parseBody(body: Buffer, secrets: readonly string[]): JsonObject | null 
   } catch {
     return null;
   }
-}
-
-const [QUOTE, BACKSLASH, OPEN_LIST, CLOSE_LIST, OPEN_MAP, CLOSE_MAP] = [0x22, 0x5c, 0x5b, 0x5d, 0x7b, 0x7d];
-
-function tooDeep(body: Buffer): boolean {
-  let depth = 0;
-  let inString = false;
-  for (let index = 0; index < body.length; index += 1) {
-    const byte = body[index];
-    if (inString) {
-      if (byte === BACKSLASH) index += 1;
-      else if (byte === QUOTE) inString = false;
-    } else if (byte === QUOTE) inString = true;
-    else if (byte === OPEN_LIST || byte === OPEN_MAP) depth += 1;
-    else if (byte === CLOSE_LIST || byte === CLOSE_MAP) depth -= 1;
-    if (depth > MAX_DEPTH) return true;
-  }
-  return false;
 }
