@@ -1,9 +1,8 @@
 import type { Diagnostic } from '../core/diagnostics.ts';
-import type { KnownFindings } from '../core/news/findings.ts';
-import type { Night } from '../core/news/night.ts';
+import type { KnownFindings, Night } from '../core/news/life.ts';
 import type { ExitCode } from '../library/exit-codes.ts';
 import type { FlagList, Flags } from '../library/flags.ts';
-import type { View } from '../views/model/view.ts';
+import type { NightViews } from '../views/model/nightly-issue.ts';
 import type { Host } from './host/host.ts';
 
 /** Each file in `commands/` exports one of these as `command`. */
@@ -36,8 +35,6 @@ export interface Watch {
   take(report: NightReport): void;
 }
 
-export interface NightReport {
+export interface NightReport extends NightViews {
   readonly night: Night;
-  readonly whole: View;
-  readonly news: View;
 }

@@ -1,8 +1,16 @@
-import { type KnownFindings, shortHash } from '../core/news/findings.ts';
-import type { FailedRead, Night, TrackedFinding } from '../core/news/night.ts';
+import { shortHash } from '../core/news/findings.ts';
+import {
+  type FailedRead,
+  findingsIn,
+  type KnownFindings,
+  type Life,
+  livesOf,
+  type Night,
+  waitMark,
+} from '../core/news/life.ts';
 import { jsonEquals } from '../core/values/value.ts';
 import type { Forge, Post } from './forge.ts';
-import { type Memory, memoryIn, memoryText, withoutMemory } from './issue-memory.ts';
+import { type Memory, memoryIn, memoryText, NO_MEMORY, withoutMemory } from './issue-memory.ts';
 
 /** The subject of a nightly check, in the words of its issue and of the job's log. */
 export interface Subject {
@@ -23,16 +31,20 @@ export const UNOWNED: Subject = {
 const BODY_ROOM = 65_000;
 
 /** A label's description has 100 characters on GitHub. That holds the starts of so many hashes. */
-const [READS_IN_LABEL, HASH_IN_LABEL] = [16, 5];
-const MANY_READS = 'many';
+const [MARKS_IN_LABEL, HASH_IN_LABEL] = [16, 5];
+const MANY_MARKS = 'many';
+/** An issue has no room to remember that more findings have waited. */
+const MOST_WAITING = 500;
 
 interface Check extends Night {
   readonly failsJob: boolean;
-  /** The whole report in at most `room` bytes, with the earlier findings that could not be checked. */
-  body(unchecked: readonly TrackedFinding[], room: number): string;
-  /** The new findings, and these failed reads. */
-  comment(failures: readonly FailedRead[]): string;
+  /** The whole report in at most `room` bytes. */
+  body(lives: readonly Life[], room: number): string;
+  /** The news, and these failed reads. */
+  comment(lives: readonly Life[], failures: readonly FailedRead[]): string;
 }
+
+type IsTold = (failure: FailedRead) => boolean;
 
 /** The issue that is open while a check has findings. A new issue or a comment notifies people, and an edit does not. */
 export class FindingsIssue {
@@ -55,58 +67,82 @@ export class FindingsIssue {
     this.#marker = `<!-- infra ${subject.command}: ${name} -->`;
     this.#open = issues.filter(({ body }) => body.startsWith(this.#marker));
     this.#memory = memoryIn(this.#open[0]?.body ?? '');
-    this.known = new Map(this.#memory?.findings.map(({ hash, author = null }) => [hash, author]));
+    this.known = this.#memory?.findings ?? [];
   }
 
   /** Returns what it did. */
-  async track(check: Check): Promise<string> {
+  track(check: Check): Promise<string> {
     const [issue] = this.#open;
-    if (issue === undefined) return this.#withoutIssue(check);
-    const { findingsAre } = this.#subject;
-    const unchecked = this.#uncheckedIn(check);
-    const before = this.#memory?.failures ?? {};
-    const hasFailedBefore = ({ read }: FailedRead) => shortHash(read) in before;
-    const isTold = (one: FailedRead) => hasFailedBefore(one) || (!this.#memory && !one.counts);
-    const repeated = check.failures.filter((one) => isSecondFailure(one, before));
-    const isOfFailures = this.known.size === 0;
-    const keepsOpen = (one: FailedRead) => one.counts || (isOfFailures && hasFailedBefore(one));
-    if (check.findings.length + unchecked.length + repeated.length === 0 && !check.failures.some(keepsOpen)) {
-      await this.#keepFailures(issue, hashed(check.failures, isTold));
-      for (const { id } of this.#open) await this.#forge.closeIssue(id);
-      return `${findingsAre} gone, so issue ${issue.id} is closed.`;
-    }
-    const hasNews = repeated.length > 0 || check.findings.some(({ hash }) => !this.known.has(hash));
-    // The comment comes first: if it fails, its findings are still news in the next run.
-    if (hasNews) await this.#forge.commentOnIssue(issue.id, check.comment(repeated));
-    const body = this.#body(check, unchecked, isTold);
-    if (issue.body !== body) await this.#forge.editIssue(issue.id, body);
-    return `${findingsAre} in issue ${issue.id}. ${hasNews ? 'A comment has the news.' : 'Nothing new.'}`;
+    return issue === undefined ? this.#withoutIssue(check) : this.#withIssue(issue, check);
   }
 
-  /** The last closed issue remembers the failed reads. */
+  async #withIssue(issue: Post, check: Check): Promise<string> {
+    const before = this.#memory ?? NO_MEMORY;
+    const lives = this.#livesIn(check, (mark) => before.waiting.includes(mark));
+    const hasFailedBefore = ({ read }: FailedRead) => shortHash(read) in before.failures;
+    const isTold = (one: FailedRead) => hasFailedBefore(one) || (!this.#memory && !one.counts);
+    const repeated = check.failures.filter((one) => isSecondFailure(one, before));
+    const hasNews = repeated.length + findingsIn(lives, 'new', 'kept', 'unwatched').length > 0;
+    // The comment comes first: if it fails, its findings are still news in the next run.
+    if (hasNews) await this.#forge.commentOnIssue(issue.id, check.comment(lives, repeated));
+
+    const memory = this.#memoryAfter(check, lives, isTold);
+    const keepsOpen = (one: FailedRead) => one.counts || (this.known.length === 0 && hasFailedBefore(one));
+    const open = memory.findings.length + memory.waiting.length + repeated.length;
+    if (open === 0 && !check.failures.some(keepsOpen)) return this.#close(issue, memory);
+    const body = this.#body(check, lives, memory);
+    if (issue.body !== body)
+      await this.#forge.editIssue(issue.id, body).catch(async (error: unknown) => {
+        if (memory.waiting.length > 0)
+          await this.#forge.commentOnIssue(issue.id, check.comment(livesOf(this.known, check), []));
+        throw error;
+      });
+    const done = `${this.#subject.findingsAre} in issue ${issue.id}. ${hasNews ? 'A comment has the news.' : 'Nothing new.'}`;
+    return done + waitingSentence(lives);
+  }
+
+  async #close(issue: Post, memory: Memory): Promise<string> {
+    await this.#remember(issue, memory);
+    for (const { id } of this.#open) await this.#forge.closeIssue(id);
+    const isUndone = this.known.length > 0 && !memory.hasOtherEnds;
+    return `${isUndone ? `${this.#subject.findingsAre} gone` : 'No finding is left'}, so issue ${issue.id} is closed.`;
+  }
+
+  /** The last closed issue remembers the failed reads, and the findings that wait. */
   async #withoutIssue(check: Check): Promise<string> {
     const closed = (await this.#forge.ownClosedIssues()).filter(({ body }) => body.startsWith(this.#marker));
     const [last] = closed.sort((a, b) => b.id - a.id);
     if (last === undefined) return this.#beforeFirstIssue(check);
-    const before = memoryIn(last.body)?.failures ?? {};
-    const hasFailedBefore = ({ read }: FailedRead) => shortHash(read) in before;
-    if (check.findings.length > 0 || check.failures.some((one) => isSecondFailure(one, before)))
-      return this.#openIssue(check, hasFailedBefore);
-    await this.#keepFailures(last, hashed(check.failures, hasFailedBefore));
-    return this.#noIssue;
+    const before = memoryIn(last.body) ?? NO_MEMORY;
+    const lives = this.#livesIn(check, (mark) => before.waiting.includes(mark));
+    const hasFailedBefore = ({ read }: FailedRead) => shortHash(read) in before.failures;
+    if (findingsIn(lives, 'new').length > 0 || check.failures.some((one) => isSecondFailure(one, before)))
+      return this.#openIssue(check, lives, hasFailedBefore);
+    try {
+      await this.#remember(last, this.#memoryAfter(check, lives, hasFailedBefore));
+      return this.#noIssue + waitingSentence(lives);
+    } catch (error) {
+      if (check.findings.length === 0) throw error;
+      return this.#openIssue(check, livesOf([], check), hasFailedBefore);
+    }
   }
 
-  /** A label remembers the failed reads for one night. If it can't, a new issue or the failed job tells of them at once. */
+  /** A label remembers them for one night. If it can't, a new issue or the failed job tells of them at once. */
   async #beforeFirstIssue(check: Check): Promise<string> {
     const label = await this.#forge.label(`infra-failed-reads-${shortHash(this.#marker)}`);
-    const markOf = ({ read }: FailedRead) => shortHash(read).slice(0, HASH_IN_LABEL);
-    const hasFailedBefore = (one: FailedRead) => label.text === MANY_READS || label.text.includes(markOf(one));
+    const isInLabel = (hash: string) => label.text === MANY_MARKS || label.text.includes(hash.slice(0, HASH_IN_LABEL));
+    const hasFailedBefore = ({ read }: FailedRead) => isInLabel(shortHash(read));
     const failures = check.failures.filter(({ why }) => why !== null);
-    if (check.findings.length === 0 && !failures.some(hasFailedBefore)) {
-      const isKept = await label.write(failures.length > READS_IN_LABEL ? MANY_READS : failures.map(markOf).join(' '));
-      if (isKept || check.failsJob || !failures.some(({ counts }) => counts)) return this.#noIssue;
+    let lives = this.#livesIn(check, isInLabel);
+    if (findingsIn(lives, 'new').length === 0 && !failures.some(hasFailedBefore)) {
+      const hashes = [...failures.map(({ read }) => shortHash(read)), ...waitMarks(lives)];
+      const marks = hashes.map((hash) => hash.slice(0, HASH_IN_LABEL));
+      const isKept = await label.write(marks.length > MARKS_IN_LABEL ? MANY_MARKS : marks.join(' '));
+      const mustTell = check.findings.length > 0 || (!check.failsJob && failures.some(({ counts }) => counts));
+      if (isKept || !mustTell) return this.#noIssue + waitingSentence(lives);
+      lives = livesOf([], check);
     }
-    const done = await this.#openIssue(check, hasFailedBefore);
+    const done = await this.#openIssue(check, lives, hasFailedBefore);
     await label.write('');
     return done;
   }
@@ -115,43 +151,55 @@ export class FindingsIssue {
     return `No ${this.#subject.command} issue is open.`;
   }
 
-  async #openIssue(check: Check, hasFailedBefore: (failure: FailedRead) => boolean): Promise<string> {
-    const hasFindings = check.findings.length > 0;
+  async #openIssue(check: Check, lives: readonly Life[], hasFailedBefore: IsTold): Promise<string> {
+    const hasFindings = findingsIn(lives, 'new').length > 0;
     const isTold = (one: FailedRead) => !hasFindings || !one.counts || hasFailedBefore(one);
-    await this.#forge.openIssue(this.#title, this.#body(check, [], isTold));
-    return `${hasFindings ? this.#subject.findingsAre : 'The failed reads are'} in a new issue.`;
+    await this.#forge.openIssue(this.#title, this.#body(check, lives, this.#memoryAfter(check, lives, isTold)));
+    return `${hasFindings ? this.#subject.findingsAre : 'The failed reads are'} in a new issue.${waitingSentence(lives)}`;
   }
 
-  /** The earlier findings that the check lacks, and could not have seen. */
-  #uncheckedIn({ findings, failures }: Night): readonly TrackedFinding[] {
-    const found = new Set(findings.map(({ hash }) => hash));
-    const failed = new Set(failures.map(({ read }) => read));
-    const isHidden = ({ reads }: TrackedFinding) => reads?.some((read) => failed.has(read)) ?? failed.size > 0;
-    return this.#memory?.findings.filter((one) => !found.has(one.hash) && isHidden(one)) ?? [];
+  #livesIn(check: Check, hasWaited: (mark: string) => boolean): readonly Life[] {
+    const lives = livesOf(this.known, check, (mark) => !hasWaited(mark));
+    return waitMarks(lives).length > MOST_WAITING ? livesOf(this.known, check) : lives;
   }
 
-  #body(check: Check, unchecked: readonly TrackedFinding[], isTold: (failure: FailedRead) => boolean): string {
-    const found = check.findings.map((one) => ({ ...one, author: this.known.get(one.hash) ?? one.author }));
-    const failures = hashed(check.failures, isTold);
-    const { text, forgotten } = memoryText({ findings: [...found, ...unchecked], failures });
+  #memoryAfter({ failures }: Check, lives: readonly Life[], isTold: IsTold): Memory {
+    const told = failures.filter(({ why }) => why !== null);
+    const otherEnds = findingsIn(lives, 'kept', 'unwatched', 'uncounted', 'unknown');
+    return {
+      findings: findingsIn(lives, 'new', 'lasting', 'unchecked'),
+      failures: Object.fromEntries(told.map((one) => [shortHash(one.read), isTold(one)])),
+      waiting: waitMarks(lives),
+      hasOtherEnds: otherEnds.length > 0 || this.#memory?.hasOtherEnds === true,
+    };
+  }
+
+  #body(check: Check, lives: readonly Life[], memory: Memory): string {
+    const { text, forgotten } = memoryText(memory);
     const warning = `**This issue has no room to remember ${forgotten} of its findings, so they are news each time.** Split the check into jobs with a \`--name\` each.\n\n`;
     const start = `${this.#marker}\n\n${forgotten === 0 ? '' : warning}`;
-    return start + check.body(unchecked, BODY_ROOM - start.length - text.length).trim() + text;
+    return start + check.body(lives, BODY_ROOM - start.length - text.length).trim() + text;
   }
 
-  async #keepFailures({ id, body }: Post, failures: Memory['failures']): Promise<void> {
-    if (jsonEquals(memoryIn(body)?.failures ?? {}, failures)) return;
-    const { text } = memoryText({ findings: [], failures });
+  /** Leaves the report of the issue as it is. */
+  async #remember({ id, body }: Post, memory: Memory): Promise<void> {
+    const next = { ...memory, hasOtherEnds: false };
+    if (jsonEquals(memoryIn(body) ?? NO_MEMORY, next)) return;
+    const { text } = memoryText(next);
     await this.#forge.editIssue(id, withoutMemory(body).slice(0, BODY_ROOM - text.length) + text);
   }
 }
 
-function isSecondFailure({ read, why }: FailedRead, before: Memory['failures']): boolean {
-  return why !== null && before[shortHash(read)] === false;
+function isSecondFailure({ read, why }: FailedRead, { failures }: Memory): boolean {
+  return why !== null && failures[shortHash(read)] === false;
 }
 
-function hashed(failures: readonly FailedRead[], isTold: (failure: FailedRead) => boolean): Memory['failures'] {
-  return Object.fromEntries(
-    failures.filter(({ why }) => why !== null).map((one) => [shortHash(one.read), isTold(one)]),
-  );
+function waitMarks(lives: readonly Life[]): readonly string[] {
+  return findingsIn(lives, 'waiting').map(waitMark);
+}
+
+function waitingSentence(lives: readonly Life[]): string {
+  return findingsIn(lives, 'waiting').length === 0
+    ? ''
+    : " A state is locked, so Terraform's own changes wait one night.";
 }

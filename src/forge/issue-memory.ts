@@ -1,15 +1,24 @@
 // The memory that a nightly job keeps for its next run, in a hidden comment at the end of its issue.
 import { deflateSync, inflateSync } from 'node:zlib';
 import * as z from 'zod/mini';
+import { DANGER_KINDS } from '../core/changes/dangers.ts';
 import { AUTHOR_TOOLS } from '../core/documents/enums.ts';
+import { distinctAuthors } from '../core/documents/watching.ts';
 import { compareText } from '../core/graph.ts';
-import type { TrackedFinding } from '../core/news/night.ts';
+import { FINDING_SORTS, type TrackedFinding } from '../core/news/life.ts';
+import { withSubjectOfName } from '../core/news/night.ts';
 
 export interface Memory {
   readonly findings: readonly TrackedFinding[];
   /** By the hash of each read that failed in the last run: whether people have been told. */
   readonly failures: Readonly<Record<string, boolean>>;
+  /** The marks of the findings that waited in the last run. */
+  readonly waiting: readonly string[];
+  /** A finding of this issue has ended, and is not known to be undone. */
+  readonly hasOtherEnds: boolean;
 }
+
+export const NO_MEMORY: Memory = { findings: [], failures: {}, waiting: [], hasOtherEnds: false };
 
 const word = z.string();
 const author = z.object({
@@ -19,13 +28,32 @@ const author = z.object({
   method: word,
   tool: z.nullable(z.enum(AUTHOR_TOOLS)),
 });
-const finding = z.object({
-  hash: word,
-  name: z.optional(word),
-  author: z.optional(author),
-  reads: z.optional(z.array(word)),
+const finding = z.extend(
+  z.partial(
+    z.object({
+      name: word,
+      authors: z.array(author),
+      /** Release 0.10.0 kept one. */
+      author,
+      reads: z.array(word),
+      sort: z.enum(FINDING_SORTS),
+      subject: word,
+      place: word,
+      path: word,
+      live: word,
+      expected: word,
+      run: z.union([z.number(), word]),
+      dangers: z.array(z.object({ kind: z.enum(DANGER_KINDS), text: word })),
+    }),
+  ),
+  { hash: word },
+);
+const stored = z.object({
+  findings: z.array(finding),
+  failures: z.record(word, z.boolean()),
+  waiting: z._default(z.array(word), []),
+  hasOtherEnds: z._default(z.boolean(), false),
 });
-const stored = z.object({ findings: z.array(finding), failures: z.record(word, z.boolean()) });
 
 const LINE = /\s*<!-- infra findings: ([\w+/=]*) -->/;
 const MOST_INFLATED = 64 * 1024 * 1024;
@@ -36,7 +64,9 @@ const [NAMES_ROOM, DETAILS_ROOM, HASHES_ROOM] = [10_000, 24_000, 52_000];
 export function memoryIn(body: string): Memory | null {
   try {
     const packed = Buffer.from(LINE.exec(body)?.[1] ?? '', 'base64');
-    return stored.parse(JSON.parse(inflateSync(packed, { maxOutputLength: MOST_INFLATED }).toString()));
+    const memory = stored.parse(JSON.parse(inflateSync(packed, { maxOutputLength: MOST_INFLATED }).toString()));
+    const findings = memory.findings.map(({ author, ...one }) => (author ? { ...one, authors: [author] } : one));
+    return { ...memory, findings: findings.map(withSubjectOfName) };
   } catch {
     return null;
   }
@@ -46,10 +76,12 @@ export function withoutMemory(body: string): string {
   return body.replace(LINE, '');
 }
 
-/** Many findings lose their names first, then their oldest authors, then their reads. `forgotten` ones have no room at all. */
-export function memoryText({ findings, failures }: Memory): { readonly text: string; readonly forgotten: number } {
+/** Many findings lose their names first, then their oldest authors, then all but their hashes. `forgotten` ones have no room at all. */
+export function memoryText(memory: Memory): { readonly text: string; readonly forgotten: number } {
+  const { failures } = memory;
+  const findings = memory.findings.map((one) => ({ ...one, authors: one.authors && distinctAuthors(one.authors) }));
   const packed = (kept: readonly TrackedFinding[], failed = failures) =>
-    `\n\n<!-- infra findings: ${deflateSync(JSON.stringify({ findings: kept, failures: failed }), { level: 9 }).toString('base64')} -->`;
+    `\n\n<!-- infra findings: ${deflateSync(JSON.stringify({ ...memory, findings: kept, failures: failed }), { level: 9 }).toString('base64')} -->`;
   const whole = packed(findings);
   if (whole.length <= NAMES_ROOM) return { text: whole, forgotten: 0 };
   for (const form of shorterForms(findings)) {
@@ -65,13 +97,9 @@ export function memoryText({ findings, failures }: Memory): { readonly text: str
 }
 
 function* shorterForms(findings: readonly TrackedFinding[]): Generator<readonly TrackedFinding[]> {
-  const newest = findings.toSorted((a, b) => compareText(b.author?.time ?? '', a.author?.time ?? ''));
+  const newest = findings.toSorted((a, b) => compareText(b.authors?.[0]?.time ?? '', a.authors?.[0]?.time ?? ''));
   for (let tenths = 10; tenths >= 0; tenths--) {
     const authored = new Set(newest.slice(0, (newest.length * tenths) / 10));
-    yield findings.map((one) => ({
-      hash: one.hash,
-      author: authored.has(one) ? one.author : undefined,
-      reads: one.reads,
-    }));
+    yield findings.map((one) => ({ ...one, name: undefined, authors: authored.has(one) ? one.authors : undefined }));
   }
 }

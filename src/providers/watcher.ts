@@ -1,13 +1,13 @@
 import { hintOf } from '../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import type { UnmanagedQuery } from '../core/documents/inventory.ts';
-import type { FoundGrants, UncoveredGrant } from '../core/documents/reports.ts';
+import type { FoundGrants, Sighted, UncoveredGrant } from '../core/documents/reports.ts';
 import type { Author, UnmanagedEntry, UnmanagedReport } from '../core/documents/watching.ts';
 import { groupBy } from '../core/graph.ts';
 import type { Owned, OwnershipModel } from '../core/log/fold.ts';
 import type { LiveGrant } from '../core/steps/authority.ts';
 import type { Identified } from '../core/steps/resource.ts';
-import { isJsonObject, textAt } from '../core/values/value.ts';
+import { isJsonObject, type JsonObject, textAt } from '../core/values/value.ts';
 
 /** The resource or grant whose change history is asked for. */
 export type Finding =
@@ -28,9 +28,6 @@ export type Finding =
       readonly createdAt?: number | undefined;
     };
 
-/** A finding shows only its newest changes. */
-export const MOST_AUTHORS = 5;
-
 export interface AuthorQuestion {
   readonly finding: Finding;
   /** Only later changes count, in milliseconds since the epoch. Null: all. */
@@ -45,8 +42,17 @@ export type AuthorAnswer =
   /** With `hasNoHistory`, the cloud keeps no history there, so no role would help. */
   | { readonly kind: 'unread'; readonly place: string; readonly why: Diagnostic; readonly hasNoHistory?: boolean };
 
-export interface UnmanagedSearch extends Omit<UnmanagedReport, 'resources'> {
-  readonly resources: readonly (UnmanagedEntry & { readonly finding: Finding })[];
+/** An unmanaged resource, with the sources of its authors and its dangers. */
+export interface FoundResource extends UnmanagedEntry {
+  readonly finding: Finding;
+  /** Its live fields, without secrets. Null if they could not be read. */
+  fields(): JsonObject | null;
+  /** For `GrantsQuery.leftOutPolicies`. Empty if it takes no grants. */
+  readonly policies: readonly string[];
+}
+
+export interface UnmanagedSearch extends Omit<UnmanagedReport, 'resources'>, Sighted {
+  readonly resources: readonly FoundResource[];
   /** The left-out resources whose grants `--grants` checks all the same, such as a default account. */
   readonly leftOutPolicies?: readonly string[];
   readonly diagnostics: readonly Diagnostic[];
@@ -86,6 +92,8 @@ export interface Watcher {
 }
 
 export const IGNORED = 'resources that infra.yaml ignores';
+
+export const BOOT_DISKS = 'boot disks that go with their unmanaged machine';
 
 export const LEFT_OUT_MEMBERS = 'grants that --leave-out names';
 
@@ -147,6 +155,7 @@ export function joinSearches(searches: readonly UnmanagedSearch[]): UnmanagedSea
     managed: searches.reduce((sum, { managed }) => sum + managed, 0),
     leftOut: [...leftOut].map(([why, groups]) => ({ why, what: groups.flatMap(({ what }) => what) })),
     leftOutPolicies: searches.flatMap(({ leftOutPolicies = [] }) => leftOutPolicies),
+    sighted: searches.flatMap(({ sighted = [] }) => sighted),
     notSearched: [...new Set(searches.flatMap(({ notSearched }) => notSearched))],
     failedLists: searches.flatMap(({ failedLists = [] }) => failedLists),
     diagnostics: searches.flatMap(({ diagnostics }) => diagnostics),

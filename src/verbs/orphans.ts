@@ -9,6 +9,7 @@ import {
   type Owned,
   type OwnershipModel,
   type StackConflict,
+  saysGone,
 } from '../core/log/fold.ts';
 import { withoutMovedValues } from '../core/secrets/moved-values.ts';
 import { isGeneratedName } from '../core/steps/generated-names.ts';
@@ -48,6 +49,8 @@ export interface OrphansRequest extends ReportRequest {
   readonly playbooks: readonly Playbook[];
   /** `--plan-destroy`: also reads the cloud's own deletion protection. */
   readonly forCleanUp?: boolean;
+  /** The report gets the evidence for how an earlier finding has ended. */
+  readonly followsFindings?: boolean;
   /** `--grants`: finds the grants on the stack's resources that no stack owns. */
   readonly grants: ((mine: readonly Owned[], all: OwnershipModel) => Promise<FoundGrants>) | null;
 }
@@ -110,6 +113,7 @@ export async function findOrphans(request: OrphansRequest): Promise<FoundOrphans
     conflicts: conflictsOf(state.marks ?? new Map(), aliases, stack),
     aliases: aliases.map((group) => aliasEntry(ownership, group)),
     grants: found?.grants ?? [],
+    sighted: [...(found?.sighted ?? []), ...(request.followsFindings ? existingUrns(model) : [])],
     gaps: [
       ...gapsOf({ unselected_resources: all.length - orphans.length }),
       ...logGaps(state),
@@ -150,6 +154,11 @@ export async function findOrphans(request: OrphansRequest): Promise<FoundOrphans
     read,
     logGap: logGapIn(state.diagnostics),
   };
+}
+
+/** The resources that the log has, and does not know to be deleted. */
+function existingUrns({ owned, tombstones }: OwnershipModel): readonly string[] {
+  return [...owned.keys(), ...[...tombstones].flatMap(([urn, fact]) => (saysGone(fact) ? [] : urn))];
 }
 
 /** `init` gives each repository the same stacks, so on a shared log one's resources look like another's orphans. */

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { shortHash } from '../../src/core/news/findings.ts';
-import { memoryIn, memoryText } from '../../src/forge/issue-memory.ts';
+import { memoryIn, memoryText, NO_MEMORY } from '../../src/forge/issue-memory.ts';
 
 const memoryOf = (length: number) => ({
+  ...NO_MEMORY,
   findings: Array.from({ length }, (_, at) => ({ hash: shortHash(at), name: `--> ${at}`, reads: ['topics'] })),
-  failures: {},
 });
 
 test('the memory survives an edit in the browser, and a damaged one is none', () => {
@@ -26,9 +26,9 @@ test.each([
 test('without room for all authors, the newest stay', () => {
   const findings = memoryOf(1000).findings.map((one, at) => {
     const time = new Date(at * 31_415_927).toISOString();
-    return { ...one, author: { who: shortHash('who', at), via: null, time, method: 'insert', tool: null } };
+    return { ...one, authors: [{ who: shortHash('who', at), via: null, time, method: 'insert', tool: null }] };
   });
-  const kept = memoryIn(memoryText({ findings, failures: {} }).text)?.findings.map(({ author }) => author);
+  const kept = memoryIn(memoryText({ ...NO_MEMORY, findings }).text)?.findings.map(({ authors }) => authors);
   expect(kept?.[0]).toBeUndefined();
-  expect(kept?.slice(700)).toEqual(findings.slice(700).map(({ author }) => author));
+  expect(kept?.slice(700)).toEqual(findings.slice(700).map(({ authors }) => authors));
 });

@@ -1,9 +1,11 @@
+import type { DriftReport } from '../../core/documents/reports.ts';
+import { driftToTell, driftWithoutKnown, onlyNewDrift } from '../../core/news/known.ts';
 import { nightOfDrift } from '../../core/news/night.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics, strongest } from '../../library/exit-codes.ts';
 import { METHOD_FLAGS } from '../../library/flags.ts';
 import type { ResultOf } from '../../library/methods.ts';
 import { driftDocument } from '../../views/json/reports.ts';
-import { foldedDriftView, newDriftView } from '../../views/model/news.ts';
+import { foldedDriftView } from '../../views/model/news.ts';
 import { withOwned } from '../../views/model/resources.ts';
 import { driftView, withWaysOut } from '../../views/model/verbs/drift.ts';
 import type { Detail } from '../../views/model/view.ts';
@@ -34,18 +36,27 @@ export const command: CommandSpec = {
 };
 
 async function show(
-  { report, owned, next, hasFindings }: ResultOf<'drift'>,
+  { report, owned, waysOut, hasFindings }: ResultOf<'drift'>,
   { output, host, flags, watch }: MethodRun,
 ): Promise<ExitCode> {
-  const viewOf = flags.known === null ? driftView : foldedDriftView;
-  const view = (detail: Detail) =>
-    withOwned(withWaysOut(viewOf(report, detail, host.now()), next), owned.model, owned.dependencies);
+  const now = host.now();
+  const view = (detail: Detail) => {
+    const shown =
+      flags.known === null
+        ? withWaysOut(driftView(report, detail, now), waysOut(report))
+        : withWaysOut(foldedDriftView(report, detail, now), waysOut(driftWithoutKnown(report)));
+    return withOwned(shown, owned.model, owned.dependencies);
+  };
   await output.result(report, { view, json: () => driftDocument(report) });
-  const news = (detail: Detail) => newDriftView(report, flags.strict, detail, host.now());
+  const markdown = (part: DriftReport) =>
+    output.viewIn('markdown', {
+      view: (detail) => withWaysOut(driftView(part, detail, now), waysOut(part)),
+      diagnostics: part.diagnostics,
+    });
   watch?.take({
     night: nightOfDrift(report, flags.strict),
-    whole: output.viewIn('markdown', { view, diagnostics: report.diagnostics }),
-    news: output.viewIn('markdown', { view: news, diagnostics: [] }),
+    whole: (waiting) => markdown(driftToTell(report, flags.strict, waiting)),
+    news: (waiting) => markdown(onlyNewDrift(driftToTell(report, flags.strict, waiting), flags.strict)),
   });
   return strongest([exitOfDiagnostics(report.diagnostics), hasFindings ? EXIT.pending : EXIT.done]);
 }

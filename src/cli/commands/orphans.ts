@@ -1,12 +1,12 @@
-import { hasOrphans } from '../../core/documents/reports.ts';
-import { orphansWithoutKnown } from '../../core/news/known.ts';
+import { hasOrphans, type OrphansReport } from '../../core/documents/reports.ts';
+import { onlyNewOrphans, orphansToTell, orphansWithoutKnown } from '../../core/news/known.ts';
 import { nightOfOrphans } from '../../core/news/night.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics, strongest } from '../../library/exit-codes.ts';
 import { METHOD_FLAGS } from '../../library/flags.ts';
 import type { ResultOf } from '../../library/methods.ts';
 import { importTargets } from '../../library/wiring/catalogues.ts';
 import { orphansDocument } from '../../views/json/reports.ts';
-import { foldedOrphansView, newOrphansView } from '../../views/model/news.ts';
+import { foldedOrphansView } from '../../views/model/news.ts';
 import { withOwned } from '../../views/model/resources.ts';
 import { orphansView } from '../../views/model/verbs/orphans.ts';
 import type { Detail } from '../../views/model/view.ts';
@@ -45,10 +45,15 @@ async function show(
     return renderImportBlocks(report, await importTargets());
   };
   await output.result(report, { view, terraform, json: () => orphansDocument(report) });
+  const markdown = (part: OrphansReport) =>
+    output.viewIn('markdown', {
+      view: (detail) => orphansView(part, removal, { ...detail, now }),
+      diagnostics: part.diagnostics,
+    });
   watch?.take({
     night: nightOfOrphans(report),
-    whole: output.viewIn('markdown', { view, diagnostics: report.diagnostics }),
-    news: output.viewIn('markdown', { view: (detail) => newOrphansView(report, detail, now), diagnostics: [] }),
+    whole: (waiting) => markdown(orphansToTell(report, waiting)),
+    news: (waiting) => markdown(onlyNewOrphans(orphansToTell(report, waiting))),
   });
   const hasFindings = hasOrphans(orphansWithoutKnown(report));
   return strongest([exitOfDiagnostics(report.diagnostics), hasFindings ? EXIT.pending : EXIT.done]);

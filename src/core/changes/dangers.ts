@@ -57,7 +57,7 @@ export function otherStacksOf(steps: readonly { readonly dangers: readonly Dange
 }
 
 /** The distinct kinds of these dangers, gravest first. */
-export function dangerNames(dangers: readonly Danger[]): readonly DangerKind[] {
+export function dangerNames(dangers: readonly Pick<Danger, 'kind'>[]): readonly DangerKind[] {
   return [...new Set(ranked(dangers).map(({ kind }) => kind))];
 }
 

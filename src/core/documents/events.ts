@@ -9,7 +9,7 @@ import type { DriftEntry, UncoveredGrant } from './reports.ts';
 import type { PrintedEvent } from './schemas/events.ts';
 import type { Printed } from './schemas/parts.ts';
 import type { difference } from './schemas/plans.ts';
-import type { SearchCoverage } from './watching.ts';
+import type { SearchCoverage, UnmanagedEntry } from './watching.ts';
 
 /** An event that the engine emits while a command runs. The views turn events into progress lines or NDJSON. */
 export type EngineEvent =
@@ -45,10 +45,11 @@ export type EngineEvent =
  */
 export type StreamEvent =
   | EngineEvent
-  | PrintedEvent<'version' | 'orphan_result' | 'violation' | 'access_result' | 'unmanaged_result'>
+  | PrintedEvent<'version' | 'orphan_result' | 'violation' | 'access_result'>
   | PrintedEvent<'owned_result' | 'inventory_result' | 'output_result' | 'import_result'>
   | PrintedEvent<'show_result' | 'history_result'>
   | { readonly type: 'drift_result'; readonly resource: DriftEntry }
+  | { readonly type: 'unmanaged_result'; readonly resource: UnmanagedEntry }
   | { readonly type: 'grant_result'; readonly grant: UncoveredGrant }
   | ({ readonly type: 'summary'; readonly summary: Readonly<Record<string, number>> } & Coverage);
 

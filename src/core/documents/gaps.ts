@@ -40,6 +40,8 @@ export const GAP_REASONS = [
   'deploys',
   'sensitive_values',
   'known_hidden',
+  'known_dangers',
+  'unread_dangers',
   'unsure_fields',
   'unconverted_fields',
   'unconverted_resources',

@@ -26,7 +26,9 @@ export type InTerraform = Printed<typeof inTerraform>;
 export type TerraformPlace = Pick<InTerraform, 'state' | 'address'>;
 
 /** One resource of a drift report. */
-export interface DriftEntry extends Omit<Printed<typeof drifted>, 'unmanaged_fields'>, FieldDetails {
+export interface DriftEntry
+  extends Omit<Printed<typeof drifted>, 'unmanaged_fields' | 'deployed_fields'>,
+    FieldDetails {
   readonly unmanaged_fields: readonly UnmanagedField[];
   /** The dangers of the drift itself, and the fields that left the playbook but are still set. Not part of the JSON. */
   readonly dangers?: readonly DescribedDanger[];
@@ -42,12 +44,31 @@ export interface DriftEntry extends Omit<Printed<typeof drifted>, 'unmanaged_fie
   readonly irreversible?: readonly Irreversible[];
   /** The pipeline that has deployed it since its state was written, if nothing else differs. Not part of the JSON. */
   readonly deployedBy?: string;
-  /** The fields of such a deploy, if others differ too. They are never news. Not part of the JSON. */
+  /** The fields of such a deploy, if others differ too. They are never news. */
   readonly deployedPaths?: readonly string[];
   /** The changed fields that an earlier report had. The JSON marks each. */
   readonly knownPaths?: readonly string[];
+  /** The fields that were findings of that report, and are none now. This key and the next two are not in the JSON. */
+  readonly endedPaths?: readonly string[];
+  /** The applies and adoptions since that report. */
+  readonly written?: Written | undefined;
+  /** All live fields, without secrets. Set only if the run follows findings from night to night. */
+  readonly live?: JsonObject | undefined;
   /** Set for a finding beside a Terraform state. Not part of the JSON. */
   readonly remedies?: TerraformRemedies | undefined;
+}
+
+export interface Written {
+  readonly paths: readonly string[];
+  /** The resource was created, replaced or restored. */
+  readonly isRemade: boolean;
+  readonly isAdopted: boolean;
+}
+
+/** A search's evidence for how an earlier finding has ended. Not part of the JSON. */
+export interface Sighted {
+  /** The URNs or ids of all that exists, whether it is a finding or not, and the places that were searched for it. */
+  readonly sighted?: readonly string[] | undefined;
 }
 
 export interface TerraformRemedies {
@@ -74,7 +95,8 @@ export function countVerdicts(resources: readonly DriftEntry[]): Omit<DriftSumma
 }
 
 export interface DriftReport
-  extends SharedKeys<Report<'drift'>, 'summary' | 'not_checked' | 'left_out' | 'resources' | 'grants'> {
+  extends SharedKeys<Report<'drift'>, 'summary' | 'not_checked' | 'left_out' | 'resources' | 'grants'>,
+    Sighted {
   readonly resources: readonly DriftEntry[];
   readonly summary: DriftSummary;
   /** The things that the comparison of resources left unchecked. `driftGaps` adds the other gaps of the report. */
@@ -128,7 +150,7 @@ export interface UncoveredGrant extends Omit<Printed<typeof grant>, 'group'> {
 }
 
 /** The result of a search for grants that no stack owns. `diagnostics` name the IAM policies that could not be read. */
-export interface FoundGrants {
+export interface FoundGrants extends Sighted {
   /** The resources whose grants were read. For a group, whose members were read, `group` is that group as a member. */
   readonly searched?: readonly {
     readonly name: string;
@@ -155,7 +177,13 @@ export interface UnownedExemptions {
 }
 
 export interface OrphansReport
-  extends SharedKeys<Report<'orphans'>, 'not_checked' | 'grants' | 'unmanaged' | keyof typeof SEARCHED> {
+  extends SharedKeys<
+      Report<'orphans'>,
+      'not_checked' | 'grants' | 'unmanaged' | 'unread_dangers' | keyof typeof SEARCHED
+    >,
+    Sighted {
+  /** Terraform may be running. Not part of the JSON. */
+  readonly hasLockedState?: boolean | undefined;
   /**
    * The things left unchecked because of the log, the selection or the IAM policies. `orphansGaps` adds the other gaps.
    */

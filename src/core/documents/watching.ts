@@ -1,3 +1,6 @@
+import type { DescribedDanger } from '../changes/dangers.ts';
+import { compareText } from '../graph.ts';
+import { jsonEquals } from '../values/value.ts';
 import type { LeftOut } from './inventory.ts';
 import type { KNOWN, Printed } from './schemas/parts.ts';
 import type { AUTHORED, author, unmanaged } from './schemas/reports.ts';
@@ -5,17 +8,40 @@ import type { AUTHORED, author, unmanaged } from './schemas/reports.ts';
 /** Who changed a resource, when and how, from one entry of the cloud's audit log. Nothing else of the entry is kept. */
 export type Author = Printed<typeof author>;
 
+/** A finding shows only its newest changes, and the last change of each further author. */
+export const MOST_AUTHORS = 5;
+
+/** Joins lists that may overlap, newest first. */
+export function newestAuthors(...lists: readonly (readonly Author[])[]): readonly Author[] {
+  const all: Author[] = [];
+  for (const list of lists) all.push(...list.filter((one) => !all.some((other) => jsonEquals(one, other))));
+  const sorted = all.toSorted((a, b) => compareText(b.time, a.time));
+  const distinct = distinctAuthors(sorted);
+  return sorted.filter((one, at) => at < MOST_AUTHORS || distinct.includes(one));
+}
+
+/** The first entry of each author. */
+export function distinctAuthors(authors: readonly Author[]): readonly Author[] {
+  return authors.filter((one, at) => authors.findIndex(({ who }) => who === one.who) === at);
+}
+
 /** A finding to which `--who` adds the authors of the change. */
 export type Authored = Printed<typeof AUTHORED>;
 
 /** A finding that an earlier report may have had. */
 export type Known = Printed<typeof KNOWN>;
 
+export type OrphanDanger = Pick<DescribedDanger, 'kind' | 'text'>;
+
 /** A live resource that no stack owns. `urn` and `kind` are null if `infra` has no kind for such a resource. */
-export interface UnmanagedEntry extends Printed<typeof unmanaged> {
+export interface UnmanagedEntry extends Omit<Printed<typeof unmanaged>, 'dangers' | 'danger_details'> {
+  /** The dangers that its create would have, with those of its grants. Gravest first. */
+  readonly dangers?: readonly OrphanDanger[] | undefined;
+  /** A read has failed, so it may have further dangers. */
+  readonly hasUnreadDangers?: boolean;
   /** Its project or folder. Not part of the JSON. */
   readonly home?: string;
-  /** Its id, where `name` is not that. Not part of the JSON. */
+  /** The cloud's own id of it, which `name` may not be. Not part of the JSON. */
   readonly cloudId?: string;
   /** Missing if the resource was not read. Not part of the JSON. */
   readonly variant?: Readonly<Partial<Record<(typeof VARIANT_FIELDS)[number], string>>> | undefined;

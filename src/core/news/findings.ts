@@ -3,7 +3,7 @@ import { isAtOrBelow } from '../changes/baseline.ts';
 import type { Differing } from '../changes/change.ts';
 import { differencesOf } from '../changes/differences.ts';
 import type { DriftEntry, OrphanEntry, UncoveredGrant } from '../documents/reports.ts';
-import type { Author, UnmanagedEntry } from '../documents/watching.ts';
+import type { UnmanagedEntry } from '../documents/watching.ts';
 import { forbids, type Violation } from '../policies/findings.ts';
 import { countMarks } from '../values/hidden.ts';
 import { canonicalJson, isJsonObject, type Json, sha256Hex } from '../values/value.ts';
@@ -12,19 +12,23 @@ export interface Finding {
   readonly hash: string;
   /** Set for a changed field. */
   readonly path?: string;
+  /** The field's values, as the report shows them. */
+  readonly before?: Json;
+  readonly actual?: Json;
   /** The live value is hidden, so a further change leaves the hash as it is. */
   readonly isHidden?: boolean;
 }
-
-/** The hashes of earlier findings, each with its last author if that was kept. */
-export type KnownFindings = ReadonlyMap<string, Author | null>;
 
 /** Issues keep these hashes. Hashing other values would make each old finding news once more. */
 export function shortHash(...values: readonly Json[]): string {
   return sha256Hex(canonicalJson(values)).slice(0, 12);
 }
 
-interface ShownEntry
+export function showsHidden(shown: Json): boolean {
+  return countMarks(canonicalJson(shown)) > 0;
+}
+
+export interface ShownEntry
   extends Differing,
     Pick<DriftEntry, 'urn' | 'drift' | 'why' | 'ignored' | 'ignored_fields' | 'deployedPaths'> {
   readonly unmanaged_fields: readonly {
@@ -51,11 +55,12 @@ export function findingsOfEntry(entry: ShownEntry, isStrict: boolean): readonly 
   const fields = changes
     .filter(({ path }) => !excused.some((outer) => isAtOrBelow(path, outer)))
     .map(({ path, before, actual, danger = null, added_keys = [] }) => {
-      const isHidden = countMarks(canonicalJson([actual, added_keys])) > 0;
+      const isHidden = showsHidden([actual, added_keys]);
       // An added element moves whenever an earlier one comes or goes.
       const place = before === null && isJsonObject(actual) && !isHidden ? path.replace(/\[\d+\]$/, '[]') : path;
       // A hidden value that turns dangerous shows only by its danger.
-      return { hash: shortHash('field', urn, place, before, actual, added_keys, isHidden && danger), path, isHidden };
+      const hash = shortHash('field', urn, place, before, actual, added_keys, isHidden && danger);
+      return { hash, path, before, actual, isHidden };
     });
   return why === null && fields.length > 0 ? fields : [...fields, ofResource];
 }
@@ -69,9 +74,12 @@ export function findingsOfGrant({ resource, role, member, condition }: ShownGran
 export function findingsOfViolation(
   violation: Pick<Violation, 'urn' | 'policy' | 'severity' | 'why' | 'exempted'>,
 ): readonly Finding[] {
-  return forbids(violation)
-    ? whole(violation.why === null ? 'violated' : 'undecided', violation.urn, violation.policy)
-    : [];
+  return forbids(violation) ? [{ hash: violationHash(violation), isHidden: showsHidden(violation.urn) }] : [];
+}
+
+/** Also of an exempted violation, which is no finding. */
+export function violationHash({ why, urn, policy }: Pick<Violation, 'urn' | 'policy' | 'why'>): string {
+  return shortHash(why === null ? 'violated' : 'undecided', urn, policy);
 }
 
 export function findingsOfOrphan({ urn, stack }: Pick<OrphanEntry, 'urn' | 'stack'>): readonly Finding[] {
@@ -79,10 +87,14 @@ export function findingsOfOrphan({ urn, stack }: Pick<OrphanEntry, 'urn' | 'stac
 }
 
 /** A path identifies its resource. The URN may have a display name, which people change and a failed read hides. */
-export function findingsOfUnmanaged({ urn, kind, name }: UnmanagedEntry): readonly Finding[] {
+export function findingsOfUnmanaged({
+  urn,
+  kind,
+  name,
+}: Pick<UnmanagedEntry, 'urn' | 'kind' | 'name'>): readonly Finding[] {
   return whole('unmanaged', name.includes('/') ? kind : urn, name);
 }
 
 function whole(...values: readonly Json[]): readonly Finding[] {
-  return [{ hash: shortHash(...values), isHidden: countMarks(canonicalJson(values)) > 0 }];
+  return [{ hash: shortHash(...values), isHidden: showsHidden(values) }];
 }

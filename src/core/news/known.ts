@@ -1,15 +1,11 @@
-// Compares a report with earlier findings, for `--known` and for the nightly jobs of `infra ci`.
+// Marks a report's known findings, and narrows a report to its news.
 import { isRelated } from '../changes/baseline.ts';
 import type { DescribedDanger } from '../changes/dangers.ts';
 import { differencesOf } from '../changes/differences.ts';
 import { type Gap, namedGap } from '../documents/gaps.ts';
-import {
-  countVerdicts,
-  type DriftEntry,
-  type DriftReport,
-  type OrphansReport,
-  type UncoveredGrant,
-} from '../documents/reports.ts';
+import { countVerdicts, type DriftEntry, type DriftReport, type OrphansReport } from '../documents/reports.ts';
+import { type Authored, distinctAuthors, type Known, newestAuthors } from '../documents/watching.ts';
+import { groupBy } from '../graph.ts';
 import { withoutPositions } from '../paths.ts';
 import {
   type Finding,
@@ -18,20 +14,27 @@ import {
   findingsOfOrphan,
   findingsOfUnmanaged,
   findingsOfViolation,
-  type KnownFindings,
 } from './findings.ts';
+import { findingsIn, isOfResource, type KnownFindings, type Life, livesOf } from './life.ts';
+import { grantName, nightOfDrift, nightOfOrphans } from './night.ts';
 
-/** `shown` is the same report without its secrets, if it still has any. */
+/** `shown` is the same report without its secrets, if it still has any. `whole` has the run's other stacks too. */
 export function markKnownDrift(
   report: DriftReport,
   known: KnownFindings,
   isStrict: boolean,
-  shown = report,
+  { shown = report, whole = shown }: { readonly shown?: DriftReport; readonly whole?: DriftReport | undefined } = {},
 ): DriftReport {
-  const marker = new Marker(known);
+  const lives = livesOf(known, nightOfDrift(whole, isStrict));
+  const marker = new Marker(lives);
+  const ended = groupBy(findingsIn(lives, 'undone', 'kept', 'unknown').filter(isOfResource), ({ subject }) => subject);
+  const resources = marker.mark(report.resources, shown.resources, (one) => findingsOfEntry(one, isStrict), urnOf);
   return {
     ...report,
-    resources: marker.mark(report.resources, shown.resources, (one) => findingsOfEntry(one, isStrict), urnOf),
+    resources: resources.map((entry) => {
+      const endedPaths = ended.get(entry.urn)?.flatMap(({ path }) => path ?? []);
+      return endedPaths === undefined ? entry : { ...entry, endedPaths };
+    }),
     grants: report.grants && marker.mark(report.grants, shown.grants, findingsOfGrant, grantName),
     violations: report.violations && marker.mark(report.violations, shown.violations, findingsOfViolation, urnOf),
     gaps: [...marker.gaps, ...(report.gaps ?? [])],
@@ -39,7 +42,7 @@ export function markKnownDrift(
 }
 
 export function markKnownOrphans(report: OrphansReport, known: KnownFindings, shown = report): OrphansReport {
-  const marker = new Marker(known);
+  const marker = new Marker(livesOf(known, nightOfOrphans(shown)));
   const { unmanaged } = report;
   return {
     ...report,
@@ -55,16 +58,12 @@ export function markKnownOrphans(report: OrphansReport, known: KnownFindings, sh
 
 const urnOf = ({ urn }: { readonly urn: string }) => urn;
 
-export function grantName({ resource, role, member }: UncoveredGrant): string {
-  return `${role} to ${member} on ${resource}`;
-}
-
 class Marker {
-  readonly #known: KnownFindings;
+  readonly #lives: ReadonlyMap<string, Life>;
   readonly #hidden: string[] = [];
 
-  constructor(known: KnownFindings) {
-    this.#known = known;
+  constructor(lives: readonly Life[]) {
+    this.#lives = new Map(lives.map((life) => [life.finding.hash, life]));
   }
 
   /** Names the marked findings whose values are hidden. */
@@ -72,58 +71,55 @@ class Marker {
     return namedGap('known_hidden', this.#hidden);
   }
 
-  /** An item without a known finding keeps its identity. */
+  /** Gives each item the marks of `known`, and the authors that its findings had in the last report. */
   mark<Item extends object>(
     items: readonly Item[],
     shown: readonly Item[] | undefined,
     findingsOf: (item: Item) => readonly Finding[],
     nameOf: (item: Item) => string,
   ): readonly Item[] {
+    const earlierOf = ({ hash }: Finding) => this.#lives.get(hash)?.earlier;
     return items.map((item, at) => {
       const printed = shown?.[at] ?? item;
       const findings = findingsOf(printed);
-      const old = findings.filter(({ hash }) => this.#known.has(hash));
+      const old = findings.filter(earlierOf);
       if (old.length === 0) return item;
       for (const { path } of old.filter(({ isHidden }) => isHidden))
         this.#hidden.push(path === undefined ? nameOf(printed) : `${path} of ${nameOf(printed)}`);
       // A removed element and an added one can have the same position.
-      const newPaths = new Set(findings.filter(({ hash }) => !this.#known.has(hash)).map(({ path }) => path));
+      const newPaths = new Set(findings.filter((one) => !earlierOf(one)).map(({ path }) => path));
       const knownPaths = old.flatMap(({ path }) => path ?? []).filter((path) => !newPaths.has(path));
-      if (old.length < findings.length) return { ...item, knownPaths };
-      const authors = new Map(old.flatMap(({ hash }) => this.#known.get(hash) ?? []).map((one) => [one.time, one]));
-      const changed_by = [...authors.values()].sort((a, b) => Date.parse(b.time) - Date.parse(a.time));
+      const changed_by = newestAuthors(...old.map((one) => earlierOf(one)?.authors ?? []));
       return {
         ...item,
-        known: true,
+        ...(findings.every(({ hash }) => this.#lives.get(hash)?.state === 'lasting') && { known: true }),
         ...(knownPaths.length > 0 && { knownPaths }),
-        ...(authors.size > 0 && { changed_by }),
+        ...(changed_by.length > 0 && { changed_by }),
       };
     });
   }
 }
 
-interface Marked {
-  readonly known?: true | undefined;
-  readonly knownPaths?: readonly string[];
+const isNew = ({ known }: Known) => known === undefined;
+
+/** The number of findings in the items that are known as a whole. */
+export function countKnown(
+  ...lists: readonly (readonly (Known & Pick<DriftEntry, 'knownPaths'>)[] | undefined)[]
+): number {
+  const items = lists.flatMap((list) => list ?? []).filter((item) => !isNew(item));
+  return items.reduce((sum, item) => sum + (item.knownPaths?.length ?? 1), 0);
 }
 
-const isNew = ({ known }: Marked) => known === undefined;
-
-export function countKnown(...lists: readonly (readonly Marked[] | undefined)[]): number {
-  const items = lists.flatMap((list) => list ?? []);
-  return items.reduce((sum, item) => sum + (item.knownPaths?.length ?? Number(!isNew(item))), 0);
-}
-
+/** A resource that is news keeps all its findings: one may arm another, and a command undoes or accepts them all. */
 export function driftWithoutKnown(report: DriftReport): DriftReport {
-  const resources = report.resources.filter(isNew).map((entry) => withoutFields(entry, entry.knownPaths ?? []));
   return {
-    ...withEntries(report, resources),
+    ...withEntries(report, report.resources.filter(isNew)),
     grants: report.grants?.filter(isNew),
     violations: report.violations?.filter(isNew),
   };
 }
 
-/** Has only the new findings: no harmless or ignored change, no failed read and no warning. */
+/** Has only the news: no harmless or ignored change, no failed read and no warning. */
 export function onlyNewDrift(report: DriftReport, isStrict: boolean): DriftReport {
   const rest = driftWithoutKnown(report);
   const resources = rest.resources.flatMap((entry) => {
@@ -145,6 +141,48 @@ export function orphansWithoutKnown(report: OrphansReport): OrphansReport {
     grants: grants.filter(isNew),
     unmanaged: unmanaged && { ...unmanaged, resources: unmanaged.resources.filter(isNew) },
   };
+}
+
+export function onlyNewOrphans(report: OrphansReport): OrphansReport {
+  const { unmanaged, ...rest } = orphansWithoutKnown(report);
+  const others = { conflicts: [], aliases: [] };
+  return { ...rest, ...others, unmanaged: unmanaged && { ...unmanaged, leftOut: [] } };
+}
+
+/** The hashes of the findings that wait for a running apply. */
+export type Waiting = ReadonlySet<string>;
+
+/** The report as an issue tells it: without the findings that wait, and with one line for each author. */
+export function driftToTell(report: DriftReport, isStrict: boolean, waiting: Waiting): DriftReport {
+  const resources = toTell(report.resources, (one) => findingsOfEntry(one, isStrict), waiting);
+  return {
+    ...withEntries(report, resources),
+    grants: report.grants && toTell(report.grants, findingsOfGrant, waiting),
+  };
+}
+
+export function orphansToTell(report: OrphansReport, waiting: Waiting): OrphansReport {
+  const { orphans, grants, unmanaged } = report;
+  return {
+    ...report,
+    orphans: toTell(orphans, findingsOfOrphan, waiting),
+    grants: toTell(grants, findingsOfGrant, waiting),
+    unmanaged: unmanaged && { ...unmanaged, resources: toTell(unmanaged.resources, findingsOfUnmanaged, waiting) },
+  };
+}
+
+function toTell<Item extends Authored & Partial<Pick<DriftEntry, 'terraform'>>>(
+  items: readonly Item[],
+  findingsOf: (item: Item) => readonly Finding[],
+  waiting: Waiting,
+): readonly Item[] {
+  const told = items.filter((item) => !findingsOf(item).some(({ hash }) => waiting.has(hash)));
+  return told.map((item) => {
+    if (!item.changed_by) return item;
+    // Terraform's writes before a person's change only made the state that the change deviates from.
+    const causes = item.changed_by.filter(({ tool }, at) => at === 0 || !item.terraform || tool !== 'Terraform');
+    return { ...item, changed_by: distinctAuthors(causes).map((author) => ({ ...author, method: '' })) };
+  });
 }
 
 function withEntries(report: DriftReport, resources: readonly DriftEntry[]): DriftReport {

@@ -1,8 +1,10 @@
 // A report as the nightly job tracks it: its findings, the reads that each depends on, and the reads that failed.
+import { isRelated } from '../changes/baseline.ts';
 import { type Diagnostic, isError } from '../diagnostics.ts';
 import type { Gap } from '../documents/gaps.ts';
 import type { DriftEntry, DriftReport, OrphansReport, UncoveredGrant } from '../documents/reports.ts';
-import type { Author, Authored, FailedList, UnmanagedEntry } from '../documents/watching.ts';
+import type { Authored, FailedList, UnmanagedEntry } from '../documents/watching.ts';
+import { addressMark, endsOfDrift, endsOfSearch, marksOfField, sightMark, valueMark } from './ends.ts';
 import {
   type Finding,
   findingsOfEntry,
@@ -10,77 +12,74 @@ import {
   findingsOfOrphan,
   findingsOfUnmanaged,
   findingsOfViolation,
+  type ShownEntry,
+  shortHash,
 } from './findings.ts';
-import { grantName } from './known.ts';
-
-export interface TrackedFinding {
-  readonly hash: string;
-  readonly name?: string | undefined;
-  readonly author?: Author | undefined;
-  /** While one of these fails, nobody can tell whether the finding is gone. Unset: any read may be one of them. */
-  readonly reads?: readonly string[] | undefined;
-}
-
-export interface FailedRead {
-  /** Names the read in the same words each night. */
-  readonly read: string;
-  /** Null if people need not hear of it. */
-  readonly why: string | null;
-  /** It counts for the exit code. */
-  readonly counts: boolean;
-}
-
-export interface Night {
-  readonly findings: readonly TrackedFinding[];
-  readonly failures: readonly FailedRead[];
-}
+import type { FailedRead, FoundTonight, Night, TrackedFinding } from './life.ts';
 
 /** The reads that stand for many. */
 const [WHOLE_CHECK, ALL_GRANTS, ANY_STATE, RESULTS] = ['the check', 'grants', 'states', 'results'];
 const INHERITED = 'the metadata that machines inherit';
+const METADATA = 'the metadata of ';
 const grantsRead = (resource: string) => `the grants on ${resource}`;
-const metadataRead = (urn: string) => `the metadata of ${urn}`;
+const metadataRead = (urn: string) => METADATA + urn;
 const listRead = ({ kind, place }: Pick<FailedList, 'kind' | 'place'>) =>
   place === null ? kind : `${kind} in ${place}`;
 
+export function grantName({ resource, role, member }: UncoveredGrant): string {
+  return `${role} to ${member} on ${resource}`;
+}
+
 export function nightOfDrift(report: DriftReport, isStrict: boolean): Night {
   const { resources, grants = [], violations = [], gaps = [] } = report;
-  const readsByUrn = new Map([
-    ...grants.map((grant) => [grant.urn, readsOfGrant(grant)] as const),
-    ...resources.map((entry) => [entry.urn, readsOfEntry(entry)] as const),
-  ]);
-  const readsOf = (urn: string) => readsByUrn.get(urn) ?? [urn];
+  const entries = new Map(resources.map((entry) => [entry.urn, entry]));
+  const grantsByUrn = new Map(grants.map((grant) => [grant.urn, grant]));
+  const ofViolations = violations.flatMap((violation) => {
+    const { urn, policy } = violation;
+    const [entry, grant] = [entries.get(urn), grantsByUrn.get(urn)];
+    const reads = entry ? readsOfEntry(entry) : grant ? readsOfGrant(grant) : [urn];
+    const about = { sort: 'violation', subject: urn, live: valueMark(entry?.live) } as const;
+    return tracked(findingsOfViolation(violation), `${policy} on ${urn}`, reads, about);
+  });
+  // Any state may be about to get a grant.
+  const isAnyLocked = resources.some(({ terraform }) => terraform?.locked);
   const findings = [
-    ...resources.flatMap((one) => tracked(findingsOfEntry(one, isStrict), one.urn, readsOf(one.urn), one)),
-    ...grants.flatMap(trackedGrant),
-    ...violations.flatMap((one) => tracked(findingsOfViolation(one), `${one.policy} on ${one.urn}`, readsOf(one.urn))),
+    ...resources.flatMap((entry) => foundInEntry(entry, isStrict)),
+    ...grants.flatMap((grant) => foundInGrant(grant, isAnyLocked || grant.terraform?.locked === true)),
+    ...ofViolations,
   ];
   const unread = resources.filter(({ drift }) => drift === 'unchecked');
-  return nightOf(findings, [
+  const failures = [
     ...unread.map(({ urn, why }) => ({ read: urn, why: why ?? '', counts: true })),
     ...gaps.flatMap((gap) => failuresOfGap(gap, isStrict)),
     ...report.diagnostics.flatMap((one) => failuresOfDiagnostic(one, report.error === true)),
-  ]);
+  ];
+  return { ...withFailures(findings, failures), ...endsOfDrift(report) };
 }
 
-export function nightOfOrphans({ orphans, grants, unmanaged, gaps = [], diagnostics }: OrphansReport): Night {
+export function nightOfOrphans(report: OrphansReport): Night {
+  const { orphans, grants, unmanaged, gaps = [], diagnostics, hasLockedState = false } = report;
   const { resources = [], failedLists = [] } = unmanaged ?? {};
   const findings = [
-    ...orphans.flatMap((one) => tracked(findingsOfOrphan(one), one.urn, [], one)),
-    ...grants.flatMap(trackedGrant),
-    ...resources.flatMap((one) => tracked(findingsOfUnmanaged(one), one.urn ?? one.name, readsOfUnmanaged(one), one)),
+    ...orphans.flatMap((one) => {
+      const about = { sort: 'orphan', subject: sightMark(one.urn), authors: authorsOf(one) } as const;
+      return tracked(findingsOfOrphan(one), one.urn, [], about);
+    }),
+    ...grants.flatMap((grant) => foundInGrant(grant, hasLockedState)),
+    ...resources.flatMap((one) => foundInUnmanaged(one, hasLockedState)),
   ];
   const lists = failedLists.map((one) => ({ read: listRead(one), why: one.why, counts: one.kind === 'everything' }));
   const hasFailedSearch = lists.some(({ counts }) => counts);
-  return nightOf(findings, [
+  const failures = [
     ...lists,
     ...gaps.flatMap((gap) => failuresOfGap(gap, false)),
     ...diagnostics.flatMap((one) => failuresOfDiagnostic(one, hasFailedSearch)),
-  ]);
+  ];
+  return { ...withFailures(findings, failures), ...endsOfSearch(report.sighted) };
 }
 
 /** A finding that was seen although a read failed does not depend on that read. */
-function nightOf(findings: readonly TrackedFinding[], failures: readonly FailedRead[]): Night {
+function withFailures(findings: readonly FoundTonight[], failures: readonly FailedRead[]) {
   const failed = new Map(failures.map((one) => [one.read, one]));
   return {
     findings: findings.map((one) => ({ ...one, reads: one.reads?.filter((read) => !failed.has(read)) })),
@@ -88,19 +87,80 @@ function nightOf(findings: readonly TrackedFinding[], failures: readonly FailedR
   };
 }
 
-function tracked(findings: readonly Finding[], name: string, reads: readonly string[], { changed_by }: Authored = {}) {
-  return findings.map(
-    ({ hash, path }): TrackedFinding => ({
-      hash,
-      name: path === undefined ? name : `${path} of ${name}`,
-      author: changed_by?.[0],
-      reads: [WHOLE_CHECK, ...reads],
-    }),
-  );
+function tracked(
+  findings: readonly Finding[],
+  name: string,
+  reads: readonly string[],
+  about: Omit<FoundTonight, 'hash'>,
+): readonly FoundTonight[] {
+  return findings.map(({ hash }) => ({ hash, name, reads: [WHOLE_CHECK, ...reads], ...about }));
 }
 
-function trackedGrant(grant: UncoveredGrant): readonly TrackedFinding[] {
-  return tracked(findingsOfGrant(grant), grantName(grant), readsOfGrant(grant), grant);
+const authorsOf = ({ changed_by }: Authored) => changed_by ?? undefined;
+
+/** As much as the JSON of a report tells of one of a resource's findings. */
+export function trackedInEntry(
+  entry: ShownEntry & Authored & Pick<DriftEntry, 'last_execution_id'>,
+  { hash, path }: Finding,
+): TrackedFinding {
+  const { urn, drift, why, last_execution_id: run } = entry;
+  return {
+    hash,
+    name: path === undefined ? urn : `${path} of ${urn}`,
+    sort: drift === 'missing' || drift === 'untracked' || drift === 'not_managed' ? drift : 'modified',
+    subject: urn,
+    path,
+    run,
+    authors: authorsOf(entry),
+    reads: [urn, metadataRead(urn), ...(path === undefined && why !== null ? [RESULTS] : [])],
+  };
+}
+
+function foundInEntry(entry: DriftEntry, isStrict: boolean): readonly FoundTonight[] {
+  const { written, terraform, changed_by } = entry;
+  return findingsOfEntry(entry, isStrict).map((finding) => {
+    const { path } = finding;
+    return {
+      ...trackedInEntry(entry, finding),
+      ...marksOfField(entry, finding),
+      place: terraform && addressMark(terraform),
+      reads: [WHOLE_CHECK, ...readsOfEntry(entry)],
+      isRewritten: written?.isRemade || (path !== undefined && written?.paths.some((one) => isRelated(one, path))),
+      isOfRunningApply: terraform?.locked && changed_by?.[0]?.tool === 'Terraform',
+    };
+  });
+}
+
+function foundInGrant(grant: UncoveredGrant, isLocked: boolean): readonly FoundTonight[] {
+  return tracked(findingsOfGrant(grant), grantName(grant), readsOfGrant(grant), {
+    sort: 'unowned',
+    subject: sightMark(grant.urn),
+    place: sightMark(grant.resource),
+    authors: authorsOf(grant),
+    isOfRunningApply: isLocked && grant.changed_by?.[0]?.tool === 'Terraform',
+  });
+}
+
+function foundInUnmanaged(entry: UnmanagedEntry, isLocked: boolean): readonly FoundTonight[] {
+  const { urn, name, cloudId = name, home = '', dangers, hasUnreadDangers, changed_by } = entry;
+  return tracked(findingsOfUnmanaged(entry), urn ?? name, readsOfUnmanaged(entry), {
+    sort: 'unowned',
+    subject: sightMark(cloudId),
+    place: sightMark(home),
+    authors: authorsOf(entry),
+    dangers: hasUnreadDangers ? undefined : dangers,
+    isOfRunningApply: isLocked && changed_by?.at(-1)?.tool === 'Terraform',
+  });
+}
+
+/** Release 0.10.0 stored neither the resource nor the field of a finding, but its name and its reads have them. */
+export function withSubjectOfName(finding: TrackedFinding): TrackedFinding {
+  const { hash, name = '', reads = [] } = finding;
+  const urn = reads.find((read) => read.startsWith(METADATA))?.slice(METADATA.length);
+  if (finding.sort !== undefined || urn === undefined) return finding;
+  if (name.endsWith(` of ${urn}`))
+    return { ...finding, sort: 'modified', subject: urn, path: name.slice(0, -` of ${urn}`.length) };
+  return hash === shortHash('missing', urn, null) ? { ...finding, sort: 'missing', subject: urn } : finding;
 }
 
 function readsOfEntry({ urn, terraform, drift, hasStaleResult, unmanaged_fields }: DriftEntry): readonly string[] {

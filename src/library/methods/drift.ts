@@ -1,6 +1,6 @@
 import type { Advice } from '../../core/advice.ts';
 import { DiagnosticError } from '../../core/diagnostics.ts';
-import { type DriftEntry, type DriftReport, driftGaps, hasDrift } from '../../core/documents/reports.ts';
+import { type DriftEntry, type DriftReport, driftGaps, hasDrift, type Written } from '../../core/documents/reports.ts';
 import { stackName } from '../../core/log/fold.ts';
 import { driftWithoutKnown, markKnownDrift } from '../../core/news/known.ts';
 import { stackPrefix } from '../../core/steps/address.ts';
@@ -46,8 +46,8 @@ interface DriftResult {
   readonly owned: OwnedResources;
   /** There is drift, or `--strict` has met a stack that infra.yaml does not list. */
   readonly hasFindings: boolean;
-  /** The commands that undo and accept the changes, if there are any. */
-  readonly next: WaysOut | null;
+  /** The commands that undo and accept the changes that a part of the report lists, if it has any. */
+  waysOut(listed: DriftReport): WaysOut | null;
 }
 
 export async function drift(given: Call): Promise<DriftResult> {
@@ -55,9 +55,9 @@ export async function drift(given: Call): Promise<DriftResult> {
   const isOfStacks = hasSeveralStacks(given.flags);
   const catalogues = await given.catalogues.loadAll();
   const { call, loaded, each } = await (isOfStacks ? openSeveral(given) : openOne(given));
-  const { host, flags, listener } = call;
+  const { host, flags, listener, known } = call;
   const workspace = loaded ?? (await openWorkspace(call));
-  const { target, state, checks } = await withLogs(call, workspace, async ({ log, parts }) => {
+  const { target, state, checks, written } = await withLogs(call, workspace, async ({ log, parts }) => {
     const authority = await authorityAt(call, workspace, loaded, log);
     const checks = [...each].map(async ([stack, own]) => ({
       ...otherPlaybooksPort(call, own),
@@ -69,7 +69,9 @@ export async function drift(given: Call): Promise<DriftResult> {
       authOf: (own === null || own === loaded ? authority : authorityOf(call, workspace, [own])).authOf,
       overtaken: stack === null ? [] : await overtakenClaims(parts, { ...authority, stack }),
     }));
-    return { ...authority, checks: await Promise.all(checks) };
+    const written =
+      known && (await (await import('../../verbs/drift/written.ts')).writtenSince(known, parts, authority));
+    return { ...authority, checks: await Promise.all(checks), written };
   });
   const named = [...each.keys()].filter((stack) => stack !== null);
   const steps = [...(loaded?.playbook.steps ?? []), { stack: loaded?.options.stack ?? null }];
@@ -77,14 +79,14 @@ export async function drift(given: Call): Promise<DriftResult> {
     named.length > 0 ? named : [...state.model.owned.values(), ...steps].map((one) => stackName(one.stack));
   const opened = await openPolicies(call, workspace.config, [...new Set(stacks)]);
   const selection = { targets: flags.targets, excludes: flags.excludes };
-  const isStreamedLast = flags.who || call.known !== undefined;
+  const isStreamedLast = flags.who || known !== undefined;
   const knownWords = new Set<string>();
   const [sessionOf, providers] = [readSessions(), new Set<Parameters<Sessions>[0]>()];
   const sessions: Sessions = (provider) => {
     providers.add(provider);
     return sessionOf(provider);
   };
-  const [first, ...others] = await withReaders(call, workspace, loaded === null ? [] : [loaded], (readers) => {
+  const [first, ...others] = await withReaders(call, workspace, loaded === null ? [] : [loaded], async (readers) => {
     const shared = {
       ...selection,
       ...(isOfStacks && { stacks, knownWords }),
@@ -94,13 +96,19 @@ export async function drift(given: Call): Promise<DriftResult> {
       target,
       policies: opened.policies,
       strict: flags.strict,
+      keepsLive: known !== undefined,
       ignores: workspace.config.ignore,
       now: host.now(),
       onResult: (resource: DriftEntry) => {
         if (!isStreamedLast) listener.stream({ type: 'drift_result', resource });
       },
     };
-    return Promise.all(checks.map((own) => checkDrift(call, { ...shared, ...own }, sessions)));
+    const requests = checks.map((own) => ({ ...shared, ...own }));
+    const checked = await Promise.all(requests.map((request) => checkDrift(call, request, sessions)));
+    const reports = withKnown(call, checked, written).map(({ request, report }) =>
+      flags.who ? withDriftAuthors(request, report, listener.awaitAuthors) : report,
+    );
+    return Promise.all(reports);
   });
   if (first === undefined) throw new TypeError('drift has checked no stack');
   if (isOfStacks) refuseUnknown(selection, (word) => knownWords.has(word));
@@ -118,18 +126,25 @@ export async function drift(given: Call): Promise<DriftResult> {
   listener.names?.addSteps(report.resources.flatMap(declaredStep));
   streamRest(call, report, isStreamedLast ? report.resources : []);
   const open = flags.known === null ? report : driftWithoutKnown(report);
-  const commands = nextCommands(open, {
+  const run = {
     targets: flags.targets,
-    stacks: isOfStacks ? new Set(named) : loaded ? stacksOfPlaybooks([loaded.playbook], loaded.options) : new Set(),
+    stacks: isOfStacks
+      ? new Set(named)
+      : loaded
+        ? stacksOfPlaybooks([loaded.playbook], loaded.options)
+        : new Set<string>(),
     isOfStacks,
-    isListed: (stack) => listsPlaybooks(selectStack(workspace.config, stack)),
-  });
+    isListed: (stack: string) => listsPlaybooks(selectStack(workspace.config, stack)),
+  };
   const typed = (command: Advice) => completeCommands({ ...call, loaded }, command);
-  const next = commands && { ...commands, undo: commands.undo.map(typed), accept: commands.accept.map(typed) };
+  const waysOut = (listed: DriftReport) => {
+    const commands = nextCommands(listed, run);
+    return commands && { ...commands, undo: commands.undo.map(typed), accept: commands.accept.map(typed) };
+  };
   return {
     report,
     owned: ownedResources(catalogues, state.model),
-    next,
+    waysOut,
     hasFindings: hasDrift(open) || (flags.strict && unlisted.length > 0),
   };
 }
@@ -142,7 +157,7 @@ function declaredStep({ step, urn, stack, desired, actual }: DriftEntry): readon
 async function besideTerraform(call: Call): Promise<DriftResult> {
   const { report, owned } = await (await import('./drift/terraform.ts')).driftFromTerraform(call);
   streamRest(call, report, report.resources);
-  return { report, owned, next: null, hasFindings: hasDrift(driftWithoutKnown(report)) };
+  return { report, owned, waysOut: () => null, hasFindings: hasDrift(driftWithoutKnown(report)) };
 }
 
 /** `resources` are the entries that were not streamed while they were read. */
@@ -179,15 +194,26 @@ async function withPublishedNeeds(call: Call, loaded: LoadedPlaybook, log: Drift
   }
 }
 
-async function checkDrift(
-  { flags, listener, known }: Call,
-  request: DriftRequest,
-  sessions: Sessions,
-): Promise<DriftReport> {
+interface StackCheck {
+  readonly request: DriftRequest;
+  readonly report: DriftReport;
+}
+
+async function checkDrift({ flags }: Call, request: DriftRequest, sessions: Sessions): Promise<StackCheck> {
   const compared = await withUnallowedGrants(request, await findDrift(request, sessions), sessions);
   const leaveOut = flags.leaveOut.length === 0 ? null : flags.leaveOut;
   const report = flags.grants ? await withGrants(request, compared, leaveOut) : withoutGrants(request, compared);
-  const judged = await withGrantViolations(request, report);
-  const marked = known ? markKnownDrift(judged, known, flags.strict) : judged;
-  return flags.who ? withDriftAuthors(request, marked, listener.awaitAuthors) : marked;
+  return { request, report: await withGrantViolations(request, report) };
+}
+
+/** Stacks may share a resource, so its findings in all of them decide whether it is news. */
+function withKnown({ flags, known }: Call, checks: readonly StackCheck[], written?: ReadonlyMap<string, Written>) {
+  if (known === undefined) return checks;
+  const withWrites = checks.map(({ request, report }) => {
+    const resources = report.resources.map((entry) => ({ ...entry, written: written?.get(entry.urn) }));
+    return { request, report: { ...report, resources } };
+  });
+  const [first, ...others] = withWrites.map(({ report }) => report);
+  const whole = first && joinDrift([], first, others);
+  return withWrites.map((one) => ({ ...one, report: markKnownDrift(one.report, known, flags.strict, { whole }) }));
 }

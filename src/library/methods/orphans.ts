@@ -12,7 +12,12 @@ import { withOneEnableCommand } from '../../verbs/watching/disabled-apis.ts';
 import { joinOrphans } from '../../verbs/watching/join-reports.ts';
 import { refuseUnknown, unlistedStacks } from '../../verbs/watching/owned.ts';
 import { withoutSecrets } from '../../verbs/watching/state-secrets.ts';
-import { findGrants, findUnmanaged, type UnmanagedRequest, withForeignOwner } from '../../verbs/watching/unmanaged.ts';
+import {
+  findOrphanedGrants,
+  findUnmanaged,
+  type UnmanagedRequest,
+  withForeignOwner,
+} from '../../verbs/watching/unmanaged.ts';
 import type { WrittenRemoval } from '../../views/model/verbs/orphans.ts';
 import { type Flags, flagWords, hasSeveralStacks } from '../flags.ts';
 import { completeHints } from '../hints/next-command.ts';
@@ -122,7 +127,7 @@ async function listOrphans(call: Call, keep: (result: OrphansResult) => OrphansR
     const unlisted = flags.all ? unlistedStacks(state.model, stacks ?? []) : [];
     const whole = {
       ...joined,
-      ...(terraform && { states: terraform.states }),
+      ...(terraform && { states: terraform.states, hasLockedState: terraform.isLocked }),
       gaps: [...unlisted, ...(terraform?.gaps ?? []), ...(joined.gaps ?? [])],
       diagnostics,
     };
@@ -156,22 +161,26 @@ async function checkOrphans(
   request: StackCheck,
   states: { readonly model: OwnershipModel | undefined; readonly secrets: readonly string[] } | null,
 ): Promise<FoundOrphans> {
-  const search = flags.unmanaged ? await findUnmanaged(request) : null;
+  const search = flags.unmanaged ? await findUnmanaged({ ...request, known }) : null;
   const leaveOut = flags.leaveOut.length === 0 ? null : flags.leaveOut;
   const grants: OrphansRequest['grants'] = (mine, all) =>
-    findGrants(
+    findOrphanedGrants(
       request,
-      request.stack,
       withForeignOwner(
         { mine, all, leaveOut, leftOutPolicies: search?.leftOutPolicies },
         states?.model,
         flags.unmanaged,
       ),
     );
-  const found = await findOrphans({ ...request, grants: flags.grants ? grants : null });
+  const found = await findOrphans({
+    ...request,
+    followsFindings: known !== undefined,
+    grants: flags.grants ? grants : null,
+  });
   const diagnostics = [...found.report.diagnostics, ...(search?.diagnostics ?? [])];
   const gaps = [...(found.report.gaps ?? []), ...(search?.gaps ?? [])];
-  const whole = { ...found.report, unmanaged: search?.unmanaged, gaps, diagnostics };
+  const sighted = [found.report, search].flatMap((part) => part?.sighted ?? []);
+  const whole = { ...found.report, unmanaged: search?.unmanaged, sighted, gaps, diagnostics };
   const report = known ? markKnownOrphans(whole, known, withoutSecrets(whole, states?.secrets ?? [])) : whole;
   const authored =
     flags.who && (await withOrphanAuthors(request, report, search?.inquiries ?? new Map(), listener.awaitAuthors));

@@ -13,6 +13,8 @@ import { type ReadStates, readStates } from './states.ts';
 export interface OwnedByStates extends Omit<ReadStates<unknown>, 'taken'> {
   /** The names of the states that count. */
   readonly states: readonly string[];
+  /** One of them is locked. */
+  readonly isLocked: boolean;
   readonly byProvider: ReadonlyMap<string, ForeignClaims>;
   /** Under `--grants`: the converted resources and grants, as `drift` has them. */
   readonly model: OwnershipModel | undefined;
@@ -33,6 +35,7 @@ export async function readClaims(
   const isOfOtherCloud = (type: string) => CLOUDS.some((cloud) => !clouds.includes(cloud) && isOfCloud(type, cloud));
   const { taken, ...leftOut } = await readStates(call, workspace, readers, async ({ document, ...state }) => ({
     name: state.name,
+    isLocked: state.isLocked,
     secrets: document.secrets.texts,
     claims: await foreignClaims(document),
     converted: call.flags.grants ? [await convertState({ ...state, document }, clouds, call.catalogues)] : [],
@@ -48,6 +51,7 @@ export async function readClaims(
   const ofProvider = (provider: string) => joinClaims(taken.flatMap(({ claims }) => claims.get(provider) ?? []));
   return {
     states: taken.map(({ name }) => name),
+    isLocked: taken.some(({ isLocked }) => isLocked),
     byProvider: new Map([...providers].map((provider) => [provider, ofProvider(provider)])),
     model: call.flags.grants ? new TerraformClaims(states, catalogues).model : undefined,
     catalogues,

@@ -49,6 +49,7 @@ export async function findUncoveredGrants(
       results.flatMap(({ grants }) => grants),
       ({ member }) => (isLeftOut(member) ? LEFT_OUT_MEMBERS : null),
     ),
+    sighted: results.flatMap(({ sighted = [] }) => sighted),
     searched: results.flatMap(({ searched = [] }) => searched),
     diagnostics: results.flatMap(({ diagnostics }) => diagnostics),
     unsearched: mine.filter(isUnsearched).length,
@@ -56,13 +57,19 @@ export async function findUncoveredGrants(
 }
 
 /** Null unless a grant step can name the resource. The id comes from a log, so it is checked. */
-function asParent({ resourceType, resourceId }: Owned): Parent | null {
+function asParent({ resourceType, resourceId }: Pick<Owned, 'resourceType' | 'resourceId'>): Parent | null {
   const place = parentsOf(grantKind()).find(({ kind }) => kind.kind === resourceType);
   return place === undefined || resourceId === null || !isId(resourceId) ? null : { ...place, id: resourceId };
 }
 
 function nameOf({ kind, id }: Parent): string {
   return `${kind.kind}/${id}`;
+}
+
+/** The name of the resource's policy, if it takes grants. */
+export function policiesOn({ kind, id }: { readonly kind: string; readonly id: string }): readonly string[] {
+  const parent = asParent({ resourceType: kind, resourceId: id });
+  return parent === null ? [] : [nameOf(parent)];
 }
 
 /** The policies of the owned resources, of the resources that the stack grants on, and of those that are `named`. */
@@ -90,15 +97,16 @@ async function liveGrants(policy: Policy, reads: Reads, covered: ReadonlySet<str
     (await readParent(parent, reads)) === null ? [] : await reads.items(grantKind(), parent),
   );
   if (read.kind === 'failed') return uncheckedGrants(resource, holder, read.why, isRequired);
+  const urnOf = (key: string) => `yandex:iam:grant:${childId(parent, key)}`;
   const grants = read.found
     .filter(({ key }) => !covered.has(childId(parent, key)))
     .sort((a, b) => compareText(a.key, b.key))
     .map(({ key, fields }): UncoveredGrant => {
       const [role, member] = [textAt(fields, 'role'), textAt(fields, 'subject')];
-      const urn = `yandex:iam:grant:${childId(parent, key)}`;
+      const urn = urnOf(key);
       const settings = { folder_id: reads.yc.settings.folderId };
       const reach = { isPublic: isEverybody(member), administers: ADMINISTRATOR.test(role) };
       return { resource, role, member, condition: null, urn, stack, holder, settings, ...reach };
     });
-  return { grants, searched: [{ name: resource }], diagnostics: [] };
+  return { grants, sighted: read.found.map(({ key }) => urnOf(key)), searched: [{ name: resource }], diagnostics: [] };
 }

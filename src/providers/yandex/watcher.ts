@@ -3,11 +3,12 @@ import { causeOf, diagnostic } from '../../core/diagnostics.ts';
 import type { LeftOut, UnmanagedQuery } from '../../core/documents/inventory.ts';
 import type { Author } from '../../core/documents/watching.ts';
 import { groupBy } from '../../core/graph.ts';
-import { objectOf, once, textAt } from '../../core/values/value.ts';
+import { listAt, objectOf, once, textAt } from '../../core/values/value.ts';
 import { discovery } from '../kit/reading.ts';
 import {
   type AuthorAnswer,
   type AuthorQuestion,
+  BOOT_DISKS,
   type Finding,
   failedSearch,
   IGNORED,
@@ -20,9 +21,10 @@ import { parseChildId } from './children/identity.ts';
 import { surveyAll } from './import/survey.ts';
 import { isId } from './inputs/formats.ts';
 import { plainName } from './inputs/names.ts';
+import { AUTO_DELETED } from './live.ts';
 import type { KindDefinition, OperationMetadata } from './model.ts';
 import { urnOfLive } from './ownership.ts';
-import { findUncoveredGrants, grantKind } from './uncovered-grants.ts';
+import { findUncoveredGrants, grantKind, policiesOn } from './uncovered-grants.ts';
 import { operationsWords } from './yc/commands.ts';
 import { findOtherKind, type OtherKind } from './yc/other-kinds.ts';
 import { isDeclarable, type Listed } from './yc/other-reads.ts';
@@ -165,16 +167,34 @@ async function findUnmanaged(yc: Yc, query: UnmanagedQuery): Promise<UnmanagedSe
   const { folderId: scope } = yc.settings;
   const listed = await discovery(() => surveyAll(openReads(yc)));
   if (listed.kind === 'failed') return failedSearch(scope, listed.why, scope);
-  const { unmanaged, managed, leftOut } = sortByOwner(listed.found.lives, query);
+  const { unmanaged, managed, leftOut } = withoutBootDisks(listed.found.lives, query);
   const resources = unmanaged.map((live) => {
     const finding = { about: 'unmanaged', type: live.kind, id: live.id, scope } as const;
     const variant = 'type' in live && live.type !== undefined ? { type: live.type } : undefined;
     const name = live.name || live.id;
-    return { urn: urnOf(live), name, kind: live.kind, home: scope, cloudId: live.id, variant, finding };
+    const ofDangers = { fields: () => (isDeclarable(live) ? live.fields : {}), policies: policiesOn(live) };
+    return { urn: urnOf(live), name, kind: live.kind, home: scope, cloudId: live.id, variant, finding, ...ofDangers };
   });
   const failedLists = (listed.found.failedLists ?? []).map((list) => ({ ...list, place: scope }));
-  return { resources, managed, leftOut, notSearched: listed.found.notSearched, failedLists, diagnostics: [] };
+  const sighted = [scope, ...listed.found.lives.map(({ id }) => id)];
+  return { resources, managed, leftOut, sighted, notSearched: listed.found.notSearched, failedLists, diagnostics: [] };
 }
+
+/** A hand-made machine is one finding, with its boot disk. An import needs a step for each. */
+function withoutBootDisks(lives: readonly Listed[], query: UnmanagedQuery) {
+  const sorted = sortByOwner(lives, query);
+  // An ignored machine takes its disk along too.
+  const machines = sortByOwner(lives, { ...query, isIgnored: () => false }).unmanaged;
+  const ids = machines
+    .filter(isDeclarable)
+    .flatMap(({ fields, outputs }) => listAt(outputs, AUTO_DELETED).filter((id) => id === fields['boot_disk_id']));
+  const disks = sorted.unmanaged.filter(({ id }) => ids.includes(id));
+  if (disks.length === 0) return sorted;
+  const leftOut = [...sorted.leftOut, { why: BOOT_DISKS, what: disks.map(leftOutName) }];
+  return { ...sorted, unmanaged: sorted.unmanaged.filter((one) => !disks.includes(one)), leftOut };
+}
+
+const leftOutName = ({ kind, id, name }: Listed) => `${kind} ${id} ${name}`.trimEnd();
 
 /** Without ownership labels a resource has no project, stack or logical id, so its cloud id stands for them. */
 function urnOf(live: Listed): string {
@@ -209,7 +229,7 @@ export function sortByOwner<Resource extends Listed>(
     return isIgnored(urnOf(live)) ? IGNORED : 'unmanaged';
   });
   const leftOut = [...MADE_BY_CLOUD, IGNORED].flatMap((why): LeftOut | [] => {
-    const what = groups.get(why)?.map(({ kind, id, name }) => `${kind} ${id} ${name}`.trimEnd());
+    const what = groups.get(why)?.map(leftOutName);
     return what === undefined ? [] : { why, what };
   });
   return { unmanaged: groups.get('unmanaged') ?? [], managed: groups.get('managed')?.length ?? 0, leftOut };

@@ -10,7 +10,7 @@ import { groupBy } from '../../core/graph.ts';
 import type { Violation } from '../../core/policies/findings.ts';
 import { type UncomparedSecret, uncomparedSecretsOf } from '../../core/secrets/uncompared.ts';
 import type { Declaration, Observation, PresentObservation } from '../../core/steps/resource.ts';
-import type { Json } from '../../core/values/value.ts';
+import { type Json, type JsonObject, objectOf } from '../../core/values/value.ts';
 import type { Ownership } from '../../ownership/identity.ts';
 import { droppedFields, unmanagedDangers } from '../../plan/dangers/step-dangers.ts';
 import type { Resolved } from '../../plan/declarations.ts';
@@ -185,6 +185,8 @@ function compare(
     leaves: ofDeclared === 'modified' ? live?.change.leaves : undefined,
     dropped: live?.change.dropped,
     spellings: live?.change.memory.spellings,
+    ...(owned && request.state.marks && { last_execution_id: owned.lastExecutionId }),
+    ...(live && request.keepsLive && { live: allLiveFields(live, desired) }),
   };
   const unexcused = unmanaged.filter(({ path }) => !Object.hasOwn(excused, path));
   const ofDrift = ofDeclared === 'modified' ? dangersOfDrift(request, subject, live) : [];
@@ -196,6 +198,14 @@ function compare(
   const shown = withoutSensitive(judged, expected.sensitive);
   request.onResult?.(shown);
   return shown;
+}
+
+/** A report only counts SSH keys, so their fingerprints stand for them. */
+function allLiveFields({ actual, undeclared }: PresentObservation, desired: Json): JsonObject {
+  const { live = {}, settings = [] } = undeclared?.(desired) ?? {};
+  const keys = settings.filter(({ isKeyRing, keyMarks }) => isKeyRing || keyMarks);
+  const marks = keys.map(({ path, mark, keyMarks = mark }) => [path, keyMarks]);
+  return { ...objectOf(actual), ...live, ...Object.fromEntries(marks) };
 }
 
 /** The fields that differ. Where an ignore names a part of one, each of its differences counts by itself. */

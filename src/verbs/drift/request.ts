@@ -11,6 +11,8 @@ export interface CheckRequest extends ClaimsRequest, Ignores, Pick<EnginePorts, 
   readonly stack: string | null;
   /** A harmless or unsure change of an undeclared field is drift too. */
   readonly strict?: boolean;
+  /** Each entry keeps its `live` fields, which tell how an earlier finding has ended. */
+  readonly keepsLive?: boolean;
   onResult?(entry: DriftEntry): void;
 }
 

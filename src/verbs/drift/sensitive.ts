@@ -5,7 +5,7 @@ import { ofField } from '../../core/changes/field-dangers.ts';
 import type { DriftEntry } from '../../core/documents/reports.ts';
 import { withoutPositions } from '../../core/paths.ts';
 import { REDACTED } from '../../core/values/hidden.ts';
-import { isJsonObject, type Json, mapMembers } from '../../core/values/value.ts';
+import { isJsonObject, type Json, mapMembers, objectOf } from '../../core/values/value.ts';
 
 /** The words of a danger may quote any field of its resource. */
 const UNSHOWN = 'no details, because the resource has sensitive values';
@@ -36,6 +36,7 @@ export function withoutSensitive(entry: DriftEntry, sensitive: readonly string[]
     ...entry,
     desired: hide(entry.desired),
     actual: hide(entry.actual),
+    live: entry.live && objectOf(hide(entry.live)),
     diff: Object.fromEntries(sides),
     ignored_fields: Object.fromEntries(
       Object.entries(entry.ignored_fields).map(([path, reason]) => [shownPath(path, sensitive), reason]),

@@ -3,15 +3,15 @@ import { isAtOrBelow } from '../../core/changes/baseline.ts';
 import type { UnmanagedField } from '../../core/changes/change.ts';
 import { type Code, type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
 import type { DriftEntry, DriftReport, OrphansReport, UncoveredGrant } from '../../core/documents/reports.ts';
-import type { Author, Authored, Known } from '../../core/documents/watching.ts';
-import { compareText, groupBy } from '../../core/graph.ts';
+import { type Author, type Authored, type Known, newestAuthors } from '../../core/documents/watching.ts';
+import { groupBy } from '../../core/graph.ts';
 import type { OpenChange } from '../../core/log/facts.ts';
 import { displayObject, jsonEquals } from '../../core/values/value.ts';
 import { Ownership } from '../../ownership/identity.ts';
 import { type OpenedReader, openReader, unknownKind } from '../../ownership/readers.ts';
 import { withEarlyReads } from '../../plan/decide/early-reads.ts';
 import { declaredResources } from '../../plan/decide/live-steps.ts';
-import { type AuthorAnswer, type AuthorQuestion, MOST_AUTHORS, type Watcher } from '../../providers/watcher.ts';
+import type { AuthorAnswer, AuthorQuestion, Watcher } from '../../providers/watcher.ts';
 import type { CheckRequest, DriftRequest } from '../drift/request.ts';
 import type { ClaimsRequest } from './owned.ts';
 
@@ -200,10 +200,7 @@ async function ask(asked: Inquiries, onWaiting: OnWaiting) {
   const answered = (await Promise.all(groups)).flat();
   onWaiting(-waiting);
   const authors = new Map(
-    answered.map(({ subject, inquiry, answer }) => [
-      subject,
-      answer.kind === 'read' ? newest(answer.authors, inquiry) : null,
-    ]),
+    answered.map(({ subject, inquiry, answer }) => [subject, authorsOf(subject, inquiry, answer)]),
   );
   return {
     authored: <T extends Authored>(finding: T): T =>
@@ -218,11 +215,17 @@ function unasked({ finding }: Inquiry, reader: OpenedReader): AuthorAnswer {
   return { kind: 'unread', place, why };
 }
 
-function newest(authors: readonly Author[], { counts }: Inquiry): readonly Author[] {
-  return authors
-    .filter(({ time }) => counts?.(Date.parse(time)) ?? true)
-    .toSorted((a, b) => compareText(b.time, a.time))
-    .slice(0, MOST_AUTHORS);
+/** The finding keeps the authors that it had in the last report. */
+function authorsOf(
+  { changed_by: earlier }: Authored,
+  { counts }: Inquiry,
+  answer: AuthorAnswer,
+): readonly Author[] | null {
+  if (answer.kind === 'unread') return earlier ?? null;
+  return newestAuthors(
+    answer.authors.filter(({ time }) => counts?.(Date.parse(time)) ?? true),
+    earlier ?? [],
+  );
 }
 
 /** One warning, however many logs can't be read. It gives the first failure, and each kind that has no history. */

@@ -20,6 +20,7 @@ export function joinDrift(stacks: readonly string[], first: DriftReport, others:
     gaps: joinGaps(all.map(({ stack, gaps = [] }) => ({ gaps: gaps.map((gap) => withStackInSteps(gap, stack)) }))),
     leftOut: joinLeftOut(all.flatMap(({ leftOut = [] }) => leftOut)),
     unallowed: all.flatMap(({ unallowed = [] }) => unallowed),
+    sighted: all.flatMap(({ sighted = [] }) => sighted),
     violations: first.violations && all.flatMap(({ violations = [] }) => violations),
     grants: all.some(({ grants }) => grants)
       ? distinct(
@@ -49,6 +50,7 @@ export function joinOrphans(
       all.flatMap(({ grants }) => grants),
       ({ urn }) => urn,
     ),
+    sighted: all.flatMap(({ sighted = [] }) => sighted),
     gaps: joinGaps(all),
     diagnostics: distinct(all.flatMap(({ diagnostics }) => diagnostics)),
   };

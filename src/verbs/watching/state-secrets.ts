@@ -22,7 +22,15 @@ const OWN_WORDS: ReadonlySet<string> = new Set([
   'states',
 ]);
 /** Below these keys, all is the cloud's or the state's. */
-const VALUES: ReadonlySet<string> = new Set(['desired', 'actual', 'before', 'diff', 'condition', 'ignored_fields']);
+const VALUES: ReadonlySet<string> = new Set([
+  'desired',
+  'actual',
+  'live',
+  'before',
+  'diff',
+  'condition',
+  'ignored_fields',
+]);
 
 /** A short secret is part of many words by chance. So it is hidden only as a whole text, a name's segment, or in quotes. */
 export function secretHider(secrets: readonly string[]): (text: string) => string {

@@ -9,10 +9,11 @@ import {
 } from '../../core/diagnostics.ts';
 import { type Gap, gapsOf } from '../../core/documents/gaps.ts';
 import type { ForeignClaims, LeftOut, UnmanagedQuery } from '../../core/documents/inventory.ts';
-import type { DriftReport, FoundGrants } from '../../core/documents/reports.ts';
+import type { DriftReport, FoundGrants, Sighted } from '../../core/documents/reports.ts';
 import type { UnmanagedEntry, UnmanagedReport } from '../../core/documents/watching.ts';
 import { groupBy } from '../../core/graph.ts';
 import { forStack, type Owned, type OwnershipModel } from '../../core/log/fold.ts';
+import type { KnownFindings } from '../../core/news/life.ts';
 import { type JsonObject, jsonEquals } from '../../core/values/value.ts';
 import { Ownership } from '../../ownership/identity.ts';
 import { type CloudAccess, type OpenedReader, providerRequest } from '../../ownership/readers.ts';
@@ -27,6 +28,7 @@ import {
 import { withExemptions } from '../drift/exemptions.ts';
 import type { CheckRequest } from '../drift/request.ts';
 import type { Inquiry } from './authors.ts';
+import { dangerGaps, dangerousFirst, withDangers } from './orphan-dangers.ts';
 import type { ClaimsRequest } from './owned.ts';
 
 type CloudRequest = CloudAccess & Pick<ClaimsRequest, 'state'>;
@@ -39,9 +41,10 @@ export interface UnmanagedRequest extends ClaimsRequest, Ignores {
   readonly foreign?: ReadonlyMap<string, ForeignClaims> | undefined;
   /** One credential serves one cloud. The other cloud's places in `foreign` are only named. */
   readonly canSignIn?: (provider: string) => boolean;
+  readonly known?: KnownFindings | undefined;
 }
 
-export interface FoundUnmanaged extends Pick<GrantsQuery, 'leftOutPolicies'> {
+export interface FoundUnmanaged extends Pick<GrantsQuery, 'leftOutPolicies'>, Sighted {
   readonly unmanaged: UnmanagedReport;
   readonly gaps: readonly Gap[];
   readonly diagnostics: readonly Diagnostic[];
@@ -87,15 +90,25 @@ export async function findUnmanaged(request: UnmanagedRequest): Promise<FoundUnm
       place,
       unmanagedQuery(request.state.model, provider, request),
     );
-    for (const entry of found?.resources ?? []) inquiries.set(entry, { finding: entry.finding, since: null, reader });
-    return found ?? failedSearch(provider, diagnostic('UNSUPPORTED', 'This cloud has no search.'));
+    if (found === undefined) return failedSearch(provider, diagnostic('UNSUPPORTED', 'This cloud has no search.'));
+    const resources = await withDangers(request, { provider, watcher: opened.provider.watcher }, found.resources);
+    for (const entry of resources) inquiries.set(entry, { finding: entry.finding, since: null, reader });
+    return { ...found, resources };
   });
-  const { diagnostics, leftOutPolicies, ...unmanaged } = joinSearches(await Promise.all(searches));
+  const { diagnostics, leftOutPolicies, sighted, ...unmanaged } = joinSearches(await Promise.all(searches));
+  const resources = dangerousFirst(unmanaged.resources);
   const owners = request.foreign === undefined ? 'the stack owns nothing' : 'the states have nothing in a project';
   const nowhere = searches.length + skipped.length === 0 ? [`any place, since ${owners} (--from names one)`] : [];
   const notSearched = [...unmanaged.notSearched, ...skipped, ...nowhere];
-  const gaps = unidentifiedGaps(request.foreign);
-  return { unmanaged: { ...unmanaged, notSearched }, gaps, leftOutPolicies, diagnostics, inquiries };
+  const gaps = [...unidentifiedGaps(request.foreign), ...dangerGaps(resources)];
+  return {
+    unmanaged: { ...unmanaged, resources, notSearched },
+    gaps,
+    leftOutPolicies,
+    sighted,
+    diagnostics,
+    inquiries,
+  };
 }
 
 /** One for each cloud, or for each folder where a provider is opened on one. */
@@ -181,6 +194,7 @@ export async function findGrants(request: CloudRequest, stack: string, query: Gr
     grants: withoutRepeats(found.flatMap(({ grants }) => grants)),
     exemptions: found.flatMap(({ exemptions = [] }) => exemptions),
     searched: found.flatMap(({ searched = [] }) => searched),
+    sighted: found.flatMap(({ sighted = [], searched = [] }) => [...sighted, ...searched.map(({ name }) => name)]),
     leftOut: found.flatMap(({ leftOut = [] }) => leftOut),
     diagnostics: [...refusals, ...found.flatMap(({ diagnostics }) => diagnostics)],
     unsearched: found.reduce((sum, { unsearched = 0 }) => sum + unsearched, ofUnknownKinds),
@@ -244,14 +258,24 @@ export async function withGrants(
   );
 }
 
+function withoutIgnored(request: Ignores, grants: FoundGrants['grants']) {
+  return leftOutGrants(grants, ({ urn }) =>
+    ignoredOf(request, urn, 'untracked', []).ignored === null ? null : 'grants that infra.yaml ignores',
+  );
+}
+
+/** `orphans --grants`. */
+export async function findOrphanedGrants(request: UnmanagedRequest, query: GrantsQuery): Promise<FoundGrants> {
+  const found = await findGrants(request, request.stack, query);
+  return { ...found, grants: withoutIgnored(request, found.grants).grants };
+}
+
 /** Adds findings to those that the report has. Several stacks and steps may grant on one resource. */
 export function withFoundGrants(request: Ignores, report: DriftReport, found: readonly FoundGrants[]): DriftReport {
   const all = [...(report.grants ?? []), ...found.flatMap((one) => one.grants)];
   const grants = new Map(all.map((grant) => [grant.urn, grant]));
   const unsearched = found.reduce((sum, one) => sum + (one.unsearched ?? 0), 0);
-  const sorted = leftOutGrants([...grants.values()], ({ urn }) =>
-    ignoredOf(request, urn, 'untracked', []).ignored === null ? null : 'grants that infra.yaml ignores',
-  );
+  const sorted = withoutIgnored(request, [...grants.values()]);
   const findings = new Set(sorted.grants.map(({ urn }) => urn));
   const omitted = [...(report.leftOut ?? []), ...found.flatMap((one) => one.leftOut ?? []), ...sorted.leftOut];
   const leftOut = [...groupBy(omitted, ({ why }) => why)]
@@ -261,6 +285,7 @@ export function withFoundGrants(request: Ignores, report: DriftReport, found: re
   return {
     ...report,
     grants: sorted.grants,
+    sighted: [report, ...found].flatMap(({ sighted = [] }) => sighted),
     leftOut,
     gaps: [...(report.gaps ?? []), ...gapsOf({ unsearched_grants: unsearched })],
     diagnostics: [

@@ -1,4 +1,5 @@
 import { hintText } from '../../core/advice.ts';
+import { dangerNames } from '../../core/changes/dangers.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { AccessReport } from '../../core/documents/access.ts';
 import type { Inventory, LeftOut, ProviderResource } from '../../core/documents/inventory.ts';
@@ -22,7 +23,7 @@ import {
   type ValidateReport,
 } from '../../core/documents/reports.ts';
 import type { Printed } from '../../core/documents/schemas/parts.ts';
-import type { drifted, grant, Report, request } from '../../core/documents/schemas/reports.ts';
+import type { drifted, grant, Report, request, unmanaged } from '../../core/documents/schemas/reports.ts';
 import type { Authored, Known, SearchCoverage, UnmanagedEntry } from '../../core/documents/watching.ts';
 import type { Forgotten, ForgottenWhole } from '../model/verbs/forget.ts';
 import type { ImportReport } from '../model/verbs/import.ts';
@@ -58,6 +59,7 @@ function driftEntryDocument(entry: DriftEntry): Printed<typeof drifted> {
   const marked = <Field extends { readonly path: string }>(field: Field) =>
     entry.knownPaths?.includes(field.path) ? { ...field, known: true as const } : field;
   const details = fieldDetails(entry);
+  const run = entry.last_execution_id;
   return {
     urn,
     stack,
@@ -73,6 +75,8 @@ function driftEntryDocument(entry: DriftEntry): Printed<typeof drifted> {
     ...details,
     ...(entry.knownPaths && { leaves: details.leaves.map(marked) }),
     unmanaged_fields: unmanagedFields(entry.unmanaged_fields).map(marked),
+    ...((drift === 'missing' || drift === 'modified') && run !== undefined && { last_execution_id: run }),
+    ...(entry.deployedPaths && { deployed_fields: entry.deployedPaths }),
     ...(entry.terraform && { terraform: entry.terraform }),
     ...findingKeys(entry),
   };
@@ -96,9 +100,10 @@ export function grantDocument(found: UncoveredGrant): Printed<typeof grant> {
   };
 }
 
-export function unmanagedDocument(entry: UnmanagedEntry): UnmanagedEntry {
-  const { urn, name, kind } = entry;
-  return { urn, name, kind, ...findingKeys(entry) };
+export function unmanagedDocument(entry: UnmanagedEntry): Printed<typeof unmanaged> {
+  const { urn, name, kind, dangers = [] } = entry;
+  const ofDangers = dangers.length > 0 && { dangers: dangerNames(dangers), danger_details: dangers };
+  return { urn, name, kind, ...ofDangers, ...findingKeys(entry) };
 }
 
 export function searchedKeys(search: SearchCoverage) {
@@ -118,7 +123,11 @@ export function orphansDocument(report: OrphansReport): Report<'orphans'> {
   const aliases = report.aliases.map(({ resource_id, urns }) => ({ resource_id, urns }));
   const grants = report.grants.map(grantDocument);
   const { unmanaged } = report;
-  const searched = unmanaged && { unmanaged: unmanaged.resources.map(unmanagedDocument), ...searchedKeys(unmanaged) };
+  const searched = unmanaged && {
+    unmanaged: unmanaged.resources.map(unmanagedDocument),
+    unread_dangers: unmanaged.resources.flatMap(({ name, hasUnreadDangers }) => (hasUnreadDangers ? name : [])),
+    ...searchedKeys(unmanaged),
+  };
   const keys = { target, stack, orphans, conflicts, aliases, grants, ...searched };
   return {
     ...envelope('orphans', keys, diagnostics),

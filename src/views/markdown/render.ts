@@ -222,11 +222,14 @@ function tableBody(section: EntrySection): Body {
             .filter(Boolean)
             .join('<br>'),
         ];
-  const rowsOf = ({ entries }: EntrySection) => entries.map((item) => row([code(item.name), ...cellsOf(item)]));
-  const table = (lines: readonly string[]) => joined([row(columns), row(columns.map(() => '---')), ...lines]);
+  const rowOf = section.isNarrow ? listItem : (item: Entry) => row([code(item.name), ...cellsOf(item)]);
+  const rowsOf = ({ entries }: EntrySection) => entries.map(rowOf);
+  const head = section.isNarrow ? [] : [row(columns), row(columns.map(() => '---'))];
+  const table = (lines: readonly string[]) => joined([...head, ...lines]);
   const { entries } = section;
   if (entries.some(({ author }) => author === undefined)) {
-    const names = () => entries.map(({ name }) => row([code(clipped(name))]));
+    const names = () =>
+      entries.map(({ name }) => (section.isNarrow ? `- ${code(clipped(name))}` : row([code(clipped(name))])));
     return { lines: rowsOf(section), shorter: () => [rowsOf(withFewDetails(section)), names()], frame: table };
   }
   // The short forms of findings are preformatted. Their lines are indented, and a table's rows are not.
@@ -241,6 +244,11 @@ function tableBody(section: EntrySection): Body {
     abbreviated: () => listed(byAuthor(entries, byFolder)),
     frame: (lines) => (lines[0]?.startsWith(' ') ? `<pre>\n${joined(lines)}\n</pre>` : table(lines)),
   };
+}
+
+function listItem({ name, text, details, remarks }: Entry): string {
+  const lines = [...details.flatMap(detailTexts).map(code), ...remarks.map(hintText).map(plain)];
+  return [`- ${[name, text].filter(Boolean).map(code).join(' ')}`, ...lines.map((line) => `  - ${line}`)].join('\n');
 }
 
 function byAuthor(entries: readonly Entry[], linesOf: (heads: readonly string[]) => readonly string[]) {

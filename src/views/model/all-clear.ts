@@ -59,6 +59,9 @@ const WORDS: Readonly<Record<GapReason, (number: number, names: readonly string[
   sensitive_values: (number) => count(number, 'sensitive value'),
   known_hidden: (number, names) =>
     `${count(number, 'known finding')} with a hidden value, where a further change can't be seen (${shortList(names)})`,
+  known_dangers: (number) => `whether the dangers of ${count(number, 'known resource')} have changed`,
+  unread_dangers: (number, names) =>
+    `the dangers of ${count(number, 'resource')} whose fields or grants could not be read (${shortList(names)})`,
   deploys: (number) => `whether Terraform ignores ${count(number, 'deploy')} (--strict counts deploys as drift)`,
   unsure_fields: (number, names) =>
     `${count(number, 'live field')} whose value in Terraform's state is not sure (${names.join(', ')})`,

@@ -1,4 +1,4 @@
-import type { Author, Authored } from '../../core/documents/watching.ts';
+import { type Author, type Authored, distinctAuthors } from '../../core/documents/watching.ts';
 import { count, escapeText } from '../text.ts';
 import { type EntryDetail, fieldDetail } from './details.ts';
 import { type PlaceNames, titledWords } from './place-names.ts';
@@ -43,13 +43,14 @@ export function authorTexts(
   const shown = changed_by.filter((author) => !earlier.includes(author));
   return shown.map((author) => {
     const mark = author === last ? ", Terraform's own write" : '';
-    return escapeText(`${byWhom(author, now, places)} (${author.method})${mark}`);
+    const how = author.method === '' ? '' : ` (${author.method})${mark}`;
+    return escapeText(byWhom(author, now, places) + how);
   });
 }
 
 export function briefAuthor({ changed_by }: Authored): string {
-  const who = changed_by?.[0]?.who;
-  return who === undefined ? '' : `by ${escapeText(who)}`;
+  const authors = distinctAuthors(changed_by ?? []).map(({ who }) => escapeText(who));
+  return authors.length === 0 ? '' : `by ${authors.join(', ')}`;
 }
 
 /** Continues a danger's line. The cloud's log does not say which of several people changed which field. */

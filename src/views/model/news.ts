@@ -1,4 +1,4 @@
-// The reports of `--known`, and the comments and issues of the nightly jobs.
+// The reports of `--known`.
 import { isError } from '../../core/diagnostics.ts';
 import {
   type DriftReport,
@@ -8,13 +8,12 @@ import {
   type OrphansReport,
   orphansGaps,
 } from '../../core/documents/reports.ts';
-import { countKnown, driftWithoutKnown, onlyNewDrift, orphansWithoutKnown } from '../../core/news/known.ts';
-import type { FailedRead, TrackedFinding } from '../../core/news/night.ts';
-import { count, escapeText } from '../text.ts';
+import { countKnown, driftWithoutKnown, orphansWithoutKnown } from '../../core/news/known.ts';
+import { count } from '../text.ts';
 import { verdictLine } from './all-clear.ts';
 import { driftCounts, driftView } from './verbs/drift.ts';
 import { orphansView, shortGaps, type WrittenRemoval } from './verbs/orphans.ts';
-import { type Detail, entry, list, type View, view } from './view.ts';
+import type { Detail, View } from './view.ts';
 
 /** The known findings are only counted. */
 export function foldedDriftView(report: DriftReport, detail: Detail, now: number): View {
@@ -60,33 +59,4 @@ const nothingNew = (hasFailed: boolean) => (hasFailed ? 'Nothing new among what 
 /** The line of a stack whose findings are all known would read as an all-clear. */
 function stacksWith({ stacks }: Pick<DriftReport, 'stacks'>, items: readonly { readonly stack: string }[]) {
   return stacks?.filter((name) => items.some(({ stack }) => stack === name));
-}
-
-export function newDriftView(report: DriftReport, isStrict: boolean, detail: Detail, now: number): View {
-  return driftView(onlyNewDrift(report, isStrict), detail, now);
-}
-
-export function newOrphansView(report: OrphansReport, detail: Detail, now: number): View {
-  const news = { ...orphansWithoutKnown(report), conflicts: [], aliases: [] };
-  return orphansView(news, null, { ...detail, verbose: false, now });
-}
-
-/** A night's comment. The issue has the rest, and the commands. */
-export function commentView({ dangers, sections }: View, failures: readonly FailedRead[]): View {
-  const unread = failures.map(({ read, why }) => entry(escapeText(read), { remarks: [escapeText(why ?? '')] }));
-  return view({
-    headline: ['New since the last check'],
-    dangers: dangers.filter(({ kind }) => kind !== 'dropped-field'),
-    sections: [...sections, list('Could not be checked twice in a row', 'warning', unread)],
-  });
-}
-
-/** Adds the earlier findings that a failed read hides. */
-export function issueView(report: View, unchecked: readonly TrackedFinding[]): View {
-  const entries = unchecked.map(({ hash, name = `the finding ${hash}`, author }) => {
-    const by = author === undefined ? '' : `by ${escapeText(author.who)}`;
-    return entry(escapeText(name), { author: by, details: by === '' ? [] : [by] });
-  });
-  const earlier = list('Found earlier, and could not be checked this time', 'warning', entries);
-  return view({ ...report, sections: [...report.sections, earlier] });
 }

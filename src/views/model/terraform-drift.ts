@@ -16,6 +16,8 @@ import type { Line } from './view.ts';
 const MOST_TARGETS = 3;
 const MOST_IGNORES = 20;
 
+export const REFRESH_LIMIT = "infra can't see a change that Terraform has since refreshed into its state.";
+
 export function statesWords(states: readonly string[]): string {
   const [only = ''] = states;
   return states.length === 1 ? `Terraform's state ${escapeText(only)}` : `${count(states.length, 'Terraform state')}`;
@@ -47,7 +49,6 @@ export function oldCopyRemarks({ remedies, unmanaged_fields }: DriftEntry): read
 export function terraformClosing(report: DriftReport, verbose = false): readonly Line[] {
   const { states, resources, grants = [] } = report;
   if (states === undefined || resources.length + grants.length === 0) return [];
-  const limit = "infra can't see a change that Terraform has since refreshed into its state.";
   const changed = resources.filter(({ drift, ignored }) => ignored === null && ['missing', 'modified'].includes(drift));
   const places = [...changed, ...grants.filter(({ isExtraMember }) => isExtraMember)].flatMap(
     ({ terraform }) => terraform ?? [],
@@ -61,7 +62,7 @@ export function terraformClosing(report: DriftReport, verbose = false): readonly
   const parts = changed.flatMap(({ remedies }) => remedies?.parts ?? []);
   const byState = [...groupBy([...places, ...parts], ({ state }) => state)];
   return [
-    limit,
+    REFRESH_LIMIT,
     ...strangers,
     ...entries,
     ...byState.flatMap(([state, own]) => commandLines(state, own, report)),
@@ -88,6 +89,7 @@ function commandLines(
     `To undo the changes${states.length > 1 ? ` of ${escapeText(state)}` : ''}, run this in the folder of the state's configuration:`,
     terraform('plan'),
     ...(mayApply ? [terraform('apply')] : []),
+    'If the plan has no changes, an apply only stores the live value. Set the field in the configuration first.',
     'To accept them, edit the configuration to match, and run:',
     terraform(mayApply ? 'apply' : 'plan', '-refresh-only'),
   ];

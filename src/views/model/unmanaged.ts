@@ -1,15 +1,17 @@
 import type { LeftOut } from '../../core/documents/inventory.ts';
-import type { UnmanagedReport } from '../../core/documents/watching.ts';
+import type { UnmanagedEntry, UnmanagedReport } from '../../core/documents/watching.ts';
+import { groupBy } from '../../core/graph.ts';
 import { count, escapeText } from '../text.ts';
 import { authorTexts, briefAuthor } from './authors.ts';
-import { type EntrySection, entry, list } from './view.ts';
+import type { DangerLine } from './danger-kinds.ts';
+import { type EntrySection, entry, type Line, list } from './view.ts';
 
 /** The findings, and under `-v` the resources that were left out. */
 export function unmanagedSections(
   { resources, leftOut }: UnmanagedReport,
   { verbose, now, hasStates }: { readonly verbose: boolean; readonly now: number; readonly hasStates: boolean },
 ): readonly EntrySection[] {
-  const findings = resources.map((resource) => {
+  const entryOf = (resource: UnmanagedEntry) => {
     const { urn, name } = resource;
     const text = urn === null ? '(infra has no kind for it)' : urn.endsWith(name) ? '' : `(${escapeText(name)})`;
     return entry(escapeText(urn ?? name), {
@@ -19,9 +21,28 @@ export function unmanagedSections(
       text,
       details: authorTexts(resource, now, 'ever'),
     });
-  });
+  };
   const title = hasStates ? 'Live, and in no state or stack' : 'Live, and owned by no stack';
-  return [list(title, 'bold', findings), ...leftOutSections(leftOut, verbose)];
+  return [list(title, 'bold', resources.map(entryOf)), ...leftOutSections(leftOut, verbose)];
+}
+
+/** One line for each kind of danger that a resource has. */
+export function unmanagedDangerLines({ resources }: UnmanagedReport): readonly DangerLine[] {
+  return resources.flatMap(({ urn, name: id, dangers = [] }) =>
+    [...groupBy(dangers, ({ kind }) => kind)].map(([kind, alike]) => {
+      const [name, text] = [escapeText(urn ?? id), escapeText(alike.map((one) => one.text).join('; '))];
+      return { kind, name, text, parts: [name, text], source: null, isSubtle: true };
+    }),
+  );
+}
+
+/** The ways to deal with the unmanaged resources. */
+export function unmanagedWaysOut({ resources }: UnmanagedReport, hasStates: boolean): readonly Line[] {
+  if (resources.length === 0) return [];
+  const taking = hasStates
+    ? 'import it into Terraform (orphans with --out imports.tf writes the import blocks)'
+    : 'give it a step (infra import --unmanaged writes the playbook)';
+  return [`Delete a resource, ${taking}, or keep it as it is: list its URN under ignore in infra.yaml.`];
 }
 
 export function leftOutSections(leftOut: readonly LeftOut[], verbose: boolean): readonly EntrySection[] {

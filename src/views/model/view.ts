@@ -130,6 +130,8 @@ export interface EntrySection {
   /** For the heading, if some entries stand for several. */
   readonly count?: number;
   readonly ink?: Ink;
+  /** Markdown has it as a list, since a table is too wide for a phone. */
+  readonly isNarrow?: boolean;
   /** The headings of a table. */
   readonly columns?: readonly string[];
   /** Between an entry's name and its text, in a list. */

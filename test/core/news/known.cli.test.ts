@@ -2,7 +2,9 @@ import { writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { openInstance } from '../../../src/library/instance.ts';
+import type { Cloud } from '../../support/cloud/google.ts';
 import { google } from '../../support/cloud/playbooks.ts';
+import { applySteps } from '../../support/cloud/resources.ts';
 import { rewinding } from '../../support/cloud/shared-set-up.ts';
 import { fakeHost } from '../../support/program/cli-host.ts';
 import {
@@ -15,7 +17,7 @@ import {
   setPolicy,
 } from '../../support/scenes/terraform-shop.ts';
 import { beside, stateOf } from '../../support/scenes/terraform-states.ts';
-import { byHand, machine, openShop, SHOP, sent, setMetadata } from '../../support/scenes/watching.ts';
+import { byHand, FIREWALL, machine, openShop, SHOP, sent, setMetadata } from '../../support/scenes/watching.ts';
 
 const shop = rewinding(openStoredShop);
 const KNOWN = ['--known', 'old.json'];
@@ -49,10 +51,55 @@ test('a harmless change is no news, another field is, and so is a further change
   expect((await cloud.drift(...KNOWN, '--strict')).code).toBe(2);
   await editFirewall(cloud, { priority: 7 });
   const { code, stdout } = await cloud.drift(...KNOWN, ...SAVE);
-  expect([code, stdout]).toEqual([2, expect.stringMatching(/priority.*New drift.*1 known finding/s)]);
-  expect(stdout).not.toContain('sourceRanges');
+  expect([code, stdout]).toEqual([2, expect.stringMatching(/priority.*earlier check: sourceRanges.*New drift/s)]);
   await editFirewall(cloud, { priority: 8 });
   expect((await cloud.drift(...KNOWN)).code).toBe(2);
+});
+
+test('a field that goes back is news, since it may arm another change', async () => {
+  const cloud = await shop();
+  await editFirewall(cloud, { ...OPEN, disabled: true });
+  await cloud.drift(...SAVE);
+  await editFirewall(cloud, { disabled: false });
+  const { code, stdout } = await cloud.drift(...KNOWN);
+  expect([code, stdout]).toEqual([2, expect.stringMatching(/No longer a finding: disabled.*Public access/s)]);
+  const { resources } = await cloud.report('drift playbook.yaml', ...KNOWN, ...SAVE);
+  const rule = resources.find(({ drift }: { drift: string }) => drift === 'modified');
+  expect([rule.known, rule.leaves]).toMatchObject([undefined, [{ path: 'sourceRanges', known: true }]]);
+  expect((await cloud.drift(...KNOWN)).code).toBe(0);
+});
+
+test.each([
+  ['a field', (cloud: Cloud) => editFirewall(cloud, OPEN)],
+  ['a delete', (cloud: Cloud) => byHand(cloud, 'ann', `DELETE compute compute/v1/${FIREWALL}`)],
+])('%s that an apply has undone, and that is back, is new once', async (_, change) => {
+  const cloud = await shop();
+  await change(cloud);
+  await cloud.drift(...SAVE);
+  await cloud.applied();
+  await change(cloud);
+  expect([(await cloud.drift(...KNOWN, ...SAVE)).code, (await cloud.drift(...KNOWN)).code]).toEqual([2, 0]);
+});
+
+test('an apply of another field makes no news', async () => {
+  const rule = (description: string) =>
+    google('ssh', 'compute.firewalls.ensure', { name: FIREWALL, allowed: [{ IPProtocol: 'tcp' }], description });
+  const cloud = await openShop([rule('first')]);
+  await editFirewall(cloud, { priority: 7 });
+  expect((await cloud.drift(...SAVE)).code).toBe(2);
+  await applySteps(cloud, [rule('second')]);
+  expect((await cloud.drift(...KNOWN)).code).toBe(0);
+});
+
+test('a known finding keeps its authors', async () => {
+  const cloud = await shop();
+  await editFirewall(cloud, OPEN);
+  await byHand(cloud, 'bob', `PATCH compute compute/v1/${FIREWALL}`, { description: 'mine' });
+  await cloud.drift('--who', ...SAVE);
+  const { resources } = await cloud.report('drift playbook.yaml --who', ...KNOWN);
+  const changed_by = [{ who: 'bob@acme.example' }, { who: 'ann@acme.example' }];
+  expect(resources.filter(({ known }: { known?: true }) => known)).toMatchObject([{ changed_by }]);
+  expect(sent(cloud, 'entries:list')).toBe(0);
 });
 
 test('a further port of a rule that is known to be open is a new danger', async () => {
@@ -80,9 +127,9 @@ async function newsOfAccess(declared: object[], yesterday: object[], today: obje
   return cloud.drift(...KNOWN);
 }
 
-test('an added element stays known when it moves in its list', async () => {
+test('an added element stays known when it moves in its list, and its resource is news', async () => {
   const { code, stdout } = await newsOfAccess([OWNERS], [OWNERS, ANN, EVERYBODY], [OWNERS, EVERYBODY]);
-  expect([code, stdout]).toEqual([0, expect.stringContaining('1 known finding')]);
+  expect([code, stdout]).toEqual([2, expect.stringContaining('Known since an earlier check: access[1]')]);
 });
 
 test('an element that takes the position of a known removal is shown', async () => {
@@ -173,8 +220,10 @@ test.each([
   ['{"command": "drift", "resour', 'is no JSON report of drift'],
   ['{"command": "orphans", "orphans": []}', 'is no JSON report of drift'],
   ['{"command": "drift", "resources": [null]}', 'is no JSON report of drift'],
+  [`{"command": "drift", "resources": ${'['.repeat(3000)}${']'.repeat(3000)}}`, 'is nested more than 200 levels deep'],
+  [`{"command": "drift", "resources": [${'{},'.repeat(2_500_000)}{}]}`, 'has more than 5 million values'],
   ['{"command": "drift", "error": true}', 'has only the error of a failed run'],
-])('the file %j is one error, before any request', async (text, problem) => {
+])('the wrong file %# is one error, before any request', async (text, problem) => {
   const cloud = await shop();
   if (text !== null) cloud.writeText('old.json', text);
   const report = await cloud.report('drift playbook.yaml', ...KNOWN);

@@ -28,6 +28,7 @@ export async function openShop(steps: readonly Step[] = STEPS): Promise<Cloud> {
     [TOKEN]: { name: 'user:ci@acme.example', permissions: '*' },
     ann: { name: 'user:ann@acme.example', permissions: '*' },
     'someone-else': { name: 'user:someone@acme.example', permissions: '*' },
+    terraform: { name: 'user:terraform@acme.example', permissions: '*' },
     bob: { name: 'user:bob@acme.example', permissions: '*' },
   };
   const projects = [{ projectId: 'acme-shop', number: '4200', parent: ORG }];
@@ -36,14 +37,14 @@ export async function openShop(steps: readonly Step[] = STEPS): Promise<Cloud> {
   return cloud;
 }
 
-/** A call past `infra`, from a browser: `byHand(cloud, 'ann', 'DELETE storage storage/v1/b/x')`. */
+/** A call past `infra`, from a browser unless the person is `terraform`: `byHand(cloud, 'ann', 'DELETE storage storage/v1/b/x')`. */
 export async function byHand(cloud: Cloud, person: string, call: string, body: object = {}): Promise<void> {
   const [method = '', service, path] = call.split(' ');
   // Times are compared in milliseconds.
   await pause(2);
   const headers = {
     authorization: `Bearer ${person}`,
-    'user-agent': BROWSER,
+    'user-agent': person === 'terraform' ? 'Terraform/1.11.4' : BROWSER,
     'x-forwarded-host': `${service}.googleapis.com`,
   };
   const answer = await fetch(`${cloud.emulator.url}/${path}`, { method, headers, body: JSON.stringify(body) });

@@ -5,7 +5,7 @@ import { DRIFT, FindingsIssue, type Subject, UNOWNED } from '../../../forge/find
 import { EXIT, type ExitCode } from '../../../library/exit-codes.ts';
 import { renderMarkdown } from '../../../views/markdown/render.ts';
 import { withGapTexts } from '../../../views/model/all-clear.ts';
-import { commentView, issueView } from '../../../views/model/news.ts';
+import { commentView, issueView } from '../../../views/model/nightly-issue.ts';
 import type { NightReport } from '../../command.ts';
 import type { Job } from './job.ts';
 import { isComplete, runVerb } from './run-verb.ts';
@@ -32,8 +32,8 @@ async function check(job: Job, subject: Subject, words: readonly string[]): Prom
   const done = await issue.track({
     ...report.night,
     failsJob: !isComplete(code),
-    body: (unchecked, room) => renderMarkdown(issueView(report.whole, unchecked), { command, room }),
-    comment: (failures) => renderMarkdown(commentView(report.news, failures), { command }),
+    body: (lives, room) => renderMarkdown(issueView(report, lives), { command, room }),
+    comment: (lives, failures) => renderMarkdown(commentView(report, lives, failures), { command }),
   });
   const gaps = listAt(json, 'not_checked')
     .map((gap) => objectOf(gap))

@@ -1,6 +1,7 @@
 // The schemas of the results of the commands without a plan.
 
 import * as z from 'zod/mini';
+import { DANGER_KINDS } from '../../changes/dangers.ts';
 import type { ExactJson } from '../../values/value.ts';
 import { AUTHOR_TOOLS, VERDICTS } from '../enums.ts';
 import type { Printed } from './parts.ts';
@@ -79,7 +80,16 @@ export const access = named('access', {
   step: maybeText,
   urn: maybeText,
 });
-export const unmanaged = named('unmanaged', { urn: maybeText, name: text, kind: maybeText, ...AUTHORED, ...KNOWN });
+export const unmanaged = named('unmanaged', {
+  urn: maybeText,
+  name: text,
+  kind: maybeText,
+  /** The dangers that a plan would give its create, with those of its grants. Both keys are missing if it has none. */
+  dangers: z.optional(z.array(z.enum(DANGER_KINDS))),
+  danger_details: z.optional(listOf({ kind: z.enum(DANGER_KINDS), text })),
+  ...AUTHORED,
+  ...KNOWN,
+});
 const OWNED_KEYS = { ...ORPHAN_KEYS, provider: text, resource_id: maybeText };
 /** Releases up to 0.7.0 did not print `step` and `stacks`. */
 export const owned = named('owned', { ...OWNED_KEYS, step: z.optional(maybeText), stacks: z.optional(texts) });
@@ -133,6 +143,10 @@ export const drifted = named('drifted', {
   ignored_fields: z.record(text, text),
   purge_time: maybeText,
   unmanaged_fields: unmanagedFields,
+  /** For an owned resource that is missing or modified: the run that wrote its last fact. */
+  last_execution_id: z.optional(executionId),
+  /** Beside other drift: the changed fields that a pipeline has deployed. They are no news. */
+  deployed_fields: z.optional(texts),
   /** Under `--from-terraform`: the state that the resource was compared with, and its address there. */
   terraform: z.optional(inTerraform),
   ...AUTHORED,
@@ -212,6 +226,8 @@ const REPORTS = {
     aliases: listOf({ resource_id: text, urns: texts }),
     grants: z.array(grant),
     unmanaged: z.optional(z.array(unmanaged)),
+    /** The `name` of each unmanaged resource whose dangers could not all be read. Releases up to 0.10.0 read none. */
+    unread_dangers: z.optional(texts),
     ...SEARCHED,
   },
   forget: {

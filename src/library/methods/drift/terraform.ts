@@ -64,6 +64,7 @@ export async function driftFromTerraform(call: Call) {
       stack: null,
       policies,
       strict: flags.strict,
+      keepsLive: call.known !== undefined,
       ...ignores,
       addressesOf: (urn) => claims.addressesOf(urn),
       shown: {
@@ -123,7 +124,9 @@ async function checkStates(
     : withoutGrants(request, compared);
   const judged = await withGrantViolations(request, report);
   const secrets = claims.states.flatMap((state) => state.secrets);
-  const marked = known ? markKnownDrift(judged, known, flags.strict, withoutSecrets(judged, secrets)) : judged;
+  const marked = known
+    ? markKnownDrift(judged, known, flags.strict, { shown: withoutSecrets(judged, secrets) })
+    : judged;
   return flags.who
     ? withDriftAuthors({ ...request, state: { model: claims.modelWithParents } }, marked, listener.awaitAuthors)
     : marked;

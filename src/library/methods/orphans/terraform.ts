@@ -11,7 +11,7 @@ import { withOneEnableCommand } from '../../../verbs/watching/disabled-apis.ts';
 import { logGaps } from '../../../verbs/watching/owned.ts';
 import { withoutSecrets } from '../../../verbs/watching/state-secrets.ts';
 import {
-  findGrants,
+  findOrphanedGrants,
   findUnmanaged,
   type UnmanagedRequest,
   withForeignOwner,
@@ -60,16 +60,17 @@ export async function besideTerraform(call: Call, from: UnmanagedRequest['from']
       now: host.now(),
       historySince: host.now() - HISTORY_MS,
       from,
+      known: call.known,
       foreign: byProvider,
       canSignIn,
       stack: stackOf(call, workspace),
       stacks: stacksOf(state.model),
     };
-    const { unmanaged, gaps, diagnostics, inquiries, leftOutPolicies } = await findUnmanaged(request);
+    const { unmanaged, gaps, diagnostics, inquiries, leftOutPolicies, sighted = [] } = await findUnmanaged(request);
     const leaveOut = flags.leaveOut.length === 0 ? null : flags.leaveOut;
     const ofLog = { mine: [...state.model.owned.values()], all: state.model, leaveOut, leftOutPolicies };
     const others: FoundGrants = flags.grants
-      ? await findGrants(request, request.stack, withForeignOwner(ofLog, model, true))
+      ? await findOrphanedGrants(request, withForeignOwner(ofLog, model, true))
       : { grants: [], diagnostics: [] };
     const found: OrphansReport = {
       format_version: FORMAT_VERSION,
@@ -82,6 +83,8 @@ export async function besideTerraform(call: Call, from: UnmanagedRequest['from']
       aliases: [],
       grants: others.grants,
       unmanaged,
+      sighted: [...sighted, ...(others.sighted ?? [])],
+      hasLockedState: claims.isLocked,
       gaps: [
         ...claims.gaps,
         ...gaps,

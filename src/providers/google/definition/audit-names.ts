@@ -72,6 +72,8 @@ export interface AuditNames {
   readonly readAsset?: (asset: Asset, reads: Reads) => Promise<Answer<readonly LiveAsset[]>>;
   /** Whether the step of the resource's parent, which has these fields, stands for the resource too. */
   readonly isPartOf?: (name: string, parent: JsonObject) => boolean;
+  /** The names of the resources that came with the one which has these fields, and that its delete takes along. */
+  readonly partsOf?: (fields: JsonObject) => readonly string[];
   /** The full name of a resource that this one manages, and whose policy says who may use this one. */
   readonly furtherPolicy?: (name: string, fields: JsonObject) => string | null;
   /** Kinds with too many resources to list them, or to read each one's policy. */

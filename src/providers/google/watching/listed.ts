@@ -44,7 +44,7 @@ export async function listUnmanaged(
   };
 }
 
-function policyHoldersOf(found: Found): readonly PolicyHolder[] {
+export function policyHoldersOf(found: Found): readonly PolicyHolder[] {
   const resource = auditNamesOf(found.list.collection.service).furtherPolicy?.(found.name, found.body);
   return [policyHolder(found), ...(resource ? [{ resource, home: found.home }] : [])];
 }

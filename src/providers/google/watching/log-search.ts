@@ -1,7 +1,8 @@
 // Google's audit log is slow, and allows 60 calls a minute. So a search asks narrowly, and stops early.
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import { MOST_AUTHORS } from '../../../core/documents/watching.ts';
 import { groupBy } from '../../../core/graph.ts';
-import { type AuthorQuestion, MOST_AUTHORS } from '../../watcher.ts';
+import type { AuthorQuestion } from '../../watcher.ts';
 import type { Reads } from '../reads/reads.ts';
 import { type ActivityQuery, readActivity, type Wanted } from '../services/logging/activity-log.ts';
 import { afterProject, lastId, ownerOf } from '../tables/names.ts';

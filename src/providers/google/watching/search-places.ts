@@ -3,10 +3,19 @@ import type { UnmanagedQuery } from '../../../core/documents/inventory.ts';
 import type { FailedList } from '../../../core/documents/watching.ts';
 import { VARIANT_FIELDS } from '../../../core/documents/watching.ts';
 import { compareText } from '../../../core/graph.ts';
-import { textAt } from '../../../core/values/value.ts';
+import { objectOf, textAt } from '../../../core/values/value.ts';
 import { discovery } from '../../kit/reading.ts';
-import { failedSearch, IGNORED, joinSearches, type SearchPlace, type UnmanagedSearch } from '../../watcher.ts';
+import {
+  type FoundResource,
+  failedSearch,
+  IGNORED,
+  joinSearches,
+  type SearchPlace,
+  type UnmanagedSearch,
+} from '../../watcher.ts';
 import { isApiUnusable, mapSome } from '../definition/listing.ts';
+import { withoutSecrets } from '../generic/secrets/live-secrets.ts';
+import { isContainer, policyResource, takesGrants } from '../iam/requests.ts';
 import { type RefusedList, refusalWarnings, refusedList } from '../inventory/refused-lists.ts';
 import { nameByNumber, parseScope, surveyOf } from '../inventory/survey.ts';
 import { idOf } from '../names.ts';
@@ -16,6 +25,7 @@ import { ownerOf } from '../tables/names.ts';
 import { isNumber } from '../transport/failure-details.ts';
 import { addedEntries } from './added-entries.ts';
 import { lackedBySearch } from './assets.ts';
+import { policyHoldersOf } from './listed.ts';
 import { subjectOfFact } from './subjects.ts';
 import { searchScope, type Unmanaged } from './unmanaged.ts';
 
@@ -65,11 +75,16 @@ function homeOf(place: string): string | null {
   return owner.startsWith('projects/') && !isNumber(idOf(owner)) ? owner : null;
 }
 
-function entryOf({ urn, name, kind, asset, live }: Unmanaged) {
+function entryOf({ urn, name, kind, asset, live, isUnread }: Unmanaged): FoundResource {
   const createdAt = creationTimeIn(live?.body ?? null) ?? asset.createdAt;
   const finding = { about: 'unmanaged', type: asset.service, id: asset.name, scope: asset.home, createdAt } as const;
   const variant = live && Object.fromEntries(VARIANT_FIELDS.map((key) => [key, textAt(live.body, key)]));
-  return { urn, name, kind, variant, home: asset.home, finding };
+  const fields = () => (live ? objectOf(withoutSecrets(live.body, live.list.schema)) : isUnread ? null : {});
+  const holders = live
+    ? policyHoldersOf(live).map(({ resource }) => resource)
+    : [policyResource(`//${asset.service}.googleapis.com/${asset.name}`)];
+  const policies = holders.filter((one) => isContainer(one) || takesGrants(one));
+  return { urn, name, kind, variant, cloudId: asset.name, home: asset.home, finding, fields, policies };
 }
 
 /** The stack's folders and organisations are not searched, but the lists of its resources there are. */
@@ -85,6 +100,7 @@ async function searchAboveProjects(
   return {
     resources: search.found.filter((one) => !ignored.includes(one)).map(entryOf),
     managed: 0,
+    sighted: search.found.map(({ asset }) => asset.name),
     leftOut: ignored.length === 0 ? [] : [{ why: IGNORED, what: ignored.map(({ name }) => name) }],
     notSearched: [],
     diagnostics: [],

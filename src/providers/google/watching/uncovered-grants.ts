@@ -84,6 +84,7 @@ export async function findUncoveredGrants(request: GrantsQuery, reads: Reads): P
     exemptions: ofPolicies.flatMap(({ policy: { resource, stack }, live = {} }) =>
       exemptionsIn(resource, live).map((one) => ({ ...one, stack })),
     ),
+    sighted: results.flatMap(({ grants }) => grants.map(({ urn }) => urn)),
     searched: results.flatMap(({ searched }) => searched ?? []),
     diagnostics: results.flatMap(({ diagnostics }) => diagnostics),
   };

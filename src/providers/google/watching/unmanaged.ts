@@ -4,7 +4,7 @@ import type { LeftOut } from '../../../core/documents/inventory.ts';
 import type { UnmanagedEntry } from '../../../core/documents/watching.ts';
 import { append, compareText, groupBy } from '../../../core/graph.ts';
 import { objectOf, textAt } from '../../../core/values/value.ts';
-import { IGNORED } from '../../watcher.ts';
+import { BOOT_DISKS, IGNORED } from '../../watcher.ts';
 import { definitionOf } from '../actions.ts';
 import { type Asset, collectionOf, type LiveAsset } from '../definition/audit-names.ts';
 import { mapSome, type Survey } from '../definition/listing.ts';
@@ -31,11 +31,13 @@ export interface Unmanaged extends UnmanagedEntry {
   readonly asset: Asset;
   /** Set for a generic kind, unless its read failed. */
   readonly live?: Found;
+  readonly isUnread?: true;
 }
 
 export interface ScopeSearch {
   readonly resources: readonly Unmanaged[];
   readonly managed: number;
+  readonly sighted: readonly string[];
   readonly leftOut: readonly LeftOut[];
   readonly leftOutPolicies: readonly string[];
   readonly notSearched: readonly string[];
@@ -70,7 +72,7 @@ export async function searchScope(
   const holders = survey.containers.flatMap((home) => owned.inside(home));
   const entries = await addedEntries(holders, query, survey.reads);
   const verdicts = [
-    ...(await mapSome(sorted, (asset) => sorter.verdictOn(asset))),
+    ...withoutParts(await mapSome(sorted, (asset) => sorter.verdictOn(asset))),
     ...entries.filter(({ asset, name }) => !known.has(keyOf(asset.service, name))),
   ];
   const resources: Unmanaged[] = [];
@@ -86,6 +88,11 @@ export async function searchScope(
   return {
     resources,
     managed: verdicts.filter((verdict) => verdict === 'managed').length,
+    sighted: [
+      ...survey.containers,
+      ...sorted.filter((_, at) => verdicts[at] !== null).map(({ name }) => name),
+      ...entries.map(({ asset }) => asset.name),
+    ],
     leftOut: [...leftOut].map(([why, what]) => ({ why, what })),
     leftOutPolicies: unlisted
       .filter((_, at) => areSensitive[at])
@@ -94,6 +101,17 @@ export async function searchScope(
     refused,
     warnings: sorter.warnings,
   };
+}
+
+/** A hand-made machine is one finding, with its boot disk. */
+function withoutParts(verdicts: readonly Verdict[]): readonly Verdict[] {
+  const partsOf = ({ asset, live }: Unmanaged) => (live && auditNamesOf(asset.service).partsOf?.(live.body)) ?? [];
+  const parts = new Set(verdicts.filter(isUnmanaged).flatMap(partsOf));
+  return verdicts.map((one) => (isUnmanaged(one) && parts.has(one.name) ? { leftOut: BOOT_DISKS } : one));
+}
+
+function isUnmanaged(verdict: Verdict): verdict is Unmanaged {
+  return verdict !== null && verdict !== 'managed' && 'asset' in verdict;
 }
 
 function isLeftOut(verdict: Verdict): boolean {
@@ -154,7 +172,7 @@ class Sorter {
       return this.#afterRead(asset, { name, body: read.live.body, list: resource, above: {}, home });
     if (read.kind !== 'failed') return null;
     this.#unread.set(name, read);
-    return { urn: resource.urn, name, kind: `${service}.${resource.collection.kind}`, asset };
+    return { urn: resource.urn, name, kind: `${service}.${resource.collection.kind}`, asset, isUnread: true };
   }
 
   #isPartOfOwned({ service, name }: Asset): boolean {
@@ -172,7 +190,7 @@ class Sorter {
   #writtenOut(asset: Asset, read: Answer<readonly LiveAsset[]>): Verdict {
     if (read.kind === 'failed') {
       this.#unread.set(asset.name, read);
-      return { urn: null, name: `//${asset.service}.googleapis.com/${asset.name}`, kind: null, asset };
+      return { urn: null, name: `//${asset.service}.googleapis.com/${asset.name}`, kind: null, asset, isUnread: true };
     }
     const stranger = read.value.find(({ name }) => !this.#owned.has(asset.service, name));
     if (stranger !== undefined) return { ...stranger, asset };

@@ -237,6 +237,7 @@ function resourceEntry(
     ],
     remarks: [
       ...(item.why === null ? [] : [item.why]),
+      ...newsRemarks(item),
       ...restorable,
       ...deployed,
       ...irreversibleTexts(item),
@@ -249,6 +250,15 @@ function resourceEntry(
     about: item,
     author: briefAuthor(item),
   });
+}
+
+/** Tells the old findings of a resource that is news from the new ones. */
+function newsRemarks({ known, knownPaths = [], endedPaths = [] }: DriftEntry): readonly string[] {
+  if (known) return [];
+  return [
+    ...(knownPaths.length === 0 ? [] : [`Known since an earlier check: ${shortList(knownPaths)}.`]),
+    ...(endedPaths.length === 0 ? [] : [`No longer a finding: ${shortList(endedPaths)}.`]),
+  ];
 }
 
 /** SARIF's rules, whose names must not change. */

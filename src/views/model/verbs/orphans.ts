@@ -14,7 +14,7 @@ import { dangerousGrantLines, grantsSection } from '../grants.ts';
 import { namedEntry, namedText, nameOf } from '../names.ts';
 import { urnResource } from '../resources.ts';
 import { stackLine, stacksOf } from '../stacks.ts';
-import { leftOutLines, managedText, unmanagedSections } from '../unmanaged.ts';
+import { leftOutLines, managedText, unmanagedDangerLines, unmanagedSections, unmanagedWaysOut } from '../unmanaged.ts';
 import { type Detail, type Entry, entry, type Line, list, type ResourceNames, type View, view } from '../view.ts';
 import { targetWords } from '../words.ts';
 
@@ -43,7 +43,10 @@ export function orphansView(
     headline: hasNoStack(report)
       ? [headlineOf(report), ` beside ${states}`]
       : [headlineOf(report), ` in ${noun} `, { code: names }],
-    dangers: ranked(dangerousGrantLines(grants, now, steps)),
+    dangers: ranked([
+      ...dangerousGrantLines(grants, now, steps),
+      ...(unmanaged ? unmanagedDangerLines(unmanaged) : []),
+    ]),
     sections: [
       list(
         'Owned, and declared by no playbook',
@@ -74,9 +77,19 @@ export function orphansView(
     closing: [
       ...(isOnlyUnmanaged ? [] : (report.stacks ?? [])).map((stack) => stackLine(stack, orphansOf(stack))),
       ...(unmanaged === undefined ? [] : leftOutLines(unmanaged.leftOut, verbose)),
-      ...(removal === null ? [] : removalLines(removal, steps)),
+      ...(removal === null ? waysOut(report) : removalLines(removal, steps)),
     ],
   });
+}
+
+function waysOut({ orphans, unmanaged, states, diagnostics }: OrphansReport): readonly Line[] {
+  const mayBeOthers = diagnostics.some(({ code }) => code === 'NO_PLAYBOOK');
+  const ofOrphans =
+    'Declare an orphan again, give it up with infra forget, or delete it: --plan-destroy writes the playbook.';
+  return [
+    ...(orphans.length === 0 || mayBeOthers ? [] : [ofOrphans]),
+    ...(unmanaged === undefined ? [] : unmanagedWaysOut(unmanaged, states !== undefined)),
+  ];
 }
 
 function doubtsOf(report: OrphansReport): readonly Entry[] {

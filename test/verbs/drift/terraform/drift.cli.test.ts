@@ -77,6 +77,7 @@ describe('fields', () => {
       To undo the changes, run this in the folder of the state's configuration:
         terraform plan -target=google_compute_firewall.ssh -target=google_pubsub_topic.gone
         terraform apply -target=google_compute_firewall.ssh -target=google_pubsub_topic.gone
+      If the plan has no changes, an apply only stores the live value. Set the field in the configuration first.
       To accept them, edit the configuration to match, and run:
         terraform apply -refresh-only -target=google_compute_firewall.ssh -target=google_pubsub_topic.gone
       To ignore a change, such as one under ignore_changes, paste its entry into infra.yaml:

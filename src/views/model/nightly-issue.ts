@@ -1,0 +1,63 @@
+// The issue and the comments of a nightly job. People read them on a phone: what changed, who did it, and what to do.
+import type { Waiting } from '../../core/news/known.ts';
+import { type FailedRead, findingsIn, type Life, type TrackedFinding } from '../../core/news/life.ts';
+import { count, escapeText } from '../text.ts';
+import { briefAuthor } from './authors.ts';
+import { REFRESH_LIMIT } from './terraform-drift.ts';
+import { type Entry, entry, list, type Section, type View, view } from './view.ts';
+
+export interface NightViews {
+  whole(waiting: Waiting): View;
+  news(waiting: Waiting): View;
+}
+
+const waitingIn = (lives: readonly Life[]): Waiting => new Set(findingsIn(lives, 'waiting').map(({ hash }) => hash));
+
+/** The issue has the rest of the report. */
+export function commentView(views: NightViews, lives: readonly Life[], failures: readonly FailedRead[]): View {
+  const { dangers, sections, closing } = views.news(waitingIn(lives));
+  const unread = failures.map(({ read, why }) => entry(escapeText(read), { remarks: [escapeText(why ?? '')] }));
+  const kept = {
+    ...list('Ended, and not undone', 'warning', findingsIn(lives, 'kept').map(earlierEntry)),
+    note: 'The cloud is as it was at the last check. The change was taken into the state, accepted or ignored.',
+  };
+  const unwatched = {
+    ...list('No longer checked', 'warning', findingsIn(lives, 'unwatched').map(earlierEntry)),
+    note: "The resource has left the states or stacks of this check, so infra can't tell whether the change was undone.",
+  };
+  const hasNew = findingsIn(lives, 'new').length > 0;
+  return view({
+    headline: ['New since the last check'],
+    dangers: dangers.filter(({ kind }) => kind !== 'dropped-field'),
+    sections: narrow([...sections, kept, unwatched, list('Could not be checked twice in a row', 'warning', unread)]),
+    closing: closing.filter(
+      (line) => hasNew && line !== REFRESH_LIMIT && !(typeof line === 'object' && 'stack' in line),
+    ),
+  });
+}
+
+/** Adds the earlier findings that the run could not check. The summary counts the ignored changes. */
+export function issueView(views: NightViews, lives: readonly Life[]): View {
+  const waiting = waitingIn(lives);
+  const report = views.whole(waiting);
+  const earlier = findingsIn(lives, 'unchecked').map(earlierEntry);
+  const sections = report.sections.filter(({ entries }) => entries.some(({ status }) => status !== 'skipped'));
+  const waits = `${count(waiting.size, 'finding waits', 'findings wait')} one night, because Terraform may be running.`;
+  const isOnlyWaiting = waiting.size > 0 && findingsIn(lives, 'new', 'lasting').length === 0;
+  return view({
+    ...report,
+    ...(isOnlyWaiting && { headline: ['Waiting for Terraform'], summary: null }),
+    sections: narrow([...sections, list('Found earlier, and could not be checked this time', 'warning', earlier)]),
+    diagnostics: report.diagnostics.filter(({ severity }) => severity !== 'note'),
+    closing: waiting.size === 0 ? report.closing : [waits, ...report.closing],
+  });
+}
+
+function earlierEntry({ hash, name = `the finding ${hash}`, authors }: TrackedFinding): Entry {
+  const author = briefAuthor({ changed_by: authors });
+  return entry(escapeText(name), { author, details: author === '' ? [] : [author] });
+}
+
+function narrow(sections: readonly Section[]): readonly Section[] {
+  return sections.map((section) => (section.layout === 'list' ? { ...section, isNarrow: true } : section));
+}

@@ -1,0 +1,133 @@
+import { expect, test } from 'vitest';
+import { FORGES } from '../../support/ci/forge.ts';
+import { openNights, openNightsOf } from '../../support/ci/nights.ts';
+import { rewinding } from '../../support/cloud/shared-set-up.ts';
+import {
+  editFirewall,
+  firewall,
+  grant,
+  KEY,
+  openStoredShop,
+  setPolicy,
+  topic,
+} from '../../support/scenes/terraform-shop.ts';
+import { stateOf, stored } from '../../support/scenes/terraform-states.ts';
+import { adopt, byHand, SHOP, setMetadata } from '../../support/scenes/watching.ts';
+import { ensure, NET, openConverged, SUBNET } from '../../support/scenes/yandex.ts';
+
+const shop = rewinding(openStoredShop);
+const QUIET = { code: 0, told: [] };
+const notUndone = (name: string) => ({
+  code: 0,
+  told: [expect.stringMatching(new RegExp(`not undone \\(1\\).*${name}.*taken into the state`, 's'))],
+});
+
+async function besideState(kind: (typeof FORGES)[number], ...resources: object[]) {
+  const cloud = await shop();
+  const store = (...now: object[]) => cloud.writeText('tf/a.tfstate', stateOf(now));
+  store(...resources);
+  return { cloud, store, ...(await openNights(kind, cloud)) };
+}
+
+test.each(FORGES)('on %s, a paused job that a refresh has stored is told once, and is not gone', async (kind) => {
+  const name = `${SHOP}/locations/europe-west1/jobs/backup`;
+  const job = (paused: boolean) =>
+    stored('cloud_scheduler_job.backup', {
+      id: name,
+      schedule: '0 2 * * *',
+      paused,
+      state: paused ? 'PAUSED' : 'ENABLED',
+    });
+  const { cloud, store, forge, night, log } = await besideState(kind, job(false));
+  const body = { name, schedule: '0 2 * * *', httpTarget: { uri: 'https://acme.example/' } };
+  await byHand(cloud, 'terraform', `POST cloudscheduler v1/${SHOP}/locations/europe-west1/jobs`, body);
+  const toggle = (verb: string) => byHand(cloud, 'ann', `POST cloudscheduler v1/${name}:${verb}`);
+  await toggle('pause');
+  expect((await night()).told).toEqual([expect.stringContaining('If the plan has no changes')]);
+  await toggle('resume');
+  expect([await night(), log()]).toEqual([QUIET, expect.stringContaining('The drift is gone')]);
+  await toggle('pause');
+  await night();
+  store(job(true));
+  expect(await night()).toEqual(notUndone('jobs/backup.*by ann@'));
+  expect(log()).toContain('No finding is left');
+  expect([await night(), forge.issues]).toMatchObject([QUIET, [{ isOpen: false }, { isOpen: false }]]);
+});
+
+test('a deleted resource that leaves its state is not undone, and a changed one is no longer checked', async () => {
+  const { cloud, store, night } = await besideState('github', topic('gone'), firewall(), topic('stays'));
+  await byHand(cloud, 'terraform', `PUT pubsub v1/${SHOP}/topics/stays`);
+  await editFirewall(cloud, { sourceRanges: ['10.1.0.0/16'] });
+  await night();
+  store(firewall(), topic('stays'));
+  expect(await night()).toEqual(notUndone('topics/gone'));
+  store(topic('stays'));
+  expect((await night()).told).toEqual([expect.stringMatching(/No longer checked.*sourceRanges/s)]);
+});
+
+test('an ignored field is not undone, and a third value is not called gone', async () => {
+  const { cloud, store, night, log } = await besideState('github', firewall());
+  await editFirewall(cloud, { sourceRanges: ['10.1.0.0/16'] });
+  await night();
+  cloud.writeText('infra.yaml', 'ignore: [{ urn: google_compute_firewall.ssh, field: sourceRanges, reason: fine }]');
+  expect(await night()).toEqual(notUndone('sourceRanges'));
+  cloud.writeText('infra.yaml', 'ignore: []');
+  await night();
+  await editFirewall(cloud, { sourceRanges: ['10.2.0.0/16'] });
+  store(firewall({ source_ranges: ['10.2.0.0/16'] }));
+  expect([await night(), log()]).toEqual([QUIET, expect.stringContaining('No finding is left')]);
+});
+
+test('a grant is gone if it is revoked, and not if a state takes it', async () => {
+  const viewer = { role: 'roles/viewer', members: ['user:eve@acme.example'] };
+  const secret = stored('secret_manager_secret.key', { id: `${SHOP}/secrets/key` });
+  const { cloud, store, night, log } = await besideState('github', secret);
+  await setPolicy(cloud, viewer);
+  await night();
+  await setPolicy(cloud);
+  expect([await night(), log()]).toEqual([QUIET, expect.stringContaining('The drift is gone')]);
+  await setPolicy(cloud, viewer);
+  await night();
+  store(secret, grant('member', { role: viewer.role, member: viewer.members[0] }));
+  expect(await night()).toEqual(notUndone('eve@'));
+});
+
+test('an unmanaged resource that a state takes is told, and a deleted one is not', async () => {
+  const { cloud, store, night } = await besideState('gitlab', firewall());
+  for (const id of ['first', 'second']) await byHand(cloud, 'ann', `PUT pubsub v1/${SHOP}/topics/${id}`);
+  await night('orphans');
+  await byHand(cloud, 'ann', `DELETE pubsub v1/${SHOP}/topics/first`);
+  store(firewall(), topic('second'));
+  expect(await night('orphans')).toEqual(notUndone('topics/second'));
+});
+
+test('an added SSH key is gone if it is removed, and not if an adoption accepts it', async () => {
+  const cloud = await shop();
+  const { night, log } = await openNightsOf('github', cloud);
+  const addKey = () => setMetadata(cloud, { 'ssh-keys': `${KEY}\neve:ssh-ed25519 BBBB eve` });
+  await addKey();
+  await night();
+  await setMetadata(cloud, { 'ssh-keys': KEY });
+  expect([await night(), log()]).toEqual([QUIET, expect.stringContaining('The drift is gone')]);
+  await addKey();
+  await night();
+  await adopt(cloud);
+  expect(await night()).toEqual(notUndone('ssh-keys'));
+});
+
+test('on Yandex Cloud, a repeated change is new, an undone one is gone, and an adopted one is not', async () => {
+  const cloud = await openConverged([NET, ensure('sub', 'vpc.subnet', { ...SUBNET, description: 'ours' })]);
+  const { night, log } = await openNightsOf('github', cloud);
+  const change = () => cloud.yc(...'vpc subnet update --name sub --description theirs'.split(' '));
+  await change();
+  await night();
+  await cloud.applied();
+  await change();
+  expect([(await night()).told, await night()]).toEqual([[expect.stringMatching(/theirs.*infra plan/s)], QUIET]);
+  await cloud.applied();
+  expect([await night(), log()]).toEqual([QUIET, expect.stringContaining('The drift is gone')]);
+  await change();
+  await night();
+  await cloud.json(`adopt playbook.yaml --confirm ${(await cloud.json('adopt playbook.yaml')).digest}`);
+  expect(await night()).toEqual(notUndone('description'));
+});
