@@ -97,7 +97,7 @@ description: No SSH, RDP or database port is open to everybody.
 ---
 name: no-open-ports
 resourceTypes: [yandex.compute.instance]
-condition: resource.nat && !has(resource.security_group_id)
+condition: resource.nat && !has(resource.security_group_id) && !has(resource.security_group_ids)
 actionType: DENY
 description: A public machine needs a security group, because the network's default group opens every port.
 ---

@@ -142,6 +142,7 @@ it("finds them in Yandex's kinds", async () => {
       step('ip', 'vpc.address', { name: 'ip', zone_id: placed.zone_id }),
       ...machine('vm_dynamic', { nat: true }),
       ...machine('vm_reserved', { address_dependency: 'ip' }),
+      ...machine('vm_listed', { nat: true, security_group_ids: ['enp0000000000000000a', 'enp0000000000000000b'] }),
       ...machine('vm_guarded', { nat: true, security_group_id: 'enp0000000000000000a' }),
       ...machine('vm_private', {}),
       nodes('workers', { nat: true }),
