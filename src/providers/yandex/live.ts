@@ -60,6 +60,8 @@ export interface Live {
   readonly isBuiltIn: boolean;
   /** That other resource, if this one names it. It stands for this one as a user of what both use. */
   readonly madeFor?: { readonly kind: string; readonly id: string } | undefined;
+  /** The resources that were made for it. If the cloud has made this one, it has made those too. */
+  readonly partIds?: readonly string[];
   /** Comments for its step in an imported playbook. */
   readonly importNotes: readonly string[];
   /** The kind's own members of a step's result. */

@@ -1,13 +1,11 @@
 // Clusters, groups and schedules make resources by themselves. While its maker exists, such a resource is no orphan.
-import { listAt, once, textAt } from '../../../core/values/value.ts';
+import { once } from '../../../core/values/value.ts';
 import { discovery, together } from '../../kit/reading.ts';
 import { kindOf } from '../actions.ts';
-import { peerIds } from '../kind.ts';
-import { AUTO_DELETED } from '../live.ts';
 import { withCheckedMarks } from '../made-by-cloud.ts';
 import { RESOURCE_LABEL } from '../ownership.ts';
 import { findOtherKind, type OtherKind } from '../yc/other-kinds.ts';
-import { isDeclarable, type Listed, listMade, type OtherResource } from '../yc/other-reads.ts';
+import { type Listed, listMade, type OtherResource } from '../yc/other-reads.ts';
 import { listAll, listOrCause, type Reads } from '../yc/reads.ts';
 
 interface Making {
@@ -77,7 +75,7 @@ export async function findMade(reads: Reads, others: OtherLists, resources: read
     }
   });
   await together(checks);
-  const parts = resources.filter(({ id }) => ids.has(id)).flatMap(partsOf);
+  const parts = resources.filter(({ id }) => ids.has(id)).flatMap(({ partIds = [] }) => partIds);
   return { ids: new Set([...ids, ...parts]), doubts };
 }
 
@@ -88,16 +86,8 @@ export async function machinesOfDisks(reads: Reads, resources: readonly Listed[]
   return await withCheckedMarks(reads, (await listOrCause(reads, kindOf('instance'))).found);
 }
 
-function hasMade(maker: Listed, resource: Listed, { markOf }: Making): boolean {
-  return markOf === undefined ? partsOf(maker).includes(resource.id) : [ANY, maker.id].includes(markOf(resource) ?? '');
-}
-
-/** The ids of the resources that were made together with this one. */
-function partsOf(resource: Listed): readonly string[] {
-  if (!isDeclarable(resource)) return resource.partIds;
-  const { kind, fields, outputs } = resource;
-  if (kind === 'instance') return [textAt(fields, 'boot_disk_id'), ...listAt(outputs, AUTO_DELETED).map(String)];
-  return kind === 'network_balancer' ? peerIds(kindOf(kind), fields) : [];
+function hasMade({ id, partIds = [] }: Listed, resource: Listed, { markOf }: Making): boolean {
+  return markOf === undefined ? partIds.includes(resource.id) : [ANY, id].includes(markOf(resource) ?? '');
 }
 
 async function readMakers(reads: Reads, others: OtherLists, name: string): Promise<readonly Listed[]> {

@@ -196,6 +196,7 @@ export const instance = defineKind({
       publicAddresses: interfaces.flatMap((item) => item.primary_v4_address?.one_to_one_nat?.address ?? []),
       warnings: found.status === 'STOPPED' && nat !== undefined && nat.address === undefined ? [ADDRESS_LOST] : [],
       madeFor: groupId ? { kind: 'kubernetes_node_group', id: groupId } : undefined,
+      partIds: found.boot_disk === undefined ? takenAlong : [found.boot_disk.disk_id, ...takenAlong],
       importNotes: importNotes(found),
       outputs: takenAlong.length === 0 ? {} : { [AUTO_DELETED]: takenAlong },
       fields: {

@@ -116,6 +116,7 @@ const row = z.object({
   cluster_id: id,
   status: z.optional(word),
   node_version: z._default(word, ''),
+  instance_group_id: z.optional(id),
   version_info: z.optional(z.object({ current_version: z.optional(word) })),
   allocation_policy: z.object({ locations: listOf(z.object({ zone_id: word })) }),
   scale_policy: z.object({
@@ -219,6 +220,7 @@ export const kubernetesNodeGroup = defineKind({
     const auto = scale.auto_scale;
     return {
       status: statusOf(found.status, STATUSES),
+      partIds: found.instance_group_id === undefined ? [] : [found.instance_group_id],
       fields: {
         description: found.description,
         cluster_id: found.cluster_id,

@@ -180,6 +180,7 @@ export const networkBalancer = defineKind({
   row,
   live: ({ listeners, attached_target_groups: groups, ...found }) => ({
     status: statusOf(found.status, STATUSES),
+    partIds: groups.map((one) => one.target_group_id),
     publicAddresses: found.type === 'EXTERNAL' ? [...new Set(listeners.map(({ address }) => address))] : [],
     deletionObstacle: protectionObstacle(found.deletion_protection),
     outputs: { addresses: Object.fromEntries(listeners.map(({ name, address }) => [name, address])) },

@@ -32,14 +32,19 @@ async function orphanNames(cloud: YcCloud): Promise<readonly string[]> {
 
 test("a cluster's volumes and balancers are only counted, unless the cluster is gone", async () => {
   const cloud = await openServices(
-    { ...NETWORK, ...only(EVERYTHING, 'account', 'editor', 'k8s') },
+    { ...NETWORK, ...only(EVERYTHING, 'account', 'editor', 'k8s', 'nodes') },
     { operationPolls: 0 },
   );
   const clusterId = theOne(cloud, 'managed-kubernetes cluster').id;
   await disk(cloud, `k8s-csi-${HASH}`);
   await disk(cloud, `mounted --labels managed-kubernetes-cluster-id=${clusterId}`);
+  plant(cloud, 'compute instance-group', { id: 'cl1nodes000000000001', name: 'of-nodes' });
+  cloud.fake.change(({ services }) => {
+    for (const { row } of Object.values(services['managed-kubernetes node-group'] ?? {}))
+      row['instance_group_id'] = 'cl1nodes000000000001';
+  });
   const balancer = { region_id: 'ru-central1', type: 'EXTERNAL' };
-  plant(cloud, 'load-balancer target-group', { id: 'enpnodes000000000001', name: 'nodes' });
+  plant(cloud, 'load-balancer target-group', { id: 'enpnodes000000000001', name: 'targets' });
   plant(cloud, 'load-balancer network-load-balancer', {
     ...balancer,
     id: 'enpservice0000000001',
@@ -60,14 +65,14 @@ test("a cluster's volumes and balancers are only counted, unless the cluster is 
   expect(await orphanNames(cloud)).toEqual(['left-behind', 'mounted']);
   const { playbook } = await cloud.json(`${IMPORT} --kind all`);
   expect(playbook).toContain('name: mounted');
-  expect(playbook).not.toMatch(/name: (k8s-|nodes)/);
+  expect(playbook).not.toMatch(/name: (k8s-|targets)/);
 
   cloud.fake.addFaults({ match: 'managed-kubernetes cluster list', action: { kind: 'exit' } });
   expect((await cloud.json(IMPORT)).playbook).toMatch(/Kubernetes clusters could not be read.*name: k8s-csi-/s);
 
   cloud.fake.clearFaults();
   cloud.fake.change(({ services }) => delete services['managed-kubernetes cluster']);
-  expect(await orphanNames(cloud)).toEqual(expect.arrayContaining([`k8s-csi-${HASH}`, `k8s-${HASH}`, 'nodes']));
+  expect(await orphanNames(cloud)).toEqual(expect.arrayContaining([`k8s-csi-${HASH}`, `k8s-${HASH}`, 'targets']));
 });
 
 test("a group's machines and a schedule's snapshots are only counted, unless their makers are gone", async () => {
