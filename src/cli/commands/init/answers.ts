@@ -31,7 +31,7 @@ const QUESTIONS = {
   folderId: {
     prompt: 'Yandex Cloud folder id',
     pattern: /^[a-z][a-z0-9]{19}$/,
-    expected: "a folder's id of 20 lower-case letters and digits: see `yc resource-manager folder list`",
+    expected: "a folder's id of 20 lower-case letters and digits",
     fallback: 'b1gyourfolderid00000',
     standsFor: "your folder's id",
     cloud: 'yandex',
