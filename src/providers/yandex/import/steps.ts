@@ -54,9 +54,11 @@ export async function draftFolder(yc: Yc, request: DraftRequest) {
   const { unmanaged } = request;
   const reads = openReads(yc);
   const survey = await surveyToImport(reads, request);
-  const lives = await wholeLives(reads, survey.lives);
+  // A resource of Terraform's has no step in any playbook, so its users get its id.
+  const open = survey.lives.filter(({ id }) => !unmanaged?.names?.has(id));
+  const lives = await wholeLives(reads, open);
   const drafted = draftLives(lives.map(withoutSecrets), yc.settings.folderId, given, nameOf);
-  const found = unmanaged === undefined ? drafted : onlyUnmanaged(drafted, lives, unmanaged);
+  const found = unmanaged === undefined ? drafted : onlyUnmanaged(drafted, survey.lives, unmanaged);
   const remarks = found.remarks.toSpliced(UNREAD.length, 0, MORE_KINDS);
   return { found: { ...found, remarks }, notSearched: survey.notSearched };
 }

@@ -138,3 +138,17 @@ test("a declarable kind has Terraform's type, and a child the id that its import
   const rest = (await importFile(cloud)).blocks;
   expect(rest.filter((block) => block.includes(cluster) || block.includes(`/${name}/`))).toEqual([]);
 });
+
+test("an import of what is in no state names the state's resources by their ids", async () => {
+  const cloud = await openYcCloudInside();
+  await cloud.yc('vpc', 'network', 'create', '--name', 'shared');
+  const [id] = Object.keys(cloud.fake.state().resources.network);
+  await cloud.yc(
+    ...'vpc subnet create --name stray --network-name shared --zone ru-central1-a --range 10.9.0.0/24'.split(' '),
+  );
+  writeState(cloud, { type: 'yandex_vpc_network', attributes: { id, folder_id: FOLDER } });
+  const { playbook, steps } = await cloud.json(`${SEARCH.replace('orphans', 'import')} --from ${FOLDER} --stack shop`);
+  expect([steps, playbook]).toEqual([1, expect.stringContaining(`network_id: ${id}`)]);
+  cloud.writeText('playbook.yaml', playbook);
+  expect((await cloud.json('plan playbook.yaml')).summary).toMatchObject({ create: 0, blocked: 0 });
+});
