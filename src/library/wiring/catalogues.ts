@@ -116,9 +116,9 @@ export async function foreignClaims(document: TerraformDocument): Promise<Readon
 }
 
 export async function importTargets() {
-  const google = await import('../../providers/google/terraform/import-targets.ts');
-  const yandex = await import('../../providers/yandex/import/import-targets.ts');
-  return (resource: UnmanagedEntry) => (resource.urn?.startsWith('yandex:') ? yandex : google).importTargetOf(resource);
+  const { importTargetOf: google } = await import('../../providers/google/terraform/import-targets.ts');
+  const { importTargetOf: yandex } = await import('../../providers/yandex/import/import-targets.ts');
+  return (resource: UnmanagedEntry) => (resource.urn?.startsWith('yandex:') ? yandex : google)(resource);
 }
 
 export async function foreignResources(
