@@ -56,7 +56,7 @@ export function refusedList(
   const project = idOf(withId(`projects/${consumer}`));
   const isOfQuota = kind === null || refusal.concerns === 'quota project';
   const isSure = project === reads.callersProject || (isOfQuota && project !== projectOf(withId(place)));
-  const isCallers = isSure ? 'surely' : isOfQuota ? 'likely' : 'unknown';
+  const isCallers = isSure ? 'surely' : isOfQuota && reads.callersProject === null ? 'likely' : 'unknown';
   return { ...list, cause: 'an API', disabled: { api, consumer, project, isCallers } };
 }
 
