@@ -26,10 +26,10 @@ const ENDINGS = {
 export function parseOut(value: string, format: Format, formats: readonly Format[]): OutputFile {
   const [, prefix, path = value] = /^([a-z]+)=(.+)$/.exec(value) ?? [];
   if (prefix !== undefined) return { format: parseFormat(prefix, formats), path };
-  // A `--format` other than `human` applies to every file, because scripts rely on that.
-  if (format !== 'human') return { format, path };
   const byEnding = Object.entries(ENDINGS).find(([ending]) => path.toLowerCase().endsWith(ending))?.[1];
   const known = formats.find((one) => one === byEnding);
+  // A `--format` other than `human` applies to every file, because scripts rely on that. But Terraform loads each .tf file.
+  if (format !== 'human' && known !== 'terraform') return { format, path };
   if (known === undefined && PICTURE_FORMATS.some((one) => one === byEnding)) {
     const detail = `--out ${path} asks for ${byEnding}, but the formats are ${formats.join(', ')}.`;
     throw failure('USAGE', detail, `choose another ending, or name the format: --out json=${path}`);

@@ -17,6 +17,11 @@ test('a .tf file has the blocks, and stdout the usual report', async () => {
   expect([code, stdout]).toEqual([2, expect.stringContaining('2 unmanaged resources')]);
   expect(written).toContain(`import {\n  to = google_pubsub_topic.stray_fadc4524\n  id = "${SHOP}/topics/stray"\n}\n`);
   expect(await beside(cloud, BLOCKS)).toMatchObject({ code: 2, stdout: written });
+  const asJson = await beside(cloud, `${ORPHANS} --out again.tf --format json`);
+  expect([JSON.parse(asJson.stdout).command, readFileSync(join(cloud.folder, 'again.tf'), 'utf8')]).toEqual([
+    'orphans',
+    written,
+  ]);
 });
 
 test('addresses are valid and distinct, and stay when namesakes appear', async () => {
