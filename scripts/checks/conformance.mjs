@@ -8,7 +8,7 @@ import { parseArgs } from 'node:util';
 import { startVitest } from 'vitest/node';
 
 const SUBFOLDERS = ['recorded', 'recorded-more', 'transcripts'];
-const PARTS = ['facts', 'empty', 'yc', 'policies', 'verdicts', 'refusals', 'accepted'];
+const PARTS = ['facts', 'empty', 'yc', 'policies', 'verdicts', 'refusals', 'accepted', 'yandex-states'];
 
 const { values, positionals } = commandLine();
 const [given, ...prefixes] = positionals;
@@ -23,6 +23,7 @@ const ycReference = join(root, 'reference/examples/yc-commands.json');
 const policies = join(root, 'policies');
 const verdicts = join(root, 'verdicts/run.mjs');
 const refusals = join(root, 'refusals/run.mjs');
+const yandexStates = join(root, 'yandex-states/run.mjs');
 const google = prefixes.filter((prefix) => !PARTS.includes(prefix));
 const chosen = checksAll ? recordings : [...new Set(google.flatMap(startingWith))];
 const services = values.service ?? [];
@@ -35,6 +36,7 @@ const isChecked = {
   verdicts: checksOptional('verdicts', verdicts),
   refusals: checksOptional('refusals', refusals),
   'accepted-values': checksOptional('accepted', join(root, 'twin/recordings')),
+  'yandex-states': checksOptional('yandex-states', yandexStates),
 };
 
 // Only the gate asks for a sample.
@@ -55,6 +57,7 @@ await startVitest('test', [], {
     ycReference,
     verdicts,
     refusals,
+    yandexStates,
     accepted: { root, recordings },
   },
   reporters: values.report === undefined ? ['dot'] : ['dot', ['json', { outputFile: values.report }]],
