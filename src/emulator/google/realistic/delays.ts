@@ -2,7 +2,7 @@ import { ownEntry } from '../../json.ts';
 import type { Operation, Project } from '../world/state.ts';
 import type { World } from '../world/world.ts';
 
-// docs/reference/emulator.md has the source of each number.
+// docs/maintainers/realistic-emulator.md has the source of each number.
 
 export type Write = 'c' | 'u' | 'd';
 

@@ -4,7 +4,7 @@ import { kindOf, type StoreRequest, storedBelow } from '../store/request.ts';
 import { REGIONS } from '../store/services/compute-catalog.ts';
 import { ApiError } from '../wire/errors.ts';
 
-// docs/reference/emulator.md has the sources.
+// docs/maintainers/realistic-emulator.md has the sources.
 const REFUSALS: Readonly<Record<string, ApiError['status']>> = {
   'apikeys.keys': 'INVALID_ARGUMENT',
   'artifactregistry.repositories': 'INVALID_ARGUMENT',

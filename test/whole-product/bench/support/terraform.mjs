@@ -50,7 +50,7 @@ export function terraformService(bench) {
   return withTerraform(bench, measureService, SEED, 0);
 }
 
-/** INFRA_BENCH_TERRAFORM names the folder that has Terraform and its provider: see docs/performance.md. */
+/** INFRA_BENCH_TERRAFORM names the folder that has Terraform and its provider: see docs/maintainers/performance.md. */
 function withTerraform({ isOther }, measure, seed = seedOfProjects(PROJECTS), latencyMs = LATENCY_MS) {
   const prefix = process.env.INFRA_BENCH_TERRAFORM;
   if (isOther) return Promise.resolve([]);
