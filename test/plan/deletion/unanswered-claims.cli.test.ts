@@ -53,6 +53,16 @@ describe('a claim that no playbook covers', () => {
     expect(found?.hint).not.toMatch(/orphans|destroy|prune/);
   });
 
+  it("is not taken for a renamed playbook's because both have the example of init", async () => {
+    const cloud = await openCloudInside();
+    write(cloud, 'main-0a0a0a', viewer('example'), viewer('agency'));
+    await cloud.confirm('apply', 'main-0a0a0a.yaml');
+    write(cloud, 'main-1b1b1b', viewer('example'));
+    const [found] = await unanswered(cloud, 'plan', 'main-1b1b1b.yaml');
+    expect(found?.detail).toMatch(/^Another repository.*agency@/);
+    expect(found?.hint).not.toMatch(/orphans|destroy|prune/);
+  });
+
   const teams = (...names: readonly string[]): Step => ({
     ...grant(
       'teams',

@@ -21,15 +21,21 @@ const peering = google('peer', 'compute.networks.peerings.ensure', {
   name: 'to-b',
   network: path('b'),
 });
+/** In a project that is named by its number, it could be any network. */
+const NUMBER = '123456789012';
+const BY_NUMBER = `projects/${NUMBER}/global/networks/b`;
 
 test.each([
   ['routes of two networks', [route('one', 'a'), route('two', '{{ steps.b.resource.selfLink }}')], true],
   ['routes of one network', [route('one', 'a'), route('two', '{{ steps.a.resource.selfLink }}')], false],
+  ['a route of an unknown network, and then another', [route('one', BY_NUMBER), route('two', 'a')], false],
+  ['a route, and then one of an unknown network', [route('one', 'a'), route('two', BY_NUMBER)], false],
   ['a peering and a route of its own network', [peering, route('one', 'a')], false],
   ['a peering and a route of its peer', [peering, route('one', 'b')], false],
   ['a peering and a route of a third network', [peering, route('one', 'c')], true],
 ])('%s', async (_, steps, overlaps) => {
-  const cloud = await openRealisticCloud({ knobs: { realistic: false }, seed: SEED, latencyMs: 100 });
+  const seed = { ...SEED, projects: SEED.projects.map((project) => ({ ...project, number: NUMBER })) };
+  const cloud = await openRealisticCloud({ knobs: { realistic: false }, seed, latencyMs: 100 });
   cloud.declare(networks);
   await cloud.applied();
   cloud.declare([...networks, ...steps]);
