@@ -53,6 +53,9 @@ export interface Mover {
 export interface NewerForm {
   /** From the top of the resource. */
   readonly path: string;
+  /** For two spellings whose values differ: each gives one from the other. Null: it stays unset. */
+  readonly fromOlder?: (older: Json) => Json;
+  readonly toOlder?: (newer: Json) => Json;
 }
 
 /** The facts about a field that Google's discovery documents leave out. */
@@ -81,6 +84,9 @@ export interface FieldFacts {
  * separated by spaces share a row. For each fact, a kind's row comes before its service's.
  */
 export type FieldTable = Readonly<Record<string, FieldFacts>>;
+
+/** A create's default that imports still write, because a reader should see it or Google may change it. */
+export const pinned = (created: Usual): FieldFacts => ({ created, alwaysWritten: true });
 
 export const ALWAYS = () => true;
 export const DEFAULT_ACCOUNT = /^\d+-compute@developer\.gserviceaccount\.com$/;

@@ -3,7 +3,7 @@
 
 import { opensToInternet } from '../../kit/dangers.ts';
 import { allowsEach, runsAs } from '../../kit/widening.ts';
-import { ALWAYS, ZERO } from '../definition/field-facts.ts';
+import { ALWAYS, pinned, VARIES, ZERO } from '../definition/field-facts.ts';
 import type { PreflightRules } from '../definition/preflight-rules.ts';
 import { clashing, type Successors } from '../definition/successors.ts';
 import type { TerraformRules } from '../definition/terraform-rules.ts';
@@ -428,6 +428,7 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
   },
   networkconnectivity: {
     product: 'Network Connectivity',
+    fields: { policyMode: pinned('PRESET'), group: { created: VARIES } },
     kinds: { serviceConnectionPolicies: { update: { repeats: ['network'] } } },
     successors: {
       internalRanges: clashing({
@@ -455,6 +456,7 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
   },
   networksecurity: {
     product: 'Network Security',
+    fields: { policyProfile: pinned('REQUEST_AUTHZ'), billingProjectId: { created: VARIES } },
     successors: {
       dnsThreatDetectors: clashing({ reason: 'A project has one DNS threat detector.', within: 'owner' }),
       firewallEndpointAssociations: clashing({

@@ -1,7 +1,7 @@
 import { displayObject, type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
 import { keepsFor, opensToInternet, opensWith, protects, stopsAt, withDefault } from '../../../kit/dangers.ts';
 import { allowsEach } from '../../../kit/widening.ts';
-import { ALWAYS } from '../../definition/field-facts.ts';
+import { ALWAYS, given, pinned, VARIES } from '../../definition/field-facts.ts';
 import { withFields } from '../../generic/model/common-rules.ts';
 import { type Completion, type Derivation, refine } from '../../generic/model/refine.ts';
 import { describeService, hostLabel } from '../../generic/model/service-rules.ts';
@@ -54,6 +54,13 @@ const cluster = refine('alloydb.clusters', {
     uses: (desired) => [textAt(objectOf(displayObject(desired)['secondaryConfig']), 'primaryClusterName')],
     usedWithContents: true,
   },
+  fields: {
+    'continuousBackupConfig.enabled': pinned(true),
+    'continuousBackupConfig.recoveryWindowDays': pinned(14),
+    'automatedBackupPolicy.backupWindow': pinned('3600s'),
+    'automatedBackupPolicy.location automatedBackupPolicy.weeklySchedule network': { created: VARIES },
+    subscriptionType: pinned('STANDARD'),
+  },
 });
 
 const PROCESSORS_IN_TYPE = /(?<=-)\d+(?=-|$)/;
@@ -96,6 +103,9 @@ const instance = refine('alloydb.clusters.instances', {
   fields: {
     // Only the beta API shows whether a read pool has an autoscaler.
     'readPoolConfig.nodeCount': { moved: { by: 'autoscaler', onlyIn: ALWAYS } },
+    availabilityType: pinned(given(({ holder }) => (holder['instanceType'] === 'PRIMARY' ? 'REGIONAL' : undefined))),
+    'clientConnectionConfig.sslConfig': pinned({ sslMode: 'ENCRYPTED_ONLY' }),
+    'observabilityConfig.trackWaitEvents': pinned(true),
   },
 });
 

@@ -3,7 +3,7 @@ import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../.
 import { expiresAfter, keepsFor, protects, withDefault } from '../../../kit/dangers.ts';
 import { defaultKey } from '../../../kit/effects.ts';
 import { admitsIf, allowsEach, guardsUntilDeleted } from '../../../kit/widening.ts';
-import { VARIES, ZERO } from '../../definition/field-facts.ts';
+import { pinned, VARIES, ZERO } from '../../definition/field-facts.ts';
 import { synonyms } from '../../generic/model/common-rules.ts';
 import { type Completion, ignoreCase, refine, type Same, type SharedLists } from '../../generic/model/refine.ts';
 import { describeService, lettersAnd } from '../../generic/model/service-rules.ts';
@@ -100,6 +100,15 @@ const dataset = refine('bigquery.datasets', {
     refused: { contents: ['tables', 'models', 'routines'], option: 'deleteContents', isMereContainer: true },
   },
   replacement: { reservesName: false, contents: ['tables', 'routines', 'models'] },
+  fields: {
+    location: { absent: 'US', alwaysWritten: true },
+    // The creator becomes an owner too.
+    access: pinned([
+      { role: 'WRITER', specialGroup: 'projectWriters' },
+      { role: 'OWNER', specialGroup: 'projectOwners' },
+      { role: 'READER', specialGroup: 'projectReaders' },
+    ]),
+  },
 });
 
 const MAX_NESTING = 15;
@@ -222,6 +231,7 @@ const table = refine('bigquery.datasets.tables', {
     'encryptionConfiguration.kmsKeyName': protects(),
   },
   deletion: { holdsData: true, storesNothing: storesNoRows },
+  fields: { 'view.useLegacySql': pinned(true) },
 });
 
 /** Without its location, Google finds only a job that ran in the US or the EU. */

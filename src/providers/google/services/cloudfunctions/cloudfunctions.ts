@@ -1,7 +1,7 @@
 import { textAt, type ValueObject } from '../../../../core/values/value.ts';
 import { protects, restricts } from '../../../kit/dangers.ts';
 import { loosens, runsAs } from '../../../kit/widening.ts';
-import { DEFAULT_ACCOUNT, PICKED, ZERO } from '../../definition/field-facts.ts';
+import { DEFAULT_ACCOUNT, PICKED, pinned, ZERO } from '../../definition/field-facts.ts';
 import { amountOf, sameQuantity, within } from '../../generic/model/common-rules.ts';
 import { type Derivation, refine } from '../../generic/model/refine.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
@@ -18,6 +18,11 @@ export const service = describeService('cloudfunctions', {
     'serviceConfig.minInstanceCount minInstances **.automaticUpdatePolicy': { absent: ZERO },
     '**.serviceAccountEmail': { absent: DEFAULT_ACCOUNT },
     'eventTrigger.triggerRegion **.sourceUploadUrl **.storageSource.generation': { created: PICKED },
+    '**.ingressSettings': { absent: 'ALLOW_ALL', alwaysWritten: true },
+    availableMemoryMb: pinned(256),
+    'serviceConfig.availableMemory': pinned('256M'),
+    timeout: pinned('60s'),
+    dockerRegistry: pinned('ARTIFACT_REGISTRY'),
   },
 });
 

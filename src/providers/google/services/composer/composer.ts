@@ -1,6 +1,7 @@
 import { valueAt } from '../../../../core/paths.ts';
 import { type Json, type JsonObject, objectOf } from '../../../../core/values/value.ts';
 import { opensToInternet, protects, restricts } from '../../../kit/dangers.ts';
+import { given, pinned, VARIES } from '../../definition/field-facts.ts';
 import { within } from '../../generic/model/common-rules.ts';
 import { refine, type Same } from '../../generic/model/refine.ts';
 import { describeService, hostLabel } from '../../generic/model/service-rules.ts';
@@ -64,6 +65,12 @@ const UPDATED_ALONE = [
   ]),
 ];
 
+/** A larger environment gets larger workloads. */
+const whileSmall = (value: Json) =>
+  given(({ resource }) =>
+    /^$|SMALL$/.test(String(valueAt(resource, 'config.environmentSize') ?? '')) ? value : undefined,
+  );
+
 export const refinement = refine('composer.environments', {
   changes: {
     knownInDepth: true,
@@ -120,5 +127,33 @@ export const refinement = refine('composer.environments', {
     'config.recoveryConfig.scheduledSnapshotsConfig.enabled': protects(),
   },
   deletion: { holdsData: true },
-  fields: { state: { outputOnly: true } },
+  fields: {
+    state: { outputOnly: true },
+    'config.environmentSize': pinned('ENVIRONMENT_SIZE_SMALL'),
+    'config.maintenanceWindow': pinned({
+      startTime: '1970-01-01T00:00:00Z',
+      endTime: '1970-01-01T04:00:00Z',
+      recurrence: 'FREQ=WEEKLY;BYDAY=FR,SA,SU',
+    }),
+    'config.webServerNetworkAccessControl': pinned({
+      allowedIpRanges: [
+        { value: '0.0.0.0/0', description: 'Allows access from all IPv4 addresses (default value)' },
+        { value: '::0/0', description: 'Allows access from all IPv6 addresses (default value)' },
+      ],
+    }),
+    'config.privateEnvironmentConfig.networkingType': pinned(
+      given(({ holder }) => (holder['enablePrivateEnvironment'] ? 'PRIVATE' : 'PUBLIC')),
+    ),
+    'config.softwareConfig.auditLogsReplicationMode': pinned('AUDIT_LOGS_REPLICATION_DISABLED'),
+    'config.dataRetentionConfig.taskLogsRetentionConfig.storageMode': pinned('CLOUD_LOGGING_ONLY'),
+    'config.dataRetentionConfig.airflowMetadataRetentionConfig.retentionDays': pinned(60),
+    'config.workloadsConfig.scheduler': pinned(whileSmall({ count: 1, cpu: 0.5, memoryGb: 2, storageGb: 1 })),
+    'config.workloadsConfig.worker.cpu': pinned(whileSmall(0.5)),
+    'config.workloadsConfig.worker.memoryGb': pinned(whileSmall(2)),
+    'config.workloadsConfig.worker.minCount': pinned(whileSmall(1)),
+    'config.workloadsConfig.worker.maxCount': pinned(whileSmall(3)),
+    'config.workloadsConfig.webServer.storageGb': pinned(whileSmall(1)),
+    'config.softwareConfig.imageVersion storageConfig.bucket **.composerInternalIpv4CidrBlock': { created: VARIES },
+    '**.cloudComposerNetworkIpv4CidrBlock **.cloudSqlIpv4CidrBlock': { created: VARIES },
+  },
 });

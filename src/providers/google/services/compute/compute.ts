@@ -1,6 +1,6 @@
 import { jsonEquals, objectOf, textAt } from '../../../../core/values/value.ts';
 import { loosens } from '../../../kit/widening.ts';
-import { ALWAYS, ZERO } from '../../definition/field-facts.ts';
+import { ALWAYS, pinned, ZERO } from '../../definition/field-facts.ts';
 import { ONE_AT_A_TIME } from '../../generic/model/calls.ts';
 import { synonyms } from '../../generic/model/common-rules.ts';
 import { refine, type Same } from '../../generic/model/refine.ts';
@@ -54,6 +54,8 @@ export const service = describeService('compute', {
     '**.networkTier': { absent: 'PREMIUM' },
     '**.stackType': { absent: 'IPV4_ONLY' },
     '**.compressionMode': { absent: 'DISABLED' },
+    'serverBinding.type': pinned('RESTART_NODE_ON_ANY_SERVER'),
+    maintenanceInterval: pinned('AS_NEEDED'),
   },
 });
 
@@ -104,6 +106,10 @@ export const refinement = [
   refine('compute.resourcePolicies', { deletion: { refused: { users: usersAmong(['disks', 'instances']) } } }),
   refine('compute.sslPolicies', {
     deletion: { refused: { users: usersAmong(['targetHttpsProxies', 'targetSslProxies']) } },
+    fields: {
+      profile: { absent: 'COMPATIBLE', alwaysWritten: true },
+      minTlsVersion: { absent: 'TLS_1_0', alwaysWritten: true },
+    },
   }),
   refine('compute.targetPools', {
     update: { clashingMembers: { healthChecks: ONE_AT_A_TIME } },

@@ -1,8 +1,11 @@
+import { textAt } from '../../../../core/values/value.ts';
 import { protectsEach } from '../../../kit/dangers.ts';
+import { given, pinned } from '../../definition/field-facts.ts';
 import { ONE_AT_A_TIME } from '../../generic/model/calls.ts';
 import { isNoSmaller } from '../../generic/model/common-rules.ts';
 import { refine, type Same } from '../../generic/model/refine.ts';
 import { projectOf, relativeName } from '../../tables/names.ts';
+import { computeLink } from './fields.ts';
 import { COMPUTE_LINKS } from './users.ts';
 
 /** Google returns the image that a family had when the disk was made. */
@@ -58,5 +61,11 @@ export const refinement = refine('compute.disks', {
     holdsData: true,
     refused: { listsUsers: { ...COMPUTE_LINKS, field: 'users', remedy: 'Detach the disk first.' } },
   },
-  fields: { physicalBlockSizeBytes: { absent: '4096' }, licenseCodes: { outputOnly: true } },
+  fields: {
+    physicalBlockSizeBytes: { absent: '4096' },
+    licenseCodes: { outputOnly: true },
+    type: pinned(
+      given(({ resource }) => computeLink(textAt(resource, 'name').replace(/disks\/[^/]*$/, 'diskTypes/pd-standard'))),
+    ),
+  },
 });

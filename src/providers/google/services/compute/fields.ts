@@ -1,7 +1,13 @@
-import { textAt } from '../../../../core/values/value.ts';
-import { anyOf, type FieldTable, FOLLOWED, given, PICKED, ZERO } from '../../definition/field-facts.ts';
+import { type JsonObject, textAt } from '../../../../core/values/value.ts';
+import { anyOf, type FieldTable, FOLLOWED, given, PICKED, pinned, VARIES, ZERO } from '../../definition/field-facts.ts';
+import { projectOf } from '../../tables/names.ts';
 
 const SHIELDED = { enableVtpm: true, enableIntegrityMonitoring: true };
+
+export const computeLink = (name: string) => `https://www.googleapis.com/compute/v1/${name}`;
+
+export const defaultNetworkOf = (resource: JsonObject) =>
+  computeLink(`projects/${projectOf(textAt(resource, 'name'))}/global/networks/default`);
 
 /** A template has a machine's fields below `properties`. */
 export const TEMPLATE_FIELDS: FieldTable = {
@@ -24,6 +30,11 @@ export const TEMPLATE_FIELDS: FieldTable = {
   '**.accessConfigs.type': { absent: 'ONE_TO_ONE_NAT' },
   '**.networkPerformanceConfig': { absent: { totalEgressBandwidthTier: 'DEFAULT' } },
   '**.shieldedInstanceConfig': { created: anyOf(SHIELDED, { ...SHIELDED, enableSecureBoot: false }) },
+  '**.shieldedInstanceConfig.enableVtpm **.shieldedInstanceConfig.enableIntegrityMonitoring': pinned(true),
+  // An interface in a subnet is in that subnet's network.
+  '**.networkInterfaces.network': pinned(
+    given(({ holder, resource }) => (holder['subnetwork'] ? undefined : defaultNetworkOf(resource))),
+  ),
 };
 
 export const MACHINE_FIELDS: FieldTable = {
@@ -37,4 +48,7 @@ export const MACHINE_FIELDS: FieldTable = {
   '**.networkIP **.ipv6Address **.natIP **.externalIpv6': { created: PICKED },
   'networkInterfaces.accessConfigs.natIP': { moved: { by: 'each start' } },
   'networkInterfaces.ipv6AccessConfigs.externalIpv6': { moved: { by: 'each start' } },
+  'machineType networkInterfaces networkInterfaces.subnetwork disks.source': { created: VARIES },
+  // The beta API repeats a shielded machine's settings under older names.
+  'shieldedVmConfig shieldedVmIntegrityPolicy': { created: VARIES },
 };

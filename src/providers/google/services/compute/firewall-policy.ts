@@ -39,6 +39,7 @@ const policy = refine('compute.firewallPolicies', {
       },
     },
   },
+  fields: { 'rules.direction': { absent: 'INGRESS', alwaysWritten: true } },
 });
 
 const rule = refine('compute.firewallPolicies.rules', {
@@ -62,6 +63,7 @@ const rule = refine('compute.firewallPolicies.rules', {
   },
   dangers: { 'match.srcIpRanges': OPEN_SOURCES, action: DENIES, enableLogging: protects() },
   permissions,
+  fields: { direction: { absent: 'INGRESS', alwaysWritten: true } },
 });
 
 const association = refine('compute.firewallPolicies.associations', {

@@ -11,11 +11,25 @@ import { type DangerRule, protects } from '../../../kit/dangers.ts';
 import { type LinkProblem, problem } from '../../../kit/inputs.ts';
 import { containsPorts, containsRange } from '../../../kit/narrowing.ts';
 import { gainedIn, wideningOfWhole } from '../../../kit/widening.ts';
+import { given, pinned } from '../../definition/field-facts.ts';
 import { refine, type Same } from '../../generic/model/refine.ts';
+import { defaultNetworkOf } from './fields.ts';
 import { warnIfLogsStayOff, withoutIdleLogs } from './network.ts';
-import { DENIES, hasNoSource, isOpen, lacks, OPEN_SOURCES, portsIn, protocolName, SOURCES } from './traffic-rules.ts';
+import {
+  DENIES,
+  EVERYWHERE,
+  hasNoSource,
+  isOpen,
+  lacks,
+  OPEN_SOURCES,
+  portsIn,
+  protocolName,
+  SOURCES,
+} from './traffic-rules.ts';
 
 export const sameProtocol: Same = (declared, live) => protocolName(String(declared)) === protocolName(String(live));
+
+const isEgress = ({ direction }: JsonObject) => direction === 'EGRESS';
 
 function warnIfOpen(rule: ValueObject): LinkProblem[] {
   if (rule['direction'] === 'EGRESS' || lacks(rule, ['allowed']) || !hasNoSource(rule)) return [];
@@ -108,5 +122,13 @@ export const refinement = refine('compute.firewalls', {
     allowed: [NO_SOURCE, LOSES_TARGETS, GAINS_TARGETS],
     denied: DENIES,
     'logConfig.enable': protects(),
+  },
+  fields: {
+    network: pinned(given(({ resource }) => defaultNetworkOf(resource))),
+    sourceRanges: {
+      absent: given(({ holder }) => (!isEgress(holder) && hasNoSource(holder) ? [EVERYWHERE] : null)),
+      alwaysWritten: true,
+    },
+    destinationRanges: { absent: given(({ holder }) => (isEgress(holder) ? [EVERYWHERE] : null)), alwaysWritten: true },
   },
 });

@@ -1,5 +1,5 @@
 import type { Json, JsonObject } from '../../../../core/values/value.ts';
-import { PICKED } from '../../definition/field-facts.ts';
+import { PICKED, pinned, VARIES } from '../../definition/field-facts.ts';
 import { isSameAddress } from '../../generic/merge/meaning.ts';
 import { type Refusal, refine } from '../../generic/model/refine.ts';
 import { projectOf, relativeName } from '../../tables/names.ts';
@@ -54,7 +54,11 @@ export const refinement = refine('compute.forwardingRules', {
     // Google returns the IP of an address that was declared by its name.
     resolved: { IPAddress: { field: 'address', name: addressName } },
   },
-  fields: { IPAddress: { created: PICKED } },
+  fields: {
+    IPAddress: { created: PICKED },
+    IPProtocol: pinned('TCP'),
+    serviceDirectoryRegistrations: { created: VARIES },
+  },
 });
 
 /** Only a passthrough load balancer turns global access on or off in place. */

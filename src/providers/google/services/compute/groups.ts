@@ -11,6 +11,7 @@ import {
   type ValueObject,
 } from '../../../../core/values/value.ts';
 import { formatProblem, type LinkProblem, problem } from '../../../kit/inputs.ts';
+import { VARIES } from '../../definition/field-facts.ts';
 import type { MemberClash } from '../../generic/model/calls.ts';
 import { synonyms } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/refine.ts';
@@ -21,6 +22,7 @@ const instanceGroup = refine('compute.instanceGroups', {
   changes: { knownInDepth: true },
   lists: { sets: ['instances'] },
   deletion: { refused: { users: usersAmong(['backendServices']) } },
+  fields: { network: { created: VARIES } },
 });
 
 const SERVERLESS_TARGETS = { cloudRun: 'service', cloudFunction: 'function' };

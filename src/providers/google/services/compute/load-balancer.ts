@@ -2,7 +2,7 @@ import { valueAt } from '../../../../core/paths.ts';
 import { isJsonObject, isKnown, type JsonObject, type ValueObject } from '../../../../core/values/value.ts';
 import { protects, restricts } from '../../../kit/dangers.ts';
 import { formatProblem, type LinkProblem, problem } from '../../../kit/inputs.ts';
-import { VARIES, ZERO } from '../../definition/field-facts.ts';
+import { pinned, VARIES, ZERO } from '../../definition/field-facts.ts';
 import { withFields } from '../../generic/model/common-rules.ts';
 import { type Derivation, type Refusal, refine } from '../../generic/model/refine.ts';
 import { whyLimitIsRefused, whyTtlIsRefused, withoutUnusedTtls } from './backend-settings.ts';
@@ -114,6 +114,7 @@ const backendService = refine('compute.backendServices', {
     'backends.capacityScaler': { absent: 1 },
     portName: { absent: 'http' },
     protocol: { created: 'HTTP' },
+    loadBalancingScheme: pinned('EXTERNAL'),
   },
 });
 
@@ -215,6 +216,7 @@ const certificate = refine('compute.sslCertificates', {
   deletion: { refused: { users: usersAmong(['targetHttpsProxies', 'targetSslProxies']) } },
   fields: {
     certificate: { notImported: isManaged, moved: { by: 'renewal', explains: (_, __, live) => isManaged(live) } },
+    type: pinned('SELF_MANAGED'),
   },
 });
 

@@ -1,6 +1,6 @@
 import { displayObject, type JsonObject, objectOf, textAt, type ValueObject } from '../../../../core/values/value.ts';
 import { type LinkProblem, problem } from '../../../kit/inputs.ts';
-import { ZERO } from '../../definition/field-facts.ts';
+import { given, pinned, ZERO } from '../../definition/field-facts.ts';
 import { withoutIdleBlock } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/refine.ts';
 import type { OwnList } from '../../generic/model/refused-delete.ts';
@@ -74,6 +74,7 @@ export const refinement = refine('compute.networks', {
     'routingConfig.routingMode': { absent: 'REGIONAL' },
     'routingConfig.bgpBestPathSelectionMode': { absent: 'LEGACY' },
     networkFirewallPolicyEnforcementOrder: { absent: 'AFTER_CLASSIC_FIREWALL' },
+    autoCreateSubnetworks: pinned(given(({ holder }) => holder['IPv4Range'] === undefined)),
   },
 });
 

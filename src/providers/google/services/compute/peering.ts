@@ -1,4 +1,5 @@
 import { objectOf } from '../../../../core/values/value.ts';
+import { pinned } from '../../definition/field-facts.ts';
 import { type Completion, refine } from '../../generic/model/refine.ts';
 import { lockedNetworks } from './network-lock.ts';
 
@@ -47,4 +48,5 @@ export const refinement = refine('compute.networks.peerings', {
     delete: ['compute.networks.removePeering'],
     read: ['compute.networks.get'],
   },
+  fields: { exportSubnetRoutesWithPublicIp: pinned(true) },
 });

@@ -7,7 +7,7 @@ import { guardsUntilDeleted } from '../../../kit/widening.ts';
 
 // The dangers that firewall rules, the rules of firewall policies and Cloud Armor's rules share.
 
-const EVERYWHERE = '0.0.0.0/0';
+export const EVERYWHERE = '0.0.0.0/0';
 const DEFAULT_PRIORITY = 1000;
 
 const PROTOCOLS: Readonly<Record<string, string>> = {

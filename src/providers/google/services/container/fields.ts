@@ -1,16 +1,18 @@
 import { valueAt } from '../../../../core/paths.ts';
-import { type Json, textAt } from '../../../../core/values/value.ts';
+import { type Json, type JsonObject, jsonEquals, textAt } from '../../../../core/values/value.ts';
 import {
   anyOf,
+  type FieldFacts,
   type FieldTable,
   FOLLOWED,
   given,
   type Mover,
   PICKED,
+  pinned,
   VARIES,
   ZERO,
 } from '../../definition/field-facts.ts';
-import { locationIn } from '../../tables/names.ts';
+import { isZone, locationIn } from '../../tables/names.ts';
 
 export const IP_ENDPOINTS = 'controlPlaneEndpointsConfig.ipEndpointsConfig';
 const PUBLIC_ENDPOINT = { enabled: true, enablePublicEndpoint: true };
@@ -20,6 +22,27 @@ const UNRESTRICTED = anyOf({}, { gcpPublicCidrsAccessEnabled: true });
 
 function isNewer(declared: Json, live: Json | undefined): boolean {
   return typeof live === 'string' && live.localeCompare(String(declared), 'en', { numeric: true }) > 0;
+}
+
+/** In a region, GKE picks the zones. */
+function ownZone(cluster: JsonObject): Json | undefined {
+  const location = textAt(cluster, 'zone') || locationIn(textAt(cluster, 'name'));
+  return isZone(location) ? [location] : undefined;
+}
+
+const hasPublicEndpoint = given(
+  ({ holder, resource }) =>
+    holder['enabled'] !== false && valueAt(resource, 'privateClusterConfig.enablePrivateEndpoint') !== true,
+);
+
+/** The older name of a cluster's logging or monitoring, which says `none` if the newer lists no component. */
+function telemetryService(sort: string): FieldFacts {
+  const isOff = (cluster: JsonObject) =>
+    jsonEquals(valueAt(cluster, `${sort}Config.componentConfig.enableComponents`), []);
+  return {
+    absent: given(({ resource }) => (isOff(resource) ? 'none' : `${sort}.googleapis.com/kubernetes`)),
+    alwaysWritten: true,
+  };
 }
 
 const UPGRADE: Mover = { by: 'auto-upgrade', explains: isNewer };
@@ -43,6 +66,13 @@ export const GKE_FIELDS: FieldTable = {
   '**.podRange ipAllocationPolicy.clusterSecondaryRangeName': { created: /^gke-.+-pods-\w{8}$/ },
   'instanceGroupUrls currentMasterVersion **.upgradeOptions **.conditions': { outputOnly: true },
   'ipAllocationPolicy.clusterIpv4Cidr ipAllocationPolicy.servicesIpv4Cidr': { outputOnly: true },
+  '**.config.machineType nodeConfig.machineType': pinned('e2-medium'),
+  '**.oauthScopes **.nodeImageConfig': { created: VARIES },
+  '**.podIpv4CidrBlock **.networkConfig.subnetwork': { created: VARIES },
+  '**.bootDisk': pinned(
+    given(({ holder: { diskType = 'pd-balanced', diskSizeGb = 100 } }) => ({ diskType, sizeGb: diskSizeGb })),
+  ),
+  '**.sandboxConfig.type': pinned(ZERO),
 };
 
 export const POOL_FIELDS: FieldTable = {
@@ -63,6 +93,7 @@ export const POOL_FIELDS: FieldTable = {
       explains: (_, __, pool, next) => [pool, next].some((one) => valueAt(one, 'autoscaling.enabled') === true),
     },
   },
+  'locations maxPodsConstraint': { created: VARIES },
 };
 
 export const CLUSTER_FIELDS: FieldTable = {
@@ -81,7 +112,7 @@ export const CLUSTER_FIELDS: FieldTable = {
     },
   },
   nodeConfig: { moved: { by: 'the first node pool' } },
-  locations: { absent: given(({ resource }) => [resource['zone'] ?? locationIn(textAt(resource, 'name'))]) },
+  locations: { absent: given(({ resource }) => ownZone(resource)) },
   'nodePools.locations': { absent: given(({ resource }) => resource['locations']) },
   defaultMaxPodsConstraint: { absent: anyOf(POD_LIMIT, {}) },
   'nodePools.maxPodsConstraint': { absent: given(({ resource }) => resource['defaultMaxPodsConstraint'] ?? POD_LIMIT) },
@@ -112,13 +143,34 @@ export const CLUSTER_FIELDS: FieldTable = {
   [`${IP_ENDPOINTS}.authorizedNetworksConfig`]: { absent: UNRESTRICTED },
   masterAuthorizedNetworksConfig: { absent: UNRESTRICTED, newer: { path: `${IP_ENDPOINTS}.authorizedNetworksConfig` } },
   'privateClusterConfig.enablePrivateNodes': { newer: { path: 'networkConfig.defaultEnablePrivateNodes' } },
-  'privateClusterConfig.enablePrivateEndpoint': { newer: { path: `${IP_ENDPOINTS}.enablePublicEndpoint` } },
-  'privateClusterConfig.masterGlobalAccessConfig': { newer: { path: `${IP_ENDPOINTS}.globalAccess` } },
+  'privateClusterConfig.enablePrivateEndpoint': {
+    newer: {
+      path: `${IP_ENDPOINTS}.enablePublicEndpoint`,
+      fromOlder: (isPrivate) => !isPrivate,
+      toOlder: (isPublic) => (isPublic ? null : true),
+    },
+  },
+  [`${IP_ENDPOINTS}.enablePublicEndpoint`]: pinned(hasPublicEndpoint),
+  [`${IP_ENDPOINTS}.enabled`]: pinned(true),
+  'privateClusterConfig.masterGlobalAccessConfig': {
+    newer: {
+      path: `${IP_ENDPOINTS}.globalAccess`,
+      fromOlder: (config) => valueAt(config, 'enabled') ?? null,
+      toOlder: (enabled) => ({ enabled }),
+    },
+  },
   'privateClusterConfig.privateEndpointSubnetwork': { newer: { path: `${IP_ENDPOINTS}.privateEndpointSubnetwork` } },
 
   'legacyAbac legacyAbac.enabled masterAuth masterAuth.clientCertificateConfig': { absent: ZERO },
   'authenticatorGroupsConfig binaryAuthorization securityPostureConfig userManagedKeysConfig': { absent: ZERO },
-  'binaryAuthorization.enabled': { absent: ZERO, newer: { path: 'binaryAuthorization.evaluationMode' } },
+  'binaryAuthorization.enabled': {
+    absent: ZERO,
+    newer: {
+      path: 'binaryAuthorization.evaluationMode',
+      fromOlder: (isOn) => (isOn ? 'PROJECT_SINGLETON_POLICY_ENFORCE' : null),
+      toOlder: (mode) => (String(mode).endsWith('ENFORCE') ? true : null),
+    },
+  },
   'securityPostureConfig.mode': { created: 'BASIC' },
   'securityPostureConfig.vulnerabilityMode': { absent: 'VULNERABILITY_DISABLED' },
   databaseEncryption: { absent: { state: 'DECRYPTED' } },
@@ -129,4 +181,32 @@ export const CLUSTER_FIELDS: FieldTable = {
     absent: { enableInsecureBindingSystemAuthenticated: true, enableInsecureBindingSystemUnauthenticated: true },
     created: VARIES,
   },
+
+  network: { absent: 'default', alwaysWritten: true },
+  subnetwork: pinned(given(({ holder }) => ((holder['network'] ?? 'default') === 'default' ? 'default' : undefined))),
+  loggingService: telemetryService('logging'),
+  monitoringService: telemetryService('monitoring'),
+  'loggingConfig.componentConfig': pinned(
+    given(({ resource }) =>
+      resource['loggingService'] === 'none' ? null : { enableComponents: ['SYSTEM_COMPONENTS', 'WORKLOADS'] },
+    ),
+  ),
+  'monitoringConfig.managedPrometheusConfig': pinned({ enabled: true }),
+  'nodeConfig.diskSizeGb': pinned(100),
+  'nodeConfig.diskType': pinned('pd-balanced'),
+  'nodeConfig.metadata': pinned({ 'disable-legacy-endpoints': 'true' }),
+  'nodeConfig.shieldedInstanceConfig': pinned({ enableIntegrityMonitoring: true }),
+  'clusterTelemetry.type': pinned('ENABLED'),
+  'protectConfig.workloadConfig.auditMode': pinned('BASIC'),
+  // GKE decides these by the cluster's version and mode.
+  'monitoringConfig.componentConfig addonsConfig.dnsCacheConfig.enabled privateCluster zone': {
+    created: VARIES,
+  },
+  '**.gcpPublicCidrsAccessEnabled ipAllocationPolicy.useIpAliases': { created: VARIES },
+  'ipAllocationPolicy.clusterIpv4CidrBlock ipAllocationPolicy.servicesIpv4CidrBlock': { created: VARIES },
+  nodePools: pinned(given(({ resource }) => (valueAt(resource, '@options.removeDefaultNodePool') ? null : undefined))),
+  // A declared version may be in another channel only.
+  releaseChannel: pinned(
+    given(({ holder }) => ('initialClusterVersion' in holder ? undefined : { channel: 'REGULAR' })),
+  ),
 };

@@ -1,9 +1,19 @@
 import { valueAt } from '../../../../core/paths.ts';
-import type { Mover } from '../../definition/field-facts.ts';
+import { type Mover, pinned, VARIES } from '../../definition/field-facts.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 
-export const service = describeService('dataproc', { product: 'Dataproc' });
+export const service = describeService('dataproc', {
+  product: 'Dataproc',
+  fields: {
+    'basicAlgorithm.cooldownPeriod': pinned('120s'),
+    'workerConfig.weight secondaryWorkerConfig.weight': pinned(1),
+    'workerConfig.minInstances': pinned(2),
+    'environmentConfig.executionConfig.serviceAccount runtimeConfig.version runtimeConfig.properties': {
+      created: VARIES,
+    },
+  },
+});
 
 const AUTOSCALING: Mover = {
   by: 'autoscaling',
@@ -12,5 +22,17 @@ const AUTOSCALING: Mover = {
 
 export const refinement = refine('dataproc.clusters', {
   deletion: { holdsData: true },
-  fields: { 'config.workerConfig.numInstances config.secondaryWorkerConfig.numInstances': { moved: AUTOSCALING } },
+  fields: {
+    'config.workerConfig.numInstances config.secondaryWorkerConfig.numInstances': { moved: AUTOSCALING },
+    'config.workerConfig.numInstances': pinned(2),
+    'config.masterConfig.preemptibility config.workerConfig.preemptibility': pinned('NON_PREEMPTIBLE'),
+    'config.secondaryWorkerConfig.preemptibility': pinned('PREEMPTIBLE'),
+    '**.minCpuPlatform': pinned('AUTOMATIC'),
+    // The image's version decides these.
+    '**.imageVersion **.imageUri **.machineTypeUri **.bootDiskType config.softwareConfig.properties': {
+      created: VARIES,
+    },
+    '**.internalIpOnly **.shieldedInstanceConfig **.serviceAccountScopes **.resourceManagerTags': { created: VARIES },
+    'config.configBucket config.tempBucket config.gceClusterConfig.networkUri **.zoneUri': { created: VARIES },
+  },
 });

@@ -1,12 +1,15 @@
 import type { JsonObject } from '../../../../core/values/value.ts';
-import { ZERO } from '../../definition/field-facts.ts';
+import { VARIES, ZERO } from '../../definition/field-facts.ts';
 import { withFields } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 
 export const service = describeService('discoveryengine', {
   product: 'Discovery Engine',
-  fields: { '**.defaultParsingConfig.digitalParsingConfig': { absent: ZERO } },
+  fields: {
+    '**.defaultParsingConfig.digitalParsingConfig': { absent: ZERO },
+    'solutionTypes observabilityConfig.observabilityEnabled': { created: VARIES },
+  },
 });
 
 const SOLUTIONS = {

@@ -105,7 +105,10 @@ const record = refine('dns.managedZones.rrsets', {
 });
 
 const responseRule = refine('dns.responsePolicies.rules', txtRules('localData.localDatas.'));
-const change = refine('dns.managedZones.changes', txtRules('additions.'));
+const change = refine('dns.managedZones.changes', {
+  ...txtRules('additions.'),
+  fields: { 'startTime status': { outputOnly: true } },
+});
 
 export const refinement = [
   zone,

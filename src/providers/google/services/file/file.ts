@@ -1,5 +1,6 @@
 import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import { opensToInternet } from '../../../kit/dangers.ts';
+import { VARIES } from '../../definition/field-facts.ts';
 import { allocatedRange, isNoSmaller, within } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
@@ -42,6 +43,7 @@ export const refinement = [
       guard: 'deletionProtectionEnabled',
       refused: { contents: ['snapshots'], option: 'force' },
     },
+    fields: { 'networks.reservedIpRange': { created: VARIES } },
   }),
   refine('file.backups', { deletion: { holdsData: true } }),
   refine('file.instances.shares', { deletion: { holdsData: true } }),

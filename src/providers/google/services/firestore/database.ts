@@ -1,4 +1,5 @@
 import { protects } from '../../../kit/dangers.ts';
+import { pinned } from '../../definition/field-facts.ts';
 import { refine } from '../../generic/model/refine.ts';
 
 export const refinement = refine('firestore.databases', {
@@ -10,4 +11,10 @@ export const refinement = refine('firestore.databases', {
   deletion: { holdsData: true, guard: 'deleteProtectionState' },
   order: { otherApis: ({ type }) => (type === 'DATASTORE_MODE' ? ['datastore.googleapis.com'] : []) },
   replacement: { reservesName: true },
+  fields: {
+    appEngineIntegrationMode: pinned('DISABLED'),
+    databaseEdition: pinned('STANDARD'),
+    deleteProtectionState: pinned('DELETE_PROTECTION_DISABLED'),
+    pointInTimeRecoveryEnablement: pinned('POINT_IN_TIME_RECOVERY_DISABLED'),
+  },
 });

@@ -1,6 +1,7 @@
 import { valueAt } from '../../../../core/paths.ts';
 import type { Json } from '../../../../core/values/value.ts';
 import { keepsFor, protects, withDefault } from '../../../kit/dangers.ts';
+import { pinned } from '../../definition/field-facts.ts';
 import { refine } from '../../generic/model/refine.ts';
 
 const onlyOn = (declared: Json) => declared === true;
@@ -30,4 +31,5 @@ export const refinement = refine('logging.buckets', {
     },
   ],
   dangers: { retentionDays: withDefault(30, keepsFor), 'cmekSettings.kmsKeyName': protects() },
+  fields: { retentionDays: pinned(30) },
 });

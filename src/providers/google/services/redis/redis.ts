@@ -1,10 +1,11 @@
-import { type JsonObject, objectOf } from '../../../../core/values/value.ts';
+import { type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
 import { protects } from '../../../kit/dangers.ts';
-import { PICKED, ZERO } from '../../definition/field-facts.ts';
+import { given, PICKED, pinned, VARIES, ZERO } from '../../definition/field-facts.ts';
 import { allocatedRange, EFFECTIVE_MAINTENANCE, isUpgrade, MAINTENANCE } from '../../generic/model/common-rules.ts';
 import { type Completion, type Refusal, refine } from '../../generic/model/refine.ts';
 import { primaryFirst } from '../../generic/model/secondaries.ts';
 import { describeService, hostLabel, PAGE_SIZE } from '../../generic/model/service-rules.ts';
+import { projectOf } from '../../tables/names.ts';
 
 export const service = describeService('redis', {
   product: 'Memorystore for Redis',
@@ -96,6 +97,12 @@ export const refinement = [
     ],
     dangers: { authEnabled: protects(), 'persistenceConfig.persistenceMode': protects('RDB') },
     deletion: { holdsData: true },
+    fields: {
+      authorizedNetwork: pinned(
+        given(({ resource }) => `projects/${projectOf(textAt(resource, 'name'))}/global/networks/default`),
+      ),
+      'redisVersion maintenanceVersion': { created: VARIES },
+    },
   }),
   refine('redis.clusters', {
     ...primaryFirst({

@@ -1,6 +1,14 @@
 import { valueAt } from '../../../../core/paths.ts';
 import { type Json, type JsonObject, listOf } from '../../../../core/values/value.ts';
-import { DEFAULT_ACCOUNT, type FieldTable, given, type Mover, PICKED, ZERO } from '../../definition/field-facts.ts';
+import {
+  DEFAULT_ACCOUNT,
+  type FieldTable,
+  given,
+  type Mover,
+  PICKED,
+  pinned,
+  ZERO,
+} from '../../definition/field-facts.ts';
 
 const DEPLOYMENT: Mover = { by: 'each deployment', isRollout: true };
 const LIMITS = { cpu: '1000m', memory: '512Mi' };
@@ -44,4 +52,5 @@ export const SERVICE_FIELDS: FieldTable = {
 export const JOB_FIELDS: FieldTable = {
   'template.parallelism': { absent: ZERO },
   'template.template.containers.resources': { absent: { limits: LIMITS } },
+  'template.template.executionEnvironment': pinned('EXECUTION_ENVIRONMENT_GEN2'),
 };

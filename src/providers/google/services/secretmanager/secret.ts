@@ -2,6 +2,7 @@ import { displayObject, type JsonObject, jsonEquals, objectOf, omit } from '../.
 import { expiresAfter, protects } from '../../../kit/dangers.ts';
 import { defaultKey } from '../../../kit/effects.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
+import { given, pinned } from '../../definition/field-facts.ts';
 import { ROTATION } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/refine.ts';
 
@@ -42,7 +43,10 @@ export const refinement = refine('secretmanager.secrets', {
       return isKept ? { ...seen, asRecorded: objectOf(target.recorded) } : seen;
     },
   }),
-  fields: { 'rotation.nextRotationTime': { moved: ROTATION } },
+  fields: {
+    'rotation.nextRotationTime': { moved: ROTATION },
+    expireTime: pinned(given(({ holder }) => ('ttl' in holder ? undefined : null))),
+  },
 });
 
 /**

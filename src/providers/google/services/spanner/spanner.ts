@@ -1,7 +1,7 @@
 import { advice, onRealCloud } from '../../../../core/advice.ts';
 import { type JsonObject, listOf, objectOf, omit, textAt } from '../../../../core/values/value.ts';
 import { protects } from '../../../kit/dangers.ts';
-import type { Mover } from '../../definition/field-facts.ts';
+import { given, type Mover, pinned } from '../../definition/field-facts.ts';
 import type { CallsFor } from '../../generic/model/calls.ts';
 import { withMask } from '../../generic/model/common-rules.ts';
 import { type Completion, type Refusal, refine } from '../../generic/model/refine.ts';
@@ -67,7 +67,14 @@ const instance = refine('spanner.instances', {
   },
   import: { reshape: withOneCapacity },
   dangers: { defaultBackupScheduleType: protects('AUTOMATIC') },
-  fields: { 'nodeCount processingUnits': { moved: AUTOSCALING } },
+  fields: {
+    'nodeCount processingUnits': { moved: AUTOSCALING },
+    edition: pinned('STANDARD'),
+    instanceType: pinned('PROVISIONED'),
+    defaultBackupScheduleType: pinned(
+      given(({ holder }) => (holder['instanceType'] === 'FREE_INSTANCE' ? 'NONE' : 'AUTOMATIC')),
+    ),
+  },
 });
 
 const UPDATE_DDL = { verb: 'PATCH', path: 'projects/*/instances/*/databases/*/ddl', operation: true } as const;
@@ -114,6 +121,7 @@ const database = refine('spanner.instances.databases', {
   lists: { ordered: ['extraStatements'] },
   update: { calls: { extraStatements: runAppended } },
   deletion: { holdsData: true, guard: 'enableDropProtection' },
+  fields: { databaseDialect: pinned('GOOGLE_STANDARD_SQL') },
 });
 
 export const refinement = [

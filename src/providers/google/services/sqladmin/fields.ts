@@ -1,11 +1,20 @@
 import { valueAt } from '../../../../core/paths.ts';
-import { type FieldTable, given, type Mover, PICKED, VARIES, ZERO } from '../../definition/field-facts.ts';
+import { type Json, type JsonObject, textAt } from '../../../../core/values/value.ts';
+import { type FieldTable, given, type Mover, PICKED, pinned, VARIES, ZERO } from '../../definition/field-facts.ts';
 import { MAINTENANCE } from '../../generic/model/common-rules.ts';
 
-/** Enterprise Plus turns these features on by default. */
-const OFF_IN_ENTERPRISE = given(({ resource }) =>
-  valueAt(resource, 'settings.edition') === 'ENTERPRISE' ? false : undefined,
-);
+/** A create picks the edition by the database's version. A replica may get its primary's. */
+export function editionOf(instance: JsonObject): Json | undefined {
+  const declared = valueAt(instance, 'settings.edition');
+  const version = textAt(instance, 'databaseVersion');
+  if (declared !== undefined || 'masterInstanceName' in instance) return declared;
+  if (/^(POSTGRES_(9|1[0-5])|MYSQL_(5|8_0))(_|$)|^SQLSERVER_/.test(version)) return 'ENTERPRISE';
+  return /^POSTGRES_\d+$|^MYSQL_(8_4|9)/.test(version) ? 'ENTERPRISE_PLUS' : undefined;
+}
+
+/** Enterprise Plus turns more features on by default, and keeps more backups. */
+const inEnterprise = (value: Json) =>
+  given(({ resource }) => (editionOf(resource) === 'ENTERPRISE' ? value : undefined));
 
 const AUTO_RESIZE: Mover = {
   by: 'storageAutoResize',
@@ -30,7 +39,7 @@ export const SQL_FIELDS: FieldTable = {
 
 export const INSTANCE_FIELDS: FieldTable = {
   instanceType: { absent: 'CLOUD_SQL_INSTANCE' },
-  maintenanceVersion: { moved: MAINTENANCE },
+  maintenanceVersion: { created: VARIES, moved: MAINTENANCE },
   nodeCount: { moved: POOL_AUTOSCALER },
   'replicationCluster settings.dataCacheConfig settings.enableDataplexIntegration': { absent: ZERO },
   'settings.retainBackupsOnDelete settings.deletionProtectionEnabled': { absent: ZERO },
@@ -38,7 +47,7 @@ export const INSTANCE_FIELDS: FieldTable = {
   'settings.activationPolicy': { absent: 'ALWAYS' },
   'settings.availabilityType': { absent: 'ZONAL' },
   'settings.dataDiskType': { absent: 'PD_SSD' },
-  'settings.dataDiskSizeGb': { moved: AUTO_RESIZE },
+  'settings.dataDiskSizeGb': { ...pinned('10'), moved: AUTO_RESIZE },
   'settings.storageAutoResize': { absent: true },
   'settings.locationPreference': { created: PICKED, moved: { by: 'failover' } },
   'settings.pricingPlan': { absent: 'PER_USE' },
@@ -48,9 +57,11 @@ export const INSTANCE_FIELDS: FieldTable = {
   'settings.ipConfiguration.requireSsl **.enablePrivatePathForGoogleCloudServices': { absent: ZERO },
   'settings.ipConfiguration.sslMode': { absent: 'ALLOW_UNENCRYPTED_AND_ENCRYPTED' },
   'settings.ipConfiguration.serverCaMode': { absent: 'GOOGLE_MANAGED_INTERNAL_CA' },
-  // A create picks the edition by the database's version, and the rest by the edition.
-  'settings.edition': { absent: 'ENTERPRISE', created: VARIES },
-  '**.retentionUnit': { absent: 'COUNT', created: VARIES },
-  '**.retainedBackups **.transactionLogRetentionDays': { absent: 7, created: VARIES },
-  '**.dataCacheEnabled **.binaryLogEnabled **.pointInTimeRecoveryEnabled': { created: OFF_IN_ENTERPRISE },
+  'settings.edition': { absent: 'ENTERPRISE', ...pinned(given(({ resource }) => editionOf(resource))) },
+  '**.retentionUnit': { absent: 'COUNT', alwaysWritten: true },
+  '**.retainedBackups **.transactionLogRetentionDays': { absent: 7, ...pinned(inEnterprise(7)) },
+  '**.dataCacheEnabled **.binaryLogEnabled **.pointInTimeRecoveryEnabled': { created: inEnterprise(false) },
+  'settings.ipConfiguration.ipv4Enabled': pinned(true),
+  'settings.backupConfiguration.startTime': { created: VARIES },
+  'settings.passwordValidationPolicy.minLength settings.passwordValidationPolicy.complexity': pinned(ZERO),
 };
