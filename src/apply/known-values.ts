@@ -60,7 +60,8 @@ export function withKnownValues(planned: PlanStep, run: PlannedStep, results: Re
   };
   const context = dangerContextOf(run);
   const change = run.live && { ...run.live.change, diff: step.diff };
-  const dangers = change && dangersBetween(context.catalogue, run.item.spec.resourceType, comparableSides(change));
+  const dangers =
+    change && dangersBetween(context.catalogue, run.item.spec.resourceType, filled(comparableSides(change)));
   return { ...step, dangers: stepDangers(step, { ...context, change: change && dangers && { ...change, dangers } }) };
 }
 

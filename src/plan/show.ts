@@ -89,6 +89,8 @@ export function dangerContextOf(run: PlannedStep): DangerContext {
     catalogue,
     change: live?.change ?? null,
     hasData: traits !== null && (holdsData || traits.losesData || traits.takesContents),
+    ofDefaults: () =>
+      (kind === 'ensure' && catalogue.traitsOf(spec.resourceType).dangersOfDefaults?.(run.desired)) || [],
     startsEmpty: startsEmpty(run),
     followsReplacement: dependencies.some((other) => other.change === 'replace'),
     gainsNothing: observation?.kind === 'absent' && observation.gainsNothing === true,

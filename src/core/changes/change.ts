@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../diagnostics.ts';
 import type { FieldMemory, Spelling } from '../log/facts.ts';
 import type { Json, JsonObject } from '../values/value.ts';
-import type { Danger, DangerKind } from './dangers.ts';
+import type { Danger, DangerKind, Sides } from './dangers.ts';
 import type { DangerWords } from './field-dangers.ts';
 import type { FieldVerdict } from './verdict.ts';
 
@@ -109,6 +109,11 @@ export interface Change {
   readonly normalized: JsonObject;
   /** The knowledge about single fields that the resource's next fact will record. */
   readonly memory: FieldMemory;
+  /**
+   * For a kind that merges the members of its fields: the whole resource before and after the write of the fields in
+   * `diff`. Read it through `comparableSides`.
+   */
+  sides?(diff: Diff): Sides;
   /** Compares the same live resource with its last `applied` values instead, by the same rules. */
   since(applied: JsonObject): Differing;
 }

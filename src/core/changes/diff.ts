@@ -63,10 +63,11 @@ function updated(live: Json | undefined, { actual, desired }: FieldDiff): Json {
 }
 
 /**
- * The change's `before` and `after`, with normalised live values in their declared form. So a mere normalisation, such
- * as `EU` for `eu`, is not judged as a dangerous change.
+ * The whole resource before and after the change. An unchanged value has one spelling on both sides, so a mere
+ * normalisation, such as `EU` for `eu`, is not judged as a dangerous change.
  */
-export function comparableSides({ before, normalized, diff }: Change): Sides {
+export function comparableSides({ before, normalized, diff, sides }: Change): Sides {
+  if (sides !== undefined) return sides(diff);
   const respelled = objectOf(updated(before, { actual: {}, desired: normalized }));
   return [respelled, withDiff(respelled, diff)];
 }

@@ -2,6 +2,7 @@ import type { Hint } from '../advice.ts';
 import type { FindUndeclared } from '../changes/baseline.ts';
 import type { Change } from '../changes/change.ts';
 import type { InputEdit, Unsent } from '../changes/edits.ts';
+import type { FieldDanger } from '../changes/field-dangers.ts';
 import type { Omission } from '../changes/omissions.ts';
 import type { Code, Diagnostic } from '../diagnostics.ts';
 import type { KeyMemory } from '../log/facts.ts';
@@ -487,6 +488,8 @@ export interface ResourceTraits {
   readonly renamedBy?: string;
   /** Whether the cloud chooses the name of a resource with these fields, so that a second create may make a duplicate. */
   readonly isNamedByCloud?: (desired: ValueObject) => boolean;
+  /** The dangers of the values that the cloud gives to the fields which a create omits, such as a public address. */
+  readonly dangersOfDefaults?: (desired: ValueObject) => readonly FieldDanger[];
 }
 
 /** The protection that follows from one resource's field values, in addition to the traits of its type. */

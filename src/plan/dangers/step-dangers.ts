@@ -24,6 +24,8 @@ export interface DangerContext extends OutsideContext {
   readonly change: Pick<Change, 'dangers' | 'normalized' | 'since'> | null;
   /** The step deletes or replaces a resource that holds data, or whose deletion also deletes its contents. */
   readonly hasData: boolean;
+  /** The dangers of the values that the cloud gives to the fields which the step's create omits. */
+  readonly ofDefaults?: (() => readonly Danger[]) | undefined;
   /** The step's former resource holds data, which the new one does not get. */
   readonly startsEmpty?: boolean;
   /** The step adds a grant, but the live policy already gives the member that access. */
@@ -146,14 +148,19 @@ function warningDangers({ diagnostics }: Step): readonly Danger[] {
  * setting them all. A replacement also takes the roles that only the old resource gave. A new grant has none if its
  * member has that access already (`gainsNothing`).
  */
-function valueDangers(step: Step, { catalogue, change, gainsNothing }: DangerContext): readonly Danger[] {
+function valueDangers(step: Step, { catalogue, change, gainsNothing, ofDefaults }: DangerContext): readonly Danger[] {
   if (step.change === 'create' && gainsNothing) return [];
   if (step.change === 'update' || step.change === 'move') return change?.dangers ?? [];
   const desired = step.desired ?? {};
   const sides = isDeletion(step) ? ([{ ...desired, ...change?.normalized }, {}] as const) : ([{}, desired] as const);
   const ofOld =
     step.change === 'replace' ? dangersBetween(catalogue, step.kind ?? '', [change?.normalized ?? {}, desired]) : [];
-  return [...dangersBetween(catalogue, step.kind ?? '', sides), ...ofOld.filter(({ kind }) => kind === 'role-lost')];
+  const mayCreate = ['create', 'replace', 'unknown'].includes(step.change);
+  return [
+    ...dangersBetween(catalogue, step.kind ?? '', sides),
+    ...((mayCreate && ofDefaults?.()) || []),
+    ...ofOld.filter(({ kind }) => kind === 'role-lost'),
+  ];
 }
 
 function inGroup(danger: Danger, { group }: DangerContext): Danger {

@@ -93,6 +93,11 @@ export function opensWith(...values: readonly Json[]): DangerRule {
   return { ...rule, hasChoices: true };
 }
 
+/** Whether `opensWith` has made the rule. */
+export function opensByValue({ kind, needsBothSides, hasChoices }: DangerRule): boolean {
+  return kind === 'public-access' && !needsBothSides && hasChoices === true;
+}
+
 /** Where `0.0.0.0/0` is forbidden, people write its two halves. */
 export function isInternet(range: Json): boolean {
   return /\/[01]$/.test(String(range)) && parseCidr(String(range)) !== null;

@@ -14,6 +14,7 @@ import { explainRefusedDelete } from './deletion/occupants.ts';
 import { writtenAs } from './input/parse.ts';
 import { asKey, takingLogicalIds } from './keys/key-kind.ts';
 import { actionsOf, fieldRules } from './kind-actions.ts';
+import { dangersOfDefaults } from './merge/danger-sides.ts';
 import { ApiKind, kindNames } from './model/collections.ts';
 import { referringValues } from './model/references.ts';
 import { type BuiltKind, type Refinement, type Rules, usualPermissions } from './model/refine.ts';
@@ -110,6 +111,10 @@ function define(api: ApiKind, book: RuleBook): GenericDefinition {
       ...(rules.naming.uniqueBy && { uniqueUrn: (desired) => findResource(api, desired)?.uniqueUrn ?? null }),
       ...(rules.naming.renamedBy && { renamedBy: rules.naming.renamedBy }),
       isNamedByCloud: (desired) => findResource(api, desired)?.name === '',
+      dangersOfDefaults: (desired) => {
+        const resource = rules.dangers && findResource(api, desired);
+        return resource ? dangersOfDefaults(resource) : [];
+      },
       ...rules.traits,
     },
     ...(rules.deletion.retention === undefined ? {} : { retention: rules.deletion.retention }),

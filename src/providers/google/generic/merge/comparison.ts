@@ -42,6 +42,7 @@ import { remarksOn } from '../read/remarks.ts';
 import type { DeclaredSecrets } from '../secrets/declared-secrets.ts';
 import { concealer, derivedSecrets, type KnownSecrets } from '../secrets/live-secrets.ts';
 import type { Decided } from '../write/edit.ts';
+import { dangerSides } from './danger-sides.ts';
 import { type Finding, isChanged, type Merged, type MergeInput, ofKind } from './field-node.ts';
 import { merge } from './merge.ts';
 import { isAbsent } from './scalars.ts';
@@ -160,6 +161,7 @@ export async function compareLive(
     },
     since: (applied) => sinceApplied(resource, input, applied),
     merge: () => decided,
+    ...(hasDangers(resource.rules) && { sides: (written) => dangerSides(resource, decided, change, written) }),
   };
   const seen: PresentObservation = {
     kind: 'present',
@@ -191,6 +193,11 @@ export async function compareLive(
     undeclared: (desired) => undeclaredFields(input, concealed, desired, ofProject),
     whyUnsent: (edit) => whyUnsent(resource, decided, change, edit),
   } satisfies Partial<PresentObservation>);
+}
+
+/** Any other kind is spared the further merge. */
+function hasDangers({ dangers, grants, deletion }: Rules): boolean {
+  return (dangers ?? grants ?? deletion.guard) !== undefined;
 }
 
 function hasOpenRollout({ rules }: Resource, { history, applied, declared, isWritten }: MergeInput): boolean {

@@ -30,6 +30,8 @@ export interface MergeInput {
   /** The live elements that stay for other steps, even if this step has applied them. */
   readonly sparedElements?: readonly Json[] | undefined;
   readonly spellings: readonly Spelling[];
+  /** `next` gets the live spelling of each unchanged value. Such a result is for judging, and is never sent. */
+  readonly keepsLiveSpelling?: boolean;
   /** The declared values have just been sent, so they count as applied where Google does not return them. */
   readonly isWritten: boolean;
   /** The declared fields that the create had to leave out, and that no update has sent since. */

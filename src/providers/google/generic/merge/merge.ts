@@ -88,11 +88,12 @@ function mergeValue(merger: Merger, node: FieldNode, declared: Json): Merged {
   if (isSpentCommand(input, node, declared)) return yielded(input, node, declared, 'the command was carried out');
 
   const merged = mergeByShape(merger, isUnanswered(node) ? asLastApplied(input, node, declared) : node, declared);
-  if (!isChanged(merged)) return { ...merged, normalized: declared };
+  const isKeptAsLive = input.keepsLiveSpelling === true && live !== undefined && typeof live !== 'object';
+  if (!isChanged(merged)) return { ...merged, next: isKeptAsLive ? live : merged.next, normalized: declared };
   if (field.rules.compare.same?.[field.path]?.(declared, live, input.live, input.declared, input.numberOf) === true) {
     const findings = merged.findings.filter(({ kind }) => kind === 'carried');
     const next = typeof live === 'object' ? sentBack(live, field) : merged.next;
-    return { next, managed: declared, seen: merged.seen, normalized: declared, findings };
+    return { next: isKeptAsLive ? live : next, managed: declared, seen: merged.seen, normalized: declared, findings };
   }
   // A list's elements have its path, and the remaining rules are about the list.
   if (node.isElement) return merged;

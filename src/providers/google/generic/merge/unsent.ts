@@ -76,6 +76,7 @@ function isOptionUsed(resource: Resource, decided: Decided, change: Change, opti
   return methods.some((method) => method?.options?.[option] !== undefined);
 }
 
-function isUnanswered(field: Field): boolean {
+/** Whether Google's response need not have the value that was sent. */
+export function isUnanswered(field: Field): boolean {
   return field.isWriteOnly || field.isBeside || field.isIn('notReturned') || field.isIn('serverRewritten');
 }
