@@ -2,18 +2,18 @@
 
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { type Diagnostic, failure } from '../core/diagnostics.ts';
-import type { Holder, KindFields, PolicyCatalogue, ResourceView } from '../core/policies/catalogue.ts';
+import type { KindFields, PolicyCatalogue } from '../core/policies/catalogue.ts';
 import type { Policies, PolicyFinding, PolicySubject } from '../core/policies/findings.ts';
 import { matchesPattern } from '../core/text/pattern.ts';
-import { type UnknownTest, unknownTest } from '../core/values/placeholders.ts';
-import { display, isKnown, type JsonObject, lazily, once, unknownOf } from '../core/values/value.ts';
+import { lazily, once } from '../core/values/value.ts';
 import type { Exemption } from '../playbook/config/project.ts';
 import { Budget, OverBudget } from './condition/budget.ts';
 import { Compiler, type Evaluate, type Variables } from './condition/compile.ts';
-import { decidingKeys, STEP_SHAPE } from './condition/field-check.ts';
+import { decidingKeys } from './condition/field-check.ts';
 import { Functions } from './condition/functions.ts';
-import { Failure, Fields, UNKNOWN, type Value } from './condition/values.ts';
+import { Failure, UNKNOWN, type Value } from './condition/values.ts';
 import type { Policy } from './policy-file.ts';
+import { SubjectValues } from './subject-values.ts';
 import { Targets } from './targets.ts';
 
 export interface RunPolicies {
@@ -36,20 +36,22 @@ interface Rule {
   compiled(): { readonly evaluate: Evaluate; readonly keys: readonly string[] | null };
   /** The finding of every violation that is not exempt. */
   violation(): PolicyFinding;
-  /** The resource that it judged last, and its result. */
+  /** The resource that it judged last, and its result. Null if no other resource can share that result. */
   lastJudged: SubjectValues | null;
   lastAnswer: Answer | null;
 }
 
-type Answer = Pick<PolicyFinding, 'verdict' | 'why'>;
-const VIOLATED: Answer = { verdict: 'violated', why: null };
+interface Answer extends Pick<PolicyFinding, 'verdict' | 'why' | 'remedy'> {
+  /** It is a warning, whatever the policy's severity. */
+  readonly onlyWarns?: boolean;
+}
+
+const VIOLATED: Answer = { verdict: 'violated', why: null, remedy: null };
 
 /** Bounds the memory that findings take. */
 const STEPS_PER_FINDING = 500;
 /** About a tenth of a second. */
 const STEPS_PER_TURN = 1_000_000;
-/** Makes `step.dangers` incomplete. */
-const MORE_DANGERS = unknownOf([{ address: 'dangers', path: '' }]);
 
 export class Judge implements Policies {
   readonly #run: RunPolicies;
@@ -152,7 +154,7 @@ export class Judge implements Policies {
       if (this.#isTurnDue) yield;
       const answer = holder && this.#answer(rule, holder, values.inHolder(holder));
       // The holder's other fields are judged with its own step.
-      if (answer !== null && (answer.verdict !== 'deferred' || values.hasUnknowns))
+      if (answer !== null && (answer.verdict !== 'deferred' || answer.why !== null || values.hasUnknowns))
         this.#report(rule, subject, answer, findings);
     }
     return findings;
@@ -164,8 +166,9 @@ export class Judge implements Policies {
     const { keys } = rule.compiled();
     const isRepeat = lastJudged !== null && keys !== null && values.agreesWith(lastJudged, keys);
     this.#budget.spendOfRun(1 + (keys?.length ?? 0));
+    const { dependentReads } = values;
     if (!isRepeat || this.#budget.isUsedUp) rule.lastAnswer = this.#answer(rule, view, values.variables(policy));
-    rule.lastJudged = values;
+    rule.lastJudged = values.dependentReads === dependentReads ? values : null;
     return rule.lastAnswer;
   }
 
@@ -178,12 +181,8 @@ export class Judge implements Policies {
     }
     const mismatch = rule.targets.mismatchWith(shape);
     const value = mismatch === null ? this.#evaluate(rule, variables) : new Failure(mismatch);
-    if (value === UNKNOWN) return { verdict: 'deferred', why: null };
     if (typeof value === 'boolean') return value === (rule.policy.actionType === 'DENY') ? VIOLATED : null;
-    return {
-      verdict: 'undecided',
-      why: value instanceof Failure ? value.why : 'its result is neither true nor false.',
-    };
+    return answerOf(value instanceof Failure ? value : new Failure('its result is neither true nor false.'));
   }
 
   #evaluate({ compiled }: Rule, variables: Variables): Value {
@@ -206,107 +205,23 @@ export class Judge implements Policies {
   }
 }
 
-function findingOf(policy: Policy, { verdict, why }: Answer, exempted: string | null): PolicyFinding {
-  const { name, description, severity, places } = policy;
+function answerOf(failure: Failure): Answer {
+  const { outcome = 'undecided', remedy = null } = failure.doubt ?? {};
+  const why = failure === UNKNOWN ? null : failure.why;
+  return { verdict: outcome === 'deferred' ? outcome : 'undecided', why, remedy, onlyWarns: outcome === 'warned' };
+}
+
+function findingOf(
+  policy: Policy,
+  { verdict, why, remedy, onlyWarns }: Answer,
+  exempted: string | null,
+): PolicyFinding {
+  const { name, description, places } = policy;
   const place = `${places.name.file}:${places.name.line}`;
-  return { policy: name, description, severity, verdict, why, exempted, place };
+  const severity = onlyWarns ? 'warning' : policy.severity;
+  return { policy: name, description, severity, verdict, why, remedy, exempted, place };
 }
 
 function appliesTo(policy: Policy, methods: readonly string[]): boolean {
   return policy.methods.some((method) => methods.includes(method));
-}
-
-/** The variables for one subject. Each is made when a condition first reads it, and all policies share it. */
-class SubjectValues {
-  readonly hasUnknowns: boolean;
-  readonly #isUnknown: UnknownTest | null;
-  readonly #subject: PolicySubject;
-  readonly #kind: string;
-  readonly #view: ResourceView;
-  readonly #functions: Functions;
-  readonly resource: Fields;
-  #others: Variables | undefined;
-  readonly #shared: Variables = (name) => {
-    if (name === 'resource') return this.resource;
-    this.#others ??= once((other: string) => this.#variable(other));
-    return this.#others(name);
-  };
-  /** Null if the resource has unknown parts, and so agrees with no other. */
-  readonly #fingerprints: Map<string, string> | null;
-
-  constructor(subject: PolicySubject, kind: string, view: ResourceView, functions: Functions) {
-    this.hasUnknowns = !isKnown(subject.desired);
-    this.#isUnknown = this.hasUnknowns ? unknownTest([subject.desired, MORE_DANGERS]) : null;
-    this.#subject = subject;
-    this.#kind = kind;
-    this.#view = view;
-    this.#functions = functions;
-    const isAsItIs = subject.methods.includes('DELETE') || subject.change === 'none';
-    this.resource = isAsItIs
-      ? this.#fields(view.before ?? view.after, view, view.before === null && subject.isUnread)
-      : this.#fields(view.after, view, false);
-    this.#fingerprints = this.resource.isKnown ? new Map() : null;
-  }
-
-  agreesWith(other: SubjectValues, keys: readonly string[]): boolean {
-    if (other.#view.shape !== this.#view.shape || this.#fingerprints === null || other.#fingerprints === null)
-      return false;
-    return keys.every((key) => this.#fingerprintOf(key) === other.#fingerprintOf(key));
-  }
-
-  #fingerprintOf(key: string): string {
-    const known = this.#fingerprints?.get(key);
-    if (known !== undefined) return known;
-    const made = this.resource.fingerprintOf(key);
-    this.#fingerprints?.set(key, made);
-    return made;
-  }
-
-  /** A step that was not read counts as a create. For a policy of updates alone, its old resource is unknown. */
-  variables({ methods }: Policy): Variables {
-    if (this.#subject.change !== 'unknown' || methods.includes('CREATE')) return this.#shared;
-    return (name) => {
-      if (name === 'oldResource') return UNKNOWN;
-      return name === 'step' ? this.#step('update') : this.#shared(name);
-    };
-  }
-
-  /** The holder, as if the resource were the only element of its list. */
-  inHolder(holder: Holder): Variables {
-    const around = (element: JsonObject | null) =>
-      this.#fields({ [holder.list]: holder.isSingle ? (element ?? {}) : [element ?? []].flat() }, holder, true);
-    const { before, after } = this.#view;
-    const held = new Map([
-      ['resource', around(after)],
-      ['oldResource', around(before)],
-    ]);
-    return (name) => held.get(name) ?? this.#shared(name);
-  }
-
-  #variable(name: string): Value | undefined {
-    const { methods, change } = this.#subject;
-    const view = this.#view;
-    switch (name) {
-      case 'step':
-        return this.#step(change === 'unknown' ? 'create' : change);
-      case 'oldResource':
-        if (view.before !== null) return this.#fields(view.before, view, false);
-        return methods.includes('DELETE') ? this.resource : null;
-      default:
-        return undefined;
-    }
-  }
-
-  #step(change: string): Fields {
-    const { address, stack, dangers } = this.#subject;
-    const { project, location } = this.#view.place();
-    const more = this.hasUnknowns ? [display(MORE_DANGERS)] : [];
-    const json = { address, stack, kind: this.#kind, change, project, location, dangers: [...dangers(), ...more] };
-    return this.#fields(json, { shape: STEP_SHAPE, defaults: {} }, false);
-  }
-
-  #fields(json: JsonObject, { shape, defaults }: KindFields, isPartial: boolean): Fields {
-    const { convert } = this.#functions;
-    return new Fields(json, shape, { defaults, isUnknown: this.#isUnknown, isPartial, convert });
-  }
 }

@@ -11,6 +11,7 @@ const VIOLATED: PolicyFinding = {
   verdict: 'violated',
   severity: 'error',
   why: null,
+  remedy: null,
   exempted: null,
   place: 'policies.yaml:1',
 };

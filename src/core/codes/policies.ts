@@ -9,7 +9,7 @@ export const POLICIES = {
   POLICY_UNDECIDED: entry(
     'refused',
     "A policy can't be decided",
-    "The policy's condition ended in an error, read a missing field, or needed too much work. infra treats that as a violation.",
+    "The policy's condition ended in an error, needed too much work, or depends on a value that infra can't tell: a secret, or one that Google picks on a create. infra treats that as a violation. If the value is a hidden one that the write keeps, this is only a warning.",
   ),
   POLICY_INVALID: entry(
     'usage',
@@ -22,7 +22,7 @@ export const POLICIES = {
   ),
   POLICY_DEFERRED: note(
     'A policy is checked later',
-    'The policy reads a value that is known only after apply. So `apply` checks the policy just before it changes the resource.',
+    'The policy reads a value that is known only after apply, or only after a read. So `apply` checks the policy just before it changes the resource.',
   ),
   POLICY_UNUSED: warn(
     'A policy or an exemption has no effect',

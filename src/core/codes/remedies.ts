@@ -264,7 +264,7 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
 
   // Policies
   POLICY_VIOLATED: 'Change the step to suit the policy, or add the resource to `exempt` in infra.yaml.',
-  POLICY_UNDECIDED: 'Test optional fields with `has()` before the condition reads them, or limit `resourceTypes` to the kinds that have those fields.',
+  POLICY_UNDECIDED: 'Declare the field that the message names, test it with `has()` before the condition reads it, or limit `resourceTypes` to the kinds that have those fields.',
   POLICY_INVALID: "Correct the policy at the position shown. `infra explain google.<service>.<kind>` lists a kind's fields.",
   POLICY_EXEMPTED: 'Make the resource suit the policy, and remove its exemption.',
   POLICY_DEFERRED: 'To have the policy checked in the plan, write the value out, or first apply the step that produces it with `--target`.',

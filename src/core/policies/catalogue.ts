@@ -1,7 +1,9 @@
 // The information that a provider gives to policies: its kinds, their fields, and a step's resource in the form that a
 // policy's condition reads.
+import { mapLeaves, memberAt } from '../paths.ts';
 import type { Declaration, PresentObservation } from '../steps/resource.ts';
-import type { Json, JsonObject, ValueObject } from '../values/value.ts';
+import { holdsHiddenSetting, isHidden, KEPT_SECRET } from '../values/hidden.ts';
+import { type Json, type JsonObject, objectOf, type ValueObject } from '../values/value.ts';
 
 type ScalarType = 'text' | 'integer' | 'int64' | 'number' | 'boolean' | 'time' | 'duration' | 'bytes' | 'enum' | 'any';
 
@@ -53,15 +55,29 @@ export function shapeOf(spec: ShapeSpec, path = ''): FieldShape {
 }
 
 /**
- * The values that the cloud gives to unset fields, by path. A default that depends on other fields is a function, which
- * gets the object that contains the field.
+ * Why a field has no value: a `create` omits it, an update will `reset` it, or the cloud's `response` lacks it. Its
+ * default may differ between these.
  */
-export type FieldDefaults = Readonly<Record<string, Json | ((siblings: JsonObject) => Json | undefined)>>;
+export type Absence = 'create' | 'reset' | 'response';
+
+/** The cloud picks the field's value, unless the step declares one. */
+export const CLOUD_DECIDES: unique symbol = Symbol('cloud decides');
+/** The cloud picks the field's value, and no step can declare one. */
+export const OUTPUT_ONLY: unique symbol = Symbol('output only');
+
+/** Undefined: the field is empty. An object's default holds for its members too. */
+export type FieldDefault = Json | typeof CLOUD_DECIDES | typeof OUTPUT_ONLY | undefined;
+
+/** A default that depends on the object around the field, or on the whole resource. */
+export type DependentDefault = (around: { readonly holder: JsonObject; readonly resource: JsonObject }) => FieldDefault;
 
 export interface KindFields {
   readonly shape: FieldShape;
-  readonly defaults: FieldDefaults;
+  /** `hasHolder` is false if the object around the field has no value either, not even by default. */
+  defaultOf(field: FieldShape, absence: Absence, hasHolder: boolean): FieldDefault | DependentDefault;
 }
+
+export const NO_DEFAULTS: KindFields['defaultOf'] = () => undefined;
 
 export interface StepResource {
   readonly declaration: Declaration;
@@ -70,18 +86,37 @@ export interface StepResource {
 }
 
 /**
- * A step's resource as a policy's condition sees it. Secrets are redacted, and unknown values are placeholder strings.
+ * A step's resource as a policy's condition sees it. Unknown values are placeholder strings. A secret that the write
+ * sends is `REDACTED`, and any other hidden value is `KEPT_SECRET`.
  */
 export interface ResourceView extends KindFields {
   /**
    * The resource's project and location, computed on demand because few conditions use them. The location is in lower
    * case, and empty if the resource has none.
    */
-  place(): { readonly project: string; readonly location: string };
+  place(): { readonly project: string; readonly location: string | UntoldLocation };
   /** The resource's fields before the change. Null if there is no live resource. */
   readonly before: JsonObject | null;
-  /** The resource's fields after the change. If there is no live resource, the fields that a create would give it. */
+  /**
+   * The resource's fields after the change, with `null` for each that an update clears. If there is no live resource,
+   * the fields of its create.
+   */
   readonly after: JsonObject;
+}
+
+/** The resource's `field` names several places, or none that infra can tell. */
+export interface UntoldLocation {
+  readonly field: string;
+}
+
+/** Marks the hidden values of `fields` as kept, except those in places where the write has `sent` a secret. */
+export function withKeptSecrets(fields: JsonObject, sent: JsonObject = {}): JsonObject {
+  if (!holdsHiddenSetting(fields)) return fields;
+  return objectOf(
+    mapLeaves(fields, (leaf, keys) =>
+      holdsHiddenSetting(leaf) && !isHidden(memberAt(sent, keys)) ? KEPT_SECRET : leaf,
+    ),
+  );
 }
 
 /**
@@ -91,6 +126,8 @@ export interface ResourceView extends KindFields {
 export interface Holder extends KindFields {
   readonly kind: string;
   readonly list: string;
+  /** The fields of the other resource that the step tells, such as its name. */
+  readonly known: JsonObject;
   /** The field `list` has the resource itself, and no list. */
   readonly isSingle?: boolean;
 }

@@ -32,8 +32,10 @@ export interface PolicyFinding {
    */
   readonly verdict: 'violated' | 'undecided' | 'deferred';
   readonly severity: 'error' | 'warning';
-  /** Why the condition could not be evaluated, if the verdict is `undecided`. */
+  /** Why the condition has no result. Null for a violation, and for a value that another step will give. */
   readonly why: string | null;
+  /** How to give the condition the value that it lacks. Null if the policy itself is at fault. */
+  readonly remedy: string | null;
   /** If infra.yaml exempts the resource from this policy, the reason that it gives. Otherwise null. */
   readonly exempted: string | null;
   /** The file and line at which the policy is defined. */
@@ -82,17 +84,18 @@ export function findingDiagnostic(finding: PolicyFinding): Diagnostic {
 }
 
 function inWords(finding: PolicyFinding): Diagnostic {
-  const { policy, description, verdict, severity, why, exempted, place } = finding;
+  const { policy, description, verdict, severity, why, remedy, exempted, place } = finding;
   const named =
     description === '' ? `${policy}.` : `${policy}: ${description}${'.!?'.includes(description.slice(-1)) ? '' : '.'}`;
   if (exempted !== null) return diagnostic('POLICY_EXEMPTED', `${named} The resource is exempt: ${exempted}`);
-  if (verdict === 'deferred')
-    return diagnostic(
-      'POLICY_DEFERRED',
-      `${policy} needs a value that is known only after apply. It is checked just before the write.`,
-    );
+  if (verdict === 'deferred') {
+    const lack =
+      why === null ? 'needs a value that is known only after apply.' : `can't be decided without a read: ${why}`;
+    return diagnostic('POLICY_DEFERRED', `${policy} ${lack} It is checked just before the write.`, { hint: remedy });
+  }
   if (verdict === 'violated')
     return diagnostic('POLICY_VIOLATED', named, { severity, policy, hint: `The policy is at ${place}.` });
-  const detail = `${named} It can't be decided, which counts as a violation: ${why}`;
-  return diagnostic('POLICY_UNDECIDED', detail, { severity, policy, hint: `Correct the policy at ${place}.` });
+  const counts = severity === 'error' ? ', which counts as a violation' : '';
+  const hint = remedy === null ? `Correct the policy at ${place}.` : `${remedy} The policy is at ${place}.`;
+  return diagnostic('POLICY_UNDECIDED', `${named} It can't be decided${counts}: ${why}`, { severity, policy, hint });
 }

@@ -7,6 +7,9 @@ export const REDACTED = '***redacted***';
 /** The placeholder for a live secret whose value differs from the declared secret. */
 export const OTHER_SECRET = namedMark('differs');
 
+/** In a policy's view of a resource: a hidden live value that the write does not send. */
+export const KEPT_SECRET = namedMark('kept');
+
 /** The mark with a remark, such as the place of the secret that a recording leaves out. */
 export function namedMark(remark: string): string {
   return `${REDACTED} (${remark})`;

@@ -4,7 +4,7 @@ import type { Budget } from './budget.ts';
 import { lengthOf } from './costs.ts';
 import type { BinaryOperation, Functions } from './functions.ts';
 import { type Expression, type Loop, RESULT } from './syntax.ts';
-import { Failure, Fields, UNKNOWN, type Value } from './values.ts';
+import { Failure, Fields, failureAmong, type Value } from './values.ts';
 
 /** Gives the value of `resource`, `oldResource` or `step`. */
 export type Variables = (name: string) => Value | undefined;
@@ -76,11 +76,11 @@ export class Compiler {
   #list(nodes: readonly Expression[], scope: Scope): Evaluate {
     const literals = nodes.flatMap((node) => (node.kind === 'literal' ? [node.value] : []));
     if (literals.length === nodes.length) return () => literals;
-    // An unknown element leaves the others of use.
+    // An element that can't be told leaves the others of use.
     const items = this.#all(nodes, scope);
     return (variables) => {
       const values = items(variables);
-      return values.find((value) => value instanceof Failure && value !== UNKNOWN) ?? values;
+      return values.find((value) => value instanceof Failure && value.doubt === null) ?? values;
     };
   }
 
@@ -109,7 +109,7 @@ export class Compiler {
       this.#budget.spend(3);
       const a = left(variables);
       const b = right(variables);
-      if (typeof a === 'object' && a instanceof Failure) return a;
+      if (typeof a === 'object' && a instanceof Failure) return failureAmong([a, b]) ?? a;
       return typeof b === 'object' && b instanceof Failure ? b : operation(a, b);
     };
   }
@@ -201,8 +201,7 @@ function variable(name: string, scope: Scope): Evaluate {
 function strict(args: (variables: Variables) => Value[], operation: (values: Value[]) => Value): Evaluate {
   return (variables) => {
     const values = args(variables);
-    for (const value of values) if (value instanceof Failure) return value;
-    return operation(values);
+    return failureAmong(values) ?? operation(values);
   };
 }
 
@@ -218,11 +217,15 @@ function sidesOf(operator: string, args: readonly Expression[], sides: Expressio
   return sides;
 }
 
-/** One more side of `&&` or `||`. An unknown side may still decide, so it outweighs a failure. */
+/** One more side of `&&` or `||`. A deferred side may still decide, so it outweighs a failure. */
 function joined(soFar: Value, side: Value, deciding: boolean): Value {
   if (side === deciding) return deciding;
-  if (side === !deciding || soFar === UNKNOWN) return soFar;
-  return side instanceof Failure ? side : NO_BOOLEAN;
+  if (side === !deciding || isDeferred(soFar)) return soFar;
+  return failureAmong([side instanceof Failure ? side : NO_BOOLEAN, soFar]) ?? NO_BOOLEAN;
+}
+
+function isDeferred(value: Value): boolean {
+  return value instanceof Failure && value.doubt?.outcome === 'deferred';
 }
 
 function choice([test, then, otherwise]: readonly Evaluate[], budget: Budget): Evaluate {
@@ -235,7 +238,7 @@ function choice([test, then, otherwise]: readonly Evaluate[], budget: Budget): E
 }
 
 function hasMember(of: Value, key: string): Value {
-  if (of === null) return false;
+  if (of === null || (of instanceof Failure && of.doubt?.isUnset)) return false;
   if (of instanceof Fields || isCelMap(of)) return of.has(key);
   return of instanceof Failure ? of : new Failure(`it tests for "${key}" in a value that has no fields.`);
 }

@@ -21,7 +21,7 @@ import { type Budget, OverBudget } from './budget.ts';
 import { COSTS, lengthOf } from './costs.ts';
 import { Patterns } from './patterns.ts';
 import { stringFunctions } from './strings.ts';
-import { Failure, Fields, UNKNOWN, type Value } from './values.ts';
+import { Failure, Fields, failureAmong, UNKNOWN, type Value } from './values.ts';
 
 /** No argument is a Failure, but one may be inside an argument. */
 export type Operation = (args: readonly Value[]) => Value;
@@ -160,13 +160,14 @@ export class Functions {
           ? item
           : (this.#quickEquals(wanted, item) ?? this.#callStandard('_==_', false, [wanted, item]));
       if (isEqual === true) return true;
-      if (isEqual !== false) found = isEqual;
+      if (isEqual !== false) found = failureAmong([isEqual, found]) ?? isEqual;
     }
     return found;
   }
 
   #callStandard(name: string, isMethod: boolean, args: readonly Value[]): Value {
-    if (name === 'size' && args.length === 1 && Array.isArray(args[0])) return BigInt(args[0].length);
+    const size = name === 'size' && args.length === 1 ? sizeOf(args[0]) : undefined;
+    if (size !== undefined) return BigInt(size);
     const [group, cost] = [standard().find(name), COSTS.get(name)];
     if (group === undefined || cost === undefined) return new Failure(`there is no function ${name}.`);
     const given = this.#allToLibrary(args);
@@ -196,7 +197,7 @@ export class Functions {
 
   #allToLibrary(values: readonly Value[]): CelValue[] | Failure {
     const converted = values.map((value) => this.#toLibrary(value));
-    return converted.find((value) => value instanceof Failure) ?? (converted as CelValue[]);
+    return failureAmong(converted) ?? (converted as CelValue[]);
   }
 
   #toLibrary(value: Value): CelValue | Failure {
@@ -224,42 +225,41 @@ export class Functions {
   }
 
   #callOwn(name: string, own: PolicyFunction, args: readonly Value[]): Value {
-    const given: Json[] = [];
+    const given: (Json | Failure)[] = [];
     let [all, longest] = [0, 0];
     for (const arg of args) {
       const before = this.#budget.spent;
-      const json = this.#toJson(arg);
-      if (json === undefined) return UNKNOWN;
-      given.push(json);
+      given.push(this.#toJson(arg));
       all += this.#budget.spent - before;
       longest = Math.max(longest, this.#budget.spent - before);
     }
+    const failure = failureAmong(given);
+    if (failure !== undefined) return failure;
     this.#budget.spend(1 + longest * Math.floor((all - longest) / STEPS_OF_SHORT_ARGUMENTS));
     try {
-      return own(...given);
+      return own(...(given as Json[]));
     } catch (error) {
       this.#budget.spend(200);
       return new Failure(`${name}: ${messageOf(error)}`);
     }
   }
 
-  /** Undefined if a part is not known. */
-  #toJson(value: Value): Json | undefined {
+  #toJson(value: Value): Json | Failure {
     this.#budget.spend(typeof value === 'string' ? 1 + value.length / 16 : 1);
-    if (typeof value === 'string') return value;
+    if (typeof value === 'string' || value instanceof Failure) return value;
     if (value instanceof Fields) {
       this.#budget.spendOnText(value.length);
-      return value.isKnown ? value.json : undefined;
+      return value.doubt ?? value.json;
     }
-    if (value instanceof Failure) return undefined;
     if (typeof value === 'bigint') return Number(value);
     if (!Array.isArray(value)) return typeof value === 'object' ? null : value;
-    const items: Json[] = [];
-    for (let at = 0; at < value.length; at += 1) {
-      const item = this.#toJson(value[at]);
-      if (item === undefined) return undefined;
-      items.push(item);
-    }
-    return items;
+    const items = value.map((item) => this.#toJson(item));
+    return failureAmong(items) ?? (items as Json[]);
   }
+}
+
+/** The size of a list or map, which does not depend on its hidden members. */
+function sizeOf(value: Value | undefined): number | undefined {
+  if (Array.isArray(value)) return value.length;
+  return value instanceof Fields && value.isKnown ? value.keys().length : undefined;
 }

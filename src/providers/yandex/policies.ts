@@ -1,5 +1,12 @@
 // Yandex's kinds as policies see them: with the keys of a step's input, and ids in place of dependencies.
-import { kindOfAction, type PolicyCatalogue, type ShapeSpec, shapeOf } from '../../core/policies/catalogue.ts';
+import {
+  kindOfAction,
+  NO_DEFAULTS,
+  type PolicyCatalogue,
+  type ShapeSpec,
+  shapeOf,
+  withKeptSecrets,
+} from '../../core/policies/catalogue.ts';
 import { matchesPattern } from '../../core/text/pattern.ts';
 import { displayObject, isKnown, type JsonObject, objectOf, omit, once, textAt } from '../../core/values/value.ts';
 import type { InputField } from '../kit/inputs.ts';
@@ -35,18 +42,19 @@ export const yandexPolicies: PolicyCatalogue = {
       ...written,
       labels: { ...objectOf(kept['labels']), ...objectOf(shown['labels']) },
     };
+    const hasKnownLabels = isKnown(desired['labels'] ?? null) || typeof shown['labels'] !== 'string';
     return {
       shape: shapeOfKind(kindOf(declaration.action.resourceType)),
-      defaults: {},
+      defaultOf: NO_DEFAULTS,
       place: () => ({
         project: textAt(declaration.options, 'folder_id'),
         location: textAt({ ...before, ...after }, 'zone_id'),
       }),
-      before,
-      after:
-        isKnown(desired['labels'] ?? null) || typeof shown['labels'] !== 'string'
-          ? after
-          : { ...after, labels: shown['labels'] },
+      before: before && withKeptSecrets(before),
+      after: withKeptSecrets(hasKnownLabels ? after : { ...after, labels: shown['labels'] ?? null }, {
+        ...written,
+        labels: shown['labels'] ?? null,
+      }),
     };
   },
   functions: { allowsEverybody },

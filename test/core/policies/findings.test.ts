@@ -8,6 +8,7 @@ const VIOLATED: PolicyFinding = {
   verdict: 'violated',
   severity: 'error',
   why: null,
+  remedy: null,
   exempted: null,
   place: 'policy.yaml:3',
 };

@@ -308,6 +308,7 @@ const CASES: readonly Case[] = [
         description: 'No new titles.',
         place: 'policy.yaml:1',
         why: null,
+        remedy: null,
         exempted: null,
       };
       const findings = (verdict: PolicyFinding['verdict']): PolicyFinding[] => [

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { shapeOf } from '../../../src/core/policies/catalogue.ts';
+import { KEPT_SECRET, REDACTED } from '../../../src/core/values/hidden.ts';
 import type { JsonObject } from '../../../src/core/values/value.ts';
 import { Budget, OverBudget } from '../../../src/policy/condition/budget.ts';
 import { Compiler } from '../../../src/policy/condition/compile.ts';
@@ -8,7 +9,15 @@ import { Functions } from '../../../src/policy/condition/functions.ts';
 import { parseExpression } from '../../../src/policy/condition/parse.ts';
 import { Failure, Fields, UNKNOWN } from '../../../src/policy/condition/values.ts';
 import { googlePolicies } from '../../../src/providers/google/policies/catalogue.ts';
-import { ENDLESS, FIELD_CHECKS, libraryAnswer, OF_RESOURCES, STANDARD, TRUE_OF_TEXTS } from '../support/conditions.ts';
+import {
+  ENDLESS,
+  FIELD_CHECKS,
+  libraryAnswer,
+  OF_RESOURCES,
+  PLAIN_READING,
+  STANDARD,
+  TRUE_OF_TEXTS,
+} from '../support/conditions.ts';
 
 /** The fields that the cases read, of all their kinds. */
 const SHAPE = shapeOf({
@@ -32,17 +41,42 @@ function evaluate(condition: string, json: JsonObject = {}) {
   const functions = new Functions(budget, googlePolicies.functions ?? {});
   const { convert } = functions;
   const resource = new Fields(json, SHAPE, {
-    defaults: { direction: 'INGRESS' },
+    ...PLAIN_READING,
+    defaultOf: ({ path }) => (path === 'direction' ? 'INGRESS' : undefined),
     isUnknown: (text) => text.includes('(known after apply'),
-    isPartial: false,
     convert,
   });
   const value = new Compiler(budget, functions).compile(parseExpression(condition))((name) =>
     name === 'resource' ? resource : undefined,
   );
   if (value === UNKNOWN) return 'unknown';
-  return value instanceof Failure ? 'failed' : value;
+  return value instanceof Failure ? (value.doubt?.outcome ?? 'failed') : value;
 }
+
+it.each([
+  ["resource.description == ''", 'undecided'],
+  ["resource.filter == ''", 'warned'],
+  ['has(resource.description) && has(resource.filter) && size(resource.labels) == 1', true],
+  ["resource.description == '' && resource.name == 'other'", false],
+  ["'web' in [resource.description, resource.name]", true],
+  ["'10.0.0.0/8' in resource.sourceRanges", true],
+  ["'0.0.0.0/0' in resource.sourceRanges", 'undecided'],
+  ["resource.allowed.containsFirewallPort('tcp', '22')", 'undecided'],
+  ['resource.filter == resource.description', 'undecided'],
+  ["resource.description == '' || resource.filter == ''", 'undecided'],
+  ["resource.filter == '' || resource.description == ''", 'undecided'],
+  ["resource.nope == '' || resource.filter == ''", 'failed'],
+])('a hidden value makes %s %s', (condition, expected) => {
+  const resource = {
+    name: 'web',
+    description: REDACTED,
+    filter: KEPT_SECRET,
+    labels: { token: REDACTED },
+    sourceRanges: [REDACTED, KEPT_SECRET, '10.0.0.0/8'],
+    allowed: [{ IPProtocol: REDACTED }],
+  };
+  expect(evaluate(condition, resource)).toBe(expected);
+});
 
 it.each(STANDARD)("agrees with the library's own interpreter on %s", (condition) => {
   expect(evaluate(condition)).toBe(libraryAnswer(condition));

@@ -10,6 +10,7 @@ import { parseExpression } from '../../../src/policy/condition/parse.ts';
 import { stringFunctions } from '../../../src/policy/condition/strings.ts';
 import { Failure, Fields, type Value } from '../../../src/policy/condition/values.ts';
 import { googlePolicies } from '../../../src/providers/google/policies/catalogue.ts';
+import { PLAIN_READING } from '../support/conditions.ts';
 
 const LIBRARY = [...celEnv({ funcs: stringFunctions() }).funcs];
 const RUN = 'a'.repeat(100_000);
@@ -26,7 +27,7 @@ const SHAPE = shapeOf({ text: 'text', almost: 'text', digits: 'text', script: 't
 function evaluate(condition: string): Value {
   const budget = new Budget();
   const functions = new Functions(budget, googlePolicies.functions ?? {});
-  const reading = { defaults: {}, isUnknown: null, isPartial: false, convert: functions.convert };
+  const reading = { ...PLAIN_READING, convert: functions.convert };
   const resource = new Fields(RESOURCE, SHAPE, reading);
   return new Compiler(budget, functions).compile(parseExpression(condition))(() => resource);
 }

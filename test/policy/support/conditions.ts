@@ -1,6 +1,7 @@
 // Cases for the source, and for the built program.
 import { CelScalar, isCelError, run } from '@bufbuild/cel';
 import { strings } from '@bufbuild/cel/ext';
+import { NO_DEFAULTS } from '../../../src/core/policies/catalogue.ts';
 import { REDACTED } from '../../../src/core/values/hidden.ts';
 import type { JsonObject } from '../../../src/core/values/value.ts';
 
@@ -79,7 +80,7 @@ export const OF_RESOURCES: readonly [condition: string, fields: JsonObject, Answ
     ["'constructor' in resource.labels", {}, false],
     ["resource.labels == {'a': 'b'}", { labels: { a: LATE } }, 'unknown'],
   ]),
-  ["resource.rootPassword == '' && has(resource.rootPassword)", { rootPassword: REDACTED }, true, SQL_INSTANCE],
+  ['has(resource.rootPassword)', { rootPassword: REDACTED }, true, SQL_INSTANCE],
   ...on<[string, JsonObject, Answer]>(FIREWALL, [
     ["resource.direction == 'INGRESS' && !has(resource.direction) && !has(resource.logConfig.enable)", {}, true],
     [
@@ -182,3 +183,14 @@ export const FIELD_CHECKS: readonly [condition: string, problem: string | null, 
     ["resouce.name == ''", 'there is no variable resouce, only resource, oldResource and step.'],
   ]),
 ];
+
+/** A live resource without defaults or unknown values. */
+export const PLAIN_READING = {
+  defaultOf: NO_DEFAULTS,
+  absence: 'response',
+  resource: {},
+  onDependentDefault: () => undefined,
+  isUnknown: null,
+  isUnread: false,
+  isPartial: false,
+} as const;

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { KEPT_SECRET, REDACTED } from '../../../src/core/values/hidden.ts';
 import { unknownOf, type ValueObject } from '../../../src/core/values/value.ts';
 import { yandexPolicies } from '../../../src/providers/yandex/policies.ts';
 
@@ -20,6 +21,13 @@ test('a policy sees an updated resource with the live values that stay, and a re
   const labels = { added: 'by-hand', team: 'shop' };
   expect(viewOf(DESIRED, false)?.after).toEqual({ ...LIVE.actual, size_gib: 20, labels });
   expect(viewOf(DESIRED, true)?.after).toEqual(DESIRED);
+});
+
+test('a secret that an update does not send counts as kept', () => {
+  expect(viewOf({ size_gib: REDACTED, description: REDACTED }, false).after).toMatchObject({
+    size_gib: REDACTED,
+    description: KEPT_SECRET,
+  });
 });
 
 test('labels that are unknown as a whole stay unknown', () => {

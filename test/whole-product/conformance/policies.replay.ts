@@ -16,6 +16,7 @@ import { describePolicy } from '../../../src/policy/describe.ts';
 import { PolicySources } from '../../../src/policy/sources.ts';
 import { Targets } from '../../../src/policy/targets.ts';
 import { googlePolicies } from '../../../src/providers/google/policies/catalogue.ts';
+import { PLAIN_READING } from '../../policy/support/conditions.ts';
 
 declare module 'vitest' {
   interface ProvidedContext {
@@ -54,12 +55,7 @@ test.each(policies)('$name is decided, unless its service has another shape', (p
   const budget = new Budget();
   const functions = new Functions(budget, googlePolicies.functions ?? {});
   const evaluate = new Compiler(budget, functions).compile(policy.expression);
-  const reading = {
-    defaults: { location: 'europe-west1' },
-    isUnknown: null,
-    isPartial: false,
-    convert: functions.convert,
-  };
+  const reading = { ...PLAIN_READING, convert: functions.convert };
   for (const [shape] of kinds.map((kind) => googlePolicies.shapesOf(kind)))
     for (const json of shape === undefined ? [] : [{}, withElements(shape, 4)]) {
       const value = shape && evaluate(() => new Fields(json, shape, reading));

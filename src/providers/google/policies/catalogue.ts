@@ -1,15 +1,23 @@
 // Google's kinds as policies name them. Only a run with policies loads this folder.
 
-import { type FieldShape, kindOfAction, type PolicyCatalogue } from '../../../core/policies/catalogue.ts';
+import {
+  type FieldShape,
+  type Holder,
+  kindOfAction,
+  type PolicyCatalogue,
+  type StepResource,
+} from '../../../core/policies/catalogue.ts';
 import type { Declaration } from '../../../core/steps/resource.ts';
 import { nearest } from '../../../core/text/nearest.ts';
 import { matchesPattern } from '../../../core/text/pattern.ts';
 import { once } from '../../../core/values/value.ts';
 import { ACTIONS, actionOf, CURATED, definitionOf, GENERIC_KINDS, RULE_BOOK } from '../actions.ts';
 import { Field } from '../generic/model/field.ts';
+import { findResource } from '../generic/model/step-resource.ts';
 import { ALLOW_POLICY, ANY_GRANT } from '../services/iam/policies.ts';
-import { kindsOfPath, singular } from '../tables/names.ts';
+import { kindsOfPath, lastId, singular } from '../tables/names.ts';
 import { isStable, serviceNames, tableOf, versionsOf } from '../tables/tables.ts';
+import { defaultOf } from './defaults.ts';
 import { SERVICE_POLICIES } from './service-policies.ts';
 import { apiKindOf, shapeOfWritten, viewOf } from './view.ts';
 
@@ -31,16 +39,23 @@ export const googlePolicies: PolicyCatalogue = {
   kindsNear: (type) => [...WRITTEN.keys(), ...kindsOfService(nearest(type.split('.')[1] ?? '', serviceNames()) ?? '')],
   shapesOf,
   viewOf,
-  holderOf: ({ declaration }) => holderOfType(declaration.action.resourceType),
+  holderOf,
   functions: SERVICE_POLICIES.functions,
 };
+
+function holderOf({ declaration: { action }, desired }: StepResource): Holder | null {
+  const holder = holderOfType(action.resourceType);
+  if (holder === null) return null;
+  const parent = findResource(apiKindOf(action.resourceType), desired)?.parent ?? '';
+  return { ...holder, known: parent === '' ? {} : { name: lastId(parent) } };
+}
 
 const holderOfType = once((resourceType: string) => {
   const { part } = RULE_BOOK.ofKind(resourceType).naming;
   const [shape] = part === undefined ? [] : shapesOf(PREFIX + part.of);
   if (part === undefined || shape === undefined) return null;
   const place = { list: part.single?.field ?? part.list, isSingle: part.single !== undefined };
-  return { kind: PREFIX + part.of, ...place, shape, defaults: SERVICE_POLICIES.defaults[part.of] ?? {} };
+  return { kind: PREFIX + part.of, ...place, shape, defaultOf };
 });
 
 /** A step may reach a kind under another name, and two actions can make the same grant. */

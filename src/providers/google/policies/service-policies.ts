@@ -12,7 +12,7 @@ const merged = <Key extends keyof ServicePolicies>(key: Key): NonNullable<Servic
 
 /** The policies.ts of all services together. */
 export const SERVICE_POLICIES = {
-  defaults: merged('defaults'),
+  places: merged('places'),
   withOptions: merged('withOptions'),
   functions: merged('functions'),
 };

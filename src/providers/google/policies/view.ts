@@ -1,26 +1,39 @@
 // Presents a step's resource to policies in the form of Google's API, before and after the change.
 
-import { withValue } from '../../../core/paths.ts';
+import { valueAt, withValue } from '../../../core/paths.ts';
 import {
-  type FieldDefaults,
   type FieldShape,
+  type KindFields,
+  OUTPUT_ONLY,
   type ResourceView,
   type ShapeSpec,
   type StepResource,
   shapeOf,
+  type UntoldLocation,
+  withKeptSecrets,
 } from '../../../core/policies/catalogue.ts';
-import { displayObject, isKnown, type JsonObject, objectOf, omit, once, textAt } from '../../../core/values/value.ts';
+import type { PresentObservation } from '../../../core/steps/resource.ts';
+import {
+  afterUnknownParts,
+  displayObject,
+  isKnown,
+  type JsonObject,
+  objectOf,
+  omit,
+  once,
+  textAt,
+} from '../../../core/values/value.ts';
 import { GENERIC_KINDS, kindOf, RULE_BOOK } from '../actions.ts';
 import type { ResourceDefinition } from '../definition/define-resource.ts';
 import { mergeBehind } from '../generic/merge/comparison.ts';
-import { ofKind } from '../generic/merge/field-node.ts';
-import { merge } from '../generic/merge/merge.ts';
-import { ApiKind, type Collection } from '../generic/model/collections.ts';
+import { withUnreturned, writeOf } from '../generic/merge/outcome.ts';
+import { ApiKind } from '../generic/model/collections.ts';
 import { carriedName } from '../generic/model/requests.ts';
 import type { Resource } from '../generic/model/resource.ts';
 import { findResource } from '../generic/model/step-resource.ts';
-import { lastId, projectOf, relativeName } from '../tables/names.ts';
+import { lastId, projectOf, regionOf, relativeName } from '../tables/names.ts';
 import { mergePatch } from '../tables/tables.ts';
+import { defaultOf, inBothSpellings } from './defaults.ts';
 import { SERVICE_POLICIES } from './service-policies.ts';
 
 /** `resource` is infra's addition: the name of the resource whose policy it is. */
@@ -41,28 +54,47 @@ export function viewOf(step: StepResource, isNew: boolean): ResourceView {
 }
 
 function genericView(resource: Resource, { live, declaration }: StepResource, isNew: boolean): ResourceView {
+  const { collection, rules, schema, options } = resource;
   const isDelete = declaration.action.kind === 'delete';
-  const fields = live === null || isNew || isDelete ? asCreated(resource) : asUpdated(resource, live);
-  const { withOptions, defaultsIn } = policiesOf(resource.collection);
-  const after = withOptions?.(fields, resource.options) ?? fields;
-  const before = live && objectOf(live.resource);
+  const before = live && asLive(resource, live);
+  const fields =
+    live === null || isNew || isDelete ? inBothSpellings(asCreated(resource), {}, rules) : asUpdated(resource, live);
+  const after = SERVICE_POLICIES.withOptions[`${collection.service}.${collection.kind}`]?.(fields, options) ?? fields;
   const named = locationIn(resource.collectionName);
-  const defaults = defaultsIn(named);
   const place = () => ({
     project: resource.project,
-    location: named || locationOf(isDelete ? (before ?? after) : after, defaults),
+    location: named || locationOf(resource, isDelete ? (before ?? after) : after),
   });
-  return { shape: resource.schema, defaults, place, before, after };
+  return { shape: schema, defaultOf: defaultsOf(resource, named), place, before, after };
 }
 
-const policiesOf = once(({ service, kind }: Collection) => {
-  const usual = SERVICE_POLICIES.defaults[`${service}.${kind}`] ?? {};
-  return {
-    withOptions: SERVICE_POLICIES.withOptions[`${service}.${kind}`],
-    // Google fills in a `location` from the name.
-    defaultsIn: once((location): FieldDefaults => (location === '' ? usual : { location, ...usual })),
+/** Google fills in a `location` from the name. The profile's defaults read a step's full name and its options. */
+function defaultsOf({ name, options }: Resource, location: string): KindFields['defaultOf'] {
+  return (field, absence, hasHolder) => {
+    if (field.path === 'location' && location !== '') return () => location;
+    const rule = defaultOf(field, absence, hasHolder);
+    if (typeof rule !== 'function') return rule;
+    return ({ holder, resource }) => rule({ holder, resource: { ...resource, name, '@options': options } });
   };
-});
+}
+
+/** By default with the last applied values that Google never returns. A kind with a read of its own has no merge. */
+function asLive(resource: Resource, live: PresentObservation, unreturned?: JsonObject): JsonObject {
+  const input = 'merge' in live.change ? mergeBehind(live).input : null;
+  const read = objectOf(live.resource);
+  const fields = withKeptSecrets(
+    input === null ? read : withUnreturned(read, unreturned ?? input.applied ?? resource.fields, input),
+  );
+  return inBothSpellings(fields, fields, resource.rules);
+}
+
+function asUpdated(resource: Resource, live: PresentObservation): JsonObject {
+  const kept = asLive(resource, live, resource.fields);
+  if (live.change.kind === 'none') return kept;
+  if (!('merge' in live.change)) return mergePatch(kept, resource.fields);
+  const { written, sent } = writeOf(resource, mergeBehind(live), objectOf(live.resource));
+  return inBothSpellings({ ...kept, ...withKeptSecrets(written, sent) }, kept, resource.rules);
+}
 
 /** The create request shows in which form the API has the name. */
 function asCreated(resource: Resource): JsonObject {
@@ -79,36 +111,29 @@ function asCreated(resource: Resource): JsonObject {
   return key === undefined ? body : { ...body, [key]: lastId(name) };
 }
 
-/** Merges again, because values may have become known since the read. Undeclared live values stay, at any depth. */
-function asUpdated(resource: Resource, live: NonNullable<StepResource['live']>): JsonObject {
-  const before = objectOf(live.resource);
-  if (!('merge' in live.change)) return mergePatch(before, resource.fields);
-  const input = { ...mergeBehind(live).input, declared: resource.fields };
-  const { next, findings } = merge(input);
-  const merged = objectOf(input.conceal(next ?? {}, resource.schema));
-  const changed = ofKind(findings, 'changed').map(({ node }) => node.keys[0] ?? '');
-  const unknown = Object.keys(resource.fields).filter((key) => !isKnown(resource.desired[key] ?? null));
-  const written = [
-    ...changed.map((key) => [key, merged[key] ?? null]),
-    ...unknown.map((key) => [key, withUnknowns(key)]),
-  ];
-  return { ...merged, ...before, ...Object.fromEntries(written) };
-
-  /** The merge may take a placeholder for the live value. */
-  function withUnknowns(key: string) {
-    return mergePatch(merged, { [key]: resource.fields[key] ?? null })[key] ?? null;
-  }
-}
-
 function locationIn(name: string): string {
   const [, place, global] = /(?:^|\/)(?:(?:locations|regions|zones)\/([^/]+)|(global)(?:\/|$))/.exec(name) ?? [];
   return (place ?? global ?? '').toLowerCase();
 }
 
-function locationOf(fields: JsonObject, defaults: FieldDefaults): string {
-  const candidates = LOCATION_FIELDS.map((key) => fields[key] ?? defaults[key]);
-  const found = candidates.find((value) => typeof value === 'string' && value !== '') ?? '';
+function locationOf({ collection, schema }: Resource, fields: JsonObject): string | UntoldLocation {
+  const places = SERVICE_POLICIES.places[`${collection.service}.${collection.kind}`];
+  if (places !== undefined) {
+    const locations = places.locationsIn(valueAt(fields, places.field) ?? null);
+    return locations === 'global' ? '' : (commonPlace(locations) ?? { field: places.field });
+  }
+  const declared = LOCATION_FIELDS.map((key) => fields[key]);
+  const implied = LOCATION_FIELDS.map((key) => defaultOf(schema.at(key), 'reset', true));
+  const found = [...declared, ...implied].find((value) => typeof value === 'string' && value !== '') ?? '';
   return lastId(String(found)).toLowerCase();
+}
+
+/** The one location, or the one region of several zones. A placeholder stands for all, until its value is known. */
+function commonPlace(locations: readonly string[]): string | undefined {
+  const ids = locations.map((location) => lastId(location).toLowerCase());
+  const regions = ids.map(regionOf);
+  const [common] = [ids, regions].find((all) => new Set(all).size === 1) ?? [];
+  return locations.find((location) => afterUnknownParts(location) !== null) ?? (common || undefined);
 }
 
 function writtenView(kind: ResourceDefinition, { desired, live }: StepResource, isNew: boolean): ResourceView {
@@ -119,7 +144,13 @@ function writtenView(kind: ResourceDefinition, { desired, live }: StepResource, 
     const project = kind.order.project?.(shown) || projectOf(target).replace(/^_$/, '');
     return { project, location: locationIn(target) };
   };
-  const view = (before: JsonObject | null, after: JsonObject) => ({ shape, defaults: {}, place, before, after });
+  const view = (before: JsonObject | null, after: JsonObject): ResourceView => ({
+    shape,
+    defaultOf: defaultsOfWritten(kind),
+    place,
+    before: before && withKeptSecrets(before),
+    after: withKeptSecrets(after, shape === ALLOW_POLICY ? after : inCamelCase(shown)),
+  });
   if (shape === ALLOW_POLICY) {
     const { resource = null, role = null, member = null, condition = null } = shown;
     const policy = { resource, bindings: [{ role, members: [member], condition }] };
@@ -133,6 +164,14 @@ function writtenView(kind: ResourceDefinition, { desired, live }: StepResource, 
   const after = mergePatch({ ...before, ...inCamelCase(changed) }, inCamelCase(pick(shown, late)));
   return view(before, after);
 }
+
+/** The members of a hand-written kind's result are output only, unless they are inputs too. */
+const defaultsOfWritten = once((kind: ResourceDefinition): KindFields['defaultOf'] => {
+  const inputs = Object.keys(kind.fields).map(camelCase);
+  const outputs =
+    shapeOfWritten(kind) === ALLOW_POLICY ? [] : shapeOfWritten(kind).keys.filter((key) => !inputs.includes(key));
+  return ({ path }, absence) => (absence === 'create' && outputs.includes(path) ? OUTPUT_ONLY : undefined);
+});
 
 function pick(fields: JsonObject, keys: readonly string[]): JsonObject {
   return omit(

@@ -13,13 +13,38 @@ function viewOfNew(kind: string, input: ValueObject) {
   return viewOf({ declaration, desired: declaration.desired, live: null }, true);
 }
 
-test.each<[string, ValueObject, string]>([
+const clustersIn = (...zones: string[]) => ({
+  name: `${P}/instances/events`,
+  displayName: 'events',
+  clusters: Object.fromEntries(zones.map((zone, at) => [`events-${at}`, { location: `${P}/locations/${zone}` }])),
+});
+const replicasIn = (...regions: string[]) => ({
+  name: `${P}/secrets/key`,
+  replication: { userManaged: { replicas: regions.map((location) => ({ location })) } },
+});
+const configured = (id: string) => ({
+  name: `${P}/instances/orders`,
+  displayName: 'orders',
+  config: `${P}/instanceConfigs/${id}`,
+});
+
+test.each<[string, ValueObject, string | object]>([
+  ['sqladmin.instances', { name: `${P}/instances/main` }, 'us-central1'],
+  ['spanner.instances', configured('regional-us-central1'), 'us-central1'],
+  ['spanner.instances', configured('eur3'), 'eur3'],
+  ['spanner.instances', configured('custom-mine'), { field: 'config' }],
+  ['bigtableadmin.instances', clustersIn('us-east1-b'), 'us-east1-b'],
+  ['bigtableadmin.instances', clustersIn('us-east1-b', 'us-east1-c'), 'us-east1'],
+  ['bigtableadmin.instances', clustersIn('us-east1-b', 'europe-west1-b'), { field: 'clusters' }],
+  ['secretmanager.secrets', replicasIn('us-east1'), 'us-east1'],
+  ['secretmanager.secrets', replicasIn('us-east1', 'europe-west1'), { field: 'replication.userManaged' }],
+  ['secretmanager.secrets', { name: `${P}/secrets/key`, replication: { automatic: {} } }, ''],
   ['compute.disks', { name: `${P}/zones/europe-west1-b/disks/data` }, 'europe-west1-b'],
   ['compute.networks', { name: `${P}/global/networks/main` }, 'global'],
   ['storage.buckets', { name: 'acme-files', project: 'acme-web', location: 'EU' }, 'eu'],
   ['pubsub.topics', { name: `${P}/topics/orders` }, ''],
   ['iam.bindings', { resource: `//run.googleapis.com/${P}/locations/us-east1/services/web`, ...GRANT }, 'us-east1'],
-])('one of %s with %j has the location "%s"', (kind, input, location) => {
+])('one of %s with %j has the location %j', (kind, input, location) => {
   expect(viewOfNew(kind, input).place()).toEqual({ project: 'acme-web', location });
 });
 

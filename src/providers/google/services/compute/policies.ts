@@ -1,24 +1,8 @@
-import { type Json, type JsonObject, listOf, objectOf } from '../../../../core/values/value.ts';
+import { type Json, listOf, objectOf } from '../../../../core/values/value.ts';
 import type { ServicePolicies } from '../../definition/service-policies.ts';
-import { hasNoSource, protocolName } from './traffic-rules.ts';
-
-const EVERYWHERE = ['0.0.0.0/0'];
-const isEgress = ({ direction }: JsonObject) => direction === 'EGRESS';
+import { protocolName } from './traffic-rules.ts';
 
 export const policies: ServicePolicies = {
-  defaults: {
-    'compute.firewalls': {
-      direction: 'INGRESS',
-      priority: 1000,
-      sourceRanges: (rule) => (!isEgress(rule) && hasNoSource(rule) ? EVERYWHERE : undefined),
-      destinationRanges: (rule) => (isEgress(rule) ? EVERYWHERE : undefined),
-    },
-    'compute.firewallPolicies': { 'rules.direction': 'INGRESS' },
-    'compute.firewallPolicies.rules': { direction: 'INGRESS' },
-    'compute.networks': { 'routingConfig.routingMode': 'REGIONAL', mtu: 1460 },
-    'compute.subnetworks': { purpose: 'PRIVATE', stackType: 'IPV4_ONLY' },
-    'compute.sslPolicies': { profile: 'COMPATIBLE', minTlsVersion: 'TLS_1_0' },
-  },
   functions: { containsFirewallPort: coversPort, containsIpProtocolAndPort: coversPort },
 };
 

@@ -8,13 +8,6 @@ const PUBLIC_ENTRIES: ReadonlyMap<Json | undefined, JsonObject> = new Map([
 ]);
 
 export const policies: ServicePolicies = {
-  defaults: {
-    'storage.buckets': {
-      location: 'US',
-      storageClass: 'STANDARD',
-      'iamConfiguration.publicAccessPrevention': 'inherited',
-    },
-  },
   withOptions: {
     'storage.buckets': (bucket, { predefinedAcl, predefinedDefaultObjectAcl }) =>
       withEntry(withEntry(bucket, 'acl', predefinedAcl), 'defaultObjectAcl', predefinedDefaultObjectAcl),

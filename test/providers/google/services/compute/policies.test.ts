@@ -22,13 +22,3 @@ test.each<[JsonObject, string[], boolean]>([
 test('a port that is no number or range fails the condition', () => {
   expect(() => covers([tcp('22')], 'tcp', 'ssh')).toThrow('a port is written like');
 });
-
-test.each<[JsonObject, string[]]>([
-  [{}, ['sourceRanges']],
-  [{ sourceTags: ['web'] }, []],
-  [{ direction: 'EGRESS' }, ['destinationRanges']],
-])('a condition sees the whole internet in a rule with %j under %j', (rule, fields) => {
-  const defaults = Object.entries(policies.defaults?.['compute.firewalls'] ?? {});
-  const implied = defaults.filter(([, value]) => typeof value === 'function' && String(value(rule)) === '0.0.0.0/0');
-  expect(implied.map(([field]) => field)).toEqual(fields);
-});

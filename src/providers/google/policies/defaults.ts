@@ -1,0 +1,56 @@
+// The value that a policy reads in a field that has none. docs/reference/policies.md has the same table.
+import { type Keys, memberAt, withValue } from '../../../core/paths.ts';
+import {
+  CLOUD_DECIDES,
+  type DependentDefault,
+  type FieldDefault,
+  type KindFields,
+  OUTPUT_ONLY,
+} from '../../../core/policies/catalogue.ts';
+import { isHidden } from '../../../core/values/hidden.ts';
+import { type Json, type JsonObject, jsonEquals } from '../../../core/values/value.ts';
+import { Field, type FieldType } from '../generic/model/field.ts';
+import { BOOKKEEPING, type Default, profileOf, spellingsOf, TOP_IDS, TOP_TIMES } from '../generic/model/profile.ts';
+import type { Rules } from '../generic/model/refine.ts';
+
+/** Google fills in such a field so often that its empty value would be a guess. */
+const OFTEN_FILLED: readonly FieldType[] = ['enum', 'integer', 'int64', 'number', 'duration'];
+
+/** A create lacks the `name` only if Google assigns it. */
+const OWN_FIELDS = ['name', ...TOP_IDS, ...TOP_TIMES];
+
+export const defaultOf: KindFields['defaultOf'] = (field, absence, hasHolder) => {
+  if (!(field instanceof Field)) return undefined;
+  const { absent, created = absent, needsHolder } = profileOf(field);
+  const applies = hasHolder || !needsHolder;
+  if (absence === 'response') return applies && absent ? readingOf(absent, undefined) : undefined;
+  if (applies && created) return readingOf(created, CLOUD_DECIDES);
+  if (absence === 'reset') return undefined;
+  if (isSetByGoogle(field)) return OUTPUT_ONLY;
+  return OFTEN_FILLED.includes(field.type) ? CLOUD_DECIDES : undefined;
+};
+
+function readingOf(known: Default, ifUntold: FieldDefault): FieldDefault | DependentDefault {
+  const told = (value: Json | undefined) => (value === undefined ? ifUntold : value);
+  return known.isComputed ? (around) => told(known.valueIn(around)) : told(known.value);
+}
+
+export function isSetByGoogle(field: Field): boolean {
+  const isBookkeeping = BOOKKEEPING.test(field.path.replace(/.*\./, '')) || OWN_FIELDS.includes(field.path);
+  return !field.isDeclarable || profileOf(field).outputOnly || isBookkeeping;
+}
+
+/** Google copies a setting to its other spelling. Of two that differ, the one that has changed since `before` holds. */
+export function inBothSpellings(fields: JsonObject, before: JsonObject, rules: Rules): JsonObject {
+  return spellingsOf(rules).reduce((all, { older, newer }) => {
+    const [olderKeys, newerKeys] = [older.split('.'), newer.path.split('.')];
+    const hasChanged = (keys: Keys) => !jsonEquals(memberAt(fields, keys), memberAt(before, keys));
+    const copied = (into: JsonObject, from: Keys, to: Keys, convert = (value: Json) => value) => {
+      const value = memberAt(fields, from);
+      const isOutdated = !hasChanged(to) && (hasChanged(from) || (value != null && memberAt(fields, to) == null));
+      if (!isOutdated) return into;
+      return withValue(into, to, value == null || isHidden(value) ? (value ?? null) : convert(value));
+    };
+    return copied(copied(all, olderKeys, newerKeys, newer.fromOlder), newerKeys, olderKeys, newer.toOlder);
+  }, fields);
+}
