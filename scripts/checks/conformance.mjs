@@ -32,6 +32,7 @@ const isChecked = {
   'empty-values': checksEmpty,
   recordings: chosen.length > 0,
   policies: checksOptional('policies', policies),
+  'policy-defaults': checksOptional('policies', policies),
   'yc-commands': checksOptional('yc', ycReference),
   verdicts: checksOptional('verdicts', verdicts),
   refusals: checksOptional('refusals', refusals),

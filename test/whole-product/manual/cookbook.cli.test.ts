@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
@@ -11,25 +11,8 @@ import { openRealisticCloud } from '../../support/cloud/realistic.ts';
 import { infraInside } from '../../support/program/cli-host.ts';
 import { ROOT } from '../../support/program/cli-process.ts';
 import { applyInOneRun, SLOW } from '../../support/scenes/realistic.ts';
+import { RECIPES, VARIABLES } from '../../support/scenes/recipes.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
-
-const FOLDER = join(ROOT, 'docs/cookbook');
-const VARIABLES = { STRIPE_KEY: 'the-first-key' };
-const RECIPES = readdirSync(FOLDER).flatMap((page) =>
-  readFileSync(join(FOLDER, page), 'utf8')
-    .split(/^## /m)
-    .slice(1)
-    .map((section) => ({
-      page,
-      task: section.split('\n')[0],
-      text: /^```yaml\n(.*?)^```/ms.exec(section)?.[1] ?? '',
-      // A further file of a recipe follows its name and a colon.
-      files: [...section.matchAll(/`([\w/]*\.\w+)`:\n\n```\w+\n(.*?)^```/gms)].map(([, name = '', text = '']) => ({
-        name,
-        text,
-      })),
-    })),
-);
 
 test('the cookbook has plain steps for the kinds that people build most', () => {
   const actions = RECIPES.flatMap(({ text }) => parse(text).workflow.map(({ action }: { action: string }) => action));

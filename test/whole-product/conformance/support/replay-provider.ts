@@ -221,7 +221,7 @@ async function plan(recording: Recording, verb: string, input: JsonObject, given
   };
 }
 
-function secretPaths(value: Json, path: readonly string[] = []): string[] {
+export function secretPaths(value: Json, path: readonly string[] = []): string[] {
   if (typeof value !== 'object' || value === null) return value === REDACTED ? [path.join('.')] : [];
   return Object.entries(value).flatMap(([key, item]) => secretPaths(item, [...path, key]));
 }
