@@ -24,6 +24,12 @@ const CORRECTED: Readonly<Record<string, readonly string[]>> = {
   '0.5.0/plan-deploy': newDangerOf(5),
   '0.6.0/plan-deploy': newDangerOf(5),
   '0.7.0/plan-deploy': newDangerOf(5),
+  // A new SQL instance gets a public address by default.
+  ...Object.fromEntries(
+    ['0.4.0', '0.5.0', '0.6.0', '0.7.0'].flatMap((release) =>
+      ['plan-shop', 'apply-shop'].map((name) => [`${release}/${name}`, newDangerOf(5)]),
+    ),
+  ),
 };
 
 /** The stack foundation keeps its claim on three resources that media-prod finds later, so it does not record them again. */
