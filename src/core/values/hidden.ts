@@ -10,6 +10,10 @@ export const OTHER_SECRET = namedMark('differs');
 /** In a policy's view of a resource: a hidden live value that the write does not send. */
 export const KEPT_SECRET = namedMark('kept');
 
+export function isKeptSecret(value: unknown): boolean {
+  return value === KEPT_SECRET;
+}
+
 /** The mark with a remark, such as the place of the secret that a recording leaves out. */
 export function namedMark(remark: string): string {
   return `${REDACTED} (${remark})`;

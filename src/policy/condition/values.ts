@@ -10,7 +10,7 @@ import {
   type KindFields,
   OUTPUT_ONLY,
 } from '../../core/policies/catalogue.ts';
-import { isHidden, KEPT_SECRET } from '../../core/values/hidden.ts';
+import { isHidden, isKeptSecret } from '../../core/values/hidden.ts';
 import type { UnknownTest } from '../../core/values/placeholders.ts';
 import { isJsonObject, type Json, type JsonObject, memberOf, objectOf } from '../../core/values/value.ts';
 
@@ -214,7 +214,7 @@ function fromDefault(unset: Unset, shape: FieldShape, reading: Reading): Value {
 
 /** Undefined if the value is not hidden. */
 function hiddenValue(value: unknown, path: string): Failure | undefined {
-  if (value === KEPT_SECRET)
+  if (isKeptSecret(value))
     return new Failure(`the live value of ${path} is hidden.`, {
       outcome: 'warned',
       remedy: 'Check that value by hand. If it is no secret, declare it in the step.',

@@ -60,7 +60,7 @@ const on = <Row extends unknown[]>(kind: string, rows: Row[]) => rows.map((row):
 export const OF_RESOURCES: readonly [condition: string, fields: JsonObject, Answer, kind: string][] = [
   ...on<[string, JsonObject, Answer]>(SUBSCRIPTION, [
     [
-      "resource.filter == '' && resource.cloudStorageConfig.maxBytes == 0 && !resource.cloudStorageConfig.avroConfig.writeMetadata && size(resource.labels) == 0",
+      "resource.filter == '' && !resource.cloudStorageConfig.avroConfig.writeMetadata && size(resource.labels) == 0",
       {},
       true,
     ],

@@ -13,16 +13,8 @@ import {
   withKeptSecrets,
 } from '../../../core/policies/catalogue.ts';
 import type { PresentObservation } from '../../../core/steps/resource.ts';
-import {
-  afterUnknownParts,
-  displayObject,
-  isKnown,
-  type JsonObject,
-  objectOf,
-  omit,
-  once,
-  textAt,
-} from '../../../core/values/value.ts';
+import { unknownTest } from '../../../core/values/placeholders.ts';
+import { displayObject, isKnown, type JsonObject, objectOf, omit, once, textAt } from '../../../core/values/value.ts';
 import { GENERIC_KINDS, kindOf, RULE_BOOK } from '../actions.ts';
 import type { ResourceDefinition } from '../definition/define-resource.ts';
 import { mergeBehind } from '../generic/merge/comparison.ts';
@@ -116,11 +108,13 @@ function locationIn(name: string): string {
   return (place ?? global ?? '').toLowerCase();
 }
 
-function locationOf({ collection, schema }: Resource, fields: JsonObject): string | UntoldLocation {
+function locationOf({ collection, schema, desired }: Resource, fields: JsonObject): string | UntoldLocation {
   const places = SERVICE_POLICIES.places[`${collection.service}.${collection.kind}`];
   if (places !== undefined) {
     const locations = places.locationsIn(valueAt(fields, places.field) ?? null);
-    return locations === 'global' ? '' : (commonPlace(locations) ?? { field: places.field });
+    if (locations === 'global') return '';
+    // A placeholder stands for all of them, until its value is known.
+    return locations.find(unknownTest(desired)) ?? commonPlace(locations) ?? { field: places.field };
   }
   const declared = LOCATION_FIELDS.map((key) => fields[key]);
   const implied = LOCATION_FIELDS.map((key) => defaultOf(schema.at(key), 'reset', true));
@@ -128,12 +122,12 @@ function locationOf({ collection, schema }: Resource, fields: JsonObject): strin
   return lastId(String(found)).toLowerCase();
 }
 
-/** The one location, or the one region of several zones. A placeholder stands for all, until its value is known. */
+/** The one location, or the one region of several zones. */
 function commonPlace(locations: readonly string[]): string | undefined {
   const ids = locations.map((location) => lastId(location).toLowerCase());
   const regions = ids.map(regionOf);
   const [common] = [ids, regions].find((all) => new Set(all).size === 1) ?? [];
-  return locations.find((location) => afterUnknownParts(location) !== null) ?? (common || undefined);
+  return common || undefined;
 }
 
 function writtenView(kind: ResourceDefinition, { desired, live }: StepResource, isNew: boolean): ResourceView {
