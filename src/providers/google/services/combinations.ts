@@ -7,6 +7,7 @@ import { didYouMean } from '../../../core/text/nearest.ts';
 import { isKnown, type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
 import type { Clash, Combination } from '../definition/combinations.ts';
 import { mayBeSame } from '../tables/names.ts';
+import { editionOf } from './sqladmin/fields.ts';
 
 const objectsAt = (fields: JsonObject, path: string) => listOf(valueAt(fields, path)).map(objectOf);
 const keysOf = (...parts: readonly (string | number)[]): Keys => parts.join('.').split('.').filter(Boolean);
@@ -39,12 +40,10 @@ const secondaryRanges: Combination = (cluster, neighbours) => {
 };
 
 const ENTERPRISE_TIER = /^db-(f1-micro|g1-small|custom-)/;
-const PLUS_BY_DEFAULT = /^(POSTGRES_(1[6-9]|[2-9]\d)|MYSQL_(8_4|9))/;
 
 const editionOfTier: Combination = (instance) => {
   const { tier, edition } = objectOf(instance['settings']);
-  const isPlusByDefault = PLUS_BY_DEFAULT.test(textAt(instance, 'databaseVersion')) && !instance['masterInstanceName'];
-  if (!ENTERPRISE_TIER.test(String(tier)) || !(edition ? edition === 'ENTERPRISE_PLUS' : isPlusByDefault)) return [];
+  if (!ENTERPRISE_TIER.test(String(tier)) || editionOf(instance) !== 'ENTERPRISE_PLUS') return [];
   const why = edition ? '' : `, which is the default for ${instance['databaseVersion']},`;
   const detail = `The edition ENTERPRISE_PLUS${why} has no tier ${tier}.`;
   return [{ path: ['settings', 'tier'], detail, hint: 'write edition: ENTERPRISE under settings' }];

@@ -7,7 +7,7 @@ import { MAINTENANCE } from '../../generic/model/common-rules.ts';
 export function editionOf(instance: JsonObject): Json | undefined {
   const declared = valueAt(instance, 'settings.edition');
   const version = textAt(instance, 'databaseVersion');
-  if (declared !== undefined || 'masterInstanceName' in instance) return declared;
+  if (declared || instance['masterInstanceName']) return declared;
   if (/^(POSTGRES_(9|1[0-5])|MYSQL_(5|8_0))(_|$)|^SQLSERVER_/.test(version)) return 'ENTERPRISE';
   return /^POSTGRES_\d+$|^MYSQL_(8_4|9)/.test(version) ? 'ENTERPRISE_PLUS' : undefined;
 }
