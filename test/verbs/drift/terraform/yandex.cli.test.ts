@@ -130,7 +130,7 @@ test("a container's secret variable is compared, and not shown", async () => {
   });
   const [same, other] = [
     await driftBeside(cloud, [container('canary-live')]),
-    await drift(cloud, [container('canary')]),
+    await driftBeside(cloud, [container('canary')]),
   ];
   expect([same.code, other.verdicts]).toEqual([0, { 'yandex_serverless_container.app': 'modified environment' }]);
   expect(same.stdout + other.stdout).not.toContain('canary');
