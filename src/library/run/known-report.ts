@@ -114,9 +114,14 @@ function parsed(source: string): JsonObject {
   }
 }
 
+/** `validate` stops at the first mistake. A list of millions of mistakes would exhaust the heap. */
+function readAs<Report>(schema: z.ZodMiniType<Report>, document: unknown): Report | undefined {
+  return z.validate(schema, document) ? schema.parse(document) : undefined;
+}
+
 /** A report does not say whether its run was strict, so it is read as this run would have judged it. */
 function driftFindings(document: JsonObject, isStrict: boolean): KnownFindings | undefined {
-  const report = ofDrift.safeParse(document).data;
+  const report = readAs(ofDrift, document);
   return (
     report && [
       ...report.resources.flatMap((one) => {
@@ -130,7 +135,7 @@ function driftFindings(document: JsonObject, isStrict: boolean): KnownFindings |
 }
 
 function orphansFindings(document: JsonObject): KnownFindings | undefined {
-  const report = ofOrphans.safeParse(document).data;
+  const report = readAs(ofOrphans, document);
   if (report === undefined) return undefined;
   const unread = new Set(report.unread_dangers ?? report.unmanaged.map(({ name }) => name));
   return [

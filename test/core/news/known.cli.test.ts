@@ -222,6 +222,7 @@ test.each([
   ['{"command": "drift", "resources": [null]}', 'is no JSON report of drift'],
   [`{"command": "drift", "resources": ${'['.repeat(3000)}${']'.repeat(3000)}}`, 'is nested more than 200 levels deep'],
   [`{"command": "drift", "resources": [${'{},'.repeat(2_500_000)}{}]}`, 'has more than 5 million values'],
+  [`{"command": "drift", "resources": [${'{},'.repeat(1_000_000)}{}]}`, 'is no JSON report of drift'],
   ['{"command": "drift", "error": true}', 'has only the error of a failed run'],
 ])('the wrong file %# is one error, before any request', async (text, problem) => {
   const cloud = await shop();
