@@ -28,11 +28,14 @@ export function isAbsent(value: Json | undefined, field: Field): boolean {
   if (Array.isArray(value)) return value.length === 0;
   if (field.hasPresence || LABEL.test(field.path)) return false;
   if (isJsonObject(value))
-    return Object.entries(value).every(
-      ([key, item]) => field.type !== 'map' && (field.at(key).isOutputOnly || isAbsent(item, field.at(key))),
-    );
+    return Object.entries(value).every(([key, item]) => field.type !== 'map' && isNoSetting(field.at(key), item));
   if (['int64', 'duration'].includes(field.type) && Number.parseFloat(String(value)) === 0) return true;
   return !value || value === field.zero || isUnspecified(value, field);
+}
+
+/** Google keeps the fingerprint of an object that it has cleared, as of a machine's `tags`. */
+function isNoSetting(member: Field, value: Json): boolean {
+  return member.isOutputOnly || isGuard(member) || isAbsent(value, member);
 }
 
 /** Whether a response may lack this value although Google has taken it. */
