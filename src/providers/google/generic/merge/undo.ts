@@ -10,7 +10,7 @@ import {
   type Undo,
 } from '../../../../core/changes/reverts.ts';
 import { groupBy } from '../../../../core/graph.ts';
-import { eachLeaf, type Keys, memberAt } from '../../../../core/paths.ts';
+import { eachLeaf, type Keys, memberAt, withoutPositions } from '../../../../core/paths.ts';
 import { isInArguments } from '../../../../core/secrets/named-values.ts';
 import { isJsonObject, type Json, listOf, memberOf } from '../../../../core/values/value.ts';
 import { displacedDefault } from '../model/defaults.ts';
@@ -33,7 +33,13 @@ interface FieldPlace {
 }
 
 export function undoOf(input: MergeInput, desired: Json, walked: Walked): Undo {
-  return (fields, others) => new Undoing(input, desired, walked, fields, others).result();
+  const isColumns = ({ path }: FormerValue) => input.schema.rules.lists.columns?.includes(withoutPositions(path));
+  return (all, { staying, remembered }) => {
+    const [columns, fields] = [pathsOf(all.filter(isColumns)), all.filter((one) => !isColumns(one))];
+    const others = { staying: [...staying, ...columns], remembered };
+    const kept = columns.map((path) => ({ paths: [path], why: 'A revert removes no column, which may hold data.' }));
+    return [...new Undoing(input, desired, walked, fields, others).result(), ...kept];
+  };
 }
 
 const isElement = ({ path }: FormerValue) => path.endsWith(']');
