@@ -23,6 +23,8 @@ import {
 import { warnOfUnusedConfigs } from '../workspace/unused-configs.ts';
 import { hasLogOnStdin, type LoadedPlaybook, workspaceOf } from '../workspace/workspace.ts';
 
+const OF_OTHERS = 'Another repository on this log may own it.';
+
 /**
  * Checks `--stack` against infra.yaml. A call without playbooks gets those of its stack, or of `playbooks:`.
  * Throws DiagnosticError.
@@ -43,8 +45,9 @@ export async function inStack<Given extends Call>(call: Given): Promise<Given> {
   const stack = chosenStack(call, config);
   const listed = await withListedPlaybooks({ ...call, flags: { ...flags, stack } }, config);
   if (listed.playbooks.length === 0 && command !== 'drift') {
-    const retire = advice`To destroy a stack that has left infra.yaml: ${infra('destroy', '--stack', stack, '--retired')}`;
-    const hint = config.selected === null ? retire : 'add playbooks: [app.yaml]';
+    const retire = advice`${OF_OTHERS} If it is yours, and has left infra.yaml: ${infra('destroy', '--stack', stack, '--retired')}`;
+    const unlisted = command === 'destroy' ? retire : `${OF_OTHERS} If it is yours, add it to infra.yaml.`;
+    const hint = config.selected === null ? unlisted : 'add playbooks: [app.yaml]';
     throw failure('CONFIG_INVALID', `infra.yaml has no playbook for the stack ${stack}.`, hint);
   }
   return listed;

@@ -8,7 +8,7 @@ const WORDS: Readonly<Record<GapReason, (number: number, names: readonly string[
   unselected_steps: (number) => `${count(number, 'step')} that --target or --exclude left out`,
   unselected_resources: (number) => `${count(number, 'resource')} that --target or --exclude left out`,
   unlisted_stacks: (number, names) =>
-    `${count(number, 'stack')} that infra.yaml does not list (${shortList(names)}; if you no longer need one, destroy --stack NAME --retired removes it)`,
+    `${count(number, 'stack')} that infra.yaml does not list (${shortList(names)}; another repository on this log may own ${number === 1 ? 'it' : 'them'})`,
   secrets: (number, names, { unset = [] }) => secretWords(number, names, unset.map(escapeText)),
   no_baseline: (number) =>
     `the undeclared fields of ${count(number, 'resource')} without a baseline (adopt --baseline records one)`,

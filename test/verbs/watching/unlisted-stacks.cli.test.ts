@@ -14,7 +14,7 @@ it('names a lasting stack that owns something and has left infra.yaml', async ()
     const { code, output } = await stacks.runFlat(line);
     expect([code, output]).toEqual([
       0,
-      expect.stringContaining('Not checked: 1 stack that infra.yaml does not list (dev;'),
+      expect.stringContaining('Not checked: 1 stack that infra.yaml does not list (dev; another repository on'),
     ]);
   }
   expect((await stacks.runFlat('drift --all --strict')).code).toBe(2);
