@@ -18,7 +18,7 @@ import { joiningOf } from './joining.ts';
 import { listPartsIn, listsOf, withListsUnshared } from './list-parts.ts';
 import type { Compared, Translated } from './references.ts';
 import { withSensitiveDangers } from './sensitive-dangers.ts';
-import { isGeneric, withSecretsHidden } from './steps.ts';
+import { isGeneric, webhooksIn, withOnlyWebhooksOpen } from './steps.ts';
 import { storedFieldsOf } from './stored-fields.ts';
 import { draftAll, isGoogleResource, typeOf, withUnenforcedKeys } from './translate.ts';
 import { TYPES, WRITTEN_TYPES } from './types.ts';
@@ -32,10 +32,10 @@ export function googleRecords(state: TerraformDocument): StateRecords {
   const leaving = new Set([...instances.filter(({ isTainted }) => isTainted), ...deposed]);
   // A grant belongs to the first resource that makes it.
   const ordered = [...instances.filter((one) => !leaving.has(one)), ...leaving];
-  const [inOrder, variables] = [{ ...document, instances: ordered }, { fill: withSecretsHidden }];
+  const [inOrder, variables] = [{ ...document, instances: ordered }, { fill: withOnlyWebhooksOpen }];
   const configuration = new Configuration(inOrder);
   const { all: hidden, joins } = draftAll(inOrder, variables, { configuration, isForComparison: true });
-  const all = withSensitiveDangers(hidden, inOrder, variables);
+  const all = withSensitiveDangers(hidden, inOrder, variables).map(withSensitiveWebhooks);
   const drafted = new Set(all.filter(({ steps }) => steps.length > 0).map(({ instance }) => instance));
   const isConverted = ({ instance, attributes }: Translated) =>
     drafted.has(joiningOf(instance) === undefined ? instance : (joins.holderOf(instance) ?? instance)) ||
@@ -57,8 +57,15 @@ export function googleRecords(state: TerraformDocument): StateRecords {
       .map(({ instance }) => recordedResource(instance)),
     foreign: instances.filter((one) => !one.isData && !isGoogleResource(one)).map(({ type }) => type),
     leaving: [...leaving].filter(isGoogleResource).map(({ address }) => address),
-    secrets: [...secrets.texts, ...opened.flatMap(formsOf)],
+    secrets: [...secrets.texts, ...opened.flatMap(formsOf), ...all.flatMap(({ webhooks }) => webhooks)],
   };
+}
+
+/** The report hides a webhook's live address by its path, and the stored one wherever it is. */
+function withSensitiveWebhooks(resource: Compared): Compared & { readonly webhooks: readonly string[] } {
+  const found = resource.steps.flatMap(webhooksIn);
+  const sensitive = [...(resource.sensitive ?? []), ...found.flatMap(({ path }) => path ?? [])];
+  return { ...resource, ...(sensitive.length > 0 && { sensitive }), webhooks: found.map(({ text }) => text) };
 }
 
 function comparedSteps({ instance, steps }: Translated): readonly TranslatedStep[] {

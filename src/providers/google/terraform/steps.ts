@@ -1,5 +1,7 @@
-import { mapLeaves } from '../../../core/paths.ts';
-import { isHeldBack } from '../../../core/secrets/credential-texts.ts';
+import { eachLeaf, mapLeaves, memberAt } from '../../../core/paths.ts';
+import { isCredentialText, isHeldBack } from '../../../core/secrets/credential-texts.ts';
+import { namedValueAt } from '../../../core/secrets/named-values.ts';
+import { isSecretLeaf } from '../../../core/secrets/secret-places.ts';
 import { REDACTED } from '../../../core/values/hidden.ts';
 import { objectOf } from '../../../core/values/value.ts';
 import type { Attributes, TranslatedStep } from '../definition/terraform-attributes.ts';
@@ -51,7 +53,36 @@ export function grantedResource(holder: string, attributes: Attributes): string 
 
 /** The comparison takes a hidden value for unchanged, and hides the live one in its place. */
 export function withSecretsHidden(step: TranslatedStep): TranslatedStep {
+  return withHidden(step, isHeldBack);
+}
+
+/** Leaves the `webhooksIn` the step for a comparison, because another address sends the data to somebody else. */
+export function withOnlyWebhooksOpen(step: TranslatedStep): TranslatedStep {
+  return withHidden(step, (...place) => isHeldBack(...place) && !isWebhook(...place));
+}
+
+function withHidden(step: TranslatedStep, hides: typeof isHeldBack): TranslatedStep {
   if (isGrantAction(step.action)) return step;
-  const input = mapLeaves(step.input, (leaf, keys) => (isHeldBack(leaf, step.input, keys) ? REDACTED : leaf));
+  const input = mapLeaves(step.input, (leaf, keys) => (hides(leaf, step.input, keys) ? REDACTED : leaf));
   return { ...step, input: objectOf(input) };
+}
+
+const ADDRESS = /^https?:\/\/\S+$/;
+
+/** A variable's address counts only by its form, since a read shows any other live value of a variable. */
+const isWebhook: typeof isHeldBack = (leaf, root, keys) =>
+  typeof leaf === 'string' &&
+  ADDRESS.test(leaf) &&
+  (namedValueAt(root, keys) === null ? isHeldBack(leaf, root, keys) : isCredentialText(leaf)) &&
+  !isSecretLeaf(leaf, root, keys);
+
+/** The addresses that no report may show. `path` is null for a variable, which shares its path with all others. */
+export function webhooksIn({ input }: TranslatedStep) {
+  const found: { readonly text: string; readonly path: string | null }[] = [];
+  eachLeaf(input, (leaf, keys) => {
+    if (!isWebhook(leaf, input, keys)) return;
+    const names = keys.filter((_, at) => !Array.isArray(memberAt(input, keys.slice(0, at))));
+    found.push({ text: String(leaf), path: namedValueAt(input, keys) === null ? names.join('.') : null });
+  });
+  return found;
 }

@@ -3,6 +3,7 @@
 import { baselineOf, isAtOrBelow, KEY_MARKS, RECORDED, type Setting } from '../../../core/changes/baseline.ts';
 import type { StoredFields, Stored as StoredValue } from '../../../core/documents/terraform-records.ts';
 import { eachLeaf, memberAt } from '../../../core/paths.ts';
+import { isCredentialText } from '../../../core/secrets/credential-texts.ts';
 import { isSecretLeaf } from '../../../core/secrets/secret-places.ts';
 import {
   isJsonObject,
@@ -146,7 +147,7 @@ function secretsAmong(desired: JsonObject, { kind, instance }: Stored) {
   const secrets: string[] = [];
   eachLeaf(desired, (leaf, keys) => {
     const text = String(leaf);
-    const looksSecret = free.includes(String(keys[0])) && isSecretLeaf(leaf, desired, keys);
+    const looksSecret = (free.includes(String(keys[0])) && isSecretLeaf(leaf, desired, keys)) || isCredentialText(text);
     if (looksSecret && text.length >= SHORTEST_COPY) secrets.push(text);
     const members = keys.filter((_, at) => !Array.isArray(memberAt(desired, keys.slice(0, at))));
     if (looksSecret || isMarked(text)) sensitive.push(members.join('.'));
