@@ -151,6 +151,8 @@ export interface OwnershipCatalogue extends Pick<DangerCatalogue, 'grantsIn'> {
   /** The URNs or cloud ids of a resource's containers and dependencies, as far as its fact shows them. */
   containersOf(resourceType: string, urn: string, desired: Json): readonly string[];
   traitsOf(resourceType: string): ResourceTraits;
+  /** Whether any change of the field can have a danger. `path` has no list positions. */
+  mayBeDangerous(resourceType: string, path: string): boolean;
   readonly uses: UseFacts;
   readonly deletion: DeletionFacts;
   readonly access: AccessFacts;

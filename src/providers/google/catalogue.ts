@@ -20,7 +20,7 @@ import {
   textAt,
   type ValueObject,
 } from '../../core/values/value.ts';
-import { fieldDangers } from '../kit/dangers.ts';
+import { fieldDangers, isJudged } from '../kit/dangers.ts';
 import {
   ACTIONS,
   actionNamed,
@@ -40,7 +40,7 @@ import { withLogicalId } from './generic/keys/logical-id.ts';
 import { settableValues } from './generic/merge/comparison.ts';
 import { checkGuardOffline, createdPlace, placesOf } from './guard.ts';
 import { scopeOfPolicy } from './iam/callers.ts';
-import { fieldGrants, includesGrant } from './iam/field-grants.ts';
+import { fieldGrants, holdsGrants, includesGrant } from './iam/field-grants.ts';
 import { addressFields, fullNames } from './link/full-names.ts';
 import { complete, validateResolved } from './link/late-inputs.ts';
 import { memberMayWait } from './link/late-members.ts';
@@ -80,6 +80,10 @@ export const googleCatalogue: ProviderCatalogue = {
   dangersOf: (resourceType, before, after) => {
     const rules = kindOfType(resourceType)?.dangers;
     return rules === undefined ? [] : fieldDangers(rules, before, after);
+  },
+  mayBeDangerous: (resourceType, path) => {
+    const { dangers = {}, grants } = kindOfType(resourceType) ?? {};
+    return isJudged(dangers, path) || (grants !== undefined && holdsGrants(grants, path));
   },
   grantsIn: (resourceType, fields) => {
     const grants = kindOfType(resourceType)?.grants;

@@ -1,3 +1,4 @@
+import { isRelated } from '../../core/changes/baseline.ts';
 import type { Sides } from '../../core/changes/dangers.ts';
 import { type DangerWords, type FieldDanger, type FieldDangerKind, ofField } from '../../core/changes/field-dangers.ts';
 import { valueAt } from '../../core/paths.ts';
@@ -30,6 +31,8 @@ export interface DangerRule {
   readonly switches?: readonly string[];
   /** The rule's dangers are relative to an earlier value: without a baseline, drift does not warn of them. */
   readonly isRelative?: true;
+  /** The resource's other settings decide too, as a firewall rule's ports and direction do. */
+  readonly judgesResource?: boolean;
   /** Describes each danger that `after` has and `before` has not. `sides` has the whole resource. */
   find(path: string, before: readonly Occurrence[], after: readonly Occurrence[], sides: Sides): readonly Finding[];
 }
@@ -51,6 +54,18 @@ export function fieldDangers(rules: DangerRules, before: JsonObject, after: Json
       });
   });
   return [...new Map(found.map((danger) => [danger.text, danger])).values()];
+}
+
+export function isDescriptive(path: string): boolean {
+  return /^(description|displayName|labels|annotations)(\.|$)/.test(path);
+}
+
+/** Whether a rule reads the field. */
+export function isJudged(rules: DangerRules, path: string): boolean {
+  return Object.entries(rules).some(
+    ([judged, own]) =>
+      isRelated(judged, path) || (!isDescriptive(path) && [own].flat().some(({ judgesResource }) => judgesResource)),
+  );
 }
 
 export function hasChoices(rules: DangerRules | undefined, path: string): boolean {
@@ -123,11 +138,12 @@ export function opensToInternet(rule: AddressRule = {}): DangerRule {
     const furtherPaths = ports.map((key) => path.replace(/[^.]+$/, key));
     return { ...ofField(path, [inlineValue(found.value), ...named].join(', ')), furtherPaths };
   };
-  return opening(describe, (found, open) => {
+  const opens = opening(describe, (found, open) => {
     const wider = open.filter(({ value }) => containsRange(value, found.value)).map((one) => portsIn(ruleOf(one)));
     const wanted = portsIn(ruleOf(found));
     return wanted.length === 0 ? wider.some(({ length }) => length === 0) : containsPorts(wider.flat(), wanted);
   });
+  return { ...opens, judgesResource: ports.length > 0 || rule.letsNothingIn !== undefined };
 }
 
 /** Any value of the field gives a machine a public address. */
@@ -228,6 +244,7 @@ export function denies(
     kind: 'protection-off',
     needsBothSides: true,
     hasChoices: true,
+    judgesResource: true,
     find: (_, before, after) => {
       const kept = inForce(after);
       return [...inForce(before)].flatMap(([name, had]) => {

@@ -27,7 +27,8 @@ export function wideningOfWhole(
   compare: (had: JsonObject, has: JsonObject) => readonly Finding[],
   kind: FieldDangerKind = 'role-gained',
 ): DangerRule {
-  return { kind, needsBothSides: false, isRelative: true, find: (_, __, ___, sides) => compare(...sides) };
+  const find: DangerRule['find'] = (_, __, ___, sides) => compare(...sides);
+  return { kind, needsBothSides: false, isRelative: true, judgesResource: true, find };
 }
 
 export const isEmptySide = (fields: JsonObject) => Object.keys(fields).length === 0;
@@ -35,7 +36,8 @@ export const isEmptySide = (fields: JsonObject) => Object.keys(fields).length ==
 /** The resource guards others while `isInForce`, so its deletion lets more through. */
 export function guardsUntilDeleted(text: string, isInForce: (had: JsonObject) => boolean = () => true): DangerRule {
   const isLifted = (had: JsonObject, has: JsonObject) => isEmptySide(has) && !isEmptySide(had) && isInForce(had);
-  return wideningOfWhole((had, has) => (isLifted(had, has) ? [text] : []), 'protection-off');
+  const rule = wideningOfWhole((had, has) => (isLifted(had, has) ? [text] : []), 'protection-off');
+  return { ...rule, judgesResource: false };
 }
 
 type Covers = (known: Json, value: Json) => boolean;

@@ -16,7 +16,7 @@ import {
   textAt,
   type ValueObject,
 } from '../../core/values/value.ts';
-import { fieldDangers } from '../kit/dangers.ts';
+import { fieldDangers, isJudged } from '../kit/dangers.ts';
 import { PLACEHOLDERS } from '../kit/placeholders.ts';
 import { ACTIONS, actionName, actionNamed, BASIC_KINDS, CHILD_KINDS, findKind, kindOf } from './actions.ts';
 import { AT_REST, argvOfCommand, isChild } from './children/child.ts';
@@ -71,6 +71,7 @@ export const yandexCatalogue: ProviderCatalogue = {
   traitsOf,
   checkNames,
   dangersOf: (resourceType, before, after) => fieldDangers(findKind(resourceType)?.dangers ?? {}, before, after),
+  mayBeDangerous: (resourceType, path) => isJudged(findKind(resourceType)?.dangers ?? {}, path),
   grantsIn: (resourceType, fields) => (findKind(resourceType)?.isGrant ? grantsOf(fields) : []),
   requests,
   readRequests,

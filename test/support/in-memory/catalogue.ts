@@ -28,6 +28,7 @@ const PLACE = /^(folders|organizations)\/\d+$/;
 /** The offline half of the in-memory cloud. */
 export const memoryCatalogue: ProviderCatalogue = {
   dangersOf: () => [],
+  mayBeDangerous: () => false,
   grantsIn: () => [],
   provider: PROVIDER,
   backend: 'rest',

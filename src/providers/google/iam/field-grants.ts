@@ -1,5 +1,7 @@
+import { isAtOrBelow } from '../../../core/changes/baseline.ts';
 import type { FieldGrant } from '../../../core/changes/field-dangers.ts';
 import { type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
+import { isDescriptive } from '../../kit/dangers.ts';
 import { implies } from '../../kit/narrowing.ts';
 
 /** The objects among a resource's fields that give a `role` to somebody. */
@@ -26,6 +28,12 @@ export function fieldGrants(rule: GrantFields, fields: JsonObject): readonly Fie
     const isPublic = EVERYBODY.includes(member);
     return { member, role, resource: typeof resource === 'string' ? resource : null, condition, isPublic };
   });
+}
+
+/** Whether the field may give somebody a role. */
+export function holdsGrants(rule: GrantFields, path: string): boolean {
+  const lists = typeof rule === 'function' ? undefined : rule.lists;
+  return lists?.some((list) => isAtOrBelow(path, list)) ?? !isDescriptive(path);
 }
 
 /** The roles of access lists, and those of a group's members, weakest first. */
