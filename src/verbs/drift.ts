@@ -1,6 +1,7 @@
 import { infra, sentence } from '../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import type { DriftReport } from '../core/documents/reports.ts';
+import { isAuthoritative } from '../core/steps/authority.ts';
 import { contestedWarning } from '../ownership/claims.ts';
 import { readSessions } from '../ownership/readers.ts';
 import { stacksOfPlaybooks } from '../plan/declarations.ts';
@@ -9,6 +10,7 @@ import { findUndeclared, withNewStacks } from '../plan/deletion/undeclared.ts';
 import { earlierRequest } from '../plan/intents/messages.ts';
 import { checkSubjects } from './drift/check.ts';
 import { reviewManaged } from './drift/managed.ts';
+import { playbookSteps } from './drift/playbook-steps.ts';
 import { reportOf } from './drift/report.ts';
 import type { DriftRequest } from './drift/request.ts';
 import { checkResults, mayHaveOldAddress } from './drift/results.ts';
@@ -43,6 +45,7 @@ export async function findDrift(request: DriftRequest, sessions = readSessions()
   const report = reportOf(request, checks, resources, unchecked);
   return {
     ...report,
+    playbookSteps: mayNeedCommands(request, resources) ? playbookSteps(request, subjects) : [],
     undeclared: undeclared.entries.filter((entry) => isOfStack(request, entry)),
     gaps: [...report.gaps, ...managed.gaps, ...logGaps(state)],
     diagnostics: [
@@ -55,6 +58,12 @@ export async function findDrift(request: DriftRequest, sessions = readSessions()
       ...report.diagnostics,
     ],
   };
+}
+
+/** With several stacks, another one's finding may need this one's steps. */
+function mayNeedCommands({ playbook, stacks }: DriftRequest, entries: DriftReport['resources']): boolean {
+  const hasChange = entries.some(({ drift, unmanaged_fields }) => drift !== 'in_sync' || unmanaged_fields.length > 0);
+  return hasChange || stacks !== undefined || playbook?.steps.some(isAuthoritative) === true;
 }
 
 /** An interrupted create may have left a resource that no stack owns, so that no entry shows it. */

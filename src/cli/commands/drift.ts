@@ -43,14 +43,14 @@ async function show(
   const view = (detail: Detail) => {
     const shown =
       flags.known === null
-        ? withWaysOut(driftView(report, detail, now), waysOut(report))
-        : withWaysOut(foldedDriftView(report, detail, now), waysOut(driftWithoutKnown(report)));
+        ? withWaysOut(driftView(report, detail, now), waysOut(report), detail)
+        : withWaysOut(foldedDriftView(report, detail, now), waysOut(driftWithoutKnown(report)), detail);
     return withOwned(shown, owned.model, owned.dependencies);
   };
   await output.result(report, { view, json: () => driftDocument(report) });
   const markdown = (part: DriftReport) =>
     output.viewIn('markdown', {
-      view: (detail) => withWaysOut(driftView(part, detail, now), waysOut(part)),
+      view: (detail) => withWaysOut(driftView(part, detail, now), waysOut(part), detail),
       diagnostics: part.diagnostics,
     });
   watch?.take({

@@ -40,6 +40,8 @@ export interface DriftEntry
   readonly isEnforced?: boolean | undefined;
   /** A field or an output was written with another step's result, which has changed since. Not part of the JSON. */
   readonly hasStaleResult?: boolean;
+  /** `--revert` would put back a value that the report leaves out, such as an autoscaler's. Not part of the JSON. */
+  readonly hasUnlistedChange?: boolean | undefined;
   /** The `unmanaged_fields` that `--revert` can't put back. Not part of the JSON. */
   readonly irreversible?: readonly Irreversible[];
   /** The pipeline that has deployed it since its state was written, if nothing else differs. Not part of the JSON. */
@@ -78,7 +80,7 @@ export interface TerraformRemedies {
   readonly hasStranger: boolean;
   /** The lists without parts that have become shorter. A state does not say whether they once had parts. */
   readonly shrunkLists: readonly string[];
-  /** The entries of `ignore` that cover the finding, and no other resource. */
+  /** The entries of `ignore` that cover the finding, and no other resource. None has a field that can be dangerous. */
   readonly ignores: readonly { readonly urn: string; readonly field?: string }[];
 }
 
@@ -86,6 +88,38 @@ export interface TerraformRemedies {
 export type NotUndone = Readonly<Record<'grants' | 'unenforced' | 'fields' | 'others' | 'violations', number>> & {
   readonly providersOfGrants: readonly string[];
 };
+
+/** A step of the playbook, as the commands that undo and accept a change see it. */
+export interface PlaybookStep {
+  readonly address: string;
+  readonly stack: string;
+  /** Null for a step that only reads. The address, if only a read tells the URN. */
+  readonly urn: string | null;
+  readonly dependsOn: readonly string[];
+  /** It differs from its last apply. */
+  readonly isEdited: boolean;
+}
+
+/** A live grant that an authoritative step removes. */
+export interface Removal {
+  readonly urn: string;
+  readonly stack: string;
+  /** A plan with any of these steps removes it. */
+  readonly steps: readonly string[];
+}
+
+/** A resource that the undo may write only because it can't leave it out. */
+export interface AppliedDependency {
+  readonly urn: string;
+  readonly why: Exclude<Verdict, 'in_sync'> | 'edited';
+  readonly fields: readonly string[];
+}
+
+/** A resource of a state that has changed, be it harmlessly, or that could not be read. */
+export interface ChangedPlace extends TerraformPlace {
+  /** The addresses of the other such resources that depend on it. */
+  readonly neededBy: readonly string[];
+}
 
 export type DriftSummary = Readonly<Record<Verdict | 'ignored' | 'no_baseline', number>>;
 
@@ -107,8 +141,12 @@ export interface DriftReport
    * The live grants that no stack owns. Present only under `--grants`, or if the playbook has an authoritative step.
    */
   readonly grants?: readonly UncoveredGrant[] | undefined;
-  /** The URNs of the `grants` that an authoritative step removes. Not part of the JSON. */
-  readonly unallowed?: readonly string[];
+  /** The grants that an authoritative step removes. This key and the next two are not part of the JSON. */
+  readonly unallowed?: readonly Removal[];
+  /** Set if there is anything to undo. */
+  readonly playbookSteps?: readonly PlaybookStep[];
+  /** Beside Terraform's states. It keeps the resources that a part of the report hides. */
+  readonly changedPlaces?: readonly ChangedPlace[];
   /** As in a plan. Not part of the JSON. */
   readonly place_names?: Readonly<Record<string, string>>;
 }

@@ -8,6 +8,7 @@ import { objectOf } from '../../core/values/value.ts';
 import { overtakenClaims } from '../../ownership/claims.ts';
 import { placeNames } from '../../ownership/place-names.ts';
 import { readSessions, type Sessions } from '../../ownership/readers.ts';
+import { isTargeted } from '../../ownership/selection.ts';
 import { stacksOfPlaybooks } from '../../plan/declarations.ts';
 import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
 import { withUnallowedGrants } from '../../verbs/drift/authority.ts';
@@ -126,8 +127,11 @@ export async function drift(given: Call): Promise<DriftResult> {
   listener.names?.addSteps(report.resources.flatMap(declaredStep));
   streamRest(call, report, isStreamedLast ? report.resources : []);
   const open = flags.known === null ? report : driftWithoutKnown(report);
+  const owned = ownedResources(catalogues, state.model);
   const run = {
-    targets: flags.targets,
+    whole: report,
+    owned,
+    isTargeted: isTargeted(selection),
     stacks: isOfStacks
       ? new Set(named)
       : loaded
@@ -143,7 +147,7 @@ export async function drift(given: Call): Promise<DriftResult> {
   };
   return {
     report,
-    owned: ownedResources(catalogues, state.model),
+    owned,
     waysOut,
     hasFindings: hasDrift(open) || (flags.strict && unlisted.length > 0),
   };

@@ -1,6 +1,6 @@
 // The grants that `drift` finds without `--grants`: those that an authoritative step of the playbook does not allow.
 
-import type { DriftReport, FoundGrants } from '../../core/documents/reports.ts';
+import type { DriftReport, FoundGrants, Removal } from '../../core/documents/reports.ts';
 import { stackName } from '../../core/log/fold.ts';
 import { isAuthoritative, type LiveGrant, namesNobody } from '../../core/steps/authority.ts';
 import type { Playbook } from '../../core/steps/step.ts';
@@ -35,7 +35,7 @@ async function findUnallowedGrants(
   request: DriftRequest,
   playbook: Playbook,
   sessions: Sessions,
-): Promise<FoundGrants & { readonly unallowed: readonly string[] }> {
+): Promise<FoundGrants & { readonly unallowed: readonly Removal[] }> {
   const ownership = new Ownership(request.catalogues, request.state.model);
   const answered = await withEarlyReads(request, ownership, playbook, sessions);
   const { prepared, live } = openLiveSteps(request, ownership, answered, sessions);
@@ -81,9 +81,11 @@ async function findUnallowedGrants(
   );
   return {
     grants,
-    unallowed: reviews
-      .flatMap(({ undeclared, lead }) => (lead.item.reconcile === 'enforce' ? undeclared : []))
-      .flatMap(({ kept, urn }) => (kept === null ? urn : [])),
+    unallowed: reviews.flatMap(({ undeclared, lead, instances }) => {
+      const steps = [lead, ...instances].map(({ item }) => item.step.address);
+      const removed = lead.item.reconcile === 'enforce' ? undeclared.filter(({ kept }) => kept === null) : [];
+      return removed.map(({ urn }) => ({ urn, stack: stackName(lead.item.stack), steps }));
+    }),
     leftOut: keptIn(reviews, (grant) => (isFinding(grant) ? null : grant.urn)),
     diagnostics: [...new Map(diagnostics.map((one) => [one.detail, one])).values(), ...unloaded, ...unknownRoles],
   };

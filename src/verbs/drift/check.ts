@@ -99,6 +99,7 @@ async function checkSubject(request: CheckRequest, subject: Subject, around: Sur
           step: declaredBy && { address: declaredBy.address, action: declaredBy.action, words },
           isEnforced,
           irreversible: undeclared.irreversible,
+          hasUnlistedChange: undeclared.hasUnlistedChange,
         },
     resource: live?.resource ?? null,
     remarks: [

@@ -53,5 +53,6 @@ function driftSince(baseline: Baseline, now: UndeclaredFields, judge: Judge): Un
   ]
     .map(({ paths, why }) => ({ paths: paths.filter(isChanged), why }))
     .filter(({ paths }) => paths.length > 0);
-  return { ...NO_UNDECLARED_DRIFT, omitted: omissionsOf(baseline, now), changes, irreversible };
+  const hasUnlistedChange = differences.length > changes.length;
+  return { ...NO_UNDECLARED_DRIFT, omitted: omissionsOf(baseline, now), changes, irreversible, hasUnlistedChange };
 }

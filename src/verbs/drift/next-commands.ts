@@ -1,71 +1,243 @@
+// The commands that undo and accept a report's changes. They do no more than the report lists.
 import { type Advice, infra, PLAYBOOK, type Word } from '../../core/advice.ts';
-import type { DriftEntry, DriftReport, NotUndone } from '../../core/documents/reports.ts';
-import { groupBy } from '../../core/graph.ts';
+import {
+  type AppliedDependency,
+  type DriftEntry,
+  type DriftReport,
+  hasDrift,
+  type NotUndone,
+  type Removal,
+} from '../../core/documents/reports.ts';
+import { closureOf, type Edges, groupBy } from '../../core/graph.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';
+import type { OwnershipModel } from '../../core/log/fold.ts';
 import { forbids } from '../../core/policies/findings.ts';
+import { withinStack } from '../../core/steps/address.ts';
 
 interface DriftRun {
-  readonly targets: readonly string[];
+  /** The report before `--known` or the nightly job has hidden a finding. */
+  readonly whole: DriftReport;
+  /** `--target` or `--exclude` may have left resources unchecked. */
+  readonly isTargeted: boolean;
   /** The stacks of the run's playbooks. Without `--stack`, a report has the log's other stacks too. */
   readonly stacks: ReadonlySet<string>;
   /** The run has `--all` or the like, which `adopt` does not take. */
   readonly isOfStacks: boolean;
   /** Whether infra.yaml has the stack's playbooks. */
   isListed(stack: string): boolean;
+  /** The log's resources. They stand in for the steps of a playbook that the run lacks. */
+  readonly owned: { readonly model: OwnershipModel; dependencies(): Edges };
+}
+
+/** Null stands for the stacks of the run. */
+type Scope = string | null;
+
+/** A step that a command for its whole scope would run, or the resource of an unknown step. */
+interface Member {
+  /** Its address, or else its URN. */
+  readonly name: string;
+  readonly urn: string | null;
+  readonly dependsOn: readonly string[];
+  readonly isEdited: boolean;
+  /** Undefined unless the run has checked it. */
+  readonly entry: DriftEntry | undefined;
+}
+
+interface Undo {
+  readonly command: Advice;
+  readonly dependencies: readonly AppliedDependency[];
 }
 
 /** Unlike `PLAYBOOK`, it is never filled in with the run's own. */
 const ITS_PLAYBOOK: Word = { placeholder: '<its playbook>' };
 
-/** The commands that undo and accept the report's changes. Null if it has none that a plan or an adoption deals with. */
-export function nextCommands(report: DriftReport, run: DriftRun) {
-  const isOwn = ({ stack }: DriftEntry) => run.stacks.has(stack);
-  const open = report.resources
-    .filter(({ ignored }) => ignored === null)
-    .map((entry) => (isOwn(entry) ? entry : { ...entry, isEnforced: undefined }));
-  if (!open.some(hasChange)) return null;
-  const commands = (entries: readonly DriftEntry[], isTogether: typeof isOwn, command: typeof undoing) =>
-    [...groupBy(entries, (entry) => (isTogether(entry) ? null : entry.stack))].map(([stack, own]) => {
-      // The run's own words may name a step that this stack lacks.
-      const targets = stack === null || run.targets.length === 0 ? run.targets : own.map(({ urn }) => urn);
-      return command(
-        stackWords(stack, run),
-        targets.flatMap((target) => ['--target', target]),
-        own,
-      );
-    });
+/** Null if the `listed` part of the report has nothing that a plan or an adoption deals with. */
+export function nextCommands(listed: DriftReport, run: DriftRun) {
+  // Harmless changes get commands only where nobody can take those for the remedy of a finding.
+  const isAskedFor = hasDrift(listed) ? ({ drift }: DriftEntry) => drift !== 'in_sync' : hasChange;
+  const open = listed.resources
+    .filter((entry) => entry.ignored === null && isAskedFor(entry))
+    .map((entry) => (run.stacks.has(entry.stack) ? entry : { ...entry, isEnforced: undefined }));
+  const grants = new Set(listed.grants?.map(({ urn }) => urn));
+  const removals = (run.whole.unallowed ?? []).filter(({ urn }) => grants.has(urn));
+  if (removals.length === 0 && !open.some((entry) => hasChange(entry) || entry.drift === 'missing')) return null;
+  const commands = new Commands(run, open, removals);
+  const undoing = commands.undoing();
   return {
-    undo: commands(open.filter(isPlanned), isOwn, undoing),
-    accept: commands(open.filter(hasChange), (entry) => isOwn(entry) && !run.isOfStacks, accepting),
-    notUndone: notUndone(report, open),
+    undo: undoing.map(({ command }) => command),
+    accept: commands.accepting(),
+    dependencies: [...new Map(undoing.flatMap((one) => one.dependencies).map((one) => [one.urn, one])).values()],
+    notUndone: notUndone(listed, open, removals),
   };
 }
 
-function undoing(stack: readonly Word[], selection: readonly Word[], entries: readonly DriftEntry[]): Advice {
-  return infra('plan', ...stack, ...(entries.some(hasUndeclaredChange) ? ['--revert'] : []), ...selection);
+class Commands {
+  readonly #run: DriftRun;
+  readonly #open: readonly DriftEntry[];
+  readonly #openKeys: ReadonlySet<string>;
+  readonly #removals: readonly Removal[];
+
+  /** The commands are for the `open` entries and for the `removals`. */
+  constructor(run: DriftRun, open: readonly DriftEntry[], removals: readonly Removal[]) {
+    this.#run = run;
+    this.#open = open;
+    this.#openKeys = new Set(open.map(keyOf));
+    this.#removals = removals;
+  }
+
+  undoing(): readonly Undo[] {
+    const planned = this.#open.filter(isPlanned);
+    // In a plan of several stacks, a target would bring the steps of the stacks that it needs.
+    const isByStack = this.#run.isOfStacks && this.#undoReachesOthers(null, planned.some(hasUndeclaredChange));
+    const scopeOf = ({ stack }: { readonly stack: string }) => this.#scopeOf(stack, isByStack);
+    return [...new Set([...planned, ...this.#removals].map(scopeOf))].flatMap((scope) => {
+      const isInScope = (item: DriftEntry | Removal) => scopeOf(item) === scope;
+      return this.#undo(scope, planned.filter(isInScope), this.#removals.filter(isInScope));
+    });
+  }
+
+  accepting(): readonly Advice[] {
+    const byScope = groupBy(this.#open.filter(hasChange), ({ stack }) => this.#scopeOf(stack, this.#run.isOfStacks));
+    return [...byScope].flatMap(([scope, entries]) => {
+      const adopt = (...words: readonly Word[]) => infra('adopt', ...stackWords(scope, this.#run), '--write', ...words);
+      const members = this.#membersOf(scope);
+      if (!members.some((member) => this.#isBystander(member))) return [adopt()];
+      const targets = entries.flatMap((entry) => this.#nameOf(entry) ?? []);
+      const spared = reachedFrom(targets, members).filter((member) => this.#isBystander(member));
+      const excludes = spared.map(({ name }) => name);
+      return targets.length === 0 ? [] : [adopt(...selectionWords(scope, targets, excludes))];
+    });
+  }
+
+  #undo(scope: Scope, entries: readonly DriftEntry[], removals: readonly Removal[]): readonly Undo[] {
+    const reverts = entries.some(hasUndeclaredChange);
+    const words = [...stackWords(scope, this.#run), ...(reverts ? ['--revert'] : [])];
+    if (!this.#undoReachesOthers(scope, reverts)) return [{ command: infra('plan', ...words), dependencies: [] }];
+    const targets = [
+      ...entries.flatMap((entry) => this.#nameOf(entry) ?? []),
+      ...removals.flatMap(({ steps }) => steps.slice(0, 1)),
+    ];
+    // An output is no step, so no target names it.
+    const hasOutput = entries.some((entry) => entry.hasStaleResult && this.#nameOf(entry) === undefined);
+    return [
+      ...(targets.length > 0 ? [this.#sparingPlan(scope, words, targets)] : []),
+      ...(hasOutput ? [this.#sparingPlan(scope, stackWords(scope, this.#run), [])] : []),
+    ];
+  }
+
+  /** Excluding a dependency would exclude its target too, so a plan can spare only hidden removals. */
+  #sparingPlan(scope: Scope, words: readonly Word[], targets: readonly string[]): Undo {
+    const members = this.#membersOf(scope);
+    const reached = targets.length === 0 ? members : reachedFrom(targets, members);
+    const names = new Set(reached.map(({ name }) => name));
+    const spared = this.#hiddenRemovals(scope).filter(({ steps }) => steps.some((step) => names.has(step)));
+    const excludes = spared.map(({ urn }) => urn);
+    return {
+      command: infra('plan', ...words, ...selectionWords(scope, targets, excludes)),
+      dependencies: reached.flatMap((member) => (this.#isOpen(member) ? [] : (this.#asApplied(member) ?? []))),
+    };
+  }
+
+  #undoReachesOthers(scope: Scope, reverts: boolean): boolean {
+    const isChanged = ({ isEdited, entry }: Member) => isEdited || (reverts && entry?.hasUnlistedChange === true);
+    return (
+      this.#hiddenRemovals(scope).length > 0 ||
+      this.#membersOf(scope).some((one) => this.#isBystander(one) || (!this.#isOpen(one) && isChanged(one)))
+    );
+  }
+
+  #isOpen({ entry }: Member): boolean {
+    return entry !== undefined && this.#openKeys.has(keyOf(entry));
+  }
+
+  /** Whether it has a harmless, ignored or hidden change, or may have one because the run has not checked it. */
+  #isBystander(member: Member): boolean {
+    const { entry, urn } = member;
+    if (entry === undefined) return this.#run.isTargeted && urn !== null;
+    return !this.#isOpen(member) && (entry.drift !== 'in_sync' || entry.unmanaged_fields.length > 0);
+  }
+
+  /** Null if a plan leaves the dependency as it is. `--revert` covers only the targets. */
+  #asApplied(member: Member): AppliedDependency | null {
+    const { urn, entry, isEdited } = member;
+    if (urn === null || entry?.isEnforced === false) return null;
+    if (entry !== undefined && entry.fields.length > 0) return { urn, why: 'modified', fields: entry.fields };
+    if (isEdited || entry?.hasStaleResult) return { urn, why: 'edited', fields: [] };
+    if (entry === undefined) return this.#isBystander(member) ? { urn, why: 'unchecked', fields: [] } : null;
+    return entry.drift === 'in_sync' || entry.drift === 'modified' ? null : { urn, why: entry.drift, fields: [] };
+  }
+
+  #hiddenRemovals(scope: Scope): readonly Removal[] {
+    const { unallowed = [] } = this.#run.whole;
+    return unallowed.filter((removal) => this.#isIn(scope, removal) && !this.#removals.includes(removal));
+  }
+
+  #scopeOf(stack: string, isByStack: boolean): Scope {
+    return this.#run.stacks.has(stack) && !isByStack ? null : stack;
+  }
+
+  #isIn(scope: Scope, { stack }: { readonly stack: string }): boolean {
+    return scope === null ? this.#run.stacks.has(stack) : stack === scope;
+  }
+
+  /** Undefined for a resource whose step has left the run's playbook. */
+  #nameOf({ stack, step, urn }: DriftEntry): string | undefined {
+    return this.#run.stacks.has(stack) ? step?.address : urn;
+  }
+
+  #membersOf(scope: Scope): readonly Member[] {
+    const { whole, stacks, owned } = this.#run;
+    const entries = whole.resources.filter((entry) => this.#isIn(scope, entry));
+    const byName = new Map(entries.map((entry) => [this.#nameOf(entry), entry]));
+    if (scope === null || stacks.has(scope))
+      return (whole.playbookSteps ?? [])
+        .filter((step) => this.#isIn(scope, step))
+        .map((step) => ({ ...step, name: step.address, entry: byName.get(step.address) }));
+    const edges = owned.dependencies();
+    const resources = [...owned.model.owned.values()].filter(({ stack }) => stack === scope);
+    return resources.map(({ urn }) => ({
+      name: urn,
+      urn,
+      dependsOn: edges.get(urn) ?? [],
+      isEdited: false,
+      entry: byName.get(urn),
+    }));
+  }
 }
 
-function accepting(stack: readonly Word[], selection: readonly Word[]): Advice {
-  return infra('adopt', ...stack, '--write', ...selection);
+function keyOf({ stack, urn }: DriftEntry): string {
+  return `${stack} ${urn}`;
 }
 
-/** Null stands for the stacks of the run. */
-function stackWords(stack: string | null, { isListed, stacks }: DriftRun): readonly Word[] {
-  if (stack === null) return [PLAYBOOK];
+/** The targets and their dependencies. */
+function reachedFrom(targets: readonly string[], members: readonly Member[]): readonly Member[] {
+  const reached = closureOf(targets, new Map(members.map(({ name, dependsOn }) => [name, dependsOn])));
+  return members.filter(({ name }) => reached.has(name));
+}
+
+/** A command for one stack takes that stack's own addresses. */
+function selectionWords(scope: Scope, targets: readonly string[], excludes: readonly string[]): readonly Word[] {
+  const flags = (flag: string, names: readonly string[]) =>
+    [...new Set(names)].flatMap((name) => [flag, (scope !== null && withinStack(name, scope)) || name]);
+  return [...flags('--target', targets), ...flags('--exclude', excludes)];
+}
+
+function stackWords(scope: Scope, { isListed, stacks }: DriftRun): readonly Word[] {
+  if (scope === null) return [PLAYBOOK];
   const playbook = stacks.size === 0 ? PLAYBOOK : ITS_PLAYBOOK;
-  if (stack === UNSCOPED) return [playbook];
-  return [...(isListed(stack) ? [] : [playbook]), '--stack', stack];
+  if (scope === UNSCOPED) return [playbook];
+  return [...(isListed(scope) ? [] : [playbook]), '--stack', scope];
 }
 
 /** The report's findings, less those that the undo deals with. */
 function notUndone(
-  { grants = [], violations = [], unallowed = [] }: DriftReport,
+  { grants = [], violations = [] }: DriftReport,
   open: readonly DriftEntry[],
+  removals: readonly Removal[],
 ): NotUndone {
-  const findings = open.filter((entry) => entry.drift !== 'in_sync' || hasChange(entry));
-  const planned = findings.filter(isPlanned);
+  const planned = open.filter(isPlanned);
   const undone = new Set(planned.filter(({ isEnforced }) => isEnforced !== false).map(({ urn }) => urn));
-  const removed = new Set(unallowed);
+  const removed = new Set(removals.map(({ urn }) => urn));
   const staying = grants.filter(({ urn }) => !removed.has(urn));
   return {
     grants: staying.length,
@@ -76,7 +248,7 @@ function notUndone(
       .flatMap(({ irreversible = [], ignored_fields }) =>
         irreversible.flatMap(({ paths }) => paths).filter((path) => !Object.hasOwn(ignored_fields, path)),
       ).length,
-    others: findings.length - planned.length,
+    others: open.length - planned.length,
     violations: violations.filter((one) => forbids(one) && !undone.has(one.urn ?? '')).length,
   };
 }

@@ -20,7 +20,7 @@ import { reportOf } from './report.ts';
 import type { CheckRequest } from './request.ts';
 import type { Claim, Exclusive, StateClaims } from './terraform/claims.ts';
 import { atChangedPart, withListParts } from './terraform/lists.ts';
-import { remediesOf } from './terraform/remedies.ts';
+import { changedPlacesOf, remediesOf } from './terraform/remedies.ts';
 import { findStateSubjects } from './terraform/subjects.ts';
 
 /** The claims of all states, by resource. */
@@ -127,7 +127,8 @@ function modelOf(owned: readonly Owned[]): OwnershipModel {
 /** Compares the cloud with the states. `request.state` has the model of the `claims`. */
 export async function findTerraformDrift(request: CheckRequest, claims: TerraformClaims): Promise<DriftReport> {
   const [report, extra] = await Promise.all([compareClaims(request, claims), findExtraMembers(request, claims)]);
-  return extra.length === 0 ? report : withFoundGrants(request, report, extra);
+  const found = extra.length === 0 ? report : withFoundGrants(request, report, extra);
+  return { ...found, changedPlaces: changedPlacesOf(found, claims.states) };
 }
 
 async function compareClaims(request: CheckRequest, claims: TerraformClaims): Promise<DriftReport> {
@@ -137,7 +138,7 @@ async function compareClaims(request: CheckRequest, claims: TerraformClaims): Pr
   const entries = selected.flatMap(({ claim }, at) => {
     const entry = checks[at]?.entry;
     if (!entry) return [];
-    const remedies = remediesOf(entry, claim, claims.soleNameOf(claim), request.strict === true);
+    const remedies = remediesOf(entry, claim, claims.soleNameOf(claim), request);
     const reported = claim.isOfParent ? atChangedPart(claim, entry) : claim;
     return { ...entry, terraform: claims.placeOf(entry.urn, reported), remedies };
   });

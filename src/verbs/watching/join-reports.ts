@@ -21,6 +21,7 @@ export function joinDrift(stacks: readonly string[], first: DriftReport, others:
     leftOut: joinLeftOut(all.flatMap(({ leftOut = [] }) => leftOut)),
     unallowed: all.flatMap(({ unallowed = [] }) => unallowed),
     sighted: all.flatMap(({ sighted = [] }) => sighted),
+    playbookSteps: all.flatMap(({ playbookSteps = [] }) => playbookSteps),
     violations: first.violations && all.flatMap(({ violations = [] }) => violations),
     grants: all.some(({ grants }) => grants)
       ? distinct(

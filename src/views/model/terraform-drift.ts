@@ -73,10 +73,16 @@ export function terraformClosing(report: DriftReport, verbose = false): readonly
 function commandLines(
   state: string,
   places: readonly TerraformPlace[],
-  { states = [], target }: DriftReport,
+  { states = [], target, changedPlaces = [], gaps = [] }: DriftReport,
 ): readonly Line[] {
   const addresses = [...new Set(places.map(({ address }) => address))];
-  const targets = addresses.length <= MOST_TARGETS ? addresses.map((address) => `-target=${address}`) : [];
+  const others = changedPlaces.filter((place) => place.state === state && !addresses.includes(place.address));
+  const mustSpareOthers = others.length > 0 || gaps.some(({ reason }) => reason === 'unselected_resources');
+  const targets =
+    mustSpareOthers || addresses.length <= MOST_TARGETS ? addresses.map((address) => `-target=${address}`) : [];
+  const dependencies = others
+    .filter(({ neededBy }) => neededBy.some((user) => addresses.includes(user)))
+    .map(({ address }) => escapeText(address));
   const workspace = workspaceOf(state);
   const hasWorkspaces = states.some((one) => (workspaceOf(one) ?? 'default') !== 'default');
   const selection = workspace !== null && hasWorkspaces ? `TF_WORKSPACE=${shellQuote(workspace)} ` : '';
@@ -86,6 +92,9 @@ function commandLines(
   // An apply would act on the real cloud.
   const mayApply = target !== 'emulator';
   return [
+    ...(dependencies.length === 0
+      ? []
+      : [`Terraform can't leave out a dependency, so the commands below also cover ${dependencies.join(', ')}.`]),
     `To undo the changes${states.length > 1 ? ` of ${escapeText(state)}` : ''}, run this in the folder of the state's configuration:`,
     terraform('plan'),
     ...(mayApply ? [terraform('apply')] : []),

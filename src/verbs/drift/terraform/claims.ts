@@ -71,6 +71,8 @@ export interface StateClaims
   extends Omit<StateRecords, 'steps' | 'resources' | 'bindings' | 'unconverted' | 'parents'> {
   readonly name: string;
   readonly isLocked: boolean;
+  /** By address: the blocks that an instance depends on, directly or not. */
+  readonly dependencies: ReadonlyMap<string, readonly string[]>;
   readonly claims: readonly Claim[];
   readonly exclusives: readonly Exclusive[];
   /** The types of the resources whose values are not compared, one for each instance. */
@@ -79,8 +81,12 @@ export interface StateClaims
   readonly unconvertedFields: readonly UnconvertedField[];
 }
 
+interface State extends Pick<StateClaims, 'name' | 'isLocked'> {
+  readonly document: { readonly instances: readonly { address: string; dependsOn: readonly string[] }[] };
+}
+
 export function claimsOf(
-  { name, isLocked }: Pick<StateClaims, 'name' | 'isLocked'>,
+  { name, isLocked, document }: State,
   { steps, parents, resources = [], bindings = [], ...records }: StateRecords,
   catalogue: ProviderCatalogue,
 ): StateClaims {
@@ -117,6 +123,7 @@ export function claimsOf(
     ...records,
     name,
     isLocked,
+    dependencies: new Map(document.instances.map(({ address, dependsOn }) => [address, dependsOn])),
     claims: [
       ...claims,
       ...ofExistence.filter((claim) => !compared.has(keyOf(claim))),

@@ -1,23 +1,25 @@
 import { isAtOrBelow, isRelated } from '../../../core/changes/baseline.ts';
 import type { UnmanagedField } from '../../../core/changes/change.ts';
 import { differencesOf } from '../../../core/changes/differences.ts';
-import type { DriftEntry, TerraformRemedies } from '../../../core/documents/reports.ts';
+import type { ChangedPlace, DriftEntry, DriftReport, TerraformRemedies } from '../../../core/documents/reports.ts';
 import type { ParentList } from '../../../core/documents/terraform-records.ts';
-import { valueAt } from '../../../core/paths.ts';
+import { groupBy } from '../../../core/graph.ts';
+import { valueAt, withoutPositions } from '../../../core/paths.ts';
 import { listOf, objectOf } from '../../../core/values/value.ts';
-import type { Claim } from './claims.ts';
+import type { CheckRequest } from '../request.ts';
+import type { Claim, StateClaims } from './claims.ts';
 
 /** Undefined unless somebody has changed or deleted the resource. `name` is its address or its URN. */
 export function remediesOf(
   entry: DriftEntry,
-  { lists, written }: Claim,
+  { lists, written, owned }: Claim,
   name: string,
-  isStrict: boolean,
+  { catalogues, strict }: CheckRequest,
 ): TerraformRemedies | undefined {
   const { drift, ignored, ignored_fields, unmanaged_fields, why } = entry;
   if (ignored !== null || (drift !== 'missing' && drift !== 'modified')) return undefined;
   const declared = differencesOf(entry);
-  const counted = unmanaged_fields.filter(({ verdict }) => isStrict || verdict === 'drift');
+  const counted = unmanaged_fields.filter(({ verdict }) => strict || verdict === 'drift');
   const paths = new Set([...[...declared, ...counted].map(({ path }) => path), ...(why === null ? [] : ['state'])]);
   const fields = [...paths].filter((path) => !Object.keys(ignored_fields).some((field) => isAtOrBelow(path, field)));
   const removed = counted.filter(({ actual }) => actual === null);
@@ -28,6 +30,16 @@ export function remediesOf(
   const shrunk = lists.filter(
     (list) => !list.isInline && !written.some(({ path }) => path === list.path) && hasShrunk(entry, list),
   );
+  const dangerous = [
+    ...unmanaged_fields.flatMap(({ path, danger }) => (danger === null ? [] : path)),
+    ...(entry.dangers ?? []).flatMap(({ path, furtherPaths = [] }) => [path ?? [], furtherPaths].flat()),
+    ...lists.flatMap(({ path, opens }) => (opens === undefined ? [] : path)),
+  ].map(withoutPositions);
+  // An entry also hides each later change of its field.
+  const isSafe = (path: string) =>
+    catalogues.get(owned.provider)?.mayBeDangerous(owned.resourceType, path) === false &&
+    !dangerous.some((one) => isRelated(one, path));
+  const ofFields = fields.filter((field) => isSafe(withoutPositions(field))).map((field) => ({ urn: name, field }));
   return {
     shrunkLists: shrunk.map(({ path }) => path).filter((path) => fields.some((field) => isRelated(field, path))),
     parts: written
@@ -35,8 +47,33 @@ export function remediesOf(
       .filter((part) => part.ignored === null)
       .map(({ state, address }) => ({ state, address })),
     hasStranger: counted.some(isElement),
-    ignores: drift === 'missing' ? [{ urn: name }] : fields.map((field) => ({ urn: name, field })),
+    ignores: drift === 'missing' ? [{ urn: name }] : ofFields,
   };
+}
+
+/** The resources that an untargeted command of Terraform's may change or refresh. */
+export function changedPlacesOf(
+  { resources, grants = [] }: DriftReport,
+  states: readonly StateClaims[],
+): readonly ChangedPlace[] {
+  const changed = resources.filter(
+    ({ drift, unmanaged_fields, deployedBy }) =>
+      drift !== 'in_sync' || unmanaged_fields.length > 0 || deployedBy !== undefined,
+  );
+  const places = [
+    ...[...changed, ...grants].flatMap(({ terraform }) => (terraform ? [terraform, ...(terraform.also_in ?? [])] : [])),
+    ...changed.flatMap(({ remedies }) => remedies?.parts ?? []),
+  ];
+  return states.flatMap(({ name: state, dependencies }) => {
+    const addresses = [...new Set(places.flatMap((place) => (place.state === state ? place.address : [])))];
+    const needs = addresses.flatMap((user) => dependencies.get(user)?.map((block) => ({ user, block })) ?? []);
+    const byBlock = groupBy(needs, ({ block }) => withoutPositions(block));
+    return addresses.map((address) => ({
+      state,
+      address,
+      neededBy: byBlock.get(withoutPositions(address))?.map(({ user }) => user) ?? [],
+    }));
+  });
 }
 
 function hasShrunk({ desired, actual }: DriftEntry, { path }: ParentList): boolean {

@@ -1,9 +1,11 @@
+import { mention, sentence } from '../../../core/advice.ts';
 import { ranked } from '../../../core/changes/dangers.ts';
 import { differencesOf } from '../../../core/changes/differences.ts';
 import { LEFT_OUT } from '../../../core/changes/omissions.ts';
 import { type Diagnostic, shortList } from '../../../core/diagnostics.ts';
 import type { Verdict } from '../../../core/documents/plan.ts';
 import {
+  type AppliedDependency,
   countVerdicts,
   type DriftEntry,
   type DriftReport,
@@ -20,7 +22,7 @@ import { notQuotedBy } from '../danger-kinds.ts';
 import { driftDangerLines } from '../dangers.ts';
 import { diffDetails, spellingCount, spellingDetails, unmanagedDetails } from '../diff.ts';
 import { dangerousGrantLines, grantsSection } from '../grants.ts';
-import { namedEntry } from '../names.ts';
+import { namedEntry, namedText } from '../names.ts';
 import { urnResource } from '../resources.ts';
 import { stackLine, stacksOf } from '../stacks.ts';
 import { violationLines } from '../stopped-steps.ts';
@@ -101,17 +103,36 @@ export function driftView(report: DriftReport, detail: Detail, now = 0): View {
 export interface WaysOut {
   readonly undo: readonly string[];
   readonly accept: readonly string[];
+  readonly dependencies: readonly AppliedDependency[];
   readonly notUndone: NotUndone;
 }
 
 /** Ends the report with the commands that undo and accept its changes. */
-export function withWaysOut(shown: View, next: WaysOut | null): View {
+export function withWaysOut(shown: View, next: WaysOut | null, { names }: Detail): View {
   if (next === null) return shown;
+  const { undo, accept, dependencies, notUndone } = next;
+  const purposes = [...(undo.length > 0 ? ['undo'] : []), ...(accept.length > 0 ? ['accept'] : [])];
+  const heading = purposes.length > 1 ? 'To undo the changes, or to accept them:' : `To ${purposes[0]} the changes:`;
   return withClosing(shown, [
-    ...notUndoneLines(next.notUndone),
-    'To undo the changes, or to accept them:',
-    ...[...next.undo, ...next.accept].map((command) => ({ command })),
+    ...notUndoneLines(notUndone, undo.length > 0),
+    ...dependencies.map((dependency) => escapeText(namedText(dependencySentence(dependency), names))),
+    ...(purposes.length === 0 ? [] : [heading]),
+    ...[...undo, ...accept].map((command) => ({ command })),
   ]);
+}
+
+const WHY_APPLIED: Readonly<Record<AppliedDependency['why'], string>> = {
+  modified: 'and puts back',
+  edited: 'whose values differ from the last apply',
+  missing: 'which is missing',
+  not_managed: 'which does not exist yet',
+  untracked: 'which no stack owns yet',
+  unchecked: 'which was not checked',
+};
+
+function dependencySentence({ urn, why, fields }: AppliedDependency) {
+  const reason = fields.length === 0 ? WHY_APPLIED[why] : `${WHY_APPLIED[why]} ${shortList(fields)}`;
+  return sentence`The undo can't leave out ${mention(urn)}, ${reason}.`;
 }
 
 const REVOKING: Readonly<Record<string, string>> = {
@@ -119,14 +140,8 @@ const REVOKING: Readonly<Record<string, string>> = {
   yandex: "yc's remove-access-binding revokes such a grant",
 };
 
-function notUndoneLines({
-  grants,
-  providersOfGrants,
-  unenforced,
-  fields,
-  others,
-  violations,
-}: NotUndone): readonly string[] {
+function notUndoneLines(notUndone: NotUndone, hasUndo: boolean): readonly string[] {
+  const { grants, providersOfGrants, unenforced, fields, others, violations } = notUndone;
   const parts = [
     grants > 0 &&
       `${count(grants, 'unrecorded grant')} (${providersOfGrants.map((provider) => REVOKING[provider]).join('; ')})`,
@@ -135,7 +150,8 @@ function notUndoneLines({
     others > 0 && `${count(others, 'resource')} without a changed field`,
     violations > 0 && count(violations, 'policy violation'),
   ].filter((part) => part !== false);
-  return parts.length === 0 ? [] : [`The undo below does not cover ${parts.join(', nor ')}.`];
+  const lead = hasUndo ? 'The undo below does not cover' : 'No command undoes';
+  return parts.length === 0 ? [] : [`${lead} ${parts.join(', nor ')}.`];
 }
 
 function ofStack(report: DriftReport, name: string): DriftReport {

@@ -54,7 +54,7 @@ function sampleOf(type: string): JsonObject {
 
 function outcomeOf(type: string, values: JsonObject, marked: readonly string[] = []) {
   const { document } = readTerraformState(stateOf([stored(`${type}.x`, values, sensitive(...marked))]), 'state');
-  const state = claimsOf({ name: 'state', isLocked: false }, googleRecords(document), googleCatalogue);
+  const state = claimsOf({ name: 'state', isLocked: false, document }, googleRecords(document), googleCatalogue);
   const { compared } = new TerraformClaims([state], new Map([['google', googleCatalogue]]));
   const isRead = compared.some(({ owned }) =>
     googleCatalogue.declarationOf(owned.resourceType, owned.urn, owned.lastDesired),

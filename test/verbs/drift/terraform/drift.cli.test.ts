@@ -82,7 +82,6 @@ describe('fields', () => {
         terraform apply -refresh-only -target=google_compute_firewall.ssh -target=google_pubsub_topic.gone
       To ignore a change, such as one under ignore_changes, paste its entry into infra.yaml:
       ignore:
-        - { urn: 'google_compute_firewall.ssh', field: 'sourceRanges', reason: expected }
         - { urn: 'google_pubsub_topic.gone', reason: expected }
       "
     `);

@@ -393,13 +393,12 @@ test("without parts, the copy is the parent's intent, in any order", async () =>
   expect((await check(machine, { live: [1], parts: [] })).code).toBe(2);
 });
 
-test('the undo of a lost rule applies its own resource, and the printed entries cover an added one', async () => {
+test('the undo of a lost rule applies its own resource, and no printed entry hides an added one', async () => {
   const cloud = await cloudOf(policy, { live: [1, PUBLIC] });
   const { stdout } = await beside(cloud, DRIFT);
   expect(stdout).toContain('terraform plan -target=google_compute_security_policy_rule.r2');
   expect(stdout).toContain('Remove it, or add a resource for it');
-  cloud.writeText('infra.yaml', stdout.slice(stdout.indexOf('\nignore:\n')));
-  expect((await beside(cloud, DRIFT)).code).toBe(0);
+  expect(stdout).not.toContain('ignore:');
 });
 
 test.each([{ live: [1] }, { live: [1, 2, 3], parts: [] }])('no old copy explains %j', async (lists) => {

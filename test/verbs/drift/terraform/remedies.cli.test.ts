@@ -24,14 +24,16 @@ test('the printed entries end the drift, and hide no further change', async () =
   const cloud = await shop();
   const web = service({ template: [{ containers: [{ image: 'gcr.io/acme/web:0' }] }] });
   const readers = grant('binding', { role, members: [ANN] });
-  cloud.writeText('tf.json', stateOf([firewall({}, { index_key: "it's" }), web, topic('gone'), readers]));
-  await editFirewall(cloud, { sourceRanges: ['0.0.0.0/0'] });
+  cloud.writeText(
+    'tf.json',
+    stateOf([firewall({ description: 'SSH' }, { index_key: "it's" }), web, topic('gone'), readers]),
+  );
   await setPolicy(cloud, { role, members: [BOB] });
   const entries = entriesIn(await beside(cloud, DRIFT));
   expect(entries).toMatchInlineSnapshot(`
     "
     ignore:
-      - { urn: 'google_compute_firewall.ssh["it''s"]', field: 'sourceRanges', reason: expected }
+      - { urn: 'google_compute_firewall.ssh["it''s"]', field: 'description', reason: expected }
       - { urn: 'google:iam:binding://secretmanager.googleapis.com/projects/acme-shop/secrets/key/roles/secretmanager.secretAccessor/user:ann@acme.example', reason: expected }
       - { urn: 'google_pubsub_topic.gone', reason: expected }
       - { urn: 'google_cloud_run_v2_service.web', field: 'template.containers[0].image', reason: expected }
@@ -98,4 +100,34 @@ test('a printed field with a redacted part matches, and stays hidden', async () 
   cloud.writeText('infra.yaml', entries);
   const report = await reportBeside(cloud, `${DRIFT} --strict`);
   expect([report.code, JSON.stringify(report)]).toEqual([0, expect.not.stringContaining('canary')]);
+});
+
+test.each([
+  { sourceRanges: ['10.0.0.0/8', '198.51.100.4/32'] },
+  { allowed: [{ IPProtocol: 'tcp', ports: ['443'] }] },
+  { disabled: true },
+])('no entry is offered for %j, since a later change of that field can open the rule', async (change) => {
+  const cloud = await shop();
+  cloud.writeText('tf.json', stateOf([firewall({ disabled: false })]));
+  await editFirewall(cloud, change);
+  expect(await beside(cloud, DRIFT)).toMatchObject({ code: 2, stdout: expect.not.stringContaining('ignore:') });
+});
+
+test("Terraform's commands spare a known finding, and name it if a target depends on it", async () => {
+  const cloud = await shop();
+  const needing = { dependencies: ['google_compute_firewall.ssh'] };
+  const drift = async (resources: readonly object[], flags: string) => {
+    cloud.writeText('tf.json', stateOf([firewall({}, { index_key: 0 }), ...resources]));
+    return (await beside(cloud, `${DRIFT} ${flags}`)).stdout.replaceAll(/\s+/g, ' ');
+  };
+  await editFirewall(cloud, { sourceRanges: ['0.0.0.0/0'] });
+  await drift([], '--out known.json');
+  const topics = ['a', 'b', 'c', 'd'].map((id) => topic(id));
+  const targets = topics.map(({ type, name }) => `-target=${type}.${name}`).join(' ');
+  const spared = await drift(topics, '--known known.json');
+  expect(spared).toContain(`terraform apply -refresh-only ${targets}`);
+  expect(spared).not.toContain('google_compute_firewall');
+  expect(await drift([topic('a', needing)], '--known known.json')).toContain(
+    'also cover google_compute_firewall.ssh[0].',
+  );
 });

@@ -1,0 +1,188 @@
+// The commands at the end of a report are run as they are printed.
+import { describe, expect, test } from 'vitest';
+import type { AnyCloud } from '../../support/cloud/any-cloud.ts';
+import type { Cloud } from '../../support/cloud/google.ts';
+import { google, grant } from '../../support/cloud/playbooks.ts';
+import { rewinding } from '../../support/cloud/shared-set-up.ts';
+import { openOrganisation, topic } from '../../support/scenes/several-stacks.ts';
+import { bucket, open, patchFirewall, ssh } from '../../support/scenes/undeclared-fields.ts';
+import { byHand, MACHINE, machine, openShop, SHOP } from '../../support/scenes/watching.ts';
+import { ensure, openConverged, SUB } from '../../support/scenes/yandex.ts';
+
+const [TOPIC, MAIL] = [`${SHOP}/topics/orders`, `${SHOP}/subscriptions/mail`];
+const TABLE = `bigquery/v2/${SHOP}/datasets/sales/tables/rows`;
+const ROLE = 'roles/browser';
+
+const steps = (team = 'shop') => [
+  ssh(),
+  bucket,
+  machine(),
+  google('orders', 'pubsub.topics.ensure', { name: TOPIC, labels: { team } }),
+  google('mail', 'pubsub.subscriptions.ensure', { name: MAIL, topic: TOPIC, ackDeadlineSeconds: 20 }),
+  google('sales', 'bigquery.datasets.ensure', { name: 'sales', location: 'EU' }, { project: 'acme-shop' }),
+  google('rows', 'bigquery.datasets.tables.ensure', { dataset: 'sales', name: 'rows' }, { project: 'acme-shop' }),
+  grant('browsers', {
+    project_id: 'acme-shop',
+    role: ROLE,
+    members: ['user:ann@acme.example'],
+    authoritative: 'roles',
+  }),
+];
+const shop = rewinding(() => openShop(steps()));
+
+const patchBucket = (cloud: Cloud, body: object) => byHand(cloud, 'ann', 'PATCH storage storage/v1/b/acme-files', body);
+const labelBucket = (cloud: Cloud) => patchBucket(cloud, { labels: { by: 'ann' } });
+const labelTopic = (cloud: Cloud) =>
+  byHand(cloud, 'ann', `PATCH pubsub v1/${TOPIC}`, { topic: { labels: { team: 'sales' } }, updateMask: 'labels' });
+const patchMail = (cloud: Cloud, subscription: object = { ackDeadlineSeconds: 30 }) =>
+  byHand(cloud, 'ann', `PATCH pubsub v1/${MAIL}`, { subscription, updateMask: Object.keys(subscription).join() });
+const setBrowsers = (cloud: Cloud, ...names: string[]) =>
+  byHand(cloud, 'ann', `POST cloudresourcemanager v3/${SHOP}:setIamPolicy`, {
+    policy: { bindings: [{ role: ROLE, members: names.map((name) => `user:${name}@acme.example`) }] },
+  });
+
+/** The report's text, and its commands without `infra` and the flags that lead to the test's cloud. */
+async function printed(cloud: AnyCloud, line = 'drift playbook.yaml') {
+  const { stdout } = await cloud.run(line.split(' '));
+  const commands = (verb: string) =>
+    [...stdout.matchAll(new RegExp(`^ +infra (${verb} .*?)( --(allow-endpoint|yc) .*)?$`, 'gm'))].map(
+      ([, words = '']) => words.replaceAll("'", ''),
+    );
+  return { text: stdout.replaceAll(/\s+/g, ' '), undo: commands('plan'), accept: commands('adopt') };
+}
+
+/** Returns the addresses of the steps that the undo has written. */
+async function undone(cloud: AnyCloud, [command = '']: readonly string[]): Promise<readonly string[]> {
+  const applied: { steps: { address: string; outcome: string }[] } = await cloud.confirm(
+    command.replace('plan', 'apply'),
+  );
+  return applied.steps
+    .filter(({ outcome }) => outcome === 'changed' || outcome === 'deleted')
+    .map(({ address }) => address);
+}
+
+const remember = (cloud: AnyCloud) => cloud.drift('--out', 'known.json');
+const WITH_KNOWN = 'drift playbook.yaml --known known.json';
+
+describe("beside another resource's harmless change", () => {
+  test.each<[string, string, (cloud: Cloud) => Promise<void>]>([
+    ['a declared field', 'mail', patchMail],
+    ['an undeclared field', 'ssh', (cloud) => patchFirewall(cloud, { priority: 900 })],
+    ['a dangerous field', 'ssh', open],
+    ['a first switch', 'mail', (cloud) => patchMail(cloud, { enableExactlyOnceDelivery: true })],
+    ['a deletion', 'mail', (cloud) => byHand(cloud, 'ann', `DELETE pubsub v1/${MAIL}`)],
+    ['a lost grant', 'user:ann', (cloud) => setBrowsers(cloud)],
+    ['a further grant', 'user:eve', (cloud) => setBrowsers(cloud, 'ann', 'eve')],
+    [
+      'a first network tag',
+      'vm',
+      async (cloud) => {
+        const { tags } = Object(await cloud.outOfBand('GET', `/compute/v1/${MACHINE}`, undefined, 'compute'));
+        await byHand(cloud, 'ann', `POST compute compute/v1/${MACHINE}/setTags`, { ...tags, items: ['http-server'] });
+      },
+    ],
+  ])('the undo of %s ends the drift, and writes only %s', async (_, address, change) => {
+    const cloud = await shop();
+    await labelBucket(cloud);
+    await change(cloud);
+    expect(await undone(cloud, (await printed(cloud)).undo)).toEqual([expect.stringContaining(address)]);
+    expect(await cloud.drift()).toMatchObject({ code: 0, stdout: expect.stringContaining('labels.by') });
+  });
+
+  test('the accept command leaves it, too', async () => {
+    const cloud = await shop();
+    await labelBucket(cloud);
+    await patchMail(cloud);
+    expect((await printed(cloud)).accept).toEqual(['adopt playbook.yaml --write --target mail']);
+  });
+});
+
+test('without other changes, the commands name no step', async () => {
+  const cloud = await shop();
+  await open(cloud);
+  await patchMail(cloud);
+  expect(await printed(cloud)).toMatchObject({
+    undo: ['plan playbook.yaml --revert'],
+    accept: ['adopt playbook.yaml --write'],
+  });
+});
+
+test("the undo keeps a table's first columns, and says so", async () => {
+  const cloud = await shop();
+  await byHand(cloud, 'ann', `PATCH bigquery ${TABLE}`, { schema: { fields: [{ name: 'id', type: 'STRING' }] } });
+  await byHand(cloud, 'ann', `PATCH bigquery ${TABLE}`, { expirationTime: '4102444800000' });
+  const { text, undo } = await printed(cloud);
+  expect(text).toContain('removes no column');
+  expect(await undone(cloud, undo)).toEqual(['rows']);
+  expect(await cloud.drift()).toMatchObject({ code: 0, stdout: expect.stringContaining('schema.fields') });
+});
+
+test('a hidden finding of a dependency is not accepted, and the report says that the undo puts it back', async () => {
+  const cloud = await shop();
+  await labelTopic(cloud);
+  await open(cloud);
+  await remember(cloud);
+  await patchMail(cloud);
+  const { text, undo, accept } = await printed(cloud, WITH_KNOWN);
+  expect([undo, accept]).toEqual([
+    ['plan playbook.yaml --target mail'],
+    ['adopt playbook.yaml --write --target mail --exclude orders'],
+  ]);
+  expect(text).toMatch(/The undo can't leave out .*orders.*, and puts back labels\./);
+  await cloud.confirm(accept.join());
+  expect((await cloud.report('drift playbook.yaml')).summary).toMatchObject({ modified: 2 });
+});
+
+test('the undo leaves a hidden grant that the same step would remove', async () => {
+  const cloud = await shop();
+  await setBrowsers(cloud, 'ann', 'bob');
+  await remember(cloud);
+  await setBrowsers(cloud, 'ann', 'bob', 'eve');
+  expect(await undone(cloud, (await printed(cloud, WITH_KNOWN)).undo)).toEqual([expect.stringContaining('user:eve')]);
+});
+
+test('the undo leaves an ignored change, and an edit that is not applied yet', async () => {
+  const cloud = await shop();
+  await open(cloud);
+  cloud.declare(steps('sales'));
+  expect((await printed(cloud)).undo).toEqual(['plan playbook.yaml --revert --target ssh']);
+  cloud.declare(steps());
+  await labelTopic(cloud);
+  cloud.writeText('infra.yaml', JSON.stringify({ ignore: [{ urn: '*topics/orders', reason: 'agreed' }] }));
+  expect(await undone(cloud, (await printed(cloud)).undo)).toEqual(['ssh']);
+});
+
+test('the commands of a run with --exclude leave what it has not checked', async () => {
+  const cloud = await shop();
+  await patchMail(cloud);
+  const { text, accept } = await printed(cloud, 'drift playbook.yaml --exclude orders');
+  expect(accept).toEqual(['adopt playbook.yaml --write --target mail --exclude orders']);
+  expect(text).toMatch(/can't leave out .*orders.*, which was not checked/);
+});
+
+test('with several stacks, each command names the steps of one', async () => {
+  const stacks = await openOrganisation([topic('events', 'events', { labels: { team: 'shop' } }), topic('audit')]);
+  await stacks.confirmFlat('apply --all');
+  const label = (name: string) =>
+    stacks.cloud.outOfBand('PATCH', `/v1/projects/acme-dev/topics/${name}`, {
+      topic: { labels: { team: 'sales' } },
+      updateMask: 'labels',
+    });
+  await label('events');
+  await label('audit');
+  const { undo, accept } = await printed(stacks.cloud, 'drift --all');
+  expect([undo, accept]).toEqual([['plan --stack dev --target events'], ['adopt --stack dev --write --target events']]);
+  expect(await undone(stacks.cloud, undo)).toEqual(['events']);
+});
+
+test("on Yandex, the commands leave a dependency's harmless change", async () => {
+  const subnet = { ...SUB, tool: { ...Object(SUB.tool), input: { ...Object(SUB.tool).input, description: 'ours' } } };
+  const cloud = await openConverged([ensure('net', 'vpc.network', {}), subnet]);
+  await cloud.yc('vpc', 'network', 'add-labels', '--name', 'net', '--labels', 'by=ann');
+  await cloud.yc('vpc', 'subnet', 'update', '--name', 'sub', '--description', 'mine');
+  const { undo, accept } = await printed(cloud);
+  expect(accept).toEqual(['adopt playbook.yaml --write --target sub --exclude net']);
+  expect((await printed(cloud, 'drift')).accept).toEqual([expect.stringMatching(/--target \S+sub --exclude \S+net$/)]);
+  expect(await undone(cloud, undo)).toEqual(['sub']);
+  expect(await cloud.run(['drift'])).toMatchObject({ code: 0, stdout: expect.stringContaining('labels.by') });
+});
