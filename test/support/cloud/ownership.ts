@@ -35,6 +35,7 @@ const driftEntry = z.strictObject({
   dropped: z.array(z.object({ path: z.string(), actual: z.unknown() })),
   leaves: z.array(z.object({ path: z.string() })),
   spellings: z.array(z.object({ path: z.string() })),
+  last_execution_id: id.optional(),
 });
 
 export const driftSchema = z.looseObject({
