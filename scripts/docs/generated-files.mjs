@@ -25,6 +25,18 @@ export function keepCurrent(script, texts, lasting = (text) => text) {
   }
 }
 
+/** Replaces each part of a page that a `generated` comment names. */
+export function fillParts(page, textOf) {
+  return page.replace(
+    /(<!-- generated: (\w+) -->\n)[\s\S]*?(<!-- end -->)/g,
+    (_, start, name, end) => `${start}\n${textOf(name)}\n\n${end}`,
+  );
+}
+
+export function quoted(words) {
+  return [...new Set(words)].map((word) => `\`${word}\``).join(', ');
+}
+
 export function table(head, rows) {
   return [head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
 }

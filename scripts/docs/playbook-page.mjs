@@ -1,4 +1,5 @@
 // Fills the generated parts of docs/reference/playbook.md and values.md. The examples' values come from the real evaluator.
+import { fillParts, table } from './generated-files.mjs';
 
 export const PLAYBOOK_EXPORTS = `
 export { LOOP_KEYS, ROOT_KEYS, STEP_KEYS, TOOL_KEYS } from './src/playbook/syntax/keys.ts';
@@ -49,10 +50,7 @@ export function playbookPage(code, page) {
     ),
     FILTERS: `${table(['filter', 'example', 'value'], filters)}\n\nThe \`test\` of \`select\`, \`reject\`, \`selectattr\` and \`rejectattr\` is one of ${tests}.`,
   };
-  return page.replace(
-    /(<!-- generated: (\w+) -->\n)[\s\S]*?(<!-- end -->)/g,
-    (_, start, name, end) => `${start}\n${parts[name] ?? keysText(code[name])}\n\n${end}`,
-  );
+  return fillParts(page, (name) => parts[name] ?? keysText(code[name]));
 }
 
 function keysText(keys) {
@@ -64,10 +62,6 @@ function keysText(keys) {
       ? ''
       : `\n\nThese keys have no effect. They are accepted so that playbooks written for the workflow tool NoETL still load: ${ignored.join(', ')}.`;
   return table(['key', 'meaning'], used) + note;
-}
-
-function table(head, rows) {
-  return [head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
 }
 
 function codeSpan(text) {

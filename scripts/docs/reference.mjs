@@ -3,11 +3,12 @@
 import { stringify } from 'yaml';
 import { loadSource } from '../build/load-source.mjs';
 import { EXIT_MEANINGS } from './exit-meanings.mjs';
-import { current, keepCurrent, table } from './generated-files.mjs';
+import { current, fillParts, keepCurrent, quoted, table } from './generated-files.mjs';
+import { KIND_RULE_EXPORTS, kindRuleTables } from './kind-rules.mjs';
 import { PLAYBOOK_EXPORTS, playbookPage } from './playbook-page.mjs';
 
 const NOTICE = '<!-- Written by `npm run docs` from the code. Do not edit. -->';
-const ENTRY = `${PLAYBOOK_EXPORTS}
+const ENTRY = `${PLAYBOOK_EXPORTS}${KIND_RULE_EXPORTS}
 export { describeShipped, shippedModules } from './src/playbook/modules/describe.ts';
 export { CODES } from './src/core/diagnostics.ts';
 export { BLOCK_REASONS } from './src/core/codes/block-reasons.ts';
@@ -28,12 +29,16 @@ const USUAL_VERBS = { google: ['ensure', 'delete', 'describe', 'list'], yandex: 
 const NAMES_STEP = 'names the step of ';
 
 const code = await loadSource(ENTRY);
+const ruleTables = kindRuleTables(code);
+const withRuleTables = (path) => fillParts(current(path), (name) => ruleTables[name]);
 const pages = {
   'docs/reference/errors.md': errorsPage(code),
   'docs/reference/actions.md': actionsPage(code),
   'docs/reference/shipped-modules.md': shippedPage(code, current('docs/reference/shipped-modules.md')),
   'docs/reference/playbook.md': playbookPage(code, current('docs/reference/playbook.md')),
   'docs/reference/values.md': playbookPage(code, current('docs/reference/values.md')),
+  'docs/reference/workloads.md': withRuleTables('docs/reference/workloads.md'),
+  'docs/reference/yandex-rules.md': withRuleTables('docs/reference/yandex-rules.md'),
 };
 keepCurrent('docs', pages);
 
@@ -241,10 +246,6 @@ function permissionsText(kinds) {
 function facts(byLabel) {
   const lines = Object.entries(byLabel).flatMap(([label, value]) => (value ? `- ${label}: ${value}.` : []));
   return lines.length === 0 ? [] : [lines.join('\n')];
-}
-
-function quoted(words) {
-  return [...new Set(words)].map((word) => `\`${word}\``).join(', ');
 }
 
 function yandexText({ YANDEX_ACTIONS, YANDEX_KINDS, YANDEX_CHANGES, kindName, explainYandex }) {
