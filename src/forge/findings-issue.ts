@@ -137,7 +137,9 @@ export class FindingsIssue {
     if (findingsIn(lives, 'new').length === 0 && !failures.some(hasFailedBefore)) {
       const hashes = [...failures.map(({ read }) => shortHash(read)), ...waitMarks(lives)];
       const marks = hashes.map((hash) => hash.slice(0, HASH_IN_LABEL));
-      const isKept = await label.write(marks.length > MARKS_IN_LABEL ? MANY_MARKS : marks.join(' '));
+      // A wait ends with its lock, but a failed read that no run remembers would never be told.
+      const isUsable = failures.length === 0 || (await label.isReadable());
+      const isKept = isUsable && (await label.write(marks.length > MARKS_IN_LABEL ? MANY_MARKS : marks.join(' ')));
       const mustTell = check.findings.length > 0 || (!check.failsJob && failures.some(({ counts }) => counts));
       if (isKept || !mustTell) return this.#noIssue + waitingSentence(lives);
       lives = livesOf([], check);

@@ -35,6 +35,8 @@ export interface MergedPullRequest extends PullRequest {
 export interface Label {
   /** Empty if the label does not exist, or can't be read. */
   readonly text: string;
+  /** Whether a later run can read it. The label's 404 may have meant that this server has no labels at all. */
+  isReadable(): Promise<boolean>;
   /** An empty text deletes the label. False if the forge has not taken the text. */
   write(text: string): Promise<boolean>;
 }

@@ -3,7 +3,7 @@ import { textAt } from '../core/values/value.ts';
 import type { ForgeApi } from './api.ts';
 import type { Label } from './forge.ts';
 
-const UNUSABLE: Label = { text: '', write: async () => false };
+const UNUSABLE: Label = { text: '', isReadable: async () => false, write: async () => false };
 
 /** Both forges have these calls below `labels`, and allow them to whoever may manage issues. */
 export async function openLabel(api: ForgeApi, labels: string, name: string, color: string): Promise<Label> {
@@ -14,12 +14,11 @@ export async function openLabel(api: ForgeApi, labels: string, name: string, col
   const write = async (description: string) => {
     if (description === text) return true;
     if (found !== null) await api.delete(path);
-    // The label's 404 may have meant that this server has no labels at all.
-    else await api.list(labels);
     if (description !== '') await api.write('POST', labels, { name, color, description });
     return true;
   };
-  return { text, write: (description) => write(description).catch(unlessBug) };
+  const isReadable = async () => found !== null || (await api.list(labels).catch(unlessBug)) !== false;
+  return { text, isReadable, write: (description) => write(description).catch(unlessBug) };
 }
 
 function unlessBug(error: unknown): false {
