@@ -70,8 +70,10 @@ export interface FieldFacts {
   readonly alwaysWritten?: true;
   /** Google alone sets it, although its documents don't say so. Imports and baselines leave it out. */
   readonly outputOnly?: true;
-  /** For a top-level field: whether imports leave it out of this live resource, as it repeats another or is renewed. */
-  readonly notImported?: (live: JsonObject) => boolean;
+  /** Whether imports leave it out of this resource, as it repeats another field or is Google's. */
+  readonly notImported?: (resource: JsonObject) => boolean;
+  /** The meaning of an empty object, where that is not the default. Imports spell it out. */
+  readonly whenEmpty?: JsonObject;
   readonly moved?: Mover;
   /** The limits that no generated row has, or has wrong. A plan warns of a new value beyond them. */
   readonly limits?: Limits;

@@ -28,7 +28,7 @@ import { parseStep, writtenAs } from '../generic/input/parse.ts';
 import { withoutLoginItems } from '../generic/merge/login-keys.ts';
 import { mayOmitName } from '../generic/model/collections.ts';
 import type { Field } from '../generic/model/field.ts';
-import { BOOKKEEPING, profileOf, TOP_IDS, TOP_TIMES } from '../generic/model/profile.ts';
+import { BOOKKEEPING, TOP_IDS, TOP_TIMES } from '../generic/model/profile.ts';
 import { filtered } from '../generic/model/requests.ts';
 import { isMadeByRevision, Resource } from '../generic/model/resource.ts';
 import { reportedFailure } from '../generic/read/readiness.ts';
@@ -39,7 +39,7 @@ import { grantsIn, listedGrants } from '../services/cloudresourcemanager/binding
 import { lastId } from '../tables/names.ts';
 import { leftToPipeline } from './deploys.ts';
 import type { Found, GenericFinder } from './generic-finder.ts';
-import { withoutOlderForms, withoutReported, withoutRollouts } from './reported.ts';
+import { creatable, withoutReported, withoutRollouts } from './reported.ts';
 import { leaveOutSecrets, mayBeSecret } from './without-secrets.ts';
 
 const ON_BY_DEFAULT =
@@ -65,7 +65,7 @@ export function genericSteps(
   const drafts = found.map((item) => {
     const own = omit(item.body, item.list.rules.import.mirrors?.fields ?? []);
     const imported = withoutLoginItems(importedFields(kind.type, own, item.list), item.list.rules.lists.loginKeys);
-    const settled = withoutOlderForms(withoutRollouts(imported, item.list.schema), item.list.rules);
+    const settled = withoutRollouts(imported, item.list.schema);
     const reshaped = item.list.rules.import.reshape?.(settled, item) ?? settled;
     const { fields, places } = leaveOutSecrets(reshaped, isSecretAt);
     const byKey = withoutName(item, fields);
@@ -111,12 +111,11 @@ export function importedFields(
   const parts = GENERIC_KINDS.refinements.flatMap(({ naming: { part } }) => (part?.of === type ? part.list : []));
   const { schema, rules, options } = list;
   const current = mapMembers(body, (value, key) => body[rules.compare.currentIn?.[key] ?? key] ?? value);
-  const changing = Object.keys(body).filter((key) => profileOf(schema.at(key)).notImported?.(body));
-  const own = omit(current, ['name', ...TOP_IDS, ...TOP_TIMES, ...parts, ...changing]);
+  const own = omit(current, ['name', ...TOP_IDS, ...TOP_TIMES, ...parts]);
   const fields = filtered(own, schema, (value, field) => value !== null && isSettable(field) && isReadable(field));
   const areOptionsInline = Object.keys(options).length === 0 || rules.naming.context !== undefined;
   const known = objectOf(knownPart(withoutReported(fields, list.collection), schema, meansFalse));
-  return { ...known, ...(areOptionsInline ? options : { '@options': options }) };
+  return { ...creatable(known, rules), ...(areOptionsInline ? options : { '@options': options }) };
 }
 
 function isSettable({ isOutputOnly, isDeclarable, path, rules }: Field): boolean {

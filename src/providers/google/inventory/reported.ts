@@ -1,9 +1,9 @@
-import { valueAt } from '../../../core/paths.ts';
+import { valueAt, withValue } from '../../../core/paths.ts';
 import { isJsonObject, type Json, type JsonObject, jsonEquals, objectOf } from '../../../core/values/value.ts';
 import type { Collection } from '../generic/model/collections.ts';
 import { withoutPaths } from '../generic/model/common-rules.ts';
 import { Field } from '../generic/model/field.ts';
-import { profileOf, spellingsOf } from '../generic/model/profile.ts';
+import { profileOf, rowsOf } from '../generic/model/profile.ts';
 import type { Rules } from '../generic/model/refine.ts';
 
 export function withoutReported(fields: JsonObject, collection: Collection): JsonObject {
@@ -14,12 +14,13 @@ export function withoutRollouts(fields: JsonObject, schema: Field): JsonObject {
   return objectOf(without(fields, schema, (_, field) => profileOf(field).moved?.isRollout === true));
 }
 
-/** A create refuses both spellings of a field together. */
-export function withoutOlderForms(fields: JsonObject, rules: Rules): JsonObject {
-  const repeated = spellingsOf(rules).flatMap(({ older, newer }) =>
-    valueAt(fields, newer.path) === undefined ? [] : older,
-  );
-  return withoutPaths(fields, repeated);
+/** Makes a resource's fields fit for a create, which refuses a setting that comes in two forms. */
+export function creatable(fields: JsonObject, rules: Rules): JsonObject {
+  return rowsOf(rules).reduce((all, { path, facts: { newer, notImported, whenEmpty } }) => {
+    const isOlderForm = newer !== undefined && valueAt(fields, newer.path) !== undefined;
+    if (isOlderForm || notImported?.(fields)) return withoutPaths(all, [path]);
+    return whenEmpty && jsonEquals(valueAt(all, path), {}) ? withValue(all, path.split('.'), whenEmpty) : all;
+  }, fields);
 }
 
 /** Also drops the objects that are left empty, unless an empty object has a meaning of its own. */

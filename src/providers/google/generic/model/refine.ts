@@ -532,7 +532,7 @@ interface ImportRules {
   readonly mirrors?: { readonly kind: string; readonly fields: Paths };
   /** The locations that `import` looks in. Default: all. */
   readonly locations?: readonly string[];
-  /** Makes the fields such that a create accepts them, as where Google returns one setting in two forms. */
+  /** Adapts a live import's fields, where no row of `fields` can. */
   readonly reshape?: Reshape;
 }
 

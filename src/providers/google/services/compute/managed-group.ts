@@ -1,5 +1,5 @@
 import { valueAt } from '../../../../core/paths.ts';
-import { type JsonObject, listOf, objectOf, omit } from '../../../../core/values/value.ts';
+import { type JsonObject, listOf, objectOf } from '../../../../core/values/value.ts';
 import { stopsAt } from '../../../kit/dangers.ts';
 import { ZERO } from '../../definition/field-facts.ts';
 import type { CallsFor } from '../../generic/model/calls.ts';
@@ -16,10 +16,9 @@ const portCalls: CallsFor = (_, { pattern }) => [
 ];
 
 /** `versions` overrides `instanceTemplate`, so a step with both would ignore an edit of the latter. Only a canary needs it. */
-function withOneTemplateField(group: JsonObject): JsonObject {
+function repeatsTemplate(group: JsonObject): boolean {
   const templates = listOf(group['versions']).map((version) => objectOf(version)['instanceTemplate']);
-  const isRepeated = templates.length <= 1 && templates.every((template) => template === group['instanceTemplate']);
-  return omit(group, [isRepeated ? 'versions' : 'instanceTemplate']);
+  return templates.length <= 1 && templates.every((template) => template === group['instanceTemplate']);
 }
 
 const manager = refine('compute.instanceGroupManagers', {
@@ -47,13 +46,14 @@ const manager = refine('compute.instanceGroupManagers', {
   dangers: { targetSize: stopsAt(0) },
   deletion: { refused: { users: usersAmong(['autoscalers', 'backendServices']) } },
   replacement: { contents: [] },
-  import: { reshape: withOneTemplateField },
   fields: {
     'instanceLifecyclePolicy instanceFlexibilityPolicy **.resourcePolicies standbyPolicy': { absent: ZERO },
     'statefulPolicy statefulPolicy.preservedState updatePolicy': { absent: ZERO },
     'updatePolicy.replacementMethod': { absent: 'SUBSTITUTE', omitsDefault: true },
     'updatePolicy.instanceRedistributionType': { absent: 'PROACTIVE', omitsDefault: true },
     listManagedInstancesResults: { absent: 'PAGELESS' },
+    versions: { notImported: repeatsTemplate },
+    instanceTemplate: { notImported: (group) => !repeatsTemplate(group) },
     'versions.targetSize': { absent: {} },
     targetSize: {
       moved: { by: 'autoscaler', explains: (_, __, group) => Boolean(valueAt(group, 'status.autoscaler')) },

@@ -12,9 +12,11 @@ import {
   VARIES,
   ZERO,
 } from '../../definition/field-facts.ts';
+import { within } from '../../generic/model/common-rules.ts';
 import { isZone, locationIn } from '../../tables/names.ts';
 
 export const IP_ENDPOINTS = 'controlPlaneEndpointsConfig.ipEndpointsConfig';
+export const RANGE_OF_GKE = /^gke-.+-(pods|services)-\w{8}$/;
 const PUBLIC_ENDPOINT = { enabled: true, enablePublicEndpoint: true };
 const POD_LIMIT = { maxPodsPerNode: '110' };
 /** Without authorized networks, every address has access. */
@@ -45,6 +47,35 @@ function telemetryService(sort: string): FieldFacts {
   };
 }
 
+/** A create refuses either telemetry service beside either config. Only a service may say that something is off. */
+function needsServices(cluster: JsonObject): boolean {
+  const withoutConfig = ['logging', 'monitoring'].filter((sort) => !(`${sort}Config` in cluster));
+  const isOffOrLegacy = (sort: string) => /^none$|\.com$/.test(textAt(cluster, `${sort}Service`));
+  return withoutConfig.length === 2 || withoutConfig.some(isOffOrLegacy);
+}
+
+/** A create gives a range of the subnet by its name, and one that GKE makes by its addresses. */
+function rangeForms(use: string): FieldTable {
+  const [name, block] = [`ipAllocationPolicy.${use}SecondaryRangeName`, `ipAllocationPolicy.${use}Ipv4CidrBlock`];
+  const isOfGke = (cluster: JsonObject) => RANGE_OF_GKE.test(String(valueAt(cluster, name)));
+  return {
+    [name]: { created: RANGE_OF_GKE, notImported: isOfGke },
+    [block]: { notImported: (cluster) => valueAt(cluster, name) !== undefined && !isOfGke(cluster) },
+  };
+}
+
+export const isAutopilot = (cluster: JsonObject) => valueAt(cluster, 'autopilot.enabled') === true;
+
+/** Autopilot decides these itself. */
+const OF_AUTOPILOT = [
+  'initialNodeCount defaultMaxPodsConstraint networkPolicy shieldedNodes verticalPodAutoscaling workloadIdentityConfig',
+  ...within('networkConfig', ['datapathProvider', 'enableIntraNodeVisibility']),
+  ...within('addonsConfig', ['dnsCacheConfig', 'networkPolicyConfig', 'statefulHaConfig', 'gcsFuseCsiDriverConfig']),
+  ...within('addonsConfig', ['gcePersistentDiskCsiDriverConfig', 'gcpFilestoreCsiDriverConfig']),
+  ...within('autoscaling', ['enableNodeAutoprovisioning', 'resourceLimits', 'autoscalingProfile']),
+  ...within('autoscaling.autoprovisioningNodePoolDefaults', ['imageType', 'management', 'upgradeSettings']),
+].join(' ');
+
 const UPGRADE: Mover = { by: 'auto-upgrade', explains: isNewer };
 
 /** Most are of nodes: of a pool, or of a cluster that declares its pools itself. */
@@ -63,7 +94,7 @@ export const GKE_FIELDS: FieldTable = {
   '**.config.diskType': { created: 'pd-balanced' },
   '**.imageType': { created: 'COS_CONTAINERD' },
   '**.nodeImageConfig': { moved: { by: 'auto-upgrade', isRollout: true } },
-  '**.podRange ipAllocationPolicy.clusterSecondaryRangeName': { created: /^gke-.+-pods-\w{8}$/ },
+  '**.podRange': { created: RANGE_OF_GKE },
   'instanceGroupUrls currentMasterVersion **.upgradeOptions **.conditions': { outputOnly: true },
   'ipAllocationPolicy.clusterIpv4Cidr ipAllocationPolicy.servicesIpv4Cidr': { outputOnly: true },
   '**.config.machineType nodeConfig.machineType': pinned('e2-medium'),
@@ -86,6 +117,7 @@ export const POOL_FIELDS: FieldTable = {
       isRollout: true,
     },
   },
+  management: { whenEmpty: { autoRepair: false, autoUpgrade: false } },
   initialNodeCount: {
     moved: {
       by: 'autoscaler',
@@ -111,6 +143,10 @@ export const CLUSTER_FIELDS: FieldTable = {
       isRollout: true,
     },
   },
+  [OF_AUTOPILOT]: { notImported: isAutopilot },
+  'loggingService monitoringService': { notImported: (cluster) => !needsServices(cluster) },
+  'loggingConfig monitoringConfig': { notImported: needsServices },
+  'loggingConfig.componentConfig monitoringConfig.componentConfig': { whenEmpty: { enableComponents: [] } },
   nodeConfig: { moved: { by: 'the first node pool' } },
   locations: { absent: given(({ resource }) => ownZone(resource)) },
   'nodePools.locations': { absent: given(({ resource }) => resource['locations']) },
@@ -127,12 +163,14 @@ export const CLUSTER_FIELDS: FieldTable = {
   'addonsConfig **.horizontalPodAutoscaling **.httpLoadBalancing **.dnsCacheConfig': { absent: ZERO },
   '**.gcsFuseCsiDriverConfig **.gcpFilestoreCsiDriverConfig **.configConnectorConfig': { absent: ZERO },
   'addonsConfig.kubernetesDashboard addonsConfig.networkPolicyConfig': { created: { disabled: true } },
+  'addonsConfig.networkPolicyConfig': { whenEmpty: { disabled: false } },
   'addonsConfig.gcePersistentDiskCsiDriverConfig': { created: { enabled: true } },
 
   'ipAllocationPolicy **.podCidrOverprovisionConfig networkPolicy networkPolicy.enabled': { absent: ZERO },
   'networkConfig.defaultSnatStatus networkConfig.serviceExternalIpsConfig': { absent: ZERO },
   clusterIpv4Cidr: { created: PICKED, newer: { path: 'ipAllocationPolicy.clusterIpv4CidrBlock' } },
-  'ipAllocationPolicy.servicesSecondaryRangeName': { created: /^gke-.+-services-\w{8}$/ },
+  ...rangeForms('cluster'),
+  ...rangeForms('services'),
   'ipAllocationPolicy.stackType': { absent: 'IPV4' },
   'ipAllocationPolicy.networkTierConfig.networkTier': { absent: 'NETWORK_TIER_DEFAULT' },
   '**.networkConfig.datapathProvider': { absent: 'LEGACY_DATAPATH' },
@@ -174,7 +212,7 @@ export const CLUSTER_FIELDS: FieldTable = {
   'securityPostureConfig.mode': { created: 'BASIC' },
   'securityPostureConfig.vulnerabilityMode': { absent: 'VULNERABILITY_DISABLED' },
   databaseEncryption: { absent: { state: 'DECRYPTED' } },
-  shieldedNodes: { created: { enabled: true } },
+  shieldedNodes: { created: { enabled: true }, whenEmpty: { enabled: false } },
   // A newer version of GKE creates a cluster with stricter settings.
   'anonymousAuthenticationConfig.mode': { absent: 'ENABLED', created: VARIES },
   rbacBindingConfig: {
@@ -206,7 +244,8 @@ export const CLUSTER_FIELDS: FieldTable = {
   'ipAllocationPolicy.clusterIpv4CidrBlock ipAllocationPolicy.servicesIpv4CidrBlock': { created: VARIES },
   nodePools: pinned(given(({ resource }) => (valueAt(resource, '@options.removeDefaultNodePool') ? null : undefined))),
   // A declared version may be in another channel only.
-  releaseChannel: pinned(
-    given(({ holder }) => ('initialClusterVersion' in holder ? undefined : { channel: 'REGULAR' })),
-  ),
+  releaseChannel: {
+    ...pinned(given(({ holder }) => ('initialClusterVersion' in holder ? undefined : { channel: 'REGULAR' }))),
+    whenEmpty: { channel: 'UNSPECIFIED' },
+  },
 };

@@ -1,5 +1,5 @@
 import { advice, onRealCloud } from '../../../../core/advice.ts';
-import { type JsonObject, listOf, objectOf, omit, textAt } from '../../../../core/values/value.ts';
+import { type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import { protects } from '../../../kit/dangers.ts';
 import { given, type Mover, pinned } from '../../definition/field-facts.ts';
 import type { CallsFor } from '../../generic/model/calls.ts';
@@ -28,11 +28,8 @@ const withOneNode: Completion = (request) => {
 };
 
 /** Google returns the capacity in both units, also where it is free or an autoscaler sets it. A create takes one at most. */
-function withOneCapacity(fields: JsonObject): JsonObject {
-  if ('autoscalingConfig' in fields || fields['instanceType'] === 'FREE_INSTANCE')
-    return omit(fields, ['nodeCount', 'processingUnits']);
-  return omit(fields, [fields['nodeCount'] ? 'processingUnits' : 'nodeCount']);
-}
+const hasNoCapacity = (fields: JsonObject) =>
+  'autoscalingConfig' in fields || fields['instanceType'] === 'FREE_INSTANCE';
 
 const instance = refine('spanner.instances', {
   create: { refusal: whyCapacityIsRefused },
@@ -65,10 +62,13 @@ const instance = refine('spanner.instances', {
       ],
     },
   },
-  import: { reshape: withOneCapacity },
   dangers: { defaultBackupScheduleType: protects('AUTOMATIC') },
   fields: {
-    'nodeCount processingUnits': { moved: AUTOSCALING },
+    nodeCount: { moved: AUTOSCALING, notImported: (fields) => hasNoCapacity(fields) || !fields['nodeCount'] },
+    processingUnits: {
+      moved: AUTOSCALING,
+      notImported: (fields) => hasNoCapacity(fields) || Boolean(fields['nodeCount']),
+    },
     edition: pinned('STANDARD'),
     instanceType: pinned('PROVISIONED'),
     defaultBackupScheduleType: pinned(

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import type { JsonObject } from '../../../../../src/core/values/value.ts';
 import { RULE_BOOK } from '../../../../../src/providers/google/actions.ts';
-import { withoutOlderForms } from '../../../../../src/providers/google/inventory/reported.ts';
+import { creatable } from '../../../../../src/providers/google/inventory/reported.ts';
 import { importedCluster, importedPool } from '../../../../../src/providers/google/services/container/imported.ts';
 
 const name = 'projects/shop/locations/z/clusters/main';
 const cluster = (fields: JsonObject, body = fields) =>
-  importedCluster(withoutOlderForms(fields, RULE_BOOK.ofKind('container.clusters')), { name, body, above: {} });
+  importedCluster(creatable(fields, RULE_BOOK.ofKind('container.clusters')), { name, body, above: {} });
 const OWN_POOLS = { '@options': { removeDefaultNodePool: true } };
 const [LOGS, METRICS] = [
   { loggingConfig: { componentConfig: { enableComponents: ['WORKLOADS'] } } },
@@ -68,7 +68,8 @@ test.each([
     networkConfig: { podRange, podIpv4CidrBlock: '10.0.0.0/14', enablePrivateNodes: true },
     management: {},
   };
-  expect(importedPool(fields, { name: `${name}/nodePools/p`, body: fields, above })).toEqual({
+  const pool = creatable(fields, RULE_BOOK.ofKind('container.clusters.nodePools'));
+  expect(importedPool(pool, { name: `${name}/nodePools/p`, body: fields, above })).toEqual({
     networkConfig: { ...kept, enablePrivateNodes: true },
     management: { autoRepair: false, autoUpgrade: false },
   });
