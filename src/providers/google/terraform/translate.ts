@@ -19,6 +19,7 @@ import {
   WHY,
 } from '../definition/terraform-attributes.ts';
 import { Field } from '../generic/model/field.ts';
+import { creatable } from '../inventory/reported.ts';
 import type { Claim } from '../services/iam/terraform-grants.ts';
 import { withNeededNames } from './given-names.ts';
 import { GrantClaims } from './grant-claims.ts';
@@ -189,6 +190,7 @@ export function draftAll(
     const drafts = found === undefined ? stepsOf(type, attributes, claim) : liveSteps(type, found, attributes, claim);
     const steps = withSwitches(type, drafts, attributes, found !== undefined)
       .map((step) => withOwnInput(step, instance, instances))
+      .map((step) => (isForComparison ? step : withOneForm(step)))
       .map((step) => withReplaceOn(step, instance))
       .map((step) => variables.fill({ ...step, input: found?.hide(step.input) ?? step.input }, instance, attributes))
       .map((step) => ({ ...step, shared: TYPES.get(type)?.addedTo?.(instance, instances) ?? [] }))
@@ -226,6 +228,12 @@ function withOwnInput(step: TranslatedStep, instance: Instance, instances: reado
   return { ...step, input, lacks: [...(step.lacks ?? []), ...lacks] };
 }
 
+/** A state has each form of a setting that Google returns. */
+function withOneForm(step: TranslatedStep): TranslatedStep {
+  const rules = collectionsOf(step.action)[0]?.rules;
+  return rules === undefined ? step : { ...step, input: creatable(step.input, rules) };
+}
+
 /** A field that others add to is not enforced whole, or an apply would remove their elements. */
 export function withUnenforcedKeys(step: TranslatedStep): TranslatedStep {
   const declared = (paths: readonly string[] = []) =>
@@ -240,9 +248,12 @@ export function withUnenforcedKeys(step: TranslatedStep): TranslatedStep {
   return { ...step, tool: { ...step.tool, ...keys } };
 }
 
+function collectionsOf(action: string) {
+  return GENERIC_KINDS.named(action.replace(/\.ensure$/, ''))?.api.collections() ?? [];
+}
+
 function canBeShared(action: string, path: string): boolean {
-  const collections = GENERIC_KINDS.named(action.replace(/\.ensure$/, ''))?.api.collections() ?? [];
-  return collections.some((one) => Field.of(one).atPath(path).canBeShared);
+  return collectionsOf(action).some((one) => Field.of(one).atPath(path).canBeShared);
 }
 
 /** The values at a path without list positions. A list at its end is one value. */

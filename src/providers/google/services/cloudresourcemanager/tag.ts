@@ -1,6 +1,5 @@
 import { advice, onRealCloud } from '../../../../core/advice.ts';
 import { textAt } from '../../../../core/values/value.ts';
-import { ALWAYS } from '../../definition/field-facts.ts';
 import { refine, usualPermissions } from '../../generic/model/refine.ts';
 
 const key = refine('cloudresourcemanager.tagKeys', {
@@ -60,7 +59,7 @@ const binding = refine('cloudresourcemanager.tagBindings', {
     update: [],
     read: ['resourcemanager.hierarchyNodes.listTagBindings'],
   },
-  fields: { tagValueNamespacedName: { notImported: ALWAYS, moved: { by: 'tagValue' } } },
+  fields: { tagValueNamespacedName: { notImported: (binding) => 'tagValue' in binding, moved: { by: 'tagValue' } } },
 });
 
 export const refinement = [key, value, binding];

@@ -18,7 +18,8 @@ const portCalls: CallsFor = (_, { pattern }) => [
 /** `versions` overrides `instanceTemplate`, so a step with both would ignore an edit of the latter. Only a canary needs it. */
 function repeatsTemplate(group: JsonObject): boolean {
   const templates = listOf(group['versions']).map((version) => objectOf(version)['instanceTemplate']);
-  return templates.length <= 1 && templates.every((template) => template === group['instanceTemplate']);
+  const own = group['instanceTemplate'];
+  return own !== undefined && templates.length <= 1 && templates.every((template) => template === own);
 }
 
 const manager = refine('compute.instanceGroupManagers', {

@@ -1,6 +1,6 @@
 import { protects } from '../../../kit/dangers.ts';
 import { containsRange } from '../../../kit/narrowing.ts';
-import { ALWAYS, ZERO } from '../../definition/field-facts.ts';
+import { ZERO } from '../../definition/field-facts.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { warnIfLogsStayOff, withoutIdleLogs } from './network.ts';
 import { usersAmong } from './users.ts';
@@ -47,6 +47,9 @@ export const refinement = refine('compute.subnetworks', {
     privateIpv6GoogleAccess: { absent: 'DISABLE_GOOGLE_ACCESS' },
     'logConfig.aggregationInterval': { absent: 'INTERVAL_5_SEC' },
     'logConfig.flowSampling': { absent: 0.5 },
-    enableFlowLogs: { notImported: ALWAYS, moved: { by: 'logConfig.enable' } },
+    enableFlowLogs: {
+      notImported: (subnet) => 'logConfig' in subnet || !subnet['enableFlowLogs'],
+      moved: { by: 'logConfig.enable' },
+    },
   },
 });

@@ -49,9 +49,9 @@ function telemetryService(sort: string): FieldFacts {
 
 /** A create refuses either telemetry service beside either config. Only a service may say that something is off. */
 function needsServices(cluster: JsonObject): boolean {
-  const withoutConfig = ['logging', 'monitoring'].filter((sort) => !(`${sort}Config` in cluster));
+  const withoutConfig = ['logging', 'monitoring'].filter((sort) => !valueAt(cluster, `${sort}Config.componentConfig`));
   const isOffOrLegacy = (sort: string) => /^none$|\.com$/.test(textAt(cluster, `${sort}Service`));
-  return withoutConfig.length === 2 || withoutConfig.some(isOffOrLegacy);
+  return withoutConfig.some(isOffOrLegacy) || !('loggingConfig' in cluster || 'monitoringConfig' in cluster);
 }
 
 /** A create gives a range of the subnet by its name, and one that GKE makes by its addresses. */
