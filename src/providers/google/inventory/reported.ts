@@ -11,7 +11,11 @@ export function withoutReported(fields: JsonObject, collection: Collection): Jso
 }
 
 export function withoutRollouts(fields: JsonObject, schema: Field): JsonObject {
-  return objectOf(without(fields, schema, (_, field) => profileOf(field).moved?.isRollout === true));
+  const isRolledOut = (_: Json, field: Field) => {
+    const { isRollout = false, onlyIn } = profileOf(field).moved ?? {};
+    return isRollout && (onlyIn?.(fields) ?? true);
+  };
+  return objectOf(without(fields, schema, isRolledOut));
 }
 
 /** Makes a resource's fields fit for a create, which refuses a setting that comes in two forms. */

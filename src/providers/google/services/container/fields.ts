@@ -143,7 +143,7 @@ export const CLUSTER_FIELDS: FieldTable = {
       isRollout: true,
     },
   },
-  [OF_AUTOPILOT]: { notImported: isAutopilot },
+  [OF_AUTOPILOT]: { notImported: isAutopilot, moved: { by: 'Autopilot', onlyIn: isAutopilot, isRollout: true } },
   'loggingService monitoringService': { notImported: (cluster) => !needsServices(cluster) },
   'loggingConfig monitoringConfig': { notImported: needsServices },
   'loggingConfig.componentConfig monitoringConfig.componentConfig': { whenEmpty: { enableComponents: [] } },
