@@ -70,8 +70,8 @@ export interface FieldFacts {
   readonly alwaysWritten?: true;
   /** Google alone sets it, although its documents don't say so. Imports and baselines leave it out. */
   readonly outputOnly?: true;
-  /** Whether imports leave it out of this resource, as it repeats another field or is Google's. */
-  readonly notImported?: (resource: JsonObject) => boolean;
+  /** Whether imports leave the value out, as it repeats another field or is Google's. Each element of a list is asked. */
+  readonly notImported?: (resource: JsonObject, value: Json) => boolean;
   /** The meaning of an empty object, where that is not the default. Imports spell it out. */
   readonly whenEmpty?: JsonObject;
   readonly moved?: Mover;

@@ -21,9 +21,14 @@ export function withoutRollouts(fields: JsonObject, schema: Field): JsonObject {
 /** Makes a resource's fields fit for a create, which refuses a setting that comes in two forms. */
 export function creatable(fields: JsonObject, rules: Rules): JsonObject {
   return rowsOf(rules).reduce((all, { path, facts: { newer, notImported, whenEmpty } }) => {
+    const value = valueAt(all, path);
+    if (value === undefined) return all;
     const isOlderForm = newer !== undefined && valueAt(fields, newer.path) !== undefined;
-    if (isOlderForm || notImported?.(fields)) return withoutPaths(all, [path]);
-    return whenEmpty && jsonEquals(valueAt(all, path), {}) ? withValue(all, path.split('.'), whenEmpty) : all;
+    const values: readonly Json[] = Array.isArray(value) && value.length > 0 ? value : [value];
+    const kept = values.filter((one) => !isOlderForm && !notImported?.(fields, one));
+    if (kept.length === 0) return withoutPaths(all, [path]);
+    if (kept.length < values.length) return withValue(all, path.split('.'), kept);
+    return whenEmpty && jsonEquals(value, {}) ? withValue(all, path.split('.'), whenEmpty) : all;
   }, fields);
 }
 

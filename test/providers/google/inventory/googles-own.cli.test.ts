@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { become, findings, firstRun, openOn } from './support/lived-in/first-run.ts';
-import { LOCATION, type Project } from './support/lived-in/project.ts';
+import { LOCATION, NETWORK, type Project, REGION } from './support/lived-in/project.ts';
 import { withPart } from './support/lived-in/tools.ts';
 
 // Google's own work on an imported resource is no drift.
@@ -22,4 +22,16 @@ test("a new limit of Autopilot's is no drift, and a Standard cluster's is", asyn
     project.addShort('person', 'container', `${LOCATION}/clusters/standard`, cluster);
   });
   expect(found).toEqual([expect.stringMatching(/standard modified/)]);
+});
+
+test("an imported subnet lacks GKE's own range, which goes with its cluster", async () => {
+  const { playbook, found } = await nextDay('compute.subnetworks', (project, day) => {
+    const ofGke = { rangeName: `gke-ci-pods-84dab66${day}`, ipCidrRange: '10.112.0.0/14' };
+    const own = { rangeName: 'gke-ci-pods-frontend', ipCidrRange: '10.8.0.0/14' };
+    const subnet = { network: NETWORK, ipCidrRange: '10.0.0.0/20' };
+    project.compute('person', `${REGION}/subnetworks/mixed`, { ...subnet, secondaryIpRanges: [own, ofGke] });
+    project.compute('person', `${REGION}/subnetworks/bare`, { ...subnet, secondaryIpRanges: [ofGke] });
+  });
+  expect(playbook.match(/secondaryIpRanges|gke-ci-[\w-]+/g)).toEqual(['secondaryIpRanges', 'gke-ci-pods-frontend']);
+  expect(found).toEqual([]);
 });

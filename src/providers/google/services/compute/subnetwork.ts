@@ -1,7 +1,9 @@
+import { objectOf, textAt } from '../../../../core/values/value.ts';
 import { protects } from '../../../kit/dangers.ts';
 import { containsRange } from '../../../kit/narrowing.ts';
 import { ZERO } from '../../definition/field-facts.ts';
 import { refine } from '../../generic/model/refine.ts';
+import { RANGE_OF_GKE } from '../container/fields.ts';
 import { warnIfLogsStayOff, withoutIdleLogs } from './network.ts';
 import { usersAmong } from './users.ts';
 
@@ -47,6 +49,8 @@ export const refinement = refine('compute.subnetworks', {
     privateIpv6GoogleAccess: { absent: 'DISABLE_GOOGLE_ACCESS' },
     'logConfig.aggregationInterval': { absent: 'INTERVAL_5_SEC' },
     'logConfig.flowSampling': { absent: 0.5 },
+    // GKE's own range comes and goes with its cluster.
+    secondaryIpRanges: { notImported: (_, range) => RANGE_OF_GKE.test(textAt(objectOf(range), 'rangeName')) },
     enableFlowLogs: {
       notImported: (subnet) => 'logConfig' in subnet || !subnet['enableFlowLogs'],
       moved: { by: 'logConfig.enable' },

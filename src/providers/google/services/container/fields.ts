@@ -16,7 +16,7 @@ import { within } from '../../generic/model/common-rules.ts';
 import { isZone, locationIn } from '../../tables/names.ts';
 
 export const IP_ENDPOINTS = 'controlPlaneEndpointsConfig.ipEndpointsConfig';
-export const RANGE_OF_GKE = /^gke-.+-(pods|services)-\w{8}$/;
+export const RANGE_OF_GKE = /^gke-.+-(pods|services)-[\da-f]{8}$/;
 const PUBLIC_ENDPOINT = { enabled: true, enablePublicEndpoint: true };
 const POD_LIMIT = { maxPodsPerNode: '110' };
 /** Without authorized networks, every address has access. */
