@@ -27,6 +27,19 @@ const POOL_AUTOSCALER: Mover = {
   explains: (_declared, _live, pool) => valueAt(pool, 'settings.readPoolAutoScaleConfig.enabled') === true,
 };
 
+/** The minor version of a MySQL 8.0 that Google upgrades by itself, which it does from 8.0.35 on. Otherwise NaN. */
+function upgradedMinor(version: Json | undefined, instance: JsonObject): number {
+  const minor = Number(/^MYSQL_8_0_(\d+)$/.exec(String(version))?.[1]);
+  return minor >= 35 && valueAt(instance, 'settings.autoUpgradeEnabled') !== false ? minor : Number.NaN;
+}
+
+const MINOR_UPGRADE: Mover = {
+  by: "MySQL's minor upgrades",
+  explains: (declared, live, instance) => upgradedMinor(live, instance) > upgradedMinor(declared, instance),
+  downgradeHint: 'Declare MYSQL_8_0, which leaves the minor version to Google.',
+  onlyIn: (instance) => upgradedMinor(instance['databaseVersion'], instance) > 0,
+};
+
 export const SQL_FIELDS: FieldTable = {
   // These are PostgreSQL's. A database does not show its engine, so no value can be told.
   charset: { created: /^UTF8$/ },
@@ -39,6 +52,7 @@ export const SQL_FIELDS: FieldTable = {
 
 export const INSTANCE_FIELDS: FieldTable = {
   instanceType: { absent: 'CLOUD_SQL_INSTANCE' },
+  databaseVersion: { moved: MINOR_UPGRADE },
   maintenanceVersion: { created: VARIES, moved: MAINTENANCE },
   nodeCount: { moved: POOL_AUTOSCALER },
   'replicationCluster settings.dataCacheConfig settings.enableDataplexIntegration': { absent: ZERO },
