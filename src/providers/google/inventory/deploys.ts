@@ -1,6 +1,6 @@
-// Tells by a resource's labels which pipeline deploys it. A kind's `deploys` rule has the fields that a deploy sets.
+// Tells which pipeline deploys a resource. A kind's `deploys` rule has the fields that a deploy sets.
 import { hasPath, valueAt } from '../../../core/paths.ts';
-import { type JsonObject, objectOf } from '../../../core/values/value.ts';
+import { type JsonObject, objectOf, textAt } from '../../../core/values/value.ts';
 import type { ListedStep } from '../definition/listing.ts';
 import type { Rules } from '../generic/model/refine.ts';
 import { DEPLOY_STAMPS, PIPELINES } from '../services/pipelines.ts';
@@ -39,13 +39,19 @@ export function isPipelineLabel(path: string, live: JsonObject): boolean {
   return DEPLOY_STAMPS.includes(key) || PIPELINES.some((pipeline) => pipeline.label.test(label));
 }
 
+/** A pipeline that runs plain gcloud leaves no label, but Cloud Run records the tool and its account. */
+function deployingAccount(live: JsonObject): string | null {
+  const isPipeline = live['client'] === 'gcloud' && textAt(live, 'lastModifier').endsWith('.gserviceaccount.com');
+  return isPipeline ? 'a service account with gcloud' : null;
+}
+
 /** The `declared` fields that the live resource's pipeline sets. Null if it has no pipeline. */
 export function leftToPipeline(
   { deploys }: Rules,
   live: JsonObject,
   declared: JsonObject,
 ): NonNullable<ListedStep['deployed']> | null {
-  const by = pipelineOf(live);
+  const by = pipelineOf(live) ?? deployingAccount(live);
   if (deploys === undefined || by === null) return null;
   const stamps = LABELS.flatMap((labels) => DEPLOY_STAMPS.map((key) => `${labels}.${key}`));
   const paths = [...deploys.code, ...(deploys.routing ?? []), ...stamps].filter((path) => hasPath(declared, path));

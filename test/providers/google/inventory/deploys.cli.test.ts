@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { pipelineSince } from '../../../../src/providers/google/inventory/deploys.ts';
 import { become, findings, firstRun, importWith, openOn } from './support/lived-in/first-run.ts';
-import { LOCATION } from './support/lived-in/project.ts';
+import { LOCATION, type Project } from './support/lived-in/project.ts';
 import { addFirebase, addPipelines, withPart } from './support/lived-in/tools.ts';
 
 test('a short import leaves the deploys to their pipelines, and an edit rolls none back', async () => {
@@ -25,6 +25,28 @@ test('a short import leaves the deploys to their pipelines, and an edit rolls no
   const { playbook } = await importWith(cloud, '--kind run.jobs --kind run.services');
   expect(playbook).toContain(`migrate:${'1'.repeat(40)}`);
   expect(playbook).not.toContain('0'.repeat(40));
+});
+
+test("a service account's deploy with plain gcloud is a pipeline's, unlike a person's or another tool's", async () => {
+  const account = 'deployer@acme-shop.iam.gserviceaccount.com';
+  const addServices = (project: Project, day: number) => {
+    const add = (id: string, client: string, lastModifier: string) =>
+      project.add('person', 'run', `${LOCATION}/services/${id}`, {
+        client,
+        lastModifier,
+        template: { containers: [{ image: `gcr.io/acme-shop/api:${day}` }] },
+      });
+    add('ci', 'gcloud', account);
+    add('by-hand', 'gcloud', 'ann@acme.example');
+    add('other-tool', 'terraform', account);
+  };
+  const { cloud, imported } = await firstRun(await openOn(withPart(addServices, 0)), '--kind run.services --short');
+  expect(imported.playbook).toContain('# Deployed by a service account with gcloud.');
+  await become(cloud, withPart(addServices, 1));
+  expect((await findings(cloud)).map((line) => /[\w-]+ modified/.exec(line)?.[0]).sort()).toEqual([
+    'by-hand modified',
+    'other-tool modified',
+  ]);
 });
 
 test("a plain import pins the image, and drift's hint names each field of the deploy", async () => {
