@@ -28,7 +28,7 @@ import { parseStep, writtenAs } from '../generic/input/parse.ts';
 import { withoutLoginItems } from '../generic/merge/login-keys.ts';
 import { mayOmitName } from '../generic/model/collections.ts';
 import type { Field } from '../generic/model/field.ts';
-import { BOOKKEEPING, TOP_IDS, TOP_TIMES } from '../generic/model/profile.ts';
+import { BOOKKEEPING, profileOf, TOP_IDS, TOP_TIMES } from '../generic/model/profile.ts';
 import { filtered } from '../generic/model/requests.ts';
 import { isMadeByRevision, Resource } from '../generic/model/resource.ts';
 import { reportedFailure } from '../generic/read/readiness.ts';
@@ -41,9 +41,6 @@ import { leftToPipeline } from './deploys.ts';
 import type { Found, GenericFinder } from './generic-finder.ts';
 import { creatable, withoutReported, withoutRollouts } from './reported.ts';
 import { leaveOutSecrets, mayBeSecret } from './without-secrets.ts';
-
-const ON_BY_DEFAULT =
-  /(^|\.)(autoCreateSubnetworks|exportSubnetRoutesWithPublicIp|automaticRestart|autoDelete|enableVtpm|enableIntegrityMonitoring|ipv4Enabled|storageAutoResize|useLegacySql)$/;
 
 /** A name that Google gives, such as `tagKeys/1`. Steps refer to it by its step. */
 const NUMBERED = /^(?:\w{2,}\/\d+|groups\/\w+)$/;
@@ -127,9 +124,9 @@ function isReadable({ isWriteOnly, path }: Field): boolean {
   return !isWriteOnly || path === 'properties.disks.initializeParams';
 }
 
-/** Whether leaving `false` out would switch the field on. */
-export function keepsFalse(field: Field): boolean {
-  return field.isIn('keepFalse') || ON_BY_DEFAULT.test(field.path);
+function keepsFalse(field: Field): boolean {
+  const { alwaysWritten = false, created } = profileOf(field);
+  return field.hasPresence || alwaysWritten || created?.value === true;
 }
 
 /** Drops default values, bookkeeping, and fields that are newer than the API table. The entries of maps all stay. */
@@ -140,8 +137,8 @@ function knownPart(value: Json, field: Field, meansFalse: FieldTest): Json {
     if (field.type !== 'object') return true;
     if (!field.has(key) || BOOKKEEPING.test(key) || (key === 'kind' && String(member).includes('#'))) return false;
     const isDefault = member === false || member === '' || jsonEquals(member, []);
-    const isMeant =
-      keepsFalse(field.at(key)) || (member === false && (field.at(key).hasPresence || meansFalse(field.at(key))));
+    const inner = field.at(key);
+    const isMeant = inner.isIn('keepFalse') || (member === false && (keepsFalse(inner) || meansFalse(inner)));
     return !isDefault || isMeant || key in (field.rules.requests.defaults ?? {});
   });
   return Object.fromEntries(kept.map(([key, member]) => [key, knownPart(member, field.at(key), meansFalse)]));

@@ -29,7 +29,6 @@ import {
 import { Validator } from '../generic/input/validate.ts';
 import type { Collection } from '../generic/model/collections.ts';
 import { Field } from '../generic/model/field.ts';
-import { keepsFalse } from '../inventory/generic-steps.ts';
 import { relativeName, singular } from '../tables/names.ts';
 import { mergePatch } from '../tables/tables.ts';
 import { argumentsOf, isGenerated } from './definitions.ts';
@@ -52,6 +51,10 @@ export function restrictingFields(type: string, root: Field, attributes: readonl
 
 /** Like a service's `meantWhenZero`, for the fields that several APIs have. */
 const MEANT_WHEN_ZERO = /^enabled?$|(^|\.)(priority|ttl|flowSampling|maxRetries|retryCount)$/;
+
+/** Terraform's provider turns these on unless they are set, so a stored `false` is somebody's choice. */
+const ON_IN_PROVIDER =
+  /(^|\.)(autoCreateSubnetworks|exportSubnetRoutesWithPublicIp|automaticRestart|autoDelete|enableVtpm|enableIntegrityMonitoring|ipv4Enabled|storageAutoResize)$/;
 
 /** Zeros that are informative for a reader. They are written even where Google treats them as unset. */
 const TELLING_ZERO = /\.(enabled?|min(Node|Instance)Count)$/;
@@ -235,7 +238,8 @@ function fieldsOf(type: string, attributes: Attributes, located: Located): JsonO
     if (terraformRulesOf(located.collection.service).meantWhenZero?.(field.path, block)) return true;
     const isReasonOfBlock = path.length > 1 && Object.keys(block).length === 1;
     const isRateOfLog = field.path.endsWith('sampleRate') && block['enable'] === true;
-    return isReasonOfBlock || isRateOfLog || keepsFalse(field) || MEANT_WHEN_ZERO.test(field.path);
+    const isListed = field.isIn('keepFalse') || MEANT_WHEN_ZERO.test(field.path) || ON_IN_PROVIDER.test(field.path);
+    return isReasonOfBlock || isRateOfLog || isListed;
   }
 
   /**

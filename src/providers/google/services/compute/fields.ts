@@ -31,6 +31,7 @@ export const TEMPLATE_FIELDS: FieldTable = {
   '**.networkPerformanceConfig': { absent: { totalEgressBandwidthTier: 'DEFAULT' } },
   '**.shieldedInstanceConfig': { created: anyOf(SHIELDED, { ...SHIELDED, enableSecureBoot: false }) },
   '**.shieldedInstanceConfig.enableVtpm **.shieldedInstanceConfig.enableIntegrityMonitoring': pinned(true),
+  '**.autoDelete': { alwaysWritten: true },
   // An interface in a subnet is in that subnet's network.
   '**.networkInterfaces.network': pinned(
     given(({ holder, resource }) => (holder['subnetwork'] ? undefined : defaultNetworkOf(resource))),

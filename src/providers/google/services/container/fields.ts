@@ -90,6 +90,7 @@ export const GKE_FIELDS: FieldTable = {
   '**.management': { created: { autoUpgrade: true, autoRepair: true } },
   '**.config.metadata': { created: { 'disable-legacy-endpoints': 'true' } },
   '**.config.shieldedInstanceConfig': { created: { enableIntegrityMonitoring: true } },
+  '**.enableIntegrityMonitoring': { alwaysWritten: true },
   '**.config.diskSizeGb': { created: 100 },
   '**.config.diskType': { created: 'pd-balanced' },
   '**.imageType': { created: 'COS_CONTAINERD' },
