@@ -25,8 +25,7 @@ import { terraformRulesOf } from '../terraform/types.ts';
 import { isLeftToGoogle } from '../terraform/unasked.ts';
 import { inputOf } from './tools.ts';
 
-/** A reader wants to see these, whatever their value: where a resource is, and whether a feature is on. */
-const ALWAYS_WRITTEN = /(^|\.)(location|(\w+R|r)egion|useLegacySql)$/;
+/** A reader wants to see that a feature is on. */
 const SWITCH = /\.enabled?$/;
 
 /**
@@ -82,7 +81,7 @@ function isEmptied(long: Value, short: Value): boolean {
 
 function goesWithoutSaying(value: Json, field: Field, around: Around): boolean {
   const isSwitchedOn = value === true && SWITCH.test(field.path);
-  if (ALWAYS_WRITTEN.test(field.path) || isSwitchedOn || field.isIn('keepFalse')) return false;
+  if (isSwitchedOn || field.isIn('keepFalse')) return false;
   if (field.type === 'map' && jsonEquals(value, {})) return true;
   return isUnasked(value, field, around);
 }

@@ -63,6 +63,7 @@ export const profileOf = onceWeakly((field: Field): Profile => {
   const listed = facts.created ?? facts.absent;
   const isPicked = listed === PICKED || listed === FOLLOWED;
   return {
+    ...(SHOWN_NAME.test(path) && { alwaysWritten: true }),
     ...facts,
     absent: defaultFrom(facts.absent ?? (field.zero || documented)),
     created: defaultFrom(listed ?? documented),
@@ -137,6 +138,9 @@ function isSameValue(usual: Json | undefined, value: Json): boolean {
   if (typeof usual === 'string' && fingerprint(usual) === value) return true;
   return jsonEquals(mapLeaves(usual, String), mapLeaves(value, String));
 }
+
+/** In any kind, a reader wants to see the place of a resource, and the dialect of a query. */
+const SHOWN_NAME = /(^|\.)(location|(\w+R|r)egion|useLegacySql)$/;
 
 /** Counters, health and history, under these names in any kind. */
 const REPORTED_NAME =

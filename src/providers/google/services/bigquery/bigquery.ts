@@ -101,7 +101,7 @@ const dataset = refine('bigquery.datasets', {
   },
   replacement: { reservesName: false, contents: ['tables', 'routines', 'models'] },
   fields: {
-    location: { absent: 'US', alwaysWritten: true },
+    location: { absent: 'US' },
     // The creator becomes an owner too.
     access: pinned([
       { role: 'WRITER', specialGroup: 'projectWriters' },

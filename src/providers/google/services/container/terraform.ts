@@ -13,6 +13,7 @@ import {
 } from '../../definition/terraform-attributes.ts';
 import { keyedBy, type LiveRead, named, type TerraformRules, withoutUsual } from '../../definition/terraform-rules.ts';
 import { isZone } from '../../tables/names.ts';
+import { IP_ENDPOINTS } from './fields.ts';
 import { isManagedPool } from './managed-pools.ts';
 import { POOL_LIST } from './terraform-lists.ts';
 
@@ -32,8 +33,6 @@ const NODE_NAMES = {
   resource_manager_tags: 'resourceManagerTags.tags',
   'pod_cidr_overprovision_config.disabled': 'disable',
 };
-
-const IP_ENDPOINTS = 'controlPlaneEndpointsConfig.ipEndpointsConfig';
 
 const CLUSTER_NAMES = {
   ...NODE_NAMES,
