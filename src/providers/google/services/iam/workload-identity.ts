@@ -12,6 +12,7 @@ import {
   widening,
   wideningOfWhole,
 } from '../../../kit/widening.ts';
+import { pinned } from '../../definition/field-facts.ts';
 import { refine, usualPermissions } from '../../generic/model/refine.ts';
 
 const retention = { days: 30, undelete: true };
@@ -75,6 +76,7 @@ export const refinement = [
   pool,
   provider,
   refine('iam.workforcePools', {
+    fields: { sessionDuration: pinned('3600s') },
     dangers: {
       disabled: protects(),
       sessionDuration: withDefault('3600s', allowsFor),
