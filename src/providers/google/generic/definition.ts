@@ -2,7 +2,8 @@ import { textsIn } from '../../../core/paths.ts';
 import { SOURCES } from '../../../core/secrets/secret-sources.ts';
 import { nearest } from '../../../core/text/nearest.ts';
 import { displayObject, isKnown, omit, onceWeakly, textAt, type ValueObject } from '../../../core/values/value.ts';
-import { type DangerRules, protects } from '../../kit/dangers.ts';
+import { type DangerRule, type DangerRules, expiresAfter, keepsFor, protects, withDefault } from '../../kit/dangers.ts';
+import { allowsFor } from '../../kit/widening.ts';
 import { projectUrn } from '../names.ts';
 import { nameForms } from '../tables/name-forms.ts';
 import { projectOf, relativeName, singular } from '../tables/names.ts';
@@ -16,6 +17,7 @@ import { asKey, takingLogicalIds } from './keys/key-kind.ts';
 import { actionsOf, fieldRules } from './kind-actions.ts';
 import { dangersOfDefaults } from './merge/danger-sides.ts';
 import { ApiKind, kindNames } from './model/collections.ts';
+import { resetOf } from './model/profile.ts';
 import { referringValues } from './model/references.ts';
 import { type BuiltKind, type Refinement, type Rules, usualPermissions } from './model/refine.ts';
 import { MODIFIER, Resource } from './model/resource.ts';
@@ -196,8 +198,17 @@ function isOfKey(resource: Resource | null, urn: string): boolean {
   return isInCollection && key.length > 0 && collection.create?.carries === undefined && !/\/\d+$/.test(urn);
 }
 
-function dangersOf({ deletion: { guard }, dangers }: Rules): DangerRules {
-  return { ...(guard && { [guard]: protects(...GUARD_IS_ON) }), ...dangers };
+function dangersOf(rules: Rules): DangerRules {
+  const { guard } = rules.deletion;
+  // A cleared limit is judged as the default that takes its place.
+  const withReset = (rule: DangerRule, path: string) => {
+    const reset = [keepsFor, expiresAfter, allowsFor].includes(rule) ? resetOf(rules, path) : undefined;
+    return reset === undefined ? rule : withDefault(reset.value, rule, reset.block);
+  };
+  const own = Object.entries(rules.dangers ?? {}).map(
+    ([path, listed]) => [path, [listed].flat().map((rule) => withReset(rule, path))] as const,
+  );
+  return { ...(guard && { [guard]: protects(...GUARD_IS_ON) }), ...Object.fromEntries(own) };
 }
 
 /** The resource's container, and the organisations and billing accounts in its top-level fields. */

@@ -1,7 +1,7 @@
 // A field's profile: its rows in the tables of fields, and behind them the defaults of Google's own descriptions.
 import { fingerprint, isEmptyMark } from '../../../../core/changes/baseline.ts';
 import { groupBy } from '../../../../core/graph.ts';
-import { mapLeaves } from '../../../../core/paths.ts';
+import { mapLeaves, memberAt } from '../../../../core/paths.ts';
 import { type Json, type JsonObject, jsonEquals, onceWeakly } from '../../../../core/values/value.ts';
 import {
   type Around,
@@ -108,13 +108,25 @@ const lastKey = (path: string) => path.slice(path.lastIndexOf('.') + 1);
 const rowsByLastKey = onceWeakly((rules: Rules) => groupBy(rowsOf(rules), ({ path }) => lastKey(path)));
 
 /** For each fact, the first row that has it. */
-function factsOf({ rules, path }: Field): FieldFacts {
+function factsOf({ rules, path }: Pick<Field, 'rules' | 'path'>): FieldFacts {
   const isAt = (listed: string) => (listed.startsWith('**.') ? `.${path}`.endsWith(listed.slice(2)) : listed === path);
   const rows =
     rowsByLastKey(rules)
       .get(lastKey(path))
       ?.filter((row) => isAt(row.path)) ?? [];
   return Object.assign({}, ...rows.map(({ facts }) => facts).reverse());
+}
+
+/** The value that Google goes back to when `block` is cleared: the field itself, or an object around it. */
+export function resetOf(rules: Rules, path: string): { value: Json; block: string } | undefined {
+  const keys = path.split('.');
+  const resets = keys.flatMap((_, at) => {
+    const block = keys.slice(0, at + 1).join('.');
+    const { created, absent } = factsOf({ rules, path: block });
+    const value = memberAt(defaultFrom(created)?.value ?? defaultFrom(absent)?.value ?? null, keys.slice(at + 1));
+    return value == null ? [] : { value, block };
+  });
+  return resets.at(-1);
 }
 
 function defaultFrom(rule: FieldFacts['absent' | 'created']): Default | undefined {

@@ -1,5 +1,5 @@
 import { displayObject, type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
-import { keepsFor, opensToInternet, opensWith, protects, stopsAt, withDefault } from '../../../kit/dangers.ts';
+import { keepsFor, opensToInternet, opensWith, protects, stopsAt } from '../../../kit/dangers.ts';
 import { allowsEach } from '../../../kit/widening.ts';
 import { ALWAYS, given, pinned, VARIES } from '../../definition/field-facts.ts';
 import { withFields } from '../../generic/model/common-rules.ts';
@@ -42,7 +42,7 @@ const cluster = refine('alloydb.clusters', {
   dangers: {
     'automatedBackupPolicy.enabled': protects(),
     'continuousBackupConfig.enabled': protects(),
-    'continuousBackupConfig.recoveryWindowDays': withDefault(14, keepsFor),
+    'continuousBackupConfig.recoveryWindowDays': keepsFor,
     'automatedBackupPolicy.quantityBasedRetention.count': keepsFor,
     'automatedBackupPolicy.timeBasedRetention.retentionPeriod': keepsFor,
     'automatedBackupPolicy.encryptionConfig.kmsKeyName': protects(),

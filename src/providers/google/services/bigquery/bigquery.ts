@@ -1,6 +1,6 @@
 import { valueAt } from '../../../../core/paths.ts';
 import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
-import { expiresAfter, keepsFor, protects, withDefault } from '../../../kit/dangers.ts';
+import { expiresAfter, keepsFor, protects } from '../../../kit/dangers.ts';
 import { defaultKey } from '../../../kit/effects.ts';
 import { admitsIf, allowsEach, guardsUntilDeleted } from '../../../kit/widening.ts';
 import { pinned, VARIES, ZERO } from '../../definition/field-facts.ts';
@@ -88,7 +88,7 @@ const dataset = refine('bigquery.datasets', {
     defaultTableExpirationMs: expiresAfter,
     defaultPartitionExpirationMs: expiresAfter,
     'defaultEncryptionConfiguration.kmsKeyName': protects(),
-    maxTimeTravelHours: withDefault('168', keepsFor),
+    maxTimeTravelHours: keepsFor,
   },
   grants: (fields) => [
     ...fieldGrants({ lists: ['access'], member: MEMBER_KEYS }, fields),

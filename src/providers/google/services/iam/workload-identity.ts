@@ -1,7 +1,7 @@
 import { ofField } from '../../../../core/changes/field-dangers.ts';
 import { inlineValue } from '../../../../core/text/inline-value.ts';
 import { objectOf } from '../../../../core/values/value.ts';
-import { type DangerRules, protects, restricts, withDefault } from '../../../kit/dangers.ts';
+import { type DangerRules, protects, restricts } from '../../../kit/dangers.ts';
 import {
   admitsIf,
   allowsEach,
@@ -79,7 +79,7 @@ export const refinement = [
     fields: { sessionDuration: pinned('3600s') },
     dangers: {
       disabled: protects(),
-      sessionDuration: withDefault('3600s', allowsFor),
+      sessionDuration: allowsFor,
       'accessRestrictions.allowedServices.domain': allowsOnly(),
       'accessRestrictions.disableProgrammaticSignin': protects(),
     },

@@ -1,6 +1,6 @@
 import { valueAt } from '../../../../core/paths.ts';
 import type { Json } from '../../../../core/values/value.ts';
-import { keepsFor, protects, withDefault } from '../../../kit/dangers.ts';
+import { keepsFor, protects } from '../../../kit/dangers.ts';
 import { pinned } from '../../definition/field-facts.ts';
 import { refine } from '../../generic/model/refine.ts';
 
@@ -30,6 +30,6 @@ export const refinement = refine('logging.buckets', {
       holdsFor: (_, { before }) => !valueAt(before, 'cmekSettings.kmsKeyName'),
     },
   ],
-  dangers: { retentionDays: withDefault(30, keepsFor), 'cmekSettings.kmsKeyName': protects() },
+  dangers: { retentionDays: keepsFor, 'cmekSettings.kmsKeyName': protects() },
   fields: { retentionDays: pinned(30) },
 });

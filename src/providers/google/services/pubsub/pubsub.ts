@@ -1,4 +1,4 @@
-import { expiresAfter, keepsFor, protects, withDefault } from '../../../kit/dangers.ts';
+import { expiresAfter, keepsFor, protects } from '../../../kit/dangers.ts';
 import { runsAs } from '../../../kit/widening.ts';
 import { NEVER, ZERO } from '../../definition/field-facts.ts';
 import { refine } from '../../generic/model/refine.ts';
@@ -44,9 +44,9 @@ const subscription = refine('pubsub.subscriptions', {
   deletion: { alsoDeletes: 'the messages that it has not delivered' },
   words: { hasNoData: false },
   dangers: {
-    'expirationPolicy.ttl': withDefault('2678400s', expiresAfter, 'expirationPolicy'),
+    'expirationPolicy.ttl': expiresAfter,
     'pushConfig.oidcToken.serviceAccountEmail': runsAs(),
-    messageRetentionDuration: withDefault('604800s', keepsFor),
+    messageRetentionDuration: keepsFor,
   },
   fields: {
     'pushConfig pushConfig.pubsubWrapper cloudStorageConfig.textConfig': { absent: ZERO },

@@ -1,7 +1,7 @@
 import { diagnostic } from '../../../../core/diagnostics.ts';
 import type { StoppedBy } from '../../../../core/steps/catalogue.ts';
 import { type JsonObject, jsonEquals, objectOf, textAt } from '../../../../core/values/value.ts';
-import { keepsFor, opensToInternet, opensWith, protects, stopsAt, withDefault } from '../../../kit/dangers.ts';
+import { keepsFor, opensToInternet, opensWith, protects, stopsAt } from '../../../kit/dangers.ts';
 import { problem } from '../../../kit/inputs.ts';
 import { allowsEach, loosens } from '../../../kit/widening.ts';
 import { isNoSmaller, isUpgrade, within } from '../../generic/model/common-rules.ts';
@@ -146,8 +146,8 @@ const instance = refine('sqladmin.instances', {
     'settings.passwordValidationPolicy.enablePasswordPolicy': protects(),
     'settings.retainBackupsOnDelete': protects(),
     'settings.finalBackupConfig.enabled': protects(),
-    'settings.backupConfiguration.backupRetentionSettings.retainedBackups': withDefault(7, keepsFor),
-    'settings.backupConfiguration.transactionLogRetentionDays': withDefault(7, keepsFor),
+    'settings.backupConfiguration.backupRetentionSettings.retainedBackups': keepsFor,
+    'settings.backupConfiguration.transactionLogRetentionDays': keepsFor,
     'settings.finalBackupConfig.retentionDays': keepsFor,
   },
   order: { otherApis: () => ['sql-component.googleapis.com'] },

@@ -91,7 +91,7 @@ export const refinement = refine('storage.buckets', {
     'iamConfiguration.publicAccessPrevention': restricts('enforced'),
     'iamConfiguration.uniformBucketLevelAccess.enabled': protects(),
     'versioning.enabled': protects(),
-    'softDeletePolicy.retentionDurationSeconds': [protects(), withDefault('604800', keepsFor)],
+    'softDeletePolicy.retentionDurationSeconds': [protects(), keepsFor],
     'retentionPolicy.retentionPeriod': [protects(), withDefault(0, keepsFor)],
     'encryption.defaultKmsKeyName': protects(),
     'logging.logBucket': protects(),
