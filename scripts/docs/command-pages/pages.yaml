@@ -175,7 +175,7 @@ history:
 
 drift:
   purpose: Finds changes that were made outside `infra`. It compares each owned resource with the values that you last applied, and changes nothing. With `--from-terraform`, it compares the cloud with Terraform's states instead.
-  see: "[handling drift](../guides/drift.md), [drift from Terraform's states](../reference/terraform-drift.md)"
+  see: "[handling drift](../guides/drift.md), [drift from Terraform's states](../reference/terraform-states.md#drift)"
   exits: { 0: There is no drift., 2: "A resource differs, is missing, or could not be checked.", 4: null, 6: null }
   examples:
     - { title: Check a stack, run: [drift --stack prod --emulator] }
