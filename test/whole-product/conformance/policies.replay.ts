@@ -55,7 +55,8 @@ test.each(policies)('$name is decided, unless its service has another shape', (p
   const budget = new Budget();
   const functions = new Functions(budget, googlePolicies.functions ?? {});
   const evaluate = new Compiler(budget, functions).compile(policy.expression);
-  const reading = { ...PLAIN_READING, convert: functions.convert };
+  const defaultOf = ({ path }: FieldShape) => (path === 'location' ? 'europe-west1' : undefined);
+  const reading = { ...PLAIN_READING, defaultOf, convert: functions.convert };
   for (const [shape] of kinds.map((kind) => googlePolicies.shapesOf(kind)))
     for (const json of shape === undefined ? [] : [{}, withElements(shape, 4)]) {
       const value = shape && evaluate(() => new Fields(json, shape, reading));
