@@ -29,6 +29,8 @@ export interface TerraformWords {
 /** An action or input key in a playbook that `infra` does not know, and that may be Terraform's name for something. */
 export type UnknownWord =
   | { readonly type: string }
+  /** The type that an action spells in our notation: `google_sql_user` for `google.sql.user.ensure`. */
+  | { readonly guessedType: string }
   /** An unknown input key of this action. `path` leads from the step's input to that key. */
   | { readonly action: string; readonly path: readonly string[] };
 

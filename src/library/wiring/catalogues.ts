@@ -83,7 +83,8 @@ export async function explainTerraform(name: string): Promise<TerraformWords> {
 }
 
 export async function terraformHint(word: UnknownWord): Promise<Hint | null> {
-  const dictionary = await dictionaryOf('type' in word ? word.type : word.action);
+  const name = 'guessedType' in word ? word.guessedType : 'type' in word ? word.type : word.action;
+  const dictionary = await dictionaryOf(name);
   return (await import('../../providers/kit/terraform/words.ts')).hintFor(dictionary, word);
 }
 

@@ -1,13 +1,14 @@
-import { advice, finished, type Hint } from '../../core/advice.ts';
+import { advice, finished } from '../../core/advice.ts';
 import type { Code } from '../../core/diagnostics.ts';
 import { terraformTypeOf } from '../../core/documents/terraform-words.ts';
 import type { ActionCatalogue, Catalogues } from '../../core/steps/catalogue.ts';
 import type { ActionSpec } from '../../core/steps/resource.ts';
-import { didYouMean, nearest } from '../../core/text/nearest.ts';
+import { didYouMean } from '../../core/text/nearest.ts';
 import type { Renderer } from '../render/render.ts';
 import { PROVIDERS, TOOL_KEYS } from '../syntax/keys.ts';
 import { readValue } from '../yaml/key-table.ts';
 import { child, type MapNode, type TreeNode } from '../yaml/tree.ts';
+import { unknownActionHint } from './action-hints.ts';
 
 export interface ChosenAction {
   readonly catalogue: ActionCatalogue;
@@ -59,7 +60,7 @@ export function chooseAction(
   const action = catalogue.findAction(name, service);
   if (action !== null) return { catalogue, action };
   const detail = `${provider} has no action "${name}"${service === null ? '' : ` with service ${service}`}.`;
-  return findings.add('UNKNOWN_ACTION', detail, node, { address, hint: actionHint(name, service, catalogue) });
+  return findings.add('UNKNOWN_ACTION', detail, node, { address, ...unknownActionHint(name, service, catalogue) });
 }
 
 function staticText(node: TreeNode, key: string, renderer: Renderer): string | null {
@@ -83,37 +84,4 @@ function checkRuntime(node: TreeNode | null, renderer: Renderer): boolean {
   if (node === null) return true;
   const { findings } = renderer;
   return value !== undefined && readValue(TOOL_KEYS.runtime, { key: 'runtime', value, node, findings }) !== null;
-}
-
-function actionHint(name: string, service: string | null, catalogue: ActionCatalogue): Hint {
-  const domain = service?.split('.', 1)[0];
-  const full = domain === undefined ? name : `${catalogue.provider}.${domain}.${name}`;
-  const names = catalogue.actionNames(name.startsWith(`${catalogue.provider}.`) ? name : full);
-  const completed = names.find((known) => known.endsWith(`.${name}`));
-  if (service === null && completed) return `did you mean "${completed}"? The short form needs \`service:\``;
-  const hints = [full, name, `${catalogue.provider}.${name}`].map((written) => misspellingHint(written, names));
-  return (
-    hints.find(Boolean) ?? advice`\`${finished('infra explain UNKNOWN_ACTION')}\`, docs/reference/actions.md lists all`
-  );
-}
-
-const kindOf = (action: string) => action.slice(0, Math.max(0, action.lastIndexOf('.')));
-const endingOf = (action: string) => action.slice(action.lastIndexOf('.') + 1);
-
-/** The kind and the ending are compared apart. As a whole, `topics.create` is very like `topics.delete`. */
-function misspellingHint(name: string, names: readonly string[]): string | null {
-  const kinds = new Set(names.map(kindOf));
-  const exact = [name, kindOf(name)].find((kind) => kinds.has(kind));
-  const isMeant = (known: string) =>
-    known.startsWith(exact === undefined ? '' : `${exact}.`) && nearest(endingOf(name), [endingOf(known)]) !== null;
-  const action = didYouMean(name, names.filter(isMeant));
-  const kind = exact ?? nearest(kindOf(name), kinds);
-  if (action !== null || kind === null) return action;
-  const endings = names
-    .filter((known) => kindOf(known) === kind)
-    .map(endingOf)
-    .join(', ');
-  return kind === exact
-    ? `the actions of this kind end in: ${endings}`
-    : `did you mean the kind "${kind}"? Its actions end in: ${endings}`;
 }

@@ -71,11 +71,19 @@ function otherTypesHint({ insteadOf, listingOf, types }: Dictionary, type: strin
 /** The hint that names our word. Null if the word is not Terraform's, or has no counterpart. */
 export function hintFor(dictionary: Dictionary, word: UnknownWord): Hint | null {
   if ('action' in word) return argumentHint(dictionary, word.action, word.path);
+  if ('guessedType' in word) return guessHint(dictionary, word.guessedType);
   const counterpart = dictionary.counterpartOf(word.type);
   if (counterpart === null) return otherTypesHint(dictionary, word.type);
   const { authoritative } = counterpart.input;
   const more = authoritative === undefined ? '' : `, with the input authoritative: ${authoritative}`;
   return advice`write action: ${counterpart.actions[0]}${more}; ${mapsThem(word.type)}`;
+}
+
+function guessHint(dictionary: Dictionary, guess: string): Hint | null {
+  const spellings = [guess, guess.replace(/s$/, ''), guess.replace(/es$/, ''), guess.replace(/ies$/, 'y')];
+  const type = spellings.find((one) => dictionary.types.includes(one));
+  const action = type && dictionary.counterpartOf(type)?.actions[0];
+  return action ? advice`Terraform's ${type} is "${action}" here; ${mapsThem(type)}` : null;
 }
 
 function argumentHint(dictionary: Dictionary, action: string, path: readonly string[]): Hint | null {
