@@ -18,6 +18,7 @@ interface UsageError {
   readonly pointer?: Hint | undefined;
 }
 
+const SEVERAL_STACKS = ['--all', '--stacks', '--env'];
 const QUOTED_URL = /[a-z][a-z0-9]+:\/\/.*(?=')/gi;
 
 /** Commander's message becomes the detail, and its suggestion the hint. */
@@ -47,8 +48,11 @@ function unknownFlag(word: string, line: CommandLine, hint: Hint): UsageError {
     const remedy = `write ${word} alone, or ${known.includes(opposite) ? opposite : 'leave it out'}`;
     return { problem: failure('USAGE', `${word} takes no value.`, remedy) };
   }
-  if (verb !== undefined && isCommonFlag(word))
-    return { problem: failure('USAGE', `${word} has no meaning for infra ${verb}.`, seeHelp(line)) };
+  if (verb !== undefined && isCommonFlag(word)) {
+    const takesOneStack = SEVERAL_STACKS.includes(word) && known.includes('--stack');
+    const remedy = takesOneStack ? 'name one stack with --stack' : seeHelp(line);
+    return { problem: failure('USAGE', `${word} has no meaning for infra ${verb}.`, remedy) };
+  }
   return { problem: failure('USAGE', `Unknown option '${word}'.`, hint), pointer: flagPointer(word, known) };
 }
 

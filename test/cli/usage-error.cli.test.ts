@@ -7,6 +7,7 @@ test.each([
   ['plan p.yaml --prune=canary', '--prune takes no value.', 'write --prune alone, or --no-prune'],
   ['drift --strict=canary', '--strict takes no value.', 'write --strict alone, or leave it out'],
   ['plan p.yaml --no-prune=canary', '--no-prune takes no value.', 'leave it out'],
+  ['output --env=canary', '--env has no meaning for infra output.', 'name one stack with --stack'],
   ['why x --prune=canary', '--prune has no meaning for infra why.', 'infra why --help'],
 ])('%s is refused without its value', async (line, detail, hint) => {
   const { code, stdout, stderr } = await run(line);

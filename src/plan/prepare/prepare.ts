@@ -133,10 +133,11 @@ export function partialErrors(request: LinkRequest, { steps, sound }: PartialPla
   const loaded = steps.filter(({ address }) => sound.has(address));
   const linked = linkSteps(request, loaded);
   const addresses = new Set(steps.map(({ address }) => address));
+  const isUnloaded = (address: string) => !sound.has(address);
   const nodes = steps.map((step) => nodeOf(step, linked.items.get(step.address)?.declaration, addresses));
   return [
     // Drop `UNKNOWN_STEP`: the step that seems to be missing may only have failed to load.
-    ...withoutConsequences(linked, loaded).filter((item) => isError(item) && item.code !== 'UNKNOWN_STEP'),
+    ...withoutConsequences(linked, steps, isUnloaded).filter((item) => isError(item) && item.code !== 'UNKNOWN_STEP'),
     ...badReferences(request, steps),
     ...cycles(topologicalOrder(graphOf(nodes)), nodes),
     ...duplicatesIn(request, linked),
@@ -144,16 +145,24 @@ export function partialErrors(request: LinkRequest, { steps, sound }: PartialPla
 }
 
 /**
- * A grant may take its resource from another step's result, but not while that step is invalid. The invalid step's own
- * error stops the run, so the grant needs none.
+ * A grant may take its resource from another step's result, but not while that step, or one that it refers to, is invalid.
+ * The invalid step's own error stops the run, so the grant needs none.
  */
-function withoutConsequences({ diagnostics }: Linked, steps: readonly Step[]): readonly Diagnostic[] {
+function withoutConsequences(
+  { diagnostics }: Linked,
+  steps: readonly Step[],
+  isUnloaded = (_address: string) => false,
+): readonly Diagnostic[] {
   if (!diagnostics.some(isRefusedResult)) return diagnostics;
   const invalid = new Set(
     diagnostics.filter((one) => isError(one) && !isRefusedResult(one)).map(({ address }) => address),
   );
-  const refersToInvalid = ({ input }: Step) => referencesIn(input).some(({ address }) => invalid.has(address));
-  const affected = new Set(steps.filter(refersToInvalid).map(({ address }) => address));
+  const uses = steps.flatMap((step) => referencesIn(step.input).map(({ address }) => ({ step, used: address })));
+  const usesOf = groupBy(uses, ({ used }) => used);
+  const affected = new Set(
+    uses.filter(({ used }) => invalid.has(used) || isUnloaded(used)).map(({ step }) => step.address),
+  );
+  for (const address of affected) for (const { step } of usesOf.get(address) ?? []) affected.add(step.address);
   return diagnostics.filter((one) => !(isRefusedResult(one) && affected.has(one.address ?? '')));
 }
 

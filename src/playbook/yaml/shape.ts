@@ -1,7 +1,7 @@
 import type * as z from 'zod/mini';
 import type { Code } from '../../core/diagnostics.ts';
 import { pointerFor } from '../../core/habits.ts';
-import { didYouMean } from '../../core/text/nearest.ts';
+import { didYouMean, editDistance } from '../../core/text/nearest.ts';
 import type { Json } from '../../core/values/value.ts';
 import type { Findings } from './findings.ts';
 import { describe, type Entry, entryOf, type MapNode, nodeAt, type TreeNode } from './tree.ts';
@@ -105,6 +105,14 @@ export function checkKeys(map: MapNode, known: readonly string[], what: string, 
   for (const [key, entry] of map.entries) if (!known.includes(key)) reportUnknown(entry, known, what, findings, code);
 }
 
+/** A step has too many keys to list, and its unknown key is most often a field that is indented too little. */
+function besideInputHint(key: string, known: readonly string[]): string {
+  const near = didYouMean(key, known);
+  if (near !== null && known.some((one) => editDistance(key, one) <= 1)) return near;
+  const indent = 'it is a field of the resource, indent it under "input"';
+  return near === null ? `if ${indent}; docs/reference/playbook.md lists the keys of a step` : `${near} If ${indent}.`;
+}
+
 function reportUnknown(
   entry: Omit<Entry, 'value'>,
   known: readonly string[],
@@ -114,7 +122,8 @@ function reportUnknown(
 ) {
   const isOfStep = known.includes('step') || known.includes('action');
   const pointer = isOfStep ? pointerFor('stepKey', entry.key) : undefined;
-  const hint = pointer ?? didYouMean(entry.key, known) ?? `keys: ${known.join(', ')}`;
+  const hasInput = isOfStep && known.includes('input');
+  const hint = pointer ?? (hasInput ? besideInputHint : didYouMean)(entry.key, known) ?? `keys: ${known.join(', ')}`;
   findings.add(code ?? 'UNKNOWN_KEY', `${what} has no key "${entry.key}".`, entry, { hint });
 }
 

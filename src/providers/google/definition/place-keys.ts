@@ -42,7 +42,7 @@ export class InputCompletion {
   }
 
   /** One error for all the `inputs` that `subject` lacks. Each has the key that could give it, if there is one. */
-  refuseMissing(subject: string, inputs: readonly (readonly [string, PlaceKey | null])[]): void {
+  refuseMissing(subject: string, inputs: readonly (readonly [string, PlaceKey | null])[], otherWay = ''): void {
     const line = (key: string, place: PlaceKey | null) =>
       `${key}: ${place === null ? '<name>' : EXAMPLE_PLACES[place]}`;
     const ofKeys = inputs.flatMap(([, place]) => (place === null || this.#isTargetWritten ? [] : line(place, place)));
@@ -54,7 +54,7 @@ export class InputCompletion {
     const ignoresKey = this.#isTargetWritten && inputs.some(([, place]) => place !== null && place in this.#keys);
     const why = ignoresKey ? ' A step that deletes or is authoritative takes no place from the keys.' : '';
     const detail = `${subject} needs ${inputs.map(([key]) => `"${key}"`).join(' and ')}.${why}`;
-    this.problems.push(problem([], detail, 'MISSING_KEY', `write ${ways.join(', and ')}`));
+    this.problems.push(problem([], detail, 'MISSING_KEY', `write ${ways.join(', and ')}${otherWay}`));
   }
 }
 

@@ -1,6 +1,6 @@
 // Makes a step's full `name` or `parent` from its short name, the inputs for the other pieces, and the keys of place.
 
-import type { PlaceKey } from '../../../../core/steps/common-keys.ts';
+import { EXAMPLE_PLACES, type PlaceKey } from '../../../../core/steps/common-keys.ts';
 import {
   display,
   isUnknown,
@@ -274,7 +274,11 @@ class NameBuilder {
     const name = this.#input[this.#keyOf('name') ?? ''];
     const subject =
       name === undefined ? `google.${this.#kind.name}` : `The short name ${JSON.stringify(display(name))}`;
-    this.#completion.refuseMissing(subject, missing);
+    const mayBeRegional =
+      missing.some(([, place]) => place === 'zone') &&
+      this.#naming.ofNames.some(({ place }) => place?.word === 'regions');
+    const regional = `; for a regional one, write region: ${EXAMPLE_PLACES.region} in the input`;
+    this.#completion.refuseMissing(subject, missing, mayBeRegional ? regional : '');
     return undefined;
   }
 
