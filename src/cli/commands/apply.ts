@@ -11,7 +11,7 @@ export const command: CommandSpec = {
   operands: [
     [
       '[playbook...]',
-      'the playbooks (default: those of the stacks that you select; if you select none, the copies that plan has stored)',
+      'the playbooks (default: as for plan; with a digest and no stack, the copies that plan has stored)',
     ],
   ],
   flags: [...METHOD_FLAGS.apply, ...PLAN_OUTPUT_FLAGS, 'out'],

@@ -7,7 +7,12 @@ import { asPlaybooks, calling, type MethodRun } from '../run-method.ts';
 import { showPlanOrApply } from '../show-plan.ts';
 
 export const command: CommandSpec = {
-  operands: [['[playbook...]', "one playbook, or several for one plan (default: the stack's in infra.yaml)"]],
+  operands: [
+    [
+      '[playbook...]',
+      "one playbook, or several for one plan (default: the stack's in infra.yaml, or else playbook.yaml)",
+    ],
+  ],
   flags: [...METHOD_FLAGS.plan, ...PLAN_OUTPUT_FLAGS, 'brief', 'out'],
   examples: [
     'infra plan org.yaml',

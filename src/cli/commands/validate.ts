@@ -9,7 +9,10 @@ import { asPlaybooks, calling, type MethodRun } from '../run-method.ts';
 
 export const command: CommandSpec = {
   operands: [
-    ['[playbook...]', 'one playbook, or several that are planned together (default: every stack of infra.yaml)'],
+    [
+      '[playbook...]',
+      'one playbook, or several that are planned together (default: every stack of infra.yaml, or else playbook.yaml)',
+    ],
   ],
   flags: [...METHOD_FLAGS.validate, ...OUTPUT_FLAGS, 'out'],
   examples: ['infra validate', 'infra validate org.yaml', 'infra validate --stack prod --format github'],

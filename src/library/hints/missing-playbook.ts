@@ -1,12 +1,13 @@
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { advice, type Hint, infra, quoteArgument } from '../../core/advice.ts';
+import { failure } from '../../core/diagnostics.ts';
 import { expandGlobs } from '../../playbook/files/globs.ts';
 import { textIfReadable } from '../../playbook/files/playbook-files.ts';
 import { flagWords, OVERRIDE_FLAGS } from '../flags.ts';
 import type { Call } from '../run/call.ts';
 import { pathWord } from './next-command.ts';
 
-/** Names the folder's playbook, if it has only one. A command never takes a file that nobody has named. */
+/** Names the folder's playbook, if it has only one. */
 export async function missingPlaybookHint({ host: { cwd }, command, flags }: Call): Promise<Hint> {
   const playbooks: string[] = [];
   for (const path of await expandGlobs(cwd, ['*.yaml', '*.yml']))
@@ -34,4 +35,14 @@ export async function missingPlaybookHint({ host: { cwd }, command, flags }: Cal
     'replay',
   );
   return advice`name its file, as in ${infra(command, pathWord(only), ...words)}`;
+}
+
+/** Terraform applies a plan's file, and `infra` its digest. Throws DiagnosticError if an operand is such a file. */
+export async function refusePlanFile({ host: { cwd }, playbooks, flags }: Call): Promise<void> {
+  for (const path of playbooks.filter((one) => one.endsWith('.json'))) {
+    const text = (await textIfReadable(resolve(cwd, path))) ?? '';
+    if (!/^\{\s*"format_version"/.test(text)) continue;
+    const hint = advice`confirm the "digest" that it has: ${infra('apply', '--confirm', { placeholder: '<digest>' })}`;
+    throw failure(flags.confirm === null ? 'CONFIRM_REQUIRED' : 'USAGE', `${path} is a report, not a playbook.`, hint);
+  }
 }

@@ -4,11 +4,12 @@ import { hasChanges, hasWork, type Plan, type PlanStep } from '../../core/docume
 import { policyErrorsOf } from '../../core/policies/findings.ts';
 import { MethodFailure } from '../caller.ts';
 import { flagWords, hasSeveralStacks, STACKS_FLAGS } from '../flags.ts';
+import { refusePlanFile } from '../hints/missing-playbook.ts';
 import { applyCommandFor, asPlanned, completeReport, pathWord } from '../hints/next-command.ts';
 import { noteApply } from '../playbooks/idle-applies.ts';
 import { openStoredPlan } from '../playbooks/open.ts';
 import { openSelected, openStoredStacks } from '../playbooks/several-stacks.ts';
-import { inStack } from '../playbooks/stacks.ts';
+import { inStack, withUsualPlaybook } from '../playbooks/stacks.ts';
 import { changedPlaybookWarning, keepPlan, reviewedPlan } from '../playbooks/stored-plan.ts';
 import { type Applied, applyPlan } from '../run/apply-plan.ts';
 import type { Call } from '../run/call.ts';
@@ -25,7 +26,9 @@ type ApplyResult =
 export async function apply(given: Call): Promise<ApplyResult> {
   // A digest alone means its stored plan, whichever stack infra.yaml has as its default.
   const isDigestAlone = given.flags.confirm !== null && given.flags.stack === null && !hasSeveralStacks(given.flags);
-  const call = isDigestAlone ? given : await inStack(given);
+  await refusePlanFile(given);
+  const named = given.flags.confirm === null ? await withUsualPlaybook(given) : given;
+  const call = isDigestAlone ? given : await inStack(named);
   const { host, playbooks } = call;
   const { confirm, offline, maxAgeMs } = call.flags;
   const hasPlaybook = playbooks.length > 0 || hasSeveralStacks(call.flags);

@@ -1,11 +1,11 @@
 import { openSelected } from '../playbooks/several-stacks.ts';
-import { inStack } from '../playbooks/stacks.ts';
+import { inStack, withUsualPlaybook } from '../playbooks/stacks.ts';
 import type { Call } from '../run/call.ts';
 import { type Planned, planAndStore, runPlaybook } from '../run/playbook-run.ts';
 import type { RecordedPlan } from './plan/recorded.ts';
 
 export async function plan(given: Call): Promise<Planned | RecordedPlan> {
-  const call = await inStack(given);
+  const call = await inStack(await withUsualPlaybook(given));
   const { record, replay } = call.flags;
   if (record !== null) return (await import('./plan/recorded.ts')).recordPlan(call, record);
   if (replay !== null) return (await import('./plan/recorded.ts')).replayPlan(call, replay);

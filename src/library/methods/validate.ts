@@ -11,7 +11,7 @@ import { type Flags, hasSeveralStacks } from '../flags.ts';
 import { completeHints } from '../hints/next-command.ts';
 import { withTerraformHints } from '../hints/terraform-hints.ts';
 import { openSelected } from '../playbooks/several-stacks.ts';
-import { inStack } from '../playbooks/stacks.ts';
+import { inStack, withUsualPlaybook } from '../playbooks/stacks.ts';
 import type { Call } from '../run/call.ts';
 import { makePlan, withPlaybookRun } from '../run/playbook-run.ts';
 import { readConfiguration, stackNames } from '../workspace/configuration.ts';
@@ -36,7 +36,7 @@ const NOTHING: Checked = { playbooks: [], stacks: [], steps: 0, unchecked: [], d
 export async function validate(given: Call): Promise<{ readonly report: ValidateReport }> {
   const { listener } = given;
   const results = await checkSelected({
-    ...given,
+    ...(await withUsualPlaybook(given)),
     flags: { ...given.flags, offline: true, emulator: false },
     standInLog: skippedLog('', 'validate'),
     listener: {

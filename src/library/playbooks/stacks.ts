@@ -53,6 +53,16 @@ export async function inStack<Given extends Call>(call: Given): Promise<Given> {
   return listed;
 }
 
+const USUAL_PLAYBOOK = 'playbook.yaml';
+
+/** Gives a call without playbooks the playbook.yaml of the current folder, unless there is an infra.yaml. */
+export async function withUsualPlaybook(call: Call): Promise<Call> {
+  if (call.playbooks.length > 0 || hasSeveralStacks(call.flags)) return call;
+  if (!existsSync(join(call.host.cwd, USUAL_PLAYBOOK)) || (await readConfiguration(call)).file !== null) return call;
+  call.listener.note(`using ${USUAL_PLAYBOOK} of the current folder`);
+  return { ...call, playbooks: [USUAL_PLAYBOOK] };
+}
+
 async function withListedPlaybooks<Given extends Call>(call: Given, config: Configuration): Promise<Given> {
   const { flags, host } = call;
   await refuseMissedPlaybooks(config);
