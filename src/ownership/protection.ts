@@ -60,8 +60,17 @@ export class Protection {
   ofItself({ owned, step, isForeign }: Candidate): Reason | undefined {
     if (isForeign) return undefined;
     const guard = this.#guardOf(owned);
-    if (guard !== null) return { kind: 'protected', why: PROTECTED, hint: guardHint(guard, owned) };
-    return step?.isProtected || this.isProtected(owned) ? { kind: 'protected', why: PROTECTED } : undefined;
+    if (guard === null)
+      return step?.isProtected || this.isProtected(owned) ? { kind: 'protected', why: PROTECTED } : undefined;
+    const lifting = step?.isProtected || this.#hasProtect(owned) ? ' In that apply, also write protect: false.' : '';
+    return { kind: 'protected', why: PROTECTED, hint: guardHint(guard, owned) + lifting };
+  }
+
+  /** Whether `protect` would keep the resource without the cloud's own protection. */
+  #hasProtect(owned: Owned): boolean {
+    const { way, ownership } = this.#deletion;
+    if (waives(way, 'defaultProtection')) return ownership.model.protection.get(owned.urn) === true;
+    return ownership.isProtectedInLog(owned, this.#liveOf(owned));
   }
 
   /** `containers` lists the candidate's containers at every depth, nearest first. */

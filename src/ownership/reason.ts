@@ -28,6 +28,8 @@ export interface Reason {
   readonly user?: User | undefined;
   /** For `contained`: the protected container, and the field of the cloud's own protection if that is on. */
   readonly shield?: { readonly container: Owned; readonly guard: string | null };
+  /** Reasons that would keep the resource once this one has ended. Only hints name them. */
+  readonly further?: readonly Reason[];
 }
 
 /** The code of the diagnostic that has a reason's own hint. */

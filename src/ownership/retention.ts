@@ -42,6 +42,15 @@ class Retention<Key> {
     if (reason !== undefined && !this.reasons.has(key)) this.reasons.set(key, reason);
   }
 
+  /** Adds a further reason to a resource that is kept already, unless it has one of that kind. */
+  addReason(key: Key, reason: Reason): void {
+    const first = this.reasons.get(key);
+    if (first === undefined) return;
+    const { further = [] } = first;
+    if ([first, ...further].every(({ kind }) => kind !== reason.kind))
+      this.reasons.set(key, { ...first, further: [...further, reason] });
+  }
+
   /**
    * Keeps from deletion every resource that `key` needs, directly or indirectly, but not `key` itself. `user` describes
    * `key` in the reason, which reads "needed by <user>". A resource that is kept already keeps its earlier reason.
@@ -61,8 +70,10 @@ class Retention<Key> {
   keepNeeded(needed: Iterable<Key>, user: Phrase, by?: User): void {
     for (const key of needed) {
       const name = this.#names.get(key);
-      if (name === undefined || this.reasons.has(key) || this.#blocked.has(key)) continue;
+      if (name === undefined || this.#blocked.has(key)) continue;
       const why = phrase('needed_by', user);
+      if (by !== undefined) this.addReason(key, { kind: 'needed', why, user: by });
+      if (this.reasons.has(key)) continue;
       this.reasons.set(key, { kind: 'needed', why, user: by });
       this.keepNeedsOf(key, phrase('user_kept_because', name, why));
     }
@@ -167,6 +178,7 @@ class DeletionRules {
         this.retention.keep(key, 'undeletable', whyUndeletable ?? claimedBy(this.#coOwnersOf(candidate)));
       else if (this.#staysAsFound(owned)) this.retention.keep(key, 'found', FOUND);
       else if (whyUndeletable !== undefined) this.retention.keep(key, 'undeletable', whyUndeletable);
+      if (this.#staysAsFound(owned)) this.retention.addReason(key, { kind: 'found', why: FOUND });
     }
   }
 
@@ -394,7 +406,10 @@ class DeletionRules {
   }
 
   #keepUnlessLeaver(key: ResourceKey, reason: Reason | undefined): void {
-    if (reason !== undefined && !this.#isLeaver(key)) this.retention.keepFor(key, reason);
+    if (reason === undefined || this.#isLeaver(key)) return;
+    this.retention.keepFor(key, reason);
+    // The `protect: false` that ends a resource's own protection also releases it from its container.
+    if (this.retention.reasons.get(key)?.kind === 'found') this.retention.addReason(key, reason);
   }
 
   /** Whether `key` is a leaver's access on a container that only a protection or a pinned revision keeps. */

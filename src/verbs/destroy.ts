@@ -18,7 +18,7 @@ import { liveStepsOf, readAsDeclared } from '../plan/decide/live-steps.ts';
 import { resolveInterruptedCreates } from '../plan/deletion/interrupted-creates.ts';
 import { type DeletionPlan, planDeletions, verdictOf } from '../plan/deletion/plan-deletions.ts';
 import { endOfUse } from '../plan/deletion/remaining-users.ts';
-import { notPruned } from '../plan/deletion/removals.ts';
+import { furtherGuards, notPruned } from '../plan/deletion/removals.ts';
 import { declaredAlong } from '../plan/deletion/taken-along.ts';
 import { followsEphemeralStack } from '../plan/ephemeral.ts';
 import type { IntendedVerdict, PreparedStep } from '../plan/prepare/link.ts';
@@ -199,6 +199,11 @@ function remarkOn(planning: Planning, one: Teardown, kept: Reason): Diagnostic |
       hint,
       retryable: null,
     });
+  }
+  // The report's end says how to lift a plain protection.
+  if (kept.kind === 'protected' && kept.further !== undefined) {
+    const way = kept.hint ?? 'To delete it, first apply protect: false to its step.';
+    return diagnostic('PROTECTED', sentence`${way}${furtherGuards(kept, planning, item)}`, { severity: 'warning' });
   }
   if (kept.hint === undefined) return undefined;
   const code = codeOf(kept);

@@ -450,6 +450,8 @@ export interface ResourceTraits {
   readonly rolledOutFields: readonly string[] | null;
   /** The resource is a key: a credential that other steps use, and that must work until they have its successor. */
   readonly isKey: boolean;
+  /** The cloud refuses to delete the resource while it has contents. Only hints say so: a plan reads the contents. */
+  readonly mustBeEmpty?: boolean;
   /** Tells the user how to end a use that outlasts the edit of the resource's step. */
   readonly lastingUses?: string | undefined;
   /** The resource is a grant: it gives a member access. */

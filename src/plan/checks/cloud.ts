@@ -4,6 +4,8 @@ import { type Diagnostic, diagnostic, hasErrors, isError } from '../../core/diag
 import { failureOf, readinessErrors } from '../../core/steps/readiness.ts';
 import type { StepRun } from '../step-run.ts';
 
+export const KEEP_LIVE_VALUE = 'Keep the live value.';
+
 export function judgeCreate({ assessment: { obstacles, warnings } }: StepRun): readonly Diagnostic[] {
   return hasErrors(obstacles) ? obstacles : [...obstacles, ...warnings];
 }
@@ -29,7 +31,7 @@ export function judgeDelete({ assessment, live }: StepRun): readonly Diagnostic[
 function offeringReplacement(run: StepRun, errors: readonly Diagnostic[]): readonly Diagnostic[] {
   const hint = run.ownership.hasTrait(run.item.spec, 'isGrant')
     ? 'Give the step another logical_id, and plan with --prune: the new role then comes first.'
-    : 'Keep the live value.';
+    : KEEP_LIVE_VALUE;
   return errors.map((found) =>
     found.code === 'UNSUPPORTED' && found.hint === null ? { ...found, hint, replaceLead: 'Or' } : found,
   );

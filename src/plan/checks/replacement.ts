@@ -117,7 +117,7 @@ async function whyRetained(context: PlanContext, run: StepRun, owned: Owned, liv
   const flags = `--replace ${quoteArgument(address)}${isMade(owned) ? '' : ' --include-found'}`;
   const then = ` Only then can ${flags} delete it and create it again.`;
   if (reason.hint !== undefined) {
-    const hint = joinHints([reason.hint, reason.kind === 'protected' ? lifting + then : ''], '');
+    const hint = joinHints([reason.hint, reason.kind === 'protected' ? then : ''], '');
     return [diagnostic(codeOf(reason), detail, { hint })];
   }
   if (reason.kind === 'shared') {
@@ -126,7 +126,7 @@ async function whyRetained(context: PlanContext, run: StepRun, owned: Owned, liv
     return [diagnostic('NOT_OURS', detail, { hint })];
   }
   if (reason.kind === 'found') {
-    const hint = `The stack only found it. To delete it all the same, plan with ${flags}.`;
+    const hint = `It is older than this stack, so plan with ${flags}.`;
     return [diagnostic('NOT_OURS', detail, { hint })];
   }
   if (reason.kind === 'needed')

@@ -3,6 +3,7 @@
 
 import { distinctHints, type Hint, hinted, hintOf, joinHints, quoteArgument } from '../../core/advice.ts';
 import { type Diagnostic, detailOf, isError } from '../../core/diagnostics.ts';
+import { KEEP_LIVE_VALUE } from '../checks/cloud.ts';
 import { insteadOfReplacement, knownRefusals } from '../checks/replacement.ts';
 import type { PlanContext } from '../context.ts';
 import { adviseBoth, warmUpOf } from '../deletion/warm-up.ts';
@@ -11,6 +12,8 @@ import { StepRun } from '../step-run.ts';
 import { improveHints } from './decision.ts';
 import { planStep } from './plan-step.ts';
 import { isReplaceable, ownedToReplace, planDeleteOfOld, wantsReplacement } from './replacement.ts';
+
+const REFUSED = "As it is, it can't be replaced.";
 
 const asksForOffer = ({ replaceLead }: Diagnostic) => replaceLead !== undefined;
 
@@ -26,6 +29,10 @@ export async function offerReplacement(context: PlanContext, run: StepRun): Prom
 
 function hintWith(ways: readonly Hint[], run: StepRun, found: Diagnostic): Hint {
   const own = hintOf(found) ?? '';
+  if (own === KEEP_LIVE_VALUE && ways[0] === REFUSED) {
+    const need = `This change needs a new ${run.item.spec.words?.noun ?? 'resource'}, unless you keep the live value.`;
+    return joinHints([need, ...ways.slice(1)], ' ');
+  }
   if (ways.length > 0) return joinHints([own, ...ways], ' ');
   const offer = `${found.replaceLead} plan with --replace ${quoteArgument(run.address)} to delete the resource and create it again.`;
   const warmUp = warmUpOf(run);
@@ -44,9 +51,7 @@ async function waysPastRefusals(context: PlanContext, run: StepRun): Promise<rea
   const tried = mayTry && !isSettled ? await errorsOfTrial(context, run) : [];
   const further = tried.filter(({ code }) => !known.some((one) => one.code === code));
   const ways = [...further.flatMap((one) => [detailOf(one), hintOf(one)]), ...known.map(hintOf)];
-  return ways.length === 0
-    ? []
-    : ["As it is, it can't be replaced.", ...distinctHints(ways.filter((way) => way !== null))];
+  return ways.length === 0 ? [] : [REFUSED, ...distinctHints(ways.filter((way) => way !== null))];
 }
 
 /** Plans the step as `--replace` would, apart from the plan. A read that a recording lacks says nothing. */

@@ -1,6 +1,6 @@
 // Makes the delete steps for undeclared resources. Both `apply --prune` and `destroy --prune` use them.
 
-import { advice, type Hint, infra, mention, PLAYBOOK, sentence } from '../../core/advice.ts';
+import { advice, type Hint, infra, joinHints, mention, PLAYBOOK, sentence } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic, throwErrors } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';
@@ -134,6 +134,7 @@ async function findAliases(context: Planning, pruned: readonly Removal[], declar
 const UNPIN = advice`Send all traffic to the latest revision and drop the tags of earlier ones, apply that, then prune again: \`${infra('plan', PLAYBOOK, '--prune')}\`. Or use a delete step.`;
 export const AFTER_DEFERRAL = advice`Apply this plan, and then the next one, which has that stack: ${infra('plan', PLAYBOOK, '--prune')}`;
 const AFTER_UPDATE = advice`Apply that update first, or in the same plan: ${infra('plan', PLAYBOOK, '--prune')}`;
+const NOT_OURS = 'Not deleted: it existed before this stack.';
 const CLEAR_FIELD = 'If you have only left the field out, declare it with an empty value, such as "".';
 const NAME_PLAYBOOKS = 'List every playbook of the stack in infra.yaml, such as';
 
@@ -144,7 +145,7 @@ export function notPruned(context: Planning, item: PreparedStep, reason: Reason,
   const { ownership } = context;
   const { kind, why } = reason;
   const { address, source } = item.step;
-  const release = handOverHint(ownership, address, whyUndeletable) ?? reason.hint;
+  const release = handOverHint(ownership, address, whyUndeletable) ?? ownHint(reason, context, item);
   const way =
     wayForFormer(reason, context, item) ??
     release ??
@@ -153,16 +154,46 @@ export function notPruned(context: Planning, item: PreparedStep, reason: Reason,
   const lasting = kind === 'protected' && release === undefined ? whyNotDisposable(ownership, item) : '';
   const naming = whyUndeletable?.key === 'no_playbook_named' ? `${NAME_PLAYBOOKS} playbooks: [${source.file}]` : null;
   const hint = way !== null && naming !== null ? advice`${way} ${naming}` : (way ?? naming);
-  return diagnostic('NOT_PRUNED', sentence`It stays: ${phraseSentence(why)}.${lasting}`, {
-    address,
-    urn: address,
-    source,
-    hint,
-  });
+  const detail = kind === 'found' ? NOT_OURS : sentence`It stays: ${phraseSentence(why)}.${lasting}`;
+  return diagnostic('NOT_PRUNED', detail, { address, urn: address, source, hint });
+}
+
+/** A sentence for each guard that would stop the delete once `reason` has ended. Each starts with a blank. */
+export function furtherGuards({ further = [] }: Reason, { ownership }: Planning, item: PreparedStep): Hint {
+  const { spec, declaration, held } = item;
+  const ofReasons = further.map(({ kind, why }) =>
+    kind === 'found'
+      ? ' It existed before this stack, so also pass --include-found.'
+      : sentence` It is also ${phraseSentence(why)}.`,
+  );
+  const mustBeEmptied = ownership.hasTrait(spec, 'mustBeEmpty') && !ownership.isDisposable(declaration.urn ?? '');
+  const isNotEnforced = held?.reason === 'report' || held?.reason === 'adopt';
+  return joinHints(
+    [
+      ...ofReasons,
+      mustBeEmptied ? ' The cloud deletes it only if it is empty.' : '',
+      isNotEnforced ? ' A delete also needs reconcile: enforce.' : '',
+    ],
+    '',
+  );
+}
+
+function ownHint(reason: Reason, context: Planning, item: PreparedStep): Hint | undefined {
+  const { kind, hint } = reason;
+  return hint !== undefined && (kind === 'protected' || kind === 'contained')
+    ? advice`${hint}${afterProtection(reason, context, item)}`
+    : hint;
+}
+
+/** Follows the advice on how to end a protection. */
+function afterProtection(reason: Reason, context: Planning, item: PreparedStep): Hint {
+  return advice`${furtherGuards(reason, context, item)} To keep it unmanaged: ${infra('forget', item.step.address)}`;
 }
 
 /** The usual hints ask for an edit of the resource's step. If that now means another resource, they would expose it. */
-function wayForFormer({ kind, why }: Reason, { ownership, prepared }: Planning, item: PreparedStep): Hint | null {
+function wayForFormer(reason: Reason, context: Planning, item: PreparedStep): Hint | null {
+  const { kind, why } = reason;
+  const { ownership, prepared } = context;
   const isOfProtection = kind === 'protected' || kind === 'contained' || mentions(why, 'takes_protected_along');
   const owned = ownership.entryOf(item.step.address, item.stack);
   if (!isOfProtection || owned === null || !hasStep(prepared, owned)) return null;
@@ -170,7 +201,7 @@ function wayForFormer({ kind, why }: Reason, { ownership, prepared }: Planning, 
   const id = item.catalogue.labels === null ? '' : ' its former folder and logical_id, and';
   const subject = kind === 'needed' ? 'the protected resource that it would take along' : 'it';
   // Without the key, a short report can fold the elements of a loop.
-  return advice`Step ${withoutKeys(owned.step ?? '')} now means another resource, so leave that step as it is. To delete the old ${mention(owned.urn)}, declare ${subject} in a new step with${id} protect: false${guard === null ? '' : ` and ${guard} off`}, apply that, then remove the new step. To keep it unmanaged: ${infra('forget', owned.urn)}`;
+  return advice`Step ${withoutKeys(owned.step ?? '')} now means another resource, so leave that step as it is. To delete the old ${mention(owned.urn)}, declare ${subject} in a new step with${id} protect: false${guard === null ? '' : ` and ${guard} off`}, apply that, then remove the new step.${furtherGuards(reason, context, item)} To keep it unmanaged: ${infra('forget', owned.urn)}`;
 }
 
 const authorsIn = onceWeakly(
@@ -196,9 +227,10 @@ function hintToDelete(reason: Reason, context: Planning, item: PreparedStep): Hi
   if (kind === 'needed') return hintToEndNeed(reason, context, item);
   if (why.key === 'built_in_part' || (kind === 'found' && catalogue.deletion.lacksDelete(declaration)))
     return advice`The cloud has no way to delete it. To keep it unmanaged: ${infra('forget', step.address)}`;
-  if (kind === 'protected' || kind === 'contained') return hintToUnprotect(reason, context, item);
+  if (kind === 'protected' || kind === 'contained')
+    return advice`${hintToUnprotect(reason, context, item)}${afterProtection(reason, context, item)}`;
   if (kind === 'found')
-    return advice`To leave it in the cloud, give it up: \`${infra('forget', step.address)}\`. Pass --include-found to delete it.`;
+    return advice`To leave it in the cloud, give it up: \`${infra('forget', step.address)}\`. Pass --include-found to delete it.${furtherGuards(reason, context, item)}`;
   return kind === 'part' ? 'It is deleted with its container, once no other resource needs that.' : undefined;
 }
 
@@ -223,7 +255,7 @@ function hintToUnprotect({ kind, shield }: Reason, context: Planning, { stack, s
   // it again".
   const relist = prepared.playbook.ephemeralStack === undefined ? 'list the stack in infra.yaml again, ' : '';
   if (prepared.playbook.isFromLog)
-    return advice`To delete it, ${relist}give ${use === null ? 'its step' : 'it'} protect: false${where}, apply that in stack ${stack ?? ''}, and destroy again.${forAll} To keep it unmanaged: ${infra('forget', step.address)}`;
+    return advice`To delete it, ${relist}give ${use === null ? 'its step' : 'it'} protect: false${where}, apply that in stack ${stack ?? ''}, and destroy again.${forAll}`;
   const again = `it again with protect: false${where}, apply that, then remove the step.`;
   return kind === 'protected' ? `Declare ${again}` : sentence`To delete it alone, declare ${again}${forAll}`;
 }

@@ -175,6 +175,7 @@ function traitsOf(resourceType: string): ResourceTraits {
     isGrant = false,
     hasFirmProtection = false,
     takesOthersAlong = false,
+    mustBeEmpty = false,
     lastingUses,
     fields = [],
     child,
@@ -204,6 +205,7 @@ function traitsOf(resourceType: string): ResourceTraits {
     takesOthersAlong,
     inheritsGuard: child?.inheritsProtection === true,
     accessIn: findKind(resourceType)?.isGrant ? accessOfGrant : undefined,
+    mustBeEmpty,
     lastingUses,
     isKey: child?.keys !== undefined,
   };

@@ -177,6 +177,8 @@ export interface KindTraits {
   readonly hasDefault?: true;
   /** The kinds that can send their logs to it, each with the field that has the `log_group_id`. */
   readonly logWriters?: Readonly<Record<string, string>>;
+  /** See `ResourceTraits.mustBeEmpty`. */
+  readonly mustBeEmpty?: true;
   /** See `ResourceTraits.lastingUses`. */
   readonly lastingUses?: string;
   /** The uses in its row of a list that block a delete, whoever owns it. Default: all that its inputs can have. */

@@ -106,6 +106,7 @@ function define(api: ApiKind, book: RuleBook): GenericDefinition {
       takesOthersAlong: rules.deletion.takesAlong !== undefined,
       hasUnlistedUsers: rules.deletion.refused?.unlistedUsers !== undefined,
       hasListedUsers: rules.deletion.refused?.users !== undefined,
+      mustBeEmpty: rules.deletion.refused?.contents !== undefined,
       hasRevisions: rules.order?.revisions !== undefined,
       isKey: rules.secrets.issued !== undefined,
       mayBeBuiltInPart: rules.naming.builtInWhere !== undefined,

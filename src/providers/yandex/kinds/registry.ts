@@ -17,6 +17,7 @@ export const registry = defineKind({
   plural: 'registries',
   nameRule: longName,
   holdsData: true,
+  mustBeEmpty: true,
   replacesLabels: true,
   lacksOperations: true,
   fields: [

@@ -11,6 +11,7 @@ export const folder = defineKind({
   plural: 'folders',
   scope: 'cloud',
   holdsData: true,
+  mustBeEmpty: true,
   replacesLabels: true,
   // The operation lasts as long as the delay, during which the console can still cancel the deletion.
   deleteFlags: ['--delete-after', '24h', '--async'],

@@ -64,6 +64,7 @@ export const storageBucket = defineKind({
   },
   plural: 'buckets',
   holdsData: true,
+  mustBeEmpty: true,
   emptying: {
     words: (name) => ['storage', 's3', 'rm', `s3://${name}`, '--recursive', '--only-show-errors'],
     effect: 'the bucket is emptied first: every object is deleted',

@@ -50,7 +50,7 @@ const REMEDIES: readonly (readonly [RegExp, (block: BlockedStep) => unknown])[] 
   [/protect: false/, setting('protect', false)],
   [/Delete the resource[,.]|Mend it with the cloud's own tools/, deleteHandMade],
   [
-    /Keep the live value/,
+    /Keep the live value/i,
     (block) => keepLiveValues(block, (path) => block.error.detail.includes(path.replace(/\.id$/, ''))),
   ],
   [/declare the live values/, (block) => keepLiveValues(block, () => true)],
@@ -85,7 +85,7 @@ const REMEDIES: readonly (readonly [RegExp, (block: BlockedStep) => unknown])[] 
   ],
   [/--stack (\w+).* If its step is gone, add --prune/, pruneThere],
   [/Point (\S+) elsewhere or remove it.*--stack (\w+)/, removeThere],
-  [/--replace|it can't be replaced/, renameIfAdvised],
+  [/--replace|it can't be replaced|This change needs a new/, renameIfAdvised],
   [/Give the resource another name (?:and logical_id )?and apply that/, declareSuccessor],
 ];
 
