@@ -50,7 +50,10 @@ export async function liveProgress({ host: outer, flags }: Invocation, activity:
     awaitAuthors: (change) => activity.awaitAuthors(change),
     unseen: (view) => {
       if (finished.size > 0) host.stderr.write('\n');
-      return withoutSteps(view, finished);
+      const rest = withoutSteps(view, finished);
+      // The title would stand below the lines that it heads. Under -v it has the run's id.
+      const headsNothing = rest.sections.every(({ layout, entries }) => layout !== 'outcomes' || entries.length === 0);
+      return finished.size > 0 && headsNothing && !flags.verbose ? { ...rest, title: null } : rest;
     },
     stop: () => area.stop(),
   };

@@ -1,10 +1,13 @@
+import type { EngineEvent } from '../../core/documents/events.ts';
 import { Activity } from '../../views/human/activity.ts';
 import { isRoutine, progressLine } from '../../views/human/progress.ts';
+import { outcomeClass } from '../../views/model/outcome.ts';
 import type { Invocation } from '../command.ts';
 import { type Host, hostWith } from '../host/host.ts';
 import { openStderrLog, type Progress } from './stderr-log.ts';
 
 const HEARTBEAT_MS = 10_000;
+const QUICK_STEP_MS = 1000;
 
 /** Live lines need a terminal that nothing else writes to. `isStreaming`: stdout gets lines while the command runs. */
 export async function openProgress(invocation: Invocation, command: string, isStreaming: boolean): Promise<Progress> {
@@ -27,6 +30,12 @@ export async function openProgress(invocation: Invocation, command: string, isSt
       isWaitingForUser = false;
     });
   };
+  const print = (event: EngineEvent, line: string) => {
+    log.progress(event, line);
+    heartbeat.refresh();
+  };
+  const sharesLogWithReport = isShort && flags.format === 'human' && host.areStreamsMerged === true;
+  const tell = sharesLogWithReport ? withoutQuickSteps(print) : print;
   return {
     host: hostWith(host, { ask }),
     log,
@@ -35,8 +44,7 @@ export async function openProgress(invocation: Invocation, command: string, isSt
       const line = progressLine(event, flags, activity.nameOf);
       const isInTitle = event.type === 'plan_start' && flags.format === 'human';
       if (line === null || (isShort && (isRoutine(event) || isInTitle))) return;
-      log.progress(event, event.type === 'step_outcome' ? line + activity.tally : line);
-      heartbeat.refresh();
+      tell(event, event.type === 'step_outcome' ? line + activity.tally : line);
     },
     awaitAuthors: (change) => {
       activity.awaitAuthors(change);
@@ -44,5 +52,26 @@ export async function openProgress(invocation: Invocation, command: string, isSt
     },
     unseen: (view) => view,
     stop: () => clearInterval(heartbeat),
+  };
+}
+
+type Print = (event: EngineEvent, line: string) => void;
+
+/** A step that succeeds at once gets no line, because the report below has one. */
+function withoutQuickSteps(print: Print): Print {
+  const untold = new Map<string, NodeJS.Timeout>();
+  const endWait = (address: string) => {
+    clearTimeout(untold.get(address));
+    return untold.delete(address);
+  };
+  return (event, line) => {
+    if (event.type === 'step_start') {
+      const tellStart = () => endWait(event.address) && print(event, line);
+      endWait(event.address);
+      untold.set(event.address, setTimeout(tellStart, QUICK_STEP_MS).unref());
+      return;
+    }
+    const isQuick = event.type === 'step_outcome' && endWait(event.step.address) && outcomeClass(event.step) === 'done';
+    if (!isQuick) print(event, line);
   };
 }

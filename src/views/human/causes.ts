@@ -41,12 +41,12 @@ export function unreadNotes({ step }: StepEntry): readonly Diagnostic[] {
   return step.change === 'unknown' ? step.diagnostics.filter(({ severity }) => severity === 'note') : [];
 }
 
-/** Moves a note that many steps have, such as a missing login or their former stack, from each to the plan's end. */
+/** Moves a note that several steps have, such as a missing login or their former stack, from each to the plan's end. */
 export function withSharedNotesOnce(view: View): View {
   const steps = view.sections.flatMap((section) => (section.layout === 'steps' ? section.entries : []));
   const moves = steps.flatMap(({ step }) => step.diagnostics.filter(({ code }) => code === 'STEP_MOVED'));
-  const sharedMoves = [...groupBy(moves, diagnosticKey).values()].filter(({ length }) => length > 1);
-  const shared = new Set([...withOneCause(steps.flatMap(unreadNotes), diagnosticKey), ...sharedMoves].flat());
+  const notes = groupBy(new Set([...steps.flatMap(unreadNotes), ...moves]), diagnosticKey);
+  const shared = new Set([...notes.values()].filter(({ length }) => length > 1).flat());
   const offers = sharedOffers(steps, view.labels);
   if (shared.size + offers.size === 0) return view;
   const withoutShared = (item: StepEntry): StepEntry => ({
