@@ -111,6 +111,7 @@ function errorsPage({ BLOCK_REASONS, CODES, REMEDIES, RETIRED_CODES, EXIT }) {
       '- [Another stack owns the resource too](ownership.md#several-stacks-one-resource), so your stack only gives it up.',
       '- A pipeline runs `infra ci apply`, and the only changes held back are deletes of resources that no step declares.',
     ].join('\n'),
+    'A plan without its credential does not exit 4. It reads nothing, has no digest, and exits 0, like a dry run.',
     'If several exit codes apply to a run, you get the first of these: 1, 7, 130/143, 5, 4, 6, 3, 8, 2, 0.',
   ];
   const retired = ['## Codes of earlier releases', ...Object.entries(RETIRED_CODES).map(codeText)].join('\n\n');
@@ -212,6 +213,7 @@ function curatedKind(kind, showPattern) {
       'Google chooses its name, so `infra` recognises it by': quoted(key),
       'Immutable fields': quoted(fixed),
       'If you delete it, you also lose': deletes,
+      'If you delete it': deletion.breaks?.replace(/^\w/, (first) => first.toLowerCase()).replace(/\.$/, ''),
       Protection: kind.traits.protectedByDefault && '[by default](deletion.md#protection)',
       Permissions: permissionsText([kind]),
     }),

@@ -151,6 +151,9 @@ export function kindsText(kinds: readonly string[]): string {
   return kinds.filter((kind) => !kinds.some((outer) => kind.startsWith(`${outer}.`))).join(', ');
 }
 
+/** Among the kinds that were not searched, it stands for those that have no name here. */
+export const KINDS_WITHOUT_ASSETS = 'any other kind that Cloud Asset Inventory lacks';
+
 export function byId(a: { readonly id: string }, b: { readonly id: string }): number {
   return a.id < b.id ? -1 : a.id > b.id ? 1 : 0;
 }

@@ -58,7 +58,7 @@ export function outsideChanges(step: Step, context: OutsideContext): readonly Da
   const writes = differencesOf(step).filter(({ path, desired }) => !isModifier(path) && !isHidden(desired));
   if (!wasApplied) {
     const losses = context.isSettingOfParent ? [] : writes.filter(losesValue);
-    return losses.map((write) => overwritten(write, 'no apply has written the live value'));
+    return losses.map((write) => overwritten(write, 'overwrites a value that this stack did not set'));
   }
   const outside = changesByOthers(recorded, context);
   return writes

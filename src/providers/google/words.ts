@@ -16,12 +16,12 @@ const PLACE_KEYS: readonly PlaceKey[] = [
  * without.
  */
 export function planWordsFor(kind: ReadDefinition, action: ActionDefinition, book: RuleBook): Words {
-  const { alsoDeletes, holdsData } = book.ofKind(kind.type).deletion;
+  const { alsoDeletes, breaks, holdsData } = book.ofKind(kind.type).deletion;
   return {
     nameKeys: NAME_KEYS,
     placeKeys: PLACE_KEYS,
     title: action.generic === undefined ? undefined : titleOf(kind, book),
-    hasNoData: alsoDeletes !== undefined && !holdsData,
+    hasNoData: (alsoDeletes ?? breaks) !== undefined && !holdsData,
     ...(action.words ?? { noun: kind.noun, ...(action.kind === 'read' ? {} : kind.words) }),
   };
 }

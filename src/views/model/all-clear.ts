@@ -27,7 +27,8 @@ const WORDS: Readonly<Record<GapReason, (number: number, names: readonly string[
   unidentified_types: (number, names) =>
     `${count(number, 'resource')} of Terraform's that infra can't identify, and may take for unmanaged (${names.join(', ')})`,
   unchecked_orphans: (_, names) => `the orphans of the log's stacks (${shortList(names)}; name a playbook or --stack)`,
-  not_searched: (_, names) => `${kindsText(names)} (not searched)`,
+  not_searched: (_, names) =>
+    names.length === 0 ? 'some kinds that were not searched (-v lists them)' : `${kindsText(names)} (not searched)`,
   no_log: () => 'anything that was applied, because there is no event log or it is empty',
   unread_log: () => 'the part of the event log that could not be read',
   skipped_checks: (number) => count(number, 'skipped check'),

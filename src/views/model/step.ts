@@ -97,7 +97,9 @@ function tallyOf(step: PlanStep): string | undefined {
 
 /** Why the step is held, escaped. */
 export function holdSentence({ hold, held }: Pick<PlanStep, 'hold' | 'held'>): Hint {
-  return escapeHint(hold?.reason === 'retained' ? hold.text : (held ?? ''));
+  if (hold?.reason !== 'retained') return escapeHint(held ?? '');
+  // JSON keeps the phrase's own words, which scripts may compare.
+  return hold.isFound ? 'it existed before this stack' : escapeHint(hold.text);
 }
 
 export function holdDetails(step: PlanStep, places: PlaceNames): readonly EntryDetail[] {

@@ -124,7 +124,7 @@ export function holdRemedies(steps: readonly PlanStep[]): readonly string[] {
 
 function foundRemedy(held: readonly PlanStep[]): readonly string[] {
   const hasFound = held.some(({ hold }) => hold?.reason === 'retained' && hold.isFound);
-  return hasFound ? ['To delete a resource that the stack only found, pass --include-found.'] : [];
+  return hasFound ? ['To delete a resource that is older than this stack, pass --include-found.'] : [];
 }
 
 function protectionRemedy(held: readonly PlanStep[]): readonly string[] {

@@ -46,6 +46,8 @@ test('an element that a replacement has taken out of a list is no outside change
 });
 
 test('a first write overwrites a live value, unless the resource is only a setting of its parent', () => {
-  expect(undone(undefined, 'large', 'small')).toEqual(['a: large → small; no apply has written the live value']);
+  expect(undone(undefined, 'large', 'small')).toEqual([
+    'a: large → small; overwrites a value that this stack did not set',
+  ]);
   expect(undone(undefined, 'large', 'small', { isSettingOfParent: true })).toEqual([]);
 });

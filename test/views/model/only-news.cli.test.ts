@@ -48,11 +48,11 @@ test('a playbook that only reports says how to allow changes', async () => {
   expect((await cloud.run(['plan', 'playbook.yaml'])).stdout).toContain('set reconcile: enforce under defaults');
 });
 
-test('the kinds that no search covers are counted, unless a list has failed', async () => {
+test('the kinds that no search covers are left to -v, unless a list has failed', async () => {
   const cloud = await edited([topic('jobs')], [topic('jobs')]);
   const orphans = async (...flags: string[]) =>
     (await cloud.run(['orphans', 'playbook.yaml', '--unmanaged', ...flags])).stdout;
-  expect(await orphans()).toMatch(/Not checked: \d+ kinds that -v lists/);
+  expect(await orphans()).toMatch(/Not checked: some kinds that were not searched \(-v lists them\)\./);
   expect(await orphans('-v')).toMatch(/Not checked: .*storage.buckets.objects/);
 
   const body = { error: { code: 403, status: 'PERMISSION_DENIED', message: 'Denied.' } };

@@ -1,3 +1,4 @@
+import { KINDS_WITHOUT_ASSETS } from '../../../core/documents/inventory.ts';
 import { compareText, groupBy } from '../../../core/graph.ts';
 import { type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
 import { CURATED, GENERIC_KINDS, RESOURCES } from '../actions.ts';
@@ -62,7 +63,7 @@ export async function assetsOf(scope: string, survey: Survey): Promise<ScopeAsse
   const uncovered = kindsBesides(scope, [...SEARCHED_KINDS, ...LISTED_BESIDE_SEARCH]);
   return {
     assets: [...withApiNames(found), ...listed.assets],
-    notSearched: [...listed.notSearched, ...uncovered, 'any other kind that Cloud Asset Inventory lacks'],
+    notSearched: [...listed.notSearched, ...uncovered, KINDS_WITHOUT_ASSETS],
     refused: listed.refused,
   };
 }

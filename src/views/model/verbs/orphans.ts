@@ -1,6 +1,7 @@
 import type { Hint } from '../../../core/advice.ts';
 import { ranked } from '../../../core/changes/dangers.ts';
 import type { Gap } from '../../../core/documents/gaps.ts';
+import { KINDS_WITHOUT_ASSETS } from '../../../core/documents/inventory.ts';
 import {
   type OrphanEntry,
   type OrphansReport,
@@ -106,16 +107,17 @@ function hasNoStack(report: OrphansReport): boolean {
 const KIND = /^\w+(\.\w+)+$/;
 const FEWEST_KINDS_COUNTED = 3;
 
-/** Counts the kinds that no search covers. After a failed list or a warning, every kind is named. */
+/** Leaves the kinds that no search covers to `-v`. After a failed list or a warning, every kind is named. */
 export function shortGaps(report: OrphansReport): readonly Gap[] {
   const gaps = orphansGaps(report);
   if (report.unmanaged?.failedLists?.length || report.diagnostics.some(({ severity }) => severity !== 'note'))
     return gaps;
-  return gaps.map((gap) => {
+  return gaps.flatMap((gap) => {
     const { reason, names = [] } = gap;
     const kinds = names.filter((name) => KIND.test(name));
     if (reason !== 'not_searched' || kinds.length < FEWEST_KINDS_COUNTED) return gap;
-    return { ...gap, names: [`${kinds.length} kinds that -v lists`, ...names.filter((name) => !kinds.includes(name))] };
+    const rest = names.filter((name) => !kinds.includes(name) && name !== KINDS_WITHOUT_ASSETS);
+    return [{ ...gap, names: [] }, ...(rest.length === 0 ? [] : [{ ...gap, names: rest }])];
   });
 }
 

@@ -493,6 +493,8 @@ interface DeletionRules {
   readonly unbinds?: ByPath<string>;
   /** The contents that a delete destroys, for the plan's warning: `all its versions`. */
   readonly alsoDeletes?: string;
+  /** The whole warning, for a delete that breaks other resources and destroys no contents. */
+  readonly breaks?: string;
   readonly retention?: { readonly days: number; readonly undelete: boolean };
 }
 

@@ -95,8 +95,6 @@ function deleteObstacles(resource: Resource, live: JsonObject): Diagnostic[] {
         hint: advice`Remove its delete step, if it has one. To give it up: ${infra('forget', urn ?? SOME_URN)}`,
       }),
     ];
-  if (rules.deletion.alsoDeletes === undefined) return [];
-  return [
-    diagnostic('CONTENTS_GO', `Deleting it also deletes ${rules.deletion.alsoDeletes}.`, { severity: 'warning' }),
-  ];
+  const { alsoDeletes, breaks = alsoDeletes && `Deleting it also deletes ${alsoDeletes}.` } = rules.deletion;
+  return breaks === undefined ? [] : [diagnostic('CONTENTS_GO', breaks, { severity: 'warning' })];
 }

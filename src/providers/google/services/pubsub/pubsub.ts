@@ -20,7 +20,7 @@ const topic = refine('pubsub.topics', {
   changes: { knownInDepth: true },
   lists: { sets: ['messageStoragePolicy.allowedPersistenceRegions'] },
   create: { refusesDuplicate: true, answersAsRead: true },
-  deletion: { alsoDeletes: 'its link to its subscriptions, which a new topic of that name does not get back' },
+  deletion: { breaks: 'Its subscriptions stop for good, even if you create the topic again.' },
   dangers: { kmsKeyName: protects(), messageRetentionDuration: keepsFor },
   fields: { messageRetentionDuration: { absent: ZERO } },
 });
