@@ -38,7 +38,7 @@ async function openTeam(...steps: Step[]) {
 const TITLES = Object.values(DANGERS).map(({ title }) => title);
 const DANGER_LIST = new RegExp(`^(${TITLES.join('|')}) \\(\\d+\\):\\n(  .*\\n)*`, 'gm');
 
-/** Runs the plan and its apply, and checks that neither names a step more than twice, outside a command. */
+/** Runs the plan and its apply, and checks that neither names a step more than twice, outside a hint. */
 async function reports(cloud: Cloud, command: 'plan' | 'destroy', ...flags: string[]) {
   const run = (word: string, ...more: string[]) => cloud.run([word, 'playbook.yaml', ...flags, ...more]);
   const { steps, undeclared, digest } = JSON.parse((await run(command, '--format', 'json')).stdout);
@@ -48,7 +48,7 @@ async function reports(cloud: Cloud, command: 'plan' | 'destroy', ...flags: stri
   for (const text of [plan, report]) {
     const words = text
       .replace(DANGER_LIST, '')
-      .replace(/infra forget \S+/g, '')
+      .replace(/(infra forget|That message is for) \S+/g, '')
       .split(/[:,.)]*\s+/);
     const isFrequent = ({ urn, address, step }: (typeof resources)[number]) =>
       words.filter((word) => word === urn || word === (address ?? step)).length > 2;

@@ -23,7 +23,7 @@ it("writes each of IAP's settings by a mask of its own, and leaves them at a des
   await byHand(cloud, 'ann', call, { applicationSettings: { cookieDomain: 'other.example' } });
   expectExit(await cloud.run(['drift', 'playbook.yaml']), 2);
   cloud.resetRequests();
-  expect((await tryDestroy(cloud)).stdout).toContain('found as declared');
+  expect((await tryDestroy(cloud)).stdout).toContain('it existed before this stack');
   expect(cloud.emulator.requests.filter(({ method }) => method !== 'GET')).toEqual([]);
 });
 
