@@ -13,13 +13,18 @@ export function yandexClaims({ instances, deposed }: TerraformDocument): Foreign
     ...storedIn(one, own).map(({ id }) => id),
     ...inlineChildren(one),
   ]);
-  const folders = own.map(({ values }) => textAt(values, 'folder_id')).filter((id) => /^[a-z0-9]+$/.test(id));
+  const folders = own.map(folderOf).filter((id) => /^[a-z0-9]+$/.test(id));
   return {
     owned: [],
     names: ids.filter((id) => id !== ''),
     places: [...new Set(folders)].map((id) => ({ scope: id, settings: { folder_id: id } })),
     unidentified: [],
   };
+}
+
+/** A folder is searched also while the states have nothing in it. */
+function folderOf({ type, values }: Instance): string {
+  return textAt(values, type === 'yandex_resourcemanager_folder' ? 'id' : 'folder_id');
 }
 
 /** An older PostgreSQL cluster has its users and databases as blocks. */
