@@ -139,6 +139,13 @@ const MARKERS: readonly Marker[] = [
     hint: SEE_LOG,
   },
   { statuses: [null], pattern: /with (id or )?name ".*" not found/i, ...MISSING },
+  {
+    statuses: [null],
+    pattern: /\bprofile ["'].*["'] (was )?not found/,
+    code: 'COMMAND_FAILED',
+    detail: 'yc has no such profile. Unless a credential of config.yaml names another, it is "default".',
+    hint: 'yc config profile list',
+  },
   { statuses: [null], pattern: /context deadline exceeded/i, ...DEADLINE },
 ];
 
