@@ -3,8 +3,7 @@
 import { baselineOf, isAtOrBelow, KEY_MARKS, RECORDED, type Setting } from '../../../core/changes/baseline.ts';
 import type { StoredFields, Stored as StoredValue } from '../../../core/documents/terraform-records.ts';
 import { eachLeaf, memberAt } from '../../../core/paths.ts';
-import { isCredentialText } from '../../../core/secrets/credential-texts.ts';
-import { isSecretLeaf } from '../../../core/secrets/secret-places.ts';
+import { isCredentialText, isHeldBack } from '../../../core/secrets/credential-texts.ts';
 import {
   isJsonObject,
   type Json,
@@ -32,6 +31,8 @@ const SHORTEST_COPY = 8;
 export interface Surroundings {
   /** The fields that other resources decide, such as a bucket's ACL. */
   readonly governed: readonly string[];
+  /** Those of them that no resource opens to the public, so that a dangerous value is drift. */
+  readonly closed: readonly string[];
   /** The fields of the boot disk that a machine's own block has made. */
   readonly bootDisk: JsonObject | undefined;
   /** Whether a state has reserved this IP address. Any other changes with each start of its machine. */
@@ -72,7 +73,7 @@ export function comparedValuesOf(resource: Stored, copy: Live, around: Surroundi
     if (field === 'health_checks') return 'usual';
     if (field === 'folder_id') return values['folder_id'] ? { mark: marks[path] ?? null } : 'usual';
     if (field === 'boot_disk' && marks[path] === undefined) return 'usual';
-    if (unsure.some((outer) => isAtOrBelow(path, outer))) return 'unsure';
+    if (unsure.some((outer) => isAtOrBelow(path, outer))) return around.closed.includes(path) ? 'unknown' : 'unsure';
     const [converted, unconverted] = [attributes.converted?.[field], attributes.unconverted?.[field]];
     const attribute = (converted ?? unconverted)?.replace(/\.$/, `.${member}`);
     if (attribute === undefined ? !(field in fields) : lacks(values, attribute)) return 'unknown';
@@ -143,11 +144,14 @@ function secretsAmong(desired: JsonObject, { kind, instance }: Stored) {
     .fields.filter(({ mayHoldSecrets }) => mayHoldSecrets)
     .map(fieldKey);
   // A policy or a specification is one marked string in the state, and a tree here.
-  const sensitive = Object.keys(desired).filter((field) => memberOrNull(instance.sensitive, field) === true);
+  const trees = Object.keys(desired).filter((field) => memberOrNull(instance.sensitive, field) === true);
+  // A message, such as a trigger's payload, has no names that would tell its secrets.
+  const messages = free.filter((field) => textAt(desired, field) !== '');
+  const sensitive = [...trees, ...messages];
   const secrets: string[] = [];
   eachLeaf(desired, (leaf, keys) => {
     const text = String(leaf);
-    const looksSecret = (free.includes(String(keys[0])) && isSecretLeaf(leaf, desired, keys)) || isCredentialText(text);
+    const looksSecret = (free.includes(String(keys[0])) && isHeldBack(leaf, desired, keys)) || isCredentialText(text);
     if (looksSecret && text.length >= SHORTEST_COPY) secrets.push(text);
     const members = keys.filter((_, at) => !Array.isArray(memberAt(desired, keys.slice(0, at))));
     if (looksSecret || isMarked(text)) sensitive.push(members.join('.'));

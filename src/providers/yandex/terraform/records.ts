@@ -9,13 +9,14 @@ import type {
 import { groupBy } from '../../../core/graph.ts';
 import type { ProviderCatalogue } from '../../../core/steps/catalogue.ts';
 import type { ActionSpec, Declaration } from '../../../core/steps/resource.ts';
-import { type Json, type JsonObject, objectOf, textAt } from '../../../core/values/value.ts';
+import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
 import type { Instance, TerraformDocument } from '../../kit/terraform/document.ts';
 import { memberOrNull, objectsIn } from '../../kit/terraform/json.ts';
 import { actionName, actionNamed, findKind, kindOf } from '../actions.ts';
 import { yandexCatalogue } from '../catalogue.ts';
 import { isChild, isIssued } from '../children/child.ts';
 import { parentsOf } from '../children/identity.ts';
+import { isEverybody } from '../grants.ts';
 import { CHILD_TYPES } from '../import/terraform-children.ts';
 import { RULE_TYPE, ruleRow, withoutUnset } from '../import/terraform-rows.ts';
 import { SECRET_TYPES } from '../import/terraform-services.ts';
@@ -24,7 +25,7 @@ import { idRule, isId } from '../inputs/formats.ts';
 import { IN_STATE } from '../session.ts';
 import { grantKind } from '../uncovered-grants.ts';
 import { findOtherKind, otherKindOfType } from '../yc/other-kinds.ts';
-import { comparedValuesOf } from './fields.ts';
+import { comparedValuesOf, type Surroundings } from './fields.ts';
 import { SHARED_LISTS } from './reads.ts';
 import { ruleKey } from './watched.ts';
 
@@ -212,10 +213,9 @@ function convertStored(
   const found = { kind, id, folderId: live.folderId };
   if (isIssued(definition)) return { resources: [found], isWhole: true };
   const parts = context.states.partsOf(id);
-  const governed = parts.some(({ type }) => BUCKET_GRANTS.includes(type)) ? ['acl'] : [];
   const { desired, stored, secrets, unconverted } = comparedValuesOf(resource, live, {
     isReserved: context.states.isReserved,
-    governed,
+    ...separateAcl(resource.instance, parts),
     bootDisk,
   });
   const parent = resource.parent && { [resource.parent.field]: resource.parent.id };
@@ -225,6 +225,21 @@ function convertStored(
     secrets,
     isWhole: true,
   };
+}
+
+function separateAcl(bucket: Instance, parts: readonly Instance[]): Pick<Surroundings, 'governed' | 'closed'> {
+  const grants = parts.filter(({ type }) => BUCKET_GRANTS.includes(type));
+  const governed = grants.length === 0 ? [] : ['acl'];
+  return { governed, closed: [bucket, ...grants].some(opensBucket) ? [] : governed };
+}
+
+/** A grant with a `uri` is for all users, or for all who have signed in. */
+function opensBucket({ values }: Instance): boolean {
+  return (
+    !['', 'private'].includes(textAt(values, 'acl')) ||
+    objectsIn(values['grant']).some(({ uri }) => uri) ||
+    listOf(values['members']).some((member) => isEverybody(String(member)))
+  );
 }
 
 /** The provider reads each direction by itself, so the group's own block may write the one that no separate rule has. */

@@ -136,6 +136,19 @@ test("a container's secret variable is compared, and not shown", async () => {
   expect(same.stdout + other.stdout).not.toContain('canary');
 });
 
+test("a trigger's payload is compared, and not shown", async () => {
+  const cloud = await openYcCloudInside();
+  const [id, cron_expression] = ['a1strigger0000000001', '0 3 ? * * *'];
+  const timer = { cron_expression, invoke_function_with_retry: { function_id: 'd4ejob' } };
+  plant(cloud, 'serverless trigger', { id, name: 'nightly', status: 'ACTIVE', rule: { timer } });
+  const stored = { timer: [{ cron_expression, payload: '{"token":"canary"}' }], function: [{ id: 'd4ejob' }] };
+  const { verdicts, stdout } = await driftBeside(cloud, [
+    { 'yandex_function_trigger.nightly': { id, folder_id: FOLDER, name: 'nightly', ...stored } },
+  ]);
+  expect(verdicts).toEqual({ 'yandex_function_trigger.nightly': 'modified payload' });
+  expect(stdout).not.toContain('canary');
+});
+
 test('a bucket is compared with its separate policy, and a versioning that is off may be suspended', async () => {
   const cloud = await openYcCloudInside();
   const statement = (Sid: string) => ({ Statement: [{ Sid, Effect: 'Deny' }] });
@@ -151,6 +164,42 @@ test('a bucket is compared with its separate policy, and a versioning that is of
     return Object.values((await driftBeside(cloud, [{ 'yandex_storage_bucket.files': bucket }, part])).verdicts);
   };
   expect([await verdictWith('live'), await verdictWith('other')]).toEqual([['in_sync'], ['modified policy']]);
+});
+
+test.each([
+  ['iam_binding', { role: 'storage.viewer', members: ['userAccount:ajeann'] }, 'modified acl:drift'],
+  ['grant', { acl: null, grant: [{ id: 'ajeann', uri: null }] }, 'modified acl:drift'],
+  ['iam_binding', { role: 'storage.viewer', members: ['system:allUsers'] }, 'in_sync'],
+  ['grant', { acl: 'public-read' }, 'in_sync'],
+  ['grant', { grant: [{ uri: 'http://acs.amazonaws.com/groups/global/AllUsers' }] }, 'in_sync'],
+])('a public ACL beside the separate %s %j is %s', async (type, part, verdict) => {
+  const cloud = await openYcCloudInside();
+  const acl = { grants: [{ grant_type: 'GRANT_TYPE_ALL_USERS', permission: 'PERMISSION_READ' }] };
+  plant(cloud, 'storage bucket', { id: 'files', name: 'files', acl });
+  const { verdicts } = await driftBeside(cloud, [
+    {
+      'yandex_storage_bucket.files': { id: 'files', bucket: 'files', folder_id: FOLDER, acl: null, grant: [] },
+      [`yandex_storage_bucket_${type}.files`]: { bucket: 'files', ...part },
+    },
+  ]);
+  expect(verdicts).toEqual({ 'yandex_storage_bucket.files': verdict });
+});
+
+test('orphans searches a folder that a state has made, and has put nothing into', async () => {
+  const { cloud, network } = await openNetwork();
+  cloud.writeText('terraform.tfstate', stateText({ 'yandex_resourcemanager_folder.team': { id: FOLDER } }));
+  const line = 'orphans --unmanaged --from-terraform terraform.tfstate --credential yc_profile';
+  expect(await cloud.run(line.split(' '))).toMatchObject({ code: 2, stdout: expect.stringContaining(network.id) });
+});
+
+test('the report says that yc lacks the profile', async () => {
+  const { cloud, network } = await openNetwork();
+  cloud.fake.change((state) => {
+    state.profiles = ['work'];
+  });
+  const { stdout, verdicts } = await driftBeside(cloud, [{ 'yandex_vpc_network.main': network }]);
+  expect(verdicts).toEqual({ 'yandex_vpc_network.main': 'unchecked' });
+  expect(stdout).toContain('yc has no such profile');
 });
 
 test("--grants advises yc's command for a grant beside a playbook", async () => {
