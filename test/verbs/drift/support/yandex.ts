@@ -58,6 +58,7 @@ const CHANGES: Readonly<Record<string, Readonly<Record<string, Change>>>> = {
     memory_gib: ['memory', 8 * GIB],
     subnet_id: [`${NIC}.subnetId`, ID],
     security_group_id: [`${NIC}.securityGroupIds`, []],
+    security_group_ids: [`${NIC}.securityGroupIds`, [ID, OTHER_ID]],
     address_id: [`${NIC}.natAddress`, '198.51.100.7'],
     nat: [`${NIC}.natAddress`, ''],
     ipv4_address: [`${NIC}.address`, '10.42.0.99'],
