@@ -1,7 +1,9 @@
 import { joinHints } from '../../core/advice.ts';
+import type { PlanStep } from '../../core/documents/plan.ts';
 import { type DangerLine, dangerGroups } from '../model/danger-kinds.ts';
 import { withStepNames } from '../model/names.ts';
-import { type Line, lineText, type View } from '../model/view.ts';
+import { type Line, lineText, type StepEntry, type View } from '../model/view.ts';
+import { kindOf } from '../model/words.ts';
 import { block } from '../text.ts';
 import { briefPlan } from './brief-plan.ts';
 import { withSharedNotesOnce } from './causes.ts';
@@ -37,10 +39,26 @@ export function renderText(whole: View, options: HumanOptions): string {
 
 function shortened(whole: View, options: HumanOptions): View {
   if (options.brief) return briefPlan(whole, options.names);
-  return options.verbose ? whole : folded(withSharedNotesOnce(whole), options.names);
+  return options.verbose ? whole : folded(withSharedNotesOnce(withGrantsOnce(whole)), options.names);
 }
 
 const PLAIN_DANGERS_LISTED = 10;
+
+/** If "Roles gained" spells out each new grant, a grant's own step has only its kind. */
+function withGrantsOnce(view: View): View {
+  const gained = view.dangers.filter(({ kind }) => kind === 'role-gained');
+  if (gained.length === 0 || gained.length > PLAIN_DANGERS_LISTED) return view;
+  const told = new Set(gained.map(({ name }) => name));
+  const isWholeGrant = ({ dangers }: PlanStep) => dangers.some((one) => 'grant' in one && one.grant.resource !== null);
+  const once = (item: StepEntry): StepEntry => {
+    if (!told.has(item.name) || item.step.change !== 'create' || !isWholeGrant(item.step)) return item;
+    return { ...item, subject: kindOf(item.step), text: `${item.act} ${kindOf(item.step)}` };
+  };
+  const sections = view.sections.map((one) =>
+    one.layout === 'steps' ? { ...one, entries: one.entries.map(once) } : one,
+  );
+  return { ...view, sections };
+}
 
 function dangerLines(dangers: readonly DangerLine[], options: HumanOptions): readonly string[] {
   return dangerGroups(dangers).flatMap(({ title, isPlain, members }) => {

@@ -42,10 +42,8 @@ test('a whole foundation to be created', () => {
 
     + admins: add 2 grants
         org.yaml:64:5
-        + grant of roles/resourcemanager.folderAdmin to group:cloud-admins@example.com on
-            organizations/123456789012
-        + grant of roles/serviceusage.serviceUsageAdmin to group:cloud-admins@example.com on
-            organizations/123456789012
+        + admins[roles/resourcemanager.folderAdmin]     grant
+        + admins[roles/serviceusage.serviceUsageAdmin]  grant
 
     Roles gained (2):
       admins[roles/resourcemanager.folderAdmin]: group:cloud-admins@example.com gains
