@@ -93,6 +93,15 @@ test.each(MISTAKES)('the realistic emulator refuses %s that Google lacks', async
   );
 });
 
+test('the emulator has the rarer machine types and flags too', async () => {
+  const types = ['ct5lp-hightpu-1t', 'a4x-maxgpu-4g-metal', 'x4-480-6t-metal'];
+  const steps = [
+    ...types.map((type) => machine(type, undefined, type)),
+    database('google_ml_integration.enable_model_support'),
+  ];
+  expect(await review(await openProject(), steps)).toMatchObject({ warnings: [], unread: [] });
+});
+
 test('a custom role that is granted as a predefined one gets its whole name', async () => {
   const { warnings } = await review(await openProject(), [role('storage.buckets.get'), grant('roles/shopReader')]);
   expect(warnings).toEqual([expect.stringContaining(`"${PROJECT}/roles/shopReader"`)]);

@@ -13,7 +13,7 @@ export function predefinedRole({ name }: StoreRequest): JsonObject | undefined {
 }
 
 const SHARED_CORE = /^(f1-micro|g1-small|e2-(micro|small|medium))$/;
-const SHAPED = /^[a-z][a-z\d]{1,5}-(standard|(high|mega|ultra|hyper|edge)(mem|cpu|gpu))-\d+[a-z\d-]*$|custom-/;
+const SHAPED = /^[a-z][a-z\d]{1,5}-(standard|(high|mega|ultra|hyper|edge|max)(mem|[cgt]pu))-\d+[a-z\d-]*$|custom-|^x4-/;
 /** Compute Engine's "Regions and zones" lists no N1 machines there. */
 const WITHOUT_N1 = /^(europe-(west(8|9|10|12)|southwest1)|us-(east5|south1)|me-central\d|africa-south1)-/;
 

@@ -69,6 +69,7 @@ const POSTGRES = [
     log_triggers log_verbose log_wal sample_rate`,
   ),
   ...below('cron.', 'database_name log_min_messages log_run log_statement max_running_jobs timezone'),
+  'google_ml_integration.enable_model_support',
   ...below('pg_bigm.', 'enable_recheck gin_key_limit similarity_limit'),
   ...below('pg_hint_plan.', 'debug_print enable_hint enable_hint_table message_level parse_messages'),
   ...below('pg_stat_statements.', 'max save track track_planning track_utility'),
@@ -97,9 +98,9 @@ const MYSQL = [
     interactive_timeout internal_tmp_disk_storage_engine internal_tmp_mem_storage_engine join_buffer_size
     key_buffer_size lc_time_names local_infile lock_wait_timeout long_query_time lower_case_table_names
     mandatory_roles myisam_sort_buffer_size mysql_native_password_proxy_users net_buffer_length net_read_timeout
-    net_retry_count net_write_timeout ngram_token_size open_files_limit parser_max_mem_size password_history
-    password_require_current password_reuse_interval performance_schema query_cache_limit query_cache_size
-    query_cache_type range_optimizer_max_mem_size read_buffer_size read_only read_rnd_buffer_size
+    net_retry_count net_write_timeout ngram_token_size open_files_limit parser_max_mem_size partial_revokes
+    password_history password_require_current password_reuse_interval performance_schema query_cache_limit
+    query_cache_size query_cache_type range_optimizer_max_mem_size read_buffer_size read_only read_rnd_buffer_size
     schema_definition_cache show_compatibility_56 skip_character_set_client_handshake skip_show_database
     slow_query_log sort_buffer_size sql_generate_invisible_primary_key sql_mode sql_require_primary_key
     sql_select_limit stored_program_cache sync_binlog sysdate_is_now table_definition_cache table_open_cache
