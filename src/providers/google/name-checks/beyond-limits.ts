@@ -40,15 +40,22 @@ export function beyondLimits(step: NamingStep): InputProblem[] {
   const fields = Object.fromEntries(
     Object.entries(desired).filter(([key]) => !key.startsWith(MODIFIER) && !isOwnName(key)),
   );
-  const ofUpdates = inObject(fields, resource.schema, [], [desired]).filter(
+  const ofFields = inObject(fields, resource.schema, [], [desired]);
+  const all = step.write === 'create' ? [...ofCreate(resource), ...ofFields] : addedByUpdate(ofFields, step, resource);
+  return all.map(({ path, detail, hint }) => ({ code: 'DOUBTFUL_VALUE', path, detail, hint }));
+}
+
+/** An edit inside a long list, or inside one of two alternatives, adds no fault if the live resource has it too. */
+function addedByUpdate(all: readonly Excess[], step: NamingStep, { schema }: Resource): Excess[] {
+  const written = all.filter(
     ({ path, rival }) => writesAnew(step, path) || (rival !== undefined && writesAnew(step, rival)),
   );
-  return [...(step.write === 'create' ? ofCreate(resource) : []), ...ofUpdates].map(({ path, detail, hint }) => ({
-    code: 'DOUBTFUL_VALUE',
-    path,
-    detail,
-    hint,
-  }));
+  if (written.length === 0) return [];
+  const live = objectOf(step.live?.resource);
+  // Google returns an object's members in an order of its own.
+  const faultOf = ({ path, rival, detail }: Excess) => (rival ? [quoted(path), quoted(rival)].sort().join() : detail);
+  const accepted = new Set(inObject(live, schema, [], [live]).map(faultOf));
+  return written.filter((one) => !accepted.has(faultOf(one)));
 }
 
 /** Only a create sends the id, and the labels that can't be changed. An id with a form of its service has been checked. */
@@ -97,7 +104,8 @@ function inLabels(labels: ValueObject, path: Keys): Excess[] {
     const text = typeof value === 'object' || holdsHidden(value) ? '' : String(value);
     const slip = value === null ? null : labelSlip(key, text);
     if (slip === null) return [];
-    const detail = `${quoted([...path, key])}${text === '' ? ' is set' : ` is ${JSON.stringify(text)}`}. ${slip.detail}`;
+    const isKeyWrong = labelSlip(key, '') !== null;
+    const detail = `${quoted([...path, key])} is ${isKeyWrong ? 'set' : JSON.stringify(text)}. ${slip.detail}`;
     return { path: [...path, key], detail, hint: slip.hint };
   });
 }

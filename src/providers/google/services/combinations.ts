@@ -74,7 +74,8 @@ const maintenanceWithGpu =
     const { onHostMaintenance, preemptible, provisioningModel = 'STANDARD' } = objectOf(machine['scheduling']);
     const isBuiltIn = WITH_GPU.test(textAt(machine, 'machineType'));
     const isAttached = objectsAt(machine, 'guestAccelerators').some((one) => Number(one['acceleratorCount']) > 0);
-    const migratesByDefault = !isBuiltIn && !preemptible && provisioningModel === 'STANDARD';
+    const inheritsScheduling = Boolean(resource['sourceMachineImage'] ?? resource['sourceInstance']);
+    const migratesByDefault = !isBuiltIn && !inheritsScheduling && !preemptible && provisioningModel === 'STANDARD';
     const migrates = onHostMaintenance ? onHostMaintenance === 'MIGRATE' : migratesByDefault;
     if (!migrates || !(isBuiltIn || isAttached)) return [];
     const detail = `A machine with a GPU can't migrate, and its onHostMaintenance is MIGRATE${onHostMaintenance ? '' : ' by default'}.`;

@@ -57,6 +57,8 @@ const BY_KIND: ShortForms = {
   netapp: ANY_PLACE,
   'networksecurity.firewallEndpointAssociations': ZONAL,
   'networksecurity.firewallEndpoints': ZONAL,
+  'networksecurity.interceptDeployments': ANY_PLACE,
+  'networksecurity.mirroringDeployments': ANY_PLACE,
   'networksecurity.securityProfileGroups': GLOBAL,
   'networksecurity.securityProfiles': GLOBAL,
   'networkservices.endpointPolicies': GLOBAL,

@@ -25,6 +25,10 @@ const database = (settings: object) =>
   });
 const privateDatabase = (privateNetwork: string) =>
   database({ edition: 'ENTERPRISE', ipConfiguration: { privateNetwork } });
+const openDatabase = (value: string) =>
+  database({ edition: 'ENTERPRISE', ipConfiguration: { authorizedNetworks: [{ value }] } });
+const template = (team: string) => ensure('web', 'compute.instanceTemplates', { properties: { labels: { team } } });
+const revisions = (team: string) => ensure('web', 'run.services', { template: { labels: { team } } });
 const machine = (more: object) =>
   ensure('jump', 'compute.instances', {
     machineType: 'n1-standard-4',
@@ -128,6 +132,9 @@ const MISTAKES: readonly (readonly [string, Steps, Steps])[] = [
   ],
   ['write "checkout"', bucket({ labels: { team: 'Checkout' } }), bucket({ labels: { équipe: '', 部门: 7 } })],
   ["A label's key", bucket({ labels: { 'app.kubernetes.io/name': 'a' } }), bucket({ labels: { app_name: 'a' } })],
+  ['"properties.labels.team" is "Shop"', template('Shop'), template('shop')],
+  ['"template.labels.team" is "Shop"', revisions('Shop'), revisions('shop')],
+  ['authorizedNetworks.0.value" is "192.0.2.0/33"', openDatabase('192.0.2.0/33'), openDatabase('192.0.2.7')],
   ['did you mean "10.10.0.0/20"?', subnet({ ipCidrRange: '10.10.8.0/20' }), subnet({ ipCidrRange: '10.10.0.0/20' })],
   [
     'That is no IP address or range.',
@@ -178,6 +185,7 @@ const MISTAKES: readonly (readonly [string, Steps, Steps])[] = [
   ['the default for POSTGRES_16, has no tier db-f1-micro', database({}), database({ edition: 'ENTERPRISE' })],
   ['needs a private services connection', [VPC, privateDatabase('vpc')], [VPC, CONNECTION, privateDatabase('vpc')]],
   ["A machine with a GPU can't migrate", machine(GPU), machine({ ...GPU, scheduling: { provisioningModel: 'SPOT' } })],
+  ['is MIGRATE by default', machine(GPU), machine({ ...GPU, sourceMachineImage: 'global/machineImages/trainer' })],
   ['can have no other condition', alert([LOG, threshold()], RATE_LIMIT), alert([LOG], RATE_LIMIT)],
   [
     'needs a duration of at least 60s',
@@ -208,7 +216,8 @@ test('a zone under `region` is named, unless the kind may be zonal', async () =>
   expect(await inZone(service({}))).toEqual(
     one('"europe-west1-b" is not a region that infra knows. did you mean "europe-west1"?'),
   );
-  expect(await inZone(ensure('gke', 'container.clusters'))).toEqual([]);
+  for (const kind of ['container.clusters', 'networksecurity.mirroringDeployments'])
+    expect(await inZone(ensure('apps', kind))).toEqual([]);
 });
 
 describe('a live plan', () => {
@@ -225,6 +234,21 @@ describe('a live plan', () => {
     expect(await warningsOf(cloud, steps(9000, 'a'))).toEqual([]);
     expect(await warningsOf(cloud, steps(9000, 'b'))).toEqual([]);
     expect(await warningsOf(cloud, steps(9001, 'a'))).toEqual(one('"ackDeadlineSeconds" is 9001.'));
+  });
+
+  test("does not warn of a list's size, a label's key or two alternatives that the live resource has too", async () => {
+    const steps = (...ports: number[]) => [
+      TOPIC,
+      subscription({
+        labels: { Port: `${ports[0]}` },
+        bigqueryConfig: { table: 'a.b.c' },
+        pushConfig: { pushEndpoint: `https://acme.example:${ports[0]}` },
+      }),
+      service({ ports: ports.map((containerPort) => ({ containerPort })) }),
+    ];
+    const cloud = await openProjectWith(steps(80, 81), KEYS);
+    expect(await warningsOf(cloud, steps(82, 81))).toEqual([]);
+    expect(await warningsOf(cloud, steps(80, 81, 82))).toEqual(one('ports" is a list of 3'));
   });
 
   test('asks whether a secret has a version, if no step adds one', async () => {

@@ -22,7 +22,7 @@ export const validatedIn = onceWeakly(({ service, version, pattern }: Collection
   return new Map(rows.map(([key, limits]) => [key.slice(start.length), limits]));
 });
 
-const LABELS = /(?:^|\.)(?:user|resource)Labels$/;
+const LABELS = /(?:^|\.)(?:user|resource)Labels$|^(?:properties|template)\.labels$/;
 const BLOCK = /(?:^|\.)(?:ipCidrRange|destRange|\w+Ipv4Cidr(?:Block)?)$/;
 const RANGE = /(?:[cC]idr(?:Block|Range)?s?|(?:^|\.)(?:source|destination|srcIp|destIp)Ranges)$/;
 

@@ -69,6 +69,7 @@ export const INSTANCE_FIELDS: FieldTable = {
   'settings.replicationLagMaxSeconds': { absent: 31536000 },
   'settings.connectorEnforcement': { absent: 'NOT_REQUIRED' },
   'settings.ipConfiguration.requireSsl **.enablePrivatePathForGoogleCloudServices': { absent: ZERO },
+  'settings.ipConfiguration.authorizedNetworks.value': { limits: { form: 'range' } },
   'settings.ipConfiguration.sslMode': { absent: 'ALLOW_UNENCRYPTED_AND_ENCRYPTED' },
   'settings.ipConfiguration.serverCaMode': { absent: 'GOOGLE_MANAGED_INTERNAL_CA' },
   'settings.edition': { absent: 'ENTERPRISE', ...pinned(given(({ resource }) => editionOf(resource))) },
