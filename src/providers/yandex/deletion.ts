@@ -8,7 +8,7 @@ import { kindOf, LISTED_KINDS } from './actions.ts';
 import { childrenOfDeleted } from './children/observe.ts';
 import { emptyingWarnings } from './emptying.ts';
 import { readsOfStack } from './folders.ts';
-import { canUse } from './kind.ts';
+import { canUse, peerKind } from './kind.ts';
 import { AUTO_DELETED, type Live } from './live.ts';
 import { withCheckedMarks } from './made-by-cloud.ts';
 import type { KindDefinition } from './model.ts';
@@ -112,10 +112,11 @@ export async function deletionBlockers(live: Live, target: Target, reads: Reads)
   ];
 }
 
-async function disksTakenAlong({ outputs }: Live, reads: Reads): Promise<readonly Diagnostic[]> {
+async function disksTakenAlong({ kind, outputs }: Live, reads: Reads): Promise<readonly Diagnostic[]> {
   const ids = listAt(outputs, AUTO_DELETED).map(String);
-  if (ids.length === 0) return [];
-  const { found } = await listOrCause(reads, kindOf('disk'));
+  const disks = peerKind(kindOf(kind));
+  if (ids.length === 0 || disks === null) return [];
+  const { found } = await listOrCause(reads, disks);
   const names = ids.map((id) => {
     const name = found.find((disk) => disk.id === id)?.name;
     return name ? `${name} (${id})` : id;

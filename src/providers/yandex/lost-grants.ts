@@ -8,6 +8,7 @@ import { kindOf } from './actions.ts';
 import { childId, parentsOf } from './children/identity.ts';
 import { subjectOf } from './grants.ts';
 import type { Live } from './live.ts';
+import type { Parent } from './model.ts';
 import { grantKind } from './uncovered-grants.ts';
 import type { Reads } from './yc/reads.ts';
 
@@ -29,8 +30,8 @@ export async function lostGrants(live: Live, target: Target, reads: Reads): Prom
 
 /** The grants on the resource, and an account's own roles on its folder. No command lists its roles elsewhere. */
 async function grantsEndingWith(live: Live, reads: Reads): Promise<readonly LiveGrant[]> {
-  const grantsOn = async (kind: string, id: string) => {
-    const place = parentsOf(grantKind()).find((one) => one.kind.kind === kind);
+  const grantsOn = async (isPlace: (place: Omit<Parent, 'id'>) => boolean, id: string) => {
+    const place = parentsOf(grantKind()).find(isPlace);
     if (place === undefined) return [];
     const parent = { ...place, id };
     return (await reads.items(grantKind(), parent)).map(({ key, fields }) => ({
@@ -41,8 +42,8 @@ async function grantsEndingWith(live: Live, reads: Reads): Promise<readonly Live
     }));
   };
   const [own, ofFolder] = await together([
-    grantsOn(live.kind, live.id),
-    kindOf(live.kind).isAccount ? grantsOn('resourcemanager_folder', live.folderId) : Promise.resolve([]),
+    grantsOn(({ kind }) => kind.kind === live.kind, live.id),
+    kindOf(live.kind).isAccount ? grantsOn(({ field }) => field === 'folder_id', live.folderId) : Promise.resolve([]),
   ]);
   return [...own, ...ofFolder.filter(({ member }) => member === `serviceAccount:${live.id}`)];
 }

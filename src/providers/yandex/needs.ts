@@ -16,7 +16,7 @@ type Side = 'before' | 'after';
 type User = Placed & LiveState;
 type Candidate = Identified & LiveState;
 
-const VERSION = 'lockbox_version';
+const isVersion = (resourceType: string) => findKind(resourceType)?.hasPayload === true;
 
 export const uses: ProviderCatalogue['uses'] = {
   // Each reference is a whole id, so `containersOf` and `namesOf` find them all.
@@ -77,7 +77,7 @@ export function deploymentsAfter(live: Live, change: Change, desired: ValueObjec
 
 /** The live values that name a resource, and that do not have its id as a word. */
 function liveNameKeys(resourceType: string): readonly string[] {
-  if (resourceType === VERSION) return ['version_ids'];
+  if (isVersion(resourceType)) return ['version_ids'];
   const { outputs = [], isUsedByIp } = findKind(resourceType) ?? {};
   return isUsedByIp ? ['public_addresses'] : outputs.filter((key) => ['url', 'host', 'key_id'].includes(key));
 }
@@ -86,7 +86,7 @@ function namesOf({ resourceType, resourceId, live }: Candidate): readonly string
   if (resourceId === null || findKind(resourceType)?.isGrant) return [];
   const addresses = liveNameKeys(resourceType).flatMap((key) => textsIn(objectOf(live)[key]));
   // A version's id in the log begins with its secret's.
-  const version = resourceType === VERSION ? resourceId.split('/').slice(-1) : [];
+  const version = isVersion(resourceType) ? resourceId.split('/').slice(-1) : [];
   return [resourceId, ...version, ...addresses.map((address) => address.replace(/^https:\/\//, ''))];
 }
 
@@ -112,7 +112,7 @@ function grantsAmong(all: readonly Placed[]): (user: User) => readonly string[] 
 function latestVersionsAmong(candidates: readonly Candidate[], all: readonly Identified[]) {
   const bySecret = <One extends Placed>(resources: readonly One[]) =>
     groupBy(
-      resources.filter(({ resourceType }) => resourceType === VERSION),
+      resources.filter(({ resourceType }) => isVersion(resourceType)),
       ({ lastDesired }) => textAt(objectOf(lastDesired), 'lockbox_id'),
     );
   const [going, versions] = [bySecret(candidates), bySecret(all)];
@@ -134,6 +134,6 @@ function latestVersionsAmong(candidates: readonly Candidate[], all: readonly Ide
   };
 }
 
-function entriesOf({ lastDesired }: Placed): readonly string[] {
-  return kindOf(VERSION).child?.entryKeys?.(objectOf(lastDesired)) ?? [];
+function entriesOf({ resourceType, lastDesired }: Placed): readonly string[] {
+  return kindOf(resourceType).child?.entryKeys?.(objectOf(lastDesired)) ?? [];
 }

@@ -107,7 +107,8 @@ async function authorsOf(
 function bootDiskOf(finding: Finding): ReturnType<typeof identityOf> | null {
   if (finding.about !== 'resource' || !finding.paths?.length) return null;
   const isOfDisk = finding.paths.every((path) => path.startsWith('boot_disk.'));
-  return isOfDisk ? ['disk', textAt(objectOf(finding.lastDesired), 'boot_disk_id'), finding.urn] : null;
+  const disk = findKind(finding.resourceType)?.dependencies.find(({ field }) => field === 'boot_disk_id');
+  return isOfDisk && disk ? [disk.kind.kind, textAt(objectOf(finding.lastDesired), disk.field), finding.urn] : null;
 }
 
 function identityOf(finding: Finding): readonly [type: string, id: string, place: string] {

@@ -3,6 +3,13 @@ import { expect, test } from 'vitest';
 import { ALL_KINDS } from '../../../../src/providers/yandex/actions.ts';
 
 const SOURCE = new URL('../../../../src/providers/yandex/', import.meta.url);
+const TABLES = [
+  'uses',
+  ...['import/import-targets', 'import/makers'],
+  // These relate Terraform's types to the kinds.
+  ...['import/terraform-rows', 'import/terraform-services', 'import/terraform-children'],
+  ...['terraform/attributes', 'terraform/reads', 'terraform/records'],
+];
 
 test('each file in kinds/ exports the kind of its name, and nothing else', () => {
   const files = ALL_KINDS.map(({ kind }) => `${kind.replaceAll('_', '-')}.ts`);
@@ -12,10 +19,7 @@ test('each file in kinds/ exports the kind of its name, and nothing else', () =>
 test('no file outside kinds/ imports or names a kind, except the tables that relate several kinds', () => {
   const mention = new RegExp(`kinds/[a-z]|'(${ALL_KINDS.map(({ kind }) => kind).join('|')})'`);
   const others = readdirSync(SOURCE, { recursive: true, encoding: 'utf8' }).filter(
-    (file) =>
-      file.endsWith('.ts') &&
-      !file.startsWith('kinds/') &&
-      !/^import\/(terraform-(rows|services|children)|import-targets|makers)\.ts$/.test(file),
+    (file) => file.endsWith('.ts') && !file.startsWith('kinds/') && !TABLES.includes(file.replace(/\.ts$/, '')),
   );
   // These name an input, a sort of finding, and the commands of services that have no kind.
   const codeOf = (file: string) =>
