@@ -1,7 +1,8 @@
-import { stackName } from '../../core/log/fold.ts';
+import { type Owned, stackName } from '../../core/log/fold.ts';
 import { type Phrase, phrase } from '../../core/steps/phrases.ts';
 import type { Deletion } from '../../ownership/deletion.ts';
 import type { Ownership } from '../../ownership/identity.ts';
+import { isNameOf } from '../../ownership/selection.ts';
 import { StepResources } from '../../ownership/step-resources.ts';
 import type { Planning } from '../context.ts';
 import { readAsDeclared } from '../decide/live-steps.ts';
@@ -10,7 +11,7 @@ import { recordedBy } from './undeclared.ts';
 
 /**
  * By cloud id, the resources that the candidates' deletes would take along although a step declares them, each with the
- * words for that step. A resource of a playbook outside the run counts as declared.
+ * words for that step. A resource of a playbook outside the run counts as declared, and so does an excluded one.
  */
 export async function declaredAlong(
   context: Planning,
@@ -27,10 +28,13 @@ export async function declaredAlong(
   const deletes = [...prepared.steps.values()].filter(({ spec, held }) => spec.kind === 'delete' && held === null);
   const deleted = new Set(deletes.map((item) => resources.ownedOf(item)?.resourceId));
   const isOfRun = recordedBy([prepared.playbook], prepared.options);
+  const isExcluded = (owned: Owned) =>
+    prepared.options.excludes.some((word) => isNameOf(ownership, owned, word, prepared.options));
   for (const id of ids.filter((one) => !deleted.has(one))) {
     const outside = ownership.withId(id).find((owned) => !isOfRun(owned));
     if (outside !== undefined)
       declared.set(id, phrase('declared_by_stack', outside.stack, outside.step ?? outside.urn));
+    else if (ownership.withId(id).some(isExcluded)) declared.set(id, phrase('excluded'));
   }
   const hasUnowned = ids.some((id) => ownership.withId(id).length === 0);
   const steps = ensures.map(async (item) => {

@@ -68,6 +68,12 @@ describe('a machine with an auto-delete disk', () => {
     expect(await deleted(cloud, PRUNE)).toEqual([]);
   });
 
+  test('stays for a disk that a prune excludes', async () => {
+    const cloud = await openMachine();
+    declareServices(cloud, without(STEPS, 'vm', 'boot'));
+    expect(await deleted(cloud, `${PRUNE} --exclude boot`)).toEqual([]);
+  });
+
   test('stays for a disk whose first step is in the same edit', async () => {
     const cloud = await openMachine();
     await cloud.confirm('forget', stepAt((await cloud.plan()).plan, 'boot').urn ?? '');
