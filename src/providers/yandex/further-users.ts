@@ -8,7 +8,7 @@ import { kindOf } from './actions.ts';
 import { blocksDeleteOf, searchedKinds, type Used, usedBy, usersUnknown } from './deletion.ts';
 import { readsOfStack } from './folders.ts';
 import { canUse } from './kind.ts';
-import { allUses, type Live } from './live.ts';
+import { allUses, type Deployment, type Live } from './live.ts';
 import type { KindDefinition } from './model.ts';
 import { isStrangers, ownerOf, standingOf } from './ownership.ts';
 import { USES } from './uses.ts';
@@ -62,10 +62,18 @@ function isLeftToEngine(user: Live, used: Ending, target: Target): boolean {
   return used.ids.some((id) => recorded.includes(id)) && !keepsReplacedVersion(user, used, target);
 }
 
-/** A replacement only warns of its users. But one that does not take the new version from its step can't start again. */
+/**
+ * A replacement only warns of its users. But one that does not take the new version from its step can't start again, nor
+ * can a function's version that keeps a tag.
+ */
 function keepsReplacedVersion(user: Live, used: Ending, { declaration, peers, urnsOf }: Target): boolean {
   if (declaration.replacedBy === undefined || kindOf(used.kind).child === undefined || peers === undefined)
     return false;
   const step = peers.find(({ urn }) => urnsOf?.(user.id).includes(urn ?? ''));
-  return step === undefined || !referencesIn(step.desired).some(({ address }) => address === declaration.address);
+  if (step === undefined || !referencesIn(step.desired).some(({ address }) => address === declaration.address))
+    return true;
+  const movedTags = listAt(step.desired, 'tags');
+  const staysTagged = ({ tags }: Deployment) => tags.some((tag) => !movedTags.includes(tag));
+  // A row of a list has no deployments, so it is a suspect until they are read.
+  return user.deployments?.some((one) => staysTagged(one) && one.uses.some((id) => used.ids.includes(id))) ?? true;
 }

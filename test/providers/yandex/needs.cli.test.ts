@@ -14,6 +14,11 @@ import {
 } from '../../support/yandex-services/steps.ts';
 import { KEY, ZONE } from './support/steps.ts';
 
+const JOB = {
+  ...{ name: 'job', runtime: 'nodejs22', entrypoint: 'a.b' },
+  ...{ package_bucket_name: 'code', package_object_name: 'a.zip', package_sha256: 'a'.repeat(64) },
+};
+
 const without = (steps: Steps, ...names: readonly string[]) =>
   only(steps, ...Object.keys(steps).filter((name) => !names.includes(name)));
 
@@ -154,6 +159,17 @@ describe("a secret's version", () => {
     expect(await deleted(cloud, PRUNE)).toEqual([]);
   });
 
+  test('is not replaced while a tagged version of a function keeps it', async () => {
+    const job = (...tags: readonly string[]): Steps => {
+      const input = { ...web('pw', ofStep('pw'))[1], image: undefined, ...JOB, tags };
+      return { ...BASE, pw: entry('pw'), job: ['serverless.function', input] };
+    };
+    const cloud = await openServices(job('stable'));
+    expect(await deleted(cloud, 'plan playbook.yaml --replace pw')).toEqual(['pw']);
+    declareServices(cloud, job('canary'));
+    expect(await deleted(cloud, 'plan playbook.yaml --replace pw')).toEqual([]);
+  });
+
   test('with another entry goes, unless a deployment of the same run would take it as the latest', async () => {
     const cloud = await openServices(BASE);
     await cloud.yc('lockbox', 'secret', 'add-version', '--name', 'app', '--payload', '[{"key":"pw","text_value":"a"}]');
@@ -170,15 +186,11 @@ describe("a secret's version", () => {
 });
 
 describe("a function's tagged version", () => {
-  const code = { package_bucket_name: 'code', package_object_name: 'a.zip', package_sha256: 'a'.repeat(64) };
   const runningAs = (account: string, ...tags: readonly string[]): Steps => ({
     starter: ['iam.service_account', { name: 'starter' }],
     [account]: ['iam.service_account', { name: account }],
     [`${account}-role`]: ['iam.grant', { role: 'viewer', service_account_dependency: account, folder_id: FOLDER }],
-    job: [
-      'serverless.function',
-      { name: 'job', runtime: 'nodejs22', entrypoint: 'a.b', ...code, service_account_dependency: account, tags },
-    ],
+    job: ['serverless.function', { ...JOB, service_account_dependency: account, tags }],
     timer: [
       'serverless.trigger',
       {
