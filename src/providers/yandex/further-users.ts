@@ -1,5 +1,5 @@
 // The users that the cloud may let a delete break, and that the engine can't see: those outside the run.
-import { causeOf, type Diagnostic } from '../../core/diagnostics.ts';
+import { causeOf, type Diagnostic, DiagnosticError } from '../../core/diagnostics.ts';
 import { textsIn } from '../../core/paths.ts';
 import { bySeverity } from '../../core/steps/write.ts';
 import { listAt, referencesIn } from '../../core/values/value.ts';
@@ -19,25 +19,40 @@ import { listOrCause, type Reads } from './yc/reads.ts';
  * those that end with the delete.
  */
 export async function furtherUsers(used: Used, ids: readonly string[], target: Target, reads: Reads) {
-  const declared = listAt(target.declaration.options, 'declared_kinds');
-  const searches = searchedKinds(kindOf(used.kind), declared)
-    .filter(({ kind }) => USES[kind]?.further?.includes(used.kind))
-    .flatMap((kind) => readsOfStack(reads, target).map((one) => furtherUsersIn(one, kind, { ...used, ids }, target)));
-  return bySeverity((await Promise.all(searches)).flat());
+  const ending = { ...used, ids };
+  const isLeft = (user: Live) => isLeftToEngine(user, ending, target);
+  return bySeverity(await search(ending, target, reads, isLeft));
 }
 
+/**
+ * Throws if a rollback would delete a resource that has a further user, or may have one. No fact tells that a deployment
+ * has taken a secret's new version as the latest.
+ */
+export async function checkNoFurtherUsers(used: Used, step: InStack, reads: Reads): Promise<void> {
+  const found = await search({ ...used, ids: [used.id] }, step, reads, () => false);
+  if (found.length > 0) throw new DiagnosticError(found.map((why) => ({ ...why, severity: 'error' })));
+}
+
+type InStack = Pick<Target, 'declaration' | 'stackUrns'>;
 type Ending = Used & { readonly ids: readonly string[] };
 
-async function furtherUsersIn(reads: Reads, kind: KindDefinition, used: Ending, target: Target) {
+async function search(used: Ending, step: InStack, reads: Reads, isLeft: (user: Live) => boolean) {
+  const searches = searchedKinds(kindOf(used.kind), listAt(step.declaration.options, 'declared_kinds'))
+    .filter(({ kind }) => USES[kind]?.further?.includes(used.kind))
+    .flatMap((kind) => readsOfStack(reads, step).map((one) => furtherUsersIn(one, kind, used, isLeft)));
+  return (await Promise.all(searches)).flat();
+}
+
+async function furtherUsersIn(reads: Reads, kind: KindDefinition, used: Ending, isLeft: (user: Live) => boolean) {
   const { found, cutOff } = await listOrCause(reads, kind);
   // `usersOf` has reported the lists that it reads too, and the users that they show.
   let problem = canUse(kind, kindOf(used.kind)) ? null : cutOff;
   const users: Diagnostic[] = [];
-  const suspects = found.filter((one) => !blocksDeleteOf(one, used) && !isLeftToEngine(one, used, target));
+  const suspects = found.filter((one) => !blocksDeleteOf(one, used) && !isLeft(one));
   for (const read of await Promise.allSettled(suspects.map((listed) => reads.whole(kind, listed)))) {
     if (read.status === 'rejected') problem ??= causeOf(read.reason);
     // A bucket's row in a list has no labels.
-    else if (!isLeftToEngine(read.value, used, target) && allUses(read.value).some((id) => used.ids.includes(id)))
+    else if (!isLeft(read.value) && allUses(read.value).some((id) => used.ids.includes(id)))
       users.push(usedBy(read.value, used));
   }
   return problem === null ? users : [...users, { ...usersUnknown(used, reads, problem), severity: 'warning' as const }];

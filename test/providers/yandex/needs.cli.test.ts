@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { expectExit, stepAt } from '../../support/cloud/google.ts';
-import { FOLDER, IMAGE, openYcCloudInside, type YcCloud } from '../../support/cloud/yandex.ts';
+import { FOLDER, IMAGE, openYcCloudInside, outcomes, type YcCloud } from '../../support/cloud/yandex.ts';
 import {
   declareServices,
   destroy,
@@ -168,6 +168,23 @@ describe("a secret's version", () => {
     expect(await deleted(cloud, 'plan playbook.yaml --replace pw')).toEqual(['pw']);
     declareServices(cloud, job('canary'));
     expect(await deleted(cloud, 'plan playbook.yaml --replace pw')).toEqual([]);
+  });
+
+  test('is not rolled back after a deployment has taken it as the latest', async () => {
+    const cloud = await openServices(BASE);
+    await cloud.yc('lockbox', 'secret', 'add-version', '--name', 'app', '--payload', '[{"key":"pw","text_value":"a"}]');
+    declareServices(cloud, { ...BASE, web: web('pw', 'latest') });
+    await cloud.applied();
+    const [kind, input] = web('pw', 'latest', 'cr.yandex/x/app:2');
+    declareServices(cloud, {
+      ...BASE,
+      other: entry('other'),
+      web: [kind, input, { depends_on: ['other'] }],
+      nat: ['vpc.gateway', { name: 'nat' }, { depends_on: ['web'] }],
+    });
+    cloud.fake.addFaults({ match: 'vpc gateway create', action: { kind: 'fail', failure: 'unknown_flag' } });
+    expect(outcomes(await cloud.converge())).toMatchObject({ other: 'changed', web: 'changed', nat: 'failed' });
+    expect(cloud.commands).not.toContain('lockbox secret schedule-version-destruction');
   });
 
   test('with another entry goes, unless a deployment of the same run would take it as the latest', async () => {

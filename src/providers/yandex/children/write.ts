@@ -3,6 +3,7 @@ import type { PresentObservation } from '../../../core/steps/resource.ts';
 import { displayObject, listAt } from '../../../core/values/value.ts';
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import { getUsed } from '../folders.ts';
+import { checkNoFurtherUsers } from '../further-users.ts';
 import { without } from '../inputs/fields.ts';
 import type { Removal } from '../live.ts';
 import type { ChildCommands, KindDefinition } from '../model.ts';
@@ -83,7 +84,11 @@ async function checkedCommands(
   const observation = before?.observation ?? null;
   write.checkPlan(observation);
   if (change === 'delete' && before !== null) {
-    if (write.operation.isRollback) await checkRollback(write.operation, reads);
+    if (write.operation.isRollback) {
+      await checkRollback(write.operation, reads);
+      const used = { kind: definition.kind, id: before.child.item.key, folderId: reads.yc.settings.folderId };
+      await checkNoFurtherUsers(used, write.operation, reads);
+    }
     throwErrors(before.removal?.blockers ?? []);
     throwErrors(await protectionOf(definition, before.child, reads));
   }
