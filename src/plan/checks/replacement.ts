@@ -78,13 +78,18 @@ export function hasProtect({ item, urn, live, ownership }: StepRun): boolean {
   return item.step.protect === true || ownership.isProtectedInLog({ ...item.spec, urn: urn ?? '' }, live?.resource);
 }
 
-export function isGrantOn({ spec, declaration }: PreparedStep, { address }: StepRun): boolean {
-  if (spec.isGrant !== true) return false;
+function isGrantOn(item: PreparedStep, run: StepRun): boolean {
+  return item.spec.isGrant === true && isAbout(item, run);
+}
+
+/** Whether a grant's step names the resource of the run. */
+export function isAbout({ declaration }: PreparedStep, { address }: StepRun): boolean {
   // If the cloud chooses the resource's name, the grant's `resource` is still a reference to the step, and is not among
   // its `needs`.
   const referenced = referencesIn(declaration.desired['resource'] ?? null).map((ref) => ref.address);
   return [...declaration.needs, ...referenced].includes(address);
 }
+
 /**
  * The error if `destroy` would keep `owned`, the resource to replace: for example, it is protected, another stack
  * claims it too, or the stack never created or adopted it. As under `--prune`, a container that is protected only by

@@ -5,7 +5,7 @@ import { isHidden } from '../../core/values/hidden.ts';
 import { displayObject, isJsonObject, type Json, jsonEquals, objectOf } from '../../core/values/value.ts';
 import { Containment } from '../../ownership/containment.ts';
 import { namesakeOf } from '../../ownership/identity.ts';
-import { hasProtect, insteadOfReplacement, isGrantOn } from '../checks/replacement.ts';
+import { hasProtect, insteadOfReplacement, isAbout } from '../checks/replacement.ts';
 import type { PlanContext } from '../context.ts';
 import type { StepGraph } from '../graph/step-graph.ts';
 import { hasMovedHere } from '../moved-steps.ts';
@@ -159,7 +159,7 @@ function deleteStep(context: PlanContext, run: StepRun, owned: Owned): PreparedS
       .map(({ declaration }) => declaration.desired);
   const replacedBy = {
     desired: run.desired,
-    grants: enforced((other) => isGrantOn(other, run)),
+    grants: enforced((other) => run.ownership.hasTrait(other.spec, 'isGrant') && isAbout(other, run)),
     groups: enforced((other) => run.ownership.isGroupOf(other.spec, owned) && other.dependsOn.includes(run.address)),
   };
   return { ...item, declaration: { ...item.declaration, urn: run.urn, replacedBy } };

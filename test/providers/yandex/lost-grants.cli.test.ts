@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { stepAt } from '../../support/cloud/google.ts';
 import { FOLDER } from '../../support/cloud/yandex.ts';
-import { openServices, theOne } from '../../support/yandex-services/steps.ts';
+import { changes, openServices, theOne } from '../../support/yandex-services/steps.ts';
 
 const ANN = 'userAccount:aje00000000000000ann';
 
@@ -33,4 +33,7 @@ test.each([
   expect(digest).toBe(before.digest);
   expect(lost).toContain(ANN);
   expect(lost.includes('editor')).toBe(step === 'account');
+  const replaced = step === 'account' ? [step, 'caller', 'auditor'] : [step];
+  await cloud.applied(...replaced.flatMap((name) => ['--replace', name]));
+  expect(await changes(cloud)).toEqual({});
 });
