@@ -5,7 +5,7 @@
 
 export const PLAYBOOK_TYPE_EXPORTS = `
 export { playbookSchemaText } from './src/cli/commands/schema/playbook.ts';
-export { shippedInputs } from './src/cli/commands/schema/shipped.ts';
+export { shippedInputs } from './src/cli/commands/schema/shipped-modules.ts';
 export { providerSchemas } from './src/library/wiring/catalogues.ts';
 export { SHORT_KEYS } from './src/playbook/syntax/keys.ts';
 export { PLACE_KEYS } from './src/core/steps/common-keys.ts';

@@ -3,8 +3,8 @@ import { toJSONSchema } from 'zod/mini';
 import { quoted, table } from './generated-files.mjs';
 
 export const KIND_RULE_EXPORTS = `
-export { effectTraits } from './src/providers/kit/effects.ts';
-export { inputsOf } from './src/providers/yandex/kind.ts';
+export { effectTraits } from './src/providers/kit/edit-effects.ts';
+export { inputsOf } from './src/providers/yandex/define-kind.ts';
 export { explain as explainGoogle } from './src/providers/google/describe/explain.ts';
 `;
 

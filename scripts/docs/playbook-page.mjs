@@ -3,8 +3,8 @@ import { fillParts, table } from './generated-files.mjs';
 
 export const PLAYBOOK_EXPORTS = `
 export { LOOP_KEYS, ROOT_KEYS, STEP_KEYS, TOOL_KEYS } from './src/playbook/syntax/keys.ts';
-export { CALLER_KEYS } from './src/playbook/config/caller.ts';
-export { Budget } from './src/playbook/template/budget.ts';
+export { CALLER_KEYS } from './src/playbook/config/user-config.ts';
+export { Budget } from './src/playbook/template/cost-budget.ts';
 export { evaluateTemplate } from './src/playbook/template/evaluator.ts';
 export { FILTERS } from './src/playbook/template/filters.ts';
 export { ITEM_TESTS } from './src/playbook/template/list-filters.ts';

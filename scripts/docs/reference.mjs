@@ -20,7 +20,7 @@ export { namingOf } from './src/providers/google/generic/model/name-templates.ts
 export { keysByInput, keysOf, shortStep } from './src/providers/google/describe/short-form.ts';
 export { showPattern } from './src/providers/google/tables/names.ts';
 export { ACTIONS as YANDEX_ACTIONS, ALL_KINDS as YANDEX_KINDS, kindName } from './src/providers/yandex/actions.ts';
-export { CHANGES as YANDEX_CHANGES } from './src/providers/yandex/inputs/changes.ts';
+export { CHANGES as YANDEX_CHANGES } from './src/providers/yandex/inputs/change-modes.ts';
 export { explainYandex } from './src/providers/yandex/explain.ts';
 `;
 

@@ -26,7 +26,7 @@ const [, name, service] = /^google\.((\w+)(?:\.\w+)+)$/.exec(process.argv[2] ?? 
 if (name === undefined) fail('Usage: npm run new:kind -- google.<service>.<kind>, such as google.pubsub.schemas');
 
 const { ACTIONS, GENERIC_KINDS, RULE_BOOK, SMALL_SERVICES, kindNames, showPattern, didYouMean } = await loadSource(`
-export { didYouMean } from './src/core/text/nearest.ts';
+export { didYouMean } from './src/core/text/did-you-mean.ts';
 export { ACTIONS, GENERIC_KINDS, RULE_BOOK } from './src/providers/google/actions.ts';
 export { kindNames } from './src/providers/google/generic/model/collections.ts';
 export { SMALL_SERVICES } from './src/providers/google/services/small-services.ts';
@@ -129,7 +129,7 @@ function withEntryExtended() {
 }
 
 function kindText() {
-  return `import { refine } from '../../generic/model/refine.ts';
+  return `import { refine } from '../../generic/model/kind-rules.ts';
 
 export const refinement = refine('${name}', {${ruleLines()}
 });

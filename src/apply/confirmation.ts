@@ -1,12 +1,12 @@
-import { mentionAll, sentence } from '../core/advice.ts';
+import { mentionAll, sentence } from '../core/command-hints.ts';
 import { type Diagnostic, diagnostic, faultOf, isError, onePerCause } from '../core/diagnostics.ts';
 import type { Difference } from '../core/documents/events.ts';
 import { groupBy } from '../core/graph.ts';
 import { digestOf } from '../core/values/value.ts';
-import { compareWithReview, type ReviewVerdict } from '../plan/digest/review.ts';
+import { compareWithReview, type ReviewVerdict } from '../plan/digest/compare-with-reviewed.ts';
+import type { ApplyRequest, Refusal } from '../plan/engine-ports.ts';
 import { isUndecided, type PlanRun } from '../plan/plan-run.ts';
-import type { ApplyRequest, Refusal } from '../plan/ports.ts';
-import { isByAuthority } from '../plan/prepare/link.ts';
+import { isByAuthority } from '../plan/prepare/link-steps.ts';
 import type { StepRun } from '../plan/step-run.ts';
 
 /** The verdict when the reviewed plan is not stored: the digest is refused, and no differences can be listed. */

@@ -6,7 +6,7 @@ import { existingPlaces, guardPlan, type NewPlaces, newPlaces } from '../plan/gu
 import type { PlanRun } from '../plan/plan-run.ts';
 import type { StepRun } from '../plan/step-run.ts';
 import type { ReadSession } from '../providers/lifecycle-provider.ts';
-import { dependenciesOf, type Execution, providerOf } from './execution.ts';
+import { dependenciesOf, type Execution, providerOf } from './execution-state.ts';
 
 /** Checks all steps before the first write. If it returns any error, the apply sends nothing. */
 export async function guardApply(planned: PlanRun, created: NewPlaces): Promise<readonly Diagnostic[]> {

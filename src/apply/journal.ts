@@ -2,7 +2,7 @@ import { causeOf, type Diagnostic, DiagnosticError, failure } from '../core/diag
 import type { ProviderFact } from '../core/log/facts.ts';
 import { assertsOwnership } from '../core/log/fold.ts';
 import type { StackRow } from '../core/log/stack-rows.ts';
-import type { WriteChange } from '../core/steps/resource.ts';
+import type { WriteChange } from '../core/steps/action-spec.ts';
 import type {
   IntentBody,
   LogRow,
@@ -12,13 +12,13 @@ import type {
   RowBody,
   RowContext,
 } from '../eventlog/event-log.ts';
-import type { Ownership } from '../ownership/identity.ts';
-import { isCertain } from '../plan/intents/settlement.ts';
-import type { EnginePorts, RunSettings } from '../plan/ports.ts';
+import type { Ownership } from '../ownership/resource-index.ts';
+import type { EnginePorts, RunSettings } from '../plan/engine-ports.ts';
+import { isCertain } from '../plan/intents/resolve-intent.ts';
 import type { Prepared } from '../plan/prepare/prepare.ts';
 import type { LoggedIntent, Settlement } from '../plan/step-run.ts';
 import type { WriteResult } from '../providers/lifecycle-provider.ts';
-import { Races } from './races.ts';
+import { Races } from './concurrent-runs.ts';
 import { StackRaces } from './stack-races.ts';
 
 export type JournalPorts = Pick<EnginePorts, 'log' | 'clock' | 'randomHex' | 'emit'>;

@@ -6,12 +6,12 @@ import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { hasPendingWrite } from '../core/documents/plan.ts';
 import { closureOf } from '../core/graph.ts';
 import { pollUntil } from '../core/poll-until.ts';
+import type { Observation } from '../core/steps/action-spec.ts';
 import { readinessWarnings } from '../core/steps/readiness.ts';
-import type { Observation } from '../core/steps/resource.ts';
-import { unmetCondition } from '../plan/decide/until.ts';
+import { unmetCondition } from '../plan/decide/until-condition.ts';
 import { edgesUntil } from '../plan/graph/edges.ts';
 import type { StepEnd, StepRun } from '../plan/step-run.ts';
-import { conclude, type Execution, providerOf, whyStopped } from './execution.ts';
+import { conclude, type Execution, providerOf, whyStopped } from './execution-state.ts';
 import { pollLimits } from './time-limit.ts';
 
 const UNTIL_MS = 30 * 60_000;

@@ -1,22 +1,22 @@
-import { advice, infra, sentence } from '../core/advice.ts';
+import { advice, infra, sentence } from '../core/command-hints.ts';
 import { causeOf, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { closureOf } from '../core/graph.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { urnsOfStack } from '../core/log/fold.ts';
-import { phrase, phraseSentence } from '../core/steps/phrases.ts';
+import { phrase, phraseSentence } from '../core/steps/reason-phrases.ts';
 import { addressInStack } from '../core/steps/step.ts';
 import type { Json } from '../core/values/value.ts';
-import type { Dependant } from '../ownership/deletion.ts';
-import type { Ownership } from '../ownership/identity.ts';
-import type { Reason } from '../ownership/reason.ts';
-import { type UseGraph, useGraph, userName } from '../ownership/uses.ts';
-import { planDeletions } from '../plan/deletion/plan-deletions.ts';
+import type { Dependant } from '../ownership/deletion-candidates.ts';
+import type { Ownership } from '../ownership/resource-index.ts';
+import type { Reason } from '../ownership/retention-reason.ts';
+import { type UseGraph, useGraph, userName } from '../ownership/use-graph.ts';
+import { planDeletions } from '../plan/deletion/deletion-planner.ts';
 import { lossWarning } from '../plan/deletion/remaining-users.ts';
 import { hasEdge } from '../plan/graph/edges.ts';
 import { forbiddenRollback } from '../plan/policies.ts';
 import type { LoggedIntent, StepRun } from '../plan/step-run.ts';
 import type { LifecycleProvider, Target, WriteResult } from '../providers/lifecycle-provider.ts';
-import { conclude, type Execution } from './execution.ts';
+import { conclude, type Execution } from './execution-state.ts';
 
 /**
  * In each stack where a write failed, deletes the resources that this run created, newest first. That applies only to a

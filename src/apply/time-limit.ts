@@ -1,4 +1,4 @@
-import type { ActionSpec } from '../core/steps/resource.ts';
+import type { ActionSpec } from '../core/steps/action-spec.ts';
 import { DEFAULT_POLL, type PollSpec, type Step } from '../core/steps/step.ts';
 
 const LONG_POLL: PollSpec = { maxAttempts: Number.POSITIVE_INFINITY, intervalMs: 10_000, maxWaitSecs: 7200 };

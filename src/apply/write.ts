@@ -1,11 +1,11 @@
-import { mention, sentence } from '../core/advice.ts';
 import type { Danger } from '../core/changes/dangers.ts';
+import { mention, sentence } from '../core/command-hints.ts';
 import { blockedBy, causeOf, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { addressInStack } from '../core/steps/step.ts';
 import { isJsonObject, lazily } from '../core/values/value.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
-import { liveFields } from '../ownership/live-guards.ts';
+import { liveFields } from '../ownership/live-protection.ts';
 import { comesWithContainer } from '../plan/decide/built-in-parts.ts';
 import { isPromptRevocation } from '../plan/deletion/phases.ts';
 import { factsOfWrite, intendedFact, ownFact } from '../plan/facts/step-facts.ts';
@@ -18,6 +18,7 @@ import {
 import { isConverging } from '../plan/prepare/prepare.ts';
 import type { LoggedIntent, StepEnd, StepRun } from '../plan/step-run.ts';
 import type { WriteOperation, WriteResult } from '../providers/lifecycle-provider.ts';
+import { containerToGo, leaveToContainer } from './delete-with-container.ts';
 import {
   dependenciesOf,
   type Execution,
@@ -30,12 +31,19 @@ import {
   providerOf,
   waitingStep,
   whyStopped,
-} from './execution.ts';
+} from './execution-state.ts';
+import {
+  deleteOldKeys,
+  issueKey,
+  keepsOldKeys,
+  newKeyAge,
+  postponeOldKeys,
+  rotateKey,
+  whyNotIssued,
+} from './issue-key.ts';
 import { LostRace, openOperation } from './journal.ts';
-import { deleteOldKeys, issueKey, keepsOldKeys, newKeyAge, postponeOldKeys, rotateKey, whyNotIssued } from './keys.ts';
-import { refresh } from './refresh.ts';
-import { containerToGo, leaveToContainer } from './refused-deletes.ts';
-import { keepUnreplaced, waitingMovers, withStayingAccess } from './successors.ts';
+import { refresh } from './refresh-before-write.ts';
+import { keepUnreplaced, waitingMovers, withStayingAccess } from './revoke-after-grant.ts';
 import { pollLimits } from './time-limit.ts';
 
 /**
@@ -44,7 +52,7 @@ import { pollLimits } from './time-limit.ts';
  */
 export async function writeBatch(execution: Execution, batch: readonly StepRun[]): Promise<void> {
   const inParts = batch.filter((run) => waitingMovers(run).length > 0);
-  for (const run of inParts) await (await import('./access-lists.ts')).writeFirstPart(execution, run, writeNow);
+  for (const run of inParts) await (await import('./split-access-update.ts')).writeFirstPart(execution, run, writeNow);
   await writeNow(
     execution,
     batch.filter((run) => !inParts.includes(run) && !postponeOldKeys(execution, run)),
@@ -61,7 +69,7 @@ export function endRotations(execution: Execution): Promise<void> {
 /** Ends the updates that have left some members in their resources' lists. */
 export async function endListUpdates(execution: Execution): Promise<void> {
   for (const run of execution.steps.values())
-    if (run.awaitsLastPart) await (await import('./access-lists.ts')).writeLastPart(execution, run, writeNow);
+    if (run.awaitsLastPart) await (await import('./split-access-update.ts')).writeLastPart(execution, run, writeNow);
 }
 
 async function writeNow(execution: Execution, batch: readonly StepRun[]): Promise<void> {

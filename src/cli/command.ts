@@ -1,5 +1,5 @@
 import type { Diagnostic } from '../core/diagnostics.ts';
-import type { KnownFindings, Night } from '../core/news/life.ts';
+import type { KnownFindings, Night } from '../core/news/finding-lifecycle.ts';
 import type { ExitCode } from '../library/exit-codes.ts';
 import type { FlagList, Flags } from '../library/flags.ts';
 import type { NightViews } from '../views/model/nightly-issue.ts';

@@ -1,6 +1,6 @@
 // The output formats, and the flags that choose them.
 import { failure } from '../core/diagnostics.ts';
-import { didYouMean } from '../core/text/nearest.ts';
+import { didYouMean } from '../core/text/did-you-mean.ts';
 import { type FlagList, reworded } from '../library/flags.ts';
 
 export const PIPELINE_FORMATS = ['markdown', 'github', 'sarif', 'junit'] as const;

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { commandLines, fitted } from '../views/human/fit.ts';
+import { commandLines, fitted } from '../views/human/wrap-lines.ts';
 import { hanging, pad, wrap } from '../views/text.ts';
 import { type Host, styleOf } from './host/host.ts';
 

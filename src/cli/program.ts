@@ -1,6 +1,6 @@
 import { Argument, Command, CommanderError } from 'commander';
 import { EXIT, type ExitCode } from '../library/exit-codes.ts';
-import { idleFlags, withoutRefused } from '../library/idle-flags.ts';
+import { idleFlags, withoutRefused } from '../library/unused-flags.ts';
 import { VERSION } from '../library/version.ts';
 import type { CommandSpec, Verb, Watch } from './command.ts';
 import type { Host } from './host/host.ts';

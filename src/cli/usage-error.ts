@@ -1,8 +1,8 @@
 // Words the errors of the command line's parser.
 import type { Command, CommanderError } from 'commander';
-import { advice, finished, type Hint } from '../core/advice.ts';
+import { advice, finished, type Hint } from '../core/command-hints.ts';
 import { type DiagnosticError, failure } from '../core/diagnostics.ts';
-import { pointerFor } from '../core/habits.ts';
+import { pointerFor } from '../core/terraform-habit-hints.ts';
 import { withoutPassword } from '../core/text/urls.ts';
 import { isCommonFlag } from '../library/flags.ts';
 

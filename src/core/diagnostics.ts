@@ -1,14 +1,3 @@
-import {
-  type Advice,
-  type Hint,
-  type Hinted,
-  hinted,
-  hintText,
-  joinHints,
-  mention,
-  mentionAll,
-  sentence,
-} from './advice.ts';
 import type { BlockReason } from './codes/block-reasons.ts';
 import { COMMAND_LINE } from './codes/command-line.ts';
 import { CREDENTIALS } from './codes/credentials.ts';
@@ -21,9 +10,20 @@ import { PLAYBOOK } from './codes/playbook.ts';
 import { POLICIES } from './codes/policies.ts';
 import { PROVIDERS } from './codes/providers.ts';
 import { REFUSALS } from './codes/refusals.ts';
-import type { UnknownWord } from './documents/terraform-words.ts';
+import {
+  type Advice,
+  type Hint,
+  type Hinted,
+  hinted,
+  hintText,
+  joinHints,
+  mention,
+  mentionAll,
+  sentence,
+} from './command-hints.ts';
+import type { UnknownWord } from './documents/terraform-equivalents.ts';
 import { groupBy } from './graph.ts';
-import type { Phrase } from './steps/phrases.ts';
+import type { Phrase } from './steps/reason-phrases.ts';
 
 /** A place in a file; lines and columns count from 1. */
 export interface SourcePosition {

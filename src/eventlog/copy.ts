@@ -1,14 +1,14 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { type Diagnostic, diagnostic, failure, shortList, throwErrors } from '../core/diagnostics.ts';
-import { hideCopies } from '../core/secrets/secret-places.ts';
-import { countMarks } from '../core/values/hidden.ts';
+import { hideCopies } from '../core/secrets/secret-keys.ts';
+import { countMarks } from '../core/values/redaction-marks.ts';
 import type { Json } from '../core/values/value.ts';
 import type { FileLog, FileLogOptions } from './file/file-log.ts';
 import { historyRow } from './history.ts';
 import { hasOtherRows } from './problems.ts';
-import { readTail } from './rows/chain.ts';
+import { readTail } from './rows/hash-chain.ts';
 import { bytesOf, type Line, type LogFile, linesIn } from './rows/lines.ts';
-import { losslessText } from './rows/lossless.ts';
+import { losslessText } from './rows/lossless-json.ts';
 import { isDocument, type ParsedRow, type ReadOptions } from './rows/read-log.ts';
 import { Replica } from './shared/replica.ts';
 

@@ -1,11 +1,11 @@
 import type { Diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
-import { hideSecretPlaces } from '../core/secrets/secret-places.ts';
+import { hideSecretPlaces } from '../core/secrets/secret-keys.ts';
 import { type ExactJson, isJsonObject, type Json, objectOf } from '../core/values/value.ts';
 import type { EventLog, LogState } from './event-log.ts';
 import type { Line } from './rows/lines.ts';
-import { isLosslessObject, withoutSecrets } from './rows/lossless.ts';
-import type { Entry } from './rows/own-rows.ts';
+import { isLosslessObject, withoutSecrets } from './rows/lossless-json.ts';
+import type { Entry } from './rows/parse-own-rows.ts';
 import type { ParsedRow } from './rows/read-log.ts';
 import { headOf, type RowHead } from './rows/row-head.ts';
 import { sortByRank, sortRows, timeOf } from './rows/row-order.ts';

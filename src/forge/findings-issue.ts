@@ -1,4 +1,3 @@
-import { shortHash } from '../core/news/findings.ts';
 import {
   type FailedRead,
   findingsIn,
@@ -7,7 +6,8 @@ import {
   livesOf,
   type Night,
   waitMark,
-} from '../core/news/life.ts';
+} from '../core/news/finding-lifecycle.ts';
+import { shortHash } from '../core/news/findings.ts';
 import { jsonEquals } from '../core/values/value.ts';
 import type { Forge, Post } from './forge.ts';
 import { type Memory, memoryIn, memoryText, NO_MEMORY, withoutMemory } from './issue-memory.ts';

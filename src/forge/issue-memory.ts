@@ -2,11 +2,11 @@
 import { deflateSync, inflateSync } from 'node:zlib';
 import * as z from 'zod/mini';
 import { DANGER_KINDS } from '../core/changes/dangers.ts';
+import { distinctAuthors } from '../core/documents/authors-and-unmanaged.ts';
 import { AUTHOR_TOOLS } from '../core/documents/enums.ts';
-import { distinctAuthors } from '../core/documents/watching.ts';
 import { compareText } from '../core/graph.ts';
-import { FINDING_SORTS, type TrackedFinding } from '../core/news/life.ts';
-import { withSubjectOfName } from '../core/news/night.ts';
+import { FINDING_SORTS, type TrackedFinding } from '../core/news/finding-lifecycle.ts';
+import { withSubjectOfName } from '../core/news/nightly-report.ts';
 
 export interface Memory {
   readonly findings: readonly TrackedFinding[];

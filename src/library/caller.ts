@@ -3,7 +3,7 @@
 import { type Diagnostic, DiagnosticError } from '../core/diagnostics.ts';
 import type { Difference, EngineEvent, StreamEvent } from '../core/documents/events.ts';
 import type { Plan } from '../core/documents/plan.ts';
-import type { KnownFindings } from '../core/news/life.ts';
+import type { KnownFindings } from '../core/news/finding-lifecycle.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics, type SignalName } from './exit-codes.ts';
 import type { StepNames } from './run/step-names.ts';
 import type { System } from './system/system.ts';

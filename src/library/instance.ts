@@ -22,7 +22,6 @@ import {
 import { FailureAfterResult, MethodFailure } from './caller.ts';
 import { EXIT, exitOfDiagnostics } from './exit-codes.ts';
 import { flagsFrom, METHOD_FLAGS } from './flags.ts';
-import { idleFlags } from './idle-flags.ts';
 import { AbortListener } from './instance/abort-listener.ts';
 import { detached, EventFeed } from './instance/event-feed.ts';
 import { givenPlaybooks, isPlainObject } from './instance/given-playbooks.ts';
@@ -30,6 +29,7 @@ import { type FailureDocument, InfraError } from './instance/infra-error.ts';
 import { type FlagValues, INSTANCE_FLAGS, PLANNED_FLAGS, readOptions } from './instance/options.ts';
 import { callMethod, type OptionsOf, type ResultOf } from './methods.ts';
 import { debugLeak, type System } from './system/system.ts';
+import { idleFlags } from './unused-flags.ts';
 
 type MethodName = Exclude<keyof Infra, 'close'>;
 type Options = Readonly<Record<string, unknown>>;

@@ -7,7 +7,7 @@ import { completeHints } from './hints/next-command.ts';
 import { withTerraformHints } from './hints/terraform-hints.ts';
 import type { Call, VerbName } from './run/call.ts';
 import { ProviderCatalogues } from './wiring/catalogues.ts';
-import { EarlyLogs } from './wiring/early-logs.ts';
+import { EarlyLogs } from './wiring/logs-read-while-loading.ts';
 
 /** Each method loads when it is called. */
 const METHODS = {
@@ -82,7 +82,7 @@ export async function callMethod<Name extends MethodName>(
   };
   try {
     if (flags.known === null) return await method(call, options);
-    const { readKnown } = await import('./run/known-report.ts');
+    const { readKnown } = await import('./run/earlier-report.ts');
     return await method({ ...call, known: await readKnown(call, flags.known) }, options);
   } catch (error) {
     throw await forCaller(call, error);

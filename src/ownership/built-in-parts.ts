@@ -1,7 +1,7 @@
 // A built-in part, such as the NS record of a zone's apex, comes and goes with its container. The cloud refuses to
 // delete it alone. So it goes with a container that is deleted, however the stack came to own it, and otherwise stays.
-import type { Related } from './deletion.ts';
-import type { ResourceKey } from './identity.ts';
+import type { Related } from './deletion-candidates.ts';
+import type { ResourceKey } from './resource-index.ts';
 
 /**
  * For each owned built-in part, the candidates whose delete would take it along. One that takes all its contents along

@@ -1,10 +1,10 @@
-import { advice, type Hint, infra, mention, quoteArgument, sentence } from '../core/advice.ts';
+import { advice, type Hint, infra, mention, quoteArgument, sentence } from '../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { claimsOn, foldFacts, type Owned, type OwnershipModel, ownedBy } from '../core/log/fold.ts';
-import { stackList } from '../core/steps/phrases.ts';
+import { stackList } from '../core/steps/reason-phrases.ts';
 import type { LogState } from '../eventlog/event-log.ts';
 import { type HasHistory, historyOf } from '../eventlog/history.ts';
-import type { Ownership } from './identity.ts';
+import type { Ownership } from './resource-index.ts';
 
 /**
  * The stacks that have applied or adopted the resource under exactly this `urn` and still claim it, oldest claim first.

@@ -1,8 +1,8 @@
 import { closureOf, type Edges, groupBy, reversed } from '../core/graph.ts';
 import type { Owned } from '../core/log/fold.ts';
-import type { Identified } from '../core/steps/resource.ts';
+import type { Identified } from '../core/steps/action-spec.ts';
 import { objectOf, once } from '../core/values/value.ts';
-import type { Ownership, Placed, ResourceKey } from './identity.ts';
+import type { Ownership, Placed, ResourceKey } from './resource-index.ts';
 
 /**
  * The parents of the owned resources of all stacks. A resource's parents are the owned containers and dependencies that
@@ -132,4 +132,17 @@ export function referencesAmong(
     const urns = byProvider.has(user.provider) ? finderOf(user.provider)?.(user) : [];
     return urns?.map((urn) => ownership.keyOf(urn)) ?? [];
   };
+}
+
+/**
+ * The owned resources that `inner` is a part of, as a database is of its instance. Unlike `Containment`, it leaves out
+ * the resources that `inner` only depends on. `inner` itself need not be owned.
+ */
+export function enclosing(ownership: Ownership, inner: Placed & Pick<Owned, 'service'>): readonly Owned[] {
+  const parentOf = ownership.catalogues.get(inner.provider)?.deletion.parentOf;
+  if (parentOf) return ownership.withId(parentOf(inner));
+  if (!ownership.hasTrait(inner, 'endsWithContainer')) return [];
+  const parents = new Containment(ownership).around(inner).flatMap((key) => ownership.resources.get(key) ?? []);
+  // Different services share cloud ids such as `projects/p/instances/main`.
+  return parents.filter(({ service }) => service === inner.service || ownership.hasTrait(inner, 'isGrant'));
 }

@@ -2,7 +2,7 @@ import type { Edges } from '../core/graph.ts';
 import type { OwnershipModel } from '../core/log/fold.ts';
 import type { Catalogues } from '../core/steps/catalogue.ts';
 import { Containment, referencesAmong } from './containment.ts';
-import { Ownership } from './identity.ts';
+import { Ownership } from './resource-index.ts';
 
 /**
  * Maps each owned URN to the URNs of the owned resources that it depends on: its containers, the resources that it

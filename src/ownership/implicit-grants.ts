@@ -2,13 +2,13 @@
 // step that declares such a grant records it as found, but that is no reason to keep the dataset. The grant is
 // implicit, and the dataset is its holder: it is deleted with its holder, and never by a request of its own.
 import { isMade, type Owned } from '../core/log/fold.ts';
-import { phrase } from '../core/steps/phrases.ts';
+import { phrase } from '../core/steps/reason-phrases.ts';
 import { holdersOfParts } from './built-in-parts.ts';
-import type { Related } from './deletion.ts';
-import type { ResourceKey } from './identity.ts';
-import type { Reason } from './reason.ts';
+import type { Related } from './deletion-candidates.ts';
+import { waives } from './deletion-waivers.ts';
+import type { ResourceKey } from './resource-index.ts';
 import { retainedFrom } from './retention.ts';
-import { waives } from './waivers.ts';
+import type { Reason } from './retention-reason.ts';
 
 export interface RetentionResult {
   readonly retained: ReadonlyMap<ResourceKey, Reason>;

@@ -1,6 +1,6 @@
 import { compareText } from '../core/graph.ts';
 import type { Owned } from '../core/log/fold.ts';
-import type { Ownership } from './identity.ts';
+import type { Ownership } from './resource-index.ts';
 
 /** The URNs that the playbooks declare, and the cloud ids that reads of the declared resources returned. */
 export interface Declared {

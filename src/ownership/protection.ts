@@ -3,16 +3,16 @@
 // A *lock* is a protection that no way of deleting waives, even for the resource's contents: the cloud's own deletion
 // protection, and any protection of an encryption key. Only `protect: false` on a content's own step releases it.
 
-import { type Hint, mention, sentence } from '../core/advice.ts';
+import { type Hint, mention, sentence } from '../core/command-hints.ts';
 import type { Owned } from '../core/log/fold.ts';
 import { outermostUse } from '../core/steps/address.ts';
-import { phrase } from '../core/steps/phrases.ts';
+import { phrase } from '../core/steps/reason-phrases.ts';
 import type { Json } from '../core/values/value.ts';
-import type { Candidate, Deletion } from './deletion.ts';
-import { enclosing } from './enclosing.ts';
-import type { ResourceKey } from './identity.ts';
-import type { Reason } from './reason.ts';
-import { waives } from './waivers.ts';
+import { enclosing } from './containment.ts';
+import type { Candidate, Deletion } from './deletion-candidates.ts';
+import { waives } from './deletion-waivers.ts';
+import type { ResourceKey } from './resource-index.ts';
+import type { Reason } from './retention-reason.ts';
 
 export const PROTECTED = phrase('protected');
 

@@ -1,19 +1,19 @@
 import { append, groupBy } from '../core/graph.ts';
 import { claimsOn, isMade, type Owned } from '../core/log/fold.ts';
-import { mentions, type Phrase, phrase } from '../core/steps/phrases.ts';
-import type { ResourceTraits } from '../core/steps/resource.ts';
+import type { ResourceTraits } from '../core/steps/action-spec.ts';
+import { mentions, type Phrase, phrase } from '../core/steps/reason-phrases.ts';
 import type { Json } from '../core/values/value.ts';
 import { coOwnersOf } from './claims.ts';
 import { contentsAtAnyDepth } from './containment.ts';
-import type { Candidate, Leftover, Related } from './deletion.ts';
-import type { Placed, ResourceKey } from './identity.ts';
-import { leaverTest } from './leavers.ts';
-import { needsOfOldMachines } from './old-machines.ts';
+import type { Candidate, Leftover, Related } from './deletion-candidates.ts';
+import { type Rule, waives } from './deletion-waivers.ts';
+import { Sweep } from './mark-and-sweep.ts';
+import { needsOfOldMachines } from './old-machines-firewall-rules.ts';
 import { PROTECTED, Protection } from './protection.ts';
-import type { Reason } from './reason.ts';
-import { Sweep } from './sweep.ts';
-import { KEPT_NEEDS, RUNS_ON, type User } from './uses.ts';
-import { type Rule, waives } from './waivers.ts';
+import type { Placed, ResourceKey } from './resource-index.ts';
+import type { Reason } from './retention-reason.ts';
+import { leaverTest } from './revocable-access.ts';
+import { KEPT_NEEDS, RUNS_ON, type User } from './use-graph.ts';
 
 /**
  * Collects the candidates that must stay, each with its reason.

@@ -2,8 +2,8 @@ import { blockedBy, type Diagnostic } from '../core/diagnostics.ts';
 import { groupBy } from '../core/graph.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { claimsOn, type Owned, stackName } from '../core/log/fold.ts';
+import type { ActionSpec, Declaration } from '../core/steps/action-spec.ts';
 import type { OwnershipCatalogue } from '../core/steps/catalogue.ts';
-import type { ActionSpec, Declaration } from '../core/steps/resource.ts';
 import { localAddress, type Step } from '../core/steps/step.ts';
 import {
   displayObject,
@@ -20,8 +20,8 @@ import {
   type Value,
   type ValueObject,
 } from '../core/values/value.ts';
-import { isRenamable, type Ownership, placeOf } from './identity.ts';
-import { stepNameOf } from './selection.ts';
+import { isRenamable, type Ownership, placeOf } from './resource-index.ts';
+import { stepNameOf } from './target-selection.ts';
 
 /** A step whose input its provider has checked and turned into a declaration. */
 export interface LinkedStep {

@@ -4,13 +4,13 @@
 import { type Diagnostic, isError } from '../core/diagnostics.ts';
 import { hasPendingWrite } from '../core/documents/plan.ts';
 import { append, groupBy } from '../core/graph.ts';
-import type { AccessWrite } from '../core/steps/access.ts';
+import type { AccessWrite } from '../core/steps/access-review.ts';
 import { lazily, objectOf } from '../core/values/value.ts';
 import type { PlanContext } from './context.ts';
 import { withDependants } from './decide/blocked-dependants.ts';
-import type { Revision } from './decide/decision.ts';
+import type { Revision } from './decide/set-decision.ts';
 import type { StepGraph } from './graph/step-graph.ts';
-import { withSuccessors } from './prepare/link.ts';
+import { withSuccessors } from './prepare/link-steps.ts';
 import type { StepRun } from './step-run.ts';
 
 function bearsOnAccess({ item: { catalogue, spec } }: StepRun): boolean {

@@ -1,22 +1,22 @@
-import { advice, infra, mention, sentence } from '../core/advice.ts';
+import { advice, infra, mention, sentence } from '../core/command-hints.ts';
 import { blockedBy, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import type { UndeclaredEntry } from '../core/documents/plan.ts';
 import { stackName } from '../core/log/fold.ts';
-import { withoutMovedValues } from '../core/secrets/moved-values.ts';
+import { withoutMovedValues } from '../core/secrets/former-plain-text.ts';
 import type { Reference } from '../core/values/value.ts';
 import type { LogState, OpenIntent } from '../eventlog/event-log.ts';
-import { type Aliases, resolveAliases } from '../ownership/aliases.ts';
 import { asSeenBy, type OlderClaims } from '../ownership/claims.ts';
-import { Ownership } from '../ownership/identity.ts';
-import { readSessions, type Sessions } from '../ownership/readers.ts';
+import { readSessions, type Sessions } from '../ownership/cloud-readers.ts';
+import { type Aliases, resolveAliases } from '../ownership/project-number-aliases.ts';
+import { Ownership } from '../ownership/resource-index.ts';
 import { StepResources } from '../ownership/step-resources.ts';
 import type { OpenedProvider, Target } from '../providers/lifecycle-provider.ts';
-import { AheadReaders } from './ahead-readers.ts';
-import { stacksOfPlaybooks } from './declarations.ts';
-import { logGapIn } from './deletion/log-gap.ts';
-import type { EnginePorts } from './ports.ts';
-import type { PreparedStep } from './prepare/link.ts';
+import { stacksOfPlaybooks } from './declared/in-playbook.ts';
+import { logGapIn } from './deletion/incomplete-log.ts';
+import type { EnginePorts } from './engine-ports.ts';
+import type { PreparedStep } from './prepare/link-steps.ts';
 import { type Prepared, withKeysOf } from './prepare/prepare.ts';
+import { AheadReaders } from './read-ahead/active-readers.ts';
 import type { DeclaredStep, Settlement, StepRun } from './step-run.ts';
 
 /**

@@ -1,17 +1,17 @@
 // The rules for an ephemeral stack, such as a pull request's preview. It may delete the resources that it created, even
 // with their data, and it never touches another stack's resources.
 
-import { sentence } from '../core/advice.ts';
+import { sentence } from '../core/command-hints.ts';
 import { type Diagnostic, diagnostic, resourceList } from '../core/diagnostics.ts';
 import { hasPendingWrite } from '../core/documents/plan.ts';
 import { isMade, type Owned } from '../core/log/fold.ts';
 import { stackWords } from '../ownership/claims.ts';
-import { namesakeOf, type Ownership } from '../ownership/identity.ts';
-import { isInEphemeralStack } from './facts/creation.ts';
+import { namesakeOf, type Ownership } from '../ownership/resource-index.ts';
+import { isInEphemeralStack } from './facts/creation-keys.ts';
 import { otherClaims } from './facts/log-entries.ts';
-import type { PreparedStep } from './prepare/link.ts';
+import type { PreparedStep } from './prepare/link-steps.ts';
+import { claimsWithoutWrite, isShareable } from './stack-isolation.ts';
 import type { StepRun } from './step-run.ts';
-import { claimsWithoutWrite, isShareable } from './wall.ts';
 
 function hasDisposableResource({ ownership, urn }: StepRun): boolean {
   return urn !== null && ownership.isDisposable(urn);

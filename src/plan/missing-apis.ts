@@ -1,5 +1,5 @@
 // The cloud names one disabled API at a time. A plan names them all, so that one command is enough.
-import { hinted } from '../core/advice.ts';
+import { hinted } from '../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { hasPendingWrite, type PlanStep } from '../core/documents/plan.ts';
 import { groupBy } from '../core/graph.ts';

@@ -2,8 +2,8 @@
 // a review, so it changes no decision and no digest, and an apply sends no request for it.
 
 import type { Diagnostic } from '../core/diagnostics.ts';
-import { type GapReason, namedGap } from '../core/documents/gaps.ts';
 import { hasPendingWrite, type Plan } from '../core/documents/plan.ts';
+import { type GapReason, namedGap } from '../core/documents/unchecked-reasons.ts';
 import { groupBy } from '../core/graph.ts';
 import type { CatalogueQuestion, NamingStep, UndeclaredReference } from '../core/steps/name-checks.ts';
 import { once } from '../core/values/value.ts';

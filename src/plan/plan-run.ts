@@ -1,24 +1,24 @@
-import { distinctHints, joinHints } from '../core/advice.ts';
+import { distinctHints, joinHints } from '../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { FORMAT_VERSION } from '../core/documents/enums.ts';
 import { hasPendingWrite, type Plan, type PlannedBatch, type PlanVerb, summarize } from '../core/documents/plan.ts';
 import { groupBy } from '../core/graph.ts';
-import { outputsReadBy, uncheckedIn } from '../core/steps/needs.ts';
+import { outputsReadBy, uncheckedIn } from '../core/steps/needed-outputs.ts';
 import type { Output } from '../core/steps/step.ts';
 import { playbooksIn } from '../core/steps/step.ts';
 import { digestOf, referencesIn } from '../core/values/value.ts';
 import { placeNames } from '../ownership/place-names.ts';
 import type { PlanContext } from './context.ts';
 import { dropWarningsForLiveValues } from './decide/live-value-warnings.ts';
-import { wayToRead } from './decide/observe.ts';
-import { digestInputOf } from './digest/entries.ts';
-import type { PlanDraft } from './draft.ts';
+import { wayToRead } from './decide/read-resource.ts';
+import { digestInputOf } from './digest/digest-input.ts';
+import type { PlanResult } from './engine-ports.ts';
 import { orderOf } from './graph/edges.ts';
-import type { PlanResult } from './ports.ts';
+import type { PlanDraft } from './plan-draft.ts';
 import { showOutputs } from './prepare/outputs.ts';
 import type { Prepared } from './prepare/prepare.ts';
-import { type PlannedOutput, planOutputs, showOutputChange } from './publishing.ts';
-import { shownDiagnostics, showSkipped } from './show.ts';
+import { type PlannedOutput, planOutputs, showOutputChange } from './published-outputs.ts';
+import { shownDiagnostics, showSkipped } from './show-step.ts';
 import type { StepRun } from './step-run.ts';
 
 /** A plan, together with the planned steps and the read sessions that `apply` needs to carry it out. */

@@ -1,6 +1,5 @@
 import type { PlanVerb } from '../core/documents/plan.ts';
 import type { Planning } from './context.ts';
-import { PlanDraft } from './draft.ts';
 import { refuseLockouts, revokeAfterGains } from './passes/access.ts';
 import { warnOfEarlierEnvironments } from './passes/earlier-environments.ts';
 import { warnOfManagers } from './passes/managed-claims.ts';
@@ -37,6 +36,7 @@ import {
   refuseKeptHolders,
   suggestRenames,
 } from './passes/undeclared.ts';
+import { PlanDraft } from './plan-draft.ts';
 import { finishPlan, type PlanRun } from './plan-run.ts';
 
 /** A pass does one job on the whole draft, and nothing if the plan has no such work. It may throw DiagnosticError. */

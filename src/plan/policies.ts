@@ -11,7 +11,7 @@ import {
   type PolicySubject,
 } from '../core/policies/findings.ts';
 import { displayObject, isKnown, objectOf } from '../core/values/value.ts';
-import { showStep } from './show.ts';
+import { showStep } from './show-step.ts';
 import type { StepRun } from './step-run.ts';
 
 const METHODS: Readonly<Record<ChangeKind, readonly Method[]>> = {

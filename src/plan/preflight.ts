@@ -1,14 +1,14 @@
-import { hintOf } from '../core/advice.ts';
+import { hintOf } from '../core/command-hints.ts';
 import { diagnostic } from '../core/diagnostics.ts';
 import { hasPendingWrite, type Plan, type PlanStep } from '../core/documents/plan.ts';
 import { closureOf, groupBy } from '../core/graph.ts';
 import { once } from '../core/values/value.ts';
 import type { PlannedWrite, PreflightFinding, WriteCheck } from '../providers/preflight.ts';
 import { comesWithContainer } from './decide/built-in-parts.ts';
+import type { VerbOptions } from './engine-ports.ts';
 import { graphOf } from './graph/edges.ts';
 import { isUnread } from './missing-apis.ts';
 import type { PlanRun } from './plan-run.ts';
-import type { VerbOptions } from './ports.ts';
 import type { StepRun } from './step-run.ts';
 
 /**

@@ -4,11 +4,11 @@
 import { type Diagnostic, diagnostic, diagnosticsOf } from '../core/diagnostics.ts';
 import { hasPendingWrite } from '../core/documents/plan.ts';
 import type { OutputsRow } from '../core/log/stack-rows.ts';
-import { mapLeaves, memberAt } from '../core/paths.ts';
 import { stackPrefix } from '../core/steps/address.ts';
 import type { Catalogues } from '../core/steps/catalogue.ts';
-import { isUnreadAddress, publishedSources } from '../core/steps/needs.ts';
+import { isUnreadAddress, publishedSources } from '../core/steps/needed-outputs.ts';
 import type { Output, Playbook, Step } from '../core/steps/step.ts';
+import { mapLeaves, memberAt } from '../core/value-paths.ts';
 import { unknownTest } from '../core/values/placeholders.ts';
 import {
   isKnown,
@@ -19,8 +19,8 @@ import {
   referenceText,
   type Value,
 } from '../core/values/value.ts';
-import type { PlanAhead } from './plan-ahead.ts';
-import type { PlanRequest } from './ports.ts';
+import type { PlanRequest } from './engine-ports.ts';
+import type { PlanAhead } from './plan-needed-outputs.ts';
 import { resolveOutput } from './prepare/outputs.ts';
 import { positionOf, type Results } from './prepare/references.ts';
 import type { StepRun } from './step-run.ts';

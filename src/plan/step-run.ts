@@ -1,6 +1,6 @@
-import type { Hint } from '../core/advice.ts';
 import type { Diff, UnmanagedField } from '../core/changes/change.ts';
 import { withoutReverted } from '../core/changes/reverts.ts';
+import type { Hint } from '../core/command-hints.ts';
 import { type Diagnostic, DiagnosticError } from '../core/diagnostics.ts';
 import {
   CHANGE_TRAITS,
@@ -11,16 +11,16 @@ import {
 } from '../core/documents/plan.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { type Owned, stackName, urnsOfStack } from '../core/log/fold.ts';
-import { withoutFreeValues } from '../core/secrets/named-values.ts';
-import { hideLike } from '../core/secrets/secret-places.ts';
+import { withoutFreeValues } from '../core/secrets/env-and-header-values.ts';
+import { hideLike } from '../core/secrets/secret-keys.ts';
 import { keysUsedBy } from '../core/secrets/secret-sources.ts';
+import type { Observation, PlannedRequest, PresentObservation, WriteChange } from '../core/steps/action-spec.ts';
 import type { Wanted } from '../core/steps/exclusive-uses.ts';
-import type { Hold } from '../core/steps/hold.ts';
+import type { Hold } from '../core/steps/hold-reasons.ts';
 import type { Access } from '../core/steps/member-access.ts';
 import type { Readiness } from '../core/steps/readiness.ts';
-import type { Observation, PlannedRequest, PresentObservation, WriteChange } from '../core/steps/resource.ts';
 import type { DeferredStack, StepKind } from '../core/steps/step.ts';
-import { type Assessment, NO_OBJECTION, type Write } from '../core/steps/write.ts';
+import { type Assessment, NO_OBJECTION, type Write } from '../core/steps/write-assessment.ts';
 import {
   display,
   displayObject,
@@ -31,7 +31,7 @@ import {
   type ValueObject,
 } from '../core/values/value.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
-import type { Ownership } from '../ownership/identity.ts';
+import type { Ownership } from '../ownership/resource-index.ts';
 import type {
   Dependency,
   IssuedKey,
@@ -39,7 +39,7 @@ import type {
   OperationState,
   Target,
 } from '../providers/lifecycle-provider.ts';
-import type { PreparedStep } from './prepare/link.ts';
+import type { PreparedStep } from './prepare/link-steps.ts';
 import { inputDiagnostic, NO_RESULT, type Results, resolveInput, type StepResult } from './prepare/references.ts';
 
 /**
@@ -83,7 +83,7 @@ export type Proposal = { readonly remarks: readonly Diagnostic[] } & (
   | { readonly change: 'replace'; readonly deletion: StepRun }
 );
 
-/** A blocked step stays blocked: decide/decision.ts has no way back. */
+/** A blocked step stays blocked: decide/set-decision.ts has no way back. */
 export type Decision =
   | (Proposal & { readonly held: Hold | null; readonly requests: readonly PlannedRequest[] })
   | { readonly change: 'blocked' };
@@ -206,7 +206,7 @@ type DecisionField =
   | 'facts'
   | 'record';
 
-/** A step whose decision may be set. Only decide/decide.ts and decide/decision.ts may use this type; test/architecture checks that. */
+/** A step whose decision may be set. Only decide/decide.ts and decide/set-decision.ts may use this type; test/architecture checks that. */
 export type Deciding = StepRun & { -readonly [Key in DecisionField]: StepRun[Key] };
 
 /**
@@ -226,7 +226,7 @@ export class StepRun {
    */
   isNamedByLateRead = false;
 
-  // Observed: set while the step is planned, and again by apply/refresh.ts just before the write.
+  // Observed: set while the step is planned, and again by apply/refresh-before-write.ts just before the write.
   /** The step's open provider. Null if the plan is offline, or if the step has no usable auth. */
   provider: LifecycleProvider | null = null;
   observation: Observation | null = null;
@@ -245,7 +245,7 @@ export class StepRun {
   /** The ownership that the log had before this run, plus the facts of this step's `settlement`. */
   ownership: Ownership;
 
-  // Decided: only decide/decide.ts and decide/decision.ts set these fields, and applying does not change the decision.
+  // Decided: only decide/decide.ts and decide/set-decision.ts set these fields, and applying does not change the decision.
   // Any file may add a diagnostic with `note`.
   readonly decision: Decision;
   readonly present: boolean | 'unknown' = 'unknown';

@@ -3,7 +3,7 @@
 import { shortList } from '../core/diagnostics.ts';
 import type { PolicyCatalogue } from '../core/policies/catalogue.ts';
 import type { Policy } from './policy-file.ts';
-import { isVendorType, Targets } from './targets.ts';
+import { isVendorType, Targets } from './target-kinds.ts';
 
 /** A policy with its printed keys. */
 export function describePolicy(policy: Policy, catalogues: readonly PolicyCatalogue[]) {

@@ -1,6 +1,6 @@
-import { mention, sentence } from '../core/advice.ts';
+import { mention, sentence } from '../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
-import { didYouMean } from '../core/text/nearest.ts';
+import { didYouMean } from '../core/text/did-you-mean.ts';
 import type { Exemption } from '../playbook/config/project.ts';
 import { type Policy, policyName } from './policy-file.ts';
 

@@ -12,9 +12,9 @@ import { Compiler, type Evaluate, type Variables } from './condition/compile.ts'
 import { decidingKeys } from './condition/field-check.ts';
 import { Functions } from './condition/functions.ts';
 import { Failure, UNKNOWN, type Value } from './condition/values.ts';
+import { SubjectValues } from './condition-variables.ts';
 import type { Policy } from './policy-file.ts';
-import { SubjectValues } from './subject-values.ts';
-import { Targets } from './targets.ts';
+import { Targets } from './target-kinds.ts';
 
 export interface RunPolicies {
   /** Those of `--policy`. No exemption holds for them. */

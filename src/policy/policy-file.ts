@@ -2,12 +2,12 @@
 import * as z from 'zod/mini';
 import { messageOf, type SourcePosition } from '../core/diagnostics.ts';
 import type { Method } from '../core/policies/findings.ts';
-import { didYouMean } from '../core/text/nearest.ts';
+import { didYouMean } from '../core/text/did-you-mean.ts';
 import { someText } from '../playbook/config/config-file.ts';
-import type { Findings } from '../playbook/yaml/findings.ts';
+import type { Findings } from '../playbook/yaml/diagnostic-collector.ts';
 import { optional, required, type ValuesOf, valueType } from '../playbook/yaml/key-table.ts';
+import { asMap, checkShape, literalValue } from '../playbook/yaml/parse-with-schema.ts';
 import { readDocuments } from '../playbook/yaml/read.ts';
-import { asMap, checkShape, literalValue } from '../playbook/yaml/shape.ts';
 import { type Entry, type MapNode, positionOf } from '../playbook/yaml/tree.ts';
 import { parseExpression } from './condition/parse.ts';
 import type { Expression } from './condition/syntax.ts';

@@ -2,7 +2,7 @@
 import { DANGER_KINDS } from '../core/changes/dangers.ts';
 import type { PolicyCatalogue } from '../core/policies/catalogue.ts';
 import { STEP_CHANGES } from '../core/policies/findings.ts';
-import { didYouMean } from '../core/text/nearest.ts';
+import { didYouMean } from '../core/text/did-you-mean.ts';
 import { matchesPattern } from '../core/text/pattern.ts';
 import { ELEMENT, literalsIn, NO_COMPARISON, type Read, readsOf } from './condition/field-check.ts';
 import type { Expression } from './condition/syntax.ts';

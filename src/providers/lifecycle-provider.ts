@@ -1,6 +1,6 @@
-import type { Hint } from '../core/advice.ts';
 import type { FindUndeclared } from '../core/changes/baseline.ts';
 import type { FieldHistory } from '../core/changes/change.ts';
+import type { Hint } from '../core/command-hints.ts';
 import type { Diagnostic } from '../core/diagnostics.ts';
 import type {
   Discovery,
@@ -9,15 +9,11 @@ import type {
   ProviderResource,
   ResourceReference,
 } from '../core/documents/inventory.ts';
-import type { Translator } from '../core/documents/translation.ts';
+import type { Translator } from '../core/documents/terraform-import.ts';
 import type { FieldMemory, ProviderFact } from '../core/log/facts.ts';
 import type { OwnershipModel } from '../core/log/fold.ts';
 import type { Secret } from '../core/secrets/secret.ts';
-import type { AccessFinding, AccessQuery } from '../core/steps/access.ts';
-import type { PolicyQuery, PolicySurvey } from '../core/steps/authority.ts';
-import type { CreationMark } from '../core/steps/creation-mark.ts';
-import type { CatalogueQuestion, NamingStep, UndeclaredReference } from '../core/steps/name-checks.ts';
-import type { Readiness } from '../core/steps/readiness.ts';
+import type { AccessFinding, AccessQuery } from '../core/steps/access-review.ts';
 import type {
   ChangeContext,
   Declaration,
@@ -26,13 +22,17 @@ import type {
   PresentObservation,
   Unreadable,
   WriteChange,
-} from '../core/steps/resource.ts';
+} from '../core/steps/action-spec.ts';
+import type { PolicyQuery, PolicySurvey } from '../core/steps/authoritative-grants.ts';
+import type { CreationMark } from '../core/steps/creation-mark.ts';
+import type { CatalogueQuestion, NamingStep, UndeclaredReference } from '../core/steps/name-checks.ts';
+import type { Readiness } from '../core/steps/readiness.ts';
 import type { AuthSpec, EndpointSpec, GuardSpec, PollSpec } from '../core/steps/step.ts';
-import type { Assessment, Write } from '../core/steps/write.ts';
+import type { Assessment, Write } from '../core/steps/write-assessment.ts';
 import type { Json, JsonObject, ValueObject } from '../core/values/value.ts';
 import type { LiveImport } from './kit/terraform/document.ts';
 import type { CheckWrites, FindMissingApis } from './preflight.ts';
-import type { Watcher } from './watcher.ts';
+import type { Watcher } from './watcher-port.ts';
 
 /** The identity that a provider acts as. Holds no secrets. */
 export interface ProviderIdentity {

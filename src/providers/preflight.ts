@@ -1,5 +1,5 @@
-import type { Hint } from '../core/advice.ts';
-import type { ChangeContext } from '../core/steps/resource.ts';
+import type { Hint } from '../core/command-hints.ts';
+import type { ChangeContext } from '../core/steps/action-spec.ts';
 
 /** A step that writes, or that may write once its resource can be read. */
 export type PlannedStep = Pick<ChangeContext, 'declaration' | 'desired' | 'change' | 'observation'>;

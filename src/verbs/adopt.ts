@@ -1,11 +1,11 @@
 import type { SourcePosition } from '../core/diagnostics.ts';
 import type { PlanStep } from '../core/documents/plan.ts';
-import { namesNobody } from '../core/steps/authority.ts';
+import { namesNobody } from '../core/steps/authoritative-grants.ts';
 import type { Catalogues } from '../core/steps/catalogue.ts';
-import type { Hold } from '../core/steps/hold.ts';
+import type { Hold } from '../core/steps/hold-reasons.ts';
 import type { Playbook } from '../core/steps/step.ts';
 import { type Json, referencesIn } from '../core/values/value.ts';
-import type { PreparedStep } from '../plan/prepare/link.ts';
+import type { PreparedStep } from '../plan/prepare/link-steps.ts';
 import type { Prepared } from '../plan/prepare/prepare.ts';
 import { isNamed } from '../plan/prepare/selection.ts';
 import { placeOfField } from '../playbook/edit/input-edits.ts';

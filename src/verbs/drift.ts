@@ -1,22 +1,22 @@
-import { infra, sentence } from '../core/advice.ts';
+import { infra, sentence } from '../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import type { DriftReport } from '../core/documents/reports.ts';
-import { isAuthoritative } from '../core/steps/authority.ts';
+import { isAuthoritative } from '../core/steps/authoritative-grants.ts';
 import { contestedWarning } from '../ownership/claims.ts';
-import { readSessions } from '../ownership/readers.ts';
-import { stacksOfPlaybooks } from '../plan/declarations.ts';
-import { unansweredClaims, withUnanswered } from '../plan/deletion/unanswered-claims.ts';
-import { findUndeclared, withNewStacks } from '../plan/deletion/undeclared.ts';
+import { readSessions } from '../ownership/cloud-readers.ts';
+import { unansweredClaims, withUnanswered } from '../plan/declared/claims-without-playbook.ts';
+import { stacksOfPlaybooks } from '../plan/declared/in-playbook.ts';
+import { findUndeclared, withNewStacks } from '../plan/declared/undeclared-resources.ts';
 import { earlierRequest } from '../plan/intents/messages.ts';
 import { checkSubjects } from './drift/check.ts';
-import { reviewManaged } from './drift/managed.ts';
+import { reviewManaged } from './drift/managed-by-other-resource.ts';
 import { playbookSteps } from './drift/playbook-steps.ts';
 import { reportOf } from './drift/report.ts';
 import type { DriftRequest } from './drift/request.ts';
-import { checkResults, mayHaveOldAddress } from './drift/results.ts';
-import { outputEntries } from './drift/stale.ts';
-import { findSubjects, isOfStack } from './drift/subjects.ts';
-import { logGaps, stackNotice } from './watching/owned.ts';
+import { findSubjects, isOfStack } from './drift/resources-to-check.ts';
+import { outputEntries } from './drift/stale-outputs.ts';
+import { checkResults, mayHaveOldAddress } from './drift/stale-results.ts';
+import { logGaps, stackNotice } from './watching/owned-report-parts.ts';
 
 /** `infra drift`: compares the owned resources in the log with the live ones. It writes nothing. */
 export async function findDrift(request: DriftRequest, sessions = readSessions()): Promise<DriftReport> {

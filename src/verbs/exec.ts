@@ -8,33 +8,41 @@ import {
   startExecution,
   unfinishedInTime,
   whyStopped,
-} from '../apply/execution.ts';
+} from '../apply/execution-state.ts';
 import { guardStep } from '../apply/guard.ts';
 import { Journal, requireWritable } from '../apply/journal.ts';
 import { rollBack } from '../apply/rollback.ts';
-import { walk } from '../apply/walk.ts';
-import { mention, sentence } from '../core/advice.ts';
+import { walk } from '../apply/walk-graph.ts';
+import { mention, sentence } from '../core/command-hints.ts';
 import { blockedBy, causeOf, type Diagnostic, diagnostic, failure, faultOf, isError } from '../core/diagnostics.ts';
 import type { Outcome } from '../core/documents/plan.ts';
 import { altersFold, stackName } from '../core/log/fold.ts';
 import type { Step } from '../core/steps/step.ts';
 import { display, type Reference, referencesIn, type Value, type ValueObject } from '../core/values/value.ts';
-import type { Ownership } from '../ownership/identity.ts';
-import { readSessions } from '../ownership/readers.ts';
+import { readSessions } from '../ownership/cloud-readers.ts';
+import type { Ownership } from '../ownership/resource-index.ts';
 import { blockUnresolved, type PlanContext, type Planning, startPlanning } from '../plan/context.ts';
-import { planRequests } from '../plan/decide/decision.ts';
 import { dropWarningsForLiveValues } from '../plan/decide/live-value-warnings.ts';
 import { planStep } from '../plan/decide/plan-step.ts';
-import { ownDigest } from '../plan/digest/entries.ts';
-import { isCertain } from '../plan/intents/settlement.ts';
+import { planRequests } from '../plan/decide/set-decision.ts';
+import { ownDigest } from '../plan/digest/digest-input.ts';
+import type { EnginePorts, PlanRequest } from '../plan/engine-ports.ts';
+import { isCertain } from '../plan/intents/resolve-intent.ts';
 import { staysOpen } from '../plan/intents/unanswered-creates.ts';
 import { judgeStep } from '../plan/policies.ts';
-import type { EnginePorts, PlanRequest } from '../plan/ports.ts';
-import type { PreparedStep } from '../plan/prepare/link.ts';
+import type { PreparedStep } from '../plan/prepare/link-steps.ts';
 import { checkLocally, type Prepared, prepare } from '../plan/prepare/prepare.ts';
 import { resolveReferences, type StepResult } from '../plan/prepare/references.ts';
 import { type Settlement, type StepEnd, StepRun } from '../plan/step-run.ts';
-import { diagnosticsOfLine, type ExecLine, execLine, isDry, isPreview, onlyLooks, resultOfLine } from './exec/lines.ts';
+import {
+  diagnosticsOfLine,
+  type ExecLine,
+  execLine,
+  isDry,
+  isPreview,
+  onlyLooks,
+  resultOfLine,
+} from './exec/output-lines.ts';
 
 export interface ExecReport {
   readonly lines: readonly ExecLine[];
@@ -101,7 +109,7 @@ async function execSteps(exec: Exec, onLine: OnLine): Promise<ExecReport> {
   const diagnostics = [
     ...dropWarningsForLiveValues(exec.prepared.diagnostics, exec.steps),
     ...runs.flatMap(diagnosticsOfLine),
-    // A step that writes is checked when `apply/walk.ts` runs it.
+    // A step that writes is checked when `apply/walk-graph.ts` runs it.
     ...runs
       .filter((run) => run.endedAs('held'))
       .flatMap((run) => judgeStep(exec.ports.policies, run, true).map((one) => run.locate(one))),

@@ -1,15 +1,15 @@
 import { Journal, type JournalPorts, requireWritable } from '../apply/journal.ts';
-import { advice, type Hint, infra, mention, sentence } from '../core/advice.ts';
+import { advice, type Hint, infra, mention, sentence } from '../core/command-hints.ts';
 import { blockedBy, type Code, DiagnosticError, diagnostic, failure } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { claimsOn, type Owned } from '../core/log/fold.ts';
 import { digestOf } from '../core/values/value.ts';
 import type { LogState } from '../eventlog/event-log.ts';
 import { claimantsOf } from '../ownership/claims.ts';
-import { Ownership } from '../ownership/identity.ts';
 import { byUrn } from '../ownership/orphans.ts';
+import { Ownership } from '../ownership/resource-index.ts';
+import type { EnginePorts, RunSettings } from '../plan/engine-ports.ts';
 import { runningRequest, WAIT_FOR_RUN } from '../plan/intents/messages.ts';
-import type { EnginePorts, RunSettings } from '../plan/ports.ts';
 
 export interface ForgetRequest {
   /** Any URN of the resource. */

@@ -3,8 +3,8 @@ import type { GraphReport, GraphStep } from '../core/documents/reports.ts';
 import type { Catalogues } from '../core/steps/catalogue.ts';
 import type { Playbook } from '../core/steps/step.ts';
 import { displayObject } from '../core/values/value.ts';
-import type { VerbOptions } from '../plan/ports.ts';
-import type { PreparedStep } from '../plan/prepare/link.ts';
+import type { VerbOptions } from '../plan/engine-ports.ts';
+import type { PreparedStep } from '../plan/prepare/link-steps.ts';
 import { prepare } from '../plan/prepare/prepare.ts';
 import { unknownTargets } from '../plan/prepare/selection.ts';
 

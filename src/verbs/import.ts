@@ -1,4 +1,4 @@
-import { advice, type Hint, hintText, infra } from '../core/advice.ts';
+import { advice, type Hint, hintText, infra } from '../core/command-hints.ts';
 import { type Diagnostic, DiagnosticError, diagnostic, failure } from '../core/diagnostics.ts';
 import {
   type DraftedScope,

@@ -1,8 +1,8 @@
-import { advice, infra, mention, sentence } from '../core/advice.ts';
+import { advice, infra, mention, sentence } from '../core/command-hints.ts';
 import { blockedBy, type Diagnostic, DiagnosticError, diagnostic, throwErrors } from '../core/diagnostics.ts';
 import { FORMAT_VERSION } from '../core/documents/enums.ts';
-import { gapsOf } from '../core/documents/gaps.ts';
 import type { FoundGrants, OrphansReport } from '../core/documents/reports.ts';
+import { gapsOf } from '../core/documents/unchecked-reasons.ts';
 import {
   detectStackConflicts,
   forStack,
@@ -11,36 +11,36 @@ import {
   type StackConflict,
   saysGone,
 } from '../core/log/fold.ts';
-import { withoutMovedValues } from '../core/secrets/moved-values.ts';
+import { withoutMovedValues } from '../core/secrets/former-plain-text.ts';
+import type { Declaration } from '../core/steps/action-spec.ts';
 import { isGeneratedName } from '../core/steps/generated-names.ts';
-import { isUnreadAddress } from '../core/steps/needs.ts';
-import { phrase } from '../core/steps/phrases.ts';
-import type { Declaration } from '../core/steps/resource.ts';
+import { isUnreadAddress } from '../core/steps/needed-outputs.ts';
+import { phrase } from '../core/steps/reason-phrases.ts';
 import { type Playbook, playbooksIn } from '../core/steps/step.ts';
 import { displayObject, isKnown } from '../core/values/value.ts';
 import type { Marks } from '../eventlog/event-log.ts';
-import { resolveAliases } from '../ownership/aliases.ts';
-import type { Keeper } from '../ownership/deletion.ts';
-import { isGone, ownedReader, type ReadOwned } from '../ownership/gone.ts';
-import { isRenamable, Ownership, type Placed } from '../ownership/identity.ts';
-import { readLiveGuards } from '../ownership/live-guards.ts';
-import { forgetAdvice, managersOf } from '../ownership/managed-claims.ts';
+import { isGone, ownedReader, type ReadOwned } from '../ownership/already-deleted.ts';
+import { openReader, readSessions } from '../ownership/cloud-readers.ts';
+import type { Keeper } from '../ownership/deletion-candidates.ts';
+import { readLiveGuards } from '../ownership/live-protection.ts';
+import { forgetAdvice, managersOf } from '../ownership/managed-by-other-resource.ts';
 import { byUrn, detectAliases, detectOrphans, detectOrphansScoped } from '../ownership/orphans.ts';
-import { openReader, readSessions } from '../ownership/readers.ts';
-import { isNameOf, isSelected } from '../ownership/selection.ts';
+import { resolveAliases } from '../ownership/project-number-aliases.ts';
+import { isRenamable, Ownership, type Placed } from '../ownership/resource-index.ts';
 import { shiftedPosition } from '../ownership/step-resources.ts';
-import { liveStateOf, useGraph } from '../ownership/uses.ts';
+import { isNameOf, isSelected } from '../ownership/target-selection.ts';
+import { liveStateOf, useGraph } from '../ownership/use-graph.ts';
 import type { Planning } from '../plan/context.ts';
-import { withEarlyReads } from '../plan/decide/early-reads.ts';
-import { type DeclaredResource, declaredResources, prepareAll } from '../plan/decide/live-steps.ts';
-import { isOutdated } from '../plan/decide/outdated.ts';
+import { isOutdated } from '../plan/decide/is-outdated.ts';
+import { type DeclaredResource, declaredResources, prepareAll } from '../plan/decide/read-without-planning.ts';
+import { withEarlyReads } from '../plan/decide/resolve-identities.ts';
 import { mayUseCandidate } from '../plan/deletion/declared-users.ts';
-import { logGapIn } from '../plan/deletion/log-gap.ts';
-import { enterCandidates } from '../plan/deletion/plan-deletions.ts';
+import { enterCandidates } from '../plan/deletion/deletion-planner.ts';
+import { logGapIn } from '../plan/deletion/incomplete-log.ts';
 import { earlierRequest } from '../plan/intents/messages.ts';
 import type { Prepared } from '../plan/prepare/prepare.ts';
 import type { CleanUpRequest } from './orphans/plan-destroy.ts';
-import { logGaps, type ReportRequest, refuseUnknown, reportEntry, stackNotice } from './watching/owned.ts';
+import { logGaps, type ReportRequest, refuseUnknown, reportEntry, stackNotice } from './watching/owned-report-parts.ts';
 
 export interface OrphansRequest extends ReportRequest {
   readonly stack: string;

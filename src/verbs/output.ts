@@ -1,12 +1,12 @@
 import { type Diagnostic, diagnostic, failure, onePerCause, shortList } from '../core/diagnostics.ts';
 import type { Output } from '../core/steps/step.ts';
-import { didYouMean } from '../core/text/nearest.ts';
-import { isHidden, REDACTED } from '../core/values/hidden.ts';
+import { didYouMean } from '../core/text/did-you-mean.ts';
+import { isHidden, REDACTED } from '../core/values/redaction-marks.ts';
 import { isKnown, type JsonObject, referencesIn } from '../core/values/value.ts';
-import { Ownership } from '../ownership/identity.ts';
-import { prepareWithReads } from '../plan/decide/early-reads.ts';
-import { liveResults } from '../plan/decide/live-steps.ts';
-import type { EnginePorts, PlanRequest } from '../plan/ports.ts';
+import { Ownership } from '../ownership/resource-index.ts';
+import { liveResults } from '../plan/decide/read-without-planning.ts';
+import { prepareWithReads } from '../plan/decide/resolve-identities.ts';
+import type { EnginePorts, PlanRequest } from '../plan/engine-ports.ts';
 import { resolveOutput } from '../plan/prepare/outputs.ts';
 
 export interface OutputReport {

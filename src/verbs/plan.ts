@@ -1,34 +1,34 @@
-import { infra, sentence } from '../core/advice.ts';
+import { infra, sentence } from '../core/command-hints.ts';
 import { type Diagnostic, diagnostic, shortList, throwErrors } from '../core/diagnostics.ts';
-import { type Gap, gapsOf } from '../core/documents/gaps.ts';
 import { hasChanges, type Plan, type PlanVerb } from '../core/documents/plan.ts';
+import { type Gap, gapsOf } from '../core/documents/unchecked-reasons.ts';
 import { SOURCES } from '../core/secrets/secret-sources.ts';
-import { secretsGap, type UncomparedSecret, uncomparedSecretsOf } from '../core/secrets/uncompared.ts';
+import { secretsGap, type UncomparedSecret, uncomparedSecretsOf } from '../core/secrets/uncompared-secrets.ts';
 import { isUrn, stackPrefix } from '../core/steps/address.ts';
-import { uncheckedIn } from '../core/steps/needs.ts';
+import { uncheckedIn } from '../core/steps/needed-outputs.ts';
 import { displayObject } from '../core/values/value.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
-import { isNameOf } from '../ownership/selection.ts';
+import { isNameOf } from '../ownership/target-selection.ts';
 import { blockUnresolved, type Planning, startPlanning } from '../plan/context.ts';
-import { prepareWithReads } from '../plan/decide/early-reads.ts';
-import { stacksOfPlaybooks } from '../plan/declarations.ts';
-import { destroyWithNeeds } from '../plan/deletion/needed-stacks.ts';
-import { orderByFreedNames } from '../plan/deletion/obstacles.ts';
-import { unansweredClaims, withUnanswered } from '../plan/deletion/unanswered-claims.ts';
+import { prepareWithReads } from '../plan/decide/resolve-identities.ts';
+import { unansweredClaims, withUnanswered } from '../plan/declared/claims-without-playbook.ts';
+import { stacksOfPlaybooks } from '../plan/declared/in-playbook.ts';
+import { destroyWithNeeds } from '../plan/deletion/dependent-stacks.ts';
+import { orderByFreedNames } from '../plan/deletion/freed-names-and-contents.ts';
+import { type EnginePorts, type PlanRequest, type PlanResult, readLog } from '../plan/engine-ports.ts';
 import { guardPlan, newPlaces } from '../plan/guard.ts';
 import { earlierRequest, runningNotes } from '../plan/intents/messages.ts';
 import { checkApis } from '../plan/missing-apis.ts';
 import { withNameChecks } from '../plan/name-checks.ts';
 import type { PlanRun } from '../plan/plan-run.ts';
 import { runPlan } from '../plan/planner.ts';
-import { type EnginePorts, type PlanRequest, type PlanResult, readLog } from '../plan/ports.ts';
 import { checkLocally, isConverging, type Prepared } from '../plan/prepare/prepare.ts';
 import { unknownTargets } from '../plan/prepare/selection.ts';
-import { refreshesLog } from '../plan/stack-rows.ts';
+import { refreshesLog } from '../plan/stack-log-rows.ts';
 import type { StepRun } from '../plan/step-run.ts';
 import { intendAdopt } from './adopt.ts';
 import { intendDestroy } from './destroy.ts';
-import { unlistedStacks } from './watching/owned.ts';
+import { unlistedStacks } from './watching/owned-report-parts.ts';
 
 /** `infra plan`, and `adopt` and `destroy` without `--confirm`. Writes nothing. Throws DiagnosticError. */
 export async function planPlaybook(ports: EnginePorts, request: PlanRequest): Promise<PlanResult> {

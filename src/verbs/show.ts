@@ -1,14 +1,14 @@
 // `infra show`: reads one owned resource as `drift` does, and gives its values in place of a verdict.
-import { infra, mention, sentence } from '../core/advice.ts';
+import { infra, mention, sentence } from '../core/command-hints.ts';
 import { DiagnosticError, failure } from '../core/diagnostics.ts';
 import type { Owned } from '../core/log/fold.ts';
-import { hideAt, undeclaredPayloads, undeclaredValues } from '../core/secrets/named-values.ts';
-import { hideLike, hideSecretPlaces } from '../core/secrets/secret-places.ts';
-import type { PresentObservation } from '../core/steps/resource.ts';
+import { hideAt, undeclaredPayloads, undeclaredValues } from '../core/secrets/env-and-header-values.ts';
+import { hideLike, hideSecretPlaces } from '../core/secrets/secret-keys.ts';
+import type { PresentObservation } from '../core/steps/action-spec.ts';
 import { type Json, type JsonObject, objectOf } from '../core/values/value.ts';
-import { readSessions } from '../ownership/readers.ts';
+import { readSessions } from '../ownership/cloud-readers.ts';
 import type { DriftRequest } from './drift/request.ts';
-import { findSubjects } from './drift/subjects.ts';
+import { findSubjects } from './drift/resources-to-check.ts';
 
 type ShowRequest = Omit<DriftRequest, 'stack' | 'targets' | 'excludes' | 'ignores'>;
 

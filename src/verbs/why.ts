@@ -1,7 +1,7 @@
 // `infra why MEMBER`: the roles of a member, directly and through groups.
-import type { Access, AccessReport } from '../core/documents/access.ts';
-import { gapsOf } from '../core/documents/gaps.ts';
+import type { Access, AccessReport } from '../core/documents/access-report.ts';
 import type { FoundGrants, UncoveredGrant } from '../core/documents/reports.ts';
+import { gapsOf } from '../core/documents/unchecked-reasons.ts';
 import { compareText, groupBy } from '../core/graph.ts';
 import { claimsOn, type Owned, type OwnershipModel } from '../core/log/fold.ts';
 import type { Catalogues } from '../core/steps/catalogue.ts';

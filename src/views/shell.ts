@@ -1,4 +1,4 @@
-import { quoteArgument } from '../core/advice.ts';
+import { quoteArgument } from '../core/command-hints.ts';
 import { escapeText, isUnsafe } from './text.ts';
 
 /**

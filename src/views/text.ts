@@ -1,4 +1,4 @@
-import { type Hint, hintText, isMention, reword } from '../core/advice.ts';
+import { type Hint, hintText, isMention, reword } from '../core/command-hints.ts';
 import { inOwnFile, type SourcePosition } from '../core/diagnostics.ts';
 
 // Control and format characters (bidi controls, zero-width ones, tags), lone surrogates, line and paragraph separators.

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { checkConfirmation } from '../../src/apply/confirmation.ts';
 import { digestOf } from '../../src/core/values/value.ts';
+import { type ApplyRequest, DEFAULT_OPTIONS } from '../../src/plan/engine-ports.ts';
 import type { PlanRun } from '../../src/plan/plan-run.ts';
-import { type ApplyRequest, DEFAULT_OPTIONS } from '../../src/plan/ports.ts';
 
 const RENAME = { method: 'PATCH', path: 'boxes/a', body: { title: 'new' } };
 const RESIZE = { method: 'POST', path: 'boxes/a:resize', body: { size: 2 } };

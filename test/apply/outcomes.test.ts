@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { hasChanges } from '../../src/core/documents/plan.ts';
-import { phrase } from '../../src/core/steps/phrases.ts';
+import { phrase } from '../../src/core/steps/reason-phrases.ts';
 import { at, digestOf, House, outcomesOf, refusalOf } from '../support/in-memory/house.ts';
 import {
   box,

@@ -12,7 +12,7 @@ test('no other code keeps a value or a dependency apart for the digest', () => {
 test('the digest takes no words from what a plan shows', () => {
   const inside = SOURCE_PATHS.filter((path) => path.startsWith(FOLDER));
   expect(inside.filter((path) => /\b(reasonText|phraseText|shownHold)\(/.test(read(path)))).toEqual([
-    `${FOLDER}words.ts`,
+    `${FOLDER}frozen-phrases.ts`,
   ]);
 });
 

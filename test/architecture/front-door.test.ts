@@ -12,25 +12,25 @@ const SURFACE = [
   'caller.ts',
   'flags.ts',
   'flag-values.ts',
-  'idle-flags.ts',
+  'unused-flags.ts',
   'exit-codes.ts',
   // What a listener learns of the resources' steps, for the reports.
   'run/step-names.ts',
   // This machine and this installation.
   'system/system.ts',
-  'system/new-files.ts',
+  'system/output-files.ts',
   'system/package-root.ts',
-  'system/source-stack.ts',
+  'system/source-mapped-stack.ts',
   'version.ts',
   // infra.yaml, for `ci`, `init`, `emulator` and `completion`.
   'workspace/configuration.ts',
-  'workspace/selected-names.ts',
+  'workspace/selected-stack-names.ts',
   'workspace/workspace.ts',
   // The providers' offline knowledge, for `explain`, `schema`, `completion` and the pictures.
   'wiring/catalogues.ts',
-  'wiring/places.ts',
+  'wiring/locate-in-hierarchy.ts',
   // Google's descriptions of fields, for `--docs`.
-  'wiring/descriptions.ts',
+  'wiring/field-descriptions.ts',
   // Starting an emulator, for `emulator` and `demo`.
   'emulators/google.ts',
   'emulators/yc.ts',

@@ -10,7 +10,7 @@ const NOT_SEARCHED = /^(cli|views|forge|core\/codes)\//;
 /** These name a verb in prose, or build their command from the run's flags themselves. */
 const EXCEPTIONS = [
   'library/methods/orphans/plan-destroy.ts',
-  'library/playbooks/overruled-flags.ts',
+  'library/playbooks/overridden-flags.ts',
   'providers/google/definition/terraform-attributes.ts',
 ];
 
@@ -23,7 +23,7 @@ const SOURCES = readdirSync(SRC, { recursive: true, encoding: 'utf8' })
   });
 
 // A command in a plain string would lack --emulator and --eventlog, and so act on another cloud or log.
-test('a suggested command is written with `infra` of core/advice.ts', () => {
+test('a suggested command is written with `infra` of core/command-hints.ts', () => {
   const found = SOURCES.filter(({ path, code }) => !NOT_SEARCHED.test(path) && COMMAND.test(code));
   expect(found.map(({ path }) => path)).toEqual(EXCEPTIONS);
 });
@@ -60,12 +60,12 @@ const NO_HINTS: Readonly<Record<string, readonly string[]>> = {
   // It recognises a pasted address.
   'providers/google/definition/inputs.ts': ['https://console.cloud.google.com'],
   // A detail names the command without its operands.
-  'providers/yandex/inputs/changes.ts': ['yc compute '],
+  'providers/yandex/inputs/change-modes.ts': ['yc compute '],
   // These tell which version or command failed, or was recorded.
   'providers/yandex/children/lost-operation.ts': ['yc ${'],
   'providers/yandex/yc/errors.ts': ['yc ${'],
   'providers/yandex/yc/reads.ts': ['yc ${'],
-  'providers/yandex/yc/taped-read.ts': ['yc ${'],
+  'providers/yandex/yc/recorded-read.ts': ['yc ${'],
 };
 
 // Under --emulator, a command in a plain string would be shown, and would change the real cloud.

@@ -42,10 +42,10 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
 
 /** The only files that name concrete providers and stores. */
 const COMPOSITION = [
-  'src/library/wiring/assumed-places.ts',
+  'src/library/wiring/assumed-projects.ts',
   'src/library/wiring/catalogues.ts',
-  'src/library/wiring/descriptions.ts',
-  'src/library/wiring/places.ts',
+  'src/library/wiring/field-descriptions.ts',
+  'src/library/wiring/locate-in-hierarchy.ts',
   'src/library/wiring/providers.ts',
   'src/library/wiring/google.ts',
   'src/library/wiring/logs.ts',
@@ -136,7 +136,9 @@ test('other code only asks for a digest, or has a reviewed plan compared', () =>
   const folder = 'src/plan/digest/';
   const outside = IMPORTS.filter(({ file }) => !file.startsWith(folder) && !file.startsWith('src/emulator/'));
   const entered = new Set(outside.map(({ target }) => target).filter((target) => target.startsWith(folder)));
-  expect([...entered].sort()).toEqual(['entries.ts', 'older-plans.ts', 'review.ts'].map((file) => folder + file));
+  expect([...entered].sort()).toEqual(
+    ['compare-with-reviewed.ts', 'digest-input.ts', 'older-plans.ts'].map((file) => folder + file),
+  );
 });
 
 const SCHEMAS = 'src/core/documents/schemas/';
@@ -164,8 +166,8 @@ test('there are no barrel files and no default exports', () => {
 /** None of these prints, exits or takes a signal. May only shrink. */
 const AMBIENT_OUTSIDE_CLI: ReadonlySet<string> = new Set([
   'src/eventlog/file/checkpoint-file.ts process.getuid',
-  'src/eventlog/file/folder.ts process.env',
-  'src/eventlog/file/folder.ts process.getuid',
+  'src/eventlog/file/infra-folder.ts process.env',
+  'src/eventlog/file/infra-folder.ts process.getuid',
   'src/eventlog/leases/lock-holder.ts process.kill',
   'src/eventlog/leases/lock-holder.ts process.pid',
   'src/library/system/child-process.ts process.kill',

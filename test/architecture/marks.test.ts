@@ -14,17 +14,17 @@ const filesWith = (pattern: RegExp) => SOURCES.filter(({ code }) => pattern.test
 
 it('spells each display text in its own files alone', () => {
   expect(filesWith(/\(known after/i)).toEqual(['src/core/values/value.ts']);
-  expect(filesWith(/\*redacted|redacted\\?\*/i)).toEqual(['src/core/values/hidden.ts']);
+  expect(filesWith(/\*redacted|redacted\\?\*/i)).toEqual(['src/core/values/redaction-marks.ts']);
 });
 
-it('writes the marks anywhere, but tests for them only in hidden.ts', () => {
+it('writes the marks anywhere, but tests for them only in redaction-marks.ts', () => {
   const mark = '(?:REDACTED|OTHER_SECRET|KNOWN_AFTER_APPLY)';
   const methods = 'includes|startsWith|endsWith|indexOf|split|has|match|search|replace|replaceAll|RegExp|jsonEquals';
   const tests = new RegExp(
     String.raw`[=!]== ${mark}\b|\b${mark} [=!]==|case ${mark}\b|\b(?:${methods})\(${mark}\b|\b${mark}\b[^\]\n]*\]\.includes`,
   );
   const testing = SOURCES.filter(({ code }) => tests.test(code.replace(IMPORT, '')));
-  expect(testing.map(({ path }) => path)).toEqual(['src/core/values/hidden.ts']);
+  expect(testing.map(({ path }) => path)).toEqual(['src/core/values/redaction-marks.ts']);
 });
 
 it("leaves the mark `generic` to Google's own code: the engine asks an action's traits", () => {
@@ -39,9 +39,9 @@ it('reads a mark from text only in the stored forms: a validated name, a report,
   ]);
   expect(filesWith(/\b(countMarks|isNamedMark)\(/)).toEqual([
     'src/core/news/findings.ts',
-    'src/core/values/hidden.ts',
+    'src/core/values/redaction-marks.ts',
     'src/eventlog/copy.ts',
-    'src/library/recording/concealer.ts',
+    'src/library/recording/hide-secrets.ts',
     'src/views/terraform/import-blocks.ts',
   ]);
 });

@@ -86,7 +86,7 @@ test('a reworded message selects the tests that quote its old words', () => {
   commit('src/view.ts', source('No longer declared'));
   writeFileSync(join(cwd, 'src/view.ts'), source('Not declared any more').replace('so too', 'no'));
   expect(removedPhrases(cwd)).toEqual(['No longer declared', 'says so too']);
-  expect(testsQuoting(removedPhrases(cwd))).toContain('test/plan/deletion/undeclared.cli.test.ts');
+  expect(testsQuoting(removedPhrases(cwd))).toContain('test/plan/declared/undeclared-resources.cli.test.ts');
 });
 
 test('what changed counts from HEAD, or from the upstream once the branch has one', () => {

@@ -12,7 +12,7 @@ interface Node {
 }
 
 /** Their texts are hashed, or are written to a playbook. */
-const WITH_PLAIN_URNS = ['core/news/night.ts', 'plan/digest/words.ts', 'verbs/import/terraform.ts'];
+const WITH_PLAIN_URNS = ['core/news/nightly-report.ts', 'plan/digest/frozen-phrases.ts', 'verbs/import/terraform.ts'];
 
 const SOURCES = readdirSync('src', { recursive: true, encoding: 'utf8' })
   .map((path) => path.replaceAll('\\', '/'))

@@ -70,10 +70,10 @@ test('the table of small services names APIs in alphabetical order, and none tha
 
 // The test for cycles does not see the files that a glob finds.
 test.each([
-  ['conventions.ts', 'tables/conventions.ts'],
+  ['api-conventions.ts', 'tables/conventions.ts'],
   ['small-services.ts', 'tables/conventions.ts'],
   ['failures.ts', 'transport/service-failures.ts'],
-  ['late-effects.ts', 'writes/late-effects.ts'],
+  ['propagation-delays.ts', 'write-kit/propagation-delays.ts'],
 ])("the services' %s does not load its own index", (name, index) => {
   const files = sourceFiles();
   const loads = new Map(

@@ -15,11 +15,11 @@ test('only the journal appends to the log', () => {
   expect(matching(/log\s*\.append\(/, SOURCE_PATHS)).toEqual(['src/apply/journal.ts']);
 });
 
-test("only decide.ts and decision.ts can set a step's decision", () => {
+test("only decide.ts and set-decision.ts can set a step's decision", () => {
   const [record, decider, setter] = [
     'src/plan/step-run.ts',
     'src/plan/decide/decide.ts',
-    'src/plan/decide/decision.ts',
+    'src/plan/decide/set-decision.ts',
   ];
   expect(matching(/[:,{] Deciding\b|\btype Deciding\b/, ENGINE)).toEqual([decider, setter, record]);
   expect(matching(/\.decision = /, ENGINE)).toEqual([setter, record]);

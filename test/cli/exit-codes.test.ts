@@ -11,7 +11,7 @@ import {
   summarizeOutcomes,
 } from '../../src/core/documents/plan.ts';
 import type { ExitCode } from '../../src/library/exit-codes.ts';
-import type { ExecLine } from '../../src/verbs/exec/lines.ts';
+import type { ExecLine } from '../../src/verbs/exec/output-lines.ts';
 
 const STEP: PlanStep = {
   address: 'folder',

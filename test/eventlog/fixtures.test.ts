@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import type { ProviderFact } from '../../src/core/log/facts.ts';
 import type { LogState } from '../../src/eventlog/event-log.ts';
 import { historyOf } from '../../src/eventlog/history.ts';
-import { parseLossless } from '../../src/eventlog/rows/lossless.ts';
+import { parseLossless } from '../../src/eventlog/rows/lossless-json.ts';
 import { googleCatalogue } from '../../src/providers/google/catalogue.ts';
 import { startEhdbServer, type TierRow } from '../support/ehdb/server.ts';
 import { openServerLog } from './support/ehdb.ts';

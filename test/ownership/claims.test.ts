@@ -5,7 +5,7 @@ import { claimsOn, foldFacts } from '../../src/core/log/fold.ts';
 import { decodeResources, encodeResources } from '../../src/eventlog/fold/checkpoint.ts';
 import { combineModels } from '../../src/eventlog/fold/combine-logs.ts';
 import { startMarkedFold } from '../../src/eventlog/fold/fold-log.ts';
-import type { VerbOptions } from '../../src/plan/ports.ts';
+import type { VerbOptions } from '../../src/plan/engine-ports.ts';
 import { forget } from '../../src/verbs/forget.ts';
 import { at, boxFact, codesOf, House, outcomesOf, settingsOf } from '../support/in-memory/house.ts';
 import { box, boxUrn, dropBox, grant, playbookOf, type StepOverrides } from '../support/in-memory/playbooks.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { ProviderFact } from '../../src/core/log/facts.ts';
 import { startFold } from '../../src/core/log/fold.ts';
-import { Ownership } from '../../src/ownership/identity.ts';
+import { Ownership } from '../../src/ownership/resource-index.ts';
 import { googleCatalogue } from '../../src/providers/google/catalogue.ts';
 import { factOf } from '../eventlog/support/facts.ts';
 import { ORG } from '../support/cloud/google.ts';

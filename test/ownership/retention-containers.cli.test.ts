@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { hintText } from '../../src/core/advice.ts';
+import { hintText } from '../../src/core/command-hints.ts';
 import { foldFacts } from '../../src/core/log/fold.ts';
-import { Ownership } from '../../src/ownership/identity.ts';
-import { UseGraph } from '../../src/ownership/uses.ts';
+import { Ownership } from '../../src/ownership/resource-index.ts';
+import { UseGraph } from '../../src/ownership/use-graph.ts';
 import { googleCatalogue } from '../../src/providers/google/catalogue.ts';
 import { planCleanUp } from '../../src/verbs/orphans/plan-destroy.ts';
 import { ACCOUNT, type Cloud, expectExit, ORG, openCloudInside } from '../support/cloud/google.ts';

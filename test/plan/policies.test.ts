@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Policies, PolicyFinding, PolicySubject } from '../../src/core/policies/findings.ts';
-import { DEFAULT_OPTIONS, type VerbOptions } from '../../src/plan/ports.ts';
+import { DEFAULT_OPTIONS, type VerbOptions } from '../../src/plan/engine-ports.ts';
 import { planPlaybook } from '../../src/verbs/plan.ts';
 import { boxFact, House, settingsOf } from '../support/in-memory/house.ts';
 import { box, dropBox, playbookOf, readBox, type StepMaker } from '../support/in-memory/playbooks.ts';

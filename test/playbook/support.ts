@@ -1,6 +1,6 @@
 import type { Diagnostic } from '../../src/core/diagnostics.ts';
+import type { ActionSpec } from '../../src/core/steps/action-spec.ts';
 import type { ActionCatalogue } from '../../src/core/steps/catalogue.ts';
-import type { ActionSpec } from '../../src/core/steps/resource.ts';
 import type { GuardSpec, Step } from '../../src/core/steps/step.ts';
 import type { ValueObject } from '../../src/core/values/value.ts';
 import type { LoadResult } from '../../src/playbook/load.ts';

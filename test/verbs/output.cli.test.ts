@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { REDACTED } from '../../src/core/values/hidden.ts';
+import { REDACTED } from '../../src/core/values/redaction-marks.ts';
 import { openCaller, topic } from '../playbook/modules/support/modules.ts';
 import { expectExit } from '../support/cloud/google.ts';
 import { PROJECT } from '../support/cloud/resources.ts';

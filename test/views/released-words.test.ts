@@ -1,11 +1,11 @@
 // Lines that `npm run compare` does not reach, in the words of 0.9.0.
 import { expect, test } from 'vitest';
-import { hintText, mention, sentence } from '../../src/core/advice.ts';
 import { ofField } from '../../src/core/changes/field-dangers.ts';
-import { withoutSensitive } from '../../src/verbs/drift/sensitive.ts';
+import { hintText, mention, sentence } from '../../src/core/command-hints.ts';
+import { withoutSensitive } from '../../src/verbs/drift/hide-sensitive.ts';
 import { renderText } from '../../src/views/human/render.ts';
 import { driftDangerLines } from '../../src/views/model/dangers.ts';
-import { resourceNames } from '../../src/views/model/names.ts';
+import { resourceNames } from '../../src/views/model/resource-names.ts';
 import { planView } from '../../src/views/model/verbs/plan.ts';
 import { PLAIN, planOf, planStep } from './support/plans.ts';
 import { driftEntry, driftReport } from './support/reports.ts';

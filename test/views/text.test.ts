@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { advice, infra } from '../../src/core/advice.ts';
-import { paragraph } from '../../src/views/human/fit.ts';
+import { advice, infra } from '../../src/core/command-hints.ts';
+import { paragraph } from '../../src/views/human/wrap-lines.ts';
 import { block, columnWidth, count, displayWidth, escapeText, pad, truncate, wrap } from '../../src/views/text.ts';
 import { anyName } from './support/hostile.ts';
 

@@ -92,7 +92,7 @@ let conformance;
 async function liveRecording(infra, folder, path) {
   conformance ??= await loadSource(`export { readKind } from './test/whole-product/conformance/support/recorded.ts';
     export { Recording, pathOf, queryOf } from './test/whole-product/conformance/support/recording.ts';
-    export { REDACTED } from './src/core/values/hidden.ts';`);
+    export { REDACTED } from './src/core/values/redaction-marks.ts';`);
   const recording = firstRecording(conformance.readKind(path));
   if (recording === null) return {};
   const server = await serve(recording);

@@ -23,7 +23,7 @@ export async function loadTables() {
   const { GENERIC_KINDS, Field, majorVersion, ...others } = await loadSource(`
     export { groupBy } from './src/core/graph.ts';
     export { GENERIC_KINDS } from './src/providers/google/actions.ts';
-    export { descriptionsIn } from './src/providers/google/describe/descriptions.ts';
+    export { descriptionsIn } from './src/providers/google/describe/field-descriptions.ts';
     export { Field } from './src/providers/google/generic/model/field.ts';
     export { majorVersion } from './src/providers/google/tables/provider-facts.ts';
     export { serviceNames } from './src/providers/google/tables/tables.ts';

@@ -17,7 +17,7 @@ const rows = namesIn(services, /resource_\w+(?<!_test)\.go$/, `a ${WANTED}`, { r
   return types.length === 1 && source.includes('Importer:') ? [[types[0], formsIn(source)]] : [];
 });
 const { collectionsOf } = await loadSource(
-  "export { collectionsOf } from './src/providers/google/terraform/provider-types.ts';",
+  "export { collectionsOf } from './src/providers/google/terraform/explain/api-counterparts.ts';",
 );
 const table = Object.fromEntries(rows.sort(([a], [b]) => (a < b ? -1 : 1)).flatMap(withoutKnownForms));
 refuseLossIn(TABLE, table);

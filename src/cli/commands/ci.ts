@@ -5,8 +5,8 @@ import type { ExitCode } from '../../library/exit-codes.ts';
 import { type Flags, flagWords, hasSeveralStacks, reworded, STACKS_FLAGS } from '../../library/flags.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
 import type { Host } from '../host/host.ts';
-import type { JobRunner } from './ci/job.ts';
-import { runJob } from './ci/jobs.ts';
+import type { JobRunner } from './ci/job-flags.ts';
+import { runJob } from './ci/plan-and-apply-jobs.ts';
 
 export const command: CommandSpec = {
   operands: [

@@ -1,10 +1,10 @@
-import { advice, finished } from '../../core/advice.ts';
+import { advice, finished } from '../../core/command-hints.ts';
 import { failure } from '../../core/diagnostics.ts';
-import { didYouMean } from '../../core/text/nearest.ts';
+import { didYouMean } from '../../core/text/did-you-mean.ts';
 import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
 import { reworded } from '../../library/flags.ts';
 import type { CommandSpec, Invocation, Verb } from '../command.ts';
-import { flagsOf, readLine } from './completion/line.ts';
+import { flagsOf, readLine } from './completion/parse-line.ts';
 import { SCRIPTS, type VerbWords } from './completion/scripts.ts';
 import { valuesFor } from './completion/values.ts';
 

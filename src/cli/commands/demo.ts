@@ -1,8 +1,8 @@
 import { failure } from '../../core/diagnostics.ts';
 import { EXIT, type ExitCode, interruptedBy, type SignalName } from '../../library/exit-codes.ts';
 import { flagWords, reworded } from '../../library/flags.ts';
-import { commandLines, paragraph } from '../../views/human/fit.ts';
 import { paint } from '../../views/human/style.ts';
+import { commandLines, paragraph } from '../../views/human/wrap-lines.ts';
 import { shellCommand } from '../../views/shell.ts';
 import { block } from '../../views/text.ts';
 import type { CommandSpec, Invocation } from '../command.ts';

@@ -1,11 +1,11 @@
 import type { DriftReport } from '../../core/documents/reports.ts';
-import { driftToTell, driftWithoutKnown, onlyNewDrift } from '../../core/news/known.ts';
-import { nightOfDrift } from '../../core/news/night.ts';
+import { driftToTell, driftWithoutKnown, onlyNewDrift } from '../../core/news/known-findings.ts';
+import { nightOfDrift } from '../../core/news/nightly-report.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics, strongest } from '../../library/exit-codes.ts';
 import { METHOD_FLAGS } from '../../library/flags.ts';
 import type { ResultOf } from '../../library/methods.ts';
 import { driftDocument } from '../../views/json/reports.ts';
-import { foldedDriftView } from '../../views/model/news.ts';
+import { foldedDriftView } from '../../views/model/new-findings.ts';
 import { withOwned } from '../../views/model/resources.ts';
 import { driftView, withWaysOut } from '../../views/model/verbs/drift.ts';
 import type { Detail } from '../../views/model/view.ts';

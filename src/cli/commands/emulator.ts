@@ -2,9 +2,9 @@ import { EXIT } from '../../library/exit-codes.ts';
 import { reworded } from '../../library/flags.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
 import { ANSWER_FLAGS, parseFormat } from '../formats.ts';
-import { printAnswer } from '../output/answer.ts';
+import { printAnswer } from '../output/print-result.ts';
 import { openStderrLog } from '../output/stderr-log.ts';
-import { installYc, prepareGoogle, resetEmulators } from './emulator/actions.ts';
+import { installYc, prepareGoogle, resetEmulators } from './emulator/set-up.ts';
 
 const ACTIONS = 'google: run the emulator; yc: install a fake yc; reset: delete the state of --emulator';
 

@@ -1,7 +1,7 @@
 import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
 import { ANSWER_FLAGS, parseFormat } from '../formats.ts';
-import { docsRequest, printAnswer } from '../output/answer.ts';
+import { docsRequest, printAnswer } from '../output/print-result.ts';
 import { answerOn } from './explain/answers.ts';
 
 export const command: CommandSpec = {

@@ -1,12 +1,12 @@
-import { type Hint, hintText } from '../../core/advice.ts';
+import { type Hint, hintText } from '../../core/command-hints.ts';
 import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
 import { reworded } from '../../library/flags.ts';
-import { paragraph, type Room } from '../../views/human/fit.ts';
+import { paragraph, type Room } from '../../views/human/wrap-lines.ts';
 import { escapeText } from '../../views/text.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
 import { ANSWER_FLAGS, parseFormat } from '../formats.ts';
 import { styleOf } from '../host/host.ts';
-import { printAnswer } from '../output/answer.ts';
+import { printAnswer } from '../output/print-result.ts';
 import type { Question } from './init/answers.ts';
 import { type Initialised, init } from './init/write-files.ts';
 

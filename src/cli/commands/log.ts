@@ -1,5 +1,5 @@
 import { failure } from '../../core/diagnostics.ts';
-import { didYouMean } from '../../core/text/nearest.ts';
+import { didYouMean } from '../../core/text/did-you-mean.ts';
 import { withoutPassword } from '../../core/text/urls.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics } from '../../library/exit-codes.ts';
 import { LOG_FLAGS, reworded } from '../../library/flags.ts';

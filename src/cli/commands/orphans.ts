@@ -1,12 +1,12 @@
 import { hasOrphans, type OrphansReport } from '../../core/documents/reports.ts';
-import { onlyNewOrphans, orphansToTell, orphansWithoutKnown } from '../../core/news/known.ts';
-import { nightOfOrphans } from '../../core/news/night.ts';
+import { onlyNewOrphans, orphansToTell, orphansWithoutKnown } from '../../core/news/known-findings.ts';
+import { nightOfOrphans } from '../../core/news/nightly-report.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics, strongest } from '../../library/exit-codes.ts';
 import { METHOD_FLAGS } from '../../library/flags.ts';
 import type { ResultOf } from '../../library/methods.ts';
 import { importTargets } from '../../library/wiring/catalogues.ts';
 import { orphansDocument } from '../../views/json/reports.ts';
-import { foldedOrphansView } from '../../views/model/news.ts';
+import { foldedOrphansView } from '../../views/model/new-findings.ts';
 import { withOwned } from '../../views/model/resources.ts';
 import { orphansView } from '../../views/model/verbs/orphans.ts';
 import type { Detail } from '../../views/model/view.ts';

@@ -1,11 +1,11 @@
 import { failure } from '../../core/diagnostics.ts';
 import { RESULT_SCHEMAS } from '../../core/documents/schemas/results.ts';
-import { didYouMean } from '../../core/text/nearest.ts';
+import { didYouMean } from '../../core/text/did-you-mean.ts';
 import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
 import { reworded } from '../../library/flags.ts';
-import type { DocsRequest } from '../../library/wiring/descriptions.ts';
+import type { DocsRequest } from '../../library/wiring/field-descriptions.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
-import { docsRequest } from '../output/answer.ts';
+import { docsRequest } from '../output/print-result.ts';
 import { convert, schemaText } from './schema/convert.ts';
 import { configSchemaText, playbookSchemaText } from './schema/playbook.ts';
 

@@ -7,7 +7,7 @@ import type { CommandSpec, Invocation } from '../command.ts';
 import { ANSWER_FLAGS, parseFormat } from '../formats.ts';
 import type { Host } from '../host/host.ts';
 import { listenForInterrupts } from '../host/signals.ts';
-import { printAnswer } from '../output/answer.ts';
+import { printAnswer } from '../output/print-result.ts';
 
 export const command: CommandSpec = {
   operands: [['<id>', "the lock's id, from the error message"]],

@@ -1,6 +1,6 @@
 import type { Interrupts } from '../../library/caller.ts';
 import { EXIT, type SignalName } from '../../library/exit-codes.ts';
-import { fitted } from '../../views/human/fit.ts';
+import { fitted } from '../../views/human/wrap-lines.ts';
 import { type Host, styleOf } from './host.ts';
 
 /** How long a run may continue after the second interrupt. */

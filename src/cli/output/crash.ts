@@ -1,4 +1,4 @@
-import { stackInSource } from '../../library/system/source-stack.ts';
+import { stackInSource } from '../../library/system/source-mapped-stack.ts';
 import { VERSION } from '../../library/version.ts';
 import { block, escapeText } from '../../views/text.ts';
 

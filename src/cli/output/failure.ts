@@ -1,4 +1,4 @@
-import { type Hint, hinted } from '../../core/advice.ts';
+import { type Hint, hinted } from '../../core/command-hints.ts';
 import { DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics } from '../../library/exit-codes.ts';
 import { PIPELINE_FORMATS } from '../formats.ts';

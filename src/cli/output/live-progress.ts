@@ -1,8 +1,8 @@
 import type { AppliedStep } from '../../core/documents/plan.ts';
 import { type Activity, FRAME_MS } from '../../views/human/activity.ts';
-import { fitted, visibleWidth } from '../../views/human/fit.ts';
 import { progressLine } from '../../views/human/progress.ts';
 import { outcomeRow } from '../../views/human/sections.ts';
+import { fitted, visibleWidth } from '../../views/human/wrap-lines.ts';
 import { outcomeClass } from '../../views/model/outcome.ts';
 import { finishedEntry, withoutSteps } from '../../views/model/verbs/apply.ts';
 import { block } from '../../views/text.ts';

@@ -1,6 +1,6 @@
 import { relative, resolve, sep } from 'node:path';
 import { VERSION } from '../../library/version.ts';
-import { locate } from '../../library/wiring/places.ts';
+import { locate } from '../../library/wiring/locate-in-hierarchy.ts';
 import { renderMarkdown } from '../../views/markdown/render.ts';
 import { withPlaces } from '../../views/model/resources.ts';
 import type { View } from '../../views/model/view.ts';

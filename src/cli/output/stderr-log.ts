@@ -2,7 +2,7 @@ import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { EngineEvent } from '../../core/documents/events.ts';
 import type { Flags } from '../../library/flags.ts';
 import { renderDiagnostics } from '../../views/human/diagnostics.ts';
-import { fitted } from '../../views/human/fit.ts';
+import { fitted } from '../../views/human/wrap-lines.ts';
 import type { View } from '../../views/model/view.ts';
 import { block, escapeText } from '../../views/text.ts';
 import { type Host, styleOf } from '../host/host.ts';

@@ -1,12 +1,12 @@
 import { type Baseline, UNRECORDED } from '../log/facts.ts';
-import { type Keys, mapLeaves, memberAt, textsIn, withValue } from '../paths.ts';
-import { holdsHiddenSetting, REDACTED } from '../values/hidden.ts';
+import { type Keys, mapLeaves, memberAt, textsIn, withValue } from '../value-paths.ts';
+import { holdsHiddenSetting, REDACTED } from '../values/redaction-marks.ts';
 import { canonicalJson, type Json, type JsonObject, listOf, omit, sha256Hex } from '../values/value.ts';
 import type { UnmanagedField } from './change.ts';
 import { type Danger, type DangerCatalogue, type DangerKind, dangersBetween, described, ranked } from './dangers.ts';
-import type { Omission } from './omissions.ts';
+import { type ValueChange, verdictOfField } from './drift-verdict.ts';
+import type { Omission } from './ignored-by-drift.ts';
 import type { FormerValue, Undo } from './reverts.ts';
-import { type ValueChange, verdictOfField } from './verdict.ts';
 
 // Baselines let `drift` notice changes in fields that no step declares. For each such settable field, a fact remembers
 // a mark: the value, with its free strings replaced by fingerprints. docs/reference/drift.md has the rules.

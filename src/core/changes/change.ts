@@ -2,8 +2,8 @@ import type { Diagnostic } from '../diagnostics.ts';
 import type { FieldMemory, Spelling } from '../log/facts.ts';
 import type { Json, JsonObject } from '../values/value.ts';
 import type { Danger, DangerKind, Sides } from './dangers.ts';
+import type { FieldVerdict } from './drift-verdict.ts';
 import type { DangerWords } from './field-dangers.ts';
-import type { FieldVerdict } from './verdict.ts';
 
 export interface FieldDiff {
   readonly desired: Json;

@@ -1,6 +1,6 @@
 import type { Verdict } from '../documents/plan.ts';
+import type { FieldRule, Observation, PresentObservation } from '../steps/action-spec.ts';
 import { failureOf } from '../steps/readiness.ts';
-import type { FieldRule, Observation, PresentObservation } from '../steps/resource.ts';
 import {
   display,
   isJsonObject,

@@ -2,7 +2,7 @@
 // kinds declare such a value. The log records the step without them.
 
 import type { FieldMemory } from '../log/facts.ts';
-import type { Keys } from '../paths.ts';
+import type { Keys } from '../value-paths.ts';
 import { isJsonObject, type Json, type JsonObject, memberOf, objectOf } from '../values/value.ts';
 
 /** A changed undeclared field whose baseline has its whole value. */

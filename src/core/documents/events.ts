@@ -1,15 +1,15 @@
 import type { Diagnostic } from '../diagnostics.ts';
 import type { ProviderFact } from '../log/facts.ts';
-import type { Words } from '../steps/resource.ts';
+import type { Words } from '../steps/action-spec.ts';
 import type { DeferredStack } from '../steps/step.ts';
-import type { Gap } from './gaps.ts';
+import type { SearchCoverage, UnmanagedEntry } from './authors-and-unmanaged.ts';
 import type { LeftOut } from './inventory.ts';
 import type { AppliedStep, Outcome, OutputChange, PlanStep, PlanSummary } from './plan.ts';
 import type { DriftEntry, UncoveredGrant } from './reports.ts';
 import type { PrintedEvent } from './schemas/events.ts';
 import type { Printed } from './schemas/parts.ts';
 import type { difference } from './schemas/plans.ts';
-import type { SearchCoverage, UnmanagedEntry } from './watching.ts';
+import type { Gap } from './unchecked-reasons.ts';
 
 /** An event that the engine emits while a command runs. The views turn events into progress lines or NDJSON. */
 export type EngineEvent =

@@ -1,6 +1,6 @@
 import type { Diagnostic } from '../diagnostics.ts';
-import { withValue } from '../paths.ts';
-import type { Identified } from '../steps/resource.ts';
+import type { Identified } from '../steps/action-spec.ts';
+import { withValue } from '../value-paths.ts';
 import type { Json, JsonObject, Value, ValueObject } from '../values/value.ts';
 import type { Printed } from './schemas/parts.ts';
 import type { discovered } from './schemas/reports.ts';

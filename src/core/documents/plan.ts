@@ -2,13 +2,13 @@ import type { FieldDetails } from '../changes/change.ts';
 import type { Danger } from '../changes/dangers.ts';
 import type { Diagnostic } from '../diagnostics.ts';
 import type { ProviderFact } from '../log/facts.ts';
-import type { Hold, ShownHold } from '../steps/hold.ts';
-import type { PlannedRequest, Words, WriteChange } from '../steps/resource.ts';
+import type { PlannedRequest, Words, WriteChange } from '../steps/action-spec.ts';
+import type { Hold, ShownHold } from '../steps/hold-reasons.ts';
 import { type CHANGES, OUTCOMES, SUMMARY_KEYS, type VERDICTS } from './enums.ts';
-import type { Gap } from './gaps.ts';
 import type { LeftOut } from './inventory.ts';
 import type { Printed } from './schemas/parts.ts';
 import type { applied, OUTCOME_KEYS, outputChange, PLAN_KEYS, plannedStep, undeclaredEntry } from './schemas/plans.ts';
+import type { Gap } from './unchecked-reasons.ts';
 
 export type ChangeKind = (typeof CHANGES)[number];
 

@@ -1,21 +1,21 @@
-import type { Hint, Hinted } from '../advice.ts';
 import type { FieldDetails, UnmanagedField } from '../changes/change.ts';
 import type { DescribedDanger } from '../changes/dangers.ts';
 import type { Irreversible } from '../changes/reverts.ts';
+import type { Hint, Hinted } from '../command-hints.ts';
 import type { Code, Diagnostic, SourcePosition } from '../diagnostics.ts';
 import type { ProviderFact } from '../log/facts.ts';
 import { forbids } from '../policies/findings.ts';
-import type { LiveMembership } from '../steps/authority.ts';
+import type { WriteChange } from '../steps/action-spec.ts';
+import type { LiveMembership } from '../steps/authoritative-grants.ts';
 import type { PlaceKey } from '../steps/common-keys.ts';
-import type { WriteChange } from '../steps/resource.ts';
 import type { ExactJson, JsonObject } from '../values/value.ts';
+import type { UnmanagedReport } from './authors-and-unmanaged.ts';
 import { VERDICTS } from './enums.ts';
-import { type Gap, type GapReason, gapsOf, namedGap } from './gaps.ts';
 import type { LeftOut } from './inventory.ts';
 import { countEach, type PlanStep, type Verdict } from './plan.ts';
 import type { Printed, SEARCHED } from './schemas/parts.ts';
 import type { drifted, grant, inTerraform, orphan, owned, Report, request } from './schemas/reports.ts';
-import type { UnmanagedReport } from './watching.ts';
+import { type Gap, type GapReason, gapsOf, namedGap } from './unchecked-reasons.ts';
 
 /** The keys that a report of the engine shares with its JSON, without the `Derived` ones. */
 type SharedKeys<Document, Derived extends keyof Document = never> = Omit<Document, Derived | 'diagnostics'> & {

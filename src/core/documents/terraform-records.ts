@@ -2,7 +2,7 @@
 
 import type { FoundFields, Setting } from '../changes/baseline.ts';
 import type { Baseline } from '../log/facts.ts';
-import type { Identified } from '../steps/resource.ts';
+import type { Identified } from '../steps/action-spec.ts';
 import type { Json, JsonObject } from '../values/value.ts';
 
 /** A state's word on a live field that the conversion does not declare. */

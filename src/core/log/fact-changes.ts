@@ -1,7 +1,8 @@
 // Which declared values changed from one fact of a resource to the next.
-import { eachLeaf, memberAt, placeText } from '../paths.ts';
-import { hideAt, undeclaredValues } from '../secrets/named-values.ts';
-import { hideLike } from '../secrets/secret-places.ts';
+
+import { hideAt, undeclaredValues } from '../secrets/env-and-header-values.ts';
+import { hideLike } from '../secrets/secret-keys.ts';
+import { eachLeaf, memberAt, placeText } from '../value-paths.ts';
 import { type Json, jsonEquals } from '../values/value.ts';
 import type { ProviderFact } from './facts.ts';
 

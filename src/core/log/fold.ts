@@ -9,7 +9,7 @@ import {
   type ProviderFact,
   UNSCOPED,
 } from './facts.ts';
-import { formerKeysOf, type KeyHistory } from './former-keys.ts';
+import { formerKeysOf, type KeyHistory } from './former-encryption-keys.ts';
 
 /**
  * A stack's claim on a resource, as folded from its facts. The model's entry for a URN is the newest claim, and has the

@@ -2,10 +2,10 @@
 import { isAtOrBelow } from '../changes/baseline.ts';
 import type { Differing } from '../changes/change.ts';
 import { differencesOf } from '../changes/differences.ts';
+import type { UnmanagedEntry } from '../documents/authors-and-unmanaged.ts';
 import type { DriftEntry, OrphanEntry, UncoveredGrant } from '../documents/reports.ts';
-import type { UnmanagedEntry } from '../documents/watching.ts';
 import { forbids, type Violation } from '../policies/findings.ts';
-import { countMarks } from '../values/hidden.ts';
+import { countMarks } from '../values/redaction-marks.ts';
 import { canonicalJson, isJsonObject, type Json, sha256Hex } from '../values/value.ts';
 
 export interface Finding {

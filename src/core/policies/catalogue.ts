@@ -1,8 +1,9 @@
 // The information that a provider gives to policies: its kinds, their fields, and a step's resource in the form that a
 // policy's condition reads.
-import { mapLeaves, memberAt } from '../paths.ts';
-import type { Declaration, PresentObservation } from '../steps/resource.ts';
-import { holdsHiddenSetting, isHidden, KEPT_SECRET } from '../values/hidden.ts';
+
+import type { Declaration, PresentObservation } from '../steps/action-spec.ts';
+import { mapLeaves, memberAt } from '../value-paths.ts';
+import { holdsHiddenSetting, isHidden, KEPT_SECRET } from '../values/redaction-marks.ts';
 import { type Json, type JsonObject, objectOf, type ValueObject } from '../values/value.ts';
 
 type ScalarType = 'text' | 'integer' | 'int64' | 'number' | 'boolean' | 'time' | 'duration' | 'bytes' | 'enum' | 'any';

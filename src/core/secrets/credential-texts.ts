@@ -2,10 +2,10 @@
 // DSN. A playbook may declare them in plain text. But an import does not write them into a playbook, and a plan does
 // not print such a live value.
 
-import { type Keys, memberAt } from '../paths.ts';
-import { namedValueAt } from './named-values.ts';
+import { type Keys, memberAt } from '../value-paths.ts';
+import { namedValueAt } from './env-and-header-values.ts';
 import type { Rendered } from './secret.ts';
-import { isPublicText, isSecretLeaf } from './secret-places.ts';
+import { isPublicText, isSecretLeaf } from './secret-keys.ts';
 import { secretWords } from './secret-words.ts';
 
 const URL_PARTS = /\b([a-z][a-z\d+.-]{0,30}):\/\/([^\s/?#"']*)([^\s?#"']*)([^\s"']*)/gi;

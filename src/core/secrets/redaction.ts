@@ -1,4 +1,4 @@
-import { REDACTED } from '../values/hidden.ts';
+import { REDACTED } from '../values/redaction-marks.ts';
 import { type ExactJson, type Json, once } from '../values/value.ts';
 import { secretWords } from './secret-words.ts';
 

@@ -1,8 +1,8 @@
 // A secret that is computed from other steps' results is never recorded. The log records those results instead, such as
 // a secret version's name, so that a plan notices when the secret's sources change.
 
-import { placeText } from '../paths.ts';
 import type { Step } from '../steps/step.ts';
+import { placeText } from '../value-paths.ts';
 import {
   isKnown,
   type Json,
@@ -14,7 +14,7 @@ import {
   type ValueObject,
 } from '../values/value.ts';
 import type { Secret, Secrets } from './secret.ts';
-import { redactedPlaces } from './secret-places.ts';
+import { redactedPlaces } from './secret-keys.ts';
 
 /**
  * The key of `desired` that lists the results which the step's secrets are made from. For a secret version's payload,

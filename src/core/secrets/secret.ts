@@ -1,6 +1,6 @@
 import { DiagnosticError } from '../diagnostics.ts';
 import { Decimal } from '../values/decimal.ts';
-import { isHidden, REDACTED } from '../values/hidden.ts';
+import { isHidden, REDACTED } from '../values/redaction-marks.ts';
 import { isUnknown, type Json, type Reference, type ReferenceLookup, type Value } from '../values/value.ts';
 
 /**

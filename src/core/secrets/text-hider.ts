@@ -1,5 +1,5 @@
 import { append } from '../graph.ts';
-import { REDACTED } from '../values/hidden.ts';
+import { REDACTED } from '../values/redaction-marks.ts';
 
 /** Up to so many forms, a search for each is the quickest way to clear a text. */
 const FEW = 32;

@@ -1,10 +1,8 @@
-import type { Hint } from '../advice.ts';
 import type { DangerCatalogue } from '../changes/dangers.ts';
+import type { Hint } from '../command-hints.ts';
 import type { Diagnostic } from '../diagnostics.ts';
 import type { UncoveredGrant } from '../documents/reports.ts';
 import type { Json, JsonObject, Value, ValueObject } from '../values/value.ts';
-import type { UsedKeys, WrittenInput } from './common-keys.ts';
-import type { NameFindings, NamingStep } from './name-checks.ts';
 import type {
   ActionSpec,
   ChangeContext,
@@ -24,10 +22,12 @@ import type {
   RemovalStep,
   ResourceTraits,
   WriteChange,
-} from './resource.ts';
+} from './action-spec.ts';
+import type { UsedKeys, WrittenInput } from './common-keys.ts';
+import type { NameFindings, NamingStep } from './name-checks.ts';
+import type { Succession } from './replacement-conflicts.ts';
 import type { ResultShape } from './result-shape.ts';
 import type { GuardSpec, Step } from './step.ts';
-import type { Succession } from './succession.ts';
 
 /**
  * The half of a provider that works offline and has no side effects. Each layer of the engine takes only its own part.

@@ -2,7 +2,7 @@
 
 import type { Diagnostic } from '../diagnostics.ts';
 import type { ValueObject } from '../values/value.ts';
-import type { ActionSpec, PresentObservation } from './resource.ts';
+import type { ActionSpec, PresentObservation } from './action-spec.ts';
 import type { Step } from './step.ts';
 
 /** A step of the run's playbooks, selected or not. */

@@ -1,4 +1,4 @@
-import type { Hint } from '../advice.ts';
+import type { Hint } from '../command-hints.ts';
 import { type Code, type Diagnostic, diagnostic } from '../diagnostics.ts';
 
 /** Why a live resource is not ready. A ready resource has no such value. Each cloud has one function that gives it. */

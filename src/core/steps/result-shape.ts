@@ -64,7 +64,7 @@ export interface DeclaredResult {
   readonly path: string;
   /** The input keys that `read` needs. */
   readonly inputs: readonly string[];
-  /** Only a place that can't wait for the result takes this value; see core/values/declared.ts. */
+  /** Only a place that can't wait for the result takes this value; see core/values/declared-results.ts. */
   readonly onlyIfNeeded?: boolean;
   read(input: ValueObject, commonKeys: () => CommonKeys | undefined): string | undefined;
 }

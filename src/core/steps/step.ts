@@ -5,9 +5,9 @@ import type { Json, JsonObject, ReferenceLookup, Value, ValueObject } from '../v
 import { type Address, withinStack } from './address.ts';
 import type { CommonKeys } from './common-keys.ts';
 import type { InputFile, ListedFiles } from './local-files.ts';
-import type { Phrase } from './phrases.ts';
-import type { ServiceUrls } from './services.ts';
-import type { Sources } from './sources.ts';
+import type { Phrase } from './reason-phrases.ts';
+import type { Sources } from './result-sources.ts';
+import type { ServiceUrls } from './service-short-names.ts';
 
 export type StepKind = 'read' | 'ensure' | 'delete';
 export type StepPositions = {

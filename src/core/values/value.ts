@@ -1,5 +1,5 @@
 import crypto from 'node:crypto';
-import { holdsHidden, REDACTED } from './hidden.ts';
+import { holdsHidden, REDACTED } from './redaction-marks.ts';
 
 /** A JSON value as `JSON.parse` gives it; treated as immutable everywhere. */
 export type Json = null | boolean | number | string | readonly Json[] | JsonObject;

@@ -1,13 +1,13 @@
 import { once, setMaxListeners } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { CONTROL_PREFIX, control } from './control.ts';
+import { CONTROL_PREFIX, control } from './control-api.ts';
 import { dispatch, errorAnswer } from './dispatch.ts';
 import { arm, cannedAnswer, dueActions } from './faults.ts';
 import { msUntilDone } from './operations.ts';
 import type { EmulatorKnobs, EmulatorSeed, Fault, Principal, RecordedRequest } from './options.ts';
 import { answerDelayMs } from './realistic/org-policies.ts';
-import { logDelayMs } from './realistic/slow-log.ts';
+import { logDelayMs } from './realistic/slow-audit-log.ts';
 import { recordOf } from './request-log.ts';
 import { type Answer, type HttpRequest, htmlAnswer, readRequest, send, sendTruncated } from './wire/http.ts';
 import { type Clock, SYSTEM_CLOCK } from './world/clock.ts';

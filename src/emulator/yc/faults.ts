@@ -1,7 +1,7 @@
 import { isObject, type JsonObject } from '../json.ts';
+import { reportFailure } from './cli/error-output.ts';
 import { FlagFailure, RECORDED, RpcFailure } from './cli/failures.ts';
 import type { Output } from './cli/output.ts';
-import { reportFailure } from './cli/report.ts';
 import type { CommandLine } from './commands.ts';
 import type { Answer, FakeYcHost } from './host.ts';
 import type { FakeYcFault, FakeYcFaultAction, FakeYcFaultTime } from './options.ts';

@@ -1,6 +1,6 @@
+import { reportFailure } from './cli/error-output.ts';
 import { FakeFailure, FlagFailure } from './cli/failures.ts';
 import { progress, render } from './cli/output.ts';
-import { reportFailure } from './cli/report.ts';
 import { findCommand, parseCommand } from './commands.ts';
 import { dueFaults, type Invocation, patch, runFaults, SHAPES } from './faults.ts';
 import { type Answer, appendLog, type FakeYcHost, metadataFiles } from './host.ts';

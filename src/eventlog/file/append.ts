@@ -3,8 +3,8 @@ import { DiagnosticError, failure } from '../../core/diagnostics.ts';
 import type { LogRow, NoteBody, RowBody, RowContext, Rows } from '../event-log.ts';
 import type { OpenFile } from '../open-file.ts';
 import { hasOtherRows, reason } from '../problems.ts';
-import { readTail } from '../rows/chain.ts';
 import { encodeRow } from '../rows/encode.ts';
+import { readTail } from '../rows/hash-chain.ts';
 import { bytesOf, type Line, type LogFile } from '../rows/lines.ts';
 import { openForAppending, syncFolder, writeNewFile } from './safe-file.ts';
 

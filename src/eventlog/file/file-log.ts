@@ -12,9 +12,9 @@ import {
   type Warn,
 } from '../history.ts';
 import { UnreadableLog } from '../problems.ts';
-import { brokenChain, type ChainReport, emptyChain, OWN_ROW_START, readTail, walkChain } from '../rows/chain.ts';
+import { brokenChain, type ChainReport, emptyChain, OWN_ROW_START, readTail, walkChain } from '../rows/hash-chain.ts';
 import { type Line, type LogFile, linesFromEnd } from '../rows/lines.ts';
-import { scanFact } from '../rows/own-rows.ts';
+import { scanFact } from '../rows/parse-own-rows.ts';
 import { isDocument, type ReadOptions, RowReader, tornNote } from '../rows/read-log.ts';
 import { headOf } from '../rows/row-head.ts';
 import { type CheckpointCache, foldCached } from './checkpoint-file.ts';

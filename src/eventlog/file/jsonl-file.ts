@@ -6,12 +6,12 @@ import { type FoldOptions, LogFold } from '../fold/fold-log.ts';
 import type { InspectableLog } from '../history.ts';
 import { isStackRunning, lockAppend, lockStacks } from '../leases/lock.ts';
 import { refuseWriting } from '../problems.ts';
-import { readTail } from '../rows/chain.ts';
+import { readTail } from '../rows/hash-chain.ts';
 import { bytesOf, eachLine, type LogFile, type OnLine } from '../rows/lines.ts';
 import { isDocument, RowReader } from '../rows/read-log.ts';
 import { type AppendRequest, appendBytes, appendRows } from './append.ts';
 import { FileLog, type FileLogOptions } from './file-log.ts';
-import { checkInfraFolder, prepareInfraFolder, refuseLink, refuseOthers } from './folder.ts';
+import { checkInfraFolder, prepareInfraFolder, refuseLink, refuseOthers } from './infra-folder.ts';
 import { makeFolder, openForReading } from './safe-file.ts';
 
 export interface JsonlLogOptions extends FileLogOptions {

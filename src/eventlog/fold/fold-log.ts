@@ -14,7 +14,7 @@ import {
 import { keyOfStackRow, type StackRow } from '../../core/log/stack-rows.ts';
 import type { LoggedApply, LogState, Mark } from '../event-log.ts';
 import type { Line, LinePlace, LogFile } from '../rows/lines.ts';
-import { type Entry, type ScannedFact, scanFact } from '../rows/own-rows.ts';
+import { type Entry, type ScannedFact, scanFact } from '../rows/parse-own-rows.ts';
 import { type ReadOptions, RowReader } from '../rows/read-log.ts';
 import { RowOrder, type SequenceState, sortRows, timeOf } from '../rows/row-order.ts';
 import { LastApplies } from './last-applies.ts';

@@ -1,7 +1,7 @@
 import { diagnostic, failure } from '../../core/diagnostics.ts';
 import { HttpClient } from '../../http/client.ts';
 import type { Warn } from '../history.ts';
-import { isLosslessObject, type LosslessJson, type LosslessObject, sequenceOf } from '../rows/lossless.ts';
+import { isLosslessObject, type LosslessJson, type LosslessObject, sequenceOf } from '../rows/lossless-json.ts';
 import { sortRows } from '../rows/row-order.ts';
 import { readPage } from './ehdb-reply.ts';
 import { type EhdbServer, getPage } from './ehdb-transport.ts';

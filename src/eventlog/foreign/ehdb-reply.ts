@@ -1,7 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import { type Code, DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
 import { textHider } from '../../core/secrets/text-hider.ts';
-import { isLosslessObject, type LosslessJson, type LosslessObject, tryParse } from '../rows/lossless.ts';
+import { isLosslessObject, type LosslessJson, type LosslessObject, tryParse } from '../rows/lossless-json.ts';
 import type { EhdbServer, Exchange } from './ehdb-transport.ts';
 import { countIn, isAnswer, recordsIn } from './replies.ts';
 

@@ -8,8 +8,8 @@ import {
   parseLossless,
   sequenceOf,
   tryParse,
-} from '../rows/lossless.ts';
-import { acceptFact, type Entry, invalidField, OPTIONAL_FLAGS } from '../rows/own-rows.ts';
+} from '../rows/lossless-json.ts';
+import { acceptFact, type Entry, invalidField, OPTIONAL_FLAGS } from '../rows/parse-own-rows.ts';
 
 /** The deepest level of an event that is searched for a fact. */
 const MAX_DEPTH = 12;

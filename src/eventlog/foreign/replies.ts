@@ -1,5 +1,5 @@
 import { type Diagnostic, type DiagnosticFields, diagnostic } from '../../core/diagnostics.ts';
-import { integerOf, isLosslessObject, type LosslessJson, type LosslessObject } from '../rows/lossless.ts';
+import { integerOf, isLosslessObject, type LosslessJson, type LosslessObject } from '../rows/lossless-json.ts';
 import { factIn } from './foreign-rows.ts';
 
 /** The `action` of a reply from NoETL's event-log tier. */

@@ -1,4 +1,4 @@
-import { advice, infra } from '../../core/advice.ts';
+import { advice, infra } from '../../core/command-hints.ts';
 import { type Diagnostic, type DiagnosticError, diagnostic, failure } from '../../core/diagnostics.ts';
 import { type JsonObject, listOf, objectOf } from '../../core/values/value.ts';
 import type { Actor, LeaseBody } from '../event-log.ts';

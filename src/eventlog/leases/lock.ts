@@ -2,7 +2,7 @@ import { lstatSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { advice, infra, sentence } from '../../core/advice.ts';
+import { advice, infra, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, DiagnosticError, diagnostic, failure } from '../../core/diagnostics.ts';
 import { sha256Hex } from '../../core/values/value.ts';
 import type { Actor, HeldLocks } from '../event-log.ts';

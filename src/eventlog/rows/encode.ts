@@ -1,7 +1,7 @@
 import type { ProviderFact } from '../../core/log/facts.ts';
 import { sha256Hex } from '../../core/values/value.ts';
 import type { LogRow, RowBody, RowContext } from '../event-log.ts';
-import { withMarksPacked } from './stored-marks.ts';
+import { withMarksPacked } from './older-release-marks.ts';
 
 type Payload<Type> = Omit<Extract<RowBody, { type: Type }>, 'type' | 'provider_fact'>;
 

@@ -5,10 +5,10 @@ import { eachDocumentRow, wrapsRows } from '../foreign/document.ts';
 import { exportedFact, type ForeignMap, foreignEntry, NO_STACK } from '../foreign/foreign-rows.ts';
 import { Coverage, NotALog, wrappedRecords } from '../foreign/replies.ts';
 import { UnreadableLog } from '../problems.ts';
-import { isTorn, startsOurLog } from './chain.ts';
+import { isTorn, startsOurLog } from './hash-chain.ts';
 import { bytesOf, eachLine, type Line, type LinePlace, type LogFile, lineOf, type OnLine } from './lines.ts';
-import { isLosslessObject, type LosslessJson, parseLossless, sequenceIn, tryParse } from './lossless.ts';
-import { type Entry, isOwnRow, ownEntry } from './own-rows.ts';
+import { isLosslessObject, type LosslessJson, parseLossless, sequenceIn, tryParse } from './lossless-json.ts';
+import { type Entry, isOwnRow, ownEntry } from './parse-own-rows.ts';
 
 const PEEK_BYTES = 1 << 16;
 export const SKIP_INVALID = 'restore the log from a backup, or skip broken rows with --skip-invalid';

@@ -1,6 +1,6 @@
-import { endsWithSeal } from './chain.ts';
+import { endsWithSeal } from './hash-chain.ts';
 import { bytesOf, type Line } from './lines.ts';
-import { tryParse } from './lossless.ts';
+import { tryParse } from './lossless-json.ts';
 
 /** The part of a row of ours that can be read without parsing it. */
 export interface RowHead {

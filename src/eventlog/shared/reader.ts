@@ -1,13 +1,13 @@
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { sha256Hex } from '../../core/values/value.ts';
 import type { Lease } from '../leases/lease.ts';
-import { FIRST_PREV } from '../rows/chain.ts';
+import { FIRST_PREV } from '../rows/hash-chain.ts';
 import type { ReadOptions } from '../rows/read-log.ts';
 import type { Listed } from '../stores/object-store.ts';
 import type { RetryingStore } from '../stores/retrying-store.ts';
 import { agrees, type Damage, newestCheckpoints, readCheckpoint, segmentOfCheckpoint } from './checkpoints.ts';
+import { readSeenHead, rememberHead, type SeenHead } from './last-seen-head.ts';
 import { Replica, type Snapshot } from './replica.ts';
-import { readSeenHead, rememberHead, type SeenHead } from './seen-head.ts';
 import { BATCH, brokenLog, endsOfChain, listSegments, numbersFrom, segmentName } from './segments.ts';
 
 /** Fetches a shared log's checkpoints and segments into a replica. */

@@ -4,9 +4,9 @@ import type { Follower, LogState } from '../event-log.ts';
 import type { FoldContents } from '../fold/fold-log.ts';
 import { foldLeaseRow, type Lease } from '../leases/lease.ts';
 import { UnreadableLog } from '../problems.ts';
-import { brokenChain, ChainWalk, FIRST_PREV } from '../rows/chain.ts';
+import { brokenChain, ChainWalk, FIRST_PREV } from '../rows/hash-chain.ts';
 import { bytesOf, type Line, linesIn } from '../rows/lines.ts';
-import { sequenceIn, tryParse } from '../rows/lossless.ts';
+import { sequenceIn, tryParse } from '../rows/lossless-json.ts';
 import {
   type FoundWarning,
   type ParsedRow,

@@ -1,5 +1,5 @@
 import { type Diagnostic, DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
-import { type ChainReport, ChainWalk, prevOf } from '../rows/chain.ts';
+import { type ChainReport, ChainWalk, prevOf } from '../rows/hash-chain.ts';
 import { linesIn } from '../rows/lines.ts';
 import type { RetryingStore } from '../stores/retrying-store.ts';
 

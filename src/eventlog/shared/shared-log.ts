@@ -21,16 +21,16 @@ import { type HistoryRow, historyRow, type InspectableLog, lineFeeder, type Newe
 import { HeldLease, type Moment } from '../leases/held-lease.ts';
 import { type Lease, leaseBroken, leaseHeld, leaseRow } from '../leases/lease.ts';
 import { hasOtherRows } from '../problems.ts';
-import { emptyChain } from '../rows/chain.ts';
+import { emptyChain } from '../rows/hash-chain.ts';
 import { bytesOf, type Line, type LogFile, linesIn } from '../rows/lines.ts';
 import { type ParsedRow, parseRows, type ReadOptions } from '../rows/read-log.ts';
 import { timeOf } from '../rows/row-order.ts';
 import type { ObjectStore } from '../stores/object-store.ts';
 import { RetryingStore } from '../stores/retrying-store.ts';
 import { writeCheckpointIfDue } from './checkpoints.ts';
+import { seenHeadPath } from './last-seen-head.ts';
 import { SharedPlans } from './plans.ts';
 import { SegmentReader } from './reader.ts';
-import { seenHeadPath } from './seen-head.ts';
 import { BrokenLog } from './segments.ts';
 import { SegmentWriter } from './writer.ts';
 

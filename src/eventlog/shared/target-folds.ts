@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { LogState } from '../event-log.ts';
 import { type FoldContents, LogFold } from '../fold/fold-log.ts';
-import type { Entry } from '../rows/own-rows.ts';
+import type { Entry } from '../rows/parse-own-rows.ts';
 
 /** The fold of the rows that name no target. Every target's fold starts as a copy of it. */
 const ANY_TARGET = '';

@@ -2,8 +2,8 @@ import { setImmediate as nextTurn, setTimeout as pause } from 'node:timers/promi
 import type { LogRow, RowBody, RowContext } from '../event-log.ts';
 import type { Moment } from '../leases/held-lease.ts';
 import { leaseLost } from '../leases/lease.ts';
-import { FIRST_PREV } from '../rows/chain.ts';
 import { encodeRow } from '../rows/encode.ts';
+import { FIRST_PREV } from '../rows/hash-chain.ts';
 import type { RetryingStore } from '../stores/retrying-store.ts';
 import type { SegmentReader } from './reader.ts';
 import { segmentName } from './segments.ts';

@@ -3,7 +3,7 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { failure } from '../../core/diagnostics.ts';
 import type { Environment } from './aws-credentials.ts';
-import { endpointOf } from './bucket.ts';
+import { endpointOf } from './bucket-errors.ts';
 
 export interface AwsSettings {
   readonly region: string;

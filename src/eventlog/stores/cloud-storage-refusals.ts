@@ -1,7 +1,7 @@
-import { advice, harmless, onRealCloud } from '../../core/advice.ts';
+import { advice, harmless, onRealCloud } from '../../core/command-hints.ts';
 import { listOf, objectOf, textAt } from '../../core/values/value.ts';
-import { tryParse } from '../rows/lossless.ts';
-import { type BucketAnswer, type Cause, type Reason, reasonAmong } from './bucket.ts';
+import { tryParse } from '../rows/lossless-json.ts';
+import { type BucketAnswer, type Cause, type Reason, reasonAmong } from './bucket-errors.ts';
 
 /** The causes other than roles, by the reasons of Cloud Storage's JSON API. */
 const CAUSES: readonly Cause[] = [

@@ -1,7 +1,7 @@
 import { isJsonObject, listOf, objectOf } from '../../core/values/value.ts';
 import type { HttpClient } from '../../http/client.ts';
-import { tryParse } from '../rows/lossless.ts';
-import { ageIn, askBucket, type BucketAnswer, isPassing, noBucket, refusal } from './bucket.ts';
+import { tryParse } from '../rows/lossless-json.ts';
+import { ageIn, askBucket, type BucketAnswer, isPassing, noBucket, refusal } from './bucket-errors.ts';
 import { reasonOf } from './cloud-storage-refusals.ts';
 import type { BucketLocation } from './location.ts';
 import { type ObjectStore, TryAgain } from './object-store.ts';

@@ -1,4 +1,4 @@
-import type { Hint } from '../../core/advice.ts';
+import type { Hint } from '../../core/command-hints.ts';
 import { type Diagnostic, type DiagnosticError, failure } from '../../core/diagnostics.ts';
 import type { DeletionTarget } from '../event-log.ts';
 

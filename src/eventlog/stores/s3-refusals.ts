@@ -1,4 +1,4 @@
-import { type BucketAnswer, type Cause, noBucket, type Reason, reasonAmong, refusal } from './bucket.ts';
+import { type BucketAnswer, type Cause, noBucket, type Reason, reasonAmong, refusal } from './bucket-errors.ts';
 import type { BucketLocation } from './location.ts';
 
 /** The causes other than permissions, by the error codes of AWS, MinIO, Ceph and Yandex. */

@@ -3,7 +3,7 @@ import aws4 from 'aws4';
 import type { HttpClient } from '../../http/client.ts';
 import { awsCredentials, type Environment } from './aws-credentials.ts';
 import { awsSettings } from './aws-settings.ts';
-import { ageIn, askBucket, type BucketAnswer } from './bucket.ts';
+import { ageIn, askBucket, type BucketAnswer } from './bucket-errors.ts';
 import type { BucketLocation } from './location.ts';
 import { type ObjectStore, TryAgain } from './object-store.ts';
 import { isNoSuchObject, rightRegion, s3Refusal } from './s3-refusals.ts';

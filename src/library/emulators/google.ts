@@ -1,15 +1,15 @@
 import { lstat } from 'node:fs/promises';
-import { finished, type Hint } from '../../core/advice.ts';
+import { finished, type Hint } from '../../core/command-hints.ts';
 import { type Code, failure, shortList } from '../../core/diagnostics.ts';
-import type { Declaration, InputProblem } from '../../core/steps/resource.ts';
+import type { Declaration, InputProblem } from '../../core/steps/action-spec.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { isUnknown, once, type Value } from '../../core/values/value.ts';
 import type { EmulatorSeed } from '../../emulator/google/options.ts';
 import { type GoogleEmulator, type GoogleEmulatorOptions, startGoogleEmulator } from '../../emulator/google/server.ts';
-import { isServed } from '../../emulator/google/store/coverage.ts';
+import { isServed } from '../../emulator/google/store/served-collections.ts';
 import type { SeedWithAssumptions } from '../../emulator/google/world/seed.ts';
 import { StateFileError } from '../../emulator/google/world/state-file.ts';
-import { assumedBy } from '../wiring/assumed-places.ts';
+import { assumedBy } from '../wiring/assumed-projects.ts';
 import type { CloudContext } from '../wiring/cloud.ts';
 
 /** Starts the emulator in this process, seeded from the playbook. Only a run that may write creates the state file. */

@@ -3,7 +3,7 @@ import { copyFile, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { finished } from '../../core/advice.ts';
+import { finished } from '../../core/command-hints.ts';
 import { failure, messageOf } from '../../core/diagnostics.ts';
 import type { Playbook } from '../../core/steps/step.ts';
 import { sha256Hex, type ValueObject } from '../../core/values/value.ts';

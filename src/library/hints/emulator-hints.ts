@@ -1,4 +1,4 @@
-import { type Hint, hintText, joinHints } from '../../core/advice.ts';
+import { type Hint, hintText, joinHints } from '../../core/command-hints.ts';
 import type { Code, Diagnostic } from '../../core/diagnostics.ts';
 
 // Providers word their advice for the real cloud. A rehearsal's names are real ones, so that advice would work there.

@@ -1,5 +1,5 @@
 import { join, resolve } from 'node:path';
-import { advice, type Hint, infra, quoteArgument } from '../../core/advice.ts';
+import { advice, type Hint, infra, quoteArgument } from '../../core/command-hints.ts';
 import { failure } from '../../core/diagnostics.ts';
 import { expandGlobs } from '../../playbook/files/globs.ts';
 import { textIfReadable } from '../../playbook/files/playbook-files.ts';

@@ -13,7 +13,7 @@ import {
   PLAYBOOK,
   reword,
   type Word,
-} from '../../core/advice.ts';
+} from '../../core/command-hints.ts';
 import { type Diagnostic, detailed, detailOf } from '../../core/diagnostics.ts';
 import type { EngineEvent } from '../../core/documents/events.ts';
 import type { ApplyReport, Plan, PlanStep, PlanVerb } from '../../core/documents/plan.ts';

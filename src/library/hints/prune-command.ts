@@ -1,4 +1,4 @@
-import { infra, PLAYBOOK } from '../../core/advice.ts';
+import { infra, PLAYBOOK } from '../../core/command-hints.ts';
 import { type ApplyReport, type Plan, unprunedIn } from '../../core/documents/plan.ts';
 import type { Call } from '../run/call.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';

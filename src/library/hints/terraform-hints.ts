@@ -1,4 +1,4 @@
-import { hinted } from '../../core/advice.ts';
+import { hinted } from '../../core/command-hints.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import { terraformHint } from '../wiring/catalogues.ts';
 

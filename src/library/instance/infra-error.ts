@@ -1,6 +1,6 @@
 import type { Diagnostic, Difference, DriftReport, InfraError as Promised } from '@stateless-infra/infra';
 import type { ExitCode } from '../exit-codes.ts';
-import { nameSourceInStack } from '../system/source-stack.ts';
+import { nameSourceInStack } from '../system/source-mapped-stack.ts';
 
 /** The JSON document that the command line prints for a failure. */
 export interface FailureDocument {

@@ -1,6 +1,6 @@
 // The options of `openInfra` and of its methods. They are the flags in camel case, so both come from one table.
 import { failure } from '../../core/diagnostics.ts';
-import { didYouMean } from '../../core/text/nearest.ts';
+import { didYouMean } from '../../core/text/did-you-mean.ts';
 import { InvalidFlagValue } from '../flag-values.ts';
 import { FLAGS, type Flag, type FlagList, type FlagName, longName } from '../flags.ts';
 

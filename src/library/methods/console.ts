@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import { display, type Json } from '../../core/values/value.ts';
 import { type RenderContext, Renderer } from '../../playbook/render/render.ts';
-import { Findings } from '../../playbook/yaml/findings.ts';
+import { Findings } from '../../playbook/yaml/diagnostic-collector.ts';
 import { Origin, scalarNode } from '../../playbook/yaml/tree.ts';
 import { openPlaybook } from '../playbooks/open.ts';
 import type { Call } from '../run/call.ts';

@@ -1,5 +1,5 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
-import type { ExecLine } from '../../verbs/exec/lines.ts';
+import type { ExecLine } from '../../verbs/exec/output-lines.ts';
 import { type ExecReport, execPlaybook } from '../../verbs/exec.ts';
 import { completeCommands, completeHints } from '../hints/next-command.ts';
 import { openPlaybook } from '../playbooks/open.ts';

@@ -1,10 +1,10 @@
-import { advice, infra } from '../../core/advice.ts';
+import { advice, infra } from '../../core/command-hints.ts';
 import { type Diagnostic, failure } from '../../core/diagnostics.ts';
 import { claimsOn, type Owned } from '../../core/log/fold.ts';
 import { isUrn } from '../../core/steps/address.ts';
 import type { LogState } from '../../eventlog/event-log.ts';
-import { Ownership } from '../../ownership/identity.ts';
-import { preferringStack, soleResource, stepsNamed } from '../../ownership/selection.ts';
+import { Ownership } from '../../ownership/resource-index.ts';
+import { preferringStack, soleResource, stepsNamed } from '../../ownership/target-selection.ts';
 import { forget as forgetResource, forgetStack } from '../../verbs/forget.ts';
 import type { Forgotten, ForgottenWhole } from '../../views/model/verbs/forget.ts';
 import { shellCommand } from '../../views/shell.ts';

@@ -1,8 +1,8 @@
 import type { GraphReport, GraphStack } from '../../core/documents/reports.ts';
 import { graphOfPlaybook } from '../../verbs/graph.ts';
 import { hasSeveralStacks } from '../flags.ts';
-import { withPlaybooksToRead } from '../playbooks/for-reading.ts';
-import { openSelected } from '../playbooks/several-stacks.ts';
+import { openSelected } from '../playbooks/load-joined-stacks.ts';
+import { withPlaybooksToRead } from '../playbooks/optional-playbooks.ts';
 import type { Call } from '../run/call.ts';
 import { settingsOfStack } from '../workspace/configuration.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';

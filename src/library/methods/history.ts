@@ -3,7 +3,7 @@ import type { HistoryReport } from '../../core/documents/reports.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
 import { readTime } from '../../playbook/syntax/scalars.ts';
 import { findRuns } from '../../verbs/history.ts';
-import { stackNotice } from '../../verbs/watching/owned.ts';
+import { stackNotice } from '../../verbs/watching/owned-report-parts.ts';
 import { type Call, streamCounts } from '../run/call.ts';
 import { readTargetState } from '../run/log-target.ts';
 import { hidingVariables } from '../run/secret-variables.ts';

@@ -4,11 +4,11 @@ import { ALL_KINDS } from '../../core/documents/inventory.ts';
 import { runImport } from '../../verbs/import.ts';
 import type { ImportReport } from '../../views/model/verbs/import.ts';
 import { completeCommands } from '../hints/next-command.ts';
-import { withProviderOfCredential } from '../playbooks/scope-authority.ts';
+import { withProviderOfCredential } from '../playbooks/scope-sign-in.ts';
 import type { Call } from '../run/call.ts';
 import { withScope } from '../run/cloud-scope.ts';
 import { locateGoogleResource, shortener } from '../wiring/catalogues.ts';
-import { authText, endpointText } from '../workspace/authority.ts';
+import { authText, endpointText } from '../workspace/built-in-credentials.ts';
 
 export async function importResources(
   call: Call,

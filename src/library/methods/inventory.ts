@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { Inventory } from '../../core/documents/inventory.ts';
 import { runInventory } from '../../verbs/inventory.ts';
-import { withProviderOfCredential } from '../playbooks/scope-authority.ts';
+import { withProviderOfCredential } from '../playbooks/scope-sign-in.ts';
 import { type Call, streamCounts } from '../run/call.ts';
 import { withScope } from '../run/cloud-scope.ts';
 

@@ -1,16 +1,16 @@
-import { advice, infra } from '../../core/advice.ts';
+import { advice, infra } from '../../core/command-hints.ts';
 import { type Diagnostic, DiagnosticError, diagnosticsOf, failure } from '../../core/diagnostics.ts';
 import { type OrphansReport, orphansGaps } from '../../core/documents/reports.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';
 import type { OwnershipModel } from '../../core/log/fold.ts';
-import { markKnownOrphans } from '../../core/news/known.ts';
+import { markKnownOrphans } from '../../core/news/known-findings.ts';
 import { jsonEquals } from '../../core/values/value.ts';
-import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
+import { DEFAULT_OPTIONS } from '../../plan/engine-ports.ts';
 import { type FoundOrphans, findOrphans, type OrphansRequest } from '../../verbs/orphans.ts';
 import { withOrphanAuthors } from '../../verbs/watching/authors.ts';
 import { withOneEnableCommand } from '../../verbs/watching/disabled-apis.ts';
 import { joinOrphans } from '../../verbs/watching/join-reports.ts';
-import { refuseUnknown, unlistedStacks } from '../../verbs/watching/owned.ts';
+import { refuseUnknown, unlistedStacks } from '../../verbs/watching/owned-report-parts.ts';
 import { withoutSecrets } from '../../verbs/watching/state-secrets.ts';
 import {
   findOrphanedGrants,
@@ -21,19 +21,19 @@ import {
 import type { WrittenRemoval } from '../../views/model/verbs/orphans.ts';
 import { type Flags, flagWords, hasSeveralStacks } from '../flags.ts';
 import { completeHints } from '../hints/next-command.ts';
-import { withPlaybooksToRead } from '../playbooks/for-reading.ts';
+import { openEachStack } from '../playbooks/load-joined-stacks.ts';
 import { openPlaybook } from '../playbooks/open.ts';
+import { withPlaybooksToRead } from '../playbooks/optional-playbooks.ts';
 import { mayNeedOtherPlaybook, requireComplete } from '../playbooks/other-playbooks.ts';
-import { openEachStack } from '../playbooks/several-stacks.ts';
-import { inStack } from '../playbooks/stacks.ts';
+import { inStack } from '../playbooks/resolve-stack-flag.ts';
 import { type Call, keepingResult, streamCounts } from '../run/call.ts';
 import { ownedAtOtherTargets } from '../run/log-target.ts';
 import { type OwnedResources, ownedResources } from '../run/owned-resources.ts';
-import { refuseExisting } from '../system/new-files.ts';
-import { looksLikeStates } from '../terraform/excluded.ts';
+import { refuseExisting } from '../system/output-files.ts';
+import { looksLikeStates } from '../terraform/excluded-states.ts';
 import { withLogs } from '../wiring/logs.ts';
 import { type Readers, withReaders } from '../wiring/providers.ts';
-import { authorityOf, signsIn } from '../workspace/authority.ts';
+import { authorityOf, signsIn } from '../workspace/built-in-credentials.ts';
 import { configuredPaths, readConfiguration, withEphemeralStacks } from '../workspace/configuration.ts';
 import { type LoadedPlaybook, openWorkspace } from '../workspace/workspace.ts';
 import { sparingDeclared, writeRemoval } from './orphans/plan-destroy.ts';
@@ -140,7 +140,7 @@ async function listOrphans(call: Call, keep: (result: OrphansResult) => OrphansR
 }
 
 async function claimsBeside(call: Call, loaded: LoadedPlaybook, canSignIn: (provider: string) => boolean) {
-  const { readClaims } = await import('../terraform/claims.ts');
+  const { readClaims } = await import('../terraform/owned-by-states.ts');
   return withReaders(call, loaded, [loaded], (readers) => readClaims(call, loaded, readers, canSignIn));
 }
 

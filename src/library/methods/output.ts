@@ -1,10 +1,10 @@
-import { advice, finished } from '../../core/advice.ts';
+import { advice, finished } from '../../core/command-hints.ts';
 import { failure, throwErrors } from '../../core/diagnostics.ts';
 import { type OutputReport, readOutputs } from '../../verbs/output.ts';
 import { completeHints } from '../hints/next-command.ts';
-import { withPlaybooksToRead } from '../playbooks/for-reading.ts';
 import { openPlaybook } from '../playbooks/open.ts';
-import { isPlaybookWord } from '../playbooks/stacks.ts';
+import { withPlaybooksToRead } from '../playbooks/optional-playbooks.ts';
+import { isPlaybookWord } from '../playbooks/resolve-stack-flag.ts';
 import { type Call, streamCounts } from '../run/call.ts';
 import { type PlaybookRun, runPlaybook } from '../run/playbook-run.ts';
 

@@ -1,5 +1,5 @@
-import { openSelected } from '../playbooks/several-stacks.ts';
-import { inStack, withUsualPlaybook } from '../playbooks/stacks.ts';
+import { openSelected } from '../playbooks/load-joined-stacks.ts';
+import { inStack, withUsualPlaybook } from '../playbooks/resolve-stack-flag.ts';
 import type { Call } from '../run/call.ts';
 import { type Planned, planAndStore, runPlaybook } from '../run/playbook-run.ts';
 import type { RecordedPlan } from './plan/recorded.ts';

@@ -8,7 +8,7 @@ import { openStackFromLog } from '../playbooks/stack-from-log.ts';
 import { type Call, runSettings, streamCounts } from '../run/call.ts';
 import { authorityAt } from '../run/log-target.ts';
 import { openPolicies } from '../run/policies.ts';
-import { removeLeftCopies } from '../system/left-copies.ts';
+import { removeLeftCopies } from '../system/leftover-temp-files.ts';
 import { withPorts } from '../wiring/providers.ts';
 import { type Configuration, isEphemeralIn } from '../workspace/configuration.ts';
 import { localLogWarning, openWorkspace } from '../workspace/workspace.ts';

@@ -4,7 +4,7 @@ import { describeLease, type Lease } from '../../eventlog/leases/lease.ts';
 import { listLocks, removeLock } from '../../eventlog/leases/lock.ts';
 import { describeHolder } from '../../eventlog/leases/lock-holder.ts';
 import type { Call } from '../run/call.ts';
-import { removeLeftCopies } from '../system/left-copies.ts';
+import { removeLeftCopies } from '../system/leftover-temp-files.ts';
 import { type OpenedLogs, withLog } from '../wiring/logs.ts';
 import { openWorkspace } from '../workspace/workspace.ts';
 

@@ -3,15 +3,15 @@
 import { type Code, type Diagnostic, diagnosticsOf, isError } from '../../core/diagnostics.ts';
 import type { ValidateReport } from '../../core/documents/reports.ts';
 import { groupBy } from '../../core/graph.ts';
-import { uncheckedIn } from '../../core/steps/needs.ts';
+import { uncheckedIn } from '../../core/steps/needed-outputs.ts';
 import { skippedLog } from '../../eventlog/stand-in-logs.ts';
 import { isPattern, orderOfStacks } from '../../playbook/config/stacks.ts';
 import { InvalidPlaybooks } from '../caller.ts';
 import { type Flags, hasSeveralStacks } from '../flags.ts';
 import { completeHints } from '../hints/next-command.ts';
 import { withTerraformHints } from '../hints/terraform-hints.ts';
-import { openSelected } from '../playbooks/several-stacks.ts';
-import { inStack, withUsualPlaybook } from '../playbooks/stacks.ts';
+import { openSelected } from '../playbooks/load-joined-stacks.ts';
+import { inStack, withUsualPlaybook } from '../playbooks/resolve-stack-flag.ts';
 import type { Call } from '../run/call.ts';
 import { makePlan, withPlaybookRun } from '../run/playbook-run.ts';
 import { readConfiguration, stackNames } from '../workspace/configuration.ts';

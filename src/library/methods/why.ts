@@ -1,18 +1,18 @@
-import { infra } from '../../core/advice.ts';
+import { infra } from '../../core/command-hints.ts';
 import { failure } from '../../core/diagnostics.ts';
-import type { AccessReport } from '../../core/documents/access.ts';
+import type { AccessReport } from '../../core/documents/access-report.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
 import { type HasHistory, historyOf } from '../../eventlog/history.ts';
-import { Ownership } from '../../ownership/identity.ts';
 import { placeNames } from '../../ownership/place-names.ts';
-import { preferringStack, type StepUrn, stepsNamed } from '../../ownership/selection.ts';
+import { Ownership } from '../../ownership/resource-index.ts';
+import { preferringStack, type StepUrn, stepsNamed } from '../../ownership/target-selection.ts';
 import type { WhyReport } from '../../views/model/verbs/why.ts';
 import { completeCommands } from '../hints/next-command.ts';
-import { requireKnownStack } from '../playbooks/stacks.ts';
+import { requireKnownStack } from '../playbooks/resolve-stack-flag.ts';
 import type { Call } from '../run/call.ts';
 import { declaredSteps } from '../run/named-resources.ts';
 import { withLogs } from '../wiring/logs.ts';
-import { targetOf } from '../workspace/authority.ts';
+import { targetOf } from '../workspace/built-in-credentials.ts';
 import { openWorkspace, type Workspace } from '../workspace/workspace.ts';
 import { historyEntries } from './log/show.ts';
 
@@ -74,7 +74,7 @@ async function findSteps(call: Call, { workspace, logs, owners }: StepSources, n
   const logged = await loggedSteps(logs, call.flags.stack);
   const known = stepsNamed([...logged, ...(await declaredSteps(call, config, owners))], name);
   if (known.length > 0) return preferringStack(known, config.stack);
-  const applied = await (await import('../playbooks/for-reading.ts')).openForStepNames(call, workspace);
+  const applied = await (await import('../playbooks/optional-playbooks.ts')).openForStepNames(call, workspace);
   return applied === null ? [] : stepsNamed(await declaredSteps(call, config, owners, applied), name);
 }
 

@@ -3,14 +3,14 @@
 import { DiagnosticError } from '../../core/diagnostics.ts';
 import { stackName } from '../../core/log/fold.ts';
 import { printAddress } from '../../core/steps/address.ts';
-import type { Ownership } from '../../ownership/identity.ts';
-import type { StepUrn } from '../../ownership/selection.ts';
+import type { Ownership } from '../../ownership/resource-index.ts';
 import { StepResources } from '../../ownership/step-resources.ts';
+import type { StepUrn } from '../../ownership/target-selection.ts';
 import { type Prepared, prepare, withKeysOf } from '../../plan/prepare/prepare.ts';
 import type { Call } from '../run/call.ts';
 import type { Configuration } from '../workspace/configuration.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
-import { loadWhatLoads } from './stack-source.ts';
+import { loadWhatLoads } from './load-one-stack.ts';
 
 export interface DeclaredUrn extends StepUrn {
   /** The address as a fact has it: without the stack and the playbook. */

@@ -8,18 +8,18 @@ import { jsonEquals, once } from '../../core/values/value.ts';
 import type { LogState } from '../../eventlog/event-log.ts';
 import { timeOf } from '../../eventlog/rows/row-order.ts';
 import { loadPlan, loadSharedPlan, type StoredPlan } from '../../plan/store/plan-store.ts';
-import { realPathOf } from '../../playbook/files/confinement.ts';
+import { realPathOf } from '../../playbook/files/allowed-paths.ts';
 import { isInside } from '../../playbook/files/globs.ts';
 import { isHiddenSet, type PlanSource, readPlaybookFiles, setKey } from '../../playbook/files/playbook-files.ts';
 import { playbookNameIn } from '../../playbook/files/playbook-name.ts';
-import { stackNotice } from '../../verbs/watching/owned.ts';
+import { stackNotice } from '../../verbs/watching/owned-report-parts.ts';
 import type { Call } from '../run/call.ts';
 import { readTargetState } from '../run/log-target.ts';
 import { openLogEarly, readLogEarly } from '../wiring/logs.ts';
 import { type Configuration, selectStack } from '../workspace/configuration.ts';
 import { type Workspace, workspaceOf } from '../workspace/workspace.ts';
-import { idleApplyOf, type TimedApply } from './idle-applies.ts';
-import { inStack } from './stacks.ts';
+import { idleApplyOf, type TimedApply } from './no-op-applies.ts';
+import { inStack } from './resolve-stack-flag.ts';
 
 const NAME_THEM = 'name the playbooks on the command line, or list them in infra.yaml';
 

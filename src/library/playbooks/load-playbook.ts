@@ -1,5 +1,5 @@
 import { byPlace, DiagnosticError } from '../../core/diagnostics.ts';
-import type { NeededStacks } from '../../core/steps/needs.ts';
+import type { NeededStacks } from '../../core/steps/needed-outputs.ts';
 import { combinePlaybooks } from '../../core/steps/step.ts';
 import { partialErrors } from '../../plan/prepare/prepare.ts';
 import { mentions } from '../../playbook/files/playbook-files.ts';
@@ -8,7 +8,7 @@ import type { TokenOf } from '../../playbook/secrets/tokens.ts';
 import type { Call, VerbName } from '../run/call.ts';
 import { allowedFoldersOf } from '../workspace/allowed-folders.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
-import { publisherOf, readNeeds } from './needs.ts';
+import { publisherOf, readNeeds } from './needed-outputs.ts';
 import { playbooksReading } from './shared-workloads.ts';
 
 export type PlaybookInputs = Pick<LoadedPlaybook, 'config' | 'source' | 'options'> & {

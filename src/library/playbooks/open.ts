@@ -2,7 +2,7 @@ import { dirname, resolve } from 'node:path';
 import { type Diagnostic, diagnostic, failure, throwErrors } from '../../core/diagnostics.ts';
 import type { Plan } from '../../core/documents/plan.ts';
 import { type GuardSpec, NO_GUARD } from '../../core/steps/step.ts';
-import type { VerbOptions } from '../../plan/ports.ts';
+import type { VerbOptions } from '../../plan/engine-ports.ts';
 import { addInputFiles, unreadFileNotes } from '../../playbook/files/input-files.ts';
 import {
   hasTexts,
@@ -12,7 +12,7 @@ import {
   readPlaybookFiles,
   storableSource,
 } from '../../playbook/files/playbook-files.ts';
-import { secretPlaceText } from '../../playbook/files/storable.ts';
+import { secretPlaceText } from '../../playbook/files/written-out-secrets.ts';
 import { writtenTokens } from '../../playbook/secrets/tokens.ts';
 import { type Flags, flagWords } from '../flags.ts';
 import { missingPlaybookHint } from '../hints/missing-playbook.ts';
@@ -23,11 +23,11 @@ import { allowedFoldersOf } from '../workspace/allowed-folders.ts';
 import { type Configuration, readConfiguration, selectStack } from '../workspace/configuration.ts';
 import { warnOfUnusedConfigs } from '../workspace/unused-configs.ts';
 import { type LoadedPlaybook, localLogWarning, workspaceOf } from '../workspace/workspace.ts';
-import { checkCredentialNames, knownTokens } from './credentials.ts';
-import { withForgottenStack } from './forgotten-stack.ts';
+import { checkCredentialNames, knownTokens } from './credential-names.ts';
 import { loadPlaybook, type PlaybookInputs } from './load-playbook.ts';
-import { overruledByPlaybook, overruledByStoredPlan } from './overruled-flags.ts';
-import { ownStackOf, refuseOtherStacks, stackWorkloads } from './stacks.ts';
+import { withForgottenStack } from './missing-stack-hint.ts';
+import { overruledByPlaybook, overruledByStoredPlan } from './overridden-flags.ts';
+import { ownStackOf, refuseOtherStacks, stackWorkloads } from './resolve-stack-flag.ts';
 import { asDamagedPlan, planToApply } from './stored-plan.ts';
 
 /**

@@ -3,7 +3,7 @@
 import { realpath } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { type Diagnostic, DiagnosticError, isError, throwErrors } from '../../core/diagnostics.ts';
-import type { NeededStacks } from '../../core/steps/needs.ts';
+import type { NeededStacks } from '../../core/steps/needed-outputs.ts';
 import { combinedOutputs, type Output, playbooksIn } from '../../core/steps/step.ts';
 import { once } from '../../core/values/value.ts';
 import {
@@ -12,8 +12,8 @@ import {
   type ListedStacksQuery,
   type OtherPlaybook,
   type OtherPlaybooks,
-} from '../../plan/ports.ts';
-import { linkSteps } from '../../plan/prepare/link.ts';
+} from '../../plan/engine-ports.ts';
+import { linkSteps } from '../../plan/prepare/link-steps.ts';
 import { isPattern } from '../../playbook/config/stacks.ts';
 import { NO_SOURCE, type PlaybookFile, readPlaybookFiles, readTextFile } from '../../playbook/files/playbook-files.ts';
 import { playbookNameIn } from '../../playbook/files/playbook-name.ts';
@@ -27,9 +27,9 @@ import {
   stackNames,
 } from '../workspace/configuration.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
-import { knownTokens } from './credentials.ts';
+import { knownTokens } from './credential-names.ts';
 import { loadPlaybook } from './load-playbook.ts';
-import { foreseenNeeds } from './needs.ts';
+import { foreseenNeeds } from './needed-outputs.ts';
 import { readWorkloads } from './open.ts';
 
 type Loaded = Awaited<ReturnType<OtherPlaybooks['load']>>;

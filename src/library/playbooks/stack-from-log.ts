@@ -1,5 +1,5 @@
 // A destroy from the log takes no step from a playbook. It still needs auth, endpoint and guard, which no fact may give.
-import { advice, infra } from '../../core/advice.ts';
+import { advice, infra } from '../../core/command-hints.ts';
 import { failure } from '../../core/diagnostics.ts';
 import type { Playbook, Step } from '../../core/steps/step.ts';
 import { jsonEquals } from '../../core/values/value.ts';
@@ -7,13 +7,13 @@ import { orderOfStacks } from '../../playbook/config/stacks.ts';
 import { objectPath } from '../../playbook/files/playbook-files.ts';
 import { hasSeveralStacks } from '../flags.ts';
 import type { Call } from '../run/call.ts';
-import { authorityOf } from '../workspace/authority.ts';
+import { authorityOf } from '../workspace/built-in-credentials.ts';
 import { type Configuration, readConfiguration } from '../workspace/configuration.ts';
 import { warnOfUnusedConfigs } from '../workspace/unused-configs.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
+import { loadWhatLoads } from './load-one-stack.ts';
 import { openSource, optionsOf } from './open.ts';
-import { loadWhatLoads } from './stack-source.ts';
-import { isInLog } from './stacks.ts';
+import { isInLog } from './resolve-stack-flag.ts';
 
 /** Gets the defaults of infra.yaml and the guards. Its one step only routes. */
 const EMPTY =

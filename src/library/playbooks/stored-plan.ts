@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { advice, infra } from '../../core/advice.ts';
+import { advice, infra } from '../../core/command-hints.ts';
 import { causeOf, type Diagnostic, DiagnosticError, diagnostic, failure } from '../../core/diagnostics.ts';
 import type { PlanToShare, SharedPlans } from '../../eventlog/shared/plans.ts';
-import type { PlanResult } from '../../plan/ports.ts';
+import type { PlanResult } from '../../plan/engine-ports.ts';
 import { loadPlan, loadSharedPlan, type StoredPlan, savePlan, sharePlan } from '../../plan/store/plan-store.ts';
 import { isInside } from '../../playbook/files/globs.ts';
 import type { PlaybookFile } from '../../playbook/files/playbook-files.ts';

@@ -1,13 +1,13 @@
 import { readFile, stat, writeFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import * as z from 'zod/mini';
-import { advice, infra, PLAYBOOK } from '../../core/advice.ts';
+import { advice, infra, PLAYBOOK } from '../../core/command-hints.ts';
 import { failure, messageOf } from '../../core/diagnostics.ts';
 import { FORMAT_VERSION } from '../../core/documents/enums.ts';
 import type { JsonObject } from '../../core/values/value.ts';
 import { readNonEmptyFile } from '../../playbook/files/playbook-files.ts';
 import { renderJson } from '../../views/json/render.ts';
-import { checkWritable } from '../system/new-files.ts';
+import { checkWritable } from '../system/output-files.ts';
 import { LOG_SNAPSHOT, type LogSnapshot } from './log.ts';
 
 export interface Exchange {

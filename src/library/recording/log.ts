@@ -6,7 +6,7 @@ import type { StackRow } from '../../core/log/stack-rows.ts';
 import type { LogState, OpenIntent } from '../../eventlog/event-log.ts';
 import type { InspectableLog } from '../../eventlog/history.ts';
 import { standInLog } from '../../eventlog/stand-in-logs.ts';
-import { RECORDED_DIAGNOSTIC } from '../../providers/tape.ts';
+import { RECORDED_DIAGNOSTIC } from '../../providers/record-replay.ts';
 
 /** The log's folded state, as JSON. It has neither the rows nor their actors. */
 export interface LogSnapshot {

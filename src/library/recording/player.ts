@@ -2,9 +2,9 @@ import { diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { canonicalJson, type Json, type JsonObject, jsonEquals, omit } from '../../core/values/value.ts';
-import type { Tape, TapedRead } from '../../providers/tape.ts';
-import { restorer } from './concealer.ts';
+import type { Tape, TapedRead } from '../../providers/record-replay.ts';
 import type { Exchange } from './file.ts';
+import { restorer } from './hide-secrets.ts';
 
 /** Serves a plan's reads from a recording. */
 export class Player implements Tape {

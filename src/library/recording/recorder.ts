@@ -1,9 +1,9 @@
 import { compareText } from '../../core/graph.ts';
 import { canonicalJson, type JsonObject, objectOf } from '../../core/values/value.ts';
 import type { LogState } from '../../eventlog/event-log.ts';
-import type { Tape, TapedRead } from '../../providers/tape.ts';
-import { Concealer, type RecordedPlaybook } from './concealer.ts';
+import type { Tape, TapedRead } from '../../providers/record-replay.ts';
 import type { Exchange, Recording } from './file.ts';
+import { Concealer, type RecordedPlaybook } from './hide-secrets.ts';
 import { type LogSnapshot, snapshotOf } from './log.ts';
 
 /** Keeps a plan's reads in memory. Their secrets are taken out at the end, when the log has told where they are. */

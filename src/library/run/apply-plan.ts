@@ -1,16 +1,16 @@
-import { infra } from '../../core/advice.ts';
+import { infra } from '../../core/command-hints.ts';
 import { failure } from '../../core/diagnostics.ts';
 import { type ApplyReport, hasWork, type Plan } from '../../core/documents/plan.ts';
 import { sha256Hex } from '../../core/values/value.ts';
-import type { ApplyRequest, PlanResult } from '../../plan/ports.ts';
+import type { ApplyRequest, PlanResult } from '../../plan/engine-ports.ts';
 import { applyPlaybook } from '../../verbs/apply.ts';
 import { MethodFailure } from '../caller.ts';
 import { flagWords, hasSeveralStacks } from '../flags.ts';
 import { applyCommandFor, completeCommands, completeHints, completeReport } from '../hints/next-command.ts';
 import { pruneCommandFor } from '../hints/prune-command.ts';
-import { noteApply } from '../playbooks/idle-applies.ts';
-import { openSelected } from '../playbooks/several-stacks.ts';
-import { inStack } from '../playbooks/stacks.ts';
+import { openSelected } from '../playbooks/load-joined-stacks.ts';
+import { noteApply } from '../playbooks/no-op-applies.ts';
+import { inStack } from '../playbooks/resolve-stack-flag.ts';
 import { keepPlan, keepSharedPlan, reviewedPlan } from '../playbooks/stored-plan.ts';
 import { readConfiguration } from '../workspace/configuration.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
@@ -52,7 +52,7 @@ export async function planOrApply(run: PlaybookRun, check?: PlanCheck): Promise<
 
 /** The edit of `--write` follows from the files and the plan, so the digest covers both. */
 async function coveringFiles({ host }: Call, loaded: LoadedPlaybook): Promise<LoadedPlaybook> {
-  const { editableFiles } = await import('../../playbook/edit/accept.ts');
+  const { editableFiles } = await import('../../playbook/edit/accept-live-values.ts');
   const hashes = editableFiles(loaded.fullSource, host.cwd).map(({ path, text }) => [path, sha256Hex(text)]);
   return { ...loaded, options: { ...loaded.options, editedFiles: Object.fromEntries(hashes) } };
 }

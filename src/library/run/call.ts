@@ -2,13 +2,13 @@ import { withTimeLimit } from '../../apply/time-limit.ts';
 import type { Coverage } from '../../core/documents/events.ts';
 import type { PlanVerb } from '../../core/documents/plan.ts';
 import type { InspectableLog } from '../../eventlog/history.ts';
-import type { RunSettings } from '../../plan/ports.ts';
-import type { Tape } from '../../providers/tape.ts';
+import type { RunSettings } from '../../plan/engine-ports.ts';
+import type { Tape } from '../../providers/record-replay.ts';
 import { type Caller, FailureAfterResult, type Interrupts, type Listener } from '../caller.ts';
 import type { Flags } from '../flags.ts';
 import { VERSION } from '../version.ts';
 import type { ProviderCatalogues } from '../wiring/catalogues.ts';
-import type { EarlyLogs } from '../wiring/early-logs.ts';
+import type { EarlyLogs } from '../wiring/logs-read-while-loading.ts';
 import type { SignIns } from '../wiring/shared-log.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 

@@ -3,18 +3,18 @@ import type { ForeignClaims, UnmanagedQuery } from '../../core/documents/invento
 import type { Inherited } from '../../core/documents/short-form.ts';
 import type { OwnershipModel } from '../../core/log/fold.ts';
 import type { Json } from '../../core/values/value.ts';
-import type { OwnAuthority } from '../../ownership/readers.ts';
+import type { OwnAuthority } from '../../ownership/cloud-readers.ts';
 import type { InventoryProvider } from '../../providers/lifecycle-provider.ts';
 import type { ImportRequest } from '../../verbs/import.ts';
 import { unmanagedQuery } from '../../verbs/watching/unmanaged.ts';
 import type { Flags } from '../flags.ts';
-import { lastAppliedLender } from '../playbooks/for-reading.ts';
-import { scopeAuthority } from '../playbooks/scope-authority.ts';
+import { lastAppliedLender } from '../playbooks/optional-playbooks.ts';
+import { scopeAuthority } from '../playbooks/scope-sign-in.ts';
 import { withLogs } from '../wiring/logs.ts';
 import { withReaders } from '../wiring/providers.ts';
-import { noAuth } from '../workspace/authority.ts';
+import { noAuth } from '../workspace/built-in-credentials.ts';
 import { literalDefault } from '../workspace/configuration.ts';
-import { inheritedFrom } from '../workspace/inherited.ts';
+import { inheritedFrom } from '../workspace/inherited-settings.ts';
 import { openWorkspace, type Workspace } from '../workspace/workspace.ts';
 import type { Call } from './call.ts';
 
@@ -50,7 +50,7 @@ export async function withScope<T>(call: Call, body: (scope: OpenedScope) => Pro
   return withReaders(call, workspace, [], async (readers) => {
     const hasStates = flags.unmanaged && flags.fromTerraform.length > 0;
     const claims = hasStates
-      ? await (await import('../terraform/claims.ts')).readClaims(call, workspace, readers)
+      ? await (await import('../terraform/owned-by-states.ts')).readClaims(call, workspace, readers)
       : null;
     const owners = { ignores: workspace.config.ignore, now: call.host.now(), foreign: claims?.byProvider };
     const opened = await readers.openOn(scope, { ...own, provider, settings });

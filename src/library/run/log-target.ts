@@ -2,7 +2,7 @@ import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { forStack } from '../../core/log/fold.ts';
 import type { EventLog, LogState } from '../../eventlog/event-log.ts';
 import { count } from '../../views/text.ts';
-import { type Authority, authorityOf, targetOf } from '../workspace/authority.ts';
+import { type Authority, authorityOf, targetOf } from '../workspace/built-in-credentials.ts';
 import type { LoadedPlaybook, Workspace } from '../workspace/workspace.ts';
 import type { Call } from './call.ts';
 

@@ -1,12 +1,12 @@
 // Finds the owned resources that an operand names, by a URN or by a step's name.
 
-import { advice, infra } from '../../core/advice.ts';
+import { advice, infra } from '../../core/command-hints.ts';
 import { type DiagnosticError, failure } from '../../core/diagnostics.ts';
 import { claimsOn, type Owned } from '../../core/log/fold.ts';
 import { isUrn } from '../../core/steps/address.ts';
-import { didYouMean } from '../../core/text/nearest.ts';
-import type { Ownership } from '../../ownership/identity.ts';
-import { stepsNamed } from '../../ownership/selection.ts';
+import { didYouMean } from '../../core/text/did-you-mean.ts';
+import type { Ownership } from '../../ownership/resource-index.ts';
+import { stepsNamed } from '../../ownership/target-selection.ts';
 import type { DeclaredUrn } from '../playbooks/declared-urns.ts';
 import type { Configuration } from '../workspace/configuration.ts';
 import type { LoadedPlaybook, Workspace } from '../workspace/workspace.ts';
@@ -67,7 +67,7 @@ export async function presentSteps(
   const isKnown = given !== null || listed.length > 0 || ownership.model.owned.size === 0;
   const applied = isKnown
     ? null
-    : await (await import('../playbooks/for-reading.ts')).openForStepNames(quietly(call), workspace);
+    : await (await import('../playbooks/optional-playbooks.ts')).openForStepNames(quietly(call), workspace);
   const steps = applied === null ? listed : await declaredSteps(call, workspace.config, [ownership], applied);
   const byClaim = new Map(steps.map(({ stack, urn, step }) => [`${stack} ${urn}`, step]));
   return ({ stack, urn, step }) => byClaim.get(`${stack} ${urn}`) ?? step;

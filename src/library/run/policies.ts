@@ -1,14 +1,14 @@
 // The policies of a run: those of `--policy`, of infra.yaml, and of its stacks and their environments.
 import { dirname } from 'node:path';
-import { mention, sentence } from '../../core/advice.ts';
+import { mention, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, DiagnosticError, diagnostic, throwErrors } from '../../core/diagnostics.ts';
 import type { Policies } from '../../core/policies/findings.ts';
 import { environmentOf } from '../../playbook/config/environments.ts';
 import type { Exemption, ProjectConfig } from '../../playbook/config/project.ts';
 import { entryOfStack } from '../../playbook/config/stacks.ts';
 import { readTime } from '../../playbook/syntax/scalars.ts';
+import type { PolicySources } from '../../policy/find-policy-files.ts';
 import type { Policy } from '../../policy/policy-file.ts';
-import type { PolicySources } from '../../policy/sources.ts';
 import { policyCatalogues } from '../wiring/catalogues.ts';
 import type { Configuration } from '../workspace/configuration.ts';
 import type { Call } from './call.ts';
@@ -35,7 +35,7 @@ export async function openPolicies(
     return { policies: undefined, notices: [] };
 
   const [{ PolicySources }, { Judge }, { unknownExemptions }] = await Promise.all([
-    import('../../policy/sources.ts'),
+    import('../../policy/find-policy-files.ts'),
     import('../../policy/judge.ts'),
     import('../../policy/exemptions.ts'),
   ]);

@@ -1,6 +1,6 @@
-import { hideCopies } from '../../core/secrets/secret-places.ts';
+import { hideCopies } from '../../core/secrets/secret-keys.ts';
 import type { Json, JsonObject } from '../../core/values/value.ts';
-import { Environment } from '../../playbook/render/environment.ts';
+import { Environment } from '../../playbook/render/environment-variables.ts';
 
 /** Nothing is compared with the result, so hiding too much does little harm. */
 const SHORTEST_SECRET = 6;

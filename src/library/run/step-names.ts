@@ -6,8 +6,8 @@ import { claimsOn, type Owned } from '../../core/log/fold.ts';
 import { isUrn, nameInUrn, stackPrefix } from '../../core/steps/address.ts';
 import { displayObject, type Json, objectOf, onceWeakly } from '../../core/values/value.ts';
 import type { LogState } from '../../eventlog/event-log.ts';
-import { type StepUrn, stepsNamed } from '../../ownership/selection.ts';
-import type { KnownSteps } from '../../views/model/names.ts';
+import { type StepUrn, stepsNamed } from '../../ownership/target-selection.ts';
+import type { KnownSteps } from '../../views/model/resource-names.ts';
 import type { Described } from '../../views/model/words.ts';
 import type { ProviderCatalogues } from '../wiring/catalogues.ts';
 

@@ -1,11 +1,11 @@
 // Turns the states into claims on the resources of the clouds that a command can read.
-import { hintText, infra } from '../../core/advice.ts';
-import type { Gap } from '../../core/documents/gaps.ts';
+import { hintText, infra } from '../../core/command-hints.ts';
+import type { Gap } from '../../core/documents/unchecked-reasons.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
 import { claimsOf, joinClaims, type StateClaims } from '../../verbs/drift/terraform/claims.ts';
 import type { Call } from '../run/call.ts';
 import { googleRecords, type TerraformState, yandexRecords } from '../wiring/catalogues.ts';
-import { LOGINS } from '../workspace/authority.ts';
+import { LOGINS } from '../workspace/built-in-credentials.ts';
 
 export type CloudName = keyof typeof LOGINS;
 export const CLOUDS: readonly CloudName[] = ['google', 'yandex'];

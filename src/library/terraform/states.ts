@@ -1,6 +1,6 @@
 // Reads the sources of `--from-terraform` for `drift`, `orphans --unmanaged` and `import --unmanaged`.
 import { createHash } from 'node:crypto';
-import { quoteArgument } from '../../core/advice.ts';
+import { quoteArgument } from '../../core/command-hints.ts';
 import {
   type Diagnostic,
   DiagnosticError,
@@ -11,7 +11,7 @@ import {
   shortList,
   throwErrors,
 } from '../../core/diagnostics.ts';
-import { type Gap, namedGap } from '../../core/documents/gaps.ts';
+import { type Gap, namedGap } from '../../core/documents/unchecked-reasons.ts';
 import { decodeText } from '../../core/text/text-encoding.ts';
 import { MAX_BYTES } from '../../playbook/files/read-bytes.ts';
 import type { Call } from '../run/call.ts';
@@ -19,8 +19,8 @@ import { readTerraformState, type StateVersion, type TerraformState } from '../w
 import type { Readers } from '../wiring/providers.ts';
 import { openStateBuckets, type StateBuckets } from '../wiring/state-bucket.ts';
 import { hasLogOnStdin, type Workspace } from '../workspace/workspace.ts';
-import { copiesAmong, type Version } from './copies.ts';
-import { namesState } from './excluded.ts';
+import { copiesAmong, type Version } from './backups-and-copies.ts';
+import { namesState } from './excluded-states.ts';
 import { isInBucket, localFiles, STATE_SUFFIX, type StateFile, stdinFile } from './state-files.ts';
 
 export interface ReadStates<T> {

@@ -1,21 +1,21 @@
-import type { Hint } from '../../core/advice.ts';
+import type { Hint } from '../../core/command-hints.ts';
+import type { UnmanagedEntry } from '../../core/documents/authors-and-unmanaged.ts';
 import type { ForeignClaims } from '../../core/documents/inventory.ts';
 import type { Explanation } from '../../core/documents/reports.ts';
 import type { Shortener } from '../../core/documents/short-form.ts';
+import type { TerraformWords, UnknownWord } from '../../core/documents/terraform-equivalents.ts';
+import type { TerraformResource, Translator } from '../../core/documents/terraform-import.ts';
 import type { StateRecords } from '../../core/documents/terraform-records.ts';
-import type { TerraformWords, UnknownWord } from '../../core/documents/terraform-words.ts';
-import type { TerraformResource, Translator } from '../../core/documents/translation.ts';
-import type { UnmanagedEntry } from '../../core/documents/watching.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
 import type { PolicyCatalogue } from '../../core/policies/catalogue.ts';
 import type { ProviderCatalogue } from '../../core/steps/catalogue.ts';
 import type { ProviderSchema } from '../../core/values/json-schema.ts';
 import { isJsonObject, type Json } from '../../core/values/value.ts';
 import { googleCatalogue } from '../../providers/google/catalogue.ts';
-import type { Describe } from '../../providers/google/describe/descriptions.ts';
+import type { Describe } from '../../providers/google/describe/field-descriptions.ts';
 import type { LiveImport, TerraformDocument } from '../../providers/kit/terraform/document.ts';
 import type { StateVersion, TerraformState } from '../../providers/kit/terraform/state.ts';
-import type { DocsRequest } from './descriptions.ts';
+import type { DocsRequest } from './field-descriptions.ts';
 
 export type { StateVersion, TerraformState };
 
@@ -53,7 +53,7 @@ export async function explainGoogle(name: string, version: string, docs?: DocsRe
 }
 
 async function withDocs<T>(docs: DocsRequest | undefined, build: (describe?: Describe) => T): Promise<T> {
-  return docs ? (await import('./descriptions.ts')).withDescriptions(docs, build) : build();
+  return docs ? (await import('./field-descriptions.ts')).withDescriptions(docs, build) : build();
 }
 
 export async function explainYandex(name: string): Promise<Explanation> {
@@ -61,7 +61,7 @@ export async function explainYandex(name: string): Promise<Explanation> {
 }
 
 export async function locateGoogleResource(written: string) {
-  return (await import('../../providers/google/inventory/locate.ts')).locateResource(written);
+  return (await import('../../providers/google/inventory/locate-resource.ts')).locateResource(written);
 }
 
 /** Yandex's kinds, and those of Google that infra knows in depth, with their services. */
@@ -74,30 +74,30 @@ export async function commonKinds(): Promise<readonly string[]> {
 /** `name` is a type, an argument below it, or one of our actions. */
 async function dictionaryOf(name: string) {
   if (name.startsWith('yandex'))
-    return (await import('../../providers/yandex/import/terraform-words.ts')).yandexDictionary;
-  return (await import('../../providers/google/terraform/words.ts')).googleDictionary;
+    return (await import('../../providers/yandex/import/terraform-explain.ts')).yandexDictionary;
+  return (await import('../../providers/google/terraform/explain/resource-types.ts')).googleDictionary;
 }
 
 export async function explainTerraform(name: string): Promise<TerraformWords> {
-  return (await import('../../providers/kit/terraform/words.ts')).explainType(await dictionaryOf(name), name);
+  return (await import('../../providers/kit/terraform/explain-types.ts')).explainType(await dictionaryOf(name), name);
 }
 
 export async function terraformHint(word: UnknownWord): Promise<Hint | null> {
   const name = 'guessedType' in word ? word.guessedType : 'type' in word ? word.type : word.action;
   const dictionary = await dictionaryOf(name);
-  return (await import('../../providers/kit/terraform/words.ts')).hintFor(dictionary, word);
+  return (await import('../../providers/kit/terraform/explain-types.ts')).hintFor(dictionary, word);
 }
 
 export async function readTerraform(text: string, path: string): Promise<TerraformDocument> {
-  return (await import('../../providers/google/terraform/translate.ts')).readTerraformFile(text, path);
+  return (await import('../../providers/google/terraform/convert/translate-state.ts')).readTerraformFile(text, path);
 }
 
 export async function readTerraformState(text: string, path: string): Promise<StateVersion> {
-  return (await import('../../providers/google/terraform/translate.ts')).readTerraformState(text, path);
+  return (await import('../../providers/google/terraform/convert/translate-state.ts')).readTerraformState(text, path);
 }
 
 export async function googleRecords(document: TerraformDocument): Promise<StateRecords> {
-  return (await import('../../providers/google/terraform/records.ts')).googleRecords(document);
+  return (await import('../../providers/google/terraform/drift/state-records.ts')).googleRecords(document);
 }
 
 export async function yandexRecords(documents: readonly TerraformDocument[]) {
@@ -107,7 +107,7 @@ export async function yandexRecords(documents: readonly TerraformDocument[]) {
 /** By provider. */
 export async function foreignClaims(document: TerraformDocument): Promise<ReadonlyMap<string, ForeignClaims>> {
   const claims = new Map([
-    ['google', (await import('../../providers/google/terraform/claims.ts')).googleClaims(document)],
+    ['google', (await import('../../providers/google/terraform/drift/owned-by-state.ts')).googleClaims(document)],
   ]);
   if (![...document.instances, ...document.deposed].some(({ type }) => type.startsWith('yandex_'))) return claims;
   return claims.set(
@@ -117,7 +117,7 @@ export async function foreignClaims(document: TerraformDocument): Promise<Readon
 }
 
 export async function importTargets() {
-  const { importTargetOf: google } = await import('../../providers/google/terraform/import-targets.ts');
+  const { importTargetOf: google } = await import('../../providers/google/terraform/drift/import-block-ids.ts');
   const { importTargetOf: yandex } = await import('../../providers/yandex/import/import-targets.ts');
   return (resource: UnmanagedEntry) => (resource.urn?.startsWith('yandex:') ? yandex : google)(resource);
 }
@@ -126,13 +126,13 @@ export async function foreignResources(
   document: TerraformDocument,
   providers: readonly string[],
 ): Promise<TerraformResource[]> {
-  return (await import('../../providers/kit/terraform/origins.ts')).foreignResources(document, providers);
+  return (await import('../../providers/kit/terraform/step-origins.ts')).foreignResources(document, providers);
 }
 
 export async function offlineTranslator(provider: string, request: LiveImport): Promise<Translator> {
   if (provider === 'yandex')
     return (await import('../../providers/yandex/import/terraform.ts')).yandexTranslator(request);
-  return (await import('../../providers/google/terraform/translate.ts')).googleTranslator(request);
+  return (await import('../../providers/google/terraform/convert/translate-state.ts')).googleTranslator(request);
 }
 
 export async function shortener(): Promise<Shortener> {

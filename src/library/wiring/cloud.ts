@@ -1,5 +1,5 @@
 import { diagnostic } from '../../core/diagnostics.ts';
-import type { Declaration, InputProblem } from '../../core/steps/resource.ts';
+import type { Declaration, InputProblem } from '../../core/steps/action-spec.ts';
 import type {
   InventoryProvider,
   OpenedProvider,

@@ -1,12 +1,12 @@
 import { randomBytes } from 'node:crypto';
-import { allServicesAt } from '../../core/steps/services.ts';
+import { allServicesAt } from '../../core/steps/service-short-names.ts';
 import { once } from '../../core/values/value.ts';
 import type { GoogleEmulator } from '../../emulator/google/server.ts';
-import type { OwnAuthority } from '../../ownership/readers.ts';
+import type { OwnAuthority } from '../../ownership/cloud-readers.ts';
 import type { Setup } from '../../providers/google/preflight/setup.ts';
 import type { GoogleClient } from '../../providers/google/transport/client.ts';
 import type { Quota } from '../../providers/google/transport/quota-project.ts';
-import type { Tape } from '../../providers/tape.ts';
+import type { Tape } from '../../providers/record-replay.ts';
 import type { System } from '../system/system.ts';
 import { AGENT } from '../version.ts';
 import { type Cloud, type CloudContext, modeOf, OFFLINE, openOnce, type Unusable } from './cloud.ts';
@@ -50,7 +50,7 @@ export function googleCloud(context: CloudContext): GoogleCloud {
       },
     );
   const providerOf = once(async ({ client, about }: Connection) =>
-    (await import('../../providers/google/live/provider.ts')).createGoogleProvider(client, {
+    (await import('../../providers/google/provider/provider.ts')).createGoogleProvider(client, {
       ...about,
       ...timingOf(host),
     }),
@@ -64,7 +64,7 @@ export function googleCloud(context: CloudContext): GoogleCloud {
     openOn: async (scopeId, request) => {
       const opened = await connect(request);
       if (opened.kind === 'unusable') return opened;
-      const { createGoogleReader } = await import('../../providers/google/live/reader.ts');
+      const { createGoogleReader } = await import('../../providers/google/provider/read-only-provider.ts');
       const options = { ...opened.about, scopeId, signal: context.signal };
       return { kind: 'open', provider: createGoogleReader(opened.client, options) };
     },
@@ -124,7 +124,9 @@ async function openClient(
     ...timingOf(call.host),
     ...(concurrency && { concurrency }),
   });
-  const allowed = readOnly ? (await import('../../providers/google/live/reader.ts')).readOnlyClient(full) : full;
+  const allowed = readOnly
+    ? (await import('../../providers/google/provider/read-only-provider.ts')).readOnlyClient(full)
+    : full;
   const client = call.tape === undefined ? allowed : await taped(call.tape, allowed);
   const { credential, quotaProject, quotaAskedBy } = options;
   return {
@@ -148,12 +150,12 @@ function timingOf({ timing }: System) {
 const REPLAYED = { authenticationSource: 'a recording', quotaProject: null };
 
 async function taped(tape: Tape, client: GoogleClient | null): Promise<GoogleClient> {
-  return (await import('../../providers/google/live/taped-client.ts')).tapedClient(tape, client);
+  return (await import('../../providers/google/provider/record-replay-client.ts')).tapedClient(tape, client);
 }
 
 /** Normalises a `--from` value. Throws DiagnosticError (USAGE). */
 export async function googleScopeName(written: string): Promise<string> {
-  const { parseScope } = await import('../../providers/google/inventory/survey.ts');
+  const { parseScope } = await import('../../providers/google/inventory/survey-scope.ts');
   return parseScope(written);
 }
 

@@ -1,15 +1,15 @@
 import { randomBytes } from 'node:crypto';
 import { setMaxListeners } from 'node:events';
+import { firstOf } from '../../core/abort-signals.ts';
 import { diagnostic } from '../../core/diagnostics.ts';
-import { firstOf } from '../../core/signals.ts';
-import type { Declaration } from '../../core/steps/resource.ts';
+import type { Declaration } from '../../core/steps/action-spec.ts';
 import type { InspectableLog } from '../../eventlog/history.ts';
 import type { SharedPlans } from '../../eventlog/shared/plans.ts';
-import type { ReaderPool } from '../../ownership/readers.ts';
-import type { EnginePorts } from '../../plan/ports.ts';
+import type { ReaderPool } from '../../ownership/cloud-readers.ts';
+import type { EnginePorts } from '../../plan/engine-ports.ts';
 import type { ProviderRequest } from '../../providers/lifecycle-provider.ts';
 import type { Call } from '../run/call.ts';
-import { noAuth } from '../workspace/authority.ts';
+import { noAuth } from '../workspace/built-in-credentials.ts';
 import type { LoadedPlaybook, Workspace } from '../workspace/workspace.ts';
 import { type Cloud, type CloudContext, type OpenedInventory, openOnce, type Unusable } from './cloud.ts';
 import { type GoogleCloud, googleCloud } from './google.ts';
@@ -44,7 +44,7 @@ export function withPorts<T>(
       const connect = async () => missingAuth(context, request) ?? named(request.provider).open(request);
       return tape === undefined
         ? connect()
-        : (await import('../../providers/tape.ts')).openTaped(tape, request, connect);
+        : (await import('../../providers/record-replay.ts')).openTaped(tape, request, connect);
     };
     const checkLocally = async (step: Declaration) => named(step.action.provider).checkLocally?.(step) ?? [];
     const ports = { ...logPorts(context.call, log), pool: { open, close }, checkLocally, isTaped: tape !== undefined };

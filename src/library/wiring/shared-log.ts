@@ -1,7 +1,7 @@
 import { DiagnosticError, failure } from '../../core/diagnostics.ts';
 import type { ReadOptions } from '../../eventlog/rows/read-log.ts';
 import { SharedLog } from '../../eventlog/shared/shared-log.ts';
-import { endpointOf } from '../../eventlog/stores/bucket.ts';
+import { endpointOf } from '../../eventlog/stores/bucket-errors.ts';
 import { cloudStorage, type TokenSupply } from '../../eventlog/stores/cloud-storage.ts';
 import type { StoreLocation } from '../../eventlog/stores/location.ts';
 import { type ObjectStore, TryAgain } from '../../eventlog/stores/object-store.ts';

@@ -1,19 +1,19 @@
 // The `gs://` and `s3://` sources of `--from-terraform`, through the event log's clients.
 import { type Diagnostic, DiagnosticError, diagnostic, diagnosticsOf, failure } from '../../core/diagnostics.ts';
-import { baseUrlOf } from '../../core/steps/services.ts';
+import { baseUrlOf } from '../../core/steps/service-short-names.ts';
 import { lazily } from '../../core/values/value.ts';
-import { endpointOf } from '../../eventlog/stores/bucket.ts';
+import { endpointOf } from '../../eventlog/stores/bucket-errors.ts';
 import { cloudStorage, STORAGE_HOST, type StorageAccess } from '../../eventlog/stores/cloud-storage.ts';
 import type { BucketLocation } from '../../eventlog/stores/location.ts';
 import { RetryingStore } from '../../eventlog/stores/retrying-store.ts';
 import { HttpClient } from '../../http/client.ts';
 import { readProxy } from '../../http/proxy.ts';
 import { MAX_BYTES, TOO_LARGE } from '../../playbook/files/read-bytes.ts';
-import { lastAppliedLender } from '../playbooks/for-reading.ts';
-import { scopeAuthority } from '../playbooks/scope-authority.ts';
+import { lastAppliedLender } from '../playbooks/optional-playbooks.ts';
+import { scopeAuthority } from '../playbooks/scope-sign-in.ts';
 import type { Call } from '../run/call.ts';
 import { locksOf, STATE_SUFFIX, type StateFile, WORKING_FOLDER } from '../terraform/state-files.ts';
-import { noAuth, suitsProvider } from '../workspace/authority.ts';
+import { noAuth, suitsProvider } from '../workspace/built-in-credentials.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import type { Readers } from './providers.ts';
 import { callersToken, tokenSupply } from './shared-log.ts';

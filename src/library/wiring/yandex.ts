@@ -4,12 +4,12 @@ import { once } from '../../core/values/value.ts';
 import { ConcurrencyLimit } from '../../providers/kit/concurrency-limit.ts';
 import { KeyedMutex } from '../../providers/kit/keyed-mutex.ts';
 import type { OpenedProvider, ProviderRequest } from '../../providers/lifecycle-provider.ts';
-import type { OpenYandexRequest, ProgramCheck } from '../../providers/yandex/open.ts';
+import type { OpenYandexRequest, ProgramCheck } from '../../providers/yandex/open-provider.ts';
 import type { UserDataPlace } from '../../providers/yandex/user-data/file.ts';
+import type { CommandTrees } from '../../providers/yandex/yc/command-versions.ts';
 import type { ResolvedExecutable } from '../../providers/yandex/yc/executable.ts';
-import type { CommandTrees } from '../../providers/yandex/yc/trees.ts';
 import type { EmulatedYc } from '../emulators/yc.ts';
-import { claimOf, removeLeftCopies } from '../system/left-copies.ts';
+import { claimOf, removeLeftCopies } from '../system/leftover-temp-files.ts';
 import { allowedFoldersOf } from '../workspace/allowed-folders.ts';
 import { type Cloud, type CloudContext, modeOf, OFFLINE, openOnce } from './cloud.ts';
 
@@ -30,7 +30,7 @@ export function yandexCloud(context: CloudContext): YandexCloud {
   const { call, workspace, readOnly, signal } = context;
   const { offline, emulator } = modeOf(context);
   const { tape } = call;
-  const load = () => import('../../providers/yandex/open.ts');
+  const load = () => import('../../providers/yandex/open-provider.ts');
   let emulated: Promise<EmulatedYc> | undefined;
   const executable = once<Promise<ResolvedExecutable>, void>(async () => {
     // A replay runs no command.

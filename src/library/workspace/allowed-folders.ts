@@ -1,6 +1,6 @@
 import { join, relative, resolve } from 'node:path';
 import { type AllowedFolder, hiddenNamesIn } from '../../core/steps/local-files.ts';
-import { realPathOf } from '../../playbook/files/confinement.ts';
+import { realPathOf } from '../../playbook/files/allowed-paths.ts';
 import { isInside } from '../../playbook/files/globs.ts';
 import type { Configuration, ConfigurationRequest } from './configuration.ts';
 

@@ -5,13 +5,13 @@ import { type Diagnostic, diagnostic, failure, throwErrors } from '../../core/di
 import type { GuardSpec } from '../../core/steps/step.ts';
 import { type Json, type JsonObject, once } from '../../core/values/value.ts';
 import type { LogState } from '../../eventlog/event-log.ts';
-import { type CallerConfig, loadCallerConfig, NO_CALLER_CONFIG } from '../../playbook/config/caller.ts';
 import type { ConfigResult } from '../../playbook/config/config-file.ts';
 import { cycleIn, layoutUnder } from '../../playbook/config/environments.ts';
 import { CONFIG_NAME, type DriftIgnore, loadProjectConfig, type ProjectConfig } from '../../playbook/config/project.ts';
 import { entryOfStack, type StackSettings } from '../../playbook/config/stacks.ts';
+import { type CallerConfig, loadCallerConfig, NO_CALLER_CONFIG } from '../../playbook/config/user-config.ts';
 import { expandGlobs } from '../../playbook/files/globs.ts';
-import { literalValue } from '../../playbook/yaml/shape.ts';
+import { literalValue } from '../../playbook/yaml/parse-with-schema.ts';
 import { child } from '../../playbook/yaml/tree.ts';
 import type { Flags } from '../flags.ts';
 import type { System } from '../system/system.ts';

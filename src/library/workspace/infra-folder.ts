@@ -1,6 +1,6 @@
 import { mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { checkInfraFolder, prepareInfraFolder, refuseLink } from '../../eventlog/file/folder.ts';
+import { checkInfraFolder, prepareInfraFolder, refuseLink } from '../../eventlog/file/infra-folder.ts';
 
 export type InfraFolder = Readonly<ReturnType<typeof infraFolder>>;
 

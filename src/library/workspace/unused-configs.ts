@@ -5,9 +5,9 @@ import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { listOf, objectOf } from '../../core/values/value.ts';
 import { CONFIG_NAME, findConfig } from '../../playbook/config/project.ts';
 import { type PlaybookFile, readTextFile } from '../../playbook/files/playbook-files.ts';
-import { Findings } from '../../playbook/yaml/findings.ts';
+import { Findings } from '../../playbook/yaml/diagnostic-collector.ts';
+import { literalValue } from '../../playbook/yaml/parse-with-schema.ts';
 import { readYaml } from '../../playbook/yaml/read.ts';
-import { literalValue } from '../../playbook/yaml/shape.ts';
 import type { Listener } from '../caller.ts';
 import type { Configuration, ConfigurationRequest } from './configuration.ts';
 

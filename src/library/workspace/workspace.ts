@@ -4,7 +4,7 @@ import { type Diagnostic, diagnostic, failure } from '../../core/diagnostics.ts'
 import type { Plan } from '../../core/documents/plan.ts';
 import type { Playbook } from '../../core/steps/step.ts';
 import { type StoreLocation, storeLocation } from '../../eventlog/stores/location.ts';
-import type { EnginePorts, PlanRequest, VerbOptions } from '../../plan/ports.ts';
+import type { EnginePorts, PlanRequest, VerbOptions } from '../../plan/engine-ports.ts';
 import type { PlanSource } from '../../playbook/files/playbook-files.ts';
 import type { RenderContext } from '../../playbook/render/render.ts';
 import type { Flags } from '../flags.ts';

@@ -1,21 +1,21 @@
 // A revocation waits for its *successors*: the steps by which the same member gains access. They may share its request,
-// so prune-schedule.ts orders them, and apply/successors.ts checks them just before the write.
+// so prune-schedule.ts orders them, and apply/revoke-after-grant.ts checks them just before the write.
 
-import { sentence } from '../../core/advice.ts';
+import { sentence } from '../../core/command-hints.ts';
 import { blockedBy } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import type { Access } from '../../core/steps/member-access.ts';
-import { type Phrase, phrase, phraseSentence } from '../../core/steps/phrases.ts';
+import { type Phrase, phrase, phraseSentence } from '../../core/steps/reason-phrases.ts';
 import { once } from '../../core/values/value.ts';
 import type { Planning } from '../context.ts';
-import type { RemovalHold } from '../decide/decision.ts';
-import { neededByWrites } from '../deletion/ended-uses.ts';
+import type { RemovalHold } from '../decide/set-decision.ts';
+import { neededByWrites } from '../deletion/wait-for-users.ts';
 import type { StepGraph } from '../graph/step-graph.ts';
-import { withSuccessors } from '../prepare/link.ts';
+import { withSuccessors } from '../prepare/link-steps.ts';
 import { type Gain, isStep, type Mover, type StepRun } from '../step-run.ts';
-import { deferredGains, Gains } from './gains.ts';
-import { stayingAccess, wayToRevoke } from './staying-access.ts';
+import { deferredGains, Gains } from './gained-access.ts';
 import { revokedBy } from './step-access.ts';
+import { stayingAccess, wayToRevoke } from './unsent-revocations.ts';
 
 /** Gives each revocation its successors. Returns the holds of those that have a held, blocked or deferred one. */
 export async function awaitGains(context: Planning, graph: StepGraph): Promise<ReadonlyMap<StepRun, RemovalHold>> {
@@ -57,7 +57,7 @@ function isStuck(gain: Gain): boolean {
   return !isStep(gain) || (!hasPendingWrite(gain) && gain.change !== 'unknown');
 }
 
-/** The update follows the gains that don't need it, so one request is usually enough: see apply/access-lists.ts. */
+/** The update follows the gains that don't need it, so one request is usually enough: see apply/split-access-update.ts. */
 function awaitInList({ prepared }: Planning, update: StepRun, movers: readonly Mover[], graph: StepGraph): void {
   if (update.change !== 'update') return;
   update.movers = movers;

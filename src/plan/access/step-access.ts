@@ -1,13 +1,13 @@
 // The access that a step declares, gives and takes away.
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { claimsOn, stackName } from '../../core/log/fold.ts';
+import type { PresentObservation } from '../../core/steps/action-spec.ts';
 import { type Access, accessBeyond } from '../../core/steps/member-access.ts';
-import type { PresentObservation } from '../../core/steps/resource.ts';
 import { displayObject, type Json, listOf, objectOf, type ValueObject } from '../../core/values/value.ts';
-import type { Ownership } from '../../ownership/identity.ts';
-import { soleAccessOf } from '../../ownership/leavers.ts';
+import type { Ownership } from '../../ownership/resource-index.ts';
+import { soleAccessOf } from '../../ownership/revocable-access.ts';
 import type { LinkedStep } from '../../ownership/step-resources.ts';
-import { resourceOfStep } from '../deletion/planned-removals.ts';
+import { resourceOfStep } from '../deletion/steps-that-remove.ts';
 import type { DeclaredStep, StepRun } from '../step-run.ts';
 
 export function accessOf({ catalogue, spec }: LinkedStep, values: ValueObject): readonly Access[] {

@@ -1,7 +1,7 @@
-import { advice, infra, quoteArgument, SOME_URN } from '../../core/advice.ts';
+import { advice, infra, quoteArgument, SOME_URN } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { coOwnersOf } from '../../ownership/claims.ts';
-import { isInEphemeralStack } from '../facts/creation.ts';
+import { isInEphemeralStack } from '../facts/creation-keys.ts';
 import { otherClaims, owningStacks } from '../facts/log-entries.ts';
 import type { StepRun } from '../step-run.ts';
 

@@ -1,24 +1,24 @@
 // What only a replacement can get wrong. Its delete and its create also pass the checks of any other.
 
-import { joinHints, quoteArgument, sentence } from '../../core/advice.ts';
+import { joinHints, quoteArgument, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, isError, resourceList } from '../../core/diagnostics.ts';
 import { isMade, type Owned } from '../../core/log/fold.ts';
-import { phraseSentence } from '../../core/steps/phrases.ts';
 import { failureOf } from '../../core/steps/readiness.ts';
+import { phraseSentence } from '../../core/steps/reason-phrases.ts';
 import { displayObject, type Json, jsonEquals, objectOf, referencesIn } from '../../core/values/value.ts';
 import { coOwnersOf } from '../../ownership/claims.ts';
-import type { Placed } from '../../ownership/identity.ts';
-import { type LiveResources, liveFields, readLiveGuards } from '../../ownership/live-guards.ts';
-import { codeOf, type Reason } from '../../ownership/reason.ts';
-import { stepNameOf } from '../../ownership/selection.ts';
-import { useGraph } from '../../ownership/uses.ts';
+import { type LiveResources, liveFields, readLiveGuards } from '../../ownership/live-protection.ts';
+import type { Placed } from '../../ownership/resource-index.ts';
+import { codeOf, type Reason } from '../../ownership/retention-reason.ts';
+import { stepNameOf } from '../../ownership/target-selection.ts';
+import { useGraph } from '../../ownership/use-graph.ts';
 import type { PlanContext } from '../context.ts';
-import { readAsDeclared } from '../decide/live-steps.ts';
-import { planDeletions } from '../deletion/plan-deletions.ts';
-import { declaredAlong } from '../deletion/taken-along.ts';
-import { adviseBoth, warmUpOf } from '../deletion/warm-up.ts';
-import { fullStepName, type PreparedStep } from '../prepare/link.ts';
-import { declaredElsewhere } from '../stack-declarations.ts';
+import { readAsDeclared } from '../decide/read-without-planning.ts';
+import { declaredAlong } from '../declared/in-cascading-deletes.ts';
+import { declaredElsewhere } from '../declared/in-own-stack.ts';
+import { planDeletions } from '../deletion/deletion-planner.ts';
+import { adviseBoth, warmUpOf } from '../deletion/successor-warm-up.ts';
+import { fullStepName, type PreparedStep } from '../prepare/link-steps.ts';
 import type { StepRun } from '../step-run.ts';
 
 /** The errors that forbid the step's replacement: for example, its resource is protected, or other resources need it. */

@@ -1,29 +1,31 @@
 // The checks of a write, in order. Each holds in a plan, under `exec` and just before the write, unless its row waives
-// that moment and says why. The rules that keep a resource from deletion have their own table: ownership/waivers.ts.
+// that moment and says why. The rules that keep a resource from deletion have their own table: ownership/deletion-waivers.ts.
 
 import { reviewAccess } from '../access-review.ts';
 import { whyAfterFailedExecution, whyStopped } from '../decide/dependencies.ts';
+import { whyKeyIsUnsafe } from '../decide/issued-keys.ts';
 import { judgeOldKeys } from '../decide/key-users.ts';
-import { whyKeyIsUnsafe } from '../decide/keys.ts';
-import { changedEarlyRead } from '../decide/late-results.ts';
-import { judgeByOtherPlaybooks } from '../decide/other-playbooks.ts';
-import { whyTakesLogAlong } from '../deletion/deletion-guards.ts';
-import { refusedByLogGap } from '../deletion/log-gap.ts';
-import { judgeOccupants } from '../deletion/occupants.ts';
+import { changedEarlyRead } from '../decide/unknown-results.ts';
+import { judgeByOtherPlaybooks } from '../declared/takeover-guard.ts';
+import { judgeOccupants } from '../deletion/blocking-contents.ts';
+import { whyTakesLogAlong } from '../deletion/held-deletes.ts';
+import { refusedByLogGap } from '../deletion/incomplete-log.ts';
 import { whyTouchesOtherStack } from '../ephemeral.ts';
 import { StepGraph } from '../graph/step-graph.ts';
 import { whyOnlyFound, whyOtherOperation } from '../intents/messages.ts';
 import { forbiddenWrite } from '../policies.ts';
 import { checkGuardOffline } from '../prepare/prepare.ts';
-import { whyNotExclusive } from '../wall.ts';
-import { type AnyCheck, asWarnings, check } from './check.ts';
-import { judgeCreate, judgeDelete, judgeUpdate, liveOutsideGuard, whyHidesFailure } from './cloud.ts';
+import { whyNotExclusive } from '../stack-isolation.ts';
+import { type AnyCheck, asWarnings, check } from './check-type.ts';
+import { judgeCreate, judgeDelete, judgeUpdate, liveOutsideGuard, whyHidesFailure } from './live-checks.ts';
 import { whyOfOtherStack } from './other-owners.ts';
 import { whyNotReplaced } from './replacement.ts';
 
 const WRITES = ['create', 'update', 'delete'] as const;
 
-const BY_THE_LOG = { beforeWrite: "The intent's append judges the rows that other runs have added: apply/races.ts." };
+const BY_THE_LOG = {
+  beforeWrite: "The intent's append judges the rows that other runs have added: apply/concurrent-runs.ts.",
+};
 const BY_THE_PLAN = {
   beforeWrite: 'It rests on the playbooks and on the other steps, which the apply has just planned.',
 };
@@ -87,7 +89,7 @@ export const CHECKS: Readonly<Record<string, AnyCheck>> = {
   }),
   newKey: check({
     on: ['create', 'update'],
-    waived: { beforeWrite: 'apply/keys.ts makes a key only together with the steps that store it.' },
+    waived: { beforeWrite: 'apply/issue-key.ts makes a key only together with the steps that store it.' },
     judge: (run, { prepared }) => whyKeyIsUnsafe(prepared, run),
   }),
   oldKey: check({ on: ['update', 'delete'], waived: BY_THE_PLAN, judge: judgeOldKeys }),

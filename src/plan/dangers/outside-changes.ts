@@ -6,7 +6,7 @@ import type { Danger } from '../../core/changes/dangers.ts';
 import { type Difference, differencesOf, isModifier } from '../../core/changes/differences.ts';
 import type { PlanStep } from '../../core/documents/plan.ts';
 import { inlineValue, isLongText } from '../../core/text/inline-value.ts';
-import { holdsHidden, isHidden } from '../../core/values/hidden.ts';
+import { holdsHidden, isHidden } from '../../core/values/redaction-marks.ts';
 import {
   canonicalJson,
   isJsonObject,

@@ -11,7 +11,7 @@ import {
 } from '../../core/changes/dangers.ts';
 import type { Code } from '../../core/diagnostics.ts';
 import { goesWithContainer, hasPendingWrite, type PlanStep } from '../../core/documents/plan.ts';
-import { stackList } from '../../core/steps/phrases.ts';
+import { stackList } from '../../core/steps/reason-phrases.ts';
 import { inlineValue } from '../../core/text/inline-value.ts';
 import { type OutsideContext, outsideChanges } from './outside-changes.ts';
 

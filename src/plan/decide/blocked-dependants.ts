@@ -3,8 +3,8 @@ import type { Diagnostic } from '../../core/diagnostics.ts';
 import { closureOf, reversed } from '../../core/graph.ts';
 import { awaitedSteps } from '../graph/edges.ts';
 import type { StepRun } from '../step-run.ts';
-import type { Revision } from './decision.ts';
 import { behindBlocked } from './dependencies.ts';
+import type { Revision } from './set-decision.ts';
 
 /** The steps whose block would pass on to this one. A resource that is kept has no work to block. */
 export function blockersOf({ item }: StepRun): readonly string[] {

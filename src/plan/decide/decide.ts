@@ -1,43 +1,52 @@
 // Proposes a step's change from its read and from the log. checks/table.ts then judges the writes of that proposal.
 
-import { advice, type Hint, hinted, hintOf, infra, joinHints, quoteArgument, SOME_URN } from '../../core/advice.ts';
 import type { Diff } from '../../core/changes/change.ts';
 import { driftFrom } from '../../core/changes/diff.ts';
+import {
+  advice,
+  type Hint,
+  hinted,
+  hintOf,
+  infra,
+  joinHints,
+  quoteArgument,
+  SOME_URN,
+} from '../../core/command-hints.ts';
 import { blockedBy, type Code, type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { ChangeKind } from '../../core/documents/plan.ts';
 import { claimsOn } from '../../core/log/fold.ts';
+import type { Observation, PresentObservation } from '../../core/steps/action-spec.ts';
 import { failureOf, type Readiness, readinessErrors } from '../../core/steps/readiness.ts';
-import type { Observation, PresentObservation } from '../../core/steps/resource.ts';
 import { displayObject, isJsonObject, jsonEquals } from '../../core/values/value.ts';
 import { sharingNote, twoOwnersWarning } from '../../ownership/claims.ts';
-import { hasOtherMark } from '../../ownership/identity.ts';
-import { liveFields } from '../../ownership/live-guards.ts';
+import { liveFields } from '../../ownership/live-protection.ts';
+import { hasOtherMark } from '../../ownership/resource-index.ts';
 import type { OpenedProvider, ReadSession, Target } from '../../providers/lifecycle-provider.ts';
-import { judge } from '../checks/judge.ts';
 import { anotherName } from '../checks/replacement.ts';
+import { judge } from '../checks/run-checks.ts';
 import type { PlanContext } from '../context.ts';
-import { whyDeleteIsHeld } from '../deletion/deletion-guards.ts';
-import { addDeletionRisks, clearObstacles, orderAfterFreeingUpdates } from '../deletion/obstacles.ts';
+import { awaitedOffer, claimsToTake } from '../declared/moved-between-stacks.ts';
+import { addDeletionRisks, clearObstacles, orderAfterFreeingUpdates } from '../deletion/freed-names-and-contents.ts';
+import { whyDeleteIsHeld } from '../deletion/held-deletes.ts';
 import { changesToAccept, valuesToAccept } from '../facts/baselines.ts';
 import { newestEntry, otherClaims, ownEntry, owningStacks } from '../facts/log-entries.ts';
 import { editedDesired, isAdopted } from '../facts/step-facts.ts';
-import type { IntentEvidence } from '../intents/evidence.ts';
 import { forSender, noteOpenIntent, unsettledIntent } from '../intents/messages.ts';
-import { isMadeAgain, settleIntent } from '../intents/settlement.ts';
-import { awaitedOffer, claimsToTake } from '../moved-steps.ts';
-import type { PreparedStep } from '../prepare/link.ts';
+import { isMadeAgain, settleIntent } from '../intents/resolve-intent.ts';
+import type { IntentEvidence } from '../intents/trace-operation.ts';
+import type { PreparedStep } from '../prepare/link-steps.ts';
 import type { Prepared } from '../prepare/prepare.ts';
 import { NO_RESULT } from '../prepare/references.ts';
 import { isNamed } from '../prepare/selection.ts';
+import { claimsOnContents } from '../stack-isolation.ts';
 import type { Deciding, ObservedStep, StepRun } from '../step-run.ts';
-import { claimsOnContents } from '../wall.ts';
-import { block, propose, remark, setHold } from './decision.ts';
 import { blockingDependency, plannedSteps } from './dependencies.ts';
-import { publishKey, trackSettledKey } from './keys.ts';
-import { stableResults, unreadIdentity } from './late-results.ts';
-import { namesakeOfGone, namesakeWarning } from './namesakes.ts';
-import { type Observed, type Reading, type Unowned, type Unusable, wayToRead } from './observe.ts';
-import { unmetCondition } from './until.ts';
+import { publishKey, trackSettledKey } from './issued-keys.ts';
+import { type Observed, type Reading, type Unowned, type Unusable, wayToRead } from './read-resource.ts';
+import { namesakeOfGone, namesakeWarning } from './recreated-resources.ts';
+import { block, propose, remark, setHold } from './set-decision.ts';
+import { stableResults, unreadIdentity } from './unknown-results.ts';
+import { unmetCondition } from './until-condition.ts';
 
 /** Plans the delete of the resource that the step is to replace. Null if the step wants no replacement. */
 export type PlanReplacement = (run: StepRun) => Promise<Replacement | null>;

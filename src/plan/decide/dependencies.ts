@@ -1,7 +1,7 @@
-import { mention, sentence } from '../../core/advice.ts';
+import { mention, sentence } from '../../core/command-hints.ts';
 import { blockedBy, type Diagnostic } from '../../core/diagnostics.ts';
 import { CHANGE_TRAITS, hasPendingWrite } from '../../core/documents/plan.ts';
-import { reasonSentence } from '../../core/steps/hold.ts';
+import { reasonSentence } from '../../core/steps/hold-reasons.ts';
 import { displayObject, referencesIn } from '../../core/values/value.ts';
 import type { PlanContext } from '../context.ts';
 import type { DecidedStep, DeclaredStep, StepRun } from '../step-run.ts';

@@ -1,15 +1,15 @@
 // One edited name or key of place makes a step mean another resource. The plan would show only a plain create.
 
-import { mention, sentence } from '../../core/advice.ts';
+import { mention, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import { claimsOn, type Owned } from '../../core/log/fold.ts';
 import { localAddress } from '../../core/steps/step.ts';
 import { displayObject, objectOf, onceWeakly } from '../../core/values/value.ts';
-import { isRenamable, type Ownership } from '../../ownership/identity.ts';
+import { isRenamable, type Ownership } from '../../ownership/resource-index.ts';
 import type { PlanContext } from '../context.ts';
 import { entriesOfStep } from '../facts/log-entries.ts';
-import { fullStepName } from '../prepare/link.ts';
+import { fullStepName } from '../prepare/link-steps.ts';
 import { isConverging, type Prepared } from '../prepare/prepare.ts';
 import type { PlannedStep, StepRun } from '../step-run.ts';
 

@@ -1,20 +1,20 @@
 // An old key works for its users until their own updates give them the new key. So it is deleted only after them.
 
-import { advice, type Hint, infra, PLAYBOOK, sentence } from '../../core/advice.ts';
+import { advice, type Hint, infra, PLAYBOOK, sentence } from '../../core/command-hints.ts';
 import { blockedBy, type Diagnostic, diagnostic, resourceList, shortList } from '../../core/diagnostics.ts';
 import { type Owned, stackName } from '../../core/log/fold.ts';
 import { isKnown } from '../../core/values/value.ts';
 import { StepResources } from '../../ownership/step-resources.ts';
-import { useGraph, userName } from '../../ownership/uses.ts';
-import type { Judgement } from '../checks/check.ts';
+import { useGraph, userName } from '../../ownership/use-graph.ts';
+import type { Judgement } from '../checks/check-type.ts';
 import type { PlanContext } from '../context.ts';
-import type { LinkedDeclarer } from '../declarations.ts';
-import { fullStepName, type PreparedStep } from '../prepare/link.ts';
+import { stackOf } from '../declared/in-own-stack.ts';
+import type { LinkedDeclarer } from '../declared/in-playbook.ts';
+import { fullStepName, type PreparedStep } from '../prepare/link-steps.ts';
 import { isConverging } from '../prepare/prepare.ts';
-import { stackOf } from '../stack-declarations.ts';
 import type { KeyUsers, StepRun } from '../step-run.ts';
-import { readAsDeclared } from './live-steps.ts';
-import { isOutdated } from './outdated.ts';
+import { isOutdated } from './is-outdated.ts';
+import { readAsDeclared } from './read-without-planning.ts';
 
 /**
  * For a step that deletes an old key, by a rotation or a prune: sets `run.keyUsers`, and warns of the users for which a

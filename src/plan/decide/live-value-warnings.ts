@@ -1,6 +1,6 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
-import { memberAt, withoutPositions } from '../../core/paths.ts';
 import { isCollection } from '../../core/secrets/secret.ts';
+import { memberAt, withoutPositions } from '../../core/value-paths.ts';
 import { jsonEquals } from '../../core/values/value.ts';
 import type { StepRun } from '../step-run.ts';
 

@@ -1,19 +1,19 @@
 import type { PlanContext } from '../context.ts';
+import { moveNotes, remarking } from '../declared/moved-between-stacks.ts';
 import { adviseOnBlockingUsers } from '../deletion/remaining-users.ts';
 import { isDisposableOrNew, withoutCloudGuard } from '../ephemeral.ts';
 import { withDroppedLabels } from '../facts/step-facts.ts';
-import { doneBeforeEdit } from '../intents/settlement.ts';
-import { moveNotes, remarking } from '../moved-steps.ts';
-import type { PreparedStep } from '../prepare/link.ts';
+import { doneBeforeEdit } from '../intents/resolve-intent.ts';
+import type { PreparedStep } from '../prepare/link-steps.ts';
 import { type Settlement, StepRun } from '../step-run.ts';
 import { findFormerResource } from './former-resource.ts';
-import { noteLateWarnings } from './late-results.ts';
-import { renamingInPlace } from './new-titles.ts';
 import { planStep } from './plan-step.ts';
 import { offerReplacement } from './replace-offers.ts';
 import { planReplacement } from './replacement.ts';
 import { planRevert, wantsRevert, withoutBaseline } from './revert.ts';
+import { renamingInPlace } from './title-renames.ts';
 import { dangerousDrift, undeclaredDriftOf } from './undeclared-drift.ts';
+import { noteLateWarnings } from './unknown-results.ts';
 
 /**
  * Plans one step of a whole plan. Beyond `planStep`, it plans the step again if the first read disproves an assumption,

@@ -4,10 +4,10 @@ import { markDisposable } from '../ephemeral.ts';
 import { newestEntry } from '../facts/log-entries.ts';
 import type { StepRun } from '../step-run.ts';
 import { decideStep, type PlanReplacement } from './decide.ts';
-import { planWork } from './decision.ts';
 import { plannedSteps } from './dependencies.ts';
-import { observeStep } from './observe.ts';
+import { observeStep } from './read-resource.ts';
 import { secretNotes } from './secret-notes.ts';
+import { planWork } from './set-decision.ts';
 import { unsentEdits } from './unsent-edits.ts';
 
 /**

@@ -1,8 +1,8 @@
 // Decides whether the plan sends a read step, or leaves it to the apply.
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import { CHANGE_TRAITS, hasPendingWrite } from '../../core/documents/plan.ts';
-import { memberAt } from '../../core/paths.ts';
 import type { Overlap, PlannedUpdate } from '../../core/steps/catalogue.ts';
+import { memberAt } from '../../core/value-paths.ts';
 import { isKnown, type Json, referencesIn } from '../../core/values/value.ts';
 import type { ReadSession } from '../../providers/lifecycle-provider.ts';
 import type { StepResult } from '../prepare/references.ts';

@@ -1,17 +1,17 @@
 // The one place that offers `--replace`. A provider or a check only marks a diagnostic with `replaceLead`. Where the
 // replacement would be refused, the hint gets the way past that refusal instead.
 
-import { distinctHints, type Hint, hinted, hintOf, joinHints, quoteArgument } from '../../core/advice.ts';
+import { distinctHints, type Hint, hinted, hintOf, joinHints, quoteArgument } from '../../core/command-hints.ts';
 import { type Diagnostic, detailOf, isError } from '../../core/diagnostics.ts';
-import { KEEP_LIVE_VALUE } from '../checks/cloud.ts';
+import { KEEP_LIVE_VALUE } from '../checks/live-checks.ts';
 import { insteadOfReplacement, knownRefusals } from '../checks/replacement.ts';
 import type { PlanContext } from '../context.ts';
-import { adviseBoth, warmUpOf } from '../deletion/warm-up.ts';
+import { adviseBoth, warmUpOf } from '../deletion/successor-warm-up.ts';
 import { isConverging } from '../prepare/prepare.ts';
 import { StepRun } from '../step-run.ts';
-import { improveHints } from './decision.ts';
 import { planStep } from './plan-step.ts';
 import { isReplaceable, ownedToReplace, planDeleteOfOld, wantsReplacement } from './replacement.ts';
+import { improveHints } from './set-decision.ts';
 
 const REFUSED = "As it is, it can't be replaced.";
 

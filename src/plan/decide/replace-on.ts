@@ -1,13 +1,13 @@
 // Whether a step's `replace_on` asks for a replacement. Only the playbook can: the live resource can merely spare it.
 
 import { differencesOf, isModifier } from '../../core/changes/differences.ts';
-import { editsBetween, type InputEdit, touches } from '../../core/changes/edits.ts';
+import { editsBetween, type InputEdit, touches } from '../../core/changes/edits-since-apply.ts';
 import { originOf } from '../../core/log/fold.ts';
-import { elementName } from '../../core/paths.ts';
-import type { PresentObservation } from '../../core/steps/resource.ts';
-import { holdsHidden } from '../../core/values/hidden.ts';
+import type { PresentObservation } from '../../core/steps/action-spec.ts';
+import { elementName } from '../../core/value-paths.ts';
+import { holdsHidden } from '../../core/values/redaction-marks.ts';
 import { type Json, listOf, memberOf } from '../../core/values/value.ts';
-import { lastPlaybookValues } from '../facts/before-adoption.ts';
+import { lastPlaybookValues } from '../facts/values-before-adoption.ts';
 import type { StepRun } from '../step-run.ts';
 
 /** The fields of `replace_on` that the playbook has edited since the last apply, if the resource lacks that edit. */

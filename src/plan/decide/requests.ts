@@ -1,6 +1,6 @@
 import { CHANGE_TRAITS } from '../../core/documents/plan.ts';
-import type { WriteChange } from '../../core/steps/resource.ts';
-import type { VerbOptions } from '../ports.ts';
+import type { WriteChange } from '../../core/steps/action-spec.ts';
+import type { VerbOptions } from '../engine-ports.ts';
 import type { DecidedStep, StepRun } from '../step-run.ts';
 import { comesWithContainer } from './built-in-parts.ts';
 

@@ -4,13 +4,13 @@ import { dangerousValues, isRelated, undoOfChanges, whyUnknown } from '../../cor
 import { differencesOf } from '../../core/changes/differences.ts';
 import type { FormerValue, Irreversible, Reversal } from '../../core/changes/reverts.ts';
 import { type Diagnostic, diagnostic, isError, shortList } from '../../core/diagnostics.ts';
-import { memberAt, withValue } from '../../core/paths.ts';
-import { reasonText } from '../../core/steps/hold.ts';
+import { reasonText } from '../../core/steps/hold-reasons.ts';
+import { memberAt, withValue } from '../../core/value-paths.ts';
 import { canonicalJson, displayObject, isKnown, isUnknown, type Value } from '../../core/values/value.ts';
 import type { PlanContext } from '../context.ts';
 import { judgeOf } from '../facts/baselines.ts';
 import { ownEntry } from '../facts/log-entries.ts';
-import type { PreparedStep } from '../prepare/link.ts';
+import type { PreparedStep } from '../prepare/link-steps.ts';
 import { isNamed } from '../prepare/selection.ts';
 import { StepRun } from '../step-run.ts';
 import { planStep } from './plan-step.ts';

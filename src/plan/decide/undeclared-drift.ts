@@ -1,17 +1,17 @@
 // A plan's view of the undeclared fields that have changed since the baseline. It needs no read beyond the step's own.
 
-import { advice, infra, PLAYBOOK } from '../../core/advice.ts';
 import { differencesSince, isRelated, type UndeclaredFields } from '../../core/changes/baseline.ts';
 import type { UnmanagedField } from '../../core/changes/change.ts';
 import { differencesOf } from '../../core/changes/differences.ts';
+import { advice, infra, PLAYBOOK } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { Baseline } from '../../core/log/facts.ts';
 import { displayObject } from '../../core/values/value.ts';
-import { namesakeOf } from '../../ownership/identity.ts';
+import { namesakeOf } from '../../ownership/resource-index.ts';
 import type { PlanContext } from '../context.ts';
 import { judgeOf } from '../facts/baselines.ts';
 import { newestEntry, otherClaims } from '../facts/log-entries.ts';
-import { isIgnoredField } from '../ignores.ts';
+import { isIgnoredField } from '../ignore-entries.ts';
 import { isConverging } from '../prepare/prepare.ts';
 import type { DecidedStep } from '../step-run.ts';
 

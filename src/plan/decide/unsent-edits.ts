@@ -9,17 +9,17 @@ import {
   touches,
   type Unsent,
   USED_AT_CREATION,
-} from '../../core/changes/edits.ts';
+} from '../../core/changes/edits-since-apply.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
 import type { ChangeKind } from '../../core/documents/plan.ts';
 import { groupBy } from '../../core/graph.ts';
 import { claimsOn, type Owned, withOwnProtection } from '../../core/log/fold.ts';
-import { memberAt } from '../../core/paths.ts';
-import { hideLike } from '../../core/secrets/secret-places.ts';
-import { reasonText } from '../../core/steps/hold.ts';
-import type { FieldRule, PresentObservation } from '../../core/steps/resource.ts';
+import { hideLike } from '../../core/secrets/secret-keys.ts';
+import type { FieldRule, PresentObservation } from '../../core/steps/action-spec.ts';
+import { reasonText } from '../../core/steps/hold-reasons.ts';
+import { memberAt } from '../../core/value-paths.ts';
 import { displayObject, jsonEquals } from '../../core/values/value.ts';
-import { endsDeletedRelease, isCreate } from '../facts/creation.ts';
+import { endsDeletedRelease, isCreate } from '../facts/creation-keys.ts';
 import { entriesOfStep, newestEntry } from '../facts/log-entries.ts';
 import { withDroppedLabels } from '../facts/step-facts.ts';
 import { positionOf } from '../prepare/references.ts';

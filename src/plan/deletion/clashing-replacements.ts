@@ -1,17 +1,17 @@
 // A create that the cloud refuses costs nothing. A replacement has deleted its old resource by then, so it is blocked
 // if its new resource can't exist together with that of another step.
 
-import { mention, sentence } from '../../core/advice.ts';
+import { mention, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { append, groupBy } from '../../core/graph.ts';
 import { displayObject, objectOf } from '../../core/values/value.ts';
 import type { Planning } from '../context.ts';
 import { withDependants } from '../decide/blocked-dependants.ts';
-import type { Revision } from '../decide/decision.ts';
+import type { Revision } from '../decide/set-decision.ts';
 import type { StepGraph } from '../graph/step-graph.ts';
 import type { StepRun } from '../step-run.ts';
-import { type Collision, collisionsOfType, type Leaving, withLive } from './collisions.ts';
+import { type Collision, collisionsOfType, type Leaving, withLive } from './name-collisions.ts';
 
 /**
  * Makes each replacement wait for the steps whose writes make room for it, such as by giving up an address range.

@@ -3,19 +3,19 @@
 
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { type Owned, stackName } from '../../core/log/fold.ts';
-import { formerKeysOf } from '../../core/log/former-keys.ts';
-import { reasonPhrase } from '../../core/steps/hold.ts';
-import { type Phrase, phrase } from '../../core/steps/phrases.ts';
-import type { Observation } from '../../core/steps/resource.ts';
+import { formerKeysOf } from '../../core/log/former-encryption-keys.ts';
+import type { Observation } from '../../core/steps/action-spec.ts';
+import { reasonPhrase } from '../../core/steps/hold-reasons.ts';
+import { type Phrase, phrase } from '../../core/steps/reason-phrases.ts';
 import { displayObject, isKnown, type ValueObject } from '../../core/values/value.ts';
-import type { Keeper } from '../../ownership/deletion.ts';
+import type { Keeper } from '../../ownership/deletion-candidates.ts';
 import { StepResources } from '../../ownership/step-resources.ts';
-import { liveStateOf, type User, useGraph } from '../../ownership/uses.ts';
+import { liveStateOf, type User, useGraph } from '../../ownership/use-graph.ts';
 import type { Planning } from '../context.ts';
-import { readAsDeclared } from '../decide/live-steps.ts';
-import { awaitsManualRollout, isOutdated, isUnfinished, rollsOutToMachines } from '../decide/outdated.ts';
+import { awaitsManualRollout, isOutdated, isUnfinished, rollsOutToMachines } from '../decide/is-outdated.ts';
+import { readAsDeclared } from '../decide/read-without-planning.ts';
 import { resultSources } from '../facts/result-sources.ts';
-import type { PreparedStep } from '../prepare/link.ts';
+import type { PreparedStep } from '../prepare/link-steps.ts';
 import type { StepRun } from '../step-run.ts';
 
 /**

@@ -1,16 +1,16 @@
-import { type Advice, advice, type Hint, infra, mention, PLAYBOOK, sentence } from '../../core/advice.ts';
+import { type Advice, advice, type Hint, infra, mention, PLAYBOOK, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { groupBy } from '../../core/graph.ts';
 import { stackPrefix } from '../../core/steps/address.ts';
 import type { Planning } from '../context.ts';
+import type { VerbOptions } from '../engine-ports.ts';
 import { StepGraph } from '../graph/step-graph.ts';
-import type { VerbOptions } from '../ports.ts';
-import { isByAuthority } from '../prepare/link.ts';
+import { isByAuthority } from '../prepare/link-steps.ts';
 import { prunesUndeclared } from '../prepare/prepare.ts';
-import { showStep } from '../show.ts';
+import { showStep } from '../show-step.ts';
 import type { StepRun } from '../step-run.ts';
-import type { Collision } from './collisions.ts';
+import type { Collision } from './name-collisions.ts';
 
 // Some resources can't exist together, such as a CNAME and an A record of the same name. The old resource must then be
 // deleted before the new resource is written.

@@ -1,9 +1,9 @@
 import type { OpenIntent } from '../../eventlog/event-log.ts';
 import { StepResources } from '../../ownership/step-resources.ts';
 import type { Planning } from '../context.ts';
-import { readAsDeclared } from '../decide/live-steps.ts';
-import { searchWrite } from '../intents/evidence.ts';
-import { doneBeforeEdit, settleIntent } from '../intents/settlement.ts';
+import { readAsDeclared } from '../decide/read-without-planning.ts';
+import { doneBeforeEdit, settleIntent } from '../intents/resolve-intent.ts';
+import { searchWrite } from '../intents/trace-operation.ts';
 import { type Settlement, StepRun } from '../step-run.ts';
 
 /**

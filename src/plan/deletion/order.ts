@@ -3,11 +3,11 @@
 import { addUnlessCycle, append, type Edges } from '../../core/graph.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { Containment } from '../../ownership/containment.ts';
-import type { Related } from '../../ownership/deletion.ts';
-import type { ResourceKey } from '../../ownership/identity.ts';
-import { RUNS_ON } from '../../ownership/uses.ts';
+import type { Related } from '../../ownership/deletion-candidates.ts';
+import type { ResourceKey } from '../../ownership/resource-index.ts';
+import { RUNS_ON } from '../../ownership/use-graph.ts';
 import { graphOf } from '../graph/edges.ts';
-import type { PreparedStep } from '../prepare/link.ts';
+import type { PreparedStep } from '../prepare/link-steps.ts';
 import { withSoftDependencies } from '../prepare/soft-dependencies.ts';
 
 /** A candidate that is deleted, by its own step or with its container. */
@@ -104,7 +104,7 @@ class LogOrder {
   byNeeds(): Edges {
     const { ownership, graph, way } = this.#deletion;
     const first = new Map<string, string[]>();
-    // The other ways have ordered their sent deletes firmly, and ended-uses.ts adds their needs.
+    // The other ways have ordered their sent deletes firmly, and wait-for-users.ts adds their needs.
     const users = this.#going.filter(({ item }) => way === 'destroy' || item.verdict?.kind === 'within');
     if (users.length === 0 || this.#going.every(({ isDeclared }) => isDeclared)) return first;
     for (const { owned, item, isDeclared } of users) {

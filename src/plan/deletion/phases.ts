@@ -1,27 +1,27 @@
 // An apply has two phases: first it creates and updates, then it removes. This file says which removals wait for which
-// steps, and apply/phases.ts lets them go. The writes of a later environment wait for phase one in the same way.
+// steps, and apply/phase-gate.ts lets them go. The writes of a later environment wait for phase one in the same way.
 
-import { advice, type Hint, mention, sentence } from '../../core/advice.ts';
+import { advice, type Hint, mention, sentence } from '../../core/command-hints.ts';
 import { blockedBy, type Diagnostic, diagnostic, failure } from '../../core/diagnostics.ts';
 import { hasPendingWrite, isPending } from '../../core/documents/plan.ts';
 import { append, closureOf, type Edges, groupBy } from '../../core/graph.ts';
 import { stackName } from '../../core/log/fold.ts';
-import { phrase } from '../../core/steps/phrases.ts';
+import { phrase } from '../../core/steps/reason-phrases.ts';
 import { displayObject, lazily, once } from '../../core/values/value.ts';
-import { soleAccessOf } from '../../ownership/leavers.ts';
-import type { User } from '../../ownership/uses.ts';
+import { soleAccessOf } from '../../ownership/revocable-access.ts';
+import type { User } from '../../ownership/use-graph.ts';
 import { onlyDropsMembers } from '../access/step-access.ts';
 import type { Planning } from '../context.ts';
 import { blockersOf } from '../decide/blocked-dependants.ts';
-import type { RemovalHold } from '../decide/decision.ts';
+import type { RemovalHold } from '../decide/set-decision.ts';
 import { hasEdge } from '../graph/edges.ts';
 import type { StepGraph } from '../graph/step-graph.ts';
-import { fullStepName, isByAuthority } from '../prepare/link.ts';
+import { fullStepName, isByAuthority } from '../prepare/link-steps.ts';
 import type { Prepared } from '../prepare/prepare.ts';
 import type { StepRun } from '../step-run.ts';
 import { planAlone, pruneAlone } from './delete-first.ts';
-import { neededByWrites } from './ended-uses.ts';
-import { PlannedRemovals, removesResource, resourceOfStep, sendsDelete } from './planned-removals.ts';
+import { PlannedRemovals, removesResource, resourceOfStep, sendsDelete } from './steps-that-remove.ts';
+import { neededByWrites } from './wait-for-users.ts';
 
 /**
  * Makes each removal wait for phase one of its stack. Two sorts don't wait: a delete that a write needs first, and a

@@ -4,10 +4,10 @@ import { displayObject, isUnknown, once } from '../../core/values/value.ts';
 import type { Planning } from '../context.ts';
 import { type Edge, hasEdge } from '../graph/edges.ts';
 import type { StepGraph } from '../graph/step-graph.ts';
-import { isByAuthority, type PreparedStep } from '../prepare/link.ts';
+import { isByAuthority, type PreparedStep } from '../prepare/link-steps.ts';
 import type { StepRun } from '../step-run.ts';
-import { neededByWrites } from './ended-uses.ts';
-import { revokedFirst } from './own-grants.ts';
+import { revokedFirst } from './pipeline-grants-last.ts';
+import { neededByWrites } from './wait-for-users.ts';
 
 /**
  * Schedules the pruned resources' deletes after the playbook's own writes, with two exceptions. A delete that one of

@@ -1,30 +1,47 @@
 // Holds a whole plan against the graph of uses. Whatever way of deleting chose a removal, and whatever that way waives,
 // the plan names each resource that loses something.
 
-import { advice, type Hint, hintText, infra, joinHints, mention, PLAYBOOK, sentence } from '../../core/advice.ts';
+import {
+  advice,
+  type Hint,
+  hintText,
+  infra,
+  joinHints,
+  mention,
+  PLAYBOOK,
+  sentence,
+} from '../../core/command-hints.ts';
 import { blockedBy, type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { closureOf, groupBy, reversed } from '../../core/graph.ts';
 import type { Owned } from '../../core/log/fold.ts';
-import { mentions, type Phrase, phrase, phraseSentence } from '../../core/steps/phrases.ts';
+import { mentions, type Phrase, phrase, phraseSentence } from '../../core/steps/reason-phrases.ts';
 import { once, referencesIn } from '../../core/values/value.ts';
 import { contentsAtAnyDepth } from '../../ownership/containment.ts';
-import type { Keeper } from '../../ownership/deletion.ts';
-import type { ResourceKey } from '../../ownership/identity.ts';
-import { needsOfOldMachines } from '../../ownership/old-machines.ts';
-import { usesOfKeeper, withRestOfLog } from '../../ownership/sweep.ts';
-import { ACTS_WITH, RUNS_ON, type Use, type User, type UseSort, useGraph, userName } from '../../ownership/uses.ts';
+import type { Keeper } from '../../ownership/deletion-candidates.ts';
+import { usesOfKeeper, withRestOfLog } from '../../ownership/mark-and-sweep.ts';
+import { needsOfOldMachines } from '../../ownership/old-machines-firewall-rules.ts';
+import type { ResourceKey } from '../../ownership/resource-index.ts';
+import {
+  ACTS_WITH,
+  RUNS_ON,
+  type Use,
+  type User,
+  type UseSort,
+  useGraph,
+  userName,
+} from '../../ownership/use-graph.ts';
 import type { Planning } from '../context.ts';
-import { improveHints, type RemovalHold, type Revision } from '../decide/decision.ts';
+import { improveHints, type RemovalHold, type Revision } from '../decide/set-decision.ts';
+import { recordedBy } from '../declared/undeclared-resources.ts';
 import type { StepGraph } from '../graph/step-graph.ts';
-import { isByAuthority } from '../prepare/link.ts';
+import { isByAuthority } from '../prepare/link-steps.ts';
 import { isConverging, prunesUndeclared } from '../prepare/prepare.ts';
 import type { StepRun } from '../step-run.ts';
 import { declaredUsers } from './declared-users.ts';
-import { changedUsers, neededByWrites } from './ended-uses.ts';
 import { isAccess } from './phases.ts';
-import { PlannedRemovals, removesResource, resourceOfStep, sendsDelete } from './planned-removals.ts';
-import { recordedBy } from './undeclared.ts';
+import { PlannedRemovals, removesResource, resourceOfStep, sendsDelete } from './steps-that-remove.ts';
+import { changedUsers, neededByWrites } from './wait-for-users.ts';
 
 /** The resources of all stacks that exist after the plan's `removals`. */
 async function remainingUsers(context: Planning, runs: readonly StepRun[], removals: readonly StepRun[]) {

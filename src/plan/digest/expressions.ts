@@ -2,7 +2,7 @@
 // expression has only the start of its hash, so the digest separately covers everything that decides the expression's
 // value.
 
-import { mapLeaves } from '../../core/paths.ts';
+import { mapLeaves } from '../../core/value-paths.ts';
 import {
   isUnknown,
   type JsonObject,
@@ -16,7 +16,7 @@ import {
 } from '../../core/values/value.ts';
 import { resultAt } from '../prepare/references.ts';
 import type { PlannedStep } from '../step-run.ts';
-import { hashForDigest } from './values.ts';
+import { hashForDigest } from './hash-secrets.ts';
 
 /**
  * The `expressions` key of a step's digest entry. It covers each template expression that waits for a result which only

@@ -1,22 +1,22 @@
 import { DiagnosticError } from '../../core/diagnostics.ts';
 import type { DigestEntry, DigestInput } from '../../core/documents/plan.ts';
-import { mapLeaves, memberAt } from '../../core/paths.ts';
 import { isCredentialText } from '../../core/secrets/credential-texts.ts';
-import { undeclaredValues } from '../../core/secrets/named-values.ts';
+import { undeclaredValues } from '../../core/secrets/env-and-header-values.ts';
 import type { Step } from '../../core/steps/step.ts';
-import { holdsHidden, isHidden, REDACTED } from '../../core/values/hidden.ts';
+import { mapLeaves, memberAt } from '../../core/value-paths.ts';
+import { holdsHidden, isHidden, REDACTED } from '../../core/values/redaction-marks.ts';
 import { displayObject, type Json, type JsonObject } from '../../core/values/value.ts';
 import type { LogState } from '../../eventlog/event-log.ts';
 import { hasOlderClaims } from '../../ownership/claims.ts';
 import { type Planning, startPlanning } from '../context.ts';
-import { prepareWithReads } from '../decide/early-reads.ts';
+import { prepareWithReads } from '../decide/resolve-identities.ts';
+import type { ApplyRequest, EnginePorts } from '../engine-ports.ts';
 import type { PlanRun } from '../plan-run.ts';
-import type { ApplyRequest, EnginePorts } from '../ports.ts';
-import type { PreparedStep } from '../prepare/link.ts';
+import type { PreparedStep } from '../prepare/link-steps.ts';
 import type { Prepared } from '../prepare/prepare.ts';
 import type { StepRun } from '../step-run.ts';
-import { dependsOnNewerRules, refuseLateExpressions } from './older-late-values.ts';
-import { hashForDigest } from './values.ts';
+import { hashForDigest } from './hash-secrets.ts';
+import { dependsOnNewerRules, refuseLateExpressions } from './older-placeholder-rules.ts';
 
 /**
  * Plans so that a digest from an earlier release or moment can still be confirmed. If today's plan does not have the digest

@@ -1,5 +1,5 @@
 import { groupBy, topologicalOrder } from '../../core/graph.ts';
-import type { PreparedStep } from '../prepare/link.ts';
+import type { PreparedStep } from '../prepare/link-steps.ts';
 import { firmDependencies } from '../prepare/soft-dependencies.ts';
 
 // A digest covers the order of the steps and each step's dependencies, but only the firm dependencies: the kinds that

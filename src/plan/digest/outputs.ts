@@ -2,7 +2,7 @@
 import type { Difference } from '../../core/documents/events.ts';
 import type { DigestInput } from '../../core/documents/plan.ts';
 import { canonicalJson, display, type JsonObject, jsonEquals, omit } from '../../core/values/value.ts';
-import type { PlannedOutput } from '../publishing.ts';
+import type { PlannedOutput } from '../published-outputs.ts';
 
 /** No key without a change, and none for a stack that no stack needs: such plans keep the digests of the releases. */
 export function digestedOutputs(changes: readonly PlannedOutput[] = []): Pick<DigestInput, 'outputs'> {

@@ -11,9 +11,9 @@ import {
   type Value,
   type ValueObject,
 } from '../../core/values/value.ts';
-import { planRequests } from '../decide/decision.ts';
-import type { VerbOptions } from '../ports.ts';
-import type { PreparedStep } from '../prepare/link.ts';
+import { planRequests } from '../decide/set-decision.ts';
+import type { VerbOptions } from '../engine-ports.ts';
+import type { PreparedStep } from '../prepare/link-steps.ts';
 import { followPath, resolveReferences } from '../prepare/references.ts';
 import type { StepRun } from '../step-run.ts';
 

@@ -20,7 +20,7 @@ import type { Baseline, ProviderFact } from '../../core/log/facts.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { jsonEquals, omit } from '../../core/values/value.ts';
 import type { DecidedStep, ObservedStep } from '../step-run.ts';
-import { undeclaredDifferences, withOpenChanges } from './open-changes.ts';
+import { undeclaredDifferences, withOpenChanges } from './unresolved-drift.ts';
 
 // Puts the baseline into a step's facts. A baseline records the live fields that no step declares, so that `drift` can
 // report changes to them. Only an adoption accepts such a change; every other fact keeps the earlier record of the

@@ -12,10 +12,10 @@ import {
   recordedProtection,
   stackName,
 } from '../../core/log/fold.ts';
-import { hideLike } from '../../core/secrets/secret-places.ts';
+import { hideLike } from '../../core/secrets/secret-keys.ts';
+import type { Declaration } from '../../core/steps/action-spec.ts';
 import type { LabelOwnership } from '../../core/steps/catalogue.ts';
 import { failureOf } from '../../core/steps/readiness.ts';
-import type { Declaration } from '../../core/steps/resource.ts';
 import { localAddress } from '../../core/steps/step.ts';
 import {
   displayObject,
@@ -26,12 +26,12 @@ import {
   objectOf,
   omit,
 } from '../../core/values/value.ts';
-import { hasOtherId, namesakeOf } from '../../ownership/identity.ts';
+import { hasOtherId, namesakeOf } from '../../ownership/resource-index.ts';
 import { edited, inputEdits, withWholeBlocks } from '../../playbook/edit/input-edits.ts';
 import { withoutEmptiedLabels } from '../../playbook/edit/key-labels.ts';
 import type { WriteResult } from '../../providers/lifecycle-provider.ts';
 import { comesFromList } from '../access/step-access.ts';
-import { awaitsManualRollout } from '../decide/outdated.ts';
+import { awaitsManualRollout } from '../decide/is-outdated.ts';
 import type { DecidedStep, ObservedStep, PlannedStep } from '../step-run.ts';
 import {
   withCarriedBaseline,
@@ -40,7 +40,6 @@ import {
   withoutClearedFields,
   withRemainingDrift,
 } from './baselines.ts';
-import { withValuesBeforeAdoption } from './before-adoption.ts';
 import {
   asCreated,
   asNotCreated,
@@ -48,11 +47,11 @@ import {
   isCreate,
   isInEphemeralStack,
   wasMadeWhileEphemeral,
-} from './creation.ts';
+} from './creation-keys.ts';
 import { type Author, entriesOfStep, formerEntries, newestEntry, ownEntry } from './log-entries.ts';
-import { offerFact } from './offer.ts';
-import { changesOwnRelease, hasOwnRelease, releasesFromLock } from './own-release.ts';
-import { withPendingRemovals } from './pending-removals.ts';
+import { offerFact } from './offered-claim.ts';
+import { withPendingRemovals } from './pending-label-removals.ts';
+import { changesOwnRelease, hasOwnRelease, releasesFromLock } from './protection-opt-out.ts';
 import { recordedDependencies } from './recorded-dependencies.ts';
 import {
   resultSources,
@@ -61,6 +60,7 @@ import {
   withServingValues,
   withValuesOfOldMachines,
 } from './result-sources.ts';
+import { withValuesBeforeAdoption } from './values-before-adoption.ts';
 
 // Builds the facts that the log records for a step. apply/journal.ts adds the run's id and digest to them, and writes
 // them.

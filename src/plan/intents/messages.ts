@@ -1,4 +1,4 @@
-import { advice, type Hint, hinted, hintOf, infra, mention, sentence } from '../../core/advice.ts';
+import { advice, type Hint, hinted, hintOf, infra, mention, sentence } from '../../core/command-hints.ts';
 import { blockedBy, type Diagnostic, diagnostic, resourceList } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import { LANDING_MINUTES } from '../../core/steps/creation-mark.ts';

@@ -1,5 +1,5 @@
+import type { PresentObservation } from '../../core/steps/action-spec.ts';
 import { type Attempts, fitsAttempts, LANDING_MINUTES } from '../../core/steps/creation-mark.ts';
-import type { PresentObservation } from '../../core/steps/resource.ts';
 import type { OpenIntent } from '../../eventlog/event-log.ts';
 import type { StepRun } from '../step-run.ts';
 

@@ -1,15 +1,15 @@
-// The table that says from the cloud's evidence whether the request of an open intent took effect. settlement.ts
+// The table that says from the cloud's evidence whether the request of an open intent took effect. resolve-intent.ts
 // derives the facts of each verdict.
 import { driftFrom, withCleared } from '../../core/changes/diff.ts';
-import type { Declaration, Observation } from '../../core/steps/resource.ts';
+import type { Declaration, Observation } from '../../core/steps/action-spec.ts';
 import { displayObject, isJsonObject } from '../../core/values/value.ts';
 import type { OpenIntent } from '../../eventlog/event-log.ts';
-import { hasOtherMark } from '../../ownership/identity.ts';
+import { hasOtherMark } from '../../ownership/resource-index.ts';
 import type { OperationFinding, OperationState } from '../../providers/lifecycle-provider.ts';
 import type { Author } from '../facts/log-entries.ts';
 import { withDroppedLabels } from '../facts/step-facts.ts';
 import type { Settlement } from '../step-run.ts';
-import type { IntentEvidence } from './evidence.ts';
+import type { IntentEvidence } from './trace-operation.ts';
 import { isSomebodyElses } from './unanswered-creates.ts';
 
 /** The evidence in the terms of the table. */

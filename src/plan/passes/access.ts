@@ -2,9 +2,9 @@
 
 import { revokedBy } from '../access/step-access.ts';
 import { reviewAccess } from '../access-review.ts';
-import { holdRemovals, revise } from '../decide/decision.ts';
+import { holdRemovals, revise } from '../decide/set-decision.ts';
 import { withHeldDependants } from '../deletion/phases.ts';
-import type { PlanDraft } from '../draft.ts';
+import type { PlanDraft } from '../plan-draft.ts';
 import { isConverging } from '../prepare/prepare.ts';
 
 /** Blocks the steps after which nobody could set an IAM policy, and warns of a policy that gets too large. */

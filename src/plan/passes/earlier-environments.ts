@@ -1,17 +1,17 @@
 // A pipeline plans all environments, and then applies them in turn. Where two of them add the same API or grant, the
 // first apply makes the other plan stale.
 
-import { advice, infra, sentence } from '../../core/advice.ts';
+import { advice, infra, sentence } from '../../core/command-hints.ts';
 import { diagnostic, resourceList } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { groupBy } from '../../core/graph.ts';
 import { claimsOn, stackName } from '../../core/log/fold.ts';
 import { once } from '../../core/values/value.ts';
-import { stacksOfPlaybooks } from '../declarations.ts';
-import type { PlanDraft } from '../draft.ts';
-import { listedDeclarers } from '../listed-stacks.ts';
+import { listedDeclarers } from '../declared/in-other-stacks.ts';
+import { stacksOfPlaybooks } from '../declared/in-playbook.ts';
+import type { PlanDraft } from '../plan-draft.ts';
+import { isShareable } from '../stack-isolation.ts';
 import type { StepRun } from '../step-run.ts';
-import { isShareable } from '../wall.ts';
 
 export async function warnOfEarlierEnvironments({ context, own, diagnostics }: PlanDraft): Promise<void> {
   const { ports, prepared, ownership } = context;

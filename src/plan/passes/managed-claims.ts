@@ -1,6 +1,6 @@
 import { diagnostic } from '../../core/diagnostics.ts';
-import { forgetAdvice, managersOf } from '../../ownership/managed-claims.ts';
-import type { PlanDraft } from '../draft.ts';
+import { forgetAdvice, managersOf } from '../../ownership/managed-by-other-resource.ts';
+import type { PlanDraft } from '../plan-draft.ts';
 
 /** Names the manager of each adopted resource that the plan would delete or create again, or that has lost its step. */
 export async function warnOfManagers(draft: PlanDraft): Promise<void> {

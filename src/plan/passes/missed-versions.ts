@@ -1,8 +1,8 @@
 import { diagnostic, shortList } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
-import { withDeclared } from '../../core/values/declared.ts';
+import { withDeclared } from '../../core/values/declared-results.ts';
 import { lazily, objectOf, type ValueObject } from '../../core/values/value.ts';
-import type { PlanDraft } from '../draft.ts';
+import type { PlanDraft } from '../plan-draft.ts';
 
 /** Warns of the running services that a secret's new version does not reach. */
 export function warnOfMissedVersions(draft: PlanDraft): void {

@@ -1,14 +1,14 @@
 // The passes that order the deletes and the writes among each other. They add no step.
 
 import { withDependants } from '../decide/blocked-dependants.ts';
-import { revise } from '../decide/decision.ts';
 import { pruneGrantsAfterReplacements } from '../decide/replacement.ts';
-import { findCollisions, leavingResources } from '../deletion/collisions.ts';
+import { revise } from '../decide/set-decision.ts';
 import { resolveCollisions } from '../deletion/delete-first.ts';
-import { awaitOtherUsers, awaitRunningUsers } from '../deletion/ended-uses.ts';
+import { findCollisions, leavingResources } from '../deletion/name-collisions.ts';
 import { awaitEarlierEnvironments } from '../deletion/phases.ts';
-import { warnOfIdleSuccessors } from '../deletion/warm-up.ts';
-import type { PlanDraft } from '../draft.ts';
+import { warnOfIdleSuccessors } from '../deletion/successor-warm-up.ts';
+import { awaitOtherUsers, awaitRunningUsers } from '../deletion/wait-for-users.ts';
+import type { PlanDraft } from '../plan-draft.ts';
 import { isConverging } from '../prepare/prepare.ts';
 
 export function findLeavingResources(draft: PlanDraft): void {
@@ -68,5 +68,5 @@ export async function schedulePrunes({ context, runs, graph, authorities }: Plan
 /** Makes the removal of a grant that the run itself may be using wait for the deletes that may need that grant. */
 export async function removeOwnGrantsLast({ context, runs, graph }: PlanDraft): Promise<void> {
   if (!runs.some(({ change, item }) => change === 'delete' && context.ownership.hasTrait(item.spec, 'isGrant'))) return;
-  (await import('../deletion/own-grants.ts')).awaitDeletesInScope(context, graph);
+  (await import('../deletion/pipeline-grants-last.ts')).awaitDeletesInScope(context, graph);
 }

@@ -4,15 +4,15 @@ import { type Diagnostic, diagnostic, shortList, throwErrors } from '../../core/
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { groupBy } from '../../core/graph.ts';
 import { playbooksIn } from '../../core/steps/step.ts';
-import type { Ownership } from '../../ownership/identity.ts';
-import { revise } from '../decide/decision.ts';
+import type { Ownership } from '../../ownership/resource-index.ts';
 import { checkReplaceFlags } from '../decide/replacement.ts';
+import { revise } from '../decide/set-decision.ts';
+import { inPossibleOrder, mayShare } from '../declared/shared-between-stacks.ts';
 import { neededDeletes } from '../deletion/remaining-users.ts';
-import type { PlanDraft } from '../draft.ts';
 import { hasEdge } from '../graph/edges.ts';
+import type { PlanDraft } from '../plan-draft.ts';
 import { duplicateUrns, futureGrantUrn } from '../prepare/checks.ts';
 import { isConverging } from '../prepare/prepare.ts';
-import { inPossibleOrder, mayShare } from '../shared-steps.ts';
 import type { StepRun } from '../step-run.ts';
 
 export function refuseIdleReplaceFlags({ context }: PlanDraft): void {
@@ -101,7 +101,7 @@ export async function requireProviders({ context, own }: PlanDraft): Promise<voi
 /** Compares the live policies with the authoritative steps, and revises the steps that this blocks. */
 export async function reviewAuthoritativeSteps(draft: PlanDraft): Promise<void> {
   if (draft.underAuthority.size === 0) return;
-  const { reviewAuthorities } = await import('../authority/authority.ts');
+  const { reviewAuthorities } = await import('../authority/authoritative-steps.ts');
   draft.authorities = await reviewAuthorities(draft.context, draft.own);
   revise(draft.authorities?.revisions ?? []);
 }
@@ -109,7 +109,7 @@ export async function reviewAuthoritativeSteps(draft: PlanDraft): Promise<void> 
 /** Runs a step that wants a domain, a queue or a disk after the step that gives it up, or blocks it. */
 export async function orderHandovers(draft: PlanDraft): Promise<void> {
   if (draft.own.every(({ wanted }) => wanted.length === 0)) return;
-  const { planHandovers } = await import('../decide/handovers.ts');
+  const { planHandovers } = await import('../decide/exclusive-handovers.ts');
   revise(planHandovers(draft.context, draft.graph));
   draft.isReordered ||= draft.own.some(({ wanted }) => wanted.some(({ holder }) => holder !== null));
 }

@@ -1,10 +1,10 @@
 // The passes that hold all removals of a plan to the two rules: removal comes last, and takes only what nothing uses.
 
-import { holdRemovals } from '../decide/decision.ts';
+import { holdRemovals } from '../decide/set-decision.ts';
 import { awaitPhaseOne, warnOfUnreadySuccessors, withHeldDependants } from '../deletion/phases.ts';
-import { sendsDelete } from '../deletion/planned-removals.ts';
 import { neededGrants, warnOfUsers } from '../deletion/remaining-users.ts';
-import type { PlanDraft } from '../draft.ts';
+import { sendsDelete } from '../deletion/steps-that-remove.ts';
+import type { PlanDraft } from '../plan-draft.ts';
 import { isConverging } from '../prepare/prepare.ts';
 
 /** Holds the removal, by an authoritative step, of a role that a resource can't give up yet. */

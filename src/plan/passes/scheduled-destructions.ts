@@ -1,7 +1,7 @@
 import { isScheduledDestruction } from '../../core/steps/readiness.ts';
-import { readOwned } from '../../ownership/live-guards.ts';
-import { removalsOf } from '../deletion/removals.ts';
-import type { PlanDraft } from '../draft.ts';
+import { readOwned } from '../../ownership/live-protection.ts';
+import { removalsOf } from '../deletion/undeclared-delete-steps.ts';
+import type { PlanDraft } from '../plan-draft.ts';
 
 /**
  * Warns of the undeclared resources whose data the cloud is about to destroy. A prune leaves such a resource in the

@@ -1,16 +1,16 @@
 // A step that `when` skips still declares its resource. Whoever switches a step off may expect the opposite.
 
-import { advice, infra, joinHints, mention, SOME_URN, sentence } from '../../core/advice.ts';
+import { advice, infra, joinHints, mention, SOME_URN, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import { claimsOn, type Owned } from '../../core/log/fold.ts';
 import type { Step } from '../../core/steps/step.ts';
-import type { Ownership } from '../../ownership/identity.ts';
 import { byUrn } from '../../ownership/orphans.ts';
-import { isNameOf, isSelected } from '../../ownership/selection.ts';
-import { mayBeOf } from '../declarations.ts';
-import { recordedBy } from '../deletion/undeclared.ts';
-import type { PlanDraft } from '../draft.ts';
+import type { Ownership } from '../../ownership/resource-index.ts';
+import { isNameOf, isSelected } from '../../ownership/target-selection.ts';
+import { mayBeOf } from '../declared/in-playbook.ts';
+import { recordedBy } from '../declared/undeclared-resources.ts';
+import type { PlanDraft } from '../plan-draft.ts';
 
 /** Names the owned resources that only a skipped step declares. */
 export function nameResourcesOfSkipped({ context, undeclared, own, diagnostics }: PlanDraft): void {

@@ -2,15 +2,15 @@
 
 import type { Owned } from '../../core/log/fold.ts';
 import { referencesIn } from '../../core/values/value.ts';
-import { revise } from '../decide/decision.ts';
-import { stacksOfPlaybooks } from '../declarations.ts';
+import { revise } from '../decide/set-decision.ts';
+import { stacksOfPlaybooks } from '../declared/in-playbook.ts';
+import { movedWithPlaybook } from '../declared/moved-between-stacks.ts';
+import { leaveTogether, releasingAll, undeclaredShares } from '../declared/shared-between-stacks.ts';
+import { findUndeclared, isPruning, withNewStacks } from '../declared/undeclared-resources.ts';
 import { neededDeletes } from '../deletion/remaining-users.ts';
-import { askAboutRenames } from '../deletion/renames.ts';
-import { findUndeclared, isPruning, withNewStacks } from '../deletion/undeclared.ts';
-import type { PlanDraft } from '../draft.ts';
-import { movedWithPlaybook } from '../moved-steps.ts';
+import { askAboutRenames } from '../deletion/rename-suggestions.ts';
+import type { PlanDraft } from '../plan-draft.ts';
 import { isConverging } from '../prepare/prepare.ts';
-import { leaveTogether, releasingAll, undeclaredShares } from '../shared-steps.ts';
 import type { StepRun } from '../step-run.ts';
 
 /** Finds the owned resources that the playbook no longer declares. For `adopt` and `destroy` it searches nothing. */
@@ -55,7 +55,7 @@ export function suggestRenames({ context, own, undeclared }: PlanDraft): void {
 export async function planRevocations(draft: PlanDraft): Promise<void> {
   const { context, authorities, own } = draft;
   if (authorities === null) return;
-  const { removalSteps } = await import('../authority/removals.ts');
+  const { removalSteps } = await import('../authority/grant-removals.ts');
   const { steps, notes, excluded, diagnostics } = removalSteps(context, authorities, own);
   for (const run of await draft.planAdded(steps)) for (const note of notes.get(run.address) ?? []) run.note(note);
   draft.excluded = excluded;
@@ -100,7 +100,7 @@ async function addPruneSteps(draft: PlanDraft): Promise<void> {
 export async function refuseKeptHolders(draft: PlanDraft): Promise<void> {
   const { context, own, runs } = draft;
   if (own.every(({ wanted }) => wanted.length === 0)) return;
-  const { unfreedTakers } = await import('../decide/handovers.ts');
+  const { unfreedTakers } = await import('../decide/exclusive-handovers.ts');
   const revisions = unfreedTakers(context, runs);
   if (revisions.length === 0) return;
   revise(revisions);

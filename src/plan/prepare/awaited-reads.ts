@@ -1,11 +1,11 @@
 // A provider can link a step only if it knows the inputs that identify the resource. If a read step supplies such an
-// input, the step gets a stand-in: a placeholder declaration, until decide/early-reads.ts has written the read's result
+// input, the step gets a stand-in: a placeholder declaration, until decide/resolve-identities.ts has written the read's result
 // into the step.
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
+import type { ActionSpec, Declaration } from '../../core/steps/action-spec.ts';
 import type { Catalogues, ProviderCatalogue } from '../../core/steps/catalogue.ts';
-import { isUnreadAddress } from '../../core/steps/needs.ts';
-import type { ActionSpec, Declaration } from '../../core/steps/resource.ts';
+import { isUnreadAddress } from '../../core/steps/needed-outputs.ts';
 import type { Step } from '../../core/steps/step.ts';
 import {
   displayObject,

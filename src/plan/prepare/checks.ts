@@ -1,14 +1,14 @@
-import { advice, type Hint, harmless } from '../../core/advice.ts';
+import { advice, type Hint, harmless } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, type SourcePosition } from '../../core/diagnostics.ts';
 import type { Ordering } from '../../core/graph.ts';
-import { pathKeys } from '../../core/paths.ts';
 import { nameInUrn } from '../../core/steps/address.ts';
-import { AUTHORITATIVE } from '../../core/steps/authority.ts';
+import { AUTHORITATIVE } from '../../core/steps/authoritative-grants.ts';
 import type { ActionCatalogue, Catalogues, PlanCatalogue } from '../../core/steps/catalogue.ts';
-import type { Hold } from '../../core/steps/hold.ts';
+import type { Hold } from '../../core/steps/hold-reasons.ts';
 import { type Misfit, misfit, type ResultShape } from '../../core/steps/result-shape.ts';
 import type { Step } from '../../core/steps/step.ts';
-import { didYouMean, nearest } from '../../core/text/nearest.ts';
+import { didYouMean, nearest } from '../../core/text/did-you-mean.ts';
+import { pathKeys } from '../../core/value-paths.ts';
 import {
   displayObject,
   isUnknown,

@@ -1,8 +1,8 @@
 // A provider infers dependencies among all the steps of a run. None may make an environment wait for a later one.
 import { groupBy } from '../../core/graph.ts';
 import { stackName } from '../../core/log/fold.ts';
-import type { EnginePorts } from '../ports.ts';
-import type { PreparedStep } from './link.ts';
+import type { EnginePorts } from '../engine-ports.ts';
+import type { PreparedStep } from './link-steps.ts';
 
 type Items = ReadonlyMap<string, PreparedStep>;
 

@@ -1,10 +1,10 @@
 import { type Diagnostic, diagnosticsOf } from '../../core/diagnostics.ts';
 import { stackPrefix } from '../../core/steps/address.ts';
-import { isSecretOutput, isUnreadAddress } from '../../core/steps/needs.ts';
+import { isSecretOutput, isUnreadAddress } from '../../core/steps/needed-outputs.ts';
 import { BLANK_STEP, type Output, type Playbook, type Step } from '../../core/steps/step.ts';
-import { holdsHidden, REDACTED } from '../../core/values/hidden.ts';
+import { holdsHidden, REDACTED } from '../../core/values/redaction-marks.ts';
 import { display, OMITTED, referencesIn, unknownsIn, type Value } from '../../core/values/value.ts';
-import type { LinkRequest } from './link.ts';
+import type { LinkRequest } from './link-steps.ts';
 import { asShown, type Results, resolveReferences, type StepResult } from './references.ts';
 
 /**

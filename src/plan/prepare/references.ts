@@ -7,11 +7,11 @@ import {
   type SourcePosition,
   shortList,
 } from '../../core/diagnostics.ts';
-import { memberAt, pathKeys } from '../../core/paths.ts';
-import type { InputProblem } from '../../core/steps/resource.ts';
+import type { InputProblem } from '../../core/steps/action-spec.ts';
 import type { Step } from '../../core/steps/step.ts';
-import { didYouMean } from '../../core/text/nearest.ts';
-import { holdsHidden, isHidden } from '../../core/values/hidden.ts';
+import { didYouMean } from '../../core/text/did-you-mean.ts';
+import { memberAt, pathKeys } from '../../core/value-paths.ts';
+import { holdsHidden, isHidden } from '../../core/values/redaction-marks.ts';
 import {
   type DeferredTemplate,
   type Json,

@@ -1,12 +1,12 @@
 // Finds the steps that `--target`, `--exclude` and `--replace` name.
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { closureOf, reversed } from '../../core/graph.ts';
+import type { Declaration } from '../../core/steps/action-spec.ts';
 import { isMeantBy, stackPrefix, withinStack } from '../../core/steps/address.ts';
-import type { Declaration } from '../../core/steps/resource.ts';
-import { localWords } from '../../ownership/selection.ts';
 import { isAliasOf } from '../../ownership/step-resources.ts';
+import { localWords } from '../../ownership/target-selection.ts';
 import type { StepNode } from '../graph/edges.ts';
-import type { LinkRequest } from './link.ts';
+import type { LinkRequest } from './link-steps.ts';
 
 /** A step as `--target` and `--exclude` see it. `declaration` is missing if the step's input is invalid. */
 type Selectable = StepNode & { readonly playbook: string; readonly declaration?: Declaration };

@@ -6,7 +6,7 @@ import type { PlanVerb } from '../../core/documents/plan.ts';
 import { openForReading, writeNewFile } from '../../eventlog/file/safe-file.ts';
 import type { PlanToShare, SharedPlans } from '../../eventlog/shared/plans.ts';
 import type { PlanSource } from '../../playbook/files/playbook-files.ts';
-import { type PlanResult, storedTakeOver, type VerbOptions } from '../ports.ts';
+import { type PlanResult, storedTakeOver, type VerbOptions } from '../engine-ports.ts';
 
 /**
  * A plan as it is saved for a later `apply`. It is never trusted: `apply` always plans again and compares the digests.

@@ -1,9 +1,9 @@
 import * as z from 'zod/mini';
 import { type Diagnostic, diagnosticsOf } from '../../core/diagnostics.ts';
-import { Findings } from '../yaml/findings.ts';
+import { Findings } from '../yaml/diagnostic-collector.ts';
 import type { TypesOf } from '../yaml/key-table.ts';
+import { asMap, checkKeys, checkShape, literalValue } from '../yaml/parse-with-schema.ts';
 import { readYaml } from '../yaml/read.ts';
-import { asMap, checkKeys, checkShape, literalValue } from '../yaml/shape.ts';
 import { child, type MapNode, type TreeNode } from '../yaml/tree.ts';
 
 export interface ConfigResult<Config> {

@@ -2,11 +2,11 @@
 import * as z from 'zod/mini';
 import { shortList } from '../../core/diagnostics.ts';
 import { closureOf, topologicalOrder } from '../../core/graph.ts';
-import { didYouMean } from '../../core/text/nearest.ts';
+import { didYouMean } from '../../core/text/did-you-mean.ts';
 import { matchesName } from '../../core/text/pattern.ts';
 import { GUARD, type GuardLevel, readGuard } from '../syntax/guard.ts';
 import { mappingOf, optional, required, valueType } from '../yaml/key-table.ts';
-import { checkKeys } from '../yaml/shape.ts';
+import { checkKeys } from '../yaml/parse-with-schema.ts';
 import { child, childrenOf, filled, type MapNode, mapNode } from '../yaml/tree.ts';
 import { type ConfigFile, someText } from './config-file.ts';
 import { cyclesOfStacks, entryOfStack, GLOBS, isPattern, type StackSettings } from './stacks.ts';

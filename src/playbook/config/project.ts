@@ -4,7 +4,7 @@ import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import * as z from 'zod/mini';
 import { failure, shortList } from '../../core/diagnostics.ts';
-import { didYouMean } from '../../core/text/nearest.ts';
+import { didYouMean } from '../../core/text/did-you-mean.ts';
 import { isInside } from '../files/globs.ts';
 import { readTextFile } from '../files/playbook-files.ts';
 import { GUARD, type GuardLevel, readGuard } from '../syntax/guard.ts';

@@ -1,6 +1,6 @@
 // `requires` of infra.yaml: the releases of infra that may work in this repository.
 import type { Diagnostic } from '../../core/diagnostics.ts';
-import { Findings } from '../yaml/findings.ts';
+import { Findings } from '../yaml/diagnostic-collector.ts';
 import { scalarOf, type TreeNode } from '../yaml/tree.ts';
 
 /** Empty if `version` is in the range that `node` has. */

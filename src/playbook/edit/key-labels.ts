@@ -1,13 +1,14 @@
 // Edits a label that a step gets from the key `labels`. Other steps may inherit it too, so the step gets its own.
-import { hasPath } from '../../core/paths.ts';
+
 import { LABEL_FIELDS } from '../../core/steps/common-keys.ts';
 import type { Step } from '../../core/steps/step.ts';
+import { hasPath } from '../../core/value-paths.ts';
 import { type Json, type JsonObject, jsonEquals, memberOf, objectOf } from '../../core/values/value.ts';
 import { InstancePositions } from '../steps/build.ts';
 import { STEP_ORDER } from '../syntax/layout.ts';
 import { child } from '../yaml/tree.ts';
 import { type Difference, edited, type InputEdit, isSameValue, KEY_LABELS, valueAtPath } from './input-edits.ts';
-import type { Override } from './overrides.ts';
+import type { Override } from './stack-overrides.ts';
 
 const LABEL_PATH = new RegExp(`^(${LABEL_FIELDS.join('|').replaceAll('.', '\\.')})(?:\\.(.+))?$`);
 

@@ -4,11 +4,11 @@ import type { Step } from '../../core/steps/step.ts';
 import type { Json } from '../../core/values/value.ts';
 import { isFromSet } from '../render/workload.ts';
 import { isTemplate } from '../template/compiler.ts';
-import { type Known, withoutDecimals } from '../template/known.ts';
+import { type Known, withoutDecimals } from '../template/known-values.ts';
 import { childrenOf, type SourceLocation, scalarOf, type TreeNode } from '../yaml/tree.ts';
 import { type InputEdit, type Keys, typedLike } from './input-edits.ts';
-import { type Source, Trace } from './sources.ts';
-import type { NodeEdit } from './splices.ts';
+import type { NodeEdit } from './splice-yaml.ts';
+import { type Source, Trace } from './trace-to-source.ts';
 
 export interface TracedEdit {
   /** A new value has the type that the old one is written in. */

@@ -1,15 +1,15 @@
 // Which operand of an expression gives a part of the expression's value unchanged, and where the operand has that part.
 import { isCollection, type Rendered } from '../../core/secrets/secret.ts';
-import { bindArguments } from '../template/arguments.ts';
 import { rootOf } from '../template/evaluator.ts';
 import type { Expression } from '../template/expression.ts';
+import { bindArguments } from '../template/filter-arguments.ts';
 import { filterNamed } from '../template/filters.ts';
-import { asWritten, type Known } from '../template/known.ts';
+import { asWritten, type Known } from '../template/known-values.ts';
 import { attributePath } from '../template/list-filters.ts';
 import { truthy } from '../template/operators.ts';
-import { childOf, descendantOf } from '../template/paths.ts';
+import { childOf, descendantOf } from '../template/path-lookup.ts';
 import type { Keys } from './input-edits.ts';
-import type { StepScope } from './scopes.ts';
+import type { StepScope } from './step-scope.ts';
 
 /** A part of an operand's value. */
 interface OperandPart {

@@ -6,7 +6,7 @@ import { type DiagnosticError, failure } from '../../core/diagnostics.ts';
 import { compareText } from '../../core/graph.ts';
 import { hiddenNamesIn } from '../../core/steps/local-files.ts';
 import type { FilesetSpec } from '../syntax/value-types.ts';
-import { realPathOf } from './confinement.ts';
+import { realPathOf } from './allowed-paths.ts';
 import { MOST_FOLDERS } from './globs.ts';
 import type { FilesetFolder, Ignores } from './ignore-files.ts';
 import {

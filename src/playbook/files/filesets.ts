@@ -3,16 +3,16 @@
 
 import { existsSync } from 'node:fs';
 import { dirname, isAbsolute, join, posix, resolve, sep } from 'node:path';
-import { hintOf } from '../../core/advice.ts';
+import { hintOf } from '../../core/command-hints.ts';
 import { type Code, diagnosticsOf, shortList } from '../../core/diagnostics.ts';
 import type { AllowedFolder } from '../../core/steps/local-files.ts';
-import type { Filesets } from '../render/fileset-values.ts';
+import type { Filesets } from '../render/filesets-variable.ts';
 import { FILESET, type FilesetSpec } from '../syntax/value-types.ts';
 import type { WrittenPlaybook } from '../syntax/workflow.ts';
-import type { Findings } from '../yaml/findings.ts';
-import { checkShape, literalValue } from '../yaml/shape.ts';
+import type { Findings } from '../yaml/diagnostic-collector.ts';
+import { checkShape, literalValue } from '../yaml/parse-with-schema.ts';
 import { nodeAt } from '../yaml/tree.ts';
-import { confinement, realPathOf, refuseHidden } from './confinement.ts';
+import { confinement, realPathOf, refuseHidden } from './allowed-paths.ts';
 import { Walk } from './fileset-walk.ts';
 import {
   CREATE_IT,

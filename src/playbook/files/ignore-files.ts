@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { failure } from '../../core/diagnostics.ts';
-import { realPathOf } from './confinement.ts';
+import { realPathOf } from './allowed-paths.ts';
 import { isInside } from './globs.ts';
 import { readTextFile } from './playbook-files.ts';
 

@@ -8,7 +8,7 @@ import type { AllowedFolder, InputFile } from '../../core/steps/local-files.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { type ByteParts, md5OfParts, sha256OfParts, sizeOfParts } from '../../core/values/bytes.ts';
 import { type JsonObject, once, sha256Hex } from '../../core/values/value.ts';
-import { confinement } from './confinement.ts';
+import { confinement } from './allowed-paths.ts';
 import { fileInfo, readBytes } from './read-bytes.ts';
 
 /** An archive is packed in memory. */

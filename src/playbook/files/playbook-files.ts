@@ -5,10 +5,10 @@ import { DiagnosticError, failure } from '../../core/diagnostics.ts';
 import type { Playbook } from '../../core/steps/step.ts';
 import { decodeText } from '../../core/text/text-encoding.ts';
 import { sha256Hex } from '../../core/values/value.ts';
-import { Findings } from '../yaml/findings.ts';
+import { Findings } from '../yaml/diagnostic-collector.ts';
 import { readYaml } from '../yaml/read.ts';
 import { MAX_BYTES, readBytes, TOO_LARGE } from './read-bytes.ts';
-import { isPublicSet, type SecretPlace, spelledSecret } from './storable.ts';
+import { isPublicSet, type SecretPlace, spelledSecret } from './written-out-secrets.ts';
 
 export interface TextFile {
   readonly path: string;

@@ -1,7 +1,7 @@
 import { objectOf } from '../../core/values/value.ts';
-import { Findings } from '../yaml/findings.ts';
+import { Findings } from '../yaml/diagnostic-collector.ts';
+import { literalValue } from '../yaml/parse-with-schema.ts';
 import { readYaml } from '../yaml/read.ts';
-import { literalValue } from '../yaml/shape.ts';
 import { child, filled, scalarOf } from '../yaml/tree.ts';
 
 /** The top-level key `metadata`, with the indented, blank and comment lines after it. */

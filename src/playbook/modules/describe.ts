@@ -2,12 +2,12 @@
 
 import { parse } from 'yaml';
 import { failure, throwErrors } from '../../core/diagnostics.ts';
-import { didYouMean } from '../../core/text/nearest.ts';
+import { didYouMean } from '../../core/text/did-you-mean.ts';
 import { type Json, type JsonObject, listOf, objectOf, scalarText, textAt } from '../../core/values/value.ts';
 import { readTextFile } from '../files/playbook-files.ts';
-import { Findings } from '../yaml/findings.ts';
+import { Findings } from '../yaml/diagnostic-collector.ts';
+import { literalValue } from '../yaml/parse-with-schema.ts';
 import { readYaml } from '../yaml/read.ts';
-import { literalValue } from '../yaml/shape.ts';
 import { child } from '../yaml/tree.ts';
 import { shippedNames, shippedText } from './shipped-modules.ts';
 

@@ -1,19 +1,19 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
-import { type Keys, mapLeaves, memberAt, placeText } from '../../core/paths.ts';
 import { type Rendered, Secret } from '../../core/secrets/secret.ts';
 import { EXAMPLE_PLACES, isPlaceKey } from '../../core/steps/common-keys.ts';
+import { type Keys, mapLeaves, memberAt, placeText } from '../../core/value-paths.ts';
 import { isUnknown, type Value } from '../../core/values/value.ts';
 import { type RenderContext, Renderer } from '../render/render.ts';
 import { type InputSource, secretByKey, type Variables } from '../render/variables.ts';
 import { isFromSet } from '../render/workload.ts';
-import { secretOfUnknown, sourceOfResult } from '../secrets/late-secrets.ts';
+import { secretOfUnknown, sourceOfResult } from '../secrets/deferred-secrets.ts';
 import { isTemplate } from '../template/compiler.ts';
 import { unlessFailing } from '../template/expression.ts';
-import type { Known } from '../template/known.ts';
-import { type Passed, PassedError } from '../template/passed.ts';
-import { Missing } from '../template/paths.ts';
-import { secretOf, sourcesIn } from '../template/secrecy.ts';
-import type { Findings } from '../yaml/findings.ts';
+import type { Known } from '../template/known-values.ts';
+import { type Passed, PassedError } from '../template/passed-template-text.ts';
+import { Missing } from '../template/path-lookup.ts';
+import { secretOf, sourcesIn } from '../template/secret-propagation.ts';
+import type { Findings } from '../yaml/diagnostic-collector.ts';
 import { child, nodeAt, type TreeNode } from '../yaml/tree.ts';
 import { conform, type DeclaredInput, hasSecret, type InputCheck } from './inputs.ts';
 

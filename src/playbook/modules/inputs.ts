@@ -2,10 +2,10 @@
 
 import * as z from 'zod/mini';
 import type { Code } from '../../core/diagnostics.ts';
-import { type Keys, mapLeaves, memberAt } from '../../core/paths.ts';
 import { isCollection, type Rendered, Secret } from '../../core/secrets/secret.ts';
-import { isNamedLikeSecret } from '../../core/secrets/secret-places.ts';
-import { didYouMean, nearest } from '../../core/text/nearest.ts';
+import { isNamedLikeSecret } from '../../core/secrets/secret-keys.ts';
+import { didYouMean, nearest } from '../../core/text/did-you-mean.ts';
+import { type Keys, mapLeaves, memberAt } from '../../core/value-paths.ts';
 import {
   isJsonObject,
   isKnown,
@@ -16,10 +16,10 @@ import {
   scalarText,
   type Value,
 } from '../../core/values/value.ts';
-import { outlineOf } from '../render/deferring.ts';
-import { asNumber, asWritten, withoutDecimals } from '../template/known.ts';
-import type { Findings } from '../yaml/findings.ts';
-import { checkShape, literalValue } from '../yaml/shape.ts';
+import { outlineOf } from '../render/deferred-templates.ts';
+import { asNumber, asWritten, withoutDecimals } from '../template/known-values.ts';
+import type { Findings } from '../yaml/diagnostic-collector.ts';
+import { checkShape, literalValue } from '../yaml/parse-with-schema.ts';
 import { describeValue, type Entry, entryOf, type MapNode, nodeAt, type TreeNode } from '../yaml/tree.ts';
 
 const TYPE_NAMES = ['string', 'number', 'integer', 'boolean', 'array', 'object'] as const;

@@ -1,29 +1,29 @@
 // One use of a module: its variables, defaults and steps, in a context of their own.
 
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
-import { memberAt } from '../../core/paths.ts';
 import { isCollection } from '../../core/secrets/secret.ts';
 import { printAddress } from '../../core/steps/address.ts';
 import type { PlaceKey } from '../../core/steps/common-keys.ts';
-import { sourcesAt } from '../../core/steps/sources.ts';
-import { didYouMean, nearest } from '../../core/text/nearest.ts';
-import { withDeclared } from '../../core/values/declared.ts';
+import { sourcesAt } from '../../core/steps/result-sources.ts';
+import { didYouMean, nearest } from '../../core/text/did-you-mean.ts';
+import { memberAt } from '../../core/value-paths.ts';
+import { withDeclared } from '../../core/values/declared-results.ts';
 import { display, scalarText, type Value } from '../../core/values/value.ts';
-import { KeyLevel, type Place } from '../render/key-levels.ts';
+import { KeyLevel, type Place } from '../render/inherited-keys.ts';
 import { Renderer } from '../render/render.ts';
 import { mentionsKey } from '../render/workload.ts';
-import { readFields, readLogicalId } from '../steps/fields.ts';
-import { decideFlow } from '../steps/flow.ts';
 import { type ModuleUse, type PlaybookContext, StepIndex, WorkflowEntry } from '../steps/instances.ts';
 import { type Iteration, MAX_STEPS, SPLIT_HINT } from '../steps/loops.ts';
+import { decideFlow } from '../steps/skips-and-routes.ts';
+import { readFields, readLogicalId } from '../steps/tool-keys.ts';
 import { readGuard } from '../syntax/guard.ts';
 import { mergeDefaults, onlyKeys } from '../syntax/keys.ts';
 import { unlessFailing } from '../template/expression.ts';
-import { Missing } from '../template/paths.ts';
+import { Missing } from '../template/path-lookup.ts';
 import { entryOf, filled, type MapNode, nodeAt, positionOf } from '../yaml/tree.ts';
 import { type Arguments, InputValues } from './input-values.ts';
+import { Passing } from './lazy-values.ts';
 import { Outputs } from './outputs.ts';
-import { Passing } from './passing.ts';
 import type { Module } from './read.ts';
 import { type ModuleTool, tighten } from './use-step.ts';
 

@@ -1,18 +1,18 @@
-import { eachLeaf, mapLeaves, memberAt } from '../../core/paths.ts';
-import { isSecretOutput } from '../../core/steps/needs.ts';
-import { flattened, fromReferences, joinSources, NO_SOURCES, type Sources } from '../../core/steps/sources.ts';
+import { isSecretOutput } from '../../core/steps/needed-outputs.ts';
+import { flattened, fromReferences, joinSources, NO_SOURCES, type Sources } from '../../core/steps/result-sources.ts';
 import type { Output } from '../../core/steps/step.ts';
-import { didYouMean } from '../../core/text/nearest.ts';
+import { didYouMean } from '../../core/text/did-you-mean.ts';
+import { eachLeaf, mapLeaves, memberAt } from '../../core/value-paths.ts';
 import { display, isUnknown, type Value } from '../../core/values/value.ts';
 import { type RenderContext, Renderer } from '../render/render.ts';
 import type { Variables } from '../render/variables.ts';
-import { closePayload } from '../secrets/late-secrets.ts';
+import { closePayload } from '../secrets/deferred-secrets.ts';
 import { TemplateError } from '../template/expression.ts';
-import { withoutDecimals } from '../template/known.ts';
-import { follow, Missing, type Path } from '../template/paths.ts';
-import { holdsSecret, redacted } from '../template/secrecy.ts';
+import { withoutDecimals } from '../template/known-values.ts';
+import { follow, Missing, type Path } from '../template/path-lookup.ts';
+import { holdsSecret, redacted } from '../template/secret-propagation.ts';
 import { type Entry, type MapNode, positionOf } from '../yaml/tree.ts';
-import { Passing } from './passing.ts';
+import { Passing } from './lazy-values.ts';
 
 /** The root key `outputs` of one playbook, or of one use of a module. An output that needs a skipped step is missing. */
 export class Outputs {

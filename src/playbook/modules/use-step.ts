@@ -3,8 +3,8 @@ import { COMMON_KEYS } from '../../core/steps/common-keys.ts';
 import type { Reconcile, Step } from '../../core/steps/step.ts';
 import { SHORT_KEYS, STEP_KEYS } from '../syntax/keys.ts';
 import { isTemplate } from '../template/compiler.ts';
-import type { Findings } from '../yaml/findings.ts';
-import { checkKeys, literalText } from '../yaml/shape.ts';
+import type { Findings } from '../yaml/diagnostic-collector.ts';
+import { checkKeys, literalText } from '../yaml/parse-with-schema.ts';
 import { entryOf, filled, type MapNode, mapNode, nodeAt, scalarOf } from '../yaml/tree.ts';
 
 const CALLERS_KEYS = ['auth', 'endpoint', 'stack', 'prune'];

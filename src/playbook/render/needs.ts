@@ -1,14 +1,19 @@
 // The variable `needs`: the outputs of the stacks that this one needs.
-import { advice, infra } from '../../core/advice.ts';
+import { advice, infra } from '../../core/command-hints.ts';
 import { shortList } from '../../core/diagnostics.ts';
 import type { Rendered } from '../../core/secrets/secret.ts';
-import { type NeededOutput, type NeededStack, type NeededStacks, unreadAddress } from '../../core/steps/needs.ts';
+import {
+  type NeededOutput,
+  type NeededStack,
+  type NeededStacks,
+  unreadAddress,
+} from '../../core/steps/needed-outputs.ts';
 import type { OutputRead } from '../../core/steps/step.ts';
-import { didYouMean } from '../../core/text/nearest.ts';
+import { didYouMean } from '../../core/text/did-you-mean.ts';
 import { unknownOf } from '../../core/values/value.ts';
 import { TemplateError } from '../template/expression.ts';
-import type { Passed } from '../template/passed.ts';
-import { follow, formatPath, Missing, type Path } from '../template/paths.ts';
+import type { Passed } from '../template/passed-template-text.ts';
+import { follow, formatPath, Missing, type Path } from '../template/path-lookup.ts';
 
 /** Hands a value to the current template, which reads only the member at `path`. */
 type Take = (passed: Passed, path?: Path) => Rendered | undefined;

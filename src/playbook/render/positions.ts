@@ -2,7 +2,7 @@ import type { SourcePosition } from '../../core/diagnostics.ts';
 import type { StepPositions } from '../../core/steps/step.ts';
 import { displayObject, type ValueObject } from '../../core/values/value.ts';
 import { isTemplate } from '../template/compiler.ts';
-import { descendantOf } from '../template/paths.ts';
+import { descendantOf } from '../template/path-lookup.ts';
 import {
   childrenOf,
   entryOf,

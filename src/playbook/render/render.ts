@@ -1,4 +1,3 @@
-import { elementName, mapLeaves } from '../../core/paths.ts';
 import { type Rendered, type RenderedObject, Secret } from '../../core/secrets/secret.ts';
 import { isPlaceKey } from '../../core/steps/common-keys.ts';
 import {
@@ -9,30 +8,31 @@ import {
   placedAt,
   type Sources,
   sourcesAt,
-} from '../../core/steps/sources.ts';
-import { withDeclared } from '../../core/values/declared.ts';
+} from '../../core/steps/result-sources.ts';
+import { elementName, mapLeaves } from '../../core/value-paths.ts';
+import { withDeclared } from '../../core/values/declared-results.ts';
 import type { Json, Reference, Value, ValueObject } from '../../core/values/value.ts';
 import { isKnown, OMITTED } from '../../core/values/value.ts';
-import { closePayload } from '../secrets/late-secrets.ts';
-import type { Budget } from '../template/budget.ts';
-import { isRenderedMap } from '../template/combine.ts';
+import { closePayload } from '../secrets/deferred-secrets.ts';
+import { isRenderedMap } from '../template/combine-filter.ts';
 import { isTemplate, type Template } from '../template/compiler.ts';
+import type { Budget } from '../template/cost-budget.ts';
 import { evaluateTemplate, type Operand, type Scope } from '../template/evaluator.ts';
 import { TemplateError } from '../template/expression.ts';
-import { asWritten, type Known, withoutDecimals } from '../template/known.ts';
+import { asWritten, type Known, withoutDecimals } from '../template/known-values.ts';
 import { visitPaths } from '../template/lookahead.ts';
-import { undefinedVariable } from '../template/names.ts';
-import { type Passed, PassedError, SkippedResult } from '../template/passed.ts';
-import { Missing, type Path } from '../template/paths.ts';
-import { awaitedBy, NeedsResult } from '../template/pending.ts';
-import { holdsSecret, redacted, revealed, secretsIn, sourcesIn } from '../template/secrecy.ts';
-import { Findings } from '../yaml/findings.ts';
+import { type Passed, PassedError, SkippedResult } from '../template/passed-template-text.ts';
+import { Missing, type Path } from '../template/path-lookup.ts';
+import { awaitedBy, NeedsResult } from '../template/pending-values.ts';
+import { holdsSecret, redacted, revealed, secretsIn, sourcesIn } from '../template/secret-propagation.ts';
+import { undefinedVariable } from '../template/variable-names.ts';
+import { Findings } from '../yaml/diagnostic-collector.ts';
 import { type ListNode, type MapNode, mayOmit, positionText, scalarOf, type TreeNode } from '../yaml/tree.ts';
-import { defer, markedIn, outlineOf, pendingResult, reachedAt } from './deferring.ts';
-import { expandElement, type Iterators, isForm, type ListElement, refuseStrayForm } from './elements.ts';
-import { type KeyLevel, placeValue } from './key-levels.ts';
+import { defer, markedIn, outlineOf, pendingResult, reachedAt } from './deferred-templates.ts';
+import { type KeyLevel, placeValue } from './inherited-keys.ts';
+import { expandElement, type Iterators, isForm, type ListElement, refuseStrayForm } from './list-element-loops.ts';
 import { findText } from './positions.ts';
-import { Reads } from './reads.ts';
+import { Reads } from './read-tracking.ts';
 import type { StepResults } from './step-results.ts';
 import { type Variables, wayToPublic } from './variables.ts';
 

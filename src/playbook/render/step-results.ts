@@ -1,7 +1,7 @@
 import type { RenderedObject } from '../../core/secrets/secret.ts';
 import type { Operand } from '../template/evaluator.ts';
-import type { Path } from '../template/paths.ts';
-import type { ResolvedReference } from './deferring.ts';
+import type { Path } from '../template/path-lookup.ts';
+import type { ResolvedReference } from './deferred-templates.ts';
 import type { Variables } from './variables.ts';
 
 /** The steps that a playbook's templates can refer to. */

@@ -1,22 +1,22 @@
 // A step's `until`: a condition that is checked when the playbook is read, and evaluated for each read of the resource.
 
 import { failure } from '../../core/diagnostics.ts';
-import { mapLeaves } from '../../core/paths.ts';
 import { containsSecret, isSensitiveKey, redact } from '../../core/secrets/redaction.ts';
 import type { Rendered } from '../../core/secrets/secret.ts';
 import type { Until } from '../../core/steps/step.ts';
-import { REDACTED } from '../../core/values/hidden.ts';
+import { mapLeaves } from '../../core/value-paths.ts';
+import { REDACTED } from '../../core/values/redaction-marks.ts';
 import type { Json, ReferenceLookup } from '../../core/values/value.ts';
 import { isTemplate, type Template } from '../template/compiler.ts';
 import { evaluateTemplate, type Operand, type Scope } from '../template/evaluator.ts';
 import { invalid, TemplateError } from '../template/expression.ts';
 import { evaluateKnownParts, fingerprintOf, readPaths, requiredResults, visitPaths } from '../template/lookahead.ts';
 import { conditionHolds } from '../template/operators.ts';
-import { descendantOf, formatPath, Lacking, Missing, type Path } from '../template/paths.ts';
-import { awaitedBy, NeedsResult } from '../template/pending.ts';
-import { redacted, revealed, secretsIn } from '../template/secrecy.ts';
+import { descendantOf, formatPath, Lacking, Missing, type Path } from '../template/path-lookup.ts';
+import { awaitedBy, NeedsResult } from '../template/pending-values.ts';
+import { redacted, revealed, secretsIn } from '../template/secret-propagation.ts';
 import type { TreeNode } from '../yaml/tree.ts';
-import { resolvedAt, resultOf } from './deferring.ts';
+import { resolvedAt, resultOf } from './deferred-templates.ts';
 import type { RenderContext, Renderer } from './render.ts';
 
 const EXAMPLE = 'write until: "{{ resource.status.isStable }}"';

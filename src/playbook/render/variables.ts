@@ -1,20 +1,20 @@
-import { memberAt } from '../../core/paths.ts';
 import { type Rendered, Secret } from '../../core/secrets/secret.ts';
-import { isPublicText, isSecretField } from '../../core/secrets/secret-places.ts';
+import { isPublicText, isSecretField } from '../../core/secrets/secret-keys.ts';
 import { isPlaceKey, PLACE_KEYS } from '../../core/steps/common-keys.ts';
-import { joinSources, NO_SOURCES, placedAt, sourcesAt } from '../../core/steps/sources.ts';
-import { didYouMean } from '../../core/text/nearest.ts';
+import { joinSources, NO_SOURCES, placedAt, sourcesAt } from '../../core/steps/result-sources.ts';
+import { didYouMean } from '../../core/text/did-you-mean.ts';
+import { memberAt } from '../../core/value-paths.ts';
 import { type JsonObject, OMITTED } from '../../core/values/value.ts';
-import { type AttributeUse, AttributeUses } from '../template/attributes.ts';
-import { Budget } from '../template/budget.ts';
 import type { TemplateCompiler } from '../template/compiler.ts';
+import { Budget } from '../template/cost-budget.ts';
 import { evaluateTemplate, type Scope } from '../template/evaluator.ts';
 import { TemplateError, unlessFailing } from '../template/expression.ts';
-import { asWritten, type Known } from '../template/known.ts';
-import { bracedTextsIn, type Passed } from '../template/passed.ts';
-import { childOf, follow, formatPath, Missing, type Path } from '../template/paths.ts';
-import { NeedsResult } from '../template/pending.ts';
-import { secretOf } from '../template/secrecy.ts';
+import { asWritten, type Known } from '../template/known-values.ts';
+import { type AttributeUse, AttributeUses } from '../template/misspelt-attributes.ts';
+import { bracedTextsIn, type Passed } from '../template/passed-template-text.ts';
+import { childOf, follow, formatPath, Missing, type Path } from '../template/path-lookup.ts';
+import { NeedsResult } from '../template/pending-values.ts';
+import { secretOf } from '../template/secret-propagation.ts';
 import { type JsonFile, JsonNode } from '../yaml/large-json.ts';
 import {
   childrenOf,
@@ -25,13 +25,13 @@ import {
   type ScalarNode,
   type TreeNode,
 } from '../yaml/tree.ts';
-import { defer } from './deferring.ts';
-import { expandElement, type Iterators, isForm, type ListElement, refuseStrayForm } from './elements.ts';
-import type { Environment } from './environment.ts';
-import { type Filesets, isInUnlisted, traitsOf } from './fileset-values.ts';
-import { type KeyLevel, placeValue } from './key-levels.ts';
+import { defer } from './deferred-templates.ts';
+import type { Environment } from './environment-variables.ts';
+import { type Filesets, isInUnlisted, traitsOf } from './filesets-variable.ts';
+import { type KeyLevel, placeValue } from './inherited-keys.ts';
+import { expandElement, type Iterators, isForm, type ListElement, refuseStrayForm } from './list-element-loops.ts';
 import { Needs } from './needs.ts';
-import { Reads } from './reads.ts';
+import { Reads } from './read-tracking.ts';
 
 export interface VariableSources {
   /** The playbook's file. Only workload values written there are templates. */

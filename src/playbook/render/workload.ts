@@ -1,12 +1,12 @@
-import { isNamedLikeSecret } from '../../core/secrets/secret-places.ts';
-import { didYouMean } from '../../core/text/nearest.ts';
+import { isNamedLikeSecret } from '../../core/secrets/secret-keys.ts';
+import { didYouMean } from '../../core/text/did-you-mean.ts';
 import { type PlanSource, type PlaybookFile, parseFile } from '../files/playbook-files.ts';
 import { hasSecret } from '../modules/inputs.ts';
 import type { WrittenPlaybook } from '../syntax/workflow.ts';
-import type { Path } from '../template/paths.ts';
-import { Findings } from '../yaml/findings.ts';
+import type { Path } from '../template/path-lookup.ts';
+import { Findings } from '../yaml/diagnostic-collector.ts';
+import { asMap } from '../yaml/parse-with-schema.ts';
 import { readYaml } from '../yaml/read.ts';
-import { asMap } from '../yaml/shape.ts';
 import {
   child,
   childrenOf,

@@ -1,16 +1,16 @@
 import { compareText } from '../../core/graph.ts';
-import { eachLeaf, type Keys, mapLeaves, memberAt, placeText } from '../../core/paths.ts';
 import { type Rendered, Secret, WRITTEN } from '../../core/secrets/secret.ts';
-import { isSecretLeaf, isSecretPlace } from '../../core/secrets/secret-places.ts';
+import { isSecretLeaf, isSecretPlace } from '../../core/secrets/secret-keys.ts';
 import { placedSecrets } from '../../core/secrets/secret-sources.ts';
-import type { ActionSpec } from '../../core/steps/resource.ts';
+import type { ActionSpec } from '../../core/steps/action-spec.ts';
 import type { Step } from '../../core/steps/step.ts';
-import { isHidden, REDACTED } from '../../core/values/hidden.ts';
+import { eachLeaf, type Keys, mapLeaves, memberAt, placeText } from '../../core/value-paths.ts';
+import { isHidden, REDACTED } from '../../core/values/redaction-marks.ts';
 import { isUnknown, type Unknown, type Value, type ValueObject } from '../../core/values/value.ts';
-import type { Environment } from '../render/environment.ts';
+import type { Environment } from '../render/environment-variables.ts';
 import type { Renderer } from '../render/render.ts';
 import { nodeAt, type TreeNode } from '../yaml/tree.ts';
-import { secretOfUnknown, sourceOfResult } from './late-secrets.ts';
+import { secretOfUnknown, sourceOfResult } from './deferred-secrets.ts';
 import { SHORTEST } from './tokens.ts';
 
 interface InputOfStep {

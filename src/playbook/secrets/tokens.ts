@@ -1,11 +1,11 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
-import { mapLeaves } from '../../core/paths.ts';
 import { containsSecret } from '../../core/secrets/redaction.ts';
 import { type Rendered, Secret } from '../../core/secrets/secret.ts';
 import { textHider } from '../../core/secrets/text-hider.ts';
 import type { AuthSpec, Step } from '../../core/steps/step.ts';
-import { REDACTED } from '../../core/values/hidden.ts';
-import type { Findings } from '../yaml/findings.ts';
+import { mapLeaves } from '../../core/value-paths.ts';
+import { REDACTED } from '../../core/values/redaction-marks.ts';
+import type { Findings } from '../yaml/diagnostic-collector.ts';
 
 /** A shorter secret could appear in other strings by chance. */
 export const SHORTEST = 8;

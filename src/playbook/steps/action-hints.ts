@@ -1,8 +1,8 @@
 // Finds the action that an unknown name means. A hint with another kind misleads, so in doubt it names none.
-import { advice, finished } from '../../core/advice.ts';
+import { advice, finished } from '../../core/command-hints.ts';
 import type { DiagnosticFields } from '../../core/diagnostics.ts';
 import type { ActionCatalogue } from '../../core/steps/catalogue.ts';
-import { nearest } from '../../core/text/nearest.ts';
+import { nearest } from '../../core/text/did-you-mean.ts';
 
 const MOST_KINDS = 5;
 

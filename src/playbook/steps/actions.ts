@@ -1,9 +1,9 @@
-import { advice, finished } from '../../core/advice.ts';
+import { advice, finished } from '../../core/command-hints.ts';
 import type { Code } from '../../core/diagnostics.ts';
-import { terraformTypeOf } from '../../core/documents/terraform-words.ts';
+import { terraformTypeOf } from '../../core/documents/terraform-equivalents.ts';
+import type { ActionSpec } from '../../core/steps/action-spec.ts';
 import type { ActionCatalogue, Catalogues } from '../../core/steps/catalogue.ts';
-import type { ActionSpec } from '../../core/steps/resource.ts';
-import { didYouMean } from '../../core/text/nearest.ts';
+import { didYouMean } from '../../core/text/did-you-mean.ts';
 import type { Renderer } from '../render/render.ts';
 import { PROVIDERS, TOOL_KEYS } from '../syntax/keys.ts';
 import { readValue } from '../yaml/key-table.ts';

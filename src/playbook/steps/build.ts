@@ -1,9 +1,9 @@
+import type { ExpandedInput } from '../../core/steps/action-spec.ts';
 import { brackets } from '../../core/steps/address.ts';
-import { AUTHORITATIVE } from '../../core/steps/authority.ts';
-import type { ExpandedInput } from '../../core/steps/resource.ts';
-import { flattened, joinSources, NO_SOURCES } from '../../core/steps/sources.ts';
+import { AUTHORITATIVE } from '../../core/steps/authoritative-grants.ts';
+import { flattened, joinSources, NO_SOURCES } from '../../core/steps/result-sources.ts';
 import { BLANK_STEP, type GuardSpec, type Playbook, type Step } from '../../core/steps/step.ts';
-import { didYouMean } from '../../core/text/nearest.ts';
+import { didYouMean } from '../../core/text/did-you-mean.ts';
 import { knownLater } from '../../core/values/placeholders.ts';
 import { display, lazily, omit, referencesIn, scalarText, type ValueObject } from '../../core/values/value.ts';
 import { tighten } from '../modules/use-step.ts';
@@ -15,12 +15,12 @@ import { addGuards, readGuard } from '../syntax/guard.ts';
 import { onlyKeys, PROVIDERS, withDefaults } from '../syntax/keys.ts';
 import { child, entryOf, filled, type MapNode, mapNode, nodeAt, positionOf, scalarOf } from '../yaml/tree.ts';
 import { withoutStrayLabels } from './default-labels.ts';
-import { type FieldReader, fieldReader, readFields, readFlag, readModifiers, renderField } from './fields.ts';
 import { awaitedSources, sourcesOfPart } from './input-sources.ts';
 import { type ChosenTool, commonKeysOf, type PlaybookContext, type WorkflowEntry } from './instances.ts';
 import { elementOf, type Iteration, MAX_STEPS, SPLIT_HINT } from './loops.ts';
 import { checkOwnKeys, usePlaceKeys } from './place-keys.ts';
 import { readReplaceOn } from './replace-on.ts';
+import { type FieldReader, fieldReader, readFields, readFlag, readModifiers, renderField } from './tool-keys.ts';
 
 /** Stands for `execution_id` in a `desc` outside of `infra exec`. */
 const FUTURE_EXECUTION = knownLater('execution_id');

@@ -6,7 +6,7 @@ import {
   NO_SOURCES,
   type Sources,
   sourcesAt,
-} from '../../core/steps/sources.ts';
+} from '../../core/steps/result-sources.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { referencesIn, type ValueObject } from '../../core/values/value.ts';
 

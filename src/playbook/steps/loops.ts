@@ -1,22 +1,29 @@
-import { advice, finished } from '../../core/advice.ts';
-import { memberAt } from '../../core/paths.ts';
+import { advice, finished } from '../../core/command-hints.ts';
 import { isCollection, type Rendered, Secret } from '../../core/secrets/secret.ts';
-import { commonSources, joinSources, NO_SOURCES, placedAt, type Sources, sourcesAt } from '../../core/steps/sources.ts';
+import {
+  commonSources,
+  joinSources,
+  NO_SOURCES,
+  placedAt,
+  type Sources,
+  sourcesAt,
+} from '../../core/steps/result-sources.ts';
 import type { Step } from '../../core/steps/step.ts';
+import { memberAt } from '../../core/value-paths.ts';
 import { canonicalJson } from '../../core/values/value.ts';
 import { type LoopVariables, type RenderContext, Renderer } from '../render/render.ts';
 import { checkStepKeys, LOOP_KEYS } from '../syntax/keys.ts';
 import { isOneLine } from '../syntax/scalars.ts';
 import type { WrittenStep } from '../syntax/workflow.ts';
 import { TemplateError, unlessFailing } from '../template/expression.ts';
-import { asWritten, isKnownMap, type Known, withoutDecimals } from '../template/known.ts';
+import { asWritten, isKnownMap, type Known, withoutDecimals } from '../template/known-values.ts';
 import { isScalar } from '../template/operators.ts';
-import { loopResultsIn } from '../template/paths.ts';
-import { awaitedBy } from '../template/pending.ts';
-import { holdsSecret, secretsIn } from '../template/secrecy.ts';
-import type { Findings } from '../yaml/findings.ts';
+import { loopResultsIn } from '../template/path-lookup.ts';
+import { awaitedBy } from '../template/pending-values.ts';
+import { holdsSecret, secretsIn } from '../template/secret-propagation.ts';
+import type { Findings } from '../yaml/diagnostic-collector.ts';
 import { readLiteral } from '../yaml/key-table.ts';
-import { asMap, literalValue } from '../yaml/shape.ts';
+import { asMap, literalValue } from '../yaml/parse-with-schema.ts';
 import { child, type MapNode, nodeAt, type TreeNode } from '../yaml/tree.ts';
 
 /** The most steps in a playbook after loops and list inputs. */

@@ -1,6 +1,6 @@
 import { isMeantBy } from '../../core/steps/address.ts';
 import type { Step } from '../../core/steps/step.ts';
-import { didYouMean } from '../../core/text/nearest.ts';
+import { didYouMean } from '../../core/text/did-you-mean.ts';
 import { isTemplate } from '../template/compiler.ts';
 import { TemplateError } from '../template/expression.ts';
 import type { WorkflowEntry } from './instances.ts';

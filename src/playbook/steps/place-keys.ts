@@ -2,7 +2,7 @@
 
 import { PLACE_KEYS, type PlaceKey, type WrittenInput } from '../../core/steps/common-keys.ts';
 import { isUnknown, type ValueObject } from '../../core/values/value.ts';
-import { hasCommonKeys, type KeyLevel } from '../render/key-levels.ts';
+import { hasCommonKeys, type KeyLevel } from '../render/inherited-keys.ts';
 import { entryOf } from '../yaml/tree.ts';
 import type { ChosenTool, WorkflowEntry } from './instances.ts';
 

@@ -1,13 +1,13 @@
 import { shortList } from '../../core/diagnostics.ts';
-import { eachLeaf, placeText, withoutPositions } from '../../core/paths.ts';
 import type { Rendered } from '../../core/secrets/secret.ts';
-import type { ActionSpec } from '../../core/steps/resource.ts';
+import type { ActionSpec } from '../../core/steps/action-spec.ts';
 import type { Step } from '../../core/steps/step.ts';
-import { didYouMean, editDistance } from '../../core/text/nearest.ts';
+import { didYouMean, editDistance } from '../../core/text/did-you-mean.ts';
+import { eachLeaf, placeText, withoutPositions } from '../../core/value-paths.ts';
 import type { Renderer } from '../render/render.ts';
 import { TOOL_KEYS } from '../syntax/keys.ts';
 import type { MapNode } from '../yaml/tree.ts';
-import { readRendered, renderField } from './fields.ts';
+import { readRendered, renderField } from './tool-keys.ts';
 
 /** Keys with dots between them. A list's key may be followed by the name of one element. */
 const PATH = /^[^.[\]]+(\[[^[\]]+\])?(\.[^.[\]]+(\[[^[\]]+\])?)*$/;

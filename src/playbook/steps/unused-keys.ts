@@ -1,12 +1,13 @@
 // Finds the keys of a loop's written-out entries that no template reads. Such a key looks like a field of the resource,
 // and changes nothing.
-import { eachLeaf, type Keys } from '../../core/paths.ts';
-import { didYouMean } from '../../core/text/nearest.ts';
-import { isForm } from '../render/elements.ts';
+
+import { didYouMean } from '../../core/text/did-you-mean.ts';
+import { eachLeaf, type Keys } from '../../core/value-paths.ts';
+import { isForm } from '../render/list-element-loops.ts';
 import type { WrittenStep } from '../syntax/workflow.ts';
 import { isTemplate } from '../template/compiler.ts';
-import type { Findings } from '../yaml/findings.ts';
-import { literalValue } from '../yaml/shape.ts';
+import type { Findings } from '../yaml/diagnostic-collector.ts';
+import { literalValue } from '../yaml/parse-with-schema.ts';
 import { child, childrenOf, type Entry, entryOf, type MapNode, scalarOf, type TreeNode } from '../yaml/tree.ts';
 import { KEY_FIELDS } from './loops.ts';
 

@@ -2,9 +2,9 @@ import type { Document, Pair, Scalar, ScalarTag, YAMLMap, YAMLSeq } from 'yaml';
 import { isAlias, isMap, isNode, isPair, isScalar, isSeq, Lexer, parseDocument, Schema, visit } from 'yaml';
 import { stringifyString, stringTag } from 'yaml/util';
 import { jsonEquals } from '../../core/values/value.ts';
-import { Findings } from '../yaml/findings.ts';
+import { Findings } from '../yaml/diagnostic-collector.ts';
+import { literalValue } from '../yaml/parse-with-schema.ts';
 import { readYaml } from '../yaml/read.ts';
-import { literalValue } from '../yaml/shape.ts';
 import { LOOP_KEYS } from './keys.ts';
 import { BLOCK_WIDTH, padFlow, ROOT_ORDER, STEP_ORDER, TOOL_ORDER } from './layout.ts';
 

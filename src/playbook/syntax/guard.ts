@@ -1,9 +1,9 @@
 import * as z from 'zod/mini';
 import { type GuardSpec, NO_GUARD } from '../../core/steps/step.ts';
 import { isTemplate } from '../template/compiler.ts';
-import type { Findings } from '../yaml/findings.ts';
+import type { Findings } from '../yaml/diagnostic-collector.ts';
 import { type Key, mappingOf, optional, parseAs, valueType } from '../yaml/key-table.ts';
-import { asMap, checkKeys, literalText } from '../yaml/shape.ts';
+import { asMap, checkKeys, literalText } from '../yaml/parse-with-schema.ts';
 import { child, type MapNode, positionText, type SourceLocation, type TreeNode } from '../yaml/tree.ts';
 import { scalar } from './value-types.ts';
 

@@ -1,17 +1,17 @@
 // The keys of a playbook. `infra fmt` writes them in this order, and docs/reference/playbook.md prints the descriptions.
 
 import * as z from 'zod/mini';
-import { pointerFor } from '../../core/habits.ts';
+import type { ActionSpec } from '../../core/steps/action-spec.ts';
 import { PLACE_KEYS } from '../../core/steps/common-keys.ts';
-import type { ActionSpec } from '../../core/steps/resource.ts';
 import { MODIFIER_KEYS } from '../../core/steps/step.ts';
-import { didYouMean } from '../../core/text/nearest.ts';
+import { pointerFor } from '../../core/terraform-habit-hints.ts';
+import { didYouMean } from '../../core/text/did-you-mean.ts';
 import { omit } from '../../core/values/value.ts';
 import { inputSchema } from '../modules/inputs.ts';
 import { isTemplate } from '../template/compiler.ts';
-import type { Findings } from '../yaml/findings.ts';
+import type { Findings } from '../yaml/diagnostic-collector.ts';
 import { ignored, type Key, type KeyTable, optional, required, valueType } from '../yaml/key-table.ts';
-import { checkKeys } from '../yaml/shape.ts';
+import { checkKeys } from '../yaml/parse-with-schema.ts';
 import {
   child,
   type Entry,
@@ -23,9 +23,9 @@ import {
   scalarOf,
   type TreeNode,
 } from '../yaml/tree.ts';
-import { AUTH, ENDPOINT } from './connection.ts';
+import { AUTH, ENDPOINT } from './auth-and-endpoint.ts';
 import { GUARD } from './guard.ts';
-import { NEXT } from './routes.ts';
+import { NEXT } from './next-routes.ts';
 import {
   ANYTHING,
   BOOLEAN,

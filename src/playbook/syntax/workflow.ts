@@ -1,12 +1,12 @@
 // Reads a playbook as it is written, before any template is rendered.
-import { type Phrase, phrase } from '../../core/steps/phrases.ts';
-import { didYouMean, editDistance } from '../../core/text/nearest.ts';
+import { type Phrase, phrase } from '../../core/steps/reason-phrases.ts';
+import { didYouMean, editDistance } from '../../core/text/did-you-mean.ts';
 import { readInputs } from '../modules/inputs.ts';
 import { type ModuleTool, readUse } from '../modules/use-step.ts';
-import { RESERVED_NAMES } from '../template/names.ts';
-import type { Findings } from '../yaml/findings.ts';
+import { RESERVED_NAMES } from '../template/variable-names.ts';
+import type { Findings } from '../yaml/diagnostic-collector.ts';
 import { parseAs, readLiteral } from '../yaml/key-table.ts';
-import { asMap, literalText } from '../yaml/shape.ts';
+import { asMap, literalText } from '../yaml/parse-with-schema.ts';
 import { child, entryOf, filled, type MapNode, mapNode, positionOf, scalarOf, type TreeNode } from '../yaml/tree.ts';
 import {
   checkDefaultsKeys,
@@ -18,7 +18,7 @@ import {
   SHORT_STEP_KEYS,
   STEP_KEYS,
 } from './keys.ts';
-import { type Routing, readRouting } from './routes.ts';
+import { type Routing, readRouting } from './next-routes.ts';
 
 export type StepTool =
   | { readonly kind: 'provider'; readonly node: MapNode }

@@ -1,8 +1,8 @@
 import { Document, Scalar, visit } from 'yaml';
-import { isExpression } from '../../core/documents/translation.ts';
+import { isExpression } from '../../core/documents/terraform-import.ts';
 import { isUnknown, type Reference, type Unknown, type Value, type ValueObject } from '../../core/values/value.ts';
 import { escapeLine, needsEscapes } from './escapes.ts';
-import { tidyDefaults, tidyLines, tidyStep } from './tidy.ts';
+import { tidyDefaults, tidyLines, tidyStep } from './value-layout.ts';
 
 /** A step to write. Unknown values become references. */
 export interface StepText {

@@ -1,4 +1,4 @@
-import type { Budget } from './budget.ts';
+import type { Budget } from './cost-budget.ts';
 import { type Expression, exceeded, invalid, type Parse, parsePath, TemplateError } from './expression.ts';
 
 /** Longest expression, in UTF-16 units; the library's tokenizer is quadratic in white space. */
@@ -9,7 +9,7 @@ const OPENING = /\{[{%#]/;
 /** A script's `${#list[@]}` and `{%s}` are plain text. */
 const OPENING_IN_FILE = /\{\{|\{%(?=[-+]?\s{0,8}(?:if|for|set|raw|include|macro|block|extends|import)\b)/;
 
-import { STEPS_PER } from './weight.ts';
+import { STEPS_PER } from './value-size.ts';
 
 export interface Template {
   readonly parts: readonly (string | Expression)[];

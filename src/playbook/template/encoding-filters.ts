@@ -2,13 +2,13 @@ import { isUtf8 } from 'node:buffer';
 import { type ScalarTag, stringify } from 'yaml';
 import { Decimal } from '../../core/values/decimal.ts';
 import { canonicalJson, type Json, sha256Hex } from '../../core/values/value.ts';
-import { integerArgument, shown, textArgument } from './arguments.ts';
-import type { Budget } from './budget.ts';
+import type { Budget } from './cost-budget.ts';
 import { exceeded, invalid } from './expression.ts';
-import { withoutDecimals } from './known.ts';
+import { integerArgument, shown, textArgument } from './filter-arguments.ts';
+import { withoutDecimals } from './known-values.ts';
 import type { Apply } from './list-filters.ts';
 import { exact, toText } from './operators.ts';
-import { STEPS_PER, shortestText, textLength, weightOf } from './weight.ts';
+import { STEPS_PER, shortestText, textLength, weightOf } from './value-size.ts';
 
 const HASH_DIGITS = 64;
 const MAX_DEPTH = 100;

@@ -1,18 +1,18 @@
 import { isCollection, type Rendered, Secret } from '../../core/secrets/secret.ts';
 import { isUnknown, OMITTED, type Reference, unknownOf, type Value } from '../../core/values/value.ts';
-import { bindArguments, textArgument } from './arguments.ts';
-import { type AttributeUse, attributeUse } from './attributes.ts';
-import type { Budget } from './budget.ts';
-import { isRenderedMap } from './combine.ts';
+import { isRenderedMap } from './combine-filter.ts';
 import { compileFile, type Template } from './compiler.ts';
-import { leavesPendingUnread, READS_OUTLINE } from './entries.ts';
+import type { Budget } from './cost-budget.ts';
 import { type Expression, invalid, partsOf, TemplateError, unlessFailing } from './expression.ts';
+import { bindArguments, textArgument } from './filter-arguments.ts';
 import { filterNamed, ternaryBranches } from './filters.ts';
-import { asWritten, type Known } from './known.ts';
+import { asWritten, type Known } from './known-values.ts';
+import { type AttributeUse, attributeUse } from './misspelt-attributes.ts';
 import { exact, numberOf, operatorNamed, toText, truthy, typeName } from './operators.ts';
-import { SkippedResult } from './passed.ts';
-import { follow, Lacking, loopResultsIn, Missing, type Path, type Segment, withPaidHint } from './paths.ts';
-import { awaitedBy, isPending, NeedsResult } from './pending.ts';
+import { leavesPendingUnread, READS_OUTLINE } from './partly-known-collections.ts';
+import { SkippedResult } from './passed-template-text.ts';
+import { follow, Lacking, loopResultsIn, Missing, type Path, type Segment, withPaidHint } from './path-lookup.ts';
+import { awaitedBy, isPending, NeedsResult } from './pending-values.ts';
 import {
   derive,
   holdsSecret,
@@ -21,8 +21,8 @@ import {
   markSecret,
   revealed,
   secretsIn,
-} from './secrecy.ts';
-import { PARSING, PER_VALUE, textLength } from './weight.ts';
+} from './secret-propagation.ts';
+import { PARSING, PER_VALUE, textLength } from './value-size.ts';
 
 export type Operand = Rendered | Missing;
 

@@ -1,7 +1,7 @@
-import type { Hint } from '../../core/advice.ts';
+import type { Hint } from '../../core/command-hints.ts';
 import type { Code } from '../../core/diagnostics.ts';
 import type { SourceLocation } from '../yaml/tree.ts';
-import type { Known } from './known.ts';
+import type { Known } from './known-values.ts';
 
 /** All the syntax that a template can use. */
 export type Expression =

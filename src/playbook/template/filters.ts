@@ -1,12 +1,12 @@
 import { splitAtMost } from '../../core/text/search.ts';
-import { bindArguments, integerArgument, isPosition, mapOf, shown, textArgument } from './arguments.ts';
-import type { Budget } from './budget.ts';
-import { combine } from './combine.ts';
-import { type Cost, FIXED, INDENTED, ITEMS, ITEMS_WITH_ARGUMENTS, MEMBERS, TEXTS, WHOLE } from './costs.ts';
+import { combine } from './combine-filter.ts';
+import type { Budget } from './cost-budget.ts';
 import { b64decode, b64encode, fromJson, hash, slug, toYaml } from './encoding-filters.ts';
 import { invalid, TemplateError } from './expression.ts';
-import { format } from './format.ts';
-import { asNumber, asWritten, isKnownMap, jsonText, type Known } from './known.ts';
+import { bindArguments, integerArgument, isPosition, mapOf, shown, textArgument } from './filter-arguments.ts';
+import { type Cost, FIXED, INDENTED, ITEMS, ITEMS_WITH_ARGUMENTS, MEMBERS, TEXTS, WHOLE } from './filter-costs.ts';
+import { format } from './format-filter.ts';
+import { asNumber, asWritten, isKnownMap, jsonText, type Known } from './known-values.ts';
 import type { Apply, Arguments } from './list-filters.ts';
 import * as lists from './list-filters.ts';
 import { cidrHost, cidrSubnet } from './network-filters.ts';
@@ -15,7 +15,7 @@ import { isScalar, numberOf, SPACE, stripped, toText, truthy } from './operators
 import { dict, dictToItems, items, itemsToDict, product, zip } from './pair-filters.ts';
 import { regexReplace, regexSearch } from './regex-filters.ts';
 import { range, slice } from './sequences.ts';
-import { memberCount, STEPS_PER, shortestText, textLength, weightOf } from './weight.ts';
+import { memberCount, STEPS_PER, shortestText, textLength, weightOf } from './value-size.ts';
 
 export interface Filter {
   /** docs/reference/values.md prints the example and its value. */

@@ -1,11 +1,11 @@
-import { shown } from './arguments.ts';
-import type { Budget } from './budget.ts';
+import type { Budget } from './cost-budget.ts';
 import { invalid, TemplateError } from './expression.ts';
-import { asNumber, asWritten, isKnownMap, type Known } from './known.ts';
+import { shown } from './filter-arguments.ts';
+import { asNumber, asWritten, isKnownMap, type Known } from './known-values.ts';
 import { compare, identityOf, operatorNamed, toText, truthy, typeName } from './operators.ts';
-import { itemOf, Missing, type Path, readerOf } from './paths.ts';
-import { isPending, NeedsResult } from './pending.ts';
-import { textLength } from './weight.ts';
+import { itemOf, Missing, type Path, readerOf } from './path-lookup.ts';
+import { isPending, NeedsResult } from './pending-values.ts';
+import { textLength } from './value-size.ts';
 
 /** A filter's arguments by parameter name. */
 export type Arguments = ReadonlyMap<string, Known>;

@@ -10,12 +10,12 @@ import {
   sha256Hex,
   type Value,
 } from '../../core/values/value.ts';
-import type { Budget } from './budget.ts';
+import { membersOf } from './collect-leaves.ts';
 import type { Template } from './compiler.ts';
+import type { Budget } from './cost-budget.ts';
 import { defined, evaluateTemplate, member, rootOf, type Scope, unlessSkipped } from './evaluator.ts';
 import { type Expression, invalid, partsOf, TemplateError, unlessFailing } from './expression.ts';
-import { membersOf } from './gather.ts';
-import { NeedsResult } from './pending.ts';
+import { NeedsResult } from './pending-values.ts';
 
 /** Looks up every path whose root is wanted, in all branches of a template. */
 export function visitPaths(template: Template, isWanted: (root: string) => boolean, scope: Scope): void {

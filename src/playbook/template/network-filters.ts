@@ -1,12 +1,12 @@
 // cidrsubnet and cidrhost, as Terraform defines them.
 
 import { type Cidr, formatAddress, parseCidr } from '../../core/values/cidr.ts';
-import { integerArgument, shown, textArgument } from './arguments.ts';
-import type { Budget } from './budget.ts';
+import type { Budget } from './cost-budget.ts';
 import { invalid } from './expression.ts';
-import type { Known } from './known.ts';
+import { integerArgument, shown, textArgument } from './filter-arguments.ts';
+import type { Known } from './known-values.ts';
 import type { Apply } from './list-filters.ts';
-import { STEPS_PER } from './weight.ts';
+import { STEPS_PER } from './value-size.ts';
 
 export const cidrSubnet: Apply = (value, args, budget) => {
   const { bits, first, prefix } = parseRange(value, 'cidrsubnet', budget);

@@ -1,7 +1,7 @@
-import { integerArgument, shown } from './arguments.ts';
-import type { Budget } from './budget.ts';
+import type { Budget } from './cost-budget.ts';
 import { invalid } from './expression.ts';
-import { asNumber, type Known } from './known.ts';
+import { integerArgument, shown } from './filter-arguments.ts';
+import { asNumber, type Known } from './known-values.ts';
 import { type Apply, type Arguments, attributeOrItem, listOf } from './list-filters.ts';
 import { exact, numberOf, operatorNamed, stripped } from './operators.ts';
 

@@ -1,9 +1,9 @@
 import { isCollection } from '../../core/secrets/secret.ts';
 import { containsText } from '../../core/text/search.ts';
-import type { Budget } from './budget.ts';
+import type { Budget } from './cost-budget.ts';
 import { invalid } from './expression.ts';
-import { asNumber, asWritten, isKnownMap, jsonText, type Known, type KnownMap } from './known.ts';
-import { memberCount, STEPS_PER, shortestText, textLength } from './weight.ts';
+import { asNumber, asWritten, isKnownMap, jsonText, type Known, type KnownMap } from './known-values.ts';
+import { memberCount, STEPS_PER, shortestText, textLength } from './value-size.ts';
 
 /** A value's type as messages name it. */
 export function typeName(value: Known): string {

@@ -1,11 +1,12 @@
 // Filters that make pairs, or maps of pairs. They move values and never read them, so a value may be a secret.
-import { integerArgument, mapOf, positionalArguments, textArgument } from './arguments.ts';
+
 import { invalid, TemplateError } from './expression.ts';
-import { isKnownMap, type Known } from './known.ts';
+import { integerArgument, mapOf, positionalArguments, textArgument } from './filter-arguments.ts';
+import { isKnownMap, type Known } from './known-values.ts';
 import { type Apply, type Arguments, listOf } from './list-filters.ts';
 import { isScalar } from './operators.ts';
-import { childOf } from './paths.ts';
-import { memberCount, STEPS_PER } from './weight.ts';
+import { childOf } from './path-lookup.ts';
+import { memberCount, STEPS_PER } from './value-size.ts';
 
 /** As in Python: pairs or a map, then the named arguments. The last value of a key wins. */
 export const dict: Apply = (value, args, budget) => {

@@ -1,7 +1,7 @@
 import { parse, tokenize } from '@huggingface/jinja';
-import { hintText } from '../../core/advice.ts';
-import { pointerFor } from '../../core/habits.ts';
-import { didYouMean } from '../../core/text/nearest.ts';
+import { hintText } from '../../core/command-hints.ts';
+import { pointerFor } from '../../core/terraform-habit-hints.ts';
+import { didYouMean } from '../../core/text/did-you-mean.ts';
 import { Decimal } from '../../core/values/decimal.ts';
 import { type Expression, exceeded, type FilterArguments, invalid } from './expression.ts';
 import { FILTERS } from './filters.ts';

@@ -1,14 +1,14 @@
 // Ansible's regex_search and regex_replace, on an engine that takes linear time.
 import { type Matcher, MatcherInput, RE2JS, RE2JSException } from 're2js';
-import { workToCompile } from '../../core/text/regex-work.ts';
-import { integerArgument, positionalArguments, shown, textArgument } from './arguments.ts';
-import type { Budget } from './budget.ts';
+import { workToCompile } from '../../core/text/regex-cost.ts';
+import type { Budget } from './cost-budget.ts';
 import { exceeded, invalid } from './expression.ts';
-import { asNumber, type Known } from './known.ts';
+import { integerArgument, positionalArguments, shown, textArgument } from './filter-arguments.ts';
+import { asNumber, type Known } from './known-values.ts';
 import type { Apply, Arguments } from './list-filters.ts';
 import { toText, truthy } from './operators.ts';
 import { checkText, type Pattern, readPattern } from './regex-syntax.ts';
-import { PER_VALUE } from './weight.ts';
+import { PER_VALUE } from './value-size.ts';
 
 const MAX_PATTERN = 1000;
 /** One step of the budget pays for so many characters, each tried with one instruction of a pattern. */

@@ -1,9 +1,9 @@
 // range() and slices, as Python defines them.
 
-import { integerArgument } from './arguments.ts';
-import type { Budget } from './budget.ts';
+import type { Budget } from './cost-budget.ts';
 import { invalid } from './expression.ts';
-import { asWritten, type Known } from './known.ts';
+import { integerArgument } from './filter-arguments.ts';
+import { asWritten, type Known } from './known-values.ts';
 import { type Apply, listOf } from './list-filters.ts';
 import { toText, typeName } from './operators.ts';
 

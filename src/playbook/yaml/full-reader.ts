@@ -12,10 +12,10 @@ import {
   Parser,
   type Scalar,
 } from 'yaml';
-import { isSecretPlace } from '../../core/secrets/secret-places.ts';
+import { isSecretPlace } from '../../core/secrets/secret-keys.ts';
 import type { Decimal } from '../../core/values/decimal.ts';
-import type { Findings } from './findings.ts';
-import { isRefusedKey, MAX_DEPTH, numberOrText, refuseKey, refuseRepeatedKey } from './rules.ts';
+import type { Findings } from './diagnostic-collector.ts';
+import { isRefusedKey, MAX_DEPTH, numberOrText, refuseKey, refuseRepeatedKey } from './reader-rules.ts';
 import { type Entry, type Origin, type ScalarNode, type SourceLocation, scalarNode, type TreeNode } from './tree.ts';
 
 /** Checked before the library's recursion can overflow. Its stack holds the document and two entries for each level. */

@@ -1,9 +1,9 @@
 // A table defines the keys of one mapping. Checks, types, the docs' tables and the JSON Schema all come from it.
 import * as z from 'zod/mini';
-import { didYouMean } from '../../core/text/nearest.ts';
+import { didYouMean } from '../../core/text/did-you-mean.ts';
 import { type Json, lazily } from '../../core/values/value.ts';
-import type { Findings } from './findings.ts';
-import { type Field, literalValue, parseShape } from './shape.ts';
+import type { Findings } from './diagnostic-collector.ts';
+import { type Field, literalValue, parseShape } from './parse-with-schema.ts';
 import { describeValue, type TreeNode } from './tree.ts';
 
 export interface ValueType<T = unknown> {

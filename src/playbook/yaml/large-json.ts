@@ -2,8 +2,8 @@
 // makes the values, one pass over the text finds their lists and maps, and other nodes are made when someone asks.
 import type { Decimal } from '../../core/values/decimal.ts';
 import { isJsonObject, type Json } from '../../core/values/value.ts';
-import type { Findings } from './findings.ts';
-import { isRefusedKey, MAX_DEPTH, numberOrText, refuseKey, refuseRepeatedKey } from './rules.ts';
+import type { Findings } from './diagnostic-collector.ts';
+import { isRefusedKey, MAX_DEPTH, numberOrText, refuseKey, refuseRepeatedKey } from './reader-rules.ts';
 import {
   type Entry,
   type ListNode,

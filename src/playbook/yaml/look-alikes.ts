@@ -1,4 +1,4 @@
-import type { Findings } from './findings.ts';
+import type { Findings } from './diagnostic-collector.ts';
 import type { Origin } from './tree.ts';
 
 /** Characters that web pages, chats and a second keyboard layout put into a file unseen. */

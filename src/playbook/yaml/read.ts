@@ -1,9 +1,9 @@
-import { Findings } from './findings.ts';
+import { Findings } from './diagnostic-collector.ts';
+import { readOrdinary } from './fast-reader.ts';
 import { FullReader } from './full-reader.ts';
 import { readLargeJson } from './large-json.ts';
 import { warnOfInterpolation, warnOfLookAlikes } from './look-alikes.ts';
-import { readOrdinary } from './ordinary.ts';
-import { readInSlices } from './slices.ts';
+import { readInSlices } from './sliced-reader.ts';
 import { Origin, type TreeNode } from './tree.ts';
 
 const SLICED_FROM_LENGTH = 64 * 1024;

@@ -1,6 +1,6 @@
 // Finds wrong fields without running a condition. A misspelt field must not read as unset.
 import { type FieldShape, shapeOf } from '../../core/policies/catalogue.ts';
-import { didYouMean } from '../../core/text/nearest.ts';
+import { didYouMean } from '../../core/text/did-you-mean.ts';
 import { TYPE_NAMES } from './compile.ts';
 import { childrenOf, type Expression, type Loop, RESULT } from './syntax.ts';
 import type { Scalar } from './values.ts';

@@ -1,7 +1,7 @@
 // `matches`, in linear time and within the budget. The library would compile a pattern for every call, and not tell its size.
 import { RE2JS } from 're2js';
 import { messageOf } from '../../core/diagnostics.ts';
-import { workToCompile } from '../../core/text/regex-work.ts';
+import { workToCompile } from '../../core/text/regex-cost.ts';
 import { containsText } from '../../core/text/search.ts';
 import type { Budget } from './budget.ts';
 import { Failure, type Value } from './values.ts';

@@ -1,7 +1,6 @@
 // The values of a condition, and a resource's JSON as such values.
 
 import type { CelValue } from '@bufbuild/cel';
-import { eachLeaf, textsIn } from '../../core/paths.ts';
 import {
   type Absence,
   CLOUD_DECIDES,
@@ -10,8 +9,9 @@ import {
   type KindFields,
   OUTPUT_ONLY,
 } from '../../core/policies/catalogue.ts';
-import { isHidden, isKeptSecret } from '../../core/values/hidden.ts';
+import { eachLeaf, textsIn } from '../../core/value-paths.ts';
 import type { UnknownTest } from '../../core/values/placeholders.ts';
+import { isHidden, isKeptSecret } from '../../core/values/redaction-marks.ts';
 import { isJsonObject, type Json, type JsonObject, memberOf, objectOf } from '../../core/values/value.ts';
 
 /** A value that the library's functions take as it is. */

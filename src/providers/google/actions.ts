@@ -1,17 +1,17 @@
 /// <reference types="vite/types/importMeta.d.ts" />
 
-import type { ActionSpec, Declaration } from '../../core/steps/resource.ts';
+import type { ActionSpec, Declaration } from '../../core/steps/action-spec.ts';
 import { MODIFIER_KEYS, type StepKind } from '../../core/steps/step.ts';
 import { inputKeysOf } from '../kit/inputs.ts';
 import type { ActionDefinition, ReadDefinition, ResourceDefinition } from './definition/define-resource.ts';
-import type { Successors } from './definition/successors.ts';
+import type { Successors } from './definition/replacement-conflicts.ts';
 import { GenericKinds } from './generic/definition.ts';
+import { type Refinement, refine } from './generic/model/kind-rules.ts';
 import type { ReferenceTable } from './generic/model/references.ts';
-import { type Refinement, refine } from './generic/model/refine.ts';
 import { RuleBook, type ShortForms } from './generic/model/rule-book.ts';
 import { describeService, type Service } from './generic/model/service-rules.ts';
+import { planWordsFor } from './plan-words.ts';
 import { SMALL_SERVICES, type SmallService } from './services/small-services.ts';
-import { planWordsFor } from './words.ts';
 
 type Kind = ReadDefinition | ResourceDefinition;
 
@@ -39,7 +39,7 @@ const FOLDER_FILES = Object.values(
       '!**/audit-names.ts',
       '!**/policies.ts',
       '!**/failures.ts',
-      '!**/late-effects.ts',
+      '!**/propagation-delays.ts',
       '!**/*-write.ts',
     ],
     {

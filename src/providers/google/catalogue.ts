@@ -1,4 +1,3 @@
-import type { ProviderCatalogue } from '../../core/steps/catalogue.ts';
 import type {
   Declaration,
   MappedForeign,
@@ -6,8 +5,9 @@ import type {
   Placed,
   PlannedRequest,
   ResourceTraits,
-} from '../../core/steps/resource.ts';
-import { baseUrlOf, cloudUrl } from '../../core/steps/services.ts';
+} from '../../core/steps/action-spec.ts';
+import type { ProviderCatalogue } from '../../core/steps/catalogue.ts';
+import { baseUrlOf, cloudUrl } from '../../core/steps/service-short-names.ts';
 import type { EndpointSpec } from '../../core/steps/step.ts';
 import { placeholdersOf } from '../../core/values/placeholders.ts';
 import {
@@ -32,23 +32,23 @@ import {
   RULE_BOOK,
   SUCCESSORS,
 } from './actions.ts';
-import { additionNotes } from './definition/additions.ts';
 import type { LinkedStep, ResourceDefinition } from './definition/define-resource.ts';
+import { additionNotes } from './definition/request-additions.ts';
 import { dataStateOf, namesSource, withGuardOff } from './generic/deletion/data-state.ts';
-import { withShortReferences } from './generic/input/spelling.ts';
+import { withShortReferences } from './generic/input/shorten-references.ts';
 import { withLogicalId } from './generic/keys/logical-id.ts';
 import { settableValues } from './generic/merge/comparison.ts';
 import { checkGuardOffline, createdPlace, placesOf } from './guard.ts';
-import { scopeOfPolicy } from './iam/callers.ts';
-import { fieldGrants, holdsGrants, includesGrant } from './iam/field-grants.ts';
+import { fieldGrants, holdsGrants, includesGrant } from './iam/grants-in-fields.ts';
+import { scopeOfPolicy } from './iam/own-grants.ts';
 import { addressFields, fullNames } from './link/full-names.ts';
-import { complete, validateResolved } from './link/late-inputs.ts';
-import { memberMayWait } from './link/late-members.ts';
+import { ingressIndex, upkeepIndex } from './link/indirect-needs.ts';
+import { complete, validateResolved } from './link/inputs-from-results.ts';
 import { bearingOf, link, placeKeysUsedBy } from './link/link.ts';
+import { memberMayWait } from './link/members-from-results.ts';
 import { usageIndex } from './link/name-index.ts';
-import { isRollingOut, type Known, needsIndex, withoutUsers } from './link/needs.ts';
 import { overlapOfUpdate } from './link/read-overlap.ts';
-import { ingressIndex, upkeepIndex } from './link/upkeep.ts';
+import { isRollingOut, type Known, needsIndex, withoutUsers } from './link/runtime-needs.ts';
 import { CHOSEN, projectIdOf, projectUrn, type UrnsOf } from './names.ts';
 import { kind as projectKind } from './services/cloudresourcemanager/project.ts';
 import { withMainName } from './tables/name-forms.ts';
@@ -141,7 +141,7 @@ export const googleCatalogue: ProviderCatalogue = {
       return resource?.isBuiltInPart?.(desired, readFact(container).desired) === true;
     },
     lacksDelete: (declaration) => resourceOf(declaration)?.lacksDelete?.(declaration.desired) === true,
-    originsAmong: async (all) => (await import('./inventory/claimed-origins.ts')).claimedOrigins(all),
+    originsAmong: async (all) => (await import('./inventory/creators-of-owned.ts')).claimedOrigins(all),
     withGuardOff: ({ action, desired }) => withGuardOff(RULE_BOOK.ofKind(action.resourceType), desired),
     namesSource,
     successionOf: (resourceType) => SUCCESSORS.get(resourceType),

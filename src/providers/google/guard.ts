@@ -1,5 +1,5 @@
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
-import type { Declaration, InputProblem } from '../../core/steps/resource.ts';
+import type { Declaration, InputProblem } from '../../core/steps/action-spec.ts';
 import type { GuardSpec } from '../../core/steps/step.ts';
 import {
   displayObject,
@@ -15,7 +15,7 @@ import type { ResourceDefinition } from './definition/define-resource.ts';
 import { organizationOfMember } from './iam/members.ts';
 import { splitFullName } from './iam/requests.ts';
 import { nameSegments } from './names.ts';
-import { mapAnswer, type Reads } from './reads/reads.ts';
+import { mapAnswer, type Reads } from './read-kit/cached-reads.ts';
 
 const PINNABLE = /(?:organizations|billingAccounts)\/[^/:\s]+/g;
 const PINNABLE_START = new RegExp(`^${PINNABLE.source}`, 'g');

@@ -1,11 +1,11 @@
 import { isRelated } from '../../core/changes/baseline.ts';
 import type { Sides } from '../../core/changes/dangers.ts';
 import { type DangerWords, type FieldDanger, type FieldDangerKind, ofField } from '../../core/changes/field-dangers.ts';
-import { valueAt } from '../../core/paths.ts';
 import { inlineValue } from '../../core/text/inline-value.ts';
+import { valueAt } from '../../core/value-paths.ts';
 import { parseCidr } from '../../core/values/cidr.ts';
 import { isJsonObject, type Json, type JsonObject, jsonEquals, objectOf, omit } from '../../core/values/value.ts';
-import { amountOf, containsPorts, containsRange, type Ports, selectsNoMore } from './narrowing.ts';
+import { amountOf, containsPorts, containsRange, type Ports, selectsNoMore } from './access-narrowing.ts';
 
 // The rules from which a kind says which of its values and changes are dangerous.
 

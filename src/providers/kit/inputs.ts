@@ -1,8 +1,8 @@
 import * as z from 'zod/mini';
-import type { Hint } from '../../core/advice.ts';
+import type { Hint } from '../../core/command-hints.ts';
 import type { Code } from '../../core/diagnostics.ts';
-import type { InputProblem } from '../../core/steps/resource.ts';
-import { nearest } from '../../core/text/nearest.ts';
+import type { InputProblem } from '../../core/steps/action-spec.ts';
+import { nearest } from '../../core/text/did-you-mean.ts';
 import {
   isKnown,
   isMap,

@@ -1,5 +1,5 @@
 import type { WriteHooks } from '../lifecycle-provider.ts';
-import { whileIdle } from './idle.ts';
+import { whileIdle } from './release-slot.ts';
 
 /** Runs the writes with the same id one after the other. A write without an id waits for none. */
 export class KeyedMutex {

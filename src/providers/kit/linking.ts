@@ -1,5 +1,5 @@
 import { type Diagnostic, diagnostic, type SourcePosition } from '../../core/diagnostics.ts';
-import type { Declaration, InputProblem } from '../../core/steps/resource.ts';
+import type { Declaration, InputProblem } from '../../core/steps/action-spec.ts';
 import type { Step } from '../../core/steps/step.ts';
 
 /** A draft is a step whose own keys were read, before it is linked to other steps. Null: the step is invalid. */

@@ -1,5 +1,5 @@
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
-import { type Phrase, phraseText } from '../../core/steps/phrases.ts';
+import { type Phrase, phraseText } from '../../core/steps/reason-phrases.ts';
 
 /**
  * Warns of the access that a replacement loses. The digest covers this warning, so it takes a frozen phrase and not a

@@ -1,4 +1,4 @@
-import { editDistance, nearest } from '../../core/text/nearest.ts';
+import { editDistance, nearest } from '../../core/text/did-you-mean.ts';
 
 export interface Suggestion<Declared> {
   readonly meant: Declared;

@@ -1,5 +1,5 @@
+import type { PresentObservation } from '../../core/steps/action-spec.ts';
 import { type Readiness, readinessWarnings } from '../../core/steps/readiness.ts';
-import type { PresentObservation } from '../../core/steps/resource.ts';
 
 /** Adds a readiness to an observation, with its warning. */
 export function withReadiness(seen: PresentObservation, readiness: Readiness | undefined): PresentObservation {

@@ -1,12 +1,12 @@
 import { compareText } from '../../core/graph.ts';
-import type { ActionSpec, Words } from '../../core/steps/resource.ts';
+import type { ActionSpec, Words } from '../../core/steps/action-spec.ts';
 import { type InputField, inputKeysOf, textField } from '../kit/inputs.ts';
-import { ReadFailed, unknownKind } from '../kit/reading.ts';
+import { ReadFailed, unknownKind } from '../kit/reader-support.ts';
 import { AT_REST, isChild, isIssued } from './children/child.ts';
+import { fieldKey, inputsOf, secretPathsOf, shortName } from './define-kind.ts';
 import { idRule } from './inputs/formats.ts';
-import { fieldKey, inputsOf, secretPathsOf, shortName } from './kind.ts';
-import { SPEC_LABEL } from './live.ts';
-import type { Field, KindDefinition } from './model.ts';
+import type { Field, KindDefinition } from './kind-types.ts';
+import { SPEC_LABEL } from './live-resource.ts';
 
 const ACCOUNT_AS_MEMBER = { prefix: 'serviceAccount:', path: 'resource.id' };
 

@@ -1,6 +1,12 @@
 import type { UncoveredGrant } from '../../core/documents/reports.ts';
+import type {
+  ChangeContext,
+  Declaration,
+  Placed,
+  PlannedRequest,
+  ResourceTraits,
+} from '../../core/steps/action-spec.ts';
 import type { Overlap, PlannedUpdate, ProviderCatalogue } from '../../core/steps/catalogue.ts';
-import type { ChangeContext, Declaration, Placed, PlannedRequest, ResourceTraits } from '../../core/steps/resource.ts';
 import type { Step } from '../../core/steps/step.ts';
 import {
   display,
@@ -22,21 +28,21 @@ import { ACTIONS, actionName, actionNamed, BASIC_KINDS, CHILD_KINDS, findKind, k
 import { AT_REST, argvOfCommand, isChild } from './children/child.ts';
 import { childCommands } from './children/commands.ts';
 import { declaredParent, parentsOf } from './children/identity.ts';
-import { emptyingWords } from './emptying.ts';
+import { alternativesTo, peerIds, sendsUserData } from './define-kind.ts';
+import { emptyingWords } from './empty-before-delete.ts';
 import { accessOfGrant, grantsOf, scopeOf } from './grants.ts';
 import { checkGuardOffline, placesOf } from './guard.ts';
 import { isReservedLabel } from './inputs/labels.ts';
-import { alternativesTo, peerIds, sendsUserData } from './kind.ts';
+import type { KindDefinition, Words } from './kind-types.ts';
 import { placeKeysUsedBy } from './link/drafts.ts';
-import { complete, defer, validateResolved } from './link/late-inputs.ts';
+import { complete, defer, validateResolved } from './link/inputs-from-results.ts';
 import { link } from './link/link.ts';
-import { AUTO_DELETED, SPEC_LABEL } from './live.ts';
-import type { KindDefinition, Words } from './model.ts';
+import { AUTO_DELETED, SPEC_LABEL } from './live-resource.ts';
 import { checkNames } from './name-checks.ts';
-import { uses } from './needs.ts';
-import { NONCE_LABEL, ownerOf, ownerOfUrn, ownerOptions, ownershipLabels } from './ownership.ts';
-import { resultShape } from './results.ts';
+import { NONCE_LABEL, ownerOf, ownerOfUrn, ownerOptions, ownershipLabels } from './ownership-labels.ts';
 import { specLabel, withSpec } from './spec.ts';
+import { resultShape } from './step-results.ts';
+import { uses } from './use-graph-facts.ts';
 import { flagNotes } from './yc/added-flags.ts';
 import {
   asSent,
@@ -50,7 +56,7 @@ import {
   unlabelCommand,
   updateWords,
 } from './yc/commands.ts';
-import { withoutGuessedFlags, withPlainPlaceholders } from './yc/late-flags.ts';
+import { withoutGuessedFlags, withPlainPlaceholders } from './yc/flags-with-unknowns.ts';
 import { readSettings } from './yc/settings.ts';
 
 /** The offline half of the Yandex provider. Start-up depends on what this file imports. */

@@ -3,14 +3,14 @@
 import { type FindUndeclared, isEmptyMark } from '../../core/changes/baseline.ts';
 import type { Diff } from '../../core/changes/change.ts';
 import { droppedKeys } from '../../core/changes/diff.ts';
+import type { Omission } from '../../core/changes/ignored-by-drift.ts';
 import { listedLateFields } from '../../core/changes/late-fields.ts';
-import type { Omission } from '../../core/changes/omissions.ts';
 import { type Diagnostic, diagnostic, isError } from '../../core/diagnostics.ts';
-import { type Keys, mapLeaves, memberAt } from '../../core/paths.ts';
 import type { Rendered } from '../../core/secrets/secret.ts';
-import { hideLike } from '../../core/secrets/secret-places.ts';
-import type { PresentObservation } from '../../core/steps/resource.ts';
-import { isHidden, OTHER_SECRET, REDACTED } from '../../core/values/hidden.ts';
+import { hideLike } from '../../core/secrets/secret-keys.ts';
+import type { PresentObservation } from '../../core/steps/action-spec.ts';
+import { type Keys, mapLeaves, memberAt } from '../../core/value-paths.ts';
+import { isHidden, OTHER_SECRET, REDACTED } from '../../core/values/redaction-marks.ts';
 import {
   display,
   displayObject,
@@ -23,18 +23,18 @@ import {
   omit,
   type ValueObject,
 } from '../../core/values/value.ts';
-import { changeOfFields, undeclaredAmong } from '../kit/change.ts';
+import { changeOfFields, undeclaredAmong } from '../kit/change-dangers.ts';
 import type { Target } from '../lifecycle-provider.ts';
 import { kindOf } from './actions.ts';
 import { withoutCredentials } from './credentials.ts';
+import { fieldKey, isUsual, usualAt } from './define-kind.ts';
 import { isReservedLabel, unsendableLabels } from './inputs/labels.ts';
-import { fieldKey, isUsual, usualAt } from './kind.ts';
-import { type Live, SPEC_LABEL } from './live.ts';
-import { withKeyRing } from './metadata.ts';
-import type { Field } from './model.ts';
-import { managedLabels, NONCE_LABEL } from './ownership.ts';
+import type { Field } from './kind-types.ts';
+import { type Live, SPEC_LABEL } from './live-resource.ts';
+import { withKeyRing } from './machine-metadata.ts';
+import { managedLabels, NONCE_LABEL } from './ownership-labels.ts';
 import { specDigest, specOf } from './spec.ts';
-import { undoOf } from './undo.ts';
+import { undoOf } from './undo-drift.ts';
 
 /** The number of loop positions to try for a digest that was made before the elements had keys. */
 const POSITIONS = 100;

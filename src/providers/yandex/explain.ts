@@ -1,9 +1,9 @@
-import { finished } from '../../core/advice.ts';
+import { finished } from '../../core/command-hints.ts';
 import { failure } from '../../core/diagnostics.ts';
 import type { ExampleStep, Explanation } from '../../core/documents/reports.ts';
-import { didYouMean } from '../../core/text/nearest.ts';
+import { didYouMean } from '../../core/text/did-you-mean.ts';
 import { isJsonObject } from '../../core/values/value.ts';
-import { effectTraits } from '../kit/effects.ts';
+import { effectTraits } from '../kit/edit-effects.ts';
 import {
   exampleOf,
   exampleStep,
@@ -13,12 +13,12 @@ import {
   membersOf,
   NO_EXAMPLE,
   rowOf,
-} from '../kit/explaining.ts';
+} from '../kit/explain-kind.ts';
 import { ACTIONS, ALL_KINDS, kindName } from './actions.ts';
+import { changeText, fieldKey, inputsOf, withArticle } from './define-kind.ts';
 import EXAMPLES_TEXT from './examples.yaml?raw';
-import { CHANGES } from './inputs/changes.ts';
-import { changeText, fieldKey, inputsOf, withArticle } from './kind.ts';
-import type { Field, KindDefinition } from './model.ts';
+import { CHANGES } from './inputs/change-modes.ts';
+import type { Field, KindDefinition } from './kind-types.ts';
 
 const examples = examplesIn(EXAMPLES_TEXT);
 

@@ -1,14 +1,14 @@
 // Keeps a step inside the folder or cloud that its guard pins. A place is a folder's id, or `<kind>/<id>` for a
 // resource whose folder only a read can tell.
-import { hintOf } from '../../core/advice.ts';
+import { hintOf } from '../../core/command-hints.ts';
 import { causeOf, type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
-import type { Declaration, InputProblem } from '../../core/steps/resource.ts';
+import type { Declaration, InputProblem } from '../../core/steps/action-spec.ts';
 import type { GuardSpec } from '../../core/steps/step.ts';
 import { display, type Json, mapAt, objectOf, textAt, type ValueObject } from '../../core/values/value.ts';
 import { findKind, kindOf } from './actions.ts';
-import { namedFolders, readUsed } from './folders.ts';
+import { writtenDependencies } from './define-kind.ts';
 import { isId } from './inputs/formats.ts';
-import { writtenDependencies } from './kind.ts';
+import { namedFolders, readUsed } from './related-folders.ts';
 import type { Reads } from './yc/reads.ts';
 
 const OWN_FOLDER_HINT = 'Correct settings.folder_id, or use the guard of that folder.';

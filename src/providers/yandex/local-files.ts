@@ -4,13 +4,13 @@ import { constants } from 'node:fs';
 import { open, realpath } from 'node:fs/promises';
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
+import type { Declaration, InputProblem } from '../../core/steps/action-spec.ts';
 import { type AllowedFolder, hiddenNamesIn } from '../../core/steps/local-files.ts';
-import type { Declaration, InputProblem } from '../../core/steps/resource.ts';
 import { textAt } from '../../core/values/value.ts';
 import { problem } from '../kit/inputs.ts';
 import { kindOf } from './actions.ts';
 import { fileFlag } from './inputs/fields.ts';
-import type { LocalFile, Words } from './model.ts';
+import type { LocalFile, Words } from './kind-types.ts';
 
 /** The folders that files may be read from. */
 export interface FilePlace {

@@ -1,14 +1,14 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
-import { type LostGrant, phrase } from '../../core/steps/phrases.ts';
+import { type LostGrant, phrase } from '../../core/steps/reason-phrases.ts';
 import { displayObject, textAt } from '../../core/values/value.ts';
 import { grantsLost } from '../kit/lost-grants.ts';
-import { discovery, together } from '../kit/reading.ts';
+import { discovery, together } from '../kit/reader-support.ts';
 import type { Target } from '../lifecycle-provider.ts';
 import { kindOf } from './actions.ts';
 import { childId, parentsOf } from './children/identity.ts';
 import { subjectOf } from './grants.ts';
-import type { Live } from './live.ts';
-import type { Parent } from './model.ts';
+import type { Parent } from './kind-types.ts';
+import type { Live } from './live-resource.ts';
 import { grantKind } from './uncovered-grants.ts';
 import type { Reads } from './yc/reads.ts';
 

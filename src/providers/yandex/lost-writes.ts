@@ -1,9 +1,10 @@
 // An update or delete whose response was lost is planned again if a read does not show it. For some writes, that proves
 // nothing.
-import { advice, infra } from '../../core/advice.ts';
+
 import { driftFrom, withCleared } from '../../core/changes/diff.ts';
+import { advice, infra } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
-import type { Declaration, PresentObservation } from '../../core/steps/resource.ts';
+import type { Declaration, PresentObservation } from '../../core/steps/action-spec.ts';
 import { displayObject, type JsonObject, objectOf } from '../../core/values/value.ts';
 import type { LostRequest, OperationFinding, Target, TracedOperation } from '../lifecycle-provider.ts';
 import { findKind, kindOf } from './actions.ts';
@@ -11,7 +12,7 @@ import { isIssued } from './children/child.ts';
 import { findLostOperation, findRunning } from './children/lost-operation.ts';
 import { ENTRIES_TO_REMOVE } from './children/observe.ts';
 import { spelledAsDeclared } from './compare.ts';
-import type { KindDefinition } from './model.ts';
+import type { KindDefinition } from './kind-types.ts';
 import { completionWords, setAfterCreate } from './yc/commands.ts';
 import { readWhole, type Yc } from './yc/reads.ts';
 

@@ -1,6 +1,6 @@
 // Anybody can give a resource the label or name that marks the cloud's own. So a mark counts only if its owner exists.
 import { kindOf } from './actions.ts';
-import type { Live } from './live.ts';
+import type { Live } from './live-resource.ts';
 import { listOrCause, type Reads } from './yc/reads.ts';
 
 /** Takes the mark off each resource whose owner the folder's list does not show. */

@@ -1,13 +1,14 @@
 // Finds the literal ids in a plan's writes that belong to no step. The engine decides which of them are read.
-import { textsIn } from '../../core/paths.ts';
+
 import type { NameFindings, NamingStep, UndeclaredReference } from '../../core/steps/name-checks.ts';
+import { textsIn } from '../../core/value-paths.ts';
 import { isMap, listAt, once, textAt, type Value, type ValueObject } from '../../core/values/value.ts';
 import { stepDiagnostic } from '../kit/linking.ts';
 import { nearestDeclared, suggestionHint } from '../kit/nearest-declared.ts';
 import { kindOf } from './actions.ts';
+import { fieldKey, peerKind } from './define-kind.ts';
 import { isId } from './inputs/formats.ts';
-import { fieldKey, peerKind } from './kind.ts';
-import type { KindDefinition } from './model.ts';
+import type { KindDefinition } from './kind-types.ts';
 
 interface Named {
   readonly kind: KindDefinition;

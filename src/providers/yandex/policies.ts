@@ -11,9 +11,9 @@ import { matchesPattern } from '../../core/text/pattern.ts';
 import { displayObject, isKnown, type JsonObject, objectOf, omit, once, textAt } from '../../core/values/value.ts';
 import type { InputField } from '../kit/inputs.ts';
 import { ALL_KINDS, kindName, kindOf } from './actions.ts';
+import { fieldKey } from './define-kind.ts';
 import { allowsEverybody } from './inputs/bucket-policy.ts';
-import { fieldKey } from './kind.ts';
-import type { KindDefinition } from './model.ts';
+import type { KindDefinition } from './kind-types.ts';
 
 const KINDS = new Map(ALL_KINDS.map((definition) => [kindName(definition), definition]));
 

@@ -4,7 +4,7 @@ import type { Discovery, ProviderResource, ResourceReference } from '../../core/
 import { isKnown, textAt } from '../../core/values/value.ts';
 import type { CommandRunner } from '../command-runner.ts';
 import { KeyedMutex } from '../kit/keyed-mutex.ts';
-import { ALL_CAPABILITIES, discovery, READ_CAPABILITIES, ReadFailed, unknownKind } from '../kit/reading.ts';
+import { ALL_CAPABILITIES, discovery, READ_CAPABILITIES, ReadFailed, unknownKind } from '../kit/reader-support.ts';
 import type {
   InventoryProvider,
   LifecycleProvider,
@@ -20,17 +20,17 @@ import { isChild } from './children/child.ts';
 import { declaredParent, parseChildId } from './children/identity.ts';
 import { findCreatedChild } from './children/observe.ts';
 import { writeChild } from './children/write.ts';
-import { readsOfStep } from './folders.ts';
+import { withArticle } from './define-kind.ts';
+import { Search } from './find-resource.ts';
 import { isPerson } from './grants.ts';
 import { draftFolder } from './import/steps.ts';
-import { surveyNamed } from './import/survey.ts';
-import { withArticle } from './kind.ts';
-import type { Live } from './live.ts';
+import { surveyNamed } from './import/survey-folder.ts';
+import type { KindDefinition } from './kind-types.ts';
+import type { Live } from './live-resource.ts';
 import { traceLostWrite, whyUndecided, withCompletion } from './lost-writes.ts';
-import type { KindDefinition } from './model.ts';
 import { openSessionWithAhead } from './read-ahead.ts';
-import { summaryOf } from './results.ts';
-import { Search } from './search.ts';
+import { readsOfStep } from './related-folders.ts';
+import { summaryOf } from './step-results.ts';
 import type { UserDataPlace } from './user-data/file.ts';
 import { yandexWatcher } from './watcher.ts';
 import { create } from './writes/create.ts';

@@ -1,5 +1,5 @@
 import { CommandResult, type CommandRunner } from '../command-runner.ts';
-import { EarlyAnswers } from '../kit/early-answers.ts';
+import { EarlyAnswers } from '../kit/prefetched-responses.ts';
 import type { ReadSession } from '../lifecycle-provider.ts';
 import { openSession } from './session.ts';
 import type { Yc } from './yc/reads.ts';

@@ -1,17 +1,17 @@
 // A variable without `version_id` gets the version that is current at the deployment, and keeps it after a rotation.
 
-import type { Omission } from '../../core/changes/omissions.ts';
+import type { Omission } from '../../core/changes/ignored-by-drift.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
-import type { PresentObservation } from '../../core/steps/resource.ts';
+import type { PresentObservation } from '../../core/steps/action-spec.ts';
 import { displayObject, type JsonObject, textAt } from '../../core/values/value.ts';
-import { discovery } from '../kit/reading.ts';
+import { discovery } from '../kit/reader-support.ts';
 import type { Target } from '../lifecycle-provider.ts';
 import { ALL_KINDS } from './actions.ts';
-import { readUsed } from './folders.ts';
 import { objectsAt } from './inputs/fields.ts';
 import { unpinnedNames } from './inputs/serverless.ts';
-import type { Live } from './live.ts';
+import type { Live } from './live-resource.ts';
+import { readUsed } from './related-folders.ts';
 import type { Reads } from './yc/reads.ts';
 
 const VARIABLES = 'lockbox_variables';

@@ -1,6 +1,6 @@
 // The label `infra-spec`: a digest of a step's inputs, which also covers the inputs that no read returns.
 
-import type { Declaration } from '../../core/steps/resource.ts';
+import type { Declaration } from '../../core/steps/action-spec.ts';
 import {
   canonicalJson,
   isKnown,
@@ -13,8 +13,8 @@ import {
 } from '../../core/values/value.ts';
 import { PLACEHOLDERS } from '../kit/placeholders.ts';
 import { kindOf } from './actions.ts';
-import { type Labels, SPEC_LABEL } from './live.ts';
-import type { KindDefinition } from './model.ts';
+import type { KindDefinition } from './kind-types.ts';
+import { type Labels, SPEC_LABEL } from './live-resource.ts';
 
 const DIGITS = 40;
 

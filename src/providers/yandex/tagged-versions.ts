@@ -3,9 +3,9 @@ import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { textAt } from '../../core/values/value.ts';
 import type { Target } from '../lifecycle-provider.ts';
 import { LISTED_KINDS } from './actions.ts';
-import { listInStack } from './folders.ts';
-import type { Live } from './live.ts';
-import { deploymentsAfter, deploys } from './needs.ts';
+import type { Live } from './live-resource.ts';
+import { listInStack } from './related-folders.ts';
+import { deploymentsAfter, deploys } from './use-graph-facts.ts';
 import type { Reads } from './yc/reads.ts';
 
 const TAG = 'function_tag';

@@ -5,15 +5,15 @@ import { UNSCOPED } from '../../core/log/facts.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { matchesPattern } from '../../core/text/pattern.ts';
 import { textAt } from '../../core/values/value.ts';
-import { discovery } from '../kit/reading.ts';
-import { type GrantsQuery, LEFT_OUT_MEMBERS, leftOutGrants, uncheckedGrants } from '../watcher.ts';
+import { discovery } from '../kit/reader-support.ts';
+import { type GrantsQuery, LEFT_OUT_MEMBERS, leftOutGrants, uncheckedGrants } from '../watcher-port.ts';
 import { CHILD_KINDS, findKind } from './actions.ts';
 import type { ChildKind } from './children/child.ts';
 import { childId, parentsOf, parseChildId } from './children/identity.ts';
 import { readParent } from './children/parents.ts';
 import { isEverybody } from './grants.ts';
 import { isId } from './inputs/formats.ts';
-import type { Parent } from './model.ts';
+import type { Parent } from './kind-types.ts';
 import { openReads, type Reads, type Yc } from './yc/reads.ts';
 
 const ADMINISTRATOR = /^((iam|resource-manager|organization-manager)\.)?admin$|\.owner$/;

@@ -1,10 +1,10 @@
 import * as z from 'zod/mini';
 import { causeOf, diagnostic } from '../../core/diagnostics.ts';
+import type { Author } from '../../core/documents/authors-and-unmanaged.ts';
 import type { LeftOut, UnmanagedQuery } from '../../core/documents/inventory.ts';
-import type { Author } from '../../core/documents/watching.ts';
 import { groupBy } from '../../core/graph.ts';
 import { listAt, objectOf, once, textAt } from '../../core/values/value.ts';
-import { discovery } from '../kit/reading.ts';
+import { discovery } from '../kit/reader-support.ts';
 import {
   type AuthorAnswer,
   type AuthorQuestion,
@@ -14,21 +14,21 @@ import {
   IGNORED,
   type UnmanagedSearch,
   type Watcher,
-} from '../watcher.ts';
+} from '../watcher-port.ts';
 import { findKind, kindOf } from './actions.ts';
 import { isChild } from './children/child.ts';
 import { parseChildId } from './children/identity.ts';
-import { surveyAll } from './import/survey.ts';
+import { surveyAll } from './import/survey-folder.ts';
 import { isId } from './inputs/formats.ts';
 import { plainName } from './inputs/names.ts';
-import { AUTO_DELETED } from './live.ts';
-import type { KindDefinition, OperationMetadata } from './model.ts';
-import { urnOfLive } from './ownership.ts';
+import type { KindDefinition, OperationMetadata } from './kind-types.ts';
+import { AUTO_DELETED } from './live-resource.ts';
+import { urnOfLive } from './ownership-labels.ts';
 import { findUncoveredGrants, grantKind, policiesOn } from './uncovered-grants.ts';
 import { operationsWords } from './yc/commands.ts';
-import { findOtherKind, type OtherKind } from './yc/other-kinds.ts';
-import { isDeclarable, type Listed } from './yc/other-reads.ts';
 import { openReads, readDocument, type Yc } from './yc/reads.ts';
+import { findOtherKind, type OtherKind } from './yc/undeclarable-kinds.ts';
+import { isDeclarable, type Listed } from './yc/undeclarable-reads.ts';
 
 const BUILT_IN =
   'resources that the cloud has made for a network, a cluster, a group, a schedule, a machine or a DNS zone';

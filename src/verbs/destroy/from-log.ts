@@ -1,17 +1,17 @@
 // `infra destroy --stack` of an ephemeral or retired stack: a prune of all that the log gives to it.
 
-import { advice, infra, sentence } from '../../core/advice.ts';
+import { advice, infra, sentence } from '../../core/command-hints.ts';
 import { blockedFailure, type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { foldFacts, type Owned } from '../../core/log/fold.ts';
 import type { OpenIntent } from '../../eventlog/event-log.ts';
-import { readOwned } from '../../ownership/live-guards.ts';
-import { readSessions } from '../../ownership/readers.ts';
+import { readSessions } from '../../ownership/cloud-readers.ts';
+import { readOwned } from '../../ownership/live-protection.ts';
 import type { Planning } from '../../plan/context.ts';
+import { findUndeclared } from '../../plan/declared/undeclared-resources.ts';
 import { pruneSteps } from '../../plan/deletion/prune.ts';
-import { findUndeclared } from '../../plan/deletion/undeclared.ts';
-import { searchWrite } from '../../plan/intents/evidence.ts';
 import { earlierRequest, runningRequest, WAIT_FOR_RUN, waitForOperation } from '../../plan/intents/messages.ts';
-import { fulfilledFact, settleIntent } from '../../plan/intents/settlement.ts';
+import { fulfilledFact, settleIntent } from '../../plan/intents/resolve-intent.ts';
+import { searchWrite } from '../../plan/intents/trace-operation.ts';
 import { linkRemovals } from '../../plan/prepare/delete-steps.ts';
 import { type Settlement, StepRun } from '../../plan/step-run.ts';
 

@@ -1,27 +1,27 @@
 // The resources of a destroy's playbooks that have no ensure step in the run. `--prune` deletes the undeclared ones.
 
-import { advice, infra, mention, sentence } from '../../core/advice.ts';
+import { advice, infra, mention, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, isError } from '../../core/diagnostics.ts';
 import type { UndeclaredEntry } from '../../core/documents/plan.ts';
 import { groupBy } from '../../core/graph.ts';
 import { foldFacts, type Owned } from '../../core/log/fold.ts';
-import { reasonPhrase } from '../../core/steps/hold.ts';
-import { type Phrase, phrase } from '../../core/steps/phrases.ts';
+import { reasonPhrase } from '../../core/steps/hold-reasons.ts';
+import { type Phrase, phrase } from '../../core/steps/reason-phrases.ts';
 import { localAddress } from '../../core/steps/step.ts';
 import { displayObject, once, textAt } from '../../core/values/value.ts';
-import type { Staying } from '../../ownership/deletion.ts';
-import type { Ownership, ResourceKey } from '../../ownership/identity.ts';
-import { assessDeleteOf } from '../../ownership/live-guards.ts';
-import { isNameOf, isTargeted } from '../../ownership/selection.ts';
-import { KEPT_NEEDS, useGraph } from '../../ownership/uses.ts';
+import type { Staying } from '../../ownership/deletion-candidates.ts';
+import { assessDeleteOf } from '../../ownership/live-protection.ts';
+import type { Ownership, ResourceKey } from '../../ownership/resource-index.ts';
+import { isNameOf, isTargeted } from '../../ownership/target-selection.ts';
+import { KEPT_NEEDS, useGraph } from '../../ownership/use-graph.ts';
 import type { Planning } from '../../plan/context.ts';
-import { mayBeOf, stacksOfPlaybooks } from '../../plan/declarations.ts';
-import { removalsOf } from '../../plan/deletion/removals.ts';
-import { findUndeclared, recordedBy, type Undeclared } from '../../plan/deletion/undeclared.ts';
+import { declaredElsewhere, invalidPlaybook, stackOf } from '../../plan/declared/in-own-stack.ts';
+import { mayBeOf, stacksOfPlaybooks } from '../../plan/declared/in-playbook.ts';
+import { findUndeclared, recordedBy, type Undeclared } from '../../plan/declared/undeclared-resources.ts';
+import { removalsOf } from '../../plan/deletion/undeclared-delete-steps.ts';
 import { WAIT_FOR_RUN } from '../../plan/intents/messages.ts';
-import { fulfilledFact } from '../../plan/intents/settlement.ts';
+import { fulfilledFact } from '../../plan/intents/resolve-intent.ts';
 import { type Prepared, prunesUndeclared } from '../../plan/prepare/prepare.ts';
-import { declaredElsewhere, invalidPlaybook, stackOf } from '../../plan/stack-declarations.ts';
 import { ownedOnes, type Teardown, type Teardowns } from './steps.ts';
 
 export interface Leftovers {

@@ -1,8 +1,8 @@
 import { closureOf } from '../../core/graph.ts';
 import type { Planning } from '../../plan/context.ts';
+import { destroyingSharesOnce, releasingAll } from '../../plan/declared/shared-between-stacks.ts';
 import { graphOf, orderOf, withEdges } from '../../plan/graph/edges.ts';
-import type { PreparedStep } from '../../plan/prepare/link.ts';
-import { destroyingSharesOnce, releasingAll } from '../../plan/shared-steps.ts';
+import type { PreparedStep } from '../../plan/prepare/link-steps.ts';
 import { intendDestroy } from '../destroy.ts';
 
 /** `destroy --all` and `--stacks`: a stack goes after all the stacks that need it. */

@@ -2,17 +2,23 @@ import { throwErrors } from '../../core/diagnostics.ts';
 import { type Edges, reversed } from '../../core/graph.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
 import type { Owned } from '../../core/log/fold.ts';
-import { hideLike } from '../../core/secrets/secret-places.ts';
-import { namesNobody } from '../../core/steps/authority.ts';
-import type { Hold, Skip } from '../../core/steps/hold.ts';
-import type { Phrase } from '../../core/steps/phrases.ts';
-import type { ActionSpec, Declaration } from '../../core/steps/resource.ts';
+import { hideLike } from '../../core/secrets/secret-keys.ts';
+import type { ActionSpec, Declaration } from '../../core/steps/action-spec.ts';
+import { namesNobody } from '../../core/steps/authoritative-grants.ts';
+import type { Hold, Skip } from '../../core/steps/hold-reasons.ts';
+import type { Phrase } from '../../core/steps/reason-phrases.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { displayObject, isJsonObject, isKnown, mapMembers } from '../../core/values/value.ts';
-import { isRenamable } from '../../ownership/identity.ts';
-import type { DeletionPlan } from '../../plan/deletion/plan-deletions.ts';
+import { isRenamable } from '../../ownership/resource-index.ts';
+import type { DeletionPlan } from '../../plan/deletion/deletion-planner.ts';
 import { orderOf } from '../../plan/graph/edges.ts';
-import { type IntendedVerdict, type Linked, linkSteps, nodeOf, type PreparedStep } from '../../plan/prepare/link.ts';
+import {
+  type IntendedVerdict,
+  type Linked,
+  linkSteps,
+  nodeOf,
+  type PreparedStep,
+} from '../../plan/prepare/link-steps.ts';
 import type { Prepared } from '../../plan/prepare/prepare.ts';
 import { firmDependencies } from '../../plan/prepare/soft-dependencies.ts';
 

@@ -3,27 +3,27 @@ import type { Differing, UnmanagedField } from '../../core/changes/change.ts';
 import { dangersOfPastChange } from '../../core/changes/dangers.ts';
 import { comparableSides, driftFrom, driftVerdict } from '../../core/changes/diff.ts';
 import { differencesOf } from '../../core/changes/differences.ts';
-import type { Omission } from '../../core/changes/omissions.ts';
+import type { Omission } from '../../core/changes/ignored-by-drift.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { DriftEntry } from '../../core/documents/reports.ts';
 import { groupBy } from '../../core/graph.ts';
 import type { Violation } from '../../core/policies/findings.ts';
-import { type UncomparedSecret, uncomparedSecretsOf } from '../../core/secrets/uncompared.ts';
-import type { Declaration, Observation, PresentObservation } from '../../core/steps/resource.ts';
+import { type UncomparedSecret, uncomparedSecretsOf } from '../../core/secrets/uncompared-secrets.ts';
+import type { Declaration, Observation, PresentObservation } from '../../core/steps/action-spec.ts';
 import { type Json, type JsonObject, objectOf } from '../../core/values/value.ts';
-import type { Ownership } from '../../ownership/identity.ts';
+import type { Ownership } from '../../ownership/resource-index.ts';
 import { droppedFields, unmanagedDangers } from '../../plan/dangers/step-dangers.ts';
-import type { Resolved } from '../../plan/declarations.ts';
-import { ignoredOf, ignoresOf } from '../../plan/ignores.ts';
+import type { Resolved } from '../../plan/declared/in-playbook.ts';
+import { ignoredOf, ignoresOf } from '../../plan/ignore-entries.ts';
 import { disabledApiWarning } from '../watching/disabled-apis.ts';
 import { NO_UNDECLARED_DRIFT } from './expectation.ts';
+import { shownPath, withoutSensitive } from './hide-sensitive.ts';
+import { violationsOf } from './policy-violations.ts';
 import { faultOf } from './remarks.ts';
 import type { CheckRequest } from './request.ts';
+import { isOfStack, type Subject, type Subjects } from './resources-to-check.ts';
 import { uncomparedSecrets } from './secrets.ts';
-import { shownPath, withoutSensitive } from './sensitive.ts';
-import type { StaleResult } from './stale.ts';
-import { isOfStack, type Subject, type Subjects } from './subjects.ts';
-import { violationsOf } from './violations.ts';
+import type { StaleResult } from './stale-outputs.ts';
 
 /** The result of checking one resource. */
 export interface Check {

@@ -1,10 +1,10 @@
 import type { Judge, UndeclaredFields } from '../../core/changes/baseline.ts';
 import type { UnmanagedField } from '../../core/changes/change.ts';
-import type { Omission } from '../../core/changes/omissions.ts';
+import type { Omission } from '../../core/changes/ignored-by-drift.ts';
 import type { Irreversible } from '../../core/changes/reverts.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { DriftEntry } from '../../core/documents/reports.ts';
-import type { Observation, PresentObservation } from '../../core/steps/resource.ts';
+import type { Observation, PresentObservation } from '../../core/steps/action-spec.ts';
 import type { Json } from '../../core/values/value.ts';
 import type { DriftIgnore } from '../../playbook/config/project.ts';
 

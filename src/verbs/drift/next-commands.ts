@@ -1,5 +1,5 @@
 // The commands that undo and accept a report's changes. They do no more than the report lists.
-import { type Advice, infra, PLAYBOOK, type Word } from '../../core/advice.ts';
+import { type Advice, infra, PLAYBOOK, type Word } from '../../core/command-hints.ts';
 import {
   type AppliedDependency,
   type DriftEntry,

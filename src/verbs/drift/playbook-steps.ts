@@ -1,11 +1,11 @@
 import type { PlaybookStep } from '../../core/documents/reports.ts';
 import { stackName } from '../../core/log/fold.ts';
 import { display, isKnown, jsonEquals, memberOf } from '../../core/values/value.ts';
-import type { Ownership } from '../../ownership/identity.ts';
-import { prepareAll } from '../../plan/decide/live-steps.ts';
-import type { PreparedStep } from '../../plan/prepare/link.ts';
+import type { Ownership } from '../../ownership/resource-index.ts';
+import { prepareAll } from '../../plan/decide/read-without-planning.ts';
+import type { PreparedStep } from '../../plan/prepare/link-steps.ts';
 import type { DriftRequest } from './request.ts';
-import type { Subjects } from './subjects.ts';
+import type { Subjects } from './resources-to-check.ts';
 
 /** All steps of the run's playbook, also those that `--target` leaves out. */
 export function playbookSteps(request: DriftRequest, { playbooks, ownership }: Subjects): readonly PlaybookStep[] {

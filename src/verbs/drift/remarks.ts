@@ -1,11 +1,11 @@
-import type { Advice } from '../../core/advice.ts';
+import type { Advice } from '../../core/command-hints.ts';
 import { type Code, type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
+import type { Observation, PresentObservation } from '../../core/steps/action-spec.ts';
 import { failureOf } from '../../core/steps/readiness.ts';
-import type { Observation, PresentObservation } from '../../core/steps/resource.ts';
 import type { Step } from '../../core/steps/step.ts';
-import { hasOtherMark } from '../../ownership/identity.ts';
-import { unmetCondition } from '../../plan/decide/until.ts';
+import { hasOtherMark } from '../../ownership/resource-index.ts';
+import { unmetCondition } from '../../plan/decide/until-condition.ts';
 
 /** The warnings of a read that say that the resource does not work. Each makes it `modified`. */
 const FAULTS: readonly string[] = ['FAILED_STATE', 'ENTRY_LOST', 'BILLING_CLOSED', 'BILLING_DISABLED'] satisfies Code[];

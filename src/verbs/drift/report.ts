@@ -1,10 +1,10 @@
-import { LEFT_OUT, type Omission } from '../../core/changes/omissions.ts';
+import { LEFT_OUT, type Omission } from '../../core/changes/ignored-by-drift.ts';
 import { FORMAT_VERSION } from '../../core/documents/enums.ts';
-import { type Gap, type GapReason, gapsOf } from '../../core/documents/gaps.ts';
 import type { LeftOut } from '../../core/documents/inventory.ts';
 import { countVerdicts, type DriftEntry, type DriftReport } from '../../core/documents/reports.ts';
+import { type Gap, type GapReason, gapsOf } from '../../core/documents/unchecked-reasons.ts';
 import { compareText, groupBy } from '../../core/graph.ts';
-import { secretsGap } from '../../core/secrets/uncompared.ts';
+import { secretsGap } from '../../core/secrets/uncompared-secrets.ts';
 import type { Check } from './check.ts';
 import type { CheckRequest } from './request.ts';
 

@@ -1,9 +1,9 @@
 import type { DriftEntry } from '../../core/documents/reports.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import type { Playbook } from '../../core/steps/step.ts';
-import type { Ignores } from '../../plan/ignores.ts';
-import type { EnginePorts, VerbOptions } from '../../plan/ports.ts';
-import type { ClaimsRequest, ReportRequest } from '../watching/owned.ts';
+import type { EnginePorts, VerbOptions } from '../../plan/engine-ports.ts';
+import type { Ignores } from '../../plan/ignore-entries.ts';
+import type { ClaimsRequest, ReportRequest } from '../watching/owned-report-parts.ts';
 
 /** The request of a drift check, against a log or against Terraform's states. */
 export interface CheckRequest extends ClaimsRequest, Ignores, Pick<EnginePorts, 'policies'> {

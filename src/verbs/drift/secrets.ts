@@ -1,10 +1,10 @@
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
-import { placeText } from '../../core/paths.ts';
-import { hideLike, redactedPlaces } from '../../core/secrets/secret-places.ts';
+import { hideLike, redactedPlaces } from '../../core/secrets/secret-keys.ts';
 import { placedSecrets } from '../../core/secrets/secret-sources.ts';
-import { uncomparedPlaces } from '../../core/secrets/uncompared.ts';
-import type { Declaration, Observation } from '../../core/steps/resource.ts';
+import { uncomparedPlaces } from '../../core/secrets/uncompared-secrets.ts';
+import type { Declaration, Observation } from '../../core/steps/action-spec.ts';
 import type { Step } from '../../core/steps/step.ts';
+import { placeText } from '../../core/value-paths.ts';
 import { display, type Json, objectOf } from '../../core/values/value.ts';
 
 /** A fact's declaration, with the secrets that its step has today. An older fact may hold them in clear. */

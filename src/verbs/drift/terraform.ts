@@ -1,4 +1,3 @@
-import { type Gap, type GapReason, gapsOf } from '../../core/documents/gaps.ts';
 import type {
   DriftEntry,
   DriftReport,
@@ -6,22 +5,23 @@ import type {
   TerraformPlace,
   UncoveredGrant,
 } from '../../core/documents/reports.ts';
+import { type Gap, type GapReason, gapsOf } from '../../core/documents/unchecked-reasons.ts';
 import { compareText, groupBy } from '../../core/graph.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';
 import type { Owned, OwnershipModel } from '../../core/log/fold.ts';
 import { canonicalJson, type Json, jsonEquals, objectOf, textAt } from '../../core/values/value.ts';
-import { Ownership } from '../../ownership/identity.ts';
-import { isNameOf, isSelected, isTargeted } from '../../ownership/selection.ts';
-import { type Ignores, ignoredOf } from '../../plan/ignores.ts';
+import { Ownership } from '../../ownership/resource-index.ts';
+import { isNameOf, isSelected, isTargeted } from '../../ownership/target-selection.ts';
+import { type Ignores, ignoredOf } from '../../plan/ignore-entries.ts';
 import { withFoundGrants } from '../watching/unmanaged.ts';
 import { checkSubjects } from './check.ts';
-import { reviewManaged } from './managed.ts';
+import { reviewManaged } from './managed-by-other-resource.ts';
 import { reportOf } from './report.ts';
 import type { CheckRequest } from './request.ts';
 import type { Claim, Exclusive, StateClaims } from './terraform/claims.ts';
-import { atChangedPart, withListParts } from './terraform/lists.ts';
 import { changedPlacesOf, remediesOf } from './terraform/remedies.ts';
-import { findStateSubjects } from './terraform/subjects.ts';
+import { findStateSubjects } from './terraform/resources-to-check.ts';
+import { atChangedPart, withListParts } from './terraform/shared-lists.ts';
 
 /** The claims of all states, by resource. */
 export class TerraformClaims {

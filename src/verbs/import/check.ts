@@ -1,6 +1,6 @@
 import { type Diagnostic, diagnosticsOf } from '../../core/diagnostics.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
-import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
+import { DEFAULT_OPTIONS } from '../../plan/engine-ports.ts';
 import { type Prepared, prepare } from '../../plan/prepare/prepare.ts';
 import { loadPlaybooks } from '../../playbook/load.ts';
 

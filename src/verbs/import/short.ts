@@ -2,7 +2,7 @@
 
 import { linkedInput, type StepDraft } from '../../core/documents/inventory.ts';
 import type { Shortened, ShortForm, StepWords } from '../../core/documents/short-form.ts';
-import { expression } from '../../core/documents/translation.ts';
+import { expression } from '../../core/documents/terraform-import.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
 import { objectOf, unknownOf } from '../../core/values/value.ts';
 import { type PlaybookText, writePlaybook } from '../../playbook/syntax/write-playbook.ts';

@@ -1,7 +1,12 @@
-import { advice, type Hint, hintText, infra } from '../../core/advice.ts';
+import { advice, type Hint, hintText, infra } from '../../core/command-hints.ts';
 import { type Diagnostic, DiagnosticError, diagnostic, failure, isError } from '../../core/diagnostics.ts';
 import type { Shortened, ShortForm } from '../../core/documents/short-form.ts';
-import type { TerraformResource, Translation, TranslationStep, Translator } from '../../core/documents/translation.ts';
+import type {
+  TerraformResource,
+  Translation,
+  TranslationStep,
+  Translator,
+} from '../../core/documents/terraform-import.ts';
 import type { Edges } from '../../core/graph.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
 import type { ValueObject } from '../../core/values/value.ts';

@@ -1,24 +1,24 @@
-import { advice, type Hint, infra, mention, PLAYBOOK, sentence } from '../../core/advice.ts';
+import { advice, type Hint, infra, mention, PLAYBOOK, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
 import { type Edges, topologicalOrder } from '../../core/graph.ts';
 import { isMade, type Owned } from '../../core/log/fold.ts';
-import { textsIn } from '../../core/paths.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
-import { type Phrase, phraseSentence } from '../../core/steps/phrases.ts';
+import { type Phrase, phraseSentence } from '../../core/steps/reason-phrases.ts';
 import type { EndpointSpec } from '../../core/steps/step.ts';
+import { textsIn } from '../../core/value-paths.ts';
 import type { JsonObject } from '../../core/values/value.ts';
-import type { Keeper } from '../../ownership/deletion.ts';
-import type { ReadOwned } from '../../ownership/gone.ts';
-import type { Ownership, Placed } from '../../ownership/identity.ts';
-import type { LiveResources } from '../../ownership/live-guards.ts';
-import type { UseGraph } from '../../ownership/uses.ts';
-import { refusedByLogGap } from '../../plan/deletion/log-gap.ts';
-import { type Outcome, planDeletions } from '../../plan/deletion/plan-deletions.ts';
+import type { ReadOwned } from '../../ownership/already-deleted.ts';
+import type { Keeper } from '../../ownership/deletion-candidates.ts';
+import type { LiveResources } from '../../ownership/live-protection.ts';
+import type { Ownership, Placed } from '../../ownership/resource-index.ts';
+import type { UseGraph } from '../../ownership/use-graph.ts';
+import { type Outcome, planDeletions } from '../../plan/deletion/deletion-planner.ts';
+import { refusedByLogGap } from '../../plan/deletion/incomplete-log.ts';
 import { planElsewhere } from '../../plan/deletion/remaining-users.ts';
+import { DEFAULT_OPTIONS } from '../../plan/engine-ports.ts';
 import { graphOf } from '../../plan/graph/edges.ts';
-import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
 import { linkRemovals, type Removal } from '../../plan/prepare/delete-steps.ts';
-import type { LinkRequest } from '../../plan/prepare/link.ts';
+import type { LinkRequest } from '../../plan/prepare/link-steps.ts';
 import { nameSteps } from '../import/names.ts';
 
 export interface CleanUpRequest {

@@ -1,19 +1,19 @@
-import { hintOf } from '../../core/advice.ts';
 import { isAtOrBelow } from '../../core/changes/baseline.ts';
 import type { UnmanagedField } from '../../core/changes/change.ts';
+import { hintOf } from '../../core/command-hints.ts';
 import { type Code, type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
+import { type Author, type Authored, type Known, newestAuthors } from '../../core/documents/authors-and-unmanaged.ts';
 import type { DriftEntry, DriftReport, OrphansReport, UncoveredGrant } from '../../core/documents/reports.ts';
-import { type Author, type Authored, type Known, newestAuthors } from '../../core/documents/watching.ts';
 import { groupBy } from '../../core/graph.ts';
 import type { OpenChange } from '../../core/log/facts.ts';
 import { displayObject, jsonEquals } from '../../core/values/value.ts';
-import { Ownership } from '../../ownership/identity.ts';
-import { type OpenedReader, openReader, unknownKind } from '../../ownership/readers.ts';
-import { withEarlyReads } from '../../plan/decide/early-reads.ts';
-import { declaredResources } from '../../plan/decide/live-steps.ts';
-import type { AuthorAnswer, AuthorQuestion, Watcher } from '../../providers/watcher.ts';
+import { type OpenedReader, openReader, unknownKind } from '../../ownership/cloud-readers.ts';
+import { Ownership } from '../../ownership/resource-index.ts';
+import { declaredResources } from '../../plan/decide/read-without-planning.ts';
+import { withEarlyReads } from '../../plan/decide/resolve-identities.ts';
+import type { AuthorAnswer, AuthorQuestion, Watcher } from '../../providers/watcher-port.ts';
 import type { CheckRequest, DriftRequest } from '../drift/request.ts';
-import type { ClaimsRequest } from './owned.ts';
+import type { ClaimsRequest } from './owned-report-parts.ts';
 
 /** No role helps a search that ended for one of these causes. */
 const NOT_OF_ACCESS: readonly string[] = [

@@ -1,4 +1,4 @@
-import { enablingApis, enablingIn, hinted, hintOf } from '../../core/advice.ts';
+import { enablingApis, enablingIn, hinted, hintOf } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import type { CheckRequest } from '../drift/request.ts';

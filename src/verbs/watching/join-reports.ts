@@ -1,7 +1,8 @@
 // `drift` and `orphans` check each stack of `--all` and `--stacks` by itself, and then join the reports.
-import type { Gap } from '../../core/documents/gaps.ts';
+
 import type { LeftOut } from '../../core/documents/inventory.ts';
 import type { DriftReport, DriftSummary, OrphansReport } from '../../core/documents/reports.ts';
+import type { Gap } from '../../core/documents/unchecked-reasons.ts';
 import { groupBy } from '../../core/graph.ts';
 import { stackPrefix } from '../../core/steps/address.ts';
 import { mapMembers } from '../../core/values/value.ts';

@@ -1,15 +1,15 @@
 // An unmanaged resource gets the dangers that a plan would give its create, with those of its grants.
 import { type Danger, dangersBetween, described, ranked } from '../../core/changes/dangers.ts';
-import { type Gap, gapsOf, namedGap } from '../../core/documents/gaps.ts';
+import type { OrphanDanger } from '../../core/documents/authors-and-unmanaged.ts';
 import type { UncoveredGrant } from '../../core/documents/reports.ts';
-import type { OrphanDanger } from '../../core/documents/watching.ts';
+import { type Gap, gapsOf, namedGap } from '../../core/documents/unchecked-reasons.ts';
 import { groupBy } from '../../core/graph.ts';
 import { startFold } from '../../core/log/fold.ts';
+import type { KnownFindings } from '../../core/news/finding-lifecycle.ts';
 import { findingsOfUnmanaged } from '../../core/news/findings.ts';
-import type { KnownFindings } from '../../core/news/life.ts';
-import { type Ignores, ignoredOf } from '../../plan/ignores.ts';
-import type { FoundResource, Watcher } from '../../providers/watcher.ts';
-import type { ClaimsRequest } from './owned.ts';
+import { type Ignores, ignoredOf } from '../../plan/ignore-entries.ts';
+import type { FoundResource, Watcher } from '../../providers/watcher-port.ts';
+import type { ClaimsRequest } from './owned-report-parts.ts';
 
 type Request = Pick<ClaimsRequest, 'catalogues'> & Ignores & { readonly known?: KnownFindings | undefined };
 type Judged = FoundResource & { readonly keepsDangers?: boolean };

@@ -2,7 +2,7 @@
 
 import type { DraftedScope } from '../../core/documents/inventory.ts';
 import { textHider } from '../../core/secrets/text-hider.ts';
-import { REDACTED } from '../../core/values/hidden.ts';
+import { REDACTED } from '../../core/values/redaction-marks.ts';
 
 const SHORTEST = 4;
 

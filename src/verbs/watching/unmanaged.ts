@@ -1,4 +1,4 @@
-import { hintOf } from '../../core/advice.ts';
+import { hintOf } from '../../core/command-hints.ts';
 import {
   type Diagnostic,
   DiagnosticError,
@@ -7,29 +7,29 @@ import {
   isError,
   shortList,
 } from '../../core/diagnostics.ts';
-import { type Gap, gapsOf } from '../../core/documents/gaps.ts';
+import type { UnmanagedEntry, UnmanagedReport } from '../../core/documents/authors-and-unmanaged.ts';
 import type { ForeignClaims, LeftOut, UnmanagedQuery } from '../../core/documents/inventory.ts';
 import type { DriftReport, FoundGrants, Sighted } from '../../core/documents/reports.ts';
-import type { UnmanagedEntry, UnmanagedReport } from '../../core/documents/watching.ts';
+import { type Gap, gapsOf } from '../../core/documents/unchecked-reasons.ts';
 import { groupBy } from '../../core/graph.ts';
 import { forStack, type Owned, type OwnershipModel } from '../../core/log/fold.ts';
-import type { KnownFindings } from '../../core/news/life.ts';
+import type { KnownFindings } from '../../core/news/finding-lifecycle.ts';
 import { type JsonObject, jsonEquals } from '../../core/values/value.ts';
-import { Ownership } from '../../ownership/identity.ts';
-import { type CloudAccess, type OpenedReader, providerRequest } from '../../ownership/readers.ts';
-import { type Ignores, ignoredOf } from '../../plan/ignores.ts';
+import { type CloudAccess, type OpenedReader, providerRequest } from '../../ownership/cloud-readers.ts';
+import { Ownership } from '../../ownership/resource-index.ts';
+import { type Ignores, ignoredOf } from '../../plan/ignore-entries.ts';
 import {
   failedSearch,
   type GrantsQuery,
   joinSearches,
   leftOutGrants,
   type SearchPlace,
-} from '../../providers/watcher.ts';
-import { withExemptions } from '../drift/exemptions.ts';
+} from '../../providers/watcher-port.ts';
+import { withExemptions } from '../drift/audit-exemptions.ts';
 import type { CheckRequest } from '../drift/request.ts';
 import type { Inquiry } from './authors.ts';
 import { dangerGaps, dangerousFirst, withDangers } from './orphan-dangers.ts';
-import type { ClaimsRequest } from './owned.ts';
+import type { ClaimsRequest } from './owned-report-parts.ts';
 
 type CloudRequest = CloudAccess & Pick<ClaimsRequest, 'state'>;
 

@@ -1,5 +1,5 @@
 // A row that opens to its diff, and the sections that are not part of the tree.
-import { hintText } from '../../core/advice.ts';
+import { hintText } from '../../core/command-hints.ts';
 import { ruleWords } from '../graph/drawing.ts';
 import { ARROW, detailTexts, type EntryDetail, firstLine, type ValueLine, valueLineText } from '../model/details.ts';
 import type { Section } from '../model/view.ts';

@@ -1,6 +1,6 @@
 // Every entry of a view as a row of the page, with the links between rows.
 
-import type { HierarchyNode } from '../../core/documents/places.ts';
+import type { HierarchyNode } from '../../core/documents/hierarchy.ts';
 import { append } from '../../core/graph.ts';
 import { type Member, membersOf, type Tone, toneOf } from '../graph/drawing.ts';
 import type { DangerLine } from '../model/danger-kinds.ts';

@@ -1,6 +1,6 @@
 // Organisations, folders and projects, each with what changes in it.
 
-import type { HierarchyNode } from '../../core/documents/places.ts';
+import type { HierarchyNode } from '../../core/documents/hierarchy.ts';
 import { groupBy } from '../../core/graph.ts';
 import { dangersAmong, TONES, tally } from '../graph/drawing.ts';
 import { dangerFlag } from './dangers.ts';

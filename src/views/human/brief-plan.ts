@@ -1,13 +1,13 @@
 // `plan --brief`. Values, most notes and outputs are left out; no change, danger, warning, error or failed read is.
 import { differencesOf } from '../../core/changes/differences.ts';
 import { type Diagnostic, shortList } from '../../core/diagnostics.ts';
-import { namedText } from '../model/names.ts';
 import { OUTPUTS } from '../model/outputs.ts';
+import { namedText } from '../model/resource-names.ts';
 import { holdSentence } from '../model/step.ts';
 import { fieldName } from '../model/values.ts';
 import { type Detail, type Entry, entry, type Section, type StepEntry, type View } from '../model/view.ts';
 import { kindOf, subjectOf } from '../model/words.ts';
-import { causeOfStop, problemsOf, unreadNotes, withOneCause } from './causes.ts';
+import { causeOfStop, problemsOf, unreadNotes, withOneCause } from './group-by-cause.ts';
 
 /** Gives each step one row. The steps' problems follow the rows, where equal ones are told once. */
 export function briefPlan(plan: View, names: Detail['names']): View {

@@ -1,6 +1,6 @@
 // The dangers of folded steps say once what they share. Each role and each resource is still named.
 
-import { hintText } from '../../core/advice.ts';
+import { hintText } from '../../core/command-hints.ts';
 import { groupBy } from '../../core/graph.ts';
 import type { DangerLine } from '../model/danger-kinds.ts';
 import { addressList } from '../model/stopped-steps.ts';

@@ -1,5 +1,5 @@
-import { type Hint, hintOf, joinHints } from '../../core/advice.ts';
 import type { Severity } from '../../core/codes/entry.ts';
+import { type Hint, hintOf, joinHints } from '../../core/command-hints.ts';
 import { type Diagnostic, detailOf, detailWithUses, inOwnFile, type SourcePosition } from '../../core/diagnostics.ts';
 import type { Difference } from '../../core/documents/events.ts';
 import { groupBy } from '../../core/graph.ts';
@@ -10,8 +10,8 @@ import type { Ink } from '../model/view.ts';
 import { alignColumns, block, count, displayWidth, escapeText, position, truncate } from '../text.ts';
 import { detailLines } from './details.ts';
 import { excerptLines, pointerLines } from './excerpt.ts';
-import { fitted, paragraph } from './fit.ts';
 import { paint, type Style } from './style.ts';
+import { fitted, paragraph } from './wrap-lines.ts';
 
 const ORDER: readonly Severity[] = ['error', 'warning', 'note'];
 const INKS: Readonly<Record<Severity, Ink>> = { error: 'error', warning: 'warning', note: 'info' };

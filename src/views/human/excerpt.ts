@@ -1,5 +1,5 @@
 import { type Diagnostic, inOwnFile } from '../../core/diagnostics.ts';
-import { sourceLine } from '../../core/secrets/source-line.ts';
+import { sourceLine } from '../../core/secrets/redact-quoted-line.ts';
 import { textOf } from '../../core/text/source-text.ts';
 import { displayWidth, escapeText, hanging, truncate } from '../text.ts';
 import { paint, type Style } from './style.ts';

@@ -1,17 +1,17 @@
-import { joinHints } from '../../core/advice.ts';
+import { joinHints } from '../../core/command-hints.ts';
 import type { PlanStep } from '../../core/documents/plan.ts';
 import { type DangerLine, dangerGroups } from '../model/danger-kinds.ts';
-import { withStepNames } from '../model/names.ts';
+import { withStepNames } from '../model/resource-names.ts';
 import { type Line, lineText, type StepEntry, type View } from '../model/view.ts';
 import { kindOf } from '../model/words.ts';
 import { block } from '../text.ts';
 import { briefPlan } from './brief-plan.ts';
-import { withSharedNotesOnce } from './causes.ts';
 import { renderDiagnostics } from './diagnostics.ts';
-import { commandLines, fitted, type Room, sentenceLines } from './fit.ts';
-import { folded } from './folds.ts';
+import { folded } from './fold-entries.ts';
+import { withSharedNotesOnce } from './group-by-cause.ts';
 import { sectionLines } from './sections.ts';
 import { type HumanOptions, paint } from './style.ts';
+import { commandLines, fitted, type Room, sentenceLines } from './wrap-lines.ts';
 
 /** A terminal shows the end of a long output, so the dangers stand next to the summary. */
 export function renderText(whole: View, options: HumanOptions): string {

@@ -3,9 +3,9 @@ import type { Entry, EntrySection, Section } from '../model/view.ts';
 import { alignColumns, columnWidth, displayWidth, pad } from '../text.ts';
 import { detailLines } from './details.ts';
 import { stepDiagnostics } from './diagnostics.ts';
-import { sentenceLines } from './fit.ts';
 import { stepLines } from './step-layout.ts';
 import { type HumanOptions, paint } from './style.ts';
+import { sentenceLines } from './wrap-lines.ts';
 
 const INDENT = '      ';
 

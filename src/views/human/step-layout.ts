@@ -6,9 +6,9 @@ import { kindOf, plural } from '../model/words.ts';
 import { columnWidth, displayWidth, escapeText, hanging, pad, position, wrap } from '../text.ts';
 import { detailKey, detailLines } from './details.ts';
 import { diagnosticKey, stepDiagnostics } from './diagnostics.ts';
-import { visibleWidth } from './fit.ts';
 import { groupSteps, listedSteps, ownDiagnostics, type StepGroup } from './step-groups.ts';
 import { type HumanOptions, paint } from './style.ts';
+import { visibleWidth } from './wrap-lines.ts';
 
 /** A longer address does not widen the column. */
 const ADDRESS_COLUMN = 48;

@@ -1,12 +1,12 @@
 import type { FieldDetails, Leaf, UnmanagedField } from '../../core/changes/change.ts';
 import { dangerNames, otherStacksOf } from '../../core/changes/dangers.ts';
 import { OUTCOMES, SUMMARY_KEYS } from '../../core/documents/enums.ts';
-import { type Gap, isRoutineGap } from '../../core/documents/gaps.ts';
 import type { AppliedStep, ApplyReport, Plan, PlanStep } from '../../core/documents/plan.ts';
 import type { Printed } from '../../core/documents/schemas/parts.ts';
 import type { applied, appliedStep, planned, plannedStep } from '../../core/documents/schemas/plans.ts';
-import { gapText } from '../model/all-clear.ts';
+import { type Gap, isRoutineGap } from '../../core/documents/unchecked-reasons.ts';
 import { dangerWording } from '../model/dangers.ts';
+import { gapText } from '../model/verdict-line.ts';
 import { diagnosticDocument, envelope } from './diagnostic.ts';
 
 /** Key order is part of the output format: add new keys at the end. */

@@ -1,7 +1,8 @@
-import { hintText } from '../../core/advice.ts';
 import { dangerNames } from '../../core/changes/dangers.ts';
+import { hintText } from '../../core/command-hints.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
-import type { AccessReport } from '../../core/documents/access.ts';
+import type { AccessReport } from '../../core/documents/access-report.ts';
+import type { Authored, Known, SearchCoverage, UnmanagedEntry } from '../../core/documents/authors-and-unmanaged.ts';
 import type { Inventory, LeftOut, ProviderResource } from '../../core/documents/inventory.ts';
 import {
   type DoctorReport,
@@ -24,7 +25,6 @@ import {
 } from '../../core/documents/reports.ts';
 import type { Printed } from '../../core/documents/schemas/parts.ts';
 import type { drifted, grant, Report, request, unmanaged } from '../../core/documents/schemas/reports.ts';
-import type { Authored, Known, SearchCoverage, UnmanagedEntry } from '../../core/documents/watching.ts';
 import type { Forgotten, ForgottenWhole } from '../model/verbs/forget.ts';
 import type { ImportReport } from '../model/verbs/import.ts';
 import type { CopiedLog, VerifyReport } from '../model/verbs/log.ts';

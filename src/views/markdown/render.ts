@@ -1,8 +1,8 @@
-import { hintText } from '../../core/advice.ts';
+import { hintText } from '../../core/command-hints.ts';
 import { type Diagnostic, detailWithUses, isError, shortList } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
-import { withSharedNotesOnce } from '../human/causes.ts';
 import { diagnosticKey, sortDiagnostics } from '../human/diagnostics.ts';
+import { withSharedNotesOnce } from '../human/group-by-cause.ts';
 import { entryLines } from '../human/sections.ts';
 import { type DangerLine, dangerGroups } from '../model/danger-kinds.ts';
 import {
@@ -25,7 +25,7 @@ import {
 } from '../model/view.ts';
 import { displayWidth, position, truncate } from '../text.ts';
 import { code, plain, preformatted } from './escape.ts';
-import { joinWithinLimit, type Part } from './fit.ts';
+import { joinWithinLimit, type Part } from './fit-size-limit.ts';
 
 const PRIORITY = { verdict: 0, deletionsAndGrants: 1, problems: 2, entries: 3, remarks: 4 } as const;
 /** In a shortened report, a string has at most this many columns, and an entry this many details. */

@@ -1,4 +1,4 @@
-import { type Author, type Authored, distinctAuthors } from '../../core/documents/watching.ts';
+import { type Author, type Authored, distinctAuthors } from '../../core/documents/authors-and-unmanaged.ts';
 import { count, escapeText } from '../text.ts';
 import { type EntryDetail, fieldDetail } from './details.ts';
 import { type PlaceNames, titledWords } from './place-names.ts';

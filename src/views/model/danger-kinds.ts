@@ -1,5 +1,5 @@
-import type { Hint } from '../../core/advice.ts';
 import type { DangerKind } from '../../core/changes/dangers.ts';
+import type { Hint } from '../../core/command-hints.ts';
 import type { Diagnostic, SourcePosition } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 

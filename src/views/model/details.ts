@@ -1,5 +1,5 @@
 // The details of an entry. Each format lays them out by their parts, and none parses a printed line.
-import { type Hint, hintText } from '../../core/advice.ts';
+import { type Hint, hintText } from '../../core/command-hints.ts';
 
 /** A line of a value that takes several. It is printed as its lead, its key and its text. */
 export interface ValueLine {

@@ -1,6 +1,7 @@
 // The issue and the comments of a nightly job. People read them on a phone: what changed, who did it, and what to do.
-import type { Waiting } from '../../core/news/known.ts';
-import { type FailedRead, findingsIn, type Life, type TrackedFinding } from '../../core/news/life.ts';
+
+import { type FailedRead, findingsIn, type Life, type TrackedFinding } from '../../core/news/finding-lifecycle.ts';
+import type { Waiting } from '../../core/news/known-findings.ts';
 import { count, escapeText } from '../text.ts';
 import { briefAuthor } from './authors.ts';
 import { REFRESH_LIMIT } from './terraform-drift.ts';

@@ -1,5 +1,5 @@
 import { type AppliedStep, goesWithContainer, isPending, type Outcome } from '../../core/documents/plan.ts';
-import { isHeldByCloud } from '../../core/steps/occupants.ts';
+import { isHeldByCloud } from '../../core/steps/blocking-contents.ts';
 import { isScheduledDestruction } from '../../core/steps/readiness.ts';
 import { doubtAbout, staysForOthers } from './step.ts';
 import { verbOf } from './words.ts';

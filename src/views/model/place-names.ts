@@ -1,6 +1,7 @@
 // Puts the name of each folder and project after its id: `folders/1012 (dev)`. It never stands inside a value.
-import { type Hint, hintText, mapTexts } from '../../core/advice.ts';
+
 import type { FieldDetails } from '../../core/changes/change.ts';
+import { type Hint, hintText, mapTexts } from '../../core/command-hints.ts';
 import { type Diagnostic, detailed, detailOf } from '../../core/diagnostics.ts';
 import { isUrn } from '../../core/steps/address.ts';
 import { onceWeakly } from '../../core/values/value.ts';

@@ -1,4 +1,4 @@
-import { hintText } from '../../core/advice.ts';
+import { hintText } from '../../core/command-hints.ts';
 import type { PlanStep } from '../../core/documents/plan.ts';
 import { escapeText } from '../text.ts';
 import { type EntryDetail, fieldDetail } from './details.ts';

@@ -1,6 +1,6 @@
 // The resources behind a view's entries. The tree and the drawings are made from them.
 
-import type { Locator } from '../../core/documents/places.ts';
+import type { Locator } from '../../core/documents/hierarchy.ts';
 import type { PlanStep } from '../../core/documents/plan.ts';
 import type { GraphStep } from '../../core/documents/reports.ts';
 import type { Edges } from '../../core/graph.ts';

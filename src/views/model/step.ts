@@ -1,4 +1,4 @@
-import type { Hint } from '../../core/advice.ts';
+import type { Hint } from '../../core/command-hints.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import {
   goesWithContainer,
@@ -13,7 +13,7 @@ import { pendingWords } from '../../core/steps/readiness.ts';
 import { type JsonObject, jsonEquals, omit } from '../../core/values/value.ts';
 import { shellQuote } from '../shell.ts';
 import { escapeHint, escapeText } from '../text.ts';
-import { archiveRemark } from './archives.ts';
+import { archiveRemark } from './archive-contents.ts';
 import { type EntryDetail, fieldDetail, isOfField, type ValueLine } from './details.ts';
 import { diffDetails, spellingDetails, unmanagedDetails } from './diff.ts';
 import {

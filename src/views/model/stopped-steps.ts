@@ -1,14 +1,14 @@
 // A terminal shows the end of a long report, so the steps that can't go on are named there.
 
-import { type Hint, mentionAll, sentence } from '../../core/advice.ts';
+import { type Hint, mentionAll, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, isError } from '../../core/diagnostics.ts';
 import { isHeldChange, type PlanStep } from '../../core/documents/plan.ts';
 import { groupBy } from '../../core/graph.ts';
 import { forbids, isPolicyError, type Violation } from '../../core/policies/findings.ts';
 import { isUrn, outermostUse, withoutKeys } from '../../core/steps/address.ts';
-import type { Hold } from '../../core/steps/hold.ts';
+import type { Hold } from '../../core/steps/hold-reasons.ts';
 import { escapeText } from '../text.ts';
-import { namedText } from './names.ts';
+import { namedText } from './resource-names.ts';
 import { holdSentence } from './step.ts';
 import type { Detail, Line } from './view.ts';
 

@@ -8,7 +8,7 @@ import type {
   TerraformRemedies,
 } from '../../core/documents/reports.ts';
 import { groupBy } from '../../core/graph.ts';
-import { withoutPositions } from '../../core/paths.ts';
+import { withoutPositions } from '../../core/value-paths.ts';
 import { shellCommand, shellQuote } from '../shell.ts';
 import { count, escapeText } from '../text.ts';
 import type { Line } from './view.ts';

@@ -4,7 +4,7 @@ import { isJsonObject } from '../../core/values/value.ts';
 import { shellCommand } from '../shell.ts';
 import { escapeText } from '../text.ts';
 import { fieldDetail } from './details.ts';
-import { urnDetails } from './names.ts';
+import { urnDetails } from './resource-names.ts';
 import { urnResource } from './resources.ts';
 import { type Detail, entry, type Resource, type Section, type View, wantsEverything } from './view.ts';
 

@@ -1,5 +1,5 @@
+import type { UnmanagedEntry, UnmanagedReport } from '../../core/documents/authors-and-unmanaged.ts';
 import type { LeftOut } from '../../core/documents/inventory.ts';
-import type { UnmanagedEntry, UnmanagedReport } from '../../core/documents/watching.ts';
 import { groupBy } from '../../core/graph.ts';
 import { count, escapeText } from '../text.ts';
 import { authorTexts, briefAuthor } from './authors.ts';

@@ -1,8 +1,8 @@
 // A command's result, apart from any format. Every text in a view has passed `escapeText`; diagnostics have not.
 
-import type { Hint } from '../../core/advice.ts';
+import type { Hint } from '../../core/command-hints.ts';
 import type { Diagnostic, SourcePosition } from '../../core/diagnostics.ts';
-import type { HierarchyNode, Locatable } from '../../core/documents/places.ts';
+import type { HierarchyNode, Locatable } from '../../core/documents/hierarchy.ts';
 import type { PlanStep } from '../../core/documents/plan.ts';
 import type { Json } from '../../core/values/value.ts';
 import type { DangerLine } from './danger-kinds.ts';

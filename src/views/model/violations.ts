@@ -1,6 +1,6 @@
 import { forbids, type Violation } from '../../core/policies/findings.ts';
 import { escapeText } from '../text.ts';
-import { namedEntry } from './names.ts';
+import { namedEntry } from './resource-names.ts';
 import { type Entry, type EntrySection, entry, list, type ResourceNames } from './view.ts';
 
 export function violationsSection(violations: readonly Violation[], names?: ResourceNames): EntrySection {

@@ -1,7 +1,7 @@
-import { type Hint, hintText, mention, sentence } from '../../core/advice.ts';
+import { type Hint, hintText, mention, sentence } from '../../core/command-hints.ts';
 import type { ChangeKind, PlanStep } from '../../core/documents/plan.ts';
-import { type Keys, memberAt } from '../../core/paths.ts';
-import type { Words } from '../../core/steps/resource.ts';
+import type { Words } from '../../core/steps/action-spec.ts';
+import { type Keys, memberAt } from '../../core/value-paths.ts';
 import { objectOf, once } from '../../core/values/value.ts';
 import { escapeText, truncate } from '../text.ts';
 import { NO_TITLE, type TitleOf } from './place-names.ts';

@@ -1,5 +1,5 @@
-import { hintText } from '../../core/advice.ts';
 import type { Severity } from '../../core/codes/entry.ts';
+import { hintText } from '../../core/command-hints.ts';
 import { type Diagnostic, detailWithUses, inOwnFile, type SourcePosition } from '../../core/diagnostics.ts';
 import { DANGERS } from '../model/danger-kinds.ts';
 import { detailTexts } from '../model/details.ts';

@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
 import { isError } from '../../core/diagnostics.ts';
+import type { ImportTarget, UnmanagedEntry } from '../../core/documents/authors-and-unmanaged.ts';
 import { type OrphansReport, orphansGaps, whyTerraformMayOwn } from '../../core/documents/reports.ts';
-import type { ImportTarget, UnmanagedEntry } from '../../core/documents/watching.ts';
 import { compareText } from '../../core/graph.ts';
-import { countMarks } from '../../core/values/hidden.ts';
-import { gapText, toldGaps } from '../model/all-clear.ts';
+import { countMarks } from '../../core/values/redaction-marks.ts';
+import { gapText, toldGaps } from '../model/verdict-line.ts';
 import { count } from '../text.ts';
 import { hclComments, hclString } from './hcl.ts';
 

@@ -17,7 +17,7 @@ import {
   withoutAccepting,
 } from '../../../src/core/changes/baseline.ts';
 import type { Baseline } from '../../../src/core/log/facts.ts';
-import { REDACTED } from '../../../src/core/values/hidden.ts';
+import { REDACTED } from '../../../src/core/values/redaction-marks.ts';
 import type { JsonObject } from '../../../src/core/values/value.ts';
 
 const JUDGE: Judge = { resourceType: 'topic', catalogue: { dangersOf: () => [], grantsIn: () => [] } };

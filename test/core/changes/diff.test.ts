@@ -11,7 +11,7 @@ import {
   withDroppedKeys,
 } from '../../../src/core/changes/diff.ts';
 import { foldFacts } from '../../../src/core/log/fold.ts';
-import type { Observation } from '../../../src/core/steps/resource.ts';
+import type { Observation } from '../../../src/core/steps/action-spec.ts';
 import { type JsonObject, unknownOf } from '../../../src/core/values/value.ts';
 import { fact } from '../support/facts.ts';
 

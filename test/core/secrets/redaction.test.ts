@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isSensitiveKey, redact } from '../../../src/core/secrets/redaction.ts';
-import { REDACTED } from '../../../src/core/values/hidden.ts';
+import { REDACTED } from '../../../src/core/values/redaction-marks.ts';
 import { canonicalJson, type Json, sha256Hex } from '../../../src/core/values/value.ts';
-import { redactForDigest } from '../../../src/plan/digest/values.ts';
+import { redactForDigest } from '../../../src/plan/digest/hash-secrets.ts';
 
 const WORDS = [
   'token',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { undeclaredValues } from '../../../src/core/secrets/named-values.ts';
+import { undeclaredValues } from '../../../src/core/secrets/env-and-header-values.ts';
 import type { Json } from '../../../src/core/values/value.ts';
 
 const CANARY = 'canary';

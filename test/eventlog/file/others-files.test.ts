@@ -1,7 +1,7 @@
 import { chmod, chown, mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { checkInfraFolder } from '../../../src/eventlog/file/folder.ts';
+import { checkInfraFolder } from '../../../src/eventlog/file/infra-folder.ts';
 import { context, factOf, factRow } from '../support/facts.ts';
 import { openLog, temporaryFolder } from '../support/log.ts';
 

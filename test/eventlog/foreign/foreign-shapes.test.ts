@@ -6,7 +6,7 @@ import {
   extractFactsFromTierRecords,
   foldTierRecords,
 } from '../../../src/eventlog/foreign/foreign-rows.ts';
-import { type LosslessJson, parseLossless } from '../../../src/eventlog/rows/lossless.ts';
+import { type LosslessJson, parseLossless } from '../../../src/eventlog/rows/lossless-json.ts';
 import { context, factOf, factRow } from '../support/facts.ts';
 import { openLog, temporaryFolder } from '../support/log.ts';
 

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { OpenFile } from '../../../src/eventlog/open-file.ts';
-import { FIRST_PREV, walkChain } from '../../../src/eventlog/rows/chain.ts';
 import { encodeRow } from '../../../src/eventlog/rows/encode.ts';
+import { FIRST_PREV, walkChain } from '../../../src/eventlog/rows/hash-chain.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const CONTEXT = { execution_id: 7, actor: { user: 'u', host: 'h' }, infra: '0.1.0', target: 'cloud' };

@@ -1,10 +1,19 @@
 import { expect, it } from 'vitest';
-import { advice, type Hint, harmless, hinted, hintOf, hintText, infra, onRealCloud } from '../../../src/core/advice.ts';
+import {
+  advice,
+  type Hint,
+  harmless,
+  hinted,
+  hintOf,
+  hintText,
+  infra,
+  onRealCloud,
+} from '../../../src/core/command-hints.ts';
 import { diagnostic } from '../../../src/core/diagnostics.ts';
-import { occupiedBy } from '../../../src/core/steps/occupants.ts';
+import { occupiedBy } from '../../../src/core/steps/blocking-contents.ts';
 import { emulatorHint, withoutConsoleLinks } from '../../../src/library/hints/emulator-hints.ts';
-import { wayToRead } from '../../../src/plan/decide/observe.ts';
-import { OpenSecrets } from '../../../src/providers/google/writes/secrets.ts';
+import { wayToRead } from '../../../src/plan/decide/read-resource.ts';
+import { OpenSecrets } from '../../../src/providers/google/write-kit/unwrap-secrets.ts';
 
 const LEFT_OUT = '[left out: it would change the real cloud]';
 const INSTEAD = 'On the emulator, make that change with a step of a playbook.';

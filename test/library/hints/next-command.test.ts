@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { advice, infra } from '../../../src/core/advice.ts';
+import { advice, infra } from '../../../src/core/command-hints.ts';
 import { diagnostic } from '../../../src/core/diagnostics.ts';
 import { flagsFrom } from '../../../src/library/flags.ts';
 import { applyCommandFor, completeAdvice, completeHints } from '../../../src/library/hints/next-command.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { Concealer } from '../../../src/library/recording/concealer.ts';
+import { Concealer } from '../../../src/library/recording/hide-secrets.ts';
 import { type Cloud, codesOf, expectExit, ORG, stepAt } from '../../support/cloud/google.ts';
 import { folder, google } from '../../support/cloud/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../support/cloud/resources.ts';

@@ -9,7 +9,7 @@ import { flagsFrom } from '../../../src/library/flags.ts';
 import { openPlaybook } from '../../../src/library/playbooks/open.ts';
 import type { Call } from '../../../src/library/run/call.ts';
 import { ProviderCatalogues } from '../../../src/library/wiring/catalogues.ts';
-import { EarlyLogs } from '../../../src/library/wiring/early-logs.ts';
+import { EarlyLogs } from '../../../src/library/wiring/logs-read-while-loading.ts';
 import { withReaders } from '../../../src/library/wiring/providers.ts';
 import type { LoadedPlaybook } from '../../../src/library/workspace/workspace.ts';
 import { fakeHost } from '../../support/program/cli-host.ts';

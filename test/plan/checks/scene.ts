@@ -1,9 +1,9 @@
+import type { PresentObservation } from '../../../src/core/steps/action-spec.ts';
 import type { ProviderCatalogue } from '../../../src/core/steps/catalogue.ts';
-import type { PresentObservation } from '../../../src/core/steps/resource.ts';
 import type { Playbook } from '../../../src/core/steps/step.ts';
-import type { Assessment } from '../../../src/core/steps/write.ts';
-import type { Moment } from '../../../src/plan/checks/check.ts';
-import type { EnginePorts, VerbOptions } from '../../../src/plan/ports.ts';
+import type { Assessment } from '../../../src/core/steps/write-assessment.ts';
+import type { Moment } from '../../../src/plan/checks/check-type.ts';
+import type { EnginePorts, VerbOptions } from '../../../src/plan/engine-ports.ts';
 import type { ReadSession } from '../../../src/providers/lifecycle-provider.ts';
 import { PROVIDER } from '../../support/in-memory/actions.ts';
 import { memoryCatalogue } from '../../support/in-memory/catalogue.ts';

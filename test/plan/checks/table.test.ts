@@ -2,7 +2,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { diagnostic } from '../../../src/core/diagnostics.ts';
 import type { PolicyFinding } from '../../../src/core/policies/findings.ts';
-import type { Moment } from '../../../src/plan/checks/check.ts';
+import type { Moment } from '../../../src/plan/checks/check-type.ts';
 import { CHECKS } from '../../../src/plan/checks/table.ts';
 import { memoryCatalogue } from '../../support/in-memory/catalogue.ts';
 import { boxFact } from '../../support/in-memory/house.ts';

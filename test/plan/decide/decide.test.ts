@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { diagnostic } from '../../../src/core/diagnostics.ts';
 import { hasChanges } from '../../../src/core/documents/plan.ts';
-import { phrase } from '../../../src/core/steps/phrases.ts';
+import { phrase } from '../../../src/core/steps/reason-phrases.ts';
 import { at, boxFact, changesOf, codesOf, House } from '../../support/in-memory/house.ts';
 import {
   box,

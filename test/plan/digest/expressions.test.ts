@@ -5,7 +5,7 @@ import {
   hasReviewedExpressions,
   withoutExpressions,
 } from '../../../src/plan/digest/expressions.ts';
-import { dependsOnNewerRules, refuseLateExpressions } from '../../../src/plan/digest/older-late-values.ts';
+import { dependsOnNewerRules, refuseLateExpressions } from '../../../src/plan/digest/older-placeholder-rules.ts';
 import type { PlannedStep, StepRun } from '../../../src/plan/step-run.ts';
 import { upperOf } from '../../support/in-memory/playbooks.ts';
 

@@ -1,7 +1,7 @@
 // A stored plan applies only while these words stay as they are. Add a line for a new phrase, and never change one.
 import { expect, test } from 'vitest';
-import { type Phrase, phrase, type Wording } from '../../../src/core/steps/phrases.ts';
-import { hashedText } from '../../../src/plan/digest/words.ts';
+import { type Phrase, phrase, type Wording } from '../../../src/core/steps/reason-phrases.ts';
+import { hashedText } from '../../../src/plan/digest/frozen-phrases.ts';
 
 const USERS = [...'abcdefghijkl'];
 const GRANTS = [

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { inDigestOrder } from '../../../src/plan/digest/order.ts';
-import type { PreparedStep } from '../../../src/plan/prepare/link.ts';
+import type { PreparedStep } from '../../../src/plan/prepare/link-steps.ts';
 
 function run(address: string, dependsOn: string[] = [], soft: string[] = [], declared = {}) {
   return { address, item: { dependsOn, soft, declaration: { address, ...declared } } as unknown as PreparedStep };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { DigestInput } from '../../../src/core/documents/plan.ts';
 import { digestedOutputs, outputDifferences } from '../../../src/plan/digest/outputs.ts';
-import type { PlannedOutput } from '../../../src/plan/publishing.ts';
+import type { PlannedOutput } from '../../../src/plan/published-outputs.ts';
 
 const CHANGE: PlannedOutput = {
   ...{ stack: 'base', name: 'team', change: 'update', before: 'blue', after: 'red' },

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { startExecution } from '../../../src/apply/execution.ts';
+import { startExecution } from '../../../src/apply/execution-state.ts';
 import { Journal } from '../../../src/apply/journal.ts';
-import { walk } from '../../../src/apply/walk.ts';
+import { walk } from '../../../src/apply/walk-graph.ts';
 import { startPlanning } from '../../../src/plan/context.ts';
-import { PlanDraft } from '../../../src/plan/draft.ts';
+import { DEFAULT_OPTIONS } from '../../../src/plan/engine-ports.ts';
 import { planOwnSteps } from '../../../src/plan/passes/own-steps.ts';
+import { PlanDraft } from '../../../src/plan/plan-draft.ts';
 import { finishPlan } from '../../../src/plan/plan-run.ts';
-import { DEFAULT_OPTIONS } from '../../../src/plan/ports.ts';
 import { prepare } from '../../../src/plan/prepare/prepare.ts';
 import type { StepRun } from '../../../src/plan/step-run.ts';
 import { House, settingsOf } from '../../support/in-memory/house.ts';

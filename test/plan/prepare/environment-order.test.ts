@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { DEFAULT_OPTIONS } from '../../../src/plan/ports.ts';
+import { DEFAULT_OPTIONS } from '../../../src/plan/engine-ports.ts';
 import { withoutLaterEnvironments } from '../../../src/plan/prepare/environment-order.ts';
-import { linkSteps } from '../../../src/plan/prepare/link.ts';
+import { linkSteps } from '../../../src/plan/prepare/link-steps.ts';
 import { House } from '../../support/in-memory/house.ts';
 import { box, grant, playbookOf, type StepMaker } from '../../support/in-memory/playbooks.ts';
 

@@ -6,7 +6,7 @@ import type { AuthSpec, Playbook } from '../../../src/core/steps/step.ts';
 import { BLANK_STEP } from '../../../src/core/steps/step.ts';
 import { digestOf } from '../../../src/core/values/value.ts';
 import type { PlanToShare, SharedPlans } from '../../../src/eventlog/shared/plans.ts';
-import { DEFAULT_OPTIONS } from '../../../src/plan/ports.ts';
+import { DEFAULT_OPTIONS } from '../../../src/plan/engine-ports.ts';
 import { loadPlan, loadSharedPlan, type StoredPlan, savePlan, sharePlan } from '../../../src/plan/store/plan-store.ts';
 import { type PlanSource, storableSource } from '../../../src/playbook/files/playbook-files.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { NeededOutput, NeededStack } from '../../../src/core/steps/needs.ts';
+import type { NeededOutput, NeededStack } from '../../../src/core/steps/needed-outputs.ts';
 import { isUnknown, type Value } from '../../../src/core/values/value.ts';
 import { Needs } from '../../../src/playbook/render/needs.ts';
-import { Missing } from '../../../src/playbook/template/paths.ts';
+import { Missing } from '../../../src/playbook/template/path-lookup.ts';
 
 const OUTPUTS: Readonly<Record<string, NeededOutput>> = {
   team: { kind: 'value', value: 'blue' },

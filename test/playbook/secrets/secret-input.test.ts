@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { REDACTED } from '../../../src/core/values/hidden.ts';
+import { REDACTED } from '../../../src/core/values/redaction-marks.ts';
 import { google } from '../../support/cloud/playbooks.ts';
 import { loadOnGoogle } from '../../support/load-on-google.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { formatPlaybook } from '../../../src/playbook/syntax/format.ts';
-import { Findings } from '../../../src/playbook/yaml/findings.ts';
+import { Findings } from '../../../src/playbook/yaml/diagnostic-collector.ts';
 
 const format = (text: string, findings = new Findings()) => formatPlaybook(text, 'p.yaml', findings);
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { unknownOf, type ValueObject } from '../../../src/core/values/value.ts';
 import { formatPlaybook } from '../../../src/playbook/syntax/format.ts';
 import { type PlaybookText, resultText, writePlaybook } from '../../../src/playbook/syntax/write-playbook.ts';
-import { Findings } from '../../../src/playbook/yaml/findings.ts';
+import { Findings } from '../../../src/playbook/yaml/diagnostic-collector.ts';
 import { inputOf } from '../support.ts';
 
 const action = 'google.cloudresourcemanager.projects.ensure';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Budget } from '../../../src/playbook/template/budget.ts';
+import { Budget } from '../../../src/playbook/template/cost-budget.ts';
 import { evaluateTemplate } from '../../../src/playbook/template/evaluator.ts';
 import { TemplateError } from '../../../src/playbook/template/expression.ts';
 import { parseExpression } from '../../../src/playbook/template/parser.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { Budget } from '../../../src/playbook/template/budget.ts';
+import { Budget } from '../../../src/playbook/template/cost-budget.ts';
 import { filterNamed } from '../../../src/playbook/template/filters.ts';
 import { SLUGS } from './support/slugs.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { choice, TEXT } from '../../../src/playbook/syntax/value-types.ts';
-import { Findings } from '../../../src/playbook/yaml/findings.ts';
+import { Findings } from '../../../src/playbook/yaml/diagnostic-collector.ts';
 import {
   ignored,
   mappingOf,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { Findings } from '../../../src/playbook/yaml/findings.ts';
+import { Findings } from '../../../src/playbook/yaml/diagnostic-collector.ts';
+import { literalValue } from '../../../src/playbook/yaml/parse-with-schema.ts';
 import { readDataFile, readDocuments } from '../../../src/playbook/yaml/read.ts';
-import { literalValue } from '../../../src/playbook/yaml/shape.ts';
 import { positionOf } from '../../../src/playbook/yaml/tree.ts';
 
 test('a file of several documents gives those that can be read, at their lines', () => {

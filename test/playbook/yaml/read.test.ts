@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Findings } from '../../../src/playbook/yaml/findings.ts';
+import { Findings } from '../../../src/playbook/yaml/diagnostic-collector.ts';
 import { readYaml } from '../../../src/playbook/yaml/read.ts';
 import { error, errors, inputOf, playbook, projectStep } from '../support.ts';
 

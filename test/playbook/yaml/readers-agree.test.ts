@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { stringify } from 'yaml';
-import { Findings } from '../../../src/playbook/yaml/findings.ts';
+import { Findings } from '../../../src/playbook/yaml/diagnostic-collector.ts';
+import { readOrdinary } from '../../../src/playbook/yaml/fast-reader.ts';
 import { FullReader } from '../../../src/playbook/yaml/full-reader.ts';
 import { readLargeJson } from '../../../src/playbook/yaml/large-json.ts';
-import { readOrdinary } from '../../../src/playbook/yaml/ordinary.ts';
 import { Origin, type TreeNode } from '../../../src/playbook/yaml/tree.ts';
 import { casesOf } from '../../support/soak.ts';
 

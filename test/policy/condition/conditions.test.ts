@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { shapeOf } from '../../../src/core/policies/catalogue.ts';
-import { KEPT_SECRET, REDACTED } from '../../../src/core/values/hidden.ts';
+import { KEPT_SECRET, REDACTED } from '../../../src/core/values/redaction-marks.ts';
 import type { JsonObject } from '../../../src/core/values/value.ts';
 import { Budget, OverBudget } from '../../../src/policy/condition/budget.ts';
 import { Compiler } from '../../../src/policy/condition/compile.ts';

@@ -2,7 +2,7 @@
 import { CelScalar, isCelError, run } from '@bufbuild/cel';
 import { strings } from '@bufbuild/cel/ext';
 import { NO_DEFAULTS } from '../../../src/core/policies/catalogue.ts';
-import { REDACTED } from '../../../src/core/values/hidden.ts';
+import { REDACTED } from '../../../src/core/values/redaction-marks.ts';
 import type { JsonObject } from '../../../src/core/values/value.ts';
 
 const isAgent = (account: string) =>

@@ -387,5 +387,5 @@ test('starts up without loading the network client, auth or response schemas', (
     'node:url',
     'node:timers/promises',
   ]);
-  expect([...seen].filter((name) => /client|auth(?!ority)|session|provider\.ts/.test(name))).toEqual([]);
+  expect([...seen].filter((name) => /client|auth(?!or)|session|provider\.ts/.test(name))).toEqual([]);
 });

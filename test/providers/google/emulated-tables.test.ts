@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { type JsonObject, objectOf } from '../../../src/core/values/value.ts';
 import { dispatch } from '../../../src/emulator/google/dispatch.ts';
-import { isServed } from '../../../src/emulator/google/store/coverage.ts';
+import { isServed } from '../../../src/emulator/google/store/served-collections.ts';
 import { parseRequest } from '../../../src/emulator/google/wire/http.ts';
 import { applySeed } from '../../../src/emulator/google/world/seed.ts';
 import { World } from '../../../src/emulator/google/world/world.ts';
@@ -18,11 +18,11 @@ import { Resource } from '../../../src/providers/google/generic/model/resource.t
 import { lookUp } from '../../../src/providers/google/generic/read/observe.ts';
 import { editOfFields } from '../../../src/providers/google/generic/write/edit.ts';
 import { updateWrites } from '../../../src/providers/google/generic/write/update-requests.ts';
-import { Reads } from '../../../src/providers/google/reads/reads.ts';
+import { Reads } from '../../../src/providers/google/read-kit/cached-reads.ts';
 import { serviceNames } from '../../../src/providers/google/tables/tables.ts';
 import type { ApiCall, GoogleClient } from '../../../src/providers/google/transport/client.ts';
 import { failureOf } from '../../../src/providers/google/transport/failures.ts';
-import { operationReader } from '../../../src/providers/google/writes/operation-reader.ts';
+import { operationReader } from '../../../src/providers/google/write-kit/operation-reader.ts';
 
 /** The ids that can't be just any word. */
 const IDS: Readonly<Record<string, string>> = {

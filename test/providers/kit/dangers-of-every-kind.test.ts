@@ -8,7 +8,7 @@ import { googleCatalogue } from '../../../src/providers/google/catalogue.ts';
 import { compareLive } from '../../../src/providers/google/generic/merge/comparison.ts';
 import type { Field } from '../../../src/providers/google/generic/model/field.ts';
 import { Resource } from '../../../src/providers/google/generic/model/resource.ts';
-import { Reads } from '../../../src/providers/google/reads/reads.ts';
+import { Reads } from '../../../src/providers/google/read-kit/cached-reads.ts';
 import { type DangerRule, type DangerRules, fieldDangers } from '../../../src/providers/kit/dangers.ts';
 import { ALL_KINDS } from '../../../src/providers/yandex/actions.ts';
 import { yandexCatalogue } from '../../../src/providers/yandex/catalogue.ts';
@@ -176,7 +176,7 @@ test('each kind has its dangerous fields, or a reason for having none', () => {
 
 test('drift reports each danger of each kind, also in a field that nobody declared', async () => {
   const problems: string[] = [];
-  // widening.test.ts has the changes for the relative rules.
+  // access-widening.test.ts has the changes for the relative rules.
   for (const kind of KINDS)
     for (const [path, rules] of Object.entries(kind.dangers))
       for (const rule of [rules].flat().filter(({ isRelative }) => !isRelative)) {

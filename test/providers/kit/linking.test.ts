@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { diagnostic } from '../../../src/core/diagnostics.ts';
-import { phrase } from '../../../src/core/steps/phrases.ts';
+import { phrase } from '../../../src/core/steps/reason-phrases.ts';
 import { problem } from '../../../src/providers/kit/inputs.ts';
 import { draftAll, stepDiagnostic } from '../../../src/providers/kit/linking.ts';
 import { box, playbookOf } from '../../support/in-memory/playbooks.ts';

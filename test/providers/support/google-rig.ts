@@ -2,7 +2,7 @@ import type { ValueObject } from '../../../src/core/values/value.ts';
 import type { EmulatorSeed, Fault, FaultAction } from '../../../src/emulator/google/options.ts';
 import { type GoogleEmulator, startGoogleEmulator } from '../../../src/emulator/google/server.ts';
 import { googleCatalogue } from '../../../src/providers/google/catalogue.ts';
-import { createGoogleProvider } from '../../../src/providers/google/live/provider.ts';
+import { createGoogleProvider } from '../../../src/providers/google/provider/provider.ts';
 import { fixedToken } from '../../../src/providers/google/transport/auth.ts';
 import type { GoogleClient } from '../../../src/providers/google/transport/client.ts';
 import { createGoogleClient } from '../../../src/providers/google/transport/http-client.ts';

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { memberAt } from '../../../src/core/paths.ts';
+import { memberAt } from '../../../src/core/value-paths.ts';
 import type { Json } from '../../../src/core/values/value.ts';
 import type { InputField } from '../../../src/providers/kit/inputs.ts';
 import { ALL_KINDS, kindName } from '../../../src/providers/yandex/actions.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { KEPT_SECRET, REDACTED } from '../../../src/core/values/hidden.ts';
+import { KEPT_SECRET, REDACTED } from '../../../src/core/values/redaction-marks.ts';
 import { unknownOf, type ValueObject } from '../../../src/core/values/value.ts';
 import { yandexPolicies } from '../../../src/providers/yandex/policies.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { DEFAULT_OPTIONS } from '../../../src/plan/ports.ts';
+import { DEFAULT_OPTIONS } from '../../../src/plan/engine-ports.ts';
 import type { CommandRunner } from '../../../src/providers/command-runner.ts';
 import { findDrift } from '../../../src/verbs/drift.ts';
 import { changesOf, digestOf, outcomesOf } from '../../support/in-memory/house.ts';

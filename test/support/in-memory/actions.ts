@@ -1,4 +1,4 @@
-import type { ActionSpec, FieldRule } from '../../../src/core/steps/resource.ts';
+import type { ActionSpec, FieldRule } from '../../../src/core/steps/action-spec.ts';
 
 export const PROVIDER = 'mem';
 

@@ -1,13 +1,13 @@
 import { diffFields } from '../../../src/core/changes/diff.ts';
 import { type Code, type Diagnostic, diagnostic } from '../../../src/core/diagnostics.ts';
-import type { ProviderCatalogue } from '../../../src/core/steps/catalogue.ts';
 import type {
   ChangeContext,
   Declaration,
   InputProblem,
   LinkResult,
   PlannedRequest,
-} from '../../../src/core/steps/resource.ts';
+} from '../../../src/core/steps/action-spec.ts';
+import type { ProviderCatalogue } from '../../../src/core/steps/catalogue.ts';
 import type { GuardSpec, Step } from '../../../src/core/steps/step.ts';
 import {
   display,

@@ -11,9 +11,9 @@ import {
   type PlanResult,
   type RunSettings,
   type VerbOptions,
-} from '../../../src/plan/ports.ts';
+} from '../../../src/plan/engine-ports.ts';
 import { applyPlaybook } from '../../../src/verbs/apply.ts';
-import type { ExecLine } from '../../../src/verbs/exec/lines.ts';
+import type { ExecLine } from '../../../src/verbs/exec/output-lines.ts';
 import { type ExecReport, execPlaybook } from '../../../src/verbs/exec.ts';
 import { planPlaybook } from '../../../src/verbs/plan.ts';
 import { PROVIDER } from './actions.ts';

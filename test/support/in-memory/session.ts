@@ -1,9 +1,9 @@
 import { type Diagnostic, diagnostic } from '../../../src/core/diagnostics.ts';
-import type { Declaration, Observation } from '../../../src/core/steps/resource.ts';
+import type { Declaration, Observation } from '../../../src/core/steps/action-spec.ts';
 import type { GuardSpec } from '../../../src/core/steps/step.ts';
-import { type Assessment, NO_OBJECTION, obstructed, type Write } from '../../../src/core/steps/write.ts';
+import { type Assessment, NO_OBJECTION, obstructed, type Write } from '../../../src/core/steps/write-assessment.ts';
 import { displayObject, type JsonObject, type ValueObject } from '../../../src/core/values/value.ts';
-import { changeOfFields, withDangers } from '../../../src/providers/kit/change.ts';
+import { changeOfFields, withDangers } from '../../../src/providers/kit/change-dangers.ts';
 import type { ReadResult, ReadSession, Resolution, Target } from '../../../src/providers/lifecycle-provider.ts';
 import { memoryCatalogue } from './catalogue.ts';
 import type { Box, MemoryCloud, Shelf } from './cloud.ts';

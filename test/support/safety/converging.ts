@@ -4,7 +4,7 @@ import { exitOfApply } from '../../../src/cli/exit-codes.ts';
 import { hasChanges } from '../../../src/core/documents/plan.ts';
 import type { Fault, RecordedRequest } from '../../../src/emulator/google/options.ts';
 import { exitOfDiagnostics } from '../../../src/library/exit-codes.ts';
-import type { PlanResult } from '../../../src/plan/ports.ts';
+import type { PlanResult } from '../../../src/plan/engine-ports.ts';
 import { type Ended, EngineHouse, type HouseOptions } from './engine-house.ts';
 import { FOUNDATION_STEPS, isDone, type Shape, shapeOf } from './foundation.ts';
 

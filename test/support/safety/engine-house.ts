@@ -16,9 +16,14 @@ import {
 import { SYSTEM_CLOCK } from '../../../src/emulator/google/world/clock.ts';
 import { type JsonlLog, openJsonlLog } from '../../../src/eventlog/file/jsonl-file.ts';
 import type { Limits } from '../../../src/http/client.ts';
-import { DEFAULT_OPTIONS, type EnginePorts, type PlanRequest, type PlanResult } from '../../../src/plan/ports.ts';
+import {
+  DEFAULT_OPTIONS,
+  type EnginePorts,
+  type PlanRequest,
+  type PlanResult,
+} from '../../../src/plan/engine-ports.ts';
 import { googleCatalogue } from '../../../src/providers/google/catalogue.ts';
-import { createGoogleProvider } from '../../../src/providers/google/live/provider.ts';
+import { createGoogleProvider } from '../../../src/providers/google/provider/provider.ts';
 import { fixedToken } from '../../../src/providers/google/transport/auth.ts';
 import { createGoogleClient } from '../../../src/providers/google/transport/http-client.ts';
 import type { Timing } from '../../../src/providers/google/transport/timing.ts';

@@ -1,4 +1,4 @@
-import { memberAt } from '../../../src/core/paths.ts';
+import { memberAt } from '../../../src/core/value-paths.ts';
 import { listOf, objectOf } from '../../../src/core/values/value.ts';
 import type { Cloud } from '../cloud/google.ts';
 import { byHand, SHOP } from './watching.ts';

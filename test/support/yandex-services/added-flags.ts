@@ -1,4 +1,4 @@
-import { eachLeaf } from '../../../src/core/paths.ts';
+import { eachLeaf } from '../../../src/core/value-paths.ts';
 import type { Json } from '../../../src/core/values/value.ts';
 
 interface Step {

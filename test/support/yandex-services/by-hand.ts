@@ -4,7 +4,7 @@ import type { Json } from '../../../src/core/values/value.ts';
 import { kindOf } from '../../../src/providers/yandex/actions.ts';
 import { yandexCatalogue } from '../../../src/providers/yandex/catalogue.ts';
 import { undeclaredOf } from '../../../src/providers/yandex/compare.ts';
-import { fieldKey } from '../../../src/providers/yandex/kind.ts';
+import { fieldKey } from '../../../src/providers/yandex/define-kind.ts';
 import type { YcCloud } from '../cloud/yandex.ts';
 
 export const LOG = '.infra/eventlog.jsonl';

@@ -11,10 +11,10 @@ import {
   startGoogleEmulator,
 } from '../../../src/emulator/google/server.ts';
 import { openJsonlLog } from '../../../src/eventlog/file/jsonl-file.ts';
-import { DEFAULT_OPTIONS, type EnginePorts, type VerbOptions } from '../../../src/plan/ports.ts';
+import { DEFAULT_OPTIONS, type EnginePorts, type VerbOptions } from '../../../src/plan/engine-ports.ts';
 import { googleCatalogue } from '../../../src/providers/google/catalogue.ts';
-import { createGoogleProvider } from '../../../src/providers/google/live/provider.ts';
-import { createGoogleReader } from '../../../src/providers/google/live/reader.ts';
+import { createGoogleProvider } from '../../../src/providers/google/provider/provider.ts';
+import { createGoogleReader } from '../../../src/providers/google/provider/read-only-provider.ts';
 import { fixedToken } from '../../../src/providers/google/transport/auth.ts';
 import type { GoogleClient } from '../../../src/providers/google/transport/client.ts';
 import { createGoogleClient } from '../../../src/providers/google/transport/http-client.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { hintText } from '../../../src/core/advice.ts';
+import { hintText } from '../../../src/core/command-hints.ts';
 import { enableCommand } from '../../../src/providers/google/transport/gcloud-command.ts';
 import { disable } from '../../support/cloud/responses.ts';
 import { rewinding } from '../../support/cloud/shared-set-up.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { DraftedScope } from '../../../src/core/documents/inventory.ts';
-import { REDACTED } from '../../../src/core/values/hidden.ts';
+import { REDACTED } from '../../../src/core/values/redaction-marks.ts';
 import { draftsWithoutSecrets, withoutSecrets } from '../../../src/verbs/watching/state-secrets.ts';
 
 const SECRET = 'made up "word"';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { hintText } from '../../../src/core/advice.ts';
+import { hintText } from '../../../src/core/command-hints.ts';
 import { diagnostic } from '../../../src/core/diagnostics.ts';
 import { detailTexts } from '../../../src/views/model/details.ts';
 import { failureView } from '../../../src/views/model/failure.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Author } from '../../../src/core/documents/watching.ts';
+import type { Author } from '../../../src/core/documents/authors-and-unmanaged.ts';
 import { authorTexts, lastAuthorText } from '../../../src/views/model/authors.ts';
 import { firstLine } from '../../../src/views/model/details.ts';
 

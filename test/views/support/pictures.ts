@@ -1,5 +1,5 @@
 import type { Plan, PlanStep } from '../../../src/core/documents/plan.ts';
-import { locate } from '../../../src/library/wiring/places.ts';
+import { locate } from '../../../src/library/wiring/locate-in-hierarchy.ts';
 import { renderHtml } from '../../../src/views/html/render.ts';
 import { withPlaces } from '../../../src/views/model/resources.ts';
 import { planView } from '../../../src/views/model/verbs/plan.ts';

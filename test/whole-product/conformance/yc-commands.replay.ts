@@ -6,7 +6,7 @@ import { COMMANDS } from '../../../src/emulator/yc/commands.ts';
 import { CHILD_KINDS, LISTED_KINDS } from '../../../src/providers/yandex/actions.ts';
 import { parentsOf } from '../../../src/providers/yandex/children/identity.ts';
 import { beforeFlags } from '../../../src/providers/yandex/yc/errors.ts';
-import { GETTABLE_KINDS, readsOfOther } from '../../../src/providers/yandex/yc/other-kinds.ts';
+import { GETTABLE_KINDS, readsOfOther } from '../../../src/providers/yandex/yc/undeclarable-kinds.ts';
 import { EVENTS, EVENTS_EDITS, POLICIES, POLICIES_EDITS } from '../../support/yandex-services/events.ts';
 import { COMMON, COMMON_EDITS, SETTINGS, SETTINGS_EDITS } from '../../support/yandex-services/settings.ts';
 import {

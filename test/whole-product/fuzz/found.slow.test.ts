@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { formatPlaybook } from '../../../src/playbook/syntax/format.ts';
-import { Findings } from '../../../src/playbook/yaml/findings.ts';
+import { Findings } from '../../../src/playbook/yaml/diagnostic-collector.ts';
 import { compareReaders } from './yaml.ts';
 
 test.each(['{ a,\n  b: 1 }\n', 'a:\n b: "\\0\\\\\\\n  \\n1"\n', '  \ufeff\n- true\n'])(

@@ -1,5 +1,10 @@
 import { deepStrictEqual, equal } from 'node:assert/strict';
-import { isLosslessObject, type LosslessJson, losslessText, tryParse } from '../../../src/eventlog/rows/lossless.ts';
+import {
+  isLosslessObject,
+  type LosslessJson,
+  losslessText,
+  tryParse,
+} from '../../../src/eventlog/rows/lossless-json.ts';
 import { damaged, failedOn } from './damage.ts';
 import { type Draw, drawFrom, pick } from './expressions.ts';
 import { compareReaders } from './yaml.ts';

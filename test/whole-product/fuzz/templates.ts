@@ -1,9 +1,9 @@
-import { Environment } from '../../../src/playbook/render/environment.ts';
-import { KeyLevel } from '../../../src/playbook/render/key-levels.ts';
+import { Environment } from '../../../src/playbook/render/environment-variables.ts';
+import { KeyLevel } from '../../../src/playbook/render/inherited-keys.ts';
 import { Renderer } from '../../../src/playbook/render/render.ts';
 import { Variables } from '../../../src/playbook/render/variables.ts';
 import { TemplateCompiler } from '../../../src/playbook/template/compiler.ts';
-import { Findings } from '../../../src/playbook/yaml/findings.ts';
+import { Findings } from '../../../src/playbook/yaml/diagnostic-collector.ts';
 import { readYaml } from '../../../src/playbook/yaml/read.ts';
 import { Origin, scalarNode } from '../../../src/playbook/yaml/tree.ts';
 import { type Draw, drawFrom, expressionFrom, pick, WORKLOAD } from './expressions.ts';

@@ -1,11 +1,11 @@
 import { deepStrictEqual, equal, ok } from 'node:assert/strict';
 import { stringify } from 'yaml';
 import { formatPlaybook } from '../../../src/playbook/syntax/format.ts';
-import { Findings } from '../../../src/playbook/yaml/findings.ts';
+import { Findings } from '../../../src/playbook/yaml/diagnostic-collector.ts';
+import { readOrdinary } from '../../../src/playbook/yaml/fast-reader.ts';
 import { FullReader } from '../../../src/playbook/yaml/full-reader.ts';
 import { readLargeJson } from '../../../src/playbook/yaml/large-json.ts';
-import { readOrdinary } from '../../../src/playbook/yaml/ordinary.ts';
-import { readInSlices } from '../../../src/playbook/yaml/slices.ts';
+import { readInSlices } from '../../../src/playbook/yaml/sliced-reader.ts';
 import { Origin, type TreeNode } from '../../../src/playbook/yaml/tree.ts';
 import { damaged, failedOn, someLines, textsIn } from './damage.ts';
 import { type Draw, drawFrom, pick } from './expressions.ts';

@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { eachLeaf, type Keys, withValue } from '../../../src/core/paths.ts';
+import { eachLeaf, type Keys, withValue } from '../../../src/core/value-paths.ts';
 import type { PlanDocument } from '../../support/cloud/contract.ts';
 import { complaintsOf, emulatedFolder, nameWarningsOf } from '../../support/cloud/emulated-life.ts';
 import { ACCOUNT, expectExit, ORG, openCloudInside } from '../../support/cloud/google.ts';

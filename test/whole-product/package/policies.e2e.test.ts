@@ -2,7 +2,7 @@
 
 import type { Diagnostic, Plan } from '@stateless-infra/infra';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { REDACTED } from '../../../src/core/values/hidden.ts';
+import { REDACTED } from '../../../src/core/values/redaction-marks.ts';
 import type { JsonObject } from '../../../src/core/values/value.ts';
 import {
   ENDLESS,

@@ -3,9 +3,9 @@
 import { type JsonObject, listAt, objectOf, textAt } from '../../../core/values/value.ts';
 import { type Flags, flagWords, hasSeveralStacks } from '../../../library/flags.ts';
 import { type Configuration, readConfiguration } from '../../../library/workspace/configuration.ts';
-import { selectedNames } from '../../../library/workspace/selected-names.ts';
+import { selectedNames } from '../../../library/workspace/selected-stack-names.ts';
 import { allNeedsOf } from '../../../playbook/config/stacks.ts';
-import { flagsOfCommand, type Job } from './job.ts';
+import { flagsOfCommand, type Job } from './job-flags.ts';
 import { runUnshown, type VerbResult } from './run-verb.ts';
 
 export interface EarlierChange {

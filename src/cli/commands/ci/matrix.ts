@@ -7,8 +7,8 @@ import { readConfiguration } from '../../../library/workspace/configuration.ts';
 import { pipelineStacks, type StackSettings } from '../../../playbook/config/stacks.ts';
 import { readTextFile } from '../../../playbook/files/playbook-files.ts';
 import { USUAL_BOOTSTRAP, writtenBootstrap } from '../init/bootstrap-name.ts';
-import { awaitedStacks } from '../init/jobs.ts';
-import { flagsOfCommand, type JobRequest } from './job.ts';
+import { awaitedStacks } from '../init/job-groups.ts';
+import { flagsOfCommand, type JobRequest } from './job-flags.ts';
 
 /** Each is a key, and the lines below it. */
 const MATRIX = /^( *)matrix:.*(?:\r?\n(?:\1[ -].*| *#.*| *$))*/gm;

@@ -4,10 +4,10 @@ import { listAt, objectOf, textAt } from '../../../core/values/value.ts';
 import { DRIFT, FindingsIssue, type Subject, UNOWNED } from '../../../forge/findings-issue.ts';
 import { EXIT, type ExitCode } from '../../../library/exit-codes.ts';
 import { renderMarkdown } from '../../../views/markdown/render.ts';
-import { withGapTexts } from '../../../views/model/all-clear.ts';
 import { commentView, issueView } from '../../../views/model/nightly-issue.ts';
+import { withGapTexts } from '../../../views/model/verdict-line.ts';
 import type { NightReport } from '../../command.ts';
-import type { Job } from './job.ts';
+import type { Job } from './job-flags.ts';
 import { isComplete, runVerb } from './run-verb.ts';
 
 export function drift(job: Job): Promise<ExitCode> {

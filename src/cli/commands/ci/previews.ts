@@ -4,7 +4,7 @@ import type { PullRequest } from '../../../forge/forge.ts';
 import { previewComment, publishPreview } from '../../../forge/preview-comment.ts';
 import { EXIT, type ExitCode } from '../../../library/exit-codes.ts';
 import { readConfiguration } from '../../../library/workspace/configuration.ts';
-import { flagsOfCommand, type Job } from './job.ts';
+import { flagsOfCommand, type Job } from './job-flags.ts';
 import { runVerb, type VerbResult } from './run-verb.ts';
 
 export async function applyPreview(job: Job): Promise<ExitCode> {

@@ -6,7 +6,7 @@ import type { ShownPlan } from '../../../forge/plan-comment.ts';
 import { prepareSignIn } from '../../../forge/sign-in.ts';
 import { EXIT, type ExitCode } from '../../../library/exit-codes.ts';
 import type { Watch } from '../../command.ts';
-import type { JobRequest } from './job.ts';
+import type { JobRequest } from './job-flags.ts';
 
 export interface VerbResult extends ShownPlan {
   readonly code: ExitCode;

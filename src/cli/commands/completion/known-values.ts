@@ -11,7 +11,7 @@ import {
   selectStack,
   stackNames,
 } from '../../../library/workspace/configuration.ts';
-import { selectedNames } from '../../../library/workspace/selected-names.ts';
+import { selectedNames } from '../../../library/workspace/selected-stack-names.ts';
 import { workspaceOf } from '../../../library/workspace/workspace.ts';
 import { isPattern, orderOfStacks } from '../../../playbook/config/stacks.ts';
 import { expandGlobs } from '../../../playbook/files/globs.ts';

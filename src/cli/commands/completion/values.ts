@@ -1,6 +1,6 @@
 import type { CommandSpec, Invocation } from '../../command.ts';
 import { isOfferable, knownValues } from './known-values.ts';
-import type { Line } from './line.ts';
+import type { Line } from './parse-line.ts';
 
 /** Without a value, the shell offers files. */
 export async function valuesFor(call: Invocation, command: CommandSpec, line: Line): Promise<readonly string[]> {

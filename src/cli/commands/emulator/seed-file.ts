@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import type { EmulatorSeed, Principal } from '../../../emulator/google/options.ts';
 import type { FakeYcSeed, ServiceKnobs } from '../../../emulator/yc/options.ts';
-import { expectationOf, NO_MESSAGE } from '../../../playbook/yaml/shape.ts';
+import { expectationOf, NO_MESSAGE } from '../../../playbook/yaml/parse-with-schema.ts';
 
 const id = z.string().check(z.regex(/^\d{1,25}$/, 'digits only'));
 const state = z.optional(z.enum(['ACTIVE', 'DELETE_REQUESTED']));

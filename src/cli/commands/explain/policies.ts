@@ -4,9 +4,9 @@ import { throwErrors } from '../../../core/diagnostics.ts';
 import { policyCatalogues } from '../../../library/wiring/catalogues.ts';
 import { loadProjectConfig } from '../../../playbook/config/project.ts';
 import { describePolicy, policyLines } from '../../../policy/describe.ts';
+import { BASELINE, PolicySources } from '../../../policy/find-policy-files.ts';
 import type { Policy } from '../../../policy/policy-file.ts';
-import { BASELINE, PolicySources } from '../../../policy/sources.ts';
-import { Targets } from '../../../policy/targets.ts';
+import { Targets } from '../../../policy/target-kinds.ts';
 import { escapeText } from '../../../views/text.ts';
 
 /** Explains a file, a folder, `infra/baseline`, or a policy by its name. Null if the subject is none of these. */

@@ -4,7 +4,7 @@ import { basename, dirname, join, relative, resolve } from 'node:path';
 import { failure } from '../../../core/diagnostics.ts';
 import { CONFIG_NAME, findConfig, parseProjectConfig } from '../../../playbook/config/project.ts';
 import { expandGlobs } from '../../../playbook/files/globs.ts';
-import { Findings } from '../../../playbook/yaml/findings.ts';
+import { Findings } from '../../../playbook/yaml/diagnostic-collector.ts';
 import { readYaml } from '../../../playbook/yaml/read.ts';
 import { child, childrenOf, scalarOf } from '../../../playbook/yaml/tree.ts';
 

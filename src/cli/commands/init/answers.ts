@@ -1,8 +1,8 @@
 import { posix } from 'node:path';
-import { advice, finished } from '../../../core/advice.ts';
+import { advice, finished } from '../../../core/command-hints.ts';
 import { failure } from '../../../core/diagnostics.ts';
 import { FLAGS, type Flags, flagWords } from '../../../library/flags.ts';
-import type { Cloud } from './cloud.ts';
+import type { Cloud } from './choose-cloud.ts';
 
 export interface Question {
   /** Answers go into YAML, shell lines and IAM conditions, so no pattern admits a quote, a space or `$`. */

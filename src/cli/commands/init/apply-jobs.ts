@@ -1,6 +1,6 @@
 // The jobs that apply, and their identities. Each environment has its own applier, and its own approval on the forge.
 import { sha256Hex } from '../../../core/values/value.ts';
-import { githubValue, type JobGroup, matrixValues, selectionOf } from './jobs.ts';
+import { githubValue, type JobGroup, matrixValues, selectionOf } from './job-groups.ts';
 
 export interface Applier {
   /** Its key in the bootstrap's `identities`, which names its provider and its account. */

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { advice, finished, type Hint, joinHints } from '../../../core/advice.ts';
+import { advice, finished, type Hint, joinHints } from '../../../core/command-hints.ts';
 import { failure } from '../../../core/diagnostics.ts';
 import { generatedName } from '../../../core/steps/generated-names.ts';
 import { packageRoot } from '../../../library/system/package-root.ts';
@@ -10,8 +10,8 @@ import { entryOfStack, pipelineStacks, type StackSettings } from '../../../playb
 import { shellQuote } from '../../../views/shell.ts';
 import { type Answers, vendoredPath } from './answers.ts';
 import { type ApplyJob, applyJobs } from './apply-jobs.ts';
-import type { Cloud } from './cloud.ts';
-import { jobGroups, matrixValues } from './jobs.ts';
+import type { Cloud } from './choose-cloud.ts';
+import { jobGroups, matrixValues } from './job-groups.ts';
 import { GITLAB_FILE, githubPipeline, gitlabPipeline } from './pipelines.ts';
 import { environmentLines, lastingStacks, type NewStack, previewStack, stackLine, yamlText } from './stacks.ts';
 

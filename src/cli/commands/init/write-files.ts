@@ -1,6 +1,6 @@
 import { lstat, mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join, relative } from 'node:path';
-import type { Hint } from '../../../core/advice.ts';
+import type { Hint } from '../../../core/command-hints.ts';
 import { failure, messageOf } from '../../../core/diagnostics.ts';
 import { lazily } from '../../../core/values/value.ts';
 import { packageRoot } from '../../../library/system/package-root.ts';
@@ -11,7 +11,7 @@ import type { Invocation } from '../../command.ts';
 import { playbookSchemaText } from '../schema/playbook.ts';
 import { type Ask, collectAnswers, type Placeholder, vendoredPath } from './answers.ts';
 import { bootstrapName, USUAL_BOOTSTRAP } from './bootstrap-name.ts';
-import { chooseCloud, refuseFolderAsProject, refuseYandexPipeline, yandexPlaybook } from './cloud.ts';
+import { chooseCloud, refuseFolderAsProject, refuseYandexPipeline, yandexPlaybook } from './choose-cloud.ts';
 import { ownTarball } from './own-tarball.ts';
 import { scaffoldOf } from './scaffold.ts';
 import { DEV } from './stacks.ts';

@@ -11,9 +11,9 @@ import {
 } from '../../../core/values/json-schema.ts';
 import { omit } from '../../../core/values/value.ts';
 import { providerSchemas } from '../../../library/wiring/catalogues.ts';
-import type { DocsRequest } from '../../../library/wiring/descriptions.ts';
-import { CALLER_KEYS } from '../../../playbook/config/caller.ts';
+import type { DocsRequest } from '../../../library/wiring/field-descriptions.ts';
 import { PROJECT_KEYS, REFUSED_DEFAULTS } from '../../../playbook/config/project.ts';
+import { CALLER_KEYS } from '../../../playbook/config/user-config.ts';
 import { USE_KEYS } from '../../../playbook/modules/use-step.ts';
 import {
   DEFAULTS_KEYS,
@@ -26,7 +26,7 @@ import {
 } from '../../../playbook/syntax/keys.ts';
 import type { KeyTable } from '../../../playbook/yaml/key-table.ts';
 import { schemaText, tableSchema, withTemplates } from './convert.ts';
-import { shippedInputs } from './shipped.ts';
+import { shippedInputs } from './shipped-modules.ts';
 
 type Schemas = Readonly<Record<string, JsonSchema>>;
 

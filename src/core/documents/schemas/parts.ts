@@ -2,7 +2,7 @@
 
 import * as z from 'zod/mini';
 import type { Json } from '../../values/value.ts';
-import { GAP_REASONS } from '../gaps.ts';
+import { GAP_REASONS } from '../unchecked-reasons.ts';
 
 export type Shape<Key extends PropertyKey = string> = Record<Key, z.ZodMiniType>;
 

@@ -6,13 +6,13 @@ import { refusal, valueAt } from '../store/fields.ts';
 import { kindOf, type StoreRequest, stored, storedBelow } from '../store/request.ts';
 import { ApiError, OperationFailure } from '../wire/errors.ts';
 import { checkAccounts, checkAccountVisible } from './accounts.ts';
-import { checkAgent } from './agents.ts';
+import { releaseAddresses } from './cloud-run-leftovers.ts';
 import { checkComputeReferences } from './compute-references.ts';
 import { checkConstraints } from './constraints.ts';
 import { checkDiskQuota } from './disk-quota.ts';
 import { takeTurnAtPolicies } from './org-policies.ts';
-import { releaseAddresses } from './run-traces.ts';
-import { checkValues } from './values.ts';
+import { checkValues } from './refused-values.ts';
+import { checkAgent } from './service-agents.ts';
 
 /** The realistic mode's refusals of a request to the store, whatever its body makes of the resource. */
 export function checkRequest(request: StoreRequest): void {

@@ -16,7 +16,7 @@ import { COMPUTE } from './services/compute.ts';
 import { GKE } from './services/container.ts';
 import { DNS } from './services/dns.ts';
 import { FIRESTORE_FIELD } from './services/firestore.ts';
-import { CONNECTORS, FILE_SERVERS } from './services/growing.ts';
+import { CONNECTORS, FILE_SERVERS } from './services/grow-only.ts';
 import { IAP } from './services/iap.ts';
 import { answeringOnce, IAM_KEYS } from './services/keys.ts';
 import { LOGGING } from './services/logging.ts';

@@ -7,7 +7,7 @@ import { containerOf, logWrite } from '../watching/writes.ts';
 import { OperationFailure } from '../wire/errors.ts';
 import type { LoggedWrite, Operation } from '../world/state.ts';
 import { kindOf, playsGoogle, type StoreRequest, stored, storeKey } from './request.ts';
-import { statesOf } from './states.ts';
+import { statesOf } from './state-fields.ts';
 
 const SCOPE = /^(?:(?:projects|apps)\/[^/]+\/)?(?:(?:locations|regions|zones)\/[^/]+\/|global\/)?/;
 

@@ -3,10 +3,10 @@ import { checkCatalogueValues } from '../realistic/catalogue-values.ts';
 import { checkResource } from '../realistic/checks.ts';
 import { ApiError, invalidArgument, precondition } from '../wire/errors.ts';
 import { page } from '../wire/paging.ts';
-import { asAnswered } from './answers.ts';
+import { checkExclusions } from './conflicts.ts';
 import { creationMarks } from './creation-marks.ts';
-import { checkExclusions } from './exclusions.ts';
 import { checkFixed, copyPath, merge, refusal } from './fields.ts';
+import { asAnswered } from './normalise-response.ts';
 import { answerWrite } from './operations.ts';
 import {
   escapeId,

@@ -4,7 +4,7 @@ import { startAccountLags } from '../realistic/accounts.ts';
 import { checkRequest } from '../realistic/checks.ts';
 import { checkPublicAccess } from '../realistic/constraints.ts';
 import { isLagging, LAG } from '../realistic/delays.ts';
-import { checkWildcard, listLocations } from '../realistic/wildcards.ts';
+import { checkWildcard, listLocations } from '../realistic/location-wildcards.ts';
 import { withDeltas } from '../watching/writes.ts';
 import { ApiError } from '../wire/errors.ts';
 import { checkAccess, testPermissions } from './access.ts';
@@ -22,7 +22,7 @@ import {
   unknownHost,
 } from './request.ts';
 import { callMethod, create, list, read, remove, update, updateSettings } from './resources.ts';
-import { statesOf } from './states.ts';
+import { statesOf } from './state-fields.ts';
 
 /** `pubsub.googleapis.com`, `us-central1-aiplatform.googleapis.com`, `secretmanager.us-east1.rep.googleapis.com`. */
 export function serviceOfHost(host: string): string | undefined {

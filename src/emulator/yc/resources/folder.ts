@@ -3,9 +3,9 @@ import { ClientFailure, denied, invalid, LookupFailure, notFound, RpcFailure } f
 import type { FlagTypes } from '../cli/flags.ts';
 import { message } from '../cli/output.ts';
 import type { Folder } from '../options.ts';
-import { answer, operationsCommand } from '../services/changes.ts';
 import { limited } from '../services/define.ts';
 import { grantCommands } from '../services/grants.ts';
+import { answer, operationsCommand } from '../services/operations.ts';
 import { isWellFormed, newId } from '../world/ids.ts';
 import { type Call, type Command, TARGET } from './command.ts';
 

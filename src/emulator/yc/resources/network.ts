@@ -3,7 +3,7 @@ import { addServiceZones, removeServiceZones } from '../services/dns.ts';
 import { newId, VPC_PREFIX } from '../world/ids.ts';
 import type { Network } from '../world/state.ts';
 import { commandsOf, labelEdits } from './define.ts';
-import { defaultRules } from './rules.ts';
+import { defaultRules } from './security-group-rules.ts';
 
 export const networkCommands = commandsOf({
   kind: 'network',

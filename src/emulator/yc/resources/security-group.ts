@@ -5,7 +5,7 @@ import type { Rule, SecurityGroup } from '../world/state.ts';
 import type { Call } from './command.ts';
 import { commandsOf, labelEdits } from './define.ts';
 import { dependency, targetOf } from './lookup.ts';
-import { parseRules, ruleJson } from './rules.ts';
+import { parseRules, ruleJson } from './security-group-rules.ts';
 
 const MAX_RULES = 50;
 

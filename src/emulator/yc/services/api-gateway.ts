@@ -5,9 +5,9 @@ import { newId } from '../world/ids.ts';
 import { partOf, storedOf } from '../world/services.ts';
 import type { Stored } from '../world/state.ts';
 import { edit, type Service, serviceCommands, targetIn } from './define.ts';
+import { existing, fileAt, idOf, secondsIn, within } from './flag-values.ts';
+import { CERTIFICATE } from './kms-lockbox-certificates.ts';
 import { LOG_FLAGS, logOptions } from './logging.ts';
-import { CERTIFICATE } from './security.ts';
-import { existing, fileAt, idOf, secondsIn, within } from './values.ts';
 
 const API_GATEWAY: Service = {
   words: 'serverless api-gateway',

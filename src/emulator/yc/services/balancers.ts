@@ -6,7 +6,7 @@ import type { Call, Command } from '../resources/command.ts';
 import { byId } from '../resources/lookup.ts';
 import { VPC_PREFIX } from '../world/ids.ts';
 import { edit, type Service, serviceCommands } from './define.ts';
-import { checkLongName, choice, each, existing, PROTECTION } from './values.ts';
+import { checkLongName, choice, each, existing, PROTECTION } from './flag-values.ts';
 
 const TARGET_GROUP: Service = {
   words: 'load-balancer target-group',

@@ -16,8 +16,8 @@ import { checkDescription, checkLabels } from '../world/kinds.ts';
 import { checkUnused, storedOf } from '../world/services.ts';
 import type { Row, Stored } from '../world/state.ts';
 import type { World } from '../world/world.ts';
-import { answer, isBusy, operationsCommand, passTime } from './changes.ts';
 import { grantCommands } from './grants.ts';
+import { answer, isBusy, operationsCommand, passTime } from './operations.ts';
 
 const MAX_PAGE = 1000;
 

@@ -8,7 +8,7 @@ import { partOf, storedOf } from '../world/services.ts';
 import type { Network, Row, Stored } from '../world/state.ts';
 import type { World } from '../world/world.ts';
 import { edit, partList, type Service, serviceCommands, targetIn } from './define.ts';
-import { idsOf, PROTECTION } from './values.ts';
+import { idsOf, PROTECTION } from './flag-values.ts';
 
 const ZONE: Service = {
   words: 'dns zone',

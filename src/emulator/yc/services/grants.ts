@@ -2,7 +2,7 @@ import { denied, invalidField, notFound, RpcFailure } from '../cli/failures.ts';
 import type { FlagTypes } from '../cli/flags.ts';
 import { type Call, type Command, TARGET } from '../resources/command.ts';
 import type { World } from '../world/world.ts';
-import { answer } from './changes.ts';
+import { answer } from './operations.ts';
 
 const FLAGS: FlagTypes = { ...TARGET, role: 'string', subject: 'string', async: 'bool' };
 

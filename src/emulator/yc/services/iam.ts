@@ -6,8 +6,8 @@ import type { Call, Command } from '../resources/command.ts';
 import { newId } from '../world/ids.ts';
 import { partOf, storedOf } from '../world/services.ts';
 import type { Row } from '../world/state.ts';
-import { timeAfter } from './changes.ts';
 import { partList, type Service, serviceCommands, targetIn } from './define.ts';
+import { timeAfter } from './operations.ts';
 
 export const ACCOUNT: Service = {
   words: 'iam service-account',

@@ -5,8 +5,8 @@ import type { Flags } from '../cli/flags.ts';
 import { int64, message } from '../cli/output.ts';
 import type { Call } from '../resources/command.ts';
 import type { Setting } from './define.ts';
+import { each, existing, secondsIn, within } from './flag-values.ts';
 import { LOG_GROUP } from './logging.ts';
-import { each, existing, secondsIn, within } from './values.ts';
 
 type Settings = Readonly<Record<string, Setting>>;
 

@@ -6,12 +6,12 @@ import { checkDiskStep } from '../resources/disk.ts';
 import { checkMachine } from '../resources/platforms.ts';
 import { isPrivate, overlap, parseCidr } from '../world/cidr.ts';
 import { edit, type Service, serviceCommands, stored } from './define.ts';
+import { bytes, choice, each, existing, idOf, idsOf } from './flag-values.ts';
 import { checkRole } from './grants.ts';
 import { ACCOUNT } from './iam.ts';
+import { KEY } from './kms-lockbox-certificates.ts';
 import { removeMadeFor, replaceNodes, reserveRanges } from './kubernetes-parts.ts';
 import { ANYTIME, DEPLOY_POLICY, MASTER_LOGGING, maintenance } from './kubernetes-policies.ts';
-import { KEY } from './security.ts';
-import { bytes, choice, each, existing, idOf, idsOf } from './values.ts';
 
 const STATUSES = ['RUNNING', 'PROVISIONING', 'RECONCILING'] as const;
 const AGENT_ROLES = ['k8s.clusters.agent', 'editor'];

@@ -3,7 +3,7 @@ import { ClientFailure, exhausted, invalidField } from '../cli/failures.ts';
 import { message } from '../cli/output.ts';
 import { type Call, type Command, folderOf } from '../resources/command.ts';
 import { type Service, type Setting, serviceCommands } from './define.ts';
-import { existing, secondsIn } from './values.ts';
+import { existing, secondsIn } from './flag-values.ts';
 
 const HOUR = 3600;
 const LEVELS = ['trace', 'debug', 'info', 'warn', 'error', 'fatal'];

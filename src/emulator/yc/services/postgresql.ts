@@ -16,7 +16,6 @@ import { checkDiskStep } from '../resources/disk.ts';
 import { byId } from '../resources/lookup.ts';
 import { partOf } from '../world/services.ts';
 import type { Row, Stored } from '../world/state.ts';
-import { answer } from './changes.ts';
 import {
   applySettings,
   edit,
@@ -27,8 +26,9 @@ import {
   serviceCommands,
   targetIn,
 } from './define.ts';
-import { KEY } from './security.ts';
-import { bytes, choice, each, idOf, idsOf, PROTECTION, within } from './values.ts';
+import { bytes, choice, each, idOf, idsOf, PROTECTION, within } from './flag-values.ts';
+import { KEY } from './kms-lockbox-certificates.ts';
+import { answer } from './operations.ts';
 
 const CLUSTER: Service = {
   words: 'managed-postgresql cluster',

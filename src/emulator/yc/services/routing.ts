@@ -3,7 +3,7 @@ import { message } from '../cli/output.ts';
 import type { Call, Command } from '../resources/command.ts';
 import { VPC_PREFIX } from '../world/ids.ts';
 import { type Service, serviceCommands } from './define.ts';
-import { each, existing, idOf } from './values.ts';
+import { each, existing, idOf } from './flag-values.ts';
 
 const GATEWAY: Service = {
   words: 'vpc gateway',

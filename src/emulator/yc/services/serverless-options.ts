@@ -4,7 +4,7 @@ import { message } from '../cli/output.ts';
 import type { Call } from '../resources/command.ts';
 import { parseBytes } from '../resources/disk.ts';
 import type { Setting } from './define.ts';
-import { bytes, each } from './values.ts';
+import { bytes, each } from './flag-values.ts';
 
 const text = (path: string): Setting => ({ type: 'string', path });
 

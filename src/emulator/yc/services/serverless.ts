@@ -7,7 +7,6 @@ import { byId } from '../resources/lookup.ts';
 import { newId } from '../world/ids.ts';
 import { partOf, storedOf } from '../world/services.ts';
 import type { Row, Stored } from '../world/state.ts';
-import { answer, isBusy, timeAfter } from './changes.ts';
 import {
   applySettings,
   idle,
@@ -18,12 +17,13 @@ import {
   stored,
   targetIn,
 } from './define.ts';
+import { bytes, checkLongName, duration, each, fileAt, idOf } from './flag-values.ts';
 import { checkRole } from './grants.ts';
 import { ACCOUNT } from './iam.ts';
+import { SECRET, versionOf } from './kms-lockbox-certificates.ts';
 import { LOG_FLAGS, logOptions } from './logging.ts';
-import { SECRET, versionOf } from './security.ts';
+import { answer, isBusy, timeAfter } from './operations.ts';
 import { REVISION_OPTIONS, VERSION_OPTIONS } from './serverless-options.ts';
-import { bytes, checkLongName, duration, each, fileAt, idOf } from './values.ts';
 
 export const CONTAINER: Service = {
   words: 'serverless container',

@@ -6,10 +6,10 @@ import { message } from '../cli/output.ts';
 import { type Call, type Command, folderOf, type Outcome } from '../resources/command.ts';
 import { partOf, storedOf } from '../world/services.ts';
 import type { Stored } from '../world/state.ts';
-import { answer } from './changes.ts';
 import { applySettings, limited, type Service, type Setting, serviceCommands } from './define.ts';
-import { KEY } from './security.ts';
-import { checkLongName, choice, each, existing } from './values.ts';
+import { checkLongName, choice, each, existing } from './flag-values.ts';
+import { KEY } from './kms-lockbox-certificates.ts';
+import { answer } from './operations.ts';
 
 const BUCKET = 'storage bucket';
 

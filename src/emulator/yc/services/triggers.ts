@@ -5,10 +5,10 @@ import type { Call, Command } from '../resources/command.ts';
 import { storedOf } from '../world/services.ts';
 import type { Stored } from '../world/state.ts';
 import { edit, type Service, type Setting, serviceCommands } from './define.ts';
+import { idOf, secondsIn, within } from './flag-values.ts';
 import { ACCOUNT } from './iam.ts';
 import { LOG_GROUP, levelOf } from './logging.ts';
 import { CONTAINER, FUNCTION } from './serverless.ts';
-import { idOf, secondsIn, within } from './values.ts';
 
 const TRIGGER: Service = {
   words: 'serverless trigger',

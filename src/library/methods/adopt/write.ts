@@ -7,24 +7,24 @@ import { DiagnosticError, failure, isError, messageOf } from '../../../core/diag
 import type { ApplyReport, Plan, PlanStep } from '../../../core/documents/plan.ts';
 import type { EditedValue, PlaybookEdit } from '../../../core/documents/playbook-edit.ts';
 import { UNSCOPED } from '../../../core/log/facts.ts';
-import { withoutPositions } from '../../../core/paths.ts';
 import type { ProviderCatalogue } from '../../../core/steps/catalogue.ts';
 import type { Step } from '../../../core/steps/step.ts';
+import { withoutPositions } from '../../../core/value-paths.ts';
 import { type Json, type JsonObject, mapAt, omit } from '../../../core/values/value.ts';
 import { partialErrors } from '../../../plan/prepare/prepare.ts';
-import { acceptLiveValues } from '../../../playbook/edit/accept.ts';
+import { acceptLiveValues } from '../../../playbook/edit/accept-live-values.ts';
 import { isSameValue, placeOfField, valueAtPath, withWholeBlocks } from '../../../playbook/edit/input-edits.ts';
-import { editedPassages, splicedBytes } from '../../../playbook/edit/splices.ts';
-import type { EditedFile } from '../../../playbook/edit/trial.ts';
+import { editedPassages, splicedBytes } from '../../../playbook/edit/splice-yaml.ts';
+import type { EditedFile } from '../../../playbook/edit/verify-edits.ts';
 import { hasTexts, type PlanSource } from '../../../playbook/files/playbook-files.ts';
-import { secretPlaceText } from '../../../playbook/files/storable.ts';
+import { secretPlaceText } from '../../../playbook/files/written-out-secrets.ts';
 import type { TokenOf } from '../../../playbook/secrets/tokens.ts';
-import { knownTokens } from '../../playbooks/credentials.ts';
+import { knownTokens } from '../../playbooks/credential-names.ts';
 import { loadPlaybook } from '../../playbooks/load-playbook.ts';
-import { otherStacksReading } from '../../playbooks/other-stacks.ts';
-import { stackWorkloads } from '../../playbooks/stacks.ts';
+import { stackWorkloads } from '../../playbooks/resolve-stack-flag.ts';
+import { otherStacksReading } from '../../playbooks/stacks-sharing-files.ts';
 import type { PlaybookRun } from '../../run/playbook-run.ts';
-import { checkReplaceable, checkWritable, replaceFile } from '../../system/new-files.ts';
+import { checkReplaceable, checkWritable, replaceFile } from '../../system/output-files.ts';
 
 /** Throws DiagnosticError if a file of the edit can't be replaced, so that the adoption does not start. */
 export async function checkEditable(run: PlaybookRun, plan: Plan): Promise<void> {

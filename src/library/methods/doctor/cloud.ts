@@ -1,11 +1,11 @@
 import { CODES, type Code, diagnostic, isError } from '../../../core/diagnostics.ts';
 import type { InventoryProvider, ProviderRequest, ProviderStatus } from '../../../providers/lifecycle-provider.ts';
 import type { Flags } from '../../flags.ts';
-import { scopeAuthority } from '../../playbooks/scope-authority.ts';
+import { scopeAuthority } from '../../playbooks/scope-sign-in.ts';
 import type { Call } from '../../run/call.ts';
 import { googleScopeName } from '../../wiring/google.ts';
 import { type Readers, withReaders } from '../../wiring/providers.ts';
-import { credentialWays } from '../../workspace/authority.ts';
+import { credentialWays } from '../../workspace/built-in-credentials.ts';
 import type { LoadedPlaybook, Workspace } from '../../workspace/workspace.ts';
 import { type Finding, failed, ok, skipped, warned } from './finding.ts';
 

@@ -1,4 +1,4 @@
-import { advice, hintOf } from '../../../core/advice.ts';
+import { advice, hintOf } from '../../../core/command-hints.ts';
 import { type Diagnostic, detailOf } from '../../../core/diagnostics.ts';
 import type { Check } from '../../../core/documents/reports.ts';
 

@@ -2,27 +2,27 @@
 
 import { DiagnosticError, diagnosticsOf, failure } from '../../../core/diagnostics.ts';
 import type { DriftReport } from '../../../core/documents/reports.ts';
-import { markKnownDrift } from '../../../core/news/known.ts';
+import { markKnownDrift } from '../../../core/news/known-findings.ts';
 import { lazily } from '../../../core/values/value.ts';
+import { shownPath } from '../../../verbs/drift/hide-sensitive.ts';
+import { withGrantViolations } from '../../../verbs/drift/policy-violations.ts';
 import type { CheckRequest } from '../../../verbs/drift/request.ts';
-import { shownPath } from '../../../verbs/drift/sensitive.ts';
 import { findTerraformDrift, TerraformClaims, withGrantPlaces } from '../../../verbs/drift/terraform.ts';
-import { withGrantViolations } from '../../../verbs/drift/violations.ts';
 import { withDriftAuthors } from '../../../verbs/watching/authors.ts';
 import { withApisOfSearch, withOneEnableCommand } from '../../../verbs/watching/disabled-apis.ts';
 import { secretHider, withoutSecrets } from '../../../verbs/watching/state-secrets.ts';
 import { withGrants, withoutGrants } from '../../../verbs/watching/unmanaged.ts';
 import { flagWords, STACKS_FLAGS } from '../../flags.ts';
 import { completeHints } from '../../hints/next-command.ts';
-import { withoutEffect } from '../../idle-flags.ts';
-import { scopeAuthority } from '../../playbooks/scope-authority.ts';
+import { scopeAuthority } from '../../playbooks/scope-sign-in.ts';
 import type { Call } from '../../run/call.ts';
 import { ownedResources } from '../../run/owned-resources.ts';
 import { openPolicies } from '../../run/policies.ts';
 import { CLOUDS, claimsOfStates, convertState, withOtherCloud } from '../../terraform/conversion.ts';
 import { readStates } from '../../terraform/states.ts';
+import { withoutEffect } from '../../unused-flags.ts';
 import { withReaders } from '../../wiring/providers.ts';
-import { noAuth, signsIn, stackOf } from '../../workspace/authority.ts';
+import { noAuth, signsIn, stackOf } from '../../workspace/built-in-credentials.ts';
 import { openWorkspace } from '../../workspace/workspace.ts';
 
 /** A state does not say when it was written. */

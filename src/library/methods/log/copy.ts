@@ -1,7 +1,7 @@
-import { infra } from '../../../core/advice.ts';
+import { infra } from '../../../core/command-hints.ts';
 import { failure } from '../../../core/diagnostics.ts';
 import { copyLog } from '../../../eventlog/copy.ts';
-import { Environment } from '../../../playbook/render/environment.ts';
+import { Environment } from '../../../playbook/render/environment-variables.ts';
 import type { CopiedLog } from '../../../views/model/verbs/log.ts';
 import type { Call } from '../../run/call.ts';
 import { withLog, withLogs } from '../../wiring/logs.ts';

@@ -1,12 +1,12 @@
 import { dirname, resolve, sep } from 'node:path';
-import { advice, hintText, infra, sentence } from '../../../core/advice.ts';
+import { advice, hintText, infra, sentence } from '../../../core/command-hints.ts';
 import { diagnostic } from '../../../core/diagnostics.ts';
 import { UNSCOPED } from '../../../core/log/facts.ts';
-import { phraseSentence } from '../../../core/steps/phrases.ts';
+import { phraseSentence } from '../../../core/steps/reason-phrases.ts';
 import type { JsonObject } from '../../../core/values/value.ts';
 import type { LogState } from '../../../eventlog/event-log.ts';
-import { heirsOfOrphans, whyStays } from '../../../plan/access/other-forms.ts';
-import { declaredByListedStacks, handOverHint } from '../../../plan/listed-stacks.ts';
+import { heirsOfOrphans, whyStays } from '../../../plan/access/moved-grants.ts';
+import { declaredByListedStacks, handOverHint } from '../../../plan/declared/in-other-stacks.ts';
 import { type StepText, writePlaybook } from '../../../playbook/syntax/write-playbook.ts';
 import { type CleanUp, type CleanUpStep, planCleanUp } from '../../../verbs/orphans/plan-destroy.ts';
 import type { FoundOrphans } from '../../../verbs/orphans.ts';
@@ -15,8 +15,8 @@ import { shellCommand } from '../../../views/shell.ts';
 import { contextWords, type HintContext, pathWord } from '../../hints/next-command.ts';
 import type { Call } from '../../run/call.ts';
 import { listedStacksPort } from '../../run/playbook-run.ts';
-import { writeNew } from '../../system/new-files.ts';
-import { type Authority, authText, endpointText } from '../../workspace/authority.ts';
+import { writeNew } from '../../system/output-files.ts';
+import { type Authority, authText, endpointText } from '../../workspace/built-in-credentials.ts';
 import type { LoadedPlaybook } from '../../workspace/workspace.ts';
 
 export interface RemovalToWrite extends FoundOrphans {

@@ -2,13 +2,13 @@
 
 import { type Diagnostic, DiagnosticError, diagnostic, throwErrors } from '../../../core/diagnostics.ts';
 import { FORMAT_VERSION } from '../../../core/documents/enums.ts';
-import { gapsOf, namedGap } from '../../../core/documents/gaps.ts';
 import type { FoundGrants, OrphansReport } from '../../../core/documents/reports.ts';
+import { gapsOf, namedGap } from '../../../core/documents/unchecked-reasons.ts';
 import { stacksOf } from '../../../core/log/fold.ts';
-import { markKnownOrphans } from '../../../core/news/known.ts';
+import { markKnownOrphans } from '../../../core/news/known-findings.ts';
 import { withOrphanAuthors } from '../../../verbs/watching/authors.ts';
 import { withOneEnableCommand } from '../../../verbs/watching/disabled-apis.ts';
-import { logGaps } from '../../../verbs/watching/owned.ts';
+import { logGaps } from '../../../verbs/watching/owned-report-parts.ts';
 import { withoutSecrets } from '../../../verbs/watching/state-secrets.ts';
 import {
   findOrphanedGrants,
@@ -17,15 +17,15 @@ import {
   withForeignOwner,
 } from '../../../verbs/watching/unmanaged.ts';
 import { completeHints } from '../../hints/next-command.ts';
-import { withoutEffect } from '../../idle-flags.ts';
-import { lastAppliedLender } from '../../playbooks/for-reading.ts';
-import { scopeAuthority } from '../../playbooks/scope-authority.ts';
+import { lastAppliedLender } from '../../playbooks/optional-playbooks.ts';
+import { scopeAuthority } from '../../playbooks/scope-sign-in.ts';
 import type { Call } from '../../run/call.ts';
 import { ownedResources } from '../../run/owned-resources.ts';
-import { readClaims } from '../../terraform/claims.ts';
+import { readClaims } from '../../terraform/owned-by-states.ts';
+import { withoutEffect } from '../../unused-flags.ts';
 import { withLogs } from '../../wiring/logs.ts';
 import { withReaders } from '../../wiring/providers.ts';
-import { noAuth, signsIn, stackOf } from '../../workspace/authority.ts';
+import { noAuth, signsIn, stackOf } from '../../workspace/built-in-credentials.ts';
 import { openWorkspace } from '../../workspace/workspace.ts';
 import { HISTORY_MS } from '../drift/terraform.ts';
 

@@ -1,7 +1,7 @@
 // `plan --record` and `plan --replay`.
 import { failure } from '../../../core/diagnostics.ts';
 import type { JsonObject } from '../../../core/values/value.ts';
-import { stacksOfPlaybooks } from '../../../plan/declarations.ts';
+import { stacksOfPlaybooks } from '../../../plan/declared/in-playbook.ts';
 import { openPlaybook } from '../../playbooks/open.ts';
 import { checkRecordable, readRecording, writeRecording } from '../../recording/file.ts';
 import { snapshotLog } from '../../recording/log.ts';

@@ -1,23 +1,23 @@
 import { DiagnosticError } from '../../../core/diagnostics.ts';
-import type { AccessReport } from '../../../core/documents/access.ts';
+import type { AccessReport } from '../../../core/documents/access-report.ts';
 import type { FoundGrants } from '../../../core/documents/reports.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { claimsOn, type Owned } from '../../../core/log/fold.ts';
 import type { LogState } from '../../../eventlog/event-log.ts';
-import { Ownership } from '../../../ownership/identity.ts';
-import { stackNotice } from '../../../verbs/watching/owned.ts';
+import { Ownership } from '../../../ownership/resource-index.ts';
+import { stackNotice } from '../../../verbs/watching/owned-report-parts.ts';
 import { findGrants } from '../../../verbs/watching/unmanaged.ts';
 import { findAccess } from '../../../verbs/why.ts';
 import { completeHints } from '../../hints/next-command.ts';
 import { declaredUrns } from '../../playbooks/declared-urns.ts';
-import { lendersOf, orWarn } from '../../playbooks/for-reading.ts';
 import { openPlaybook } from '../../playbooks/open.ts';
-import { requireKnownStack } from '../../playbooks/stacks.ts';
+import { lendersOf, orWarn } from '../../playbooks/optional-playbooks.ts';
+import { requireKnownStack } from '../../playbooks/resolve-stack-flag.ts';
 import type { Call } from '../../run/call.ts';
 import { authorityAt, readTargetState } from '../../run/log-target.ts';
 import { withLogs } from '../../wiring/logs.ts';
 import { withReaders } from '../../wiring/providers.ts';
-import { authorityOf } from '../../workspace/authority.ts';
+import { authorityOf } from '../../workspace/built-in-credentials.ts';
 import { type LoadedPlaybook, openWorkspace, type Workspace } from '../../workspace/workspace.ts';
 
 interface Logged {

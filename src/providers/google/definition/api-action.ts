@@ -1,4 +1,4 @@
-import type { Declaration } from '../../../core/steps/resource.ts';
+import type { Declaration } from '../../../core/steps/action-spec.ts';
 import type { Step } from '../../../core/steps/step.ts';
 import { isUnknown, mapMembers, type Value, type ValueObject } from '../../../core/values/value.ts';
 import { type InputField, type LinkProblem, problem, readInput } from '../../kit/inputs.ts';

@@ -1,6 +1,6 @@
 import type { JsonObject } from '../../../core/values/value.ts';
 import type { Grant } from '../iam/policy.ts';
-import type { Answer, Reads } from '../reads/reads.ts';
+import type { Answer, Reads } from '../read-kit/cached-reads.ts';
 
 /** The parts of an audit entry that may name its resource. */
 export interface AuditEntry {

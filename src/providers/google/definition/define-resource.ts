@@ -1,8 +1,6 @@
 import type { FindUndeclared } from '../../../core/changes/baseline.ts';
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import type { Waiting } from '../../../core/poll-until.ts';
-import type { MissesVersion, StoppedBy, UrnAliases } from '../../../core/steps/catalogue.ts';
-import type { WrittenInput } from '../../../core/steps/common-keys.ts';
 import type {
   ActionSpec,
   ChangeContext,
@@ -16,25 +14,27 @@ import type {
   ResourceTraits,
   Words,
   WriteChange,
-} from '../../../core/steps/resource.ts';
+} from '../../../core/steps/action-spec.ts';
+import type { MissesVersion, StoppedBy, UrnAliases } from '../../../core/steps/catalogue.ts';
+import type { WrittenInput } from '../../../core/steps/common-keys.ts';
 import type { ResultShape, ResultSources } from '../../../core/steps/result-shape.ts';
 import type { Step, StepKind } from '../../../core/steps/step.ts';
-import type { Assessment, Write } from '../../../core/steps/write.ts';
+import type { Assessment, Write } from '../../../core/steps/write-assessment.ts';
 import type { Json, JsonObject, Value, ValueObject } from '../../../core/values/value.ts';
 import type { DangerRules } from '../../kit/dangers.ts';
 import type { FormatProblem, InputField, LinkProblem } from '../../kit/inputs.ts';
 import type { Target, WriteHooks, WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import type { AccessRule } from '../iam/access-effect.ts';
-import type { GrantFields } from '../iam/field-grants.ts';
+import type { GrantFields } from '../iam/grants-in-fields.ts';
 import type { PolicyEdit } from '../iam/policy.ts';
 import { projectUrn } from '../names.ts';
-import type { Answer, Reads } from '../reads/reads.ts';
+import type { Answer, Reads } from '../read-kit/cached-reads.ts';
 import type { ApiFailure, ApiRequest, GoogleClient } from '../transport/client.ts';
 import type { Timing } from '../transport/timing.ts';
-import type { Additions } from './additions.ts';
 import { projectIdIn } from './inputs.ts';
 import type { Listing } from './listing.ts';
 import type { InputCompletion, ShortName } from './place-keys.ts';
+import type { Additions } from './request-additions.ts';
 
 /** A step's input, split into the resource's fields and the options that steer the change. */
 export interface ParsedInput extends Pick<Declaration, 'desired' | 'options' | 'fields'> {
@@ -278,7 +278,7 @@ export interface ResourceDefinition extends ReadDefinition {
   readonly lockedParts?: (desired: ValueObject, live: JsonObject) => readonly string[] | null;
   /** The maximum number of steps in one request. Default: no limit. */
   readonly batchLimit?: (change: WriteChange) => number;
-  /** A writer from `writes/`, or the kind's own. Default: `requests` are sent one by one. */
+  /** A writer from `write-kit/`, or the kind's own. Default: `requests` are sent one by one. */
   readonly write?: 'services' | Writer;
   /** For an entry of the IAM policy of `desired.resource`. All edits of one policy share one write. */
   readonly policyEdit?: (change: ChangeContext) => PolicyEdit;
@@ -310,7 +310,7 @@ export interface Refusal {
   readonly looks: (delays: readonly number[]) => Waiting;
 }
 
-/** Waits for recent changes to take effect, within one budget. See `writes/patience.ts`. */
+/** Waits for recent changes to take effect, within one budget. See `write-kit/retry-budget.ts`. */
 export interface Patience {
   /** If a recent change explains the refusal, pauses and returns true: the request is worth sending again. */
   outlasts(failure: ApiFailure, request: Pick<ApiRequest, 'service' | 'path'> & { isRead?: boolean }): Promise<boolean>;

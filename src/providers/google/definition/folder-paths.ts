@@ -1,7 +1,7 @@
 // A folder's path, such as `folders/by-display-name/web/apps`, in the input of a generic kind. Until its folder is
 // known, a path is an unknown value whose reference has the path as its address.
 
-import { eachLeaf, type Keys, mapLeaves } from '../../../core/paths.ts';
+import { eachLeaf, type Keys, mapLeaves } from '../../../core/value-paths.ts';
 import {
   isUnknown,
   joined,

@@ -1,5 +1,5 @@
-import { AUTHORITATIVE, isAuthoritative } from '../../../core/steps/authority.ts';
-import type { Expansion } from '../../../core/steps/resource.ts';
+import type { Expansion } from '../../../core/steps/action-spec.ts';
+import { AUTHORITATIVE, isAuthoritative } from '../../../core/steps/authoritative-grants.ts';
 import {
   display,
   isMap,
@@ -45,7 +45,7 @@ export const GRANT_INPUT = [roleField, memberField, conditionField];
 /** The `authoritative` input, which only an ensure action takes. */
 export const AUTHORITY_INPUT = asOption(choiceField(AUTHORITATIVE, ['roles', 'policy'], { isStatic: true }));
 
-/** A member that comes from another step's result is checked later, in `link/late-members.ts`. */
+/** A member that comes from another step's result is checked later, in `link/members-from-results.ts`. */
 export function grantProblems(values: ValueObject, limits: PolicyLimits): readonly LinkProblem[] {
   const member = textAt(values, 'member');
   const ofMember = member === '' ? null : memberProblem(member, limits);

@@ -1,6 +1,6 @@
-import { advice, type Hint, harmless } from '../../../core/advice.ts';
+import { advice, type Hint, harmless } from '../../../core/command-hints.ts';
 import type { Code } from '../../../core/diagnostics.ts';
-import type { InputProblem } from '../../../core/steps/resource.ts';
+import type { InputProblem } from '../../../core/steps/action-spec.ts';
 import { refusedCharacter } from '../../../core/text/characters.ts';
 import { display, isMap, isUnknown, textAt, type Value, type ValueObject } from '../../../core/values/value.ts';
 import {

@@ -1,12 +1,12 @@
-import { type Hint, sentence } from '../../../core/advice.ts';
+import { type Hint, sentence } from '../../../core/command-hints.ts';
 import { detailed } from '../../../core/diagnostics.ts';
 import type { ProviderResource, StepDraft } from '../../../core/documents/inventory.ts';
 import { type JsonObject, objectOf } from '../../../core/values/value.ts';
-import { ReadFailed } from '../../kit/reading.ts';
+import { ReadFailed } from '../../kit/reader-support.ts';
 import type { PlacedGrant } from '../iam/policy.ts';
-import type { Answer, FailedRead, Reads } from '../reads/reads.ts';
+import type { Answer, FailedRead, Reads } from '../read-kit/cached-reads.ts';
 import type { Asset } from './audit-names.ts';
-import type { ScopeNames } from './scope-names.ts';
+import type { ScopeNames } from './suggested-step-names.ts';
 
 /** How `inventory` and `import` find a kind's resources. */
 export interface Listing {

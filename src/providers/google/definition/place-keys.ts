@@ -1,7 +1,7 @@
 // Completes an input with the keys `project`, `region` and `zone`.
 
 import { type CommonKeys, EXAMPLE_PLACES, type PlaceKey } from '../../../core/steps/common-keys.ts';
-import { withDeclared } from '../../../core/values/declared.ts';
+import { withDeclared } from '../../../core/values/declared-results.ts';
 import { isUnknown, type Unknown, type Value } from '../../../core/values/value.ts';
 import { type InputPath, type LinkProblem, problem } from '../../kit/inputs.ts';
 

@@ -1,4 +1,4 @@
-import type { Observation } from '../../../core/steps/resource.ts';
+import type { Observation } from '../../../core/steps/action-spec.ts';
 import { unknownTest } from '../../../core/values/placeholders.ts';
 import {
   display,
@@ -11,8 +11,8 @@ import {
 import type { Target } from '../../lifecycle-provider.ts';
 import { policyResource, readPolicy, splitFullName } from '../iam/requests.ts';
 import { projectUrn } from '../names.ts';
-import { ABSENT, isInsidePending, knownPlace, placeUnknown, unreadable } from '../reads/observing.ts';
-import type { Reads } from '../reads/reads.ts';
+import type { Reads } from '../read-kit/cached-reads.ts';
+import { ABSENT, isInsidePending, knownPlace, placeUnknown, unreadable } from '../read-kit/observations.ts';
 import { nameForms } from '../tables/name-forms.ts';
 import type { LinkedStep, ResourceDefinition } from './define-resource.ts';
 

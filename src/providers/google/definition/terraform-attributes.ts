@@ -1,4 +1,4 @@
-import { REDACTED } from '../../../core/values/hidden.ts';
+import { REDACTED } from '../../../core/values/redaction-marks.ts';
 import type { Json, JsonObject } from '../../../core/values/value.ts';
 import { memberOrNull } from '../../kit/terraform/json.ts';
 
@@ -79,7 +79,7 @@ const COMPUTED =
 
 /** Attributes that tell Terraform how to create, update or delete. They are not fields of the resource. */
 const SWITCHES = {
-  /** These change what Terraform makes, stops or deletes: see `terraform/switches.ts`. */
+  /** These change what Terraform makes, stops or deletes: see `terraform/convert/switches-to-keys.ts`. */
   effect: [
     /^(deletion_(policy|protection)|force_(destroy|delete|update)|skip_delete|\w+_(on|before)_destroy\w*|disable_dependent_services)$/,
     /^(auto_create_network|delete_default_routes_on_create|remove_default_node_pool|unique_writer_identity)$/,

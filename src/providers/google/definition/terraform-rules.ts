@@ -1,12 +1,12 @@
+import type { ImportTarget, UnmanagedEntry } from '../../../core/documents/authors-and-unmanaged.ts';
 import type { Governed, ListPart, ParentList } from '../../../core/documents/terraform-records.ts';
-import type { ImportTarget, UnmanagedEntry } from '../../../core/documents/watching.ts';
 import { type Json, type JsonObject, mapMembers } from '../../../core/values/value.ts';
 import type { Instance } from '../../kit/terraform/document.ts';
 import { bareProject } from '../names.ts';
-import type { Reads } from '../reads/reads.ts';
+import type { Reads } from '../read-kit/cached-reads.ts';
 import { type Attribute, type Attributes, type Block, mapBlocks, type TranslatedStep } from './terraform-attributes.ts';
 
-/** The exceptions of a Terraform type to the general rules in `terraform/locate.ts` and `terraform/fields.ts`. */
+/** The exceptions of a Terraform type to the general rules in `terraform/find-kind-and-name.ts` and `terraform/convert/attributes-to-fields.ts`. */
 export interface TypeRule {
   /** The action without `google.` and the verb. */
   readonly kind?: string;
@@ -121,7 +121,7 @@ interface PartRule {
   readonly holderId?: string;
 }
 
-/** How a type's resources join their holder's step: see `terraform/joining.ts`. */
+/** How a type's resources join their holder's step: see `terraform/convert/merge-into-holder.ts`. */
 export interface Joining {
   /** The holder's type, and the part's attribute that names the holder. */
   readonly holder: string;

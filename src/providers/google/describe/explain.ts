@@ -1,9 +1,9 @@
 import { type DiagnosticError, failure } from '../../../core/diagnostics.ts';
 import type { Explanation } from '../../../core/documents/reports.ts';
-import { didYouMean } from '../../../core/text/nearest.ts';
+import { didYouMean } from '../../../core/text/did-you-mean.ts';
 import type { JsonObject } from '../../../core/values/value.ts';
-import { effectTraits } from '../../kit/effects.ts';
-import { examplesIn, inOrderOfUse, inputAt, membersOf, NO_EXAMPLE, rowOf } from '../../kit/explaining.ts';
+import { effectTraits } from '../../kit/edit-effects.ts';
+import { examplesIn, inOrderOfUse, inputAt, membersOf, NO_EXAMPLE, rowOf } from '../../kit/explain-kind.ts';
 import type { InputField } from '../../kit/inputs.ts';
 import { ACTIONS, GENERIC_KINDS, type GoogleAction, RULE_BOOK } from '../actions.ts';
 import type { GenericDefinition } from '../generic/definition.ts';
@@ -16,13 +16,13 @@ import { completedFields, referenceAt } from '../generic/model/references.ts';
 import { mainName } from '../tables/name-forms.ts';
 import { showPattern } from '../tables/names.ts';
 import { documentationOf, serviceNames } from '../tables/tables.ts';
-import { type Describe, describeInput } from './descriptions.ts';
 import EXAMPLES_TEXT from './examples.yaml?raw';
+import { type Describe, describeInput } from './field-descriptions.ts';
 import { immutableInputs, immutablePaths, isImmutable } from './immutable-fields.ts';
 import { limitWords } from './limit-words.ts';
-import { limitsOf } from './limits.ts';
 import { handWrittenPagesOf, referencePagesOf } from './reference-pages.ts';
 import { keysOf, referenceTrait, shortExample, shortInputsOf, shortStep, withKeyTraits } from './short-form.ts';
+import { limitsOf } from './unsupported-methods.ts';
 
 const IN_DEPTH = 'This kind is known in depth: infra has rules for its immutable fields and normalised values.';
 const BY_GENERAL_RULES =

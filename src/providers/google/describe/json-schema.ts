@@ -1,8 +1,8 @@
 // Google's part of the playbook's JSON Schema. Written kinds give their zod schemas, and generic kinds their tables.
 
-import { advice, finished } from '../../../core/advice.ts';
+import { advice, finished } from '../../../core/command-hints.ts';
 import { failure } from '../../../core/diagnostics.ts';
-import { didYouMean } from '../../../core/text/nearest.ts';
+import { didYouMean } from '../../../core/text/did-you-mean.ts';
 import {
   type ActionSchema,
   anyOf,
@@ -20,13 +20,13 @@ import { ACTIONS, GENERIC_KINDS, type GoogleAction } from '../actions.ts';
 import type { GenericDefinition } from '../generic/definition.ts';
 import { SCALARS } from '../generic/input/validate.ts';
 import { Field } from '../generic/model/field.ts';
+import type { Rules } from '../generic/model/kind-rules.ts';
 import { namingOf } from '../generic/model/name-templates.ts';
 import { referenceAt } from '../generic/model/references.ts';
-import type { Rules } from '../generic/model/refine.ts';
 import { validatedIn } from '../generic/model/value-limits.ts';
 import { kindsOfPath } from '../tables/names.ts';
 import { serviceNames, tableOf, versionsOf } from '../tables/tables.ts';
-import { type Describe, describeInput } from './descriptions.ts';
+import { type Describe, describeInput } from './field-descriptions.ts';
 import { limitWords } from './limit-words.ts';
 import { keysByInput, referenceTrait } from './short-form.ts';
 

@@ -3,7 +3,7 @@
 import type { ExampleStep, Explanation } from '../../../core/documents/reports.ts';
 import { EXAMPLE_PLACES, type PlaceKey, type UsedKeys } from '../../../core/steps/common-keys.ts';
 import { displayObject, type JsonObject } from '../../../core/values/value.ts';
-import { exampleStep } from '../../kit/explaining.ts';
+import { exampleStep } from '../../kit/explain-kind.ts';
 import { actionNamed, GENERIC_KINDS } from '../actions.ts';
 import { labelsFieldOf } from '../generic/input/complete.ts';
 import type { ApiKind, Collection } from '../generic/model/collections.ts';
@@ -11,8 +11,8 @@ import { type NameTemplate, namingOf } from '../generic/model/name-templates.ts'
 import { collectionsNamedBy, type Reference } from '../generic/model/references.ts';
 import { underCommonKeys } from '../short/common-keys.ts';
 import { shortTool } from '../short/inputs.ts';
-import { keysUsedBy } from '../short/meaning.ts';
-import { inputOf } from '../short/tools.ts';
+import { keysUsedBy } from '../short/same-meaning.ts';
+import { inputOf } from '../short/step-accessors.ts';
 
 /** The inputs of each form of a short name, such as `project + region + name`. */
 export function shortInputsOf(api: ApiKind): string[] {

@@ -1,31 +1,31 @@
-import { textsIn } from '../../../core/paths.ts';
 import { SOURCES } from '../../../core/secrets/secret-sources.ts';
-import { nearest } from '../../../core/text/nearest.ts';
+import { nearest } from '../../../core/text/did-you-mean.ts';
+import { textsIn } from '../../../core/value-paths.ts';
 import { displayObject, isKnown, omit, onceWeakly, textAt, type ValueObject } from '../../../core/values/value.ts';
+import { allowsFor } from '../../kit/access-widening.ts';
 import { type DangerRule, type DangerRules, expiresAfter, keepsFor, protects, withDefault } from '../../kit/dangers.ts';
-import { allowsFor } from '../../kit/widening.ts';
 import { projectUrn } from '../names.ts';
 import { nameForms } from '../tables/name-forms.ts';
 import { projectOf, relativeName, singular } from '../tables/names.ts';
 import { serviceNames } from '../tables/tables.ts';
+import { explainRefusedDelete } from './deletion/blocking-contents.ts';
 import { isBuiltInPart } from './deletion/built-in-parts.ts';
 import { GUARD_IS_ON } from './deletion/data-state.ts';
-import { hasDelete } from './deletion/obstacles.ts';
-import { explainRefusedDelete } from './deletion/occupants.ts';
 import { writtenAs } from './input/parse.ts';
 import { asKey, takingLogicalIds } from './keys/key-kind.ts';
 import { actionsOf, fieldRules } from './kind-actions.ts';
-import { dangersOfDefaults } from './merge/danger-sides.ts';
+import { dangersOfDefaults } from './merge/values-for-dangers.ts';
 import { ApiKind, kindNames } from './model/collections.ts';
+import { type BuiltKind, type Refinement, type Rules, usualPermissions } from './model/kind-rules.ts';
 import { resetOf } from './model/profile.ts';
+import { meaningOfId } from './model/reference-forms.ts';
 import { referringValues } from './model/references.ts';
-import { type BuiltKind, type Refinement, type Rules, usualPermissions } from './model/refine.ts';
 import { MODIFIER, Resource } from './model/resource.ts';
 import type { RuleBook } from './model/rule-book.ts';
-import { meaningOfId } from './model/spelled-names.ts';
 import { findResource, resourceOf } from './model/step-resource.ts';
-import { assessCreate, assessDelete, assessUpdate } from './read/assess.ts';
+import { assessCreate, assessDelete, assessUpdate } from './read/assess-write.ts';
 import { find, observe } from './read/observe.ts';
+import { hasDelete } from './write/in-place-changes.ts';
 import { lockOf } from './write/locks.ts';
 import { plannedRequests } from './write/planned-requests.ts';
 
@@ -179,7 +179,7 @@ function define(api: ApiKind, book: RuleBook): GenericDefinition {
     batchLimit: () => 1,
     write: async (operation, writing) => {
       const { applyChange } = await import('./write/write.ts');
-      const { freshReads } = await import('../writes/writing.ts');
+      const { freshReads } = await import('../write-kit/send.ts');
       const resource = of(operation.desired);
       const result = await applyChange(resource, operation, writing);
       if (operation.change !== 'delete') return result;

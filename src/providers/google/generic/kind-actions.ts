@@ -2,15 +2,15 @@
 
 import { diagnostic } from '../../../core/diagnostics.ts';
 import { SOURCES } from '../../../core/secrets/secret-sources.ts';
+import type { FieldRule } from '../../../core/steps/action-spec.ts';
 import type { WrittenInput } from '../../../core/steps/common-keys.ts';
-import type { FieldRule } from '../../../core/steps/resource.ts';
 import type { DeclaredResult, MemberResult, ResultShape } from '../../../core/steps/result-shape.ts';
 import type { Step } from '../../../core/steps/step.ts';
 import { type JsonObject, objectOf, once } from '../../../core/values/value.ts';
 import { type InputField, uncheckedField } from '../../kit/inputs.ts';
 import type { ActionDefinition } from '../definition/define-resource.ts';
 import { withPathsAsReferences } from '../definition/folder-paths.ts';
-import type { Answer, Reads } from '../reads/reads.ts';
+import type { Answer, Reads } from '../read-kit/cached-reads.ts';
 import { CONVENTIONS } from '../tables/conventions.ts';
 import { completeInput } from './input/complete.ts';
 import { parseStep, writtenAs } from './input/parse.ts';

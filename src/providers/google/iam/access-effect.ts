@@ -1,6 +1,6 @@
-import type { AccessWrite } from '../../../core/steps/access.ts';
+import type { AccessWrite } from '../../../core/steps/access-review.ts';
 import type { JsonObject } from '../../../core/values/value.ts';
-import type { Reads } from '../reads/reads.ts';
+import type { Reads } from '../read-kit/cached-reads.ts';
 import type { Grant } from './policy.ts';
 
 /** How one planned write changes who may set a policy. */

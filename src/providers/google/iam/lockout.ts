@@ -3,7 +3,7 @@
 
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { JsonObject } from '../../../core/values/value.ts';
-import type { Reads } from '../reads/reads.ts';
+import type { Reads } from '../read-kit/cached-reads.ts';
 import { isDeletedMember, sameMember } from './members.ts';
 import type { Grant } from './policy.ts';
 import { grantsInField, isContainer } from './requests.ts';

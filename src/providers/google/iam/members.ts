@@ -1,4 +1,4 @@
-import { advice, type Hint, harmless } from '../../../core/advice.ts';
+import { advice, type Hint, harmless } from '../../../core/command-hints.ts';
 import type { FormatProblem } from '../../kit/inputs.ts';
 import { hasWildcard } from '../names.ts';
 

@@ -1,8 +1,8 @@
 import type { FindUndeclared } from '../../../core/changes/baseline.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
-import type { Observation } from '../../../core/steps/resource.ts';
+import type { Observation } from '../../../core/steps/action-spec.ts';
 import { isJsonObject, type Json, type JsonObject, objectOf, textAt } from '../../../core/values/value.ts';
-import { implies } from '../../kit/narrowing.ts';
+import { implies } from '../../kit/access-narrowing.ts';
 import { isDeletedFormOf, normalizeMember, sameMember } from './members.ts';
 
 export interface Grant {

@@ -1,6 +1,6 @@
 import type { JsonObject } from '../../../core/values/value.ts';
 import { nameSegments } from '../names.ts';
-import { type Answer, mapAnswer, type Reads } from '../reads/reads.ts';
+import { type Answer, mapAnswer, type Reads } from '../read-kit/cached-reads.ts';
 import { CONVENTIONS, type GrantsInField } from '../tables/conventions.ts';
 import { ownerOf } from '../tables/names.ts';
 import type { ApiRequest } from '../transport/client.ts';

@@ -2,7 +2,7 @@
 // `scripts/tables/role-tables.mjs` makes roles.json from iann0036/iam-dataset (Ian Mckay, MIT License).
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { type JsonObject, listOf } from '../../../core/values/value.ts';
-import type { Answer, Reads } from '../reads/reads.ts';
+import type { Answer, Reads } from '../read-kit/cached-reads.ts';
 import { CONVENTIONS } from '../tables/conventions.ts';
 import ROLES from './roles.json' with { type: 'json' };
 

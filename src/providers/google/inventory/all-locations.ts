@@ -4,7 +4,7 @@ import { listRequest } from '../generic/model/requests.ts';
 import { Resource } from '../generic/model/resource.ts';
 import { listResources } from '../generic/read/observe.ts';
 import { nameSegments } from '../names.ts';
-import { isApiOff, type ListAnswer, type Reads } from '../reads/reads.ts';
+import { isApiOff, type ListAnswer, type Reads } from '../read-kit/cached-reads.ts';
 import { idsIn, lastId, ownerOf, relativeName } from '../tables/names.ts';
 import { deniedPermission } from '../transport/failure-details.ts';
 

@@ -15,17 +15,17 @@ import {
 } from '../definition/listing.ts';
 import type { ApiKind, Collection } from '../generic/model/collections.ts';
 import { Resource } from '../generic/model/resource.ts';
-import { withMembers } from '../generic/read/members.ts';
+import { withMembers } from '../generic/read/listed-members.ts';
 import { isGone, listResources } from '../generic/read/observe.ts';
 import { HIERARCHY, idOf } from '../names.ts';
-import { type Answer, type FailedRead, isApiOff } from '../reads/reads.ts';
+import { type Answer, type FailedRead, isApiOff } from '../read-kit/cached-reads.ts';
 import { enabledServices } from '../services/serviceusage/service.ts';
 import { mainName } from '../tables/name-forms.ts';
 import { idsIn, kindsOfPath } from '../tables/names.ts';
 import { inAllLocations, type PlacedList, withoutAbsence } from './all-locations.ts';
-import { builtInOrigin } from './origins.ts';
+import { builtInOrigin } from './creators.ts';
+import { plainAsset } from './neighbouring-resources.ts';
 import { isMadeWithoutApi, type RefusedList, refusedList } from './refused-lists.ts';
-import { plainAsset } from './surroundings.ts';
 
 /** A live resource of a generic kind. */
 export interface Found {

@@ -1,8 +1,8 @@
 import { UNKNOWN_STATUS } from '../../../core/documents/inventory.ts';
 import { groupBy } from '../../../core/graph.ts';
-import { mapLeaves, valueAt } from '../../../core/paths.ts';
 import { isHeldBack } from '../../../core/secrets/credential-texts.ts';
-import { REDACTED } from '../../../core/values/hidden.ts';
+import { mapLeaves, valueAt } from '../../../core/value-paths.ts';
+import { REDACTED } from '../../../core/values/redaction-marks.ts';
 import {
   isJsonObject,
   type Json,
@@ -37,9 +37,9 @@ import { hasPolicy, policyResource, readPolicy } from '../iam/requests.ts';
 import { idOf } from '../names.ts';
 import { grantsIn, listedGrants } from '../services/cloudresourcemanager/binding.ts';
 import { lastId } from '../tables/names.ts';
-import { leftToPipeline } from './deploys.ts';
+import { creatable, withoutReported, withoutRollouts } from './creatable-fields.ts';
+import { leftToPipeline } from './deploy-pipelines.ts';
 import type { Found, GenericFinder } from './generic-finder.ts';
-import { creatable, withoutReported, withoutRollouts } from './reported.ts';
 import { leaveOutSecrets, mayBeSecret } from './without-secrets.ts';
 
 /** A name that Google gives, such as `tagKeys/1`. Steps refer to it by its step. */

@@ -7,22 +7,22 @@ import {
   type ProviderResource,
   UNKNOWN_STATUS,
 } from '../../../core/documents/inventory.ts';
-import { didYouMean, namesWithWord } from '../../../core/text/nearest.ts';
-import { discovery, ReadFailed } from '../../kit/reading.ts';
+import { didYouMean, namesWithWord } from '../../../core/text/did-you-mean.ts';
+import { discovery, ReadFailed } from '../../kit/reader-support.ts';
 import type { InventoryProvider } from '../../lifecycle-provider.ts';
 import { CURATED, GENERIC_KINDS, RESOURCES } from '../actions.ts';
 import type { Stage } from '../definition/define-resource.ts';
 import type { Listed, Survey } from '../definition/listing.ts';
 import { kindNames } from '../generic/model/collections.ts';
-import type { Reads } from '../reads/reads.ts';
+import type { Reads } from '../read-kit/cached-reads.ts';
 import { RESOURCE_GRANTS } from '../services/iam/resource-binding.ts';
 import { GenericFinder, listable } from './generic-finder.ts';
 import { genericSteps, grantsOn, inventoryRows, type PolicyHolder, policyHolder } from './generic-steps.ts';
+import { liveSurroundings } from './neighbouring-resources.ts';
 import { type RefusedList, refusalWarnings } from './refused-lists.ts';
 import { isOfManager, type SearchQuery, type Selection, select } from './selection.ts';
 import { draftScope } from './steps.ts';
-import { liveSurroundings } from './surroundings.ts';
-import { parseScope, surveyOf } from './survey.ts';
+import { parseScope, surveyOf } from './survey-scope.ts';
 
 type Discovering = 'kinds' | 'listResources' | 'getResource' | 'discoverInventory' | 'draftSteps';
 export type ListedKind = Listed & { readonly kind: string };

@@ -1,11 +1,11 @@
 // The lists that Google has refused, as one warning for each cause.
 
-import { hintOf } from '../../../core/advice.ts';
+import { hintOf } from '../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
 import { compareText, groupBy } from '../../../core/graph.ts';
 import type { Survey } from '../definition/listing.ts';
 import { idOf } from '../names.ts';
-import type { FailedRead } from '../reads/reads.ts';
+import type { FailedRead } from '../read-kit/cached-reads.ts';
 import { MADE_WITHOUT_API, SEARCH_NEEDS } from '../services/cloudasset/cloudasset.ts';
 import { ownerOf, projectOf } from '../tables/names.ts';
 import { consumerOf, deniedPermission } from '../transport/failure-details.ts';

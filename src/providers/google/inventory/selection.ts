@@ -2,10 +2,10 @@
 
 import type { UnmanagedQuery } from '../../../core/documents/inventory.ts';
 import type { Asset } from '../definition/audit-names.ts';
+import type { Surroundings } from '../definition/creator-marks.ts';
 import { type ListedStep, mapSome, type Omission } from '../definition/listing.ts';
-import type { Surroundings } from '../definition/origins.ts';
+import { builtInOrigin, originOf } from './creators.ts';
 import { assetOfFound, type Found } from './generic-finder.ts';
-import { builtInOrigin, originOf } from './origins.ts';
 
 /**
  * - `named`: the user has asked for the kind, and gets all that a step can manage.

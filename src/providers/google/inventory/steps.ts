@@ -5,7 +5,7 @@ import { type LinkProblem, readInput } from '../../kit/inputs.ts';
 import { actionNamed } from '../actions.ts';
 import { type Listed, type ListedStep, type Omission, type Survey, UNDECLARABLE } from '../definition/listing.ts';
 import { idOf } from '../names.ts';
-import { isOriginGroup } from './origins.ts';
+import { isOriginGroup } from './creators.ts';
 
 /** Checks the listed steps and sorts them into sections: folders, each project, then the levels above projects. */
 export function draftScope(

@@ -1,6 +1,6 @@
-import { type Keys, placeText } from '../../../core/paths.ts';
 import { isHeldBack } from '../../../core/secrets/credential-texts.ts';
-import { isFreeValue, isOpaque } from '../../../core/secrets/named-values.ts';
+import { isFreeValue, isOpaque } from '../../../core/secrets/env-and-header-values.ts';
+import { type Keys, placeText } from '../../../core/value-paths.ts';
 import { isJsonObject, type Json, type JsonObject, objectOf } from '../../../core/values/value.ts';
 
 export type SecretTest = typeof isHeldBack;

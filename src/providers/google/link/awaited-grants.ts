@@ -4,8 +4,8 @@
 import { append, groupBy } from '../../../core/graph.ts';
 import { display, isMap, referencesIn, textAt, type Value } from '../../../core/values/value.ts';
 import { PUBLIC_MEMBERS } from '../iam/members.ts';
-import { ACCOUNT, IDENTITY_FIELD } from './needs.ts';
-import type { Draft } from './places.ts';
+import type { Draft } from './folder-references.ts';
+import { ACCOUNT, IDENTITY_FIELD } from './runtime-needs.ts';
 
 /** A firewall rule selects machines by their accounts, and acts as none. */
 const SELECTOR_FIELD = /^(source|target)ServiceAccounts$/;

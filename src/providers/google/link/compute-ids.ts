@@ -11,7 +11,7 @@ import {
 import { stepDiagnostic } from '../../kit/linking.ts';
 import { GENERIC_KINDS, RULE_BOOK } from '../actions.ts';
 import { Field } from '../generic/model/field.ts';
-import type { Draft } from './places.ts';
+import type { Draft } from './folder-references.ts';
 
 // In Terraform a Compute resource's `id` is its path. In Google's response it is a number, which no link field takes.
 

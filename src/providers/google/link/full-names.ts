@@ -1,13 +1,13 @@
 // The texts that mean one resource wherever they stand, also in a field that no table knows.
 
-import { textsIn, valueAt } from '../../../core/paths.ts';
+import { textsIn, valueAt } from '../../../core/value-paths.ts';
 import { once } from '../../../core/values/value.ts';
 import { GENERIC_KINDS } from '../actions.ts';
 import type { ResourceDefinition } from '../definition/define-resource.ts';
 import { Field } from '../generic/model/field.ts';
 import { projectUrn } from '../names.ts';
 import { CONVENTIONS } from '../tables/conventions.ts';
-import type { Known } from './needs.ts';
+import type { Known } from './runtime-needs.ts';
 
 /** The live fields that have a resource's own URL. */
 const URL_FIELDS = ['uri', 'url', 'urls', 'defaultHostname', 'httpsTrigger.url', 'serviceConfig.uri'];

@@ -1,11 +1,11 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
-import { mapLeaves } from '../../../core/paths.ts';
 import { SOURCES, sourcesOf } from '../../../core/secrets/secret-sources.ts';
+import type { ActionSpec, Declaration, FormatStrictness, LinkResult } from '../../../core/steps/action-spec.ts';
 import type { Bearing } from '../../../core/steps/catalogue.ts';
 import { PLACE_KEYS, type UsedKeys, type WrittenInput } from '../../../core/steps/common-keys.ts';
-import type { ActionSpec, Declaration, FormatStrictness, LinkResult } from '../../../core/steps/resource.ts';
 import type { Step } from '../../../core/steps/step.ts';
-import { isHidden } from '../../../core/values/hidden.ts';
+import { mapLeaves } from '../../../core/value-paths.ts';
+import { isHidden } from '../../../core/values/redaction-marks.ts';
 import { displayObject, isKnown, isUnknown, omit, type Value, type ValueObject } from '../../../core/values/value.ts';
 import { type LinkProblem, readInput } from '../../kit/inputs.ts';
 import { type DraftResult, draftAll, stepDiagnostic } from '../../kit/linking.ts';
@@ -15,15 +15,15 @@ import { strayPaths } from '../definition/folder-paths.ts';
 import { hasNoMember } from '../definition/grant-inputs.ts';
 import { displayPath, withOrganizationAsParent } from '../definition/inputs.ts';
 import { isLogicalId, withLogicalId } from '../generic/keys/logical-id.ts';
-import { readWithoutMember, withAuthority } from './authority.ts';
+import { readWithoutMember, withAuthority } from './authoritative-input.ts';
 import { idsAsLinks, withLinkAsHolder } from './compute-ids.ts';
-import { type Identity, identitiesOf, withIds } from './identities.ts';
-import { lateMemberProblems } from './late-members.ts';
+import { type Draft, FolderResolver } from './folder-references.ts';
+import { slipWarnings } from './likely-typos.ts';
+import { lateMemberProblems } from './members-from-results.ts';
 import { bearingOfDraft, Order } from './order.ts';
-import { withOwnProject } from './own-project.ts';
-import { type Draft, FolderResolver } from './places.ts';
+import { withOwnProject } from './project-and-labels.ts';
 import { misplacedShortNames } from './short-names.ts';
-import { slipWarnings } from './slips.ts';
+import { type Identity, identitiesOf, withIds } from './step-urns.ts';
 
 /** Reads the inputs of all steps and ties them together: places, URNs, order. */
 export function link(

@@ -2,7 +2,7 @@ import { append, groupBy } from '../../../core/graph.ts';
 import { once } from '../../../core/values/value.ts';
 import type { LinkedStep } from '../definition/define-resource.ts';
 import { nameForms } from '../tables/name-forms.ts';
-import type { Draft } from './places.ts';
+import type { Draft } from './folder-references.ts';
 
 /** A step, or an owned resource with its cloud id. */
 type Named = LinkedStep & { readonly resourceId?: string | null };

@@ -4,11 +4,11 @@ import { display, isMap, referencesIn, textAt } from '../../../core/values/value
 import type { Stage } from '../definition/define-resource.ts';
 import { parentNameOf } from '../tables/names.ts';
 import { awaitedGrants } from './awaited-grants.ts';
-import { InferredEdges } from './edges.ts';
-import { withIds } from './identities.ts';
+import { type Draft, declaredTree, type FolderResolver, isEnsure, isFolder } from './folder-references.ts';
+import { InferredEdges } from './inferred-edges.ts';
 import { alsoUsedBy, byName, parentOf, preparersOf, usedBy } from './name-index.ts';
-import { type Draft, declaredTree, type FolderResolver, isEnsure, isFolder } from './places.ts';
 import { overlapOf } from './read-overlap.ts';
+import { withIds } from './step-urns.ts';
 
 const PROJECT_STAGES: readonly Stage[] = ['creation', 'billing', 'apis', 'access'];
 

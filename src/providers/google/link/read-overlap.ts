@@ -1,7 +1,7 @@
 // Tells which writes can change the result of a read step.
 
+import type { ActionSpec } from '../../../core/steps/action-spec.ts';
 import type { Overlap, PlannedUpdate } from '../../../core/steps/catalogue.ts';
-import type { ActionSpec } from '../../../core/steps/resource.ts';
 import { placeholdersOf, unknownTest } from '../../../core/values/placeholders.ts';
 import { display, knownAfterApply, referencesIn, type ValueObject } from '../../../core/values/value.ts';
 import { actionNamed, RULE_BOOK } from '../actions.ts';

@@ -9,7 +9,7 @@ import { GENERIC_KINDS } from '../actions.ts';
 import type { ShortName } from '../definition/place-keys.ts';
 import { hasIdAsName } from '../generic/model/collections.ts';
 import { lastId } from '../tables/names.ts';
-import type { Draft } from './places.ts';
+import type { Draft } from './folder-references.ts';
 
 type Named = Pick<Draft, 'step' | 'spec' | 'desired'> & { readonly shortNames?: readonly ShortName[] | undefined };
 

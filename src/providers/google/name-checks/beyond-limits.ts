@@ -1,10 +1,10 @@
 // Holds the values that a write sends anew against the limits in their fields' profiles.
 
-import { type Keys, scalarTextsIn } from '../../../core/paths.ts';
+import type { InputProblem } from '../../../core/steps/action-spec.ts';
 import type { NamingStep } from '../../../core/steps/name-checks.ts';
-import type { InputProblem } from '../../../core/steps/resource.ts';
-import { didYouMean } from '../../../core/text/nearest.ts';
-import { holdsHidden } from '../../../core/values/hidden.ts';
+import { didYouMean } from '../../../core/text/did-you-mean.ts';
+import { type Keys, scalarTextsIn } from '../../../core/value-paths.ts';
+import { holdsHidden } from '../../../core/values/redaction-marks.ts';
 import {
   displayObject,
   isKnown,

@@ -1,12 +1,12 @@
 // Turns a write's new values into questions for Google's catalogues. Only a sure "no" becomes a warning.
 
 import type { Diagnostic } from '../../../core/diagnostics.ts';
-import type { Keys } from '../../../core/paths.ts';
 import type { CatalogueQuestion, NamingStep } from '../../../core/steps/name-checks.ts';
+import type { Keys } from '../../../core/value-paths.ts';
 import type { JsonObject } from '../../../core/values/value.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
 import { nearestDeclared } from '../../kit/nearest-declared.ts';
-import type { Answer, Reads } from '../reads/reads.ts';
+import type { Answer, Reads } from '../read-kit/cached-reads.ts';
 import { type AskedValue, VALUE_CATALOGUES, type ValueCatalogue } from '../services/value-catalogues.ts';
 import { lastId } from '../tables/names.ts';
 import { ownNameOf } from './named-resources.ts';

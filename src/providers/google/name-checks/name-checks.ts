@@ -1,18 +1,18 @@
 // Checks the names and values in a plan's writes. It sends no request: the engine decides what is read.
 
 import type { Diagnostic } from '../../../core/diagnostics.ts';
-import { type Keys, memberAt } from '../../../core/paths.ts';
+import type { InputProblem } from '../../../core/steps/action-spec.ts';
 import type { NameFindings, NamingStep, UndeclaredReference } from '../../../core/steps/name-checks.ts';
-import type { InputProblem } from '../../../core/steps/resource.ts';
+import { type Keys, memberAt } from '../../../core/value-paths.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
 import { suggestionHint } from '../../kit/nearest-declared.ts';
 import { GENERIC_KINDS } from '../actions.ts';
 import { isPath, type Reference, type Referring } from '../generic/model/references.ts';
 import { lastId, parentNameOf } from '../tables/names.ts';
 import { beyondLimits } from './beyond-limits.ts';
-import { clashesOf } from './clashes.ts';
-import { DeclaredNames, nameOf, shortNameOf } from './declared.ts';
-import { hintIfApart, misfitOf, outsideRegion } from './misfits.ts';
+import { DeclaredNames, nameOf, shortNameOf } from './declared-resources.ts';
+import { hintIfApart, misfitOf, outsideRegion } from './misplaced-values.ts';
+import { misspeltPermissions } from './misspelt-permissions.ts';
 import {
   canBeMissing,
   misspeltHolder,
@@ -22,7 +22,7 @@ import {
   ownNameOf,
   parentOf,
 } from './named-resources.ts';
-import { misspeltPermissions } from './permissions.ts';
+import { clashesOf } from './refused-combinations.ts';
 
 interface Named extends NamedResource {
   /** The input that names it. */

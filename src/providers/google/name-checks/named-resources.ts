@@ -1,16 +1,16 @@
 // The resources that a step's write names anew: in the fields of the table of references, and as its parent.
 
-import { scalarTextsIn } from '../../../core/paths.ts';
 import type { NamingStep } from '../../../core/steps/name-checks.ts';
-import { isHidden } from '../../../core/values/hidden.ts';
+import { scalarTextsIn } from '../../../core/value-paths.ts';
+import { isHidden } from '../../../core/values/redaction-marks.ts';
 import { isUnknown, objectOf, once, textAt } from '../../../core/values/value.ts';
 import { actionNamed, GENERIC_KINDS, RULE_BOOK } from '../actions.ts';
-import { withProject } from '../generic/input/spelling.ts';
+import { withProject } from '../generic/input/shorten-references.ts';
+import { meaningOfId } from '../generic/model/reference-forms.ts';
 import { isPath, type Referring, referringValues } from '../generic/model/references.ts';
-import { meaningOfId } from '../generic/model/spelled-names.ts';
 import { splitFullName } from '../iam/requests.ts';
 import { lastId, mayBeSame, relativeName } from '../tables/names.ts';
-import type { DeclaredNames } from './declared.ts';
+import type { DeclaredNames } from './declared-resources.ts';
 
 export interface NamedResource {
   readonly kind: string;

@@ -1,9 +1,9 @@
 // The values that a step's write sends anew. Only those get a warning that Google may refuse them, so a working
 // resource gets none.
 
-import { type Keys, memberAt, withoutPositions } from '../../../core/paths.ts';
 import type { NamingStep } from '../../../core/steps/name-checks.ts';
-import { isHidden } from '../../../core/values/hidden.ts';
+import { type Keys, memberAt, withoutPositions } from '../../../core/value-paths.ts';
+import { isHidden } from '../../../core/values/redaction-marks.ts';
 import { isMap, jsonEquals, objectOf, type Value, type ValueObject } from '../../../core/values/value.ts';
 
 /** A value inside a resource. */

@@ -7,8 +7,8 @@ import {
   type PolicyCatalogue,
   type StepResource,
 } from '../../../core/policies/catalogue.ts';
-import type { Declaration } from '../../../core/steps/resource.ts';
-import { nearest } from '../../../core/text/nearest.ts';
+import type { Declaration } from '../../../core/steps/action-spec.ts';
+import { nearest } from '../../../core/text/did-you-mean.ts';
 import { matchesPattern } from '../../../core/text/pattern.ts';
 import { once } from '../../../core/values/value.ts';
 import { ACTIONS, actionOf, CURATED, definitionOf, GENERIC_KINDS, RULE_BOOK } from '../actions.ts';
@@ -18,8 +18,8 @@ import { ALLOW_POLICY, ANY_GRANT } from '../services/iam/policies.ts';
 import { kindsOfPath, lastId, singular } from '../tables/names.ts';
 import { isStable, serviceNames, tableOf, versionsOf } from '../tables/tables.ts';
 import { defaultOf } from './defaults.ts';
+import { apiKindOf, shapeOfWritten, viewOf } from './resource-view.ts';
 import { SERVICE_POLICIES } from './service-policies.ts';
-import { apiKindOf, shapeOfWritten, viewOf } from './view.ts';
 
 const PREFIX = 'google.';
 

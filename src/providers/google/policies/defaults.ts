@@ -1,5 +1,5 @@
 // The value that a policy reads in a field that has none. docs/reference/policies.md has the same table.
-import { type Keys, memberAt, withValue } from '../../../core/paths.ts';
+
 import {
   CLOUD_DECIDES,
   type DependentDefault,
@@ -7,11 +7,12 @@ import {
   type KindFields,
   OUTPUT_ONLY,
 } from '../../../core/policies/catalogue.ts';
-import { isHidden } from '../../../core/values/hidden.ts';
+import { type Keys, memberAt, withValue } from '../../../core/value-paths.ts';
+import { isHidden } from '../../../core/values/redaction-marks.ts';
 import { type Json, type JsonObject, jsonEquals } from '../../../core/values/value.ts';
 import { Field, type FieldType } from '../generic/model/field.ts';
+import type { Rules } from '../generic/model/kind-rules.ts';
 import { BOOKKEEPING, type Default, profileOf, spellingsOf, TOP_IDS, TOP_TIMES } from '../generic/model/profile.ts';
-import type { Rules } from '../generic/model/refine.ts';
 
 /** Google fills in such a field so often that its empty value would be a guess. */
 const OFTEN_FILLED: readonly FieldType[] = ['enum', 'integer', 'int64', 'number', 'duration'];

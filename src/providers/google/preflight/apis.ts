@@ -1,13 +1,13 @@
-import { hintText, onRealCloud } from '../../../core/advice.ts';
+import { hintText, onRealCloud } from '../../../core/command-hints.ts';
 import { groupBy } from '../../../core/graph.ts';
-import { hostOfService, SHORT_NAMES } from '../../../core/steps/services.ts';
+import { hostOfService, SHORT_NAMES } from '../../../core/steps/service-short-names.ts';
 import { textAt } from '../../../core/values/value.ts';
 import type { MissingApis, Outlook, PlannedStep } from '../../preflight.ts';
 import { kindOf } from '../actions.ts';
 import { splitFullName } from '../iam/requests.ts';
 import { containerService } from '../names.ts';
-import type { ApiInProject, ApiTrials } from '../reads/api-trials.ts';
-import type { Reads } from '../reads/reads.ts';
+import type { Reads } from '../read-kit/cached-reads.ts';
+import type { ApiInProject, ApiTrials } from '../read-kit/called-apis.ts';
 import { enabledServices } from '../services/serviceusage/service.ts';
 import { isNumber } from '../transport/failure-details.ts';
 import { enableCommand } from '../transport/gcloud-command.ts';

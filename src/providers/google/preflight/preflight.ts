@@ -1,9 +1,9 @@
 import type { PlannedWrite, PreflightFinding, WriteCheck } from '../../preflight.ts';
 import { kindOf } from '../actions.ts';
-import { Access, type Preflight } from './access.ts';
+import { Services } from './api-and-billing.ts';
+import { Access, type Preflight } from './missing-permissions.ts';
 import { smallestRoles } from './roles.ts';
-import { Services } from './services.ts';
-import { validate } from './validation.ts';
+import { validate } from './validate-only.ts';
 
 /** Asks Google whether it would accept each write. Changes nothing. docs/reference/preflight.md has the rules. */
 export async function checkWrites(preflight: Preflight): Promise<readonly WriteCheck[]> {

@@ -1,6 +1,6 @@
-import { hintText, onRealCloud } from '../../../core/advice.ts';
+import { hintText, onRealCloud } from '../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
-import { Reads } from '../reads/reads.ts';
+import { Reads } from '../read-kit/cached-reads.ts';
 import { enabledServices } from '../services/serviceusage/service.ts';
 import type { GoogleClient } from '../transport/client.ts';
 import { enableCommand, grantCommand, SET_QUOTA_PROJECT } from '../transport/gcloud-command.ts';

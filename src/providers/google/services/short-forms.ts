@@ -1,7 +1,7 @@
 // The facts about short forms that the API tables lack: where a `location` is no region, and where labels go.
 
 import type { ValueObject } from '../../../core/values/value.ts';
-import type { ShortFormRules } from '../generic/model/refine.ts';
+import type { ShortFormRules } from '../generic/model/kind-rules.ts';
 import type { ShortForms } from '../generic/model/rule-book.ts';
 
 /** The labels that each type of notification channel has. They are its address and credentials. */

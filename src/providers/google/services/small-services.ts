@@ -1,13 +1,13 @@
 // The services of which we know only a few facts, in alphabetical order. A service has an entry here or a folder, never
 // both. It gets a folder once its rules need a function of their own. The keys are the same in both places.
 
+import { allowsEach, runsAs } from '../../kit/access-widening.ts';
 import { opensToInternet } from '../../kit/dangers.ts';
-import { allowsEach, runsAs } from '../../kit/widening.ts';
 import { ALWAYS, pinned, VARIES, ZERO } from '../definition/field-facts.ts';
 import type { PreflightRules } from '../definition/preflight-rules.ts';
-import { clashing, type Successors } from '../definition/successors.ts';
+import { clashing, type Successors } from '../definition/replacement-conflicts.ts';
 import type { TerraformRules } from '../definition/terraform-rules.ts';
-import type { KindRules } from '../generic/model/refine.ts';
+import type { KindRules } from '../generic/model/kind-rules.ts';
 import type { RefusedDelete } from '../generic/model/refused-delete.ts';
 import { hostLabel, lettersAnd, PAGE_SIZE, type ServiceRules } from '../generic/model/service-rules.ts';
 import { CRON, TIME_ZONE } from '../generic/model/value-forms.ts';

@@ -2,10 +2,10 @@
 // A plan loads this file only if it writes something.
 
 import { type JsonObject, listOf, objectOf, textAt, type ValueObject } from '../../../core/values/value.ts';
-import { withProject } from '../generic/input/spelling.ts';
+import { withProject } from '../generic/input/shorten-references.ts';
 import { isPredefinedRole, predefinedRoles } from '../iam/roles.ts';
 import { nameSegments } from '../names.ts';
-import type { ReadRequest } from '../reads/reads.ts';
+import type { ReadRequest } from '../read-kit/cached-reads.ts';
 import { lastId, projectOf, relativeName } from '../tables/names.ts';
 
 /** A value that a step writes anew. */

@@ -4,10 +4,10 @@ import { groupBy } from '../../../core/graph.ts';
 import { type CommonKeys, PLACE_KEYS } from '../../../core/steps/common-keys.ts';
 import { isUnknown, mapMembers, textAt, type Value, type ValueObject } from '../../../core/values/value.ts';
 import { isZone, projectOf, regionOf } from '../tables/names.ts';
-import { REGION } from './environment.ts';
+import { REGION } from './environment-values.ts';
 import { inPieces, labelsIn, shortTool } from './inputs.ts';
-import { keysUsedBy, refusedAmong } from './meaning.ts';
-import { inputOf } from './tools.ts';
+import { keysUsedBy, refusedAmong } from './same-meaning.ts';
+import { inputOf } from './step-accessors.ts';
 
 /** By the steps' keys, which are the addresses in their references. */
 type Tools = ReadonlyMap<string, ValueObject>;

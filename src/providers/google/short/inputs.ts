@@ -1,15 +1,15 @@
 // Writes a step's input with short names and references, and without the values that its keys give. Each shorter
 // spelling is tried, and stays only if it means the same.
 
-import { eachLeaf, memberAt, withValue } from '../../../core/paths.ts';
 import { type CommonKeys, LABEL_FIELDS } from '../../../core/steps/common-keys.ts';
+import { eachLeaf, memberAt, withValue } from '../../../core/value-paths.ts';
 import { isMap, jsonEquals, omit, once, textAt, type Value, type ValueObject } from '../../../core/values/value.ts';
 import { GENERIC_KINDS } from '../actions.ts';
-import { shortSpellings } from '../generic/input/spelling.ts';
+import { shortSpellings } from '../generic/input/shorten-references.ts';
 import { namingOf } from '../generic/model/name-templates.ts';
 import { projectOf } from '../tables/names.ts';
-import { meaningOf } from './meaning.ts';
-import { inputOf } from './tools.ts';
+import { meaningOf } from './same-meaning.ts';
+import { inputOf } from './step-accessors.ts';
 
 /** The inputs that a key may give. */
 const PLACE_INPUTS = ['project', 'project_id', 'parent', 'region', 'zone', 'location'];

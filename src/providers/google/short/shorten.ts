@@ -3,11 +3,11 @@ import { LABEL_FIELDS } from '../../../core/steps/common-keys.ts';
 import { isUnknown, omit, textAt, unknownOf, type Value, type ValueObject } from '../../../core/values/value.ts';
 import { BUCKETS } from '../services/storage/terraform.ts';
 import { underCommonKeys } from './common-keys.ts';
-import { withoutDefaults } from './defaults.ts';
-import { withGroupedGrants } from './grants.ts';
-import { inputOf, kindOf } from './tools.ts';
+import { withGroupedGrants } from './group-grants.ts';
+import { wordsOf } from './name-words.ts';
+import { withoutDefaults } from './omit-defaults.ts';
+import { inputOf, kindOf } from './step-accessors.ts';
 import { reservedAddresses, Variables } from './variables.ts';
-import { wordsOf } from './words.ts';
 
 const isGoogle = ({ tool }: LongStep) => textAt(tool, 'action').startsWith('google.');
 

@@ -1,7 +1,7 @@
 // Puts variables and references in place of the values of one environment.
 
 import type { LongStep } from '../../../core/documents/short-form.ts';
-import { expression, isVariable } from '../../../core/documents/translation.ts';
+import { expression, isVariable } from '../../../core/documents/terraform-import.ts';
 import {
   isMap,
   isUnknown,
@@ -12,8 +12,8 @@ import {
   type Value,
   type ValueObject,
 } from '../../../core/values/value.ts';
-import { environmentOf, freeName, type Mention, type Variable } from './environment.ts';
-import { inputOf, kindOf } from './tools.ts';
+import { environmentOf, freeName, type Mention, type Variable } from './environment-values.ts';
+import { inputOf, kindOf } from './step-accessors.ts';
 
 type Part = string | Reference;
 

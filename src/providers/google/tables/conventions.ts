@@ -38,7 +38,7 @@ interface Payloads {
 }
 
 /**
- * Where an API departs from Google's conventions. `services/<service>/conventions.ts` exports these as `conventions`.
+ * Where an API departs from Google's conventions. `services/<service>/api-conventions.ts` exports these as `conventions`.
  * The folders below `services` use them, so that file must not import anything that leads back here.
  */
 export interface Conventions {
@@ -100,7 +100,7 @@ export interface NameForms {
   readonly lacksUpdates?: true;
 }
 
-const FILES = import.meta.glob('../services/*/conventions.ts', { eager: true }) as Record<
+const FILES = import.meta.glob('../services/*/api-conventions.ts', { eager: true }) as Record<
   string,
   { readonly conventions: Conventions }
 >;

@@ -1,5 +1,5 @@
 // Google's regions, and the slips in their names. No name is refused: Google opens new regions every year.
-import { editDistance } from '../../../core/text/nearest.ts';
+import { editDistance } from '../../../core/text/did-you-mean.ts';
 import { once } from '../../../core/values/value.ts';
 
 /** The numbers of the regions, by the start of their names. */

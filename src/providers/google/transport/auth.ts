@@ -1,5 +1,5 @@
 import type { AuthClient } from 'google-auth-library';
-import { advice, type Hint, onRealCloud } from '../../../core/advice.ts';
+import { advice, type Hint, onRealCloud } from '../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { isJsonObject, objectOf, textAt } from '../../../core/values/value.ts';
 import { isUntrustedCertificate } from '../../../http/client.ts';
@@ -7,7 +7,7 @@ import { CERTIFICATE_HINT, type HttpProxy, PROXY_HINT } from '../../../http/prox
 import type { CredentialFile } from './credential-files.ts';
 import type { Reach } from './endpoints.ts';
 import { SIGN_IN, safeId } from './gcloud-command.ts';
-import { vendorText } from './vendor-text.ts';
+import { vendorText } from './scrub-error-text.ts';
 
 export type TokenResult =
   | { readonly kind: 'token'; readonly token: string }

@@ -1,6 +1,6 @@
 import type { ApiCall } from './client.ts';
 import type { Attempt } from './retry.ts';
-import type { Stall } from './stall.ts';
+import type { Stall } from './stall-detection.ts';
 import type { Throttle } from './throttle.ts';
 import type { Timing } from './timing.ts';
 

@@ -1,10 +1,10 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
-import { hostOfService } from '../../../core/steps/services.ts';
+import { hostOfService } from '../../../core/steps/service-short-names.ts';
 import type { ByteParts } from '../../../core/values/bytes.ts';
 import type { Json, JsonObject } from '../../../core/values/value.ts';
-import type { EarlyRequest } from '../../kit/early-answers.ts';
+import type { EarlyRequest } from '../../kit/prefetched-responses.ts';
 
-/** A short name from `core/steps/services.ts`, or a host such as `pubsub.googleapis.com`. */
+/** A short name from `core/steps/service-short-names.ts`, or a host such as `pubsub.googleapis.com`. */
 export type GoogleService = string;
 
 /** The API that a service belongs to: `aiplatform` for `europe-west1-aiplatform.googleapis.com`. */

@@ -2,7 +2,7 @@ import { constants, open } from 'node:fs/promises';
 import { platform } from 'node:os';
 import path from 'node:path';
 import * as z from 'zod/mini';
-import type { Hint } from '../../../core/advice.ts';
+import type { Hint } from '../../../core/command-hints.ts';
 import { type Code, DiagnosticError, diagnostic } from '../../../core/diagnostics.ts';
 import { decodeText } from '../../../core/text/text-encoding.ts';
 import { parseUrl } from '../../../core/text/urls.ts';

@@ -1,5 +1,5 @@
 import { causeOf, type Diagnostic } from '../../../core/diagnostics.ts';
-import { CLOUD_ENDPOINTS, namedUrls } from '../../../core/steps/services.ts';
+import { CLOUD_ENDPOINTS, namedUrls } from '../../../core/steps/service-short-names.ts';
 import type { AuthSpec, EndpointSpec } from '../../../core/steps/step.ts';
 import { baseUrlProblem, parseUrl } from '../../../core/text/urls.ts';
 import { sha256Hex } from '../../../core/values/value.ts';

@@ -1,5 +1,5 @@
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
-import { baseUrlOf, cloudUrl } from '../../../core/steps/services.ts';
+import { baseUrlOf, cloudUrl } from '../../../core/steps/service-short-names.ts';
 import type { EndpointSpec } from '../../../core/steps/step.ts';
 import { baseUrlProblem, parseUrl } from '../../../core/text/urls.ts';
 import { once } from '../../../core/values/value.ts';

@@ -1,4 +1,4 @@
-import type { Hint } from '../../../core/advice.ts';
+import type { Hint } from '../../../core/command-hints.ts';
 import type { Code } from '../../../core/diagnostics.ts';
 import type { Details } from './failure-details.ts';
 

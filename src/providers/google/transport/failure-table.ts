@@ -1,5 +1,5 @@
-import { advice, harmless, onRealCloud } from '../../../core/advice.ts';
-import { isShortName } from '../../../core/steps/services.ts';
+import { advice, harmless, onRealCloud } from '../../../core/command-hints.ts';
+import { isShortName } from '../../../core/steps/service-short-names.ts';
 import { apiAt } from './client.ts';
 import {
   asksForHours,

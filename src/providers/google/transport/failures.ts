@@ -1,10 +1,10 @@
 import { type Code, diagnostic } from '../../../core/diagnostics.ts';
 import { isJsonObject, type Json, type JsonObject, mapAt, textAt } from '../../../core/values/value.ts';
 import type { ApiFailure, GoogleService } from './client.ts';
-import { concernOf } from './concern.ts';
 import type { Details, FailureSource } from './failure-details.ts';
 import { meaningOf } from './failure-table.ts';
-import { vendorText } from './vendor-text.ts';
+import { concernOf } from './refusal-subject.ts';
+import { vendorText } from './scrub-error-text.ts';
 
 export interface FailureContext extends FailureSource {
   /** Redacted from Google's messages. */

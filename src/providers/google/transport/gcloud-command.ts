@@ -1,4 +1,4 @@
-import { type Advice, enablingApis, harmless, onRealCloud } from '../../../core/advice.ts';
+import { type Advice, enablingApis, harmless, onRealCloud } from '../../../core/command-hints.ts';
 import { HIERARCHY } from '../names.ts';
 
 /** The ids that are safe in a printed command. */

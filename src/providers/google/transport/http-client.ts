@@ -1,9 +1,9 @@
 import { setMaxListeners } from 'node:events';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { hinted, hintOf } from '../../../core/advice.ts';
+import { firstOf } from '../../../core/abort-signals.ts';
+import { hinted, hintOf } from '../../../core/command-hints.ts';
 import { causeOf, type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
-import { firstOf } from '../../../core/signals.ts';
-import { isGoogleHost } from '../../../core/steps/services.ts';
+import { isGoogleHost } from '../../../core/steps/service-short-names.ts';
 import type { EndpointSpec } from '../../../core/steps/step.ts';
 import { once } from '../../../core/values/value.ts';
 import { INTERRUPTED, isTimeUp, type Limits } from '../../../http/client.ts';
@@ -20,15 +20,15 @@ import {
   MOST_AT_ONCE,
   type Renew,
 } from './client.ts';
-import { projectInDoubt } from './concern.ts';
 import { callUrl, isCloud } from './endpoints.ts';
 import { type JsonAnswer, Transport } from './exchange.ts';
 import { type FailureSource, quotaOf } from './failure-details.ts';
 import { decodeFailure, type FailureContext, failureOf, reconsidered } from './failures.ts';
 import { ProjectNumbers } from './project-numbers.ts';
 import { type Quota, quotaProjectOf, withQuotaOnDemand } from './quota-project.ts';
+import { projectInDoubt } from './refusal-subject.ts';
 import { type Attempt, isFolderQuota, isRateLimit, Retries, retryAfterMs } from './retry.ts';
-import { Stall } from './stall.ts';
+import { Stall } from './stall-detection.ts';
 import { Throttle } from './throttle.ts';
 import { SYSTEM_TIMING, type Timing } from './timing.ts';
 

@@ -1,5 +1,5 @@
-import { type Hint, hintOf } from '../../../core/advice.ts';
 import { type BackoffCurve, backoff, promptPause } from '../../../core/backoff.ts';
+import { type Hint, hintOf } from '../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { pollUntil } from '../../../core/poll-until.ts';
 import type { PollSpec } from '../../../core/steps/step.ts';

@@ -1,6 +1,6 @@
 /// <reference types="vite/types/importMeta.d.ts" />
 
-import type { Advice } from '../../../core/advice.ts';
+import type { Advice } from '../../../core/command-hints.ts';
 import { apiAt } from './client.ts';
 import { type Details, deniedPermission, parameter, speaksOfAccess } from './failure-details.ts';
 import type { ServiceFailures } from './failure-rule.ts';

@@ -5,10 +5,10 @@ import { CURATED, GENERIC_KINDS, RESOURCES } from '../actions.ts';
 import type { Asset } from '../definition/audit-names.ts';
 import { given, mapSome, type Survey } from '../definition/listing.ts';
 import { assetOfFound, type Found, GenericFinder, isRefused } from '../inventory/generic-finder.ts';
+import { plainAsset } from '../inventory/neighbouring-resources.ts';
 import { type RefusedList, refusedList } from '../inventory/refused-lists.ts';
-import { plainAsset } from '../inventory/surroundings.ts';
-import { creationTimeIn } from '../reads/creation-time.ts';
-import type { FailedRead } from '../reads/reads.ts';
+import type { FailedRead } from '../read-kit/cached-reads.ts';
+import { creationTimeIn } from '../read-kit/creation-time.ts';
 import {
   ALWAYS_LISTED,
   assetPages,
@@ -17,8 +17,8 @@ import {
   SEARCHED_KINDS,
 } from '../services/cloudasset/cloudasset.ts';
 import { ownerOf } from '../tables/names.ts';
-import { ifDisabled, lackedByResources, PROJECTS_ASKED } from './lacking-apis.ts';
-import { auditNamesOf, isContents, serviceOfContainer } from './services.ts';
+import { auditNamesOf, isContents, serviceOfContainer } from './audit-name-index.ts';
+import { ifDisabled, lackedByResources, PROJECTS_ASKED } from './disabled-apis.ts';
 
 /** `listed` is set if the service's own list returned the asset, which is then known to be live. */
 export type SeenAsset = Asset & { readonly listed?: Found };

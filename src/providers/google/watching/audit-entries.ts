@@ -1,10 +1,10 @@
-import type { Author } from '../../../core/documents/watching.ts';
+import type { Author } from '../../../core/documents/authors-and-unmanaged.ts';
 import { type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
 import type { AuditEntry } from '../definition/audit-names.ts';
 import { normalizeMember } from '../iam/members.ts';
 import { ownerOf, relativeName } from '../tables/names.ts';
-import { AUDIT_NAMES, auditNamesOf } from './services.ts';
-import type { Subject } from './subjects.ts';
+import { AUDIT_NAMES, auditNamesOf } from './audit-name-index.ts';
+import type { Subject } from './audit-subjects.ts';
 
 /** An audit entry without its request and response. */
 export interface Logged {

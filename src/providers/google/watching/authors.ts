@@ -1,16 +1,16 @@
 import { diagnostic } from '../../../core/diagnostics.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { textAt } from '../../../core/values/value.ts';
-import type { AuthorAnswer, AuthorQuestion, Finding } from '../../watcher.ts';
+import type { AuthorAnswer, AuthorQuestion, Finding } from '../../watcher-port.ts';
 import { mapSome } from '../definition/listing.ts';
 import { lookUp } from '../generic/read/observe.ts';
-import { resourceNamed } from '../inventory/surroundings.ts';
+import { resourceNamed } from '../inventory/neighbouring-resources.ts';
 import { idOf } from '../names.ts';
-import { type Reads, valueOr } from '../reads/reads.ts';
+import { type Reads, valueOr } from '../read-kit/cached-reads.ts';
 import { ownerOf } from '../tables/names.ts';
+import { auditNamesOf } from './audit-name-index.ts';
+import { type Subject, subjectOf } from './audit-subjects.ts';
 import { type Asked, type History, LogSearch } from './log-search.ts';
-import { auditNamesOf } from './services.ts';
-import { type Subject, subjectOf } from './subjects.ts';
 
 /** Enough to use up the log's quota. More would only be refused together. */
 const LOGS_AT_ONCE = 10;

@@ -1,23 +1,23 @@
 // The entries of a live policy, as authoritative steps and `--grants` judge them.
 
 import { groupBy } from '../../../core/graph.ts';
-import type { LiveGrant, PolicyQuery, PolicySurvey } from '../../../core/steps/authority.ts';
-import type { Placed } from '../../../core/steps/resource.ts';
+import type { Placed } from '../../../core/steps/action-spec.ts';
+import type { LiveGrant, PolicyQuery, PolicySurvey } from '../../../core/steps/authoritative-grants.ts';
 import { type JsonObject, listOf, mapAt, objectOf, textAt } from '../../../core/values/value.ts';
 import { about } from '../../kit/linking.ts';
-import { discovery } from '../../kit/reading.ts';
+import { discovery } from '../../kit/reader-support.ts';
 import type { Target } from '../../lifecycle-provider.ts';
-import { EVERYBODY } from '../iam/field-grants.ts';
-import { isSameProject, KEPT, whyKept } from '../iam/kept-grants.ts';
+import { isSameProject, KEPT, whyKept } from '../iam/google-managed-grants.ts';
+import { EVERYBODY } from '../iam/grants-in-fields.ts';
 import { administersAccess, type Grant, grantKey, hasGrant, listedGrantsOf } from '../iam/policy.ts';
 import { grantsInField, policyResource, readPolicy } from '../iam/requests.ts';
 import { isNamedLikeAgent } from '../iam/service-agents.ts';
 import { idOf } from '../names.ts';
-import { isInsidePending, knownPlace } from '../reads/observing.ts';
-import type { Reads } from '../reads/reads.ts';
+import type { Reads } from '../read-kit/cached-reads.ts';
+import { isInsidePending, knownPlace } from '../read-kit/observations.ts';
 import { bindingUrn, declarableCondition, grantOf, grantsIn } from '../services/cloudresourcemanager/binding.ts';
 import { lastId } from '../tables/names.ts';
-import { auditNamesOf } from './services.ts';
+import { auditNamesOf } from './audit-name-index.ts';
 
 /** The policy that an authoritative step covers. */
 export async function surveyPolicy(target: Target, query: PolicyQuery, reads: Reads): Promise<PolicySurvey> {

@@ -1,8 +1,8 @@
 // The members of a live group, as authoritative steps and `--grants` judge them.
 
 import { groupBy } from '../../../core/graph.ts';
-import type { LiveGrant, PolicyQuery, PolicySurvey } from '../../../core/steps/authority.ts';
-import type { Identified } from '../../../core/steps/resource.ts';
+import type { Identified } from '../../../core/steps/action-spec.ts';
+import type { LiveGrant, PolicyQuery, PolicySurvey } from '../../../core/steps/authoritative-grants.ts';
 import { type JsonObject, listOf, objectOf, textAt, type ValueObject } from '../../../core/values/value.ts';
 import { about } from '../../kit/linking.ts';
 import type { Target } from '../../lifecycle-provider.ts';
@@ -10,9 +10,9 @@ import { GENERIC_KINDS } from '../actions.ts';
 import type { Resource } from '../generic/model/resource.ts';
 import { resourceOf } from '../generic/model/step-resource.ts';
 import { listResources, lookUp } from '../generic/read/observe.ts';
-import { GROUP_ROLES } from '../iam/field-grants.ts';
-import { awaitsApi } from '../reads/observing.ts';
-import type { Answer, Reads } from '../reads/reads.ts';
+import { GROUP_ROLES } from '../iam/grants-in-fields.ts';
+import type { Answer, Reads } from '../read-kit/cached-reads.ts';
+import { awaitsApi } from '../read-kit/observations.ts';
 import { MEMBERSHIP, membershipOf, rolesOf } from '../services/cloudidentity/membership.ts';
 
 const GROUP = MEMBERSHIP.replace(/\.\w+$/, '');

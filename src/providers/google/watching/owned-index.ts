@@ -1,11 +1,11 @@
 import type { UnmanagedQuery } from '../../../core/documents/inventory.ts';
 import { append } from '../../../core/graph.ts';
-import type { Identified } from '../../../core/steps/resource.ts';
+import type { Identified } from '../../../core/steps/action-spec.ts';
 import { objectOf, textAt } from '../../../core/values/value.ts';
 import { listNameOf } from '../definition/audit-names.ts';
 import type { Survey } from '../definition/listing.ts';
 import { mainName } from '../tables/name-forms.ts';
-import { subjectOfFact } from './subjects.ts';
+import { subjectOfFact } from './audit-subjects.ts';
 
 export function keyOf(service: string, name: string): string {
   return `${service} ${mainName(service, name)}`;

@@ -1,24 +1,30 @@
 import type { FoundGrants } from '../../../core/documents/reports.ts';
 import { compareText } from '../../../core/graph.ts';
 import { type Owned, urnsByResourceId } from '../../../core/log/fold.ts';
-import type { LiveGrant, PolicyQuery } from '../../../core/steps/authority.ts';
+import type { LiveGrant, PolicyQuery } from '../../../core/steps/authoritative-grants.ts';
 import { type JsonObject, objectOf, omit, textAt } from '../../../core/values/value.ts';
-import { discovery } from '../../kit/reading.ts';
-import { type GrantsQuery, LEFT_OUT_MEMBERS, leftOutGrants, uncheckedGrants, uncoveredGrant } from '../../watcher.ts';
+import { discovery } from '../../kit/reader-support.ts';
+import {
+  type GrantsQuery,
+  LEFT_OUT_MEMBERS,
+  leftOutGrants,
+  uncheckedGrants,
+  uncoveredGrant,
+} from '../../watcher-port.ts';
 import { definitionOf, GENERIC_KINDS } from '../actions.ts';
 import { mapSome } from '../definition/listing.ts';
-import { KEPT } from '../iam/kept-grants.ts';
+import { KEPT } from '../iam/google-managed-grants.ts';
 import { memberMatcher } from '../iam/members.ts';
 import { grantKey } from '../iam/policy.ts';
 import { grantsInField, policyResource, readPolicy, takesGrants } from '../iam/requests.ts';
 import { projectIdOf } from '../names.ts';
-import { type Reads, valueOr } from '../reads/reads.ts';
+import { type Reads, valueOr } from '../read-kit/cached-reads.ts';
 import { grantOf } from '../services/cloudresourcemanager/binding.ts';
-import { exemptionFinder } from './exemptions.ts';
+import { exemptionFinder } from './audit-exemptions.ts';
+import { auditNamesOf, isContents } from './audit-name-index.ts';
+import { subjectOfFact } from './audit-subjects.ts';
 import { liveGrantsIn } from './live-grants.ts';
 import { groupOfOwned, liveMembers } from './live-members.ts';
-import { auditNamesOf, isContents } from './services.ts';
-import { subjectOfFact } from './subjects.ts';
 
 /** Finds the live grants, and the members of groups, that no stack owns. */
 export async function findUncoveredGrants(request: GrantsQuery, reads: Reads): Promise<FoundGrants> {

@@ -1,5 +1,5 @@
-import type { Watcher } from '../../watcher.ts';
-import type { Reads } from '../reads/reads.ts';
+import type { Watcher } from '../../watcher-port.ts';
+import type { Reads } from '../read-kit/cached-reads.ts';
 import { LOG_READER_ROLE } from '../services/logging/activity-log.ts';
 
 /** Its code is loaded only under `--who`, `--unmanaged` and `--grants`. */
@@ -7,8 +7,8 @@ export function googleWatcher(open: () => Reads): Watcher {
   return {
     historyRole: LOG_READER_ROLE,
     findAuthors: async (questions, onAnswer) => (await import('./authors.ts')).findAuthors(questions, open, onAnswer),
-    findUnmanaged: async (place, query) => (await import('./search-places.ts')).findUnmanaged(place, query, open()),
-    trySearch: async (around) => (await import('./search-places.ts')).trySearch(around, open()),
+    findUnmanaged: async (place, query) => (await import('./search-scopes.ts')).findUnmanaged(place, query, open()),
+    trySearch: async (around) => (await import('./search-scopes.ts')).trySearch(around, open()),
     findGrants: async (query) => (await import('./uncovered-grants.ts')).findUncoveredGrants(query, open()),
   };
 }

@@ -1,6 +1,6 @@
 // Terraform writes null or '' for an attribute that is not set, so its readers treat a missing member alike.
 
-import { memberAt, textsIn } from '../../../core/paths.ts';
+import { memberAt, textsIn } from '../../../core/value-paths.ts';
 import { isJsonObject, type Json, type JsonObject, listOf } from '../../../core/values/value.ts';
 
 export function nonEmptyTextsIn(value: Json): string[] {

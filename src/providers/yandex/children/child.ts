@@ -1,7 +1,7 @@
 // A child is a resource without labels inside another one: a grant, a record set, a database, a secret's version.
-import { completeKind } from '../kind.ts';
-import type { Item } from '../live.ts';
-import type { ChildTraits, KindDefinition, KindTraits, Parent, SecretCommand, Words } from '../model.ts';
+import { completeKind } from '../define-kind.ts';
+import type { ChildTraits, KindDefinition, KindTraits, Parent, SecretCommand, Words } from '../kind-types.ts';
+import type { Item } from '../live-resource.ts';
 
 export type ChildKind = KindDefinition & { readonly child: ChildTraits };
 

@@ -1,9 +1,9 @@
 import { diffFields } from '../../../core/changes/diff.ts';
-import type { ChangeContext, PresentObservation } from '../../../core/steps/resource.ts';
+import type { ChangeContext, PresentObservation } from '../../../core/steps/action-spec.ts';
 import { display, displayObject, isKnown, objectOf } from '../../../core/values/value.ts';
 import { PLACEHOLDERS } from '../../kit/placeholders.ts';
-import type { Removal } from '../live.ts';
-import type { ChildCommands } from '../model.ts';
+import type { ChildCommands } from '../kind-types.ts';
+import type { Removal } from '../live-resource.ts';
 import type { ChildKind } from './child.ts';
 import { declaredParent, markerText, parseChildId, shortDigest } from './identity.ts';
 

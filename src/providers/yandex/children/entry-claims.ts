@@ -2,12 +2,12 @@
 import { type Diagnostic, diagnostic, failure, shortList } from '../../../core/diagnostics.ts';
 import { groupBy } from '../../../core/graph.ts';
 import type { OwnershipModel } from '../../../core/log/fold.ts';
-import type { Declaration } from '../../../core/steps/resource.ts';
+import type { Declaration } from '../../../core/steps/action-spec.ts';
 import { display, textAt, type ValueObject } from '../../../core/values/value.ts';
 import type { Target, WriteOperation } from '../../lifecycle-provider.ts';
 import { CHILD_KINDS, findKind } from '../actions.ts';
-import type { Item } from '../live.ts';
-import { ownerOf } from '../ownership.ts';
+import type { Item } from '../live-resource.ts';
+import { ownerOf } from '../ownership-labels.ts';
 import type { Reads } from '../yc/reads.ts';
 import { shortDigest } from './identity.ts';
 import { currentWriters, entriesTakenBy, unknownEntries } from './lockbox-entries.ts';

@@ -7,10 +7,10 @@ import {
   textAt,
   type ValueObject,
 } from '../../../core/values/value.ts';
-import { CLOUD_KIND } from '../cloud.ts';
+import { CLOUD_KIND } from '../cloud-kind.ts';
 import { isId } from '../inputs/formats.ts';
-import type { Item } from '../live.ts';
-import type { Parent } from '../model.ts';
+import type { Parent } from '../kind-types.ts';
+import type { Item } from '../live-resource.ts';
 import type { ChildKind } from './child.ts';
 
 /** A child's id in the log. A delete step has no input, so the id must lead to the parent. */

@@ -2,8 +2,8 @@
 // versions that other steps have added, and a step's own version also holds their entries.
 import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
 import { type JsonObject, listAt, textAt } from '../../../core/values/value.ts';
-import type { Item, Removal } from '../live.ts';
-import type { Inspected, Parent, Words } from '../model.ts';
+import type { Inspected, Parent, Words } from '../kind-types.ts';
+import type { Item, Removal } from '../live-resource.ts';
 import { childId, markerOf, shortDigest } from './identity.ts';
 
 /** The description of a version that only takes entries out. No step has it as its result. */

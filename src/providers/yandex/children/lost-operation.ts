@@ -1,17 +1,17 @@
 // A user, a database or a grant has no place for a nonce, and neither has an update or a delete. The operations of the
 // resource or its parent say who wrote it, and when.
 import * as z from 'zod/mini';
-import type { WriteChange } from '../../../core/steps/resource.ts';
+import type { WriteChange } from '../../../core/steps/action-spec.ts';
 import { objectOf } from '../../../core/values/value.ts';
 import type { LostRequest, TracedOperation } from '../../lifecycle-provider.ts';
 import { CHILD_KINDS } from '../actions.ts';
 import { isId } from '../inputs/formats.ts';
-import type { KindDefinition, Parent } from '../model.ts';
-import { id, timestamp } from '../yc/answers.ts';
+import type { KindDefinition, Parent } from '../kind-types.ts';
 import { operationsWords } from '../yc/commands.ts';
 import { YcError } from '../yc/errors.ts';
 import { operationOf } from '../yc/operations.ts';
 import { readDocument, type Yc } from '../yc/reads.ts';
+import { id, timestamp } from '../yc/response-schemas.ts';
 import { API_LIMIT } from '../yc/settings.ts';
 import { type ChildKind, isChild } from './child.ts';
 import { declaredKey, declaredParent, parseChildId } from './identity.ts';

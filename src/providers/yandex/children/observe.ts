@@ -2,7 +2,7 @@ import { diffFields } from '../../../core/changes/diff.ts';
 import { type Diagnostic, diagnostic, failure } from '../../../core/diagnostics.ts';
 import { compareText } from '../../../core/graph.ts';
 import { SOURCES } from '../../../core/secrets/secret-sources.ts';
-import type { Observation, PresentObservation } from '../../../core/steps/resource.ts';
+import type { Observation, PresentObservation } from '../../../core/steps/action-spec.ts';
 import {
   displayObject,
   isKnown,
@@ -12,17 +12,17 @@ import {
   objectOf,
   textAt,
 } from '../../../core/values/value.ts';
-import { changeOfFields } from '../../kit/change.ts';
-import { together } from '../../kit/reading.ts';
+import { changeOfFields } from '../../kit/change-dangers.ts';
+import { together } from '../../kit/reader-support.ts';
 import type { OperationFinding, Target } from '../../lifecycle-provider.ts';
 import { CHILD_KINDS } from '../actions.ts';
 import { undeclaredOf } from '../compare.ts';
-import { folderOfField } from '../folders.ts';
+import { fieldKey } from '../define-kind.ts';
 import { isId } from '../inputs/formats.ts';
-import { fieldKey } from '../kind.ts';
-import type { Item, Live, Removal } from '../live.ts';
-import type { Inspected, KindDefinition, Parent } from '../model.ts';
-import { RESOURCE_LABEL } from '../ownership.ts';
+import type { Inspected, KindDefinition, Parent } from '../kind-types.ts';
+import type { Item, Live, Removal } from '../live-resource.ts';
+import { RESOURCE_LABEL } from '../ownership-labels.ts';
+import { folderOfField } from '../related-folders.ts';
 import type { Reads } from '../yc/reads.ts';
 import { type ChildKind, isIssued } from './child.ts';
 import { childId, declaredKey, declaredParent, markerOf, parentsOf, parseChildId, shortDigest } from './identity.ts';

@@ -1,12 +1,12 @@
 // The reasons why a cluster, or the plan's other steps, forbid a change of a user or a database.
 import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
-import type { Declaration } from '../../../core/steps/resource.ts';
+import type { Declaration } from '../../../core/steps/action-spec.ts';
 import { listAt, objectOf, textAt } from '../../../core/values/value.ts';
 import type { Target } from '../../lifecycle-provider.ts';
 import { CHILD_KINDS } from '../actions.ts';
 import { isId } from '../inputs/formats.ts';
 import { INITIAL, userNameRule } from '../inputs/postgresql.ts';
-import type { KindDefinition } from '../model.ts';
+import type { KindDefinition } from '../kind-types.ts';
 import type { Reads } from '../yc/reads.ts';
 import type { ChildKind } from './child.ts';
 import { declaredParent } from './identity.ts';

@@ -1,10 +1,10 @@
 // Reads of a child's parent and its contents.
 import { failure } from '../../../core/diagnostics.ts';
-import { CLOUD_KIND } from '../cloud.ts';
-import { readUsed } from '../folders.ts';
+import { CLOUD_KIND } from '../cloud-kind.ts';
 import { isId } from '../inputs/formats.ts';
-import type { Item, Live } from '../live.ts';
-import type { KindDefinition, Parent } from '../model.ts';
+import type { KindDefinition, Parent } from '../kind-types.ts';
+import type { Item, Live } from '../live-resource.ts';
+import { readUsed } from '../related-folders.ts';
 import type { Reads } from '../yc/reads.ts';
 import { isChild } from './child.ts';
 import { parentsOf } from './identity.ts';

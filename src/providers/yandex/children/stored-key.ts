@@ -12,7 +12,7 @@ import type {
   KindTraits,
   PlannedChildChange,
   Words,
-} from '../model.ts';
+} from '../kind-types.ts';
 import { AT_REST } from './child.ts';
 import { markerOf, withEntries } from './identity.ts';
 import { adding, currentKeysOf, laterChanges, payloadOf } from './lockbox-entries.ts';

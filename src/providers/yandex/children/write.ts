@@ -1,12 +1,12 @@
 import { failure, throwErrors } from '../../../core/diagnostics.ts';
-import type { PresentObservation } from '../../../core/steps/resource.ts';
+import type { PresentObservation } from '../../../core/steps/action-spec.ts';
 import { displayObject, listAt } from '../../../core/values/value.ts';
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
-import { getUsed } from '../folders.ts';
-import { checkNoFurtherUsers } from '../further-users.ts';
 import { without } from '../inputs/fields.ts';
-import type { Removal } from '../live.ts';
-import type { ChildCommands, KindDefinition } from '../model.ts';
+import type { ChildCommands, KindDefinition } from '../kind-types.ts';
+import type { Removal } from '../live-resource.ts';
+import { getUsed } from '../related-folders.ts';
+import { checkNoFurtherUsers } from '../users-outside-run.ts';
 import { checkDependencies } from '../writes/create.ts';
 import { revealSecrets } from '../writes/secrets.ts';
 import type { Write } from '../writes/write.ts';

@@ -1,6 +1,6 @@
 // The type and the id by which Terraform imports a live resource.
-import type { ImportTarget, UnmanagedEntry } from '../../../core/documents/watching.ts';
-import { findOtherKind } from '../yc/other-kinds.ts';
+import type { ImportTarget, UnmanagedEntry } from '../../../core/documents/authors-and-unmanaged.ts';
+import { findOtherKind } from '../yc/undeclarable-kinds.ts';
 import { typeOfKind } from './terraform-state.ts';
 
 /** Terraform's provider has no importer for them. */

@@ -2,10 +2,10 @@ import { diagnostic } from '../../../core/diagnostics.ts';
 import type { DraftRequest } from '../../../core/documents/inventory.ts';
 import { compareText, groupBy } from '../../../core/graph.ts';
 import { objectOf, sha256Hex } from '../../../core/values/value.ts';
-import { ReadFailed } from '../../kit/reading.ts';
+import { ReadFailed } from '../../kit/reader-support.ts';
 import { LABEL_LENGTH, labelRule, logicalIdRule } from '../inputs/formats.ts';
-import type { Live } from '../live.ts';
-import { claimOf, type Owner, RESOURCE_LABEL } from '../ownership.ts';
+import type { Live } from '../live-resource.ts';
+import { claimOf, type Owner, RESOURCE_LABEL } from '../ownership-labels.ts';
 
 export type Claim = Pick<Owner, 'project' | 'stack' | 'owner'>;
 

@@ -11,17 +11,17 @@ import { type JsonObject, listAt, objectOf, omit, textAt } from '../../../core/v
 import { actionName, kindOf } from '../actions.ts';
 import { isChild } from '../children/child.ts';
 import { parseChildId } from '../children/identity.ts';
-import { addressIdOf } from '../deletion.ts';
+import { peerIds, peerKind } from '../define-kind.ts';
+import { addressIdOf } from '../delete-obstacles.ts';
 import { labelsReader } from '../inputs/labels.ts';
-import { peerIds, peerKind } from '../kind.ts';
-import type { Live } from '../live.ts';
-import type { KindDefinition } from '../model.ts';
-import { describeOwner, type Owner, RESOURCE_LABEL, standingOf, urnOfLive } from '../ownership.ts';
+import type { KindDefinition } from '../kind-types.ts';
+import type { Live } from '../live-resource.ts';
+import { describeOwner, type Owner, RESOURCE_LABEL, standingOf, urnOfLive } from '../ownership-labels.ts';
 import { MADE_BY_CLOUD, sortByOwner, whyBuiltIn } from '../watcher.ts';
 import { openReads, type Yc } from '../yc/reads.ts';
 import { asSpecified, type ImportedInput, inputOf, withoutSecrets } from './inputs.ts';
 import { type Claim, givenOwner, logicalIdsAmong, ownerOfFolder } from './owner.ts';
-import { surveyToImport, wholeLives } from './survey.ts';
+import { surveyToImport, wholeLives } from './survey-folder.ts';
 
 const UNREAD = [
   "Not imported, and left unchanged: others' labels, metadata, images, snapshots, secrets' versions and",

@@ -2,7 +2,7 @@
 
 import { type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
 import { objectsIn } from '../../kit/terraform/json.ts';
-import { oneDocument } from '../yc/answers.ts';
+import { oneDocument } from '../yc/response-schemas.ts';
 
 /** A resource that is one or more items of another one. */
 export interface ChildType {

@@ -1,6 +1,6 @@
 import { type Json, type JsonObject, listOf, mapMembers, objectOf, textAt } from '../../../core/values/value.ts';
 import { objectsIn } from '../../kit/terraform/json.ts';
-import { GIB } from '../yc/answers.ts';
+import { GIB } from '../yc/response-schemas.ts';
 
 export interface TerraformType {
   readonly kind: string;

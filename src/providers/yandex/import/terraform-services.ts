@@ -2,8 +2,8 @@
 import { type Json, type JsonObject, listOf, mapMembers, objectOf, textAt } from '../../../core/values/value.ts';
 import { memberOrNull, objectsIn } from '../../kit/terraform/json.ts';
 import { isChoice, normalised } from '../inputs/postgresql-settings.ts';
-import { GIB, oneDocument } from '../yc/answers.ts';
-import { specificationIn } from '../yc/specification.ts';
+import { specificationIn } from '../yc/gateway-specification.ts';
+import { GIB, oneDocument } from '../yc/response-schemas.ts';
 import { blockOf, inSeconds, type TerraformType } from './terraform-rows.ts';
 import { apiGatewayRow, maintenanceRow, optionalBlock, triggerRow } from './terraform-settings.ts';
 

@@ -1,12 +1,12 @@
 // The dangers of a bucket's policy, which has the form of Amazon S3's.
 
 import { ofField } from '../../../core/changes/field-dangers.ts';
-import { scalarTextsIn } from '../../../core/paths.ts';
 import { inlineValue } from '../../../core/text/inline-value.ts';
 import { matchesPattern } from '../../../core/text/pattern.ts';
+import { scalarTextsIn } from '../../../core/value-paths.ts';
 import { canonicalJson, type Json, jsonEquals, objectOf, omit } from '../../../core/values/value.ts';
+import { widening } from '../../kit/access-widening.ts';
 import type { DangerRule } from '../../kit/dangers.ts';
-import { widening } from '../../kit/widening.ts';
 
 const PARTS = ['Principal', 'Action', 'Resource'];
 

@@ -25,7 +25,7 @@ import {
   rejected,
   textField,
 } from '../../kit/inputs.ts';
-import type { Field, Words } from '../model.ts';
+import type { Field, Words } from '../kind-types.ts';
 import { properties, propertyRule, repeated } from '../yc/flag-values.ts';
 import { POLICY_DANGERS } from './bucket-policy.ts';
 import { setField, sorted } from './fields.ts';

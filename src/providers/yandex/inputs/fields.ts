@@ -15,7 +15,7 @@ import {
   textField,
 } from '../../kit/inputs.ts';
 import { PLACEHOLDERS } from '../../kit/placeholders.ts';
-import type { Field, LocalFile, Words } from '../model.ts';
+import type { Field, LocalFile, Words } from '../kind-types.ts';
 import { idRule, pathRule, versionRule } from './formats.ts';
 
 /** A boolean that `yc` takes as a switch. `off` turns it off again. */

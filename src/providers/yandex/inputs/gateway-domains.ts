@@ -1,7 +1,7 @@
 // The own domains of an API gateway. `yc` attaches and detaches each with a command of its own.
 import * as z from 'zod/mini';
 import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
-import type { InputProblem } from '../../../core/steps/resource.ts';
+import type { InputProblem } from '../../../core/steps/action-spec.ts';
 import {
   displayObject,
   isKnown,
@@ -10,14 +10,14 @@ import {
   textAt,
   type ValueObject,
 } from '../../../core/values/value.ts';
+import { gainedIn, widening } from '../../kit/access-widening.ts';
 import type { DangerRules } from '../../kit/dangers.ts';
 import { problem, textField } from '../../kit/inputs.ts';
 import { PLACEHOLDERS } from '../../kit/placeholders.ts';
-import { gainedIn, widening } from '../../kit/widening.ts';
-import type { Live } from '../live.ts';
-import type { Field, KindDefinition, KindTraits, LinkedStep, Words } from '../model.ts';
-import { freeText, id, listOf, word } from '../yc/answers.ts';
-import type { Update } from './changes.ts';
+import type { Field, KindDefinition, KindTraits, LinkedStep, Words } from '../kind-types.ts';
+import type { Live } from '../live-resource.ts';
+import { freeText, id, listOf, word } from '../yc/response-schemas.ts';
+import type { Update } from './change-modes.ts';
 import { itemNaming, objectsAt, setField, sorted, without } from './fields.ts';
 import { bareDomain, domainRule } from './formats.ts';
 

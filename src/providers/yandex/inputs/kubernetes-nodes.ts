@@ -10,11 +10,11 @@ import {
   type ValueObject,
 } from '../../../core/values/value.ts';
 import { choiceField, type InputPath, mapField, problem, type Reading, scalar, textField } from '../../kit/inputs.ts';
-import { added } from '../kind.ts';
-import type { Field, Words } from '../model.ts';
-import { freeText, listOf, word } from '../yc/answers.ts';
+import { added } from '../define-kind.ts';
+import type { Field, Words } from '../kind-types.ts';
 import { listArgument, pairsArgument } from '../yc/flag-values.ts';
-import type { Update } from './changes.ts';
+import { freeText, listOf, word } from '../yc/response-schemas.ts';
+import type { Update } from './change-modes.ts';
 import { setField, sorted } from './fields.ts';
 import { bareSshKey, matches, quoted, sshKeyRule, sshLoginOf, usernameRule } from './formats.ts';
 

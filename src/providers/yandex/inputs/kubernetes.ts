@@ -14,9 +14,9 @@ import {
   rejected,
   textField,
 } from '../../kit/inputs.ts';
-import type { Field, Words } from '../model.ts';
-import { bool, int, listOf, seconds, word } from '../yc/answers.ts';
+import type { Field, Words } from '../kind-types.ts';
 import { properties } from '../yc/flag-values.ts';
+import { bool, int, listOf, seconds, word } from '../yc/response-schemas.ts';
 import { objectsAt } from './fields.ts';
 import { quoted } from './formats.ts';
 import { DESTINATIONS, destinationRow, liveDestination, withOneDestination, withOwnFolder } from './log-options.ts';

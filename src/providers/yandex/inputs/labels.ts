@@ -1,8 +1,8 @@
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { isUnknown, mapAt, mapMembers, type Value, type ValueObject } from '../../../core/values/value.ts';
 import { type InputPath, problem, type Reading, scalar } from '../../kit/inputs.ts';
-import type { Labels } from '../live.ts';
-import type { KindTraits } from '../model.ts';
+import type { KindTraits } from '../kind-types.ts';
+import type { Labels } from '../live-resource.ts';
 import { pairRule } from '../yc/flag-values.ts';
 import { quoted } from './formats.ts';
 

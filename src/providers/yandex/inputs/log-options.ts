@@ -13,8 +13,8 @@ import {
   rejected,
   textField,
 } from '../../kit/inputs.ts';
-import type { Field, Words } from '../model.ts';
-import { bool, word } from '../yc/answers.ts';
+import type { Field, Words } from '../kind-types.ts';
+import { bool, word } from '../yc/response-schemas.ts';
 import { idRule } from './formats.ts';
 
 const LEVELS = ['TRACE', 'DEBUG', 'INFO', 'WARN', 'ERROR', 'FATAL'];

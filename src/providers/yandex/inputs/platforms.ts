@@ -1,4 +1,4 @@
-import type { InputProblem } from '../../../core/steps/resource.ts';
+import type { InputProblem } from '../../../core/steps/action-spec.ts';
 import { listAt, textAt, type ValueObject } from '../../../core/values/value.ts';
 import { problem } from '../../kit/inputs.ts';
 

@@ -1,5 +1,5 @@
 // The edits that restart a PostgreSQL cluster, or that can't be undone.
-import type { EditEffect } from '../../kit/effects.ts';
+import type { EditEffect } from '../../kit/edit-effects.ts';
 import { ACCESS_KEYS } from './postgresql-service.ts';
 
 const consequence = "restarts the cluster's hosts, and ends their connections";

@@ -3,10 +3,10 @@
 import * as z from 'zod/mini';
 import { type JsonObject, mapAt, objectOf } from '../../../core/values/value.ts';
 import { accepted, booleanField, choiceField, numberField, objectField, rejected } from '../../kit/inputs.ts';
-import { added } from '../kind.ts';
-import type { Field } from '../model.ts';
-import { bool, int, word } from '../yc/answers.ts';
+import { added } from '../define-kind.ts';
+import type { Field } from '../kind-types.ts';
 import { properties } from '../yc/flag-values.ts';
+import { bool, int, word } from '../yc/response-schemas.ts';
 import { switchField } from './fields.ts';
 import { clockField, clockRow, clockText } from './times.ts';
 

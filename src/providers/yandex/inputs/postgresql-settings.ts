@@ -1,5 +1,5 @@
 // The input `postgresql_config`. scripts/tables/yandex-rules.mjs derives the table of its settings from Yandex's protos.
-import { didYouMean } from '../../../core/text/nearest.ts';
+import { didYouMean } from '../../../core/text/did-you-mean.ts';
 import { isUnknown, type Value, type ValueObject } from '../../../core/values/value.ts';
 import { accepted, type InputPath, type Reading, rejected, scalar } from '../../kit/inputs.ts';
 import { quoted } from './formats.ts';

@@ -1,7 +1,7 @@
 // The settings that a container's revision and a function's version share.
 
 import * as z from 'zod/mini';
-import { isSecretLeaf } from '../../../core/secrets/secret-places.ts';
+import { isSecretLeaf } from '../../../core/secrets/secret-keys.ts';
 import {
   isUnknown,
   listOf as itemsOf,
@@ -25,12 +25,12 @@ import {
   scalar,
   textField,
 } from '../../kit/inputs.ts';
-import { reference } from '../kind.ts';
-import type { Live } from '../live.ts';
-import type { Field, KindDefinition, Words } from '../model.ts';
-import { usedIdsIn } from '../uses.ts';
-import { id, int, listOf, seconds, word } from '../yc/answers.ts';
+import { reference } from '../define-kind.ts';
+import type { Field, KindDefinition, Words } from '../kind-types.ts';
+import type { Live } from '../live-resource.ts';
+import { usedIdsIn } from '../used-ids.ts';
 import { mapArgument, properties, quotableRule, repeated } from '../yc/flag-values.ts';
+import { id, int, listOf, seconds, word } from '../yc/response-schemas.ts';
 import { objectsAt, setField, sorted } from './fields.ts';
 import { entryKeyRule, idRule, variableRule } from './formats.ts';
 import { LOG_OPTIONS, liveLogOptions, logFlags, logOptionsRow } from './log-options.ts';

@@ -1,7 +1,7 @@
 // A time of day in UTC, as an input and as `yc` shows it.
 import * as z from 'zod/mini';
 import { type FieldOptions, type InputField, textField } from '../../kit/inputs.ts';
-import { int } from '../yc/answers.ts';
+import { int } from '../yc/response-schemas.ts';
 import { quoted } from './formats.ts';
 
 export function clockField(key: string, options: FieldOptions = {}): InputField {

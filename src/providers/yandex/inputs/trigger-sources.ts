@@ -1,13 +1,13 @@
 // The inputs that say when a trigger fires, and the rule that `yc` shows for each type.
 import * as z from 'zod/mini';
 import type { Diagnostic } from '../../../core/diagnostics.ts';
-import { isSecretLeaf } from '../../../core/secrets/secret-places.ts';
-import type { InputProblem } from '../../../core/steps/resource.ts';
+import { isSecretLeaf } from '../../../core/secrets/secret-keys.ts';
+import type { InputProblem } from '../../../core/steps/action-spec.ts';
 import { type JsonObject, textAt, type ValueObject } from '../../../core/values/value.ts';
 import { choiceField, type InputField, numberField, problem, textField } from '../../kit/inputs.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
-import type { Field, LinkedStep } from '../model.ts';
-import { int, listOf, seconds, word } from '../yc/answers.ts';
+import type { Field, LinkedStep } from '../kind-types.ts';
+import { int, listOf, seconds, word } from '../yc/response-schemas.ts';
 import { cronRule } from './cron.ts';
 import { setField, sorted } from './fields.ts';
 import { domainRule, matches } from './formats.ts';

@@ -1,12 +1,12 @@
 // The settings that no input declares, and whose changes `drift` reports. Values that the cloud changes by itself, that
 // can't change, or that may be secret don't belong here.
 
-import { memberAt } from '../../../core/paths.ts';
+import { memberAt } from '../../../core/value-paths.ts';
 import { type Json, type JsonObject, mapMembers, objectOf } from '../../../core/values/value.ts';
 import { sshKeyMarks } from '../../kit/ssh-keys.ts';
 import { objectsAt } from './fields.ts';
 import { sshLoginOf } from './formats.ts';
-import { chosenPart } from './other-settings.ts';
+import { chosenPart } from './undeclared-deploy-settings.ts';
 
 type Read = (row: JsonObject) => unknown;
 

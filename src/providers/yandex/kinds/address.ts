@@ -1,12 +1,12 @@
 import * as z from 'zod/mini';
-import { advice, onRealCloud } from '../../../core/advice.ts';
+import { advice, onRealCloud } from '../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { protects } from '../../kit/dangers.ts';
+import { added, DESCRIPTION, defineKind, protectionObstacle, ZONE } from '../define-kind.ts';
 import { DELETION_PROTECTION } from '../inputs/fields.ts';
 import { vpcName } from '../inputs/names.ts';
-import { added, DESCRIPTION, defineKind, protectionObstacle, ZONE } from '../kind.ts';
-import type { Live } from '../live.ts';
-import { base, bool, ipv4, word } from '../yc/answers.ts';
+import type { Live } from '../live-resource.ts';
+import { base, bool, ipv4, word } from '../yc/response-schemas.ts';
 
 const row = z.object({
   ...base,

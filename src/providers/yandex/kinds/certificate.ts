@@ -1,13 +1,13 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import * as z from 'zod/mini';
-import type { InputProblem } from '../../../core/steps/resource.ts';
+import type { InputProblem } from '../../../core/steps/action-spec.ts';
 import { listAt, textAt, type ValueObject } from '../../../core/values/value.ts';
 import { protects } from '../../kit/dangers.ts';
 import { choiceField, problem, textField } from '../../kit/inputs.ts';
+import { defineKind, descriptionUpTo, protectionObstacle } from '../define-kind.ts';
 import { fileField, fileFlag, NEGATABLE_PROTECTION, setField, sorted } from '../inputs/fields.ts';
 import { bareDomain, domainRule, matches } from '../inputs/formats.ts';
-import { defineKind, descriptionUpTo, protectionObstacle } from '../kind.ts';
-import { base, bool, freeText, listOf, statusOf, word } from '../yc/answers.ts';
+import { base, bool, freeText, listOf, statusOf, word } from '../yc/response-schemas.ts';
 
 const STATUSES = ['VALIDATING', 'INVALID', 'ISSUED', 'REVOKED', 'RENEWING', 'RENEWAL_FAILED'];
 

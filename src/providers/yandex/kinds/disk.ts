@@ -1,12 +1,12 @@
 import * as z from 'zod/mini';
 import { isUnknown, type JsonObject, textAt, type ValueObject } from '../../../core/values/value.ts';
 import { booleanField, choiceField, numberField, problem, textField } from '../../kit/inputs.ts';
+import { added, DESCRIPTION, defineKind, ZONE } from '../define-kind.ts';
 import { idRule, slugRule } from '../inputs/formats.ts';
 import { computeName } from '../inputs/names.ts';
 import { checkDiskStep, STEPPED_TYPES } from '../inputs/platforms.ts';
-import { added, DESCRIPTION, defineKind, ZONE } from '../kind.ts';
-import type { Words } from '../model.ts';
-import { base, GIB, id, int, listOf, statusOf, word } from '../yc/answers.ts';
+import type { Words } from '../kind-types.ts';
+import { base, GIB, id, int, listOf, statusOf, word } from '../yc/response-schemas.ts';
 
 const PUBLIC_IMAGES = 'standard-images';
 const ATTACHED = { detail: 'It is attached to a machine: delete the machine first.', isUse: true };

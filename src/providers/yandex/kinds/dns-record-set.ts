@@ -9,12 +9,12 @@ import { stepDiagnostic } from '../../kit/linking.ts';
 import { defineChild } from '../children/child.ts';
 import { markerOf } from '../children/identity.ts';
 import { isCredential } from '../credentials.ts';
+import { isSameReference, reference } from '../define-kind.ts';
 import { setField, sorted, without } from '../inputs/fields.ts';
 import { domainRule, matches, quoted } from '../inputs/formats.ts';
-import { isSameReference, reference } from '../kind.ts';
-import type { ChildChange, ChildCommands, Inspected, Inspection, LinkedStep, Words } from '../model.ts';
-import { freeText, int, listOf, word } from '../yc/answers.ts';
+import type { ChildChange, ChildCommands, Inspected, Inspection, LinkedStep, Words } from '../kind-types.ts';
 import { repeated } from '../yc/flag-values.ts';
+import { freeText, int, listOf, word } from '../yc/response-schemas.ts';
 import { dnsZone } from './dns-zone.ts';
 
 const TYPES = ['A', 'AAAA', 'ANAME', 'CAA', 'CNAME', 'HTTPS', 'MX', 'NS', 'PTR', 'SRV', 'SVCB', 'TXT'];

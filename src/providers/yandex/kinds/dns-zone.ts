@@ -1,13 +1,13 @@
 import * as z from 'zod/mini';
-import type { InputProblem } from '../../../core/steps/resource.ts';
+import type { InputProblem } from '../../../core/steps/action-spec.ts';
 import { textAt, type ValueObject } from '../../../core/values/value.ts';
 import { protects } from '../../kit/dangers.ts';
 import { choiceField, problem, textField } from '../../kit/inputs.ts';
+import { DESCRIPTION, defineKind, liveReferences, protectionObstacle, references } from '../define-kind.ts';
 import { DELETION_PROTECTION } from '../inputs/fields.ts';
 import { matches } from '../inputs/formats.ts';
-import { DESCRIPTION, defineKind, liveReferences, protectionObstacle, references } from '../kind.ts';
-import type { Live } from '../live.ts';
-import { base, bool, id, listOf } from '../yc/answers.ts';
+import type { Live } from '../live-resource.ts';
+import { base, bool, id, listOf } from '../yc/response-schemas.ts';
 import { network } from './network.ts';
 
 /** A private zone may be the root, ".". */

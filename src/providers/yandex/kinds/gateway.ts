@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { DESCRIPTION, defineKind } from '../kind.ts';
-import { base } from '../yc/answers.ts';
+import { DESCRIPTION, defineKind } from '../define-kind.ts';
+import { base } from '../yc/response-schemas.ts';
 
 /** A shared egress gateway. It has no network: a route table leads to it. */
 export const gateway = defineKind({

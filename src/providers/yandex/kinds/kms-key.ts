@@ -2,11 +2,11 @@ import * as z from 'zod/mini';
 import type { JsonObject } from '../../../core/values/value.ts';
 import { protects } from '../../kit/dangers.ts';
 import { choiceField, numberField } from '../../kit/inputs.ts';
+import { defineKind, descriptionUpTo, protectionObstacle } from '../define-kind.ts';
 import { NEGATABLE_PROTECTION } from '../inputs/fields.ts';
 import { freeName } from '../inputs/names.ts';
-import { defineKind, descriptionUpTo, protectionObstacle } from '../kind.ts';
-import type { Words } from '../model.ts';
-import { base, bool, seconds, statusOf, word } from '../yc/answers.ts';
+import type { Words } from '../kind-types.ts';
+import { base, bool, seconds, statusOf, word } from '../yc/response-schemas.ts';
 
 const HOUR = 3600;
 const ROTATION = '--rotation-period';

@@ -1,10 +1,11 @@
 import * as z from 'zod/mini';
-import type { InputProblem } from '../../../core/steps/resource.ts';
+import type { InputProblem } from '../../../core/steps/action-spec.ts';
 import { overlaps } from '../../../core/values/cidr.ts';
 import { type Json, type JsonObject, textAt, type ValueObject } from '../../../core/values/value.ts';
+import { runsAs } from '../../kit/access-widening.ts';
 import { externalAddress, protects, restricts } from '../../kit/dangers.ts';
 import { choiceField, numberField, problem, textField } from '../../kit/inputs.ts';
-import { runsAs } from '../../kit/widening.ts';
+import { added, DESCRIPTION, defineKind, liveReferences, reference, references } from '../define-kind.ts';
 import { itemNaming, KUBERNETES_VERSION, objectsAt, setField, sorted, switchField } from '../inputs/fields.ts';
 import { ipv4Network, privateCidrRule, zoneRule } from '../inputs/formats.ts';
 import {
@@ -16,10 +17,9 @@ import {
   masterMaintenanceRow,
   minorOf,
 } from '../inputs/kubernetes.ts';
-import { added, DESCRIPTION, defineKind, liveReferences, reference, references } from '../kind.ts';
-import type { Words } from '../model.ts';
-import { base, freeText, id, int, listOf, statusOf, word } from '../yc/answers.ts';
+import type { Words } from '../kind-types.ts';
 import { properties, repeated } from '../yc/flag-values.ts';
+import { base, freeText, id, int, listOf, statusOf, word } from '../yc/response-schemas.ts';
 import { kmsKey } from './kms-key.ts';
 import { network } from './network.ts';
 import { securityGroup } from './security-group.ts';

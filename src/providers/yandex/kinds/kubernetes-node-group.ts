@@ -1,8 +1,9 @@
 import * as z from 'zod/mini';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { type Json, type JsonObject, mapAt, referencesIn, textAt } from '../../../core/values/value.ts';
+import { widening } from '../../kit/access-widening.ts';
 import { externalAddress, restricts } from '../../kit/dangers.ts';
-import type { EditEffect, EditedValue, UpdateSides } from '../../kit/effects.ts';
+import type { EditEffect, EditedValue, UpdateSides } from '../../kit/edit-effects.ts';
 import {
   accepted,
   booleanField,
@@ -14,9 +15,9 @@ import {
   textField,
 } from '../../kit/inputs.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
-import { widening } from '../../kit/widening.ts';
 import type { Target } from '../../lifecycle-provider.ts';
-import type { PlannedUpdate, UpdatedStep } from '../inputs/changes.ts';
+import { DESCRIPTION, defineKind, reference } from '../define-kind.ts';
+import type { PlannedUpdate, UpdatedStep } from '../inputs/change-modes.ts';
 import { gibField, KUBERNETES_VERSION, sorted, switchField } from '../inputs/fields.ts';
 import { quoted, zoneRule } from '../inputs/formats.ts';
 import {
@@ -29,13 +30,12 @@ import {
   nodeMaintenanceRow,
 } from '../inputs/kubernetes.ts';
 import { liveNodes, NODE_FIELDS, nodeCommands, nodesRow, nodeTemplateRow } from '../inputs/kubernetes-nodes.ts';
-import { settingsLost } from '../inputs/other-settings.ts';
 import { checkDiskStep, checkSize, PLATFORM_IDS, STEPPED_TYPES } from '../inputs/platforms.ts';
-import { DESCRIPTION, defineKind, reference } from '../kind.ts';
-import type { Live } from '../live.ts';
-import type { KindDefinition, LinkedStep, Words } from '../model.ts';
-import { base, bool, GIB, id, int, listOf, statusOf, word } from '../yc/answers.ts';
+import { settingsLost } from '../inputs/undeclared-deploy-settings.ts';
+import type { KindDefinition, LinkedStep, Words } from '../kind-types.ts';
+import type { Live } from '../live-resource.ts';
 import { properties } from '../yc/flag-values.ts';
+import { base, bool, GIB, id, int, listOf, statusOf, word } from '../yc/response-schemas.ts';
 import { kubernetesCluster } from './kubernetes-cluster.ts';
 import { securityGroup } from './security-group.ts';
 import { subnet } from './subnet.ts';

@@ -1,9 +1,9 @@
 import * as z from 'zod/mini';
 import { protects } from '../../kit/dangers.ts';
+import { defineKind, descriptionUpTo, protectionObstacle, reference } from '../define-kind.ts';
 import { NEGATABLE_PROTECTION } from '../inputs/fields.ts';
 import { freeName } from '../inputs/names.ts';
-import { defineKind, descriptionUpTo, protectionObstacle, reference } from '../kind.ts';
-import { base, bool, id, statusOf, word } from '../yc/answers.ts';
+import { base, bool, id, statusOf, word } from '../yc/response-schemas.ts';
 import { kmsKey } from './kms-key.ts';
 
 export const lockboxSecret = defineKind({

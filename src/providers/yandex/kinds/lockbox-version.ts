@@ -24,11 +24,11 @@ import {
   removalOf,
   usageOfVersions,
 } from '../children/lockbox-entries.ts';
+import { reference } from '../define-kind.ts';
 import { objectsAt, REVISION } from '../inputs/fields.ts';
 import { entryKeyRule } from '../inputs/formats.ts';
-import { reference } from '../kind.ts';
-import type { ChildChange, ChildCommands, Inspected, Inspection, KindDefinition } from '../model.ts';
-import { freeText, id, listOf, timestamp, word } from '../yc/answers.ts';
+import type { ChildChange, ChildCommands, Inspected, Inspection, KindDefinition } from '../kind-types.ts';
+import { freeText, id, listOf, timestamp, word } from '../yc/response-schemas.ts';
 import { lockboxSecret } from './lockbox-secret.ts';
 
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789';

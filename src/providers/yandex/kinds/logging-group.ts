@@ -1,11 +1,11 @@
 import * as z from 'zod/mini';
 import { keepsFor } from '../../kit/dangers.ts';
 import { numberField, textField } from '../../kit/inputs.ts';
+import { DESCRIPTION, defineKind } from '../define-kind.ts';
 import { matches } from '../inputs/formats.ts';
 import { logGroupName } from '../inputs/names.ts';
-import { DESCRIPTION, defineKind } from '../kind.ts';
-import { RESOURCE_LABEL } from '../ownership.ts';
-import { base, freeText, seconds, statusOf, word } from '../yc/answers.ts';
+import { RESOURCE_LABEL } from '../ownership-labels.ts';
+import { base, freeText, seconds, statusOf, word } from '../yc/response-schemas.ts';
 
 const HOUR = 3600;
 

@@ -13,14 +13,14 @@ import {
 } from '../../../core/values/value.ts';
 import { protects } from '../../kit/dangers.ts';
 import { accepted, choiceField, numberField, objectField, problem, textField } from '../../kit/inputs.ts';
+import { DESCRIPTION, defineKind, protectionObstacle } from '../define-kind.ts';
 import { DELETION_PROTECTION, itemNaming, objectsAt, setField, sorted } from '../inputs/fields.ts';
 import { idRule, ipv4Rule, matches } from '../inputs/formats.ts';
 import { longName } from '../inputs/names.ts';
-import { DESCRIPTION, defineKind, protectionObstacle } from '../kind.ts';
-import type { Live } from '../live.ts';
-import type { Words } from '../model.ts';
-import { base, bool, freeText, id, int, listOf, statusOf, word } from '../yc/answers.ts';
+import type { Words } from '../kind-types.ts';
+import type { Live } from '../live-resource.ts';
 import { properties, propertyRule, repeated } from '../yc/flag-values.ts';
+import { base, bool, freeText, id, int, listOf, statusOf, word } from '../yc/response-schemas.ts';
 import { targetGroup } from './target-group.ts';
 
 const STATUSES = ['CREATING', 'STARTING', 'ACTIVE', 'STOPPING', 'STOPPED', 'DELETING', 'INACTIVE'];

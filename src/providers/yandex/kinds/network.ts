@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
+import { DESCRIPTION, defineKind } from '../define-kind.ts';
 import { vpcName } from '../inputs/names.ts';
-import { DESCRIPTION, defineKind } from '../kind.ts';
-import { base } from '../yc/answers.ts';
+import { base } from '../yc/response-schemas.ts';
 
 export const network = defineKind({
   kind: 'network',

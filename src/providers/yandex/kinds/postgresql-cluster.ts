@@ -1,7 +1,8 @@
 import * as z from 'zod/mini';
 import { diagnostic } from '../../../core/diagnostics.ts';
-import type { InputProblem } from '../../../core/steps/resource.ts';
+import type { InputProblem } from '../../../core/steps/action-spec.ts';
 import { type Json, type JsonObject, mapMembers, objectOf, type ValueObject } from '../../../core/values/value.ts';
+import { allowsIfOn } from '../../kit/access-widening.ts';
 import { externalAddress, keepsFor, protects, restricts } from '../../kit/dangers.ts';
 import {
   accepted,
@@ -13,8 +14,8 @@ import {
   problem,
   textField,
 } from '../../kit/inputs.ts';
-import { allowsIfOn } from '../../kit/widening.ts';
-import type { Update } from '../inputs/changes.ts';
+import { DESCRIPTION, defineKind, liveReferences, protectionObstacle, reference, references } from '../define-kind.ts';
+import type { Update } from '../inputs/change-modes.ts';
 import { DELETION_PROTECTION, gibField, itemNaming, objectsAt, sorted, switchField } from '../inputs/fields.ts';
 import { postgresNameRule, wordRule, zoneRule } from '../inputs/formats.ts';
 import { checkDiskStep } from '../inputs/platforms.ts';
@@ -28,10 +29,9 @@ import {
   serviceConfigRow,
 } from '../inputs/postgresql-service.ts';
 import { readSettings } from '../inputs/postgresql-settings.ts';
-import { DESCRIPTION, defineKind, liveReferences, protectionObstacle, reference, references } from '../kind.ts';
-import type { Words } from '../model.ts';
-import { base, bool, GIB, id, int, listOf, statusOf, word } from '../yc/answers.ts';
+import type { Words } from '../kind-types.ts';
 import { listArgument, properties, repeated } from '../yc/flag-values.ts';
+import { base, bool, GIB, id, int, listOf, statusOf, word } from '../yc/response-schemas.ts';
 import { network } from './network.ts';
 import { securityGroup } from './security-group.ts';
 import { subnet } from './subnet.ts';

@@ -1,14 +1,14 @@
 import * as z from 'zod/mini';
 import { listAt } from '../../../core/values/value.ts';
+import { widening } from '../../kit/access-widening.ts';
 import { textField } from '../../kit/inputs.ts';
-import { widening } from '../../kit/widening.ts';
 import { defineChild } from '../children/child.ts';
+import { isSameReference, reference } from '../define-kind.ts';
 import { setField, sorted } from '../inputs/fields.ts';
 import { matches, postgresNameRule } from '../inputs/formats.ts';
 import { databaseNameRule, INITIAL } from '../inputs/postgresql.ts';
-import { isSameReference, reference } from '../kind.ts';
-import type { ChildChange, ChildCommands } from '../model.ts';
-import { freeText, listOf } from '../yc/answers.ts';
+import type { ChildChange, ChildCommands } from '../kind-types.ts';
+import { freeText, listOf } from '../yc/response-schemas.ts';
 import { postgresqlCluster } from './postgresql-cluster.ts';
 
 const COMMAND = ['managed-postgresql', 'database'];

@@ -1,15 +1,15 @@
 import * as z from 'zod/mini';
 import { SOURCES } from '../../../core/secrets/secret-sources.ts';
 import { type JsonObject, listAt, omit, textAt } from '../../../core/values/value.ts';
+import { allowsEach, loosens } from '../../kit/access-widening.ts';
 import { booleanField, numberField, textField } from '../../kit/inputs.ts';
-import { allowsEach, loosens } from '../../kit/widening.ts';
 import { defineChild } from '../children/child.ts';
+import { isSameReference, reference } from '../define-kind.ts';
 import { REVISION, setField, sorted, without } from '../inputs/fields.ts';
 import { postgresNameRule } from '../inputs/formats.ts';
 import { INITIAL, roleNameRule, userNameRule } from '../inputs/postgresql.ts';
-import { isSameReference, reference } from '../kind.ts';
-import type { ChildChange, ChildCommands, Inspected, Inspection } from '../model.ts';
-import { int, listOf } from '../yc/answers.ts';
+import type { ChildChange, ChildCommands, Inspected, Inspection } from '../kind-types.ts';
+import { int, listOf } from '../yc/response-schemas.ts';
 import { postgresqlCluster } from './postgresql-cluster.ts';
 import { postgresqlDatabase } from './postgresql-database.ts';
 

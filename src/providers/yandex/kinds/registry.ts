@@ -1,8 +1,8 @@
 import * as z from 'zod/mini';
 import { choiceField } from '../../kit/inputs.ts';
+import { defineKind, descriptionUpTo } from '../define-kind.ts';
 import { longName } from '../inputs/names.ts';
-import { defineKind, descriptionUpTo } from '../kind.ts';
-import { base, statusOf, word } from '../yc/answers.ts';
+import { base, statusOf, word } from '../yc/response-schemas.ts';
 
 const FORMATS = ['docker', 'maven', 'npm', 'debian', 'nuget', 'pypi', 'binary', 'go'];
 

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { DESCRIPTION, defineKind } from '../kind.ts';
-import { base, id, statusOf, word } from '../yc/answers.ts';
+import { DESCRIPTION, defineKind } from '../define-kind.ts';
+import { base, id, statusOf, word } from '../yc/response-schemas.ts';
 
 /** Another folder in the cloud of `settings.folder_id`. */
 export const folder = defineKind({

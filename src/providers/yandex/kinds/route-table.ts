@@ -1,15 +1,15 @@
 import * as z from 'zod/mini';
-import type { InputProblem } from '../../../core/steps/resource.ts';
+import type { InputProblem } from '../../../core/steps/action-spec.ts';
 import { type JsonObject, listAt, objectOf, textAt, type ValueObject } from '../../../core/values/value.ts';
 import { problem, textField } from '../../kit/inputs.ts';
+import { DESCRIPTION, defineKind, reference } from '../define-kind.ts';
 import { itemNaming, objectsAt, setField, sorted } from '../inputs/fields.ts';
 import { cidrRule, ipv4Rule } from '../inputs/formats.ts';
 import { vpcName } from '../inputs/names.ts';
-import { settingsLost } from '../inputs/other-settings.ts';
-import { DESCRIPTION, defineKind, reference } from '../kind.ts';
-import type { Words } from '../model.ts';
-import { base, id, listOf } from '../yc/answers.ts';
+import { settingsLost } from '../inputs/undeclared-deploy-settings.ts';
+import type { Words } from '../kind-types.ts';
 import { properties, repeated } from '../yc/flag-values.ts';
+import { base, id, listOf } from '../yc/response-schemas.ts';
 import { gateway } from './gateway.ts';
 import { network } from './network.ts';
 

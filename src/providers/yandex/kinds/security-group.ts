@@ -26,15 +26,15 @@ import {
   textField,
 } from '../../kit/inputs.ts';
 import { PLACEHOLDERS } from '../../kit/placeholders.ts';
-import type { Update } from '../inputs/changes.ts';
+import { DESCRIPTION, defineKind, reference } from '../define-kind.ts';
+import type { Update } from '../inputs/change-modes.ts';
 import { sorted } from '../inputs/fields.ts';
 import { cidrRule, descriptionRule, idRule } from '../inputs/formats.ts';
 import { vpcName } from '../inputs/names.ts';
-import { DESCRIPTION, defineKind, reference } from '../kind.ts';
-import type { LiveRule } from '../live.ts';
-import type { Words } from '../model.ts';
-import { base, bool, freeText, id, int, listOf, statusOf, word } from '../yc/answers.ts';
+import type { Words } from '../kind-types.ts';
+import type { LiveRule } from '../live-resource.ts';
 import { hasPropertySyntax, properties, repeated } from '../yc/flag-values.ts';
+import { base, bool, freeText, id, int, listOf, statusOf, word } from '../yc/response-schemas.ts';
 import { RULE_ID } from '../yc/rule-commands.ts';
 import { network } from './network.ts';
 

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { compareText } from '../../../core/graph.ts';
-import { eachLeaf } from '../../../core/paths.ts';
-import { isSecretLeaf } from '../../../core/secrets/secret-places.ts';
+import { isSecretLeaf } from '../../../core/secrets/secret-keys.ts';
+import { eachLeaf } from '../../../core/value-paths.ts';
 import {
   isJsonObject,
   isUnknown,
@@ -24,7 +24,8 @@ import {
   scalar,
 } from '../../kit/inputs.ts';
 import { PLACEHOLDERS } from '../../kit/placeholders.ts';
-import type { UpdatedStep } from '../inputs/changes.ts';
+import { DESCRIPTION, defineKind, reference } from '../define-kind.ts';
+import type { UpdatedStep } from '../inputs/change-modes.ts';
 import { wordRule } from '../inputs/formats.ts';
 import {
   checkDomains,
@@ -46,11 +47,10 @@ import {
   logOptionsRow,
   withOwnFolder,
 } from '../inputs/log-options.ts';
-import { DESCRIPTION, defineKind, reference } from '../kind.ts';
-import type { Live } from '../live.ts';
-import type { Field, KindDefinition, Words } from '../model.ts';
-import { base, freeText, id, seconds, statusOf, word } from '../yc/answers.ts';
+import type { Field, KindDefinition, Words } from '../kind-types.ts';
+import type { Live } from '../live-resource.ts';
 import { pairRule, pairsArgument } from '../yc/flag-values.ts';
+import { base, freeText, id, seconds, statusOf, word } from '../yc/response-schemas.ts';
 import { certificate } from './certificate.ts';
 import { network } from './network.ts';
 

@@ -1,15 +1,15 @@
 import * as z from 'zod/mini';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
-import type { InputProblem } from '../../../core/steps/resource.ts';
+import type { InputProblem } from '../../../core/steps/action-spec.ts';
 import { listAt, mapAt, type ValueObject } from '../../../core/values/value.ts';
+import { runsAs } from '../../kit/access-widening.ts';
 import { numberField, problem, textField } from '../../kit/inputs.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
-import { runsAs } from '../../kit/widening.ts';
-import type { PlannedUpdate, Update } from '../inputs/changes.ts';
+import { DESCRIPTION, defineKind } from '../define-kind.ts';
+import type { PlannedUpdate, Update } from '../inputs/change-modes.ts';
 import { matches } from '../inputs/formats.ts';
 import { LOG_DANGERS } from '../inputs/log-options.ts';
 import { longName } from '../inputs/names.ts';
-import { lostByDeployment, otherSettingFlags, otherSettingsOf } from '../inputs/other-settings.ts';
 import {
   deploymentsOf,
   LASTING_SECRETS,
@@ -21,11 +21,11 @@ import {
   variables,
   wordsField,
 } from '../inputs/serverless.ts';
-import { DESCRIPTION, defineKind } from '../kind.ts';
-import type { Live } from '../live.ts';
-import type { LinkedStep, Words } from '../model.ts';
-import { base, freeText, int, listOf, statusOf, word } from '../yc/answers.ts';
+import { lostByDeployment, otherSettingFlags, otherSettingsOf } from '../inputs/undeclared-deploy-settings.ts';
+import type { LinkedStep, Words } from '../kind-types.ts';
+import type { Live } from '../live-resource.ts';
 import { listArgument } from '../yc/flag-values.ts';
+import { base, freeText, int, listOf, statusOf, word } from '../yc/response-schemas.ts';
 import { network } from './network.ts';
 import { serviceAccount } from './service-account.ts';
 

@@ -1,16 +1,16 @@
 import * as z from 'zod/mini';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import type { InputProblem } from '../../../core/steps/action-spec.ts';
 import type { InputFile } from '../../../core/steps/local-files.ts';
-import type { InputProblem } from '../../../core/steps/resource.ts';
 import { listAt, sha256Hex, textAt, type ValueObject } from '../../../core/values/value.ts';
+import { runsAs } from '../../kit/access-widening.ts';
 import { archiveField, problem, textField } from '../../kit/inputs.ts';
-import { runsAs } from '../../kit/widening.ts';
-import type { PlannedUpdate, Update } from '../inputs/changes.ts';
+import { added, defineKind, descriptionUpTo } from '../define-kind.ts';
+import type { PlannedUpdate, Update } from '../inputs/change-modes.ts';
 import { fileField, fileFlag, setField, sorted } from '../inputs/fields.ts';
 import { digestRule, domainRule, lineRule, matches, wordRule } from '../inputs/formats.ts';
 import { LOG_DANGERS } from '../inputs/log-options.ts';
 import { longName } from '../inputs/names.ts';
-import { lostByDeployment, otherSettingFlags, otherSettingsOf } from '../inputs/other-settings.ts';
 import {
   deploymentsOf,
   LASTING_SECRETS,
@@ -22,11 +22,11 @@ import {
   runtimeValues,
   variables,
 } from '../inputs/serverless.ts';
-import { added, defineKind, descriptionUpTo } from '../kind.ts';
-import type { Live } from '../live.ts';
-import type { Words } from '../model.ts';
-import { base, freeText, int, listOf, statusOf, word } from '../yc/answers.ts';
+import { lostByDeployment, otherSettingFlags, otherSettingsOf } from '../inputs/undeclared-deploy-settings.ts';
+import type { Words } from '../kind-types.ts';
+import type { Live } from '../live-resource.ts';
 import { listArgument } from '../yc/flag-values.ts';
+import { base, freeText, int, listOf, statusOf, word } from '../yc/response-schemas.ts';
 import { network } from './network.ts';
 import { serviceAccount } from './service-account.ts';
 

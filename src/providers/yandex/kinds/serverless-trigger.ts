@@ -1,9 +1,10 @@
 import * as z from 'zod/mini';
-import type { InputProblem } from '../../../core/steps/resource.ts';
+import type { InputProblem } from '../../../core/steps/action-spec.ts';
 import { inlineValue } from '../../../core/text/inline-value.ts';
 import { type JsonObject, objectOf, textAt, type ValueObject } from '../../../core/values/value.ts';
+import { runsAs, widening } from '../../kit/access-widening.ts';
 import { accepted, numberField, objectField, problem, textField } from '../../kit/inputs.ts';
-import { runsAs, widening } from '../../kit/widening.ts';
+import { defineKind, descriptionUpTo, fieldKey, reference } from '../define-kind.ts';
 import { idRule, matches } from '../inputs/formats.ts';
 import { longName } from '../inputs/names.ts';
 import {
@@ -16,9 +17,8 @@ import {
   TYPE,
   triggerFlag,
 } from '../inputs/trigger-sources.ts';
-import { defineKind, descriptionUpTo, fieldKey, reference } from '../kind.ts';
-import type { Field, KindDefinition, Words } from '../model.ts';
-import { base, int, seconds, statusOf, word } from '../yc/answers.ts';
+import type { Field, KindDefinition, Words } from '../kind-types.ts';
+import { base, int, seconds, statusOf, word } from '../yc/response-schemas.ts';
 import { loggingGroup } from './logging-group.ts';
 import { serverlessContainer } from './serverless-container.ts';
 import { serverlessFunction } from './serverless-function.ts';

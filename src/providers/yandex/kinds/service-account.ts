@@ -1,8 +1,8 @@
 import * as z from 'zod/mini';
 import { textField } from '../../kit/inputs.ts';
+import { DESCRIPTION, defineKind } from '../define-kind.ts';
 import { quoted } from '../inputs/formats.ts';
-import { DESCRIPTION, defineKind } from '../kind.ts';
-import { base, freeText, statusOf, word } from '../yc/answers.ts';
+import { base, freeText, statusOf, word } from '../yc/response-schemas.ts';
 
 const TIME = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$/;
 

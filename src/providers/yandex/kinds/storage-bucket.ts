@@ -1,14 +1,14 @@
 import * as z from 'zod/mini';
 import { creationMark } from '../../../core/steps/creation-mark.ts';
 import { opensWith, protects } from '../../kit/dangers.ts';
-import { defaultKey } from '../../kit/effects.ts';
+import { defaultKey } from '../../kit/edit-effects.ts';
 import { choiceField, numberField } from '../../kit/inputs.ts';
 import { PLACEHOLDERS } from '../../kit/placeholders.ts';
+import { added, defineKind, reference } from '../define-kind.ts';
 import { BUCKET_SETTINGS, liveSettings, SETTING_DANGERS } from '../inputs/bucket-settings.ts';
 import { switchField } from '../inputs/fields.ts';
 import { matches } from '../inputs/formats.ts';
-import { added, defineKind, reference } from '../kind.ts';
-import { bool, freeText, GIB, id, int, listOf, timestamp, word } from '../yc/answers.ts';
+import { bool, freeText, GIB, id, int, listOf, timestamp, word } from '../yc/response-schemas.ts';
 import { kmsKey } from './kms-key.ts';
 
 const bucketNameRule = matches(

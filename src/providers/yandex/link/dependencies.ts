@@ -1,18 +1,18 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { append, closureOf, reversed } from '../../../core/graph.ts';
+import type { Declaration, InputProblem } from '../../../core/steps/action-spec.ts';
 import { stackPrefix } from '../../../core/steps/address.ts';
-import type { Declaration, InputProblem } from '../../../core/steps/resource.ts';
 import type { Step } from '../../../core/steps/step.ts';
-import { didYouMean } from '../../../core/text/nearest.ts';
+import { didYouMean } from '../../../core/text/did-you-mean.ts';
 import { isMap, listAt, textAt } from '../../../core/values/value.ts';
 import { type InputPath, problem } from '../../kit/inputs.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
 import { ALL_KINDS } from '../actions.ts';
+import { canUse, livesThrough, withArticle } from '../define-kind.ts';
 import { quoted } from '../inputs/formats.ts';
-import { canUse, livesThrough, withArticle } from '../kind.ts';
-import type { KindDefinition } from '../model.ts';
+import type { KindDefinition } from '../kind-types.ts';
 import type { Draft, ResourceDraft } from './drafts.ts';
-import { bindResults } from './origins.ts';
+import { bindResults } from './result-locations.ts';
 
 /** Fills `needs`, `peers`, `folders` and `passedIds` of each draft, and checks the linked steps against each other. */
 export function bindDependencies(drafts: readonly Draft[], steps: readonly Step[]): readonly Diagnostic[] {

@@ -1,16 +1,16 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
+import type { ActionSpec, InputProblem } from '../../../core/steps/action-spec.ts';
 import type { UsedKeys, WrittenInput } from '../../../core/steps/common-keys.ts';
-import type { ActionSpec, InputProblem } from '../../../core/steps/resource.ts';
 import type { Step } from '../../../core/steps/step.ts';
 import { textAt, type ValueObject } from '../../../core/values/value.ts';
 import { type InputField, type LinkProblem, problem, readInput, textField } from '../../kit/inputs.ts';
 import { withCommonLabels } from '../../kit/labels.ts';
 import { type DraftResult, stepDiagnostic } from '../../kit/linking.ts';
 import { ACTIONS, kindOf, type YandexAction } from '../actions.ts';
+import { checkChoices, checkValues } from '../define-kind.ts';
 import { idRule, LABEL_LENGTH, labelRule, logicalIdRule } from '../inputs/formats.ts';
-import { checkChoices, checkValues } from '../kind.ts';
-import type { KindDefinition } from '../model.ts';
-import { derivedLogicalId, type Owner, placeOfLogicalId } from '../ownership.ts';
+import type { KindDefinition } from '../kind-types.ts';
+import { derivedLogicalId, type Owner, placeOfLogicalId } from '../ownership-labels.ts';
 import { readSettings } from '../yc/settings.ts';
 
 /** A step whose own keys are valid. */

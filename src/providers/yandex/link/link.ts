@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { SOURCES, sourcesOf } from '../../../core/secrets/secret-sources.ts';
-import type { Declaration, LinkResult } from '../../../core/steps/resource.ts';
+import type { Declaration, LinkResult } from '../../../core/steps/action-spec.ts';
 import type { Step } from '../../../core/steps/step.ts';
 import {
   displayObject,
@@ -16,15 +16,22 @@ import {
 import { problem } from '../../kit/inputs.ts';
 import { draftAll, stepDiagnostic } from '../../kit/linking.ts';
 import { isChild } from '../children/child.ts';
-import { fieldKey, idOfStep } from '../kind.ts';
-import { ownerOptions, ownershipLabels, placeOfLogicalId, positionalIds, stackPath, urnFor } from '../ownership.ts';
+import { fieldKey, idOfStep } from '../define-kind.ts';
+import {
+  ownerOptions,
+  ownershipLabels,
+  placeOfLogicalId,
+  positionalIds,
+  stackPath,
+  urnFor,
+} from '../ownership-labels.ts';
 import { withSpec } from '../spec.ts';
+import { checkResultForms } from './check-result-formats.ts';
+import { checkNeighbours, stepFinder } from './cross-step-checks.ts';
+import { circularPermissions } from './database-permission-cycles.ts';
 import { addressOf, bindDependencies, deleteOrder, inferredOrder, readOrder, readSources } from './dependencies.ts';
 import { type Draft, draftOf, hasResource, type ResourceDraft, withOneMissingStack } from './drafts.ts';
-import { checkNeighbours, stepFinder } from './neighbours.ts';
 import { checkNestedResults } from './nested-results.ts';
-import { circularPermissions } from './permissions.ts';
-import { checkResultForms } from './result-forms.ts';
 
 /** Turns the Yandex steps of a playbook into declarations, with their URNs, dependencies and order. */
 export function link(steps: readonly Step[], stackOf: (step: Step) => string | null): LinkResult {

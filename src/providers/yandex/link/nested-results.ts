@@ -1,12 +1,12 @@
 // Checks the results that a step takes inside an object, such as the secret and the version of a variable.
 import type { Diagnostic } from '../../../core/diagnostics.ts';
-import type { InputProblem } from '../../../core/steps/resource.ts';
+import type { InputProblem } from '../../../core/steps/action-spec.ts';
 import { isMap, listAt, referencesIn, textAt, type Value, type ValueObject } from '../../../core/values/value.ts';
 import { problem } from '../../kit/inputs.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
 import { ALL_KINDS } from '../actions.ts';
+import { otherKind, type StepFinder } from './cross-step-checks.ts';
 import type { ResourceDraft } from './drafts.ts';
-import { otherKind, type StepFinder } from './neighbours.ts';
 
 const NESTED_IDS = ALL_KINDS.flatMap((kind) => (kind.namedIn === undefined ? [] : { ...kind.namedIn, kind }));
 

@@ -2,8 +2,8 @@
 // empty and default ones are the baseline.
 import { baselineOf, isAtOrBelow, KEY_MARKS, RECORDED, type Setting } from '../../../core/changes/baseline.ts';
 import type { StoredFields, Stored as StoredValue } from '../../../core/documents/terraform-records.ts';
-import { eachLeaf, memberAt } from '../../../core/paths.ts';
 import { isCredentialText, isHeldBack } from '../../../core/secrets/credential-texts.ts';
+import { eachLeaf, memberAt } from '../../../core/value-paths.ts';
 import {
   isJsonObject,
   type Json,
@@ -17,12 +17,12 @@ import {
 import { memberOrNull } from '../../kit/terraform/json.ts';
 import { markedIn } from '../../kit/terraform/sensitive.ts';
 import { kindOf } from '../actions.ts';
+import { fieldKey, isUsual } from '../define-kind.ts';
 import type { Stored } from '../import/terraform-state.ts';
-import { fieldKey, isUsual } from '../kind.ts';
-import type { Live } from '../live.ts';
-import type { Field } from '../model.ts';
+import type { Field } from '../kind-types.ts';
+import type { Live } from '../live-resource.ts';
 import { attributesOf, hasValue, lacks, unknownAttributes } from './attributes.ts';
-import { machineSettings, watchedFieldsOf } from './watched.ts';
+import { machineSettings, watchedFieldsOf } from './watched-fields.ts';
 
 /** A shorter text may be part of another one by chance. */
 const SHORTEST_COPY = 8;

@@ -7,8 +7,8 @@ import type {
   StateRecords,
 } from '../../../core/documents/terraform-records.ts';
 import { groupBy } from '../../../core/graph.ts';
+import type { ActionSpec, Declaration } from '../../../core/steps/action-spec.ts';
 import type { ProviderCatalogue } from '../../../core/steps/catalogue.ts';
-import type { ActionSpec, Declaration } from '../../../core/steps/resource.ts';
 import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
 import type { Instance, TerraformDocument } from '../../kit/terraform/document.ts';
 import { memberOrNull, objectsIn } from '../../kit/terraform/json.ts';
@@ -24,10 +24,10 @@ import { BOOT_DISK, type Stored, storedIn } from '../import/terraform-state.ts';
 import { idRule, isId } from '../inputs/formats.ts';
 import { IN_STATE } from '../session.ts';
 import { grantKind } from '../uncovered-grants.ts';
-import { findOtherKind, otherKindOfType } from '../yc/other-kinds.ts';
+import { findOtherKind, otherKindOfType } from '../yc/undeclarable-kinds.ts';
 import { comparedValuesOf, type Surroundings } from './fields.ts';
 import { SHARED_LISTS } from './reads.ts';
-import { ruleKey } from './watched.ts';
+import { ruleKey } from './watched-fields.ts';
 
 const GROUP = 'security_group';
 

@@ -1,7 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import { type Document, isMap, isScalar, isSeq, parseDocument } from 'yaml';
 import type { Code } from '../../../core/diagnostics.ts';
-import type { InputProblem } from '../../../core/steps/resource.ts';
+import type { InputProblem } from '../../../core/steps/action-spec.ts';
 import {
   display,
   isJsonObject,

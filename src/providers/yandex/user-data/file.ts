@@ -1,11 +1,11 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { join, sep } from 'node:path';
 import { failure } from '../../../core/diagnostics.ts';
-import type { Declaration } from '../../../core/steps/resource.ts';
+import type { Declaration } from '../../../core/steps/action-spec.ts';
 import { sha256Hex, textAt } from '../../../core/values/value.ts';
 import { problem } from '../../kit/inputs.ts';
-import { CLAIM_FILE, COPY_FILE, COPY_PREFIX } from '../../private-copy.ts';
-import { sendsUserData } from '../kind.ts';
+import { CLAIM_FILE, COPY_FILE, COPY_PREFIX } from '../../user-data-copy.ts';
+import { sendsUserData } from '../define-kind.ts';
 import { FileError, type FilePlace, readLocalFile } from '../local-files.ts';
 import { cloudConfig, MAX_BYTES, tooLarge, type UserData, UserDataError } from './cloud-config.ts';
 

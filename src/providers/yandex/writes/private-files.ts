@@ -5,10 +5,10 @@ import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { InputFile } from '../../../core/steps/local-files.ts';
 import { canonicalJson, type ValueObject } from '../../../core/values/value.ts';
 import { PLACEHOLDERS } from '../../kit/placeholders.ts';
-import { ARCHIVE_FILE } from '../../private-copy.ts';
+import { ARCHIVE_FILE } from '../../user-data-copy.ts';
+import { fieldKey } from '../define-kind.ts';
 import { ANSWER_FILE, fileFlag } from '../inputs/fields.ts';
-import { fieldKey } from '../kind.ts';
-import type { KindDefinition, Words } from '../model.ts';
+import type { KindDefinition, Words } from '../kind-types.ts';
 import { privateCopy, type UserDataPlace } from '../user-data/file.ts';
 
 interface Sending {

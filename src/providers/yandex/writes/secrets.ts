@@ -3,10 +3,10 @@ import { failure } from '../../../core/diagnostics.ts';
 import type { Secret } from '../../../core/secrets/secret.ts';
 import { ResolvedSecrets } from '../../../core/secrets/secret-sources.ts';
 import { scalarText } from '../../../core/values/value.ts';
-import { secretPathsOf } from '../kind.ts';
-import { listOf, oneDocument } from '../yc/answers.ts';
+import { secretPathsOf } from '../define-kind.ts';
 import { failureOf, YcError } from '../yc/errors.ts';
 import { runYc, type Yc } from '../yc/reads.ts';
+import { listOf, oneDocument } from '../yc/response-schemas.ts';
 import type { Write } from './write.ts';
 
 /** The result `name` of a Lockbox version: the secret, the version and the entry. */

@@ -1,3 +1,4 @@
+import { departureFrom, type OwnEffects, staleBecause } from '../../../core/changes/changed-since-plan.ts';
 import {
   advice,
   type Hint,
@@ -7,23 +8,21 @@ import {
   quoteArgument,
   SOME_URN,
   type Word,
-} from '../../../core/advice.ts';
-import { departureFrom, type OwnEffects, staleBecause } from '../../../core/changes/as-planned.ts';
+} from '../../../core/command-hints.ts';
 import { causeOf, type Diagnostic, DiagnosticError, diagnostic, failure } from '../../../core/diagnostics.ts';
 import { pollUntil } from '../../../core/poll-until.ts';
-import type { PresentObservation } from '../../../core/steps/resource.ts';
+import type { PresentObservation } from '../../../core/steps/action-spec.ts';
 import type { PollSpec } from '../../../core/steps/step.ts';
 import { about } from '../../kit/linking.ts';
 import type { Target, WriteHooks, WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import { kindOf } from '../actions.ts';
-import { readsOfStep } from '../folders.ts';
-import type { Live } from '../live.ts';
+import type { KindDefinition, Words } from '../kind-types.ts';
+import type { Live } from '../live-resource.ts';
 import { withFiles } from '../local-files.ts';
 import { mayBlock } from '../lost-writes.ts';
-import type { KindDefinition, Words } from '../model.ts';
-import { type Owner, ownerOf } from '../ownership.ts';
+import { type Owner, ownerOf } from '../ownership-labels.ts';
+import { readsOfStep } from '../related-folders.ts';
 import type { UserDataPlace } from '../user-data/file.ts';
-import { oneDocument, operationInAnswer } from '../yc/answers.ts';
 import { asSent, lookupCommands } from '../yc/commands.ts';
 import {
   answerOf,
@@ -37,6 +36,7 @@ import {
 import { operationOf, readOperation } from '../yc/operations.ts';
 import { openReads, type Reads, runYc, withCloud, type Yc } from '../yc/reads.ts';
 import { type Refusal, refusalOf } from '../yc/refusals.ts';
+import { oneDocument, operationInAnswer } from '../yc/response-schemas.ts';
 import { runWithPrivateFile } from './private-files.ts';
 import { Pauses, type Sleep } from './waiting.ts';
 

@@ -1,6 +1,6 @@
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { ValueObject } from '../../../core/values/value.ts';
-import type { Words } from '../model.ts';
+import type { Words } from '../kind-types.ts';
 
 /**
  * The flags that infra adds by itself, each with its effect if nothing else in the plan shows that.

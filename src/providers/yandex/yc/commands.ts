@@ -1,7 +1,7 @@
-import { type Advice, advice, harmless, onRealCloud, quoteArgument } from '../../../core/advice.ts';
 import { droppedKeys } from '../../../core/changes/diff.ts';
+import { type Advice, advice, harmless, onRealCloud, quoteArgument } from '../../../core/command-hints.ts';
+import type { Declaration, Interrupted } from '../../../core/steps/action-spec.ts';
 import type { LabelOwnership } from '../../../core/steps/catalogue.ts';
-import type { Declaration, Interrupted } from '../../../core/steps/resource.ts';
 import {
   displayObject,
   isJsonObject,
@@ -17,12 +17,12 @@ import { findKind, kindOf } from '../actions.ts';
 import type { ChildKind } from '../children/child.ts';
 import { isChild } from '../children/child.ts';
 import { declaredParent, parseChildId } from '../children/identity.ts';
-import type { Update } from '../inputs/changes.ts';
+import { fieldKey } from '../define-kind.ts';
+import type { Update } from '../inputs/change-modes.ts';
 import { isId } from '../inputs/formats.ts';
 import { isReservedLabel } from '../inputs/labels.ts';
-import { fieldKey } from '../kind.ts';
-import type { Labels } from '../live.ts';
-import type { CreateExtras, Field, KindDefinition, Words } from '../model.ts';
+import type { CreateExtras, Field, KindDefinition, Words } from '../kind-types.ts';
+import type { Labels } from '../live-resource.ts';
 import {
   hasLabels,
   NONCE_LABEL,
@@ -31,11 +31,11 @@ import {
   ownershipLabels,
   RESOURCE_LABEL,
   STACK_LABELS,
-} from '../ownership.ts';
+} from '../ownership-labels.ts';
 import { specLabel } from '../spec.ts';
-import { OPERATION_ID } from './answers.ts';
 import { listArgument, pairsArgument } from './flag-values.ts';
-import { lateFlags } from './late-flags.ts';
+import { lateFlags } from './flags-with-unknowns.ts';
+import { OPERATION_ID } from './response-schemas.ts';
 import { listLimit, type YandexSettings } from './settings.ts';
 
 /** Every cloud command ends with these flags. */

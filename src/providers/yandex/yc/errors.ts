@@ -1,8 +1,8 @@
-import { infra } from '../../../core/advice.ts';
+import { infra } from '../../../core/command-hints.ts';
 import { type Code, diagnostic } from '../../../core/diagnostics.ts';
 import type { CommandResult } from '../../command-runner.ts';
-import { ReadFailed } from '../../kit/reading.ts';
-import type { Words } from '../model.ts';
+import { ReadFailed } from '../../kit/reader-support.ts';
+import type { Words } from '../kind-types.ts';
 
 /** Why a command failed. It never quotes the output, which may hold secrets. */
 export interface YcFailure {

@@ -8,9 +8,9 @@ import type { ConcurrencyLimit } from '../../kit/concurrency-limit.ts';
 import type { OpenedProvider } from '../../lifecycle-provider.ts';
 import { CHILD_KINDS, LISTED_KINDS } from '../actions.ts';
 import { parentsOf } from '../children/identity.ts';
-import { CLOUD_KIND } from '../cloud.ts';
+import { CLOUD_KIND } from '../cloud-kind.ts';
 import { beforeFlags } from './errors.ts';
-import { GETTABLE_KINDS, readsOfOther } from './other-kinds.ts';
+import { GETTABLE_KINDS, readsOfOther } from './undeclarable-kinds.ts';
 
 export interface ExecutableRequest {
   /** `--yc` or INFRA_YC; null searches PATH. */

@@ -1,6 +1,6 @@
 // One encoder for each type of flag in yc's reference. A flag of the type `string` takes its argument as it is.
 import { refusedCharacter } from '../../../core/text/characters.ts';
-import type { Words } from '../model.ts';
+import type { Words } from '../kind-types.ts';
 
 type Pair = readonly [key: string, value: unknown];
 

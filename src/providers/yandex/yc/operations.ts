@@ -1,8 +1,8 @@
 import * as z from 'zod/mini';
 import type { OperationState } from '../../lifecycle-provider.ts';
-import { bool, OPERATION_ID } from './answers.ts';
 import { YcError } from './errors.ts';
 import { readDocument, type Yc } from './reads.ts';
+import { bool, OPERATION_ID } from './response-schemas.ts';
 
 /** A long-running operation. */
 export interface Operation {

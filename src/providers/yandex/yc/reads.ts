@@ -3,16 +3,15 @@ import { type Code, causeOf, type Diagnostic, diagnostic } from '../../../core/d
 import { byId } from '../../../core/documents/inventory.ts';
 import { isJsonObject, once, textAt, type ValueObject } from '../../../core/values/value.ts';
 import type { CommandResult, CommandRunner } from '../../command-runner.ts';
-import { ReadFailed, together } from '../../kit/reading.ts';
-import type { Tape } from '../../tape.ts';
+import { ReadFailed, together } from '../../kit/reader-support.ts';
+import type { Tape } from '../../record-replay.ts';
 import type { ChildKind } from '../children/child.ts';
+import { withArticle } from '../define-kind.ts';
 import { isId } from '../inputs/formats.ts';
 import { plainName } from '../inputs/names.ts';
-import { withArticle } from '../kind.ts';
-import type { Item, Live } from '../live.ts';
-import type { KindDefinition, Parent, Words } from '../model.ts';
-import { usedIdsIn } from '../uses.ts';
-import { id, oneDocument, word } from './answers.ts';
+import type { KindDefinition, Parent, Words } from '../kind-types.ts';
+import type { Item, Live } from '../live-resource.ts';
+import { usedIdsIn } from '../used-ids.ts';
 import { CLOUD, getWords, limitFlags, listWords, suffix } from './commands.ts';
 import {
   type Asked,
@@ -24,9 +23,10 @@ import {
   YcError,
   type YcFailure,
 } from './errors.ts';
+import { isSpecRead, specificationIn } from './gateway-specification.ts';
+import { tapedRead, type YcAnswer } from './recorded-read.ts';
+import { id, oneDocument, word } from './response-schemas.ts';
 import { API_LIMIT, listLimit, type YandexSettings } from './settings.ts';
-import { isSpecRead, specificationIn } from './specification.ts';
-import { tapedRead, type YcAnswer } from './taped-read.ts';
 
 /** `yc` for one folder and profile. */
 export interface Yc {

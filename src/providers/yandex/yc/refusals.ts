@@ -1,12 +1,13 @@
 // Says in our own words why the cloud refused a write, and which input that concerns. The cloud's text only chooses
 // among these words: it may hold a secret, so no part of it is shown.
-import { textsIn } from '../../../core/paths.ts';
-import type { Declaration } from '../../../core/steps/resource.ts';
+
+import type { Declaration } from '../../../core/steps/action-spec.ts';
+import { textsIn } from '../../../core/value-paths.ts';
 import { displayObject, mapAt, textAt, type ValueObject } from '../../../core/values/value.ts';
 import { kindOf } from '../actions.ts';
+import { fieldKey } from '../define-kind.ts';
 import { isId } from '../inputs/formats.ts';
-import { fieldKey } from '../kind.ts';
-import type { Field, KindDefinition, Words } from '../model.ts';
+import type { Field, KindDefinition, Words } from '../kind-types.ts';
 import { getWords, operationsWords } from './commands.ts';
 import { SEE_LOG, type YcFailure } from './errors.ts';
 

@@ -1,6 +1,6 @@
 // A command about one rule of a security group. The rule may get its id only from the command before it.
 import { jsonEquals } from '../../../core/values/value.ts';
-import type { Words } from '../model.ts';
+import type { Words } from '../kind-types.ts';
 
 export const RULE_ID = '--rule-id';
 

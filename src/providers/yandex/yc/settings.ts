@@ -1,4 +1,4 @@
-import type { InputProblem } from '../../../core/steps/resource.ts';
+import type { InputProblem } from '../../../core/steps/action-spec.ts';
 import { textAt, type ValueObject } from '../../../core/values/value.ts';
 import { type InputField, numberField, problem, readInput, textField } from '../../kit/inputs.ts';
 import { idRule } from '../inputs/formats.ts';

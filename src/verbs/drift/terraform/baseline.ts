@@ -7,7 +7,7 @@ import {
   omissionsOf,
   type UndeclaredFields,
 } from '../../../core/changes/baseline.ts';
-import type { Omission } from '../../../core/changes/omissions.ts';
+import type { Omission } from '../../../core/changes/ignored-by-drift.ts';
 import type { StoredFields } from '../../../core/documents/terraform-records.ts';
 
 /** Their usual words speak of steps and baselines, which a state does not have. */

@@ -13,8 +13,8 @@ import type {
 } from '../../../core/documents/terraform-records.ts';
 import { UNSCOPED } from '../../../core/log/facts.ts';
 import type { Owned } from '../../../core/log/fold.ts';
+import type { Declaration } from '../../../core/steps/action-spec.ts';
 import type { ProviderCatalogue } from '../../../core/steps/catalogue.ts';
-import type { Declaration } from '../../../core/steps/resource.ts';
 import { BLANK_STEP, type Step } from '../../../core/steps/step.ts';
 import { displayObject, type Json, type JsonObject, omit } from '../../../core/values/value.ts';
 

@@ -2,13 +2,13 @@
 
 import { isAtOrBelow, type Judge } from '../../../core/changes/baseline.ts';
 import type { Leaf } from '../../../core/changes/change.ts';
-import type { Omission } from '../../../core/changes/omissions.ts';
+import type { Omission } from '../../../core/changes/ignored-by-drift.ts';
 import type { StoredFields } from '../../../core/documents/terraform-records.ts';
-import type { Observation, PresentObservation } from '../../../core/steps/resource.ts';
+import type { Observation, PresentObservation } from '../../../core/steps/action-spec.ts';
 import { type Json, objectOf, omit } from '../../../core/values/value.ts';
 import type { Expectation } from '../expectation.ts';
 import type { Claim } from './claims.ts';
-import { unsureLosses } from './last-parts.ts';
+import { unsureLosses } from './last-list-entries.ts';
 
 /**
  * Terraform stores some defaults that the cloud leaves out, and copies of parts that it may have destroyed since.

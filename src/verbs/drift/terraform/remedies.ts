@@ -4,7 +4,7 @@ import { differencesOf } from '../../../core/changes/differences.ts';
 import type { ChangedPlace, DriftEntry, DriftReport, TerraformRemedies } from '../../../core/documents/reports.ts';
 import type { ParentList } from '../../../core/documents/terraform-records.ts';
 import { groupBy } from '../../../core/graph.ts';
-import { valueAt, withoutPositions } from '../../../core/paths.ts';
+import { valueAt, withoutPositions } from '../../../core/value-paths.ts';
 import { listOf, objectOf } from '../../../core/values/value.ts';
 import type { CheckRequest } from '../request.ts';
 import type { Claim, StateClaims } from './claims.ts';

@@ -1,8 +1,8 @@
 // How Terraform lets go of the imported resources. A team can't edit a module of a registry, and Terraform refuses a
 // `removed` block for a resource that the configuration still declares. So a module call leaves whole, or not at all.
 
-import { advice, type Hint, infra } from '../../../core/advice.ts';
-import type { TerraformResource } from '../../../core/documents/translation.ts';
+import { advice, type Hint, infra } from '../../../core/command-hints.ts';
+import type { TerraformResource } from '../../../core/documents/terraform-import.ts';
 import { groupBy } from '../../../core/graph.ts';
 
 /** The steps of a `partial` resource run, but lack a value that their comments name. */

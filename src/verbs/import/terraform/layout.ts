@@ -1,8 +1,8 @@
-import type { TranslationStep } from '../../../core/documents/translation.ts';
+import type { TranslationStep } from '../../../core/documents/terraform-import.ts';
 import { type Edges, groupBy } from '../../../core/graph.ts';
 import { objectOf, type ValueObject } from '../../../core/values/value.ts';
 import type { SectionText, StepText } from '../../../playbook/syntax/write-playbook.ts';
-import { RESERVED_NAMES } from '../../../playbook/template/names.ts';
+import { RESERVED_NAMES } from '../../../playbook/template/variable-names.ts';
 import { nameSteps } from '../names.ts';
 import { sectionsOf } from '../sections.ts';
 import { addressAt, asLoop, placed, type SlotOf } from './loops.ts';

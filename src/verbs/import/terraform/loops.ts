@@ -1,6 +1,11 @@
-import { expression, isExpression, isVariable, type TranslationStep } from '../../../core/documents/translation.ts';
+import {
+  expression,
+  isExpression,
+  isVariable,
+  type TranslationStep,
+} from '../../../core/documents/terraform-import.ts';
 import { groupBy } from '../../../core/graph.ts';
-import type { Keys } from '../../../core/paths.ts';
+import type { Keys } from '../../../core/value-paths.ts';
 import {
   canonicalJson,
   display,
@@ -13,7 +18,7 @@ import {
   type ValueObject,
 } from '../../../core/values/value.ts';
 import { resultText } from '../../../playbook/syntax/write-playbook.ts';
-import { type ColumnStyle, PLAIN_COLUMNS, SHORT_COLUMNS } from './columns.ts';
+import { type ColumnStyle, PLAIN_COLUMNS, SHORT_COLUMNS } from './loop-columns.ts';
 
 /** Where a translated step stands in the playbook. */
 export interface StepSlot {

@@ -1,4 +1,4 @@
-import type { Translation, TranslationStep } from '../../../core/documents/translation.ts';
+import type { Translation, TranslationStep } from '../../../core/documents/terraform-import.ts';
 import { append, closureOf, type Edges, groupBy, reversed } from '../../../core/graph.ts';
 import type { Prepared } from '../../../plan/prepare/prepare.ts';
 import { moduleCallOf } from './hand-over.ts';

@@ -1,7 +1,7 @@
 // The names of steps and loops, and the keys of loops, in the short form.
 
 import type { Shortened, StepWords } from '../../../core/documents/short-form.ts';
-import type { TranslationStep } from '../../../core/documents/translation.ts';
+import type { TranslationStep } from '../../../core/documents/terraform-import.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { titledNames, withNoun } from '../short.ts';
 import { PLAIN_KEY } from './loops.ts';

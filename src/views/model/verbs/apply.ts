@@ -10,10 +10,8 @@ import {
 } from '../../../core/documents/plan.ts';
 import { pendingWords } from '../../../core/steps/readiness.ts';
 import { count, escapeText, nonZero } from '../../text.ts';
-import { verdictLine } from '../all-clear.ts';
 import { otherStacksSentence, stepDangerLines, withoutQuoted, withoutValuesIn } from '../dangers.ts';
 import { type EntryDetail, fieldDetail } from '../details.ts';
-import { namedText } from '../names.ts';
 import {
   awaitsDestruction,
   doneWords,
@@ -27,11 +25,13 @@ import {
 import { countedOutputs, outputChangeSections, outputCounts, outputsSection } from '../outputs.ts';
 import { type PlaceNames, titled, titledDiagnostics, titledWords, valuesOf } from '../place-names.ts';
 import { preflightSummary } from '../preflight.ts';
+import { namedText } from '../resource-names.ts';
 import { stepResource } from '../resources.ts';
 import { deferredNames, deferredSection, deferredSentence, stackLines } from '../stacks.ts';
 import { countDoubts, doubtAbout, holdDetails, isRoutineNote, keeping, staysForOthers, urnOf } from '../step.ts';
 import { forbiddenLines, heldLines, holdRemedies, stoppedLines } from '../stopped-steps.ts';
 import { formerAddresses, knownAs, undeclaredResources, undeclaredSection } from '../undeclared.ts';
+import { verdictLine } from '../verdict-line.ts';
 import {
   type Detail,
   type Entry,

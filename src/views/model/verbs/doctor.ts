@@ -1,7 +1,7 @@
-import { gapsOf } from '../../../core/documents/gaps.ts';
 import type { CheckStatus, DoctorReport } from '../../../core/documents/reports.ts';
+import { gapsOf } from '../../../core/documents/unchecked-reasons.ts';
 import { count, escapeHint, escapeText } from '../../text.ts';
-import { verdictLine } from '../all-clear.ts';
+import { verdictLine } from '../verdict-line.ts';
 import { entry, type Ink, type Status, type View, view } from '../view.ts';
 
 const INKS: Readonly<Record<CheckStatus, Ink>> = { ok: 'add', warn: 'warning', fail: 'error', skipped: 'dim' };

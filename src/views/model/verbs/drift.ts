@@ -1,7 +1,7 @@
-import { mention, sentence } from '../../../core/advice.ts';
 import { ranked } from '../../../core/changes/dangers.ts';
 import { differencesOf } from '../../../core/changes/differences.ts';
-import { LEFT_OUT } from '../../../core/changes/omissions.ts';
+import { LEFT_OUT } from '../../../core/changes/ignored-by-drift.ts';
+import { mention, sentence } from '../../../core/command-hints.ts';
 import { type Diagnostic, shortList } from '../../../core/diagnostics.ts';
 import type { Verdict } from '../../../core/documents/plan.ts';
 import {
@@ -16,19 +16,19 @@ import {
 import { groupBy } from '../../../core/graph.ts';
 import { pendingWords } from '../../../core/steps/readiness.ts';
 import { count, escapeText, nonZero } from '../../text.ts';
-import { toldGaps, verdictLine } from '../all-clear.ts';
 import { authorTexts, briefAuthor } from '../authors.ts';
 import { notQuotedBy } from '../danger-kinds.ts';
 import { driftDangerLines } from '../dangers.ts';
 import { diffDetails, spellingCount, spellingDetails, unmanagedDetails } from '../diff.ts';
 import { dangerousGrantLines, grantsSection } from '../grants.ts';
-import { namedEntry, namedText } from '../names.ts';
+import { namedEntry, namedText } from '../resource-names.ts';
 import { urnResource } from '../resources.ts';
 import { stackLine, stacksOf } from '../stacks.ts';
 import { violationLines } from '../stopped-steps.ts';
 import { oldCopyRemarks, placeWords, statesWords, terraformClosing, terraformRemarks } from '../terraform-drift.ts';
 import { undeclaredSection } from '../undeclared.ts';
 import { leftOutSections } from '../unmanaged.ts';
+import { toldGaps, verdictLine } from '../verdict-line.ts';
 import { type Detail, type Entry, entry, type Ink, list, type Status, type View, view, withClosing } from '../view.ts';
 import { exemptSection, violationsSection } from '../violations.ts';
 import { targetWords } from '../words.ts';

@@ -2,7 +2,7 @@ import type { ProviderFact } from '../../../core/log/facts.ts';
 import type { Owned } from '../../../core/log/fold.ts';
 import { count, escapeText } from '../../text.ts';
 import { firstLine } from '../details.ts';
-import { nameOf, untoldId, urnDetails } from '../names.ts';
+import { nameOf, untoldId, urnDetails } from '../resource-names.ts';
 import { type Detail, type View, view } from '../view.ts';
 import { targetWords } from '../words.ts';
 import { lastRowLines } from './log.ts';

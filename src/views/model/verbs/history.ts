@@ -1,7 +1,7 @@
 import type { HistoryReport, PastChange, PastRun } from '../../../core/documents/reports.ts';
 import { escapeText } from '../../text.ts';
 import { changeDetails } from '../fact-changes.ts';
-import { urnDetails } from '../names.ts';
+import { urnDetails } from '../resource-names.ts';
 import { type Detail, type Entry, entry, type Ink, list, type Section, type View, view } from '../view.ts';
 import { targetWords } from '../words.ts';
 

@@ -1,8 +1,8 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
-import type { Gap } from '../../../core/documents/gaps.ts';
 import { type LeftOut, partialListLines } from '../../../core/documents/inventory.ts';
+import type { Gap } from '../../../core/documents/unchecked-reasons.ts';
 import { count } from '../../text.ts';
-import { verdictLine } from '../all-clear.ts';
+import { verdictLine } from '../verdict-line.ts';
 
 export interface ImportReport {
   readonly provider: string;

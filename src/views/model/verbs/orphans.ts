@@ -1,6 +1,5 @@
-import type { Hint } from '../../../core/advice.ts';
 import { ranked } from '../../../core/changes/dangers.ts';
-import type { Gap } from '../../../core/documents/gaps.ts';
+import type { Hint } from '../../../core/command-hints.ts';
 import { KINDS_WITHOUT_ASSETS } from '../../../core/documents/inventory.ts';
 import {
   type OrphanEntry,
@@ -8,14 +7,15 @@ import {
   orphansGaps,
   whyTerraformMayOwn,
 } from '../../../core/documents/reports.ts';
+import type { Gap } from '../../../core/documents/unchecked-reasons.ts';
 import { count, escapeHint, escapeText } from '../../text.ts';
-import { gapText, verdictLine } from '../all-clear.ts';
 import { authorTexts, briefAuthor } from '../authors.ts';
 import { dangerousGrantLines, grantsSection } from '../grants.ts';
-import { namedEntry, namedText, nameOf } from '../names.ts';
+import { namedEntry, namedText, nameOf } from '../resource-names.ts';
 import { urnResource } from '../resources.ts';
 import { stackLine, stacksOf } from '../stacks.ts';
 import { leftOutLines, managedText, unmanagedDangerLines, unmanagedSections, unmanagedWaysOut } from '../unmanaged.ts';
+import { gapText, verdictLine } from '../verdict-line.ts';
 import { type Detail, type Entry, entry, type Line, list, type ResourceNames, type View, view } from '../view.ts';
 import { targetWords } from '../words.ts';
 

@@ -14,21 +14,21 @@ import {
 import { UNSCOPED } from '../../../core/log/facts.ts';
 import { stackName } from '../../../core/log/fold.ts';
 import { policyErrorsOf } from '../../../core/policies/findings.ts';
-import { reasonText } from '../../../core/steps/hold.ts';
+import { reasonText } from '../../../core/steps/hold-reasons.ts';
 import { omit } from '../../../core/values/value.ts';
 import { count, escapeText, nonZero } from '../../text.ts';
-import { type Verdict, verdictLine } from '../all-clear.ts';
 import { otherStacksSentence, stepDangerLines, withoutQuoted, withoutValuesIn } from '../dangers.ts';
 import { spellingCount } from '../diff.ts';
-import { keptLines, keptSections } from '../kept.ts';
-import { namedText } from '../names.ts';
+import { keptLines, keptSections } from '../kept-grants.ts';
 import { countedOutputs, outputChangeSections, outputCounts, outputsSection } from '../outputs.ts';
 import { preflightSummary } from '../preflight.ts';
+import { namedText } from '../resource-names.ts';
 import { stepResource } from '../resources.ts';
 import { deferredNames, deferredSection, deferredSentence, stackLines } from '../stacks.ts';
 import { countDoubts, doubtAbout, holdSentence, isRoutineNote, NO_MEMBER, staysForOthers, stepEntry } from '../step.ts';
 import { firstHolds, forbiddenLines, heldLines, holdRemedies, stoppedLines } from '../stopped-steps.ts';
 import { formerAddresses, knownAs, undeclaredResources, undeclaredSection } from '../undeclared.ts';
+import { type Verdict, verdictLine } from '../verdict-line.ts';
 import { type Detail, type Line, type StepEntry, type View, view } from '../view.ts';
 import { targetWords } from '../words.ts';
 

@@ -1,8 +1,8 @@
-import { hintOf } from '../../../core/advice.ts';
+import { hintOf } from '../../../core/command-hints.ts';
 import type { RecoverEntry, RecoverReport, RecoverVerdict } from '../../../core/documents/reports.ts';
 import { isUrn } from '../../../core/steps/address.ts';
 import { count, escapeHint, escapeText, nonZero } from '../../text.ts';
-import { namedEntry, untoldId } from '../names.ts';
+import { namedEntry, untoldId } from '../resource-names.ts';
 import { type Detail, entry, list, type ResourceNames, type Section, type View, view } from '../view.ts';
 import { targetWords } from '../words.ts';
 import { lastRowLines } from './log.ts';

@@ -2,7 +2,7 @@ import type { ShownResource, ShowReport } from '../../../core/documents/reports.
 import { compareText } from '../../../core/graph.ts';
 import { alignColumns, count, escapeText } from '../../text.ts';
 import { type EntryDetail, firstLine } from '../details.ts';
-import { nameOf, urnDetails } from '../names.ts';
+import { nameOf, urnDetails } from '../resource-names.ts';
 import { valueDetails } from '../values.ts';
 import { type Detail, entry, type ResourceNames, type Section, type View, view } from '../view.ts';
 import { targetWords } from '../words.ts';

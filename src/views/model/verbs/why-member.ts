@@ -1,8 +1,8 @@
-import type { Access, AccessReport } from '../../../core/documents/access.ts';
+import type { Access, AccessReport } from '../../../core/documents/access-report.ts';
 import { objectOf } from '../../../core/values/value.ts';
 import { count, escapeText } from '../../text.ts';
-import { gapText, withGapTexts } from '../all-clear.ts';
 import { valueText } from '../values.ts';
+import { gapText, withGapTexts } from '../verdict-line.ts';
 import { type Entry, type EntrySection, entry, list, type View, view } from '../view.ts';
 import { targetWords } from '../words.ts';
 

@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import type { HistoryEntry } from '../../../core/documents/reports.ts';
 import { changesByFact } from '../fact-changes.ts';
-import { nameOf } from '../names.ts';
+import { nameOf } from '../resource-names.ts';
 import type { Detail, View } from '../view.ts';
 import { historyView } from './log.ts';
 

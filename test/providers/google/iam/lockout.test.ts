@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { LockoutCheck } from '../../../../src/providers/google/iam/lockout.ts';
 import type { Grant } from '../../../../src/providers/google/iam/policy.ts';
-import type { Reads } from '../../../../src/providers/google/reads/reads.ts';
+import type { Reads } from '../../../../src/providers/google/read-kit/cached-reads.ts';
 import { cloudOf, ORG, operationOf, targetOf, writeAll } from '../support/cloud.ts';
 import { declared, stepOf } from '../support/steps.ts';
 

@@ -6,7 +6,7 @@ import {
   type GoogleEmulatorOptions,
   startGoogleEmulator,
 } from '../../../../src/emulator/google/server.ts';
-import { createGoogleReader } from '../../../../src/providers/google/live/reader.ts';
+import { createGoogleReader } from '../../../../src/providers/google/provider/read-only-provider.ts';
 import { fixedToken } from '../../../../src/providers/google/transport/auth.ts';
 import type { GoogleClient } from '../../../../src/providers/google/transport/client.ts';
 import { createGoogleClient } from '../../../../src/providers/google/transport/http-client.ts';

@@ -1,9 +1,12 @@
 import { expect, it } from 'vitest';
-import { onRealCloud } from '../../../../src/core/advice.ts';
-import { allServicesAt } from '../../../../src/core/steps/services.ts';
+import { onRealCloud } from '../../../../src/core/command-hints.ts';
+import { allServicesAt } from '../../../../src/core/steps/service-short-names.ts';
 import type { Step } from '../../../../src/core/steps/step.ts';
 import { startGoogleEmulator } from '../../../../src/emulator/google/server.ts';
-import { createGoogleProvider, type GoogleProviderOptions } from '../../../../src/providers/google/live/provider.ts';
+import {
+  createGoogleProvider,
+  type GoogleProviderOptions,
+} from '../../../../src/providers/google/provider/provider.ts';
 import { fixedToken } from '../../../../src/providers/google/transport/auth.ts';
 import { createGoogleClient } from '../../../../src/providers/google/transport/http-client.ts';
 import type { PlannedWrite } from '../../../../src/providers/preflight.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { withValue } from '../../../../src/core/paths.ts';
+import { withValue } from '../../../../src/core/value-paths.ts';
 import type { Json, JsonObject } from '../../../../src/core/values/value.ts';
 import { merging } from '../support/merging.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { RELATED } from '../../../../src/core/steps/succession.ts';
+import { RELATED } from '../../../../src/core/steps/replacement-conflicts.ts';
 import type { JsonObject } from '../../../../src/core/values/value.ts';
 import { definitionOf, GENERIC_KINDS, SUCCESSORS } from '../../../../src/providers/google/actions.ts';
 import { Resource } from '../../../../src/providers/google/generic/model/resource.ts';

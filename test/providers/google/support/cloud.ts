@@ -1,16 +1,16 @@
 import { onTestFinished } from 'vitest';
-import type { Declaration, Observation, WriteChange } from '../../../../src/core/steps/resource.ts';
+import type { Declaration, Observation, WriteChange } from '../../../../src/core/steps/action-spec.ts';
 import type { Step } from '../../../../src/core/steps/step.ts';
 import { DEFAULT_POLL } from '../../../../src/core/steps/step.ts';
-import { NO_OBJECTION } from '../../../../src/core/steps/write.ts';
+import { NO_OBJECTION } from '../../../../src/core/steps/write-assessment.ts';
 import type { JsonObject, ValueObject } from '../../../../src/core/values/value.ts';
 import {
   type GoogleEmulator,
   type GoogleEmulatorOptions,
   startGoogleEmulator,
 } from '../../../../src/emulator/google/server.ts';
-import { createGoogleProvider } from '../../../../src/providers/google/live/provider.ts';
 import { projectUrn } from '../../../../src/providers/google/names.ts';
+import { createGoogleProvider } from '../../../../src/providers/google/provider/provider.ts';
 import type { TokenSource } from '../../../../src/providers/google/transport/auth.ts';
 import { createGoogleClient } from '../../../../src/providers/google/transport/http-client.ts';
 import type { Timing } from '../../../../src/providers/google/transport/timing.ts';

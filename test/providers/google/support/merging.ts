@@ -9,7 +9,7 @@ import type { Collection } from '../../../../src/providers/google/generic/model/
 import { Resource } from '../../../../src/providers/google/generic/model/resource.ts';
 import { editToSend, editToShow } from '../../../../src/providers/google/generic/write/edit.ts';
 import { updateWrites } from '../../../../src/providers/google/generic/write/update-requests.ts';
-import type { Reads } from '../../../../src/providers/google/reads/reads.ts';
+import type { Reads } from '../../../../src/providers/google/read-kit/cached-reads.ts';
 
 /** Every project has the number 7, and every address is 203.0.113.7. */
 const READS = {

@@ -1,9 +1,9 @@
 // A client whose responses a test states, for the rules that need no emulator.
-import type { PresentObservation, WriteChange } from '../../../../src/core/steps/resource.ts';
+import type { PresentObservation, WriteChange } from '../../../../src/core/steps/action-spec.ts';
 import type { JsonObject, ValueObject } from '../../../../src/core/values/value.ts';
 import type { Writing } from '../../../../src/providers/google/definition/define-resource.ts';
-import { ABSENT, found } from '../../../../src/providers/google/reads/observing.ts';
-import { Reads } from '../../../../src/providers/google/reads/reads.ts';
+import { Reads } from '../../../../src/providers/google/read-kit/cached-reads.ts';
+import { ABSENT, found } from '../../../../src/providers/google/read-kit/observations.ts';
 import type { ApiCall, ApiResult, GoogleClient } from '../../../../src/providers/google/transport/client.ts';
 import { failureOf } from '../../../../src/providers/google/transport/failures.ts';
 import type { WriteOperation } from '../../../../src/providers/lifecycle-provider.ts';

@@ -1,4 +1,4 @@
-import type { Declaration, FormatStrictness } from '../../../../src/core/steps/resource.ts';
+import type { Declaration, FormatStrictness } from '../../../../src/core/steps/action-spec.ts';
 import type { GuardSpec, Step } from '../../../../src/core/steps/step.ts';
 import { DEFAULT_POLL, NO_GUARD } from '../../../../src/core/steps/step.ts';
 import type { ValueObject } from '../../../../src/core/values/value.ts';

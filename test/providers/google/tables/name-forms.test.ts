@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { foldFacts } from '../../../../src/core/log/fold.ts';
 import { coOwnersOf } from '../../../../src/ownership/claims.ts';
-import { Ownership } from '../../../../src/ownership/identity.ts';
+import { Ownership } from '../../../../src/ownership/resource-index.ts';
 import { googleCatalogue } from '../../../../src/providers/google/catalogue.ts';
 import { mainName } from '../../../../src/providers/google/tables/name-forms.ts';
 import { kindsOfPath } from '../../../../src/providers/google/tables/names.ts';

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { HttpResponseResolver } from 'msw';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { CLOUD_ENDPOINTS } from '../../../../src/core/steps/services.ts';
+import { CLOUD_ENDPOINTS } from '../../../../src/core/steps/service-short-names.ts';
 import type { AuthSpec, EndpointSpec } from '../../../../src/core/steps/step.ts';
 import type { CredentialRequest, ResolvedCredential } from '../../../../src/providers/google/transport/credentials.ts';
 import { resolveCredential } from '../../../../src/providers/google/transport/credentials.ts';

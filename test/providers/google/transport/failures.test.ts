@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { hintText, onRealCloud } from '../../../../src/core/advice.ts';
-import { REDACTED } from '../../../../src/core/values/hidden.ts';
+import { hintText, onRealCloud } from '../../../../src/core/command-hints.ts';
+import { REDACTED } from '../../../../src/core/values/redaction-marks.ts';
 import type { ApiCall, ApiFailure } from '../../../../src/providers/google/transport/client.ts';
 import { missingMember, unsupportedRole } from '../../../../src/providers/google/transport/failure-details.ts';
 import {
@@ -10,7 +10,7 @@ import {
 } from '../../../../src/providers/google/transport/failures.ts';
 import { commandLine, grantCommand, safeId } from '../../../../src/providers/google/transport/gcloud-command.ts';
 import { isRateLimit } from '../../../../src/providers/google/transport/retry.ts';
-import { vendorText } from '../../../../src/providers/google/transport/vendor-text.ts';
+import { vendorText } from '../../../../src/providers/google/transport/scrub-error-text.ts';
 import type { ErrorDetail } from './loopback.ts';
 import { CREATE, ENABLE, errorBody, errorInfo, precondition, READ } from './loopback.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { PolicyQuery } from '../../../../src/core/steps/authority.ts';
-import type { Reads } from '../../../../src/providers/google/reads/reads.ts';
+import type { PolicyQuery } from '../../../../src/core/steps/authoritative-grants.ts';
+import type { Reads } from '../../../../src/providers/google/read-kit/cached-reads.ts';
 import { MEMBERSHIP } from '../../../../src/providers/google/services/cloudidentity/membership.ts';
 import { groupOfOwned, liveMembers, surveyMembers } from '../../../../src/providers/google/watching/live-members.ts';
 import { targetOf } from '../support/cloud.ts';

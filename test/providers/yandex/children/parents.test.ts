@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { kindOf } from '../../../../src/providers/yandex/actions.ts';
 import { readParent } from '../../../../src/providers/yandex/children/parents.ts';
-import { CLOUD_KIND } from '../../../../src/providers/yandex/cloud.ts';
-import type { KindDefinition, Parent } from '../../../../src/providers/yandex/model.ts';
+import { CLOUD_KIND } from '../../../../src/providers/yandex/cloud-kind.ts';
+import type { KindDefinition, Parent } from '../../../../src/providers/yandex/kind-types.ts';
 import type { Reads } from '../../../../src/providers/yandex/yc/reads.ts';
 
 /** These reads can give nothing but the step's own folder. */

@@ -1,6 +1,6 @@
 // Orphans of every kind, beside a state.
 import { expect, test } from 'vitest';
-import { OTHER_KINDS } from '../../../../src/providers/yandex/yc/other-kinds.ts';
+import { OTHER_KINDS } from '../../../../src/providers/yandex/yc/undeclarable-kinds.ts';
 import { expectExit } from '../../../support/cloud/google.ts';
 import { FOLDER, openYcCloudInside, type YcCloud } from '../../../support/cloud/yandex.ts';
 import { plant } from '../../../support/yandex-services/others.ts';

@@ -8,7 +8,7 @@ import {
   SOURCE_FIELDS,
   triggerFlag,
 } from '../../../../src/providers/yandex/inputs/trigger-sources.ts';
-import type { LinkedStep } from '../../../../src/providers/yandex/model.ts';
+import type { LinkedStep } from '../../../../src/providers/yandex/kind-types.ts';
 import { box } from '../../../support/in-memory/playbooks.ts';
 
 const TIMER = { type: 'timer', cron_expression: '* * * * ? *' };

@@ -1,9 +1,9 @@
 // A new kind or input fails here until somebody has looked up when its edit takes effect.
 import { expect, test } from 'vitest';
 import { ALL_KINDS, CHILD_KINDS, kindName } from '../../../../src/providers/yandex/actions.ts';
+import { fieldKey } from '../../../../src/providers/yandex/define-kind.ts';
 import { explainYandex } from '../../../../src/providers/yandex/explain.ts';
-import { fieldKey } from '../../../../src/providers/yandex/kind.ts';
-import type { KindDefinition } from '../../../../src/providers/yandex/model.ts';
+import type { KindDefinition } from '../../../../src/providers/yandex/kind-types.ts';
 import { isUpdatable } from '../support/fields.ts';
 
 /** Nothing that runs depends on these. */

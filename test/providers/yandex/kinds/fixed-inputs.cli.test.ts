@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { isAtOrBelow } from '../../../../src/core/changes/baseline.ts';
 import { objectOf } from '../../../../src/core/values/value.ts';
 import { ALL_KINDS } from '../../../../src/providers/yandex/actions.ts';
-import { fieldKey } from '../../../../src/providers/yandex/kind.ts';
+import { fieldKey } from '../../../../src/providers/yandex/define-kind.ts';
 import type { YcCloud } from '../../../support/cloud/yandex.ts';
 import { inConsole, NETWORK } from '../../../support/yandex-services/documented.ts';
 import { EVERYTHING, edited, MACHINE, only, openServices, type Steps } from '../../../support/yandex-services/steps.ts';

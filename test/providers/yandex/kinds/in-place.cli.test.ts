@@ -3,7 +3,7 @@
 
 import { expect, test } from 'vitest';
 import { ALL_KINDS } from '../../../../src/providers/yandex/actions.ts';
-import { fieldKey } from '../../../../src/providers/yandex/kind.ts';
+import { fieldKey } from '../../../../src/providers/yandex/define-kind.ts';
 import { expectExit } from '../../../support/cloud/google.ts';
 import { FOLDER, YcCloud } from '../../../support/cloud/yandex.ts';
 import { LOG, unnoticed, unwatchedIfUndeclared } from '../../../support/yandex-services/by-hand.ts';

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import type { Diagnostic } from '../../../../src/core/diagnostics.ts';
-import type { Declaration, LinkResult } from '../../../../src/core/steps/resource.ts';
+import type { Declaration, LinkResult } from '../../../../src/core/steps/action-spec.ts';
 import { DEFAULT_POLL, type Step } from '../../../../src/core/steps/step.ts';
 import type { ValueObject } from '../../../../src/core/values/value.ts';
 import { yandexCatalogue } from '../../../../src/providers/yandex/catalogue.ts';

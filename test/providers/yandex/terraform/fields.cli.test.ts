@@ -1,14 +1,14 @@
 // A state of each kind that a step can declare is quiet, and a change of each input is found.
 import { expect, test } from 'vitest';
 import { isAtOrBelow } from '../../../../src/core/changes/baseline.ts';
-import { eachLeaf, memberAt, withValue } from '../../../../src/core/paths.ts';
+import { eachLeaf, memberAt, withValue } from '../../../../src/core/value-paths.ts';
 import { type Json, type JsonObject, jsonEquals, listOf, objectOf } from '../../../../src/core/values/value.ts';
 import { type Argument, parseArguments, sampleOf } from '../../../../src/providers/kit/terraform/arguments.ts';
 import { readDocument } from '../../../../src/providers/kit/terraform/document.ts';
 import { ALL_KINDS, kindOf } from '../../../../src/providers/yandex/actions.ts';
+import { fieldKey } from '../../../../src/providers/yandex/define-kind.ts';
 import ARGUMENTS from '../../../../src/providers/yandex/import/terraform-arguments.json' with { type: 'json' };
 import { kindOfType, storedIn } from '../../../../src/providers/yandex/import/terraform-state.ts';
-import { fieldKey } from '../../../../src/providers/yandex/kind.ts';
 import { FOLDER, type YcCloud } from '../../../support/cloud/yandex.ts';
 import { EVERYTHING, MACHINE, only, openServices, theOne, writesOf } from '../../../support/yandex-services/steps.ts';
 import { type Resources, stateText, storedServices } from '../../../support/yandex-services/terraform.ts';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { accepted, mapField } from '../../../../src/providers/kit/inputs.ts';
 import { PLACEHOLDERS } from '../../../../src/providers/kit/placeholders.ts';
 import { ANSWER_FILE } from '../../../../src/providers/yandex/inputs/fields.ts';
-import type { KindDefinition, Words } from '../../../../src/providers/yandex/model.ts';
+import type { KindDefinition, Words } from '../../../../src/providers/yandex/kind-types.ts';
 import type { UserDataPlace } from '../../../../src/providers/yandex/user-data/file.ts';
 import { runWithPrivateFile } from '../../../../src/providers/yandex/writes/private-files.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';

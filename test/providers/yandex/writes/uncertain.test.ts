@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { hintText } from '../../../../src/core/advice.ts';
+import { hintText } from '../../../../src/core/command-hints.ts';
 import type { Step } from '../../../../src/core/steps/step.ts';
 import type { FakeYcFaultAction } from '../../../../src/emulator/yc/options.ts';
 import { childProcesses } from '../../../../src/library/system/child-process.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { Program } from '../../../../src/providers/command-runner.ts';
 import { ConcurrencyLimit } from '../../../../src/providers/kit/concurrency-limit.ts';
-import { openYandex } from '../../../../src/providers/yandex/open.ts';
+import { openYandex } from '../../../../src/providers/yandex/open-provider.ts';
 import { type ExecutableRequest, resolveExecutable } from '../../../../src/providers/yandex/yc/executable.ts';
 import { FOLDER } from '../support/steps.ts';
 

@@ -4,7 +4,7 @@ import { findCommand } from '../../../../src/emulator/yc/commands.ts';
 import { CHILD_KINDS, LISTED_KINDS } from '../../../../src/providers/yandex/actions.ts';
 import { parentsOf } from '../../../../src/providers/yandex/children/identity.ts';
 import { operationRows } from '../../../../src/providers/yandex/children/lost-operation.ts';
-import { fullView } from '../../../../src/providers/yandex/metadata.ts';
+import { fullView } from '../../../../src/providers/yandex/machine-metadata.ts';
 import { account, operations } from '../../../../src/providers/yandex/watcher.ts';
 import { payloadRow } from '../../../../src/providers/yandex/writes/secrets.ts';
 import { beforeFlags } from '../../../../src/providers/yandex/yc/errors.ts';

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { memberAt } from '../../../../src/core/paths.ts';
+import { memberAt } from '../../../../src/core/value-paths.ts';
 import {
   isJsonObject,
   type Json,

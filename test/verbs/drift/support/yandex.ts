@@ -4,7 +4,7 @@ import { expect } from 'vitest';
 import { type Json, type JsonObject, objectOf, textAt } from '../../../../src/core/values/value.ts';
 import type { FakeYcState } from '../../../../src/emulator/yc/world/state.ts';
 import { kindOf } from '../../../../src/providers/yandex/actions.ts';
-import { fieldKey } from '../../../../src/providers/yandex/kind.ts';
+import { fieldKey } from '../../../../src/providers/yandex/define-kind.ts';
 import { FOUR_FOLDERS, openYcCloudInside } from '../../../support/cloud/yandex.ts';
 import { ROOT } from '../../../support/program/cli-process.ts';
 import type { Edit, FixtureCloud, Owned } from './edits.ts';

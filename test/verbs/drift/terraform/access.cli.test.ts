@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { valueAt, withValue } from '../../../../src/core/paths.ts';
+import { valueAt, withValue } from '../../../../src/core/value-paths.ts';
 import { type JsonObject, objectOf } from '../../../../src/core/values/value.ts';
 import { fixture, project, resource, state, translate } from '../../../support/scenes/terraform.ts';
 import { openBackOffice, reportBeside, stateOf } from '../../../support/scenes/terraform-states.ts';

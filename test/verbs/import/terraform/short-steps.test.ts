@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { StepWords } from '../../../../src/core/documents/short-form.ts';
-import { originOf } from '../../../../src/providers/kit/terraform/origins.ts';
+import { originOf } from '../../../../src/providers/kit/terraform/step-origins.ts';
 import { shortSteps } from '../../../../src/verbs/import/terraform/short-steps.ts';
 import { inModule, planOf, shown } from '../../../support/scenes/terraform-plans.ts';
 

@@ -1,8 +1,8 @@
 import { open } from 'node:fs/promises';
 import type { ProviderFact } from '../../../../src/core/log/facts.ts';
 import type { IntentBody, RowBody, RowContext } from '../../../../src/eventlog/event-log.ts';
-import { FIRST_PREV } from '../../../../src/eventlog/rows/chain.ts';
 import { encodeRow } from '../../../../src/eventlog/rows/encode.ts';
+import { FIRST_PREV } from '../../../../src/eventlog/rows/hash-chain.ts';
 
 /** A log to measure with: the same options give the same bytes. */
 export interface LogShape {

@@ -13,7 +13,7 @@ import { Field } from '../../../../src/providers/google/generic/model/field.ts';
 import { Resource } from '../../../../src/providers/google/generic/model/resource.ts';
 import { editToShow } from '../../../../src/providers/google/generic/write/edit.ts';
 import { updateWrites } from '../../../../src/providers/google/generic/write/update-requests.ts';
-import { Reads } from '../../../../src/providers/google/reads/reads.ts';
+import { Reads } from '../../../../src/providers/google/read-kit/cached-reads.ts';
 import { holding, valuesOf, wayInto } from './fact-probes.ts';
 
 export const TRIALS = {

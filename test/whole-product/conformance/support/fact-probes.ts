@@ -1,4 +1,4 @@
-import { REDACTED } from '../../../../src/core/values/hidden.ts';
+import { REDACTED } from '../../../../src/core/values/redaction-marks.ts';
 import { type Json, type JsonObject, objectOf } from '../../../../src/core/values/value.ts';
 import { GENERIC_KINDS } from '../../../../src/providers/google/actions.ts';
 import { parseStep } from '../../../../src/providers/google/generic/input/parse.ts';

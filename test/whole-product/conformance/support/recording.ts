@@ -1,4 +1,4 @@
-import { REDACTED } from '../../../../src/core/values/hidden.ts';
+import { REDACTED } from '../../../../src/core/values/redaction-marks.ts';
 import { isJsonObject, type Json, type JsonObject, objectOf, omit } from '../../../../src/core/values/value.ts';
 import { GENERIC_KINDS } from '../../../../src/providers/google/actions.ts';
 import type { Collection } from '../../../../src/providers/google/generic/model/collections.ts';

@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { memberAt } from '../../../../src/core/paths.ts';
-import { REDACTED } from '../../../../src/core/values/hidden.ts';
+import { memberAt } from '../../../../src/core/value-paths.ts';
+import { REDACTED } from '../../../../src/core/values/redaction-marks.ts';
 import { type Json, type JsonObject, objectOf, omit } from '../../../../src/core/values/value.ts';
 import { Field } from '../../../../src/providers/google/generic/model/field.ts';
 import { mergePatch } from '../../../../src/providers/google/tables/tables.ts';

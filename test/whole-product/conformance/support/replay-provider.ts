@@ -2,10 +2,10 @@ import { baselineOf, changesSince } from '../../../../src/core/changes/baseline.
 import { diffFields } from '../../../../src/core/changes/diff.ts';
 import type { Baseline } from '../../../../src/core/log/facts.ts';
 import { Secret } from '../../../../src/core/secrets/secret.ts';
-import type { WriteChange } from '../../../../src/core/steps/resource.ts';
+import type { WriteChange } from '../../../../src/core/steps/action-spec.ts';
 import { DEFAULT_POLL } from '../../../../src/core/steps/step.ts';
-import { NO_OBJECTION } from '../../../../src/core/steps/write.ts';
-import { REDACTED } from '../../../../src/core/values/hidden.ts';
+import { NO_OBJECTION } from '../../../../src/core/steps/write-assessment.ts';
+import { REDACTED } from '../../../../src/core/values/redaction-marks.ts';
 import {
   canonicalJson,
   displayObject,
@@ -18,7 +18,7 @@ import {
 import { baselineAfter } from '../../../../src/plan/facts/baselines.ts';
 import { googleCatalogue } from '../../../../src/providers/google/catalogue.ts';
 import { Field } from '../../../../src/providers/google/generic/model/field.ts';
-import { createGoogleProvider } from '../../../../src/providers/google/live/provider.ts';
+import { createGoogleProvider } from '../../../../src/providers/google/provider/provider.ts';
 import { mergePatch } from '../../../../src/providers/google/tables/tables.ts';
 import type { Target } from '../../../../src/providers/lifecycle-provider.ts';
 import { linked, stepOf } from '../../../providers/google/support/steps.ts';

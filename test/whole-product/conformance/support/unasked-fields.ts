@@ -4,10 +4,10 @@ import { isJsonObject, type Json, objectOf } from '../../../../src/core/values/v
 import { Budget } from '../../../../src/policy/condition/budget.ts';
 import { Functions } from '../../../../src/policy/condition/functions.ts';
 import { Failure, Fields, type Value } from '../../../../src/policy/condition/values.ts';
-import { SubjectValues } from '../../../../src/policy/subject-values.ts';
+import { SubjectValues } from '../../../../src/policy/condition-variables.ts';
 import { Field } from '../../../../src/providers/google/generic/model/field.ts';
 import { isSetByGoogle } from '../../../../src/providers/google/policies/defaults.ts';
-import { viewOf } from '../../../../src/providers/google/policies/view.ts';
+import { viewOf } from '../../../../src/providers/google/policies/resource-view.ts';
 import { linked, stepOf } from '../../../providers/google/support/steps.ts';
 import type { Sample } from './recorded.ts';
 import { Recording } from './recording.ts';

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
+import { reportFailure } from '../../../../src/emulator/yc/cli/error-output.ts';
 import { FlagFailure, RpcFailure } from '../../../../src/emulator/yc/cli/failures.ts';
-import { reportFailure } from '../../../../src/emulator/yc/cli/report.ts';
 import { findCommand } from '../../../../src/emulator/yc/commands.ts';
 import type { Answer, FakeYcHost } from '../../../../src/emulator/yc/host.ts';
 import type { FakeYcKnobs } from '../../../../src/emulator/yc/options.ts';

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { type Json, type JsonObject, objectAt, objectsAt, stringAt } from '../../../json.ts';
-import { leaveTraces, reserveAddresses } from '../../realistic/run-traces.ts';
+import { leaveTraces, reserveAddresses } from '../../realistic/cloud-run-leftovers.ts';
 import { ApiError } from '../../wire/errors.ts';
 import { merge, refusal, valueAt } from '../fields.ts';
 import { type Habits, type Host, idOf, isStrict, ownerNumber, type StoreRequest, stored } from '../request.ts';

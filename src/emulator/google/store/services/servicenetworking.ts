@@ -1,6 +1,6 @@
 import { type Json, type JsonObject, nonEmpty, objectAt, objectsAt, stringAt, stringsAt } from '../../../json.ts';
-import { checkAgent, checkFirstConnection } from '../../realistic/agents.ts';
 import { isLagging, LAG } from '../../realistic/delays.ts';
+import { checkAgent, checkFirstConnection } from '../../realistic/service-agents.ts';
 import { invalidArgument, OperationFailure, precondition } from '../../wire/errors.ts';
 import { answerWrite } from '../operations.ts';
 import { type Host, idOf, type StoreRequest, stored, storedBelow, storeKey, withNumber } from '../request.ts';

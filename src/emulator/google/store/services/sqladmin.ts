@@ -1,6 +1,6 @@
 import { type Json, type JsonObject, objectAt, objectsAt, stringAt, stringsAt } from '../../../json.ts';
+import { checkNoSessions } from '../../realistic/cloud-run-leftovers.ts';
 import { LAG, startLag } from '../../realistic/delays.ts';
-import { checkNoSessions } from '../../realistic/run-traces.ts';
 import { ApiError } from '../../wire/errors.ts';
 import { freeAddress } from '../addresses.ts';
 import { checkDiskGrows, refusal, valueAt } from '../fields.ts';

@@ -1,12 +1,12 @@
 // A built-in part, such as the NS record of a zone's apex, comes and goes with its parent. Google only updates it.
-import { advice, infra, SOME_URN } from '../../../../core/advice.ts';
+import { advice, infra, SOME_URN } from '../../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import { type JsonObject, textAt } from '../../../../core/values/value.ts';
-import type { Reads } from '../../reads/reads.ts';
+import type { Reads } from '../../read-kit/cached-reads.ts';
 import { afterProject, encodeName } from '../../tables/names.ts';
 import { getRequest } from '../model/requests.ts';
 import type { Resource } from '../model/resource.ts';
-import { hasDelete } from './obstacles.ts';
+import { hasDelete } from '../write/in-place-changes.ts';
 
 /** `container` has the declared values of a resource around this one, or of a resource that this one refers to. */
 export function isBuiltInPart(resource: Resource, container: JsonObject): boolean {

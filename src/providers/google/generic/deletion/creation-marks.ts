@@ -1,6 +1,6 @@
 import { CLOCK_SKEW_MS, type CreationMark, creationMark, isOtherMark } from '../../../../core/steps/creation-mark.ts';
 import { type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
-import { creationTimeIn } from '../../reads/creation-time.ts';
+import { creationTimeIn } from '../../read-kit/creation-time.ts';
 import type { Resource } from '../model/resource.ts';
 
 /**

@@ -1,9 +1,9 @@
 import { contentsWarning, type Diagnostic } from '../../../../core/diagnostics.ts';
-import type { PresentObservation } from '../../../../core/steps/resource.ts';
+import type { PresentObservation } from '../../../../core/steps/action-spec.ts';
 import { objectOf } from '../../../../core/values/value.ts';
-import type { Reads } from '../../reads/reads.ts';
+import type { Reads } from '../../read-kit/cached-reads.ts';
 import { ApiKind } from '../model/collections.ts';
-import { NO_RULES } from '../model/refine.ts';
+import { NO_RULES } from '../model/kind-rules.ts';
 import { isForced } from '../model/refused-delete.ts';
 import { Resource } from '../model/resource.ts';
 import { listResources } from '../read/observe.ts';

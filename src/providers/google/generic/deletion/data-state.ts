@@ -1,8 +1,8 @@
-import { valueAt, withValue } from '../../../../core/paths.ts';
-import type { DataState } from '../../../../core/steps/resource.ts';
+import type { DataState } from '../../../../core/steps/action-spec.ts';
+import { valueAt, withValue } from '../../../../core/value-paths.ts';
 import { displayObject, type Json, type JsonObject, type ValueObject } from '../../../../core/values/value.ts';
 import { relativeName } from '../../tables/names.ts';
-import type { Rules } from '../model/refine.ts';
+import type { Rules } from '../model/kind-rules.ts';
 
 /** The values which mean that a kind's deletion protection (`deletion.guard`) is on. */
 export const GUARD_IS_ON: readonly Json[] = [true, 'true', 'DELETE_PROTECTION_ENABLED'];

@@ -1,7 +1,7 @@
 import type { Code } from '../../../../core/diagnostics.ts';
-import { valueAt, withoutPositions } from '../../../../core/paths.ts';
 import type { WrittenInput } from '../../../../core/steps/common-keys.ts';
-import { didYouMean } from '../../../../core/text/nearest.ts';
+import { didYouMean } from '../../../../core/text/did-you-mean.ts';
+import { valueAt, withoutPositions } from '../../../../core/value-paths.ts';
 import { display, isKnown, isMap, once, type Value, type ValueObject } from '../../../../core/values/value.ts';
 import { formatProblem, type LinkProblem, scalar } from '../../../kit/inputs.ts';
 import type { ParsedInput } from '../../definition/define-resource.ts';

@@ -1,7 +1,7 @@
 // Completes the short names in the fields that refer to other resources, such as `network: web`.
 
-import { withValue } from '../../../../core/paths.ts';
 import type { PlaceKey } from '../../../../core/steps/common-keys.ts';
+import { withValue } from '../../../../core/value-paths.ts';
 import { isUnknown, onceWeakly, textAt, type Value, type ValueObject } from '../../../../core/values/value.ts';
 import { problem } from '../../../kit/inputs.ts';
 import { type InputCompletion, stepNamedBy } from '../../definition/place-keys.ts';

@@ -1,8 +1,8 @@
-import { advice, finished, type Hint } from '../../../../core/advice.ts';
+import { advice, finished, type Hint } from '../../../../core/command-hints.ts';
 import type { Code } from '../../../../core/diagnostics.ts';
 import { MODIFIER_KEYS } from '../../../../core/steps/step.ts';
-import { didYouMean } from '../../../../core/text/nearest.ts';
-import { isHidden } from '../../../../core/values/hidden.ts';
+import { didYouMean } from '../../../../core/text/did-you-mean.ts';
+import { isHidden } from '../../../../core/values/redaction-marks.ts';
 import { isMap, isUnknown, type Value, type ValueObject } from '../../../../core/values/value.ts';
 import type { LinkProblem } from '../../../kit/inputs.ts';
 import type { Field, FieldType } from '../model/field.ts';

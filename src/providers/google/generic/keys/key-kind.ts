@@ -1,5 +1,5 @@
 import type { JsonObject, ValueObject } from '../../../../core/values/value.ts';
-import type { BuiltKind, Rules } from '../model/refine.ts';
+import type { BuiltKind, Rules } from '../model/kind-rules.ts';
 import type { Resource } from '../model/resource.ts';
 import { isLogicalId, logicalIdIn, withLogicalId } from './logical-id.ts';
 import { plannedRequests } from './requests.ts';

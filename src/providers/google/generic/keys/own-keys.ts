@@ -1,5 +1,5 @@
 // Google names most keys itself, and a key has no label. So the log says which keys are a step's own.
-import { advice, infra } from '../../../../core/advice.ts';
+import { advice, infra } from '../../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../../../core/diagnostics.ts';
 import type { KeyMemory } from '../../../../core/log/facts.ts';
 import { type Json, textAt } from '../../../../core/values/value.ts';

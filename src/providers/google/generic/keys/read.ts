@@ -1,5 +1,5 @@
 import { type Json, type JsonObject, jsonEquals, textAt } from '../../../../core/values/value.ts';
-import type { Answer, Reads } from '../../reads/reads.ts';
+import type { Answer, Reads } from '../../read-kit/cached-reads.ts';
 import { lastId } from '../../tables/names.ts';
 import type { Live } from '../model/requests.ts';
 import type { Resource } from '../model/resource.ts';

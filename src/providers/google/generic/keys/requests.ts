@@ -1,7 +1,7 @@
-import type { ChangeContext } from '../../../../core/steps/resource.ts';
+import type { ChangeContext } from '../../../../core/steps/action-spec.ts';
 import { type JsonObject, jsonEquals, objectOf } from '../../../../core/values/value.ts';
 import type { ApiRequest } from '../../transport/client.ts';
-import type { BuiltKind } from '../model/refine.ts';
+import type { BuiltKind } from '../model/kind-rules.ts';
 import { guardsOf, type Live, pathOf, standardRequest } from '../model/requests.ts';
 import type { Resource } from '../model/resource.ts';
 

@@ -1,6 +1,15 @@
 import { isJsonObject, type Json, lazily, listOf } from '../../../../core/values/value.ts';
 import type { FieldNode } from './field-node.ts';
-import { type Fits, idOf, keyOf, type Pairs, pairRest, pairSurely, pairUnguessed, unpaired } from './pairing.ts';
+import {
+  type Fits,
+  idOf,
+  keyOf,
+  type Pairs,
+  pairRest,
+  pairSurely,
+  pairUnguessed,
+  unpaired,
+} from './pair-list-elements.ts';
 
 /** A list's declared elements, the live ones that the step manages, and their sure pairs. */
 interface Paired {

@@ -1,10 +1,10 @@
 import type { Change, Diff, Differing, FieldHistory, Leaf } from '../../../../core/changes/change.ts';
 import { withDiff } from '../../../../core/changes/diff.ts';
 import type { Copy, FieldMemory, Spelling } from '../../../../core/log/facts.ts';
-import { hideAt, undeclaredPayloads } from '../../../../core/secrets/named-values.ts';
-import { hideLike } from '../../../../core/secrets/secret-places.ts';
+import { hideAt, undeclaredPayloads } from '../../../../core/secrets/env-and-header-values.ts';
+import { hideLike } from '../../../../core/secrets/secret-keys.ts';
 import { SOURCES } from '../../../../core/secrets/secret-sources.ts';
-import type { PresentObservation } from '../../../../core/steps/resource.ts';
+import type { PresentObservation } from '../../../../core/steps/action-spec.ts';
 import {
   canonicalJson,
   display,
@@ -23,31 +23,31 @@ import {
 } from '../../../../core/values/value.ts';
 import { withReadiness } from '../../../kit/readiness.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
-import { creationTimeIn } from '../../reads/creation-time.ts';
-import type { Reads } from '../../reads/reads.ts';
+import type { Reads } from '../../read-kit/cached-reads.ts';
+import { creationTimeIn } from '../../read-kit/creation-time.ts';
 import { creationMarkIn } from '../deletion/creation-marks.ts';
-import { canClear, changeability, findObstacles, unsendableEmpties } from '../deletion/obstacles.ts';
 import { Field } from '../model/field.ts';
+import type { Rules } from '../model/kind-rules.ts';
 import { profileOf } from '../model/profile.ts';
-import type { Rules } from '../model/refine.ts';
 import type { Live } from '../model/requests.ts';
 import { MODIFIER, REVISION, type Resource } from '../model/resource.ts';
-import { type Copies, deployableSources } from '../read/copies.ts';
+import { type Copies, deployableSources } from '../read/copied-sources.ts';
 import { readExecution } from '../read/execution.ts';
 import { wasSetLater } from '../read/follow-ups.ts';
-import { type Lookups, withLookups } from '../read/lookups.ts';
+import { remarksOn } from '../read/live-warnings.ts';
 import { keysOfProject } from '../read/project-keys.ts';
+import { type Lookups, withLookups } from '../read/project-number-lookups.ts';
 import { readinessOf, repairFields } from '../read/readiness.ts';
-import { remarksOn } from '../read/remarks.ts';
 import type { DeclaredSecrets } from '../secrets/declared-secrets.ts';
 import { concealer, derivedSecrets, type KnownSecrets } from '../secrets/live-secrets.ts';
 import type { Decided } from '../write/edit.ts';
-import { dangerSides } from './danger-sides.ts';
+import { canClear, changeability, findObstacles, unsendableEmpties } from '../write/in-place-changes.ts';
 import { type Finding, isChanged, type Merged, type MergeInput, ofKind } from './field-node.ts';
 import { merge } from './merge.ts';
 import { isAbsent } from './scalars.ts';
 import { undeclaredFields } from './settings.ts';
-import { hasIdleRevision, whyUnsent } from './unsent.ts';
+import { hasIdleRevision, whyUnsent } from './unsent-edits.ts';
+import { dangerSides } from './values-for-dangers.ts';
 
 /** The merge's input from the log, and from the responses to the current write. */
 export interface MergeHistory {

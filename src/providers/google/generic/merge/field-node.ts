@@ -1,6 +1,6 @@
 import type { ElementChanges, FieldHistory } from '../../../../core/changes/change.ts';
 import type { EmptyValue, FieldMemory, Spelling } from '../../../../core/log/facts.ts';
-import { hideAt, undeclaredPayloads } from '../../../../core/secrets/named-values.ts';
+import { hideAt, undeclaredPayloads } from '../../../../core/secrets/env-and-header-values.ts';
 import { isJsonObject, type Json, type JsonObject, memberOf, setMember } from '../../../../core/values/value.ts';
 import type { Field } from '../model/field.ts';
 

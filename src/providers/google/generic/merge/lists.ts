@@ -1,4 +1,4 @@
-import { holdsHidden } from '../../../../core/values/hidden.ts';
+import { holdsHidden } from '../../../../core/values/redaction-marks.ts';
 import {
   canonicalJson,
   isJsonObject,
@@ -33,7 +33,7 @@ import {
   pairRest,
   pairSurely,
   unpaired,
-} from './pairing.ts';
+} from './pair-list-elements.ts';
 import { respelling } from './scalars.ts';
 
 /** The callbacks into the merge that lists and undeclared fields need. */

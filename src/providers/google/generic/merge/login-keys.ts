@@ -1,7 +1,7 @@
 // The metadata items that let people into a machine. No key, user or comment leaves this file.
 import { asSet, type FoundFields, fingerprint, isAtOrBelow } from '../../../../core/changes/baseline.ts';
-import type { Omission } from '../../../../core/changes/omissions.ts';
-import { valueAt, withValue } from '../../../../core/paths.ts';
+import type { Omission } from '../../../../core/changes/ignored-by-drift.ts';
+import { valueAt, withValue } from '../../../../core/value-paths.ts';
 import { type Json, type JsonObject, listOf, objectOf, omit, textAt } from '../../../../core/values/value.ts';
 import { sshFingerprint } from '../../../kit/ssh-keys.ts';
 import type { MergeInput } from './field-node.ts';

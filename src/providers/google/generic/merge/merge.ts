@@ -1,4 +1,4 @@
-import { isHidden, OTHER_SECRET } from '../../../../core/values/hidden.ts';
+import { isHidden, OTHER_SECRET } from '../../../../core/values/redaction-marks.ts';
 import {
   isJsonObject,
   type Json,
@@ -13,8 +13,9 @@ import { mergePatch } from '../../tables/tables.ts';
 import { isDefault } from '../model/defaults.ts';
 import type { Field } from '../model/field.ts';
 import { profileOf } from '../model/profile.ts';
-import { withDerived } from './derived.ts';
+import { withDerived } from './derived-values.ts';
 import { isAppliedSwitch, lackedEmpty, returnedEmpty } from './empty-values.ts';
+import { isCutIntoStrings } from './equivalent-strings.ts';
 import {
   changed,
   childNode,
@@ -29,7 +30,6 @@ import {
   shownLive,
 } from './field-node.ts';
 import { ListMerge, type Merger } from './lists.ts';
-import { isCutIntoStrings } from './meaning.ts';
 import {
   isAbsent,
   isBlockOfSize,

@@ -1,11 +1,11 @@
 import { parseCidr } from '../../../../core/values/cidr.ts';
-import { holdsHidden } from '../../../../core/values/hidden.ts';
+import { holdsHidden } from '../../../../core/values/redaction-marks.ts';
 import { canonicalJson, isJsonObject, type Json, onceWeakly } from '../../../../core/values/value.ts';
 import { areFormsOfOneName } from '../../tables/name-forms.ts';
 import { relativeName } from '../../tables/names.ts';
 import type { Field } from '../model/field.ts';
+import { documentOf, formOf, isSameAddress } from './equivalent-strings.ts';
 import type { Finding, MergeInput } from './field-node.ts';
-import { documentOf, formOf, isSameAddress } from './meaning.ts';
 
 // The normalised values that count as equal in every kind. docs/reference/editing.md lists them.
 

@@ -8,8 +8,7 @@ import {
   type Setting,
   type UndeclaredFields,
 } from '../../../../core/changes/baseline.ts';
-import type { Omission } from '../../../../core/changes/omissions.ts';
-import { type Keys, mapLeaves, memberAt } from '../../../../core/paths.ts';
+import type { Omission } from '../../../../core/changes/ignored-by-drift.ts';
 import {
   hideAt,
   holdsNamedValues,
@@ -18,8 +17,9 @@ import {
   namedValuesIn,
   optionOf,
   pairName,
-} from '../../../../core/secrets/named-values.ts';
-import { hiddenOption, REDACTED } from '../../../../core/values/hidden.ts';
+} from '../../../../core/secrets/env-and-header-values.ts';
+import { type Keys, mapLeaves, memberAt } from '../../../../core/value-paths.ts';
+import { hiddenOption, REDACTED } from '../../../../core/values/redaction-marks.ts';
 import {
   isJsonObject,
   type Json,
@@ -38,10 +38,10 @@ import { profileOf, rowsOf } from '../model/profile.ts';
 import { isSentBack, type MergeInput, withoutPayloads } from './field-node.ts';
 import { LOGIN_ITEMS, withLoginKeys } from './login-keys.ts';
 import { fitsIn } from './merge.ts';
-import { idOf, keyOf, pairRest, pairSurely } from './pairing.ts';
+import { withSwitches } from './metadata-switches.ts';
+import { idOf, keyOf, pairRest, pairSurely } from './pair-list-elements.ts';
 import { isAbsent, isGuard } from './scalars.ts';
-import { withSwitches } from './switches.ts';
-import { undoOf } from './undo.ts';
+import { undoOf } from './undo-drift.ts';
 import { valueChangesOf } from './value-changes.ts';
 
 /** The fields that identify the resource. `kind` only names its type. */

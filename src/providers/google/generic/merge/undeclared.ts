@@ -1,5 +1,5 @@
 import { isAtOrBelow } from '../../../../core/changes/baseline.ts';
-import { holdsHidden } from '../../../../core/values/hidden.ts';
+import { holdsHidden } from '../../../../core/values/redaction-marks.ts';
 import { isJsonObject, objectOf } from '../../../../core/values/value.ts';
 import { isAppliedSwitch } from './empty-values.ts';
 import {

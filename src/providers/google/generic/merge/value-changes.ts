@@ -1,8 +1,8 @@
 // Finds the values that have changed in an undeclared field, and says what the verdict needs to know of each.
 import { type ChangedField, isAtOrBelow, isEmptyMark, isRelated } from '../../../../core/changes/baseline.ts';
-import type { ValueChange } from '../../../../core/changes/verdict.ts';
-import { memberAt } from '../../../../core/paths.ts';
-import { isHidden } from '../../../../core/values/hidden.ts';
+import type { ValueChange } from '../../../../core/changes/drift-verdict.ts';
+import { memberAt } from '../../../../core/value-paths.ts';
+import { isHidden } from '../../../../core/values/redaction-marks.ts';
 import {
   canonicalJson,
   isJsonObject,

@@ -1,5 +1,5 @@
 import { groupBy } from '../../../../core/graph.ts';
-import { withValue } from '../../../../core/paths.ts';
+import { withValue } from '../../../../core/value-paths.ts';
 import {
   isJsonObject,
   type Json,

@@ -4,7 +4,7 @@ import { idsIn, kindsOfPath, mayFit } from '../../tables/names.ts';
 import { type ProviderFacts, providerFactsOf } from '../../tables/provider-facts.ts';
 import { type ApiTable, type CollectionTable, isStable, tableOf, versionsOf } from '../../tables/tables.ts';
 import { elementCalls, type PartCalls } from './calls.ts';
-import type { Rules } from './refine.ts';
+import type { Rules } from './kind-rules.ts';
 
 /** One collection in one version of an API. */
 export interface Collection extends CollectionTable {

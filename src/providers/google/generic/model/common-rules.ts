@@ -1,8 +1,8 @@
-import { valueAt } from '../../../../core/paths.ts';
+import { valueAt } from '../../../../core/value-paths.ts';
 import { isJsonObject, type Json, type JsonObject, jsonEquals, objectOf } from '../../../../core/values/value.ts';
 import type { Mover } from '../../definition/field-facts.ts';
 import type { ApiRequest } from '../../transport/client.ts';
-import type { Completion, Same } from './refine.ts';
+import type { Completion, Same } from './kind-rules.ts';
 
 // Rules that the refinements of several services use.
 

@@ -1,7 +1,7 @@
 import { append } from '../../../../core/graph.ts';
 import { isJsonObject, type Json, onceWeakly } from '../../../../core/values/value.ts';
 import type { Collection } from './collections.ts';
-import type { Rules } from './refine.ts';
+import type { Rules } from './kind-rules.ts';
 
 const TYPES = {
   s: 'text',

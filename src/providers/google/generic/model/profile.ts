@@ -1,7 +1,7 @@
 // A field's profile: its rows in the tables of fields, and behind them the defaults of Google's own descriptions.
 import { fingerprint, isEmptyMark } from '../../../../core/changes/baseline.ts';
 import { groupBy } from '../../../../core/graph.ts';
-import { mapLeaves, memberAt } from '../../../../core/paths.ts';
+import { mapLeaves, memberAt } from '../../../../core/value-paths.ts';
 import { type Json, type JsonObject, jsonEquals, onceWeakly } from '../../../../core/values/value.ts';
 import {
   type Around,
@@ -17,8 +17,8 @@ import { isGeneratedLabel } from '../../definition/generated-labels.ts';
 import DOCUMENTED from '../../tables/documented-defaults.json' with { type: 'json' };
 import type { Limits } from '../../tables/limits.ts';
 import type { Field } from './field.ts';
+import type { Rules } from './kind-rules.ts';
 import { type Reference, referenceAt } from './references.ts';
-import type { Rules } from './refine.ts';
 import { valueLimitsOf } from './value-limits.ts';
 
 export interface Default {

@@ -1,6 +1,6 @@
 // A row of the table of references, `services/references.ts`, and the ways to find a kind's rows in a value.
 
-import type { Keys } from '../../../../core/paths.ts';
+import type { Keys } from '../../../../core/value-paths.ts';
 import { isMap, onceWeakly, type Value, type ValueObject } from '../../../../core/values/value.ts';
 
 export interface Reference {

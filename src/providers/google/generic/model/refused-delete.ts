@@ -1,8 +1,8 @@
-import type { Hint } from '../../../../core/advice.ts';
+import type { Hint } from '../../../../core/command-hints.ts';
 import type { Diagnostic } from '../../../../core/diagnostics.ts';
-import type { Occupant } from '../../../../core/steps/occupants.ts';
+import type { Occupant } from '../../../../core/steps/blocking-contents.ts';
 import type { Json, JsonObject } from '../../../../core/values/value.ts';
-import type { ListAnswer, Reads } from '../../reads/reads.ts';
+import type { ListAnswer, Reads } from '../../read-kit/cached-reads.ts';
 
 // The contents and dependent resources (users) that make Google refuse a delete. The descriptions of the delete methods
 // and their options name them. A test checks each kind's rule against the API tables.

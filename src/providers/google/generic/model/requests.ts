@@ -1,4 +1,4 @@
-import { valueAt, withValue } from '../../../../core/paths.ts';
+import { valueAt, withValue } from '../../../../core/value-paths.ts';
 import {
   display,
   displayObject,
@@ -17,7 +17,7 @@ import type { ApiRequest } from '../../transport/client.ts';
 import { isUnspecified } from '../merge/scalars.ts';
 import type { Slots } from './calls.ts';
 import type { Field } from './field.ts';
-import type { Updated } from './refine.ts';
+import type { Updated } from './kind-rules.ts';
 import { CREATE_LABELS, type Resource } from './resource.ts';
 
 /** A resource as it was last read. */

@@ -1,5 +1,5 @@
-import { textsIn, valueAt } from '../../../../core/paths.ts';
 import { SOURCES } from '../../../../core/secrets/secret-sources.ts';
+import { textsIn, valueAt } from '../../../../core/value-paths.ts';
 import {
   canonicalJson,
   display,
@@ -18,7 +18,7 @@ import { nameForms } from '../../tables/name-forms.ts';
 import { idsIn, lastId, projectOf, relativeName } from '../../tables/names.ts';
 import { type ApiKind, type Collection, isFoundByFact } from './collections.ts';
 import { Field } from './field.ts';
-import type { Rules } from './refine.ts';
+import type { Rules } from './kind-rules.ts';
 
 /**
  * A step's `MODIFIER_KEYS`, such as `options`, are kept in `desired` under this prefix, so that facts record them.

@@ -1,8 +1,8 @@
 import { lazily, once } from '../../../../core/values/value.ts';
+import { NO_RULES, type Refinement, type Rules, type ShortFormRules } from './kind-rules.ts';
+import { SpelledNames } from './reference-forms.ts';
 import type { ReferenceTable } from './references.ts';
-import { NO_RULES, type Refinement, type Rules, type ShortFormRules } from './refine.ts';
 import type { Service, ServiceRules } from './service-rules.ts';
-import { SpelledNames } from './spelled-names.ts';
 
 export type ShortForms = Readonly<Record<string, ShortFormRules>>;
 

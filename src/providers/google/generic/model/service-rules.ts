@@ -1,6 +1,6 @@
 import type { Json, JsonObject } from '../../../../core/values/value.ts';
 import type { FieldTable } from '../../definition/field-facts.ts';
-import type { Spellings } from './spelled-names.ts';
+import type { Spellings } from './reference-forms.ts';
 import type { ValueForm } from './value-forms.ts';
 
 /**

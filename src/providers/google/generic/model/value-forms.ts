@@ -1,5 +1,5 @@
 // The forms of values that Google's API descriptions give only as strings.
-import { didYouMean } from '../../../../core/text/nearest.ts';
+import { didYouMean } from '../../../../core/text/did-you-mean.ts';
 import { formatAddress, parseCidr } from '../../../../core/values/cidr.ts';
 import { once, textAt, type ValueObject } from '../../../../core/values/value.ts';
 import type { SharedForm } from '../../tables/limits.ts';

@@ -1,6 +1,6 @@
 import type { Readiness } from '../../../../core/steps/readiness.ts';
 import { isKnown } from '../../../../core/values/value.ts';
-import type { Reads } from '../../reads/reads.ts';
+import type { Reads } from '../../read-kit/cached-reads.ts';
 import { getRequest, type Live } from '../model/requests.ts';
 import type { Resource } from '../model/resource.ts';
 

@@ -2,7 +2,7 @@
 
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import { listOf } from '../../../../core/values/value.ts';
-import type { Reads } from '../../reads/reads.ts';
+import type { Reads } from '../../read-kit/cached-reads.ts';
 import { followUpWrite, type Live, ownWrite } from '../model/requests.ts';
 import type { Resource } from '../model/resource.ts';
 

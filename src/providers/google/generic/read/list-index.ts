@@ -1,7 +1,7 @@
 // Thousands of steps may search one list, as the members of a group do. So they share an index of it.
 
 import { groupBy } from '../../../../core/graph.ts';
-import { valueAt } from '../../../../core/paths.ts';
+import { valueAt } from '../../../../core/value-paths.ts';
 import { type Json, type JsonObject, once, onceWeakly } from '../../../../core/values/value.ts';
 import type { Live } from '../model/requests.ts';
 import type { Resource } from '../model/resource.ts';

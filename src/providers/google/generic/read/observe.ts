@@ -1,7 +1,7 @@
-import { advice, infra, SOME_URN } from '../../../../core/advice.ts';
 import { droppedKeys } from '../../../../core/changes/diff.ts';
+import { advice, infra, SOME_URN } from '../../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
-import type { Observation } from '../../../../core/steps/resource.ts';
+import type { Observation } from '../../../../core/steps/action-spec.ts';
 import {
   displayObject,
   type JsonObject,
@@ -14,25 +14,32 @@ import {
 import { about } from '../../../kit/linking.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
 import { withLiveName } from '../../definition/api-action.ts';
-import { ABSENT, awaitsApi, invisible, isInsidePending, placeUnknown, unreadable } from '../../reads/observing.ts';
-import { type Answer, type ListAnswer, mapAnswer, type Reads } from '../../reads/reads.ts';
+import { type Answer, type ListAnswer, mapAnswer, type Reads } from '../../read-kit/cached-reads.ts';
+import {
+  ABSENT,
+  awaitsApi,
+  invisible,
+  isInsidePending,
+  placeUnknown,
+  unreadable,
+} from '../../read-kit/observations.ts';
 import { isMadeBy } from '../deletion/creation-marks.ts';
 import { compareLive, hasDeclaredKey, type MergeHistory, mergeBehind } from '../merge/comparison.ts';
-import { spellingsOfUnanswered } from '../merge/spelling-learner.ts';
+import { spellingsOfUnanswered } from '../merge/learn-normalised-values.ts';
 import { ApiKind } from '../model/collections.ts';
 import { entriesInBaseline, isEntryOfStep } from '../model/guarding-lists.ts';
-import { NO_RULES } from '../model/refine.ts';
+import { NO_RULES } from '../model/kind-rules.ts';
 import { getRequest, type Live, listMember, listRequest, ownWrite, sentInCreate } from '../model/requests.ts';
 import { isMadeByRevision, Resource } from '../model/resource.ts';
 import { DeclaredSecrets, sentSources } from '../secrets/declared-secrets.ts';
 import { noteRestart } from '../write/restart.ts';
-import { compareCopies, readSourcesEarly } from './copies.ts';
+import { compareCopies, readSourcesEarly } from './copied-sources.ts';
+import { findInWholeList, mayBeSummary } from './find-in-parent-list.ts';
 import { unfinishedCreate } from './follow-ups.ts';
 import { ListIndex } from './list-index.ts';
-import { numberedName, projectNumber, withLookups } from './lookups.ts';
-import { uncheckedMembers, withManagedMembers, withoutReplacedMembers } from './members.ts';
-import { keptFromFormerUrn } from './remarks.ts';
-import { findInWholeList, mayBeSummary } from './whole-lists.ts';
+import { uncheckedMembers, withManagedMembers, withoutReplacedMembers } from './listed-members.ts';
+import { keptFromFormerUrn } from './live-warnings.ts';
+import { numberedName, projectNumber, withLookups } from './project-number-lookups.ts';
 
 type Failure = Extract<Answer<unknown>, { kind: 'failed' }>;
 
@@ -336,7 +343,7 @@ export async function inOtherProject(
 
 /** Null if the operation can't be read. */
 async function readOperation(resource: Resource, path: string, reads: Reads) {
-  const { isOperationPath, operationReader } = await import('../../writes/operation-reader.ts');
+  const { isOperationPath, operationReader } = await import('../../write-kit/operation-reader.ts');
   const { service } = getRequest(resource, resource.name);
   const answer = isOperationPath(path) ? await reads.get({ service, method: 'GET', path }) : null;
   if (answer?.kind !== 'ok') return null;

@@ -2,7 +2,7 @@
 import type { Setting } from '../../../../core/changes/baseline.ts';
 import { type Json, listOf, textAt } from '../../../../core/values/value.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
-import type { Reads } from '../../reads/reads.ts';
+import type { Reads } from '../../read-kit/cached-reads.ts';
 import { markOfKeys, SSH_ITEMS, shownKeysOf } from '../merge/login-keys.ts';
 import type { Resource } from '../model/resource.ts';
 

@@ -1,7 +1,7 @@
-import { valueAt } from '../../../../core/paths.ts';
 import type { Readiness } from '../../../../core/steps/readiness.ts';
+import { valueAt } from '../../../../core/value-paths.ts';
 import { type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
-import type { Rules, StepProgress } from '../model/refine.ts';
+import type { Rules, StepProgress } from '../model/kind-rules.ts';
 import type { Resource } from '../model/resource.ts';
 import { AILING, classOf, FAILED, HALTED } from './states.ts';
 

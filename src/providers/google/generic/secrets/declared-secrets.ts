@@ -1,8 +1,8 @@
 import { DiagnosticError } from '../../../../core/diagnostics.ts';
-import type { Keys } from '../../../../core/paths.ts';
-import { withoutPositions } from '../../../../core/paths.ts';
 import type { Secret } from '../../../../core/secrets/secret.ts';
 import { ResolvedSecrets, SOURCES } from '../../../../core/secrets/secret-sources.ts';
+import type { Keys } from '../../../../core/value-paths.ts';
+import { withoutPositions } from '../../../../core/value-paths.ts';
 import { isJsonObject, type Json, listAt, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
 import type { Resource } from '../model/resource.ts';

@@ -1,10 +1,10 @@
 import { isAtOrBelow } from '../../../../core/changes/baseline.ts';
-import { eachLeaf, type Keys, memberAt, withoutPositions } from '../../../../core/paths.ts';
 import { isCredentialText } from '../../../../core/secrets/credential-texts.ts';
-import { namedValuesIn, undeclaredPayloads, undeclaredValues } from '../../../../core/secrets/named-values.ts';
-import { hideCopies, hideLike, hideSecretPlaces, redactedPlaces } from '../../../../core/secrets/secret-places.ts';
+import { namedValuesIn, undeclaredPayloads, undeclaredValues } from '../../../../core/secrets/env-and-header-values.ts';
+import { hideCopies, hideLike, hideSecretPlaces, redactedPlaces } from '../../../../core/secrets/secret-keys.ts';
 import { secretWords } from '../../../../core/secrets/secret-words.ts';
-import { holdsHidden, isHidden, REDACTED } from '../../../../core/values/hidden.ts';
+import { eachLeaf, type Keys, memberAt, withoutPositions } from '../../../../core/value-paths.ts';
+import { holdsHidden, isHidden, REDACTED } from '../../../../core/values/redaction-marks.ts';
 import {
   isJsonObject,
   type Json,

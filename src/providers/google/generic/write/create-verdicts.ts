@@ -1,14 +1,14 @@
 import type { Leaf } from '../../../../core/changes/change.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
+import type { PresentObservation } from '../../../../core/steps/action-spec.ts';
 import { CLOCK_SKEW_MS } from '../../../../core/steps/creation-mark.ts';
 import { failureOf } from '../../../../core/steps/readiness.ts';
-import type { PresentObservation } from '../../../../core/steps/resource.ts';
 import { type JsonObject, objectOf } from '../../../../core/values/value.ts';
 import type { WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
-import type { Reads } from '../../reads/reads.ts';
-import { failed, noop } from '../../writes/results.ts';
+import type { Reads } from '../../read-kit/cached-reads.ts';
+import { failed, noop } from '../../write-kit/results.ts';
 import { compareLive, type MergeHistory, mergeBehind } from '../merge/comparison.ts';
-import { spellingsOfUnanswered } from '../merge/spelling-learner.ts';
+import { spellingsOfUnanswered } from '../merge/learn-normalised-values.ts';
 import { setAfterCreate } from '../model/requests.ts';
 import type { Resource } from '../model/resource.ts';
 import { differing, isPending, stillFailed } from './write-verdicts.ts';

@@ -1,5 +1,5 @@
-import { type Keys, withValue } from '../../../../core/paths.ts';
-import { isHidden } from '../../../../core/values/hidden.ts';
+import { type Keys, withValue } from '../../../../core/value-paths.ts';
+import { isHidden } from '../../../../core/values/redaction-marks.ts';
 import { isJsonObject, type Json, type JsonObject, objectOf, omit } from '../../../../core/values/value.ts';
 import { mergePatch } from '../../tables/tables.ts';
 import { type Changed, type Merged, type MergeInput, ofKind, sentBack } from '../merge/field-node.ts';
@@ -7,7 +7,7 @@ import { merge } from '../merge/merge.ts';
 import type { Field } from '../model/field.ts';
 import { filtered } from '../model/requests.ts';
 import type { Resource } from '../model/resource.ts';
-import type { Source } from '../read/copies.ts';
+import type { Source } from '../read/copied-sources.ts';
 import { repairFields } from '../read/readiness.ts';
 
 /** One update, as the merge decided it. update-requests.ts turns it into requests. */

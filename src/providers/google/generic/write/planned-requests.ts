@@ -1,11 +1,11 @@
 // The requests of a change, as a plan shows and digests them.
 
-import { valueAt } from '../../../../core/paths.ts';
-import type { ChangeContext } from '../../../../core/steps/resource.ts';
+import type { ChangeContext } from '../../../../core/steps/action-spec.ts';
+import { valueAt } from '../../../../core/value-paths.ts';
 import { objectOf, once } from '../../../../core/values/value.ts';
 import { CHOSEN } from '../../names.ts';
 import type { ApiRequest } from '../../transport/client.ts';
-import { boundTo, unbindWrite } from '../deletion/unbinding.ts';
+import { boundTo, unbindWrite } from '../deletion/unbind-policies.ts';
 import { mergeBehind } from '../merge/comparison.ts';
 import type { Collection } from '../model/collections.ts';
 import {
@@ -17,8 +17,8 @@ import {
   type Write,
 } from '../model/requests.ts';
 import { Resource } from '../model/resource.ts';
-import { addedMembers, addedOptions, withoutAdditions } from './added.ts';
 import { editOfFields, editToShow, logicalEdit } from './edit.ts';
+import { addedMembers, addedOptions, withoutAdditions } from './request-additions.ts';
 import { restartWrites } from './restart.ts';
 import { updateWrites } from './update-requests.ts';
 

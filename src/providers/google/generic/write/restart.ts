@@ -1,16 +1,16 @@
-import { type Advice, advice, type Hint, hinted, onRealCloud } from '../../../../core/advice.ts';
+import { type Advice, advice, type Hint, hinted, onRealCloud } from '../../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
-import type { PresentObservation } from '../../../../core/steps/resource.ts';
+import type { PresentObservation } from '../../../../core/steps/action-spec.ts';
 import { type JsonObject, objectOf, omit, textAt } from '../../../../core/values/value.ts';
-import { withRefusals } from '../../../kit/change.ts';
+import { withRefusals } from '../../../kit/change-dangers.ts';
 import type { WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import type { Sent } from '../../transport/operations.ts';
-import { done, uncertain, unfinished } from '../../writes/results.ts';
+import { done, uncertain, unfinished } from '../../write-kit/results.ts';
 import { mergeBehind } from '../merge/comparison.ts';
 import { ofKind } from '../merge/field-node.ts';
 import { ownWrite, type Write } from '../model/requests.ts';
 import { Resource } from '../model/resource.ts';
-import { isWithin } from './routes.ts';
+import { isWithin } from './method-for-field.ts';
 
 // Stops a machine for a change and starts it again. The step's intent stays open until the machine runs, so that the
 // next run knows that it has to start it.

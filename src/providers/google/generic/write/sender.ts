@@ -1,15 +1,15 @@
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
-import { redactedPlaces } from '../../../../core/secrets/secret-places.ts';
-import { holdsHidden, REDACTED } from '../../../../core/values/hidden.ts';
+import { redactedPlaces } from '../../../../core/secrets/secret-keys.ts';
+import { holdsHidden, REDACTED } from '../../../../core/values/redaction-marks.ts';
 import { sha256Hex } from '../../../../core/values/value.ts';
 import type { WriteOperation } from '../../../lifecycle-provider.ts';
 import type { Writing } from '../../definition/define-resource.ts';
 import type { ApiFailure, ApiRequest, Renew } from '../../transport/client.ts';
 import type { OperationReader, Sent } from '../../transport/operations.ts';
 import { isCollision } from '../../transport/retry.ts';
-import { BusyWait, MAX_COLLISIONS } from '../../writes/busy.ts';
-import { isOperationPath, operationReader } from '../../writes/operation-reader.ts';
-import { backOff, resume, sendOnce } from '../../writes/writing.ts';
+import { BusyWait, MAX_COLLISIONS } from '../../write-kit/busy-retries.ts';
+import { isOperationPath, operationReader } from '../../write-kit/operation-reader.ts';
+import { backOff, resume, sendOnce } from '../../write-kit/send.ts';
 import { getRequest, type Live, type Write } from '../model/requests.ts';
 import type { Resource } from '../model/resource.ts';
 

@@ -1,4 +1,4 @@
-import { valueAt, withValue } from '../../../../core/paths.ts';
+import { valueAt, withValue } from '../../../../core/value-paths.ts';
 import { type Json, type JsonObject, listOf, objectOf, omit } from '../../../../core/values/value.ts';
 import { elementChanges, namingCleared, type Slots } from '../model/calls.ts';
 import type { Field } from '../model/field.ts';
@@ -6,7 +6,7 @@ import { guardsOf, type Live, ownWrite, partWrite, pathOf, standardRequest, type
 import type { Resource } from '../model/resource.ts';
 import { repairFields } from '../read/readiness.ts';
 import { type Edit, narrowed, topLevelKeys } from './edit.ts';
-import { isWithin, methodFor, type Route, routedParts } from './routes.ts';
+import { isWithin, methodFor, type Route, routedParts } from './method-for-field.ts';
 
 /** A write with the top-level fields that it changes. */
 type Update = Write & { readonly fields: readonly string[] };

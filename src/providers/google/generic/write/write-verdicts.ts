@@ -1,13 +1,13 @@
-import { type Departure, type OwnEffects, staleBecause } from '../../../../core/changes/as-planned.ts';
 import type { Change, Leaf } from '../../../../core/changes/change.ts';
+import { type Departure, type OwnEffects, staleBecause } from '../../../../core/changes/changed-since-plan.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../../../core/diagnostics.ts';
+import type { PresentObservation } from '../../../../core/steps/action-spec.ts';
 import type { Readiness } from '../../../../core/steps/readiness.ts';
-import type { PresentObservation } from '../../../../core/steps/resource.ts';
 import { inlineValue } from '../../../../core/text/inline-value.ts';
 import type { WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import type { ApiFailure } from '../../transport/client.ts';
 import type { Unfinished } from '../../transport/operations.ts';
-import { failed, unfinished } from '../../writes/results.ts';
+import { failed, unfinished } from '../../write-kit/results.ts';
 import { mergeBehind } from '../merge/comparison.ts';
 
 // Judges the reads before and after a write, and builds the diagnostics of its failures.

@@ -1,9 +1,9 @@
 import { type Json, type JsonObject, listOf, objectOf, omit } from '../../../../core/values/value.ts';
+import { selectsNoMore } from '../../../kit/access-narrowing.ts';
+import { admitsIf, allowsOnly, guardsUntilDeleted, widening } from '../../../kit/access-widening.ts';
 import { exempts, exemptsBeyond, opensToInternet, protects, protectsEach } from '../../../kit/dangers.ts';
-import { selectsNoMore } from '../../../kit/narrowing.ts';
-import { admitsIf, allowsOnly, guardsUntilDeleted, widening } from '../../../kit/widening.ts';
 import { synonyms, within } from '../../generic/model/common-rules.ts';
-import { refine, usualPermissions } from '../../generic/model/refine.ts';
+import { refine, usualPermissions } from '../../generic/model/kind-rules.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 import {
   CONFIGS,

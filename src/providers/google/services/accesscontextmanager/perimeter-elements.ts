@@ -1,13 +1,13 @@
 // A perimeter's projects, networks and rules as steps of their own. Google has no method for one element, so a step
 // reads the perimeter and writes the whole list back under its etag.
 
-import { advice, infra, SOME_URN } from '../../../../core/advice.ts';
+import { advice, infra, SOME_URN } from '../../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
-import { textsIn, valueAt } from '../../../../core/paths.ts';
-import type { ChangeContext, Declaration, Observation } from '../../../../core/steps/resource.ts';
-import { NO_OBJECTION, obstructed } from '../../../../core/steps/write.ts';
+import type { ChangeContext, Declaration, Observation } from '../../../../core/steps/action-spec.ts';
+import { NO_OBJECTION, obstructed } from '../../../../core/steps/write-assessment.ts';
 import { inlineValue } from '../../../../core/text/inline-value.ts';
-import { holdsHidden } from '../../../../core/values/hidden.ts';
+import { textsIn, valueAt } from '../../../../core/value-paths.ts';
+import { holdsHidden } from '../../../../core/values/redaction-marks.ts';
 import {
   displayObject,
   isKnown,
@@ -22,7 +22,8 @@ import {
   textAt,
   type ValueObject,
 } from '../../../../core/values/value.ts';
-import { changeOfFields } from '../../../kit/change.ts';
+import { guardsUntilDeleted, isEmptySide, wideningOfWhole } from '../../../kit/access-widening.ts';
+import { changeOfFields } from '../../../kit/change-dangers.ts';
 import {
   choiceField,
   type InputField,
@@ -32,7 +33,6 @@ import {
   readInput,
   textField,
 } from '../../../kit/inputs.ts';
-import { guardsUntilDeleted, isEmptySide, wideningOfWhole } from '../../../kit/widening.ts';
 import type { Target, WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import { apiAction, linkName } from '../../definition/api-action.ts';
 import type { Assess } from '../../definition/define-resource.ts';
@@ -43,19 +43,19 @@ import {
   type Writing,
 } from '../../definition/define-resource.ts';
 import { projectIdFormat } from '../../definition/inputs.ts';
-import { missingHolder } from '../../definition/missing-holder.ts';
+import { missingHolder } from '../../definition/missing-parent.ts';
 import { Validator } from '../../generic/input/validate.ts';
 import { ApiKind } from '../../generic/model/collections.ts';
 import { Field } from '../../generic/model/field.ts';
-import { NO_RULES } from '../../generic/model/refine.ts';
-import { numberedName } from '../../generic/read/lookups.ts';
+import { NO_RULES } from '../../generic/model/kind-rules.ts';
+import { numberedName } from '../../generic/read/project-number-lookups.ts';
 import { nameSegments, projectUrn } from '../../names.ts';
-import { ABSENT, found, invisible, isInsidePending, placeUnknown, unreadable } from '../../reads/observing.ts';
-import type { Answer, Reads } from '../../reads/reads.ts';
-import { valueOr } from '../../reads/reads.ts';
+import type { Answer, Reads } from '../../read-kit/cached-reads.ts';
+import { valueOr } from '../../read-kit/cached-reads.ts';
+import { ABSENT, found, invisible, isInsidePending, placeUnknown, unreadable } from '../../read-kit/observations.ts';
 import { relativeName } from '../../tables/names.ts';
 import type { ApiRequest } from '../../transport/client.ts';
-import { failed, noop, notSent } from '../../writes/results.ts';
+import { failed, noop, notSent } from '../../write-kit/results.ts';
 import {
   CONFIGS,
   idOf,
@@ -293,9 +293,9 @@ class Element {
   }
 
   async write(operation: WriteOperation, writing: Writing): Promise<WriteResult> {
-    const { CheckedWrite } = await import('../../writes/checked-write.ts');
-    const { readAgain } = await import('../../writes/rereading.ts');
-    const { backOff } = await import('../../writes/writing.ts');
+    const { CheckedWrite } = await import('../../write-kit/checked-write.ts');
+    const { readAgain } = await import('../../write-kit/rereading.ts');
+    const { backOff } = await import('../../write-kit/send.ts');
     const { isConflict } = await import('../../generic/write/write-verdicts.ts');
     const checked = new CheckedWrite(operation, writing);
     const { desired, change, pendingOperation, observation } = operation;
@@ -325,7 +325,7 @@ class Element {
 
 /** Ends a write that is needless, or must not be sent, after the read `now`. A resumed one always goes on. */
 async function resultWithoutRequest(operation: WriteOperation, now: Observation): Promise<WriteResult | null> {
-  const { whyNotToSend } = await import('../../writes/rereading.ts');
+  const { whyNotToSend } = await import('../../write-kit/rereading.ts');
   const { change, pendingOperation } = operation;
   if (pendingOperation !== null) return null;
   if (change === 'delete' && now.kind === 'absent') return noop();

@@ -1,7 +1,7 @@
 // The lists of a perimeter whose elements can be steps of their own, and how an element is recognised.
 
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
-import { valueAt } from '../../../../core/paths.ts';
+import { valueAt } from '../../../../core/value-paths.ts';
 import {
   canonicalJson,
   isJsonObject,
@@ -13,9 +13,9 @@ import {
   omit,
   textAt,
 } from '../../../../core/values/value.ts';
-import { selectsNoMore } from '../../../kit/narrowing.ts';
+import { selectsNoMore } from '../../../kit/access-narrowing.ts';
 import { withMask } from '../../generic/model/common-rules.ts';
-import type { SharedLists } from '../../generic/model/refine.ts';
+import type { SharedLists } from '../../generic/model/kind-rules.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 
 export const PERIMETER = 'accesscontextmanager.accessPolicies.servicePerimeters';

@@ -1,6 +1,6 @@
 // Terraform's six types for one project, network or rule of a perimeter.
 import { fingerprint } from '../../../../core/changes/baseline.ts';
-import { mapLeaves, valueAt } from '../../../../core/paths.ts';
+import { mapLeaves, valueAt } from '../../../../core/value-paths.ts';
 import {
   canonicalJson,
   type Json,
@@ -12,7 +12,6 @@ import {
   textAt,
 } from '../../../../core/values/value.ts';
 import type { Instance } from '../../../kit/terraform/document.ts';
-import { answered, gone } from '../../definition/terraform-answers.ts';
 import {
   type Attribute,
   type Attributes,
@@ -21,6 +20,7 @@ import {
   isEmpty,
   whole,
 } from '../../definition/terraform-attributes.ts';
+import { answered, gone } from '../../definition/terraform-live-reads.ts';
 import type { ListWriter, ParentListRule, WrittenType } from '../../definition/terraform-rules.ts';
 import { nameSegments } from '../../names.ts';
 import { CONFIGS, keyOf, type List, PERIMETER, plainRule } from './perimeter-lists.ts';

@@ -1,5 +1,5 @@
 import { within } from '../../generic/model/common-rules.ts';
-import { refine } from '../../generic/model/refine.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 import { copiesObjects } from '../storage/object-sources.ts';
 

@@ -1,9 +1,9 @@
 import { displayObject, type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
+import { allowsEach } from '../../../kit/access-widening.ts';
 import { keepsFor, opensToInternet, opensWith, protects, stopsAt } from '../../../kit/dangers.ts';
-import { allowsEach } from '../../../kit/widening.ts';
 import { ALWAYS, given, pinned, VARIES } from '../../definition/field-facts.ts';
 import { withFields } from '../../generic/model/common-rules.ts';
-import { type Completion, type Derivation, refine } from '../../generic/model/refine.ts';
+import { type Completion, type Derivation, refine } from '../../generic/model/kind-rules.ts';
 import { describeService, hostLabel } from '../../generic/model/service-rules.ts';
 import { loginAccess } from '../../iam/member-access.ts';
 

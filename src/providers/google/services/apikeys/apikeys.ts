@@ -1,7 +1,7 @@
 import { matchesPattern } from '../../../../core/text/pattern.ts';
-import { selectsNoMore } from '../../../kit/narrowing.ts';
-import { allowsOnly } from '../../../kit/widening.ts';
-import { refine } from '../../generic/model/refine.ts';
+import { selectsNoMore } from '../../../kit/access-narrowing.ts';
+import { allowsOnly } from '../../../kit/access-widening.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
 
 export const refinement = refine('apikeys.keys', {
   import: { locations: ['global'] },

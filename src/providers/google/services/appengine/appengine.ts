@@ -1,6 +1,6 @@
+import { guardsUntilDeleted, loosens, runsAs } from '../../../kit/access-widening.ts';
 import { protects, restricts, stopsAt } from '../../../kit/dangers.ts';
-import { guardsUntilDeleted, loosens, runsAs } from '../../../kit/widening.ts';
-import { refine } from '../../generic/model/refine.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 import { copiesObjectsOnce } from '../storage/object-sources.ts';
 

@@ -1,6 +1,6 @@
 import { protects } from '../../../kit/dangers.ts';
 import { ZERO } from '../../definition/field-facts.ts';
-import { refine } from '../../generic/model/refine.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
 import { describeService, PAGE_SIZE } from '../../generic/model/service-rules.ts';
 import { CLEANUP_DANGERS } from './cleanup.ts';
 

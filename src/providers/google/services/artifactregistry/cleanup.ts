@@ -2,9 +2,9 @@
 
 import { ofField } from '../../../../core/changes/field-dangers.ts';
 import { type Json, type JsonObject, jsonEquals, objectOf, omit } from '../../../../core/values/value.ts';
+import { selectsNoMore } from '../../../kit/access-narrowing.ts';
+import { widening } from '../../../kit/access-widening.ts';
 import { deletesData } from '../../../kit/dangers.ts';
-import { selectsNoMore } from '../../../kit/narrowing.ts';
-import { widening } from '../../../kit/widening.ts';
 
 function rulesIn(policies: Json | undefined, action: string): readonly (readonly [string, JsonObject])[] {
   const rules = Object.entries(objectOf(policies)).map(([id, rule]) => [id, objectOf(rule)] as const);

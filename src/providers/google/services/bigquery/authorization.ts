@@ -1,7 +1,7 @@
 // A view, routine or dataset that may read a dataset, as a step of its own. The view mostly queries the dataset's
 // tables, so it exists only after the dataset, whose own step therefore can't name it in a new environment.
 
-import type { ChangeContext, Observation } from '../../../../core/steps/resource.ts';
+import type { ChangeContext, Observation } from '../../../../core/steps/action-spec.ts';
 import {
   displayObject,
   isKnown,
@@ -10,14 +10,14 @@ import {
   textAt,
   type ValueObject,
 } from '../../../../core/values/value.ts';
-import type { Declared } from '../../../kit/change.ts';
+import type { Declared } from '../../../kit/change-dangers.ts';
 import { type LinkProblem, problem, textField } from '../../../kit/inputs.ts';
 import { apiAction } from '../../definition/api-action.ts';
 import { type ResourceDefinition, resultShape } from '../../definition/define-resource.ts';
 import { linkResource, policyEntry, policyProject } from '../../definition/policy-entry.ts';
 import type { PolicyEdit } from '../../iam/policy.ts';
 import { policyResource } from '../../iam/requests.ts';
-import { ABSENT, found } from '../../reads/observing.ts';
+import { ABSENT, found } from '../../read-kit/observations.ts';
 import { relativeName } from '../../tables/names.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import { accessWrite, authorizedIn, authorizingEntry, HOST, isAuthorizedBy, isDataset } from './dataset-access.ts';

@@ -1,13 +1,13 @@
-import { valueAt } from '../../../../core/paths.ts';
+import { valueAt } from '../../../../core/value-paths.ts';
 import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
+import { admitsIf, allowsEach, guardsUntilDeleted } from '../../../kit/access-widening.ts';
 import { expiresAfter, keepsFor, protects } from '../../../kit/dangers.ts';
-import { defaultKey } from '../../../kit/effects.ts';
-import { admitsIf, allowsEach, guardsUntilDeleted } from '../../../kit/widening.ts';
+import { defaultKey } from '../../../kit/edit-effects.ts';
 import { pinned, VARIES, ZERO } from '../../definition/field-facts.ts';
 import { synonyms } from '../../generic/model/common-rules.ts';
-import { type Completion, ignoreCase, refine, type Same, type SharedLists } from '../../generic/model/refine.ts';
+import { type Completion, ignoreCase, refine, type Same, type SharedLists } from '../../generic/model/kind-rules.ts';
 import { describeService, lettersAnd } from '../../generic/model/service-rules.ts';
-import { fieldGrants } from '../../iam/field-grants.ts';
+import { fieldGrants } from '../../iam/grants-in-fields.ts';
 import { listingAccess } from '../cloudresourcemanager/access-lists.ts';
 import {
   accessEffect,

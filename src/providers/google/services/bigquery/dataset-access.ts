@@ -1,5 +1,5 @@
 // A BigQuery dataset has no IAM policy. Its grants are entries of its `access` list, which this file presents as one.
-import type { AccessWrite } from '../../../../core/steps/access.ts';
+import type { AccessWrite } from '../../../../core/steps/access-review.ts';
 import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import type { AccessEffect } from '../../iam/access-effect.ts';
 import { type Grant, grantKey, listedGrantsOf } from '../../iam/policy.ts';

@@ -1,7 +1,7 @@
 // What a request for a table or a view may carry.
 
 import { type Json, type JsonObject, listOf, objectOf, omit } from '../../../../core/values/value.ts';
-import type { Completion, Refusal } from '../../generic/model/refine.ts';
+import type { Completion, Refusal } from '../../generic/model/kind-rules.ts';
 
 /** BigQuery takes a new view's columns from its query, unless the view names them itself. */
 export function setAfterViewCreate({ view }: JsonObject): readonly string[] {

@@ -3,7 +3,6 @@
 import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import type { Instance } from '../../../kit/terraform/document.ts';
 import { objectsIn } from '../../../kit/terraform/json.ts';
-import { answered, gone } from '../../definition/terraform-answers.ts';
 import {
   Attributes,
   blockOf,
@@ -14,6 +13,7 @@ import {
   WHY,
   whole,
 } from '../../definition/terraform-attributes.ts';
+import { answered, gone } from '../../definition/terraform-live-reads.ts';
 import type { WrittenType } from '../../definition/terraform-rules.ts';
 import { readPolicy } from '../../iam/requests.ts';
 import { lastId } from '../../tables/names.ts';

@@ -1,4 +1,4 @@
-import { refine } from '../../generic/model/refine.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
 import type { Contents } from '../../generic/model/refused-delete.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 

@@ -1,8 +1,8 @@
 import { matchesPattern } from '../../../../core/text/pattern.ts';
+import { allowsEach, loosens, trusts } from '../../../kit/access-widening.ts';
 import { protects } from '../../../kit/dangers.ts';
-import { allowsEach, loosens, trusts } from '../../../kit/widening.ts';
 import { synonyms } from '../../generic/model/common-rules.ts';
-import { refine } from '../../generic/model/refine.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 
 export const service = describeService('binaryauthorization', { product: 'Binary Authorization' });

@@ -1,5 +1,5 @@
 import { nameSegments } from '../../names.ts';
-import { type ListAnswer, NOT_EMPTY, type Reads } from '../../reads/reads.ts';
+import { type ListAnswer, NOT_EMPTY, type Reads } from '../../read-kit/cached-reads.ts';
 
 export const SEARCH_NEEDS = 'cloudasset.googleapis.com in the quota project, and roles/cloudasset.viewer on the scope';
 

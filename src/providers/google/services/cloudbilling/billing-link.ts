@@ -1,6 +1,6 @@
 import { type Code, type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
-import type { ChangeContext, Observation } from '../../../../core/steps/resource.ts';
-import { type Assessment, NO_OBJECTION, type Write } from '../../../../core/steps/write.ts';
+import type { ChangeContext, Observation } from '../../../../core/steps/action-spec.ts';
+import { type Assessment, NO_OBJECTION, type Write } from '../../../../core/steps/write-assessment.ts';
 import { display, type JsonObject, objectOf, textAt, type ValueObject } from '../../../../core/values/value.ts';
 import { textField } from '../../../kit/inputs.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
@@ -8,8 +8,16 @@ import { type Foreign, IN_PROJECT, type ResourceDefinition, resultShape } from '
 import { BILLING_ACCOUNT, projectIdField, projectIdIn, refuseWildcards } from '../../definition/inputs.ts';
 import { given, type Listed, mapSome, type Survey } from '../../definition/listing.ts';
 import { nameSegments, segment } from '../../names.ts';
-import { ABSENT, awaitsApi, found, invisible, isInsidePending, knownPlace, notVisible } from '../../reads/observing.ts';
-import { type Answer, BILLING_INFO, type ListAnswer, type Reads, valueOr } from '../../reads/reads.ts';
+import { type Answer, BILLING_INFO, type ListAnswer, type Reads, valueOr } from '../../read-kit/cached-reads.ts';
+import {
+  ABSENT,
+  awaitsApi,
+  found,
+  invisible,
+  isInsidePending,
+  knownPlace,
+  notVisible,
+} from '../../read-kit/observations.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 
 const URN = 'google:cloudbilling:billing-link:';

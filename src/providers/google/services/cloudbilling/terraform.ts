@@ -1,8 +1,8 @@
 import { textAt } from '../../../../core/values/value.ts';
-import { answered, gone } from '../../definition/terraform-answers.ts';
+import { answered, gone } from '../../definition/terraform-live-reads.ts';
 import { plainSteps, type TerraformRules } from '../../definition/terraform-rules.ts';
 import { idOf } from '../../names.ts';
-import type { Reads } from '../../reads/reads.ts';
+import type { Reads } from '../../read-kit/cached-reads.ts';
 
 export const terraform: TerraformRules = {
   writtenTypes: {

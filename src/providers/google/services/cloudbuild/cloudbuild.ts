@@ -1,6 +1,6 @@
+import { runsAs } from '../../../kit/access-widening.ts';
 import { protects } from '../../../kit/dangers.ts';
-import { runsAs } from '../../../kit/widening.ts';
-import { refine } from '../../generic/model/refine.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 
 export const service = describeService('cloudbuild', { product: 'Cloud Build' });

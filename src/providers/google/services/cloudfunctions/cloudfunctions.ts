@@ -1,9 +1,9 @@
 import { textAt, type ValueObject } from '../../../../core/values/value.ts';
+import { loosens, runsAs } from '../../../kit/access-widening.ts';
 import { protects, restricts } from '../../../kit/dangers.ts';
-import { loosens, runsAs } from '../../../kit/widening.ts';
 import { DEFAULT_ACCOUNT, PICKED, pinned, ZERO } from '../../definition/field-facts.ts';
 import { amountOf, sameQuantity, within } from '../../generic/model/common-rules.ts';
-import { type Derivation, refine } from '../../generic/model/refine.ts';
+import { type Derivation, refine } from '../../generic/model/kind-rules.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 import { MEMORY, PROCESSORS } from '../../generic/model/value-forms.ts';
 import { REVISIONS } from '../run/revisions.ts';

@@ -1,4 +1,4 @@
-import { valueAt } from '../../../../core/paths.ts';
+import { valueAt } from '../../../../core/value-paths.ts';
 import { type JsonObject, objectOf } from '../../../../core/values/value.ts';
 import { type Attribute, type Block, blockOf, isEmpty, Withheld } from '../../definition/terraform-attributes.ts';
 import type { HasNewCode, TerraformRules } from '../../definition/terraform-rules.ts';

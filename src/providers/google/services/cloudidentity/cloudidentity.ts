@@ -1,6 +1,6 @@
+import { admitsIf } from '../../../kit/access-widening.ts';
 import { protects } from '../../../kit/dangers.ts';
-import { admitsIf } from '../../../kit/widening.ts';
-import { refine } from '../../generic/model/refine.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 
 export const service = describeService('cloudidentity', {

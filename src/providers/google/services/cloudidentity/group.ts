@@ -1,12 +1,12 @@
-import type { AccessWrite } from '../../../../core/steps/access.ts';
-import { AUTHORITATIVE } from '../../../../core/steps/authority.ts';
+import type { AccessWrite } from '../../../../core/steps/access-review.ts';
+import { AUTHORITATIVE } from '../../../../core/steps/authoritative-grants.ts';
 import { type JsonObject, mapAt, textAt, type ValueObject } from '../../../../core/values/value.ts';
-import { admitsIf } from '../../../kit/widening.ts';
-import { type Completion, ignoreCase, refine } from '../../generic/model/refine.ts';
+import { admitsIf } from '../../../kit/access-widening.ts';
+import { type Completion, ignoreCase, refine } from '../../generic/model/kind-rules.ts';
 import type { AccessEffect } from '../../iam/access-effect.ts';
 import { sameMember } from '../../iam/members.ts';
-import { type Reads, valueOr } from '../../reads/reads.ts';
-import { takingAuthority } from './authority.ts';
+import { type Reads, valueOr } from '../../read-kit/cached-reads.ts';
+import { takingAuthority } from './authoritative-members.ts';
 
 const ADDRESS = 'resource.groupKey.id';
 const SECURITY_LABEL = 'cloudidentity.googleapis.com/groups.security';

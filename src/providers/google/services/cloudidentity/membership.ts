@@ -1,6 +1,6 @@
 import type { FieldGrant } from '../../../../core/changes/field-dangers.ts';
-import type { AccessWrite } from '../../../../core/steps/access.ts';
-import { AUTHORITATIVE } from '../../../../core/steps/authority.ts';
+import type { AccessWrite } from '../../../../core/steps/access-review.ts';
+import { AUTHORITATIVE } from '../../../../core/steps/authoritative-grants.ts';
 import type { Access } from '../../../../core/steps/member-access.ts';
 import {
   isMap,
@@ -12,13 +12,13 @@ import {
   type Value,
   type ValueObject,
 } from '../../../../core/values/value.ts';
-import { isEmptySide, wideningOfWhole } from '../../../kit/widening.ts';
+import { isEmptySide, wideningOfWhole } from '../../../kit/access-widening.ts';
 import { type CallsFor, elementAt, elementChanges, type MethodCall } from '../../generic/model/calls.ts';
 import { withFields } from '../../generic/model/common-rules.ts';
-import { ignoreCase, refine } from '../../generic/model/refine.ts';
+import { ignoreCase, refine } from '../../generic/model/kind-rules.ts';
 import type { AccessEffect } from '../../iam/access-effect.ts';
 import { holderOfAddress } from '../../iam/member-access.ts';
-import { takingAuthority } from './authority.ts';
+import { takingAuthority } from './authoritative-members.ts';
 import { groupNames, NO_PERMISSIONS } from './group.ts';
 
 export const MEMBERSHIP = 'cloudidentity.groups.memberships';

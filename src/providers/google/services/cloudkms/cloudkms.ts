@@ -1,7 +1,7 @@
 import { protects } from '../../../kit/dangers.ts';
 import { PICKED, ZERO } from '../../definition/field-facts.ts';
 import { ROTATION } from '../../generic/model/common-rules.ts';
-import { refine, usualPermissions } from '../../generic/model/refine.ts';
+import { refine, usualPermissions } from '../../generic/model/kind-rules.ts';
 import { REVISION } from '../../generic/model/resource.ts';
 import { describeService, lettersAnd, PAGE_SIZE } from '../../generic/model/service-rules.ts';
 import { withDestruction } from './destruction.ts';

@@ -1,16 +1,16 @@
 // Google deletes only a key without versions, and only a version that is destroyed. It destroys a version some time
 // after the request, by default 30 days. So a delete schedules the destruction, and a later run finishes it.
 
-import { advice, infra, SOME_URN } from '../../../../core/advice.ts';
+import { advice, infra, SOME_URN } from '../../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../../../core/diagnostics.ts';
 import { compareText } from '../../../../core/graph.ts';
-import type { Observation, PresentObservation } from '../../../../core/steps/resource.ts';
-import type { Assessment } from '../../../../core/steps/write.ts';
+import type { Observation, PresentObservation } from '../../../../core/steps/action-spec.ts';
+import type { Assessment } from '../../../../core/steps/write-assessment.ts';
 import { type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
-import type { BuiltKind } from '../../generic/model/refine.ts';
-import { unreadable } from '../../reads/observing.ts';
-import { type ListAnswer, mapAnswer, type Reads } from '../../reads/reads.ts';
+import type { BuiltKind } from '../../generic/model/kind-rules.ts';
+import { type ListAnswer, mapAnswer, type Reads } from '../../read-kit/cached-reads.ts';
+import { unreadable } from '../../read-kit/observations.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import { kmsRequest, listVersions, numberOf, versionCommand } from './versions.ts';
 

@@ -1,16 +1,16 @@
-import { advice } from '../../../../core/advice.ts';
-import { heldByCloud } from '../../../../core/steps/occupants.ts';
+import { advice } from '../../../../core/command-hints.ts';
+import { heldByCloud } from '../../../../core/steps/blocking-contents.ts';
 import { type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
 import type { WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import type { Writing } from '../../definition/define-resource.ts';
-import type { BuiltKind } from '../../generic/model/refine.ts';
+import type { BuiltKind } from '../../generic/model/kind-rules.ts';
 import { REVISION } from '../../generic/model/resource.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import type { OperationReader } from '../../transport/operations.ts';
-import { sendWhenFree } from '../../writes/busy.ts';
-import { operationReader } from '../../writes/operation-reader.ts';
-import { done, failed, partlyDone, stale, unfinished } from '../../writes/results.ts';
-import { freshReads, patientReads } from '../../writes/writing.ts';
+import { sendWhenFree } from '../../write-kit/busy-retries.ts';
+import { operationReader } from '../../write-kit/operation-reader.ts';
+import { done, failed, partlyDone, stale, unfinished } from '../../write-kit/results.ts';
+import { freshReads, patientReads } from '../../write-kit/send.ts';
 import {
   deleteOf,
   destructionOf,

@@ -3,17 +3,17 @@
 import { withDiff } from '../../../../core/changes/diff.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { FieldMemory } from '../../../../core/log/facts.ts';
-import { valueAt } from '../../../../core/paths.ts';
-import type { Observation, PresentObservation } from '../../../../core/steps/resource.ts';
+import type { Observation, PresentObservation } from '../../../../core/steps/action-spec.ts';
+import { valueAt } from '../../../../core/value-paths.ts';
 import { display, isJsonObject, type JsonObject, objectOf, scalarText } from '../../../../core/values/value.ts';
-import { withRefusals } from '../../../kit/change.ts';
+import { withRefusals } from '../../../kit/change-dangers.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
 import { withFields, withMask } from '../../generic/model/common-rules.ts';
-import type { BuiltKind, Completion } from '../../generic/model/refine.ts';
+import type { BuiltKind, Completion } from '../../generic/model/kind-rules.ts';
 import { REVISION } from '../../generic/model/resource.ts';
 import { CHOSEN } from '../../names.ts';
-import { unreadable } from '../../reads/observing.ts';
-import type { Reads } from '../../reads/reads.ts';
+import type { Reads } from '../../read-kit/cached-reads.ts';
+import { unreadable } from '../../read-kit/observations.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import { kmsRequest, lastNumber, listVersions } from './versions.ts';
 

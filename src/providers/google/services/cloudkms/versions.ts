@@ -1,11 +1,11 @@
 // The versions of a key. Google numbers them from 1, and never gives a number twice.
 
-import { onRealCloud } from '../../../../core/advice.ts';
+import { onRealCloud } from '../../../../core/command-hints.ts';
 import { diagnostic } from '../../../../core/diagnostics.ts';
-import { NO_OBJECTION, obstructed } from '../../../../core/steps/write.ts';
+import { NO_OBJECTION, obstructed } from '../../../../core/steps/write-assessment.ts';
 import { displayObject, type JsonObject, textAt, type ValueObject } from '../../../../core/values/value.ts';
-import type { BuiltKind } from '../../generic/model/refine.ts';
-import { type ListAnswer, mapAnswer, type Reads } from '../../reads/reads.ts';
+import type { BuiltKind } from '../../generic/model/kind-rules.ts';
+import { type ListAnswer, mapAnswer, type Reads } from '../../read-kit/cached-reads.ts';
 import { encodeName, idsIn, lastId } from '../../tables/names.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 

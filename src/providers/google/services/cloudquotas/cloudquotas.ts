@@ -1,5 +1,5 @@
 import { type JsonObject, objectOf } from '../../../../core/values/value.ts';
-import { refine, type WaitingRule } from '../../generic/model/refine.ts';
+import { refine, type WaitingRule } from '../../generic/model/kind-rules.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 

@@ -1,5 +1,5 @@
 import { groupBy } from '../../../../core/graph.ts';
-import type { ChangeContext, Observation } from '../../../../core/steps/resource.ts';
+import type { ChangeContext, Observation } from '../../../../core/steps/action-spec.ts';
 import {
   display,
   displayObject,
@@ -22,7 +22,7 @@ import { linkResource, policyEntry, policyProject } from '../../definition/polic
 import { normalizeMember, removableMemberProblem } from '../../iam/members.ts';
 import type { PolicyEdit } from '../../iam/policy.ts';
 import { policyWrite, readPolicy } from '../../iam/requests.ts';
-import { ABSENT, found } from '../../reads/observing.ts';
+import { ABSENT, found } from '../../read-kit/observations.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import {
   EXEMPTIONS,

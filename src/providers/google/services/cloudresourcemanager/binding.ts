@@ -1,8 +1,8 @@
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import { byId } from '../../../../core/documents/inventory.ts';
-import type { AccessWrite } from '../../../../core/steps/access.ts';
+import type { AccessWrite } from '../../../../core/steps/access-review.ts';
+import type { ChangeContext, Declaration, Observation } from '../../../../core/steps/action-spec.ts';
 import type { Access } from '../../../../core/steps/member-access.ts';
-import type { ChangeContext, Declaration, Observation } from '../../../../core/steps/resource.ts';
 import {
   canonicalJson,
   display,
@@ -19,7 +19,7 @@ import {
   type ValueObject,
 } from '../../../../core/values/value.ts';
 import { type FormatProblem, type InputField, textField } from '../../../kit/inputs.ts';
-import { ReadFailed } from '../../../kit/reading.ts';
+import { ReadFailed } from '../../../kit/reader-support.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
 import { type Foreign, type ResourceDefinition, resultShape } from '../../definition/define-resource.ts';
 import {
@@ -69,8 +69,8 @@ import {
 } from '../../iam/policy.ts';
 import { policyRead, policyResource, policyWrite, readPolicy } from '../../iam/requests.ts';
 import { idOf } from '../../names.ts';
-import { ABSENT, found, unreadable } from '../../reads/observing.ts';
-import type { Answer, Reads } from '../../reads/reads.ts';
+import type { Answer, Reads } from '../../read-kit/cached-reads.ts';
+import { ABSENT, found, unreadable } from '../../read-kit/observations.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import { groupNames } from '../cloudidentity/group.ts';
 

@@ -1,4 +1,4 @@
-import { onRealCloud } from '../../../../core/advice.ts';
+import { onRealCloud } from '../../../../core/command-hints.ts';
 import type { Details } from '../../transport/failure-details.ts';
 import type { FailureRule, ServiceFailures } from '../../transport/failure-rule.ts';
 import { safeId } from '../../transport/gcloud-command.ts';

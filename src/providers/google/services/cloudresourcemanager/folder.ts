@@ -1,4 +1,4 @@
-import { advice, hinted, infra, PLAYBOOK } from '../../../../core/advice.ts';
+import { advice, hinted, infra, PLAYBOOK } from '../../../../core/command-hints.ts';
 import { type Diagnostic, type DiagnosticFields, diagnostic } from '../../../../core/diagnostics.ts';
 import { groupBy } from '../../../../core/graph.ts';
 import { pollUntil } from '../../../../core/poll-until.ts';
@@ -8,9 +8,9 @@ import type {
   Observation,
   Placed,
   PresentObservation,
-} from '../../../../core/steps/resource.ts';
+} from '../../../../core/steps/action-spec.ts';
 import { sameAsInput } from '../../../../core/steps/result-shape.ts';
-import { type Assessment, NO_OBJECTION, obstructed, type Write } from '../../../../core/steps/write.ts';
+import { type Assessment, NO_OBJECTION, obstructed, type Write } from '../../../../core/steps/write-assessment.ts';
 import { refusedCharacter } from '../../../../core/text/characters.ts';
 import {
   display,
@@ -23,7 +23,7 @@ import {
   type Value,
   type ValueObject,
 } from '../../../../core/values/value.ts';
-import { diffToWrite, withRefusals } from '../../../kit/change.ts';
+import { diffToWrite, withRefusals } from '../../../kit/change-dangers.ts';
 import {
   type FormatProblem,
   type InputPath,
@@ -49,7 +49,8 @@ import {
 } from '../../definition/inputs.ts';
 import type { Listed, Survey } from '../../definition/listing.ts';
 import { nameSegments, projectUrn } from '../../names.ts';
-import { activeNamed, lookUpFolder } from '../../reads/folder-path.ts';
+import { folderList, type ListAnswer, mapAnswer, type Reads, valueOr } from '../../read-kit/cached-reads.ts';
+import { activeNamed, lookUpFolder } from '../../read-kit/folder-path.ts';
 import {
   ABSENT,
   CLASH_LOOKS_MS,
@@ -62,11 +63,10 @@ import {
   stateOf,
   stillCreating,
   unreadable,
-} from '../../reads/observing.ts';
-import { folderList, type ListAnswer, mapAnswer, type Reads, valueOr } from '../../reads/reads.ts';
+} from '../../read-kit/observations.ts';
 import { lastId } from '../../tables/names.ts';
 import type { ApiRequest } from '../../transport/client.ts';
-import { failed } from '../../writes/results.ts';
+import { failed } from '../../write-kit/results.ts';
 
 const URN = 'google:cloudresourcemanager:folder:';
 const RESULT = resultShape(

@@ -1,4 +1,4 @@
-import { refine } from '../../generic/model/refine.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
 
 const CHANGE = ['resourcemanager.projects.updateLiens'];
 

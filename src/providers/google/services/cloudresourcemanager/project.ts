@@ -1,11 +1,11 @@
-import { advice, onRealCloud } from '../../../../core/advice.ts';
 import { droppedKeys } from '../../../../core/changes/diff.ts';
+import { advice, onRealCloud } from '../../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import { pollUntil } from '../../../../core/poll-until.ts';
-import type { AccessWrite } from '../../../../core/steps/access.ts';
-import type { ChangeContext, FieldRule, Observation, PresentObservation } from '../../../../core/steps/resource.ts';
+import type { AccessWrite } from '../../../../core/steps/access-review.ts';
+import type { ChangeContext, FieldRule, Observation, PresentObservation } from '../../../../core/steps/action-spec.ts';
 import { sameAsInput } from '../../../../core/steps/result-shape.ts';
-import { type Assessment, NO_OBJECTION, obstructed, type Write } from '../../../../core/steps/write.ts';
+import { type Assessment, NO_OBJECTION, obstructed, type Write } from '../../../../core/steps/write-assessment.ts';
 import { refusedCharacter } from '../../../../core/text/characters.ts';
 import {
   displayObject,
@@ -17,7 +17,7 @@ import {
   textAt,
   type ValueObject,
 } from '../../../../core/values/value.ts';
-import { diffToWrite, undeclaredAmong } from '../../../kit/change.ts';
+import { diffToWrite, undeclaredAmong } from '../../../kit/change-dangers.ts';
 import {
   booleanField,
   type FormatProblem,
@@ -55,6 +55,7 @@ import {
 } from '../../definition/listing.ts';
 import type { AccessEffect } from '../../iam/access-effect.ts';
 import { PROJECT_URN, projectUrn, segment } from '../../names.ts';
+import { type Answer, isProject, NOT_EMPTY, type Reads, valueOr } from '../../read-kit/cached-reads.ts';
 import {
   ABSENT,
   CLASH_LOOKS_MS,
@@ -66,11 +67,10 @@ import {
   purgeTimeOf,
   stateOf,
   stillCreating,
-} from '../../reads/observing.ts';
-import { type Answer, isProject, NOT_EMPTY, type Reads, valueOr } from '../../reads/reads.ts';
+} from '../../read-kit/observations.ts';
 import { asWhole } from '../../tables/names.ts';
 import type { ApiRequest } from '../../transport/client.ts';
-import { failed } from '../../writes/results.ts';
+import { failed } from '../../write-kit/results.ts';
 
 const RESULT = resultShape(
   ['name', 'state', 'etag', 'displayName', 'createTime', 'updateTime', 'deleteTime', 'parent', 'projectId'],

@@ -1,6 +1,6 @@
-import { advice, onRealCloud } from '../../../../core/advice.ts';
+import { advice, onRealCloud } from '../../../../core/command-hints.ts';
 import { textAt } from '../../../../core/values/value.ts';
-import { refine, usualPermissions } from '../../generic/model/refine.ts';
+import { refine, usualPermissions } from '../../generic/model/kind-rules.ts';
 
 const key = refine('cloudresourcemanager.tagKeys', {
   example: { parent: 'organizations/123456789012', shortName: 'environment' },

@@ -1,7 +1,7 @@
 import { type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
 import { isGeneratedLabel } from '../../definition/generated-labels.ts';
-import { answered, gone } from '../../definition/terraform-answers.ts';
 import { type Attributes, isBlock, type TranslatedStep, Withheld } from '../../definition/terraform-attributes.ts';
+import { answered, gone } from '../../definition/terraform-live-reads.ts';
 import { importedByName, plainSteps, type TerraformRules, within } from '../../definition/terraform-rules.ts';
 import { bareProject, idOf } from '../../names.ts';
 import { encodeName, lastId } from '../../tables/names.ts';

@@ -1,8 +1,8 @@
 import type { Json } from '../../../../core/values/value.ts';
+import { runsAs } from '../../../kit/access-widening.ts';
 import { stopsAt } from '../../../kit/dangers.ts';
-import { runsAs } from '../../../kit/widening.ts';
 import { ZERO } from '../../definition/field-facts.ts';
-import { refine } from '../../generic/model/refine.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
 import { describeService, lettersAnd, PAGE_SIZE } from '../../generic/model/service-rules.ts';
 import { CRON, TIME_ZONE } from '../../generic/model/value-forms.ts';
 

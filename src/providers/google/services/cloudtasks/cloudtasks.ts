@@ -1,9 +1,9 @@
 import { objectOf } from '../../../../core/values/value.ts';
+import { runsAs } from '../../../kit/access-widening.ts';
 import { stopsAt } from '../../../kit/dangers.ts';
-import { runsAs } from '../../../kit/widening.ts';
 import { ZERO } from '../../definition/field-facts.ts';
 import { withMask } from '../../generic/model/common-rules.ts';
-import { type Completion, refine } from '../../generic/model/refine.ts';
+import { type Completion, refine } from '../../generic/model/kind-rules.ts';
 import { describeService, lettersAnd, PAGE_SIZE } from '../../generic/model/service-rules.ts';
 
 export const service = describeService('cloudtasks', {

@@ -1,9 +1,9 @@
-import { valueAt } from '../../../../core/paths.ts';
+import { valueAt } from '../../../../core/value-paths.ts';
 import { type Json, type JsonObject, objectOf } from '../../../../core/values/value.ts';
 import { opensToInternet, protects, restricts } from '../../../kit/dangers.ts';
 import { given, pinned, VARIES } from '../../definition/field-facts.ts';
 import { within } from '../../generic/model/common-rules.ts';
-import { refine, type Same } from '../../generic/model/refine.ts';
+import { refine, type Same } from '../../generic/model/kind-rules.ts';
 import { describeService, hostLabel } from '../../generic/model/service-rules.ts';
 import { CRON } from '../../generic/model/value-forms.ts';
 

@@ -1,7 +1,7 @@
 import { PICKED } from '../../definition/field-facts.ts';
 import { withFields } from '../../generic/model/common-rules.ts';
-import { refine, usualPermissions } from '../../generic/model/refine.ts';
-import { COMPUTE_LINKS } from './users.ts';
+import { refine, usualPermissions } from '../../generic/model/kind-rules.ts';
+import { COMPUTE_LINKS } from './resource-users.ts';
 
 export const refinement = refine('compute.addresses', {
   example: { project: 'acme-net', region: 'europe-west1', name: 'egress', labels: { team: 'net' } },

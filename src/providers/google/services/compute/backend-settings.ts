@@ -1,7 +1,7 @@
 // Settings of a backend service or bucket that Google refuses beside others.
 
 import { type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
-import type { Completion, Refusal } from '../../generic/model/refine.ts';
+import type { Completion, Refusal } from '../../generic/model/kind-rules.ts';
 
 function unusedTtls({ cacheMode }: JsonObject): readonly string[] {
   if (cacheMode === 'USE_ORIGIN_HEADERS') return ['clientTtl', 'defaultTtl', 'maxTtl'];

@@ -1,5 +1,5 @@
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
-import type { EditEffect } from '../../../kit/effects.ts';
+import type { EditEffect } from '../../../kit/edit-effects.ts';
 import { isStoppedOrStopping } from '../../generic/write/restart.ts';
 
 /** The metadata that the guest agent, cloud-init or Container-Optimized OS reads only while the machine boots. */

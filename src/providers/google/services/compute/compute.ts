@@ -1,13 +1,13 @@
 import { jsonEquals, objectOf, textAt } from '../../../../core/values/value.ts';
-import { loosens } from '../../../kit/widening.ts';
+import { loosens } from '../../../kit/access-widening.ts';
 import { ALWAYS, pinned, ZERO } from '../../definition/field-facts.ts';
 import { ONE_AT_A_TIME } from '../../generic/model/calls.ts';
 import { synonyms } from '../../generic/model/common-rules.ts';
-import { refine, type Same } from '../../generic/model/refine.ts';
+import { refine, type Same } from '../../generic/model/kind-rules.ts';
 import { describeService, hostLabel, MAX_RESULTS } from '../../generic/model/service-rules.ts';
 import { CRON, TIME_ZONE } from '../../generic/model/value-forms.ts';
 import { copiesObjectsOnce } from '../storage/object-sources.ts';
-import { liveUsers, usersAmong } from './users.ts';
+import { liveUsers, usersAmong } from './resource-users.ts';
 
 export const service = describeService('compute', {
   hidesPresence: true,

@@ -3,10 +3,10 @@ import { protectsEach } from '../../../kit/dangers.ts';
 import { given, pinned } from '../../definition/field-facts.ts';
 import { ONE_AT_A_TIME } from '../../generic/model/calls.ts';
 import { isNoSmaller } from '../../generic/model/common-rules.ts';
-import { refine, type Same } from '../../generic/model/refine.ts';
+import { refine, type Same } from '../../generic/model/kind-rules.ts';
 import { projectOf, relativeName } from '../../tables/names.ts';
 import { computeLink } from './fields.ts';
-import { COMPUTE_LINKS } from './users.ts';
+import { COMPUTE_LINKS } from './resource-users.ts';
 
 /** Google returns the image that a family had when the disk was made. */
 const ofFamily: Same = (declared, live) => {

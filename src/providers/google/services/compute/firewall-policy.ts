@@ -1,10 +1,10 @@
 import { type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
 import { protects } from '../../../kit/dangers.ts';
-import { refine } from '../../generic/model/refine.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
 import { sameProtocol } from './firewall-rule.ts';
 import { rulesOfOthers } from './overrides.ts';
+import { COMPUTE_LINKS } from './resource-users.ts';
 import { DENIES, DENIES_BY_PRIORITY, lostDenial, OPEN_SOURCES, overridesDeny } from './traffic-rules.ts';
-import { COMPUTE_LINKS } from './users.ts';
 
 const POLICY = 'projects/acme-net/global/firewallPolicies/baseline';
 const CHANGE = ['compute.firewallPolicies.update'];

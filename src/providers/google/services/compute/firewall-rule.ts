@@ -7,12 +7,12 @@ import {
   objectOf,
   type ValueObject,
 } from '../../../../core/values/value.ts';
+import { containsPorts, containsRange } from '../../../kit/access-narrowing.ts';
+import { gainedIn, wideningOfWhole } from '../../../kit/access-widening.ts';
 import { type DangerRule, protects } from '../../../kit/dangers.ts';
 import { type LinkProblem, problem } from '../../../kit/inputs.ts';
-import { containsPorts, containsRange } from '../../../kit/narrowing.ts';
-import { gainedIn, wideningOfWhole } from '../../../kit/widening.ts';
 import { given, pinned } from '../../definition/field-facts.ts';
-import { refine, type Same } from '../../generic/model/refine.ts';
+import { refine, type Same } from '../../generic/model/kind-rules.ts';
 import { defaultNetworkOf } from './fields.ts';
 import { warnIfLogsStayOff, withoutIdleLogs } from './network.ts';
 import {

@@ -1,7 +1,7 @@
 import type { Json, JsonObject } from '../../../../core/values/value.ts';
 import { PICKED, pinned, VARIES } from '../../definition/field-facts.ts';
-import { isSameAddress } from '../../generic/merge/meaning.ts';
-import { type Refusal, refine } from '../../generic/model/refine.ts';
+import { isSameAddress } from '../../generic/merge/equivalent-strings.ts';
+import { type Refusal, refine } from '../../generic/model/kind-rules.ts';
 import { projectOf, relativeName } from '../../tables/names.ts';
 
 const PRIVATE_SERVICE_CONNECT = /\/serviceAttachments\/|^(all-apis|vpc-sc)$/;

@@ -1,12 +1,12 @@
 // A managed group stores a new template at once. Its machines get it by the group's update policy.
 
-import { advice, type Hint, onRealCloud } from '../../../../core/advice.ts';
-import { valueAt } from '../../../../core/paths.ts';
+import { advice, type Hint, onRealCloud } from '../../../../core/command-hints.ts';
+import { valueAt } from '../../../../core/value-paths.ts';
 import { type JsonObject, textAt } from '../../../../core/values/value.ts';
-import type { EditEffect } from '../../../kit/effects.ts';
-import type { WaitingRule } from '../../generic/model/refine.ts';
+import type { EditEffect } from '../../../kit/edit-effects.ts';
+import type { WaitingRule } from '../../generic/model/kind-rules.ts';
 import { projectOf, relativeName } from '../../tables/names.ts';
-import { hasOldMachines } from './conventions.ts';
+import { hasOldMachines } from './api-conventions.ts';
 
 export const ROLLED_OUT = ['instanceTemplate', 'versions', 'allInstancesConfig'];
 

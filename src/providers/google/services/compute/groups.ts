@@ -14,9 +14,9 @@ import { formatProblem, type LinkProblem, problem } from '../../../kit/inputs.ts
 import { VARIES } from '../../definition/field-facts.ts';
 import type { MemberClash } from '../../generic/model/calls.ts';
 import { synonyms } from '../../generic/model/common-rules.ts';
-import { refine } from '../../generic/model/refine.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
 import { lastId } from '../../tables/names.ts';
-import { usersAmong } from './users.ts';
+import { usersAmong } from './resource-users.ts';
 
 const instanceGroup = refine('compute.instanceGroups', {
   changes: { knownInDepth: true },

@@ -1,12 +1,12 @@
-import { valueAt } from '../../../../core/paths.ts';
+import { valueAt } from '../../../../core/value-paths.ts';
 import { isJsonObject, isKnown, type JsonObject, type ValueObject } from '../../../../core/values/value.ts';
 import { protects, restricts } from '../../../kit/dangers.ts';
 import { formatProblem, type LinkProblem, problem } from '../../../kit/inputs.ts';
 import { pinned, VARIES, ZERO } from '../../definition/field-facts.ts';
 import { withFields } from '../../generic/model/common-rules.ts';
-import { type Derivation, type Refusal, refine } from '../../generic/model/refine.ts';
+import { type Derivation, type Refusal, refine } from '../../generic/model/kind-rules.ts';
 import { whyLimitIsRefused, whyTtlIsRefused, withoutUnusedTtls } from './backend-settings.ts';
-import { usersAmong } from './users.ts';
+import { usersAmong } from './resource-users.ts';
 
 const PROTOCOLS = ['tcp', 'ssl', 'http', 'https', 'http2', 'grpc', 'grpcTls'];
 

@@ -1,8 +1,8 @@
 // What the disks of a machine or a template need in a request.
 
-import { withValue } from '../../../../core/paths.ts';
+import { withValue } from '../../../../core/value-paths.ts';
 import { type JsonObject, listOf, objectOf, omit } from '../../../../core/values/value.ts';
-import type { Completion, Refusal } from '../../generic/model/refine.ts';
+import type { Completion, Refusal } from '../../generic/model/kind-rules.ts';
 import { locationIn } from '../../tables/names.ts';
 
 const disksOf = (holder: JsonObject) => listOf(holder['disks']).map(objectOf);

@@ -1,5 +1,5 @@
 import { shortList } from '../../../../core/diagnostics.ts';
-import { valueAt } from '../../../../core/paths.ts';
+import { valueAt } from '../../../../core/value-paths.ts';
 import {
   isMap,
   type Json,
@@ -11,10 +11,10 @@ import {
   type Value,
   type ValueObject,
 } from '../../../../core/values/value.ts';
+import { allowsEach, runsAs } from '../../../kit/access-widening.ts';
 import { externalAddress, protects, stopsAt } from '../../../kit/dangers.ts';
 import { formatProblem, type LinkProblem, problem } from '../../../kit/inputs.ts';
-import { admitsKeys, opensIfOn, protectsIfOn } from '../../../kit/switches.ts';
-import { allowsEach, runsAs } from '../../../kit/widening.ts';
+import { admitsKeys, opensIfOn, protectsIfOn } from '../../../kit/metadata-switches.ts';
 import {
   type CallsFor,
   callWithQuery,
@@ -25,14 +25,14 @@ import {
   ONE_AT_A_TIME,
 } from '../../generic/model/calls.ts';
 import { anyCpuPlatform, within } from '../../generic/model/common-rules.ts';
-import { refine, type Same } from '../../generic/model/refine.ts';
+import { refine, type Same } from '../../generic/model/kind-rules.ts';
 import { lastId, relativeName } from '../../tables/names.ts';
 import { BOOT_SCRIPTS } from './boot-scripts.ts';
 import { MACHINE_FIELDS, TEMPLATE_FIELDS } from './fields.ts';
 import { whyNoRestart, withMachineDisks, withoutInitializeParams, withTemplateDisks } from './machine-disks.ts';
 import { isSwitchable, schedulingCalls } from './machine-scheduling.ts';
 import { itemsOfProject, projectItems } from './overrides.ts';
-import { usersAmong } from './users.ts';
+import { usersAmong } from './resource-users.ts';
 
 const defaultAccount: Same = (declared, live) =>
   declared === 'default' && /^\d+-compute@developer\.gserviceaccount\.com$/.test(String(live));

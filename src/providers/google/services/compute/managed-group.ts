@@ -1,11 +1,11 @@
-import { valueAt } from '../../../../core/paths.ts';
+import { valueAt } from '../../../../core/value-paths.ts';
 import { type JsonObject, listOf, objectOf } from '../../../../core/values/value.ts';
 import { stopsAt } from '../../../kit/dangers.ts';
 import { ZERO } from '../../definition/field-facts.ts';
 import type { CallsFor } from '../../generic/model/calls.ts';
-import { refine } from '../../generic/model/refine.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
 import { ROLLED_OUT, ROLLING_UPDATE, unfinishedRollout } from './group-rollout.ts';
-import { usersAmong } from './users.ts';
+import { usersAmong } from './resource-users.ts';
 
 /** The ports belong to the instance group that has the manager's name. */
 const portCalls: CallsFor = (_, { pattern }) => [

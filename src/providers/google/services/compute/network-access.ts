@@ -1,8 +1,8 @@
 // A workload names its network or subnet, but not the resources that carry its traffic.
 
-import { textsIn } from '../../../../core/paths.ts';
+import { textsIn } from '../../../../core/value-paths.ts';
 import { type JsonObject, listAt, objectOf, textAt } from '../../../../core/values/value.ts';
-import { containsPorts } from '../../../kit/narrowing.ts';
+import { containsPorts } from '../../../kit/access-narrowing.ts';
 import { projectOf, relativeName } from '../../tables/names.ts';
 import { PRIVATE_ACCESS } from '../servicenetworking/private-connection.ts';
 import { isOpen, letsNothingIn, portsIn } from './traffic-rules.ts';

@@ -2,10 +2,10 @@ import { displayObject, type JsonObject, objectOf, textAt, type ValueObject } fr
 import { type LinkProblem, problem } from '../../../kit/inputs.ts';
 import { given, pinned, ZERO } from '../../definition/field-facts.ts';
 import { withoutIdleBlock } from '../../generic/model/common-rules.ts';
-import { refine } from '../../generic/model/refine.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
 import type { OwnList } from '../../generic/model/refused-delete.ts';
 import { DNS_POLICIES } from './network-access.ts';
-import { COMPUTE_LINKS, usersAmong } from './users.ts';
+import { COMPUTE_LINKS, usersAmong } from './resource-users.ts';
 
 const PRIVATE_SERVICES = 'servicenetworking-googleapis-com';
 

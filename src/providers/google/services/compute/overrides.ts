@@ -1,11 +1,11 @@
 // The settings of other resources that can override those of a machine, or of a firewall policy's rule.
-import type { Omission } from '../../../../core/changes/omissions.ts';
-import { valueAt } from '../../../../core/paths.ts';
+import type { Omission } from '../../../../core/changes/ignored-by-drift.ts';
+import { valueAt } from '../../../../core/value-paths.ts';
 import { type JsonObject, listOf, objectOf, textAt, type ValueObject } from '../../../../core/values/value.ts';
 import { isEntryOfStep } from '../../generic/model/guarding-lists.ts';
 import type { Live } from '../../generic/model/requests.ts';
 import { segment } from '../../names.ts';
-import type { Reads } from '../../reads/reads.ts';
+import type { Reads } from '../../read-kit/cached-reads.ts';
 import { projectOf } from '../../tables/names.ts';
 
 /** The first rule that matches decides, so somebody else's rule can override a step's. */

@@ -1,6 +1,6 @@
 import { objectOf } from '../../../../core/values/value.ts';
 import { pinned } from '../../definition/field-facts.ts';
-import { type Completion, refine } from '../../generic/model/refine.ts';
+import { type Completion, refine } from '../../generic/model/kind-rules.ts';
 import { lockedNetworks } from './network-lock.ts';
 
 /** Terraform's provider always spells these defaults out, so that is the request which is tested against Google. */

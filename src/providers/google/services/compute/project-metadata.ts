@@ -1,9 +1,9 @@
 import { diagnostic } from '../../../../core/diagnostics.ts';
-import { undeclaredValues } from '../../../../core/secrets/named-values.ts';
-import { isSecretLeaf } from '../../../../core/secrets/secret-places.ts';
+import { undeclaredValues } from '../../../../core/secrets/env-and-header-values.ts';
+import { isSecretLeaf } from '../../../../core/secrets/secret-keys.ts';
 import { ResolvedSecrets, SOURCES } from '../../../../core/secrets/secret-sources.ts';
-import type { ChangeContext, Observation } from '../../../../core/steps/resource.ts';
-import { isHidden, OTHER_SECRET, REDACTED } from '../../../../core/values/hidden.ts';
+import type { ChangeContext, Observation } from '../../../../core/steps/action-spec.ts';
+import { isHidden, OTHER_SECRET, REDACTED } from '../../../../core/values/redaction-marks.ts';
 import {
   displayObject,
   type Json,
@@ -15,9 +15,9 @@ import {
   textAt,
   type ValueObject,
 } from '../../../../core/values/value.ts';
+import { wideningOfWhole } from '../../../kit/access-widening.ts';
 import type { DangerRule } from '../../../kit/dangers.ts';
 import { textField } from '../../../kit/inputs.ts';
-import { wideningOfWhole } from '../../../kit/widening.ts';
 import type { Target, WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import { apiAction } from '../../definition/api-action.ts';
 import { type ResourceDefinition, resultShape, type Writing } from '../../definition/define-resource.ts';
@@ -25,11 +25,11 @@ import { identityField, projectField } from '../../definition/inputs.ts';
 import { asKeyRing } from '../../generic/merge/login-keys.ts';
 import { quotedForms } from '../../generic/secrets/live-secrets.ts';
 import { projectUrn, segment } from '../../names.ts';
-import { ABSENT, afterFailedRead, found, isInsidePending } from '../../reads/observing.ts';
-import { type Answer, mapAnswer, type Reads } from '../../reads/reads.ts';
+import { type Answer, mapAnswer, type Reads } from '../../read-kit/cached-reads.ts';
+import { ABSENT, afterFailedRead, found, isInsidePending } from '../../read-kit/observations.ts';
 import type { ApiRequest } from '../../transport/client.ts';
-import { scrubRefusal } from '../../transport/vendor-text.ts';
-import { failed, noop, notSent } from '../../writes/results.ts';
+import { scrubRefusal } from '../../transport/scrub-error-text.ts';
+import { failed, noop, notSent } from '../../write-kit/results.ts';
 import { projectScriptWarnings } from './boot-scripts.ts';
 import { METADATA_DANGERS } from './machine.ts';
 
@@ -101,7 +101,7 @@ export const kind: ResourceDefinition = {
   batchKey: (desired) => `compute:metadata of ${projectIn(desired)}`,
   batchLimit: () => 1,
   write: async (operation, writing) => {
-    const { withOpenSecrets } = await import('../../writes/secrets.ts');
+    const { withOpenSecrets } = await import('../../write-kit/unwrap-secrets.ts');
     return withOpenSecrets(operation, writing, (secrets) =>
       write(operation, writing, secrets.fill(displayObject(operation.desired))),
     );
@@ -191,8 +191,8 @@ async function observe(target: Target, reads: Reads, secret = knownSecret(target
 
 /** `plain` is the desired value with its secret. */
 async function write(operation: WriteOperation, writing: Writing, plain: JsonObject): Promise<WriteResult> {
-  const { CheckedWrite } = await import('../../writes/checked-write.ts');
-  const { readAgain, whyNotToSend } = await import('../../writes/rereading.ts');
+  const { CheckedWrite } = await import('../../write-kit/checked-write.ts');
+  const { readAgain, whyNotToSend } = await import('../../write-kit/rereading.ts');
   const checked = new CheckedWrite(operation, writing);
   const { desired, pendingOperation } = operation;
   const operations = { prefix: 'compute/v1/', scope: `projects/${projectIn(desired)}/global` };

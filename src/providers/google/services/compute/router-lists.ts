@@ -10,7 +10,7 @@ import {
   textAt,
 } from '../../../../core/values/value.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
-import type { BackLink, BuiltKind } from '../../generic/model/refine.ts';
+import type { BackLink, BuiltKind } from '../../generic/model/kind-rules.ts';
 import { lastId, relativeName } from '../../tables/names.ts';
 
 /** A tunnel or an attachment needs its router, so the router can't wait for it. */

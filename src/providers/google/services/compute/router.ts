@@ -10,9 +10,9 @@ import {
 import { protects } from '../../../kit/dangers.ts';
 import { VARIES, ZERO } from '../../definition/field-facts.ts';
 import { unless } from '../../generic/model/common-rules.ts';
-import { type KindRules, refine } from '../../generic/model/refine.ts';
+import { type KindRules, refine } from '../../generic/model/kind-rules.ts';
+import { usersAmong } from './resource-users.ts';
 import { LINKED_INTERFACES, withOwnLists } from './router-lists.ts';
-import { usersAmong } from './users.ts';
 
 const namesPolicy = (peer: Json) =>
   ['importPolicies', 'exportPolicies'].some((key) => listOf(objectOf(peer)[key]).length > 0);

@@ -3,9 +3,9 @@ import { protects } from '../../../kit/dangers.ts';
 import { ZERO } from '../../definition/field-facts.ts';
 import { elementChanges, listCalls } from '../../generic/model/calls.ts';
 import { unless } from '../../generic/model/common-rules.ts';
-import { refine } from '../../generic/model/refine.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
+import { usersAmong } from './resource-users.ts';
 import { DENIES_BY_PRIORITY, OPEN_SOURCES } from './traffic-rules.ts';
-import { usersAmong } from './users.ts';
 
 const DEFAULT_PRIORITY = 2_147_483_647;
 export const isDefaultRule = (rule: Json) => Number(objectOf(rule)['priority']) === DEFAULT_PRIORITY;

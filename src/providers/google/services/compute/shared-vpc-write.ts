@@ -1,11 +1,11 @@
 import type { WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import type { ResourceDefinition, Writing } from '../../definition/define-resource.ts';
 import type { ApiRequest } from '../../transport/client.ts';
-import { sendWhenFree } from '../../writes/busy.ts';
-import { CheckedWrite } from '../../writes/checked-write.ts';
-import { operationReader } from '../../writes/operation-reader.ts';
-import { done, unfinished } from '../../writes/results.ts';
-import { resume } from '../../writes/writing.ts';
+import { sendWhenFree } from '../../write-kit/busy-retries.ts';
+import { CheckedWrite } from '../../write-kit/checked-write.ts';
+import { operationReader } from '../../write-kit/operation-reader.ts';
+import { done, unfinished } from '../../write-kit/results.ts';
+import { resume } from '../../write-kit/send.ts';
 
 const COMPUTE = { api: { prefix: 'compute/v1/' }, base: '' };
 

@@ -1,4 +1,4 @@
-import type { Observation } from '../../../../core/steps/resource.ts';
+import type { Observation } from '../../../../core/steps/action-spec.ts';
 import { displayObject, type JsonObject, textAt, type ValueObject } from '../../../../core/values/value.ts';
 import type { InputField } from '../../../kit/inputs.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
@@ -6,8 +6,8 @@ import { type ResourceDefinition, resultShape } from '../../definition/define-re
 import { projectIdField, projectIdIn } from '../../definition/inputs.ts';
 import { type Finder, type Listed, mapSome, type Survey } from '../../definition/listing.ts';
 import { idOf, projectUrn, segment } from '../../names.ts';
-import { ABSENT, afterFailedRead, found, isInsidePending } from '../../reads/observing.ts';
-import type { Reads } from '../../reads/reads.ts';
+import type { Reads } from '../../read-kit/cached-reads.ts';
+import { ABSENT, afterFailedRead, found, isInsidePending } from '../../read-kit/observations.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 
 /** A project's role in a Shared VPC. Compute switches it on and off by methods of the host project. */

@@ -1,11 +1,11 @@
 import { objectOf, textAt } from '../../../../core/values/value.ts';
+import { containsRange } from '../../../kit/access-narrowing.ts';
 import { protects } from '../../../kit/dangers.ts';
-import { containsRange } from '../../../kit/narrowing.ts';
 import { ZERO } from '../../definition/field-facts.ts';
-import { refine } from '../../generic/model/refine.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
 import { RANGE_OF_GKE } from '../container/fields.ts';
 import { warnIfLogsStayOff, withoutIdleLogs } from './network.ts';
-import { usersAmong } from './users.ts';
+import { usersAmong } from './resource-users.ts';
 
 export const refinement = refine('compute.subnetworks', {
   noun: 'subnet',

@@ -1,5 +1,5 @@
 // Terraform's types that write one element of another resource's list.
-import { valueAt } from '../../../../core/paths.ts';
+import { valueAt } from '../../../../core/value-paths.ts';
 import { type Json, listOf, memberOf, objectOf, omit } from '../../../../core/values/value.ts';
 import type { Attributes } from '../../definition/terraform-attributes.ts';
 import type { Joining, ListWriter, ParentListRule } from '../../definition/terraform-rules.ts';

@@ -1,7 +1,6 @@
 import { isJsonObject, type Json, type JsonObject, objectOf, omit, textAt } from '../../../../core/values/value.ts';
 import type { Instance } from '../../../kit/terraform/document.ts';
 import { objectsIn } from '../../../kit/terraform/json.ts';
-import { answered } from '../../definition/terraform-answers.ts';
 import {
   type Attribute,
   type Block,
@@ -13,6 +12,7 @@ import {
   WHY,
   Withheld,
 } from '../../definition/terraform-attributes.ts';
+import { answered } from '../../definition/terraform-live-reads.ts';
 import { type LiveRead, type TypeRule, withoutUsual } from '../../definition/terraform-rules.ts';
 import { encodeName, lastId, relativeName } from '../../tables/names.ts';
 

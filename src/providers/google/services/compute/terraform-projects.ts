@@ -1,11 +1,11 @@
 import { type Json, type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
 import { objectsIn } from '../../../kit/terraform/json.ts';
-import { answered, gone } from '../../definition/terraform-answers.ts';
 import { Attributes, isBlock, type TranslatedStep, Withheld, whole } from '../../definition/terraform-attributes.ts';
+import { answered, gone } from '../../definition/terraform-live-reads.ts';
 import { plainSteps, type WrittenType } from '../../definition/terraform-rules.ts';
 import { markOfKeys, SSH_ITEMS } from '../../generic/merge/login-keys.ts';
 import { segment } from '../../names.ts';
-import type { Reads } from '../../reads/reads.ts';
+import type { Reads } from '../../read-kit/cached-reads.ts';
 
 const METADATA_ACTION = 'compute.projects.metadata.ensure';
 

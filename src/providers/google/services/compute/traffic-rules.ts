@@ -1,9 +1,9 @@
-import { memberAt, valueAt } from '../../../../core/paths.ts';
+import { memberAt, valueAt } from '../../../../core/value-paths.ts';
 import { contains, parseCidr } from '../../../../core/values/cidr.ts';
 import { canonicalJson, type JsonObject, listOf, objectOf, type ValueObject } from '../../../../core/values/value.ts';
+import { ALL_PORTS, containsPorts, implies, type Ports } from '../../../kit/access-narrowing.ts';
+import { guardsUntilDeleted } from '../../../kit/access-widening.ts';
 import { denies, isInternet, opensToInternet } from '../../../kit/dangers.ts';
-import { ALL_PORTS, containsPorts, implies, type Ports } from '../../../kit/narrowing.ts';
-import { guardsUntilDeleted } from '../../../kit/widening.ts';
 
 // The dangers that firewall rules, the rules of firewall policies and Cloud Armor's rules share.
 

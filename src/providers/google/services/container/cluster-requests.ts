@@ -1,9 +1,9 @@
 // The limits on what one request to a cluster may do.
 
-import { valueAt, withValue } from '../../../../core/paths.ts';
+import { valueAt, withValue } from '../../../../core/value-paths.ts';
 import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import type { CallsFor, MethodCall } from '../../generic/model/calls.ts';
-import type { Completion, Refusal } from '../../generic/model/refine.ts';
+import type { Completion, Refusal } from '../../generic/model/kind-rules.ts';
 
 const DISK_DRIVER = 'addonsConfig.gcePersistentDiskCsiDriverConfig';
 

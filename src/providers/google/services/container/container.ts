@@ -1,4 +1,4 @@
-import { valueAt } from '../../../../core/paths.ts';
+import { valueAt } from '../../../../core/value-paths.ts';
 import {
   displayObject,
   type Json,
@@ -8,6 +8,7 @@ import {
   textAt,
   type ValueObject,
 } from '../../../../core/values/value.ts';
+import { loosens } from '../../../kit/access-widening.ts';
 import {
   opensToInternet,
   opensWith,
@@ -18,9 +19,8 @@ import {
   turnsOff,
 } from '../../../kit/dangers.ts';
 import { formatProblem, type LinkProblem } from '../../../kit/inputs.ts';
-import { loosens } from '../../../kit/widening.ts';
 import { anyCpuPlatform, synonyms, within } from '../../generic/model/common-rules.ts';
-import { ignoreCase, refine, type Same } from '../../generic/model/refine.ts';
+import { ignoreCase, refine, type Same } from '../../generic/model/kind-rules.ts';
 import { describeService, hostLabel } from '../../generic/model/service-rules.ts';
 import { projectOf } from '../../tables/names.ts';
 import {
@@ -33,10 +33,10 @@ import {
   whyEndpointIsRefused,
   whyOwnZoneIsMissing,
 } from './cluster-requests.ts';
-import { CLUSTER_EFFECTS, POOL_EFFECTS } from './effects.ts';
+import { CLUSTER_EFFECTS, POOL_EFFECTS } from './edit-effects.ts';
 import { unfinishedEncryption } from './encryption.ts';
 import { CLUSTER_FIELDS, GKE_FIELDS, POOL_FIELDS } from './fields.ts';
-import { importedCluster, importedPool } from './imported.ts';
+import { importedCluster, importedPool } from './import-rules.ts';
 import { unwatchedDefaultPool } from './managed-pools.ts';
 
 export const service = describeService('container', {

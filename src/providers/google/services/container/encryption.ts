@@ -1,6 +1,6 @@
 // `databaseEncryption.state` is only the wish. `currentState` says whether GKE has rewritten the Secrets.
-import { valueAt } from '../../../../core/paths.ts';
-import type { WaitingRule } from '../../generic/model/refine.ts';
+import { valueAt } from '../../../../core/value-paths.ts';
+import type { WaitingRule } from '../../generic/model/kind-rules.ts';
 
 export const unfinishedEncryption: WaitingRule = (cluster) => {
   const state = String(valueAt(cluster, 'databaseEncryption.currentState'));

@@ -1,4 +1,4 @@
-import { valueAt } from '../../../../core/paths.ts';
+import { valueAt } from '../../../../core/value-paths.ts';
 import { type Json, type JsonObject, jsonEquals, textAt } from '../../../../core/values/value.ts';
 import {
   anyOf,

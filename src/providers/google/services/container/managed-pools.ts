@@ -1,5 +1,5 @@
-import type { Omission } from '../../../../core/changes/omissions.ts';
-import { valueAt } from '../../../../core/paths.ts';
+import type { Omission } from '../../../../core/changes/ignored-by-drift.ts';
+import { valueAt } from '../../../../core/value-paths.ts';
 import { type JsonObject, listOf, objectOf } from '../../../../core/values/value.ts';
 
 /** Autopilot and node auto-provisioning add and remove pools as pods need them. */

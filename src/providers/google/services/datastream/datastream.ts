@@ -1,6 +1,6 @@
 import { ZERO } from '../../definition/field-facts.ts';
 import { synonyms } from '../../generic/model/common-rules.ts';
-import { refine } from '../../generic/model/refine.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 
 export const service = describeService('datastream', {

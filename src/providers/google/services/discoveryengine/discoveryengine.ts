@@ -1,7 +1,7 @@
 import type { JsonObject } from '../../../../core/values/value.ts';
 import { VARIES, ZERO } from '../../definition/field-facts.ts';
 import { withFields } from '../../generic/model/common-rules.ts';
-import { refine } from '../../generic/model/refine.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 
 export const service = describeService('discoveryengine', {

@@ -1,8 +1,8 @@
 import { textAt } from '../../../../core/values/value.ts';
 import { protects } from '../../../kit/dangers.ts';
 import { ZERO } from '../../definition/field-facts.ts';
-import type { Same } from '../../generic/model/refine.ts';
-import { ignoreCase, type Rules, refine, usualPermissions } from '../../generic/model/refine.ts';
+import type { Same } from '../../generic/model/kind-rules.ts';
+import { ignoreCase, type Rules, refine, usualPermissions } from '../../generic/model/kind-rules.ts';
 import { describeService, hostLabel, MAX_RESULTS } from '../../generic/model/service-rules.ts';
 import { checkRecordNames, checkZoneName } from './final-dots.ts';
 import { isSameTxt, withQuotedTxt } from './txt-values.ts';

@@ -2,7 +2,7 @@
 // `a-www`, after a prefix that the team may choose. Older versions also write one under the record's own name.
 import { type JsonObject, listOf, onceWeakly, textAt } from '../../../../core/values/value.ts';
 import type { Asset } from '../../definition/audit-names.ts';
-import type { Surroundings } from '../../definition/origins.ts';
+import type { Surroundings } from '../../definition/creator-marks.ts';
 
 const HERITAGE = /^"?heritage=external-dns,/;
 const TYPES = ['a', 'aaaa', 'cname', 'mx', 'ns', 'srv'];

@@ -1,4 +1,4 @@
-import { ignoreCase, refine } from '../../generic/model/refine.ts';
+import { ignoreCase, refine } from '../../generic/model/kind-rules.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 
 export const service = describeService('essentialcontacts', { product: 'Essential Contacts' });

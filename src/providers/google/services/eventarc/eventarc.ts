@@ -1,6 +1,6 @@
 import { objectOf, textAt } from '../../../../core/values/value.ts';
-import { runsAs } from '../../../kit/widening.ts';
-import { refine } from '../../generic/model/refine.ts';
+import { runsAs } from '../../../kit/access-widening.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
 import { describeService, PAGE_SIZE } from '../../generic/model/service-rules.ts';
 
 export const service = describeService('eventarc', {

@@ -2,7 +2,7 @@ import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../.
 import { opensToInternet } from '../../../kit/dangers.ts';
 import { VARIES } from '../../definition/field-facts.ts';
 import { allocatedRange, isNoSmaller, within } from '../../generic/model/common-rules.ts';
-import { refine } from '../../generic/model/refine.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 
 export const service = describeService('file', { product: 'Filestore' });

@@ -1,5 +1,5 @@
 import { type Json, jsonEquals, listOf, objectOf } from '../../../../core/values/value.ts';
-import { refine } from '../../generic/model/refine.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
 
 /** Google adds the document's name to the fields of an index. */
 const withoutName = (fields: Json | undefined) =>

@@ -1,6 +1,6 @@
 import { protects } from '../../../kit/dangers.ts';
 import { pinned } from '../../definition/field-facts.ts';
-import { refine } from '../../generic/model/refine.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
 
 export const refinement = refine('firestore.databases', {
   changes: {

@@ -1,4 +1,4 @@
-import { refine } from '../../generic/model/refine.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
 
 export const refinement = refine('firestore.databases.collectionGroups.fields', {
   // Every field exists, so an update is the only way to set these.

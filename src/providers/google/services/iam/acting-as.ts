@@ -1,4 +1,4 @@
-import { eachLeaf } from '../../../../core/paths.ts';
+import { eachLeaf } from '../../../../core/value-paths.ts';
 import type { ValueObject } from '../../../../core/values/value.ts';
 
 /** The permission on a service account that a caller needs to make a resource run as that account. */

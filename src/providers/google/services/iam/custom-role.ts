@@ -1,8 +1,8 @@
-import type { AccessWrite } from '../../../../core/steps/access.ts';
+import type { AccessWrite } from '../../../../core/steps/access-review.ts';
 import { refusedCharacter } from '../../../../core/text/characters.ts';
 import { displayObject, listOf, textAt } from '../../../../core/values/value.ts';
-import { isEmptySide, wideningOfWhole } from '../../../kit/widening.ts';
-import { refine } from '../../generic/model/refine.ts';
+import { isEmptySide, wideningOfWhole } from '../../../kit/access-widening.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
 import type { AccessEffect } from '../../iam/access-effect.ts';
 import { lastId } from '../../tables/names.ts';
 

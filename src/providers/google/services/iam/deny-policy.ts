@@ -1,9 +1,9 @@
 import { matchesPattern } from '../../../../core/text/pattern.ts';
 import { type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
+import { implies } from '../../../kit/access-narrowing.ts';
+import { wideningOfWhole } from '../../../kit/access-widening.ts';
 import type { DangerRule } from '../../../kit/dangers.ts';
-import { implies } from '../../../kit/narrowing.ts';
-import { wideningOfWhole } from '../../../kit/widening.ts';
-import { refine } from '../../generic/model/refine.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
 
 /** A rule of a deny policy, or one of an access policy. */
 export interface AccessRule {

@@ -1,7 +1,7 @@
 import type { JsonObject } from '../../../../core/values/value.ts';
 import { protects } from '../../../kit/dangers.ts';
 import { NO_REPLACEMENT } from '../../generic/model/issued-secret.ts';
-import { refine } from '../../generic/model/refine.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
 
 export const isSystemKey = ({ keyType }: JsonObject) => keyType === 'SYSTEM_MANAGED';
 

@@ -1,9 +1,9 @@
 import type { FieldGrant } from '../../../../core/changes/field-dangers.ts';
 import { type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
+import { implies } from '../../../kit/access-narrowing.ts';
+import { isEmptySide, wideningOfWhole } from '../../../kit/access-widening.ts';
 import { type DangerRule, exempts } from '../../../kit/dangers.ts';
-import { implies } from '../../../kit/narrowing.ts';
-import { isEmptySide, wideningOfWhole } from '../../../kit/widening.ts';
-import { refine } from '../../generic/model/refine.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
 import { type AccessRule, beyond, deniesLess, textsAt } from './deny-policy.ts';
 
 // IAM v3. A policy has no effect until a binding applies it: a boundary to principals, an access policy to a resource.

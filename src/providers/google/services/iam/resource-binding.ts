@@ -1,15 +1,15 @@
 import { diagnostic } from '../../../../core/diagnostics.ts';
-import type { Observation } from '../../../../core/steps/resource.ts';
+import type { Observation } from '../../../../core/steps/action-spec.ts';
 import { isUnknown, omit, textAt, type ValueObject } from '../../../../core/values/value.ts';
 import { type LinkProblem, textField } from '../../../kit/inputs.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
 import type { ResourceDefinition } from '../../definition/define-resource.ts';
 import { grantProblems, removalProblems } from '../../definition/grant-inputs.ts';
-import { missingHolder } from '../../definition/missing-holder.ts';
+import { missingHolder } from '../../definition/missing-parent.ts';
 import { linkResource } from '../../definition/policy-entry.ts';
 import { policyResource, readPolicy, splitFullName, takesGrants } from '../../iam/requests.ts';
-import { ABSENT, isInsidePending, knownPlace, placeUnknown, unreadable } from '../../reads/observing.ts';
-import type { Reads } from '../../reads/reads.ts';
+import type { Reads } from '../../read-kit/cached-reads.ts';
+import { ABSENT, isInsidePending, knownPlace, placeUnknown, unreadable } from '../../read-kit/observations.ts';
 import { isDefaultGroup, memberOn } from '../bigquery/dataset-access.ts';
 import { defineBinding, limitsOf } from '../cloudresourcemanager/binding.ts';
 

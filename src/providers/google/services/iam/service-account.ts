@@ -1,13 +1,13 @@
-import type { AccessWrite } from '../../../../core/steps/access.ts';
+import type { AccessWrite } from '../../../../core/steps/access-review.ts';
 import { refusedCharacter } from '../../../../core/text/characters.ts';
 import { type JsonObject, textAt, type ValueObject } from '../../../../core/values/value.ts';
 import { protects } from '../../../kit/dangers.ts';
 import { formatProblem, type LinkProblem } from '../../../kit/inputs.ts';
 import { given } from '../../definition/field-facts.ts';
-import { refine, usualPermissions } from '../../generic/model/refine.ts';
+import { refine, usualPermissions } from '../../generic/model/kind-rules.ts';
 import type { AccessEffect } from '../../iam/access-effect.ts';
 import { sameMember } from '../../iam/members.ts';
-import { type Reads, valueOr } from '../../reads/reads.ts';
+import { type Reads, valueOr } from '../../read-kit/cached-reads.ts';
 import { lastId } from '../../tables/names.ts';
 
 const emailOf = (desired: ValueObject) => lastId(textAt(desired, 'name'));

@@ -1,5 +1,5 @@
 import { append, groupBy } from '../../../../core/graph.ts';
-import { AUTHORITATIVE } from '../../../../core/steps/authority.ts';
+import { AUTHORITATIVE } from '../../../../core/steps/authoritative-grants.ts';
 import { canonicalJson } from '../../../../core/values/value.ts';
 import { grantProblems } from '../../definition/grant-inputs.ts';
 import {

@@ -1,7 +1,6 @@
 import { ofField } from '../../../../core/changes/field-dangers.ts';
 import { inlineValue } from '../../../../core/text/inline-value.ts';
 import { objectOf } from '../../../../core/values/value.ts';
-import { type DangerRules, protects, restricts } from '../../../kit/dangers.ts';
 import {
   admitsIf,
   allowsEach,
@@ -11,9 +10,10 @@ import {
   trusts,
   widening,
   wideningOfWhole,
-} from '../../../kit/widening.ts';
+} from '../../../kit/access-widening.ts';
+import { type DangerRules, protects, restricts } from '../../../kit/dangers.ts';
 import { pinned } from '../../definition/field-facts.ts';
-import { refine, usualPermissions } from '../../generic/model/refine.ts';
+import { refine, usualPermissions } from '../../generic/model/kind-rules.ts';
 
 const retention = { days: 30, undelete: true };
 

@@ -1,7 +1,7 @@
+import { allowsIfOn, allowsOnly } from '../../../kit/access-widening.ts';
 import { exempts, protects } from '../../../kit/dangers.ts';
-import { allowsIfOn, allowsOnly } from '../../../kit/widening.ts';
 import { within } from '../../generic/model/common-rules.ts';
-import { refine } from '../../generic/model/refine.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 
 export const service = describeService('iap', { product: 'Identity-Aware Proxy' });

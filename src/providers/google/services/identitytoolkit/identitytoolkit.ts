@@ -1,6 +1,6 @@
+import { allowsEach, allowsIfOn } from '../../../kit/access-widening.ts';
 import { restricts } from '../../../kit/dangers.ts';
-import { allowsEach, allowsIfOn } from '../../../kit/widening.ts';
-import { refine } from '../../generic/model/refine.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 
 export const service = describeService('identitytoolkit', { product: 'Identity Platform' });

@@ -1,5 +1,5 @@
 import { type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
-import { type Answer, mapAnswer, type Reads } from '../../reads/reads.ts';
+import { type Answer, mapAnswer, type Reads } from '../../read-kit/cached-reads.ts';
 
 export const LOG_READER_ROLE = 'roles/logging.viewer';
 

@@ -1,7 +1,7 @@
-import { valueAt } from '../../../../core/paths.ts';
+import { valueAt } from '../../../../core/value-paths.ts';
 import { listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import type { Asset } from '../../definition/audit-names.ts';
-import type { Surroundings } from '../../definition/origins.ts';
+import type { Surroundings } from '../../definition/creator-marks.ts';
 import { encodeName } from '../../tables/names.ts';
 
 /** A sink makes a BigQuery table for each log, and unless the tables are partitioned, for each day. */

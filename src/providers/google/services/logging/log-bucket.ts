@@ -1,8 +1,8 @@
-import { valueAt } from '../../../../core/paths.ts';
+import { valueAt } from '../../../../core/value-paths.ts';
 import type { Json } from '../../../../core/values/value.ts';
 import { keepsFor, protects } from '../../../kit/dangers.ts';
 import { pinned } from '../../definition/field-facts.ts';
-import { refine } from '../../generic/model/refine.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
 
 const onlyOn = (declared: Json) => declared === true;
 

@@ -1,10 +1,10 @@
 import { ofField } from '../../../../core/changes/field-dangers.ts';
-import { valueAt } from '../../../../core/paths.ts';
 import { inlineValue } from '../../../../core/text/inline-value.ts';
+import { valueAt } from '../../../../core/value-paths.ts';
 import { type Json, type JsonObject, objectOf, omit, textAt } from '../../../../core/values/value.ts';
+import { widening } from '../../../kit/access-widening.ts';
 import { exemptsBeyond, protects, turnsOff } from '../../../kit/dangers.ts';
-import { widening } from '../../../kit/widening.ts';
-import { type Completion, refine, trimmed } from '../../generic/model/refine.ts';
+import { type Completion, refine, trimmed } from '../../generic/model/kind-rules.ts';
 
 /** Google refuses a sink of an organisation or folder that has no writer of its own. */
 const OWN_WRITER = { uniqueWriterIdentity: true };

@@ -1,4 +1,4 @@
-import { refine } from '../../generic/model/refine.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
 import { describeService, lettersAnd, PAGE_SIZE } from '../../generic/model/service-rules.ts';
 import { metricAliases } from '../monitoring/queries.ts';
 

@@ -1,8 +1,8 @@
 import { type Json, objectOf } from '../../../../core/values/value.ts';
 import { keepsFor, protects } from '../../../kit/dangers.ts';
 import { EFFECTIVE_MAINTENANCE, isUpgrade, MAINTENANCE, unless } from '../../generic/model/common-rules.ts';
-import { refine } from '../../generic/model/refine.ts';
-import { primaryFirst } from '../../generic/model/secondaries.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
+import { primaryFirst } from '../../generic/model/replication-order.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 
 export const service = describeService('memorystore', {

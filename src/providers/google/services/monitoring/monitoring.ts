@@ -3,7 +3,7 @@ import { type Json, objectOf } from '../../../../core/values/value.ts';
 import { type DangerRule, turnsOff } from '../../../kit/dangers.ts';
 import type { CallsFor } from '../../generic/model/calls.ts';
 import { withFields, within } from '../../generic/model/common-rules.ts';
-import { refine, usualPermissions } from '../../generic/model/refine.ts';
+import { refine, usualPermissions } from '../../generic/model/kind-rules.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 import { metricAliases, namedInQueries } from './queries.ts';
 

@@ -1,6 +1,6 @@
 // A filter or query names a metric by its type, and an uptime check by its id. Google refuses one that it can't find.
 
-import { eachLeaf } from '../../../../core/paths.ts';
+import { eachLeaf } from '../../../../core/value-paths.ts';
 import { displayObject, textAt, type ValueObject } from '../../../../core/values/value.ts';
 import { projectOf } from '../../tables/names.ts';
 

@@ -1,5 +1,5 @@
 import { externalAddress } from '../../../kit/dangers.ts';
-import { refine } from '../../generic/model/refine.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 import { CRON, TIME_ZONE } from '../../generic/model/value-forms.ts';
 

@@ -1,8 +1,8 @@
 import { textAt } from '../../../../core/values/value.ts';
+import { implies } from '../../../kit/access-narrowing.ts';
+import { guardsUntilDeleted, isEmptySide, wideningOfWhole } from '../../../kit/access-widening.ts';
 import { protects, protectsEach } from '../../../kit/dangers.ts';
-import { implies } from '../../../kit/narrowing.ts';
-import { guardsUntilDeleted, isEmptySide, wideningOfWhole } from '../../../kit/widening.ts';
-import { refine, trimmed } from '../../generic/model/refine.ts';
+import { refine, trimmed } from '../../generic/model/kind-rules.ts';
 
 const REFUSES_LESS = wideningOfWhole((had, has) => {
   if (isEmptySide(had) || isEmptySide(has)) return [];

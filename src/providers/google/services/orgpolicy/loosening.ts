@@ -2,9 +2,9 @@
 
 import { ofField } from '../../../../core/changes/field-dangers.ts';
 import { type JsonObject, jsonEquals, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
+import { implies } from '../../../kit/access-narrowing.ts';
+import { gainedIn, isEmptySide, wideningOfWhole } from '../../../kit/access-widening.ts';
 import type { Finding } from '../../../kit/dangers.ts';
-import { implies } from '../../../kit/narrowing.ts';
-import { gainedIn, isEmptySide, wideningOfWhole } from '../../../kit/widening.ts';
 
 type Rule = ReturnType<typeof rulesOf>[number];
 

@@ -1,6 +1,6 @@
 import { textAt } from '../../../../core/values/value.ts';
 import { turnsOff } from '../../../kit/dangers.ts';
-import { refine, type Same, usualPermissions } from '../../generic/model/refine.ts';
+import { refine, type Same, usualPermissions } from '../../generic/model/kind-rules.ts';
 import { LOOSENED_POLICY } from './loosening.ts';
 
 const inBothSpecs = (...paths: string[]) => paths.flatMap((path) => [`spec.${path}`, `dryRunSpec.${path}`]);

@@ -1,5 +1,5 @@
 import { isJsonObject, objectOf } from '../../../../core/values/value.ts';
-import { type Completion, refine, type WaitingRule } from '../../generic/model/refine.ts';
+import { type Completion, refine, type WaitingRule } from '../../generic/model/kind-rules.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 
 export const service = describeService('osconfig', { product: 'VM Manager' });

@@ -1,9 +1,9 @@
-import type { ChangeContext } from '../../../../core/steps/resource.ts';
+import type { ChangeContext } from '../../../../core/steps/action-spec.ts';
 import { type JsonObject, objectOf } from '../../../../core/values/value.ts';
-import { type BuiltKind, type Refusal, refine } from '../../generic/model/refine.ts';
+import { type BuiltKind, type Refusal, refine } from '../../generic/model/kind-rules.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 import type { ApiRequest } from '../../transport/client.ts';
-import { partlyDone, unfinished } from '../../writes/results.ts';
+import { partlyDone, unfinished } from '../../write-kit/results.ts';
 
 export const service = describeService('privateca', { product: 'Certificate Authority Service' });
 
@@ -28,8 +28,8 @@ function withDisabling(built: BuiltKind): Partial<BuiltKind> {
     write: async (operation, writing) => {
       const request = disabling(built, operation);
       if (request === null) return built.write(operation, writing);
-      const { sendWhenFree } = await import('../../writes/busy.ts');
-      const { operationReader } = await import('../../writes/operation-reader.ts');
+      const { sendWhenFree } = await import('../../write-kit/busy-retries.ts');
+      const { operationReader } = await import('../../write-kit/operation-reader.ts');
       const name = operation.observation?.id ?? '';
       const read = operationReader({ collection: { api: { prefix: 'v1/' }, base: '' }, name, collectionName: name });
       const sent = await sendWhenFree(writing, operation, request, { read });

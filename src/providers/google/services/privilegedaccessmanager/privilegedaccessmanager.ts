@@ -1,11 +1,11 @@
 import type { FieldGrant } from '../../../../core/changes/field-dangers.ts';
-import { valueAt } from '../../../../core/paths.ts';
+import { valueAt } from '../../../../core/value-paths.ts';
 import { type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
+import { allowsFor, allowsOnly, loosens } from '../../../kit/access-widening.ts';
 import { protects } from '../../../kit/dangers.ts';
-import { allowsFor, allowsOnly, loosens } from '../../../kit/widening.ts';
-import { refine } from '../../generic/model/refine.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
-import { EVERYBODY } from '../../iam/field-grants.ts';
+import { EVERYBODY } from '../../iam/grants-in-fields.ts';
 import { relativeName } from '../../tables/names.ts';
 
 export const service = describeService('privilegedaccessmanager', { product: 'Privileged Access Manager' });

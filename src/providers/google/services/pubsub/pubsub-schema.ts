@@ -1,5 +1,5 @@
 import type { CallsFor } from '../../generic/model/calls.ts';
-import { refine } from '../../generic/model/refine.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
 
 /** An update adds a revision, and a read of the schema returns the newest one. */
 const commit: CallsFor = () => [

@@ -1,7 +1,7 @@
+import { runsAs } from '../../../kit/access-widening.ts';
 import { expiresAfter, keepsFor, protects } from '../../../kit/dangers.ts';
-import { runsAs } from '../../../kit/widening.ts';
 import { NEVER, ZERO } from '../../definition/field-facts.ts';
-import { refine } from '../../generic/model/refine.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
 import { describeService, type IdForm, PAGE_SIZE } from '../../generic/model/service-rules.ts';
 
 const ID: IdForm = {

@@ -2,8 +2,8 @@ import { type JsonObject, objectOf, textAt } from '../../../../core/values/value
 import { protects } from '../../../kit/dangers.ts';
 import { given, PICKED, pinned, VARIES, ZERO } from '../../definition/field-facts.ts';
 import { allocatedRange, EFFECTIVE_MAINTENANCE, isUpgrade, MAINTENANCE } from '../../generic/model/common-rules.ts';
-import { type Completion, type Refusal, refine } from '../../generic/model/refine.ts';
-import { primaryFirst } from '../../generic/model/secondaries.ts';
+import { type Completion, type Refusal, refine } from '../../generic/model/kind-rules.ts';
+import { primaryFirst } from '../../generic/model/replication-order.ts';
 import { describeService, hostLabel, PAGE_SIZE } from '../../generic/model/service-rules.ts';
 import { projectOf } from '../../tables/names.ts';
 

@@ -1,5 +1,5 @@
 import { type JsonObject, objectOf, textAt, type ValueObject } from '../../../../core/values/value.ts';
-import { refine } from '../../generic/model/refine.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 
 /** Version 1 of the API works only on the region's host, and a create needs the project as its namespace. */

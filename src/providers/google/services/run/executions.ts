@@ -2,8 +2,8 @@
 import type { Readiness } from '../../../../core/steps/readiness.ts';
 import { type JsonObject, listOf, objectOf, textAt, type ValueObject } from '../../../../core/values/value.ts';
 import { type LinkProblem, problem } from '../../../kit/inputs.ts';
-import type { ExecutionRule } from '../../generic/model/refine.ts';
-import type { Answer } from '../../reads/reads.ts';
+import type { ExecutionRule } from '../../generic/model/kind-rules.ts';
+import type { Answer } from '../../read-kit/cached-reads.ts';
 import { lastId } from '../../tables/names.ts';
 
 type Progress = 'running' | 'failed' | 'succeeded';

@@ -1,6 +1,6 @@
 import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import type { Revisions } from '../../definition/define-resource.ts';
-import type { WaitingRule } from '../../generic/model/refine.ts';
+import type { WaitingRule } from '../../generic/model/kind-rules.ts';
 import { lastId } from '../../tables/names.ts';
 
 /** Cloud Run stores a change at once, and serves the last good revision until the new one works. So do functions. */

@@ -1,13 +1,13 @@
-import { valueAt } from '../../../../core/paths.ts';
+import { valueAt } from '../../../../core/value-paths.ts';
 import { type Json, type JsonObject, listOf, objectOf } from '../../../../core/values/value.ts';
+import { allowsEach, loosens, runsAs } from '../../../kit/access-widening.ts';
 import { opensWith, protects, restricts, stopsAt } from '../../../kit/dangers.ts';
-import { allowsEach, loosens, runsAs } from '../../../kit/widening.ts';
 import { sameQuantity, within } from '../../generic/model/common-rules.ts';
-import { type Rules, refine, type Same } from '../../generic/model/refine.ts';
+import { type Rules, refine, type Same } from '../../generic/model/kind-rules.ts';
 import { describeService, hostLabel, PAGE_SIZE } from '../../generic/model/service-rules.ts';
 import { MEMORY, PROCESSORS } from '../../generic/model/value-forms.ts';
 import { copiesObjects, copiesObjectsOnce } from '../storage/object-sources.ts';
-import { DERIVED } from './derived.ts';
+import { DERIVED } from './derived-values.ts';
 import { EXECUTION, refuseLongTokens } from './executions.ts';
 import { JOB_FIELDS, RUN_FIELDS, SERVICE_FIELDS } from './fields.ts';
 import { PINNABLE_REVISIONS, starvedRevision } from './revisions.ts';

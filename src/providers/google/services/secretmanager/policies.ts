@@ -1,4 +1,4 @@
-import { valueAt } from '../../../../core/paths.ts';
+import { valueAt } from '../../../../core/value-paths.ts';
 import { listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import type { ServicePolicies } from '../../definition/service-policies.ts';
 

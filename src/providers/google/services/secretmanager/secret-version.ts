@@ -1,11 +1,11 @@
 import { randomInt } from 'node:crypto';
-import { type Advice, advice, infra, onRealCloud, SOME_URN } from '../../../../core/advice.ts';
-import type { InputEdit, Unsent } from '../../../../core/changes/edits.ts';
+import type { InputEdit, Unsent } from '../../../../core/changes/edits-since-apply.ts';
+import { type Advice, advice, infra, onRealCloud, SOME_URN } from '../../../../core/command-hints.ts';
 import { blockedBy, type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import { SOURCES } from '../../../../core/secrets/secret-sources.ts';
+import type { ChangeContext, Observation } from '../../../../core/steps/action-spec.ts';
 import { LANDING_MINUTES } from '../../../../core/steps/creation-mark.ts';
-import type { ChangeContext, Observation } from '../../../../core/steps/resource.ts';
-import { REDACTED } from '../../../../core/values/hidden.ts';
+import { REDACTED } from '../../../../core/values/redaction-marks.ts';
 import {
   display,
   displayObject,
@@ -19,7 +19,6 @@ import {
   textAt,
   type ValueObject,
 } from '../../../../core/values/value.ts';
-import { whileIdle } from '../../../kit/idle.ts';
 import {
   accepted,
   asStatic,
@@ -30,19 +29,20 @@ import {
   problem,
   textField,
 } from '../../../kit/inputs.ts';
+import { whileIdle } from '../../../kit/release-slot.ts';
 import type { Target, WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import { apiAction, linkName } from '../../definition/api-action.ts';
 import { type ResourceDefinition, resultShape, type Writing } from '../../definition/define-resource.ts';
 import { projectField } from '../../definition/inputs.ts';
-import { missingHolder } from '../../definition/missing-holder.ts';
+import { missingHolder } from '../../definition/missing-parent.ts';
 import { CHOSEN, projectUrn } from '../../names.ts';
-import { ABSENT, afterFailedRead, found, isInsidePending, placeUnknown } from '../../reads/observing.ts';
-import type { Reads } from '../../reads/reads.ts';
+import type { Reads } from '../../read-kit/cached-reads.ts';
+import { ABSENT, afterFailedRead, found, isInsidePending, placeUnknown } from '../../read-kit/observations.ts';
 import { hostOf } from '../../tables/conventions.ts';
 import { encodeName, projectOf, relativeName } from '../../tables/names.ts';
 import type { ApiRequest } from '../../transport/client.ts';
-import { done } from '../../writes/results.ts';
-import { missesVersion } from './latest-readers.ts';
+import { done } from '../../write-kit/results.ts';
+import { missesVersion } from './missed-versions.ts';
 
 const TYPE = 'secretmanager.secrets.versions';
 const URN = 'google:secretmanager:secrets.versions:';
@@ -124,7 +124,7 @@ export const kind: ResourceDefinition = {
   missesVersion,
   requests: (context) => [context.change === 'delete' ? disabling(context) : addition(context.desired, REDACTED)],
   write: async (operation, writing) => {
-    const { withOpenSecrets } = await import('../../writes/secrets.ts');
+    const { withOpenSecrets } = await import('../../write-kit/unwrap-secrets.ts');
     return withOpenSecrets(operation, writing, (secrets) =>
       writeUntilStored(operation, writing, secrets.fill(displayObject(operation.desired))),
     );
@@ -334,7 +334,7 @@ async function awaitUnansweredVersion(operation: WriteOperation, { client, hooks
 
 /** `plain` is the desired value with its secret. */
 async function write(operation: WriteOperation, writing: Writing, plain: JsonObject): Promise<WriteResult> {
-  const { CheckedWrite } = await import('../../writes/checked-write.ts');
+  const { CheckedWrite } = await import('../../write-kit/checked-write.ts');
   const checked = new CheckedWrite(operation, writing);
   const { change, desired, observation } = operation;
   if (change === 'delete') return checked.conclude(await checked.send(disabling(operation), { observe }), observe);

@@ -1,4 +1,4 @@
-import { REDACTED } from '../../../../core/values/hidden.ts';
+import { REDACTED } from '../../../../core/values/redaction-marks.ts';
 import { type Attributes, type TranslatedStep, Untranslatable, WHY } from '../../definition/terraform-attributes.ts';
 import { named, type TerraformRules, type WrittenType } from '../../definition/terraform-rules.ts';
 

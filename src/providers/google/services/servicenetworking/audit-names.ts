@@ -1,6 +1,6 @@
 import { textAt } from '../../../../core/values/value.ts';
 import type { AuditNames } from '../../definition/audit-names.ts';
-import { mapAnswer } from '../../reads/reads.ts';
+import { mapAnswer } from '../../read-kit/cached-reads.ts';
 import { lastId } from '../../tables/names.ts';
 import { listConnections, PRIVATE_ACCESS, TYPE, URN } from './private-connection.ts';
 

@@ -1,4 +1,4 @@
-import type { ChangeContext, Observation } from '../../../../core/steps/resource.ts';
+import type { ChangeContext, Observation } from '../../../../core/steps/action-spec.ts';
 import {
   display,
   displayObject,
@@ -9,7 +9,7 @@ import {
   textAt,
   type ValueObject,
 } from '../../../../core/values/value.ts';
-import { changeOfFields } from '../../../kit/change.ts';
+import { changeOfFields } from '../../../kit/change-dangers.ts';
 import { type FormatProblem, type LinkProblem, listField, problem, textField } from '../../../kit/inputs.ts';
 import { about } from '../../../kit/linking.ts';
 import type { Target, WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
@@ -17,10 +17,10 @@ import { apiAction, linkName } from '../../definition/api-action.ts';
 import { type ResourceDefinition, resultShape, type Writing } from '../../definition/define-resource.ts';
 import { projectField, serviceNameFormat } from '../../definition/inputs.ts';
 import { type Finder, type Listed, mapSome, type Survey } from '../../definition/listing.ts';
-import { numberedName } from '../../generic/read/lookups.ts';
+import { numberedName } from '../../generic/read/project-number-lookups.ts';
 import { projectUrn, segment } from '../../names.ts';
-import { ABSENT, afterFailedRead, found, isInsidePending, placeUnknown } from '../../reads/observing.ts';
-import type { ListAnswer, Reads } from '../../reads/reads.ts';
+import type { ListAnswer, Reads } from '../../read-kit/cached-reads.ts';
+import { ABSENT, afterFailedRead, found, isInsidePending, placeUnknown } from '../../read-kit/observations.ts';
 import { encodeName, lastId, projectOf, relativeName } from '../../tables/names.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import { lockedNetworks } from '../compute/network-lock.ts';
@@ -231,7 +231,7 @@ async function isNetworkGone(name: string, reads: Reads): Promise<boolean> {
 }
 
 async function write(operation: WriteOperation, writing: Writing): Promise<WriteResult> {
-  const { CheckedWrite } = await import('../../writes/checked-write.ts');
+  const { CheckedWrite } = await import('../../write-kit/checked-write.ts');
   const checked = new CheckedWrite(operation, writing);
   const network = networkOf(operation.desired);
   const numbered = await numberedName(network, checked.reads());

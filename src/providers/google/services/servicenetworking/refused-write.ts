@@ -1,13 +1,13 @@
-import { advice, onRealCloud } from '../../../../core/advice.ts';
+import { advice, onRealCloud } from '../../../../core/command-hints.ts';
 import type { Diagnostic } from '../../../../core/diagnostics.ts';
-import { heldByCloud, type Occupant, occupiedBy } from '../../../../core/steps/occupants.ts';
+import { heldByCloud, type Occupant, occupiedBy } from '../../../../core/steps/blocking-contents.ts';
 import { textAt } from '../../../../core/values/value.ts';
 import type { Writing } from '../../definition/define-resource.ts';
 import { segment } from '../../names.ts';
-import { type Reads, valueOr } from '../../reads/reads.ts';
+import { type Reads, valueOr } from '../../read-kit/cached-reads.ts';
 import { lastId, projectOf } from '../../tables/names.ts';
 import { commandLine, safeId } from '../../transport/gcloud-command.ts';
-import { freshReads } from '../../writes/writing.ts';
+import { freshReads } from '../../write-kit/send.ts';
 
 /** The usual users of a connection. `mark` tells an instance that has its address from the connection. */
 const PRODUCERS = [

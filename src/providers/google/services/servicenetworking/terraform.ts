@@ -1,6 +1,6 @@
 import { listOf, textAt } from '../../../../core/values/value.ts';
-import { answered, gone } from '../../definition/terraform-answers.ts';
 import { type Attributes, itemsOf, type TranslatedStep, whole } from '../../definition/terraform-attributes.ts';
+import { answered, gone } from '../../definition/terraform-live-reads.ts';
 import type { TerraformRules } from '../../definition/terraform-rules.ts';
 import { segment } from '../../names.ts';
 import { projectOf, relativeName } from '../../tables/names.ts';

@@ -1,4 +1,4 @@
-import { harmless } from '../../../../core/advice.ts';
+import { harmless } from '../../../../core/command-hints.ts';
 import { consumerOf, isActivationBusy, servicesNamed } from '../../transport/failure-details.ts';
 import type { ServiceFailures } from '../../transport/failure-rule.ts';
 import { grantCommand, safeId } from '../../transport/gcloud-command.ts';

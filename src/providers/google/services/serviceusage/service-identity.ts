@@ -1,12 +1,12 @@
-import type { Observation } from '../../../../core/steps/resource.ts';
+import type { Observation } from '../../../../core/steps/action-spec.ts';
 import { displayObject, type JsonObject, textAt, type ValueObject } from '../../../../core/values/value.ts';
 import type { Target, WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import { IN_PROJECT, type ResourceDefinition, resultShape, type Writing } from '../../definition/define-resource.ts';
 import { identityField, projectIdField, projectIdIn, serviceNameFormat } from '../../definition/inputs.ts';
 import { nameSegments } from '../../names.ts';
-import { ABSENT, found, isInsidePending } from '../../reads/observing.ts';
+import { ABSENT, found, isInsidePending } from '../../read-kit/observations.ts';
 import type { ApiRequest } from '../../transport/client.ts';
-import { failed, uncertain } from '../../writes/results.ts';
+import { failed, uncertain } from '../../write-kit/results.ts';
 
 const URN = 'google:serviceusage:serviceIdentities:';
 
@@ -73,7 +73,7 @@ async function observe(target: Target): Promise<Observation> {
 }
 
 async function generate(operation: WriteOperation, writing: Writing): Promise<WriteResult> {
-  const { send } = await import('../../writes/writing.ts');
+  const { send } = await import('../../write-kit/send.ts');
   const sent = await send(writing, [operation], { ...generation(operation.desired), polledAt: 'serviceusage' });
   if (sent.kind === 'refused') return failed(operation, sent.failure.diagnostic);
   if (sent.kind === 'unsent') return failed(operation, sent.why);

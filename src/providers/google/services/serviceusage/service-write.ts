@@ -5,11 +5,11 @@ import { type Json, listAt, objectOf, omit, textAt } from '../../../../core/valu
 import type { WriteOperation } from '../../../lifecycle-provider.ts';
 import type { Writing } from '../../definition/define-resource.ts';
 import { projectUrn, segment } from '../../names.ts';
-import { LOOKS_MS } from '../../reads/observing.ts';
+import { LOOKS_MS } from '../../read-kit/observations.ts';
 import type { ApiFailure, ApiRequest } from '../../transport/client.ts';
 import { isActivationBusy } from '../../transport/failure-details.ts';
 import type { Sent } from '../../transport/operations.ts';
-import { done, failed, noop, type Results, uncertain, unfinished } from '../../writes/results.ts';
+import { done, failed, noop, type Results, uncertain, unfinished } from '../../write-kit/results.ts';
 import {
   type Batch,
   freshReads,
@@ -19,7 +19,7 @@ import {
   SHORT_LOOKS_MS,
   send,
   sendOnce,
-} from '../../writes/writing.ts';
+} from '../../write-kit/send.ts';
 import { ENABLE_BATCH, enabledServices } from './service.ts';
 
 /** Refusals of the caller, which hit every service of a batch alike. */

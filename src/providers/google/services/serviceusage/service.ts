@@ -1,6 +1,6 @@
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
-import type { ChangeContext, Observation } from '../../../../core/steps/resource.ts';
-import { type Assessment, NO_OBJECTION, type Write } from '../../../../core/steps/write.ts';
+import type { ChangeContext, Observation } from '../../../../core/steps/action-spec.ts';
+import { type Assessment, NO_OBJECTION, type Write } from '../../../../core/steps/write-assessment.ts';
 import { isMap, type JsonObject, textAt, type Value, type ValueObject } from '../../../../core/values/value.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
 import {
@@ -23,8 +23,8 @@ import {
 } from '../../definition/inputs.ts';
 import { given, type Listed, mapSome, type Survey, UNDECLARABLE } from '../../definition/listing.ts';
 import { segment } from '../../names.ts';
-import { ABSENT, found, isInsidePending, unreadable } from '../../reads/observing.ts';
-import { type Answer, mapAnswer, NOT_EMPTY, type Reads } from '../../reads/reads.ts';
+import { type Answer, mapAnswer, NOT_EMPTY, type Reads } from '../../read-kit/cached-reads.ts';
+import { ABSENT, found, isInsidePending, unreadable } from '../../read-kit/observations.ts';
 import { lastId } from '../../tables/names.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 

@@ -1,4 +1,4 @@
-import { answered, gone } from '../../definition/terraform-answers.ts';
+import { answered, gone } from '../../definition/terraform-live-reads.ts';
 import { plainSteps, type TerraformRules } from '../../definition/terraform-rules.ts';
 import { bareProject } from '../../names.ts';
 import { enabledServices } from './service.ts';

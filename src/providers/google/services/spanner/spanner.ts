@@ -1,10 +1,10 @@
-import { advice, onRealCloud } from '../../../../core/advice.ts';
+import { advice, onRealCloud } from '../../../../core/command-hints.ts';
 import { type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import { protects } from '../../../kit/dangers.ts';
 import { given, type Mover, pinned } from '../../definition/field-facts.ts';
 import type { CallsFor } from '../../generic/model/calls.ts';
 import { withMask } from '../../generic/model/common-rules.ts';
-import { type Completion, type Refusal, refine } from '../../generic/model/refine.ts';
+import { type Completion, type Refusal, refine } from '../../generic/model/kind-rules.ts';
 import { describeService, hostLabel } from '../../generic/model/service-rules.ts';
 
 export const service = describeService('spanner', { product: 'Spanner', idForms: { instances: hostLabel(64) } });

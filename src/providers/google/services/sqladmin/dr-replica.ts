@@ -4,7 +4,7 @@
 import { type JsonObject, objectOf, textAt, type ValueObject } from '../../../../core/values/value.ts';
 import { problem } from '../../../kit/inputs.ts';
 import type { PartCall } from '../../generic/model/calls.ts';
-import { type BackLink, refine } from '../../generic/model/refine.ts';
+import { type BackLink, refine } from '../../generic/model/kind-rules.ts';
 import { projectOf } from '../../tables/names.ts';
 
 const REPLICA = 'failoverDrReplicaName';

@@ -1,4 +1,4 @@
-import { valueAt } from '../../../../core/paths.ts';
+import { valueAt } from '../../../../core/value-paths.ts';
 import { type Json, type JsonObject, textAt } from '../../../../core/values/value.ts';
 import { type FieldTable, given, type Mover, PICKED, pinned, VARIES, ZERO } from '../../definition/field-facts.ts';
 import { MAINTENANCE } from '../../generic/model/common-rules.ts';

@@ -1,8 +1,8 @@
 // The limits on what an instance's update accepts.
 
-import { valueAt } from '../../../../core/paths.ts';
+import { valueAt } from '../../../../core/value-paths.ts';
 import { type JsonObject, objectOf, omit } from '../../../../core/values/value.ts';
-import type { Completion, Refusal } from '../../generic/model/refine.ts';
+import type { Completion, Refusal } from '../../generic/model/kind-rules.ts';
 
 const ACTIVATION = 'settings.activationPolicy';
 

@@ -1,8 +1,8 @@
 // The limits on what an instance's create accepts.
 
-import { valueAt, withValue } from '../../../../core/paths.ts';
+import { valueAt, withValue } from '../../../../core/value-paths.ts';
 import { type JsonObject, objectOf } from '../../../../core/values/value.ts';
-import type { Completion, Refusal } from '../../generic/model/refine.ts';
+import type { Completion, Refusal } from '../../generic/model/kind-rules.ts';
 
 const BINARY_LOG = 'settings.backupConfiguration.binaryLogEnabled';
 

@@ -1,10 +1,10 @@
 // Only `promoteReplica` ends a replication, and nothing starts it again. So only a declared `instanceType` asks for it.
 
 import type { JsonObject, ValueObject } from '../../../../core/values/value.ts';
+import { widening } from '../../../kit/access-widening.ts';
 import { type LinkProblem, problem } from '../../../kit/inputs.ts';
-import { widening } from '../../../kit/widening.ts';
 import type { CallsFor } from '../../generic/model/calls.ts';
-import type { Same } from '../../generic/model/refine.ts';
+import type { Same } from '../../generic/model/kind-rules.ts';
 
 const PRIMARY = 'CLOUD_SQL_INSTANCE';
 

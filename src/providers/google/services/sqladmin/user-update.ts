@@ -1,6 +1,6 @@
 // The update of a user is a PUT, but it keeps the fields that its body lacks, and reads roles only from its query.
 import { type JsonObject, listOf, objectOf } from '../../../../core/values/value.ts';
-import type { Completion } from '../../generic/model/refine.ts';
+import type { Completion } from '../../generic/model/kind-rules.ts';
 
 /** The value that clears each field. */
 const CLEARED: JsonObject = { passwordPolicy: {}, sqlserverUserDetails: {}, dualPasswordType: 'NO_DUAL_PASSWORD' };

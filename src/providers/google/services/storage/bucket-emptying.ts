@@ -1,16 +1,16 @@
 // Google deletes only an empty bucket. A disposable one loses its objects first, in every version.
 
-import { whyNamesake } from '../../../../core/changes/as-planned.ts';
+import { whyNamesake } from '../../../../core/changes/changed-since-plan.ts';
 import { diagnostic } from '../../../../core/diagnostics.ts';
 import { type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
 import type { WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import type { Writing } from '../../definition/define-resource.ts';
 import { mapSome } from '../../definition/listing.ts';
 import { answeredMark } from '../../generic/deletion/creation-marks.ts';
-import type { BuiltKind } from '../../generic/model/refine.ts';
+import type { BuiltKind } from '../../generic/model/kind-rules.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import type { Unfinished } from '../../transport/operations.ts';
-import { failed, notSent, unfinished } from '../../writes/results.ts';
+import { failed, notSent, unfinished } from '../../write-kit/results.ts';
 
 const EMPTIED = diagnostic(
   'CONTENTS_GO',
@@ -65,7 +65,7 @@ type PassEnd = 'was empty' | 'deleted some' | WriteResult;
 
 /** One pass over the bucket's list. A bucket that is gone counts as empty. */
 async function deleteListed(bucket: ApiRequest, operation: WriteOperation, writing: Writing): Promise<PassEnd> {
-  const { freshReads, sendOnce } = await import('../../writes/writing.ts');
+  const { freshReads, sendOnce } = await import('../../write-kit/send.ts');
   const list = { service: bucket.service, path: `${bucket.path}/o`, method: 'GET', query: ALL_VERSIONS } as const;
   const remove = (object: JsonObject) => sendOnce(writing, [operation], deleteOf(object, list), { read: AT_ONCE });
   let listed = 0;

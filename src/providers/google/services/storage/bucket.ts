@@ -1,5 +1,5 @@
-import { advice, onRealCloud } from '../../../../core/advice.ts';
-import type { Occupant } from '../../../../core/steps/occupants.ts';
+import { advice, onRealCloud } from '../../../../core/command-hints.ts';
+import type { Occupant } from '../../../../core/steps/blocking-contents.ts';
 import { type Json, type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
 import {
   deletesData,
@@ -10,9 +10,9 @@ import {
   restricts,
   withDefault,
 } from '../../../kit/dangers.ts';
-import { defaultKey } from '../../../kit/effects.ts';
+import { defaultKey } from '../../../kit/edit-effects.ts';
 import { NEVER, ZERO } from '../../definition/field-facts.ts';
-import { type Completion, ignoreCase, type Refusal, refine } from '../../generic/model/refine.ts';
+import { type Completion, ignoreCase, type Refusal, refine } from '../../generic/model/kind-rules.ts';
 import { occupantNamed } from '../../generic/model/refused-delete.ts';
 import type { Live } from '../../generic/model/requests.ts';
 import { LISTS_ACL } from './acl.ts';

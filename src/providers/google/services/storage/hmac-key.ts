@@ -1,7 +1,7 @@
+import { loosens } from '../../../kit/access-widening.ts';
 import { problem } from '../../../kit/inputs.ts';
-import { loosens } from '../../../kit/widening.ts';
 import { NO_REPLACEMENT } from '../../generic/model/issued-secret.ts';
-import { refine } from '../../generic/model/refine.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
 
 export const refinement = refine('storage.hmacKeys', {
   noun: 'HMAC key',

@@ -2,13 +2,18 @@
 
 import type { Change } from '../../../../core/changes/change.ts';
 import { diffFields, withDiff } from '../../../../core/changes/diff.ts';
-import { type InputEdit, LEFT_AS_IT_IS } from '../../../../core/changes/edits.ts';
+import { type InputEdit, LEFT_AS_IT_IS } from '../../../../core/changes/edits-since-apply.ts';
 import { diagnostic } from '../../../../core/diagnostics.ts';
 import { ResolvedSecrets, SOURCES } from '../../../../core/secrets/secret-sources.ts';
-import type { ChangeContext, Declaration, Observation, PresentObservation } from '../../../../core/steps/resource.ts';
-import { obstructed } from '../../../../core/steps/write.ts';
+import type {
+  ChangeContext,
+  Declaration,
+  Observation,
+  PresentObservation,
+} from '../../../../core/steps/action-spec.ts';
+import { obstructed } from '../../../../core/steps/write-assessment.ts';
 import type { ByteParts } from '../../../../core/values/bytes.ts';
-import { isHidden, OTHER_SECRET, REDACTED } from '../../../../core/values/hidden.ts';
+import { isHidden, OTHER_SECRET, REDACTED } from '../../../../core/values/redaction-marks.ts';
 import {
   displayObject,
   isJsonObject,
@@ -24,11 +29,11 @@ import {
 import type { Target, WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import type { Writing } from '../../definition/define-resource.ts';
 import { mergeBehind } from '../../generic/merge/comparison.ts';
-import type { BuiltKind } from '../../generic/model/refine.ts';
+import type { BuiltKind } from '../../generic/model/kind-rules.ts';
 import { REVISION } from '../../generic/model/resource.ts';
-import type { Reads } from '../../reads/reads.ts';
+import type { Reads } from '../../read-kit/cached-reads.ts';
 import type { ApiRequest } from '../../transport/client.ts';
-import { failed, stale } from '../../writes/results.ts';
+import { failed, stale } from '../../write-kit/results.ts';
 import { takingContent } from './object-input.ts';
 import { checksumOf, isUploadOption, uploadOptions, uploadRequest, withBytes } from './upload.ts';
 
@@ -62,7 +67,7 @@ export function withContent(generic: BuiltKind): Partial<BuiltKind> {
     write: async (operation, writing) => {
       if (!needsUpload(operation))
         return withoutSecretHashes(await generic.write(ofFields(operation), writing), operation);
-      const { withOpenSecrets } = await import('../../writes/secrets.ts');
+      const { withOpenSecrets } = await import('../../write-kit/unwrap-secrets.ts');
       return withOpenSecrets(operation, writing, (secrets) =>
         upload(generic, operation, writing, secrets.fill(displayObject(operation.desired))),
       );
@@ -184,8 +189,8 @@ async function upload(
   writing: Writing,
   plain: JsonObject,
 ): Promise<WriteResult> {
-  const { CheckedWrite } = await import('../../writes/checked-write.ts');
-  const { readAgain } = await import('../../writes/rereading.ts');
+  const { CheckedWrite } = await import('../../write-kit/checked-write.ts');
+  const { readAgain } = await import('../../write-kit/rereading.ts');
   const checked = new CheckedWrite(operation, writing);
   const { declaration, observation } = operation;
   const { content = '', ...fields } = plain;

@@ -1,6 +1,6 @@
 import type { InputFile } from '../../../../core/steps/local-files.ts';
 import type { Step } from '../../../../core/steps/step.ts';
-import { isHidden } from '../../../../core/values/hidden.ts';
+import { isHidden } from '../../../../core/values/redaction-marks.ts';
 import { omit, type Value, type ValueObject } from '../../../../core/values/value.ts';
 import { archiveField, problem, readInput, textField } from '../../../kit/inputs.ts';
 import type { ActionDefinition, ParsedInput } from '../../definition/define-resource.ts';

@@ -1,5 +1,5 @@
 import { isKnown, isMap, type Value, type ValueObject } from '../../../../core/values/value.ts';
-import type { ObjectStore, Rules } from '../../generic/model/refine.ts';
+import type { ObjectStore, Rules } from '../../generic/model/kind-rules.ts';
 import { segment } from '../../names.ts';
 
 const LINK = /^(?:gs:\/|https:\/\/storage\.(?:googleapis|cloud\.google)\.com)\/([^/]+\/[^#?]+)$/;

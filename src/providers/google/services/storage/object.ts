@@ -1,7 +1,7 @@
 import { display, joined, type ValueObject } from '../../../../core/values/value.ts';
 import { PICKED } from '../../definition/field-facts.ts';
 import { pieceOf } from '../../generic/input/short-name.ts';
-import { refine } from '../../generic/model/refine.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
 import { PUBLIC_ACL } from './bucket.ts';
 import { withContent } from './object-content.ts';
 

@@ -1,4 +1,4 @@
-import { refine } from '../../generic/model/refine.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
 import { describeService, type IdForm, MAX_RESULTS } from '../../generic/model/service-rules.ts';
 import { accessOfAclStep } from './acl.ts';
 

@@ -1,6 +1,6 @@
 import { isUtf8 } from 'node:buffer';
 import { extname } from 'node:path';
-import type { InputEdit } from '../../../../core/changes/edits.ts';
+import type { InputEdit } from '../../../../core/changes/edits-since-apply.ts';
 import { type ByteParts, md5OfParts, sha256OfParts } from '../../../../core/values/bytes.ts';
 import { type JsonObject, objectOf, omit, scalarText, textAt } from '../../../../core/values/value.ts';
 import { writtenAs } from '../../generic/input/parse.ts';

@@ -1,4 +1,4 @@
-import { refine } from '../../generic/model/refine.ts';
+import { refine } from '../../generic/model/kind-rules.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 
 export const service = describeService('tpu', { product: 'Cloud TPU' });

@@ -1,5 +1,5 @@
 import { isNoSmaller, withMask } from '../../generic/model/common-rules.ts';
-import { type Completion, refine } from '../../generic/model/refine.ts';
+import { type Completion, refine } from '../../generic/model/kind-rules.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 
 export const service = describeService('vpcaccess', {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { JsonObject } from '../../../../../src/core/values/value.ts';
 import { answeredMark, isMadeBy } from '../../../../../src/providers/google/generic/deletion/creation-marks.ts';
-import { creationTimeIn } from '../../../../../src/providers/google/reads/creation-time.ts';
+import { creationTimeIn } from '../../../../../src/providers/google/read-kit/creation-time.ts';
 
 const [NOON, LATER] = ['2026-01-31T12:00:00Z', '2026-01-31T15:00:00Z'];
 

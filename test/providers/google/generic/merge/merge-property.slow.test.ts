@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { valueAt } from '../../../../../src/core/paths.ts';
-import { REDACTED } from '../../../../../src/core/values/hidden.ts';
+import { valueAt } from '../../../../../src/core/value-paths.ts';
+import { REDACTED } from '../../../../../src/core/values/redaction-marks.ts';
 import {
   isJsonObject,
   type Json,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { REDACTED } from '../../../../../src/core/values/hidden.ts';
+import { REDACTED } from '../../../../../src/core/values/redaction-marks.ts';
 import type { JsonObject } from '../../../../../src/core/values/value.ts';
 import { applied, merging } from '../../support/merging.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { REDACTED } from '../../../../../src/core/values/hidden.ts';
+import { REDACTED } from '../../../../../src/core/values/redaction-marks.ts';
 import type { JsonObject } from '../../../../../src/core/values/value.ts';
 import { GENERIC_KINDS } from '../../../../../src/providers/google/actions.ts';
 import { explain } from '../../../../../src/providers/google/describe/explain.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { unknownOf, type ValueObject } from '../../../../../src/core/values/value.ts';
 import { readExecution } from '../../../../../src/providers/google/generic/read/execution.ts';
-import type { Reads } from '../../../../../src/providers/google/reads/reads.ts';
+import type { Reads } from '../../../../../src/providers/google/read-kit/cached-reads.ts';
 import { ok, refusal, scripted } from '../../support/scripted.ts';
 import { resourceOfKind } from '../support/kinds.ts';
 

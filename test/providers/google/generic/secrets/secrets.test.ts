@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { Secret } from '../../../../../src/core/secrets/secret.ts';
-import { REDACTED } from '../../../../../src/core/values/hidden.ts';
+import { REDACTED } from '../../../../../src/core/values/redaction-marks.ts';
 import { apply, assessCreate, make, sent } from '../../support/cloud.ts';
 import { stepOf } from '../../support/steps.ts';
 import { answerOnce, open, P } from '../support/writing.ts';

@@ -1,4 +1,4 @@
-import { allServicesAt } from '../../../../../src/core/steps/services.ts';
+import { allServicesAt } from '../../../../../src/core/steps/service-short-names.ts';
 import { type GoogleEmulatorOptions, startGoogleEmulator } from '../../../../../src/emulator/google/server.ts';
 import { fixedToken } from '../../../../../src/providers/google/transport/auth.ts';
 import { createGoogleClient } from '../../../../../src/providers/google/transport/http-client.ts';

@@ -1,6 +1,6 @@
 import { HttpResponse, http } from 'msw';
 import { expect, it } from 'vitest';
-import { Reads } from '../../../../../src/providers/google/reads/reads.ts';
+import { Reads } from '../../../../../src/providers/google/read-kit/cached-reads.ts';
 import { readLink } from '../../../../../src/providers/google/services/cloudbilling/billing-link.ts';
 import { clientFor, serveHandlers } from '../../transport/loopback.ts';
 

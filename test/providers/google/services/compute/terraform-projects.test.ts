@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { REDACTED } from '../../../../../src/core/values/hidden.ts';
+import { REDACTED } from '../../../../../src/core/values/redaction-marks.ts';
 import { type Block, WHY, Withheld } from '../../../../../src/providers/google/definition/terraform-attributes.ts';
 import { PROJECT_TYPES } from '../../../../../src/providers/google/services/compute/terraform-projects.ts';
 import { refreshed, stepsOf } from '../support/terraform-types.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { REDACTED } from '../../../../../src/core/values/hidden.ts';
+import { REDACTED } from '../../../../../src/core/values/redaction-marks.ts';
 import { terraform } from '../../../../../src/providers/google/services/secretmanager/terraform.ts';
 import { reshaped, stepsOf } from '../support/terraform-types.ts';
 

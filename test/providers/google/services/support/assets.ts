@@ -5,7 +5,7 @@ import {
   type AuditNames,
   collectionOf,
 } from '../../../../../src/providers/google/definition/audit-names.ts';
-import type { Surroundings } from '../../../../../src/providers/google/definition/origins.ts';
+import type { Surroundings } from '../../../../../src/providers/google/definition/creator-marks.ts';
 
 export const SHOP = 'projects/shop';
 

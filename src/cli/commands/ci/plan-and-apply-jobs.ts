@@ -1,0 +1,116 @@
+import { setTimeout as pause } from 'node:timers/promises';
+import { advice, finished } from '../../../core/command-hints.ts';
+import { blockedFailure, failure, shortList } from '../../../core/diagnostics.ts';
+import { isUrn } from '../../../core/steps/address.ts';
+import { type JsonObject, listAt, mapAt, objectOf, textAt } from '../../../core/values/value.ts';
+import type { Clock } from '../../../forge/forge.ts';
+import { openGithub } from '../../../forge/github.ts';
+import { openGitlab } from '../../../forge/gitlab.ts';
+import { publishPlan, requireSameInQueue, reviewedDigest } from '../../../forge/plan-comment.ts';
+import { HttpClient } from '../../../http/client.ts';
+import { readProxy } from '../../../http/proxy.ts';
+import { EXIT, type ExitCode } from '../../../library/exit-codes.ts';
+import { count, escapeText } from '../../../views/text.ts';
+import { earlierChange } from './earlier-jobs.ts';
+import type { Job, JobRequest } from './job-flags.ts';
+import { requireStacksInMatrix } from './matrix.ts';
+import { drift, orphans } from './nightly.ts';
+import { applyPreview, destroyPreview } from './previews.ts';
+import { isComplete, runVerb, type VerbResult } from './run-verb.ts';
+
+const JOBS: Readonly<Record<string, (job: Job) => Promise<ExitCode>>> = {
+  plan,
+  apply,
+  drift,
+  orphans,
+  preview: applyPreview,
+  destroy: destroyPreview,
+};
+
+export async function runJob(request: JobRequest, verb: string): Promise<ExitCode> {
+  const { env } = request.host;
+  const { words } = request;
+  if (words.includes('--untrusted') && verb !== 'preview' && verb !== 'destroy')
+    return exitOfPlanJob(await runVerb(request, verb, words));
+  if (!env['GITHUB_ACTIONS'] && !env['GITLAB_CI'])
+    throw failure(
+      'USAGE',
+      'infra ci runs in a job of GitHub Actions or GitLab CI.',
+      advice`elsewhere, run ${finished(`infra ${verb}`)}`,
+    );
+
+  const http = new HttpClient({}, readProxy(env));
+  try {
+    const forge = await (env['GITHUB_ACTIONS'] ? openGithub : openGitlab)(env, http, clockOf(request));
+    const job = { ...request, forge };
+    const code = await (JOBS[verb] ?? plan)(job);
+    if ((verb === 'plan' || verb === 'drift') && isComplete(code)) await requireStacksInMatrix(job);
+    return code;
+  } finally {
+    await http.close();
+  }
+}
+
+function clockOf({ host, runner }: JobRequest): Clock {
+  return {
+    now: () => host.now(),
+    wait: (seconds, why) => {
+      runner.say(`Waiting ${seconds} s: ${why}.`);
+      return host.timing?.sleep(1000 * seconds) ?? pause(1000 * seconds);
+    },
+  };
+}
+
+/** A failed plan also replaces the comment, so that no older digest stays on show. */
+async function plan(job: Job): Promise<ExitCode> {
+  // The job's machine is discarded. Without a saved plan, the command in the comment names the playbooks.
+  const result = await runVerb(job, 'plan', ['--no-save', ...job.words]);
+  const { code, markdown, digest } = result;
+  const earlier = await earlierChange(job, result);
+  const shown = {
+    markdown: earlier === null ? markdown : `${earlier.warning}\n\n${markdown}`,
+    digest: isComplete(code) ? digest : null,
+    deferred: deferredIn(result.json),
+  };
+  if (earlier !== null) job.runner.say(earlier.warning.replaceAll('**', ''));
+  job.runner.say(await publishPlan(job.forge, job.name, shown));
+  // Only the merge can publish those outputs, so a failed check would keep them away for good.
+  if (earlier?.explainsFailure) return EXIT.done;
+  if (isComplete(code) && digest === null && !job.words.includes('--offline'))
+    throw failure('AUTH_REQUIRED', "The plan is not live, so it can't be applied.", "check the job's sign-in");
+  if (shown.digest !== null) await requireSameInQueue(job.forge, job.name, shown.digest);
+  return exitOfPlanJob(result);
+}
+
+/** `plan` counts a blocked step as a valid result. A passed job would let a change be merged whose apply fails. */
+function exitOfPlanJob({ code, json }: VerbResult): ExitCode {
+  const blocked = Number(mapAt(json, 'summary')['blocked']);
+  if (!(isComplete(code) && blocked > 0)) return code;
+  const detail = `The plan has ${count(blocked, 'blocked step')}, so its apply would fail.`;
+  throw blockedFailure('blocked_steps', detail, 'fix the problems that the plan lists');
+}
+
+async function apply(job: Job): Promise<ExitCode> {
+  const digest = job.flags.confirm ?? (await reviewedDigest(job.forge, job.name, clockOf(job)));
+  const { code, json } = await runVerb(job, 'apply', ['--confirm', digest, '--actor', job.forge.actor, ...job.words]);
+  const deferred = deferredIn(json);
+  if (deferred.length > 0)
+    job.runner.say(`Deferred, and not applied: ${deferred.join(', ')}. Open another pull request to review that plan.`);
+  return code === EXIT.pending && deferred.length === 0 ? exitOfHeldApply(job, json) : code;
+}
+
+/** A prune may be held for months, and a failed job would keep every later environment from being applied. */
+function exitOfHeldApply({ runner }: Job, json: JsonObject): ExitCode {
+  const held = listAt(json, 'steps')
+    .map(objectOf)
+    .filter(({ outcome, change }) => outcome === 'held' && change !== 'read')
+    .map((step) => textAt(step, 'address'));
+  // Only the removal of something undeclared has a URN as its address.
+  if (!held.every(isUrn)) return EXIT.pending;
+  runner.say(`Held, and not removed: ${escapeText(shortList(held))}. All other steps are applied, so the job passes.`);
+  return EXIT.done;
+}
+
+function deferredIn(json: JsonObject): readonly string[] {
+  return listAt(json, 'deferred').map((entry) => textAt(objectOf(entry), 'stack'));
+}

@@ -1,0 +1,140 @@
+// The life of a finding, from the last report to tonight's. `--known` and the nightly jobs of `infra ci` both go by it.
+import type { Author, OrphanDanger } from '../documents/authors-and-unmanaged.ts';
+import type { ExecutionId } from '../log/facts.ts';
+import { shortHash } from './findings.ts';
+
+/** The sorts of finding that an entry of `drift` has. Together they are one unit of news. */
+const OF_RESOURCE = ['modified', 'missing', 'untracked', 'not_managed'] as const;
+/** `unowned` is a live grant or resource that no stack or state has. */
+export const FINDING_SORTS = [...OF_RESOURCE, 'violation', 'orphan', 'unowned'] as const;
+
+/** A finding as one run leaves it for the next. Only `hash` is sure: a full issue and an older release keep less. */
+export interface TrackedFinding {
+  readonly hash: string;
+  readonly name?: string | undefined;
+  /** Newest first. */
+  readonly authors?: readonly Author[] | undefined;
+  /** While one of these fails, nobody can tell whether the finding has ended. Unset: any read may be one of them. */
+  readonly reads?: readonly string[] | undefined;
+  readonly sort?: (typeof FINDING_SORTS)[number] | undefined;
+  /** The resource's URN. For an orphan and anything unowned, a mark of its URN or id. */
+  readonly subject?: string | undefined;
+  /** A mark of its address in Terraform, or of the place in which a search has found it. */
+  readonly place?: string | undefined;
+  /** Set for a changed field. */
+  readonly path?: string | undefined;
+  /** Marks of the live value and of the expected one. Unset if the value is hidden. */
+  readonly live?: string | undefined;
+  readonly expected?: string | undefined;
+  /** The run that wrote the resource's last fact. */
+  readonly run?: ExecutionId | undefined;
+  /** Of an unmanaged resource. Unset until they have all been read. */
+  readonly dangers?: readonly OrphanDanger[] | undefined;
+}
+
+export type KnownFindings = readonly TrackedFinding[];
+
+export interface FoundTonight extends TrackedFinding {
+  /** Since the last report, an apply has written this field, or has made the resource again. */
+  readonly isRewritten?: boolean | undefined;
+  /** A state is locked, and Terraform itself has made the change. */
+  readonly isOfRunningApply?: boolean | undefined;
+}
+
+export interface FailedRead {
+  /** Names the read in the same words each night. */
+  readonly read: string;
+  /** Null if people need not hear of it. */
+  readonly why: string | null;
+  /** It counts for the exit code. */
+  readonly counts: boolean;
+}
+
+/**
+ * How an earlier finding has ended.
+ * - `undone`: the live value is back.
+ * - `kept`: the live value is unchanged. It was taken into a state, accepted or ignored.
+ * - `unwatched`: the check no longer covers the resource.
+ * - `superseded`: the field or the resource has another finding in its place.
+ * - `uncounted`: the change is still listed, as a deploy or as harmless.
+ * - `unknown`: the report does not tell.
+ */
+export type End = 'undone' | 'kept' | 'unwatched' | 'superseded' | 'uncounted' | 'unknown';
+
+export interface Night {
+  readonly findings: readonly FoundTonight[];
+  readonly failures: readonly FailedRead[];
+  /** For an earlier finding that `findings` lacks, and that no failed read hides. */
+  endOf(finding: TrackedFinding): End;
+  /** For an earlier finding that had no room for its name. */
+  nameOf(finding: TrackedFinding): string | undefined;
+}
+
+/** Tonight's findings are `new`, `lasting` or `waiting`. The other earlier ones are `unchecked`, or have ended. */
+export type State = 'new' | 'lasting' | 'waiting' | 'unchecked' | End;
+
+export interface Life {
+  readonly state: State;
+  readonly finding: TrackedFinding;
+  /** The same finding in the last report. A `new` one has it too, if only the rest of its resource has changed. */
+  readonly earlier?: TrackedFinding | undefined;
+}
+
+/**
+ * The state of each finding of tonight and of the last report. `mayWait` is asked with a finding's `waitMark`, and says
+ * no once that finding has waited.
+ */
+export function livesOf(
+  known: KnownFindings,
+  night: Night,
+  mayWait: (mark: string) => boolean = () => false,
+): readonly Life[] {
+  const byHash = new Map(known.map((one) => [one.hash, one]));
+  const earlierOf = (one: FoundTonight) => (one.isRewritten ? undefined : byHash.get(one.hash));
+  const found = new Set(night.findings.map(({ hash }) => hash));
+  const failed = new Set(night.failures.map(({ read }) => read));
+  const isHidden = ({ reads }: TrackedFinding) => reads?.some((read) => failed.has(read)) ?? failed.size > 0;
+  const absent = known
+    .filter(({ hash }) => !found.has(hash))
+    .map((one) => ({ ...one, name: one.name ?? night.nameOf(one) }))
+    .map((finding): Life => ({ finding, state: isHidden(finding) ? 'unchecked' : night.endOf(finding) }));
+  const ended = absent.filter(({ state }) => state !== 'unchecked' && state !== 'uncounted');
+
+  const begun = night.findings.filter((one) => earlierOf(one) === undefined);
+  const changed = unitsOf([...begun, ...ended.map(({ finding }) => finding)]);
+  const running = unitsOf(night.findings.filter(({ isOfRunningApply }) => isOfRunningApply));
+  const overdue = unitsOf(night.findings.filter((one) => !mayWait(waitMark(one))));
+  const waits = (unit: string) => changed.has(unit) && running.has(unit) && !overdue.has(unit);
+  const stateOf = (unit: string): State => {
+    if (!changed.has(unit)) return 'lasting';
+    return waits(unit) ? 'waiting' : 'new';
+  };
+
+  return [
+    ...night.findings.map((finding) => ({ finding, earlier: earlierOf(finding), state: stateOf(unitOf(finding)) })),
+    // While a resource waits, its earlier findings stay as they were, so that the next night sees the same difference.
+    ...known.filter((one) => waits(unitOf(one))).map((finding): Life => ({ finding, state: 'unchecked' })),
+    ...absent.filter(({ finding }) => !waits(unitOf(finding))),
+  ];
+}
+
+/** A field that keeps changing has one mark until its state catches up, so it can't wait night after night. */
+export function waitMark(finding: TrackedFinding): string {
+  return shortHash('waiting', unitOf(finding), finding.path ?? null, finding.expected ?? null);
+}
+
+export function isOfResource({ sort }: TrackedFinding): boolean {
+  return OF_RESOURCE.some((one) => one === sort);
+}
+
+function unitOf(finding: TrackedFinding): string {
+  return (isOfResource(finding) && finding.subject) || finding.hash;
+}
+
+function unitsOf(findings: readonly TrackedFinding[]): ReadonlySet<string> {
+  return new Set(findings.map(unitOf));
+}
+
+export function findingsIn(lives: readonly Life[], ...states: readonly State[]): readonly TrackedFinding[] {
+  return lives.filter(({ state }) => states.includes(state)).map(({ finding }) => finding);
+}

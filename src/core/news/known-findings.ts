@@ -1,0 +1,221 @@
+// Marks a report's known findings, and narrows a report to its news.
+import { isRelated } from '../changes/baseline.ts';
+import type { DescribedDanger } from '../changes/dangers.ts';
+import { differencesOf } from '../changes/differences.ts';
+import { type Authored, distinctAuthors, type Known, newestAuthors } from '../documents/authors-and-unmanaged.ts';
+import { countVerdicts, type DriftEntry, type DriftReport, type OrphansReport } from '../documents/reports.ts';
+import { type Gap, namedGap } from '../documents/unchecked-reasons.ts';
+import { groupBy } from '../graph.ts';
+import { withoutPositions } from '../value-paths.ts';
+import { findingsIn, isOfResource, type KnownFindings, type Life, livesOf } from './finding-lifecycle.ts';
+import {
+  type Finding,
+  findingsOfEntry,
+  findingsOfGrant,
+  findingsOfOrphan,
+  findingsOfUnmanaged,
+  findingsOfViolation,
+} from './findings.ts';
+import { grantName, nightOfDrift, nightOfOrphans } from './nightly-report.ts';
+
+/** `shown` is the same report without its secrets, if it still has any. `whole` has the run's other stacks too. */
+export function markKnownDrift(
+  report: DriftReport,
+  known: KnownFindings,
+  isStrict: boolean,
+  { shown = report, whole = shown }: { readonly shown?: DriftReport; readonly whole?: DriftReport | undefined } = {},
+): DriftReport {
+  const lives = livesOf(known, nightOfDrift(whole, isStrict));
+  const marker = new Marker(lives);
+  const ended = groupBy(findingsIn(lives, 'undone', 'kept', 'unknown').filter(isOfResource), ({ subject }) => subject);
+  const resources = marker.mark(report.resources, shown.resources, (one) => findingsOfEntry(one, isStrict), urnOf);
+  return {
+    ...report,
+    resources: resources.map((entry) => {
+      const endedPaths = ended.get(entry.urn)?.flatMap(({ path }) => path ?? []);
+      return endedPaths === undefined ? entry : { ...entry, endedPaths };
+    }),
+    grants: report.grants && marker.mark(report.grants, shown.grants, findingsOfGrant, grantName),
+    violations: report.violations && marker.mark(report.violations, shown.violations, findingsOfViolation, urnOf),
+    gaps: [...marker.gaps, ...(report.gaps ?? [])],
+  };
+}
+
+export function markKnownOrphans(report: OrphansReport, known: KnownFindings, shown = report): OrphansReport {
+  const marker = new Marker(livesOf(known, nightOfOrphans(shown)));
+  const { unmanaged } = report;
+  return {
+    ...report,
+    orphans: marker.mark(report.orphans, shown.orphans, findingsOfOrphan, urnOf),
+    grants: marker.mark(report.grants, shown.grants, findingsOfGrant, grantName),
+    unmanaged: unmanaged && {
+      ...unmanaged,
+      resources: marker.mark(unmanaged.resources, shown.unmanaged?.resources, findingsOfUnmanaged, ({ name }) => name),
+    },
+    gaps: [...marker.gaps, ...(report.gaps ?? [])],
+  };
+}
+
+const urnOf = ({ urn }: { readonly urn: string }) => urn;
+
+class Marker {
+  readonly #lives: ReadonlyMap<string, Life>;
+  readonly #hidden: string[] = [];
+
+  constructor(lives: readonly Life[]) {
+    this.#lives = new Map(lives.map((life) => [life.finding.hash, life]));
+  }
+
+  /** Names the marked findings whose values are hidden. */
+  get gaps(): readonly Gap[] {
+    return namedGap('known_hidden', this.#hidden);
+  }
+
+  /** Gives each item the marks of `known`, and the authors that its findings had in the last report. */
+  mark<Item extends object>(
+    items: readonly Item[],
+    shown: readonly Item[] | undefined,
+    findingsOf: (item: Item) => readonly Finding[],
+    nameOf: (item: Item) => string,
+  ): readonly Item[] {
+    const earlierOf = ({ hash }: Finding) => this.#lives.get(hash)?.earlier;
+    return items.map((item, at) => {
+      const printed = shown?.[at] ?? item;
+      const findings = findingsOf(printed);
+      const old = findings.filter(earlierOf);
+      if (old.length === 0) return item;
+      for (const { path } of old.filter(({ isHidden }) => isHidden))
+        this.#hidden.push(path === undefined ? nameOf(printed) : `${path} of ${nameOf(printed)}`);
+      // A removed element and an added one can have the same position.
+      const newPaths = new Set(findings.filter((one) => !earlierOf(one)).map(({ path }) => path));
+      const knownPaths = old.flatMap(({ path }) => path ?? []).filter((path) => !newPaths.has(path));
+      const changed_by = newestAuthors(...old.map((one) => earlierOf(one)?.authors ?? []));
+      return {
+        ...item,
+        ...(findings.every(({ hash }) => this.#lives.get(hash)?.state === 'lasting') && { known: true }),
+        ...(knownPaths.length > 0 && { knownPaths }),
+        ...(changed_by.length > 0 && { changed_by }),
+      };
+    });
+  }
+}
+
+const isNew = ({ known }: Known) => known === undefined;
+
+/** The number of findings in the items that are known as a whole. */
+export function countKnown(
+  ...lists: readonly (readonly (Known & Pick<DriftEntry, 'knownPaths'>)[] | undefined)[]
+): number {
+  const items = lists.flatMap((list) => list ?? []).filter((item) => !isNew(item));
+  return items.reduce((sum, item) => sum + (item.knownPaths?.length ?? 1), 0);
+}
+
+/** A resource that is news keeps all its findings: one may arm another, and a command undoes or accepts them all. */
+export function driftWithoutKnown(report: DriftReport): DriftReport {
+  return {
+    ...withEntries(report, report.resources.filter(isNew)),
+    grants: report.grants?.filter(isNew),
+    violations: report.violations?.filter(isNew),
+  };
+}
+
+/** Has only the news: no harmless or ignored change, no failed read and no warning. */
+export function onlyNewDrift(report: DriftReport, isStrict: boolean): DriftReport {
+  const rest = driftWithoutKnown(report);
+  const resources = rest.resources.flatMap((entry) => {
+    const counted = findingsOfEntry(entry, isStrict).map(({ path }) => path);
+    const others = [...differencesOf(entry), ...entry.unmanaged_fields]
+      .map(({ path }) => path)
+      .filter((path) => !counted.includes(path));
+    return counted.length === 0 ? [] : { ...withoutFields(entry, others), ignored_fields: {} };
+  });
+  const violations = rest.violations?.filter((one) => findingsOfViolation(one).length > 0);
+  return { ...withEntries(rest, resources), violations, undeclared: [], leftOut: [], diagnostics: [] };
+}
+
+export function orphansWithoutKnown(report: OrphansReport): OrphansReport {
+  const { orphans, grants, unmanaged } = report;
+  return {
+    ...report,
+    orphans: orphans.filter(isNew),
+    grants: grants.filter(isNew),
+    unmanaged: unmanaged && { ...unmanaged, resources: unmanaged.resources.filter(isNew) },
+  };
+}
+
+export function onlyNewOrphans(report: OrphansReport): OrphansReport {
+  const { unmanaged, ...rest } = orphansWithoutKnown(report);
+  const others = { conflicts: [], aliases: [] };
+  return { ...rest, ...others, unmanaged: unmanaged && { ...unmanaged, leftOut: [] } };
+}
+
+/** The hashes of the findings that wait for a running apply. */
+export type Waiting = ReadonlySet<string>;
+
+/** The report as an issue tells it: without the findings that wait, and with one line for each author. */
+export function driftToTell(report: DriftReport, isStrict: boolean, waiting: Waiting): DriftReport {
+  const resources = toTell(report.resources, (one) => findingsOfEntry(one, isStrict), waiting);
+  return {
+    ...withEntries(report, resources),
+    grants: report.grants && toTell(report.grants, findingsOfGrant, waiting),
+  };
+}
+
+export function orphansToTell(report: OrphansReport, waiting: Waiting): OrphansReport {
+  const { orphans, grants, unmanaged } = report;
+  return {
+    ...report,
+    orphans: toTell(orphans, findingsOfOrphan, waiting),
+    grants: toTell(grants, findingsOfGrant, waiting),
+    unmanaged: unmanaged && { ...unmanaged, resources: toTell(unmanaged.resources, findingsOfUnmanaged, waiting) },
+  };
+}
+
+function toTell<Item extends Authored & Partial<Pick<DriftEntry, 'terraform'>>>(
+  items: readonly Item[],
+  findingsOf: (item: Item) => readonly Finding[],
+  waiting: Waiting,
+): readonly Item[] {
+  const told = items.filter((item) => !findingsOf(item).some(({ hash }) => waiting.has(hash)));
+  return told.map((item) => {
+    if (!item.changed_by) return item;
+    // Terraform's writes before a person's change only made the state that the change deviates from.
+    const causes = item.changed_by.filter(({ tool }, at) => at === 0 || !item.terraform || tool !== 'Terraform');
+    return { ...item, changed_by: distinctAuthors(causes).map((author) => ({ ...author, method: '' })) };
+  });
+}
+
+function withEntries(report: DriftReport, resources: readonly DriftEntry[]): DriftReport {
+  return { ...report, resources, summary: { ...report.summary, ...countVerdicts(resources) } };
+}
+
+function withoutFields(entry: DriftEntry, paths: readonly string[]): DriftEntry {
+  if (paths.length === 0) return entry;
+  const stays = (path = '') => !paths.includes(path);
+  const leaves = Object.entries(entry.diff).flatMap(([field, sides]) =>
+    differencesOf({ diff: { [field]: sides }, leaves: entry.leaves })
+      .filter(({ path }) => stays(path))
+      .map((difference) => ({ changeable: 'unknown' as const, ...difference, field })),
+  );
+  const diff = Object.entries(entry.diff).filter(([field]) => leaves.some((leaf) => leaf.field === field));
+  const unmanaged_fields = entry.unmanaged_fields.filter(({ path }) => stays(path));
+  const changes = [...leaves, ...unmanaged_fields];
+  const mayBeOfRest = ({ path, furtherPaths = [] }: DescribedDanger) => {
+    // A gained role has no path, and comes from a list.
+    if (path === null) return changes.some((one) => one.path.includes('[') || typeof one.actual === 'object');
+    const isAt = (other: string) =>
+      [path, ...furtherPaths].some((own) => isRelated(withoutPositions(other), withoutPositions(own)));
+    return !paths.some(isAt) || changes.some((one) => isAt(one.path));
+  };
+  const { dangers = [], irreversible = [], remedies } = entry;
+  return {
+    ...entry,
+    fields: diff.map(([field]) => field),
+    diff: Object.fromEntries(diff),
+    leaves,
+    unmanaged_fields,
+    dangers: dangers.filter(mayBeOfRest),
+    irreversible: irreversible.map((one) => ({ ...one, paths: one.paths.filter(stays) })),
+    remedies: remedies && { ...remedies, ignores: remedies.ignores.filter(({ field }) => stays(field)) },
+  };
+}

@@ -1,0 +1,207 @@
+// A report as the nightly job tracks it: its findings, the reads that each depends on, and the reads that failed.
+import { isRelated } from '../changes/baseline.ts';
+import { type Diagnostic, isError } from '../diagnostics.ts';
+import type { Authored, FailedList, UnmanagedEntry } from '../documents/authors-and-unmanaged.ts';
+import type { DriftEntry, DriftReport, OrphansReport, UncoveredGrant } from '../documents/reports.ts';
+import type { Gap } from '../documents/unchecked-reasons.ts';
+import type { FailedRead, FoundTonight, Night, TrackedFinding } from './finding-lifecycle.ts';
+import {
+  type Finding,
+  findingsOfEntry,
+  findingsOfGrant,
+  findingsOfOrphan,
+  findingsOfUnmanaged,
+  findingsOfViolation,
+  type ShownEntry,
+  shortHash,
+} from './findings.ts';
+import { addressMark, endsOfDrift, endsOfSearch, marksOfField, sightMark, valueMark } from './how-findings-end.ts';
+
+/** The reads that stand for many. */
+const [WHOLE_CHECK, ALL_GRANTS, ANY_STATE, RESULTS] = ['the check', 'grants', 'states', 'results'];
+const INHERITED = 'the metadata that machines inherit';
+const METADATA = 'the metadata of ';
+const grantsRead = (resource: string) => `the grants on ${resource}`;
+const metadataRead = (urn: string) => METADATA + urn;
+const listRead = ({ kind, place }: Pick<FailedList, 'kind' | 'place'>) =>
+  place === null ? kind : `${kind} in ${place}`;
+
+export function grantName({ resource, role, member }: UncoveredGrant): string {
+  return `${role} to ${member} on ${resource}`;
+}
+
+export function nightOfDrift(report: DriftReport, isStrict: boolean): Night {
+  const { resources, grants = [], violations = [], gaps = [] } = report;
+  const entries = new Map(resources.map((entry) => [entry.urn, entry]));
+  const grantsByUrn = new Map(grants.map((grant) => [grant.urn, grant]));
+  const ofViolations = violations.flatMap((violation) => {
+    const { urn, policy } = violation;
+    const [entry, grant] = [entries.get(urn), grantsByUrn.get(urn)];
+    const reads = entry ? readsOfEntry(entry) : grant ? readsOfGrant(grant) : [urn];
+    const about = { sort: 'violation', subject: urn, live: valueMark(entry?.live) } as const;
+    return tracked(findingsOfViolation(violation), `${policy} on ${urn}`, reads, about);
+  });
+  // Any state may be about to get a grant.
+  const isAnyLocked = resources.some(({ terraform }) => terraform?.locked);
+  const findings = [
+    ...resources.flatMap((entry) => foundInEntry(entry, isStrict)),
+    ...grants.flatMap((grant) => foundInGrant(grant, isAnyLocked || grant.terraform?.locked === true)),
+    ...ofViolations,
+  ];
+  const unread = resources.filter(({ drift }) => drift === 'unchecked');
+  const failures = [
+    ...unread.map(({ urn, why }) => ({ read: urn, why: why ?? '', counts: true })),
+    ...gaps.flatMap((gap) => failuresOfGap(gap, isStrict)),
+    ...report.diagnostics.flatMap((one) => failuresOfDiagnostic(one, report.error === true)),
+  ];
+  return { ...withFailures(findings, failures), ...endsOfDrift(report) };
+}
+
+export function nightOfOrphans(report: OrphansReport): Night {
+  const { orphans, grants, unmanaged, gaps = [], diagnostics, hasLockedState = false } = report;
+  const { resources = [], failedLists = [] } = unmanaged ?? {};
+  const findings = [
+    ...orphans.flatMap((one) => {
+      const about = { sort: 'orphan', subject: sightMark(one.urn), authors: authorsOf(one) } as const;
+      return tracked(findingsOfOrphan(one), one.urn, [], about);
+    }),
+    ...grants.flatMap((grant) => foundInGrant(grant, hasLockedState)),
+    ...resources.flatMap((one) => foundInUnmanaged(one, hasLockedState)),
+  ];
+  const lists = failedLists.map((one) => ({ read: listRead(one), why: one.why, counts: one.kind === 'everything' }));
+  const hasFailedSearch = lists.some(({ counts }) => counts);
+  const failures = [
+    ...lists,
+    ...gaps.flatMap((gap) => failuresOfGap(gap, false)),
+    ...diagnostics.flatMap((one) => failuresOfDiagnostic(one, hasFailedSearch)),
+  ];
+  return { ...withFailures(findings, failures), ...endsOfSearch(report.sighted) };
+}
+
+/** A finding that was seen although a read failed does not depend on that read. */
+function withFailures(findings: readonly FoundTonight[], failures: readonly FailedRead[]) {
+  const failed = new Map(failures.map((one) => [one.read, one]));
+  return {
+    findings: findings.map((one) => ({ ...one, reads: one.reads?.filter((read) => !failed.has(read)) })),
+    failures: [...failed.values()],
+  };
+}
+
+function tracked(
+  findings: readonly Finding[],
+  name: string,
+  reads: readonly string[],
+  about: Omit<FoundTonight, 'hash'>,
+): readonly FoundTonight[] {
+  return findings.map(({ hash }) => ({ hash, name, reads: [WHOLE_CHECK, ...reads], ...about }));
+}
+
+const authorsOf = ({ changed_by }: Authored) => changed_by ?? undefined;
+
+/** As much as the JSON of a report tells of one of a resource's findings. */
+export function trackedInEntry(
+  entry: ShownEntry & Authored & Pick<DriftEntry, 'last_execution_id'>,
+  { hash, path }: Finding,
+): TrackedFinding {
+  const { urn, drift, why, last_execution_id: run } = entry;
+  return {
+    hash,
+    name: path === undefined ? urn : `${path} of ${urn}`,
+    sort: drift === 'missing' || drift === 'untracked' || drift === 'not_managed' ? drift : 'modified',
+    subject: urn,
+    path,
+    run,
+    authors: authorsOf(entry),
+    reads: [urn, metadataRead(urn), ...(path === undefined && why !== null ? [RESULTS] : [])],
+  };
+}
+
+function foundInEntry(entry: DriftEntry, isStrict: boolean): readonly FoundTonight[] {
+  const { written, terraform, changed_by } = entry;
+  return findingsOfEntry(entry, isStrict).map((finding) => {
+    const { path } = finding;
+    return {
+      ...trackedInEntry(entry, finding),
+      ...marksOfField(entry, finding),
+      place: terraform && addressMark(terraform),
+      reads: [WHOLE_CHECK, ...readsOfEntry(entry)],
+      isRewritten: written?.isRemade || (path !== undefined && written?.paths.some((one) => isRelated(one, path))),
+      isOfRunningApply: terraform?.locked && changed_by?.[0]?.tool === 'Terraform',
+    };
+  });
+}
+
+function foundInGrant(grant: UncoveredGrant, isLocked: boolean): readonly FoundTonight[] {
+  return tracked(findingsOfGrant(grant), grantName(grant), readsOfGrant(grant), {
+    sort: 'unowned',
+    subject: sightMark(grant.urn),
+    place: sightMark(grant.resource),
+    authors: authorsOf(grant),
+    isOfRunningApply: isLocked && grant.changed_by?.[0]?.tool === 'Terraform',
+  });
+}
+
+function foundInUnmanaged(entry: UnmanagedEntry, isLocked: boolean): readonly FoundTonight[] {
+  const { urn, name, cloudId = name, home = '', dangers, hasUnreadDangers, changed_by } = entry;
+  return tracked(findingsOfUnmanaged(entry), urn ?? name, readsOfUnmanaged(entry), {
+    sort: 'unowned',
+    subject: sightMark(cloudId),
+    place: sightMark(home),
+    authors: authorsOf(entry),
+    dangers: hasUnreadDangers ? undefined : dangers,
+    isOfRunningApply: isLocked && changed_by?.at(-1)?.tool === 'Terraform',
+  });
+}
+
+/** Release 0.10.0 stored neither the resource nor the field of a finding, but its name and its reads have them. */
+export function withSubjectOfName(finding: TrackedFinding): TrackedFinding {
+  const { hash, name = '', reads = [] } = finding;
+  const urn = reads.find((read) => read.startsWith(METADATA))?.slice(METADATA.length);
+  if (finding.sort !== undefined || urn === undefined) return finding;
+  if (name.endsWith(` of ${urn}`))
+    return { ...finding, sort: 'modified', subject: urn, path: name.slice(0, -` of ${urn}`.length) };
+  return hash === shortHash('missing', urn, null) ? { ...finding, sort: 'missing', subject: urn } : finding;
+}
+
+function readsOfEntry({ urn, terraform, drift, hasStaleResult, unmanaged_fields }: DriftEntry): readonly string[] {
+  const further = [
+    terraform?.state,
+    hasStaleResult && RESULTS,
+    drift === 'untracked' && ALL_GRANTS,
+    unmanaged_fields.some(({ of }) => of !== undefined) && INHERITED,
+  ];
+  return [urn, metadataRead(urn), ...further.filter((read) => typeof read === 'string')];
+}
+
+function readsOfGrant({ resource, holder, terraform }: UncoveredGrant): readonly string[] {
+  return [ALL_GRANTS, grantsRead(resource), terraform?.state ?? ANY_STATE, ...(holder === null ? [] : [holder])];
+}
+
+/** A kind is listed through the kinds that it lies in. */
+function readsOfUnmanaged({ kind, home }: UnmanagedEntry): readonly string[] {
+  const kinds = kind?.split('.').map((_, at, parts) => parts.slice(0, at + 1).join('.')) ?? [];
+  return ['everything', 'assets', ...kinds].flatMap((one) =>
+    [null, home ?? null].map((place) => listRead({ kind: one, place })),
+  );
+}
+
+function failuresOfGap({ reason, names = [] }: Gap, isStrict: boolean): readonly FailedRead[] {
+  const untold = (read: string) => ({ read, why: null, counts: false });
+  const each = (why: string) => names.map((read) => ({ read, why, counts: true }));
+  if (reason === 'unread_states') return [...each("The state can't be read."), untold(ANY_STATE)];
+  if (reason === 'unlisted_stacks' && isStrict) return each('infra.yaml does not list this stack.');
+  if (reason === 'skipped_states') return [...names, ANY_STATE].map(untold);
+  if (reason === 'unread_metadata') return [{ read: INHERITED, why: "It can't be read.", counts: false }];
+  if (reason === 'unread_results') return [untold(RESULTS)];
+  return reason === 'unread_log' || reason === 'no_log' ? [untold(WHOLE_CHECK)] : [];
+}
+
+/** An error that no unread state or failed search explains may hide any finding. */
+function failuresOfDiagnostic(problem: Diagnostic, areErrorsExplained: boolean): FailedRead | [] {
+  const { code, urn, grantsOn, detail: why } = problem;
+  const counts = isError(problem);
+  if (grantsOn !== undefined) return { read: grantsRead(grantsOn), why, counts };
+  if (code === 'GRANTS_UNCHECKED') return { read: ALL_GRANTS, why, counts };
+  if (code === 'METADATA_UNCHECKED' && urn !== null) return { read: metadataRead(urn), why, counts };
+  return counts && !areErrorsExplained ? { read: WHOLE_CHECK, why, counts } : [];
+}

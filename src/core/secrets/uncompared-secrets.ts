@@ -1,0 +1,61 @@
+// The declared secrets that a run could not compare with their live values.
+import type { Gap } from '../documents/unchecked-reasons.ts';
+import type { PresentObservation } from '../steps/action-spec.ts';
+import type { Step } from '../steps/step.ts';
+import { memberAt, placeText } from '../value-paths.ts';
+import { holdsHidden } from '../values/redaction-marks.ts';
+import { type Json, listAt, objectOf, textAt } from '../values/value.ts';
+import type { Secret } from './secret.ts';
+import { redactedPlaces } from './secret-keys.ts';
+import { placedSecrets, SOURCES } from './secret-sources.ts';
+
+/**
+ * For each declared secret that the read did not compare with its live value, the keys that lead to it in `desired`.
+ */
+export function uncomparedPlaces(
+  desired: Json,
+  { comparedSecrets = [] }: { readonly comparedSecrets?: readonly string[] | undefined },
+) {
+  // An adoption records a live value that it may not show as `OTHER_SECRET`, which equals any other hidden value.
+  return redactedPlaces(desired, holdsHidden).filter((keys) => !comparedSecrets.includes(keys.join('.')));
+}
+
+/**
+ * A declared secret that a run did not compare. `linked`: it comes from other steps alone, as a generated password
+ * does, and a plan notices when they change. `supplied`: the user gives it, and the cloud does not return it. `unset`:
+ * the cloud returns it, but this run lacks the value.
+ */
+export interface UncomparedSecret {
+  readonly address: string;
+  /** The top-level field that has it. */
+  readonly field: string;
+  readonly sort: 'linked' | 'supplied' | 'unset';
+}
+
+/** Without the step, as in a drift check from the log alone, the recorded sources tell a linked secret. */
+export function uncomparedSecretsOf(
+  { address, step, desired }: { readonly address: string; readonly step: Step | undefined; readonly desired: Json },
+  live: Pick<PresentObservation, 'comparedSecrets' | 'resource'>,
+): readonly UncomparedSecret[] {
+  return uncomparedPlaces(desired, live).map((keys) => {
+    const [place, field] = [placeText(desired, keys), String(keys[0])];
+    const secret = step && placedSecrets(step).find((one) => one.place === place)?.secret;
+    const hasSources = listAt(objectOf(desired), SOURCES).some((one) => textAt(objectOf(one), 'name') === place);
+    if (secret === undefined ? hasSources : isFromSteps(secret)) return { address, field, sort: 'linked' };
+    const isUnset = memberAt(live.resource, keys) !== undefined && !hasSources && secret?.reveal() === undefined;
+    return { address, field, sort: isUnset ? 'unset' : 'supplied' };
+  });
+}
+
+function isFromSteps({ refs, sources }: Secret): boolean {
+  return refs.length > 0 && sources.every((source) => source.startsWith('steps.'));
+}
+
+/** It counts all the secrets, and names the steps of those that the user gives. */
+export function secretsGap(secrets: readonly UncomparedSecret[]): readonly Gap[] {
+  const stepsOf = (wanted: UncomparedSecret['sort']) => [
+    ...new Set(secrets.filter(({ sort }) => sort === wanted).map(({ address }) => address)),
+  ];
+  const [names, unset] = [stepsOf('supplied'), stepsOf('unset')];
+  return secrets.length === 0 ? [] : [{ reason: 'secrets', count: secrets.length, names, unset }];
+}

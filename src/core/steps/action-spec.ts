@@ -1,0 +1,572 @@
+import type { FindUndeclared } from '../changes/baseline.ts';
+import type { Change } from '../changes/change.ts';
+import type { InputEdit, Unsent } from '../changes/edits-since-apply.ts';
+import type { FieldDanger } from '../changes/field-dangers.ts';
+import type { Omission } from '../changes/ignored-by-drift.ts';
+import type { Hint } from '../command-hints.ts';
+import type { Code, Diagnostic } from '../diagnostics.ts';
+import type { KeyMemory } from '../log/facts.ts';
+import type { Secrets } from '../secrets/secret.ts';
+import type { Keys } from '../value-paths.ts';
+import type { Json, JsonObject, Value, ValueObject } from '../values/value.ts';
+import type { CreationMark } from './creation-mark.ts';
+import type { FileInput, InputFile } from './local-files.ts';
+import type { Access, LateAccess } from './member-access.ts';
+import type { Readiness } from './readiness.ts';
+import type { ResultSources } from './result-shape.ts';
+import type { StepKind } from './step.ts';
+
+/** The description of one action of a provider. It is the same for every step with that action. */
+export interface ActionSpec extends ResultSources {
+  /** The action's full name, such as `google.cloudresourcemanager.projects.ensure`. */
+  readonly name: string;
+  readonly provider: string;
+  readonly kind: StepKind;
+  /**
+   * The service and the resource type as facts record them: `cloudresourcemanager` and `project`, or `iam` and
+   * `binding`. A read action has the resource type `read`.
+   */
+  readonly service: string;
+  readonly resourceType: string;
+  /**
+   * The name of the strategy by which `apply` carries the action out, such as `ensure_folder`, `destroy` or `single`.
+   */
+  readonly converge: string;
+  /** How plans word the action's resource. If left out, views derive a noun from the action's name. */
+  readonly words?: Words;
+  /** The action edits an IAM policy, which the provider reads as part of every write. Its type has `isGrant` too. */
+  readonly isGrant?: boolean | undefined;
+  /** The action can take hours. So its write is never batched with other steps, and even `exec` waits long for it. */
+  readonly waitsLong?: boolean;
+  /** Every key that the step's `input` accepts, including aliases. */
+  readonly inputKeys: readonly string[];
+  /** The inputs that name local files, which are read before the plan. */
+  readonly fileInputs?: readonly FileInput[] | undefined;
+  /** The `MODIFIER_KEYS`, such as `revision`, that this action accepts. */
+  readonly modifiers?: readonly string[] | undefined;
+  /** The inputs that may list several values, which `expandInput` splits into one step each. */
+  readonly listKeys?: readonly string[] | undefined;
+  /** The action is built from the API's description. Only its provider asks that; the engine asks the `traits`. */
+  readonly generic?: true;
+  readonly traits?: ActionTraits;
+  /** Set if the input is the API's own fields. */
+  readonly fieldMarks?: FieldMarks;
+  /** The inputs that `desired` has under another key, or not at all (null). */
+  readonly desiredKeys?: Readonly<Record<string, string | null>>;
+  /** The secret inputs and results. Unless it `findsSecretsByPlace`, an action refuses a secret in any other input. */
+  readonly secrets?: {
+    /** The inputs that are always secret. */
+    readonly inputs?: readonly string[];
+    /** The secret inputs whose value must not be written literally in a playbook. */
+    readonly refuseLiteral?: readonly string[];
+    readonly mayBeSecret?: readonly string[];
+    /**
+     * The step manages a secret version: `steps.<step>.value` is the payload of the version named by `resource.name`.
+     */
+    readonly hasPayload?: boolean;
+    /**
+     * The path of a secret result that the cloud returns only once, in the create, such as `resource.privateKeyData`.
+     * The engine calls a resource with such a result a key.
+     */
+    readonly issued?: string;
+  };
+  /**
+   * The results whose values a plan knows even if the step is updated. Each result is listed with the fields whose
+   * change would alter it: `{ address: ['address'], gatewayAddress: [] }`.
+   */
+  readonly stableResults?: Readonly<Record<string, readonly string[]>> | undefined;
+}
+
+/** The ways in which the engine treats an action's steps differently. An action without them has none of these. */
+export interface ActionTraits {
+  /** The provider checks the input's keys, and a step is still valid without a field that the provider refuses. */
+  readonly checksOwnKeys: boolean;
+  /** Any field takes a secret. The loader finds and hides each by its place, so no report hides a value by its key. */
+  readonly findsSecretsByPlace: boolean;
+  /** The step's fact records the memory of its change. */
+  readonly keepsFieldMemory: boolean;
+  /** Its fact's `depends_on` also has the grants that it names, and the inferred dependencies that can take hours. */
+  readonly recordsWiderOrder: boolean;
+  /** Only a read gives the resource's `name`: the log's cloud id does not stand in for it. */
+  readonly needsReadForName: boolean;
+  /** The resource is read from its parent's list if enough other steps share that list. */
+  readonly isReadFromList: boolean;
+  /** The delete of a part, such as a cluster's node pool, changes the resource's etag. */
+  readonly partsMoveEtag: boolean;
+}
+
+/** The API's own statements about the fields of an input. */
+export interface FieldMarks {
+  isWriteOnly(path: Keys): boolean;
+  isSecret?(path: Keys): boolean;
+  refusesLiteral?(path: Keys): boolean;
+  /** Whether no update can change the field. */
+  isFixed?(path: Keys): boolean;
+  /** The fields inside the one at `path`, which has no list positions. Null if it takes any key, as a map does. */
+  keysAt?(path: Keys): readonly string[] | null;
+  /** If the kind's `labels` are no labels of the user's: whether a key of them has a meaning for this input. */
+  labelTest?: ((input: ValueObject) => (key: string) => boolean) | undefined;
+}
+
+/** A problem in a step's input. `path` leads from `input` to the faulty value. */
+export interface InputProblem {
+  readonly path: readonly (string | number)[];
+  readonly code: Code;
+  readonly detail: string;
+  readonly hint?: Hint;
+}
+
+/**
+ * How a field is compared and changed:
+ * - `identity`: it identifies the resource, and is never compared.
+ * - `mutable`: an update changes it.
+ * - `movable`: a move changes it, as with a project's parent.
+ * - `merged`: a map of which only the declared keys are compared, such as labels.
+ * - `fixed`: it can't be changed in place.
+ * - `growOnly`: a number that an update can only raise.
+ * - `dropped`: the rule for a path `<map>.<key>`, which makes an update remove that key from a `merged` map.
+ */
+export type FieldRule = 'identity' | 'mutable' | 'movable' | 'merged' | 'fixed' | 'growOnly' | 'dropped';
+
+/** A step's input, checked and normalised by its kind. */
+export interface Declaration {
+  readonly address: string;
+  readonly action: ActionSpec;
+  /** Null for a read step, and while the URN needs an unknown value, such as a folder's id. See `urnOf`. */
+  readonly urn: string | null;
+  /** Set if the URN is that of another step with this suffix, and that step's URN is still unknown. */
+  readonly urnInside?: { readonly address: string; readonly suffix: string };
+  /** Set if releases gave the resource other URNs. All of those end in this text. See ownership/legacy-folder-urns.ts. */
+  readonly aliasSuffix?: string;
+  /** The names in the input that only the cloud can resolve, such as a folder's path, and that have no id yet. */
+  readonly lookups?: readonly string[];
+  /** The normalised values of the fields that the step manages. A value that another step's result gives is unknown. */
+  readonly desired: ValueObject;
+  /** Inputs that are not fields of the resource: `was`, `undelete`, `labels_authoritative`. */
+  readonly options: ValueObject;
+  /**
+   * The real values of the secrets that `desired` shows as redacted. A declaration that is rebuilt from a fact has
+   * none.
+   */
+  readonly secrets?: Secrets | undefined;
+  /** See `Step.file`. */
+  readonly file?: InputFile | undefined;
+  readonly fields: Readonly<Record<string, FieldRule>>;
+  /** By field, why it can't be changed in place. Each text continues a sentence that starts with the field's name. */
+  readonly hindrances?: Readonly<Record<string, string>>;
+  /**
+   * The immutable fields that the cloud can change in place, though `infra` can't. The user changes them by hand, so a
+   * difference in such a field never calls for a replacement.
+   */
+  readonly changedByHand?: readonly string[];
+  /** The addresses of the dependencies that the provider inferred, in addition to the step's own `dependsOn`. */
+  readonly dependsOn: readonly string[];
+  /** Further inferred dependencies. The planner drops any of them that would form a cycle. */
+  readonly softDependsOn?: readonly string[];
+  /**
+   * The grants without which the resource does not work. They are soft dependencies only in a plan that has both steps,
+   * so they select nothing: a destroy of a grant must not take the resource along.
+   */
+  readonly awaitedGrants?: readonly string[];
+  /** The inferred dependencies that can't be derived from the resource's fields later, so its fact must record them. */
+  readonly recordedOrder?: readonly string[];
+  /**
+   * The dependencies without which this resource can't exist, such as its project. Other dependencies only set the
+   * order.
+   */
+  readonly needs: readonly string[];
+  /** The addresses of steps that must end before this step starts, whether they succeed or fail. */
+  readonly after?: readonly string[];
+  /** Like `after`, but the digest lists the steps as if this order did not exist. */
+  readonly softAfter?: readonly string[];
+  /**
+   * The steps in `after` whose resources are of a kind that can use this resource. Only a read shows whether they do.
+   */
+  readonly mayUse?: readonly string[];
+  /** For a key that the cloud names: the id that `infra` gives it, which ends its URN. See ownership/issued-keys.ts. */
+  readonly logicalId?: string | undefined;
+  /** For a key: the addresses of the secret version steps that store the key's secret as their `data`. */
+  readonly storedBy?: readonly string[];
+  /**
+   * For a write that revokes access or a key: the addresses of the steps that take its place. If one of them fails, the
+   * write is not sent. Steps with the same successors share one array.
+   */
+  readonly successors?: readonly string[];
+  /**
+   * Set for a grant step with the input `authoritative`: the role whose other members it removes, or null for all
+   * roles.
+   */
+  readonly authority?: { readonly role: string | null };
+  /** The cloud id of the resource of a step that has moved here. The step may replace its old stack's labels. */
+  readonly movedId?: string;
+  /** Set for a grant that an authoritative step removes. */
+  readonly isByAuthority?: boolean;
+  /** For a grant that an authoritative step removes: the grant's URN under each name of its resource. */
+  readonly sameAs?: readonly string[];
+  /**
+   * Set on the delete half of a replacement. The provider's assessment then has the obstacles to replacing too.
+   */
+  readonly replacedBy?: Replacement;
+  /**
+   * Set on the delete of a resource that an ephemeral stack made. The provider may then empty it first, as with a
+   * bucket.
+   */
+  readonly isDisposable?: true;
+  /** Writes with the same key, such as `iam:organizations/1`, share a lock, and may share one request. */
+  readonly batchKey: string | null;
+}
+
+/** The new resource of a replacement: its desired values, the plan's grants on it, and the groups that may take it back. */
+export interface Replacement {
+  readonly desired: ValueObject;
+  readonly grants: readonly ValueObject[];
+  readonly groups: readonly ValueObject[];
+}
+
+/** The result of reading one resource. A write's obstacles are in its `Assessment`. */
+export type Observation =
+  | {
+      readonly kind: 'present';
+      /**
+       * The cloud's own id, such as `folders/123` or `projects/123456`. Null for a resource without an id, such as a
+       * grant.
+       */
+      readonly id: string | null;
+      /** The live values, under the same keys as the declaration's `desired`. Secrets are redacted. */
+      readonly actual: JsonObject;
+      /** The resource's own etag. Null for grants, billing links and enabled APIs. */
+      readonly etag: string | null;
+      /** The lifecycle state in the cloud's words, such as `ACTIVE`, `DELETE_REQUESTED` or `ENABLED`. */
+      readonly state: string | null;
+      /**
+       * Set if the resource was deleted, but keeps its name until the cloud purges it. `purgeTime` is in ISO 8601, or
+       * null if the cloud does not say.
+       */
+      readonly softDeleted?: { readonly purgeTime: string | null } | undefined;
+      /** The cloud's JSON of the resource, which templates see as `steps.<step>.resource`. */
+      readonly resource: Json;
+      /** About the resource and its differences from the step. They never block a step. */
+      readonly warnings: readonly Diagnostic[];
+      /** How the live resource differs from the step. */
+      readonly change: Change;
+      /**
+       * Finds the live fields that the step does not declare. Left out by a kind whose steps declare all settable
+       * fields.
+       */
+      readonly undeclared?: FindUndeclared | undefined;
+      /** Further live values, before or after the update, that only the graph of uses reads. Nothing stores or prints them. */
+      readonly usage?: ((side: 'before' | 'after') => JsonObject) | undefined;
+      /**
+       * Why an edit of the playbook sends nothing to the cloud, or null if the edit does take effect. If a kind leaves
+       * this out, the rules in `Declaration.fields` decide.
+       */
+      readonly whyUnsent?: (edit: InputEdit) => Unsent | null;
+      /** The parts that the read has not compared, besides those that `undeclared` reports. It may send requests. */
+      readonly omitted?: (() => Promise<readonly Omission[]>) | undefined;
+      /** The paths of the declared secrets that were compared with their live values. */
+      readonly comparedSecrets?: readonly string[];
+      /**
+       * The update stops the resource and starts it again. `interrupted`: an earlier run stopped it and never restarted
+       * it.
+       */
+      readonly restart?: 'needed' | 'interrupted';
+      /** Unset if the resource is ready. */
+      readonly readiness?: Readiness;
+      /**
+       * The resource may have been found by its name or its labels. It may then have been recreated out of band, so the
+       * caller must compare `id` with the id in the log.
+       */
+      readonly byName?: boolean;
+      /** It carries a marker that only this step's create can have given it, so it never counts as found. */
+      readonly isMadeByStep?: true;
+      /**
+       * The UID, which tells the resource from one that was recreated out of band. Unset if the cloud gives none, or if
+       * `id` does that by itself.
+       */
+      readonly creationMark?: CreationMark | undefined;
+      /** When the cloud created the resource, in milliseconds since the epoch. */
+      readonly createdAt?: number | undefined;
+      /** Whether the operation of an interrupted create made this very resource. Unset if the operation does not say. */
+      readonly isOfOperation?: boolean | undefined;
+      /**
+       * This result comes from the parent's list, which may be out of date. Before a write, the resource itself is
+       * read.
+       */
+      readonly isListed?: boolean;
+      /**
+       * The last applied values, if they still satisfy the step. The log then keeps them instead of the step's values.
+       */
+      readonly asRecorded?: JsonObject;
+      /** Set if the update makes a new key: the step's existing keys, which the write's intent records. */
+      readonly issuing?: KeyMemory;
+      /** Set if the update deletes older keys of the step. `makesKey`: it first makes a new key. */
+      readonly rotation?: { readonly makesKey: boolean; readonly oldKeys: readonly string[] } | undefined;
+    }
+  | {
+      readonly kind: 'absent';
+      /** About what the read met in the resource's place, such as a missing container. */
+      readonly warnings?: readonly Diagnostic[];
+      /**
+       * Set if the resource still exists in a form that no step can use, such as a disabled secret version. It is the
+       * error of a step that wants the resource.
+       */
+      readonly remnant?: Diagnostic;
+      /** Only the parent's list, which may be out of date, shows it as absent. */
+      readonly isListed?: boolean;
+      readonly issuing?: KeyMemory;
+      /** For a grant: the member has the role already, without a condition or under a wider condition. */
+      readonly gainsNothing?: boolean;
+    }
+  /** The cloud returned 403, which may also mean "does not exist". */
+  | { readonly kind: 'not_visible'; readonly why: Diagnostic }
+  | {
+      readonly kind: 'unreadable';
+      readonly why: Diagnostic;
+      /**
+       * Set if the step's resource is absent and another resource has its name: that resource's URN, or null if it has
+       * none.
+       */
+      readonly takenBy?: string | null;
+      /**
+       * Set if the resource can't be read because its container, such as a Cloud SQL instance, is stopped. If the step
+       * is unchanged since its last apply, other steps may use this JSON as its result.
+       */
+      readonly presumed?: Json;
+    };
+
+export type PresentObservation = Extract<Observation, { kind: 'present' }>;
+export type Unreadable = Extract<Observation, { kind: 'unreadable' }>;
+
+export type WriteChange = 'create' | 'update' | 'move' | 'undelete' | 'delete';
+
+/** An HTTP request as the plan shows it. An unknown value appears as a placeholder text. */
+export interface WouldCall {
+  readonly method: string;
+  readonly url: string;
+  readonly body: Json;
+}
+
+/** One write request that a change needs. The digest covers `logical`, and the plan shows `call`. */
+export interface PlannedRequest {
+  readonly logical: Json;
+  readonly call: WouldCall | { readonly argv: readonly string[] };
+  /** The calls that send values of this request again if the cloud drops them. `logical` covers those values already. */
+  readonly repeats?: readonly PlannedRequest['call'][];
+  /** The options that change the resource, and that neither the step's fields nor its diff show. */
+  readonly notes?: readonly Diagnostic[];
+}
+
+/** A request whose intent is in the log without an outcome. */
+export interface Interrupted {
+  readonly change: WriteChange;
+  readonly nonce: string;
+  /** The cloud id of the resource that the request was to change or delete, if known. */
+  readonly resourceId: string | null;
+  /** The name of the cloud's long-running operation, if a response named it. */
+  readonly operation: string | null;
+}
+
+export interface ChangeContext {
+  readonly declaration: Declaration;
+  /** The declaration's `desired`, with the results of other steps filled in as far as they are known. */
+  readonly desired: ValueObject;
+  readonly change: WriteChange;
+  /** The live resource. Null if it was not read or does not exist. */
+  readonly observation: PresentObservation | null;
+  /** For a create: the resource comes with a container that this run creates. So an update is sent. */
+  readonly isBuiltInPart?: boolean;
+  /** `--allow-used-services`: an API is disabled without the check of whether it was used recently. */
+  readonly allowUsedServices?: boolean;
+}
+
+/**
+ * An input with lists or maps, split into one step for each element. A part's `keys` go into the brackets of its
+ * address.
+ */
+export interface ExpandedInput {
+  readonly parts: readonly { readonly keys: readonly string[]; readonly input: ValueObject }[];
+  /** For each input of the parts, the key under which the playbook wrote its list: `{ service_name: 'services' }`. */
+  readonly writtenAs: Readonly<Record<string, string>>;
+}
+
+export type Expansion = ExpandedInput | { readonly problem: InputProblem };
+
+export interface LinkResult {
+  readonly declarations: ReadonlyMap<string, Declaration>;
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+/**
+ * How a badly formed value is reported: as an error for the real cloud and its emulator, and as a warning for a custom
+ * endpoint or a dry run.
+ */
+export type FormatStrictness = 'error' | 'warning';
+
+/**
+ * The properties of a resource type by which the engine identifies, keeps and deletes its resources. Those that bear on
+ * a delete are required.
+ */
+export interface ResourceTraits {
+  /** Such a resource is protected from deletion unless its facts record `protect: false`. */
+  readonly protectedByDefault: boolean;
+  /**
+   * The resource is a data store, such as a dataset. As long as it is kept from deletion, its contents are kept too.
+   */
+  readonly holdsData: boolean;
+  /** A plan shows the resource's deletion as the danger `data-loss`. Unlike `holdsData`, this gives no protection. */
+  readonly losesData: boolean;
+  /** A delete only schedules the destruction of its data. Until then, a read warns with `DESTRUCTION_SCHEDULED`. */
+  readonly isDestroyedLater: boolean;
+  /** The cloud has its own deletion protection setting for such a resource. */
+  readonly canBeGuarded: boolean;
+  /** Its delete may take along resources outside it, and only a read shows which: see `DataState.takesAlong`. */
+  readonly takesOthersAlong: boolean;
+  /** The cloud itself refuses to delete the resource while its container's deletion protection is on. */
+  readonly inheritsGuard: boolean;
+  /** No way of deleting waives the protection of the resource, for itself or its contents: an encryption key. */
+  readonly hasFirmProtection: boolean;
+  /** The cloud refuses to delete the resource while it is in use, and no read can list its users. */
+  readonly hasUnlistedUsers: boolean;
+  /** The cloud refuses to delete the resource while it is in use, and a plan reads the list of its users. */
+  readonly hasListedUsers: boolean;
+  /**
+   * The cloud deletes the resource together with its container, even if it refuses to delete the resource alone because
+   * it is in use. An example is a Cloud SQL database with open sessions.
+   */
+  readonly yieldsToContainer: boolean;
+  /** Deleting the resource also deletes its contents, as with a project. */
+  readonly takesContents: boolean;
+  /** The resources that need this resource count as its contents, and its protection covers them too. */
+  readonly isContainer: boolean;
+  /** The cloud deletes the resource when its container is deleted. */
+  readonly endsWithContainer: boolean;
+  /** Some resources of the type come and go with their container, as the catalogue's `isBuiltInPart` tells by name. */
+  readonly mayBeBuiltInPart: boolean;
+  /** The resource only points at another one, as a DNS record does. It runs nothing that an old value could break. */
+  readonly onlyPoints: boolean;
+  /** An earlier revision of the resource may still have traffic, as with a Cloud Run service. */
+  readonly hasRevisions: boolean;
+  /** The top-level fields whose former values stay in use until a roll-out has ended, such as a group's template. */
+  readonly rolledOutFields: readonly string[] | null;
+  /** The resource is a key: a credential that other steps use, and that must work until they have its successor. */
+  readonly isKey: boolean;
+  /** The cloud refuses to delete the resource while it has contents. Only hints say so: a plan reads the contents. */
+  readonly mustBeEmpty?: boolean;
+  /** Tells the user how to end a use that outlasts the edit of the resource's step. */
+  readonly lastingUses?: string | undefined;
+  /** The resource is a grant: it gives a member access. */
+  readonly isGrant: boolean;
+  /** The access that a resource with these fields gives. Without `accessList`, the resource is nothing but that. */
+  readonly accessIn?: ((fields: JsonObject) => readonly Access[]) | undefined;
+  /** The resource lists its own grants in `field`, as a dataset does in `access`. */
+  readonly accessList?: {
+    readonly field: string;
+    lateAccessIn(fields: ValueObject): readonly LateAccess[];
+    /** Whether an update keeps the entries that the step never applied. */
+    isShared(fields: ValueObject): boolean;
+  };
+  /** The types of the groups that can list the resource. A delete takes it out, and a group's step adds it again. */
+  readonly memberOf: readonly string[];
+  /** The resource is one element of another resource's list. An update of that resource leaves it alone. */
+  readonly isElement: boolean;
+  /**
+   * A project has one such resource, and everything that runs in the project needs it. An example is an enabled API.
+   */
+  readonly isProjectWide: boolean;
+  /** The resource looks after a container, so it stays if that is kept: a project's billing link, API or budget. */
+  readonly isUpkeep: boolean;
+  /** The resource is one setting of its container. So its first step edits that setting, and undoes nobody's change. */
+  readonly isSettingOfParent?: boolean;
+  /** Only for a member's place in a group, which gives it the group's roles: the group's cloud id, and the address. */
+  readonly membership?: (desired: ValueObject) => { readonly group: Value; readonly member: Value };
+  /** Only for a group: the member by which grants name it, such as `group:admins@acme.example`. Null if unknown. */
+  readonly groupAsMember?: (desired: ValueObject) => string | null;
+  /**
+   * Only if the URN has fields that can change, such as a group's display name: a URN of the fields that really identify
+   * the resource. Null while they are unknown, and if it is given by its cloud id. The resource keeps its first URN.
+   */
+  readonly uniqueUrn?: (desired: ValueObject) => string | null;
+  /** The title in which the URN ends, if a step with a new one renames its resource. The resource gets the new URN. */
+  readonly renamedBy?: string;
+  /** Whether the cloud chooses the name of a resource with these fields, so that a second create may make a duplicate. */
+  readonly isNamedByCloud?: (desired: ValueObject) => boolean;
+  /** The dangers of the values that the cloud gives to the fields which a create omits, such as a public address. */
+  readonly dangersOfDefaults?: (desired: ValueObject) => readonly FieldDanger[];
+}
+
+/** The protection that follows from one resource's field values, in addition to the traits of its type. */
+export interface DataState {
+  /** The name of the field that turns the cloud's deletion protection on. Null if that protection is off. */
+  readonly deletionGuard: string | null;
+  readonly holdsData: boolean;
+  /** Deleting this resource loses no data, although its type usually holds data. An example is a view among tables. */
+  readonly storesNothing?: true;
+  /** The cloud ids of other resources that are deleted with it without being inside it, such as a machine's disks. */
+  readonly takesAlong: readonly string[];
+}
+
+/** A part of a URN that has two forms, such as a project's id and its number. */
+export interface NamedWithin {
+  /** The text of the URN before and after that part. */
+  readonly before: string;
+  readonly after: string;
+  readonly isNumber: boolean;
+  /** The declaration of the resource to read, such as the project, in order to learn both forms. */
+  readonly declaration: Declaration;
+}
+
+/** The parts of a fact or a declaration from which a provider works out where the resource is. */
+export interface Placed {
+  readonly resourceType: string;
+  readonly urn: string;
+  readonly lastDesired: Json;
+}
+
+export type Identified = Placed & { readonly resourceId: string | null };
+
+export type RemovalStep = { readonly action: string; readonly input: JsonObject; readonly tool?: JsonObject };
+
+/** Another tool's fact, with its URN and keys in `infra`'s form. `dropped` lists the keys that have no translation. */
+export interface MappedForeign {
+  readonly urn: string;
+  readonly desired: Json;
+  readonly dropped?: readonly string[];
+}
+
+/**
+ * A field by which a plan says where a resource is. `words` come before the field's value, as in "of project acme". The
+ * plan shows the field only for a resource without a name, unless `isAlwaysTold` is set.
+ */
+export interface PlaceKey {
+  readonly key: string;
+  readonly words: string;
+  readonly isAlwaysTold?: boolean;
+}
+
+/** How a plan names and describes the resources of one kind. */
+export interface Words {
+  readonly noun: string;
+  /** The noun with its product, such as `Cloud SQL instance`. Left out if the noun is clear enough. */
+  readonly title?: string | undefined;
+  /** The fields that may hold the resource's readable name, in order of preference. */
+  readonly nameKeys?: readonly string[];
+  /** The fields that may say where the resource is, in order of preference. */
+  readonly placeKeys?: readonly PlaceKey[];
+  /** The warnings about deleting such a resource are not about data, so they don't make the delete a `data-loss`. */
+  readonly hasNoData?: boolean;
+  /**
+   * The words after the noun, in which `{field}` stands for a desired value: `of {role}`. Default: the id and the name.
+   */
+  readonly subject?: string;
+  /** The same for a delete, which has those fields only in the log. It stands if no read has given an id. */
+  readonly loggedSubject?: string;
+  /**
+   * Internal fields that no input sets, with the values that they have when no run was interrupted. A plan hides such a
+   * field while it has that value.
+   */
+  readonly atRest?: JsonObject;
+  /** The label in which `infra` keeps a hash of the step's inputs. It tells a person nothing. */
+  readonly digestLabel?: string;
+  /** The verbs that a plan uses for this kind instead of "create" and "delete". */
+  readonly verbs?: readonly ['add' | 'enable' | 'link', 'remove' | 'disable'];
+}

@@ -1,0 +1,66 @@
+// Why a step is held or skipped. Code tests the `reason`; the words for each reason are only for output.
+
+import { type Hint, hintText } from '../command-hints.ts';
+import { keeperIn, mentions, type Phrase, phrase, phraseSentence } from './reason-phrases.ts';
+
+type PlainHold = { readonly reason: 'dry_run' | 'report' | 'adopt' | 'excluded' | 'no_auth' | 'protected' };
+
+/** Why a step's change is shown but not made, although the step is not blocked. */
+export type Hold =
+  | PlainHold
+  /** A rule of ownership/retention.ts, or of an authoritative step, keeps the resource. */
+  | { readonly reason: 'retained'; readonly why: Phrase; readonly isProtected?: boolean };
+
+/** A hold as a shown or stored plan has it, with its phrase put into words. */
+export type ShownHold =
+  | PlainHold
+  | {
+      readonly reason: 'retained';
+      readonly text: Hint;
+      readonly isProtected?: boolean;
+      /** The address or URN of the resource that stays, and that contains or needs this one. */
+      readonly keeper?: string | undefined;
+      /** A group's old machines use the resource until a person updates them. */
+      readonly awaitsRollout?: true;
+      /** The stack did not make the resource. */
+      readonly isFound?: true;
+    };
+
+/** Why a step is not planned at all. */
+export type Skip =
+  | { readonly reason: 'unselected' | 'with_container' }
+  /**
+   * `adopt` and `destroy` take only ensure steps. `namesNobody`: the step is written as an ensure step, but it is
+   * authoritative and lists no member, so it has no grant to adopt or destroy.
+   */
+  | { readonly reason: 'not_adoptable' | 'not_destroyable'; readonly namesNobody: boolean }
+  | { readonly reason: 'held'; readonly hold: Hold }
+  /** A condition in the playbook, such as `when`, leaves the step out. */
+  | { readonly reason: 'condition'; readonly why: Phrase };
+
+export function reasonPhrase(reason: Hold | Skip): Phrase {
+  if (reason.reason === 'held') return phrase('held', reasonPhrase(reason.hold));
+  return 'why' in reason ? reason.why : phrase(reason.reason);
+}
+
+export function reasonText(reason: Hold | ShownHold | Skip): string {
+  return hintText(reasonSentence(reason));
+}
+
+export function reasonSentence(reason: Hold | ShownHold | Skip): Hint {
+  if ('namesNobody' in reason && reason.namesNobody) return 'it names no member, so it has no grant';
+  return 'text' in reason ? reason.text : phraseSentence(reasonPhrase(reason));
+}
+
+export function shownHold(hold: Hold): ShownHold {
+  if (hold.reason !== 'retained') return hold;
+  const { why, ...rest } = hold;
+  const awaitsRollout = mentions(why, 'update_not_rolled_out');
+  return {
+    ...rest,
+    text: phraseSentence(why),
+    keeper: keeperIn(why),
+    ...(awaitsRollout && { awaitsRollout }),
+    ...(why.key === 'found' && { isFound: true }),
+  };
+}

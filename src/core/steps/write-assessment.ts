@@ -1,0 +1,43 @@
+import { type Diagnostic, isError } from '../diagnostics.ts';
+import type { PresentObservation } from './action-spec.ts';
+import type { Occupant } from './blocking-contents.ts';
+import type { ExclusiveUses } from './exclusive-uses.ts';
+
+/**
+ * A write that a step proposes. A move and an undelete are updates. A replacement is a delete, and then a create that
+ * `replaces` the deleted resource.
+ */
+export type Write =
+  | { readonly kind: 'create'; readonly replaces: PresentObservation | null }
+  | { readonly kind: 'update'; readonly live: PresentObservation }
+  | { readonly kind: 'delete'; readonly live: PresentObservation };
+
+/** The obstacles and effects that a provider foresees for one write. */
+export interface Assessment {
+  /**
+   * An error among them blocks the write. The planner drops each obstacle whose resource an earlier step takes out of
+   * the way. A delete that meets a new obstacle after the plan is refused, even if that is only a warning.
+   */
+  readonly obstacles: readonly Diagnostic[];
+  /** The write's further effects. They never block it. */
+  readonly warnings: readonly Diagnostic[];
+  /** For a delete: the contents and users because of which the cloud would refuse it. Unset if none were looked for. */
+  readonly occupants?: readonly Occupant[];
+  /**
+   * For a delete: the names of the parts that end with the resource, even if its step does not declare them, such as a
+   * gateway's domains. The digest covers them.
+   */
+  readonly lostParts?: readonly string[];
+  readonly exclusiveUses?: ExclusiveUses | undefined;
+}
+
+export const NO_OBJECTION: Assessment = { obstacles: [], warnings: [] };
+
+export function obstructed(...obstacles: readonly Diagnostic[]): Assessment {
+  return { obstacles, warnings: [] };
+}
+
+/** The errors as obstacles, and the rest as warnings. */
+export function bySeverity(found: readonly Diagnostic[]): Assessment {
+  return { obstacles: found.filter(isError), warnings: found.filter((one) => !isError(one)) };
+}

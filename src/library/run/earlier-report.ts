@@ -1,0 +1,153 @@
+// Reads the earlier report of `--known`.
+import { resolve } from 'node:path';
+import * as z from 'zod/mini';
+import { DANGER_KINDS } from '../../core/changes/dangers.ts';
+import { advice, finished, hinted } from '../../core/command-hints.ts';
+import { DiagnosticError, diagnosticsOf, failure } from '../../core/diagnostics.ts';
+import type { Authored } from '../../core/documents/authors-and-unmanaged.ts';
+import { AUTHOR_TOOLS, VERDICTS } from '../../core/documents/enums.ts';
+import type { KnownFindings, TrackedFinding } from '../../core/news/finding-lifecycle.ts';
+import {
+  type Finding,
+  findingsOfEntry,
+  findingsOfGrant,
+  findingsOfOrphan,
+  findingsOfUnmanaged,
+  findingsOfViolation,
+} from '../../core/news/findings.ts';
+import { trackedInEntry } from '../../core/news/nightly-report.ts';
+import { exceededLimit } from '../../core/text/json-limits.ts';
+import { decodeText } from '../../core/text/text-encoding.ts';
+import { withoutPassword } from '../../core/text/urls.ts';
+import { type JsonObject, objectOf } from '../../core/values/value.ts';
+import { readBytes } from '../../playbook/files/read-bytes.ts';
+import type { Call } from './call.ts';
+
+const [text, maybeText, json] = [z.string(), z.nullable(z.string()), z.json()];
+const optionalList = <Keys extends z.core.$ZodShape>(keys: Keys) => z._default(z.array(z.object(keys)), []);
+
+/** A report of 64 MiB has about 2 million values. The cloud's responses have 100 levels at most. */
+const LIMITS = { levels: 200, values: 5_000_000 };
+
+// Only the keys that identify a finding are required, so that the reports of other releases open.
+const author = z.object({
+  who: text,
+  via: z.nullable(text),
+  time: text,
+  method: text,
+  tool: z.nullable(z.enum(AUTHOR_TOOLS)),
+});
+const AUTHORED = { changed_by: z.optional(z.nullable(z.array(author))) };
+const SIDES = { desired: json, actual: json };
+const entry = z.object({
+  urn: text,
+  drift: z.enum(VERDICTS),
+  diff: z.record(text, z.object(SIDES)),
+  why: maybeText,
+  ignored: maybeText,
+  ignored_fields: z._default(z.record(text, text), {}),
+  leaves: optionalList({ field: text, path: text, ...SIDES, changeable: z.enum(['yes', 'no', 'unknown']) }),
+  unmanaged_fields: optionalList({
+    path: text,
+    before: json,
+    actual: json,
+    danger: maybeText,
+    verdict: z._default(text, 'drift'),
+    added_keys: z.optional(z.array(text)),
+  }),
+  deployed_fields: z._default(z.array(text), []),
+  last_execution_id: z.optional(z.union([z.number(), text])),
+  ...AUTHORED,
+});
+const grants = optionalList({ resource: text, role: text, member: text, condition: json, ...AUTHORED });
+const violations = optionalList({
+  urn: text,
+  policy: text,
+  severity: z.enum(['error', 'warning']),
+  why: maybeText,
+  exempted: maybeText,
+});
+const ofDrift = z.object({ resources: z.array(entry), grants, violations });
+const ofOrphans = z.object({
+  orphans: z.array(z.object({ urn: text, stack: text, ...AUTHORED })),
+  grants,
+  unmanaged: optionalList({
+    urn: maybeText,
+    name: text,
+    kind: maybeText,
+    danger_details: z._default(z.array(z.object({ kind: z.enum(DANGER_KINDS), text })), []),
+    ...AUTHORED,
+  }),
+  unread_dangers: z.optional(z.array(text)),
+});
+
+/** Throws DiagnosticError. */
+export async function readKnown({ host, command, flags }: Call, file: string): Promise<KnownFindings> {
+  const name = `--known ${withoutPassword(file)}`;
+  const hint = advice`write one with ${finished(`infra ${command} --out report.json`)}; the first run takes no --known`;
+  const refusal = (problem: string) => failure('FILE_UNREADABLE', `${name} ${problem}.`, hint);
+  const bytes = await readBytes(resolve(host.cwd, file), name).catch((error: unknown) => {
+    throw new DiagnosticError(diagnosticsOf(error).map((one) => ({ ...one, ...hinted(hint) })));
+  });
+  const decoded = decodeText(bytes);
+  if (decoded.kind !== 'text') throw refusal(decoded.problem);
+  if (decoded.text.trim() === '') throw refusal('is empty');
+  const exceeded = exceededLimit(Buffer.from(decoded.text), LIMITS);
+  if (exceeded === 'levels') throw refusal(`is nested more than ${LIMITS.levels} levels deep`);
+  if (exceeded === 'values') throw refusal(`has more than ${LIMITS.values / 1e6} million values`);
+  const document = parsed(decoded.text);
+  const isOfCommand = document['command'] === command;
+  const findings =
+    isOfCommand && (command === 'drift' ? driftFindings(document, flags.strict) : orphansFindings(document));
+  if (findings) return flags.who ? findings : findings.map((one) => ({ ...one, authors: undefined }));
+  throw refusal(
+    isOfCommand && document['error'] ? 'has only the error of a failed run' : `is no JSON report of ${command}`,
+  );
+}
+
+/** The parser's message would quote the file, which may be a state or a key. */
+function parsed(source: string): JsonObject {
+  try {
+    return objectOf(JSON.parse(source));
+  } catch {
+    return {};
+  }
+}
+
+/** `validate` stops at the first mistake. A list of millions of mistakes would exhaust the heap. */
+function readAs<Report>(schema: z.ZodMiniType<Report>, document: unknown): Report | undefined {
+  return z.validate(schema, document) ? schema.parse(document) : undefined;
+}
+
+/** A report does not say whether its run was strict, so it is read as this run would have judged it. */
+function driftFindings(document: JsonObject, isStrict: boolean): KnownFindings | undefined {
+  const report = readAs(ofDrift, document);
+  return (
+    report && [
+      ...report.resources.flatMap((one) => {
+        const findings = findingsOfEntry({ ...one, deployedPaths: isStrict ? [] : one.deployed_fields }, isStrict);
+        return findings.map((finding) => trackedInEntry(one, finding));
+      }),
+      ...report.grants.flatMap((one) => tracked(findingsOfGrant(one), one)),
+      ...report.violations.flatMap((one) => tracked(findingsOfViolation(one))),
+    ]
+  );
+}
+
+function orphansFindings(document: JsonObject): KnownFindings | undefined {
+  const report = readAs(ofOrphans, document);
+  if (report === undefined) return undefined;
+  const unread = new Set(report.unread_dangers ?? report.unmanaged.map(({ name }) => name));
+  return [
+    ...report.orphans.flatMap((one) => tracked(findingsOfOrphan(one), one)),
+    ...report.grants.flatMap((one) => tracked(findingsOfGrant(one), one)),
+    ...report.unmanaged.flatMap((one) => {
+      const dangers = unread.has(one.name) ? undefined : one.danger_details;
+      return tracked(findingsOfUnmanaged(one), one).map((finding) => ({ ...finding, dangers }));
+    }),
+  ];
+}
+
+function tracked(findings: readonly Finding[], { changed_by }: Authored = {}): readonly TrackedFinding[] {
+  return findings.map(({ hash }) => ({ hash, authors: changed_by ?? undefined }));
+}

@@ -1,0 +1,39 @@
+import type { Hint } from '../core/command-hints.ts';
+import type { Code } from '../core/diagnostics.ts';
+import type { Owned } from '../core/log/fold.ts';
+import type { Phrase } from '../core/steps/reason-phrases.ts';
+import type { User } from './use-graph.ts';
+
+/** Why a resource is kept from deletion. */
+export interface Reason {
+  /**
+   * The class of the reason. `shared` means that the resource stays only because another stack claims it, so this stack
+   * may give up its own claim. A `holder` would take along a resource that stays.
+   */
+  readonly kind:
+    | 'shared'
+    | 'protected'
+    | 'found'
+    | 'declared'
+    | 'undeletable'
+    | 'contained'
+    | 'part'
+    | 'needed'
+    | 'holder';
+  /** The reason as data. The plan shows it as the step's `held`, and the plan's digest covers it. */
+  readonly why: Phrase;
+  /** Tells the user how to get the resource deleted, in cases where applying `protect: false` to it would not do. */
+  readonly hint?: Hint;
+  /** For `needed`: the resource that uses this one, unless that is a candidate too. */
+  readonly user?: User | undefined;
+  /** For `contained`: the protected container, and the field of the cloud's own protection if that is on. */
+  readonly shield?: { readonly container: Owned; readonly guard: string | null };
+  /** Reasons that would keep the resource once this one has ended. Only hints name them. */
+  readonly further?: readonly Reason[];
+}
+
+/** The code of the diagnostic that has a reason's own hint. */
+export function codeOf({ kind }: Reason): Code {
+  if (kind === 'holder') return 'IN_USE';
+  return kind === 'declared' ? 'OTHER_PLAYBOOK' : 'PROTECTED';
+}

@@ -1,0 +1,43 @@
+// Access must stay revocable. So in a prune, a container's protection keeps access only for whatever runs on it.
+import { append } from '../core/graph.ts';
+import type { Access } from '../core/steps/member-access.ts';
+import { lazily, objectOf } from '../core/values/value.ts';
+import type { Related } from './deletion-candidates.ts';
+import { usesOfKeeper, withRestOfLog } from './mark-and-sweep.ts';
+import type { Ownership, Placed, ResourceKey } from './resource-index.ts';
+import type { Reason } from './retention-reason.ts';
+import { ACTS_WITH } from './use-graph.ts';
+
+/** Undefined unless the resource is nothing but one member's access: a grant, a membership or an IAM database login. */
+export function soleAccessOf({ catalogues }: Ownership, resource: Placed): Access | undefined {
+  const { accessIn, accessList } = catalogues.get(resource.provider)?.traitsOf(resource.resourceType) ?? {};
+  return accessList === undefined ? accessIn?.(objectOf(resource.lastDesired))[0] : undefined;
+}
+
+/** Returns a test for the candidates that no container's protection covers. `kept` may still grow. */
+export function leaverTest(deletion: Related, kept: ReadonlyMap<ResourceKey, Reason>): (key: ResourceKey) => boolean {
+  const { ownership, containment, revokesLeavers } = deletion;
+  if (!revokesLeavers) return () => false;
+  const candidates = new Map(deletion.candidates.map(({ owned }) => [ownership.keyOf(owned.urn), owned]));
+  const remains = (key: ResourceKey) => !candidates.has(key) || kept.has(key);
+  const workloads = lazily(() => workloadsByAccess(deletion));
+  return (key) => {
+    const owned = candidates.get(key);
+    const access = owned && soleAccessOf(ownership, owned);
+    if (owned === undefined || access === undefined || access.sort === 'agent') return false;
+    // A resource that is still to be deleted keeps its callers, and such a group its members.
+    const lastsWithContainer = access.sort === 'public' || ownership.hasTrait(owned, 'membership');
+    if (lastsWithContainer && containment.parentsOf(key).some((parent) => candidates.has(parent))) return false;
+    return access.sort !== 'account' || !workloads().get(key)?.some(remains);
+  };
+}
+
+/** For each candidate, the resources that may run as its member. */
+function workloadsByAccess({ ownership, graph, leaving, staying }: Related): ReadonlyMap<ResourceKey, ResourceKey[]> {
+  const isDeleted = (key: ResourceKey) => leaving?.get(key)?.isDelete === true;
+  const workloads = new Map<ResourceKey, ResourceKey[]>();
+  for (const keeper of withRestOfLog(ownership, graph, staying?.keepers ?? [], isDeleted, new Set()))
+    for (const { key, sort } of usesOfKeeper(graph, keeper))
+      if (ACTS_WITH.includes(sort)) append(workloads, key, ownership.keyOf(keeper.resource.urn));
+  return workloads;
+}

@@ -1,0 +1,407 @@
+// The one graph that says who uses what, over all resources of all stacks in the log. Its indexes and edges are made
+// on first use, so a plan that removes nothing pays nothing.
+import { isIP } from 'node:net';
+import type { FieldGrant } from '../core/changes/field-dangers.ts';
+import { type Hint, mention } from '../core/command-hints.ts';
+import { append } from '../core/graph.ts';
+import type { Owned } from '../core/log/fold.ts';
+import { runningAs } from '../core/log/former-service-accounts.ts';
+import type { StackRow } from '../core/log/stack-rows.ts';
+import type { Declaration, Identified, Observation, PresentObservation } from '../core/steps/action-spec.ts';
+import type { LiveState, NeedSort, Needs } from '../core/steps/catalogue.ts';
+import { mapLeaves, textsIn } from '../core/value-paths.ts';
+import { isHidden } from '../core/values/redaction-marks.ts';
+import {
+  display,
+  isJsonObject,
+  type Json,
+  type JsonObject,
+  lazily,
+  objectOf,
+  omit,
+  once,
+} from '../core/values/value.ts';
+import type { OpenIntent } from '../eventlog/event-log.ts';
+import { Containment, enclosing, referencesAmong } from './containment.ts';
+import { NameIndex, withoutProse } from './names-in-text.ts';
+import type { Ownership, Placed, ResourceKey } from './resource-index.ts';
+
+/** One state of a resource: as its fact has it, as it was read, or as it will be after the apply. */
+export type User = Placed &
+  LiveState & { readonly secretInputs?: Declaration['secrets'] } & Partial<
+    Pick<Owned, 'stack' | 'dependsOn' | 'resultsOf' | 'formerKeys' | 'memory'>
+  >;
+
+/** The ways in which one resource uses another. */
+export type UseSort =
+  /** It lies inside the other, at any depth. */
+  | 'inside'
+  /** A field that the provider knows names the other, or the other is its API. */
+  | 'reference'
+  /** Any value has a full name, link, unique id, email, URL or reserved address of the other. */
+  | 'mention'
+  /** A live value is a reference or a mention. */
+  | 'live'
+  /** It was written with a result of the other, also through another stack's output. */
+  | 'result'
+  /** Its step depends on the other, or on the data store around the other. That may be for order alone. */
+  | 'dependency'
+  /** Its older data is encrypted with the other. */
+  | 'former key'
+  /** The other is a grant of an account that it ran as before an update. */
+  | 'former account'
+  /** The other is a grant that opens it to everybody. */
+  | 'public grant'
+  | NeedSort;
+
+/** The user itself says that it uses the other. */
+export const STATED: readonly UseSort[] = ['reference', 'mention', 'live', 'result'];
+
+/** What a running resource can't lose for a moment. */
+export const RUNS_ON: readonly UseSort[] = ['reference', 'live', 'access', 'latest', 'parts', 'pinned', 'revision'];
+
+/** What a resource keeps if nobody looks after it any more. */
+export const KEPT_NEEDS: readonly UseSort[] = [...RUNS_ON, 'upkeep'];
+
+/** The uses that lead to the grants with which a resource, or an earlier revision of it, acts. */
+export const ACTS_WITH: readonly UseSort[] = ['access', 'pinned', 'revision'];
+
+const USES: readonly UseSort[] = [...STATED, 'access', 'latest', 'parts', 'pinned', 'revision', 'upkeep', 'former key'];
+
+export interface Use {
+  readonly key: ResourceKey;
+  readonly sort: UseSort;
+}
+
+type Resource = Placed & Identified & LiveState & Pick<Owned, 'creationMark' | 'memory'>;
+
+/** The fields in which a resource names itself. Another resource may have the same name, in another service or later. */
+const OWN_NAMES = ['name', 'parent', 'selfLink', 'id'];
+
+/** The sorts whose edges are found only among the candidates. */
+const AMONG_CANDIDATES: readonly UseSort[] = [
+  ...ACTS_WITH,
+  'upkeep',
+  'ingress',
+  'dependency',
+  'former account',
+  'public grant',
+];
+
+const GRAPHS = new WeakMap<Ownership, UseGraph>();
+
+/** The parts of the log that say who uses what. */
+interface LogOfUses {
+  readonly ownership: Ownership;
+  readonly stackRows: readonly StackRow[];
+  readonly openIntents?: ReadonlyMap<string, OpenIntent>;
+  readonly prepared?: { readonly verb: string };
+}
+
+/** The run's graph. All that ask with the same `ownership` share it. */
+export function useGraph(log: LogOfUses): UseGraph {
+  const { ownership } = log;
+  const graph = GRAPHS.get(ownership) ?? new UseGraph(log);
+  GRAPHS.set(ownership, graph);
+  return graph;
+}
+
+export class UseGraph {
+  readonly #ownership: Ownership;
+  readonly #stackRows: readonly StackRow[];
+  readonly #openIntents: LogOfUses['openIntents'];
+  readonly #isDestroy: boolean;
+  readonly #containment: Containment;
+  /** The resources that the run may remove. A provider's needs are found only among these. */
+  readonly #candidates = new Map<ResourceKey, Resource>();
+  readonly #read = new Map<string, User>();
+  #references = this.#indexReferences();
+  #needs = this.#indexNeeds();
+  #dependencies = this.#indexDependencies();
+  #publicGrants = this.#indexPublicGrants();
+  readonly #edges = new Map<UseSort, Map<User, readonly ResourceKey[]>>();
+
+  constructor({ ownership, stackRows, openIntents, prepared }: LogOfUses) {
+    this.#isDestroy = prepared?.verb === 'destroy';
+    this.#ownership = ownership;
+    this.#stackRows = stackRows;
+    this.#openIntents = openIntents;
+    this.#containment = new Containment(ownership);
+  }
+
+  /** Tells the graph of resources that the run may remove. No stack needs to own them. */
+  addCandidates(resources: readonly Resource[]): void {
+    for (const resource of resources) {
+      const key = this.#ownership.keyOf(resource.urn);
+      const known = this.#candidates.get(key);
+      if (known !== undefined && (known.live !== undefined || resource.live === undefined)) continue;
+      this.#candidates.set(key, resource);
+      if (this.#addNames(this.#names(), resource)) this.#forget('mention', 'live', 'former key');
+      if (!this.#ownership.resources.has(key)) {
+        this.#references = this.#indexReferences();
+        this.#forget('reference', 'live');
+      }
+      this.#needs = this.#indexNeeds();
+      this.#dependencies = this.#indexDependencies();
+      this.#publicGrants = this.#indexPublicGrants();
+      this.#forget('parts', 'latest');
+      if (known === undefined) this.#forget(...AMONG_CANDIDATES);
+    }
+  }
+
+  /** Adds a read of a candidate. It shows the candidate's addresses, and what the candidate uses if it is kept. */
+  addRead(owned: Owned, seen: Observation | null): void {
+    if (seen?.kind !== 'present') return;
+    const asRead = { ...owned, live: liveStateOf(this.#ownership, owned, seen) };
+    this.#read.set(owned.urn, asRead);
+    this.addCandidates([asRead]);
+  }
+
+  /** The owned resource, with its live values if the run has read it as a candidate. */
+  asRead(owned: Owned): User {
+    return this.#read.get(owned.urn) ?? owned;
+  }
+
+  /** The resources as the creates and updates without a recorded outcome would have left them. */
+  readonly unsettled = lazily((): readonly User[] =>
+    [...(this.#openIntents?.values() ?? [])].flatMap(({ intent: { operation, stack, provider_fact: fact } }) => {
+      const { urn, provider, resource_type: resourceType, desired: lastDesired, results_of: resultsOf } = fact;
+      return operation === 'delete' ? [] : { urn, provider, resourceType, lastDesired, resultsOf, stack };
+    }),
+  );
+
+  /** The edges of these sorts that start at `user`, in that order. They include a grant's reference to its member. */
+  usedBy(user: User, sorts: readonly UseSort[]): readonly ResourceKey[] {
+    return sorts.flatMap((sort) => this.#edgesOf(user, sort));
+  }
+
+  /** Each use of a candidate by `user`. A name in a description or a label is none, and neither is a grant's member. */
+  usesOf(user: User): readonly Use[] {
+    const isCandidate = (key: ResourceKey) => this.#candidates.has(key);
+    const sorts = USES.filter((sort) => this.#edgesOf(user, sort).some(isCandidate));
+    if (sorts.length === 0) return [];
+    const plain = { ...user, lastDesired: withoutProse(user.lastDesired) };
+    // Live values also name the resource itself and its parent, whose contents it does not need.
+    const viewFor = (sort: UseSort) => (sort === 'parts' ? { ...plain, live: undefined } : plain);
+    const named = (sort: UseSort) => this.#edgesOf(viewFor(sort), sort).filter(isCandidate);
+    const members = this.membersOf(user);
+    const isUse = (key: ResourceKey) => !members.includes(key) && !this.#isCopyOfKey(user, key);
+    return sorts.flatMap((sort) =>
+      named(sort)
+        .filter(isUse)
+        .map((key) => ({ key, sort })),
+    );
+  }
+
+  /** The uses of a stack whose steps are not known: the source of each output that it was applied with. */
+  usedByStack(name: string): readonly ResourceKey[] {
+    const rows = this.#stackRows.filter(({ type, stack }) => type === 'stack.needs' && stack === name);
+    return rows.flatMap(({ resources }) => Object.values(resources).flat()).map((urn) => this.#ownership.keyOf(urn));
+  }
+
+  /** The secret version that stores an account's key must not keep that key from being revoked. */
+  #isCopyOfKey({ urn }: User, used: ResourceKey): boolean {
+    const ownership = this.#ownership;
+    if (!ownership.resources.get(used)?.some((one) => ownership.hasTrait(one, 'isKey'))) return false;
+    return ownership.ownedAs(urn).some((one) => ownership.declarationOf(one)?.action.secrets?.hasPayload);
+  }
+
+  /** The accounts and groups to which a grant, a membership or a resource's own access list gives access. */
+  membersOf({ provider, resourceType, lastDesired, live }: User): readonly ResourceKey[] {
+    const catalogue = this.#ownership.catalogues.get(provider);
+    const members = [lastDesired, live].filter(isJsonObject).flatMap((fields) => {
+      const joined = catalogue?.traitsOf(resourceType).membership?.(fields) ?? [];
+      return [catalogue?.grantsIn(resourceType, fields) ?? [], joined].flat().map(({ member }) => display(member));
+    });
+    return this.#names().mentionedIn(members);
+  }
+
+  #edgesOf(user: User, sort: UseSort): readonly ResourceKey[] {
+    const known = this.#edges.get(sort)?.get(user);
+    if (known !== undefined) return known;
+    const serving = [user.memory?.serving ?? []].flat();
+    const ofServing = serving.flatMap((lastDesired) => this.#find({ ...user, lastDesired, live: undefined }, sort));
+    const edges = [...this.#find(user, sort), ...ofServing].filter((key) => key !== this.#ownership.keyOf(user.urn));
+    this.#edges.set(sort, (this.#edges.get(sort) ?? new Map()).set(user, edges));
+    return edges;
+  }
+
+  #find(user: User, sort: UseSort): readonly ResourceKey[] {
+    const keysOf = (urns: readonly string[] = []) => urns.map((urn) => this.#ownership.keyOf(urn));
+    switch (sort) {
+      case 'inside':
+        return this.#containment.around(user);
+      case 'reference':
+        return this.#references()(withOutlines(user));
+      case 'mention':
+        return this.#names().mentionedIn(this.#withoutOwnNames(user, withOutlines(user).lastDesired));
+      case 'live':
+        return this.#namedLive(user);
+      case 'result':
+        return keysOf(this.#sourcesOf(user));
+      case 'dependency':
+        return keysOf(user.dependsOn).flatMap((key) => this.#dependencies().get(key) ?? []);
+      case 'former key':
+        return user.formerKeys && this.#ownership.holdsData(user) ? this.#names().mentionedIn(user.formerKeys) : [];
+      case 'former account':
+        return (user.memory?.former_accounts ?? []).flatMap((account) =>
+          this.#find({ ...user, lastDesired: runningAs(account, user.lastDesired) }, 'access'),
+        );
+      case 'public grant':
+        return this.#publicGrants().get(this.#ownership.keyOf(user.urn)) ?? [];
+      default:
+        return keysOf(this.#needs(user.provider)?.[sort]?.(user));
+    }
+  }
+
+  #withoutOwnNames({ provider, resourceType }: User, values: Json): JsonObject {
+    const fields = omit(objectOf(values), OWN_NAMES);
+    const isOwnAddress =
+      'address' in fields && this.#ownership.catalogues.get(provider)?.uses.hasLiveNames(resourceType);
+    return isOwnAddress ? omit(fields, ['address']) : fields;
+  }
+
+  #sourcesOf({ resultsOf = [], stack, lastDesired }: User): readonly string[] {
+    const { tombstones } = this.#ownership.model;
+    const published = this.#published().get(stack)?.mentionedIn(lastDesired) ?? [];
+    return [...resultsOf.map((urn) => tombstones.get(urn)?.renamed_to ?? urn), ...published];
+  }
+
+  /**
+   * A live resource also lists its own users and contents, as a cluster lists its node pools with their accounts. Those
+   * answer for themselves.
+   */
+  #namedLive(user: User): readonly ResourceKey[] {
+    if (user.live === undefined) return [];
+    const ownership = this.#ownership;
+    const values = withoutProse(this.#withoutOwnNames(user, user.live));
+    const asLive = { ...user, lastDesired: { ...objectOf(withoutProse(user.lastDesired)), ...objectOf(values) } };
+    const contents = ownership.ownedAs(user.urn).flatMap(({ resourceId }) => ownership.deletedWith(resourceId ?? ''));
+    const ofContents = new Set(contents.flatMap((inner) => this.usedBy(inner, ['reference', 'mention'])));
+    const own = ownership.keyOf(user.urn);
+    const isOwnUser = (key: ResourceKey) =>
+      ownership.resources.get(key)?.some((other) => this.usedBy(other, ['inside', 'reference']).includes(own));
+    const members = this.membersOf(user);
+    return this.usedBy(asLive, ['reference', 'mention']).filter(
+      (key) => !ofContents.has(key) && !members.includes(key) && !isOwnUser(key),
+    );
+  }
+
+  #forget(...sorts: readonly UseSort[]): void {
+    for (const sort of sorts) this.#edges.delete(sort);
+  }
+
+  #all(): readonly Resource[] {
+    const unowned = [...this.#candidates].flatMap(([key, one]) => (this.#ownership.resources.has(key) ? [] : one));
+    return [...this.#ownership.model.owned.values(), ...unowned];
+  }
+
+  #indexReferences() {
+    return lazily(() => referencesAmong(this.#ownership, this.#all()));
+  }
+
+  #indexNeeds() {
+    return once((provider: string): Needs | undefined => {
+      const isOwn = (one: Resource) => one.provider === provider;
+      const [candidates, all] = [[...this.#candidates.values()].filter(isOwn), this.#all().filter(isOwn)];
+      return this.#ownership.catalogues.get(provider)?.uses.needsAmong(candidates, all, this.#isDestroy);
+    });
+  }
+
+  /** Lists each candidate under itself, and under the data stores around it. */
+  #indexDependencies() {
+    return lazily(() => {
+      const ownership = this.#ownership;
+      const index = new Map<ResourceKey, ResourceKey[]>();
+      for (const [key, resource] of this.#candidates) {
+        const around = ownership.hasTrait(resource, 'isGrant') ? [] : ownership.containersOf(resource);
+        const stores = around
+          .flatMap((id) => ownership.withId(id))
+          .filter((one) => ownership.hasTrait(one, 'holdsData'));
+        for (const { urn } of [resource, ...stores]) append(index, ownership.keyOf(urn), key);
+      }
+      return index;
+    });
+  }
+
+  /** Lists each candidate that is a grant to everybody under the resource that it opens. */
+  #indexPublicGrants() {
+    return lazily(() => {
+      const ownership = this.#ownership;
+      const index = new Map<ResourceKey, ResourceKey[]>();
+      for (const key of this.#candidates.keys())
+        for (const grant of ownership.resources.get(key) ?? []) {
+          if (!ownership.hasTrait(grant, 'isGrant') || publicGrantsIn(ownership.catalogues, grant).length === 0)
+            continue;
+          for (const { urn } of enclosing(ownership, grant).slice(0, 1)) append(index, ownership.keyOf(urn), key);
+        }
+      return index;
+    });
+  }
+
+  readonly #names = lazily(() => {
+    const index = new NameIndex<ResourceKey>();
+    for (const owned of this.#ownership.model.owned.values()) this.#addNames(index, owned);
+    return index;
+  });
+
+  /** Returns whether any name was new. */
+  #addNames(index: NameIndex<ResourceKey>, resource: Resource): boolean {
+    const ownership = this.#ownership;
+    const idOf = (urn: string) => ownership.model.owned.get(urn)?.resourceId ?? null;
+    // Until a rotation has ended, the step's old keys are the same resource as its new one.
+    const olderKeys = resource.memory?.keys?.older.map((resourceId) => ({ ...resource, resourceId })) ?? [];
+    const catalogue = ownership.catalogues.get(resource.provider);
+    const names = [resource, ...olderKeys].flatMap((one) => catalogue?.uses.namesOf(one, idOf) ?? []);
+    return names.filter((name) => index.add(name, ownership.keyOf(resource.urn))).length > 0;
+  }
+
+  /**
+   * A fact of release 0.6.0 does not say whose results it has. There, the names among the outputs that its stack was
+   * applied with lead to the URNs.
+   */
+  readonly #published = lazily(() => {
+    const byStack = new Map<string | undefined, NameIndex<string>>();
+    for (const { stack, outputs, resources } of this.#stackRows.filter(({ type }) => type === 'stack.needs')) {
+      const index = byStack.get(stack) ?? new NameIndex<string>();
+      byStack.set(stack, index);
+      for (const [output, urns] of Object.entries(resources))
+        for (const source of urns.flatMap((urn) => this.#ownership.ownedAs(urn)))
+          for (const text of textsIn(outputs[output])) if (leadsTo(source, text)) index.add(text, source.urn);
+    }
+    return byStack;
+  });
+}
+
+/** A secret hides its whole string, such as a database's URL with the password in it. */
+function withOutlines(user: User): User {
+  const { secretInputs: secrets, lastDesired } = user;
+  if (secrets === undefined) return user;
+  const outlined = mapLeaves(lastDesired, (leaf, keys) =>
+    isHidden(leaf) ? (secrets.get(keys.join('.'))?.outline() ?? leaf) : leaf,
+  );
+  return { ...user, lastDesired: outlined as Json };
+}
+
+/** Whether the text is a name, id, URL or address. Other results, such as a subnet's region, lead to no resource. */
+function leadsTo({ urn, resourceId }: Owned, text: string): boolean {
+  const tails = [urn, resourceId ?? urn].map((name) => name.split(/[/:]/).at(-1) ?? name);
+  return isIP(text) !== 0 || tails.some((tail) => tail !== '' && text.includes(tail));
+}
+
+export function userName({ urn, stack }: User, address = urn): Hint {
+  return mention(urn, address === urn ? { note: `stack ${stack}` } : { step: address });
+}
+
+export function publicGrantsIn(
+  catalogues: Ownership['catalogues'],
+  { provider, resourceType, lastDesired }: Owned,
+): readonly FieldGrant[] {
+  const grants = catalogues.get(provider)?.grantsIn(resourceType, objectOf(lastDesired)) ?? [];
+  return grants.filter(({ isPublic }) => isPublic);
+}
+
+/** All that a read shows of a resource, including the values that a plan hides. Never print it. */
+export function liveStateOf(ownership: Ownership, { provider }: Placed, seen: PresentObservation): JsonObject {
+  return { ...objectOf(seen.resource), ...ownership.catalogues.get(provider)?.uses.liveValues(seen, 'before') };
+}

@@ -1,0 +1,137 @@
+// A domain, a queue or a disk has one holder at a time. A step that wants one runs after the step that gives it up. If
+// this plan does not free it first, the step is blocked.
+import { advice, type Hint, hintOf, mention, sentence } from '../../core/command-hints.ts';
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import { hasPendingWrite } from '../../core/documents/plan.ts';
+import { append, closureOf, groupBy } from '../../core/graph.ts';
+import { reasonSentence } from '../../core/steps/hold-reasons.ts';
+import type { PlanContext } from '../context.ts';
+import { isPruning } from '../declared/undeclared-resources.ts';
+import { losesData, pruneAlone } from '../deletion/delete-first.ts';
+import { graphOf } from '../graph/edges.ts';
+import type { StepGraph } from '../graph/step-graph.ts';
+import type { StepRun } from '../step-run.ts';
+import { withDependants } from './blocked-dependants.ts';
+import type { Revision } from './set-decision.ts';
+
+interface Handover {
+  readonly taker: StepRun;
+  readonly what: string;
+  readonly holder: { readonly id: string; readonly text: string };
+  /** The holder's step, if the plan has one. */
+  readonly giver: StepRun | undefined;
+}
+
+type Refusal = readonly [why: Hint, hint: Hint];
+
+/** Adds the waits to the steps. The caller passes the revisions to `revise`. */
+export function planHandovers(context: PlanContext, graph: StepGraph): readonly Revision[] {
+  const { runs } = graph;
+  const takers = runs.filter(({ wanted }) => wanted.length > 0);
+  const handovers = takers.flatMap((taker) =>
+    taker.wanted.flatMap(({ what, holder }) => {
+      const steps = runs.filter(({ liveId }) => liveId === holder?.id);
+      return holder === null ? [] : { taker, what, holder, giver: steps.find(hasPendingWrite) ?? steps[0] };
+    }),
+  );
+  const edges = graphOf(runs.map(({ item }) => item));
+  for (const { taker, giver } of handovers)
+    if (giver !== undefined && hasPendingWrite(taker)) edges.get(taker.address)?.push(giver.address);
+
+  const blocks = new Map<StepRun, Diagnostic[]>();
+  const refuse = (taker: StepRun, detail: Hint, hint: Hint) => {
+    if (hasPendingWrite(taker)) append(blocks, taker, diagnostic('CONFLICT', detail, { hint }));
+    else taker.note(diagnostic('CONFLICT', detail, { hint, severity: 'warning' }));
+  };
+  for (const handover of handovers) {
+    const { taker, holder, giver } = handover;
+    const refusal =
+      giver === undefined
+        ? whyNotPruned(context, handover)
+        : (whyKept(giver, handover) ?? whyLate(giver, taker, edges));
+    if (refusal !== null) refuse(taker, sentence`${holder.text}, and ${refusal[0]}.`, refusal[1]);
+    // A delete is put first together with its users' deletes, by deletion/delete-first.ts.
+    else if (giver?.kind === 'ensure' && hasPendingWrite(taker)) graph.addDependencies(taker, [giver.address]);
+  }
+  for (const { taker, first, what } of rivalsAmong(takers.filter(hasPendingWrite)))
+    refuse(taker, `${first.address} and ${taker.address} both use ${what}, and only one can.`, 'Change one of them.');
+  return withDependants(runs, blocks);
+}
+
+/**
+ * Blocks the steps that count on a delete which the plan does not make after all. `runs` has the prunes too. Empty once
+ * every handover is possible.
+ */
+export function unfreedTakers({ ownership }: PlanContext, runs: readonly StepRun[]): readonly Revision[] {
+  const blocks = new Map<StepRun, Diagnostic[]>();
+  for (const taker of runs.filter(hasPendingWrite))
+    for (const { holder } of taker.wanted) {
+      if (holder === null) continue;
+      const urns = ownership.withId(holder.id).map(({ urn }) => urn);
+      const steps = runs.filter(({ liveId, address }) => liveId === holder.id || urns.includes(address));
+      if (steps.some(hasPendingWrite)) continue;
+      const [why, hint] = whyNotDeleted(steps[0]);
+      append(blocks, taker, diagnostic('CONFLICT', sentence`${holder.text}, and ${why}.`, { hint }));
+    }
+  return withDependants(runs, blocks);
+}
+
+function whyNotDeleted(step: StepRun | undefined): Refusal {
+  if (step === undefined)
+    return ['this plan does not prune it', 'Prune it first, or select it too, with the playbook that declared it.'];
+  const { address, held, item } = step;
+  const kept = item.verdict?.kind === 'kept' ? item.verdict.why : undefined;
+  const hint = (kept && hintOf(kept)) ?? sentence`See what the plan says of ${mention(address)}.`;
+  return [held === null ? 'this plan does not delete it' : sentence`is not pruned: ${reasonSentence(held)}`, hint];
+}
+
+/** Null if `--prune` may delete the holder first. `unfreedTakers` checks later that it does. */
+function whyNotPruned({ prepared, ownership }: PlanContext, { taker, holder }: Handover): Refusal | null {
+  const declared = new Set([...prepared.declared.values()].map(({ declaration }) => declaration.urn));
+  const owned = ownership.withId(holder.id).find(({ stack, urn }) => stack === taker.stack && !declared.has(urn));
+  const noStep = 'this plan has no step for it';
+  if (owned === undefined) return [noStep, 'Apply the step that gives it up first, or in the same plan.'];
+  if (ownership.isProtectedInLog(owned))
+    return ['is protected', 'Declare its step again, and apply it with protect: false.'];
+  if (ownership.hasTrait(owned, 'losesData'))
+    return [
+      LOSES_DATA,
+      advice`Save the data, and delete it in a plan of its own: ${pruneAlone([owned.urn], prepared.options)}`,
+    ];
+  return isPruning(prepared, owned)
+    ? null
+    : [noStep, 'If no playbook declares it any more, plan with --prune, which deletes it first.'];
+}
+
+const LOSES_DATA = 'is not deleted first, because it holds data';
+
+/** Null if the step's write frees the thing. */
+function whyKept(giver: StepRun, { what, taker }: Handover): Refusal | null {
+  const { address, change, held, assessment } = giver;
+  if (held !== null || change === 'blocked')
+    return [`its step ${address} is ${held === null ? 'blocked' : 'held'}`, `Let ${address} give it up first.`];
+  if (change === 'delete' && losesData(giver) && !taker.item.dependsOn.includes(address))
+    return [LOSES_DATA, `Save the data, and add ${address} to this step's depends_on.`];
+  const { declared = [], released = [] } = assessment.exclusiveUses ?? {};
+  const frees = change === 'update' ? released.includes(what) : !declared.includes(what);
+  return hasPendingWrite(giver) && frees
+    ? null
+    : [`its step ${address} keeps it`, `Have ${address} declare what it uses, without this one.`];
+}
+
+/** `edges` has all the handovers, so each step of a swap is refused for the same reason. */
+function whyLate(giver: StepRun, taker: StepRun, edges: ReturnType<typeof graphOf>): Refusal | null {
+  if (!closureOf([giver.address], edges).has(taker.address)) return null;
+  const hint = `Use two applies: first let ${giver.address} give it up, then add it here.`;
+  return [`its step ${giver.address} waits for this step`, hint];
+}
+
+/** Linking can't see that two steps want the same thing, if one names it by a step and the other by its id. */
+function rivalsAmong(takers: readonly StepRun[]) {
+  const wishes = takers.flatMap((taker) => taker.wanted.map(({ what }) => ({ taker, what })));
+  return [...groupBy(wishes, ({ what }) => what).values()].flatMap(([first, ...others]) =>
+    others.flatMap((one) =>
+      first === undefined || first.taker.urn === one.taker.urn ? [] : { ...one, first: first.taker },
+    ),
+  );
+}

@@ -1,0 +1,209 @@
+// A resource that any stack of infra.yaml declares is not pruned, so a step can move between stacks in either order.
+
+import { advice, type Hint, infra } from '../../core/command-hints.ts';
+import { type Diagnostic, DiagnosticError, diagnostic, isError } from '../../core/diagnostics.ts';
+import { claimsOn, type Owned, stackName } from '../../core/log/fold.ts';
+import { withoutKeys } from '../../core/steps/address.ts';
+import { uncheckedIn } from '../../core/steps/needed-outputs.ts';
+import { type Phrase, phrase } from '../../core/steps/reason-phrases.ts';
+import { localAddress, type Playbook, playbooksIn } from '../../core/steps/step.ts';
+import { lazily, onceWeakly } from '../../core/values/value.ts';
+import type { LogState } from '../../eventlog/event-log.ts';
+import { coOwnersOf, leftToOthersNote } from '../../ownership/claims.ts';
+import { ForeignSteps, type Match } from '../../ownership/other-stacks-steps.ts';
+import type { Ownership } from '../../ownership/resource-index.ts';
+import type { LinkedStep } from '../../ownership/step-resources.ts';
+import { stepNameOf } from '../../ownership/target-selection.ts';
+import type { Planning } from '../context.ts';
+import { DEFAULT_OPTIONS, type EnginePorts, type ListedStack } from '../engine-ports.ts';
+import type { IntendedVerdict } from '../prepare/link-steps.ts';
+import { targetsOfStep } from '../prepare/prepare.ts';
+import { Declarations, linkedSteps, stacksOfPlaybooks } from './in-playbook.ts';
+
+export interface PruningRun {
+  readonly ports: Pick<EnginePorts, 'catalogues' | 'listedStacks'>;
+  readonly ownership: Ownership;
+  readonly stackRows: LogState['stackRows'];
+  /** Where the run sends its requests. A step with another endpoint declares nothing there. */
+  readonly target: string;
+  /** The stacks that the run has loaded itself. A deferred stack is not among them. */
+  readonly stacks: ReadonlySet<string>;
+  /** The steps of those stacks, by address. */
+  readonly declared?: ReadonlyMap<string, LinkedStep>;
+}
+
+export interface ListedDeclarations {
+  /** By URN, why a resource stays. */
+  readonly kept: ReadonlyMap<string, Phrase>;
+  /** The uploads of a loop that has left its stack, while another stack has a loop of that name and lacks its folder. */
+  readonly unbuilt: readonly Owned[];
+  /** A warning for each stack whose declarations are not all known. */
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+/**
+ * Finds the `candidates` that another listed stack declares. One that another stack claims is left out, because the run
+ * only gives up its own claim. Loads no stack unless a candidate remains, and sends no request.
+ */
+export async function declaredByListedStacks(
+  run: PruningRun,
+  candidates: readonly Owned[],
+): Promise<ListedDeclarations> {
+  const { ports, ownership, declared = new Map() } = run;
+  const claims = candidates.filter((claim) => coOwnersOf(ownership, claim).length === 0);
+  const kept = new Map<string, Phrase>();
+  if (claims.length === 0 || ports.listedStacks === undefined) return { kept, unbuilt: [], diagnostics: [] };
+
+  const others = await othersOf(run);
+  const selected = new ForeignSteps(ownership, declared, ({ step }) => step.selectedStack !== undefined);
+  for (const claim of claims) {
+    const matches = [
+      // The run's own reads settle the doubts about its steps.
+      ...selected.matching(claim).filter(({ isCertain }) => isCertain),
+      ...others.flatMap(({ parts }) => parts.flatMap((steps) => steps.matching(claim))),
+    ];
+    const match = matches.find(({ isCertain }) => isCertain) ?? matches[0];
+    if (match !== undefined) kept.set(claim.urn, declaredBy(match));
+  }
+  const loops = others.flatMap(({ unlistedLoops }) => unlistedLoops);
+  const isUpload = (claim: Owned) => ownership.declarationOf(claim)?.action.fileInputs !== undefined;
+  const uploads = loops.length === 0 ? [] : claims.filter(isUpload);
+  const warnings = others.map(({ warning, unlisted }) => warning ?? (uploads.length > 0 ? unlisted : null));
+  const unbuilt = movedToLoops(uploads, loops, declared);
+  return { kept, unbuilt, diagnostics: warnings.filter((warning) => warning !== null) };
+}
+
+/** Without its files, a loop is known only by its name. A stack that still has the step prunes its own objects. */
+function movedToLoops(uploads: readonly Owned[], loops: readonly string[], declared: ReadonlyMap<string, LinkedStep>) {
+  if (uploads.length === 0) return [];
+  const remaining = new Set(
+    [...declared.values()].map(({ stack, step }) => `${stackName(stack)} ${withoutKeys(localAddress(step))}`),
+  );
+  return uploads.filter((claim) => {
+    const name = stepNameOf(claim);
+    return !remaining.has(`${claim.stack} ${name}`) && loops.some((loop) => `${name}/`.startsWith(`${loop}/`));
+  });
+}
+
+/** Whether infra.yaml lists the claim's stack beside the run's, and that stack certainly no longer declares the resource. */
+export async function hasLeftListedStack(context: Planning, claim: Owned): Promise<boolean> {
+  const { playbook, options, target } = context.prepared;
+  const others = await othersOf({ ...context, target, stacks: stacksOfPlaybooks([playbook], options) });
+  const stack = others.find(({ name }) => name === claim.stack);
+  if (stack?.unlisted && context.ownership.declarationOf(claim)?.action.fileInputs !== undefined) return false;
+  return stack?.warning === null && stack.parts.every((steps) => steps.declaring(claim).length === 0);
+}
+
+/** The ensure steps of the listed stacks beside the run's, and a warning for each stack that is not fully known. */
+export async function listedDeclarers(run: PruningRun) {
+  const others = await othersOf(run);
+  return {
+    declarers: others.flatMap(({ declarers }) => declarers()),
+    warnings: others.flatMap(({ warning }) => warning ?? []),
+  };
+}
+
+/** Each run has a port of its own. */
+const loadedBy = onceWeakly((_port: object) => new Map<string, ReturnType<typeof loadOthers>>());
+
+function othersOf(run: PruningRun): ReturnType<typeof loadOthers> {
+  const [loaded, key] = [loadedBy(run.ports.listedStacks ?? run.ports), JSON.stringify([run.target, ...run.stacks])];
+  const loading = loaded.get(key) ?? loadOthers(run);
+  loaded.set(key, loading);
+  return loading;
+}
+
+async function loadOthers(run: PruningRun) {
+  const { ports, ownership, stackRows } = run;
+  const logged = new Set([...ownership.model.owned.values()].flatMap(claimsOn).map(({ stack }) => stack));
+  const listed = (await ports.listedStacks?.({ except: run.stacks, logged, stackRows })) ?? [];
+  return listed.map((stack) => ({ name: stack.name, ...linkStack(run, stack) }));
+}
+
+function linkStack({ ports, ownership, target }: PruningRun, listed: ListedStack) {
+  const emulator = target === 'emulator';
+  const isAtTarget = ({ step }: LinkedStep) =>
+    emulator || targetsOfStep(step).some((one) => target.split(' ').includes(one));
+  const errors = [...listed.errors];
+  const linked = new Map<Playbook, ReadonlyMap<string, LinkedStep>>();
+  for (const { playbook, stack } of listed.playbooks) {
+    try {
+      const linking = { playbooks: [playbook], options: { ...DEFAULT_OPTIONS, stack, emulator } };
+      linked.set(playbook, linkedSteps(ports, ownership, linking));
+    } catch (error) {
+      if (!(error instanceof DiagnosticError)) throw error;
+      errors.push(...error.diagnostics.filter(isError));
+    }
+  }
+  const parts = [...linked.values()].map((steps) => new ForeignSteps(ownership, steps, isAtTarget));
+  const declarers = lazily(() =>
+    [...linked]
+      .flatMap(([playbook, steps]) => new Declarations(ownership).add(playbooksIn(playbook), steps).declarers)
+      .filter(({ item }) => item.spec.kind === 'ensure' && isAtTarget(item)),
+  );
+  const unlistedLoops = listed.playbooks
+    .flatMap(({ playbook }) => playbooksIn(playbook))
+    .flatMap(({ listedFiles }) => listedFiles?.unlistedLoops ?? []);
+  const unlisted = unlistedWarning(listed.name, unlistedLoops);
+  return { parts, declarers, warning: whyIncomplete({ ...listed, errors }), unlisted, unlistedLoops };
+}
+
+function whyIncomplete({ name, playbooks, errors: [error] }: ListedStack): Diagnostic | null {
+  const stack = `Stack ${JSON.stringify(name)}`;
+  const risk = 'A resource that it declares there and has not applied yet may be deleted.';
+  if (error !== undefined) {
+    const detail = `${stack} has a playbook that does not load. ${risk} The first error: ${error.detail}`;
+    const hint = 'If a step has moved to that stack, fix its playbook first.';
+    return diagnostic('OTHER_PLAYBOOK_INVALID', detail, { source: error.source, hint });
+  }
+  if (playbooks.every(({ playbook }) => uncheckedIn(playbook) === 0)) return null;
+  const detail = `${stack} has steps that can't be read without an unpublished output. ${risk}`;
+  const hint = 'If a step has moved to that stack, first apply the stacks that it needs, with --no-prune.';
+  return diagnostic('NEEDS_UNKNOWN', detail, { hint });
+}
+
+/** A job builds only the folders of its own stacks, so another stack's uploads may not be known. */
+function unlistedWarning(name: string, [loop]: readonly string[]): Diagnostic | null {
+  if (loop === undefined) return null;
+  const detail = `The step ${loop} of stack ${JSON.stringify(name)} loops over a fileset whose folder could not be listed. An object that it declares and has not applied yet may be deleted.`;
+  const hint = 'If files have moved to that stack, build its folder first.';
+  return diagnostic('OTHER_PLAYBOOK_INVALID', detail, { hint });
+}
+
+function declaredBy({ item, isCertain }: Match): Phrase {
+  const key = isCertain ? 'declared_by_stack' : 'maybe_declared_by_stack';
+  return phrase(key, stackName(item.stack), localAddress(item.step));
+}
+
+/**
+ * The verdict of a prune that offers the claim to the stack which `why` names. Null if the offer stands already, and
+ * that stack may mean another resource: the prune is then held, so that somebody looks at it.
+ */
+export function offerVerdict(claim: Owned, why: Phrase): IntendedVerdict | null {
+  const offeredTo = String(why.parts[0]);
+  const isOffered = claim.offeredTo === offeredTo;
+  if (isOffered && why.key !== 'declared_by_stack') return null;
+  // Without its key, the step is the same for all the elements of a loop, and a report says it once.
+  const step = withoutKeys(String(why.parts[1]));
+  const declared = `${why.key === 'declared_by_stack' ? '' : 'perhaps '}declared by stack "${offeredTo}"`;
+  const noteWith = (words: string) => leftToOthersNote(`${declared}${words}, whose next plan takes ownership`);
+  const note = { ...noteWith(` (step ${step})`), offer: { step, sharedDetail: noteWith('').detail } };
+  return { kind: 'shared', claims: isOffered ? [] : [claim], note, offeredTo };
+}
+
+/** How to end a hold of `declaredByListedStacks`. Null if `why` is another reason. */
+export function handOverHint(ownership: Ownership, urn: string, why: Phrase | undefined): Hint | null {
+  if (why?.key !== 'declared_by_stack' && why?.key !== 'maybe_declared_by_stack') return null;
+  const claim = ownership.entryOf(urn);
+  if (claim === null) return null;
+  const [stack = '', address = ''] = why.parts.map(String);
+  if (why.key === 'maybe_declared_by_stack' && claim.offeredTo === stack) {
+    const both = infra('plan', '--stacks', [claim.stack, stack].sort().join(), '--prune');
+    return advice`Only the plan of stack ${stack} can tell which resource its step means. Plan both together: \`${both}\``;
+  }
+  // Without the target, that stack would also take every grant and API that the two stacks share.
+  const takeOver = infra('plan', '--stack', stack, '--take-over', claim.stack, '--target', address);
+  const unmark = ownership.catalogues.get(claim.provider)?.labels?.unmarkingOf(claim) ?? null;
+  const way = unmark === null ? 'apply this plan' : advice`run ${unmark} and then apply this plan`;
+  return advice`To delete it, first remove the step ${address} from stack ${stack}. To move it there, ${way}: ${takeOver}`;
+}

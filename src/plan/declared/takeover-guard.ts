@@ -1,0 +1,148 @@
+// Keeps a step from renaming or taking over a resource that another playbook of its stack declares.
+
+import { type Hint, mention, quoteArgument, sentence } from '../../core/command-hints.ts';
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import type { Owned } from '../../core/log/fold.ts';
+import { localAddress, playbooksIn } from '../../core/steps/step.ts';
+import { displayObject, type JsonObject, jsonEquals, objectOf } from '../../core/values/value.ts';
+import { isRenamable, placeOf } from '../../ownership/resource-index.ts';
+import type { LinkedStep } from '../../ownership/step-resources.ts';
+import { entriesOfStep } from '../facts/log-entries.ts';
+import type { DecidedStep } from '../step-run.ts';
+import { type StackRun, stackOf } from './in-own-stack.ts';
+import type { Declarer } from './in-playbook.ts';
+
+/** A resource that a step would give another name or another URN. */
+interface Renamed {
+  readonly urn: string;
+  /** Undefined if the log does not have the resource. */
+  readonly claim: Owned | undefined;
+  /** Only the step's address ties the step to it, so the two may have nothing to do with each other. */
+  readonly isByAddress: boolean;
+}
+
+/**
+ * The errors that forbid an ensure step's rename or take-over, or a warning. The other playbooks are loaded only for a
+ * step that does one of these.
+ */
+export async function judgeByOtherPlaybooks(context: StackRun, run: DecidedStep): Promise<readonly Diagnostic[]> {
+  if (run.kind !== 'ensure' || run.urn === null) return [];
+  const renames = await Promise.all(renamedBy(run).map((renamed) => judgeRename(context, run, renamed)));
+  return [...renames.flat(), ...(run.takenClaims.length === 0 ? [] : await judgeTakeOver(context, run))];
+}
+
+function renamedBy(run: DecidedStep): readonly Renamed[] {
+  const { catalogue, declaration, spec } = run.item;
+  const formerClaims = () => entriesOfStep(run).filter(({ urn, stack }) => urn !== run.urn && stack === run.stack);
+  const byClaim = (claim: Owned): Renamed => ({ urn: claim.urn, claim, isByAddress: false });
+  const { labels } = catalogue;
+  if (labels !== null) {
+    const identityOf = (values: JsonObject) => labels.identityOf(spec.resourceType, values);
+    const before = run.owned === undefined ? valuesBefore(run) : objectOf(run.owned.lastDesired);
+    const declared = identityOf(displayObject(run.desired));
+    const isOther = identityOf(before) !== declared;
+    const same = isOther ? [{ urn: run.urn ?? '', claim: run.owned, isByAddress: true }] : [];
+    return [...same, ...formerClaims().map(byClaim)];
+  }
+  if (!isRenamable(declaration) || !['update', 'move', 'replace'].includes(run.change)) return [];
+  const former = formerClaims();
+  if (former.length > 0 || run.owned !== undefined) return former.map(byClaim);
+  const urn = placeOf(catalogue, declaration, valuesBefore(run));
+  return urn === null || urn === run.urn ? [] : [{ urn, claim: undefined, isByAddress: false }];
+}
+
+/** The step's values, with the live value of each field that it would change. */
+function valuesBefore({ desired, diff }: DecidedStep): JsonObject {
+  const live = Object.entries(diff).map(([field, { actual }]) => [field, actual]);
+  return { ...displayObject(desired), ...Object.fromEntries(live) };
+}
+
+async function judgeRename(context: StackRun, run: DecidedStep, renamed: Renamed): Promise<readonly Diagnostic[]> {
+  const stack = stackOf(context);
+  const hasOwnAddress = ({ urn }: Declarer) => renamed.isByAddress && urn !== null && urn !== renamed.urn;
+  // A step with another logical id could only have meant the live resource.
+  const ensurers = (await stack.ensurers())(renamed.urn).filter((one) => run.live !== null || !hasOwnAddress(one));
+  const other = ensurers.find(({ item }) => item === null || !agree(item, run.item));
+  if (other !== undefined)
+    return [
+      renamed.isByAddress && !hasOwnAddress(other) ? sameAddress(run, other, renamed) : declaredBy(other, renamed.urn),
+    ];
+
+  const author = renamed.claim?.playbook ?? null;
+  if (author === null || author === run.item.playbook || ensurers.length > 0) return [];
+  const { names, errors } = await stack.others();
+  const isKnown = names.has(author) || playbooksIn(context.prepared.playbook).some(({ name }) => name === author);
+  const applied = sentence`The playbook ${JSON.stringify(author)} applied ${mention(renamed.urn)} last`;
+  const [error] = errors;
+  if (!isKnown && error !== undefined) {
+    const detail = sentence`${applied}, and may still declare it. A playbook of infra.yaml does not load: ${error.detail}`;
+    return [refusal(detail, 'Fix that playbook, or remove it from playbooks: in infra.yaml.')];
+  }
+  if (!renamed.isByAddress) return [];
+  const detail = sentence`${applied}, with a step of the same logical id. This step would make another resource of it.`;
+  if (isKnown || context.ports.otherPlaybooks !== undefined) {
+    const hint = isKnown
+      ? `That playbook no longer declares it. Unless the step has moved here, ${OWN_ID}.`
+      : `infra.yaml does not list that playbook. If it is still in use, ${OWN_ID}.`;
+    return [{ ...refusal(detail, hint), severity: 'warning' }];
+  }
+  const moved =
+    "If the step has moved here, or its playbook was renamed, list the stack's playbooks under playbooks: in infra.yaml.";
+  return [refusal(detail, `For a resource of its own, ${OWN_ID}. ${moved}`)];
+}
+
+/** Whether two steps that share a resource ask for the same name and parent. */
+function agree(theirs: LinkedStep, ours: LinkedStep): boolean {
+  const wish = ({ catalogue, spec, declaration: { urn, desired, options } }: LinkedStep) => {
+    const identity = catalogue.labels?.identityOf(spec.resourceType, displayObject(desired));
+    // Steps of one address may refer to parents with different logical ids.
+    return identity === undefined ? displayObject(desired) : [urn, identity, options['dependencies']];
+  };
+  return jsonEquals(wish(theirs), wish(ours));
+}
+
+async function judgeTakeOver(context: StackRun, run: DecidedStep): Promise<readonly Diagnostic[]> {
+  const stack = stackOf(context);
+  const ensurersOf = await stack.ensurers();
+  const [other] = [run, ...run.takenClaims].flatMap(({ urn }) => ensurersOf(urn ?? ''));
+  if (other !== undefined) {
+    const hint = `Remove it from ${other.playbook.path} first. You can declare it there again afterwards.`;
+    return [refusal(`${stepWords(other)} declares it too, so this playbook does not take it over.`, hint)];
+  }
+  const { declarations } = await stack.others();
+  return run.takenClaims.flatMap((claim) => {
+    const owner = declarations
+      .declarersOf(claim.urn)
+      .find(({ item }) => item?.spec.kind === 'ensure' && item.stack === claim.stack);
+    if (owner === undefined) return [];
+    const detail = `${stepWords(owner)} still declares it in stack ${JSON.stringify(claim.stack)}, and takes ownership again at its next apply.`;
+    return diagnostic('OTHER_STACK', detail, { hint: `Remove it from ${owner.playbook.path}.` });
+  });
+}
+
+const OWN_ID = 'give this step a logical_id that no other step of the stack has';
+
+function sameAddress(run: DecidedStep, other: Declarer, { urn, claim }: Renamed): Diagnostic {
+  const detail = sentence`${stepWords(other)} has the same logical id, so both steps mean ${mention(urn)}. They declare different resources.`;
+  const remedy =
+    claim?.playbook === run.item.playbook
+      ? `This playbook applied it last. Give the step in ${other.playbook.path} a logical_id that no other step of the stack has.`
+      : `For a resource of its own, ${OWN_ID}.`;
+  return refusal(detail, `${remedy} To share one resource, declare it alike in both.`);
+}
+
+function declaredBy(other: Declarer, urn: string): Diagnostic {
+  const hint = `Make the same change in ${other.playbook.path}, or remove the step there.`;
+  return refusal(
+    sentence`${stepWords(other)} declares ${mention(urn)}, so this playbook does not rename, move or take it.`,
+    hint,
+  );
+}
+
+function stepWords({ playbook, step }: Declarer): string {
+  return `The step ${quoteArgument(localAddress(step))} of ${playbook.path}`;
+}
+
+function refusal(detail: Hint, hint: string): Diagnostic {
+  return diagnostic('OTHER_PLAYBOOK', detail, { hint });
+}

@@ -1,0 +1,13 @@
+import { hintOf } from '../../core/command-hints.ts';
+import { blockedBy, type Diagnostic } from '../../core/diagnostics.ts';
+
+export function logGapIn(diagnostics: readonly Diagnostic[]): Diagnostic | null {
+  return diagnostics.find(({ hidesFacts }) => hidesFacts) ?? null;
+}
+
+export function refusedByLogGap(gap: Diagnostic): Diagnostic {
+  const detail = `infra deletes nothing while part of the event log is unreadable. That part may protect a resource, or give it to another stack. ${gap.detail}`;
+  return blockedBy('unreadable_log', detail, {
+    hint: hintOf(gap) ?? 'Repair or remove the broken lines, then plan again.',
+  });
+}

@@ -1,0 +1,69 @@
+// Whoever removes a public site expects it to go offline. A protection keeps it, together with what opens it.
+
+import { mention, sentence } from '../../core/command-hints.ts';
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import type { Owned } from '../../core/log/fold.ts';
+import type { Catalogues } from '../../core/steps/catalogue.ts';
+import { objectOf } from '../../core/values/value.ts';
+import { enclosing } from '../../ownership/containment.ts';
+import type { Deletion } from '../../ownership/deletion-candidates.ts';
+import type { Ownership } from '../../ownership/resource-index.ts';
+import { publicGrantsIn } from '../../ownership/use-graph.ts';
+
+/**
+ * Warns of each grant or field that leaves a kept resource open to everybody, by the last applied values. `outcomes`
+ * has the kind of each candidate's outcome, by the candidate's name.
+ */
+export function whatStaysPublic(
+  catalogues: Catalogues,
+  { ownership, candidates, leaving }: Deletion,
+  outcomes: ReadonlyMap<string, { readonly kind: string }>,
+): readonly Diagnostic[] {
+  const keyOf = ({ urn }: Owned) => ownership.keyOf(urn);
+  const fates = new Map(candidates.map(({ owned, name }) => [keyOf(owned), outcomes.get(name)?.kind]));
+  const isKept = (owned: Owned) => fates.get(keyOf(owned)) === 'keep';
+  const kept = candidates.map(({ owned }) => owned).filter(isKept);
+  if (kept.length === 0) return [];
+
+  const isGrant = (owned: Owned) => ownership.hasTrait(owned, 'isGrant');
+  const isLeftAlone = (owned: Owned) =>
+    fates.has(keyOf(owned)) ? fates.get(keyOf(owned)) === 'release' : !leaving?.has(keyOf(owned));
+  const grantsOnKept = [...ownership.model.owned.values()]
+    .filter((owned) => isGrant(owned) && isLeftAlone(owned) && publicGrantsIn(catalogues, owned).length > 0)
+    .filter((grant) => enclosing(ownership, grant).slice(0, 1).some(isKept));
+  return [...kept, ...grantsOnKept].flatMap((owned) =>
+    isGrant(owned) ? openByGrant(catalogues, ownership, owned) : openByFields(catalogues, owned),
+  );
+}
+
+/** It advises a delete step, because that removes a grant for whatever reason the other ways keep it. */
+function openByGrant(catalogues: Catalogues, ownership: Ownership, owned: Owned): readonly Diagnostic[] {
+  const { provider, resourceType, urn, lastDesired, stack } = owned;
+  return publicGrantsIn(catalogues, owned).map(({ member, role, resource }) => {
+    const detail = sentence`${resource ?? mention(urn)} stays public: ${member} keeps ${role}.`;
+    const removal = catalogues.get(provider)?.removalOf(resourceType, urn, lastDesired);
+    if (removal == null) return diagnostic('STAYS_PUBLIC', detail, { urn, hint: 'Remove the grant by hand.' });
+    const step = JSON.stringify({ step: 'close', action: removal.action, ...removal.tool, input: removal.input });
+    const first = ownership.isProtected(owned) ? 'first apply protect: false to the grant. Then ' : '';
+    const hint = `To close it, ${first}apply this step in place of the grant's, in stack ${stack}: ${step}`;
+    return diagnostic('STAYS_PUBLIC', detail, { urn, hint });
+  });
+}
+
+function openByFields(catalogues: Catalogues, owned: Owned): readonly Diagnostic[] {
+  const { provider, resourceType, urn, lastDesired } = owned;
+  const dangers = catalogues.get(provider)?.dangersOf(resourceType, {}, objectOf(lastDesired)) ?? [];
+  const byValue = dangers
+    .filter(({ kind, isRelative }) => kind === 'public-access' && !isRelative)
+    .map(({ path, text }) => ({ text, edit: `with a value of ${path} that keeps the public out` }));
+  const byList = publicGrantsIn(catalogues, owned).map(({ member, role }) => ({
+    text: `${member} keeps ${role}`,
+    edit: `with an access list that lacks ${member}`,
+  }));
+  return [...byValue, ...byList].map(({ text, edit }) =>
+    diagnostic('STAYS_PUBLIC', sentence`${mention(urn)} stays public: ${text}.`, {
+      urn,
+      hint: `To close it, declare it ${edit}, and apply that. It is not enough to leave the field out.`,
+    }),
+  );
+}

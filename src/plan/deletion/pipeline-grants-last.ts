@@ -1,0 +1,86 @@
+// A stack may hold the very role with which its pipeline works. If that grant went first, the remaining deletes would
+// fail, and the pipeline could not even try again. A leaver's grant, by contrast, must go at once.
+import { hasPendingWrite } from '../../core/documents/plan.ts';
+import { append, closureOf, groupBy } from '../../core/graph.ts';
+import { objectOf } from '../../core/values/value.ts';
+import { Containment } from '../../ownership/containment.ts';
+import type { Ownership, Placed } from '../../ownership/resource-index.ts';
+import type { Planning } from '../context.ts';
+import type { StepGraph } from '../graph/step-graph.ts';
+import { isByAuthority } from '../prepare/link-steps.ts';
+import type { StepRun } from '../step-run.ts';
+import { PlannedRemovals, resourceOfStep } from './steps-that-remove.ts';
+
+/**
+ * Makes each removal of a grant that the run may be using wait until the other deletes inside the grant's container
+ * have ended, whether or not they succeed. It does not wait for a delete that waits for it. No digest covers this order.
+ */
+export function awaitDeletesInScope({ ownership, prepared }: Planning, graph: StepGraph): void {
+  const deletes = graph.runs.filter((run) => run.change === 'delete' && hasPendingWrite(run));
+  const own = deletes.filter((run) => mayBeCallers(run, prepared.verb === 'destroy'));
+  if (own.length === 0) return;
+  const inside = deletesByContainer(ownership, deletes);
+  for (const { grants, container } of widestFirst(ownership, own)) {
+    const { provider } = grants[0]?.item.step ?? {};
+    const policy = grants[0]?.item.declaration.batchKey ?? null;
+    const later = graph.from(grants);
+    const first = (container === null ? deletes : (inside.get(ownership.canonicalUrn(container)) ?? []))
+      .filter(({ address, item }) => item.step.provider === provider && !later.has(address))
+      .filter(({ item }) => policy === null || item.declaration.batchKey !== policy)
+      .map(({ address }) => address);
+    if (first.length > 0) graph.add(grants, [{ sort: 'callersGrant', to: first }]);
+  }
+}
+
+/**
+ * The addresses of the removals by authoritative steps that all prunes wait for, so that a leaver loses access first.
+ * The prunes can't wait for a grant that they may need. A run does not act as an account that it deletes.
+ */
+export function revokedFirst(context: Planning, writes: readonly StepRun[]): readonly string[] {
+  const removals = writes.filter(({ item }) => isByAuthority(item));
+  if (removals.length === 0) return [];
+  const pruned = new PlannedRemovals(
+    context,
+    writes.filter(({ item, owned }) => item.isPruned && owned !== undefined),
+  );
+  const goesFirst = (run: StepRun) =>
+    !mayBeCallers(run, false) || pruned.usedBy(resourceOfStep(run), ['reference']).length > 0;
+  return removals.filter(goesFirst).map(({ address }) => address);
+}
+
+/** In a destroy nobody leaves, so there a person's grant waits too, unless the caller is known to be somebody else. */
+function mayBeCallers(run: StepRun, isDestroy: boolean): boolean {
+  const { item, provider } = run;
+  if (!run.ownership.hasTrait(item.spec, 'isGrant')) return false;
+  const [grant] = item.catalogue.grantsIn(item.spec.resourceType, objectOf(resourceOfStep(run).lastDesired));
+  const answer = grant && provider?.isCaller(grant.member);
+  return answer === 'maybe' || (answer === 'unlikely' && isDestroy);
+}
+
+/** The grants by container. An outer container comes first, so that its grants wait for those of the inner ones. */
+function widestFirst(ownership: Ownership, own: readonly StepRun[]) {
+  const containment = new Containment(ownership);
+  const scoped = own.map((run) => {
+    const scope = run.item.catalogue.access.scopeOf(resourceOfStep(run));
+    const ancestors = containment.ancestorsOf(ownership.keyOf(run.urn ?? '')).length;
+    return { run, ancestors, ...scope };
+  });
+  scoped.sort((one, other) => one.depth - other.depth || one.ancestors - other.ancestors);
+  const groups = groupBy(scoped, ({ run, container, depth }) =>
+    JSON.stringify([run.item.step.provider, run.item.declaration.batchKey, container, depth]),
+  );
+  return [...groups.values()].map((group) => ({
+    grants: group.map(({ run }) => run),
+    container: group[0]?.container ?? null,
+  }));
+}
+
+/** The deletes under the name of each container that they lie in, at any depth. */
+function deletesByContainer(ownership: Ownership, deletes: readonly StepRun[]): ReadonlyMap<string, StepRun[]> {
+  const around = (resource: Placed) => ownership.containersOf(resource).map((name) => ownership.canonicalUrn(name));
+  const outer = { get: (name: string) => [...ownership.withId(name), ...ownership.ownedAs(name)].flatMap(around) };
+  const inside = new Map<string, StepRun[]>();
+  for (const run of deletes)
+    for (const name of closureOf(around(resourceOfStep(run)), outer)) append(inside, name, run);
+  return inside;
+}

@@ -1,0 +1,90 @@
+// Notices when a step's new resource may be its old resource under another name, and suggests the `was:` line.
+
+import { mention, sentence } from '../../core/command-hints.ts';
+import { diagnostic } from '../../core/diagnostics.ts';
+import { groupBy } from '../../core/graph.ts';
+import type { Owned } from '../../core/log/fold.ts';
+import { localAddress } from '../../core/steps/step.ts';
+import { displayObject, type Json, objectOf } from '../../core/values/value.ts';
+import { stepNameOf } from '../../ownership/target-selection.ts';
+import { playbookOf } from '../declared/undeclared-resources.ts';
+import { fullStepName } from '../prepare/link-steps.ts';
+import type { Prepared } from '../prepare/prepare.ts';
+import type { StepRun } from '../step-run.ts';
+
+/**
+ * Adds a `MAYBE_RENAMED` note to a step that would create a resource while a resource of the same type that the step
+ * declared earlier is now `undeclared`. Only kinds that have a `was` input get the note: a folder does, and a bucket,
+ * which can't be renamed, does not. The note's hint has the `was:` line that would rename or move the old resource
+ * instead.
+ */
+export function askAboutRenames(prepared: Prepared, planned: readonly StepRun[], undeclared: readonly Owned[]): void {
+  const stepOf = (owned: Owned) => `${playbookOf(prepared, owned).name}/${stepNameOf(owned)}`;
+  const former = groupBy(undeclared, (owned) => `${stepOf(owned)} ${owned.resourceType}`);
+  const renamable = planned
+    .filter(({ item }) => item.spec.inputKeys.includes('was'))
+    .sort((a, b) => a.item.step.index - b.item.step.index);
+  for (const [key, instances] of groupBy(renamable, ({ item }) => `${fullStepName(item)} ${item.spec.resourceType}`)) {
+    const created = instances.filter(({ change }) => change === 'create');
+    const pairs = likeliestPairs(created, former.get(key) ?? []);
+    // One `was:` line applies to every element of a loop. So if several elements are new, the line must look up each
+    // element's former value by the element's key.
+    const [expression, ...others] = new Set(instances.map(({ item }) => item.step.element?.expression));
+    const keyed = expression !== undefined && others.length === 0 ? wasLine(pairs, expression) : null;
+    const shared = created.length === 1 ? wasLine(pairs) : keyed;
+    for (const [step, owned] of pairs) {
+      const detail = sentence`This step declared ${mention(owned.urn)} before. If that was renamed or moved, say so; otherwise a new, empty ${owned.resourceType} is created.`;
+      const line = shared ?? wasLine(new Map([[step, owned]]));
+      const alone = shared === null ? ', and apply this element alone with --target' : '';
+      const hint = `To keep it, add this line to the step's input${alone}:\n${line}`;
+      step.note(diagnostic('MAYBE_RENAMED', detail, { hint }));
+    }
+  }
+}
+
+function likeliestPairs(created: readonly StepRun[], former: readonly Owned[]): ReadonlyMap<StepRun, Owned> {
+  const ranked = created.flatMap((step) => former.map((owned) => ({ step, owned, score: likeness(step, owned) })));
+  const pairs = new Map<StepRun, Owned>();
+  const free = new Set(former);
+  for (const { step, owned } of ranked.sort((a, b) => b.score - a.score))
+    if (!pairs.has(step) && free.delete(owned)) pairs.set(step, owned);
+  return pairs;
+}
+
+/**
+ * Scores how likely the step's new resource is the owned resource under a new name: the number of characters that the
+ * two URNs share at their start and end. Having the same step address outweighs any such count.
+ */
+function likeness({ item, urn }: StepRun, owned: Owned): number {
+  const shared = (a: readonly string[], b: readonly string[]) =>
+    [...a, ''].findIndex((character, index) => character !== b[index]);
+  const [now, then] = [[...(urn ?? '')], [...owned.urn]];
+  const sameAddress = localAddress(item.step) === owned.step ? 1000 : 0;
+  return sameAddress + shared(now, then) + shared(now.toReversed(), then.toReversed());
+}
+
+/**
+ * The `was:` line for a step's input, with the former value of each changed field. If `expression` gives the key of a
+ * loop's element, each value becomes a template that looks it up by that key.
+ */
+function wasLine(pairs: ReadonlyMap<StepRun, Owned>, expression?: string): string {
+  const fieldText = (values: Json, field: string) => String(objectOf(values)[field] ?? '');
+  const changes = [...pairs].flatMap(([{ desired, item }, { lastDesired }]) =>
+    Object.keys(desired)
+      .map((field) => ({ field, key: item.step.element?.key ?? '', former: fieldText(lastDesired, field) }))
+      .filter(({ field, former }) => former !== fieldText(displayObject(desired), field)),
+  );
+  const quoted = (text: string) => `'${text.replace(/['\\]/g, '\\$&')}'`;
+  const fields = [...groupBy(changes, ({ field }) => field)].map(([field, group]) => {
+    const entries = group.map(({ key, former }) => `${quoted(key)}: ${quoted(former)}`);
+    const lookup = `{{ {${entries.join(', ')}}[${expression}] | default(none) }}`;
+    return `${field}: ${yamlText(expression === undefined ? (group[0]?.former ?? '') : lookup)}`;
+  });
+  return `was: { ${fields.join(', ')} }`;
+}
+
+function yamlText(text: string): string {
+  const isPlain =
+    /^\w[\w/ -]*\w$/.test(text) && Number.isNaN(Number(text)) && !/^(true|false|null|[\d_-]+)$/i.test(text);
+  return isPlain ? text : JSON.stringify(text);
+}

@@ -1,0 +1,272 @@
+// Makes the delete steps for undeclared resources. Both `apply --prune` and `destroy --prune` use them.
+
+import { advice, type Hint, infra, joinHints, mention, PLAYBOOK, sentence } from '../../core/command-hints.ts';
+import { type Diagnostic, diagnostic, throwErrors } from '../../core/diagnostics.ts';
+import { groupBy } from '../../core/graph.ts';
+import { UNSCOPED } from '../../core/log/facts.ts';
+import { type Owned, stackName } from '../../core/log/fold.ts';
+import { outermostUse, withoutKeys } from '../../core/steps/address.ts';
+import { mentions, type Phrase, phrase, phraseSentence } from '../../core/steps/reason-phrases.ts';
+import { localAddress, type Step } from '../../core/steps/step.ts';
+import { jsonEquals, onceWeakly } from '../../core/values/value.ts';
+import { coOwnersOf } from '../../ownership/claims.ts';
+import { resolveAliases } from '../../ownership/project-number-aliases.ts';
+import { liftingEdit } from '../../ownership/protection.ts';
+import type { Ownership } from '../../ownership/resource-index.ts';
+import type { Reason } from '../../ownership/retention-reason.ts';
+import { stepNameOf } from '../../ownership/target-selection.ts';
+import type { Planning } from '../context.ts';
+import { declaredByListedStacks, handOverHint } from '../declared/in-other-stacks.ts';
+import { stacksOfPlaybooks } from '../declared/in-playbook.ts';
+import { playbookOf, type Undeclared } from '../declared/undeclared-resources.ts';
+import { linkRemovals, type Removal } from '../prepare/delete-steps.ts';
+import { type PreparedStep, reconcileOf } from '../prepare/link-steps.ts';
+import { isConverging, type Prepared, targetsOfStep } from '../prepare/prepare.ts';
+import { endOfRollout, endOfUse } from './remaining-users.ts';
+
+/**
+ * Makes a delete step for each resource in `undeclared.selected`, without ordering the steps. A resource that no action
+ * can delete gets a diagnostic instead. The returned `undeletable` says by URN why a resource must stay, and includes
+ * the caller's reasons from `unsafe`. `moved` has those that another stack declares. The returned `ownership` also knows the other URNs of these resources. Throws
+ * DiagnosticError if another playbook in infra.yaml does not load.
+ */
+export async function removalsOf(context: Planning, undeclared: Undeclared, unsafe: ReadonlyMap<string, Phrase>) {
+  // Refuse to prune while another playbook does not load, because that playbook may declare any of these resources.
+  throwErrors(undeclared.errors);
+  const { pruned, undeletable, diagnostics } = deleteSteps(context.prepared, undeclared.selected);
+  const { ownership, doubtful } = await findAliases(context, pruned, undeclared.declaredUrns);
+  for (const { owned } of doubtful) undeletable.set(owned.urn, phrase('may_be_alias'));
+  for (const [urn, why] of unsafe) undeletable.set(urn, why);
+  if (context.ports.otherPlaybooks === undefined)
+    for (const { urn, playbook } of undeclared.selected)
+      if (playbook === null) undeletable.set(urn, phrase('no_playbook_named'));
+  const { playbook, options, target, declared } = context.prepared;
+  const run = { ...context, ownership, target, declared, stacks: stacksOfPlaybooks([playbook], options) };
+  const listed = await declaredByListedStacks(run, undeclared.selected);
+  for (const [urn, why] of listed.kept) if (!undeletable.has(urn)) undeletable.set(urn, why);
+  // A destroy works without any folder.
+  for (const { urn } of isConverging(context.prepared) ? listed.unbuilt : [])
+    if (!undeletable.has(urn)) undeletable.set(urn, phrase('maybe_declared'));
+  return { ownership, pruned, undeletable, moved: listed.kept, diagnostics: [...diagnostics, ...listed.diagnostics] };
+}
+
+function deleteSteps(prepared: Prepared, resources: readonly Owned[]) {
+  const { options } = prepared;
+  const { removals, undeletable } = linkRemovals(prepared, resources, accessIn(prepared));
+  const pruned = removals.map(({ owned, item: linked, tool }): Removal => {
+    if (!options.emulator && targetsOfStep(linked.step).some((target) => !prepared.target.split(' ').includes(target)))
+      undeletable.set(owned.urn, phrase('no_access'));
+    const mode = reconcileOf(linked.step, options);
+    const item: PreparedStep = {
+      ...linked,
+      playbook: playbookOf(prepared, owned).name,
+      declaration: { ...linked.declaration, urn: owned.urn },
+      stack: owned.stack === UNSCOPED ? null : owned.stack,
+      held: linked.held ?? (mode === 'enforce' ? null : { reason: mode }),
+      dependsOn: [],
+      soft: [],
+      after: [],
+      isPruned: true,
+    };
+    return { owned, item, tool };
+  });
+  const withStep = new Set(pruned.map(({ owned }) => owned));
+  const withoutStep = ({ urn }: Owned) =>
+    diagnostic('NOT_PRUNED', phraseSentence(undeletable.get(urn) ?? phrase('no_delete_step')), {
+      urn,
+      hint: advice`Delete it by hand, then: ${infra('forget', urn)}`,
+    });
+  return { pruned, undeletable, diagnostics: resources.filter((owned) => !withStep.has(owned)).map(withoutStep) };
+}
+
+/**
+ * Returns a function that gives the delete step of an undeclared resource its auth, endpoint and guard. They come from
+ * the step that once declared the resource, else from a step of the same playbook, provider and stack, else from the
+ * playbook's `defaults`.
+ */
+function accessIn(prepared: Prepared): (owned: Owned) => Partial<Step> {
+  const steps = [...prepared.declared.values()].filter(({ spec }) => spec.kind !== 'read');
+  const byStack = groupBy(steps, ({ step, stack, playbook }) => `${playbook} ${step.provider} ${stackName(stack)}`);
+  return (owned) => {
+    const playbook = playbookOf(prepared, owned);
+    const defaults = playbook.defaults?.find(({ provider }) => provider === owned.provider);
+    const alike = byStack.get(`${playbook.name} ${owned.provider} ${owned.stack}`) ?? [];
+    const name = stepNameOf(owned);
+    const own =
+      alike.find(({ step }) => localAddress(step) === owned.step) ?? alike.find(({ step }) => step.name === name);
+    const lender =
+      (own ?? alike.find(({ step }) => jsonEquals(step.auth, defaults?.auth ?? null)) ?? alike[0])?.step ?? defaults;
+    const source = own?.step.source ?? { file: playbook.path, line: 1, column: 1, isWholeFile: true };
+    if (lender === undefined) return { source };
+    const { auth, endpoint, guard, poll, timeoutMs, settings } = lender;
+    const { dryRun } = defaults ?? lender;
+    const reconcile = defaults?.reconcile ?? lender.reconcile;
+    return { source, auth, endpoint, guard, poll, timeoutMs, settings, dryRun, reconcile };
+  };
+}
+
+/**
+ * Asks the cloud whether a resource to prune is the same as a declared resource, or another stack's, under a different
+ * URN. The search for undeclared resources sent no request, so it could not tell. `doubtful` has the resources for
+ * which that is true or can't be ruled out.
+ */
+async function findAliases(context: Planning, pruned: readonly Removal[], declaredUrns: readonly string[]) {
+  const ask = (urn: string, item: PreparedStep) => ({ urn, open: () => context.open(item) });
+  const lenders = new Map(pruned.map(({ item }) => [item.catalogue, item]));
+  const { ownership, unresolved } = await resolveAliases(context.ownership, [
+    ...pruned.map(({ owned, item }) => ({ ...ask(owned.urn, item), isDeleted: true })),
+    ...[...lenders].flatMap(([catalogue, item]) =>
+      declaredUrns.filter((urn) => context.ownership.catalogueOf(urn) === catalogue).map((urn) => ask(urn, item)),
+    ),
+  ]);
+  const keys = new Set([...declaredUrns, ...unresolved.flatMap(({ urns }) => urns)].map((urn) => ownership.keyOf(urn)));
+  const isAlsoOthers = (owned: Owned) =>
+    coOwnersOf(ownership, owned).length === 0 &&
+    ownership.ownedAs(owned.urn).some(({ stack }) => stack !== owned.stack);
+  // The stack only gives up its claim on a resource that another selected stack declares and claims.
+  const isLeftToOther = (owned: Owned) =>
+    coOwnersOf(ownership, owned).some(({ stack }) => context.prepared.playbook.selectedStacks?.has(stack));
+  const isDoubtful = ({ owned }: Removal) =>
+    (keys.has(ownership.keyOf(owned.urn)) && !isLeftToOther(owned)) || isAlsoOthers(owned);
+  return { ownership, doubtful: pruned.filter(isDoubtful) };
+}
+
+const UNPIN = advice`Send all traffic to the latest revision and drop the tags of earlier ones, apply that, then prune again: \`${infra('plan', PLAYBOOK, '--prune')}\`. Or use a delete step.`;
+export const AFTER_DEFERRAL = advice`Apply this plan, and then the next one, which has that stack: ${infra('plan', PLAYBOOK, '--prune')}`;
+const AFTER_UPDATE = advice`Apply that update first, or in the same plan: ${infra('plan', PLAYBOOK, '--prune')}`;
+const NOT_OURS = 'Not deleted: it existed before this stack.';
+const CLEAR_FIELD = 'If you have only left the field out, declare it with an empty value, such as "".';
+const NAME_PLAYBOOKS = 'List every playbook of the stack in infra.yaml, such as';
+
+/**
+ * The `NOT_PRUNED` diagnostic, which says why an undeclared resource stays and what the user can do to get it deleted.
+ */
+export function notPruned(context: Planning, item: PreparedStep, reason: Reason, whyUndeletable?: Phrase): Diagnostic {
+  const { ownership } = context;
+  const { kind, why } = reason;
+  const { address, source } = item.step;
+  const release = handOverHint(ownership, address, whyUndeletable) ?? ownHint(reason, context, item);
+  const way =
+    wayForFormer(reason, context, item) ??
+    release ??
+    (mentions(why, 'user_pinned') ? UNPIN : hintToDelete(reason, context, item)) ??
+    null;
+  const lasting = kind === 'protected' && release === undefined ? whyNotDisposable(ownership, item) : '';
+  const naming = whyUndeletable?.key === 'no_playbook_named' ? `${NAME_PLAYBOOKS} playbooks: [${source.file}]` : null;
+  const hint = way !== null && naming !== null ? advice`${way} ${naming}` : (way ?? naming);
+  const detail = kind === 'found' ? NOT_OURS : sentence`It stays: ${phraseSentence(why)}.${lasting}`;
+  return diagnostic('NOT_PRUNED', detail, { address, urn: address, source, hint });
+}
+
+/** A sentence for each guard that would stop the delete once `reason` has ended. Each starts with a blank. */
+export function furtherGuards({ further = [] }: Reason, { ownership }: Planning, item: PreparedStep): Hint {
+  const { spec, declaration, held } = item;
+  const ofReasons = further.map(({ kind, why }) =>
+    kind === 'found'
+      ? ' It existed before this stack, so also pass --include-found.'
+      : sentence` It is also ${phraseSentence(why)}.`,
+  );
+  const mustBeEmptied = ownership.hasTrait(spec, 'mustBeEmpty') && !ownership.isDisposable(declaration.urn ?? '');
+  const isNotEnforced = held?.reason === 'report' || held?.reason === 'adopt';
+  return joinHints(
+    [
+      ...ofReasons,
+      mustBeEmptied ? ' The cloud deletes it only if it is empty.' : '',
+      isNotEnforced ? ' A delete also needs reconcile: enforce.' : '',
+    ],
+    '',
+  );
+}
+
+function ownHint(reason: Reason, context: Planning, item: PreparedStep): Hint | undefined {
+  const { kind, hint } = reason;
+  return hint !== undefined && (kind === 'protected' || kind === 'contained')
+    ? advice`${hint}${afterProtection(reason, context, item)}`
+    : hint;
+}
+
+/** Follows the advice on how to end a protection. */
+function afterProtection(reason: Reason, context: Planning, item: PreparedStep): Hint {
+  return advice`${furtherGuards(reason, context, item)} To keep it unmanaged: ${infra('forget', item.step.address)}`;
+}
+
+/** The usual hints ask for an edit of the resource's step. If that now means another resource, they would expose it. */
+function wayForFormer(reason: Reason, context: Planning, item: PreparedStep): Hint | null {
+  const { kind, why } = reason;
+  const { ownership, prepared } = context;
+  const isOfProtection = kind === 'protected' || kind === 'contained' || mentions(why, 'takes_protected_along');
+  const owned = ownership.entryOf(item.step.address, item.stack);
+  if (!isOfProtection || owned === null || !hasStep(prepared, owned)) return null;
+  const guard = ownership.guardOf(owned);
+  const id = item.catalogue.labels === null ? '' : ' its former folder and logical_id, and';
+  const subject = kind === 'needed' ? 'the protected resource that it would take along' : 'it';
+  // Without the key, a short report can fold the elements of a loop.
+  return advice`Step ${withoutKeys(owned.step ?? '')} now means another resource, so leave that step as it is. To delete the old ${mention(owned.urn)}, declare ${subject} in a new step with${id} protect: false${guard === null ? '' : ` and ${guard} off`}, apply that, then remove the new step.${furtherGuards(reason, context, item)} To keep it unmanaged: ${infra('forget', owned.urn)}`;
+}
+
+const authorsIn = onceWeakly(
+  ({ declared }: Prepared) =>
+    new Set(
+      [...declared.values()]
+        .filter(({ spec }) => spec.kind !== 'read')
+        .map(({ stack, playbook, step }) => `${stackName(stack)} ${playbook}/${localAddress(step)}`),
+    ),
+);
+
+function hasStep(prepared: Prepared, { stack, playbook, step }: Owned): boolean {
+  return authorsIn(prepared).has(`${stack} ${playbook}/${step}`);
+}
+
+function hintToDelete(reason: Reason, context: Planning, item: PreparedStep): Hint | undefined {
+  const { kind, why } = reason;
+  const { step, catalogue, declaration } = item;
+  if (mentions(why, 'user_deferred')) return AFTER_DEFERRAL;
+  const rollout = endOfRollout(why);
+  if (rollout !== null) return `${rollout} Then prune again.`;
+  if (mentions(why, 'user_until_update')) return AFTER_UPDATE;
+  if (kind === 'needed') return hintToEndNeed(reason, context, item);
+  if (why.key === 'built_in_part' || (kind === 'found' && catalogue.deletion.lacksDelete(declaration)))
+    return advice`The cloud has no way to delete it. To keep it unmanaged: ${infra('forget', step.address)}`;
+  if (kind === 'protected' || kind === 'contained')
+    return advice`${hintToUnprotect(reason, context, item)}${afterProtection(reason, context, item)}`;
+  if (kind === 'found')
+    return advice`To leave it in the cloud, give it up: \`${infra('forget', step.address)}\`. Pass --include-found to delete it.${furtherGuards(reason, context, item)}`;
+  return kind === 'part' ? 'It is deleted with its container, once no other resource needs that.' : undefined;
+}
+
+function hintToEndNeed({ why, user }: Reason, context: Planning, { step }: PreparedStep): Hint {
+  const way = user ? endOfUse(context, user) : 'Change or prune the resource that needs it; with --target, name both.';
+  const together = user && mentions(why, 'user_not_pruned') ? ' With --target, name both.' : '';
+  const clearing = mentions(why, 'user_by_live_value') ? ` ${CLEAR_FIELD}` : '';
+  const lasting = user && context.ownership.catalogues.get(user.provider)?.traitsOf(user.resourceType).lastingUses;
+  return advice`${way}${together}${clearing}${clearing && lasting ? ` ${lasting}` : ''} To keep this resource unmanaged: ${infra('forget', step.address)}`;
+}
+
+function hintToUnprotect({ kind, shield }: Reason, context: Planning, { stack, step }: PreparedStep): Hint {
+  const { ownership, prepared } = context;
+  const owned = ownership.ownedAs(step.address).find((one) => one.stack === stack);
+  const use = outermostUse(owned?.step ?? '');
+  const where = use === null ? '' : ` ${shield?.guard ? 'on its own step and ' : ''}on ${use}, which uses its module`;
+  const forAll =
+    shield === undefined
+      ? ''
+      : sentence` To release all the contents, ${liftingEdit(shield.container, shield.guard, stack)}, and apply that.`;
+  // A destroy from the log has read no playbook, so the resource's step may still exist. Its hint must not say "declare
+  // it again".
+  const relist = prepared.playbook.ephemeralStack === undefined ? 'list the stack in infra.yaml again, ' : '';
+  if (prepared.playbook.isFromLog)
+    return advice`To delete it, ${relist}give ${use === null ? 'its step' : 'it'} protect: false${where}, apply that in stack ${stack ?? ''}, and destroy again.${forAll}`;
+  const again = `it again with protect: false${where}, apply that, then remove the step.`;
+  return kind === 'protected' ? `Declare ${again}` : sentence`To delete it alone, declare ${again}${forAll}`;
+}
+
+/**
+ * A sentence that says why a resource of an ephemeral stack has its default protection after all, such as "the stack
+ * adopted it", since users expect such a stack to delete its data. Empty for any other stack, and if the log has
+ * `protect: true` for the resource.
+ */
+function whyNotDisposable(ownership: Ownership, { stack, step: { address } }: PreparedStep): string {
+  const isEphemeral = stack !== null && ownership.model.isEphemeral?.(stack) === true;
+  const why = isEphemeral && !ownership.model.protection.get(address) ? ownership.whyLasting(address, stack) : null;
+  return why === null ? '' : ` It is not deleted as ephemeral, because ${why}.`;
+}

@@ -1,0 +1,181 @@
+import { driftVerdict } from '../core/changes/diff.ts';
+import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
+import { hasPendingWrite, type PlanStep } from '../core/documents/plan.ts';
+import { redact } from '../core/secrets/redaction.ts';
+import { namesNobody } from '../core/steps/authoritative-grants.ts';
+import type { Catalogues } from '../core/steps/catalogue.ts';
+import { reasonText, type Skip, shownHold } from '../core/steps/hold-reasons.ts';
+import type { Step } from '../core/steps/step.ts';
+import { display, displayObject, isKnown, type JsonObject, objectOf, referencesIn } from '../core/values/value.ts';
+import { hasOtherId } from '../ownership/resource-index.ts';
+import { type DangerContext, stepDangers } from './dangers/step-dangers.ts';
+import { formerResourceNote, startsEmpty } from './decide/former-resource.ts';
+import { ownDigest } from './digest/digest-input.ts';
+import { changesToAccept } from './facts/baselines.ts';
+import { newestEntry, ownEntry } from './facts/log-entries.ts';
+import { reachedStacks } from './stack-isolation.ts';
+import type { PlannedStep } from './step-run.ts';
+
+export function showStep(run: PlannedStep): PlanStep {
+  const { item, desired, urn, live, observation } = run;
+  const { step } = item;
+  const recorded = run.kind === 'read' ? null : run.recorded;
+  const isReport = item.reconcile === 'report' && observation !== null;
+  const change = run.kind === 'ensure' ? live?.change : undefined;
+  // Don't use a spread in this literal: with so many keys, V8 would then build a slow dictionary object, which slows
+  // large plans.
+  const shown: { -readonly [Key in keyof PlanStep]: PlanStep[Key] } = {
+    address: step.address,
+    step: step.name,
+    action: step.action,
+    provider: step.provider,
+    source: step.source,
+    desc: step.desc,
+    words: item.spec.words,
+    backend: item.catalogue.backend,
+    urn,
+    stack: step.selectedStack ?? item.stack,
+    reconcile: item.reconcile,
+    change: run.change,
+    present: run.present,
+    record: run.record,
+    depends_on: item.dependsOn,
+    input: item.spec.traits?.findsSecretsByPlace
+      ? displayObject(step.input)
+      : (redact(displayObject(step.input)) as JsonObject),
+    desired: run.kind === 'read' ? null : displayObject(desired),
+    actual: live?.actual ?? null,
+    recorded,
+    diff: run.diff,
+    leaves: run.acceptance?.of === 'baseline' ? [] : change?.leaves,
+    unmanaged_fields: run.acceptance?.fields,
+    // A replacement shows no dropped fields, because they disappear with the old resource.
+    dropped: run.deletion === null ? change?.dropped : undefined,
+    spellings: change?.memory.spellings,
+    unknown: Object.keys(desired).filter((field) => !isKnown(desired[field] ?? null)),
+    would_call: [...(run.deletion?.requests ?? []), ...run.requests].flatMap(({ call, repeats = [] }) => [
+      call,
+      ...repeats,
+    ]),
+    converge: item.spec.converge,
+    plan_digest: ownDigest(run),
+    held: run.held && reasonText(run.held),
+    hold: run.held && shownHold(run.held),
+    drift: isReport ? driftVerdict(recorded, observation, item.declaration.fields) : null,
+    preflight: null,
+    diagnostics: shownDiagnostics(run),
+    resource_id: live?.id ?? null,
+    state: live?.state ?? null,
+    kind: item.spec.resourceType,
+    dangers: [],
+    isOwned: run.record === 'own' && run.change === 'none' && run.takenClaims.length === 0 && ownEntry(run) !== null,
+    hasOtherId: hasOtherId(run.owned, live),
+    namesNobody: namesNobody(item.declaration),
+  };
+  if (step.file?.packedNames) shown.packedNames = step.file.packedNames;
+  if (change?.followed && run.change === 'update') shown.followed = change.followed.map(({ path }) => path);
+  if (item.revert !== undefined) shown.reverted = Object.keys(item.revert.fields);
+  shown.dangers = stepDangers(shown, dangerContextOf(run));
+  return shown;
+}
+
+export function dangerContextOf(run: PlannedStep): DangerContext {
+  const { live, observation, dependencies, kind, change } = run;
+  const { catalogue, spec } = run.item;
+  const traits = kind === 'delete' || change === 'replace' ? catalogue.traitsOf(spec.resourceType) : null;
+  const holdsData =
+    traits?.holdsData && !catalogue.deletion.dataStateOf(spec.resourceType, objectOf(live?.resource)).storesNothing;
+  return {
+    catalogue,
+    change: live?.change ?? null,
+    hasData: traits !== null && (holdsData || traits.losesData || traits.takesContents),
+    ofDefaults: () =>
+      (kind === 'ensure' && catalogue.traitsOf(spec.resourceType).dangersOfDefaults?.(run.desired)) || [],
+    startsEmpty: startsEmpty(run),
+    followsReplacement: dependencies.some((other) => other.change === 'replace'),
+    gainsNothing: observation?.kind === 'absent' && observation.gainsNothing === true,
+    changedUndeclared: () => changesToAccept(run, newestEntry(run)).filter(({ isOfPresence }) => !isOfPresence),
+    isSettingOfParent: catalogue.traitsOf(spec.resourceType).isSettingOfParent === true,
+    otherStacks: reachedStacks(run),
+    group: groupOf(run),
+    liftsProtection: liftsProtection(run),
+  };
+}
+
+function groupOf({
+  item: { catalogue, spec, declaration },
+  desired,
+  dependencies,
+  ownership,
+}: PlannedStep): string | undefined {
+  const group = catalogue.traitsOf(spec.resourceType).membership?.(desired)?.group;
+  if (group === undefined) return undefined;
+  const [reference] = referencesIn(
+    catalogue.traitsOf(spec.resourceType).membership?.(declaration.desired)?.group ?? null,
+  );
+  const steps = dependencies.filter(({ address, liveId }) => liveId === group || address === reference?.address);
+  const names = [
+    ...steps.map((one) => catalogue.traitsOf(one.item.spec.resourceType).groupAsMember?.(one.desired)),
+    ...ownership
+      .withId(String(group))
+      .map((one) => catalogue.traitsOf(one.resourceType).groupAsMember?.(objectOf(one.lastDesired))),
+  ];
+  return names.find((name) => name != null) ?? String(display(group));
+}
+
+/** The cloud's own deletion protection is a field, and has its own danger. */
+function liftsProtection(run: PlannedStep): boolean {
+  const { item, ownership, live } = run;
+  if (item.step.protect !== false || run.kind !== 'ensure' || live === null) return false;
+  const entry = run.record !== null || hasPendingWrite(run) ? newestEntry(run) : null;
+  return entry !== null && ownership.isProtectedInLog(entry, live.resource);
+}
+
+export function showSkipped(step: Step, why: Skip, catalogues: Catalogues): PlanStep {
+  const { address, source } = step;
+  return {
+    address,
+    step: step.name,
+    action: step.action,
+    provider: step.provider,
+    source,
+    desc: step.desc,
+    backend: catalogues.get(step.provider)?.backend ?? 'rest',
+    urn: null,
+    stack: step.selectedStack ?? null,
+    reconcile: null,
+    change: 'skipped',
+    present: 'unknown',
+    record: null,
+    depends_on: [],
+    input: {},
+    desired: null,
+    actual: null,
+    recorded: null,
+    diff: {},
+    unknown: [],
+    would_call: [],
+    converge: '',
+    plan_digest: null,
+    held: null,
+    hold: why.reason === 'held' ? shownHold(why.hold) : null,
+    isRoutineSkip: why.reason === 'unselected' || (step.module !== undefined && why.reason !== 'held'),
+    drift: null,
+    preflight: null,
+    diagnostics: [diagnostic('STEP_SKIPPED', reasonText(why), { address, source })],
+    resource_id: null,
+    state: null,
+    kind: catalogues.get(step.provider)?.findAction(step.action, null)?.resourceType ?? null,
+    dangers: [],
+  };
+}
+
+/** The step's own diagnostics, and its notes. Several requests may have the same note. */
+export function shownDiagnostics(run: PlannedStep): readonly Diagnostic[] {
+  const ofRequests = [...(run.deletion?.requests ?? []), ...run.requests].flatMap(({ notes = [] }) => notes);
+  const notes = [...ofRequests, ...formerResourceNote(run)];
+  if (notes.length === 0) return [...run.diagnostics];
+  const { address, source } = run.item.step;
+  const located = notes.map((note) => [note.detail, { ...note, address, urn: run.urn, source }] as const);
+  return [...run.diagnostics, ...new Map(located).values()];
+}

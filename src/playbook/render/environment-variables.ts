@@ -1,0 +1,72 @@
+import { type RenderedObject, Secret } from '../../core/secrets/secret.ts';
+import { isNamedLikeSecret, isPublicText } from '../../core/secrets/secret-keys.ts';
+import type { JsonObject } from '../../core/values/value.ts';
+import { Missing } from '../template/path-lookup.ts';
+
+const PREFIX = 'env.';
+
+/** The exposed variables, and which of them are secret. All playbooks of a plan share one. */
+export class Environment {
+  readonly exposed: JsonObject;
+  /** False for commands that send no secret: one that is not set is then left without a value. */
+  readonly needsSecrets: boolean;
+  /** The variables that a secret place uses. Rendering starts over when it has found more. */
+  readonly usedAsSecret = new Set<string>();
+
+  constructor(exposed: JsonObject, needsSecrets: boolean) {
+    this.exposed = exposed;
+    this.needsSecrets = needsSecrets;
+  }
+
+  /** The value of `env`. While tracing, every variable is a secret, so that a result tells which ones it came from. */
+  values(isTracing: boolean): RenderedObject {
+    return Object.fromEntries(
+      Object.entries(this.exposed).map(([name, value]) => [
+        name,
+        isTracing || this.#isSecret(name) ? Secret.of(value, PREFIX + name) : value,
+      ]),
+    );
+  }
+
+  get secretTexts(): readonly string[] {
+    return Object.keys(this.exposed).flatMap((name) => (this.#isSecret(name) ? this.#textOf(name) : []));
+  }
+
+  /** Stands in for a secret variable that is empty or not set. Null: read the variable as usual. */
+  standIn(name: string, isTracing: boolean): Secret | Missing | null {
+    if (this.#textOf(name) !== '' || !(isTracing || this.#isSecret(name))) return null;
+    if (isTracing || !this.needsSecrets) return Secret.of(undefined, PREFIX + name);
+    if (!Object.hasOwn(this.exposed, name)) return null;
+    const hint = `give ${name} its value; CI leaves a secret empty when the job has no access to it`;
+    return new Missing(`${PREFIX}${name} is a secret, and it is empty`, () => hint);
+  }
+
+  /** Stands in for a string that is just `{{ env.NAME }}`, if that is a secret and is not set. */
+  unsetSecret(template: string): Secret | null {
+    const name = /^\{\{ *env\.(\w+) *\}\}$/.exec(template)?.[1];
+    return name !== undefined && this.#isSecret(name) && this.#textOf(name) === ''
+      ? Secret.of(undefined, PREFIX + name)
+      : null;
+  }
+
+  /** Notes that these sources reach a secret place. */
+  markSecret(sources: readonly string[]): void {
+    const names = sources.filter((source) => source.startsWith(PREFIX)).map((source) => source.slice(PREFIX.length));
+    for (const name of names) if (!isNamedLikeSecret(name)) this.usedAsSecret.add(name);
+  }
+
+  /** The source of a string that is exactly one variable's value. */
+  sourceOf(text: string): string | null {
+    const name = Object.keys(this.exposed).find((one) => this.exposed[one] === text);
+    return name === undefined || text === '' ? null : PREFIX + name;
+  }
+
+  #isSecret(name: string): boolean {
+    const text = this.#textOf(name);
+    return this.usedAsSecret.has(name) || (isNamedLikeSecret(name) && (text === '' || !isPublicText(text)));
+  }
+
+  #textOf(name: string): string {
+    return Object.hasOwn(this.exposed, name) ? String(this.exposed[name]).trim() : '';
+  }
+}

@@ -1,0 +1,131 @@
+// Whatever a template computes from a secret is a secret.
+
+import { isCollection, type Rendered, Secret, WRITTEN } from '../../core/secrets/secret.ts';
+import { mapLeaves, memberAt } from '../../core/value-paths.ts';
+import { REDACTED } from '../../core/values/redaction-marks.ts';
+import type { Json, Value } from '../../core/values/value.ts';
+import { gatherer } from './collect-leaves.ts';
+import type { Budget } from './cost-budget.ts';
+import { type Expression, partsOf, TemplateError } from './expression.ts';
+import { type Known, withoutDecimals } from './known-values.ts';
+
+const NONE: readonly Secret[] = [];
+
+export const secretsIn = gatherer((leaf) => (leaf instanceof Secret ? [leaf] : NONE));
+
+export function holdsSecret(value: Rendered | undefined): boolean {
+  return secretsIn(value).length > 0;
+}
+
+export function sourcesIn(value: Rendered): readonly string[] {
+  return [...new Set(secretsIn(value).flatMap(({ sources }) => sources))];
+}
+
+export function redacted(value: Rendered): Value {
+  return mapLeaves(value, (leaf) => (leaf instanceof Secret ? REDACTED : leaf)) as Value;
+}
+
+/** A transport gets a secret's JSON. A template gets its decimals back. */
+const WITH_DECIMALS = new WeakMap<Secret, Known>();
+
+/** Each pass of a loop may read the same part of a large secret. */
+const AS_JSON = new WeakMap<object, Json>();
+
+export function secretOf(value: Known | undefined, ...sources: readonly string[]): Secret {
+  if (typeof value !== 'object' || value === null) return Secret.of(value, ...sources);
+  const json = AS_JSON.get(value) ?? withoutDecimals(value);
+  AS_JSON.set(value, json);
+  const secret = Secret.of(json, ...sources);
+  if (json !== value) WITH_DECIMALS.set(secret, value);
+  return secret;
+}
+
+/** Undefined if this run lacks one of the secrets. */
+export function revealed(value: Rendered): Known | undefined {
+  if (secretsIn(value).some((secret) => secret.reveal() === undefined)) return undefined;
+  return mapLeaves(value, (leaf) =>
+    leaf instanceof Secret ? (WITH_DECIMALS.get(leaf) ?? leaf.reveal() ?? null) : leaf,
+  ) as Known;
+}
+
+/** Computes with known operands. If one holds a secret, the result is a secret, and an error quotes no value. */
+export function derive(
+  what: string,
+  operands: readonly Rendered[],
+  budget: Budget,
+  compute: (...plain: Known[]) => Known,
+): Known | Secret {
+  if (!operands.some(holdsSecret)) return compute(...(operands as Known[]));
+  budget.readWhole(operands);
+  const sources = sourcesIn(operands);
+  const plain = revealed(operands);
+  try {
+    return secretOf(Array.isArray(plain) ? compute(...plain) : undefined, ...sources);
+  } catch (error) {
+    if (!(error instanceof TemplateError) || error.code === 'TEMPLATE_LIMIT') throw error;
+    const hint = 'try the expression with a made-up value in `infra console` to see why';
+    throw new TemplateError(error.code, `${what} fails on the secret from ${sources.join(', ')}.`, hint);
+  }
+}
+
+const MOVES_ELEMENTS = [
+  'first',
+  'last',
+  'list',
+  'items',
+  'dict',
+  'dict2items',
+  'items2dict',
+  'flatten',
+  'length',
+  '[:]',
+];
+const MOVES_ARGUMENTS = ['combine', 'zip', 'product'];
+const READS_ATTRIBUTE = ['selectattr', 'rejectattr', 'sort', 'unique', 'min', 'max'];
+
+/** Whether a filter only rearranges a list or map. Its public members then stay public. */
+export function leavesSecretsClosed(filter: string, value: Rendered, args: ReadonlyMap<string, Rendered>): boolean {
+  const isOpaque = (item: Rendered) => item instanceof Secret && typeof item.reveal() === 'object';
+  if (value instanceof Secret || secretsIn(value).some(isOpaque)) return false;
+  if (MOVES_ARGUMENTS.includes(filter))
+    return [...args.values()].every((item) => !(item instanceof Secret || secretsIn(item).some(isOpaque)));
+  if (filter !== 'dict' && [...args.values()].some(holdsSecret)) return false;
+  if (MOVES_ELEMENTS.includes(filter)) return true;
+  if (!args.has('attribute') || isCollection(args.get('attribute')) || !Array.isArray(value)) return false;
+  const attribute = String(args.get('attribute')).split('.');
+  const isPublic = (item: Rendered) => !holdsSecret(memberAt(item, attribute));
+  return filter === 'map' || (READS_ATTRIBUTE.includes(filter) && value.every(isPublic));
+}
+
+/** The filter `secret`. */
+export function markSecret(value: Rendered | undefined, operand: Expression, budget: Budget): Secret {
+  budget.readWhole(value);
+  return secretOf(
+    value === undefined ? value : revealed(value),
+    ...(value instanceof Secret ? value.sources : sourcesOf(operand)),
+  );
+}
+
+/** The sources of the values that an expression passes through the filter `secret`. */
+export function markedSources(expression: Expression): readonly string[] {
+  return isSecretFilter(expression) ? sourcesOf(expression) : partsOf(expression).flatMap(markedSources);
+}
+
+/** `secret`, or `map('secret')`. */
+export function isSecretFilter(expression: Expression): boolean {
+  if (expression.kind !== 'filter') return false;
+  const first = ['map', 'map_values'].includes(expression.name) ? expression.args.positional[0] : undefined;
+  return expression.name === 'secret' || (first?.kind === 'literal' && first.value === 'secret');
+}
+
+function sourcesOf(operand: Expression): readonly string[] {
+  const variables = variablesIn(operand);
+  return variables.length > 0 ? variables : [WRITTEN];
+}
+
+function variablesIn(expression: Expression): readonly string[] {
+  if (expression.kind === 'name') return [expression.name];
+  if (expression.kind !== 'member') return partsOf(expression).flatMap(variablesIn);
+  const { object, property } = expression;
+  return variablesIn(object).map((path) => `${path}.${property.kind === 'literal' ? property.value : '*'}`);
+}

@@ -1,0 +1,122 @@
+// Values that Google derives from another field. Sent back beside a new source, they would belong to the old one.
+
+import { fingerprint, isAtOrBelow, PRESENT } from '../../../../core/changes/baseline.ts';
+import { groupBy } from '../../../../core/graph.ts';
+import { type Keys, memberAt, withValue } from '../../../../core/value-paths.ts';
+import { type Json, jsonEquals, memberOf, objectOf, omit, onceWeakly } from '../../../../core/values/value.ts';
+import type { Derivation, Rules } from '../model/kind-rules.ts';
+import {
+  type Changed,
+  childNode,
+  type FieldNode,
+  type Finding,
+  type Merged,
+  type MergeInput,
+  ofKind,
+  shownLive,
+} from './field-node.ts';
+import { isLetGo, wasApplied } from './undeclared.ts';
+
+/** A rule, seen from the innermost object that has both its field and its source. */
+interface PlacedRule extends Derivation {
+  readonly object: string;
+  readonly keys: Keys;
+  readonly sourceKeys: Keys;
+}
+
+const rulesByObject = onceWeakly((derived: NonNullable<Rules['update']['derived']>) => {
+  const placed = Object.entries(derived).map(([path, rule]): PlacedRule => {
+    const [keys, sourceKeys] = [path.split('.'), rule.from.split('.')];
+    const depth = keys.findIndex((key, at) => key !== sourceKeys[at]);
+    const object = keys.slice(0, depth).join('.');
+    return { ...rule, object, keys: keys.slice(depth), sourceKeys: sourceKeys.slice(depth) };
+  });
+  return groupBy(placed, ({ object }) => object);
+});
+
+/** Moves the derived values inside a merged object along with their sources. */
+export function withDerived(input: MergeInput, object: FieldNode, declared: Json, merged: Merged): Merged {
+  const { derived } = object.field.rules.update;
+  const rules = (derived && rulesByObject(derived).get(object.field.path)) ?? [];
+  return rules.reduce((result, rule) => withRule(input, object, memberAt(declared, rule.keys), result, rule), merged);
+}
+
+function withRule(
+  input: MergeInput,
+  object: FieldNode,
+  declared: Json | undefined,
+  merged: Merged,
+  rule: PlacedRule,
+): Merged {
+  const node = rule.keys.reduce<FieldNode>(childNode, object);
+  const { live } = node;
+  const derivedIn = (side: Json | undefined) => rule.value(sourceIn(side, rule.sourceKeys), objectOf(side));
+  const isLive = (value: Json | undefined) =>
+    live !== undefined && value !== undefined && (value === live || rule.same?.(value, live) === true);
+  const fitsSource = isLive(derivedIn(object.live));
+  const next = derivedIn(merged.next);
+  const edits = changesOfSource(merged, rule);
+  const isOutdated = fitsSource && edits.length > 0 && !isLive(next);
+  if (declared === null)
+    return !fitsSource || isOutdated || rule.isNeverStored ? merged : asCleared(merged, node, rule);
+  if (declared !== undefined || live === undefined) return merged;
+  // A value that a step has applied or left to others has its own rules, whatever it equals.
+  const isOfStep = node.applied != null || wasApplied(input, node) || isLetGo(input, node);
+  if (isOfStep || memberAt(merged.next, rule.keys) === undefined) return merged;
+  const about = { path: node.path, source: rule.from };
+  const leftBehind: Finding[] = isOutdated ? [{ kind: 'left behind', ...about }] : [];
+  if (rule.isNeverStored) return withFindings(merged, leftBehind);
+  // Somebody has changed the source, and the value with it. The update puts both back.
+  const isUndone = isOutdated && edits.every(isUndo) && fitsBaseline(input, node, next);
+  const isChosen = input.memory?.chosen?.includes(node.appliedPath) || !(fitsBaseline(input, node, live) || isUndone);
+  if (isChosen || !fitsSource) return withFindings(merged, [{ kind: 'chosen', path: node.path }, ...leftBehind]);
+  if (!isOutdated) return merged;
+  const before = shownLive(input, node) ?? null;
+  return {
+    ...merged,
+    next: withMember(merged.next, rule.keys, next),
+    managed: withMember(merged.managed, rule.keys, next ?? null),
+    findings: [...merged.findings, { kind: 'derived', node, ...about, before, after: next ?? null }],
+  };
+}
+
+function withFindings(merged: Merged, findings: readonly Finding[]): Merged {
+  return { ...merged, findings: [...merged.findings, ...findings] };
+}
+
+/** Whether the field had this value after the last apply, as far as the log can tell. */
+function fitsBaseline({ memory }: MergeInput, { appliedPath }: FieldNode, value: Json | undefined): boolean {
+  if (memory?.baseline === undefined) return true;
+  const mark = memory.baseline[appliedPath];
+  return mark === PRESENT || mark === value || (typeof value === 'string' && mark === fingerprint(value));
+}
+
+function isUndo({ node, after }: Changed): boolean {
+  return jsonEquals(node.applied, after);
+}
+
+/** `null` asks for Google's own value, which the field has already. */
+function asCleared(merged: Merged, { path, live }: FieldNode, { keys }: PlacedRule): Merged {
+  if (memberAt(merged.managed, keys) !== null) return merged;
+  return {
+    ...merged,
+    next: withMember(merged.next, keys, live),
+    findings: merged.findings.filter((one) => one.kind !== 'changed' || one.node.path !== path),
+  };
+}
+
+function changesOfSource({ findings }: Merged, { from }: PlacedRule): readonly Changed[] {
+  return ofKind(findings, 'changed').filter(({ node }) => isAtOrBelow(from, node.field.path));
+}
+
+/** A list on the way has to have one element. With several, the source is that list, which no rule takes. */
+function sourceIn(value: Json | undefined, keys: Keys): Json | undefined {
+  if (Array.isArray(value)) return value.length > 1 ? value : sourceIn(value[0], keys);
+  const [key, ...rest] = keys;
+  return key === undefined ? value : sourceIn(memberOf(value, key), rest);
+}
+
+function withMember(holder: Json | undefined, [key = '', ...rest]: Keys, value: Json | undefined): Json {
+  const member = rest.length === 0 ? value : withMember(memberOf(holder, key), rest, value);
+  return member === undefined ? omit(objectOf(holder), [key]) : withValue(objectOf(holder), [key], member);
+}

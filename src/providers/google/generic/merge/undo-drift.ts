@@ -1,0 +1,198 @@
+// Says what a step would have to declare to put a changed undeclared field back.
+
+import { type FoundFields, isAtOrBelow, isEmptyMark } from '../../../../core/changes/baseline.ts';
+import {
+  type FormerValue,
+  type Irreversible,
+  labelRemoval,
+  type OtherFields,
+  type Reversal,
+  type Undo,
+} from '../../../../core/changes/reverts.ts';
+import { groupBy } from '../../../../core/graph.ts';
+import { isInArguments } from '../../../../core/secrets/env-and-header-values.ts';
+import { eachLeaf, type Keys, memberAt, withoutPositions } from '../../../../core/value-paths.ts';
+import { isJsonObject, type Json, listOf, memberOf } from '../../../../core/values/value.ts';
+import { displacedDefault } from '../model/defaults.ts';
+import type { Field } from '../model/field.ts';
+import type { MergeInput } from './field-node.ts';
+import { isAbsent } from './scalars.ts';
+
+/** The result of the search for undeclared fields. */
+interface Walked extends FoundFields {
+  /** For each path of `elements`: the keys that lead to that element in the declaration. */
+  readonly declaredKeys: ReadonlyMap<string, Keys>;
+}
+
+/** A field, with the keys that lead to it in the live resource and in the declaration. */
+interface FieldPlace {
+  readonly path: string;
+  readonly field: Field;
+  readonly live: Keys;
+  readonly declared: Keys;
+}
+
+export function undoOf(input: MergeInput, desired: Json, walked: Walked): Undo {
+  const isColumns = ({ path }: FormerValue) => input.schema.rules.lists.columns?.includes(withoutPositions(path));
+  return (all, { staying, remembered }) => {
+    const [columns, fields] = [pathsOf(all.filter(isColumns)), all.filter((one) => !isColumns(one))];
+    const others = { staying: [...staying, ...columns], remembered };
+    const kept = columns.map((path) => ({ paths: [path], why: 'A revert removes no column, which may hold data.' }));
+    return [...new Undoing(input, desired, walked, fields, others).result(), ...kept];
+  };
+}
+
+const isElement = ({ path }: FormerValue) => path.endsWith(']');
+const listPathOf = ({ path }: FormerValue) => path.slice(0, path.lastIndexOf('['));
+const nameOf = ({ path }: FormerValue) => path.slice(path.lastIndexOf('[') + 1, -1);
+const pathsOf = (fields: readonly FormerValue[]) => fields.map(({ path }) => path);
+
+class Undoing {
+  readonly #input: MergeInput;
+  readonly #desired: Json;
+  readonly #walked: Walked;
+  readonly #fields: readonly FormerValue[];
+  readonly #others: OtherFields;
+
+  constructor(input: MergeInput, desired: Json, walked: Walked, fields: readonly FormerValue[], others: OtherFields) {
+    this.#input = input;
+    this.#desired = desired;
+    this.#walked = walked;
+    this.#fields = fields;
+    this.#others = others;
+  }
+
+  result(): readonly (Reversal | Irreversible)[] {
+    const byList = groupBy(this.#fields.filter(isElement), listPathOf);
+    const values = this.#fields.filter((one) => !isElement(one)).map((one) => this.#value(one));
+    // The members of an added object are cleared together.
+    const once = new Map(values.map((one) => [one.paths.join(), one]));
+    return [...once.values(), ...[...byList].map(([list, elements]) => this.#elements(list, elements))];
+  }
+
+  #value(former: FormerValue): Reversal | Irreversible {
+    const { path, keys, value } = former;
+    const removal = this.#input.schema.at('labels').type === 'map' ? labelRemoval(former) : null;
+    if (removal !== null) return removal;
+    const places = this.#placesAlong(path, keys);
+    const own = places.at(-1);
+    if (own?.path !== path) return { paths: [path], why: 'infra has no method to change this field.' };
+    if (hasArguments(own.field, value))
+      return { paths: [path], why: 'The baseline has only the names of its options, and not their values.' };
+    const objects = places.slice(0, -1).filter(({ declared }) => memberAt(this.#desired, declared) === undefined);
+    const partial = objects.find((object) => this.#wouldBePartial(object));
+    if (partial !== undefined)
+      return { paths: [path], why: `${partial.path} is gone, and only some of its fields can be put back.` };
+    return value === null ? this.#unset(own, objects) : { paths: [path], sets: { keys: own.declared, value } };
+  }
+
+  /** For a field that had no value. `objects` are the undeclared ones around it. */
+  #unset(own: FieldPlace, objects: readonly FieldPlace[]): Reversal | Irreversible {
+    const setTo = (value: Json) => ({ paths: [own.path], sets: { keys: own.declared, value } });
+    const liveAt = ({ live }: FieldPlace) => memberAt(this.#input.live, live) ?? null;
+    // Several APIs take an object with `enabled: false`, but leave the feature on if the object is cleared.
+    if (this.#isOnlySwitch(own) && liveAt(own) !== false) return setTo(false);
+    const added = objects.find((object) => this.#isAddedWhole(object));
+    // No update clears a `false` or `0`, or an object of them, so the default is written out.
+    const usual = displacedDefault(liveAt(own), own.field);
+    const cleared = added ?? own;
+    if (usual === null && isLikeNull(liveAt(cleared), cleared.field))
+      return { paths: [own.path], why: 'infra sends no update that only clears an empty object.' };
+    if (added === undefined || (usual !== null && isAbsent(liveAt(added), added.field))) return setTo(usual);
+    const paths = pathsOf(this.#fields).filter((one) => isAtOrBelow(one, added.path));
+    return { paths, within: added.path, sets: { keys: added.declared, value: null } };
+  }
+
+  /** Whether the field turns its object's feature on, and is the object's only changed member. */
+  #isOnlySwitch({ path, field }: FieldPlace): boolean {
+    const [, object] = /^(.+)\.enabled?$/.exec(path) ?? [];
+    if (object === undefined || field.type !== 'boolean' || field.hasPresence) return false;
+    return this.#fields.filter((one) => isAtOrBelow(one.path, object)).length === 1;
+  }
+
+  #wouldBePartial({ path, live }: FieldPlace): boolean {
+    return memberAt(this.#input.live, live) === undefined && this.#others.staying.some((one) => isAtOrBelow(one, path));
+  }
+
+  /** Google refuses many objects without their members, and an empty one may still turn a feature on. */
+  #isAddedWhole({ path, field }: FieldPlace): boolean {
+    const { settings, omitted } = this.#walked;
+    const inside = <T extends { readonly path: string }>(all: readonly T[]) =>
+      all.filter((one) => isAtOrBelow(one.path, path));
+    const fields = inside(this.#fields);
+    const goes = (setting: (typeof settings)[number]) =>
+      isEmptyMark(setting.mark) || pathsOf(fields).includes(setting.path);
+    return (
+      field.type === 'object' &&
+      fields.every((one) => one.value === null && !isElement(one)) &&
+      inside(settings).every(goes) &&
+      inside(omitted).length === 0 &&
+      ![...this.#others.remembered, ...this.#others.staying].some((one) => isAtOrBelow(one, path))
+    );
+  }
+
+  /** Restores variables, metadata items and rules, which a baseline records one by one. */
+  #elements(list: string, elements: readonly FormerValue[]): Reversal | Irreversible {
+    const paths = pathsOf(elements);
+    const place = this.#placesAlong(list).at(-1);
+    if (place?.path !== list) return { paths, why: 'infra has no method to change this list.' };
+    if (this.#walked.omitted.some(({ path, reason }) => reason === 'login_keys' && paths.includes(path)))
+      return { paths, why: "The item also has the keys of Google's own logins." };
+    const { field, declared: keys } = place;
+    const [added, changed] = [elements.filter(({ value }) => !value), elements.filter(({ value }) => value)];
+    if (field.rules.lists.shared?.[field.path] !== undefined) {
+      const restored = changed.map((one) =>
+        isJsonObject(one.value) ? one.value : { key: nameOf(one), value: one.value },
+      );
+      return {
+        paths,
+        sets: { keys, value: [...listOf(memberAt(this.#desired, keys)), ...restored] },
+        removes: pathsOf(added),
+      };
+    }
+    // An element that is declared by its name alone keeps its live value.
+    const live = listOf(memberAt(this.#input.live, place.live));
+    const key = ['name', 'key'].find((one) => live.every((element) => typeof memberOf(element, one) === 'string'));
+    if (key === undefined || changed.length > 0)
+      return { paths, why: 'The list can only be written whole, and its other elements may hold secrets.' };
+    const names = live.map((element) => String(memberOf(element, key)));
+    const value = names.filter((name) => !added.map(nameOf).includes(name)).map((name) => ({ [key]: name }));
+    return { paths, sets: { keys, value } };
+  }
+
+  /** The fields from the innermost declared list element down to `path`. It ends early at a field that the API lacks. */
+  #placesAlong(path: string, liveKeys?: Keys): readonly FieldPlace[] {
+    const { elements, declaredKeys } = this.#walked;
+    const [element = ''] = [...declaredKeys.keys()]
+      .filter((one) => isAtOrBelow(path, one))
+      .sort((a, b) => b.length - a.length);
+    const [live = [], declared = []] = [elements.get(element), declaredKeys.get(element)];
+    const field = this.#input.schema.atKeys(live);
+    const places: FieldPlace[] = [];
+    let outer: FieldPlace = { path: element, field, live, declared };
+    for (const key of liveKeys?.slice(live.length) ?? path.slice(element.length).split('.').filter(Boolean)) {
+      if (!outer.field.has(key)) break;
+      outer = {
+        path: outer.path === '' ? key : `${outer.path}.${key}`,
+        field: outer.field.at(key),
+        live: [...outer.live, key],
+        declared: [...outer.declared, key],
+      };
+      places.push(outer);
+    }
+    return places;
+  }
+}
+
+/** Whether a declared `null` matches this live object. One with a state, such as `ttlConfig`, is cleared. */
+function isLikeNull(live: Json, field: Field): boolean {
+  return isJsonObject(live) && isAbsent(live, field) && !Object.keys(live).some((key) => field.at(key).isOutputOnly);
+}
+
+function hasArguments({ path }: Field, value: Json): boolean {
+  let found = false;
+  eachLeaf(value, (leaf, keys) => {
+    found ||= typeof leaf === 'string' && isInArguments([...path.split('.'), ...keys]);
+  });
+  return found;
+}

@@ -1,0 +1,82 @@
+import { isAtOrBelow } from '../../../../core/changes/baseline.ts';
+import type { Change } from '../../../../core/changes/change.ts';
+import { type InputEdit, LEFT_AS_IT_IS, touches, type Unsent } from '../../../../core/changes/edits-since-apply.ts';
+import { memberAt } from '../../../../core/value-paths.ts';
+import { type Json, jsonEquals, listOf } from '../../../../core/values/value.ts';
+import type { Field } from '../model/field.ts';
+import { MODIFIER, REVISION, type Resource } from '../model/resource.ts';
+import { deployableSources } from '../read/copied-sources.ts';
+import { fieldsAlong } from '../secrets/live-secrets.ts';
+import { type Decided, editToShow, revisedFields, writeOnlyFields } from '../write/edit.ts';
+import { updateWrites } from '../write/update-requests.ts';
+import { isGuard, isUnspecified } from './scalars.ts';
+
+const CREATE_ONLY: Unsent = {
+  reason: 'A field under create_only is sent only when the resource is created.',
+  remedy: 'To send it, take it out of create_only.',
+};
+const OPTION: Unsent = {
+  reason: 'An option is sent only along with a request that takes it, and this plan has none.',
+  remedy: "To change the live resource now, use Google's own tools.",
+};
+const IDLE_REVISION: Unsent = {
+  reason: 'A new revision sends the write-only fields again, and the step declares none.',
+  remedy: 'The step does not need a revision.',
+};
+const ANY_VALUE: Unsent = {
+  reason: 'An etag, a fingerprint or an UNSPECIFIED value stands for whatever is live.',
+  remedy: 'To clear a field, declare it as null.',
+};
+const UNANSWERED: Unsent = {
+  reason: 'Google does not return the value, so the plan sees no difference to send.',
+  remedy: 'To send it, change "revision" beside "input".',
+};
+
+/**
+ * Why an edit of the step sends nothing. Null if it is sent, is live already, is reported as a dropped field, or only
+ * steers infra.
+ */
+export function whyUnsent(resource: Resource, decided: Decided, change: Change, edit: InputEdit): Unsent | null {
+  const { keys, field, after } = edit;
+  const [top = ''] = keys;
+  if (top === '@options') return isOptionUsed(resource, decided, change, keys[1] ?? '') ? null : OPTION;
+  if (top === REVISION) return after !== null && hasIdleRevision(resource) ? IDLE_REVISION : null;
+  if (top.startsWith(MODIFIER) || (top in resource.desired && !(top in resource.fields))) return null;
+
+  const { live, applied } = decided.input;
+  if (after !== null && jsonEquals(memberAt(live, keys), after)) return null;
+  const isAmong = (paths: readonly Json[]) => paths.some((path) => isAtOrBelow(field, String(path)));
+  // To stop managing a field, a step removes it and lists it in `create_only`.
+  if (isAmong(resource.createOnly))
+    return after !== null ? CREATE_ONLY : isAmong(listOf(applied?.['@create_only'])) ? LEFT_AS_IT_IS : null;
+  if (touches(edit, [...change.leaves, ...change.dropped])) return null;
+
+  const fields = fieldsAlong(resource.schema, keys, resource.fields);
+  if (after !== null && fields.some((one) => isGuard(one) || isUnspecified(after, one))) return ANY_VALUE;
+  if (!fields.some(isUnanswered)) return null;
+  if (after === null) return LEFT_AS_IT_IS;
+  return decided.isRevised && revisedFields(resource).includes(top) ? null : UNANSWERED;
+}
+
+/** Whether a new `revision` finds nothing to send again. A kind without any update is blocked instead. */
+export function hasIdleRevision(resource: Resource): boolean {
+  const { fields, schema, collection } = resource;
+  if (deployableSources(resource).length > 0) return false;
+  return (collection.update ?? collection.customUpdate) !== undefined && writeOnlyFields(fields, schema).length === 0;
+}
+
+/**
+ * Whether an edited option takes effect: every plan sends the read's options, and a later delete takes its options from
+ * the fact.
+ */
+function isOptionUsed(resource: Resource, decided: Decided, change: Change, option: string): boolean {
+  const { get, list, delete: remove } = resource.collection;
+  const writes = change.kind === 'none' ? [] : updateWrites(resource, editToShow(resource, decided));
+  const methods = [resource.name === '' ? list : get, remove, ...writes.map(({ method }) => method)];
+  return methods.some((method) => method?.options?.[option] !== undefined);
+}
+
+/** Whether Google's response need not have the value that was sent. */
+export function isUnanswered(field: Field): boolean {
+  return field.isWriteOnly || field.isBeside || field.isIn('notReturned') || field.isIn('serverRewritten');
+}

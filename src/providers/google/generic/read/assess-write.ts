@@ -1,0 +1,100 @@
+// What a write to a resource of a generic kind would meet.
+
+import { advice, infra, SOME_URN } from '../../../../core/command-hints.ts';
+import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
+import type { PresentObservation } from '../../../../core/steps/action-spec.ts';
+import { type Assessment, obstructed } from '../../../../core/steps/write-assessment.ts';
+import { type JsonObject, objectOf } from '../../../../core/values/value.ts';
+import { effectWarnings } from '../../../kit/edit-effects.ts';
+import type { Target } from '../../../lifecycle-provider.ts';
+import type { Reads } from '../../read-kit/cached-reads.ts';
+import { findOccupants } from '../deletion/blocking-contents.ts';
+import { whyBuiltIn } from '../deletion/built-in-parts.ts';
+import { dataLoss } from '../deletion/data-loss.ts';
+import { unbindingWarnings } from '../deletion/unbind-policies.ts';
+import { mergeBehind, settableValues } from '../merge/comparison.ts';
+import type { Resource } from '../model/resource.ts';
+import { hasDelete } from '../write/in-place-changes.ts';
+import { derivedRemarks, writeOnlyNotes } from './live-warnings.ts';
+import { earlyLinkOfCreate, earlyLinksOfUpdate } from './mutual-references.ts';
+
+export function assessCreate(resource: Resource, replaces: PresentObservation | null): Assessment {
+  const { name, rules, fields } = resource;
+  const refusal = rules.create.refusal?.(fields, name);
+  if (refusal != null) return obstructed(diagnostic('INVALID_VALUE', refusal.detail, { hint: refusal.hint }));
+  const obstacle = whyNameIsGiven(resource, replaces !== null) ?? earlyLinkOfCreate(resource);
+  if (obstacle !== null) return obstructed(obstacle);
+  const doubt = rules.create.doubt?.(fields);
+  const doubts = doubt == null ? [] : [diagnostic('DOUBTFUL_VALUE', doubt.detail, { hint: doubt.hint })];
+  return { obstacles: [], warnings: [...doubts, ...writeOnlyNotes(resource)] };
+}
+
+function whyNameIsGiven(
+  { name, parent, isSingleton, collection }: Resource,
+  isReplacement: boolean,
+): Diagnostic | null {
+  if (name === '' || isSingleton || collection.create?.carries !== undefined) return null;
+  if (isReplacement && collection.create === undefined)
+    return diagnostic('NOT_REPLACEABLE', 'Google has no way to create this resource again.', {
+      hint: 'Keep the live value.',
+    });
+  if (isReplacement) {
+    const hint = `Leave "name" out, write parent: ${parent}, and apply that first.`;
+    return diagnostic('NOT_REPLACEABLE', `A create can't choose the name ${name}: Google gives it.`, { hint });
+  }
+  const hint = `Leave "name" out${parent === '' ? '' : ` and write parent: ${parent}`}.`;
+  return diagnostic('NOT_FOUND', `${name} does not exist, and a create can't choose its name: Google gives it.`, {
+    hint,
+  });
+}
+
+export async function assessUpdate(
+  resource: Resource,
+  live: PresentObservation,
+  target: Target,
+  reads: Reads,
+): Promise<Assessment> {
+  const warnings = [...effectsOf(resource, live), ...derivedRemarks(mergeBehind(live).merged.findings)];
+  return { obstacles: await earlyLinksOfUpdate(resource, live, target, reads), warnings };
+}
+
+function effectsOf({ rules: { effects } }: Resource, live: PresentObservation): Diagnostic[] {
+  if (effects === undefined) return [];
+  const { leaves, before } = live.change;
+  // An update that restarts its machine brings the boot that other edits wait for.
+  const due = effects.filter(({ sort }) => sort !== 'boot' || live.restart === undefined);
+  const sent = leaves.filter(({ changeable }) => changeable !== 'no');
+  return effectWarnings(due, sent, { before, after: settableValues(live, 'after') });
+}
+
+/** `innerKinds` are the kinds inside the resource that hold data. */
+export async function assessDelete(
+  resource: Resource,
+  live: PresentObservation,
+  innerKinds: readonly string[],
+  reads: Reads,
+): Promise<Assessment> {
+  const body = objectOf(live.resource);
+  const obstacles = [
+    ...deleteObstacles(resource, body),
+    ...(await whyBuiltIn(resource, reads)),
+    ...unbindingWarnings(resource, body),
+  ];
+  const losses = await dataLoss(resource, live, innerKinds, reads);
+  const { occupants, warnings } = await findOccupants(resource, live, reads);
+  return { obstacles, warnings: [...losses, ...warnings], occupants };
+}
+
+function deleteObstacles(resource: Resource, live: JsonObject): Diagnostic[] {
+  const { rules, urn } = resource;
+  const refusal = rules.deletion.refusal?.(live, urn);
+  if (refusal != null) return [diagnostic('UNSUPPORTED', refusal.detail, { hint: refusal.hint })];
+  if (!hasDelete(resource))
+    return [
+      diagnostic('UNSUPPORTED', 'Google has no way to delete this resource.', {
+        hint: advice`Remove its delete step, if it has one. To give it up: ${infra('forget', urn ?? SOME_URN)}`,
+      }),
+    ];
+  const { alsoDeletes, breaks = alsoDeletes && `Deleting it also deletes ${alsoDeletes}.` } = rules.deletion;
+  return breaks === undefined ? [] : [diagnostic('CONTENTS_GO', breaks, { severity: 'warning' })];
+}

@@ -1,0 +1,172 @@
+import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
+import { inlineValue } from '../../../../core/text/inline-value.ts';
+import { hasPath, valueAt, withoutPositions } from '../../../../core/value-paths.ts';
+import { holdsHidden } from '../../../../core/values/redaction-marks.ts';
+import { type JsonObject, objectOf } from '../../../../core/values/value.ts';
+import type { Target } from '../../../lifecycle-provider.ts';
+import { type FieldNode, type Finding, ofKind, type Stay } from '../merge/field-node.ts';
+import { isAbsent, isFreeText } from '../merge/scalars.ts';
+import type { Field } from '../model/field.ts';
+import { profileOf } from '../model/profile.ts';
+import type { Live } from '../model/requests.ts';
+import type { Resource } from '../model/resource.ts';
+import { type Decided, revisedFields, writeOnlyFields } from '../write/edit.ts';
+import { fixedButUnknown, sentDespiteProvider } from '../write/in-place-changes.ts';
+
+/** The warnings and notes about a live resource. None of them blocks its step. */
+export function remarksOn(resource: Resource, decided: Decided, comparedSecrets: Iterable<string>): Diagnostic[] {
+  const { input } = decided;
+  const { findings } = decided.merged;
+  const unlisted = unlistedWarning(findings);
+  return [
+    ...ofKind(findings, 'dropped').flatMap((finding) => droppedWarning(finding, decided)),
+    ...ofKind(findings, 'yielded').flatMap((finding) => movedNote(finding, decided)),
+    ...deployNote(decided),
+    ...ofKind(findings, 'unsendable').map(unsendableWarning),
+    ...unlisted,
+    ...mayBeFixedWarning(sentDespiteProvider(resource, decided), unlisted.length > 0),
+    ...unknownValueWarning(resource, decided),
+    ...(decided.isRevised ? doubtedResendWarnings(resource) : []),
+    ...writeOnlyNotes(resource, input.live, input.applied !== undefined, [...comparedSecrets]),
+  ];
+}
+
+export function writeOnlyNotes(
+  { fields, schema }: Resource,
+  live?: JsonObject,
+  hasFact = false,
+  comparedSecrets: readonly string[] = [],
+): Diagnostic[] {
+  const compared = comparedSecrets.map((path) => path.replace(/\.\d+(?=\.|$)/g, ''));
+  const details = writeOnlyFields(fields, schema)
+    .filter(({ path }) => !compared.includes(path))
+    // Google will return a new resource's variables and arguments, secret or not.
+    .filter((field) => live !== undefined || field.isWriteOnly || !isFreeText(field))
+    .filter((field) => field.isSecret || valueAt(live ?? {}, field.path) === undefined)
+    .map((field) => {
+      const isRecorded = hasFact && !field.isSecret && (field.isWriteOnly || field.isIn('notReturned'));
+      return `${field.path}: write-only, ${isRecorded ? 'compared with the last applied value' : 'not compared'}`;
+    });
+  return [...new Set(details)].map((detail) => diagnostic('WRITE_ONLY', detail));
+}
+
+/** The remarks on derived values that follow a changed field, or stay behind. */
+export function derivedRemarks(findings: readonly Finding[]): Diagnostic[] {
+  const moved = ofKind(findings, 'derived').map(({ path, source, before, after }) => {
+    const values = holdsHidden(after)
+      ? ''
+      : `: ${inlineValue(before)} → ${after === null ? '(left to Google)' : inlineValue(after)}`;
+    const hint = 'To keep the live value, declare it.';
+    return diagnostic('FIELD_FOLLOWS', `${path} follows ${source}${values}`, { hint });
+  });
+  const left = ofKind(findings, 'left behind').map(({ path, source }) =>
+    diagnostic(
+      'FIELD_LEFT_BEHIND',
+      `Somebody has set ${path}. It matches the old ${source}, and the update keeps it.`,
+      {
+        hint: `Declare the value that you want, or null to let it follow ${source}.`,
+      },
+    ),
+  );
+  return [...moved, ...left];
+}
+
+function doubtedResendWarnings(resource: Resource): Diagnostic[] {
+  return revisedFields(resource)
+    .flatMap((key) => resource.rules.changes.doubtedResends?.[key] ?? [])
+    .map(({ detail, hint }) => diagnostic('DOUBTFUL_VALUE', detail, { hint }));
+}
+
+const WAYS_TO_CLEAR: Readonly<Record<Stay, string>> = {
+  'not pruning': '--prune clears it.',
+  'old fact': 'It stays, because infra 0.2.0 applied it. Declare it as null to clear it.',
+  safeguard: 'It stays, because it protects data or access. Declare it as null to clear it.',
+  fixed: 'No update can clear it.',
+};
+
+function droppedWarning(
+  { path, actual, stays }: Extract<Finding, { kind: 'dropped' }>,
+  { input }: Decided,
+): Diagnostic[] {
+  if (stays === null) return [];
+  const detail = `${path} is no longer declared, and is still ${JSON.stringify(actual)}.`;
+  const awaitsApply = stays === 'not pruning' && input.history?.isClearedByApply === true;
+  const hint = `${awaitsApply ? 'The next apply clears it.' : WAYS_TO_CLEAR[stays]} To let go of it, write create_only: [${withoutPositions(path)}].`;
+  return [diagnostic('FIELD_DROPPED', detail, { field: path, hint })];
+}
+
+/** For an image that has changed in the cloud, and not in the playbook. */
+function deployNote({ input, merged: { findings } }: Decided): Diagnostic[] {
+  // `drift` compares with the applied values themselves.
+  const declaresApplied = input.history !== null && input.applied === undefined;
+  const deployed = ofKind(findings, 'changed').find(
+    ({ node, after }) => node.field.path.endsWith('containers.image') && (declaresApplied || node.applied === after),
+  );
+  if (deployed === undefined) return [];
+  const { path, rules } = deployed.node.field;
+  const paths = new Set([path, ...(rules.deploys?.code ?? []).filter((code) => hasPath(input.live, code))]);
+  const hint = `If a pipeline deploys it, add create_only: [${[...paths].join(', ')}] to the step (in infra/run-service: deployed_elsewhere: true), and apply once.`;
+  return [diagnostic('DEPLOYED_ELSEWHERE', "An apply goes back to the playbook's image.", { hint })];
+}
+
+/** A resource that is found by all its declared fields gets another URN when one of them leaves the step. */
+export function keptFromFormerUrn(resource: Resource, live: Live, { recorded, urnsOf, logged }: Target): Diagnostic[] {
+  if (resource.name !== '' || recorded != null) return [];
+  const applied = (urnsOf?.(live.name) ?? []).flatMap((urn) =>
+    Object.keys(objectOf(logged?.owned.get(urn)?.lastDesired)),
+  );
+  const kept = [...new Set(applied)]
+    .filter((key) => key !== 'name' && !(key in resource.desired) && !resource.createOnly.includes(key))
+    .filter((key) => key in live.body && !isAbsent(live.body[key], resource.schema.at(key)));
+  if (kept.length === 0) return [];
+  const detail = `The step no longer declares ${kept.join(', ')}, and still finds ${live.name}, which stays as it is.`;
+  const hint = 'For a new resource without such a field, declare the field as null, and plan with --prune.';
+  return [diagnostic('FIELD_DROPPED', detail, { hint })];
+}
+
+function movedNote({ node, actual, cause }: Extract<Finding, { kind: 'yielded' }>, decided: Decided): Diagnostic[] {
+  if (cause === null) return [];
+  const hint = profileOf(node.field).moved?.downgradeHint;
+  if (hint !== undefined) {
+    const detail = `${node.path} stays ${JSON.stringify(actual)}. The declared version is older, and infra sends no downgrade where ${cause} may apply.`;
+    return [diagnostic(runsAsApplied(node, decided) ? 'ACTION_NEEDED' : 'FIELD_MOVED', detail, { hint })];
+  }
+  // Either the playbook or the live value may have changed, and after the next apply no fact tells which. So the note
+  // blames neither.
+  const detail = `${node.path} stays ${JSON.stringify(actual)}, and the declared value is not sent: Google sets it (${cause}).`;
+  return [diagnostic('FIELD_MOVED', detail)];
+}
+
+/** Whether the live version is the last applied one. The difference is then the playbook's edit, and not Google's. */
+function runsAsApplied({ field, applied, live }: FieldNode, { input }: Decided): boolean {
+  const same = field.rules.compare.same?.[field.path];
+  return applied !== undefined && same?.(applied, live, input.live, input.declared, input.numberOf) === true;
+}
+
+function unsendableWarning({ path, declared }: Extract<Finding, { kind: 'unsendable' }>): Diagnostic {
+  const detail = `${path} is declared as ${JSON.stringify(declared)}. The live resource lacks it, and no update can set it.`;
+  const hint = 'Remove the field, or list it under create_only.';
+  return diagnostic('EMPTY_NOT_SENT', detail, { hint, replaceLead: 'If it matters,' });
+}
+
+function unlistedWarning(findings: readonly Finding[]): Diagnostic[] {
+  const unlisted = ofKind(findings, 'changed').filter(({ node, fixedAt }) => fixedAt === null && node.field.isUnlisted);
+  const paths = [...new Set(unlisted.map(({ node }) => node.field.path))];
+  const detail = `Google's list of the fields that an update takes lacks ${paths.join(', ')}. Google may refuse the change.`;
+  return paths.length === 0 ? [] : [diagnostic('FIELD_UNLISTED', detail)];
+}
+
+function mayBeFixedWarning(fields: readonly Field[], isRefusalTold: boolean): Diagnostic[] {
+  // An unlisted field has its warning already.
+  const paths = [...new Set(fields.filter((field) => !field.isUnlisted).map(({ path }) => path))];
+  const detail = `Terraform's provider changes ${paths.join(', ')} only by replacing the resource.${isRefusalTold ? '' : ' Google may refuse the update.'}`;
+  return paths.length === 0 ? [] : [diagnostic('FIELD_MAY_BE_FIXED', detail)];
+}
+
+function unknownValueWarning(resource: Resource, decided: Decided): Diagnostic[] {
+  const paths = [...new Set(fixedButUnknown(resource, decided))];
+  if (paths.length === 0) return [];
+  const detail = `infra can't change ${paths.join(', ')} in place. Expect this step to fail, unless the value turns out to be the live one.`;
+  const hint = `If it will differ, ${resource.isSingleton || resource.name === '' ? 'keep the live value' : 'give this resource another name too'}.`;
+  return [diagnostic('FIXED_FIELD_UNKNOWN', detail, { hint, replaceLead: 'Or' })];
+}

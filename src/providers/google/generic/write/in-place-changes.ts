@@ -1,0 +1,218 @@
+import type { Leaf } from '../../../../core/changes/change.ts';
+import { type Diagnostic, diagnostic, shortList } from '../../../../core/diagnostics.ts';
+import { valueAt } from '../../../../core/value-paths.ts';
+import {
+  isKnown,
+  isUnknown,
+  type Json,
+  objectOf,
+  omit,
+  type Value,
+  type ValueObject,
+} from '../../../../core/values/value.ts';
+import { type Changed, type FieldNode, isChanged, type Merged, ofKind } from '../merge/field-node.ts';
+import type { Field } from '../model/field.ts';
+import { REVISION, type Resource } from '../model/resource.ts';
+import { sourcedPaths } from '../secrets/declared-secrets.ts';
+import { type Decided, editToShow, pathOfChange, revisedFields, writeOnlyFields } from './edit.ts';
+import { methodOf, routedParts } from './method-for-field.ts';
+import { updateWrites } from './update-requests.ts';
+
+// Says which of a merge's changes Google can make in place.
+
+/** `all` are the changes of the same update. */
+export function changeability(resource: Resource, change: Changed, all: readonly Changed[]): Leaf['changeable'] {
+  const method = methodOf(resource, change);
+  if (method === null || fixedPath(resource, change) !== null || isUnconfirmable(change)) return 'no';
+  const { field, keys } = change.node;
+  if (field.isUncertain || doubtedFields(change, all).length > 0) return 'unknown';
+  return method === 'own' || keys[0] === 'labels' || field.isKnownChangeable ? 'yes' : 'unknown';
+}
+
+/** The paths of the empty values that no update can set. None if another change needs a replacement, which sets them. */
+export function unsendableEmpties(resource: Resource, { findings }: Merged): string[] {
+  const changes = ofKind(findings, 'changed');
+  if (!changes.some(({ isEmpty }) => isEmpty)) return [];
+  const stuck = changes.filter((change) => changeability(resource, change, changes) === 'no');
+  return stuck.every(({ isEmpty }) => isEmpty) ? stuck.map(({ node }) => node.path) : [];
+}
+
+/** The changed fields that Terraform's provider calls immutable. */
+function doubtedFields({ node, before, after }: Changed, all: readonly Changed[]): Field[] {
+  const within = (field: Field, value: Json): Field[] =>
+    field.mayBeFixed ? [field] : Object.entries(objectOf(value)).flatMap(([key, item]) => within(field.at(key), item));
+  // Clearing an object changes each of its members.
+  if (node.isElement !== true) return within(node.field, after === null ? before : null);
+  // Replacing a list element changes each of its members too. That happens when its key is edited.
+  const isExchanged = all.some((other) => other.node.field.path === node.field.path && other.after === null);
+  return within(node.field, isExchanged ? after : null);
+}
+
+/** Google may accept such a change and ignore it, and no read would show that. */
+function isUnconfirmable({ node: { field, isAssumed, isInputOnly, live } }: Changed): boolean {
+  return field.mayBeFixed && (isAssumed === true || (isInputOnly === true && live === undefined));
+}
+
+/** The fields that the update sends although Terraform's provider calls them immutable. */
+export function sentDespiteProvider(resource: Resource, decided: Decided): Field[] {
+  const changes = ofKind(decided.merged.findings, 'changed');
+  const sent = changes.filter((change) => changeability(resource, change, changes) !== 'no');
+  const revised = resentFields(resource, decided);
+  const resent = revised.every((field) => field.mayBeFixed) ? [] : revised.filter((field) => field.mayBeFixed);
+  return [...sent.flatMap((change) => doubtedFields(change, changes)), ...resent];
+}
+
+/** The immutable fields whose declared value is unknown until apply. */
+export function fixedButUnknown(resource: Resource, { merged }: Decided): string[] {
+  const changes = ofKind(merged.findings, 'changed');
+  return changes
+    .filter((change) => !isKnownAt(resource.desired, keysToKnow(change)))
+    .filter((change) => changeability(resource, change, changes) === 'no')
+    .map((change) => fixedPath(resource, change) ?? change.node.field.path);
+}
+
+/** The fields that Google never returns, and that a new `revision` sends again. */
+function resentFields(resource: Resource, { isRevised }: Decided): Field[] {
+  const keys = isRevised ? revisedFields(resource) : [];
+  const { fields, schema } = resource;
+  // An object that Google never returns may hold a member with a rule of its own in Terraform's provider.
+  const singledOut = (field: Field): Field[] => {
+    const members = field.mayBeFixed ? [] : Object.keys(objectOf(valueAt(fields, field.path)));
+    return members.length === 0 ? [field] : members.flatMap((key) => singledOut(field.at(key)));
+  };
+  return keys.flatMap((key) => writeOnlyFields(fields[key] ?? null, schema.at(key))).flatMap(singledOut);
+}
+
+export function canClear(resource: Resource, node: FieldNode, withObject = false): boolean {
+  const { field, keys } = node;
+  if ((field.isRequired && !withObject) || field.rules.changes.canUpdateTo?.[field.path] !== undefined) return false;
+  if (keys.length > 1 && resource.schema.at(keys[0] ?? '').isOfMembers) return false;
+  const method = methodOf(resource, { node });
+  const forbids = (one: Field) => (method === 'own' ? one.isIn('fixed') : one.isFixed);
+  return method !== null && !fieldsAlong(resource.schema, keys).some(forbids);
+}
+
+function fieldsAlong(object: Field, [key, ...rest]: readonly string[]): Field[] {
+  if (key === undefined) return [];
+  const field = object.type === 'list' ? object.item : object.at(key);
+  return [field, ...fieldsAlong(field, rest)];
+}
+
+/** The reasons why no update can be sent. `fixed` lists the changed fields that only a replacement changes. */
+export function findObstacles(resource: Resource, decided: Decided) {
+  const { merged } = decided;
+  const { desired } = resource;
+  // An unknown value may turn out to equal the live one. The write checks again.
+  const changes = ofKind(merged.findings, 'changed').filter((change) => isKnownAt(desired, keysToKnow(change)));
+  const fixed = new Set([
+    ...changes.flatMap((change) => fixedPath(resource, change) ?? []),
+    ...unrevisable(resource, decided),
+  ]);
+  const unrouted = changes
+    .filter((change) => fixedPath(resource, change) === null && methodOf(resource, change) === null)
+    .map(pathOfChange);
+  const parts = fixed.size === 0 && isChanged(merged) ? routedParts(resource, editToShow(resource, decided)) : [];
+  const beyondMethods = parts.flatMap(({ paths, calls }) => (calls === null ? paths : []));
+  const unwritable = [...unrouted, ...beyondMethods].map((keys) => keys.join('.'));
+  const resent = resentFields(resource, decided);
+  const unconfirmable = [
+    ...changes
+      .filter((change) => isUnconfirmable(change) && fixedPath(resource, change) === null)
+      .filter((change) => methodOf(resource, change) !== null)
+      .map(({ node }) => node.field),
+    ...(resent.every((field) => field.mayBeFixed) ? resent : []),
+  ];
+  const elsewhere = resource.rules.changes.changedElsewhere ?? {};
+  const refusals = [
+    ...[...fixed].map((path) => (path in elsewhere ? needsOtherTool(resource, path) : isFixed(path))),
+    ...[...new Set(unwritable)].map((path) => hasNoMethod(resource, path)),
+    ...[...new Set(unconfirmable.map(({ path }) => path))].map(cannotBeConfirmed),
+    ...ofKind(merged.findings, 'doubtful').map(isDoubtful),
+    ...(changes.length > 0 ? refusedUpdate(resource, decided) : []),
+  ];
+  return { fixed: [...fixed].filter((path) => !(path in elsewhere)), refusals };
+}
+
+function refusedUpdate({ rules, name }: Resource, { input: { live }, merged }: Decided): Diagnostic[] {
+  const kept = omit(live, Object.keys(objectOf(merged.managed)));
+  const refusal = rules.update.refusal?.({ ...kept, ...objectOf(merged.next) }, live, name);
+  return refusal == null ? [] : [diagnostic('UNSUPPORTED', refusal.detail, { hint: refusal.hint })];
+}
+
+export function hasDelete({ collection, rules, name }: Resource): boolean {
+  return collection.delete !== undefined && rules.naming.singleton?.(name) !== true;
+}
+
+/**
+ * The write-only fields that a new `revision` should send again but no request can; without such fields, the revision
+ * itself.
+ */
+function unrevisable(resource: Resource, decided: Decided): readonly string[] {
+  if (!decided.isRevised) return [];
+  const sendsNothing = !isChanged(decided.merged) && updateWrites(resource, editToShow(resource, decided)).length === 0;
+  if (!sendsNothing && revisedFields(resource).length > 0) return [];
+  const unanswered = writeOnlyFields(resource.fields, resource.schema).map(({ path }) => path);
+  // Without a new `revision`, a secret is sent again only if its source has changed.
+  const secrets =
+    REVISION in resource.desired ? [] : unanswered.filter((path) => sourcedPaths(resource).includes(path));
+  const paths = secrets.length > 0 ? secrets : unanswered;
+  return paths.length === 0 && sendsNothing && REVISION in resource.desired ? [REVISION] : paths;
+}
+
+/** The path of the immutable field that forbids the change; null if no source calls one immutable. */
+function fixedPath(resource: Resource, change: Changed): string | null {
+  const { collection, rules } = resource;
+  const { fixedAt, node } = change;
+  const method = methodOf(resource, change);
+  const hasUpdate = (collection.update ?? collection.customUpdate) !== undefined;
+  if (fixedAt === null) return method === null && !hasUpdate ? node.field.path : null;
+  // The API table's immutable flag is about the main update. A method for that field alone may still change it.
+  const isRefined =
+    rules.changes.fixed?.includes(fixedAt) === true || rules.changes.canUpdateTo?.[fixedAt] !== undefined;
+  return method === 'own' && !isRefined ? null : fixedAt;
+}
+
+/** A removed element may turn out to be one whose key is still unknown, so the whole list has to be known. */
+function keysToKnow({ node }: Changed): readonly string[] {
+  return node.isElement ? node.keys.slice(0, -1) : node.keys;
+}
+
+function isKnownAt(value: Value | undefined, [key, ...rest]: readonly string[]): boolean {
+  if (key === undefined || typeof value !== 'object' || value === null || isUnknown(value))
+    return isKnown(value ?? null);
+  return isKnownAt((value as ValueObject)[key], rest);
+}
+
+function isFixed(path: string): Diagnostic {
+  if (path === REVISION)
+    return diagnostic('UNSUPPORTED', 'A new revision has nothing to send, because Google has no update for this kind.');
+  return diagnostic('UNSUPPORTED', `${path} can't be changed in place, and infra never replaces a resource by itself.`);
+}
+
+/** Only one source doubts the update. That is no reason to delete a resource, so `replace: true` ignores this path. */
+function cannotBeConfirmed(path: string): Diagnostic {
+  const detail = `Terraform's provider sets ${path} only at creation. Google does not return the field, so no read could confirm an update.`;
+  const hint = "Put the last applied value back, or list the field under create_only and use Google's own tools.";
+  return diagnostic('UNSUPPORTED', detail, { hint });
+}
+
+function needsOtherTool(resource: Resource, path: string): Diagnostic {
+  return diagnostic('UNSUPPORTED', `infra has no method for this change of ${path}.`, otherWays(resource, path));
+}
+
+function hasNoMethod(resource: Resource, path: string): Diagnostic {
+  const detail = `infra has no method to change ${path}. Google may have one.`;
+  return diagnostic('UNSUPPORTED', detail, otherWays(resource, path.replace(/\..*/, '')));
+}
+
+function otherWays({ rules: { changes } }: Resource, path: string) {
+  const usual = "Change it with Google's own tools, keep the live value, or list the field under create_only.";
+  return { hint: changes.changedElsewhere?.[path] ?? usual, replaceLead: changes.replaceLeads?.[path] };
+}
+
+function isDoubtful({ path, carried }: { readonly path: string; readonly carried: readonly string[] }): Diagnostic {
+  const detail = `The elements of ${path} have no keys, so infra can't tell which of them keeps the live ${shortList(carried)}.`;
+  const hint =
+    'Add or remove elements in one apply, and edit the others in another. Or first apply those fields in each element, or names if they can have any.';
+  return diagnostic('DOUBTFUL_MATCH', detail, { hint });
+}

@@ -1,0 +1,58 @@
+// An input that holds another step's result is checked, and given the form of a literal, once that result is known.
+import type { Declaration, InputProblem } from '../../../core/steps/action-spec.ts';
+import { isKnown, mapAt, omit, type ValueObject } from '../../../core/values/value.ts';
+import { readInput } from '../../kit/inputs.ts';
+import { actionNamed } from '../actions.ts';
+import { strayPaths } from '../definition/folder-paths.ts';
+import { displayPath } from '../definition/inputs.ts';
+
+export function validateResolved(declaration: Declaration, desired: ValueObject): readonly InputProblem[] {
+  const { action, resource } = actionNamed(declaration.action.name) ?? {};
+  const stray = declaration.action.kind === 'delete' ? [] : strayPaths(desired, resource?.placeKey);
+  if (stray.length > 0) return stray;
+  if (action?.reparse !== undefined) return action.reparse(desired).problems.filter(({ isDoubt }) => !isDoubt);
+  const certain = readLate(declaration, desired).problems.filter(({ isFormat }) => !isFormat);
+  if (certain.length > 0) return certain;
+  const given = complete(declaration, desired);
+  // The limits on a member depend on the resource and the condition.
+  const ofGrant = declaration.action.isGrant && !isKnown(declaration.desired['member'] ?? null) && isKnown(given);
+  const ofMember = ofGrant ? (action?.check?.(given).filter(({ isFormat }) => !isFormat) ?? []) : [];
+  if (ofMember.length > 0) return ofMember;
+  return Object.entries(resource?.lateFormats ?? {}).flatMap(([field, format]) =>
+    lateTexts(field, declaration.desired, given).flatMap(({ path, key, text }): readonly InputProblem[] => {
+      const wrong = format(text, key);
+      return wrong === null ? [] : [{ path, code: 'INVALID_VALUE', ...wrong }];
+    }),
+  );
+}
+
+export function complete(declaration: Declaration, desired: ValueObject): ValueObject {
+  const reparsed = actionNamed(declaration.action.name)?.action.reparse?.(desired);
+  if (reparsed !== undefined) return reparsed.desired;
+  const { keys, values } = readLate(declaration, desired);
+  // A string is left as it is, because the digests of released plans have it so. Its kind normalises it.
+  const converted = Object.entries(values).filter(([key]) => typeof desired[key] !== 'string');
+  const leftOut = keys.filter((key) => !(key in values));
+  return keys.length === 0 ? desired : { ...omit(desired, leftOut), ...Object.fromEntries(converted) };
+}
+
+function readLate(declaration: Declaration, desired: ValueObject) {
+  const fields = actionNamed(declaration.action.name)?.action.input ?? [];
+  const late = fields.filter(({ key }) => !isKnown(declaration.desired[key] ?? null));
+  const keys = late.map(({ key }) => key);
+  return { keys, ...readInput(late, Object.fromEntries(keys.map((key) => [key, desired[key] ?? null]))) };
+}
+
+/** The string in a field, or in each entry for `labels.*`, if it was still unknown when the steps were linked. */
+function lateTexts(field: string, linked: ValueObject, desired: ValueObject) {
+  if (field.endsWith('.*')) {
+    const map = field.slice(0, -'.*'.length);
+    return Object.entries(mapAt(desired, map)).flatMap(([key, text]) =>
+      typeof text === 'string' && typeof mapAt(linked, map)[key] !== 'string' ? { path: [map, key], key, text } : [],
+    );
+  }
+  const text = desired[field];
+  if (typeof text !== 'string' || typeof linked[field] === 'string') return [];
+  // A path of display names is checked when it is looked up.
+  return displayPath(text) === null ? [{ path: [field], key: field, text }] : [];
+}

@@ -1,0 +1,217 @@
+import { hintOf } from '../../../core/command-hints.ts';
+import type { Diagnostic } from '../../../core/diagnostics.ts';
+import { groupBy } from '../../../core/graph.ts';
+import { listOf, objectOf, once, textAt } from '../../../core/values/value.ts';
+import type { PlannedWrite, PreflightFinding } from '../../preflight.ts';
+import { kindOf } from '../actions.ts';
+import { policyResource, readPolicy, takesGrants } from '../iam/requests.ts';
+import { valueOr } from '../read-kit/cached-reads.ts';
+import type { GoogleClient } from '../transport/client.ts';
+import { grantCommand } from '../transport/gcloud-command.ts';
+import type { ApiContext } from './apis.ts';
+import { type Need, needsOf } from './needed-permissions.ts';
+import { containerName, isContainer, isKnownName, type ResourceScope, ScopeFinder } from './places.ts';
+import { roleHas, roleMayHave, smallestRole } from './roles.ts';
+import { preflightRulesOf } from './service-rules.ts';
+import { type Held, testPermissions } from './test-permissions.ts';
+
+/** The shared context of the checks of one identity's writes. */
+export interface Preflight extends ApiContext {
+  readonly client: GoogleClient;
+  readonly writes: readonly PlannedWrite[];
+  /** All writes of the plan, including those of other identities. */
+  readonly plan: readonly PlannedWrite[];
+}
+
+/** The roles that Google gives whoever creates a resource of this type. */
+const CREATOR_GETS: Readonly<Record<string, readonly string[]>> = {
+  project: ['roles/owner'],
+  folder: ['roles/resourcemanager.folderAdmin', 'roles/resourcemanager.folderEditor'],
+};
+
+const creatorMayGet = (type: string) => preflightRulesOf(type).creatorMayGet?.[type] ?? '';
+
+interface Question {
+  readonly write: PlannedWrite;
+  readonly permission: string;
+  readonly place: ResourceScope;
+  /** The resources around the place that have a policy of their own, innermost first. */
+  readonly holders: readonly string[];
+}
+
+const typeOf = ({ declaration }: PlannedWrite) => declaration.action.resourceType;
+
+/** Finds the permissions that each write lacks or may lack. Each container and resource is tested once. */
+export class Access {
+  readonly #preflight: Preflight;
+  readonly #places: ScopeFinder;
+  readonly #own: ReadonlySet<PlannedWrite>;
+  readonly #answers = new Map<string, ReadonlyMap<string, Held>>();
+  readonly #grantsOf: (permission: string) => readonly PlannedWrite[];
+  readonly #moved: ReadonlySet<string | undefined>;
+
+  constructor(preflight: Preflight) {
+    const { plan, writes } = preflight;
+    this.#preflight = preflight;
+    this.#places = new ScopeFinder(plan);
+    this.#own = new Set(writes);
+    const grants = grantsToExistingMembers(plan);
+    this.#grantsOf = once((permission) =>
+      grants.filter(({ desired }) => roleMayHave(textAt(desired, 'role'), permission)),
+    );
+    this.#moved = new Set(plan.filter((write) => write.change === 'move' && isContainer(write)).map(containerName));
+  }
+
+  /** The findings of each write, in the order of the writes. */
+  async findings(): Promise<readonly (readonly PreflightFinding[])[]> {
+    const needs = this.#preflight.writes.map((write) => ({ write, all: needsOf(write, this.#places) }));
+    const asked = needs.map(({ write, all }) => all.flatMap((need) => this.#question(write, need) ?? []));
+    await this.#ask(asked.flat(), ({ place }) => place.container);
+    // Most callers get their roles on a project or above, so a resource is tested only if the permission is missing on
+    // its container.
+    const open = asked.flat().filter(({ place, permission }) => this.#held(place.container, permission) !== true);
+    await this.#ask(open, ({ holders }) => holders[0]);
+    return Promise.all(
+      needs.map(async ({ all }, index) => {
+        const found = await Promise.all((asked[index] ?? []).map((question) => this.#judge(question)));
+        const unnamed = all.some(({ permission }) => permission === undefined) ? [UNNAMED] : [];
+        return [...found.filter((finding) => finding !== null), ...unnamed];
+      }),
+    );
+  }
+
+  /** The permission test for one need. Null if there is nothing to test. */
+  #question(write: PlannedWrite, { permission, place }: Need): Question | null {
+    if (permission === undefined) return null;
+    const gained = place.created.filter((one) => this.#own.has(one)).flatMap((one) => CREATOR_GETS[typeOf(one)] ?? []);
+    return gained.some((role) => roleHas(role, permission))
+      ? null
+      : { write, permission, place, holders: holdersOf(place, write) };
+  }
+
+  async #ask(questions: readonly Question[], whom: (question: Question) => string | null | undefined): Promise<void> {
+    const asking = [...groupBy(questions, whom)].map(async ([resource, own]) => {
+      const permissions = own.map(({ permission }) => permission);
+      if (resource) this.#answers.set(resource, await testPermissions(this.#preflight.client, resource, permissions));
+    });
+    await Promise.all(asking);
+  }
+
+  #held(resource: string | null | undefined, permission: string): Held | undefined {
+    return this.#answers.get(resource ?? '')?.get(permission);
+  }
+
+  async #judge(question: Question): Promise<PreflightFinding | null> {
+    const { permission, place, holders } = question;
+    const [holder] = holders;
+    const [above, own] = [this.#held(place.container, permission), this.#held(holder, permission)];
+    if (above === true || own === true) return null;
+    const on = place.container ?? holder;
+    if (on === undefined)
+      return { answer: 'unknown', detail: `${permission} is needed on a resource that can't be asked yet.` };
+    if (own !== false && above !== false) return unanswered(permission, on, above ?? own);
+    const role = smallestRole(permission);
+    const lacks = `${permission} is missing on ${on}`;
+    const advice = role === null ? '' : ` ${role} has it.`;
+    const hint = role === null ? null : grantCommand(on, role);
+    const doubt = (own === false ? null : await this.#mayHoldBelow(question)) ?? (await this.#mayGain(question));
+    if (doubt !== null) return { answer: 'unknown', detail: `${lacks}, but ${doubt}.${advice}`, hint };
+    return { answer: 'no', detail: `${lacks}.${advice}`, hint, missing: permission };
+  }
+
+  /** For a resource on which permissions can't be tested: its policy may show that nobody has the permission there. */
+  async #mayHoldBelow({ permission, holders }: Question): Promise<string | null> {
+    for (const holder of holders) {
+      const policy = await readPolicy(holder, this.#preflight.reads);
+      if (policy.kind === 'failed') return `the grants on ${holder} can't be checked`;
+      const roles = listOf(policy.value['bindings']).map((binding) => textAt(objectOf(binding), 'role'));
+      const role = roles.find((one) => roleMayHave(one, permission));
+      if (role !== undefined) return `${role} is granted on ${holder}, perhaps to you`;
+    }
+    return null;
+  }
+
+  /** Says how this plan may give the caller the permission. */
+  async #mayGain({ write, permission, place, holders }: Question): Promise<string | null> {
+    const creator = place.created.find((one) => roleHas(creatorMayGet(typeOf(one)), permission));
+    if (creator !== undefined) return `${creator.declaration.address} may give its creator that permission`;
+    const grants = this.#grantsOf(permission).filter((grant) => mayComeBefore(grant, write));
+    if (grants.length === 0 && this.#moved.size === 0) return null;
+    const lineage = await this.#lineage(place.container);
+    const grant = grants.find((one) => {
+      const [creating] = this.#places.ofField(one, 'resource').created;
+      const resource = textAt(one.desired, 'resource');
+      if (creating !== undefined) return place.created.includes(creating);
+      // A secret's version has the project's number, and a grant usually its id.
+      const isHolder = lineage.spellingsOf(resource).some((name) => holders.includes(name));
+      return isHolder || lineage.has(resource) || (!lineage.isWhole && ABOVE_PROJECTS.test(resource));
+    });
+    if (grant !== undefined) {
+      const { desired, declaration } = grant;
+      const order = write.waitsFor(declaration.address) ? '' : ' (this step does not wait for it)';
+      return `${declaration.address} grants ${textAt(desired, 'role')} to ${textAt(desired, 'member')}, who may be you${order}`;
+    }
+    const moved = isContainer(write) ? undefined : [...this.#moved].find((name) => lineage.has(name ?? ''));
+    return moved === undefined ? null : `this plan moves ${moved}, which changes the grants that it inherits`;
+  }
+
+  /** A container with its ancestors, as far as they can be read. */
+  async #lineage(container: string | null) {
+    const { reads } = this.#preflight;
+    const names = new Set<string>();
+    let name = container ?? '';
+    while (/^(projects|folders)\//.test(name) && !names.has(name)) {
+      const read = name.startsWith('projects/') ? reads.project(name.slice('projects/'.length)) : reads.folder(name);
+      const found = valueOr(await read, {});
+      names
+        .add(name)
+        .add(textAt(found, 'name'))
+        .add(`projects/${textAt(found, 'projectId')}`);
+      name = textAt(found, 'parent');
+    }
+    const projects = [...names].filter((one) => /^projects\/./.test(one));
+    const spellingsOf = (resource: string) => {
+      const [project = ''] = /projects\/[^/]+/.exec(resource) ?? [];
+      return projects.includes(project) ? projects.map((one) => resource.replace(project, one)) : [resource];
+    };
+    return { has: (one: string) => one !== '' && (one === name || names.has(one)), isWhole: name !== '', spellingsOf };
+  }
+}
+
+const ABOVE_PROJECTS = /^(folders|organizations)\//;
+
+const UNNAMED: PreflightFinding = { answer: 'unknown', detail: 'infra does not know the permission for this request.' };
+
+function unanswered(permission: string, on: string, why: Diagnostic | undefined): PreflightFinding {
+  const detail = `Google did not say whether you have ${permission} on ${on}. ${why?.detail ?? ''}`.trim();
+  return { answer: 'unknown', detail, hint: why === undefined ? null : hintOf(why) };
+}
+
+/** An account that does not exist yet is not the caller. */
+function grantsToExistingMembers(plan: readonly PlannedWrite[]): readonly PlannedWrite[] {
+  const creates = plan.filter(({ change }) => change === 'create');
+  const aliases = creates.flatMap(({ declaration, desired }) => kindOf(declaration).order.aliases?.(desired) ?? []);
+  const newMembers = new Set(['', ...aliases]);
+  return creates.filter(
+    ({ declaration, desired }) => declaration.action.isGrant === true && !newMembers.has(textAt(desired, 'member')),
+  );
+}
+
+/** One grant can give the permission for another only if the other waits for it. */
+function mayComeBefore(grant: PlannedWrite, write: PlannedWrite): boolean {
+  if (write.declaration.action.isGrant === true) return write.waitsFor(grant.declaration.address);
+  return !grant.waitsFor(write.declaration.address);
+}
+
+function holdersOf({ resource }: ResourceScope, write: PlannedWrite): readonly string[] {
+  if (resource === undefined) return [];
+  const parts = resource.name.split('/');
+  return parts
+    .map((_, index) => parts.slice(0, parts.length - index).join('/'))
+    .filter((name) => isKnownName(name, write) && !NO_HOLDER.test(name))
+    .map((name) => policyResource(`//${resource.service}.googleapis.com/${name}`))
+    .filter(takesGrants);
+}
+
+/** Containers are tested separately. An object has no policy in a bucket with uniform access. */
+const NO_HOLDER = /^(projects|folders|organizations|billingAccounts)(\/[^/]+)?$|^b\/[^/]+\/|^[^/]*$/;

@@ -1,9 +1,0 @@
-import { clashing, orElse, type Successors } from '../../definition/successors.ts';
-
-export const successors: Successors = {
-  'cloudidentity.groups': clashing({
-    reason: "A group's address is unique.",
-    same: ['groupKey.id', orElse('groupKey.namespace', 'none')],
-    losesData: true,
-  }),
-};

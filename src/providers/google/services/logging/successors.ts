@@ -1,5 +1,0 @@
-import { clashing, type Successors } from '../../definition/successors.ts';
-
-export const successors: Successors = {
-  'logging.buckets.links': clashing({ reason: 'A log bucket has one link.', within: 'parent' }),
-};

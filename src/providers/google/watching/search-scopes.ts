@@ -1,0 +1,137 @@
+import type { Diagnostic } from '../../../core/diagnostics.ts';
+import type { FailedList } from '../../../core/documents/authors-and-unmanaged.ts';
+import { VARIANT_FIELDS } from '../../../core/documents/authors-and-unmanaged.ts';
+import type { UnmanagedQuery } from '../../../core/documents/inventory.ts';
+import { compareText } from '../../../core/graph.ts';
+import { objectOf, textAt } from '../../../core/values/value.ts';
+import { discovery } from '../../kit/reader-support.ts';
+import {
+  type FoundResource,
+  failedSearch,
+  IGNORED,
+  joinSearches,
+  type SearchPlace,
+  type UnmanagedSearch,
+} from '../../watcher-port.ts';
+import { isApiUnusable, mapSome } from '../definition/listing.ts';
+import { withoutSecrets } from '../generic/secrets/live-secrets.ts';
+import { isContainer, policyResource, takesGrants } from '../iam/requests.ts';
+import { type RefusedList, refusalWarnings, refusedList } from '../inventory/refused-lists.ts';
+import { nameByNumber, parseScope, surveyOf } from '../inventory/survey-scope.ts';
+import { idOf } from '../names.ts';
+import { type Reads, valueOr } from '../read-kit/cached-reads.ts';
+import { creationTimeIn } from '../read-kit/creation-time.ts';
+import { ownerOf } from '../tables/names.ts';
+import { isNumber } from '../transport/failure-details.ts';
+import { addedEntries } from './added-list-entries.ts';
+import { lackedBySearch } from './assets.ts';
+import { subjectOfFact } from './audit-subjects.ts';
+import { policyHoldersOf } from './list-unmanaged.ts';
+import { searchScope, type Unmanaged } from './unmanaged.ts';
+
+type Around = Extract<SearchPlace, { around: unknown }>;
+
+/** Searches one scope, or each project that holds one of the resources. Throws DiagnosticError for a malformed scope. */
+export async function findUnmanaged(place: SearchPlace, query: UnmanagedQuery, reads: Reads): Promise<UnmanagedSearch> {
+  const { scopes, doubtful } =
+    'scope' in place ? { scopes: [parseScope(place.scope)], doubtful: [] } : await projectsAround(place, reads);
+  const refusedLists = [...doubtful];
+  const searches = await mapSome(scopes, async (scope): Promise<UnmanagedSearch> => {
+    const search = await discovery(async () => searchScope(scope, await surveyOf(scope, reads, null), query));
+    if (search.kind === 'failed') return failedSearch(scope, search.why, homeOf(scope));
+    const { warnings, refused, ...found } = search.found;
+    refusedLists.push(...refused);
+    return { ...found, resources: found.resources.map(entryOf), diagnostics: warnings };
+  });
+  const above = 'around' in place ? [await searchAboveProjects(place, query, reads)] : [];
+  const all = joinSearches([...searches, ...above]);
+  const notSearched = [...all.notSearched, ...doubtful.map((one) => `${one.place}, unless it is a searched project`)];
+  const failedLists = [...(all.failedLists ?? []), ...refusedLists.map(failedList)];
+  const joined = {
+    ...all,
+    notSearched,
+    failedLists,
+    diagnostics: [...refusalWarnings(refusedLists), ...all.diagnostics],
+  };
+  return scopes.length > 0
+    ? joined
+    : { ...joined, notSearched: ['Google, where nothing is owned in a project (--from names a scope)'] };
+}
+
+export async function trySearch(around: Around['around'], reads: Reads): Promise<readonly Diagnostic[]> {
+  const { scopes } = await projectsAround({ around }, reads);
+  const surveys = await mapSome(scopes, (scope) => discovery(() => surveyOf(scope, reads, null)));
+  return refusalWarnings(await lackedBySearch(surveys.flatMap((one) => (one.kind === 'failed' ? [] : one.found))));
+}
+
+/** An API that a searched project does not use is nothing to tell. */
+function failedList({ kind, place, why, disabled }: RefusedList): FailedList {
+  return { kind: kind ?? 'assets', place: homeOf(place), why: disabled?.isCallers === 'unknown' ? null : why.detail };
+}
+
+/** Null unless the place lies in one project whose id is known. */
+function homeOf(place: string): string | null {
+  const owner = ownerOf(place);
+  return owner.startsWith('projects/') && !isNumber(idOf(owner)) ? owner : null;
+}
+
+function entryOf({ urn, name, kind, asset, live, isUnread }: Unmanaged): FoundResource {
+  const createdAt = creationTimeIn(live?.body ?? null) ?? asset.createdAt;
+  const finding = { about: 'unmanaged', type: asset.service, id: asset.name, scope: asset.home, createdAt } as const;
+  const variant = live && Object.fromEntries(VARIANT_FIELDS.map((key) => [key, textAt(live.body, key)]));
+  const fields = () => (live ? objectOf(withoutSecrets(live.body, live.list.schema)) : isUnread ? null : {});
+  const holders = live
+    ? policyHoldersOf(live).map(({ resource }) => resource)
+    : [policyResource(`//${asset.service}.googleapis.com/${asset.name}`)];
+  const policies = holders.filter((one) => isContainer(one) || takesGrants(one));
+  return { urn, name, kind, variant, cloudId: asset.name, home: asset.home, finding, fields, policies };
+}
+
+/** The stack's folders and organisations are not searched, but the lists of its resources there are. */
+async function searchAboveProjects(
+  { around: owned }: Around,
+  query: UnmanagedQuery,
+  reads: Reads,
+): Promise<UnmanagedSearch> {
+  const holders = owned.filter((one) => subjectOfFact(one)?.home.startsWith('projects/') === false);
+  const search = await discovery(() => addedEntries(holders, query, reads));
+  if (search.kind === 'failed') return failedSearch('the rules of hierarchical firewall policies', search.why);
+  const ignored = search.found.filter(({ urn, name }) => query.isIgnored(urn ?? name));
+  return {
+    resources: search.found.filter((one) => !ignored.includes(one)).map(entryOf),
+    managed: 0,
+    sighted: search.found.map(({ asset }) => asset.name),
+    leftOut: ignored.length === 0 ? [] : [{ why: IGNORED, what: ignored.map(({ name }) => name) }],
+    notSearched: [],
+    diagnostics: [],
+  };
+}
+
+interface Projects {
+  /** By id where it is known, and without those pending deletion. */
+  readonly scopes: readonly string[];
+  /** The numbers that may stand for one of `scopes`. Neither Resource Manager nor Service Usage can tell. */
+  readonly doubtful: readonly RefusedList[];
+}
+
+async function projectsAround({ around, homes: further = [] }: Around, reads: Reads): Promise<Projects> {
+  const homes = new Set(
+    [...around.map((one) => subjectOfFact(one)?.home ?? ''), ...further].filter((home) => home.startsWith('projects/')),
+  );
+  const ids = new Set<string>();
+  const numbers: RefusedList[] = [];
+  await mapSome([...homes], async (home) => {
+    const read = await reads.project(idOf(home));
+    const project = valueOr(read, {});
+    if (read.kind === 'failed' && isApiUnusable(read) && isNumber(idOf(home)))
+      numbers.push(refusedList('project', home, read, { reads, withId: (name) => name }));
+    else if (project['state'] !== 'DELETE_REQUESTED') ids.add(textAt(project, 'projectId') || idOf(home));
+  });
+  const known = await mapSome(numbers.length === 0 ? [] : [...ids], async (id) =>
+    valueOr(await nameByNumber(id, reads), ''),
+  );
+  const unmatched = numbers.filter(({ place }) => !known.includes(place)).sort((a, b) => compareText(a.place, b.place));
+  const scopes = [...ids].map((id) => `projects/${id}`).sort();
+  if (known.includes('')) return { scopes, doubtful: unmatched };
+  return { scopes: [...scopes, ...unmatched.map(({ place }) => place)], doubtful: [] };
+}

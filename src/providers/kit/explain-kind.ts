@@ -1,0 +1,75 @@
+// The parts of `infra explain KIND` that both clouds share. Only that command loads this file.
+import { parse } from 'yaml';
+import * as z from 'zod/mini';
+import { failure } from '../../core/diagnostics.ts';
+import type { ExampleStep, Explanation } from '../../core/documents/reports.ts';
+import { didYouMean } from '../../core/text/did-you-mean.ts';
+import { CONVERSION } from '../../core/values/json-schema.ts';
+import { isJsonObject, type Json, type JsonObject, lazily } from '../../core/values/value.ts';
+import type { InputField } from './inputs.ts';
+
+type Example = Pick<Explanation, 'example' | 'example_steps'>;
+type Rows = Explanation['fields'];
+
+export const NO_EXAMPLE: Example = { example: null, example_steps: [] };
+
+/** Reads a YAML map from kinds to inputs when it is first asked. */
+export function examplesIn(text: string): () => Readonly<Record<string, JsonObject>> {
+  return lazily(() => parse(text));
+}
+
+/** The step is named after its kind, so that the examples of several kinds fit into one playbook. */
+export function exampleStep(action: string, input: JsonObject): ExampleStep {
+  return { step: action.split('.').slice(1, -1).join('_'), action, input };
+}
+
+export function exampleOf(step: ExampleStep, needed: readonly ExampleStep[] = []): Example {
+  return { example: step.input, example_steps: [...needed, step] };
+}
+
+/**
+ * Required fields first, then those of the example in its order, then the rest. `rows` are the members of the object
+ * at `path`.
+ */
+export function inOrderOfUse(rows: Rows, example: JsonObject | null, path: readonly string[] = []): Rows {
+  const used = keysAt(example, path);
+  const isRequired = ({ traits }: Rows[number]) => traits.some((trait) => trait.startsWith('required'));
+  const place = ({ name }: Rows[number]) => {
+    const index = used.indexOf(name.replace(/.*\./, ''));
+    return index === -1 ? used.length : index;
+  };
+  return rows.toSorted((a, b) => Number(isRequired(b)) - Number(isRequired(a)) || place(a) - place(b));
+}
+
+/** The keys of the object at `path`, or of all the objects in a list there. */
+function keysAt(value: Json | undefined, path: readonly string[]): string[] {
+  if (Array.isArray(value)) return value.flatMap((item) => keysAt(item, path));
+  if (!isJsonObject(value)) return [];
+  const [key, ...rest] = path;
+  return key === undefined ? Object.keys(value) : keysAt(value[key], rest);
+}
+
+/** The input of `kind` at a path through objects and lists. Throws DiagnosticError. */
+export function inputAt(kind: string, inputs: readonly InputField[], path: readonly string[]): InputField {
+  const siblings = path.length > 1 ? (membersOf(inputAt(kind, inputs, path.slice(0, -1))) ?? []) : inputs;
+  const found = siblings.find(({ key }) => key === path.at(-1));
+  if (found !== undefined) return found;
+  const known = siblings.map(({ key }) => key);
+  throw failure('USAGE', `${kind} has no input ${path.join('.')}.`, didYouMean(path.at(-1) ?? '', known));
+}
+
+export function membersOf(input: InputField): readonly InputField[] | undefined {
+  return (input.item ?? input).members;
+}
+
+export function rowOf(input: InputField, traits: readonly string[] = []): Explanation['fields'][number] {
+  return { name: input.key, type: typeOf(input), traits: [...(input.required ? ['required'] : []), ...traits] };
+}
+
+function typeOf(input: InputField): string {
+  if (input.item !== undefined) return `list of ${typeOf(input.item)}`;
+  if (input.members !== undefined) return 'object';
+  const schema = z.toJSONSchema(input.schema(), CONVERSION);
+  if (schema.enum !== undefined) return schema.enum.join(' | ');
+  return schema.type === 'object' ? 'map' : String(schema.type ?? 'any');
+}

@@ -1,0 +1,163 @@
+import { hintOf } from '../core/command-hints.ts';
+import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
+import type { Author, UnmanagedEntry, UnmanagedReport } from '../core/documents/authors-and-unmanaged.ts';
+import type { UnmanagedQuery } from '../core/documents/inventory.ts';
+import type { FoundGrants, Sighted, UncoveredGrant } from '../core/documents/reports.ts';
+import { groupBy } from '../core/graph.ts';
+import type { Owned, OwnershipModel } from '../core/log/fold.ts';
+import type { Identified } from '../core/steps/action-spec.ts';
+import type { LiveGrant } from '../core/steps/authoritative-grants.ts';
+import { isJsonObject, type JsonObject, textAt } from '../core/values/value.ts';
+
+/** The resource or grant whose change history is asked for. */
+export type Finding =
+  /** `inheritsFrom` has the cloud ids of other resources whose changed fields the finding shows. */
+  | ({
+      readonly about: 'resource';
+      readonly inheritsFrom?: readonly string[];
+      /** The fields that differ. */
+      readonly paths?: readonly string[];
+    } & Identified)
+  | { readonly about: 'grant'; readonly resource: string; readonly role: string; readonly member: string }
+  | {
+      readonly about: 'unmanaged';
+      readonly type: string;
+      readonly id: string;
+      readonly scope: string;
+      /** Milliseconds since the epoch, if the resource says so. */
+      readonly createdAt?: number | undefined;
+    };
+
+export interface AuthorQuestion {
+  readonly finding: Finding;
+  /** Only later changes count, in milliseconds since the epoch. Null: all. */
+  readonly since: number | null;
+  /** Whether a change at this time counts. Default: every change after `since` does. */
+  readonly counts?: (time: number) => boolean;
+}
+
+/** The changes in any order, or why those of `place` can't be read. */
+export type AuthorAnswer =
+  | { readonly kind: 'read'; readonly authors: readonly Author[] }
+  /** With `hasNoHistory`, the cloud keeps no history there, so no role would help. */
+  | { readonly kind: 'unread'; readonly place: string; readonly why: Diagnostic; readonly hasNoHistory?: boolean };
+
+/** An unmanaged resource, with the sources of its authors and its dangers. */
+export interface FoundResource extends UnmanagedEntry {
+  readonly finding: Finding;
+  /** Its live fields, without secrets. Null if they could not be read. */
+  fields(): JsonObject | null;
+  /** For `GrantsQuery.leftOutPolicies`. Empty if it takes no grants. */
+  readonly policies: readonly string[];
+}
+
+export interface UnmanagedSearch extends Omit<UnmanagedReport, 'resources'>, Sighted {
+  readonly resources: readonly FoundResource[];
+  /** The left-out resources whose grants `--grants` checks all the same, such as a default account. */
+  readonly leftOutPolicies?: readonly string[];
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+/** Where to search: in a named scope, or in the projects or folders that hold these resources, and in further `homes`. */
+export type SearchPlace =
+  | { readonly scope: string }
+  | { readonly around: readonly Identified[]; readonly homes?: readonly string[] };
+
+export interface GrantsQuery {
+  /** These resources are checked, and so are the resources of the grants among them. */
+  readonly mine: readonly Owned[];
+  /** These are checked too. They come from a search for unmanaged resources. */
+  readonly leftOutPolicies?: readonly string[] | undefined;
+  /** The ownership of all stacks: a grant that any of them owns is no finding. */
+  readonly all: OwnershipModel;
+  /** Patterns of members whose grants are left out. Null: the cloud's own agents. */
+  readonly leaveOut: readonly string[] | null;
+  /** The grants that the cloud itself manages are findings too. */
+  readonly includesKept?: boolean;
+  /** Milliseconds since the epoch, for grants that expire. Default: the system's time. */
+  readonly now?: number;
+}
+
+/** The reads of `--who`, `--unmanaged` and `--grants`. A cloud's failure is a result, not an exception. */
+export interface Watcher {
+  /** The role that lets a caller see who changed a resource. */
+  readonly historyRole: string;
+  /** Returns the results in the order of the questions. Calls `onAnswer` whenever it has one more. */
+  findAuthors(questions: readonly AuthorQuestion[], onAnswer: () => void): Promise<readonly AuthorAnswer[]>;
+  findUnmanaged(place: SearchPlace, query: UnmanagedQuery): Promise<UnmanagedSearch>;
+  /** With a few reads: the warnings of disabled APIs that a search around these resources would give. */
+  trySearch?(around: readonly Identified[]): Promise<readonly Diagnostic[]>;
+  /** An unreadable policy is reported, and the others are still checked. */
+  findGrants(query: GrantsQuery): Promise<FoundGrants>;
+}
+
+export const IGNORED = 'resources that infra.yaml ignores';
+
+export const BOOT_DISKS = 'boot disks that go with their unmanaged machine';
+
+export const LEFT_OUT_MEMBERS = 'grants that --leave-out names';
+
+export function uncoveredGrant(
+  { urn, desired, isPublic, administers, membership }: LiveGrant,
+  stack: string,
+  holder: string | null,
+): UncoveredGrant {
+  const [resource, role, member] = [textAt(desired, 'resource'), textAt(desired, 'role'), textAt(desired, 'member')];
+  const condition = isJsonObject(desired['condition']) ? desired['condition'] : null;
+  return {
+    resource,
+    role,
+    member,
+    condition,
+    urn,
+    stack,
+    isPublic,
+    administers,
+    holder,
+    ...(membership && { membership }),
+  };
+}
+
+/** Splits unrecorded grants into the findings, and those that have a reason to be left out. */
+export function leftOutGrants(all: readonly UncoveredGrant[], reasonOf: (grant: UncoveredGrant) => string | null) {
+  const groups = groupBy(all, reasonOf);
+  const leftOut = [...groups].flatMap(([why, own]) => (why === null ? [] : { why, what: own.map(({ urn }) => urn) }));
+  return { grants: groups.get(null) ?? [], leftOut };
+}
+
+/** The search of a scope that can't be read. `place` is the `home` of its resources, if they have only one. */
+export function failedSearch(scope: string, why: Diagnostic, place: string | null = null): UnmanagedSearch {
+  const diagnostics = [{ ...why, severity: 'error' as const }];
+  const failedLists = [{ kind: 'everything', place, why: why.detail }];
+  return { resources: [], managed: 0, leftOut: [], notSearched: [scope], failedLists, diagnostics };
+}
+
+/** An error where the stack manages access. Elsewhere the caller may well lack the permission. `urn` is null unless the resource is owned. */
+export function uncheckedGrants(
+  resource: string,
+  urn: string | null,
+  why: Diagnostic,
+  isRequired: boolean,
+): FoundGrants {
+  const detail = `The grants on ${resource} are unchecked: ${why.detail}`;
+  const warning = diagnostic('GRANTS_UNCHECKED', detail, { urn, hint: hintOf(why) });
+  const problem: Diagnostic = isRequired ? { ...why, severity: 'error', detail, urn: urn ?? why.urn } : warning;
+  return { grants: [], diagnostics: [{ ...problem, grantsOn: resource }] };
+}
+
+export function joinSearches(searches: readonly UnmanagedSearch[]): UnmanagedSearch {
+  const leftOut = groupBy(
+    searches.flatMap((one) => one.leftOut),
+    ({ why }) => why,
+  );
+  return {
+    resources: searches.flatMap(({ resources }) => resources),
+    managed: searches.reduce((sum, { managed }) => sum + managed, 0),
+    leftOut: [...leftOut].map(([why, groups]) => ({ why, what: groups.flatMap(({ what }) => what) })),
+    leftOutPolicies: searches.flatMap(({ leftOutPolicies = [] }) => leftOutPolicies),
+    sighted: searches.flatMap(({ sighted = [] }) => sighted),
+    notSearched: [...new Set(searches.flatMap(({ notSearched }) => notSearched))],
+    failedLists: searches.flatMap(({ failedLists = [] }) => failedLists),
+    diagnostics: searches.flatMap(({ diagnostics }) => diagnostics),
+  };
+}

@@ -1,0 +1,109 @@
+// What a write to a resource without labels would meet.
+
+import { type Diagnostic, diagnostic, failure } from '../../../core/diagnostics.ts';
+import { phrase } from '../../../core/steps/reason-phrases.ts';
+import { type Assessment, bySeverity, obstructed, type Write } from '../../../core/steps/write-assessment.ts';
+import { displayObject, listAt, textAt } from '../../../core/values/value.ts';
+import { grantsLost } from '../../kit/lost-grants.ts';
+import type { Target } from '../../lifecycle-provider.ts';
+import { CHILD_KINDS } from '../actions.ts';
+import type { KindDefinition } from '../kind-types.ts';
+import { furtherUsers } from '../users-outside-run.ts';
+import type { Reads } from '../yc/reads.ts';
+import type { ChildKind } from './child.ts';
+import { entryClaims } from './entry-claims.ts';
+import { childId } from './identity.ts';
+import { changedFields, findChild, removalOf, writesEntries } from './observe.ts';
+import { listersOf, misfitInParent, missingListed, protectionOf } from './obstacles.ts';
+import { type Child, itemsIn } from './parents.ts';
+
+export async function assessChild(
+  definition: ChildKind,
+  write: Write,
+  target: Target,
+  reads: Reads,
+): Promise<Assessment> {
+  if (write.kind === 'create') {
+    const given = textAt(target.declaration.options, 'resource_id');
+    // The planner refuses a replacement with `resource_id` in its own words.
+    if (given === '' || write.replaces !== null)
+      return bySeverity(await problemsOfWrite(definition, target, reads, true));
+    const detail = `resource_id names ${given}, but there is no such ${definition.noun}, or another step has made it.`;
+    return obstructed(diagnostic('NOT_FOUND', detail));
+  }
+  const found = await findChild(definition, target, reads);
+  if (found === null) throw failure('STALE', `The ${definition.noun} ${write.live.id} is gone.`, 'Plan again.');
+  const notesOn = async (changed: readonly string[] | null) => {
+    const itemsOf = (kind: KindDefinition, id: string) => itemsIn(kind, id, reads);
+    const change = {
+      item: found.item,
+      desired: displayObject(target.desired),
+      actual: write.live.actual,
+      changed,
+      itemsOf,
+    };
+    // Only a plan shows the notes.
+    return (target.logged && (await definition.child.changeNotes?.(change))) ?? [];
+  };
+  if (write.kind === 'delete') {
+    const { obstacles, warnings } = await assessDelete(definition, found, target, reads);
+    return { obstacles, warnings: [...warnings, ...(await notesOn(null))] };
+  }
+  const changed = changedFields(definition, target, write.live);
+  const problems = await problemsOfWrite(definition, target, reads, writesEntries(target, changed));
+  return bySeverity([...problems, ...(await notesOn(changed))]);
+}
+
+async function problemsOfWrite(definition: ChildKind, target: Target, reads: Reads, hasEntries: boolean) {
+  const missing = (await misfitInParent(definition, target, reads)) ?? (await missingListed(definition, target, reads));
+  const claims = hasEntries && target.logged ? await entryClaims(target, target.logged, reads) : [];
+  return [...(missing === null ? [] : [missing]), ...claims];
+}
+
+async function assessDelete(definition: ChildKind, found: Child, target: Target, reads: Reads): Promise<Assessment> {
+  const protection = await protectionOf(definition, found, reads, target.peers);
+  const lost = await (target.declaration.replacedBy === undefined
+    ? listersOf(definition, found, reads, target.peers)
+    : lostPermissions(definition, found, reads));
+  const { blockers = [], warnings = [], leftovers = [] } = (await removalOf(definition, found, reads)) ?? {};
+  const used = { kind: definition.kind, id: found.item.key, folderId: reads.yc.settings.folderId };
+  const ending = [...[found.item, ...found.older].map(({ key }) => key), ...leftovers];
+  const users = await furtherUsers(used, ending, target, reads);
+  return {
+    obstacles: [
+      ...(await possessionsOf(definition, found, reads)),
+      ...protection,
+      ...lost,
+      ...blockers,
+      ...users.obstacles,
+    ],
+    warnings: [...warnings, ...users.warnings],
+  };
+}
+
+/** A warning that names the users, other than its owner, whose permission goes with a replaced database. */
+async function lostPermissions({ child, noun }: ChildKind, { parent, item }: Child, reads: Reads) {
+  const [users, { listedIn }] = [CHILD_KINDS.find(({ kind }) => kind === child.ownerKind), child];
+  if (users === undefined || listedIn === undefined) return [];
+  const names = (await reads.items(users, parent))
+    .filter(({ key, fields }) => key !== item.fields['owner'] && listAt(fields, listedIn).includes(item.key))
+    .map(({ key }) => key);
+  const hint = `A step of this plan that has ${item.key} in its ${listedIn} gives it again. Apply the others afterwards.`;
+  return names.length === 0 ? [] : [grantsLost(phrase('permissions_lost', noun, item.key, names), hint)];
+}
+
+/**
+ * The sibling children that this one owns, such as a user's databases. The engine drops those that the plan deletes
+ * first.
+ */
+async function possessionsOf({ kind }: ChildKind, { parent, item }: Child, reads: Reads): Promise<Diagnostic[]> {
+  const blockers: Diagnostic[] = [];
+  for (const other of CHILD_KINDS.filter(({ child }) => child.ownerKind === kind))
+    for (const { key } of (await reads.items(other, parent)).filter(({ fields }) => fields['owner'] === item.key)) {
+      const hint = `Give the ${other.noun} another owner and apply that, or delete it first.`;
+      blockers.push(
+        diagnostic('CONFLICT', `It owns the ${other.noun} ${key}.`, { resourceId: childId(parent, key), hint }),
+      );
+    }
+  return blockers;
+}

@@ -1,0 +1,101 @@
+// Clusters, groups and schedules make resources by themselves. While its maker exists, such a resource is no orphan.
+import { once } from '../../../core/values/value.ts';
+import { discovery, together } from '../../kit/reader-support.ts';
+import { kindOf } from '../actions.ts';
+import { withCheckedMarks } from '../made-by-cloud.ts';
+import { RESOURCE_LABEL } from '../ownership-labels.ts';
+import { listAll, listOrCause, type Reads } from '../yc/reads.ts';
+import { findOtherKind, type OtherKind } from '../yc/undeclarable-kinds.ts';
+import { type Listed, listMade, type OtherResource } from '../yc/undeclarable-reads.ts';
+
+interface Making {
+  readonly maker: string;
+  readonly kinds: readonly string[];
+  /** The id of the maker that a resource's name or labels point to, or ANY. Left out: the maker lists its parts. */
+  readonly markOf?: (resource: Listed) => string | undefined;
+}
+
+/** The mark does not say which of the folder's makers it is. */
+const ANY = '*';
+const VOLUME_NAME = /^k8s-csi-[0-9a-f]{40}$/;
+const BALANCER_NAME = /^k8s-[0-9a-f]{40}$/;
+
+const MAKINGS: readonly Making[] = [
+  {
+    maker: 'kubernetes_cluster',
+    kinds: ['disk'],
+    // The label alone proves nothing: a person's disk gets it too, once a pod mounts the disk.
+    markOf: ({ name, labels }) =>
+      VOLUME_NAME.test(name) ? (labels['managed-kubernetes-cluster-id'] ?? ANY) : undefined,
+  },
+  {
+    maker: 'kubernetes_cluster',
+    kinds: ['network_balancer', 'target_group'],
+    markOf: ({ name, labels }) => labels['cluster-name'] ?? (BALANCER_NAME.test(name) ? ANY : undefined),
+  },
+  {
+    maker: 'kubernetes_cluster',
+    kinds: ['alb_load_balancer', 'alb_http_router', 'alb_backend_group', 'alb_target_group'],
+    markOf: ({ labels }) => (labels['system'] === 'yc-alb-ingress' ? (labels['cluster_ref_label'] ?? ANY) : undefined),
+  },
+  {
+    maker: 'dataproc_cluster',
+    kinds: ['instance', 'instance_group'],
+    markOf: ({ labels }) => ('subcluster_id' in labels ? labels['cluster_id'] : undefined),
+  },
+  { maker: 'kubernetes_node_group', kinds: ['instance_group'] },
+  { maker: 'instance_group', kinds: ['instance', 'target_group', 'alb_target_group'] },
+  { maker: 'snapshot_schedule', kinds: ['snapshot'] },
+];
+
+export interface MadeByCloud {
+  readonly ids: ReadonlySet<string>;
+  /** By id, the sort of maker that a resource may have, and that could not be read. */
+  readonly doubts: ReadonlyMap<string, string>;
+}
+
+/** Lists a kind that no step can declare. */
+export type OtherLists = (kind: OtherKind) => Promise<readonly OtherResource[]>;
+
+/** Finds the resources whose makers exist, and their parts. It reads only the makers that one of them may have. */
+export async function findMade(reads: Reads, others: OtherLists, resources: readonly Listed[]): Promise<MadeByCloud> {
+  const ids = new Set(resources.filter(({ isBuiltIn }) => isBuiltIn).map(({ id }) => id));
+  const doubts = new Map<string, string>();
+  const makersOf = once((kind: string) => discovery(() => readMakers(reads, others, kind)));
+  // A resource that a stack has taken over is that stack's.
+  const open = resources.filter(({ id, labels }) => !ids.has(id) && !(RESOURCE_LABEL in labels));
+  const checks = MAKINGS.map(async (making) => {
+    const { maker, kinds, markOf } = making;
+    const suspects = open.filter((one) => kinds.includes(one.kind) && (!markOf || markOf(one) !== undefined));
+    if (suspects.length === 0) return;
+    const makers = await makersOf(maker);
+    for (const suspect of suspects) {
+      if (makers.kind === 'failed') doubts.set(suspect.id, (findOtherKind(maker) ?? kindOf(maker)).plural);
+      else if (makers.found.some((one) => hasMade(one, suspect, making))) ids.add(suspect.id);
+    }
+  });
+  await together(checks);
+  const parts = resources.filter(({ id }) => ids.has(id)).flatMap(({ partIds = [] }) => partIds);
+  return { ids: new Set([...ids, ...parts]), doubts };
+}
+
+/** Only its machine tells that a disk is a group's, so a search for disks needs the machines too. */
+export async function machinesOfDisks(reads: Reads, resources: readonly Listed[]): Promise<readonly Listed[]> {
+  const has = (wanted: string) => resources.some(({ kind }) => kind === wanted);
+  if (!has('disk') || has('instance')) return [];
+  return await withCheckedMarks(reads, (await listOrCause(reads, kindOf('instance'))).found);
+}
+
+function hasMade({ id, partIds = [] }: Listed, resource: Listed, { markOf }: Making): boolean {
+  return markOf === undefined ? partIds.includes(resource.id) : [ANY, id].includes(markOf(resource) ?? '');
+}
+
+async function readMakers(reads: Reads, others: OtherLists, name: string): Promise<readonly Listed[]> {
+  const kind = findOtherKind(name);
+  if (kind === null) return await listAll(reads, [kindOf(name)]);
+  const withParts = async (maker: OtherResource) => ({
+    ...maker,
+    partIds: [...maker.partIds, ...(await listMade(reads.yc, kind, maker.id))],
+  });
+  return await together((await others(kind)).map(withParts));
+}

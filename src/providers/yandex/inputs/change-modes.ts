@@ -1,0 +1,76 @@
+import type { JsonObject, ValueObject } from '../../../core/values/value.ts';
+import type { Live, LiveRule } from '../live-resource.ts';
+
+/** The ways in which a field changes. A refusal continues a sentence that starts with the field's name. */
+export const CHANGES = {
+  'in place': { rule: 'mutable', text: 'changed in place' },
+  grow: { rule: 'growOnly', refusal: 'can grow in place, but not shrink: keep the live value, or make another NOUN' },
+  replace: {
+    rule: 'fixed',
+    refusal: 'can only be changed by replacing the NOUN, and infra replaces nothing as a side effect',
+  },
+  stop: {
+    rule: 'fixed',
+    refusal:
+      'can only be changed while the machine is stopped, and infra does not move it: change it by hand, or keep the live value',
+  },
+  restart: {
+    rule: 'fixed',
+    refusal:
+      'can only be changed while the machine is stopped: set allow_restart: true beside input, or keep the live value',
+  },
+  'by hand': { rule: 'fixed', refusal: 'is not changed by infra: change it with yc, or keep the live value' },
+  deploy: { rule: 'mutable', text: 'changed by a new deployment' },
+  unreadable: {
+    rule: 'mutable',
+    text: 'yc never returns it, so infra compares it with the log, and an edit is an update',
+  },
+  labels: { rule: 'merged', text: 'declared labels are changed in place; labels that others have set are kept' },
+  interface: {
+    rule: 'fixed',
+    refusal:
+      "is a change of the machine's network interface, which infra does not make: change it by hand (yc compute instance update-network-interface), or keep the live value",
+  },
+  'public address': {
+    rule: 'fixed',
+    refusal:
+      "is a change of the machine's network interface, which infra does not make: change it by hand (yc compute instance add-one-to-one-nat, or remove-one-to-one-nat), or keep the live value",
+  },
+  // `yc` never shows the value, so only the label infra-spec can tell that it changed.
+  'create only': { rule: 'identity', text: 'used only at creation; yc never returns it' },
+} as const;
+
+/** Null stands for an option of the step, which is not a field. */
+export type FieldChange = keyof typeof CHANGES | null;
+
+/** An update of a resource with labels. */
+export interface Update {
+  readonly id: string;
+  readonly desired: JsonObject;
+  readonly actual: JsonObject;
+  /** The desired values that differ. */
+  readonly changed: JsonObject;
+  /** Whether any changed field has this sort of change. */
+  readonly changes: (change: FieldChange) => boolean;
+  /** The command `update` with the fields' own flags, if there are any. */
+  readonly update: readonly (readonly string[])[];
+  /** Null in a plan, which does not know the rules' ids. */
+  readonly rules: readonly LiveRule[] | null;
+  readonly status: string;
+  /** The plan has shown that the machine is stopped and started again. */
+  readonly restarts: boolean;
+  /** The live settings that the step does not declare. A command that would reset one of them sends it again. */
+  readonly otherSettings?: JsonObject | undefined;
+}
+
+/** An update as a plan knows it. `changed` has the keys of the fields that differ. */
+export interface PlannedUpdate extends Pick<Update, 'changes'> {
+  readonly live: Live;
+  readonly desired: ValueObject;
+  readonly changed: readonly string[];
+}
+
+export interface UpdatedStep extends Pick<Update, 'actual' | 'otherSettings'> {
+  readonly desired: JsonObject;
+  readonly folderId: string;
+}

@@ -1,0 +1,475 @@
+// The types from which a kind is defined. define-kind.ts has the functions.
+
+import type { Omission } from '../../core/changes/ignored-by-drift.ts';
+import type { Diagnostic } from '../../core/diagnostics.ts';
+import type { FieldRule, InputProblem, PresentObservation } from '../../core/steps/action-spec.ts';
+import type { InputFile } from '../../core/steps/local-files.ts';
+import type { Succession } from '../../core/steps/replacement-conflicts.ts';
+import type { Step } from '../../core/steps/step.ts';
+import type { Json, JsonObject, ValueObject } from '../../core/values/value.ts';
+import type { DangerRules } from '../kit/dangers.ts';
+import type { EditEffect } from '../kit/edit-effects.ts';
+import type { InputField, Rule } from '../kit/inputs.ts';
+import type { Target } from '../lifecycle-provider.ts';
+import type { FieldChange, PlannedUpdate, Update, UpdatedStep } from './inputs/change-modes.ts';
+import type { Item, Labels, Live, Removal } from './live-resource.ts';
+
+/** Arguments of `yc`. */
+export type Words = readonly string[];
+
+/** The arguments of a create that are not desired fields. */
+export interface CreateExtras {
+  readonly labels: Labels;
+  /** The IP address of the dependency that `isUsedByIp`. */
+  readonly publicAddress: string;
+  readonly userDataPath: string | null;
+}
+
+/** One field of a kind: its input, its `yc` flag, and how it changes. */
+export interface Field {
+  readonly input: InputField;
+  /** Null: an option of the step, which is neither compared nor recorded. */
+  readonly change: FieldChange;
+  /** The flag that takes the value, or a function that gives the arguments. Used only where the field is set. */
+  readonly flag?: string | ((value: string, desired: JsonObject) => Words);
+  /** For `update`, where it differs from `flag`. */
+  readonly updateFlag?: string | ((value: string, changed: JsonObject, step: UpdatedStep) => Words);
+  /** The input names a step of that kind, and the desired `field` gets the id of its resource. */
+  readonly needs?: {
+    readonly kind: KindDefinition;
+    readonly field: string;
+    readonly isRequired: boolean;
+    /** An input that gives the id instead, for a resource of another module, stack or tool. */
+    readonly byId?: InputField;
+  };
+  /** The live value is reported only to steps that set the field. A new field needs this to keep older digests. */
+  readonly onlyIfSet?: true;
+  /** See `FoundFields.onUnlessSet`. */
+  readonly isOnUnlessSet?: true;
+  /** A step that drops the input counts as declaring `usual` from then on. */
+  readonly isResetIfDropped?: true;
+  /**
+   * The field stays out of the label `infra-spec`, so that a step can gain or lose it. Implied for all but the basic
+   * kinds.
+   */
+  readonly isUnspecified?: true;
+  /** `create` has no flag for it, so an update follows. */
+  readonly isSetAfterCreate?: true | ((desired: ValueObject) => boolean);
+  /** The input is a secret, which only stdin carries. Says what is wrong with its value, without quoting it. */
+  readonly secret?: (value: string) => string | null;
+  /** The dotted paths of the secrets inside the input, if it is no secret as a whole. */
+  readonly secretPaths?: readonly string[];
+  /** People put secrets there by hand, so live values are shown only if the step declares them. */
+  readonly mayHoldSecrets?: true;
+  /** Its strings may have the signs of `yc`'s syntax, and its commands depend on whether they do. */
+  readonly takesAnyText?: true;
+  /** Each update sends it again, as each deployment does with its own fields. */
+  readonly isResent?: true;
+  /** The input is a list of ids, instead of the one id in that field. */
+  readonly isListOf?: string;
+  /** Of this map, only the keys that the step declares are compared. */
+  readonly comparesDeclaredKeys?: true;
+  /** The cloud's default. Imports and baselines treat this live value as not set. */
+  readonly usual?: Json;
+  /** Returns the live value in the declared form, where the cloud normalises two declared values to one. */
+  readonly asDeclared?: (live: Json, declared: Json, folderId: string) => Json;
+  /** `yc` takes the value only from a file. `flag` has the placeholder `<key>` for a private copy. */
+  readonly isSentAsFile?: true;
+  /**
+   * No member identifies an element of this list, so it is compared as one value: parts of two elements must never be
+   * mixed.
+   */
+  readonly isUnkeyed?: true;
+  /** Why no update leads from `actual` to `desired`, or null. It continues a sentence that starts with the key. */
+  readonly refusal?: (desired: Json, actual: Json) => string | null;
+  /** No other value gets past the `refusal`, so its hint offers a replacement. */
+  readonly isReplacedIfRefused?: true;
+  /** The input is the path of a local file, which `yc` reads. */
+  readonly file?: LocalFile;
+}
+
+export interface LocalFile {
+  readonly flag: string;
+  readonly noun: string;
+  readonly maxBytes: number;
+  /** The file must be readable only by its owner. */
+  readonly isPrivate?: true;
+}
+
+interface Dependency {
+  readonly input: string;
+  readonly required: boolean;
+  readonly kind: KindDefinition;
+  readonly field: string;
+  readonly takesId: boolean;
+}
+
+/** An ensure step with the steps that it depends on, by field. */
+export interface LinkedStep {
+  readonly step: Step;
+  readonly definition: KindDefinition;
+  readonly values: ValueObject;
+  readonly needs: ReadonlyMap<string, LinkedStep>;
+}
+
+/** The made-up id and public address of a resource. */
+export interface Example {
+  readonly id: string;
+  readonly ip: string;
+  /** The declared values of its step. Empty unless the step enforces them. */
+  readonly values: ValueObject;
+}
+
+export interface KindTraits {
+  /** The kind's name in URNs. Its actions have it without a leading `<service>_`. */
+  readonly kind: string;
+  readonly service: string;
+  /** The kind's name in messages. */
+  readonly noun: string;
+  readonly plural: string;
+  /** Follows the noun in a plan, for a kind without a name. `{field}` stands for a value. */
+  readonly subject?: string;
+  /** The words before a verb of `yc`, if they are not those of its actions. */
+  readonly command?: Words;
+  readonly createVerb?: (desired: JsonObject) => string;
+  /** The word that follows `create` and `update`. */
+  readonly subcommand?: (desired: JsonObject) => string;
+  readonly getFlags?: Words;
+  readonly deleteFlags?: Words;
+  readonly labelsFlag?: string;
+  /** The rule for the resource's name. Default: `plainName`. */
+  readonly nameRule?: Rule;
+  /** Where no second resource can have its name. Left out: in its folder. */
+  readonly nameScope?: 'a cloud' | 'all clouds';
+  /** Its labels may have ".", "/" and "@" too. */
+  readonly hasWideLabels?: true;
+  /** The resource's name is its id, and obeys this rule. */
+  readonly nameAsId?: Rule;
+  /** For a kind without a folder of its own: it is in the folder's cloud, or in the folder of that dependency. */
+  readonly scope?: 'cloud' | { readonly through: string };
+  /** A further list that has some of its fields. `read` gives null where the rows have another shape. */
+  readonly details?: {
+    readonly words: (id: string) => Words;
+    readonly read: (rows: unknown, folderId: string) => Partial<Live> | null;
+    /** The response is one document, so the command has no `--limit`. */
+    readonly isSingle?: true;
+  };
+  /** The oldest `yc` that has the commands for these values. */
+  readonly needsVersion?: (desired: ValueObject) => string | null;
+  /** Its writes take minutes, so they are sent with `--async`, logged, and polled. */
+  readonly isSlow?: true;
+  /** The keys of `Live.outputs` or `Item.outputs` that other steps may use. */
+  readonly outputs?: readonly string[];
+  /** The results that an update leaves as they are, unless it changes one of the fields listed with them. */
+  readonly stableResults?: Readonly<Record<string, readonly string[]>>;
+  /** `steps.<step>.value` is the resource's secret. */
+  readonly hasPayload?: true;
+  /** Why a step with these inputs has no `value` all the same, or null. */
+  readonly lacksPayload?: (values: ValueObject) => string | null;
+  /** Only the six basic kinds have this, because their digests depend on it. Lower numbers come first. */
+  readonly order?: Order;
+  /** The resource is protected by default, and so are its contents. */
+  readonly holdsData?: true;
+  /** A member of another kind's input that takes this kind's id. The plan checks a result that stands there. */
+  readonly namedIn?: { readonly input: string; readonly key: string };
+  readonly isGrant?: true;
+  /** The cloud makes the folder's default one on first use. A step of that name takes it over. */
+  readonly hasDefault?: true;
+  /** The kinds that can send their logs to it, each with the field that has the `log_group_id`. */
+  readonly logWriters?: Readonly<Record<string, string>>;
+  /** See `ResourceTraits.mustBeEmpty`. */
+  readonly mustBeEmpty?: true;
+  /** See `ResourceTraits.lastingUses`. */
+  readonly lastingUses?: string;
+  /** The uses in its row of a list that block a delete, whoever owns it. Default: all that its inputs can have. */
+  readonly blockingUses?: (live: Live) => readonly string[];
+  /** The resource is a service account: other resources act as it. */
+  readonly isAccount?: true;
+  /** The status in which other resources can use it. */
+  readonly readyStatus?: string;
+  /** Its dependants are its contents: protecting it protects them. */
+  readonly isContainer?: true;
+  /** Even a delete step respects its default protection, because data elsewhere is lost with it. */
+  readonly hasFirmProtection?: true;
+  /** Its result may have `AUTO_DELETED`. */
+  readonly takesOthersAlong?: true;
+  /** Deleting it destroys data. */
+  readonly losesData?: boolean;
+  /** How a disposable resource is emptied before its delete. `obstacle` is the remedy for contents that stay. */
+  readonly emptying?: {
+    readonly words: (id: string) => Words;
+    readonly effect: string;
+    readonly obstacle: (live: Live) => string | null;
+  };
+  /** Its dangerous values and changes, by field. */
+  readonly dangers?: DangerRules;
+  /** Its dependants refer to it by its IP address, not by its id. */
+  readonly isUsedByIp?: true;
+  /** Only `get --full` shows its metadata. */
+  readonly hasMetadata?: true;
+  /** `yc` has no `list-operations` for it. */
+  readonly lacksOperations?: true;
+  /** `yc` has no `add-labels` for it, so the whole map is sent. */
+  readonly replacesLabels?: true;
+  /** Inputs that are given together or not at all. */
+  readonly together?: readonly (readonly [string, string])[];
+  /** A step needs one of these inputs, unless `resource_id` says that the resource exists. */
+  readonly neededToCreate?: readonly string[];
+  /** Names its `create only` fields in messages. */
+  readonly hiddenNoun?: string;
+  /** Groups of desired keys, of which a step has exactly one. */
+  readonly oneOf?: readonly (readonly string[])[];
+  /** Items of the input `list` may name a step of `kind`, by default this one. `self` replaces a step's own name. */
+  readonly peers?: {
+    readonly list: string;
+    readonly input: string;
+    readonly field: string;
+    readonly kind?: KindDefinition;
+    readonly self?: JsonObject;
+    /** The order of deletion among peers enters no digest. A newer input needs this to keep older digests. */
+    readonly hasSoftOrder?: true;
+  };
+  /** Whether another ensure step, which does not name this one, must wait for it. */
+  readonly precedes?: (self: LinkedStep, other: LinkedStep) => boolean;
+  readonly defaults?: (values: ValueObject) => ValueObject;
+  /** Checks several inputs against each other. */
+  readonly check?: (values: ValueObject) => readonly InputProblem[];
+  /** Checks the contents of its local files, by input, against the other inputs. */
+  readonly checkFiles?: (contents: ReadonlyMap<string, Buffer>, desired: ValueObject) => readonly InputProblem[];
+  /** The kind has the input `archive`, whose ZIP a command gets in place of the file of `sentAs`. */
+  readonly archive?: {
+    readonly sentAs: Field;
+    /** The values that follow from the ZIP. A command that deploys nothing has not made one. */
+    readonly read: (
+      zip: InputFile | undefined,
+      values: ValueObject,
+    ) => { readonly values: ValueObject; readonly problems: readonly InputProblem[] };
+  };
+  /** Checks all ensure steps of the kind against each other and against their dependencies. */
+  readonly checkLinks?: (steps: readonly LinkedStep[]) => readonly Diagnostic[];
+  /** Why these values don't fit the declared ones of a step that they name, or null. `holder` may be a list's item. */
+  readonly misfitWith?: (used: LinkedStep, holder: ValueObject) => string | null;
+  /** The resource and all that it names must belong to one network. */
+  readonly isInOneNetwork?: true;
+  /** The things that only one resource of the kind can have, in words, such as `the queue <id>`. Takes live fields too. */
+  readonly claims?: (values: JsonObject) => readonly string[];
+  /** Examples of the results that the cloud chooses, with which a plan checks the inputs that wait for them. */
+  readonly exampleResults?: (example: Example) => JsonObject;
+  readonly succession?: Succession;
+  /** Flags of `create` that combine several fields. They follow the fields' own flags. */
+  readonly createFlags?: (desired: JsonObject, extras: CreateExtras) => Words;
+  /** For a create that the real `yc` may refuse: what it would then lack, and the command that has it. */
+  readonly ifRefused?: { readonly complaint: string; readonly words: (create: Words) => Words };
+  /** Why the cloud would refuse the declared values, where that takes further reads. `live` is null for a create. A warning blocks nothing. */
+  readonly obstacle?: (
+    target: Target,
+    live: Live | null,
+    list: (kind: KindDefinition) => Promise<readonly Live[]>,
+  ) => Promise<Diagnostic | null>;
+  /** Notes that a plan shows with a create. */
+  readonly createNotes?: (desired: ValueObject) => readonly Diagnostic[];
+  /** Flags of `create` for parts that no step declares, and without which `yc` may refuse. No digest covers them. */
+  readonly builtInFlags?: Words;
+  /** The edits that interrupt it, can't be undone, or are not in effect at once. */
+  readonly effects?: readonly EditEffect[];
+  /** The paths of the inputs that this step leaves to the cloud, and that no baseline has. */
+  readonly assignedInputs?: (desired: JsonObject) => readonly string[];
+  /** The further consequences of an update. An error refuses the update. */
+  readonly updateNotes?: (update: PlannedUpdate) => readonly Diagnostic[];
+  /** The names of the parts that a delete ends. A part that appears after the plan makes the plan stale. */
+  readonly lostParts?: (live: Live) => readonly string[];
+  /** Describes what a delete takes along. `successor` has the desired values of the resource that replaces it. */
+  readonly deleteNotes?: (live: Live, successor?: ValueObject) => readonly Diagnostic[];
+  /** Flags that each `update` gets beyond `given`, since it may reset a field without a flag. No digest covers them. */
+  readonly resentFlags?: (values: JsonObject, given: Words) => Words;
+  /**
+   * The cloud refuses the delete for a while after a resource of these kinds has used this one. `text` says how long.
+   */
+  readonly heldAfter?: { readonly kinds: readonly string[]; readonly text: string };
+  /** All commands of an update, for a kind with changes that `update` can't make. */
+  readonly updateCommands?: (update: Update) => readonly Words[];
+  /** Why no step can declare a resource with these live fields, or null. */
+  readonly importObstacle?: (fields: JsonObject) => string | null;
+  /** Adjusts an imported input. `linked` are the dependency fields that lead to steps. */
+  readonly forImport?: (input: JsonObject, linked: readonly string[]) => JsonObject;
+  /** In the order of their flags, which is part of a plan's digest. A kind with labels has `name` and `labels` as well. */
+  readonly fields: readonly Field[];
+}
+
+/** A kind is imported after its dependencies, and deleted before them. */
+interface Order {
+  readonly inventory: number;
+  readonly import: number;
+  readonly delete: number;
+}
+
+export interface KindSpec<Row> extends KindTraits {
+  /** The members of `yc`'s JSON that are read. */
+  readonly row: { safeParse(value: unknown): { data?: Row | undefined } };
+  readonly live: (row: Row) => Partial<Live>;
+}
+
+/** A kind with the tables that follow from its fields. */
+export interface KindDefinition extends KindTraits {
+  /**
+   * One of the six basic kinds, which `inventory` and `import` list by default. Released plans also fix their order,
+   * labels and requests, so rules that would change a digest apply only to the other kinds.
+   */
+  readonly isListedByDefault: boolean;
+  /** Each write is known to return the resource. For any other kind, a read confirms each command. */
+  readonly answersWithResource: boolean;
+  /** Set for a kind without labels, which lives inside another resource. */
+  readonly child?: ChildTraits;
+  readonly command: Words;
+  readonly order: Order;
+  readonly dependencies: readonly Dependency[];
+  readonly unspecified: readonly string[];
+  /** The keys of the kind's options, and of its `create only` fields. */
+  readonly options: readonly string[];
+  readonly hidden: readonly string[];
+  readonly changedByHand: readonly string[];
+  readonly fieldRules: Readonly<Record<string, FieldRule>>;
+  readonly hindrances: Readonly<Record<string, string>>;
+  /** Parses one of `yc`'s objects. Null if it has another shape. */
+  readonly parse: (row: unknown) => Live | null;
+}
+
+/** The resource that a child is in. */
+export interface Parent {
+  readonly kind: KindDefinition;
+  /** The child's field that holds `id`. */
+  readonly field: string;
+  readonly id: string;
+}
+
+export interface ChildChange {
+  readonly parent: Parent;
+  readonly desired: JsonObject;
+  /** The desired values that differ from `actual`. */
+  readonly changed: JsonObject;
+  /**
+   * This field and the next two are empty for a create. `actual.older` has the keys of earlier items that the server
+   * issued to the step.
+   */
+  readonly key: string;
+  readonly actual: JsonObject;
+  readonly resource: JsonObject;
+  /** The description that says which step and run wrote the item. */
+  readonly marker: string;
+  /** From the read just before a delete. A plan lacks it, because the run's other steps may change it. */
+  readonly removal?: Removal | undefined;
+  /** A rotation leaves the older keys to a later write. */
+  readonly keepsOldKeys?: boolean | undefined;
+}
+
+/**
+ * A command that gets a secret on stdin. The secret comes from the step's input, or from the previous command's
+ * response.
+ */
+export interface SecretCommand {
+  readonly words: Words;
+  /** Null if the response lacks the secret. */
+  readonly stdin: (source: SecretSource) => Promise<string | null> | string | null;
+}
+
+interface SecretSource extends Pick<Inspection, 'itemsOf'> {
+  /** The step's secrets, by their dotted paths in its input. */
+  readonly secrets: ReadonlyMap<string, string>;
+  readonly answer: unknown;
+}
+
+export type ChildCommands = readonly (Words | SecretCommand)[];
+
+/** An operation's `metadata`: its `@type`, and the ids and names of its subject. */
+export type OperationMetadata = Readonly<Record<string, unknown>>;
+
+export interface ChildTraits {
+  /** The dependency fields that can hold the parent's id. A step has one of them. */
+  readonly parents: readonly string[];
+  /** A further field that can hold the parent's id: that of the folder's cloud, which no step declares. */
+  readonly cloudField?: string;
+  /** The verb and flags that list a parent's items. */
+  readonly list: (parent: Parent) => Words;
+  /** The member that has the rows, if the response is an object. */
+  readonly listKey: string;
+  /** Null where the row has another shape. Empty for a row that does not count. */
+  readonly items: (row: unknown, parent: Parent) => readonly Item[] | null;
+  /**
+   * An item's key by its fields. Without this function the server issues an id, and the step's item is the newest one
+   * with its marker.
+   */
+  readonly keyOf?: (fields: JsonObject) => string;
+  /** The child's description takes a marker, which proves who created it. */
+  readonly isMarked?: true;
+  /** Creating the child twice does no harm, so one that appeared after the plan is accepted. */
+  readonly isIdempotent?: true;
+  /** The cloud accepts the same create again without effect, so a create that no read shows may be planned anew. */
+  readonly isRepeatable?: true;
+  /** Whether an operation of the parent may have written the item with this key. */
+  readonly isWrittenBy?: (metadata: OperationMetadata, key: string) => boolean;
+  /**
+   * The API's name for the child, as in `CreateUserMetadata`. With it, the parent's operations settle a lost response.
+   */
+  readonly apiName?: string;
+  /** The deletion of its parent is refused (`error`) or warned of while the item is there. */
+  readonly inDeletedParent?: 'error' | 'warning';
+  /** Desired keys that `defaults` adds, and that no input sets. */
+  readonly derived?: readonly string[];
+  /** Adjusts the live values that the step is compared with. */
+  readonly inspect?: (context: Inspection) => Promise<Inspected> | Inspected;
+  /** Why the parent can't have this child, or null. */
+  readonly misfit?: (parentFields: ValueObject, desired: ValueObject) => string | null;
+  /** The child's field `owner` names a sibling of this kind, which the cloud then refuses to delete. */
+  readonly ownerKind?: string;
+  /** The field in which children of the `ownerKind` list this one. Its deletion takes it out of their lists. */
+  readonly listedIn?: string;
+  /** Without a deletion protection of its own, it has its parent's. */
+  readonly inheritsProtection?: true;
+  /** The parent says which of these children is the current one. */
+  readonly hasCurrent?: true;
+  /** An update adds to this list before it deletes from it. It deletes only if a read shows every declared element. */
+  readonly addsFirst?: string;
+  /** `resource_id` may name a child that has no marker, by the id that the server issued. */
+  readonly isAdoptable?: true;
+  /** The entries that a step writes into the secret `lockbox_id`. */
+  readonly entryKeys?: (desired: ValueObject) => readonly string[];
+  /** Set for a key, whose older items are deleted by a write of their own if they have users. */
+  readonly keys?: {
+    /** Whether an update of these fields makes a new key. */
+    readonly needsNew: (changed: readonly string[]) => boolean;
+    readonly deleting: (id: string) => Words;
+  };
+  /** The effects of an update or a delete beyond its diff. An error refuses an update. */
+  readonly changeNotes?: (change: PlannedChildChange) => Promise<readonly Diagnostic[]>;
+  /** `items` are all those of its parent. */
+  readonly removalOf?: (item: Item, items: readonly Item[], parent: Parent) => Removal;
+  readonly create: (change: ChildChange) => ChildCommands;
+  readonly update: (change: ChildChange) => ChildCommands;
+  readonly remove: (change: ChildChange) => ChildCommands;
+}
+
+export interface PlannedChildChange extends Pick<Inspection, 'item' | 'desired' | 'itemsOf'> {
+  readonly actual: JsonObject;
+  /** The keys of the fields that differ. Null for a delete. */
+  readonly changed: readonly string[] | null;
+}
+
+export interface Inspected
+  extends Pick<Item, 'fields' | 'outputs'>,
+    Partial<Pick<PresentObservation, 'warnings' | 'usage'>> {
+  /** The parts that no read can compare. */
+  readonly omitted?: readonly Omission[];
+  /** Values for the baseline, where those in `fields` leave something out. It takes the desired value of a step or a fact. */
+  readonly watched?: (desired: JsonObject) => JsonObject;
+}
+
+export interface Inspection {
+  readonly item: Item;
+  readonly desired: JsonObject;
+  /** The values that were last applied. */
+  readonly applied: JsonObject;
+  /** The declared values of its dependencies of that kind that this plan creates or replaces. */
+  readonly pendingOf: (kind: KindDefinition) => readonly ValueObject[];
+  /** The items of another child kind in the parent of this id. */
+  readonly itemsOf: (kind: KindDefinition, parentId: string) => Promise<readonly Item[]>;
+}

@@ -1,0 +1,36 @@
+// A step's result, as later steps read it.
+
+import type { ResultShape } from '../../core/steps/result-shape.ts';
+import { REDACTED } from '../../core/values/redaction-marks.ts';
+import { mapMembers } from '../../core/values/value.ts';
+import { isCredential } from './credentials.ts';
+import type { KindDefinition } from './kind-types.ts';
+import type { Live } from './live-resource.ts';
+
+/** The value of `steps.<step>.resource`. */
+export function resourceOf(live: Live) {
+  return { ...summaryOf(live), ...live.outputs };
+}
+
+/** The members that every kind with labels has. */
+export function summaryOf({ id, name, kind, status, zoneId, labels, publicAddresses }: Live) {
+  // A bucket's tags take any text.
+  const shown = mapMembers(labels, (text) => (isCredential(text) ? REDACTED : text));
+  return { id, name, kind, status, zone_id: zoneId, labels: shown, public_addresses: publicAddresses };
+}
+
+const SUMMARY = {
+  id: 'value',
+  name: 'value',
+  kind: 'value',
+  status: 'value',
+  zone_id: 'value',
+  labels: 'any',
+  public_addresses: { items: 'value' },
+} satisfies Record<keyof ReturnType<typeof summaryOf>, ResultShape>;
+
+/** The shape of a step's result. A null `definition` stands for the kinds of an inventory. */
+export function resultShape(definition: KindDefinition | null): ResultShape {
+  const own = Object.fromEntries((definition?.outputs ?? []).map((key) => [key, 'any'] as const));
+  return { keys: { ...(definition?.child === undefined ? SUMMARY : { id: 'value', kind: 'value' }), ...own } };
+}

@@ -1,0 +1,127 @@
+// The kinds that `yc` lists and no step can declare. They can be orphans, be in a state, and fill a folder.
+import type { Words } from '../kind-types.ts';
+
+export interface OtherKind {
+  /** The kind's name in URNs, as `service` is its service's. */
+  readonly kind: string;
+  readonly service: string;
+  readonly noun: string;
+  readonly plural: string;
+  /** The words before `list`, `get` and `list-operations`. */
+  readonly command: Words;
+  /** Its types in Terraform. An `import` block takes the first, unless the resource's variant names another. */
+  readonly types: readonly string[];
+  readonly lacksOperations?: true;
+  /** The verb that lists the resources that it makes by itself, and the member of a row that has their id. */
+  readonly makes?: { readonly verb: string; readonly idKey: string };
+  /** A folder's delete does not ask for it. */
+  readonly holdsNothing?: true;
+  /** The service's shutdown is announced, so a new `yc` may lack the command. */
+  readonly isRetiring?: true;
+}
+
+type Traits = Partial<Omit<OtherKind, 'service' | 'noun' | 'command'>>;
+
+/** By default the kind has the name of Terraform's type. */
+function other(words: string, type: string, noun: string, traits: Traits = {}): OtherKind {
+  const command = words.split(' ');
+  const service = (command[0] ?? '').replace(/^managed-/, '').replaceAll('-', '');
+  const kind = type.replace(/^yandex_(mdb_|compute_)?/, '');
+  return { kind, service, noun, plural: `${noun}s`, command, types: [type], ...traits };
+}
+
+/** A database cluster that Terraform has a second, newer type for. */
+function withV2(words: string, type: string, noun: string): OtherKind {
+  return other(words, type, noun, { types: [type, `${type}_v2`] });
+}
+
+const NO_HISTORY = { lacksOperations: true } as const;
+export const SERVERLESS_YDB = 'yandex_ydb_database_serverless';
+
+export const OTHER_KINDS: readonly OtherKind[] = [
+  other('application-load-balancer backend-group', 'yandex_alb_backend_group', 'backend group'),
+  other('application-load-balancer http-router', 'yandex_alb_http_router', 'HTTP router'),
+  other('application-load-balancer load-balancer', 'yandex_alb_load_balancer', 'application balancer'),
+  other('application-load-balancer target-group', 'yandex_alb_target_group', 'application target group'),
+  other('audit-trails trail', 'yandex_audit_trails_trail', 'audit trail'),
+  other('cdn resource', 'yandex_cdn_resource', 'CDN resource', NO_HISTORY),
+  other('compute filesystem', 'yandex_compute_filesystem', 'file system'),
+  other('compute image', 'yandex_compute_image', 'image'),
+  other('compute instance-group', 'yandex_compute_instance_group', 'instance group', {
+    makes: { verb: 'list-instances', idKey: 'instance_id' },
+  }),
+  other('compute snapshot', 'yandex_compute_snapshot', 'snapshot'),
+  other('compute snapshot-schedule', 'yandex_compute_snapshot_schedule', 'snapshot schedule', {
+    makes: { verb: 'list-snapshots', idKey: 'id' },
+    holdsNothing: true,
+  }),
+  other('dataproc cluster', 'yandex_dataproc_cluster', 'Data Processing cluster'),
+  other('datatransfer endpoint', 'yandex_datatransfer_endpoint', 'transfer endpoint', NO_HISTORY),
+  other('datatransfer transfer', 'yandex_datatransfer_transfer', 'transfer', NO_HISTORY),
+  other('iot registry', 'yandex_iot_core_registry', 'IoT registry', { plural: 'IoT registries' }),
+  other('kms asymmetric-encryption-key', 'yandex_kms_asymmetric_encryption_key', 'asymmetric encryption key'),
+  other('kms asymmetric-signature-key', 'yandex_kms_asymmetric_signature_key', 'signature key'),
+  other('managed-airflow cluster', 'yandex_airflow_cluster', 'Airflow cluster'),
+  withV2('managed-clickhouse cluster', 'yandex_mdb_clickhouse_cluster', 'ClickHouse cluster'),
+  other('managed-gitlab instance', 'yandex_gitlab_instance', 'GitLab instance', NO_HISTORY),
+  withV2('managed-greenplum cluster', 'yandex_mdb_greenplum_cluster', 'Greenplum cluster'),
+  other('managed-kafka cluster', 'yandex_mdb_kafka_cluster', 'Kafka cluster'),
+  other('managed-metastore cluster', 'yandex_metastore_cluster', 'Metastore cluster'),
+  other('managed-mongodb cluster', 'yandex_mdb_mongodb_cluster', 'MongoDB cluster'),
+  withV2('managed-mysql cluster', 'yandex_mdb_mysql_cluster', 'MySQL cluster'),
+  other('managed-opensearch cluster', 'yandex_mdb_opensearch_cluster', 'OpenSearch cluster'),
+  withV2('managed-redis cluster', 'yandex_mdb_redis_cluster', 'Redis cluster'),
+  other('managed-sharded-postgresql cluster', 'yandex_mdb_sharded_postgresql_cluster', 'sharded PostgreSQL cluster'),
+  other('managed-spark cluster', 'yandex_spark_cluster', 'Spark cluster'),
+  other('managed-trino cluster', 'yandex_trino_cluster', 'Trino cluster'),
+  other('managed-ytsaurus cluster', 'yandex_ytsaurus_cluster', 'YTsaurus cluster', NO_HISTORY),
+  other('ydb database', 'yandex_ydb_database_dedicated', 'YDB database', {
+    ...NO_HISTORY,
+    kind: 'ydb_database',
+    types: ['yandex_ydb_database_dedicated', SERVERLESS_YDB],
+  }),
+  other('container registry', 'yandex_container_registry', 'container registry', {
+    ...NO_HISTORY,
+    plural: 'container registries',
+    isRetiring: true,
+  }),
+];
+
+/** No search lists these, since each list costs a process. `drift` gets those that a state has. */
+const UNSEARCHED_KINDS: readonly OtherKind[] = [
+  other('compute disk-placement-group', 'yandex_compute_disk_placement_group', 'disk placement group'),
+  other('compute gpu-cluster', 'yandex_compute_gpu_cluster', 'GPU cluster'),
+  other('compute placement-group', 'yandex_compute_placement_group', 'placement group'),
+  other('iam api-key', 'yandex_iam_service_account_api_key', 'API key', NO_HISTORY),
+  other(
+    'iam workload-identity federated-credential',
+    'yandex_iam_workload_identity_federated_credential',
+    'federated credential',
+    NO_HISTORY,
+  ),
+  other(
+    'iam workload-identity oidc federation',
+    'yandex_iam_workload_identity_oidc_federation',
+    'federation',
+    NO_HISTORY,
+  ),
+  other('smartcaptcha captcha', 'yandex_smartcaptcha_captcha', 'captcha', NO_HISTORY),
+  other('smartwebsecurity security-profile', 'yandex_sws_security_profile', 'security profile', NO_HISTORY),
+  other('vpc private-endpoint', 'yandex_vpc_private_endpoint', 'private endpoint'),
+];
+
+export const GETTABLE_KINDS: readonly OtherKind[] = [...OTHER_KINDS, ...UNSEARCHED_KINDS];
+
+export function findOtherKind(name: string): OtherKind | null {
+  return GETTABLE_KINDS.find(({ kind }) => kind === name) ?? null;
+}
+
+export function otherKindOfType(type: string): OtherKind | null {
+  return GETTABLE_KINDS.find(({ types }) => types.includes(type)) ?? null;
+}
+
+/** All the commands that infra runs for the kind, up to their first operand. */
+export function readsOfOther({ command, lacksOperations, makes }: OtherKind): readonly Words[] {
+  const verbs = ['list', 'get', ...(lacksOperations ? [] : ['list-operations']), ...(makes ? [makes.verb] : [])];
+  return verbs.map((verb) => [...command, verb]);
+}

@@ -1,0 +1,101 @@
+// Reads of the kinds that no step can declare. Each throws YcError.
+import * as z from 'zod/mini';
+import type { Code } from '../../../core/diagnostics.ts';
+import { isJsonObject, textAt } from '../../../core/values/value.ts';
+import { isId } from '../inputs/formats.ts';
+import type { Words } from '../kind-types.ts';
+import type { Live } from '../live-resource.ts';
+import { OTHER_NOT_FOUND, YcError } from './errors.ts';
+import { nullIfGone, readDocument, type Yc } from './reads.ts';
+import { id } from './response-schemas.ts';
+import { API_LIMIT } from './settings.ts';
+import { type OtherKind, SERVERLESS_YDB } from './undeclarable-kinds.ts';
+
+export interface OtherResource extends Pick<Live, 'kind' | 'id' | 'name' | 'folderId' | 'labels' | 'isBuiltIn'> {
+  /** Its type in Terraform, where its kind's first type is the wrong one. */
+  readonly type?: string | undefined;
+  /** The target groups that an instance group has made. */
+  readonly partIds: readonly string[];
+}
+
+/** A resource of any kind that `yc` lists. */
+export type Listed = Live | OtherResource;
+
+export function isDeclarable(resource: Listed): resource is Live {
+  return 'fields' in resource;
+}
+
+const balancing = z.optional(z.object({ target_group_id: z.optional(id) }));
+const row = z.object({
+  id,
+  folder_id: z.optional(id),
+  name: z.optional(z.string()),
+  cname: z.optional(z.string()),
+  labels: z._default(z.record(z.string(), z.string()), {}),
+  serverless_database: z.optional(z.unknown()),
+  load_balancer_state: balancing,
+  application_load_balancer_state: balancing,
+});
+
+function resourceOf({ kind }: OtherKind, found: z.infer<typeof row>, { settings }: Yc): OtherResource {
+  const states = [found.load_balancer_state, found.application_load_balancer_state];
+  return {
+    kind,
+    id: found.id,
+    name: found.name ?? found.cname ?? '',
+    folderId: found.folder_id ?? settings.folderId,
+    labels: found.labels,
+    isBuiltIn: false,
+    type: found.serverless_database === undefined ? undefined : SERVERLESS_YDB,
+    partIds: states.flatMap((state) => state?.target_group_id ?? []),
+  };
+}
+
+function badAnswer(subject: string, words: Words, detail: string, code: Code = 'INVALID_RESPONSE'): YcError {
+  return new YcError(subject, { code, detail }, words);
+}
+
+/** Without `--limit`, `yc` lists as many rows as the API gives. */
+async function readRows(yc: Yc, words: Words, subject: string): Promise<readonly unknown[]> {
+  const rows = (await readDocument(yc, words, subject)) ?? [];
+  if (!Array.isArray(rows)) throw badAnswer(subject, words, 'the response is not a list.');
+  if (rows.length < API_LIMIT) return rows;
+  throw badAnswer(subject, words, `it has ${rows.length} rows, and yc can't list more.`, 'INCOMPLETE_INVENTORY');
+}
+
+/** All resources of the kind in the folder. */
+export async function listOther(yc: Yc, kind: OtherKind): Promise<readonly OtherResource[]> {
+  const [subject, words] = [`The list of ${kind.plural}`, [...kind.command, 'list']];
+  const rows = await readRows(yc, words, subject).catch((error: unknown) => {
+    if (kind.isRetiring && error instanceof YcError && error.failure.code === 'UNSUPPORTED') return [];
+    throw error;
+  });
+  const { data } = z.array(row).safeParse(rows);
+  if (data === undefined) throw badAnswer(subject, words, 'a row has an unknown shape.');
+  return data.map((found) => resourceOf(kind, found, yc));
+}
+
+/** The resource, in whichever folder it lies. Null if it is gone. */
+export async function getOther(yc: Yc, kind: OtherKind, value: string): Promise<OtherResource | null> {
+  // Every `get` takes the id as its operand, and not every one has `--id`.
+  const [subject, words] = [`The ${kind.noun} ${value}`, [...kind.command, 'get', value]];
+  // The id may come from a state, and must not reach a command unchecked.
+  if (!isId(value)) throw new YcError(`The ${kind.noun}`, { code: 'INVALID_VALUE', detail: 'its id is malformed.' });
+  const asked = { kind: (kind.command.at(-1) ?? '').replaceAll('-', '_'), by: 'id', value } as const;
+  try {
+    const { data } = row.safeParse(await readDocument(yc, words, subject, asked));
+    if (data?.id !== value) throw badAnswer(subject, words, 'the response is about another resource.');
+    return resourceOf(kind, data, yc);
+  } catch (error) {
+    if (!(error instanceof YcError) || error.failure.detail !== OTHER_NOT_FOUND.detail) return nullIfGone(error);
+    // Each service words "not found" in its own way, so the folder's list decides.
+    return (await listOther(yc, kind)).find((one) => one.id === value) ?? null;
+  }
+}
+
+/** The ids of a group's machines, or of a schedule's snapshots. */
+export async function listMade(yc: Yc, { command, makes, noun }: OtherKind, maker: string): Promise<readonly string[]> {
+  if (makes === undefined) return [];
+  const rows = await readRows(yc, [...command, makes.verb, '--id', maker], `The parts of the ${noun} ${maker}`);
+  return rows.flatMap((one) => (isJsonObject(one) && textAt(one, makes.idKey)) || []);
+}

@@ -1,0 +1,181 @@
+import { type Owned, stackName } from '../../core/log/fold.ts';
+import { withoutMovedValues } from '../../core/secrets/former-plain-text.ts';
+import type { Declaration, Observation } from '../../core/steps/action-spec.ts';
+import { printAddress } from '../../core/steps/address.ts';
+import type { Playbook, Step } from '../../core/steps/step.ts';
+import { displayObject, type Json } from '../../core/values/value.ts';
+import { openReader, readTarget, recordedTarget, type Sessions, unknownKind } from '../../ownership/cloud-readers.ts';
+import { formerEntries, ownedEntries } from '../../ownership/list-entries.ts';
+import { byUrn } from '../../ownership/orphans.ts';
+import { resolveAliases } from '../../ownership/project-number-aliases.ts';
+import { hasOtherId, isNameTaken, Ownership } from '../../ownership/resource-index.ts';
+import { isNameOf, isSelected } from '../../ownership/target-selection.ts';
+import { type DeclaredResource, declaredResources } from '../../plan/decide/read-without-planning.ts';
+import { withEarlyReads } from '../../plan/decide/resolve-identities.ts';
+import type { Resolved } from '../../plan/declared/in-playbook.ts';
+import { reconcileOf } from '../../plan/prepare/link-steps.ts';
+import { refuseUnknown } from '../watching/owned-report-parts.ts';
+import type { Expectation } from './expectation.ts';
+import { expectationOfLog } from './expectation-from-log.ts';
+import type { CheckRequest, DriftRequest } from './request.ts';
+import { withSecretsOf } from './secrets.ts';
+
+/** A resource that is owned or declared. */
+interface Resource {
+  readonly urn: string;
+  readonly stack: string;
+  /** The address of the step that declares it, or declared it last. */
+  readonly step: string | null;
+  /** The same step as a fact names it, with the step and the playbook apart. */
+  readonly author: Pick<Owned, 'step' | 'playbook'>;
+  /** The URN that the step gives it, which differs while a rename is pending. */
+  readonly declaredUrn: string | null;
+  readonly desired: Json;
+  /** Null if the resource is declared but not owned. */
+  readonly owned: Owned | null;
+  /** Null for a kind that this version does not know. */
+  readonly declaration: Declaration | null;
+  /** The step of the run's playbooks that declares it. */
+  readonly declaredBy: Step | undefined;
+  observe(peers: readonly Declaration[]): Promise<Observation>;
+}
+
+/** One resource to check. */
+export interface Subject extends Resource {
+  readonly expected: Expectation;
+  /** Whether an apply of the run's playbook would correct it. Undefined without a playbook. */
+  readonly isEnforced?: boolean | undefined;
+}
+
+export interface Subjects {
+  readonly selected: readonly Subject[];
+  /** The number of resources before `--target` and `--exclude`. */
+  readonly total: number;
+  readonly ownership: Ownership;
+  /** The run's playbook with the results of its early reads, or none. */
+  readonly playbooks: readonly Playbook[];
+  /** By step address, the resources whose URN only a read has told. */
+  readonly located: ReadonlyMap<string, Resolved>;
+}
+
+/** The resources that the stack owns or the playbook declares. Throws DiagnosticError for an unknown target. */
+export async function findSubjects(request: DriftRequest, sessions: Sessions): Promise<Subjects> {
+  const model = withoutMovedValues(request.state.model, request.playbook?.steps ?? []);
+  const logged = new Ownership(request.catalogues, model);
+  const playbooks = request.playbook ? [await withEarlyReads(request, logged, request.playbook, sessions)] : [];
+  const ensured = playbooks.flatMap((one) => declaredResources(request, logged, one, sessions));
+  const declared = await Promise.all(ensured.filter(({ item }) => isOfStack(request, item)).map(declaredResource));
+  const located = declared.filter(({ urn, declaredUrn }) => declaredUrn === null && logged.entryOf(urn) !== null);
+  const stepOf = new Map<string | undefined, Step | undefined>([
+    ...ensured.map(({ owned, item }) => [owned?.urn, item.step] as const),
+    ...located.map(({ urn, declaredBy }) => [urn, declaredBy] as const),
+  ]);
+  const owned = [...model.owned.values(), ...(request.overtaken ?? [])]
+    .filter((item) => isOfStack(request, item))
+    .map((item) => ownedResource(request, logged, item, sessions, stepOf.get(item.urn)));
+  const ownership = await withAliases(request, logged, [...owned, ...declared]);
+  const all = merge(ownership, owned, declared).map((resource) => subjectOf(request, resource));
+  return {
+    selected: select(request, ownership, all),
+    total: all.length,
+    ownership,
+    playbooks,
+    located: new Map(located.map(({ step, urn }) => [step ?? '', { urn, id: null }])),
+  };
+}
+
+function subjectOf({ playbook, options }: DriftRequest, resource: Resource): Subject {
+  const { owned, declaredBy } = resource;
+  const isEnforced = declaredBy !== undefined && reconcileOf(declaredBy, options) === 'enforce';
+  const expected = expectationOfLog(owned, declaredBy, playbook !== null);
+  return { ...resource, expected, isEnforced: playbook === null ? undefined : isEnforced };
+}
+
+/** Reads a project if the resources or the selecting words may name it both by id and by number. */
+export async function withAliases(
+  request: CheckRequest,
+  known: Ownership,
+  resources: readonly Resource[],
+): Promise<Ownership> {
+  const selectors = [...request.targets, ...request.excludes].map((urn) => ({ urn, stack: stackName(request.stack) }));
+  const questions = [...resources, ...selectors].map(({ urn, stack }) => ({
+    urn,
+    open: (container: Declaration) => openReader(request, stack, container),
+  }));
+  return (await resolveAliases(known, questions)).ownership;
+}
+
+export function isOfStack({ stack }: CheckRequest, item: { readonly stack: string | null }): boolean {
+  return stack === null || stackName(item.stack) === stack;
+}
+
+export function ownedResource(
+  request: CheckRequest,
+  ownership: Ownership,
+  owned: Owned,
+  sessions: Sessions,
+  declaredBy?: Step,
+): Resource {
+  const { urn, stack, step, resourceId } = owned;
+  const fromFact = ownership.declarationOf(owned);
+  const declaration = fromFact && withSecretsOf(declaredBy, fromFact);
+  const observe: Resource['observe'] = async (peers): Promise<Observation> => {
+    if (declaration === null) return { kind: 'unreadable', why: unknownKind(urn) };
+    const opened = await openReader(request, stack, declaration);
+    const entries = (sort?: 'former') => (sort === 'former' ? formerEntries : ownedEntries)(ownership);
+    const clears = declaredBy?.droppedFields === 'clear';
+    const target = { ...recordedTarget(declaration, resourceId, owned.memory, clears), entries };
+    const seen = await readTarget(opened, { ...target, peers, checksUndeclared: true }, sessions);
+    const isReplaced = hasOtherId(owned, seen) || (isNameTaken(seen) && resourceId !== null);
+    return isReplaced ? { kind: 'absent' } : seen;
+  };
+  const desired = declaration === null ? owned.lastDesired : displayObject(declaration.desired);
+  return { urn, stack, step, author: owned, declaredUrn: null, desired, owned, declaration, declaredBy, observe };
+}
+
+async function declaredResource({ item, urn, locate, observe }: DeclaredResource): Promise<Resource> {
+  const { catalogue, declaration, step } = item;
+  const desired = displayObject(declaration.desired);
+  const located = await locate();
+  return {
+    urn: located.owned?.urn ?? located.urn ?? catalogue.urnOf(declaration, desired) ?? step.address,
+    stack: stackName(item.stack),
+    step: step.address,
+    author: { step: printAddress(step.segments), playbook: item.playbook },
+    declaredUrn: urn,
+    desired,
+    owned: null,
+    declaration,
+    declaredBy: step,
+    observe,
+  };
+}
+
+/** One subject per stack and URN, under the playbook's form of the URN, else under the canonical one. */
+function merge(ownership: Ownership, owned: readonly Resource[], declared: readonly Resource[]): readonly Resource[] {
+  const steps = new Map(declared.map((subject) => [ownership.keyOf(subject.urn), subject]));
+  const merged = new Map<string, Resource>();
+  for (const subject of owned) {
+    const canonical = ownership.canonicalUrn(subject.urn);
+    const own = steps.get(ownership.keyOf(subject.urn));
+    const { step, author, declaredUrn } = own ?? subject;
+    const slot = `${subject.stack} ${canonical}`;
+    if (!merged.has(slot) || subject.urn === (own?.urn ?? canonical))
+      merged.set(slot, { ...subject, step, author, declaredUrn, declaredBy: subject.declaredBy ?? own?.declaredBy });
+  }
+  return [...merged.values(), ...declared.filter(({ urn }) => ownership.entryOf(urn) === null)].sort(byUrn);
+}
+
+/** Applies `--target` and `--exclude`. Throws DiagnosticError, with the `hint`, for a word that names no subject. */
+export function select<S extends Subject>(
+  request: CheckRequest,
+  ownership: Ownership,
+  subjects: readonly S[],
+  hint?: string,
+): readonly S[] {
+  const matches = (subject: Subject, word: string) =>
+    word === subject.declaredUrn ||
+    isNameOf(ownership, { ...subject.author, urn: subject.urn, stack: subject.stack }, word, request);
+  refuseUnknown(request, (word) => subjects.some((subject) => matches(subject, word)), hint);
+  return subjects.filter((subject) => isSelected(request, (word) => matches(subject, word)));
+}

@@ -1,0 +1,187 @@
+// A resource may be just as it was applied, and still be wrong: a record keeps the address that its machine has lost.
+import type { Owned } from '../../core/log/fold.ts';
+import { publishedBy } from '../../core/log/stack-rows.ts';
+import type { Output } from '../../core/steps/step.ts';
+import { eachLeaf, type Keys, memberAt } from '../../core/value-paths.ts';
+import { holdsHidden } from '../../core/values/redaction-marks.ts';
+import {
+  isKnown,
+  isMap,
+  isUnknown,
+  type Json,
+  jsonEquals,
+  memberOf,
+  type Reference,
+  referencesIn,
+  type Value,
+} from '../../core/values/value.ts';
+import type { Sessions } from '../../ownership/cloud-readers.ts';
+import { type LiveSteps, openLiveSteps } from '../../plan/decide/read-without-planning.ts';
+import type { PreparedStep } from '../../plan/prepare/link-steps.ts';
+import { resolveOutput } from '../../plan/prepare/outputs.ts';
+import { resultAt } from '../../plan/prepare/references.ts';
+import { checkNeeds } from './changed-needed-outputs.ts';
+import type { DriftRequest } from './request.ts';
+import { isOfStack, type Subject, type Subjects } from './resources-to-check.ts';
+import { type Finding, outputUrn } from './stale-outputs.ts';
+
+/** A result, with the part of a field or an output that was written with it. */
+interface Use {
+  readonly reference: Reference;
+  readonly keys: Keys;
+  readonly written: Json;
+  /** A filter or a condition lies between the result and the written value. */
+  readonly isComputed: boolean;
+}
+
+/** Compares the results that the selected steps and the published outputs use with the live ones. */
+export async function checkResults(request: DriftRequest, subjects: Subjects, sessions: Sessions) {
+  const { playbooks, ownership, selected } = subjects;
+  const byStep = new Map(selected.filter(({ owned }) => owned !== null).map((one) => [one.declaredBy?.address, one]));
+  const isWhole = selected.length === subjects.total;
+  const checks = playbooks.flatMap((playbook) => {
+    const { ensures, live, prepared } = openLiveSteps(request, ownership, playbook, sessions);
+    const ofSteps = ensures.flatMap((item) => {
+      const subject = byStep.get(item.step.address);
+      return subject === undefined || isKnown(item.declaration.desired) ? [] : checkStep(live, item, subject);
+    });
+    const isOfRead = ({ address }: Reference) => prepared.declared.get(address)?.spec.kind === 'read';
+    const ofOutputs = (playbook.publishers ?? []).flatMap(({ stack, outputs }) =>
+      outputs.flatMap((output) => {
+        const published = memberOf(publishedBy(request.state.stackRows, stack)?.outputs, output.name);
+        const [source] = referencesIn(output.value).flatMap(({ address }) => byStep.get(address) ?? []);
+        const isAskedFor =
+          source !== undefined ||
+          (isWhole && isOfStack(request, { stack }) && referencesIn(output.value).every(isOfRead));
+        return published === undefined || !isAskedFor
+          ? []
+          : checkOutput(live, output, published, source ?? { urn: outputUrn(stack, output.name), stack });
+      }),
+    );
+    return [...ofSteps, ...ofOutputs];
+  });
+  const found = await Promise.all([...checks, checkNeeds(request, subjects)]);
+  return {
+    stale: found.flat().filter((one) => one !== 'unread'),
+    unread: found.filter((own) => own.includes('unread')).length,
+  };
+}
+
+async function checkStep(live: LiveSteps, item: PreparedStep, subject: Subject): Promise<readonly Finding[]> {
+  const fields = Object.entries(item.declaration.desired).map(async ([path, value]): Promise<readonly Finding[]> => {
+    const applied = memberOf(subject.desired, path);
+    if (applied === undefined) return [];
+    const changed = await changedUses(live, value, applied);
+    if (changed === 'unread') return [changed];
+    const [first] = changed;
+    if (first === undefined) return [];
+    // Only the provider knows whether two spellings are one value.
+    const seen = await live.observe(item);
+    const stale = (use: Use) => ({
+      urn: subject.urn,
+      stack: subject.stack,
+      path,
+      why: `${path} was applied with ${changedText(use)}`,
+    });
+    if (seen.kind === 'unreadable') return [seen.why.code === 'TEMPLATE_UNDEFINED' ? stale(first) : 'unread'];
+    const wanted = seen.kind === 'present' ? seen.change.diff[path]?.desired : undefined;
+    const outdated = changed.filter(({ keys, written }) => !jsonEquals(memberAt(wanted, keys), written));
+    if (wanted === undefined || outdated.length === 0) return [];
+    const cause = outdated.find((use) => explainsChange(live, use, wanted));
+    // An adoption records live values, which never came from the result.
+    return [cause === undefined || subject.owned?.isAdoption ? 'unread' : stale(cause)];
+  });
+  return (await Promise.all(fields)).flat();
+}
+
+async function checkOutput(
+  live: LiveSteps,
+  output: Output,
+  published: Json,
+  { urn, stack }: Pick<Subject, 'urn' | 'stack'>,
+): Promise<readonly Finding[]> {
+  const changed = await changedUses(live, output.value, published);
+  if (changed === 'unread') return [changed];
+  if (changed.length === 0) return [];
+  const { value } = resolveOutput(output, (address) => live.results.get(address));
+  if (!isKnown(value)) return ['unread'];
+  if (jsonEquals(value, published)) return [];
+  const cause = changed.find((use) => explainsChange(live, use, value));
+  if (cause === undefined) return ['unread'];
+  const why = `The output ${output.name} was published with ${changedText(cause)}`;
+  return [{ urn, stack, path: `outputs.${output.name}`, why }];
+}
+
+/** The uses whose written value lacks the live result. An edit of the template around a result leaves it there. */
+async function changedUses(live: LiveSteps, declared: Value, applied: Json) {
+  // The report counts a secret among those that it can't compare.
+  const uses = usesIn(declared, applied).filter(
+    ({ reference, written }) => !reference.isPayload && !reference.isIssued && !holdsHidden(written),
+  );
+  await Promise.all(uses.map(({ reference }) => live.readReferred(reference.address)));
+  if (uses.some(({ reference }) => !live.results.has(reference.address))) return 'unread';
+  return uses.filter(({ reference: { address, path }, written }) => {
+    const value = resultAt(live.results.get(address), path);
+    if (value === undefined || typeof value === 'object') return true;
+    return !leavesOf(written).some((text) => hasWord(text, String(value)));
+  });
+}
+
+/**
+ * A computed value need not contain its result, and the log has neither the result nor the template. So an edit of the
+ * playbook looks like a new result, unless the value has gained a word of that result.
+ */
+function explainsChange(live: LiveSteps, { reference, keys, written, isComputed }: Use, wanted: Json): boolean {
+  const result = resultAt(live.results.get(reference.address), reference.path);
+  if (!isComputed || result === undefined) return true;
+  const [before, after] = [wordsIn(written), wordsIn(memberAt(wanted, keys) ?? '')];
+  return [...wordsIn(result)].some((word) => after.has(word) && !before.has(word));
+}
+
+function wordsIn(value: Json): ReadonlySet<string> {
+  return new Set(leavesOf(value).flatMap((leaf) => leaf.toLowerCase().match(/[\p{L}\d]+/gu) ?? []));
+}
+
+/** Follows both values as far as they have one shape. An edit of the playbook may have changed it. */
+function usesIn(declared: Value, written: Json, keys: Keys = []): readonly Use[] {
+  if (isKnown(declared)) return [];
+  const whole = (part: Value) => {
+    const isComputed = isUnknown(part) && part.template !== null;
+    return referencesIn(part).map((reference) => ({ reference, keys, written, isComputed }));
+  };
+  const areLists = Array.isArray(declared) && Array.isArray(written) && declared.length === written.length;
+  if (!areLists && !(isMap(declared) && isMap(written))) return whole(declared);
+  return Object.entries(declared).flatMap(([key, part]: [string, Value]) => {
+    const inner = memberAt(written, [key]);
+    return inner === undefined ? whole(part) : usesIn(part, inner, [...keys, key]);
+  });
+}
+
+/** `10.0.0.1` is not in `10.0.0.12`. */
+function hasWord(text: string, word: string): boolean {
+  const [before = '', after] = text.split(word);
+  return text === word || (word !== '' && after !== undefined && !/\w$/.test(before) && !/^\w/.test(after));
+}
+
+function changedText({ reference: { address, path } }: Use): string {
+  return `${path} of the step ${address}, which has changed since.`;
+}
+
+function leavesOf(value: Json): readonly string[] {
+  const leaves: string[] = [];
+  eachLeaf(value, (leaf) => void leaves.push(String(leaf)));
+  return leaves;
+}
+
+const IP_ADDRESS = /^(?:(?:\d{1,3}\.){3}\d{1,3}|[\da-f]{1,4}(?::[\da-f]{0,4}){2,7})(?=$|\/(?:32|128)$)/i;
+
+/**
+ * Without a step, the log tells whose results a resource took, but not which. Addresses are the results that change
+ * while their resource stays. So it is in doubt if it has an address, and a source has only other ones.
+ */
+export function mayHaveOldAddress({ resultsOf = [], lastDesired }: Owned, liveOf: (urn: string) => Json): boolean {
+  const addressesIn = (value: Json) => leavesOf(value).flatMap((leaf) => IP_ADDRESS.exec(leaf)?.[0] ?? []);
+  const own = resultsOf.length === 0 ? [] : addressesIn(lastDesired);
+  const sources = own.length === 0 ? [] : resultsOf.map((urn) => addressesIn(liveOf(urn)));
+  return sources.some((live) => live.length > 0 && !live.some((address) => own.includes(address)));
+}

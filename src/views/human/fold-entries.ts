@@ -1,0 +1,287 @@
+// Shortens a report for a terminal: entries that merely follow from another are counted, not listed. The dangers still
+// name each deletion and each grant. `-v` and the other formats fold nothing.
+
+import {
+  commandIn,
+  type Hint,
+  hinted,
+  hintOf,
+  hintText,
+  isMention,
+  joinHints,
+  mention,
+  sentence,
+} from '../../core/command-hints.ts';
+import type { Diagnostic } from '../../core/diagnostics.ts';
+import { groupBy } from '../../core/graph.ts';
+import { isUrn, outermostUse, withoutKeys } from '../../core/steps/address.ts';
+import type { DangerLine } from '../model/danger-kinds.ts';
+import { unrepeatedDetails } from '../model/drop-repeats.ts';
+import { namedText } from '../model/resource-names.ts';
+import { addressList } from '../model/stopped-steps.ts';
+import { type Detail, type Entry, entry, type Section, type View } from '../model/view.ts';
+import { count, escapeText } from '../text.ts';
+import { joinedDangers } from './danger-folds.ts';
+import { diagnosticKey } from './diagnostics.ts';
+import { causeOfStop, causeOfUnchecked, FEWEST_WITH_ONE_CAUSE, problemsOf, withOneCause } from './group-by-cause.ts';
+
+/** Fewer entries are as quickly read as their fold. */
+const FEWEST_FOLDED = 3;
+const FEWEST_WITH_ONE_HOLD = 2;
+const FEWEST_DONE = 11;
+
+interface Fold {
+  readonly entry: Entry;
+  readonly members: readonly Entry[];
+}
+
+/** Gives the name by which a person knows an entry or a danger. */
+type Label = (named: { readonly name: string }) => string;
+
+export function folded(view: View, names: Detail['names']): View {
+  const labelOf: Label = ({ name }) => view.labels?.get(name) ?? name;
+  const steps = view.sections.flatMap<Entry>((section) => (listsSteps(section) ? section.entries : []));
+  const stopped = followersByRoot(steps, blockerOf);
+  const kept = followersByRoot(steps.filter(isHeld), (item) => (isOnlyHeld(item) ? item.keeper : undefined));
+  const hidden = new Set([...stopped.values(), ...kept.values()].flat());
+  const others = steps.filter((item) => !hidden.has(item) && !stopped.has(item) && !kept.has(item));
+  const ofModules = moduleFolds(others, labelOf);
+  const done = steps.some(({ status }) => status === 'failed') ? doneFolds(others) : [];
+  const folds = [...ofModules, ...holdFolds(others, labelOf, names), ...errorFolds(others, labelOf), ...done];
+  for (const member of folds.flatMap(({ members }) => members)) hidden.add(member);
+
+  const sequelOf = (item: Entry) => {
+    const sentences = [blockedSentence(stopped.get(item)?.map(labelOf)), keptSentence(kept.get(item)?.map(labelOf))];
+    return (
+      joinHints(
+        sentences.filter((one) => one !== undefined),
+        '. ',
+      ) || undefined
+    );
+  };
+  const shown = <Item extends Entry>(entries: readonly Item[]) =>
+    entries
+      .filter((item) => !hidden.has(item))
+      .map((item) => ({
+        ...item,
+        name: labelOf(item),
+        details: unrepeatedDetails(item),
+        diagnostics: item.diagnostics.map((one) =>
+          escapeText(one.address ?? '') === item.name ? { ...one, address: null } : one,
+        ),
+        sequel: sequelOf(item),
+      }));
+  const sections = withBriefs(view.sections).flatMap((section): Section[] => {
+    if (!listsSteps(section)) return [foldedList(section, view.labels)];
+    const inside = new Set<Entry>(section.entries);
+    const own = folds.filter(({ members }) => members.some((one) => inside.has(one))).map((fold) => fold.entry);
+    if (section.layout !== 'steps')
+      return [{ ...section, count: section.entries.length, entries: [...shown(section.entries), ...own] }];
+    return [
+      { ...section, entries: shown(section.entries) },
+      { layout: 'folds', title: section.title, entries: own },
+    ];
+  });
+  const listed = new Set(steps.filter((item) => !hidden.has(item)).map(({ name }) => name));
+  const owners = new Map<DangerLine, string>();
+  const dangers = view.dangers.map((whole): DangerLine => {
+    const label = labelOf(whole);
+    const danger = { ...whole, name: label, sentence: whole.brief ?? whole.sentence ?? whole.text };
+    if (listed.has(whole.name)) {
+      if (danger.grant !== undefined && !isUrn(label)) owners.set(danger, withoutKeys(label));
+      return danger;
+    }
+    const use = outermostUse(label);
+    // No line above says as much, so even a long list of its kind names it.
+    const isSubtle = danger.isSubtle === true || steps.length > 0;
+    const line = { ...danger, isSubtle };
+    if (steps.length > 0) owners.set(line, use ?? (isUrn(label) ? label : withoutKeys(label)));
+    return line;
+  });
+  const filled = sections.filter(({ entries }) => entries.length > 0);
+  return { ...view, dangers: joinedDangers(dangers, owners), sections: filled };
+}
+
+function withBriefs(sections: readonly Section[]): readonly Section[] {
+  const briefOf = (section: Section) => (section.layout === 'steps' ? undefined : section.brief);
+  return [...groupBy(sections, (section) => briefOf(section) ?? section).values()].flatMap(([first]): Section[] => {
+    if (first === undefined) return [];
+    const details = briefOf(first);
+    return [details ? { layout: 'verbatim', title: first.title, entries: [entry('', { details })] } : first];
+  });
+}
+
+/** A list without its repeats, and with its folds at the end. */
+function foldedList(section: Section, labels: View['labels']): Section {
+  if (section.layout === 'steps') return section;
+  const entries = section.entries.filter(({ isRepeat }) => !isRepeat);
+  const folds = [...undeclaredFolds(entries, labels), ...uncheckedFolds(entries)];
+  const hidden = new Set(folds.flatMap(({ members }) => members));
+  const shown = [...entries.filter((item) => !hidden.has(item)), ...folds.map((fold) => fold.entry)];
+  return { ...section, count: entries.length, entries: shown };
+}
+
+/** The resources of one module's use that are no longer declared. */
+function undeclaredFolds(entries: readonly Entry[], labels: View['labels']): readonly Fold[] {
+  const useOf = ({ name, rule }: Entry) =>
+    (rule === 'undeclared' ? outermostUse(labels?.get(name) ?? name) : null) ?? undefined;
+  return foldsBy(entries, useOf, FEWEST_FOLDED, (first, members) => {
+    const { length } = members.filter(({ isProtected }) => isProtected);
+    const text = `${members.length} resources${length === 0 ? '' : `, ${length} of them protected`} (-v lists them)`;
+    return entry(useOf(first) ?? '', { text });
+  });
+}
+
+/** Tells the reason once, and still names each resource that could not be read. */
+function uncheckedFolds(entries: readonly Entry[]): readonly Fold[] {
+  return foldsBy(entries, causeOfUnchecked, FEWEST_FOLDED, ({ remarks }, members) => {
+    const details = members.map(({ name, text, separator = '  ' }) => `${name}${separator}${text}`.trimEnd());
+    return entry(`${members.length} resources, for one reason:`, { details, remarks });
+  });
+}
+
+function listsSteps(section: Section): section is Section & { readonly layout: 'steps' | 'outcomes' } {
+  return section.layout === 'steps' || section.layout === 'outcomes';
+}
+
+/** Undefined if the entry has no problem, or several. */
+function onlyProblemOf(item: Entry): Diagnostic | undefined {
+  const problems = problemsOf(item);
+  return problems.length === 1 ? problems[0] : undefined;
+}
+
+function blockedSentence(addresses: readonly string[] | undefined): Hint | undefined {
+  return addresses && sentence`It blocks ${count(addresses.length, 'step')} [BLOCKED]: ${addressList(addresses)}`;
+}
+
+function keptSentence(addresses: readonly string[] | undefined): Hint | undefined {
+  return (
+    addresses &&
+    sentence`It keeps ${count(addresses.length, 'resource')} that it contains or needs: ${addressList(addresses)}`
+  );
+}
+
+/** The name of the dependency that is the entry's only problem. */
+function blockerOf(item: Entry): string | undefined {
+  const address = onlyProblemOf(item)?.dependency;
+  return address && escapeText(address);
+}
+
+function isHeld({ rule }: Entry): boolean {
+  return rule === 'held';
+}
+
+/** It is held because another resource stays, and has no further problem. */
+function isOnlyHeld(item: Entry): boolean {
+  return item.keptBy !== undefined && problemsOf(item).every(({ code }) => code === 'NOT_PRUNED');
+}
+
+/** The entries that follow from another, by the entry at which their chain of causes ends. */
+function followersByRoot(
+  entries: readonly Entry[],
+  causeOf: (item: Entry) => string | undefined,
+): ReadonlyMap<Entry, readonly Entry[]> {
+  const byName = new Map(entries.map((item) => [item.name, item]));
+  const causes = new Map<Entry, Entry>();
+  const rootOf = (item: Entry): Entry => {
+    const cause = causes.get(item);
+    return cause === undefined ? item : rootOf(cause);
+  };
+  for (const item of entries) {
+    const cause = byName.get(causeOf(item) ?? '');
+    const root = cause && rootOf(cause);
+    if (root !== undefined && root !== item) causes.set(item, root);
+  }
+  return groupBy([...causes.keys()], rootOf);
+}
+
+/** Folds each group of at least `fewest` entries with one key. An entry without a key stays. */
+function foldsBy(
+  entries: readonly Entry[],
+  keyOf: (item: Entry) => string | undefined,
+  fewest: number,
+  entryOf: (first: Entry, members: readonly Entry[]) => Entry,
+): readonly Fold[] {
+  return [...groupBy(entries, keyOf)].flatMap(([key, members]) => {
+    const [first] = members;
+    const isFolded = key !== undefined && first !== undefined && members.length >= fewest;
+    return isFolded ? [{ entry: entryOf(first, members), members }] : [];
+  });
+}
+
+/** The steps of one module's use that do the same. */
+function moduleFolds(entries: readonly Entry[], labelOf: Label): readonly Fold[] {
+  const keyOf = (item: Entry) => {
+    const use = item.tally === undefined || problemsOf(item).length > 0 ? null : outermostUse(labelOf(item));
+    return use === null ? undefined : `${item.tally} ${use}`;
+  };
+  return foldsBy(entries, keyOf, FEWEST_FOLDED, (first, members) => {
+    const { sign, ink } = members.find((item) => item.sign !== '=') ?? first;
+    const carried = members.filter(({ goesWithContainer }) => goesWithContainer).length;
+    const own = carried === members.length ? [] : [`${first.tally} ${count(members.length - carried, 'resource')}`];
+    const along =
+      carried === 0 ? [] : [carried === 1 ? '1 goes with its container' : `${carried} go with their container`];
+    const text = `${[...own, ...along].join(', and ')} (-v lists them)`;
+    return entry(outermostUse(labelOf(first)) ?? '', { text, sign, ink });
+  });
+}
+
+/** The steps of an apply that made the same sort of change, without a remark. Their rows would bury a failure. */
+function doneFolds(entries: readonly Entry[]): readonly Fold[] {
+  const keyOf = ({ rule, sign, diagnostics }: Entry) =>
+    (rule === 'changed' || rule === 'adopted') && diagnostics.length === 0 ? sign : undefined;
+  return foldsBy(entries, keyOf, FEWEST_DONE, ({ sign, ink }, members) =>
+    entry(count(members.length, 'step'), { text: 'done as planned (-v lists them)', sign, ink }),
+  );
+}
+
+/** The steps that are held for the same reason, such as a declared resource that needs them. */
+function holdFolds(entries: readonly Entry[], labelOf: Label, names: Detail['names']): readonly Fold[] {
+  // Many are folded even if their hints differ, because a hint's command names its step.
+  const many = withOneCause(entries, (item) => (isOnlyHeld(item) ? hintText(item.keptBy ?? '') : undefined));
+  const ofMany = new Set(many.flat());
+  const keyOf = (item: Entry) => {
+    const problems = sharedProblems(item).map((one) => (ofMany.has(item) ? withoutOwnUrn(one, item) : one));
+    return isOnlyHeld(item) ? [hintText(item.keptBy ?? ''), ...problems.map(diagnosticKey)].join('\n') : undefined;
+  };
+  return foldsBy(entries, keyOf, FEWEST_WITH_ONE_HOLD, (first, members) => {
+    const { sign, ink, keptBy = '' } = first;
+    const [remarks, diagnostics] = [[addressList(members.map(labelOf))], sharedProblems(first)];
+    const isOfPlan = 'step' in first;
+    const why = isOfPlan ? hintText(keptBy) : namedText(keptBy, names);
+    const text = diagnostics.length === 0 ? `held: ${why}` : 'held';
+    const sequel = whoseMessage(first, members, labelOf);
+    return entry(count(members.length, 'step'), { text, sign, ink, remarks, diagnostics, sequel });
+  });
+}
+
+function withoutOwnUrn(problem: Diagnostic, { about }: Entry): Diagnostic {
+  const parts = [hintOf(problem) ?? []].flat().map((part) => {
+    if (typeof part === 'string') return part;
+    if (isMention(part)) return part.urn === about?.urn ? '' : part;
+    const command = commandIn(part);
+    return command ? { ...command, words: command.words.filter((word) => word !== about?.urn) } : part;
+  });
+  return { ...problem, ...hinted(parts) };
+}
+
+/** Undefined if all the members of the fold have the same message. */
+function whoseMessage(first: Entry, members: readonly Entry[], labelOf: Label): Hint | undefined {
+  const variants = new Set(members.map((item) => problemsOf(item).map(diagnosticKey).join()));
+  return variants.size > 1 ? sentence`That message is for ${mention(labelOf(first))}. -v has the others.` : undefined;
+}
+
+/** The entry's problems without its place, for a fold whose members all have them. */
+function sharedProblems(item: Entry): readonly Diagnostic[] {
+  return problemsOf(item).map((problem) => ({ ...problem, address: null, source: null }));
+}
+
+function errorFolds(entries: readonly Entry[], labelOf: Label): readonly Fold[] {
+  return foldsBy(entries, causeOfStop, FEWEST_WITH_ONE_CAUSE, (first, members) => {
+    const diagnostics = sharedProblems(first);
+    const remarks = [addressList(members.map(labelOf))];
+    const sequel = whoseMessage(first, members, labelOf);
+    const text = first.rule === 'skipped' ? 'not started' : first.rule;
+    return entry(count(members.length, 'step'), { text, sign: '!', ink: 'error', remarks, diagnostics, sequel });
+  });
+}

@@ -1,0 +1,88 @@
+// One cause with many effects is one message. A cloud names the resource in each refusal, so the texts are compared
+// without that name.
+import { hintText } from '../../core/command-hints.ts';
+import { type Diagnostic, detailWithUses, isError } from '../../core/diagnostics.ts';
+import { groupBy } from '../../core/graph.ts';
+import { withoutKeys } from '../../core/steps/address.ts';
+import { memberOf } from '../../core/values/value.ts';
+import { staysForOthers } from '../model/step.ts';
+import type { Entry, StepEntry, View } from '../model/view.ts';
+import { diagnosticKey } from './diagnostics.ts';
+
+/** Fewer messages are as quickly read as their fold. */
+export const FEWEST_WITH_ONE_CAUSE = 6;
+
+const STOPPED: readonly string[] = ['blocked', 'skipped', 'failed', 'refused'];
+const WORD = /[\w-]+/g;
+
+export function problemsOf({ diagnostics }: Entry): readonly Diagnostic[] {
+  return diagnostics.filter(({ severity }) => severity !== 'note');
+}
+
+/**
+ * Equal for steps that the same errors have stopped. Undefined for other steps, and for a policy's error, which is
+ * about a step's own fields. Hints may differ, because a hint's command names its step.
+ */
+export function causeOfStop(item: Entry): string | undefined {
+  const problems = STOPPED.includes(item.rule) ? problemsOf(item) : [];
+  if (!problems.some(isError) || problems.some(({ policy }) => policy !== undefined)) return undefined;
+  const texts = problems.map((one) => `${one.severity} ${one.code} ${withoutOwnName(detailWithUses(one), item)}`);
+  return [item.rule, ...texts].join('\n');
+}
+
+/** Equal for the resources that `drift` could not read for the same reason. Undefined for others. */
+export function causeOfUnchecked(item: Entry): string | undefined {
+  if (item.rule !== 'unchecked' || item.details.length > 0) return undefined;
+  return withoutOwnName(item.remarks.map(hintText).join('\n'), item);
+}
+
+/** The notes of a step that the plan did not read. They say why. */
+export function unreadNotes({ step }: StepEntry): readonly Diagnostic[] {
+  return step.change === 'unknown' ? step.diagnostics.filter(({ severity }) => severity === 'note') : [];
+}
+
+/** Moves a note that several steps have, such as a missing login or their former stack, from each to the plan's end. */
+export function withSharedNotesOnce(view: View): View {
+  const steps = view.sections.flatMap((section) => (section.layout === 'steps' ? section.entries : []));
+  const moves = steps.flatMap(({ step }) => step.diagnostics.filter(({ code }) => code === 'STEP_MOVED'));
+  const notes = groupBy(new Set([...steps.flatMap(unreadNotes), ...moves]), diagnosticKey);
+  const shared = new Set([...notes.values()].filter(({ length }) => length > 1).flat());
+  const offers = sharedOffers(steps, view.labels);
+  if (shared.size + offers.size === 0) return view;
+  const withoutShared = (item: StepEntry): StepEntry => ({
+    ...item,
+    step: { ...item.step, diagnostics: item.step.diagnostics.filter((one) => !shared.has(one) && !offers.has(one)) },
+  });
+  const sections = view.sections.map((section) =>
+    section.layout === 'steps' ? { ...section, entries: section.entries.map(withoutShared) } : section,
+  );
+  return { ...view, sections, diagnostics: [...view.diagnostics, ...shared, ...offers.values()] };
+}
+
+/** The notes of several steps that have left for one stack under their own names, each with its form for them all. */
+function sharedOffers(steps: readonly StepEntry[], labels: View['labels']): ReadonlyMap<Diagnostic, Diagnostic> {
+  const notes = steps.flatMap(({ step, name }) =>
+    (staysForOthers(step) ? step.diagnostics.filter(({ code }) => code === 'OTHER_STACK') : []).map((own) => {
+      const address = labels?.get(name) ?? name;
+      const detail = own.offer?.step === withoutKeys(address) ? own.offer.sharedDetail : own.detail;
+      return [own, { ...own, detail, address, urn: null }] as const;
+    }),
+  );
+  const groups = [...groupBy(notes, ([, common]) => diagnosticKey(common)).values()];
+  // The elements of one loop have one note already.
+  return new Map(groups.filter((group) => new Set(group.map(([own]) => own.detail)).size > 1).flat());
+}
+
+/** The groups of items that have one cause, and are large enough to be told once. */
+export function withOneCause<Item>(items: readonly Item[], causeOf: (item: Item) => string | undefined) {
+  return [...groupBy(items, causeOf)]
+    .filter(([cause, { length }]) => cause !== undefined && length >= FEWEST_WITH_ONE_CAUSE)
+    .map(([, group]) => group);
+}
+
+/** Only the last part of a name goes: the same refusal in another project may have another cause. */
+function withoutOwnName(text: string, { about }: Entry): string {
+  const names = [about?.urn, memberOf(about?.desired ?? null, 'name')].filter((name) => typeof name === 'string');
+  const own = new Set(names.flatMap((name) => name.split(/[/:]/).at(-1)?.match(WORD) ?? []));
+  return text.replace(WORD, (word) => (own.has(word) ? '' : word));
+}

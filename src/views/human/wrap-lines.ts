@@ -1,0 +1,83 @@
+import type { Hint } from '../../core/command-hints.ts';
+import { displayWidth, escapeHint, hanging } from '../text.ts';
+import type { Style } from './style.ts';
+
+// biome-ignore lint/suspicious/noControlCharactersInRegex: colour codes start with ESC
+const COLOUR = /\u001b\[[\d;]*m/g;
+const SHELL_WORD = /(?:\$'(?:[^'\\]|\\.)*'|'[^']*'|\\.|[^ ])+/g;
+const CONTINUATION = ' \\';
+
+export function visibleWidth(text: string): number {
+  return displayWidth(text.includes('\u001b') ? text.replace(COLOUR, '') : text);
+}
+
+/** Breaks the lines that are wider than the window, at blanks. Without a window they stay whole, for `grep`. */
+export function fitted(text: string, { hasWindow, width }: Style): string {
+  if (!hasWindow) return text;
+  const fit = (line: string, index: number, lines: readonly string[]) => {
+    if (visibleWidth(line) <= width) return line;
+    // Another break would end the command that `foldCommand` has continued.
+    const isContinued = line.endsWith(CONTINUATION) || lines[index - 1]?.endsWith(CONTINUATION);
+    return isContinued ? pulledLeft(line, width) : foldLine(line, width);
+  };
+  return text.split('\n').flatMap(fit).join('\n');
+}
+
+export type Room = Pick<Style, 'width' | 'hasWindow'>;
+
+/** Wraps and indents a sentence that is already escaped. A command that is too long gets lines of its own. */
+export function sentenceLines(sentence: Hint, indent: string, room: Room): readonly string[] {
+  const lines = hanging(sentence, indent, room.width);
+  return typeof sentence === 'string' ? lines : lines.flatMap((line) => commandLines(line, room));
+}
+
+/** Escapes, wraps and indents. Line breaks are escaped too, so that foreign text can't forge a line of output. */
+export function paragraph(sentence: Hint, indent: string, room: Room): readonly string[] {
+  return sentenceLines(escapeHint(sentence), indent, room);
+}
+
+/** Without a window, a command stays on one line. */
+export function commandLines(line: string, { hasWindow, width }: Room): readonly string[] {
+  return hasWindow ? foldCommand(line, width) : [line];
+}
+
+/** Continues a command with backslashes, so that it can still be pasted. No word is broken. */
+export function foldCommand(line: string, width: number): readonly string[] {
+  if (visibleWidth(line) <= width) return [line];
+  const indent = indentOf(line);
+  const words = (line.match(SHELL_WORD) ?? []).map((word) => ` ${word}`);
+  const lines = fill(words, indent, `${indent}  `, width - CONTINUATION.length);
+  return lines.map((one, index) => (index < lines.length - 1 ? one + CONTINUATION : one));
+}
+
+function foldLine(line: string, width: number): readonly string[] {
+  const indent = indentOf(line);
+  const deeper = ' '.repeat(Math.min(indent.length + 4, width >> 1));
+  return fill(line.match(/ *[^ ]+/g) ?? [], indent, deeper, width).map((one) => pulledLeft(one, width));
+}
+
+/** A name is never broken, so that it can be copied. A long one gives up its indent, or is left to the terminal. */
+function pulledLeft(line: string, width: number): string {
+  const room = width - visibleWidth(line.trimStart());
+  return room > 0 && room < indentOf(line).length ? ' '.repeat(room) + line.trimStart() : line;
+}
+
+/** Each piece has its leading blanks, which are dropped at the start of a line. */
+function fill(pieces: readonly string[], first: string, deeper: string, width: number): readonly string[] {
+  const [head = '', ...rest] = pieces;
+  const lines: string[] = [];
+  let line = first + head.trimStart();
+  for (const piece of rest) {
+    if (visibleWidth(line + piece) <= width) {
+      line += piece;
+      continue;
+    }
+    lines.push(line.trimEnd());
+    line = deeper + piece.trimStart();
+  }
+  return [...lines, line];
+}
+
+function indentOf(line: string): string {
+  return line.slice(0, line.length - line.trimStart().length);
+}

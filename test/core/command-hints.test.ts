@@ -1,0 +1,78 @@
+import { expect, test } from 'vitest';
+import {
+  advice,
+  distinctHints,
+  finished,
+  harmless,
+  hinted,
+  hintOf,
+  hintText,
+  infra,
+  joinHints,
+  mention,
+  onRealCloud,
+  PLAYBOOK,
+  quoteArgument,
+  reword,
+  sentence,
+} from '../../src/core/command-hints.ts';
+import { detailOf, diagnostic } from '../../src/core/diagnostics.ts';
+
+const RECOVER = advice`Then run ${infra('recover')}.`;
+
+test.each([
+  ['--stack=prod', '--stack=prod'],
+  ['disk[0]', "'disk[0]'"],
+  ['~/a', "'~/a'"],
+  ['=a', "'=a'"],
+  ["it's", "'it'\\''s'"],
+  ['', "''"],
+])('the argument <%s> is written %s', (word, written) => {
+  expect(quoteArgument(word)).toBe(written);
+});
+
+test("a command's arguments are quoted, and its placeholders are not", () => {
+  expect(hintText(advice`Run ${infra('plan', PLAYBOOK, 'a b')}.`)).toBe("Run infra plan <playbook> 'a b'.");
+});
+
+test('only a command that acts on the real cloud is not harmless', () => {
+  expect([onRealCloud, harmless, finished].flatMap((suggest) => suggest('a'))).toMatchObject(
+    [false, true, true].map((isHarmless) => ({ isHarmless })),
+  );
+});
+
+test('joined hints keep their commands as data, and plain ones stay a string', () => {
+  expect(joinHints(['a', infra('recover')], ', or ')).toEqual(['a', ', or ', ...infra('recover')]);
+  expect(joinHints(distinctHints(['a', 'b', 'a']), ' ')).toBe('a b');
+});
+
+test('a reworded infra command becomes text, and any other command stays one', () => {
+  const hint = [...infra('why', 'old'), ...infra('recover'), ...onRealCloud('gcloud old')];
+  expect(reword(hint, (text) => text.replace('old', 'new'))).toEqual([
+    'infra why new',
+    ...infra('recover'),
+    ...onRealCloud('gcloud new'),
+  ]);
+});
+
+test('a hint is passed on with its commands, unless its text was replaced', () => {
+  expect(hintOf(hinted(RECOVER))).toEqual(RECOVER);
+  expect(hintOf({ ...hinted(RECOVER), ...hinted('Wait.') })).toBe('Wait.');
+});
+
+const BUCKET = 'google:storage:buckets:b/acme logs';
+
+test('a sentence has a resource as data, and is a plain string without one', () => {
+  expect(sentence`See ${mention('db')}.`).toBe('See db.');
+  const text = sentence`See ${mention(BUCKET, { note: 'stack prod' })}.`;
+  expect(text).toEqual(['See ', { urn: BUCKET, note: 'stack prod' }, '.']);
+  expect(hintText(text)).toBe(`See ${BUCKET} (stack prod).`);
+});
+
+test("a diagnostic's copy keeps its resources among added words, and never gets a hidden secret back", () => {
+  const found = diagnostic('IN_USE', sentence`${mention(BUCKET)} has hunter2.`);
+  const longer = detailOf({ ...found, detail: `Not undone: ${found.detail}` });
+  expect(longer).toContainEqual({ urn: BUCKET });
+  expect(hintText(longer)).toBe(`Not undone: ${BUCKET} has hunter2.`);
+  expect(detailOf({ ...found, detail: `${BUCKET} has ***.` })).toBe(`${BUCKET} has ***.`);
+});

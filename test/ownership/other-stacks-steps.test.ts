@@ -1,0 +1,73 @@
+import { describe, expect, test } from 'vitest';
+import { foldFacts } from '../../src/core/log/fold.ts';
+import { displayObject } from '../../src/core/values/value.ts';
+import { ForeignSteps } from '../../src/ownership/other-stacks-steps.ts';
+import { Ownership } from '../../src/ownership/resource-index.ts';
+import { DEFAULT_OPTIONS } from '../../src/plan/engine-ports.ts';
+import { prepare } from '../../src/plan/prepare/prepare.ts';
+import { googleCatalogue } from '../../src/providers/google/catalogue.ts';
+import { fact } from '../core/support/facts.ts';
+import { google, type Step } from '../support/cloud/playbooks.ts';
+import { loadOnGoogle } from '../support/load-on-google.ts';
+
+const catalogues = new Map([['google', googleCatalogue]]);
+const READ = google('read', 'pubsub.topics.describe', { name: 'projects/acme-dev/topics/settings' });
+/** Only the step's own plan can tell this value. */
+const ANY = '{{ steps.read.resource.labels.any }}';
+
+async function linked(stack: string, steps: readonly Step[]) {
+  const { playbook, diagnostics } = await loadOnGoogle(steps, { stack });
+  if (playbook === null) throw new Error(diagnostics[0]?.detail);
+  return prepare({ catalogues }, playbook, DEFAULT_OPTIONS, 'plan').declared;
+}
+
+/** How the steps of `stack` match the resource that the stack `old` has made with the step `applied`. */
+async function matchOf(applied: Step, steps: readonly Step[], stack = 'new') {
+  const facts = [...(await linked('old', [applied])).values()].map(({ spec, declaration: { urn, desired } }) =>
+    fact('it', { urn: urn ?? '', resource_type: spec.resourceType, stack: 'old', desired: displayObject(desired) }),
+  );
+  const model = foldFacts(facts);
+  const foreign = new ForeignSteps(new Ownership(catalogues, model), await linked(stack, [READ, ...steps]), () => true);
+  const matches = [...model.owned.values()].flatMap((claim) => foreign.matching(claim));
+  return matches.map(({ isCertain }) => (isCertain ? 'certain' : 'possible')).join() || 'none';
+}
+
+const topic = (project: string, id: string, verb = 'ensure') =>
+  google('it', `pubsub.topics.${verb}`, { name: `projects/${project}/topics/${id}` });
+const JOBS = topic('acme-dev', 'jobs');
+
+test.each([
+  ['the same name', 'certain', [JOBS]],
+  ['another name', 'none', [topic('acme-dev', 'mail')]],
+  ['a read of it', 'none', [topic('acme-dev', 'jobs', 'describe')]],
+  ["a project's number that the log can't place", 'possible', [topic('4200', 'jobs')]],
+  ['an unknown project', 'possible', [topic(ANY, 'jobs')]],
+  ['an unknown project and another id', 'none', [topic(ANY, 'mail')]],
+  ['an unknown id in another project', 'none', [topic('acme-prod', ANY)]],
+])("another stack's step with %s is a match: %s", async (_, match, steps) => {
+  expect(await matchOf(JOBS, steps)).toBe(match);
+});
+
+test("the owner's own step is no match", async () => {
+  expect(await matchOf(JOBS, [JOBS], 'old')).toBe('none');
+});
+
+describe('a grant', () => {
+  const resource = '//pubsub.googleapis.com/projects/acme-dev/topics/jobs';
+  const member = 'serviceAccount:app@acme-dev.iam.gserviceaccount.com';
+  const grant = (input = {}) =>
+    google('it', 'iam.bindings.ensure', { resource, role: 'roles/viewer', member, ...input });
+  const account = google('account', 'iam.serviceAccounts.ensure', { project: 'acme-dev', account_id: 'brand-new' });
+
+  test.each([
+    ['possible', { member: `serviceAccount:${ANY}` }],
+    ['none', { member: `user:${ANY}` }],
+    ['none', { member: `serviceAccount:${ANY}@acme-prod.iam.gserviceaccount.com` }],
+    ['none', { member: `serviceAccount:${ANY}`, role: 'roles/editor' }],
+    ['none', { member: 'serviceAccount:{{ steps.account.resource.description }}' }],
+    ['possible', { resource: `//pubsub.googleapis.com/projects/acme-dev/topics/${ANY}` }],
+    ['none', { resource: `//pubsub.googleapis.com/projects/acme-prod/topics/${ANY}` }],
+  ])('has the match "%s" in a step with %j', async (match, input) => {
+    expect(await matchOf(grant(), [account, grant(input)])).toBe(match);
+  });
+});

@@ -1,0 +1,81 @@
+import { execFileSync } from 'node:child_process';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { advice, infra, onRealCloud, sentence } from '../../../src/core/command-hints.ts';
+import { diagnostic } from '../../../src/core/diagnostics.ts';
+import { renderDiagnostics } from '../../../src/views/human/diagnostics.ts';
+import { renderText } from '../../../src/views/human/render.ts';
+import { paint } from '../../../src/views/human/style.ts';
+import { fitted, foldCommand, visibleWidth } from '../../../src/views/human/wrap-lines.ts';
+import { stepDangerLines } from '../../../src/views/model/dangers.ts';
+import { doctorView } from '../../../src/views/model/verbs/doctor.ts';
+import { view } from '../../../src/views/model/view.ts';
+import { shellCommand } from '../../../src/views/shell.ts';
+import { escapeText } from '../../../src/views/text.ts';
+import { planStep } from '../support/plans.ts';
+
+const window = (width: number) => ({ width, color: true, hasWindow: true });
+
+test('any line fits unless it is one name, and keeps its characters and colours', () => {
+  const word = fc.string({ unit: 'grapheme', maxLength: 90 }).map(escapeText);
+  fc.assert(
+    fc.property(fc.array(word), fc.integer({ min: 40, max: 140 }), (words, width) => {
+      const line = words.map((text, index) => (index % 3 === 0 ? paint(window(width), 'add', text) : text)).join(' ');
+      const folded = fitted(`  + ${line}`, window(width));
+      expect(folded.split('\n').filter((one) => visibleWidth(one) > width && one.trim().includes(' '))).toEqual([]);
+      expect(folded.match(/\S+/g)).toEqual(`+ ${line}`.match(/\S+/g));
+    }),
+    { seed: 21 },
+  );
+});
+
+test('a shell reads the same words from a folded command', () => {
+  const words = [
+    'apply',
+    '--set',
+    "note=it's a long text with  blanks in it",
+    '--stack',
+    'a b',
+    '--confirm',
+    'a'.repeat(64),
+  ];
+  const folded = foldCommand(`  ${shellCommand(['printf', '%s\\n', ...words])}`, 40);
+  expect(folded.length).toBeGreaterThan(3);
+  expect(execFileSync('sh', ['-c', folded.join('\n')], { encoding: 'utf8' })).toBe(`${words.join('\n')}\n`);
+});
+
+test("a hint's gcloud command can be pasted", () => {
+  const command = 'gcloud projects add-iam-policy-binding acme-shop --member=MEMBER --role=roles/pubsub.editor';
+  const refusal = [
+    diagnostic('PERMISSION_DENIED', 'no', { hint: advice`Ask an owner to run: ${onRealCloud(command)}` }),
+  ];
+  expect(renderDiagnostics(refusal, { width: 100, color: false })).toContain(`\n  ${command}\n`);
+  expect(renderDiagnostics(refusal, window(60)).replace(/ \\\n +/g, ' ')).toContain(`\n  ${command}\n`);
+});
+
+const URN = `google:storage:bucket:${'long-name-'.repeat(5)}with blanks in it`;
+const FORGET = `infra forget '${URN}' --stack prod`;
+const hint = advice`Give it up: ${infra('forget', URN, '--stack', 'prod')}`;
+const warning = diagnostic('CONTENTS_GO', 'It stays.', { hint });
+const endangered = {
+  ...planStep({ diagnostics: [warning] }),
+  dangers: [{ kind: 'deletion', contents: 'It stays.' }] as const,
+};
+const checks = [{ name: 'locks', status: 'fail', detail: hint }] as const;
+
+test.each([
+  ['a hint', view({ diagnostics: [warning] }), 1],
+  [
+    'a detail that repeats its hint',
+    view({ diagnostics: [diagnostic('LOCK_STALE', sentence`So. ${hint}`, { hint })] }),
+    2,
+  ],
+  ['a danger', view({ dangers: stepDangerLines([endangered], () => null) }), 1],
+  ['a check', doctorView({ format_version: '1.0', command: 'doctor', checks, diagnostics: [] }), 1],
+  ['the closing lines', view({ closing: [{ command: FORGET }] }), 1],
+])('the command in %s can be pasted, even if an argument is wider than the window', (_, shown, times) => {
+  for (const style of [{ width: 100, color: false }, window(40)]) {
+    const text = renderText(shown, { ...style, verbose: false, showReads: false });
+    expect(text.replace(/ \\\n */g, ' ').split(FORGET)).toHaveLength(times + 1);
+  }
+});
