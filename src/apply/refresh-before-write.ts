@@ -108,7 +108,7 @@ function cameWithContainer(run: StepRun, now: StepRun): boolean {
 export async function readLate(execution: Execution, run: StepRun): Promise<StepEnd> {
   // The read gets a new session below, because a cached response may be older than the write that this step waited for.
   const named = run.desiredWith((address) => execution.steps.get(address)?.result);
-  const session = patientSession(execution, run, named) ?? providerOf(run).openSession();
+  const session = retryingSession(execution, run, named) ?? providerOf(run).openSession();
   const { desired } = await resolveNames(session, { ...run.target, desired: named });
   const outside = await guardLatePlaces(execution, run, desired);
   if (outside.length > 0) return ended('refused', ...outside);
@@ -122,8 +122,8 @@ export async function readLate(execution: Execution, run: StepRun): Promise<Step
  * A read session that retries the refusals which a recent change explains, such as an API that was just enabled.
  * Undefined if the step's provider has no such session.
  */
-function patientSession(execution: Execution, run: StepRun, desired: ValueObject): ReadSession | undefined {
-  return providerOf(run).openPatientSession?.({ ...waitingStep(execution, run), desired }, execution.hooks);
+function retryingSession(execution: Execution, run: StepRun, desired: ValueObject): ReadSession | undefined {
+  return providerOf(run).openRetryingSession?.({ ...waitingStep(execution, run), desired }, execution.hooks);
 }
 
 async function resolveNames(session: ReadSession, target: Target): Promise<Target> {
@@ -155,14 +155,14 @@ async function observeAgain(execution: Execution, run: StepRun, desired: ValueOb
   // The first read goes through the shared session. Only if it fails after a recent change does the step wait and
   // retry, in a session of its own, so that other steps are not delayed.
   const isTooEarly = now.observation.kind === 'unreadable' && execution.recent.hasAny(run.stack);
-  const patient = isTooEarly ? patientSession(execution, run, target.desired) : undefined;
-  if (patient !== undefined) now.observation = await patient.observe(target);
+  const retrying = isTooEarly ? retryingSession(execution, run, target.desired) : undefined;
+  if (retrying !== undefined) now.observation = await retrying.observe(target);
   now.observedAt = execution.ports.clock.now();
   now.lastFactAt = run.lastFactAt;
   // A cached list may still show a name as taken, although an earlier step of this run has freed that name.
   if (run.kind === 'ensure') clearTakenName(now, dependenciesOf(execution, run));
   compareWithLive(now, now.observation);
-  await assessWrite(now, patient ?? session, target);
+  await assessWrite(now, retrying ?? session, target);
   if (run.kind === 'ensure') clearObstacles(now, dependenciesOf(execution, run));
   return now;
 }

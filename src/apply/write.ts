@@ -217,7 +217,8 @@ async function stillToWrite(execution: Execution, batch: readonly StepRun[]): Pr
   keepUnreplaced(execution, batch);
   const refreshes = remaining().map(async (run) => {
     const stopped =
-      whyStopped(execution) ?? (isLeaver(execution, run) ? undefined : execution.stoppedStacks.get(run.stack));
+      whyStopped(execution) ??
+      (isUnstoppableRevocation(execution, run) ? undefined : execution.stoppedStacks.get(run.stack));
     const early = stopped === undefined ? whyNotIssued(execution, run) : notStarted(stopped);
     const end = early ?? (await refresh(execution, run).catch(failedWith));
     if (end !== null) finish(execution, run, end);
@@ -232,7 +233,7 @@ async function stillToWrite(execution: Execution, batch: readonly StepRun[]): Pr
 }
 
 /** A revocation goes even if a failure has stopped its stack, unless the rollback may take its successor away. */
-function isLeaver({ prepared }: Execution, run: StepRun): boolean {
+function isUnstoppableRevocation({ prepared }: Execution, run: StepRun): boolean {
   const { replacedBy, successors = [] } = run.item.declaration;
   return isPromptRevocation(run) && isConverging(prepared) && replacedBy === undefined && successors.length === 0;
 }

@@ -1,6 +1,6 @@
 import { linkSync, readFileSync, renameSync, unlinkSync, writeFileSync } from 'node:fs';
 
-const PATIENCE_MS = 30_000;
+const TIMEOUT_MS = 30_000;
 
 /** Replaces a file by renaming, so that it can be read at any time. */
 export function replaceFile(path: string, content: string | Buffer): void {
@@ -15,9 +15,9 @@ export function withLock<T>(path: string, timedOut: (message: string) => Error, 
   const mine = `${path}.${process.pid}`;
   writeNew(mine, String(process.pid));
   try {
-    const deadline = Date.now() + PATIENCE_MS;
+    const deadline = Date.now() + TIMEOUT_MS;
     while (!tryLink(mine, path)) {
-      if (Date.now() > deadline) throw timedOut(`${path} has been held for ${PATIENCE_MS / 1000} s`);
+      if (Date.now() > deadline) throw timedOut(`${path} has been held for ${TIMEOUT_MS / 1000} s`);
       if (isStale(path)) breakStale(path, mine);
       else pause();
     }

@@ -31,7 +31,7 @@ const PAGE_SIZE = 100;
 const MOST_PAGES = 100;
 const ATTEMPTS = 4;
 /** For all pauses of one request. A runner is paid by the minute, and the job can be run again. */
-const PATIENCE_S = 120;
+const RETRY_BUDGET_S = 120;
 
 /** The client for GitHub's and GitLab's REST APIs. Its errors never quote a response, which could echo the token. */
 export class ForgeApi {
@@ -119,7 +119,7 @@ export class ForgeApi {
       const limit = result.kind === 'answered' ? rateLimitPause(result, this.#clock.now()) : null;
       // A forge may ban a client that comes back early, or as fast as before.
       const seconds = limit === null ? pauseAfterTrouble(call, result, attempt) : Math.max(limit, 2 * waited);
-      if (seconds === null || attempt === ATTEMPTS || waited + seconds > PATIENCE_S) return result;
+      if (seconds === null || attempt === ATTEMPTS || waited + seconds > RETRY_BUDGET_S) return result;
       await this.#clock.wait(
         seconds,
         limit === null ? `${name} gave no usable response` : `${name}'s rate limit is reached`,

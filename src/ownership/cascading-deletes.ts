@@ -1,4 +1,4 @@
-// A resource needs no request of its own if another delete takes it along. That delete is its carrier.
+// A resource needs no request of its own if another delete takes it along.
 import type { Owned } from '../core/log/fold.ts';
 import { lazily, objectOf } from '../core/values/value.ts';
 import { Containment } from './containment.ts';
@@ -9,8 +9,8 @@ import type { ResourceKey } from './resource-index.ts';
 
 type Type = Pick<Owned, 'provider' | 'resourceType'>;
 
-/** Each method returns the carrier's name, or undefined if there is none. */
-export class Carriers {
+/** Each method returns the name of the delete that takes the resource along, or undefined if there is none. */
+export class CascadingDeletes {
   readonly #deletion: Deletion;
   readonly #result: RetentionResult;
   readonly #containment: Containment;

@@ -107,8 +107,8 @@ export interface Deletion {
   readonly absent?: ReadonlySet<ResourceKey>;
   /** What becomes of a resource that the stack only found: it is kept, or deleted, or the stack gives up its claim. */
   readonly found?: 'keep' | 'delete' | 'release';
-  /** Set for the prune of an apply: see revocable-access.ts. In a destroy nobody leaves. */
-  readonly revokesLeavers?: boolean;
+  /** Set for the prune of an apply: see revocable-access.ts. A destroy revokes nothing early. */
+  readonly revokesAccess?: boolean;
 }
 
 /** A deletion, with the relations between its resources that the rules ask for. */

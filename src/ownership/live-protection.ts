@@ -27,11 +27,11 @@ export async function readLiveGuards(
   deletions: readonly Deleted[],
   sessionOf: Sessions,
 ): Promise<LiveResources> {
-  const carriers = new Set(
+  const cascading = new Set(
     deletions.flatMap(({ owned }) => (ownership.hasTrait(owned, 'takesOthersAlong') ? owned : [])),
   );
   const guardable = [...ownership.model.owned.values()].filter(
-    (owned) => carriers.has(owned) || ownership.hasTrait(owned, 'canBeGuarded'),
+    (owned) => cascading.has(owned) || ownership.hasTrait(owned, 'canBeGuarded'),
   );
   const live = new Map<ResourceKey, Json>();
   if (guardable.length === 0) return live;

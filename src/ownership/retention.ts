@@ -12,7 +12,7 @@ import { needsOfOldMachines } from './old-machines-firewall-rules.ts';
 import { PROTECTED, Protection } from './protection.ts';
 import type { Placed, ResourceKey } from './resource-index.ts';
 import type { Reason } from './retention-reason.ts';
-import { leaverTest } from './revocable-access.ts';
+import { revocableTest } from './revocable-access.ts';
 import { KEPT_NEEDS, RUNS_ON, type User } from './use-graph.ts';
 
 /**
@@ -150,7 +150,7 @@ class DeletionRules {
   readonly #implicitGrants: ReadonlyMap<ResourceKey, unknown>;
   readonly #candidates: ReadonlyMap<ResourceKey, Candidate>;
   readonly #protection: Protection;
-  readonly #isLeaver: (key: ResourceKey) => boolean;
+  readonly #isRevocable: (key: ResourceKey) => boolean;
 
   constructor(deletion: Related, implicitGrants: ReadonlyMap<ResourceKey, unknown>) {
     const { ownership, containment, candidates } = deletion;
@@ -164,7 +164,7 @@ class DeletionRules {
       ...containment.ancestorsOf(key),
       ...this.#usedBy(this.#candidates.get(key)?.owned),
     ]);
-    this.#isLeaver = leaverTest(deletion, this.retention.reasons);
+    this.#isRevocable = revocableTest(deletion, this.retention.reasons);
   }
 
   keepProtectedAndFound(): void {
@@ -184,14 +184,15 @@ class DeletionRules {
 
   keepContentsOfProtected(): void {
     for (const [key, candidate] of this.#candidates)
-      this.#keepUnlessLeaver(
+      this.#keepUnlessRevocable(
         key,
         this.#protection.ofContainers(candidate, () => this.#containersOf(key)),
       );
   }
 
   keepLocked(): void {
-    for (const [key, candidate] of this.#candidates) this.#keepUnlessLeaver(key, this.#protection.ofLocks(candidate));
+    for (const [key, candidate] of this.#candidates)
+      this.#keepUnlessRevocable(key, this.#protection.ofLocks(candidate));
   }
 
   keepHoldersOfProtected(): void {
@@ -405,19 +406,19 @@ class DeletionRules {
     }
   }
 
-  #keepUnlessLeaver(key: ResourceKey, reason: Reason | undefined): void {
-    if (reason === undefined || this.#isLeaver(key)) return;
+  #keepUnlessRevocable(key: ResourceKey, reason: Reason | undefined): void {
+    if (reason === undefined || this.#isRevocable(key)) return;
     this.retention.keepFor(key, reason);
     // The `protect: false` that ends a resource's own protection also releases it from its container.
     if (this.retention.reasons.get(key)?.kind === 'found') this.retention.addReason(key, reason);
   }
 
-  /** Whether `key` is a leaver's access on a container that only a protection or a pinned revision keeps. */
+  /** Whether `key` is revocable access on a container that only a protection or a pinned revision keeps. */
   #leaves(key: ResourceKey, container: ResourceKey): boolean {
     const reason = this.retention.reasons.get(container);
     if (reason === undefined) return false;
     const isProtected = reason.kind === 'protected' || reason.kind === 'contained';
-    return (isProtected || mentions(reason.why, 'user_pinned')) && this.#isLeaver(key);
+    return (isProtected || mentions(reason.why, 'user_pinned')) && this.#isRevocable(key);
   }
 
   #staysAsFound(owned: Owned): boolean {

@@ -15,9 +15,12 @@ export function soleAccessOf({ catalogues }: Ownership, resource: Placed): Acces
 }
 
 /** Returns a test for the candidates that no container's protection covers. `kept` may still grow. */
-export function leaverTest(deletion: Related, kept: ReadonlyMap<ResourceKey, Reason>): (key: ResourceKey) => boolean {
-  const { ownership, containment, revokesLeavers } = deletion;
-  if (!revokesLeavers) return () => false;
+export function revocableTest(
+  deletion: Related,
+  kept: ReadonlyMap<ResourceKey, Reason>,
+): (key: ResourceKey) => boolean {
+  const { ownership, containment, revokesAccess } = deletion;
+  if (!revokesAccess) return () => false;
   const candidates = new Map(deletion.candidates.map(({ owned }) => [ownership.keyOf(owned.urn), owned]));
   const remains = (key: ResourceKey) => !candidates.has(key) || kept.has(key);
   const workloads = lazily(() => workloadsByAccess(deletion));

@@ -98,6 +98,6 @@ function isRefused({ prepared }: PlanContext, { held, item }: StepRun, why: Diag
  * among them need not: it is that of the grant's own resource, and takes the grant along.
  */
 function awaitSteps(run: StepRun, addresses: readonly string[], graph: StepGraph): boolean {
-  const carriers = graph.runs.filter(({ address, change }) => change === 'delete' && addresses.includes(address));
-  return graph.addReversing(run, { sort: 'user', to: addresses }, carriers);
+  const deletes = graph.runs.filter(({ address, change }) => change === 'delete' && addresses.includes(address));
+  return graph.addReversing(run, { sort: 'user', to: addresses }, deletes);
 }

@@ -1,4 +1,4 @@
-// A stack is a wall: a write to another stack's resource is a danger, and `exclusive` in infra.yaml refuses it.
+// Stacks are isolated: a write to another stack's resource is a danger, and `exclusive` in infra.yaml refuses it.
 
 import { quoteArgument, sentence } from '../core/command-hints.ts';
 import { type Diagnostic, diagnostic, resourceList } from '../core/diagnostics.ts';

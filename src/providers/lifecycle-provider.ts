@@ -364,7 +364,7 @@ export interface LifecycleProvider extends CloudProvider {
    */
   readonly callsBeforeSend?: true;
   /** A session for one step, whose reads wait out the refusals that recent changes explain. */
-  openPatientSession?(step: WaitingStep, hooks: WriteHooks): ReadSession;
+  openRetryingSession?(step: WaitingStep, hooks: WriteHooks): ReadSession;
   /** Why a write's secrets can't be read, or null. A replacement asks before it deletes. */
   checkSecrets(operation: WriteOperation, hooks: WriteHooks): Promise<Diagnostic | null>;
   /**

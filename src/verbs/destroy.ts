@@ -182,7 +182,7 @@ function judge(planning: Planning, one: Teardown, findings: Findings): Pick<Tear
   }
   if (one.verdict !== null) return { verdict: one.verdict };
   if (outcome === undefined) {
-    const container = plan.carrierAmong(containersOf(one, all), one.item.spec);
+    const container = plan.cascadingDeleteAmong(containersOf(one, all), one.item.spec);
     return { verdict: container === undefined ? unowned(one) : { kind: 'within', container } };
   }
   const isRemoved = outcome.kind === 'delete' || outcome.kind === 'within';

@@ -22,7 +22,7 @@ const reading = (id: string, serviceAccount = APP) =>
     { serviceAccount },
   );
 
-describe('patience', () => {
+describe('the retry budget', () => {
   it('outlasts a grant that needs seven minutes, says why, and asks for a new revision', async () => {
     const cloud = await open({ grantSeconds: 415 });
     writeShop(cloud, account, ...secret, reading('key'));

@@ -38,7 +38,7 @@ it.each(['small', 'large'])('blocks a step with the tier %s under exclusive, unt
   expect((await cloud.plan()).plan.steps).toMatchObject([{ change: 'update', dangers: [] }]);
 });
 
-it('keeps the wall of the protected branch', async () => {
+it('keeps the isolation of the protected branch', async () => {
   const cloud = await besideAlpha([topic('small')]);
   cloud.writeText('main/infra.yaml', EXCLUSIVE);
   expect((await cloud.plan('--rules-from', 'main/infra.yaml')).plan.summary.blocked).toBe(1);

@@ -41,10 +41,10 @@ export function heldClock(): Clock & { release(): void } {
 }
 
 /** Shorter than the 60 s after which the program gives up on a request by itself. */
-const PATIENCE_MS = 45_000;
+const TIMEOUT_MS = 45_000;
 
 export async function until(condition: () => boolean, what: string): Promise<void> {
-  const deadline = Date.now() + PATIENCE_MS;
+  const deadline = Date.now() + TIMEOUT_MS;
   while (!condition()) {
     if (Date.now() > deadline) throw new Error(`not in time: ${what}`);
     await pause(10);

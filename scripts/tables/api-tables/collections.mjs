@@ -1,5 +1,5 @@
 // Finds the collections of a discovery document. Methods are matched by verb and path, not by name.
-import { CARRIERS, ENCODED_IDS, FULL_VIEWS, PART_TYPES, PATH_WORDS, SETTINGS } from './corrections.mjs';
+import { ENCODED_IDS, FULL_VIEWS, NAME_FIELDS, PART_TYPES, PATH_WORDS, SETTINGS } from './corrections.mjs';
 import { listedPaths } from './descriptions.mjs';
 import { isOutputOnly, isRequired, Types } from './fields.mjs';
 import { isMask, objectOf, otherMethods, packMethod, packOwnMethods, queryOf } from './methods.mjs';
@@ -180,7 +180,7 @@ function namingOf(site, method, wrapper) {
       !deprecated &&
       !/^\??(request|project|location|parent|site|reportDefinition|\w+Operation)Id$/.test(name),
   );
-  if (key in CARRIERS) return { carries: CARRIERS[key] ?? undefined };
+  if (key in NAME_FIELDS) return { carries: NAME_FIELDS[key] ?? undefined };
   const id = ids.find(([name]) => isNamedAfter(site, name.replace(/^\?|Id$/g, ''))) ?? ids[0];
   if (id !== undefined) return { carries: { [id[0]]: '{id}' }, mayOmitName: !isRequired(id[1]) };
   const { carries, mayOmitName } = namingInBody(

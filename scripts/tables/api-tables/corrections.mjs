@@ -39,7 +39,7 @@ export const SETTINGS = {
 };
 
 /** Where a create carries the name, by service and last word of the collection. `null`: Google gives the name. */
-export const CARRIERS = {
+export const NAME_FIELDS = {
   'accesscontextmanager gcpUserAccessBindings': null,
   'apigee developers': { email: '{id}' },
   'apigee attachments': null,

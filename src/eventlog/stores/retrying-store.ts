@@ -18,18 +18,18 @@ interface Failures {
   since: number | null;
 }
 
-/** Repeats a store's calls until they have failed for `patienceMs`. Throws DiagnosticError. */
+/** Repeats a store's calls until they have failed for `retryBudgetMs`. Throws DiagnosticError. */
 export class RetryingStore {
   readonly url: string;
   readonly #store: ObjectStore;
-  readonly #patienceMs: number;
+  readonly #retryBudgetMs: number;
   /** `--timeout`. Dropped at the first write, because a run must still record what it has sent. */
   #deadline: AbortSignal | undefined;
 
-  constructor(store: ObjectStore, patienceMs: number, deadline?: AbortSignal) {
+  constructor(store: ObjectStore, retryBudgetMs: number, deadline?: AbortSignal) {
     this.url = store.url;
     this.#store = store;
-    this.#patienceMs = patienceMs;
+    this.#retryBudgetMs = retryBudgetMs;
     this.#deadline = deadline;
     if (deadline !== undefined) setMaxListeners(0, deadline);
   }
@@ -96,7 +96,7 @@ export class RetryingStore {
   ): Promise<T | TryAgain> {
     const deadline = this.#deadline;
     if (deadline?.aborted) throw failure('TIMEOUT', `The time given by --timeout was over while reading ${this.url}.`);
-    const limitMs = Math.max(SHORTEST_ATTEMPT_MS, this.#patienceMs / 2) * (count === 0 ? 1 : 2) + extraMs;
+    const limitMs = Math.max(SHORTEST_ATTEMPT_MS, this.#retryBudgetMs / 2) * (count === 0 ? 1 : 2) + extraMs;
     const controller = new AbortController();
     const abort = () => controller.abort();
     const timer = setTimeout(abort, limitMs);
@@ -117,10 +117,10 @@ export class RetryingStore {
 
   async #backOff({ message, hint }: TryAgain, failures: Failures): Promise<void> {
     failures.since ??= performance.now();
-    const leftMs = failures.since + this.#patienceMs - performance.now();
+    const leftMs = failures.since + this.#retryBudgetMs - performance.now();
     if (leftMs <= 0)
-      throw unavailable(this.url, `${message}, and retrying for ${this.#patienceMs / 1000} s did not help`, hint);
-    const curve = { ...RETRIES, longestMs: Math.min(RETRIES.longestMs, this.#patienceMs / 8) };
+      throw unavailable(this.url, `${message}, and retrying for ${this.#retryBudgetMs / 1000} s did not help`, hint);
+    const curve = { ...RETRIES, longestMs: Math.min(RETRIES.longestMs, this.#retryBudgetMs / 8) };
     const waitMs = backoff(failures.count, Math.random, curve);
     failures.count += 1;
     await pause(Math.min(leftMs, waitMs));

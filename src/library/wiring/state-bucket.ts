@@ -19,7 +19,7 @@ import type { Readers } from './providers.ts';
 import { callersToken, tokenSupply } from './shared-log.ts';
 
 /** How long a failing request is repeated. */
-const PATIENCE_MS = 30_000;
+const RETRY_BUDGET_MS = 30_000;
 
 const S3_HINT =
   "Set AWS_ENDPOINT_URL, AWS_REGION and the keys as the `backend` block has them. Yandex's endpoint is https://storage.yandexcloud.net, and the keys need storage.viewer.";
@@ -48,7 +48,7 @@ export function openStateBuckets(call: Call, workspace: Workspace, readers: Read
         `States in a bucket are written ${scheme}://bucket/prefix or ${scheme}://bucket/object, without a *.`,
       );
     const store = await openStore({ store: scheme, url: `${scheme}://${bucket}`, bucket, prefix: '' });
-    return filesIn(new RetryingStore(store, PATIENCE_MS, call.deadline), path);
+    return filesIn(new RetryingStore(store, RETRY_BUDGET_MS, call.deadline), path);
   };
   return { filesOf, close: () => http.close() };
 }

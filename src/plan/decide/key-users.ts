@@ -77,21 +77,21 @@ function successorsOf({ prepared, ownership }: PlanContext, { item, stack, owned
 }
 
 /**
- * `carriers` are the addresses of the steps that pass the keys on: the keys, and the secret versions and reads that
- * depend on a carrier. `users` are the ensure steps that depend on a carrier, except the versions that store a key.
+ * `keySources` are the addresses of the steps that pass the keys on: the keys, and the secret versions and reads that
+ * depend on a source. `users` are the ensure steps that depend on a source, except the versions that store a key.
  */
 function usersOf(declared: ReadonlyMap<string, PreparedStep>, keys: readonly string[]) {
   const storing = keys.flatMap((address) => declared.get(address)?.declaration.storedBy ?? []);
-  const carriers = new Set(keys);
+  const keySources = new Set(keys);
   const users = new Set<PreparedStep>();
-  for (const carrier of carriers)
+  for (const source of keySources)
     for (const [address, item] of declared) {
-      if (!item.dependsOn.includes(carrier) || keys.includes(address)) continue;
+      if (!item.dependsOn.includes(source) || keys.includes(address)) continue;
       const { kind, secrets, isGrant } = item.spec;
-      if (kind === 'read' || secrets?.hasPayload === true) carriers.add(address);
+      if (kind === 'read' || secrets?.hasPayload === true) keySources.add(address);
       if (kind === 'ensure' && isGrant !== true && !storing.includes(address)) users.add(item);
     }
-  return { carriers, users: [...users] };
+  return { keySources, users: [...users] };
 }
 
 /** `isNew`: this run makes the new key, so no user can have it yet. */
@@ -99,13 +99,13 @@ async function findUsers(context: PlanContext, keys: readonly PreparedStep[], is
   const { prepared, ownership, marks } = context;
   const resources = new StepResources(ownership, prepared.declared);
   const successors = keys.map(({ step }) => step.address);
-  const { carriers, users } = usersOf(prepared.declared, successors);
+  const { keySources, users } = usersOf(prepared.declared, successors);
   // `exec` runs one step at a time, so it can't wait for a later step.
   const isWritten = ({ step, held, reconcile }: PreparedStep) =>
     prepared.verb !== 'exec' && prepared.steps.has(step.address) && held === null && reconcile === 'enforce';
   const lags = async (user: PreparedStep) => {
     // No update would give the new key to a step that takes no result, as one that reads the version "latest".
-    if (!user.step.dependsOn.some((address) => carriers.has(address))) return [];
+    if (!user.step.dependsOn.some((address) => keySources.has(address))) return [];
     const { desired, seen } = await readAsDeclared(context, user.step.address);
     if (seen.kind === 'absent') return [];
     const isCurrent =
@@ -116,8 +116,8 @@ async function findUsers(context: PlanContext, keys: readonly PreparedStep[], is
     return isCurrent ? [] : [user.step.address];
   };
   const times = keys.flatMap((key) => marks?.get(resources.ownedOf(key)?.urn ?? '')?.decidedAt ?? []);
-  const skipped = skippedUsers(context, carriers);
-  const known = [...carriers, ...users.map(({ step }) => step.address)];
+  const skipped = skippedUsers(context, keySources);
+  const known = [...keySources, ...users.map(({ step }) => step.address)];
   const others = otherUsers(context, keys, isNew, known).filter(({ user }) => !skipped.has(user.urn));
   const written = [...users, ...others.flatMap(({ item }) => item ?? [])].filter(isWritten);
   const unwritten = others.filter(({ item }) => item === undefined || !isWritten(item));
@@ -165,16 +165,16 @@ function otherUsers(context: PlanContext, keys: readonly PreparedStep[], isNew: 
 }
 
 /**
- * By URN, the steps that a condition skips, and whose resources took a result of a carrier. No read shows which key they
- * have, and a fact of release 0.6.0 does not show the graph whose results it has.
+ * By URN, the steps that a condition skips, and whose resources took a result of a key source. No read shows which key
+ * they have, and a fact of release 0.6.0 does not show the graph whose results it has.
  */
-function skippedUsers(context: PlanContext, carriers: ReadonlySet<string>): ReadonlyMap<string | null, string> {
+function skippedUsers(context: PlanContext, keySources: ReadonlySet<string>): ReadonlyMap<string | null, string> {
   const { prepared, ownership } = context;
   const isUser = ({ step, item: { spec }, urn }: LinkedDeclarer) =>
     !prepared.declared.has(step.address) &&
     spec.kind === 'ensure' &&
     spec.isGrant !== true &&
-    step.dependsOn.some((address) => carriers.has(address)) &&
+    step.dependsOn.some((address) => keySources.has(address)) &&
     ownership.entryOf(urn ?? '') !== null;
   const { declarers } = stackOf(context).given();
   return new Map(declarers.filter(isUser).map(({ urn, step }) => [urn, step.address]));

@@ -5,7 +5,7 @@ import { isMade, type Owned } from '../../core/log/fold.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
 import { type Phrase, phrase, phraseSentence } from '../../core/steps/reason-phrases.ts';
 import { type ReadOwned, type Remaining, retainedUnlessGone } from '../../ownership/already-deleted.ts';
-import { Carriers } from '../../ownership/cascading-deletes.ts';
+import { CascadingDeletes } from '../../ownership/cascading-deletes.ts';
 import { leftToOthersNote, underEachUrn } from '../../ownership/claims.ts';
 import { Containment } from '../../ownership/containment.ts';
 import type { Candidate, Container, Deletion } from '../../ownership/deletion-candidates.ts';
@@ -31,7 +31,10 @@ export interface DeletionPlan {
   readonly outcomes: ReadonlyMap<string, Outcome>;
   readonly gone: ReadonlySet<ResourceKey>;
   /** The first of these containers that takes along a resource of that type, although the stack has no claim on it. */
-  carrierAmong(containers: readonly Container[], type: Pick<Owned, 'provider' | 'resourceType'>): string | undefined;
+  cascadingDeleteAmong(
+    containers: readonly Container[],
+    type: Pick<Owned, 'provider' | 'resourceType'>,
+  ): string | undefined;
   /** Gives the candidates' delete steps, whose addresses are their names, the order that the log asks for. */
   order(steps: readonly PreparedStep[]): readonly PreparedStep[];
   staysPublic(catalogues: Catalogues): readonly Diagnostic[];
@@ -46,16 +49,16 @@ export async function planDeletions(deletion: Deletion, read?: ReadOwned): Promi
   // A way that waives these uses plans each delete alone, and a plan may have thousands.
   if (!waives(deletion.way, 'everyUse')) await enterCandidates(deletion, read);
   const remaining = await retainedUnlessGone(related, read);
-  const carriers = new Carriers(deletion, remaining);
+  const cascades = new CascadingDeletes(deletion, remaining);
   const keyOf = ({ owned }: Candidate) => deletion.ownership.keyOf(owned.urn);
   const rank = new Map([...remaining.retained.keys()].map((key, index) => [key, index]));
   const rankOf = (candidate: Candidate) => rank.get(keyOf(candidate)) ?? rank.size;
   const candidates = deletion.candidates.toSorted((one, other) => rankOf(one) - rankOf(other));
-  const outcomes = new Map(candidates.map((one) => [one.name, outcomeOf(one, deletion, remaining, carriers)]));
+  const outcomes = new Map(candidates.map((one) => [one.name, outcomeOf(one, deletion, remaining, cascades)]));
   return {
     outcomes,
     gone: remaining.gone,
-    carrierAmong: (containers, type) => carriers.among(containers, type),
+    cascadingDeleteAmong: (containers, type) => cascades.among(containers, type),
     order: (steps) => orderDeletes(steps, related),
     staysPublic: (catalogues) => whatStaysPublic(catalogues, deletion, outcomes),
   };
@@ -78,7 +81,12 @@ export async function enterCandidates(
     );
 }
 
-function outcomeOf(candidate: Candidate, deletion: Deletion, remaining: Remaining, carriers: Carriers): Outcome {
+function outcomeOf(
+  candidate: Candidate,
+  deletion: Deletion,
+  remaining: Remaining,
+  cascades: CascadingDeletes,
+): Outcome {
   const { way, ownership, found } = deletion;
   const { owned, isLeft } = candidate;
   const key = ownership.keyOf(owned.urn);
@@ -92,7 +100,7 @@ function outcomeOf(candidate: Candidate, deletion: Deletion, remaining: Remainin
   const within = (container: string | undefined): Outcome | undefined =>
     container === undefined ? undefined : { kind: 'within', container };
   const gone = remaining.gone.has(key) ? GONE : undefined;
-  const [rides, isCarried] = [within(carriers.holderOf(candidate)), within(carriers.of(candidate))];
+  const [rides, isCarried] = [within(cascades.holderOf(candidate)), within(cascades.of(candidate))];
   // None of these sends a request. The digests of stored plans cover which of them is named, if several are true.
   return (way === 'destroy' ? (gone ?? rides ?? isCarried) : (isCarried ?? rides ?? gone)) ?? { kind: 'delete' };
 }

@@ -1,5 +1,5 @@
 // A stack may hold the very role with which its pipeline works. If that grant went first, the remaining deletes would
-// fail, and the pipeline could not even try again. A leaver's grant, by contrast, must go at once.
+// fail, and the pipeline could not even try again. A removed member's grant, by contrast, must go at once.
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { append, closureOf, groupBy } from '../../core/graph.ts';
 import { objectOf } from '../../core/values/value.ts';
@@ -33,7 +33,7 @@ export function awaitDeletesInScope({ ownership, prepared }: Planning, graph: St
 }
 
 /**
- * The addresses of the removals by authoritative steps that all prunes wait for, so that a leaver loses access first.
+ * The addresses of the removals by authoritative steps that all prunes wait for, so that revocations come first.
  * The prunes can't wait for a grant that they may need. A run does not act as an account that it deletes.
  */
 export function revokedFirst(context: Planning, writes: readonly StepRun[]): readonly string[] {

@@ -76,7 +76,7 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
         declaredAlong: await declaredAlong(within, { candidates, live }),
       },
       leaving: stepsThatMoveOrDelete(ownership, planned),
-      revokesLeavers: isApply,
+      revokesAccess: isApply,
       found: wayWithFound(context.prepared),
     },
     read,

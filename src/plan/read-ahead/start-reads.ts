@@ -50,8 +50,8 @@ export async function readAhead(
 }
 
 /**
- * The verdict on an interrupted write needs a read that follows the look at its operation, and other steps may share
- * that read. A recording has only the reads that its plan has used.
+ * Don't read ahead while a write is unresolved. Its resource must be read after its operation is polled, and an early
+ * response might be reused. A recording has only the reads that its plan has used.
  */
 function mayReadAhead({ ports, prepared, ownership, openIntents }: AheadContext, items: readonly PreparedStep[]) {
   if (prepared.options.offline || ports.isTaped || ownership.model.owned.size === 0) return false;

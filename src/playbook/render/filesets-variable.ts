@@ -8,7 +8,7 @@ export type Filesets = Readonly<Record<string, Readonly<Record<string, string>>>
 interface Traits {
   /** A file may have `{{` in its name, and is no template for that. */
   readonly bracedTexts: readonly string[];
-  /** The names of the filesets whose folders the run does without. */
+  /** Filesets that were not listed, because this run opens no files. */
   readonly unlisted: readonly string[];
 }
 

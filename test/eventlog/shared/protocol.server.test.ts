@@ -14,7 +14,7 @@ import { ensureBuilt, environment } from '../../support/program/cli-process.ts';
 import { machine, startCloud, topicWrites, type Variables } from '../../support/scenes/team.ts';
 import { playbookOf, topic } from '../../support/scenes/team-project.ts';
 import {
-  PATIENT,
+  LONG_WAIT,
   type StoreServer,
   startCloudStorage,
   startMinio,
@@ -150,7 +150,7 @@ describe.each([
     const log = { ...(await server.newLog('killed')), INFRA_LEASE_TTL: '4m' };
     const writers = [...'abc'].map((name) => startAppender(log, name, Number.POSITIVE_INFINITY, 5));
     const count = () => writers.flatMap(({ confirmed }) => confirmed).length;
-    const progress = (from = count()) => vi.waitFor(() => expect(count()).toBeGreaterThan(from + 20), PATIENT);
+    const progress = (from = count()) => vi.waitFor(() => expect(count()).toBeGreaterThan(from + 20), LONG_WAIT);
     await progress();
     await server.crashAndRestart();
     for (const { child, ended } of writers) {
@@ -168,7 +168,7 @@ describe.each([
     cloud.addFault({ method: 'PUT', path: 'two', action: THROTTLED });
     const { child, ended } = holder.start('apply', '--confirm', digest);
     onTestFinished(() => void child.kill('SIGKILL'));
-    await vi.waitFor(() => expect(topicWrites(cloud)).toContain('two'), PATIENT);
+    await vi.waitFor(() => expect(topicWrites(cloud)).toContain('two'), LONG_WAIT);
     child.kill('SIGSTOP');
     cloud.clearFaults();
     const resumed = await machine(cloud, log).run('apply', '--confirm', digest, '--lock-timeout', '2m');

@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest';
 import { checkpointName } from '../../../src/eventlog/shared/checkpoints.ts';
 import type { Objects } from '../../support/scenes/old-log.ts';
 import { startCloud } from '../../support/scenes/team.ts';
-import { PATIENT, startPostgres } from '../../support/servers/servers.ts';
+import { LONG_WAIT, startPostgres } from '../../support/servers/servers.ts';
 import { costsByAge } from '../support/daily-jobs.ts';
 
 test('PostgreSQL reads no more rows for a daily job after 5,000 applies than after 500', async () => {
@@ -11,7 +11,7 @@ test('PostgreSQL reads no more rows for a daily job after 5,000 applies than aft
   const rowsRead = async (): Promise<number> => {
     // A session reports its counts when it ends.
     const others = "SELECT pid FROM pg_stat_activity WHERE datname = 'aged' AND pid <> pg_backend_pid()";
-    await vi.waitFor(async () => expect(await sql(others)).toEqual([]), PATIENT);
+    await vi.waitFor(async () => expect(await sql(others)).toEqual([]), LONG_WAIT);
     return (await sql('SELECT (seq_tup_read + idx_tup_fetch)::int AS rows FROM pg_stat_user_tables'))[0].rows;
   };
   const add = (objects: Objects) => {

@@ -4,7 +4,7 @@ import { expect, test, vi } from 'vitest';
 import { topicWrites, type Variables } from '../../support/scenes/team.ts';
 import { ended, LOG, STEPS, team } from '../support/team.ts';
 
-const PATIENT = { timeout: 30_000 };
+const LONG_WAIT = { timeout: 30_000 };
 const SHORT = { INFRA_LEASE_TTL: '3s' };
 
 test('one machine plans, a second applies by digest, a third repeats the job, a fourth reads', async () => {
@@ -47,7 +47,7 @@ test('a live lease refuses others; once it is forced, its holder stops retrying 
   const { cloud, fresh } = await team();
   cloud.addFault({ method: 'PUT', action: { kind: 'respond', status: 429 } });
   const holder = fresh({ INFRA_LEASE_TTL: '6s' }).apply('--actor', 'ada');
-  await vi.waitFor(() => expect(topicWrites(cloud)).not.toEqual([]), PATIENT);
+  await vi.waitFor(() => expect(topicWrites(cloud)).not.toEqual([]), LONG_WAIT);
   const refused = await fresh().run('apply', 'p.yaml', '--confirm', 'a'.repeat(64));
   expect(refused).toMatchObject({ code: 5, text: expect.stringMatching(/ada .* at 2.* digest [0-9a-f]{64}/) });
   const id = /infra unlock --force ([0-9a-f]{12})/.exec(refused.text)?.[1] ?? 'none';

@@ -12,7 +12,7 @@ import { ensureBuilt, startInfra } from '../program/cli-process.ts';
 import type { Variables } from '../scenes/team.ts';
 import { BUCKET, createBucket, SEED } from '../scenes/team-project.ts';
 
-export const PATIENT = { timeout: 120_000, interval: 50 };
+export const LONG_WAIT = { timeout: 120_000, interval: 50 };
 export const PASSWORD = 'test-password-4711';
 
 export interface StoreServer {
@@ -53,11 +53,11 @@ async function supervise(
     if (child.kill(signal)) await once(child, 'exit');
   };
   closeAfterwards({ close: () => crash().then(() => rmSync(folder, { recursive: true, force: true })) });
-  await vi.waitFor(ping, PATIENT);
+  await vi.waitFor(ping, LONG_WAIT);
   return async () => {
     await crash();
     child = start();
-    await vi.waitFor(ping, PATIENT);
+    await vi.waitFor(ping, LONG_WAIT);
   };
 }
 

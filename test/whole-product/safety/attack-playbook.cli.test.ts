@@ -57,7 +57,7 @@ x-f: &f [*e,*e,*e,*e,*e,*e,*e,*e,*e]
 
 /** The CPU budget of a refusal, and its wall-clock limit on a loaded machine. */
 const CPU_MICROSECONDS = 30_000_000;
-const PATIENCE_MS = 300_000;
+const TIMEOUT_MS = 300_000;
 
 describe('an untrusted playbook', () => {
   it.each<[string, string, RegExp]>([
@@ -133,7 +133,7 @@ describe('an untrusted playbook', () => {
       expect(process.cpuUsage(started).user).toBeLessThan(CPU_MICROSECONDS);
       expect(readdirSync(cloud.folder).sort()).toEqual(['foundation.yaml', 'stranger.yaml']);
     },
-    PATIENCE_MS,
+    TIMEOUT_MS,
   );
 
   it('constructor as an input is refused by plan, and noted and not sent by exec', async () => {

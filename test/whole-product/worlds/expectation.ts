@@ -21,7 +21,7 @@ interface Expectation {
 /** The first rule that applies decides. */
 const RULES: readonly (readonly [Fate, string, (world: SmallWorld) => boolean])[] = [
   ['stays', 'its stack is needed', destroysNeededStack],
-  ['goes', 'a leaver waits for nothing', (world) => has(world, 'no use') && has(world, 'revocation')],
+  ['goes', 'a revocation waits for nothing', (world) => has(world, 'no use') && has(world, 'revocation')],
   ['stays', 'removal comes last', failsPhaseOne],
   ['goes', 'nothing uses it', (world) => has(world, 'no use')],
   ['either', 'a replacement is blocked or warns', ({ way }) => way === 'replacement'],

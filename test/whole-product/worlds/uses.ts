@@ -227,7 +227,7 @@ export const USES = {
     },
     traits: ['no use'],
   },
-  leaver: {
+  revoked: {
     removes: ['grant'],
     used: (colour) => [grant(colour, `user:${colour}@acme.example`)],
     user: withVariable,

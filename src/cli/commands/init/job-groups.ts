@@ -58,12 +58,15 @@ function joinedStacks(names: readonly string[], settings: Stacks): ReadonlyMap<s
   const environmentOf = (stack: string) => settings.get(stack)?.environment ?? null;
   const siblingsOf = (stack: string) =>
     environmentOf(stack) === null ? [] : names.filter((one) => environmentOf(one) === environmentOf(stack));
-  const get = (stack: string) => [...awaitedStacks(settings, stack), ...siblingsOf(stack)];
-  const stageOf = (stack: string) => [...closureOf([stack], { get })].filter(environmentOf).sort().join();
+  const predecessorsOf = (stack: string) => [...awaitedStacks(settings, stack), ...siblingsOf(stack)];
+  // Stacks share a job only if they wait for the same environments.
+  const environmentsBefore = (stack: string) =>
+    [...closureOf([stack], { get: predecessorsOf })].filter(environmentOf).sort().join();
   const groups = new Map(names.map((name) => [name, [name]]));
   for (const name of names) {
-    const isOfStage = (needed: string) => environmentOf(needed) === null && stageOf(needed) === stageOf(name);
-    const others = environmentOf(name) === null ? awaitedStacks(settings, name).filter(isOfStage) : siblingsOf(name);
+    const waitsForSame = (needed: string) =>
+      environmentOf(needed) === null && environmentsBefore(needed) === environmentsBefore(name);
+    const others = environmentOf(name) === null ? awaitedStacks(settings, name).filter(waitsForSame) : siblingsOf(name);
     const joined = [...new Set([name, ...others].flatMap((one) => groups.get(one) ?? []))];
     for (const member of joined) groups.set(member, joined);
   }

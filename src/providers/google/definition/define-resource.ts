@@ -311,7 +311,7 @@ export interface Refusal {
 }
 
 /** Waits for recent changes to take effect, within one budget. See `write-kit/retry-budget.ts`. */
-export interface Patience {
+export interface RetryBudget {
   /** If a recent change explains the refusal, pauses and returns true: the request is worth sending again. */
   outlasts(failure: ApiFailure, request: Pick<ApiRequest, 'service' | 'path'> & { isRead?: boolean }): Promise<boolean>;
   /** Pauses, and tells the user why. False if the budget, or `limitMs` of it, is used up. */
@@ -324,7 +324,7 @@ export interface Writing {
   readonly timing: Timing;
   readonly hooks: WriteHooks;
   readonly quotaProject: string | null;
-  readonly patience: Patience;
+  readonly retryBudget: RetryBudget;
   /** The address of the service account that writes, if it is known. */
   readonly caller?: string | undefined;
 }

@@ -42,11 +42,11 @@ function upkeepAmong(all: readonly Known[]): (kept: Known) => readonly Known[] {
     if (order?.stage !== 'resource') return apis;
     const networks = networksOf(kept, usedBy(kept));
     const way = [...networks].flatMap((network) => {
-      const carriers = find(`serves ${network}`).filter((carrier) => appliesTo(recordedOf(carrier), user));
+      const networking = find(`serves ${network}`).filter((resource) => appliesTo(recordedOf(resource), user));
       return [
         ...[user.project, projectOf(network)].flatMap((project) => apisIn(project, networkApisOf(service))),
         ...sharedVpcRoles(network, user.project).flatMap(find),
-        ...carriers.flatMap((carrier) => [carrier, ...find(`in ${nameOf(carrier)}`)]),
+        ...networking.flatMap((resource) => [resource, ...find(`in ${nameOf(resource)}`)]),
       ];
     });
     return [...find(`pays ${user.project}`), ...apis, ...way];

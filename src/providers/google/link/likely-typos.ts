@@ -17,7 +17,7 @@ interface Found extends Slip {
 }
 
 /** One warning for each slip, at the first step that has it: one line of `defaults` may reach a thousand steps. */
-export function slipWarnings(drafts: readonly Draft[]): readonly Diagnostic[] {
+export function typoWarnings(drafts: readonly Draft[]): readonly Diagnostic[] {
   const byDetail = new Map<string, { slip: Found; step: Step; addresses: Set<string> }>();
   for (const draft of drafts)
     visitTexts(draft.desired, [], (text, keys) => {

@@ -18,7 +18,7 @@ import { isLogicalId, withLogicalId } from '../generic/keys/logical-id.ts';
 import { readWithoutMember, withAuthority } from './authoritative-input.ts';
 import { idsAsLinks, withLinkAsHolder } from './compute-ids.ts';
 import { type Draft, FolderResolver } from './folder-references.ts';
-import { slipWarnings } from './likely-typos.ts';
+import { typoWarnings } from './likely-typos.ts';
 import { lateMemberProblems } from './members-from-results.ts';
 import { bearingOfDraft, Order } from './order.ts';
 import { withOwnProject } from './project-and-labels.ts';
@@ -43,7 +43,7 @@ export function link(
     for (const found of lateMemberProblems(draft, (address) => byAddress.get(address)))
       diagnostics.push(linkDiagnostic(found, draft.step, strictness(draft.step)));
   }
-  for (const warning of slipWarnings(drafts)) diagnostics.push(warning);
+  for (const warning of typoWarnings(drafts)) diagnostics.push(warning);
   const order = new Order(drafts, places);
   const identities = identitiesOf(drafts, places);
   const declarations = drafts.map((draft) => withAuthority(declare(draft, identities.get(draft), places, order)));

@@ -7,7 +7,7 @@ import { kindOf } from '../actions.ts';
 import { splitFullName } from '../iam/requests.ts';
 import { containerService } from '../names.ts';
 import type { Reads } from '../read-kit/cached-reads.ts';
-import type { ApiInProject, ApiTrials } from '../read-kit/called-apis.ts';
+import type { ApiInProject, CalledApis } from '../read-kit/called-apis.ts';
 import { enabledServices } from '../services/serviceusage/service.ts';
 import { isNumber } from '../transport/failure-details.ts';
 import { enableCommand } from '../transport/gcloud-command.ts';
@@ -35,7 +35,7 @@ export function apiOf({ declaration, desired }: PlannedStep): string {
 export interface ApiContext {
   readonly reads: Reads;
   readonly quota: Quota;
-  readonly trials: Pick<ApiTrials, 'passed' | 'refused'>;
+  readonly trials: Pick<CalledApis, 'passed' | 'refused'>;
   /** The caller's e-mail address, if it is known to be a service account. */
   readonly account?: string | undefined;
   /** All writes of the plan, including those of other identities. */

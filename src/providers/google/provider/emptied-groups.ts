@@ -34,8 +34,8 @@ async function emptyingOf(group: string, writes: readonly Effect[], reads: Reads
   if (!writes.every(isRemoval) || !writes.some(({ isOwn }) => isOwn)) return null;
   const read = await liveMembers(group, { memberships: [] }, reads);
   if (read.kind === 'failed' || read.value.group === null) return null;
-  const leavers = new Set(writes.map(({ membership }) => membership?.address));
+  const removed = new Set(writes.map(({ membership }) => membership?.address));
   const addresses = read.value.members.map(({ desired }) => textAt(desired, 'member').replace(/^\w+:/, ''));
-  const isEmptied = addresses.every((address) => leavers.has(address));
+  const isEmptied = addresses.every((address) => removed.has(address));
   return isEmptied ? { ...endOfGroup(read.value.group), emptiesGroup: true } : null;
 }

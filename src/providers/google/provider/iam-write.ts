@@ -25,7 +25,7 @@ import type { ApiFailure, ApiRequest } from '../transport/client.ts';
 import { missingMember, unsupportedRole } from '../transport/failure-details.ts';
 import { whyNotToSend } from '../write-kit/rereading.ts';
 import { done, failed, noop, notSent, type Results, uncertain } from '../write-kit/results.ts';
-import { type Batch, backOff, patientReads, sendOnce } from '../write-kit/send.ts';
+import { type Batch, backOff, retryingReads, sendOnce } from '../write-kit/send.ts';
 
 /** Attempts at a policy that others keep changing. */
 const MAX_ROUNDS = 8;
@@ -69,7 +69,7 @@ export async function writePolicy(resource: string, batch: Batch, writing: Writi
 async function writeEntries(progress: Progress): Promise<void> {
   const { resource, writing } = progress;
   while (openEntries(progress).length > 0) {
-    const answer = await readPolicy(resource, patientReads(writing));
+    const answer = await readPolicy(resource, retryingReads(writing));
     // The grants of a deleted resource are gone with it.
     if (answer.kind === 'failed' && answer.status === 404) closeRemovals(progress);
     if (answer.kind === 'failed') return giveUp(progress, answer.why);
@@ -198,7 +198,7 @@ async function writeRound(progress: Progress, policy: JsonObject): Promise<void>
   const renew = textAt(policy, 'etag') === '' ? () => whileUnset(progress, request) : undefined;
   const sent = await sendOnce(writing, batchOf(entries), request, { renew });
   // After a wait, the next round reads the policy again.
-  if (sent.kind === 'refused' && (await writing.patience.outlasts(sent.failure, request))) return;
+  if (sent.kind === 'refused' && (await writing.retryBudget.outlasts(sent.failure, request))) return;
   if (sent.kind === 'refused') return afterRefusal(progress, policy, sent.failure);
   if (sent.kind === 'unsent' || sent.kind === 'pending') return giveUp(progress, sent.why);
   progress.sent = true;
@@ -214,7 +214,7 @@ async function writeRound(progress: Progress, policy: JsonObject): Promise<void>
 }
 
 async function whileUnset({ resource, writing }: Progress, request: ApiRequest): Promise<ApiRequest | Diagnostic> {
-  const now = await readPolicy(resource, patientReads(writing));
+  const now = await readPolicy(resource, retryingReads(writing));
   if (now.kind === 'failed') return now.why;
   return textAt(now.value, 'etag') === '' ? request : staleBecause({ words: 'it has a policy by now' });
 }

@@ -17,14 +17,14 @@ import { actionNamed, kindOf, RULE_BOOK } from '../actions.ts';
 import type { Writing } from '../definition/define-resource.ts';
 import { isCaller } from '../iam/own-grants.ts';
 import { Reads } from '../read-kit/cached-reads.ts';
-import { ApiTrials } from '../read-kit/called-apis.ts';
+import { CalledApis } from '../read-kit/called-apis.ts';
 import { ServiceWrite } from '../services/serviceusage/service-write.ts';
 import type { GoogleClient } from '../transport/client.ts';
 import type { Quota } from '../transport/quota-project.ts';
 import { SYSTEM_TIMING, type Timing } from '../transport/timing.ts';
 import { failed, type Results } from '../write-kit/results.ts';
-import { StepPatience } from '../write-kit/retry-budget.ts';
-import { patientReads } from '../write-kit/send.ts';
+import { StepRetryBudget } from '../write-kit/retry-budget.ts';
+import { retryingReads } from '../write-kit/send.ts';
 import { openSecrets } from '../write-kit/unwrap-secrets.ts';
 import { lanesOf } from './concurrency-lanes.ts';
 import { SingleWrite } from './container-write.ts';
@@ -57,7 +57,7 @@ export function createGoogleProvider(client: GoogleClient, options: GoogleProvid
   const seenPlaces = new Map<string, string>();
   const shared = { client, timing, quotaProject: options.quotaProject ?? null, caller: options.account };
   const quota = { quotaProject: shared.quotaProject, quotaAskedBy: options.quotaAskedBy };
-  const trials = new ApiTrials(quota);
+  const trials = new CalledApis(quota);
   const apiContext = () => ({ reads: new Reads(client), quota, trials, account: options.account });
   return {
     identity,
@@ -70,7 +70,7 @@ export function createGoogleProvider(client: GoogleClient, options: GoogleProvid
       return { ...openGoogleSession(reads), ahead, ...reviewReads(reads, client) };
     },
     seenPlaces,
-    openPatientSession: (step, hooks) => openGoogleSession(patientReads(writingOf([step], { ...shared, hooks }))),
+    openRetryingSession: (step, hooks) => openGoogleSession(retryingReads(writingOf([step], { ...shared, hooks }))),
     write: (operations, hooks) => write(operations, { ...shared, hooks }, mutex),
     isCaller: (member) => isCaller(member, options),
     lanesOf: (step) => lanesOf(step, client),
@@ -119,14 +119,14 @@ async function checkStatus(client: GoogleClient, identity: ProviderIdentity): Pr
 }
 
 /** The part of `Writing` that all steps of a run share. */
-type Run = Omit<Writing, 'patience'>;
+type Run = Omit<Writing, 'retryBudget'>;
 
 /** `steps` share a request. */
 function writingOf(steps: readonly WaitingStep[], run: Run): Writing {
   const [first] = steps;
   const project = first && actionNamed(first.declaration.action.name)?.resource?.order.project?.(first.desired);
   const agentOf = (service: string) => RULE_BOOK.ofService(service).agent;
-  return { ...run, patience: new StepPatience(steps, project ?? '', { ...run, agentOf }) };
+  return { ...run, retryBudget: new StepRetryBudget(steps, project ?? '', { ...run, agentOf }) };
 }
 
 function lockedParts({ declaration, desired }: PlacedStep, live: Json): readonly string[] | null {

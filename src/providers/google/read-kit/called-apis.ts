@@ -9,7 +9,7 @@ export interface ApiInProject {
 }
 
 /** What a plan's reads have shown of the APIs that they called. */
-export class ApiTrials {
+export class CalledApis {
   /** The APIs that the quota project has not stopped. */
   readonly passed = new Set<string>();
   readonly refused: ApiInProject[] = [];

@@ -12,7 +12,7 @@ import { sendWhenFree } from './busy-retries.ts';
 import { operationReader } from './operation-reader.ts';
 import { readAgain, whyNotToSend } from './rereading.ts';
 import { done, partlyDone, uncertain, unfinished } from './results.ts';
-import { freshReads, looks, patientReads, resume, SHORT_LOOKS_MS } from './send.ts';
+import { freshReads, looks, resume, retryingReads, SHORT_LOOKS_MS } from './send.ts';
 
 /** Where an API keeps its operations: the start of its paths, and for Compute `projects/p/global`. */
 interface Operations {
@@ -46,7 +46,7 @@ export class CheckedWrite {
 
   /** Reads with an empty cache. */
   reads(): Reads {
-    return patientReads(this.#writing);
+    return retryingReads(this.#writing);
   }
 
   /** Waits for an earlier run's operation instead, if there is one. */

@@ -2,16 +2,16 @@ import { type BackoffCurve, steadyBackoff } from '../../../core/backoff.ts';
 import { displayObject, textAt } from '../../../core/values/value.ts';
 import { whileIdle } from '../../kit/release-slot.ts';
 import type { RecentChange, WaitingStep } from '../../lifecycle-provider.ts';
-import type { Patience, Writing } from '../definition/define-resource.ts';
+import type { RetryBudget, Writing } from '../definition/define-resource.ts';
 import { Reads } from '../read-kit/cached-reads.ts';
 import type { ApiFailure, ApiRequest, GoogleClient } from '../transport/client.ts';
 import { isAwaitedByExec, type LateChange, lateChange, passingCause } from './propagation-delays.ts';
 import { field, type Refused } from './refusals.ts';
 
 /** Google's bound for a grant to propagate ("Access change propagation"). APIs, accounts and agents are faster. */
-const PATIENCE_MS = 7 * 60_000;
+const BUDGET_MS = 7 * 60_000;
 /** For a refusal that may pass by itself, and that no recent change explains. */
-const SHORT_PATIENCE_MS = 30_000;
+const SHORT_BUDGET_MS = 30_000;
 const PAUSES: BackoffCurve = { firstMs: 1_000, longestMs: 30_000 };
 /** The interval at which the same reason for waiting is shown again. */
 const REMINDER_MS = 60_000;
@@ -20,7 +20,7 @@ type AskedRequest = Pick<ApiRequest, 'service' | 'path'> & { isRead?: boolean };
 type Surroundings = Pick<Writing, 'client' | 'timing' | 'hooks' | 'quotaProject'> & Pick<Refused, 'agentOf'>;
 
 /** The time budget that all requests, operations and reads of a write share while they wait for recent changes. */
-export class StepPatience implements Patience {
+export class StepRetryBudget implements RetryBudget {
   readonly #steps: readonly WaitingStep[];
   readonly #project: string;
   readonly #surroundings: Surroundings;
@@ -44,7 +44,7 @@ export class StepPatience implements Patience {
     const late = await this.#lateChange(failure, request);
     if (late !== null) return await this.#pause(`${late.words} to take effect (${code})`, late.takesMs);
     const cause = first?.reportsAtOnce === true ? null : passingCause(failure);
-    return cause !== null && (await this.pause(`${cause} (${code})`, SHORT_PATIENCE_MS));
+    return cause !== null && (await this.pause(`${cause} (${code})`, SHORT_BUDGET_MS));
   }
 
   async #lateChange(failure: ApiFailure, request: AskedRequest): Promise<LateChange | null> {
@@ -79,11 +79,11 @@ export class StepPatience implements Patience {
     return undefined;
   }
 
-  pause(reason: string, limitMs = PATIENCE_MS): Promise<boolean> {
-    return this.#pause(reason, Math.min(PATIENCE_MS, limitMs));
+  pause(reason: string, limitMs = BUDGET_MS): Promise<boolean> {
+    return this.#pause(reason, Math.min(BUDGET_MS, limitMs));
   }
 
-  async #pause(reason: string, limitMs = PATIENCE_MS): Promise<boolean> {
+  async #pause(reason: string, limitMs = BUDGET_MS): Promise<boolean> {
     const { timing, hooks } = this.#surroundings;
     const { stop = hooks.signal } = hooks;
     this.#since ??= timing.now();
@@ -107,12 +107,12 @@ export class StepPatience implements Patience {
 }
 
 /** Repeats a read while a recent change explains its refusal. */
-export function patientReader(client: GoogleClient, patience: Patience): GoogleClient {
+export function retryingReader(client: GoogleClient, retryBudget: RetryBudget): GoogleClient {
   return {
     call: async (call) => {
       for (;;) {
         const answer = await client.call(call);
-        if (answer.kind !== 'refused' || !(await patience.outlasts(answer.failure, { ...call, isRead: true })))
+        if (answer.kind !== 'refused' || !(await retryBudget.outlasts(answer.failure, { ...call, isRead: true })))
           return answer;
       }
     },

@@ -11,7 +11,7 @@ import { LOOKS_MS, looksWithin } from '../read-kit/observations.ts';
 import type { ApiCall, ApiRequest, Repeatability } from '../transport/client.ts';
 import { awaitOperation, type Polling, resumeOperation, type Sent } from '../transport/operations.ts';
 import type { Timing } from '../transport/timing.ts';
-import { patientReader } from './retry-budget.ts';
+import { retryingReader } from './retry-budget.ts';
 
 /** The steps that share a request. */
 export type Batch = readonly WriteOperation[];
@@ -24,7 +24,7 @@ export type SendOptions = Partial<Pick<ApiCall, 'repeatability' | 'renew'>> & Pi
 /** `sendOnce`, repeated while a recent change explains the refusal. A request that depends on a read needs `renew`. */
 export async function send(writing: Writing, batch: Batch, request: ApiRequest, how: SendOptions = {}): Promise<Sent> {
   const sent = await sendOnce(writing, batch, request, how);
-  if (sent.kind !== 'refused' || !(await writing.patience.outlasts(sent.failure, request))) return sent;
+  if (sent.kind !== 'refused' || !(await writing.retryBudget.outlasts(sent.failure, request))) return sent;
   const renewed = (await how.renew?.()) ?? request;
   return 'code' in renewed ? { kind: 'unsent', why: renewed } : send(writing, batch, renewed, how);
 }
@@ -86,7 +86,7 @@ export function longestWaitSecs({ poll, timeoutMs }: WriteOperation): number {
 function pollingOf(writing: Writing, batch: Batch, service: string, read: Polling['read']): Polling {
   const { hooks } = writing;
   // An API that was enabled just now may accept a write, and still refuse a poll.
-  const client = patientReader(writing.client, writing.patience);
+  const client = retryingReader(writing.client, writing.retryBudget);
   const timing: Timing = {
     now: () => writing.timing.now(),
     random: writing.timing.random,
@@ -110,8 +110,8 @@ export function freshReads({ client, hooks }: Writing): Reads {
 }
 
 /** Reads with an empty cache, which wait while a recent change explains their refusal. */
-export function patientReads({ client, hooks, patience }: Writing): Reads {
-  return new Reads(patientReader(client, patience), { signal: hooks.signal });
+export function retryingReads({ client, hooks, retryBudget }: Writing): Reads {
+  return new Reads(retryingReader(client, retryBudget), { signal: hooks.signal });
 }
 
 /** The step holds no slot of `--parallelism` meanwhile. */

@@ -12,7 +12,7 @@ import { CONVENTIONS, hostOf } from '../tables/conventions.ts';
 import { encodeName } from '../tables/names.ts';
 import { scrub, scrubRefusal } from '../transport/scrub-error-text.ts';
 import { failed } from './results.ts';
-import { patientReads } from './send.ts';
+import { retryingReads } from './send.ts';
 
 /** The plain secrets of one write. */
 export class OpenSecrets {
@@ -50,7 +50,7 @@ export async function openSecrets(operation: WriteOperation, writing: Writing): 
   const resolved = new ResolvedSecrets(secrets, operation.desired);
   const payloads = new Map<string, string>();
   for (const version of resolved.versions) {
-    const answer = await readPayload(version, patientReads(writing));
+    const answer = await readPayload(version, retryingReads(writing));
     if (answer.kind === 'failed') return answer;
     payloads.set(version, answer.value);
   }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { patientReader, StepPatience } from '../../../../src/providers/google/write-kit/retry-budget.ts';
+import { retryingReader, StepRetryBudget } from '../../../../src/providers/google/write-kit/retry-budget.ts';
 import type { WaitingStep } from '../../../../src/providers/lifecycle-provider.ts';
 import { apply, cloudOf, justMade, ORG, see } from '../support/cloud.ts';
 import { ok, READ, refusal, scriptedWriting, topicWrite } from '../support/scripted.ts';
@@ -33,7 +33,10 @@ it.each([
 function waiting(step: Partial<WaitingStep> = {}) {
   const scene = scriptedWriting([]);
   const surroundings = { ...scene.writing, agentOf: () => undefined };
-  return { ...scene, patience: new StepPatience([{ ...topicWrite('create'), ...step }], 'acme-logs', surroundings) };
+  return {
+    ...scene,
+    retryBudget: new StepRetryBudget([{ ...topicWrite('create'), ...step }], 'acme-logs', surroundings),
+  };
 }
 
 it.each([
@@ -43,21 +46,21 @@ it.each([
   ["the step's timeout", { timeoutMs: 10_000 }, undefined, 10],
 ])('the pauses of a write add up to %s', async (_, step, limitMs, seconds) => {
   const scene = waiting(step);
-  while (await scene.patience.pause('a grant', limitMs));
+  while (await scene.retryBudget.pause('a grant', limitMs));
   expect(sleptSecs(scene)).toBe(seconds);
   expect(Math.max(...scene.sleeps)).toBeLessThanOrEqual(30_000);
 });
 
 it('a reason is shown when it is new, and not at each pause', async () => {
-  const { patience, progress } = waiting();
-  for (const reason of ['a grant', 'a grant', 'an API']) await patience.pause(reason);
+  const { retryBudget, progress } = waiting();
+  for (const reason of ['a grant', 'a grant', 'an API']) await retryBudget.pause(reason);
   expect(progress).toEqual(['waiting up to 7 min for a grant', 'waiting up to 7 min for an API']);
 });
 
 it('a run that is stopping waits no more', async () => {
-  const { patience, stop, sleeps } = waiting();
+  const { retryBudget, stop, sleeps } = waiting();
   stop.abort();
-  expect([await patience.pause('a grant'), sleeps]).toEqual([false, []]);
+  expect([await retryBudget.pause('a grant'), sleeps]).toEqual([false, []]);
 });
 
 const newProject = justMade(['project', { project_id: 'acme-logs' }, 'projects/77']);
@@ -68,11 +71,12 @@ it.each([
   ['the step reports at once', { ...newProject, reportsAtOnce: true }, false],
 ])('whether a refusal is waited out when %s', async (_, step, waits) => {
   const { failure } = refusal(403, 'The caller does not have permission');
-  expect(await waiting(step).patience.outlasts(failure, READ)).toBe(waits);
+  expect(await waiting(step).retryBudget.outlasts(failure, READ)).toBe(waits);
 });
 
 it('a read is repeated only while its refusal is waited out', async () => {
   const script = [refusal(403, 'The caller does not have permission'), ok()];
-  const read = (step = {}) => patientReader(scriptedWriting(script).writing.client, waiting(step).patience).call(READ);
+  const read = (step = {}) =>
+    retryingReader(scriptedWriting(script).writing.client, waiting(step).retryBudget).call(READ);
   expect([(await read(newProject)).kind, (await read()).kind]).toEqual(['ok', 'refused']);
 });

@@ -19,14 +19,14 @@ interface Sent extends Omit<HttpCall, 'body'> {
 }
 
 /** Resolves with null if the answer is lost. */
-type Carrier = (call: HttpCall) => Promise<Answer | null>;
+type Responder = (call: HttpCall) => Promise<Answer | null>;
 
-let carry: Carrier = () => Promise.resolve(null);
+let carry: Responder = () => Promise.resolve(null);
 
 /** Returns the undo, which connects a command that waits for this one to end. */
-export function connectNetwork(carrier: Carrier): () => void {
+export function connectNetwork(responder: Responder): () => void {
   const former = carry;
-  carry = carrier;
+  carry = responder;
   return () => {
     carry = former;
   };
@@ -35,7 +35,7 @@ export function connectNetwork(carrier: Carrier): () => void {
 /** A command may yield a few times between an answer and its next request. */
 const TURNS_TO_SEND = 20;
 
-/** Await it before another command connects, or that one's carrier would get those requests. */
+/** Await it before another command connects, or that one's responder would get those requests. */
 export async function letRequestsLeave(): Promise<void> {
   for (let turn = 0; turn < TURNS_TO_SEND; turn += 1) await nextTurn();
 }

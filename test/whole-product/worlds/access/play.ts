@@ -72,7 +72,7 @@ export class AccessPlay {
 
   async #checkReports(runs: readonly Command[]): Promise<void> {
     const terminal = this.#terminal;
-    // A list is written whole, so its leavers stay if the report says that this write was not made.
+    // A list is written whole, so its removed members stay if the report says that this write was not made.
     const steps = runs.flatMap(({ document }) => document.steps ?? []);
     const isUnwritten = steps.some(({ change, diagnostics }) => change === 'update' && diagnostics.length > 0);
     const { from, trouble } = this.#world;
@@ -80,7 +80,7 @@ export class AccessPlay {
 
     const reasons = runs.flatMap(diagnosticsOf).map(({ detail }) => detail);
     const lingering = this.#judge.lingering(this.#state);
-    if (lingering.includes(BO)) return terminal.fail('a leaver waits for others', runs.map(reasonOf).join());
+    if (lingering.includes(BO)) return terminal.fail('a revocation waits for others', runs.map(reasonOf).join());
     for (const address of this.#judge.lingering(this.#state, reasons))
       terminal.fail('access stays in silence', address);
     if (lingering.includes(ANN)) await this.#revokeAsPrinted(runs);

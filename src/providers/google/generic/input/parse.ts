@@ -39,7 +39,7 @@ export function parseStep(
   if (verb !== 'ensure') return { desired, problems: validator.problems, shortNames };
   checkCreateOnly(resource, validator);
   checkSharedLists(resource, validator);
-  checkCarriers(resource, validator);
+  checkNameFields(resource, validator);
   return {
     desired,
     shortNames,
@@ -301,7 +301,7 @@ function checkSharedLists({ sharedLists, schema }: Resource, validator: Validato
 }
 
 /** A field that repeats the name must agree with it, or the create would make another resource than the plan names. */
-function checkCarriers(resource: Resource, validator: Validator): void {
+function checkNameFields(resource: Resource, validator: Validator): void {
   if (resource.name === '' || !isKnown(resource.desired)) return;
   const words = (text: unknown) => String(text).replace(/[`"]/g, '').toLowerCase();
   for (const [slot, expected] of carriedName(resource, resource.collection.create ?? {}, resource.name)) {

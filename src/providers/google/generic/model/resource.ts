@@ -209,8 +209,8 @@ export class Resource {
       .flatMap((text) => nameForms(service, relativeName(text)))
       .find((name) => idsIn(name, pattern, slashes !== undefined) !== null);
     if (full !== undefined) return full.replace(/^projects\/\d+(?=\/)/, `projects/${this.project}`);
-    const carriers = Object.entries(create?.carries ?? {}).filter(([slot]) => !/^\?|projectId$/.test(slot));
-    const carried = carriers.map(([slot]) => valueAt(live, slot));
+    const nameFields = Object.entries(create?.carries ?? {}).filter(([slot]) => !/^\?|projectId$/.test(slot));
+    const carried = nameFields.map(([slot]) => valueAt(live, slot));
     const ownId = carried.slice(pattern.endsWith('/*/*') ? -2 : -1).join('/');
     const id = ownId || String(live[rules.naming.part?.key ?? 'name'] ?? live['id'] ?? '');
     return id === '' ? '' : `${this.collectionName}/${slashes === undefined && ownId === '' ? lastId(id) : id}`;

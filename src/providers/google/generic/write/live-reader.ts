@@ -8,7 +8,7 @@ import type { Keys } from '../../../../core/value-paths.ts';
 import type { Target, WriteOperation } from '../../../lifecycle-provider.ts';
 import type { Writing } from '../../definition/define-resource.ts';
 import type { Reads } from '../../read-kit/cached-reads.ts';
-import { freshReads, looks, patientReads } from '../../write-kit/send.ts';
+import { freshReads, looks, retryingReads } from '../../write-kit/send.ts';
 import { creationMarkIn } from '../deletion/creation-marks.ts';
 import { compareLive, mergeBehind } from '../merge/comparison.ts';
 import { SpellingLearner } from '../merge/learn-normalised-values.ts';
@@ -61,7 +61,7 @@ export class LiveReader {
 
   /** A read that may find nothing does not wait for access, because some APIs return 403 for a missing resource. */
   reads(waitsForAccess = false): Reads {
-    return waitsForAccess ? patientReads(this.#writing) : freshReads(this.#writing);
+    return waitsForAccess ? retryingReads(this.#writing) : freshReads(this.#writing);
   }
 
   async read(waitsForAccess = false): Promise<Read> {

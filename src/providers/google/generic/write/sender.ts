@@ -71,7 +71,7 @@ export class Sender {
     // A conflict on a create can't mean a stale etag, and the transport does not retry failed operations.
     const isCrowded =
       (isCreate && isCollision(failure)) || (failure.isOfOperation && failure.diagnostic.code === 'THROTTLED');
-    if (!isCrowded) return await this.#writing.patience.outlasts(failure, request);
+    if (!isCrowded) return await this.#writing.retryBudget.outlasts(failure, request);
     if (attempt + 1 >= MAX_COLLISIONS) return false;
     await backOff(this.#writing, attempt + 1);
     return this.#writing.hooks.stop?.aborted !== true;

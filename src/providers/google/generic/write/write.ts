@@ -220,7 +220,7 @@ class Writer {
     const left = await this.#reader.read();
     const request = createWrite(this.#resource).build({ name: this.#reader.name, body: {} });
     const isRepairable = left.kind === 'found' && failureOf(left.seen)?.isRepairable === true;
-    if (!isRepairable || !(await this.#writing.patience.outlasts(sent.failure, request))) return this.#ended(sent);
+    if (!isRepairable || !(await this.#writing.retryBudget.outlasts(sent.failure, request))) return this.#ended(sent);
     const now = await this.#reader.read();
     return now.kind === 'found' ? this.#update(now, { repairs: true }) : this.#ended(sent);
   }
@@ -316,7 +316,7 @@ class Writer {
 
   #waitToAppear(): Promise<boolean> {
     const reason = `the new ${lastId(this.#reader.name)} to appear`;
-    return this.#writing.patience.pause(reason, longestWaitSecs(this.#operation) * 1000);
+    return this.#writing.retryBudget.pause(reason, longestWaitSecs(this.#operation) * 1000);
   }
 
   /**

@@ -10,7 +10,7 @@ import type { OperationReader } from '../../transport/operations.ts';
 import { sendWhenFree } from '../../write-kit/busy-retries.ts';
 import { operationReader } from '../../write-kit/operation-reader.ts';
 import { done, failed, partlyDone, stale, unfinished } from '../../write-kit/results.ts';
-import { freshReads, patientReads } from '../../write-kit/send.ts';
+import { freshReads, retryingReads } from '../../write-kit/send.ts';
 import {
   deleteOf,
   destructionOf,
@@ -39,7 +39,7 @@ export async function writeVersion(
   if (operation.change === 'delete') return deleteVersions(operation, writing);
   const named = operation.change === 'create' ? namedVersion(operation.desired) : null;
   if (named === null) return built.write(operation, writing);
-  const versions = await listVersions(named.key, patientReads(writing));
+  const versions = await listVersions(named.key, retryingReads(writing));
   if (versions.kind === 'failed') return failed(operation, versions.why);
   // The first version usually comes with its key.
   if (versions.value.some((version) => numberOf(version) === named.number))

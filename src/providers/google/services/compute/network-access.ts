@@ -12,7 +12,7 @@ import { isOpen, letsNothingIn, portsIn } from './traffic-rules.ts';
  */
 const WORKLOADS =
   /^(compute\.instance(s|Templates)$|(composer|container|dataproc|notebooks|run|vpcaccess|workstations)\.)/;
-const CARRIERS: readonly string[] = ['compute.firewalls', 'compute.routers', 'compute.routes'];
+const TRAFFIC_KINDS: readonly string[] = ['compute.firewalls', 'compute.routers', 'compute.routes'];
 export const DNS_POLICIES: readonly string[] = ['dns.policies', 'dns.responsePolicies'];
 const NETWORK = /^(?:projects\/([^/]+)\/)?global\/networks\/([a-z][a-z\d-]*)$/;
 
@@ -37,21 +37,21 @@ export function networksBehind(used: Recorded): readonly string[] {
 }
 
 /** The networks whose traffic a firewall rule, a router, a route or a DNS policy handles. */
-export function networksServedBy(carrier: Recorded): readonly string[] {
-  if (DNS_POLICIES.includes(carrier.type)) return networksNamedBy(carrier);
-  if (!CARRIERS.includes(carrier.type)) return [];
-  return networksNamedBy({ ...carrier, desired: { network: textAt(carrier.desired, 'network') } });
+export function networksServedBy(networking: Recorded): readonly string[] {
+  if (DNS_POLICIES.includes(networking.type)) return networksNamedBy(networking);
+  if (!TRAFFIC_KINDS.includes(networking.type)) return [];
+  return networksNamedBy({ ...networking, desired: { network: textAt(networking.desired, 'network') } });
 }
 
-/** Whether such a resource can be on the way to a network: a carrier, a part of one such as a NAT, or Shared VPC. */
+/** Whether such a resource can be on the way to a network: a firewall rule, route or router, a NAT, or Shared VPC. */
 export function mayServeNetwork({ type }: Recorded): boolean {
-  return [...CARRIERS, ...DNS_POLICIES, 'sharedVpc'].some((carrier) => type.startsWith(carrier));
+  return [...TRAFFIC_KINDS, ...DNS_POLICIES, 'sharedVpc'].some((kind) => type.startsWith(kind));
 }
 
 /** Whether a firewall rule, a router or a route of the workload's network applies to it. */
-export function appliesTo(carrier: Recorded, workload: Recorded): boolean {
-  if (!WORKLOADS.test(workload.type) || onlyAdmitsOthers(carrier.desired)) return false;
-  const targets = ['targetTags', 'targetServiceAccounts', 'tags'].flatMap((field) => listAt(carrier.desired, field));
+export function appliesTo(networking: Recorded, workload: Recorded): boolean {
+  if (!WORKLOADS.test(workload.type) || onlyAdmitsOthers(networking.desired)) return false;
+  const targets = ['targetTags', 'targetServiceAccounts', 'tags'].flatMap((field) => listAt(networking.desired, field));
   return targets.length === 0 || textsIn(workload.desired).some((text) => targets.includes(text));
 }
 

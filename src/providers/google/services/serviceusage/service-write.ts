@@ -14,8 +14,8 @@ import {
   type Batch,
   freshReads,
   looks,
-  patientReads,
   resume,
+  retryingReads,
   SHORT_LOOKS_MS,
   send,
   sendOnce,
@@ -76,20 +76,22 @@ export class ServiceWrite {
 
   /** The refused services to send again, after a pause. */
   async #waitForRefused(): Promise<Batch> {
-    const { patience } = this.#writing;
+    const { retryBudget } = this.#writing;
     const hasFault = [...this.#refusals.values()].some(({ message }) => ACTIVATION_FAULT.text.test(message));
-    if (hasFault && (await patience.pause("Google's internal error to pass", ACTIVATION_FAULT.limitMs)))
+    if (hasFault && (await retryBudget.pause("Google's internal error to pass", ACTIVATION_FAULT.limitMs)))
       return [...this.#refusals.keys()];
     // Once the project has accepted a service, it is ready, and only its billing link may lag.
     const isReady = [...this.#results.values()].some(({ kind }) => kind === 'done');
     const refused = [...this.#refusals].filter(([, { diagnostic }]) => !isReady || NO_BILLING.has(diagnostic.code));
     const again = refused.map(([operation]) => operation);
     for (const failure of new Set(refused.map(([, failure]) => failure)))
-      if (await patience.outlasts(failure, this.#request('', {}))) return again;
+      if (await retryBudget.outlasts(failure, this.#request('', {}))) return again;
     const areUnknown = refused.length > 0 && again.every((one) => this.#failureCode(one) === 'SERVICE_NOT_FOUND');
     const limitMs = again.length === 1 ? NEW_PROJECT_MS.oneName : NEW_PROJECT_MS.severalNames;
     const mayPass = areUnknown && again.some((operation) => this.#isInNewProject(operation));
-    return mayPass && (await patience.pause(`the new project ${this.#project} to know its APIs`, limitMs)) ? again : [];
+    return mayPass && (await retryBudget.pause(`the new project ${this.#project} to know its APIs`, limitMs))
+      ? again
+      : [];
   }
 
   #isInNewProject({ recentChanges, reportsAtOnce }: WriteOperation): boolean {
@@ -173,7 +175,7 @@ export class ServiceWrite {
     const [first] = batch;
     if (first === undefined || this.#open(batch).length === 0) return true;
     const look = async (): Promise<boolean> => {
-      const list = await enabledServices(this.#project, patientReads(this.#writing));
+      const list = await enabledServices(this.#project, retryingReads(this.#writing));
       if (list.kind === 'failed') return false;
       for (const operation of this.#open(batch)) {
         const resource = list.value.get(serviceOf(operation)) ?? null;
