@@ -4,8 +4,8 @@ import { ALL_KINDS } from '../../../../src/providers/yandex/actions.ts';
 
 const SOURCE = new URL('../../../../src/providers/yandex/', import.meta.url);
 const TABLES = [
-  'uses',
-  ...['import/import-targets', 'import/makers'],
+  'used-ids',
+  ...['import/import-targets', 'import/auto-created'],
   // These relate Terraform's types to the kinds.
   ...['import/terraform-rows', 'import/terraform-services', 'import/terraform-children'],
   ...['terraform/attributes', 'terraform/reads', 'terraform/records'],
