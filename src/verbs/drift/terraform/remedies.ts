@@ -35,11 +35,14 @@ export function remediesOf(
     ...(entry.dangers ?? []).flatMap(({ path, furtherPaths = [] }) => [path ?? [], furtherPaths].flat()),
     ...lists.flatMap(({ path, opens }) => (opens === undefined ? [] : path)),
   ].map(withoutPositions);
+  const catalogue = catalogues.get(owned.provider);
   // An entry also hides each later change of its field.
   const isSafe = (path: string) =>
-    catalogues.get(owned.provider)?.mayBeDangerous(owned.resourceType, path) === false &&
-    !dangerous.some((one) => isRelated(one, path));
+    catalogue?.mayBeDangerous(owned.resourceType, path) === false && !dangerous.some((one) => isRelated(one, path));
   const ofFields = fields.filter((field) => isSafe(withoutPositions(field))).map((field) => ({ urn: name, field }));
+  // An apply makes a missing resource again, and its entry then hides all its fields. Those of a grant can't change.
+  const isGrant = catalogue?.traitsOf(owned.resourceType).isGrant;
+  const ofResource = isGrant || Object.keys(objectOf(entry.desired)).every(isSafe) ? [{ urn: name }] : [];
   return {
     shrunkLists: shrunk.map(({ path }) => path).filter((path) => fields.some((field) => isRelated(field, path))),
     parts: written
@@ -47,7 +50,7 @@ export function remediesOf(
       .filter((part) => part.ignored === null)
       .map(({ state, address }) => ({ state, address })),
     hasStranger: counted.some(isElement),
-    ignores: drift === 'missing' ? [{ urn: name }] : ofFields,
+    ignores: drift === 'missing' ? ofResource : ofFields,
   };
 }
 

@@ -113,6 +113,12 @@ test.each([
   expect(await beside(cloud, DRIFT)).toMatchObject({ code: 2, stdout: expect.not.stringContaining('ignore:') });
 });
 
+test('no entry is offered for a deleted rule, since the next apply makes it again', async () => {
+  const cloud = await shop();
+  cloud.writeText('tf.json', stateOf([firewall({ id: `${SHOP}/global/firewalls/gone` })]));
+  expect(await beside(cloud, DRIFT)).toMatchObject({ code: 2, stdout: expect.not.stringContaining('ignore:') });
+});
+
 test("Terraform's commands spare a known finding, and name it if a target depends on it", async () => {
   const cloud = await shop();
   const needing = { dependencies: ['google_compute_firewall.ssh'] };

@@ -276,11 +276,11 @@ describe('a part whose parent is in no state', () => {
     ]);
   });
 
-  test('is missing with its parent, and the printed entry covers that', async () => {
+  test("is missing with its parent, and the parent's entry covers that", async () => {
     const cloud = await cloudOf({ ...withoutParent(policy), live: () => ({}) }, {});
-    expect(await reportBeside(cloud, DRIFT)).toMatchObject({ code: 2, summary: { missing: 1 } });
-    const { stdout } = await beside(cloud, DRIFT);
-    cloud.writeText('infra.yaml', stdout.slice(stdout.indexOf('\nignore:\n')));
+    const report = await reportBeside(cloud, DRIFT);
+    expect(report).toMatchObject({ code: 2, summary: { missing: 1 } });
+    cloud.writeText('infra.yaml', JSON.stringify({ ignore: [{ urn: report.resources[0].urn, reason: 'known' }] }));
     expect((await beside(cloud, DRIFT)).code).toBe(0);
   });
 
