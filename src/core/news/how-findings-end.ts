@@ -25,22 +25,28 @@ export function valueMark(value: Json | undefined): string | undefined {
 }
 
 export function marksOfField(
-  { live, desired }: DriftEntry,
+  entry: DriftEntry,
   { path, before, actual }: Finding,
 ): Pick<TrackedFinding, 'live' | 'expected'> {
-  if (path === undefined || live === undefined) return {};
-  const value = fieldAt(live, path);
+  if (path === undefined || entry.live === undefined) return {};
+  const value = fieldAt(entry.live, path);
   // A path that leads nowhere would look unchanged for ever.
   const isFound = value !== null || actual === null;
-  return { live: isFound ? valueMark(value) : undefined, expected: valueMark(fieldAt(desired, path) ?? before) };
+  const isDeclared = differencesOf(entry).some((one) => one.path === path);
+  const live = valueMark(value) ?? (isDeclared ? shownMark(entry.actual, path) : undefined);
+  return { live: isFound ? live : undefined, expected: valueMark(fieldAt(entry.desired, path) ?? before) };
 }
 
-/** The value at a path of a report. A position is no identity, so such a path gives its whole list. */
+/** For `desired` and `actual`, which have only the declared fields. They show a variable's value, which `live` hides. */
+const shownMark = (declared: Json, path: string) => valueMark(fieldAt(declared, path) ?? undefined);
+
+/** The value at a path of a report. A position is no identity, so such a path gives its whole list, unless that has one element. */
 function fieldAt(value: Json, path: string): Json {
   if (path === '') return value;
   if (Array.isArray(value)) {
     const element = value.find((one) => path.startsWith(`[${elementName(one)}]`));
     if (element !== undefined) return fieldAt(element, below(path, `[${elementName(element)}]`));
+    if (value.length === 1 && path.startsWith('[0].')) return fieldAt(value[0] ?? null, below(path, '[0]'));
     return value.length > 0 && value.every((one) => elementName(one) !== null) && !/^\[\d+\]/.test(path) ? null : value;
   }
   if (!isJsonObject(value)) return null;
@@ -61,7 +67,7 @@ const END_OF_WHOLE: Readonly<Record<string, Partial<Record<Verdict | 'null', End
   modified: { in_sync: 'undone', null: 'unwatched' },
 };
 
-export function endsOfDrift({ resources, violations = [], sighted }: DriftReport): Ends {
+export function endsOfDrift({ resources, violations = [], sighted }: DriftReport, isStrict: boolean): Ends {
   const ofSearch = endsOfSearch(sighted);
   const byUrn = lazily(() => new Map(resources.map((entry) => [entry.urn, entry])));
   // A resource that Terraform has made again may have a new id.
@@ -74,7 +80,7 @@ export function endsOfDrift({ resources, violations = [], sighted }: DriftReport
       const isExcused = violations.some((one) => violationHash(one) === finding.hash);
       return isExcused ? 'kept' : endOfViolation(finding, entry);
     }
-    if (entry !== undefined && path !== undefined) return endOfField(finding, path, entry);
+    if (entry !== undefined && path !== undefined) return endOfField(finding, path, entry, isStrict);
     if (entry?.ignored != null && entry.drift === sort) return 'kept';
     return END_OF_WHOLE[sort]?.[entry?.drift ?? 'null'] ?? 'superseded';
   };
@@ -87,24 +93,46 @@ export function endsOfDrift({ resources, violations = [], sighted }: DriftReport
 }
 
 /** The first rule that fits decides. */
-function endOfField({ hash, live, expected, run }: TrackedFinding, path: string, entry: DriftEntry): End {
+function endOfField(finding: TrackedFinding, path: string, entry: DriftEntry, isStrict: boolean): End {
   const { drift, ignored, ignored_fields, deployedPaths = [] } = entry;
   if (drift !== 'in_sync' && drift !== 'modified') return ignored === null ? 'superseded' : 'unknown';
   const isAt = (other: string) => isRelated(other, path);
   const stillDiffers = [...differencesOf(entry), ...entry.unmanaged_fields].some((one) => isAt(one.path));
   if (stillDiffers && (ignored !== null || Object.keys(ignored_fields).some(isAt))) return 'kept';
   if (stillDiffers && (entry.deployedBy !== undefined || deployedPaths.some(isAt))) return 'uncounted';
-  if (findingsOfEntry({ ...entry, drift: 'modified' }, true).some((one) => one.hash === hash)) return 'uncounted';
-  if (stillDiffers) return 'superseded';
-  const isRecordSame = run !== undefined && run === entry.last_execution_id;
-  const now = valueMark(entry.live && fieldAt(entry.live, path));
+  if (findingsOfEntry({ ...entry, drift: 'modified' }, true).some(({ hash }) => hash === finding.hash))
+    return 'uncounted';
+  return stillDiffers ? endOfChangedField(finding, path, entry, isStrict) : endOfMatchingField(finding, path, entry);
+}
+
+/** The field has a third value. Its new finding stands for the old one only if an undo leads to the same value. */
+function endOfChangedField(finding: TrackedFinding, path: string, entry: DriftEntry, isStrict: boolean): End {
+  const successors = findingsOfEntry(entry, isStrict).filter(
+    (one) => one.path !== undefined && isRelated(one.path, path),
+  );
+  const records = [shownMark(entry.desired, path), ...successors.map((one) => marksOfField(entry, one).expected)];
+  const isRecorded = (mark: string | undefined) => mark !== undefined && records.includes(mark);
+  if (hasSameRecord(finding, entry) || isRecorded(finding.expected))
+    return successors.length > 0 ? 'superseded' : 'unknown';
+  return isRecorded(finding.live) ? 'kept' : 'unknown';
+}
+
+function endOfMatchingField(finding: TrackedFinding, path: string, entry: DriftEntry): End {
+  const { live, expected } = finding;
+  const isRecordSame = hasSameRecord(finding, entry);
+  const now = entry.live && (valueMark(fieldAt(entry.live, path)) ?? shownMark(entry.actual, path));
   if (live !== undefined && live === now) return isRecordSame ? 'unknown' : 'kept';
   // A hidden value has no mark, so only the log tells what has happened to it.
-  if (live === undefined && entry.written?.paths.some(isAt)) return 'undone';
+  if (live === undefined && entry.written?.paths.some((one) => isRelated(one, path))) return 'undone';
   if (live === undefined && entry.written?.isAdopted) return 'kept';
-  const declared = valueMark(fieldAt(entry.desired, path) ?? undefined);
+  // An adoption stores an undeclared member of a list, and leaves the declared list as it is.
+  const declared = entry.written?.isAdopted ? undefined : shownMark(entry.desired, path);
   const isBack = expected !== undefined && (expected === now || expected === declared);
   return isBack || isRecordSame ? 'undone' : 'unknown';
+}
+
+function hasSameRecord({ run }: TrackedFinding, entry: DriftEntry): boolean {
+  return run !== undefined && run === entry.last_execution_id;
 }
 
 /** If the resource is as it was, its policy has gone. */

@@ -33,7 +33,9 @@ export function markKnownDrift(
     ...report,
     resources: resources.map((entry) => {
       const endedPaths = ended.get(entry.urn)?.flatMap(({ path }) => path ?? []);
-      return endedPaths === undefined ? entry : { ...entry, endedPaths };
+      if (endedPaths === undefined) return entry;
+      const open = findingsOfEntry(entry, isStrict).map(({ path }) => path);
+      return { ...entry, endedPaths: endedPaths.filter((path) => !open.includes(path)) };
     }),
     grants: report.grants && marker.mark(report.grants, shown.grants, findingsOfGrant, grantName),
     violations: report.violations && marker.mark(report.violations, shown.violations, findingsOfViolation, urnOf),

@@ -54,7 +54,7 @@ export function nightOfDrift(report: DriftReport, isStrict: boolean): Night {
     ...gaps.flatMap((gap) => failuresOfGap(gap, isStrict)),
     ...report.diagnostics.flatMap((one) => failuresOfDiagnostic(one, report.error === true)),
   ];
-  return { ...withFailures(findings, failures), ...endsOfDrift(report) };
+  return { ...withFailures(findings, failures), ...endsOfDrift(report, isStrict) };
 }
 
 export function nightOfOrphans(report: OrphansReport): Night {

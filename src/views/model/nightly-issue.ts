@@ -20,7 +20,7 @@ export function commentView(views: NightViews, lives: readonly Life[], failures:
   const unread = failures.map(({ read, why }) => entry(escapeText(read), { remarks: [escapeText(why ?? '')] }));
   const kept = {
     ...list('Ended, and not undone', 'warning', findingsIn(lives, 'kept').map(earlierEntry)),
-    note: 'The cloud is as it was at the last check. The change was taken into the state, accepted or ignored.',
+    note: 'The change was taken into the state, accepted or ignored.',
   };
   const unwatched = {
     ...list('No longer checked', 'warning', findingsIn(lives, 'unwatched').map(earlierEntry)),

@@ -131,8 +131,11 @@ class Observer {
     const waits = differs && mayWait && !isMentioned;
     if (!waits) expect(isMentioned, `${bucket} is told if, and only if, it is news`).toBe(differs || kept.length > 0);
     if (!waits && kept.length > 0) expect(told).toContain('not undone');
+    const isStored = this.#heard.some((one) =>
+      now.some(({ key, recorded }) => key === one.key && recorded !== one.recorded),
+    );
     [this.findings, this.#mayBeLate, this.#heard] = [now, waits, waits ? this.#heard : now];
-    return !waits && ended.some((one) => liveOf(one) !== one.recorded);
+    return !waits && (isStored || ended.some((one) => liveOf(one) !== one.recorded));
   }
 }
 

@@ -7,7 +7,10 @@ import {
   firewall,
   grant,
   KEY,
+  MARKS,
   openStoredShop,
+  SERVICE,
+  service,
   setPolicy,
   topic,
 } from '../../support/scenes/terraform-shop.ts';
@@ -76,6 +79,40 @@ test('an ignored field is not undone, and a third value is not called gone', asy
   await editFirewall(cloud, { sourceRanges: ['10.2.0.0/16'] });
   store(firewall({ source_ranges: ['10.2.0.0/16'] }));
   expect([await night(), log()]).toEqual([QUIET, expect.stringContaining('No finding is left')]);
+});
+
+test('a change that a refresh has stored is not gone when a further change is undone', async () => {
+  const { cloud, store, night, log } = await besideState('github', firewall());
+  const open = (...more: string[]) => editFirewall(cloud, { sourceRanges: ['0.0.0.0/0', ...more] });
+  await open();
+  await night();
+  store(firewall({ source_ranges: ['0.0.0.0/0'] }));
+  await open('10.1.0.0/16');
+  const further = await night();
+  expect(further).toEqual(notUndone('sourceRanges'));
+  expect(further.told.join()).not.toContain('No longer a finding');
+  await open();
+  expect([await night(), log()]).toEqual([QUIET, expect.stringContaining('No finding is left')]);
+});
+
+test('a variable that an apply stores with a new image is not undone, and one that it puts back is gone', async () => {
+  const template = (version: number, value: string) => ({
+    containers: [{ image: `gcr.io/acme/web:${version}`, env: [{ name: 'MODE', value }] }],
+  });
+  const { cloud, store, night, log } = await besideState('github', service({ template: [template(1, 'live')] }));
+  const deploy = (person: string, version: number, value: string) =>
+    byHand(cloud, person, `PATCH run v2/${SERVICE}`, { labels: MARKS, template: template(version, value) });
+  const apply = async (version: number, value: string) => {
+    await deploy('terraform', version, value);
+    store(service({ template: [template(version, value)] }));
+    return night();
+  };
+  await deploy('ann', 1, 'debug');
+  await night();
+  expect([await apply(2, 'live'), log()]).toEqual([QUIET, expect.stringContaining('The drift is gone')]);
+  await deploy('ann', 2, 'debug');
+  await night();
+  expect(await apply(3, 'debug')).toEqual(notUndone('MODE'));
 });
 
 test('a grant is gone if it is revoked, and not if a state takes it', async () => {
