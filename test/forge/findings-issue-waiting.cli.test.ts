@@ -105,3 +105,13 @@ test('a comment is a short list with each author and the next steps, and the iss
   await night();
   expect(readable(forge.issues[0]?.body)).toMatch(/→ ops.*\n.*by bob@.*\n.*by ann@/);
 });
+
+test('a comment says that its commands may cover a harmless change that it leaves out', async () => {
+  const { cloud, label, night } = await openLocked('github');
+  await label('ann', 'ops');
+  await night();
+  await editFirewall(cloud, { sourceRanges: ['10.1.0.0/16'], description: 'ticket 7' });
+  const comment = (await night()).told.join();
+  expect(comment).toContain('The commands below may also cover 1 other change of it');
+  expect(comment).not.toContain('ticket 7');
+});

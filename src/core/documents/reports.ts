@@ -50,8 +50,10 @@ export interface DriftEntry
   readonly deployedPaths?: readonly string[];
   /** The changed fields that an earlier report had. The JSON marks each. */
   readonly knownPaths?: readonly string[];
-  /** The fields that were findings of that report, and are none now. This key and the next two are not in the JSON. */
+  /** The fields that were findings of that report, and are none now. This key and the next three are not in the JSON. */
   readonly endedPaths?: readonly string[];
+  /** The number of its harmless, deployed and ignored changes that a nightly comment leaves out. */
+  readonly omittedChanges?: number;
   /** The applies and adoptions since that report. */
   readonly written?: Written | undefined;
   /** All live fields, without secrets. Set only if the run follows findings from night to night. */

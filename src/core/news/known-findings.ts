@@ -129,7 +129,9 @@ export function onlyNewDrift(report: DriftReport, isStrict: boolean): DriftRepor
     const others = [...differencesOf(entry), ...entry.unmanaged_fields]
       .map(({ path }) => path)
       .filter((path) => !counted.includes(path));
-    return counted.length === 0 ? [] : { ...withoutFields(entry, others), ignored_fields: {} };
+    return counted.length === 0
+      ? []
+      : { ...withoutFields(entry, others), ignored_fields: {}, omittedChanges: others.length };
   });
   const violations = rest.violations?.filter((one) => findingsOfViolation(one).length > 0);
   return { ...withEntries(rest, resources), violations, undeclared: [], leftOut: [], diagnostics: [] };

@@ -269,11 +269,14 @@ function resourceEntry(
 }
 
 /** Tells the old findings of a resource that is news from the new ones. */
-function newsRemarks({ known, knownPaths = [], endedPaths = [] }: DriftEntry): readonly string[] {
+function newsRemarks({ known, knownPaths = [], endedPaths = [], omittedChanges = 0 }: DriftEntry): readonly string[] {
   if (known) return [];
   return [
     ...(knownPaths.length === 0 ? [] : [`Known since an earlier check: ${shortList(knownPaths)}.`]),
     ...(endedPaths.length === 0 ? [] : [`No longer a finding: ${shortList(endedPaths)}.`]),
+    ...(omittedChanges === 0
+      ? []
+      : [`The commands below may also cover ${count(omittedChanges, 'other change')} of it, which the issue lists.`]),
   ];
 }
 
