@@ -25,7 +25,9 @@ function methodsOf(kind: string): string[] {
 /** Whether a rule of the kind's service calls the method. */
 function isCalled(kind: string, method: string): boolean {
   const folder = join(ROOT, 'src/providers/google/services', kind.split('.')[1] ?? '');
-  const files = readdirSync(folder).filter((file) => !/^(terraform|audit-names|preflight|late-effects)/.test(file));
+  const files = readdirSync(folder).filter(
+    (file) => !/^(terraform|audit-names|preflight|propagation-delays)/.test(file),
+  );
   return files.some((file) => new RegExp(`['/:]${method}['\`]`).test(readFileSync(join(folder, file), 'utf8')));
 }
 
