@@ -10,7 +10,9 @@ import {
   type PolicyFinding,
   type PolicySubject,
 } from '../core/policies/findings.ts';
-import { displayObject, isKnown, objectOf } from '../core/values/value.ts';
+import { mapLeaves } from '../core/value-paths.ts';
+import { holdsHidden, isHidden, REDACTED } from '../core/values/redaction-marks.ts';
+import { displayObject, isKnown, type Json, objectOf } from '../core/values/value.ts';
 import { showStep } from './show-step.ts';
 import type { StepRun } from './step-run.ts';
 
@@ -129,7 +131,29 @@ function subjectOf(run: StepRun): PolicySubject {
       : [];
     return dangerNames([...showStep(run).dangers, ...late]);
   };
-  return { declaration, desired, live, address, stack, urn, change, methods, isUnread: change === 'unknown', dangers };
+  const resource = { declaration, desired, live, address, stack, urn };
+  const isUnread = change === 'unknown';
+  return { ...resource, change, methods, isUnread, dangers, openingSecret: () => openingSecretOf(run) };
+}
+
+/** The values with which a range of addresses or a switch lets the public in. */
+const OPEN_VALUES = ['0.0.0.0/0', true];
+
+/** Dangers are found without reading secrets, so this tries open values in the place of each new secret. */
+function openingSecretOf({ item: { catalogue, spec }, kind, desired, live, change }: StepRun): string | undefined {
+  const fields = displayObject(desired);
+  if (kind !== 'ensure' || !holdsHidden(fields)) return undefined;
+  const isNewIn = (field: string | undefined) =>
+    live === null ||
+    change === 'replace' ||
+    live.change.leaves.some((leaf) => leaf.field === field && holdsHidden(leaf.desired));
+  const openPathsWith = (value: Json) => {
+    const tried = mapLeaves(fields, (leaf, [field]) => (isHidden(leaf) && isNewIn(field) ? value : leaf));
+    const dangers = catalogue.dangersOf(spec.resourceType, {}, objectOf(tried));
+    return dangers.flatMap((danger) => (danger.kind === 'public-access' ? (danger.path ?? []) : []));
+  };
+  const openAnyway = openPathsWith(REDACTED);
+  return OPEN_VALUES.flatMap(openPathsWith).find((path) => !openAnyway.includes(path));
 }
 
 function distinct(found: readonly Diagnostic[]): readonly Diagnostic[] {

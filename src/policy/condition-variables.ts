@@ -10,7 +10,7 @@ import {
 } from '../core/policies/catalogue.ts';
 import type { PolicySubject } from '../core/policies/findings.ts';
 import { type UnknownTest, unknownTest } from '../core/values/placeholders.ts';
-import { display, isKnown, type JsonObject, once, unknownOf } from '../core/values/value.ts';
+import { display, isKnown, type JsonObject, listOf, once, textAt, unknownOf } from '../core/values/value.ts';
 import type { Variables } from './condition/compile.ts';
 import { STEP_SHAPE } from './condition/field-check.ts';
 import type { Functions } from './condition/functions.ts';
@@ -19,6 +19,7 @@ import type { Policy } from './policy-file.ts';
 
 /** Makes `step.dangers` incomplete. */
 const MORE_DANGERS = unknownOf([{ address: 'dangers', path: '' }]);
+const OPEN = 'public-access';
 
 /** The variables for one subject. Each is made when a condition first reads it, and all policies share it. */
 export class SubjectValues {
@@ -85,6 +86,15 @@ export class SubjectValues {
     };
   }
 
+  /** If a secret may let the public in: its path, and the `variables` for the case that it does. */
+  ifSecretOpens(variables: Variables): { readonly path: string; readonly variables: Variables } | null {
+    const path = this.#subject.openingSecret?.();
+    const step = path === undefined ? null : variables('step');
+    if (path === undefined || !(step instanceof Fields) || listOf(step.json['dangers']).includes(OPEN)) return null;
+    const opened = this.#step(textAt(step.json, 'change'), [OPEN]);
+    return { path, variables: (name) => (name === 'step' ? opened : variables(name)) };
+  }
+
   /** The holder, as if the resource were the only element of its list. */
   inHolder(holder: Holder): Variables {
     const around = (element: JsonObject | null, absence: Absence) => {
@@ -113,11 +123,11 @@ export class SubjectValues {
     }
   }
 
-  #step(change: string): Fields {
+  #step(change: string, assumed: readonly string[] = []): Fields {
     const { address, stack, dangers } = this.#subject;
     const { project, location } = this.#view.place();
     const more = this.hasUnknowns ? [display(MORE_DANGERS)] : [];
-    const json = { address, stack, kind: this.#kind, change, project, dangers: [...dangers(), ...more] };
+    const json = { address, stack, kind: this.#kind, change, project, dangers: [...dangers(), ...assumed, ...more] };
     const kind = { shape: STEP_SHAPE, defaultOf: NO_DEFAULTS };
     if (typeof location === 'string') return this.#fields({ ...json, location }, kind, 'response');
     const remedy = `Give ${location.field} one place, judge that field in a policy of its own, or exempt the resource.`;

@@ -9,9 +9,9 @@ import { lazily, once } from '../core/values/value.ts';
 import type { Exemption } from '../playbook/config/project.ts';
 import { Budget, OverBudget } from './condition/budget.ts';
 import { Compiler, type Evaluate, type Variables } from './condition/compile.ts';
-import { decidingKeys } from './condition/field-check.ts';
+import { decidingKeys, readsOf } from './condition/field-check.ts';
 import { Functions } from './condition/functions.ts';
-import { Failure, UNKNOWN, type Value } from './condition/values.ts';
+import { Failure, secretAt, UNKNOWN, type Value } from './condition/values.ts';
 import { SubjectValues } from './condition-variables.ts';
 import type { Policy } from './policy-file.ts';
 import { Targets } from './target-kinds.ts';
@@ -33,7 +33,7 @@ interface Rule {
   readonly policy: Policy;
   readonly targets: Targets;
   readonly exemptions: readonly Exemption[];
-  compiled(): { readonly evaluate: Evaluate; readonly keys: readonly string[] | null };
+  compiled(): { readonly evaluate: Evaluate; readonly keys: readonly string[] | null; readonly readsDangers: boolean };
   /** The finding of every violation that is not exempt. */
   violation(): PolicyFinding;
   /** The resource that it judged last, and its result. Null if no other resource can share that result. */
@@ -67,6 +67,7 @@ export class Judge implements Policies {
       compiled: lazily(() => ({
         evaluate: new Compiler(this.#budget, this.#functions).compile(policy.expression),
         keys: decidingKeys(policy.expression),
+        readsDangers: readsOf(policy.expression).some(({ path }) => path[0] === 'step' && path[1] === 'dangers'),
       })),
       violation: lazily(() => findingOf(policy, VIOLATED, null)),
       lastJudged: null,
@@ -162,14 +163,23 @@ export class Judge implements Policies {
 
   /** The resources of a loop mostly agree in the fields that a policy reads. They then share its result. */
   #answerOnce(rule: Rule, view: KindFields, values: SubjectValues): Answer | null {
-    const { lastJudged, policy } = rule;
+    const { lastJudged } = rule;
     const { keys } = rule.compiled();
     const isRepeat = lastJudged !== null && keys !== null && values.agreesWith(lastJudged, keys);
     this.#budget.spendOfRun(1 + (keys?.length ?? 0));
     const { dependentReads } = values;
-    if (!isRepeat || this.#budget.isUsedUp) rule.lastAnswer = this.#answer(rule, view, values.variables(policy));
+    if (!isRepeat || this.#budget.isUsedUp) rule.lastAnswer = this.#answerForAnySecret(rule, view, values);
     rule.lastJudged = values.dependentReads === dependentReads ? values : null;
     return rule.lastAnswer;
+  }
+
+  /** A policy on `step.dangers` passes only if it would also pass with a secret that lets the public in. */
+  #answerForAnySecret(rule: Rule, view: KindFields, values: SubjectValues): Answer | null {
+    const variables = values.variables(rule.policy);
+    const answer = this.#answer(rule, view, variables);
+    const open = answer === null && rule.compiled().readsDangers ? values.ifSecretOpens(variables) : null;
+    if (open === null) return answer;
+    return this.#answer(rule, view, open.variables) === null ? null : answerOf(secretAt(open.path));
   }
 
   /** Null if the policy passes. */

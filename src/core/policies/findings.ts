@@ -22,6 +22,8 @@ export interface PolicySubject extends StepResource {
   readonly isUnread: boolean;
   /** The kinds of danger that the change has, such as `data-loss`. */
   dangers(): readonly string[];
+  /** The path of a secret that the write sets, and whose value decides whether it has the danger `public-access`. */
+  openingSecret?(): string | undefined;
 }
 
 export interface PolicyFinding {

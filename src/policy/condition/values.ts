@@ -219,7 +219,11 @@ function hiddenValue(value: unknown, path: string): Failure | undefined {
       outcome: 'warned',
       remedy: 'Check that value by hand. If it is no secret, declare it in the step.',
     });
-  if (!isHidden(value)) return undefined;
+  return isHidden(value) ? secretAt(path) : undefined;
+}
+
+/** Stands for a secret that the write sends. */
+export function secretAt(path: string): Failure {
   return new Failure(`${path} is secret, and no condition reads a secret.`, {
     outcome: 'undecided',
     remedy: `If ${path} is no secret, give it a plain value. Otherwise test it only with has(), or exempt the resource.`,

@@ -7,12 +7,14 @@ import {
   type KindFields,
   OUTPUT_ONLY,
 } from '../../../core/policies/catalogue.ts';
-import { type Keys, memberAt, withValue } from '../../../core/value-paths.ts';
+import { type Keys, mapLeaves, memberAt, withValue } from '../../../core/value-paths.ts';
 import { isHidden } from '../../../core/values/redaction-marks.ts';
-import { type Json, type JsonObject, jsonEquals } from '../../../core/values/value.ts';
+import { type Json, type JsonObject, jsonEquals, objectOf } from '../../../core/values/value.ts';
+import { isUnspecified } from '../generic/merge/scalars.ts';
 import { Field, type FieldType } from '../generic/model/field.ts';
 import type { Rules } from '../generic/model/kind-rules.ts';
 import { BOOKKEEPING, type Default, profileOf, spellingsOf, TOP_IDS, TOP_TIMES } from '../generic/model/profile.ts';
+import { fieldsAlong } from '../generic/secrets/live-secrets.ts';
 
 /** Google fills in such a field so often that its empty value would be a guess. */
 const OFTEN_FILLED: readonly FieldType[] = ['enum', 'integer', 'int64', 'number', 'duration'];
@@ -39,6 +41,17 @@ function readingOf(known: Default, ifUntold: FieldDefault): FieldDefault | Depen
 export function isSetByGoogle(field: Field): boolean {
   const isBookkeeping = BOOKKEEPING.test(field.path.replace(/.*\./, '')) || OWN_FIELDS.includes(field.path);
   return !field.isDeclarable || profileOf(field).outputOnly || isBookkeeping;
+}
+
+/** A create treats an enum's `UNSPECIFIED` as if the field were omitted. */
+export function withUnspecifiedFilled(fields: JsonObject, schema: Field): JsonObject {
+  const filled = mapLeaves(fields, (leaf, keys) => {
+    const field = typeof leaf === 'string' && fieldsAlong(schema, keys, fields).at(-1);
+    if (!field || !isUnspecified(leaf, field)) return leaf;
+    const holder = objectOf(memberAt(fields, keys.slice(0, -1)));
+    return profileOf(field).created?.valueIn({ holder, resource: fields }) ?? leaf;
+  });
+  return objectOf(filled);
 }
 
 /** Google copies a setting to its other spelling. Of two that differ, the one that has changed since `before` holds. */

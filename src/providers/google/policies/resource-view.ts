@@ -25,7 +25,7 @@ import type { Resource } from '../generic/model/resource.ts';
 import { findResource } from '../generic/model/step-resource.ts';
 import { lastId, projectOf, regionOf, relativeName } from '../tables/names.ts';
 import { mergePatch } from '../tables/tables.ts';
-import { defaultOf, inBothSpellings } from './defaults.ts';
+import { defaultOf, inBothSpellings, withUnspecifiedFilled } from './defaults.ts';
 import { SERVICE_POLICIES } from './service-policies.ts';
 
 /** `resource` is infra's addition: the name of the resource whose policy it is. */
@@ -95,7 +95,7 @@ function asCreated(resource: Resource): JsonObject {
   const wrapper = create.wrapper === undefined ? '' : `${create.wrapper}.`;
   const { defaults } = rules.requests;
   const named = name !== '' && schema.has('name') ? { name, ...fields } : fields;
-  let body = defaults === undefined ? named : mergePatch(defaults, named);
+  let body = withUnspecifiedFilled(defaults === undefined ? named : mergePatch(defaults, named), schema);
   for (const [slot, value] of carriedName(resource, create, name))
     if (!slot.startsWith('?') && slot.startsWith(wrapper))
       body = withValue(body, slot.slice(wrapper.length).split('.'), value ?? null);

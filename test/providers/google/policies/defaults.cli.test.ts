@@ -89,6 +89,21 @@ it('gives an update the default of a field that it clears, and the live value of
   expect(findings(plan)).toEqual(['web VIOLATED opened']);
 });
 
+it('gives a create the default of an enum that it declares as unspecified', async () => {
+  const cloud = await shopWith([service({ ingress: 'INGRESS_TRAFFIC_UNSPECIFIED' })]);
+  const conditions = { open: "resource.ingress == 'INGRESS_TRAFFIC_ALL'", unset: '!has(resource.ingress)' };
+  expect(findings(await judged(cloud, 'run.services', conditions))).toEqual(['web VIOLATED open']);
+});
+
+it('gives an Autopilot cluster the data path of its own mode', async () => {
+  const cloud = await shopWith([
+    ensure('auto', 'container.clusters', { location: region, autopilot: { enabled: true } }),
+    cluster('plain', {}),
+  ]);
+  const legacy = "resource.networkConfig.datapathProvider == 'LEGACY_DATAPATH'";
+  expect(findings(await judged(cloud, 'container.clusters', { legacy }))).toEqual(['plain VIOLATED legacy']);
+});
+
 it('shares no result between resources whose defaults differ', async () => {
   const cloud = await shopWith([
     ensure('a', 'sqladmin.instances', { databaseVersion: 'POSTGRES_15', settings: { tier: 'db-f1-micro' } }),
@@ -107,6 +122,35 @@ it("can't tell a secret that the write sends, and only warns of one that it keep
   cloud.write({ steps: [firewall({ ...hidden, description: 'SSH' }, '22')], workload });
   const { code, plan } = await cloud.plan('--policy', 'infra/baseline');
   expect([code, findings(plan)]).toEqual([0, ['ssh undecided no-open-ports']]);
+});
+
+it("can't tell whether a new secret lets the public in", async () => {
+  const workload = { office: '0.0.0.0/0' };
+  const range = '{{ workload.office | secret }}';
+  const networks = { ipConfiguration: { ipv4Enabled: false, authorizedNetworks: [{ value: range }] } };
+  const steps = [
+    firewall({ sourceRanges: [range] }, '22'),
+    ensure('block', 'compute.firewalls', { denied: [{ IPProtocol: 'all' }], sourceRanges: [range] }),
+    ensure('later', 'compute.firewalls', { allowed: [{ IPProtocol: 'tcp' }], sourceRanges: ['10.0.0.0/8'] }),
+    database('db', networks),
+  ];
+  const cloud = await shopWith(steps, workload);
+  const conditions = {
+    open: "'public-access' in step.dangers",
+    loss: "step.dangers.exists(one, one == 'data-loss')",
+  };
+  expect(findings(await judged(cloud, '*', conditions))).toEqual(['db UNDECIDED open', 'ssh UNDECIDED open']);
+  await judged(cloud, '*', { never: 'false' });
+  await cloud.applied();
+  const later = ensure('later', 'compute.firewalls', {
+    allowed: [{ IPProtocol: 'tcp' }],
+    sourceRanges: ['10.0.0.0/8', range],
+  });
+  cloud.write({
+    steps: [...steps.slice(0, 2), later, database('db', { ...networks, userLabels: { team: 'shop' } })],
+    workload,
+  });
+  expect(findings(await judged(cloud, '*', conditions))).toEqual(['later UNDECIDED open']);
 });
 
 it("only warns of another's hidden variable in a list that the write sends", async () => {

@@ -174,7 +174,10 @@ export const CLUSTER_FIELDS: FieldTable = {
   ...rangeForms('services'),
   'ipAllocationPolicy.stackType': { absent: 'IPV4' },
   'ipAllocationPolicy.networkTierConfig.networkTier': { absent: 'NETWORK_TIER_DEFAULT' },
-  '**.networkConfig.datapathProvider': { absent: 'LEGACY_DATAPATH' },
+  '**.networkConfig.datapathProvider': {
+    absent: 'LEGACY_DATAPATH',
+    created: given(({ resource }) => (isAutopilot(resource) ? 'ADVANCED_DATAPATH' : 'LEGACY_DATAPATH')),
+  },
 
   'privateClusterConfig controlPlaneEndpointsConfig **.dnsEndpointConfig': { absent: ZERO },
   '**.allowExternalTraffic **.enableK8sCertsViaDns **.enableK8sTokensViaDns': { absent: ZERO },
