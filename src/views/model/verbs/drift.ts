@@ -217,6 +217,12 @@ const HARMLESS: Partial<Readonly<Record<Group, Status>>> = {
   unmanaged_fields: 'changes',
 };
 
+function labelBesideState({ mayBeInCopy, wasSet }: DriftEntry['unmanaged_fields'][number], item: DriftEntry): string {
+  if (mayBeInCopy) return 'has no resource of its own';
+  if (groupOf(item) === 'deploy') return 'deployed';
+  return wasSet ? 'differs from the state' : 'not in the state';
+}
+
 function resourceEntry(
   item: DriftEntry,
   report: DriftReport,
@@ -230,7 +236,6 @@ function resourceEntry(
       ? []
       : [`Deployed by ${deployedBy}. A state does not say whether ignore_changes covers that.`];
   const ofStack = report.stack === null ? `(stack ${escapeText(item.stack)})` : '';
-  const sort = terraform && (groupOf(item) === 'deploy' ? 'deployed' : 'not in the state');
   const since = item.drift === 'untracked' ? 'ever' : 'fact';
   // A member that displaces a declared one, or changes its meaning, is in both lists.
   const declared = new Set(differencesOf(item).map(({ path }) => path));
@@ -242,11 +247,7 @@ function resourceEntry(
     details: [
       ...diffDetails(item, 'drift', places),
       ...undeclared.flatMap((field) =>
-        unmanagedDetails(
-          { unmanaged_fields: [field] },
-          places,
-          field.mayBeInCopy ? 'has no resource of its own' : sort,
-        ),
+        unmanagedDetails({ unmanaged_fields: [field] }, places, terraform && labelBesideState(field, item)),
       ),
       ...(verbose ? spellingDetails(item.spellings, places) : []),
       ...authorTexts(item, now, report.states ? 'month' : since, places),

@@ -110,6 +110,8 @@ test("a machine's metadata and boot disk are compared, and no value of the metad
     'modified',
   ]);
   expect(stdout).not.toContain('canary');
+  const text = await cloud.run('drift --from-terraform tf --credential yc_profile'.split(' '));
+  expect(text.stdout).toMatch(/ssh-keys: 1 → 0\s+\(differs from the state\)/);
   await created(cloud, `compute disk update --id ${disk.id} --size 30`);
   const { report } = await driftBeside(cloud, [machine({ 'user-data': 'canary-live' }, 20)], '--who');
   expect(report.resources[0].changed_by[0].method).toBe('Update disk');
