@@ -32,11 +32,14 @@ const DSNS: readonly RegExp[] = [
   // The configuration of a Kafka login module, with its `password="..."`.
   /LoginModule required\b[^;]{0,500}\bpassword="[^"$%{<]/,
 ];
+/** A Telegram bot's token: the bot's id, a colon, and a key that starts with `AA`. */
+const BOT_TOKEN = /\d{5}:AA[\w-]{30}/;
 const CREDENTIAL_NAME = new RegExp(`(^|[_-])${secretWords('address')}([_-]?ur[il])?$`, 'i');
 
-/** Whether the string contains a credential by its form: a URL with a key in it, a DSN, or a webhook's URL. */
+/** Whether the string contains a credential by its form: a URL with a key in it, a DSN, a webhook's URL or a bot's token. */
 export function isCredentialText(text: string): boolean {
-  // A quick exit for most strings: every form of credential contains `@`, `=` or `:/`.
+  if (text.includes(':AA') && BOT_TOKEN.test(text)) return true;
+  // A quick exit for most strings: every other form of credential contains `@`, `=` or `:/`.
   if (!/[@=]|:\\?\//.test(text)) return false;
   // A URL inside JSON may have its slashes escaped as `\/`.
   const plain = text.replaceAll('\\/', '/');

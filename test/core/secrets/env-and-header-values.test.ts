@@ -41,6 +41,7 @@ it.each([
   'https://ping.example/0a1b2c3d-1111-2222-3333-444455556666',
   'app:pw@tcp(db:3306)/shop',
   'app:pw@db:5432/shop',
+  `123456789:AA${'x-_'.repeat(11)}`,
   'jdbc:oracle:thin:app/pw@db:1521/shop',
   'Server=db;Uid=app;Pwd=pw',
   'Server=db;Uid=app;Pwd={pw}',
@@ -64,6 +65,7 @@ it.each([
   'serviceAccount:app@p.iam.gserviceaccount.com',
   `shop/app@sha256:${'0a'.repeat(32)}`,
   'ssh://git@git.example/a.git',
+  '20240101:AAAA',
   'https://$TOKEN@git.example/a.git',
   'gs://bucket/0123456789abcdef0123456789abcdef.zip',
 ])('%j is none', (text) => expect(isCredentialText(text)).toBe(false));

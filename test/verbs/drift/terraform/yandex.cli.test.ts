@@ -117,22 +117,25 @@ test("a machine's metadata and boot disk are compared, and no value of the metad
   expect(report.resources[0].changed_by[0].method).toBe('Update disk');
 });
 
-test("a container's secret variable is compared, and not shown", async () => {
+test.each([
+  ['DB_PASSWORD', 'canary'],
+  ['TG', `123456789:AAcanary${'x'.repeat(26)}`],
+])("a container's secret variable %s is compared, and not shown", async (name, value) => {
   const cloud = await openYcCloudInside();
   const { id } = await created(cloud, 'serverless container create --name app');
   await created(
     cloud,
-    `serverless container revision deploy --container-id ${id} --image app:1 --environment DB_PASSWORD=canary-live`,
+    `serverless container revision deploy --container-id ${id} --image app:1 --environment ${name}=${value}1`,
   );
-  const container = (DB_PASSWORD: string) => ({
+  const container = (stored: string) => ({
     'yandex_serverless_container.app': {
       ...{ id, folder_id: FOLDER, name: 'app', memory: 128, execution_timeout: '3s' },
-      image: [{ url: 'app:1', environment: { DB_PASSWORD } }],
+      image: [{ url: 'app:1', environment: { [name]: stored } }],
     },
   });
   const [same, other] = [
-    await driftBeside(cloud, [container('canary-live')]),
-    await driftBeside(cloud, [container('canary')]),
+    await driftBeside(cloud, [container(`${value}1`)]),
+    await driftBeside(cloud, [container(`${value}2`)]),
   ];
   expect([same.code, other.verdicts]).toEqual([0, { 'yandex_serverless_container.app': 'modified environment' }]);
   expect(same.stdout + other.stdout).not.toContain('canary');
