@@ -56,7 +56,7 @@ export function inputOf(definition: KindDefinition, { fields }: Live): ImportedI
   return { input, notes: [...notes, `Left as it is: ${misfit.detail}`] };
 }
 
-/** For the import of a folder: the resource without the live strings that no playbook should get. */
+/** The resource without the live strings that no playbook should get. */
 export function withoutSecrets(live: Live): Live {
   const isMessage = (key: string) => mayHoldSecrets(kindOf(live.kind), key) && textAt(live.fields, key) !== '';
   const fields = mapMembers(withoutCredentials(live.fields), (value, key) => (isMessage(key) ? REDACTED : value));

@@ -141,17 +141,27 @@ test.each([
   expect(same.stdout + other.stdout).not.toContain('canary');
 });
 
-test("a trigger's payload is compared, and not shown", async () => {
+test("a trigger's payload is compared, and neither shown nor imported", async () => {
   const cloud = await openYcCloudInside();
   const [id, cron_expression] = ['a1strigger0000000001', '0 3 ? * * *'];
-  const timer = { cron_expression, invoke_function_with_retry: { function_id: 'd4ejob' } };
+  const timer = {
+    cron_expression,
+    invoke_function_with_retry: { function_id: 'd4ejob', service_account_id: 'ajejob' },
+  };
   plant(cloud, 'serverless trigger', { id, name: 'nightly', status: 'ACTIVE', rule: { timer } });
-  const stored = { timer: [{ cron_expression, payload: '{"token":"canary"}' }], function: [{ id: 'd4ejob' }] };
+  const stored = {
+    timer: [{ cron_expression, payload: '{"token":"canary"}' }],
+    function: [{ id: 'd4ejob', service_account_id: 'ajejob' }],
+  };
   const { verdicts, stdout } = await driftBeside(cloud, [
     { 'yandex_function_trigger.nightly': { id, folder_id: FOLDER, name: 'nightly', ...stored } },
   ]);
   expect(verdicts).toEqual({ 'yandex_function_trigger.nightly': 'modified payload' });
   expect(stdout).not.toContain('canary');
+  const imported = await cloud.run('import --from-terraform tf/0.tfstate --stack shop'.split(' '));
+  expect(imported.stdout).toContain(cron_expression);
+  expect(imported.stdout).toContain('Left as it is: its payload may hold a secret.');
+  expect(imported.stdout + imported.stderr).not.toContain('canary');
 });
 
 test('a bucket is compared with its separate policy, and a versioning that is off may be suspended', async () => {
