@@ -8,6 +8,7 @@ import type { Live } from './live-resource.ts';
 import { ownerOfUrn } from './ownership-labels.ts';
 import { YcError } from './yc/errors.ts';
 import { nullIfGone, type Reads } from './yc/reads.ts';
+import { NO_FOLDER } from './yc/settings.ts';
 
 /** The folders of the steps that a step names, by the field that gets the id. A list item has a key of its own. */
 export function namedFolders({ options }: Declaration): ValueObject {
@@ -58,7 +59,7 @@ export async function isMissing(kind: KindDefinition, id: string, reads: Reads):
 /** Like `getUsed`, but shares the list of the step's own folder. In another folder the profile may not list. */
 export async function readUsed(kind: KindDefinition, id: string, reads: Reads): Promise<Live | null> {
   const own = reads.yc.settings.folderId;
-  const mayBeHere = (reads.expectedFolders.get(id) ?? own) === own;
+  const mayBeHere = own !== NO_FOLDER && (reads.expectedFolders.get(id) ?? own) === own;
   return (mayBeHere ? await listedHere(kind, id, reads) : undefined) ?? (await getUsed(kind, id, reads));
 }
 

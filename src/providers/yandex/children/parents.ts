@@ -6,6 +6,7 @@ import type { KindDefinition, Parent } from '../kind-types.ts';
 import type { Item, Live } from '../live-resource.ts';
 import { readUsed } from '../related-folders.ts';
 import type { Reads } from '../yc/reads.ts';
+import { NO_FOLDER } from '../yc/settings.ts';
 import { isChild } from './child.ts';
 import { parentsOf } from './identity.ts';
 
@@ -26,6 +27,7 @@ export async function readParent({ kind, id }: Parent, reads: Reads): Promise<Li
 }
 
 async function readOwnCloud(id: string, reads: Reads): Promise<LiveParent> {
+  if (reads.yc.settings.folderId === NO_FOLDER) return { labels: {}, fields: {}, folderId: NO_FOLDER };
   const { id: folderId, cloud_id: cloudId } = await reads.folder();
   if (cloudId === id) return { labels: {}, fields: {}, folderId };
   const detail = `The step's folder ${folderId} is in the cloud ${cloudId}, not in ${id}.`;

@@ -13,7 +13,7 @@ export function yandexClaims({ instances, deposed }: TerraformDocument): Foreign
     ...storedIn(one, own).map(({ id }) => id),
     ...inlineChildren(one),
   ]);
-  const folders = own.map(folderOf).filter((id) => /^[a-z0-9]+$/.test(id));
+  const folders = own.map(folderNamedBy).filter((id) => /^[a-z0-9]+$/.test(id));
   return {
     owned: [],
     names: ids.filter((id) => id !== ''),
@@ -22,8 +22,8 @@ export function yandexClaims({ instances, deposed }: TerraformDocument): Foreign
   };
 }
 
-/** A folder is searched also while the states have nothing in it. */
-function folderOf({ type, values }: Instance): string {
+/** A folder names itself, so it is searched also while the states have nothing in it. */
+export function folderNamedBy({ type, values }: Instance): string {
   return textAt(values, type === 'yandex_resourcemanager_folder' ? 'id' : 'folder_id');
 }
 

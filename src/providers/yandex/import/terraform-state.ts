@@ -45,11 +45,12 @@ export function hasCounterpart({ type }: Instance): boolean {
   return TYPES.has(type) || CHILD_TYPES.has(type);
 }
 
-export function storedIn(instance: Instance, all: readonly Instance[]): readonly Stored[] {
+/** `presumed` has the attributes that stand in for those of a folder or parent that `all` lacks. */
+export function storedIn(instance: Instance, all: readonly Instance[], presumed: JsonObject = {}): readonly Stored[] {
   const { type, values } = instance;
   const childType = CHILD_TYPES.get(type);
-  if (childType !== undefined) return childrenIn(instance, childType, all);
-  const folder_id = folderOf(values, all);
+  if (childType !== undefined) return childrenIn(instance, childType, all, presumed);
+  const folder_id = folderOf(values, all) || textAt(presumed, 'folder_id');
   const own = withLabels(instance, type, { ...withSeparateRules(values, all), folder_id });
   const boot = blockOf(values['boot_disk']);
   const id = textAt(boot, 'disk_id');
@@ -79,13 +80,18 @@ function withLabels(instance: Instance, type: string, values: JsonObject): reado
   return [{ instance, kind, id: textAt(values, 'id'), values, live, fromState, undeclared }];
 }
 
-function childrenIn(instance: Instance, type: ChildType, all: readonly Instance[]): readonly Stored[] {
+function childrenIn(
+  instance: Instance,
+  type: ChildType,
+  all: readonly Instance[],
+  presumed: JsonObject,
+): readonly Stored[] {
   const { values } = instance;
   const [definition, [field, attribute]] = [kindOf(type.kind), type.parent];
   const place = isChild(definition) ? parentsOf(definition).find((one) => one.field === field) : undefined;
   if (!isChild(definition) || place === undefined) throw new TypeError(`${type.kind} has no parent ${field}`);
   const parent = { ...place, id: textAt(values, attribute) };
-  const holder = all.find((other) => TYPES.has(other.type) && other.values['id'] === parent.id)?.values ?? {};
+  const holder = all.find((other) => TYPES.has(other.type) && other.values['id'] === parent.id)?.values ?? presumed;
   const folderId = place.kind.scope === 'cloud' ? parent.id : folderOf(holder, all);
   const undeclared = undeclaredIn(values, type.undeclarable);
   const rows = type.rows(values, holder);

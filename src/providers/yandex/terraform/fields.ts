@@ -71,7 +71,7 @@ export function comparedValuesOf(resource: Stored, copy: Live, around: Surroundi
     const [field = '', member = ''] = keys.map(String);
     // A balancer's health checks are compared in its target groups.
     if (field === 'health_checks') return 'usual';
-    if (field === 'folder_id') return values['folder_id'] ? { mark: marks[path] ?? null } : 'usual';
+    if (field === 'folder_id') return instance.values['folder_id'] ? { mark: marks[path] ?? null } : 'usual';
     if (field === 'boot_disk' && marks[path] === undefined) return 'usual';
     if (unsure.some((outer) => isAtOrBelow(path, outer))) return around.closed.includes(path) ? 'unknown' : 'unsure';
     const [converted, unconverted] = [attributes.converted?.[field], attributes.unconverted?.[field]];

@@ -30,6 +30,9 @@ import { machineSettings, ruleKey, watchedFieldsOf } from './watched-fields.ts';
 /** The engine puts this key into the desired values of a group that has separate rules. */
 export const SHARED_LISTS = '@shared_lists';
 
+/** Ends the name of a record set whose zone no state has, as in `www.@`. The live zone tells the rest. */
+export const ZONE_ORIGIN = '@';
+
 const ABSENT = { kind: 'absent' } as const;
 
 /** Throws DiagnosticError if a read fails. */
@@ -57,14 +60,17 @@ function existing(target: Target): PresentObservation {
 }
 
 async function observeChild(definition: ChildKind, target: Target, reads: Reads): Promise<PresentObservation | null> {
-  const { parent, key } = parseChildId(definition, target.resourceId) ?? {};
+  const { parent, key = '' } = parseChildId(definition, target.resourceId) ?? {};
   if (parent === undefined) throw failure('INVALID_VALUE', `The state's id of the ${definition.noun} is malformed.`);
-  if ((await readParent(parent, reads)) === null) return null;
-  const item = (await reads.items(definition, parent)).find((one) => one.key === key);
+  const holder = await readParent(parent, reads);
+  if (holder === null) return null;
+  const name = textAt(target.desired, 'name');
+  const fullName = name.endsWith(ZONE_ORIGIN) ? name.slice(0, -1) + textAt(holder.fields, 'zone') : name;
+  const item = (await reads.items(definition, parent)).find((one) => one.key === key.replace(name, fullName));
   if (item === undefined || item.fields['is_active'] === false) return null;
-  return isIssued(definition)
-    ? existing(target)
-    : describeChild(definition, target, reads, { parent, item, older: [] });
+  if (isIssued(definition)) return existing(target);
+  const asStored = name === fullName ? item : { ...item, key, fields: { ...item.fields, name } };
+  return describeChild(definition, target, reads, { parent, item: asStored, older: [] });
 }
 
 async function observeListed(definition: KindDefinition, target: Target, reads: Reads) {

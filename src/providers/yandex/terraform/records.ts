@@ -18,15 +18,17 @@ import { isChild, isIssued } from '../children/child.ts';
 import { parentsOf } from '../children/identity.ts';
 import { isEverybody } from '../grants.ts';
 import { CHILD_TYPES } from '../import/terraform-children.ts';
+import { folderNamedBy } from '../import/terraform-claims.ts';
 import { RULE_TYPE, ruleRow, withoutUnset } from '../import/terraform-rows.ts';
 import { SECRET_TYPES } from '../import/terraform-services.ts';
 import { BOOT_DISK, type Stored, storedIn } from '../import/terraform-state.ts';
 import { idRule, isId } from '../inputs/formats.ts';
 import { IN_STATE } from '../session.ts';
 import { grantKind } from '../uncovered-grants.ts';
+import { NO_FOLDER } from '../yc/settings.ts';
 import { findOtherKind, otherKindOfType } from '../yc/undeclarable-kinds.ts';
 import { comparedValuesOf, type Surroundings } from './fields.ts';
-import { SHARED_LISTS } from './reads.ts';
+import { SHARED_LISTS, ZONE_ORIGIN } from './reads.ts';
 import { ruleKey } from './watched-fields.ts';
 
 const GROUP = 'security_group';
@@ -148,7 +150,7 @@ function recordOf(
 /** The folder of the first of these resources that has one. */
 function folderAmong(instances: readonly Instance[], { home }: Context): string {
   const folders = [...instances, ...(home ? [home] : [])].map(({ values }) => textAt(values, 'folder_id'));
-  return folders.find((id) => id !== '') ?? '';
+  return [...folders, ...instances.map(folderNamedBy)].find((id) => id !== '') ?? NO_FOLDER;
 }
 
 function convert(instance: Instance, context: Context): Converted {
@@ -167,7 +169,8 @@ function convert(instance: Instance, context: Context): Converted {
   if (other !== null)
     return { resources: id === '' ? [] : [existence(other.kind, id, folderId, values)], isWhole: false };
   const neighbours = [...related, ...(context.home ? [context.home] : [])].filter((one) => one.type !== RULE_TYPE);
-  const stored = storedIn(withSeparatePolicy(instance, context.states.partsOf(id)), neighbours);
+  const presumed = { folder_id: folderId, zone: ZONE_ORIGIN };
+  const stored = storedIn(withSeparatePolicy(instance, context.states.partsOf(id)), neighbours, presumed);
   const bootDisk = stored.find(({ suffix }) => suffix === BOOT_DISK);
   const isDiskOwn = bootDisk !== undefined && context.states.withId(bootDisk.id).every(({ isData }) => isData);
   const all = stored

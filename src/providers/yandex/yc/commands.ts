@@ -36,11 +36,12 @@ import { specLabel } from '../spec.ts';
 import { listArgument, pairsArgument } from './flag-values.ts';
 import { lateFlags } from './flags-with-unknowns.ts';
 import { OPERATION_ID } from './response-schemas.ts';
-import { listLimit, type YandexSettings } from './settings.ts';
+import { listLimit, NO_FOLDER, type YandexSettings } from './settings.ts';
 
 /** Every cloud command ends with these flags. */
 export function suffix(profile: string, folderId: string): Words {
-  return ['--profile', profile, '--folder-id', folderId, '--format', 'json', '--no-browser', '--retry', '0'];
+  const folder = folderId === NO_FOLDER ? [] : ['--folder-id', folderId];
+  return ['--profile', profile, ...folder, '--format', 'json', '--no-browser', '--retry', '0'];
 }
 
 /** Stands for the id of the folder's cloud, which takes a read. */

@@ -26,7 +26,7 @@ import {
 import { isSpecRead, specificationIn } from './gateway-specification.ts';
 import { tapedRead, type YcAnswer } from './recorded-read.ts';
 import { id, oneDocument, word } from './response-schemas.ts';
-import { API_LIMIT, listLimit, type YandexSettings } from './settings.ts';
+import { API_LIMIT, listLimit, NO_FOLDER, type YandexSettings } from './settings.ts';
 
 /** `yc` for one folder and profile. */
 export interface Yc {
@@ -83,6 +83,13 @@ async function askYc(yc: Yc, words: Words, asked?: Asked): Promise<YcAnswer> {
   const failure = failureOf(result, words);
   if (asked === undefined || failure.code !== 'NOT_FOUND') return { failure };
   return saysGone(result, asked) ? { gone: true } : { failure: OTHER_NOT_FOUND };
+}
+
+/** Without a folder, `yc` would list that of the profile. */
+export function requireFolder({ settings }: Yc, subject: string): void {
+  if (settings.folderId !== NO_FOLDER) return;
+  const hint = 'Also give --from-terraform a state that has a resource of that folder.';
+  throw new YcError(subject, { code: 'UNSUPPORTED', detail: 'no state names the folder.', hint });
 }
 
 /** A read, as its errors name it. */
@@ -253,6 +260,7 @@ async function readList(
   folder?: () => ReturnType<typeof readFolder>,
 ): Promise<Listing> {
   const subject = `The list of ${definition.plural}`;
+  requireFolder(yc, subject);
   const words = await withCloud(yc, listWords(definition, yc.settings), folder);
   const rows = (await readDocument(yc, words, subject)) ?? [];
   if (!Array.isArray(rows)) throw badAnswer({ subject, words }, 'the response is not a list.');

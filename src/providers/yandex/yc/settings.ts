@@ -12,6 +12,9 @@ export interface YandexSettings {
   readonly inventoryLimit: number;
 }
 
+/** Stands for the folder of a state's resource if no state names one. A read by id then tells the true folder. */
+export const NO_FOLDER = 'nofolder';
+
 export const COMMAND_TIMEOUT = 45;
 const MUTATION_TIMEOUT = 300;
 const INVENTORY_LIMIT = 10_000;

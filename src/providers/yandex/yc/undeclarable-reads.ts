@@ -6,7 +6,7 @@ import { isId } from '../inputs/formats.ts';
 import type { Words } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
 import { OTHER_NOT_FOUND, YcError } from './errors.ts';
-import { nullIfGone, readDocument, type Yc } from './reads.ts';
+import { nullIfGone, readDocument, requireFolder, type Yc } from './reads.ts';
 import { id } from './response-schemas.ts';
 import { API_LIMIT } from './settings.ts';
 import { type OtherKind, SERVERLESS_YDB } from './undeclarable-kinds.ts';
@@ -66,6 +66,7 @@ async function readRows(yc: Yc, words: Words, subject: string): Promise<readonly
 /** All resources of the kind in the folder. */
 export async function listOther(yc: Yc, kind: OtherKind): Promise<readonly OtherResource[]> {
   const [subject, words] = [`The list of ${kind.plural}`, [...kind.command, 'list']];
+  requireFolder(yc, subject);
   const rows = await readRows(yc, words, subject).catch((error: unknown) => {
     if (kind.isRetiring && error instanceof YcError && error.failure.code === 'UNSUPPORTED') return [];
     throw error;

@@ -4,7 +4,7 @@ import { openProject } from '../../../support/cloud/resources.ts';
 import { FOLDER, OTHER_FOLDER, openYcCloudInside, type YcCloud } from '../../../support/cloud/yandex.ts';
 import { beside } from '../../../support/scenes/terraform-states.ts';
 import { plant } from '../../../support/yandex-services/others.ts';
-import { EVERYTHING, only, openServices, theOne, writesOf } from '../../../support/yandex-services/steps.ts';
+import { CLOUD_ID, EVERYTHING, only, openServices, theOne, writesOf } from '../../../support/yandex-services/steps.ts';
 import { type Resources, stateText } from '../../../support/yandex-services/terraform.ts';
 
 const REDIS = 'c9qredis000000000001';
@@ -198,6 +198,61 @@ test.each([
     },
   ]);
   expect(verdicts).toEqual({ 'yandex_storage_bucket.files': verdict });
+});
+
+describe('states that name no folder', () => {
+  test('have their record sets compared, also by a relative name', async () => {
+    const cloud = await openYcCloudInside();
+    const { id: zone_id } = await created(
+      cloud,
+      'dns zone create --name shop --zone shop.example. --public-visibility',
+    );
+    for (const name of ['shop.example.', 'www.shop.example.', 'api.shop.example.'])
+      await cloud.yc('dns', 'zone', 'add-records', '--id', zone_id, '--record', `${name} 600 A 192.0.2.1`);
+    const set = (name: string, ip: string) => ({
+      id: `${zone_id}/${name}/A`,
+      zone_id,
+      name,
+      type: 'A',
+      ttl: 600,
+      data: [ip],
+    });
+    const state = {
+      'yandex_dns_recordset.apex': set('@', '192.0.2.1'),
+      'yandex_dns_recordset.www': set('www', '192.0.2.2'),
+      'yandex_dns_recordset.api': set('api.shop.example.', '192.0.2.1'),
+      'yandex_dns_recordset.old': set('old.shop.example.', '192.0.2.1'),
+      'yandex_dns_recordset.lost': { ...set('a.lost.example.', '192.0.2.1'), zone_id: 'dnsgone' },
+    };
+    const { code, verdicts, gaps } = await driftBeside(cloud, [state], '--who');
+    expect([code, gaps['unconverted_resources']]).toEqual([2, undefined]);
+    expect(verdicts).toEqual({
+      'yandex_dns_recordset.apex': 'in_sync',
+      'yandex_dns_recordset.www': 'modified data',
+      'yandex_dns_recordset.api': 'in_sync',
+      'yandex_dns_recordset.old': 'missing',
+      'yandex_dns_recordset.lost': 'missing',
+    });
+  });
+
+  test('have their buckets, folders and grants compared', async () => {
+    const cloud = await openYcCloudInside();
+    plant(cloud, 'storage bucket', { id: 'files', name: 'files' });
+    const { id } = await created(cloud, 'iam service-account create --name robot');
+    cloud.fake.change(({ grants }) => {
+      grants[id] = [{ role: 'viewer', subject: 'userAccount:ajeann' }];
+    });
+    const grant = { role: 'viewer', members: ['userAccount:ajebob'] };
+    const state = {
+      'yandex_storage_bucket.files': { id: 'files', bucket: 'files' },
+      'yandex_resourcemanager_folder.team': await created(cloud, `resource-manager folder get --id ${FOLDER}`),
+      'yandex_iam_service_account_iam_binding.robot': { id: 'a', service_account_id: id, ...grant },
+      'yandex_resourcemanager_cloud_iam_binding.all': { id: 'b', cloud_id: CLOUD_ID, ...grant },
+    };
+    const { verdicts, report } = await driftBeside(cloud, [state], '--grants');
+    expect(Object.values(verdicts).sort()).toEqual(['in_sync', 'in_sync', 'missing', 'missing']);
+    expect(report.grants).toMatchObject([{ member: 'userAccount:ajeann' }]);
+  });
 });
 
 test('orphans searches a folder that a state has made, and has put nothing into', async () => {
