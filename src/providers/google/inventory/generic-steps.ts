@@ -25,7 +25,6 @@ import {
 } from '../definition/listing.ts';
 import type { GenericDefinition } from '../generic/definition.ts';
 import { parseStep, writtenAs } from '../generic/input/parse.ts';
-import { withoutLoginItems } from '../generic/merge/login-keys.ts';
 import { mayOmitName } from '../generic/model/collections.ts';
 import type { Field } from '../generic/model/field.ts';
 import { BOOKKEEPING, profileOf, TOP_IDS, TOP_TIMES } from '../generic/model/profile.ts';
@@ -61,8 +60,7 @@ export function genericSteps(
 ): Listed['steps'] {
   const drafts = found.map((item) => {
     const own = omit(item.body, item.list.rules.import.mirrors?.fields ?? []);
-    const imported = withoutLoginItems(importedFields(kind.type, own, item.list), item.list.rules.lists.loginKeys);
-    const settled = withoutRollouts(imported, item.list.schema);
+    const settled = withoutRollouts(importedFields(kind.type, own, item.list), item.list.schema);
     const reshaped = item.list.rules.import.reshape?.(settled, item) ?? settled;
     const { fields, places } = leaveOutSecrets(reshaped, isSecretAt);
     const byKey = withoutName(item, fields);

@@ -29,13 +29,10 @@ import { creationMarkIn } from '../deletion/creation-marks.ts';
 import { Field } from '../model/field.ts';
 import type { Rules } from '../model/kind-rules.ts';
 import { profileOf } from '../model/profile.ts';
-import type { Live } from '../model/requests.ts';
+import { getRequest, type Live, ownWrite } from '../model/requests.ts';
 import { MODIFIER, REVISION, type Resource } from '../model/resource.ts';
 import { type Copies, deployableSources } from '../read/copied-sources.ts';
-import { readExecution } from '../read/execution.ts';
-import { wasSetLater } from '../read/follow-ups.ts';
 import { remarksOn } from '../read/live-warnings.ts';
-import { keysOfProject } from '../read/project-keys.ts';
 import { type Lookups, withLookups } from '../read/project-number-lookups.ts';
 import { readinessOf, repairFields } from '../read/readiness.ts';
 import type { DeclaredSecrets } from '../secrets/declared-secrets.ts';
@@ -114,9 +111,10 @@ export async function compareLive(
   mergeHistory: MergeHistory,
   reads: Reads,
 ): Promise<PresentObservation> {
-  const execution = await readExecution(resource, live, reads);
+  const { health, hooks } = resource.rules;
+  const execution = (await health.execution?.(resource, live, (name) => reads.get(getRequest(resource, name)))) ?? null;
   const leftOut = await notYetSet(resource, live, mergeHistory, reads);
-  const ofProject = await keysOfProject(resource, mergeHistory, reads);
+  const inherited = (await hooks.baseline?.inherited(resource, mergeHistory, reads)) ?? [];
   const { input, merged, former } = await withLookups(resource, reads, (lookupsFor) => {
     const read = Object.assign(inputOf(resource, live.body, mergeHistory, lookupsFor(live.body)), { leftOut });
     // A token whose execution exists has been used, even if the playbook has had other tokens since.
@@ -190,7 +188,7 @@ export async function compareLive(
   };
   // Extended in place: a spread with new keys gives each of thousands of observations a hidden class of its own.
   return Object.assign(withReadiness(seen, readinessOf(resource, live.body, circumstances)), {
-    undeclared: (desired) => undeclaredFields(input, concealed, desired, ofProject),
+    undeclared: (desired) => undeclaredFields(input, concealed, desired, inherited),
     whyUnsent: (edit) => whyUnsent(resource, decided, change, edit),
   } satisfies Partial<PresentObservation>);
 }
@@ -211,6 +209,15 @@ async function notYetSet(resource: Resource, live: Live, { createdWith, unanswer
   const later = createdWith && resource.rules.create.setsLater?.(resource.fields);
   const mayHaveArrived = unanswered === 'create' && later !== undefined && later.length > 0;
   return mayHaveArrived && (await wasSetLater(resource, live, reads)) ? undefined : later;
+}
+
+/** A failed read counts as no, so that the plan shows the update. */
+async function wasSetLater(resource: Resource, live: Live, reads: Reads): Promise<boolean> {
+  const { shownBy } = resource.rules.create;
+  const read = shownBy && ownWrite(resource, shownBy.method, () => ({}));
+  if (!read) return false;
+  const answer = await reads.get(read.build(live));
+  return answer.kind === 'ok' && listOf(answer.value[shownBy.list]).length > 0;
 }
 
 /** An empty value never blocks a step or causes a replacement. If no update can set it, the plan only reports it. */

@@ -36,7 +36,6 @@ import type { Field } from '../model/field.ts';
 import type { GuardingList } from '../model/guarding-lists.ts';
 import { profileOf, rowsOf } from '../model/profile.ts';
 import { isSentBack, type MergeInput, withoutPayloads } from './field-node.ts';
-import { LOGIN_ITEMS, withLoginKeys } from './login-keys.ts';
 import { fitsIn } from './merge.ts';
 import { withSwitches } from './metadata-switches.ts';
 import { idOf, keyOf, pairRest, pairSurely } from './pair-list-elements.ts';
@@ -48,6 +47,9 @@ import { valueChangesOf } from './value-changes.ts';
 const IDENTITY = /^(name|parent|id|selfLink(WithId)?)$|(^|\.)kind$/;
 /** Many documents don't mark their timestamps as output only. A user chooses only when something starts or ends. */
 const CHOSEN_TIME = /(^|\.)(start|end|expir)\w*$/;
+
+/** The console and gcloud write these metadata items whenever somebody logs in. */
+export const LOGIN_ITEMS: readonly string[] = ['ssh-keys', 'sshKeys', 'windows-keys'];
 
 interface Node {
   readonly field: Field;
@@ -68,7 +70,8 @@ export function undeclaredFields(
   const { live, settings, skipped, elements, declaredKeys, omitted } = walk;
   // The fingerprint is kept, so drift reports that a payload has changed without showing it.
   const shown = settings.map((one) => ({ ...one, value: withoutPayloads(one.value, one.keys.join('.')) }));
-  const found = withLoginKeys(withSwitches({ live, settings: shown, skipped, elements, omitted }, input), input);
+  const walked = withSwitches({ live, settings: shown, skipped, elements, omitted }, input);
+  const found = input.schema.rules.hooks.baseline?.amend(walked, input.live) ?? walked;
   const isWatched = (field: Field) => isSetting(field) && !isMoved(field) && !createOnly.includes(field.path);
   return {
     undo: undoOf(input, desired, { declaredKeys, ...found }),
@@ -261,14 +264,12 @@ class SettingsWalk {
   }
 
   /** Variables, headers and metadata items: each is remembered by its name alone. */
-  #names({ field, path, keys }: Node, positions: readonly number[]): void {
+  #names({ path, keys }: Node, positions: readonly number[]): void {
     for (const position of positions) {
       const at = [...keys, String(position)];
       const name = pairName(memberAt(this.#input.live, at) as Json) ?? String(position);
-      if (!LOGIN_ITEMS.includes(name))
-        this.settings.push({ path: `${path}[${name}]`, keys: at, value: REDACTED, mark: PRESENT });
-      else if (field.rules.lists.loginKeys !== field.path)
-        this.omitted.push({ reason: 'undeclared_values', path: `${path}[${name}]` });
+      if (LOGIN_ITEMS.includes(name)) this.omitted.push({ reason: 'undeclared_values', path: `${path}[${name}]` });
+      else this.settings.push({ path: `${path}[${name}]`, keys: at, value: REDACTED, mark: PRESENT });
     }
   }
 

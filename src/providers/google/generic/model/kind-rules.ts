@@ -1,4 +1,3 @@
-import type { Omission } from '../../../../core/changes/ignored-by-drift.ts';
 import type { Hint } from '../../../../core/command-hints.ts';
 import type { Diagnostic } from '../../../../core/diagnostics.ts';
 import type { ResourceTraits, Words } from '../../../../core/steps/action-spec.ts';
@@ -13,11 +12,12 @@ import type { FieldTable } from '../../definition/field-facts.ts';
 import type { Additions } from '../../definition/request-additions.ts';
 import type { AccessRule } from '../../iam/access-effect.ts';
 import type { GrantFields } from '../../iam/grants-in-fields.ts';
-import type { Answer, Reads } from '../../read-kit/cached-reads.ts';
+import type { Answer } from '../../read-kit/cached-reads.ts';
 import type { Method } from '../../tables/tables.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import type { CallsFor, MemberClash, PartCalls } from './calls.ts';
 import type { GuardingList } from './guarding-lists.ts';
+import type { DeclaredResource, Hooks, ReadContext } from './hooks.ts';
 import type { IssuedSecret } from './issued-secret.ts';
 import type { References } from './references.ts';
 import type { RefusedDelete } from './refused-delete.ts';
@@ -171,8 +171,6 @@ interface ChangeRules {
   readonly doubtedResends?: ByPath<Refusal>;
   /** Fields that change only between the resource's `stop` and `start`. */
   readonly needsStop?: Paths;
-  /** Why this running resource can't be stopped and started under the step's options. */
-  readonly restartRefusal?: (live: JsonObject, options: JsonObject) => Refusal | null;
 }
 
 /** When a live value counts as the declared one. */
@@ -194,17 +192,6 @@ interface CompareRules {
    * only an edit sends it. Without a fact, the function says whether the action may have run already.
    */
   readonly commands?: ByPath<(resource: JsonObject) => boolean>;
-  /**
-   * The settings of other resources that can override this one's, for `drift` to name as not checked. `entries` has the
-   * steps of list elements.
-   */
-  readonly overriddenBy?: (
-    live: { readonly name: string; readonly body: JsonObject; readonly holder?: JsonObject },
-    entries: readonly ValueObject[],
-    reads: Reads,
-  ) => Promise<readonly Omission[]>;
-  /** The resources inside this one that the `declared` fields leave unwatched, for `drift` to name as not checked. */
-  readonly unwatchedParts?: (name: string, live: JsonObject, declared: JsonObject) => readonly Omission[];
   /** Top-level fields that a part's step may manage, each with the part's name below this resource. */
   readonly ofParts?: ByPath<string>;
   /** Google never returns these fields, so they are compared with the last applied value. */
@@ -243,10 +230,6 @@ interface ListRules {
   readonly guarding?: ByPath<GuardingList>;
   /** Whether a get shows that the table's `members` can't exist, or have no effect. They then count as checked. */
   readonly lacksMembers?: (live: JsonObject) => boolean;
-  /** A machine's metadata items, whose SSH keys a baseline remembers one by one. */
-  readonly loginKeys?: string;
-  /** Reads the metadata items of a machine's project, whose SSH keys open the machine too. Null if that fails. */
-  readonly projectItems?: (project: string, reads: Reads) => Promise<readonly JsonObject[] | null>;
   /** Like `shared`, for lists whose elements may have their own steps. `entries` has such steps of all resources. */
   readonly sharedWithEntries?: (
     name: string,
@@ -291,13 +274,21 @@ export interface StepProgress {
 
 export type WaitingRule = (live: JsonObject, step: StepProgress) => Readiness | undefined;
 
-/** A field whose value starts an execution. The step is done only when that execution has succeeded. */
-export interface ExecutionRule {
+/** The execution that a field's value has started. The step is done only when that execution has succeeded. */
+interface Execution {
+  /** The token's field. */
+  readonly field: string;
   readonly token: string;
-  /** The execution's name, which the kind's own `get` can read. */
-  name(resource: string, token: string): string;
-  readiness(name: string, execution: Answer<JsonObject>, resource: JsonObject): Readiness | undefined;
+  readonly exists: boolean;
+  readonly readiness: Readiness | undefined;
 }
+
+/** Null if the step names no execution. `get` reads a name by the kind's own method. */
+export type ExecutionRule = (
+  resource: DeclaredResource,
+  live: ReadContext['live'],
+  get: (name: string) => Promise<Answer<JsonObject>>,
+) => Promise<Execution | null>;
 
 /** States of a live resource: failed, not ready, deleted, not yet readable. */
 interface HealthRules {
@@ -393,8 +384,8 @@ interface CreateRules {
   readonly followUp?: {
     readonly option: string;
     readonly method: Method;
-    /** The part that the call deletes, as a path below the resource. Null if the live resource has none. */
-    readonly leftover: (live: JsonObject) => string | null;
+    /** The warnings for a live resource that the call has not reached. */
+    readonly unfinished: (live: ReadContext['live']) => readonly Diagnostic[];
   };
   /**
    * The parent's list may show that a resource is absent. Set it only if the step chooses the name, the name is unique
@@ -595,6 +586,7 @@ export interface Rules {
   readonly deletion: DeletionRules;
   readonly replacement: ReplacementRules;
   readonly import: ImportRules;
+  readonly hooks: Hooks;
 
   /** The rules of the kind's API, from `describeService`. */
   readonly service: ServiceRules;
@@ -621,6 +613,7 @@ export const NO_RULES: Rules = {
   deletion: {},
   replacement: {},
   import: {},
+  hooks: {},
   service: {},
   shortForm: {},
   references: {},

@@ -1,3 +1,4 @@
+import type { PresentObservation } from '../../../../core/steps/action-spec.ts';
 import { valueAt, withValue } from '../../../../core/value-paths.ts';
 import {
   display,
@@ -174,6 +175,13 @@ export function followUpWrite(resource: Resource): Write | null {
   const { followUp } = resource.rules.create;
   const isAsked = followUp !== undefined && String(resource.options[followUp.option]) === 'true';
   return isAsked ? ownWrite(resource, followUp.method, () => ({})) : null;
+}
+
+/** The calls that the kind's hook puts around the update of an observed resource. */
+export function writesAround(resource: Resource, seen: PresentObservation | null) {
+  const { before, after } = (seen && resource.rules.hooks.aroundWrite?.methods(seen)) ?? {};
+  const call = (method?: string) => (method === undefined ? null : ownWrite(resource, method, () => ({})));
+  return { before: call(before), after: call(after) };
 }
 
 export function deleteWrite(resource: Resource): Write {

@@ -32,10 +32,8 @@ import { NO_RULES } from '../model/kind-rules.ts';
 import { getRequest, type Live, listMember, listRequest, ownWrite, sentInCreate } from '../model/requests.ts';
 import { isMadeByRevision, Resource } from '../model/resource.ts';
 import { DeclaredSecrets, sentSources } from '../secrets/declared-secrets.ts';
-import { noteRestart } from '../write/restart.ts';
 import { compareCopies, readSourcesEarly } from './copied-sources.ts';
 import { findInWholeList, mayBeSummary } from './find-in-parent-list.ts';
-import { unfinishedCreate } from './follow-ups.ts';
 import { ListIndex } from './list-index.ts';
 import { uncheckedMembers, withManagedMembers, withoutReplacedMembers } from './listed-members.ts';
 import { keptFromFormerUrn } from './live-warnings.ts';
@@ -252,19 +250,9 @@ export async function observeLive(resource: Resource, live: Live, target: Target
   const seen = create === null ? compared : { ...compared, isOfOperation: isMadeBy(create.body, live.body) };
   // The warnings are about the fields, which a delete does not care for.
   if (target.purpose === 'delete') return { ...seen, warnings: [] };
-  // Before an import is adopted, the stack owns neither the resource nor the parts that other steps declare.
-  const isLogged = (target.recorded ?? target.interrupted ?? target.history?.memory) != null;
-  const warnings = [
-    ...seen.warnings,
-    ...(isLogged ? unfinishedCreate(resource, live, target.stackUrns) : []),
-    ...keptFromFormerUrn(resource, live, target),
-  ];
-  const omitted = async () => [
-    ...uncheckedMembers(resource, live.body),
-    ...(resource.rules.compare.unwatchedParts?.(live.name, live.body, resource.fields) ?? []),
-    ...((await resource.rules.compare.overriddenBy?.(live, target.entries?.() ?? [], reads)) ?? []),
-  ];
-  return noteRestart(resource, { ...seen, omitted, warnings }, target.wasRestarting === true);
+  const warnings = [...seen.warnings, ...keptFromFormerUrn(resource, live, target)];
+  const observed = { ...seen, omitted: async () => uncheckedMembers(resource, live.body), warnings };
+  return resource.rules.hooks.afterRead?.(observed, { resource, live, target, reads }) ?? observed;
 }
 
 async function compareWithLog(resource: Resource, live: Live, target: Target, reads: Reads) {

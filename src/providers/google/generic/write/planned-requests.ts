@@ -15,11 +15,11 @@ import {
   sentInCreate,
   setAfterCreate,
   type Write,
+  writesAround,
 } from '../model/requests.ts';
 import { Resource } from '../model/resource.ts';
 import { editOfFields, editToShow, logicalEdit } from './edit.ts';
 import { addedMembers, addedOptions, withoutAdditions } from './request-additions.ts';
-import { restartWrites } from './restart.ts';
 import { updateWrites } from './update-requests.ts';
 
 function plannedWrites(resource: Resource, context: ChangeContext, editOf: typeof editToShow): Write[] {
@@ -27,9 +27,9 @@ function plannedWrites(resource: Resource, context: ChangeContext, editOf: typeo
   if (change === 'delete')
     return [unbindWrite(resource, observation?.resource), deleteWrite(resource)].filter((write) => write !== null);
   if (observation !== null) {
-    const { stop, start } = restartWrites(resource, observation);
+    const { before, after } = writesAround(resource, observation);
     const updates = updateWrites(resource, editOf(resource, mergeBehind(observation)));
-    return [stop, ...updates, start].filter((write) => write !== null);
+    return [before, ...updates, after].filter((write) => write !== null);
   }
   const { fields, isSingleton } = resource;
   const setting = (keys: string[]) => updateWrites(resource, editOfFields(resource, keys));

@@ -20,9 +20,17 @@ import { type OpenSecrets, openSecrets } from '../../write-kit/unwrap-secrets.ts
 import { answeredMark, isAnsweredBy } from '../deletion/creation-marks.ts';
 import { boundTo, unbindWrite } from '../deletion/unbind-policies.ts';
 import { mergeBehind } from '../merge/comparison.ts';
-import { createWrite, deleteWrite, followUpWrite, type Live, ownWrite, sentInCreate } from '../model/requests.ts';
+import {
+  createWrite,
+  deleteWrite,
+  followUpWrite,
+  type Live,
+  ownWrite,
+  sentInCreate,
+  type Write,
+  writesAround,
+} from '../model/requests.ts';
 import { Resource } from '../model/resource.ts';
-import { unfinishedCreate } from '../read/follow-ups.ts';
 import { canRestore, withProjectNumber } from '../read/observe.ts';
 import { carriedTexts, liveSecrets } from '../secrets/live-secrets.ts';
 import {
@@ -36,7 +44,6 @@ import {
 } from './create-verdicts.ts';
 import { editToSend } from './edit.ts';
 import { type Found, LiveReader, type Read } from './live-reader.ts';
-import { duringRestart, withRestart } from './restart.ts';
 import { Sender } from './sender.ts';
 import { updateWrites } from './update-requests.ts';
 import {
@@ -65,7 +72,9 @@ export async function applyChange(
 ): Promise<WriteResult> {
   const secrets = await openSecrets(operation, writing);
   if (secrets.kind === 'failed') return failed(operation, secrets.why);
-  return new Writer(duringRestart(resource, operation), operation, writing, secrets.value).apply();
+  const desired = resource.rules.hooks.aroundWrite?.desired(resource.desired, operation) ?? resource.desired;
+  const written = desired === resource.desired ? resource : new Resource(resource.collection, desired);
+  return new Writer(written, operation, writing, secrets.value).apply();
 }
 
 /** Carries out one planned change of a generic resource, from its first request to the read that confirms it. */
@@ -96,11 +105,7 @@ class Writer {
   }
 
   async apply(): Promise<WriteResult> {
-    const result = await withRestart(this.#resource, this.#operation, {
-      run: () => this.#run(),
-      send: (write) => this.#sender.send(write, { name: this.#reader.name, body: {} }),
-      read: () => this.#reader.read().then((now) => (now.kind === 'found' ? now.seen : null)),
-    });
+    const result = await this.#runWithHook();
     const readiness = this.#operation.change === 'delete' ? undefined : this.#reader.lastSeen?.readiness;
     if (result.kind === 'noop') return { ...result, readiness };
     if (result.kind === 'done') return { ...this.#creation(), ...result, readiness };
@@ -119,6 +124,20 @@ class Writer {
     // The stack owns a resource even if its create was only partly done.
     const { id, undeclared } = seen;
     return { ...partlyDone(stopped, succeeded, normalized), ...this.#creation(), id, memory, undeclared };
+  }
+
+  #runWithHook(): Promise<WriteResult> {
+    const { aroundWrite } = this.#resource.rules.hooks;
+    if (aroundWrite === undefined) return this.#run();
+    const { change, observation } = this.#operation;
+    const { before, after } = writesAround(this.#resource, change === 'update' ? observation : null);
+    const sending = (call: Write) => () => this.#sender.send(call, { name: this.#reader.name, body: {} });
+    return aroundWrite.run(this.#resource, this.#operation, {
+      before: before && sending(before),
+      write: () => this.#run(),
+      after: after && sending(after),
+      read: () => this.#reader.read().then((now) => (now.kind === 'found' ? now.seen : null)),
+    });
   }
 
   #creation(): Creation {
@@ -268,9 +287,10 @@ class Writer {
     const createdWith = Object.keys(sentInCreate(this.#resource));
     this.#reader.spellings.mergeHistory = { ...this.#reader.spellings.mergeHistory, unanswered: 'create', createdWith };
     const result = await this.#update(await this.#reader.compare(found.live));
-    if (result.kind !== 'done') return result;
+    const { followUp } = this.#resource.rules.create;
+    if (result.kind !== 'done' || followUp === undefined || followUpWrite(this.#resource) === null) return result;
     // Nothing is deleted from a resource that may be somebody else's.
-    const left = unfinishedCreate(this.#resource, found.live).map((one) => about(this.#operation.declaration, one));
+    const left = followUp.unfinished(found.live).map((one) => about(this.#operation.declaration, one));
     return { ...result, warnings: [...result.warnings, ...left] };
   }
 

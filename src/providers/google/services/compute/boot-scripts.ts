@@ -1,6 +1,6 @@
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { EditEffect } from '../../../kit/edit-effects.ts';
-import { isStoppedOrStopping } from '../../generic/write/restart.ts';
+import { isStoppedOrStopping } from './restart.ts';
 
 /** The metadata that the guest agent, cloud-init or Container-Optimized OS reads only while the machine boots. */
 const READ_AT_BOOT = /^((windows-)?startup-script(-\w+)?|user-data|gce-container-declaration)$/;

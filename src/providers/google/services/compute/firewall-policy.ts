@@ -1,5 +1,6 @@
 import { type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
 import { protects } from '../../../kit/dangers.ts';
+import { withOmitted } from '../../generic/model/hooks.ts';
 import { refine } from '../../generic/model/kind-rules.ts';
 import { sameProtocol } from './firewall-rule.ts';
 import { rulesOfOthers } from './overrides.ts';
@@ -59,7 +60,10 @@ const rule = refine('compute.firewallPolicies.rules', {
   compare: {
     exact: ['match.layer4Configs'],
     same: { 'match.layer4Configs.ipProtocol': sameProtocol },
-    overriddenBy: async (live, entries) => rulesOfOthers(live, entries, isBuiltInRule),
+  },
+  hooks: {
+    afterRead: (seen, { live, target }) =>
+      withOmitted(seen, async () => rulesOfOthers(live, target.entries?.() ?? [], isBuiltInRule)),
   },
   dangers: { 'match.srcIpRanges': OPEN_SOURCES, action: DENIES, enableLogging: protects() },
   permissions,

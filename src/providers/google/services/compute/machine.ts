@@ -25,14 +25,17 @@ import {
   ONE_AT_A_TIME,
 } from '../../generic/model/calls.ts';
 import { anyCpuPlatform, within } from '../../generic/model/common-rules.ts';
+import { type AfterRead, withOmitted } from '../../generic/model/hooks.ts';
 import { refine, type Same } from '../../generic/model/kind-rules.ts';
 import { lastId, relativeName } from '../../tables/names.ts';
 import { BOOT_SCRIPTS } from './boot-scripts.ts';
 import { MACHINE_FIELDS, TEMPLATE_FIELDS } from './fields.ts';
-import { whyNoRestart, withMachineDisks, withoutInitializeParams, withTemplateDisks } from './machine-disks.ts';
+import { LOGIN_KEYS, withoutLoginItems } from './login-keys.ts';
+import { withMachineDisks, withoutInitializeParams, withTemplateDisks } from './machine-disks.ts';
 import { isSwitchable, schedulingCalls } from './machine-scheduling.ts';
-import { itemsOfProject, projectItems } from './overrides.ts';
+import { itemsOfProject } from './overrides.ts';
 import { usersAmong } from './resource-users.ts';
+import { NEEDS_STOP, noteRestart, RESTART } from './restart.ts';
 
 const defaultAccount: Same = (declared, live) =>
   declared === 'default' && /^\d+-compute@developer\.gserviceaccount\.com$/.test(String(live));
@@ -211,6 +214,11 @@ function includesScope(known: Json, scope: Json): boolean {
   return has === had || has.startsWith(`${had}.`) || isWeaker;
 }
 
+const afterRead: AfterRead = (seen, { resource, live, target, reads }) => {
+  const withProject = withOmitted(seen, () => itemsOfProject(live, reads));
+  return noteRestart(resource, withProject, target.wasRestarting === true);
+};
+
 const machine = refine('compute.instances', {
   coversMethods: {
     attachDisk: 'disks',
@@ -250,32 +258,10 @@ const machine = refine('compute.instances', {
       networkInterfaces: 'Keep the number and order of the interfaces, or change them with gcloud first.',
     },
     replaceLeads: { disks: 'For another boot disk, give the step replace_on: [disks.source], or' },
-    restartRefusal: whyNoRestart,
-    needsStop: [
-      'machineType',
-      'serviceAccounts',
-      'minCpuPlatform',
-      'shieldedInstanceConfig',
-      'displayDevice',
-      'advancedMachineFeatures',
-      ...within('networkInterfaces', ['network', 'subnetwork', 'networkIP']),
-      ...within('scheduling', [
-        'provisioningModel',
-        'preemptible',
-        'nodeAffinities',
-        'minNodeCpus',
-        'availabilityDomain',
-        'instanceTerminationAction',
-        'maxRunDuration',
-        'terminationTime',
-        'onInstanceStopAction',
-        'localSsdRecoveryTimeout',
-      ]),
-    ],
+    needsStop: NEEDS_STOP,
   },
   compare: {
     same: { 'serviceAccounts.email': defaultAccount, minCpuPlatform: anyCpuPlatform, status: reachesStatus },
-    overriddenBy: (live, _entries, reads) => itemsOfProject(live, reads),
     // A machine can't be without these.
     keptByPrune: { machineType: true, disks: true, networkInterfaces: true },
   },
@@ -283,8 +269,6 @@ const machine = refine('compute.instances', {
     keyed: { 'metadata.items': 'key', disks: 'source' },
     // The console and gcloud add `ssh-keys`.
     shared: { 'metadata.items': true },
-    loginKeys: 'metadata.items',
-    projectItems,
     ordered: ORDERED,
     sets: SETS,
   },
@@ -323,7 +307,9 @@ const machine = refine('compute.instances', {
     takesAlong: { words: 'the data on its disks with autoDelete', linksIn: autoDeletedDisks },
   },
   replacement: { refusal: lostDisks, needs: ['machineType', 'disks', 'networkInterfaces'] },
+  import: { reshape: withoutLoginItems },
   fields: MACHINE_FIELDS,
+  hooks: { afterRead, aroundWrite: RESTART, baseline: LOGIN_KEYS },
 });
 
 /** Terraform sends a disk's size in two fields. Other tools send one, and Google returns only what it was sent. */

@@ -22,7 +22,6 @@ import type { Target, WriteOperation, WriteResult } from '../../../lifecycle-pro
 import { apiAction } from '../../definition/api-action.ts';
 import { type ResourceDefinition, resultShape, type Writing } from '../../definition/define-resource.ts';
 import { identityField, projectField } from '../../definition/inputs.ts';
-import { asKeyRing } from '../../generic/merge/login-keys.ts';
 import { quotedForms } from '../../generic/secrets/live-secrets.ts';
 import { projectUrn, segment } from '../../names.ts';
 import { type Answer, mapAnswer, type Reads } from '../../read-kit/cached-reads.ts';
@@ -31,6 +30,7 @@ import type { ApiRequest } from '../../transport/client.ts';
 import { scrubRefusal } from '../../transport/scrub-error-text.ts';
 import { failed, noop, notSent } from '../../write-kit/results.ts';
 import { projectScriptWarnings } from './boot-scripts.ts';
+import { asKeyRing } from './login-keys.ts';
 import { METADATA_DANGERS } from './machine.ts';
 
 const TYPE = 'compute.projects.metadata';

@@ -1,13 +1,11 @@
-import { type Json, type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
+import { type JsonObject, objectOf } from '../../../../core/values/value.ts';
 import { objectsIn } from '../../../kit/terraform/json.ts';
 import { Attributes, isBlock, type TranslatedStep, Withheld, whole } from '../../definition/terraform-attributes.ts';
 import { answered, gone } from '../../definition/terraform-live-reads.ts';
 import { plainSteps, type WrittenType } from '../../definition/terraform-rules.ts';
-import { markOfKeys, SSH_ITEMS } from '../../generic/merge/login-keys.ts';
 import { segment } from '../../names.ts';
 import type { Reads } from '../../read-kit/cached-reads.ts';
-
-const METADATA_ACTION = 'compute.projects.metadata.ensure';
+import { hasProjectKeys, METADATA_ACTION } from './terraform-login-keys.ts';
 
 /** The types that are settings of a project. */
 export const PROJECT_TYPES: Readonly<Record<string, WrittenType>> = {
@@ -52,20 +50,11 @@ function metadataSteps(attributes: Attributes): TranslatedStep[] {
   }));
 }
 
-export function hasProjectKeys({ action, input }: TranslatedStep): boolean {
-  return action === METADATA_ACTION && SSH_ITEMS.includes(textAt(input, 'key'));
-}
-
 /** `google_compute_project_metadata` has all of a project's items, so it may say that there are no keys. */
 function withProjectKeys(steps: readonly TranslatedStep[]): readonly TranslatedStep[] {
   const [first] = steps;
   if (first === undefined || steps.some(hasProjectKeys)) return steps;
   return [...steps, { ...first, suffix: 'ssh-keys', input: { ...first.input, key: 'ssh-keys', value: '' } }];
-}
-
-/** The lasting keys of such a step, from its resource's attributes. The step's own value may be hidden. */
-export function projectKeysIn(values: JsonObject, { input }: TranslatedStep): Json {
-  return markOfKeys(textAt(values, 'value') || textAt(objectOf(values['metadata']), textAt(input, 'key')));
 }
 
 async function computeProject(project: string, reads: Reads, method = ''): Promise<JsonObject> {

@@ -33,11 +33,11 @@ import {
   whyEndpointIsRefused,
   whyOwnZoneIsMissing,
 } from './cluster-requests.ts';
+import { noteDefaultPool, REMOVE_DEFAULT_POOL } from './default-pool.ts';
 import { CLUSTER_EFFECTS, POOL_EFFECTS } from './edit-effects.ts';
 import { unfinishedEncryption } from './encryption.ts';
 import { CLUSTER_FIELDS, GKE_FIELDS, POOL_FIELDS } from './fields.ts';
 import { importedCluster, importedPool } from './import-rules.ts';
-import { unwatchedDefaultPool } from './managed-pools.ts';
 
 export const service = describeService('container', {
   product: 'GKE',
@@ -214,14 +214,9 @@ const cluster = refine('container.clusters', {
   create: {
     refusal: (fields, name) => whyOwnZoneIsMissing(fields, name) ?? whyEndpointIsRefused(fields),
     setsLater: setAfterClusterCreate,
-    // Google makes no cluster without a pool.
-    followUp: {
-      option: 'removeDefaultNodePool',
-      method: { verb: 'DELETE', path: 'projects/*/locations/*/clusters/*/nodePools/default-pool', operation: true },
-      leftover: ({ nodePools }) =>
-        listOf(nodePools).some((one) => objectOf(one)['name'] === 'default-pool') ? 'nodePools/default-pool' : null,
-    },
+    followUp: REMOVE_DEFAULT_POOL,
   },
+  hooks: { afterRead: noteDefaultPool },
   changes: {
     knownInDepth: true,
     fixed: [
@@ -247,7 +242,6 @@ const cluster = refine('container.clusters', {
     },
   },
   compare: {
-    unwatchedParts: unwatchedDefaultPool,
     currentIn: { initialClusterVersion: 'currentMasterVersion' },
     same: {
       initialClusterVersion: meansVersion,

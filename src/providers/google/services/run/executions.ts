@@ -1,6 +1,6 @@
 // A job that runs by `runExecutionToken` is done when the execution of that token has succeeded.
 import type { Readiness } from '../../../../core/steps/readiness.ts';
-import { type JsonObject, listOf, objectOf, textAt, type ValueObject } from '../../../../core/values/value.ts';
+import { isKnown, type JsonObject, listOf, objectOf, textAt, type ValueObject } from '../../../../core/values/value.ts';
 import { type LinkProblem, problem } from '../../../kit/inputs.ts';
 import type { ExecutionRule } from '../../generic/model/kind-rules.ts';
 import type { Answer } from '../../read-kit/cached-reads.ts';
@@ -29,10 +29,16 @@ export function refuseLongTokens(job: ValueObject): LinkProblem[] {
   });
 }
 
-export const EXECUTION: ExecutionRule = {
-  token: 'runExecutionToken',
-  name: (job, token) => `${job}/executions/${lastId(job)}-${token}`,
-  readiness,
+const TOKEN = 'runExecutionToken';
+
+/** Null if the step declares no token, or its value is still unknown. */
+export const readExecution: ExecutionRule = async ({ fields, desired, createOnly }, job, get) => {
+  const token = fields[TOKEN];
+  if (createOnly.includes(TOKEN) || typeof token !== 'string' || token === '') return null;
+  if (!isKnown(desired[TOKEN] ?? null)) return null;
+  const name = `${job.name}/executions/${lastId(job.name)}-${token}`;
+  const answer = await get(name);
+  return { field: TOKEN, token, exists: answer.kind === 'ok', readiness: readiness(name, answer, job.body) };
 };
 
 function readiness(name: string, answer: Answer<JsonObject>, job: JsonObject): Readiness | undefined {

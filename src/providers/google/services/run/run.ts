@@ -8,7 +8,7 @@ import { describeService, hostLabel, PAGE_SIZE } from '../../generic/model/servi
 import { MEMORY, PROCESSORS } from '../../generic/model/value-forms.ts';
 import { copiesObjects, copiesObjectsOnce } from '../storage/object-sources.ts';
 import { DERIVED } from './derived-values.ts';
-import { EXECUTION, refuseLongTokens } from './executions.ts';
+import { readExecution, refuseLongTokens } from './executions.ts';
 import { JOB_FIELDS, RUN_FIELDS, SERVICE_FIELDS } from './fields.ts';
 import { PINNABLE_REVISIONS, starvedRevision } from './revisions.ts';
 
@@ -128,7 +128,7 @@ const job = refine('run.jobs', {
   ...jobRules,
   input: { check: refuseLongTokens },
   compare: { ...jobRules.compare, commands: { startExecutionToken: hasRun, runExecutionToken: hasRun } },
-  health: { repair: { fields: ['template'] }, execution: EXECUTION },
+  health: { repair: { fields: ['template'] }, execution: readExecution },
   dangers: {
     'binaryAuthorization.useDefault': protects(),
     'template.template.encryptionKey': protects(),

@@ -8,13 +8,12 @@ import {
   type Setting,
 } from '../../../../core/changes/baseline.ts';
 import type { Stored, StoredFields } from '../../../../core/documents/terraform-records.ts';
-import { eachLeaf, memberAt, valueAt, withoutPositions, withValue } from '../../../../core/value-paths.ts';
+import { eachLeaf, memberAt, valueAt, withoutPositions } from '../../../../core/value-paths.ts';
 import {
   isJsonObject,
   type Json,
   type JsonObject,
   jsonEquals,
-  listOf,
   objectOf,
   once,
   textAt,
@@ -24,14 +23,13 @@ import type { Around } from '../../definition/field-facts.ts';
 import { isGeneratedLabel } from '../../definition/generated-labels.ts';
 import type { StoredAs, TranslatedStep } from '../../definition/terraform-attributes.ts';
 import type { HasNewCode, TypeRule } from '../../definition/terraform-rules.ts';
-import { LOGIN_ITEMS, markOfKeys } from '../../generic/merge/login-keys.ts';
 import { hasDefault, isDefault, isMeantWhenEmpty, mayHaveBecomeZero } from '../../generic/model/defaults.ts';
 import { Field } from '../../generic/model/field.ts';
 import { spellingsOf } from '../../generic/model/profile.ts';
 import { Resource } from '../../generic/model/resource.ts';
 import { withoutRollouts } from '../../inventory/creatable-fields.ts';
 import { isPipelineLabel, pipelineSince } from '../../inventory/deploy-pipelines.ts';
-import { hasProjectKeys, projectKeysIn } from '../../services/compute/terraform-projects.ts';
+import { hasProjectKeys, projectKeysIn, withoutLogins } from '../../services/compute/terraform-login-keys.ts';
 import type { Compared } from '../convert/references.ts';
 import { mayBeUnasked, traitOfField } from '../convert/server-chosen-values.ts';
 import { typeOf } from '../convert/translate-state.ts';
@@ -77,7 +75,8 @@ export function storedFieldsOf(
   const root = collection ? Field.of(collection) : null;
   // Google's rollouts change these, and a state has them whether or not anybody has set them.
   const settled = root ? withoutRollouts(draft.input, root) : draft.input;
-  const { input, keyRings } = withoutLogins(settled, root, values);
+  const logins = root && withoutLogins(draft.action, settled, values);
+  const input = logins?.input ?? settled;
   const stored = new StateFields({
     type,
     root,
@@ -86,7 +85,7 @@ export function storedFieldsOf(
     name: textAt(input, 'name'),
     fields: sharedFields(JSON.stringify(draft.suffix === undefined ? [...attributes.fields] : [])),
     assumed,
-    marks: hasProjectKeys(draft) ? { value: projectKeysIn(values, draft) } : keyRings,
+    marks: hasProjectKeys(draft) ? { value: projectKeysIn(values, draft) } : (logins?.keyRings ?? NOTHING),
     lostWords: lost.flatMap(wordsInPath),
     lostScalars: lost.length === 0 ? NONE : scalarsIn(values, (path) => lost.some((outer) => isAtOrBelow(path, outer))),
     seenLabels: { ...objectOf(values['effective_annotations']), ...objectOf(values['effective_labels']) },
@@ -129,16 +128,6 @@ function scalarsIn(value: Json, isWanted: (path: string) => boolean = () => true
       );
   });
   return scalars;
-}
-
-/** Each login from the console adds a key that expires. So only a machine's lasting keys are compared, as a set. */
-function withoutLogins(input: JsonObject, root: Field | null, { metadata }: JsonObject) {
-  const list = root?.rules.lists.loginKeys;
-  const items = list === undefined ? undefined : valueAt(input, list);
-  if (list === undefined || metadata === undefined) return { input, keyRings: NOTHING };
-  const kept = listOf(items).filter((item) => !LOGIN_ITEMS.includes(textAt(objectOf(item), 'key')));
-  const rings = LOGIN_ITEMS.map((name) => [`${list}[${name}]`, markOfKeys(textAt(objectOf(metadata), name))]);
-  return { input: items ? withValue(input, list.split('.'), kept) : input, keyRings: Object.fromEntries(rings) };
 }
 
 type LiveValue = readonly [Json, Field, Around];

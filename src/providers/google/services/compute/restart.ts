@@ -1,19 +1,41 @@
 import { type Advice, advice, type Hint, hinted, onRealCloud } from '../../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { PresentObservation } from '../../../../core/steps/action-spec.ts';
-import { type JsonObject, objectOf, omit, textAt } from '../../../../core/values/value.ts';
+import { type JsonObject, objectOf, omit, textAt, type ValueObject } from '../../../../core/values/value.ts';
 import { withRefusals } from '../../../kit/change-dangers.ts';
 import type { WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
-import type { Sent } from '../../transport/operations.ts';
+import { mergeBehind } from '../../generic/merge/comparison.ts';
+import { ofKind } from '../../generic/merge/field-node.ts';
+import { within } from '../../generic/model/common-rules.ts';
+import type { AroundWrite, DeclaredResource, WriteSteps } from '../../generic/model/hooks.ts';
+import { isWithin } from '../../generic/write/method-for-field.ts';
 import { done, uncertain, unfinished } from '../../write-kit/results.ts';
-import { mergeBehind } from '../merge/comparison.ts';
-import { ofKind } from '../merge/field-node.ts';
-import { ownWrite, type Write } from '../model/requests.ts';
-import { Resource } from '../model/resource.ts';
-import { isWithin } from './method-for-field.ts';
+import { whyNoRestart } from './machine-disks.ts';
 
 // Stops a machine for a change and starts it again. The step's intent stays open until the machine runs, so that the
 // next run knows that it has to start it.
+
+export const NEEDS_STOP = [
+  'machineType',
+  'serviceAccounts',
+  'minCpuPlatform',
+  'shieldedInstanceConfig',
+  'displayDevice',
+  'advancedMachineFeatures',
+  ...within('networkInterfaces', ['network', 'subnetwork', 'networkIP']),
+  ...within('scheduling', [
+    'provisioningModel',
+    'preemptible',
+    'nodeAffinities',
+    'minNodeCpus',
+    'availabilityDomain',
+    'instanceTerminationAction',
+    'maxRunDuration',
+    'terminationTime',
+    'onInstanceStopAction',
+    'localSsdRecoveryTimeout',
+  ]),
+];
 
 const STOPPED = ['TERMINATED', 'STOPPED'];
 const STOPPING = ['STOPPING', 'PENDING_STOP'];
@@ -23,9 +45,11 @@ const hasStatus = (machine: JsonObject, statuses: readonly string[]) => statuses
 export const isStoppedOrStopping = (machine: JsonObject) => hasStatus(machine, [...STOPPED, ...STOPPING]);
 
 /** Adds to an observation that its machine has to be stopped, or has to be started after an interrupted restart. */
-export function noteRestart(resource: Resource, seen: PresentObservation, wasRestarting: boolean): PresentObservation {
-  const { needsStop, restartRefusal } = resource.rules.changes;
-  if (needsStop === undefined) return seen;
+export function noteRestart(
+  resource: DeclaredResource,
+  seen: PresentObservation,
+  wasRestarting: boolean,
+): PresentObservation {
   const { input, merged } = mergeBehind(seen);
   const { live } = input;
   const isAllowed = resource.desired['@allow_restart'] === true;
@@ -48,13 +72,13 @@ export function noteRestart(resource: Resource, seen: PresentObservation, wasRes
   }
   const changed = ofKind(merged.findings, 'changed').map(({ node }) => node.field.path);
   const overlap = (a: string, b: string) => isWithin([a], b) || isWithin([b], a);
-  const causes = needsStop.filter((path) => changed.some((other) => overlap(path, other))).join(', ');
+  const causes = NEEDS_STOP.filter((path) => changed.some((other) => overlap(path, other))).join(', ');
   if (causes === '') return seen;
   const blocked = (detail: string, hint: Hint) => withRefusals(seen, diagnostic('UNSUPPORTED', detail, { hint }));
   const needs = `Google changes ${causes} only while the machine is stopped.`;
   if (declared === 'SUSPENDED' || changed.includes('status'))
     return blocked(needs, 'Apply the change with status: TERMINATED first.');
-  const refusal = isAllowed ? restartRefusal?.(live, resource.options) : null;
+  const refusal = isAllowed ? whyNoRestart(live, resource.options) : null;
   if (refusal != null) return blocked(`${needs} ${refusal.detail}`, refusal.hint);
   if (isAllowed) {
     const detail = `\`apply\` stops the machine to change ${causes}, and starts it again. An ephemeral external address changes.`;
@@ -64,53 +88,50 @@ export function noteRestart(resource: Resource, seen: PresentObservation, wasRes
   return blocked(needs, hint);
 }
 
-/** The resource to update. During a restart, its declared status is left to the final start. */
-export function duringRestart(resource: Resource, { change, observation }: WriteOperation): Resource {
-  if (change !== 'update' || observation?.restart === undefined || !('status' in resource.desired)) return resource;
-  return new Resource(resource.collection, omit(resource.desired, ['status']));
+export const RESTART: AroundWrite = { methods: stopAndStart, desired: duringRestart, run: withRestart };
+
+function stopAndStart({ restart, resource }: PresentObservation) {
+  if (restart === undefined) return {};
+  return hasStatus(objectOf(resource), STOPPED) ? { after: 'start' } : { before: 'stop', after: 'start' };
 }
 
-/** The writes before and after the update of an observed machine. */
-export function restartWrites(resource: Resource, seen: PresentObservation | null) {
-  if (seen?.restart === undefined) return { stop: null, start: null };
-  const call = (method: string) => ownWrite(resource, method, () => ({}));
-  return { stop: hasStatus(objectOf(seen.resource), STOPPED) ? null : call('stop'), start: call('start') };
-}
-
-interface Update {
-  readonly run: () => Promise<WriteResult>;
-  readonly send: (write: Write) => Promise<Sent>;
-  /** The resource as it is now; null if it can't be read. */
-  readonly read: () => Promise<PresentObservation | null>;
+/** During a restart, the declared status is left to the final start. */
+function duringRestart(desired: ValueObject, { change, observation }: WriteOperation): ValueObject {
+  if (change !== 'update' || observation?.restart === undefined || !('status' in desired)) return desired;
+  return omit(desired, ['status']);
 }
 
 /** Runs an update between the planned stop and start. The machine is also started after a failure. */
-export async function withRestart(resource: Resource, operation: WriteOperation, update: Update): Promise<WriteResult> {
-  const { stop, start } = restartWrites(resource, operation.change === 'update' ? operation.observation : null);
-  if (start === null) return await update.run();
+async function withRestart(
+  resource: DeclaredResource,
+  operation: WriteOperation,
+  steps: WriteSteps,
+): Promise<WriteResult> {
+  const { before: stop, write, after: start, read } = steps;
+  if (start === null) return await write();
   const leftStopped = (cause: WriteResult): WriteResult => {
     const detail = `The machine may still be stopped. ${'why' in cause ? cause.why.detail : ''}`;
     const hint = advice`Apply again to finish the restart, or: ${startCommand(resource)}`;
     if (cause.kind === 'pending') return { ...cause, why: { ...cause.why, detail, ...hinted(hint) } };
     return uncertain(operation, diagnostic('OUTCOME_UNKNOWN', detail, { hint }));
   };
-  const stopped = stop === null ? null : await update.send(stop);
+  const stopped = stop === null ? null : await stop();
   if (stopped !== null && stopped.kind !== 'ok') {
     const cause = unfinished(operation, stopped);
     const stillRuns = cause.kind === 'failed' && operation.observation?.restart === 'needed';
     return stillRuns ? cause : leftStopped(cause);
   }
-  const result = await update.run();
+  const result = await write();
   if (result.kind === 'pending') return leftStopped(result);
-  const started = await update.send(start);
+  const started = await start();
   if (started.kind !== 'ok') return leftStopped(unfinished(operation, started));
   if (result.kind !== 'done' && result.kind !== 'noop') return result;
   // Other steps may use the machine's new address.
-  const running = (await update.read()) ?? result;
+  const running = (await read()) ?? result;
   return result.kind === 'done' ? { ...result, resource: running.resource } : done(running);
 }
 
-function startCommand(resource: Resource): Advice {
+function startCommand(resource: DeclaredResource): Advice {
   const [project, zone, id] = resource.idsOf(resource.name);
   return onRealCloud(`gcloud compute instances start ${id} --zone ${zone} --project ${project}`);
 }

@@ -1,28 +1,32 @@
 // The metadata items that let people into a machine. No key, user or comment leaves this file.
-import { asSet, type FoundFields, fingerprint, isAtOrBelow } from '../../../../core/changes/baseline.ts';
+import { asSet, type FoundFields, fingerprint, isAtOrBelow, type Setting } from '../../../../core/changes/baseline.ts';
 import type { Omission } from '../../../../core/changes/ignored-by-drift.ts';
 import { valueAt, withValue } from '../../../../core/value-paths.ts';
 import { type Json, type JsonObject, listOf, objectOf, omit, textAt } from '../../../../core/values/value.ts';
 import { sshFingerprint } from '../../../kit/ssh-keys.ts';
-import type { MergeInput } from './field-node.ts';
+import { LOGIN_ITEMS } from '../../generic/merge/settings.ts';
+import type { BaselineHook, BaselineUse, DeclaredResource } from '../../generic/model/hooks.ts';
+import type { Reads } from '../../read-kit/cached-reads.ts';
+import { projectItems } from './overrides.ts';
+
+export const METADATA_ITEMS = 'metadata.items';
 
 /** `sshKeys` is the older name, which guests still read. */
 export const SSH_ITEMS = ['ssh-keys', 'sshKeys'];
 /** Each line asks for a new Windows password, once. */
 const WINDOWS_ITEM = 'windows-keys';
 
-/** The console and gcloud write these whenever somebody logs in. */
-export const LOGIN_ITEMS: readonly string[] = [...SSH_ITEMS, WINDOWS_ITEM];
-
 /** `USER:TYPE KEY google-ssh {"userName":…,"expireOn":…}` */
 const EXPIRING = /^\S+\s+\S+\s+google-ssh\s+(\{.*\})$/;
 
+/** A machine's baseline has its own lasting SSH keys, and those of its project, which open it too. */
+export const LOGIN_KEYS: BaselineHook = { amend: withLoginKeys, inherited: keysOfProject };
+
 /** Adds a machine's permanent SSH keys to the fields, and reports the temporary keys of logins as left out. */
-export function withLoginKeys(fields: FoundFields, { schema, live }: MergeInput): FoundFields {
-  const list = schema.rules.lists.loginKeys;
-  if (list === undefined) return fields;
-  const items = listOf(valueAt(live, list)).map(objectOf);
-  const watched = LOGIN_ITEMS.map((name) => ({ name, path: `${list}[${name}]` }))
+function withLoginKeys(fields: FoundFields, live: JsonObject): FoundFields {
+  const items = listOf(valueAt(live, METADATA_ITEMS)).map(objectOf);
+  const loginItems = LOGIN_ITEMS.map((name) => ({ name, path: `${METADATA_ITEMS}[${name}]` }));
+  const watched = loginItems
     .filter(({ path }) => ![...fields.skipped].some((outer) => isAtOrBelow(path, outer)))
     .map(({ name, path }) => {
       const lines = items.filter(({ key }) => key === name).flatMap((item) => linesOf(textAt(item, 'value')));
@@ -35,7 +39,7 @@ export function withLoginKeys(fields: FoundFields, { schema, live }: MergeInput)
       const mark = markOfKeys(value);
       return {
         path,
-        keys: list.split('.'),
+        keys: METADATA_ITEMS.split('.'),
         value: listOf(mark).length,
         mark,
         isKeyRing: true,
@@ -48,7 +52,40 @@ export function withLoginKeys(fields: FoundFields, { schema, live }: MergeInput)
       return name === WINDOWS_ITEM ? { reason: 'login_keys', path } : [];
     }),
   );
-  return { ...fields, settings: [...fields.settings, ...settings], omitted: [...fields.omitted, ...logins] };
+  // Any other kind leaves these items out whole.
+  const others = fields.omitted.filter(
+    ({ reason, path }) => reason !== 'undeclared_values' || !loginItems.some((item) => item.path === path),
+  );
+  return { ...fields, settings: [...fields.settings, ...settings], omitted: [...others, ...logins] };
+}
+
+/**
+ * A key ring for each of the project's items. Only a comparison that records or checks a baseline reads them. Without a
+ * read, they are taken to be as the baseline has them.
+ */
+async function keysOfProject(
+  { project }: DeclaredResource,
+  { checksUndeclared, isWritten, history }: BaselineUse,
+  reads: Reads,
+): Promise<readonly Setting[]> {
+  const baseline = history?.memory?.baseline;
+  const items = checksUndeclared || (isWritten && baseline === undefined) ? await projectItems(project, reads) : null;
+  return SSH_ITEMS.flatMap((name) => {
+    const path = `project.metadata[${name}]`;
+    const item = items?.find(({ key }) => key === name) ?? {};
+    const mark: Json | undefined = items === null ? baseline?.[path] : markOfKeys(textAt(item, 'value'));
+    if (mark === undefined) return [];
+    const of = `projects/${project}/metadata/${name}`;
+    return {
+      path,
+      keys: [],
+      value: listOf(mark).length,
+      mark,
+      isKeyRing: true,
+      shownKeys: shownKeysOf(textAt(item, 'value')),
+      of,
+    };
+  });
 }
 
 /** The value of a project's metadata item as a key ring, with the temporary keys of logins left out. */
@@ -71,7 +108,7 @@ export function markOfKeys(value: string): Json {
 }
 
 /** OpenSSH's fingerprint of each public key, by its mark. */
-export function shownKeysOf(value: string): ReadonlyMap<Json, string> {
+function shownKeysOf(value: string): ReadonlyMap<Json, string> {
   const pairs = linesOf(value).flatMap((line) => {
     const shown = sshFingerprint(line);
     return shown === null ? [] : [[markOf(line), shown] as const];
@@ -83,12 +120,11 @@ export function shownKeysOf(value: string): ReadonlyMap<Json, string> {
  * A machine's fields without the metadata items that logins from the console rewrite. A step that declared them would
  * differ after each login, while the baseline tells their lasting keys from the temporary ones.
  */
-export function withoutLoginItems(fields: JsonObject, list: string | undefined): JsonObject {
-  if (list === undefined) return fields;
-  const items = listOf(valueAt(fields, list)).map(objectOf);
+export function withoutLoginItems(fields: JsonObject): JsonObject {
+  const items = listOf(valueAt(fields, METADATA_ITEMS)).map(objectOf);
   const kept = items.filter((item) => !isRewrittenByLogins(item));
   if (kept.length === items.length) return fields;
-  const keys = list.split('.');
+  const keys = METADATA_ITEMS.split('.');
   return kept.length === 0 ? omit(fields, keys.slice(0, 1)) : withValue(fields, keys, kept);
 }
 
