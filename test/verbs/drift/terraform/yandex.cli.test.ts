@@ -235,6 +235,17 @@ describe('states that name no folder', () => {
     });
   });
 
+  test("leave a resource unchecked if only a list could tell, and never list the profile's folder", async () => {
+    const cloud = await openYcCloudInside();
+    const stderr = 'ERROR: rpc error: code = NotFound desc = Nothing here\n';
+    cloud.fake.change(({ faults }) => {
+      faults.push({ fault: { match: 'managed-redis cluster get', action: { kind: 'exit', stderr } }, seen: 0 });
+    });
+    const { verdicts, stdout } = await driftBeside(cloud, [{ 'yandex_mdb_redis_cluster.cache': { id: REDIS } }]);
+    expect(verdicts).toEqual({ 'yandex_mdb_redis_cluster.cache': 'unchecked' });
+    expect(stdout).toContain('no state names the folder');
+  });
+
   test('have their buckets, folders and grants compared', async () => {
     const cloud = await openYcCloudInside();
     plant(cloud, 'storage bucket', { id: 'files', name: 'files' });
