@@ -117,3 +117,10 @@ it('says nothing of a pool of that name that has a step', async () => {
   await applySteps(cloud, [...BARE_CLUSTER, ...pool.map((one) => ({ ...one, step: 'pool' }))]);
   expect(stepAt((await cloud.plan()).plan, 'it').diagnostics).not.toContainEqual(NAMES_POOL);
 });
+
+it('says in drift that a kept default pool is not checked', async () => {
+  const cloud = await openStrict();
+  await applySteps(cloud, ensure('container.clusters', CLUSTER, { initialNodeCount: 1 }));
+  const { stdout } = await cloud.run(['drift', 'playbook.yaml', '--format', 'json']);
+  expect(JSON.parse(stdout).not_checked).toContainEqual(expect.objectContaining({ reason: 'default_pools', count: 1 }));
+});
