@@ -109,7 +109,7 @@ test("the editor's schema has the descriptions only with the flag", async () => 
   expect((await run('schema playbook')).stdout).not.toContain('Tags for people.');
   expect(requests).toEqual([]);
   const { definitions } = JSON.parse((await run('schema playbook --docs')).stdout);
-  expect(definitions['google.pubsub.topics'].properties.labels.description).toBe('Tags for people.');
+  expect(definitions['google.pubsub.topics'].properties.labels.description).toMatch(/^Tags for people\. Limits: /);
   expect(definitions['pubsub.v1.SchemaSettings'].properties.encoding.description).toBe('Binary or not.');
   expect(await run('schema plan --docs')).toMatchObject({ code: 3, stdout: '' });
 });

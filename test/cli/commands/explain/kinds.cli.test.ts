@@ -18,7 +18,7 @@ it.each([
   ['google.redis', 0, /Known in depth: google.redis.instances\n.*The other kinds rest on general rules.*live cloud/s],
   ['google.tpu', 0, /All its kinds rest on general rules/],
   ['google.bigquery.datasets.tables.clustering', 0, /fields +list of string +ordered/],
-  ['google.container.clusters', 0, /releaseChannel +object$/m],
+  ['google.container.clusters', 0, /releaseChannel +object +Google's default depends on other fields$/m],
   ['google.storage.buckets', 0, /Limits \(methods that no step can ask for\):\s+lockRetentionPolicy/],
   ['google.storage.buckets', 0, /^Results, set by Google:\n[^:]*selfLink/m],
   [
