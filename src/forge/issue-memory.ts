@@ -28,6 +28,7 @@ const author = z.object({
   method: word,
   tool: z.nullable(z.enum(AUTHOR_TOOLS)),
 });
+const dangers = z.array(z.object({ kind: z.enum(DANGER_KINDS), text: word }));
 const finding = z.extend(
   z.partial(
     z.object({
@@ -43,7 +44,8 @@ const finding = z.extend(
       live: word,
       expected: word,
       run: z.union([z.number(), word]),
-      dangers: z.array(z.object({ kind: z.enum(DANGER_KINDS), text: word })),
+      dangers,
+      dangersSoFar: dangers,
     }),
   ),
   { hash: word },

@@ -47,6 +47,15 @@ test("a person's change does not wait, and a waiting finding closes no issue", a
   expect([await night(), await night()]).toEqual([QUIET, telling(/→ last/)]);
 });
 
+test("a person's change is told although Terraform wrote last, and then lets Terraform's next one wait", async () => {
+  const { label, night } = await openLocked('github');
+  await label('ann', 'ops');
+  await label('terraform', 'ops');
+  expect(await night()).toEqual(telling(/→ ops.*by ann@/s));
+  await label('terraform', 'data');
+  expect([await night(), await night()]).toEqual([QUIET, telling(/→ data/)]);
+});
+
 test('a finding is told at once if the forge does not store that it waits', async () => {
   const { label, forge, night } = await openLocked('github');
   forge.labels = null;

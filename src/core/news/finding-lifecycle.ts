@@ -1,5 +1,6 @@
 // The life of a finding, from the last report to tonight's. `--known` and the nightly jobs of `infra ci` both go by it.
 import type { Author, OrphanDanger } from '../documents/authors-and-unmanaged.ts';
+import { groupBy } from '../graph.ts';
 import type { ExecutionId } from '../log/facts.ts';
 import { shortHash } from './findings.ts';
 
@@ -30,6 +31,8 @@ export interface TrackedFinding {
   readonly run?: ExecutionId | undefined;
   /** Of an unmanaged resource. Unset until they have all been read. */
   readonly dangers?: readonly OrphanDanger[] | undefined;
+  /** Set while a read of a new resource's dangers fails. Any further one is news. */
+  readonly dangersSoFar?: readonly OrphanDanger[] | undefined;
 }
 
 export type KnownFindings = readonly TrackedFinding[];
@@ -37,7 +40,7 @@ export type KnownFindings = readonly TrackedFinding[];
 export interface FoundTonight extends TrackedFinding {
   /** Since the last report, an apply has written this field, or has made the resource again. */
   readonly isRewritten?: boolean | undefined;
-  /** A state is locked, and Terraform itself has made the change. */
+  /** A state is locked, and Terraform itself has made the last write, or has created the orphan. */
   readonly isOfRunningApply?: boolean | undefined;
 }
 
@@ -100,22 +103,53 @@ export function livesOf(
     .map((finding): Life => ({ finding, state: isHidden(finding) ? 'unchecked' : night.endOf(finding) }));
   const ended = absent.filter(({ state }) => state !== 'unchecked' && state !== 'uncounted');
 
-  const begun = night.findings.filter((one) => earlierOf(one) === undefined);
+  const begun = night.findings.filter((one) => addsTo(earlierOf(one), one));
   const changed = unitsOf([...begun, ...ended.map(({ finding }) => finding)]);
   const running = unitsOf(night.findings.filter(({ isOfRunningApply }) => isOfRunningApply));
-  const overdue = unitsOf(night.findings.filter((one) => !mayWait(waitMark(one))));
-  const waits = (unit: string) => changed.has(unit) && running.has(unit) && !overdue.has(unit);
+  const told = groupBy(known, unitOf);
+  // The apply may store somebody else's change too, and then no later night would find it.
+  const isUrgent = (one: FoundTonight) => !mayWait(waitMark(one)) || hasUntoldAuthor(one, told.get(unitOf(one)));
+  const urgent = unitsOf(night.findings.filter((one) => running.has(unitOf(one)) && isUrgent(one)));
+  const waits = (unit: string) => changed.has(unit) && running.has(unit) && !urgent.has(unit);
   const stateOf = (unit: string): State => {
     if (!changed.has(unit)) return 'lasting';
     return waits(unit) ? 'waiting' : 'new';
   };
 
   return [
-    ...night.findings.map((finding) => ({ finding, earlier: earlierOf(finding), state: stateOf(unitOf(finding)) })),
+    ...night.findings.map((one) => {
+      const earlier = earlierOf(one);
+      return { finding: withDangersSoFar(one, earlier), earlier, state: stateOf(unitOf(one)) };
+    }),
     // While a resource waits, its earlier findings stay as they were, so that the next night sees the same difference.
     ...known.filter((one) => waits(unitOf(one))).map((finding): Life => ({ finding, state: 'unchecked' })),
     ...absent.filter(({ finding }) => !waits(unitOf(finding))),
   ];
+}
+
+/** Whether the finding is new, or has a danger that a failed read has hidden until now. */
+function addsTo(earlier: TrackedFinding | undefined, finding: TrackedFinding): boolean {
+  return earlier === undefined || lateDangers(finding, earlier).length > 0;
+}
+
+function lateDangers(finding: TrackedFinding, { dangersSoFar: told }: TrackedFinding): readonly OrphanDanger[] {
+  const dangers = finding.dangers ?? finding.dangersSoFar ?? [];
+  return told === undefined ? [] : dangers.filter(({ text }) => !told.some((one) => one.text === text));
+}
+
+/** An orphan that 0.10.0 knew never gets them, so its dangers are no news. */
+function withDangersSoFar(finding: TrackedFinding, earlier: TrackedFinding | undefined): TrackedFinding {
+  if (finding.dangersSoFar === undefined || earlier === undefined) return finding;
+  return { ...finding, dangersSoFar: earlier.dangersSoFar?.concat(lateDangers(finding, earlier)) };
+}
+
+const CREATION = /\b(create|insert)\w*$/i;
+
+/** Whether somebody other than Terraform has changed the resource since people last heard of it. */
+function hasUntoldAuthor({ authors = [] }: TrackedFinding, told: KnownFindings = []): boolean {
+  const changes = CREATION.test(authors.at(-1)?.method ?? '') ? authors.slice(0, -1) : authors;
+  const toldTimes = told.flatMap((one) => one.authors ?? []).map(({ time }) => time);
+  return changes.some(({ tool, time }) => tool !== 'Terraform' && toldTimes.every((other) => other < time));
 }
 
 /** A field that keeps changing has one mark until its state catches up, so it can't wait night after night. */

@@ -148,7 +148,7 @@ function foundInUnmanaged(entry: UnmanagedEntry, isLocked: boolean): readonly Fo
     subject: sightMark(cloudId),
     place: sightMark(home),
     authors: authorsOf(entry),
-    dangers: hasUnreadDangers ? undefined : dangers,
+    ...(hasUnreadDangers ? { dangersSoFar: dangers } : { dangers }),
     isOfRunningApply: isLocked && changed_by?.at(-1)?.tool === 'Terraform',
   });
 }

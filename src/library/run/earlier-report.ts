@@ -76,6 +76,7 @@ const ofOrphans = z.object({
     name: text,
     kind: maybeText,
     danger_details: z._default(z.array(z.object({ kind: z.enum(DANGER_KINDS), text })), []),
+    known: z.optional(z.boolean()),
     ...AUTHORED,
   }),
   unread_dangers: z.optional(z.array(text)),
@@ -143,7 +144,10 @@ function orphansFindings(document: JsonObject): KnownFindings | undefined {
     ...report.grants.flatMap((one) => tracked(findingsOfGrant(one), one)),
     ...report.unmanaged.flatMap((one) => {
       const dangers = unread.has(one.name) ? undefined : one.danger_details;
-      return tracked(findingsOfUnmanaged(one), one).map((finding) => ({ ...finding, dangers }));
+      // A known one may be of 0.10.0, whose orphans make no news.
+      const isAwaited = dangers === undefined && report.unread_dangers !== undefined && !one.known;
+      const dangersSoFar = isAwaited ? one.danger_details : undefined;
+      return tracked(findingsOfUnmanaged(one), one).map((finding) => ({ ...finding, dangers, dangersSoFar }));
     }),
   ];
 }

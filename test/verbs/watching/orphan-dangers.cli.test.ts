@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { memoryIn, memoryText, NO_MEMORY, withoutMemory } from '../../../src/forge/issue-memory.ts';
 import { openNightsOf, readable } from '../../support/ci/nights.ts';
 import { ORG, openCloudInside, TOKEN } from '../../support/cloud/google.ts';
 import { google } from '../../support/cloud/playbooks.ts';
@@ -54,7 +55,41 @@ test('a failed read of grants changes no exit code, and is tried again', async (
   expect((await cloud.report(`${ORPHANS} --known old.json`)).code).toBe(0);
   cloud.emulator.clearFaults();
   const read = await cloud.report(`${ORPHANS} --known old.json`);
-  expect([read.code, dangersIn(read)]).toEqual([0, ALL]);
+  expect([read.code, dangersIn(read)]).toEqual([2, ALL]);
+});
+
+test('dangers that are read late are news once, and a late read without any is not', async () => {
+  const cloud = await shop();
+  const { night } = await openNightsOf('github', cloud);
+  const told = async () => (await night('orphans')).told;
+  cloud.deny('acme-open/iam');
+  await byHand(cloud, 'ann', 'POST storage storage/v1/b?project=acme-shop', { name: 'acme-quiet' });
+  cloud.deny('acme-quiet/iam');
+  expect([await told(), await told()]).toEqual([[expect.not.stringContaining('allUsers')], []]);
+  cloud.emulator.clearFaults();
+  const late = await told();
+  expect([late, await told()]).toEqual([[expect.stringMatching(/Public access \(1\).*allUsers/s)], []]);
+  expect(late.join()).not.toContain('acme-quiet');
+});
+
+test('the dangers of an orphan that 0.10.0 knew are no news, even after a failed read', async () => {
+  const cloud = await shop();
+  const { forge, night } = await openNightsOf('github', cloud);
+  await night('orphans');
+  for (const issue of forge.issues) {
+    const memory = memoryIn(issue.body) ?? NO_MEMORY;
+    const findings = memory.findings.map(({ hash, name, reads }) => ({ hash, name, reads }));
+    issue.body = withoutMemory(issue.body) + memoryText({ ...memory, findings }).text;
+  }
+  const { unmanaged } = await cloud.json(ORPHANS);
+  cloud.writeText('old.json', JSON.stringify({ command: 'orphans', orphans: [], unmanaged }));
+  cloud.deny('acme-open/iam');
+  expect((await night('orphans')).told).toEqual([]);
+  expect((await cloud.report(`${ORPHANS} --known old.json --out next.json`)).code).toBe(0);
+  cloud.emulator.clearFaults();
+  expect((await night('orphans')).told).toEqual([]);
+  expect(readable(forge.issues[0]?.body)).toContain('allUsers');
+  expect((await cloud.report(`${ORPHANS} --known next.json`)).code).toBe(0);
 });
 
 test('the issue has the dangers each night, and the next steps', async () => {
