@@ -6,12 +6,40 @@ import { sha256Hex } from '../../../src/core/values/value.ts';
 import { openNights, openNightsOf } from '../../support/ci/nights.ts';
 import type { Cloud } from '../../support/cloud/google.ts';
 import { google } from '../../support/cloud/playbooks.ts';
+import { grant, setPolicy, topic } from '../../support/scenes/terraform-shop.ts';
 import { stateOf, stored } from '../../support/scenes/terraform-states.ts';
-import { adopt, byHand, openShop } from '../../support/scenes/watching.ts';
+import { adopt, byHand, openShop, SHOP } from '../../support/scenes/watching.ts';
 import { casesOf } from '../../support/soak.ts';
 
 const BUCKETS = ['acme-one', 'acme-two'];
+const [TOPIC, SECRET] = [`${SHOP}/topics/orders`, `${SHOP}/secrets/key`];
+const VIEWER = { role: 'roles/viewer', member: 'user:eve@acme.example' };
 const NIGHTS = 24;
+
+/** By the words with which a post names each subject: the path of its read. */
+const READS: Readonly<Record<string, string>> = {
+  ...Object.fromEntries(BUCKETS.map((bucket) => [bucket, `b/${bucket}$`])),
+  'topics/orders': 'topics/orders$',
+  'secrets/key': 'secrets/key:getIamPolicy',
+};
+
+function stepsOf(labelsOf: (bucket: string) => object) {
+  return [
+    ...BUCKETS.map((name) =>
+      google(name, 'storage.buckets.ensure', { name, project: 'acme-shop', labels: labelsOf(name) }),
+    ),
+    google('orders', 'pubsub.topics.ensure', { name: TOPIC }),
+    google('key', 'secretmanager.secrets.ensure', { name: SECRET, replication: { automatic: {} } }),
+  ];
+}
+
+/** A change without a value: the topic's deletion, or the grant on the secret. */
+interface Switch {
+  readonly name: string;
+  position: 'original' | 'changed' | 'accepted';
+  /** How often `infra apply` has made the resource again. */
+  remakes: number;
+}
 
 /** A label of a bucket. No value is used twice, so a post that has a value tells of that change. */
 interface Field {
@@ -31,7 +59,12 @@ class World {
   readonly fields: readonly Field[] = BUCKETS.flatMap((bucket) =>
     ['a', 'b'].map((key) => ({ bucket, key, live: 'v0x', recorded: 'v0x' })),
   );
+  readonly deletion: Switch = { name: 'topics/orders', position: 'original', remakes: 0 };
+  readonly grant: Switch = { name: 'secrets/key', position: 'original', remakes: 0 };
+  readonly switches = [this.deletion, this.grant];
   isLocked = false;
+  /** The bucket of each write by a person. */
+  readonly byPeople: string[] = [];
   /** The buckets whose last write is Terraform's. */
   readonly applied = new Set<string>();
   readonly cloud: Cloud;
@@ -50,6 +83,7 @@ class World {
 
   async write(person: string, field: Field, value = `v${++this.#values}x`): Promise<void> {
     field.live = value;
+    if (person !== 'terraform') this.byPeople.push(field.bucket);
     this.applied[person === 'terraform' ? 'add' : 'delete'](field.bucket);
     await byHand(this.cloud, person, `PATCH storage storage/v1/b/${field.bucket}`, { labels: { [field.key]: value } });
   }
@@ -62,18 +96,43 @@ class World {
     else await adopt(this.cloud, `--target ${bucket}`);
   }
 
+  labelsOf(bucket: string): object {
+    return Object.fromEntries(this.of(bucket).map(({ key, recorded }) => [key, recorded]));
+  }
+
+  /** `infra apply`, with a playbook that has the adopted values. */
+  async apply(bucket: string): Promise<void> {
+    this.cloud.declare(stepsOf((one) => this.labelsOf(one)));
+    await this.cloud.applied('--target', bucket);
+    for (const field of this.of(bucket)) field.live = field.recorded;
+  }
+
+  /** Writes the state. Without one, an `ignore` entry accepts a switch. */
   store(): void {
-    const labelsOf = (id: string) => Object.fromEntries(this.of(id).map(({ key, recorded }) => [key, recorded]));
+    const [isDropped, isGranted] = [this.deletion.position === 'accepted', this.grant.position === 'accepted'];
+    const ignored = [...(isDropped ? ['*topics/orders'] : []), ...(isGranted ? ['*eve@acme.example*'] : [])];
+    const ignore = this.hasState ? [] : ignored.map((urn) => ({ urn, reason: 'agreed' }));
+    this.cloud.writeText('infra.yaml', JSON.stringify({ ignore }));
     const buckets = BUCKETS.map((id) =>
-      stored(`storage_bucket.${id}`, { id, project: 'acme-shop', labels: labelsOf(id) }),
+      stored(`storage_bucket.${id}`, { id, project: 'acme-shop', labels: this.labelsOf(id) }),
     );
-    this.cloud.writeText('tf/a.tfstate', stateOf(buckets));
+    const others = [
+      stored('secret_manager_secret.key', { id: SECRET }),
+      ...(isDropped ? [] : [topic('orders')]),
+      ...(isGranted ? [grant('member', VIEWER)] : []),
+    ];
+    this.cloud.writeText('tf/a.tfstate', stateOf([...buckets, ...others]));
   }
 
   lock(isLocked: boolean): void {
     this.isLocked = isLocked && this.hasState;
     if (this.isLocked) this.cloud.writeText('tf/a.tflock', '{}');
     else rmSync(join(this.cloud.folder, 'tf/a.tflock'), { force: true });
+  }
+
+  async playDay(draw: () => number): Promise<void> {
+    for (const field of this.fields.filter(() => draw() % 5 < 2)) await this.play(draw(), field);
+    for (const one of this.switches.filter(() => draw() % 5 < 2)) await this.flip(draw(), one);
   }
 
   async play(draw: number, field: Field): Promise<void> {
@@ -84,27 +143,83 @@ class World {
     };
     const startApply = async () => {
       this.lock(true);
-      if (this.hasState) await this.write('terraform', field);
+      await (this.hasState ? this.write('terraform', field) : this.apply(field.bucket));
     };
     const accept = () => this.accept(field.bucket);
     const events = [change, change, () => undo(field), undoAll, accept, startApply, () => this.lock(false), () => {}];
     await events[draw % events.length]?.();
+  }
+
+  /** A change is accepted, undone, or undone and made again. */
+  async flip(draw: number, one: Switch): Promise<void> {
+    const isChanged = one.position === 'changed';
+    if (isChanged && draw % 3 === 0) one.position = 'accepted';
+    else await this.#turn(one);
+    if (isChanged && draw % 3 === 1) await this.#turn(one);
+    this.store();
+  }
+
+  async #turn(one: Switch): Promise<void> {
+    const isUndo = one.position !== 'original';
+    one.position = isUndo ? 'original' : 'changed';
+    this.store();
+    if (one === this.grant)
+      await setPolicy(this.cloud, ...(isUndo ? [] : [{ role: VIEWER.role, members: [VIEWER.member] }]));
+    else if (!isUndo) await byHand(this.cloud, 'ann', `DELETE pubsub v1/${TOPIC}`);
+    else if (this.hasState) await byHand(this.cloud, 'terraform', `PUT pubsub v1/${TOPIC}`);
+    else {
+      await this.cloud.applied('--target', 'orders');
+      one.remakes += 1;
+    }
   }
 }
 
 const valuesOf = (findings: readonly Field[]) =>
   findings.map(({ key, recorded, live }) => key + recorded + live).join();
 
-/** What people have seen of one bucket. */
-class Observer {
+interface Observer {
+  readonly name: string;
+  /** Checks a night on which the subject was read. Returns whether a finding has ended, and its value is not back. */
+  check(world: World, told: string): boolean;
+}
+
+class SwitchObserver implements Observer {
+  readonly name: string;
+  readonly #now: Switch;
+  #heard: Switch;
+
+  constructor(now: Switch) {
+    [this.name, this.#now, this.#heard] = [now.name, now, { ...now }];
+  }
+
+  check(_: World, told: string): boolean {
+    const [heard, now] = [this.#heard, this.#now];
+    const wasOpen = heard.position === 'changed';
+    const isNew = now.position === 'changed' && (!wasOpen || now.remakes > heard.remakes);
+    const isKept = wasOpen && now.position === 'accepted';
+    expect(told.includes(this.name), `${this.name} is told if, and only if, it is news: ${told}`).toBe(isNew || isKept);
+    if (isKept) expect(told).toContain('not undone');
+    this.#heard = { ...now };
+    return isKept;
+  }
+}
+
+class BucketObserver implements Observer {
+  readonly name: string;
   findings: readonly Finding[] = [];
   /** A change of last night may have waited. */
   #mayBeLate = false;
   /** The findings as people last heard of them, or as they stood when they were undone. */
   #heard: readonly Finding[] = [];
+  /** How many writes by people the open findings have told. */
+  #toldWrites = 0;
 
-  /** Checks a night on which the bucket was read. Returns whether a finding has ended, and its value is not back. */
-  check(world: World, bucket: string, told: string): boolean {
+  constructor(name: string) {
+    this.name = name;
+  }
+
+  check(world: World, told: string): boolean {
+    const bucket = this.name;
     const fields = world.of(bucket);
     const now = fields
       .filter(({ live, recorded }) => live !== recorded)
@@ -122,7 +237,8 @@ class Observer {
     const kept = ended.filter((one) => liveOf(one) === one.live);
     const differs = now.length > 0 && valuesOf(now) !== valuesOf(this.#heard);
     const isMentioned = told.includes(`b/${bucket}`) || told.includes(`"${bucket}"`);
-    const mayWait = world.isLocked && world.applied.has(bucket);
+    const writes = world.byPeople.filter((one) => one === bucket).length;
+    const mayWait = world.isLocked && world.applied.has(bucket) && writes === this.#toldWrites;
     if (differs && mayWait && !this.#mayBeLate && now.every(({ isTold, nights }) => isTold || nights === 1))
       expect(
         now.filter(({ nights }) => nights === 1).some(({ isTold }) => isTold),
@@ -134,6 +250,8 @@ class Observer {
     const isStored = this.#heard.some((one) =>
       now.some(({ key, recorded }) => key === one.key && recorded !== one.recorded),
     );
+    if (isMentioned) this.#toldWrites = writes;
+    if (now.length === 0) this.#toldWrites = 0;
     [this.findings, this.#mayBeLate, this.#heard] = [now, waits, waits ? this.#heard : now];
     return !waits && (isStored || ended.some((one) => liveOf(one) !== one.recorded));
   }
@@ -146,22 +264,24 @@ test.each(seeds.flatMap((seed) => [true, false].map((hasState) => ({ seed, hasSt
   async ({ seed, hasState }) => {
     let draws = 0;
     const draw = () => Number.parseInt(sha256Hex(`${seed} ${hasState} ${draws++}`).slice(0, 6), 16);
-    const input = { project: 'acme-shop', labels: { a: 'v0x', b: 'v0x' } };
-    const cloud = await openShop(BUCKETS.map((name) => google(name, 'storage.buckets.ensure', { name, ...input })));
+    const cloud = await openShop(stepsOf(() => ({ a: 'v0x', b: 'v0x' })));
     const world = new World(cloud, hasState);
     const { forge, night, log } = await (hasState ? openNights : openNightsOf)(seed % 2 ? 'gitlab' : 'github', cloud);
-    const observers = new Map(BUCKETS.map((bucket) => [bucket, new Observer()]));
+    const observers: readonly Observer[] = [
+      ...BUCKETS.map((bucket) => new BucketObserver(bucket)),
+      ...world.switches.map((one) => new SwitchObserver(one)),
+    ];
     let [lastFailed, failedNights, hasOtherEnds] = ['', 0, false];
     for (let day = 0; day < NIGHTS; day++) {
       cloud.emulator.clearFaults();
-      for (const field of world.fields.filter(() => draw() % 5 < 2)) await world.play(draw(), field);
-      const failed = [...BUCKETS, lastFailed, lastFailed][draw() % 9] ?? '';
+      await world.playDay(draw);
+      const failed = [...Object.keys(READS), lastFailed, lastFailed, lastFailed][draw() % 13] ?? '';
       [failedNights, lastFailed] = [failed === lastFailed ? failedNights + 1 : 1, failed];
-      if (failed !== '') cloud.deny(`b/${failed}$`);
+      if (failed !== '') cloud.deny(READS[failed] ?? '');
       const { told } = await night();
-      for (const [bucket, observer] of [...observers].filter(([bucket]) => bucket !== failed))
-        hasOtherEnds = observer.check(world, bucket, told.join()) || hasOtherEnds;
-      const isNews = BUCKETS.some((bucket) => bucket !== failed && told.join().includes(bucket));
+      const read = observers.filter(({ name }) => name !== failed);
+      for (const observer of read) hasOtherEnds = observer.check(world, told.join()) || hasOtherEnds;
+      const isNews = read.some(({ name }) => told.join().includes(name));
       if (!isNews && (failed === '' || failedNights !== 2)) expect(told).toEqual([]);
       if (log().includes('is gone')) expect(hasOtherEnds, 'gone means that each value is back').toBe(false);
       hasOtherEnds &&= forge.issues.some(({ isOpen }) => isOpen);
