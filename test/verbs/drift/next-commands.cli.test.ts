@@ -8,6 +8,7 @@ import { openOrganisation, topic } from '../../support/scenes/several-stacks.ts'
 import { bucket, open, patchFirewall, ssh } from '../../support/scenes/undeclared-fields.ts';
 import { byHand, MACHINE, machine, openShop, SHOP } from '../../support/scenes/watching.ts';
 import { ensure, openConverged, SUB } from '../../support/scenes/yandex.ts';
+import { printed } from './support/printed.ts';
 
 const [TOPIC, MAIL] = [`${SHOP}/topics/orders`, `${SHOP}/subscriptions/mail`];
 const TABLE = `bigquery/v2/${SHOP}/datasets/sales/tables/rows`;
@@ -40,16 +41,6 @@ const setBrowsers = (cloud: Cloud, ...names: string[]) =>
   byHand(cloud, 'ann', `POST cloudresourcemanager v3/${SHOP}:setIamPolicy`, {
     policy: { bindings: [{ role: ROLE, members: names.map((name) => `user:${name}@acme.example`) }] },
   });
-
-/** The report's text, and its commands without `infra` and the flags that lead to the test's cloud. */
-async function printed(cloud: AnyCloud, line = 'drift playbook.yaml') {
-  const { stdout } = await cloud.run(line.split(' '));
-  const commands = (verb: string) =>
-    [...stdout.matchAll(new RegExp(`^ +infra (${verb} .*?)( --(allow-endpoint|yc) .*)?$`, 'gm'))].map(
-      ([, words = '']) => words.replaceAll("'", ''),
-    );
-  return { text: stdout.replaceAll(/\s+/g, ' '), undo: commands('plan'), accept: commands('adopt') };
-}
 
 /** Returns the addresses of the steps that the undo has written. */
 async function undone(cloud: AnyCloud, [command = '']: readonly string[]): Promise<readonly string[]> {
