@@ -22,7 +22,6 @@ import { formatProblem, type LinkProblem } from '../../../kit/inputs.ts';
 import { anyCpuPlatform, synonyms, within } from '../../generic/model/common-rules.ts';
 import { ignoreCase, refine, type Same } from '../../generic/model/kind-rules.ts';
 import { describeService, hostLabel } from '../../generic/model/service-rules.ts';
-import { projectOf } from '../../tables/names.ts';
 import {
   betaApiCalls,
   completeCluster,
@@ -36,7 +35,7 @@ import {
 import { noteDefaultPool, REMOVE_DEFAULT_POOL } from './default-pool.ts';
 import { CLUSTER_EFFECTS, POOL_EFFECTS } from './edit-effects.ts';
 import { unfinishedEncryption } from './encryption.ts';
-import { CLUSTER_FIELDS, GKE_FIELDS, POOL_FIELDS } from './fields.ts';
+import { CLUSTER_FIELDS, defaultWorkloadPool, GKE_FIELDS, POOL_FIELDS } from './fields.ts';
 import { importedCluster, importedPool } from './import-rules.ts';
 
 export const service = describeService('container', {
@@ -193,11 +192,10 @@ function inPools<T>(byPath: Readonly<Record<string, T>> = {}): Record<string, T>
   return Object.fromEntries(Object.entries(byPath).map(([path, rule]) => [`nodePools.${path}`, rule]));
 }
 
-/** Autopilot always has Workload Identity. */
 function workloadPoolOf(cluster: ValueObject): string {
-  const isAutopilot = mapAt(cluster, 'autopilot')['enabled'] === true;
-  const usual = isAutopilot ? `${projectOf(textAt(cluster, 'name'))}.svc.id.goog` : '';
-  return textAt(mapAt(cluster, 'workloadIdentityConfig'), 'workloadPool') || usual;
+  return (
+    textAt(mapAt(cluster, 'workloadIdentityConfig'), 'workloadPool') || defaultWorkloadPool(displayObject(cluster))
+  );
 }
 
 const cluster = refine('container.clusters', {

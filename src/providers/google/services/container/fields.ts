@@ -13,7 +13,7 @@ import {
   ZERO,
 } from '../../definition/field-facts.ts';
 import { within } from '../../generic/model/common-rules.ts';
-import { isZone, locationIn } from '../../tables/names.ts';
+import { isZone, locationIn, projectOf } from '../../tables/names.ts';
 
 export const IP_ENDPOINTS = 'controlPlaneEndpointsConfig.ipEndpointsConfig';
 export const RANGE_OF_GKE = /^gke-.+-(pods|services)-[\da-f]{8}$/;
@@ -65,6 +65,17 @@ function rangeForms(use: string): FieldTable {
 }
 
 export const isAutopilot = (cluster: JsonObject) => valueAt(cluster, 'autopilot.enabled') === true;
+
+/** Autopilot always has Workload Identity. Any other cluster has no pool unless it asks for one. */
+export function defaultWorkloadPool(cluster: JsonObject): string {
+  return isAutopilot(cluster) ? `${projectOf(textAt(cluster, 'name'))}.svc.id.goog` : '';
+}
+
+/** A pool is named after the project's id, which its number does not tell. */
+const workloadPool = given(({ resource }) => {
+  const pool = defaultWorkloadPool(resource);
+  return /^\d/.test(pool) ? undefined : pool;
+});
 
 /** Autopilot decides these itself. */
 const OF_AUTOPILOT = [
@@ -213,6 +224,7 @@ export const CLUSTER_FIELDS: FieldTable = {
       toOlder: (mode) => (String(mode).endsWith('ENFORCE') ? true : null),
     },
   },
+  'workloadIdentityConfig.workloadPool': { absent: workloadPool },
   'securityPostureConfig.mode': { created: 'BASIC' },
   'securityPostureConfig.vulnerabilityMode': { absent: 'VULNERABILITY_DISABLED' },
   databaseEncryption: { absent: { state: 'DECRYPTED' } },
