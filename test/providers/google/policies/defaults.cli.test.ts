@@ -22,6 +22,7 @@ const database = (step: string, settings: object, tool = {}) =>
     { databaseVersion: 'MYSQL_8_0', settings: { tier: 'db-f1-micro', ...settings } },
     tool,
   );
+const airflow = (step: string, config: object) => ensure(step, 'composer.environments', { location: region, config });
 const firewall = (input: object, port: string, tool = {}) =>
   ensure('ssh', 'compute.firewalls', { allowed: [{ IPProtocol: 'tcp', ports: [port] }], ...input }, tool);
 
@@ -102,6 +103,44 @@ it('gives an Autopilot cluster the data path of its own mode', async () => {
   ]);
   const legacy = "resource.networkConfig.datapathProvider == 'LEGACY_DATAPATH'";
   expect(findings(await judged(cloud, 'container.clusters', { legacy }))).toEqual(['plain VIOLATED legacy']);
+});
+
+it("gives an Autopilot cluster its project's workload pool, before and after the create", async () => {
+  const cloud = await shopWith([
+    ensure('auto', 'container.clusters', { location: region, autopilot: { enabled: true } }),
+    cluster('plain', {}),
+  ]);
+  const pool = `resource.workloadIdentityConfig.workloadPool == '${PROJECT}.svc.id.goog'`;
+  expect(findings(await judged(cloud, 'container.clusters', { lacks: `!(${pool})` }))).toEqual([
+    'plain VIOLATED lacks',
+  ]);
+  setPolicies(cloud, [policy('never', 'google.container.clusters', 'false')]);
+  await cloud.applied();
+  setPolicies(cloud, [policy('lacks', 'google.container.clusters', `!(${pool})`)]);
+  expect(await cloud.json('drift playbook.yaml')).toMatchObject({ violations: [{ address: 'plain' }] });
+});
+
+it('tells by its addresses whether a database without ipv4Enabled is public, in an update and in drift', async () => {
+  const steps = (team: string) => [
+    database('open', { userLabels: { team } }),
+    database('closed', { userLabels: { team }, ipConfiguration: { ipv4Enabled: false } }),
+  ];
+  const cloud = await shopWith(steps('shop'));
+  await cloud.applied();
+  cloud.write({ steps: steps('web') });
+  const address = 'resource.settings.ipConfiguration.ipv4Enabled';
+  expect(findings(await judged(cloud, 'sqladmin.instances', { address }))).toEqual(['open VIOLATED address']);
+  cloud.write({ steps: steps('shop') });
+  expect(await cloud.json('drift playbook.yaml')).toMatchObject({ violations: [{ address: 'open' }] });
+});
+
+it("reports an ipv4Enabled that somebody sets, although the database's address then agrees with it", async () => {
+  const cloud = await shopWith([database('db', {})]);
+  await cloud.applied();
+  expect(JSON.stringify(await cloud.json('drift playbook.yaml'))).not.toContain('ipv4Enabled');
+  const settings = { ipConfiguration: { ipv4Enabled: true } };
+  await cloud.outOfBand('PATCH', `/v1/projects/${PROJECT}/instances/acme-db`, { settings }, 'sqladmin');
+  expect(JSON.stringify(await cloud.json('drift playbook.yaml'))).toContain('ipv4Enabled');
 });
 
 it('shares no result between resources whose defaults differ', async () => {
@@ -249,6 +288,29 @@ it('flags a public address that a create gets by default', async () => {
   ]);
   const expected = { open: ['public-access'], closed: [], plain: ['public-access'], older: [], 'by-dns': [] };
   expect(await dangersOf(cloud, '--offline')).toEqual(expected);
+});
+
+it("flags Composer's web server if a create omits its ranges, or an update clears them", async () => {
+  const office = { webServerNetworkAccessControl: { allowedIpRanges: [{ value: '198.51.100.0/24' }] } };
+  const nobody = { webServerNetworkAccessControl: { allowedIpRanges: [] } };
+  const cloud = await shopWith([airflow('open', {}), airflow('office', office), airflow('nobody', nobody)]);
+  expect(await dangersOf(cloud, '--offline')).toEqual({ open: ['public-access'], office: [], nobody: [] });
+  cloud.write({ steps: [airflow('cleared', office), airflow('emptied', office)] });
+  await cloud.applied();
+  cloud.write({ steps: [airflow('cleared', { webServerNetworkAccessControl: null }), airflow('emptied', nobody)] });
+  expect(await dangersOf(cloud)).toEqual({ cleared: ['public-access'], emptied: [] });
+});
+
+it('flags the address of a Workbench instance, but no update of a resource that had its address by default', async () => {
+  const bench = (step: string, gceSetup: object) =>
+    ensure(step, 'notebooks.instances', { location: `${region}-b`, gceSetup });
+  const cloud = await shopWith([bench('open', {}), bench('closed', { disablePublicIp: true }), database('db', {})]);
+  expect(await dangersOf(cloud, '--offline')).toEqual({ open: ['public-access'], closed: [], db: ['public-access'] });
+  await cloud.applied();
+  const declared = { disablePublicIp: false, metadata: { team: 'shop' } };
+  const db = database('db', { ipConfiguration: { ipv4Enabled: true } });
+  cloud.write({ steps: [bench('open', declared), bench('closed', declared), db] });
+  expect(await dangersOf(cloud)).toEqual({ open: [], closed: ['public-access'], db: [] });
 });
 
 it('judges an update by the live values under create_only, and by the default of a cleared address', async () => {

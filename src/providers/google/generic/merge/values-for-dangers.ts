@@ -25,13 +25,15 @@ export function dangerSides(resource: Resource, decided: Decided, change: Change
   const sent = Object.fromEntries(Object.entries(written).filter(([key]) => key in diff));
   const has = { ...withDiff(had, omit(diff, Object.keys(sent))), ...sent };
   const isCleared = (keys: readonly string[]) => keys.some((_, at) => memberAt(sent, keys.slice(0, at + 1)) === null);
-  return [had, withOpenDefaults(has, resource.schema, isCleared)];
+  return [
+    withOpenDefaults(had, resource.schema, 'absent'),
+    withOpenDefaults(has, resource.schema, 'created', isCleared),
+  ];
 }
 
 /** The dangers of a create that come from the fields that it omits, such as a public address. */
 export function dangersOfDefaults({ fields, schema, rules }: Resource): readonly FieldDanger[] {
-  const isOmitted = (keys: readonly string[]) => memberAt(fields, keys) == null;
-  const filled = withOpenDefaults(fields, schema, isOmitted);
+  const filled = withOpenDefaults(fields, schema, 'created');
   if (filled === fields) return [];
   return fieldDangers(rules.dangers ?? {}, fields, filled).map(({ kind, path, text }) => ({
     kind,
@@ -40,20 +42,37 @@ export function dangersOfDefaults({ fields, schema, rules }: Resource): readonly
   }));
 }
 
-/** The fields that let the public in with some value, and have a default. */
+/** The fields whose default may let the public in. */
 const openingFields = onceWeakly((schema: Field) =>
-  Object.entries(schema.rules.dangers ?? {}).flatMap(([path, rules]) => {
-    const created = [rules].flat().some(opensByValue) ? profileOf(schema.atPath(path)).created : undefined;
-    return created === undefined ? [] : { keys: path.split('.'), created };
+  Object.entries(schema.rules.dangers ?? {}).flatMap(([path, own]) => {
+    const rules = [own].flat().filter(({ kind }) => kind === 'public-access');
+    if (rules.length === 0) return [];
+    const keys = path.split('.');
+    const profileAt = (at: readonly string[]) => profileOf(schema.atPath(at.join('.')));
+    if (rules.some(opensByValue)) return { keys, profile: profileAt(keys) };
+    // A default range is part of the default of a whole object around it.
+    const isOpen = (block: readonly string[]) =>
+      fieldDangers({ [path]: rules }, {}, withValue({}, block, profileAt(block).created?.value ?? null)).length > 0;
+    const block = keys
+      .slice(1)
+      .map((_, at) => keys.slice(0, at + 1))
+      .findLast(isOpen);
+    return block === undefined ? [] : { keys: block, profile: profileAt(block) };
   }),
 );
 
-function withOpenDefaults(fields: JsonObject, schema: Field, getsDefault: (keys: readonly string[]) => boolean) {
-  return openingFields(schema).reduce((all, { keys, created }) => {
+/** A field gets its default if it is omitted, unless `getsDefault` says otherwise. */
+function withOpenDefaults(
+  fields: JsonObject,
+  schema: Field,
+  sort: 'absent' | 'created',
+  getsDefault = (keys: readonly string[]) => memberAt(fields, keys) == null,
+) {
+  return openingFields(schema).reduce((all, { keys, profile }) => {
     // A secret or an unknown value may stand for the whole object around the field.
     const outer = keys.map((_, at) => memberAt(fields, keys.slice(0, at)) ?? {});
     if (!getsDefault(keys) || !outer.every(isJsonObject)) return all;
-    const value = created.valueIn({ holder: objectOf(outer.at(-1)), resource: fields });
+    const value = profile[sort]?.valueIn({ holder: objectOf(outer.at(-1)), resource: fields });
     return value == null ? all : withValue(all, keys, value);
   }, fields);
 }

@@ -1,4 +1,4 @@
-import { externalAddress } from '../../../kit/dangers.ts';
+import { externalAddress, opensWith } from '../../../kit/dangers.ts';
 import { refine } from '../../generic/model/kind-rules.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 import { CRON, TIME_ZONE } from '../../generic/model/value-forms.ts';
@@ -11,6 +11,10 @@ export const service = describeService('notebooks', {
 export const refinement = refine('notebooks.instances', {
   // Workbench adds its own network tags.
   lists: { shared: { 'gceSetup.tags': (tag) => tag === 'deeplearning-vm' || tag === 'notebook-instance' } },
-  dangers: { 'gceSetup.networkInterfaces.accessConfigs': externalAddress },
+  dangers: {
+    'gceSetup.networkInterfaces.accessConfigs': externalAddress,
+    'gceSetup.disablePublicIp': opensWith(false),
+  },
   deletion: { holdsData: true, guard: 'enableDeletionProtection' },
+  fields: { 'gceSetup.disablePublicIp': { absent: false } },
 });
