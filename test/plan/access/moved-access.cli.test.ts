@@ -54,7 +54,7 @@ it("a list keeps a sink's writer that an unapplied step of another stack may dec
   expect((await stacks.cloud.json('plan --stack old')).summary.update).toBe(0);
 });
 
-it('a leaver goes from a list although an earlier environment fails', async () => {
+it('a removed member goes from a list although an earlier environment fails', async () => {
   const stacks = await twoStacks(ENVIRONMENTS);
   stacks.writeWorkflow([dataset('ann@acme.example', 'bo@acme.example')], {}, 'old.yaml');
   await stacks.confirmFlat('apply --stack old');
