@@ -200,10 +200,11 @@ function remarkOn(planning: Planning, one: Teardown, kept: Reason): Diagnostic |
       retryable: null,
     });
   }
+  const further = kept.kind === 'protected' ? furtherGuards(kept, planning, item) : '';
   // The report's end says how to lift a plain protection.
-  if (kept.kind === 'protected' && kept.further !== undefined) {
+  if (further !== '') {
     const way = kept.hint ?? 'To delete it, first apply protect: false to its step.';
-    return diagnostic('PROTECTED', sentence`${way}${furtherGuards(kept, planning, item)}`, { severity: 'warning' });
+    return diagnostic('PROTECTED', sentence`${way}${further}`, { severity: 'warning' });
   }
   if (kept.hint === undefined) return undefined;
   const code = codeOf(kept);

@@ -18,6 +18,7 @@ import { declaredAlong } from '../declared/in-cascading-deletes.ts';
 import { declaredElsewhere } from '../declared/in-own-stack.ts';
 import { planDeletions } from '../deletion/deletion-planner.ts';
 import { adviseBoth, warmUpOf } from '../deletion/successor-warm-up.ts';
+import { emptyingHint } from '../deletion/undeclared-delete-steps.ts';
 import { fullStepName, type PreparedStep } from '../prepare/link-steps.ts';
 import type { StepRun } from '../step-run.ts';
 
@@ -120,7 +121,7 @@ async function whyRetained(context: PlanContext, run: StepRun, owned: Owned, liv
   // A reason hides those after it, so its hint names their remedies too.
   const lifting = hasProtect(run) ? ` In that apply, also give ${quoteArgument(address)} protect: false.` : '';
   const flags = `--replace ${quoteArgument(address)}${isMade(owned) ? '' : ' --include-found'}`;
-  const then = ` Only then can ${flags} delete it and create it again.`;
+  const then = ` Only then can ${flags} delete it and create it again.${emptyingHint(ownership, item)}`;
   if (reason.hint !== undefined) {
     const hint = joinHints([reason.hint, reason.kind === 'protected' ? then : ''], '');
     return [diagnostic(codeOf(reason), detail, { hint })];
@@ -131,7 +132,7 @@ async function whyRetained(context: PlanContext, run: StepRun, owned: Owned, liv
     return [diagnostic('NOT_OURS', detail, { hint })];
   }
   if (reason.kind === 'found') {
-    const hint = `It is older than this stack, so plan with ${flags}.`;
+    const hint = `It is older than this stack, so plan with ${flags}.${emptyingHint(ownership, item)}`;
     return [diagnostic('NOT_OURS', detail, { hint })];
   }
   if (reason.kind === 'needed')

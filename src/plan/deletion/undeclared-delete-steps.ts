@@ -160,22 +160,23 @@ export function notPruned(context: Planning, item: PreparedStep, reason: Reason,
 
 /** A sentence for each guard that would stop the delete once `reason` has ended. Each starts with a blank. */
 export function furtherGuards({ further = [] }: Reason, { ownership }: Planning, item: PreparedStep): Hint {
-  const { spec, declaration, held } = item;
+  const { held } = item;
   const ofReasons = further.map(({ kind, why }) =>
     kind === 'found'
       ? ' It existed before this stack, so also pass --include-found.'
       : sentence` It is also ${phraseSentence(why)}.`,
   );
-  const mustBeEmptied = ownership.hasTrait(spec, 'mustBeEmpty') && !ownership.isDisposable(declaration.urn ?? '');
   const isNotEnforced = held?.reason === 'report' || held?.reason === 'adopt';
   return joinHints(
-    [
-      ...ofReasons,
-      mustBeEmptied ? ' The cloud deletes it only if it is empty.' : '',
-      isNotEnforced ? ' A delete also needs reconcile: enforce.' : '',
-    ],
+    [...ofReasons, emptyingHint(ownership, item), isNotEnforced ? ' A delete also needs reconcile: enforce.' : ''],
     '',
   );
+}
+
+/** Starts with a blank. Empty if the resource's contents can't stop its delete. */
+export function emptyingHint(ownership: Ownership, { spec, declaration }: PreparedStep): string {
+  const mustBeEmptied = ownership.hasTrait(spec, 'mustBeEmpty') && !ownership.isDisposable(declaration.urn ?? '');
+  return mustBeEmptied ? ' The cloud deletes it only if it is empty.' : '';
 }
 
 function ownHint(reason: Reason, context: Planning, item: PreparedStep): Hint | undefined {
