@@ -6,7 +6,7 @@ import { LIEN_APIS } from './crm/liens.ts';
 import { ORGANIZATION_APIS } from './crm/organizations.ts';
 import { PROJECT_APIS } from './crm/projects.ts';
 import { OPERATION_APIS } from './operations.ts';
-import { LOG_PATH } from './realistic/slow-audit-log.ts';
+import { LOG_PATH } from './realistic/slow-audit-pages.ts';
 import { SERVICE_USAGE_API } from './serviceusage/services.ts';
 import { parsePath, type StoreRequest, unknownHost } from './store/request.ts';
 import { serveStored, serviceOfHost, serviceOfPath } from './store/serve.ts';

@@ -7,7 +7,7 @@ import { arm, cannedAnswer, dueActions } from './faults.ts';
 import { msUntilDone } from './operations.ts';
 import type { EmulatorKnobs, EmulatorSeed, Fault, Principal, RecordedRequest } from './options.ts';
 import { answerDelayMs } from './realistic/org-policies.ts';
-import { logDelayMs } from './realistic/slow-audit-log.ts';
+import { logDelayMs } from './realistic/slow-audit-pages.ts';
 import { recordOf } from './request-log.ts';
 import { type Answer, type HttpRequest, htmlAnswer, readRequest, send, sendTruncated } from './wire/http.ts';
 import { type Clock, SYSTEM_CLOCK } from './world/clock.ts';

@@ -23,7 +23,7 @@ import {
   omit,
   type ValueObject,
 } from '../../core/values/value.ts';
-import { changeOfFields, undeclaredAmong } from '../kit/change-dangers.ts';
+import { changeOfFields, undeclaredAmong } from '../kit/build-change.ts';
 import type { Target } from '../lifecycle-provider.ts';
 import { kindOf } from './actions.ts';
 import { withoutCredentials } from './credentials.ts';

@@ -4,7 +4,7 @@ import { UNKNOWN_STATUS } from '../../core/documents/inventory.ts';
 import type { Declaration, Observation, PresentObservation, Unreadable } from '../../core/steps/action-spec.ts';
 import { type Assessment, NO_OBJECTION, type Write } from '../../core/steps/write-assessment.ts';
 import { type Json, type JsonObject, lazily, objectOf, textAt, type ValueObject } from '../../core/values/value.ts';
-import { withDangers } from '../kit/change-dangers.ts';
+import { withDangers } from '../kit/build-change.ts';
 import { about } from '../kit/linking.ts';
 import { withReadiness } from '../kit/readiness.ts';
 import type { ReadSession, Target } from '../lifecycle-provider.ts';

@@ -3,7 +3,7 @@ import { dangerousValues } from '../../../src/core/changes/baseline.ts';
 import { type DangerKind, dangerNames, dangersBetween } from '../../../src/core/changes/dangers.ts';
 import type { Json, JsonObject } from '../../../src/core/values/value.ts';
 import { googleCatalogue } from '../../../src/providers/google/catalogue.ts';
-import { undeclaredAmong } from '../../../src/providers/kit/change-dangers.ts';
+import { undeclaredAmong } from '../../../src/providers/kit/build-change.ts';
 import { yandexCatalogue } from '../../../src/providers/yandex/catalogue.ts';
 
 /** Without `role-lost`, which every removed grant has. */

@@ -1,7 +1,7 @@
 import { type Json, type JsonObject, nonEmpty, numberAt, ownEntry, stringAt, stringsAt } from '../../json.ts';
 import { type Caller, holds } from '../access.ts';
 import type { Authenticated } from '../authentication.ts';
-import { countLogCall, slowPage } from '../realistic/slow-audit-log.ts';
+import { countLogCall, slowPage } from '../realistic/slow-audit-pages.ts';
 import { withNumber } from '../store/request.ts';
 import { ApiError, invalidArgument } from '../wire/errors.ts';
 import { page } from '../wire/paging.ts';

@@ -3,7 +3,7 @@ import { hideLike } from '../../../core/secrets/secret-keys.ts';
 import type { Declaration } from '../../../core/steps/action-spec.ts';
 import { type Assessment, NO_OBJECTION, type Write } from '../../../core/steps/write-assessment.ts';
 import { display, listAt, textAt } from '../../../core/values/value.ts';
-import { withDangers } from '../../kit/change-dangers.ts';
+import { withDangers } from '../../kit/build-change.ts';
 import { about } from '../../kit/linking.ts';
 import type { ReadSession, Resolution, Target } from '../../lifecycle-provider.ts';
 import { actionNamed, kindOf } from '../actions.ts';

@@ -3,7 +3,7 @@ import { blockedBy, diagnostic } from '../../../core/diagnostics.ts';
 import type { Observation, PresentObservation } from '../../../core/steps/action-spec.ts';
 import type { PollSpec } from '../../../core/steps/step.ts';
 import { display, type JsonObject, textAt } from '../../../core/values/value.ts';
-import { changeOfFields, type Declared } from '../../kit/change-dangers.ts';
+import { changeOfFields, type Declared } from '../../kit/build-change.ts';
 import { about } from '../../kit/linking.ts';
 import type { Target, WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import { bareProject } from '../names.ts';

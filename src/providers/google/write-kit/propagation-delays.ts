@@ -13,7 +13,7 @@ import {
   nameOf,
   namesIn,
   type Refused,
-} from './refusals.ts';
+} from './match-refusal-to-change.ts';
 
 // Says whether a recent change explains a refusal. A refusal that fits no change is final, so a typo fails at once.
 

@@ -5,8 +5,8 @@ import type { RecentChange, WaitingStep } from '../../lifecycle-provider.ts';
 import type { RetryBudget, Writing } from '../definition/define-resource.ts';
 import { Reads } from '../read-kit/cached-reads.ts';
 import type { ApiFailure, ApiRequest, GoogleClient } from '../transport/client.ts';
+import { field, type Refused } from './match-refusal-to-change.ts';
 import { isAwaitedByExec, type LateChange, lateChange, passingCause } from './propagation-delays.ts';
-import { field, type Refused } from './refusals.ts';
 
 /** Google's bound for a grant to propagate ("Access change propagation"). APIs, accounts and agents are faster. */
 const BUDGET_MS = 7 * 60_000;

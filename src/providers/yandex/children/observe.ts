@@ -12,7 +12,7 @@ import {
   objectOf,
   textAt,
 } from '../../../core/values/value.ts';
-import { changeOfFields } from '../../kit/change-dangers.ts';
+import { changeOfFields } from '../../kit/build-change.ts';
 import { together } from '../../kit/reader-support.ts';
 import type { OperationFinding, Target } from '../../lifecycle-provider.ts';
 import { CHILD_KINDS } from '../actions.ts';

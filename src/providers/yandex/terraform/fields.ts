@@ -21,7 +21,7 @@ import { fieldKey, isUsual } from '../define-kind.ts';
 import type { Stored } from '../import/terraform-state.ts';
 import type { Field } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
-import { attributesOf, hasValue, lacks, unknownAttributes } from './attributes.ts';
+import { attributesOf, hasValue, lacks, unknownAttributes } from './drift-attributes.ts';
 import { machineSettings, watchedFieldsOf } from './watched-fields.ts';
 
 /** A shorter text may be part of another one by chance. */

@@ -4,7 +4,7 @@ import { diagnostic, failure } from '../../../core/diagnostics.ts';
 import { UNKNOWN_STATUS } from '../../../core/documents/inventory.ts';
 import type { Observation, PresentObservation } from '../../../core/steps/action-spec.ts';
 import { displayObject, type Json, jsonEquals, listOf, textAt } from '../../../core/values/value.ts';
-import { changeOfFields } from '../../kit/change-dangers.ts';
+import { changeOfFields } from '../../kit/build-change.ts';
 import { discovery, together } from '../../kit/reader-support.ts';
 import { withReadiness } from '../../kit/readiness.ts';
 import type { Target } from '../../lifecycle-provider.ts';

@@ -23,7 +23,7 @@ import {
   type ValueObject,
 } from '../../../../core/values/value.ts';
 import { guardsUntilDeleted, isEmptySide, wideningOfWhole } from '../../../kit/access-widening.ts';
-import { changeOfFields } from '../../../kit/change-dangers.ts';
+import { changeOfFields } from '../../../kit/build-change.ts';
 import {
   choiceField,
   type InputField,

@@ -10,7 +10,7 @@ import {
   textAt,
   type ValueObject,
 } from '../../../../core/values/value.ts';
-import type { Declared } from '../../../kit/change-dangers.ts';
+import type { Declared } from '../../../kit/build-change.ts';
 import { type LinkProblem, problem, textField } from '../../../kit/inputs.ts';
 import { apiAction } from '../../definition/api-action.ts';
 import { type ResourceDefinition, resultShape } from '../../definition/define-resource.ts';

@@ -1,4 +1,4 @@
-import { concerns, field, type LateEffect, type LateEffects } from '../../write-kit/refusals.ts';
+import { concerns, field, type LateEffect, type LateEffects } from '../../write-kit/match-refusal-to-change.ts';
 
 const isStillUnbilled: LateEffect = (change, refused) => {
   const project = field(change, 'project_id');

@@ -1,5 +1,5 @@
 import { objectOf, textAt } from '../../../../core/values/value.ts';
-import { emailsIn, isMissing, type LateEffect, type LateEffects } from '../../write-kit/refusals.ts';
+import { emailsIn, isMissing, type LateEffect, type LateEffects } from '../../write-kit/match-refusal-to-change.ts';
 
 /** IAM refuses a grant to a new group for a while, and Cloud Identity may miss the group itself. */
 const isUnknownYet: LateEffect = ({ lastDesired, resourceId }, { failure, path, isRead }) => {

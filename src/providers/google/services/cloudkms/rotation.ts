@@ -6,7 +6,7 @@ import type { FieldMemory } from '../../../../core/log/facts.ts';
 import type { Observation, PresentObservation } from '../../../../core/steps/action-spec.ts';
 import { valueAt } from '../../../../core/value-paths.ts';
 import { display, isJsonObject, type JsonObject, objectOf, scalarText } from '../../../../core/values/value.ts';
-import { withRefusals } from '../../../kit/change-dangers.ts';
+import { withRefusals } from '../../../kit/build-change.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
 import { withFields, withMask } from '../../generic/model/common-rules.ts';
 import type { BuiltKind, Completion } from '../../generic/model/kind-rules.ts';

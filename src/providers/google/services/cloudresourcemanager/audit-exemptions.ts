@@ -4,7 +4,7 @@
 import type { FindUndeclared } from '../../../../core/changes/baseline.ts';
 import type { Undo } from '../../../../core/changes/reverts.ts';
 import { type JsonObject, listAt, mapAt, objectOf, omit, textAt } from '../../../../core/values/value.ts';
-import { undeclaredAmong } from '../../../kit/change-dangers.ts';
+import { undeclaredAmong } from '../../../kit/build-change.ts';
 import type { DangerRule } from '../../../kit/dangers.ts';
 
 /** A map with the key `<service>.<logType>[<member>]` for each exemption. Only `--revert` declares it. */

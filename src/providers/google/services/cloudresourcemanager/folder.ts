@@ -23,7 +23,7 @@ import {
   type Value,
   type ValueObject,
 } from '../../../../core/values/value.ts';
-import { diffToWrite, withRefusals } from '../../../kit/change-dangers.ts';
+import { diffToWrite, withRefusals } from '../../../kit/build-change.ts';
 import {
   type FormatProblem,
   type InputPath,

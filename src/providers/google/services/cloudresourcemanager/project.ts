@@ -17,7 +17,7 @@ import {
   textAt,
   type ValueObject,
 } from '../../../../core/values/value.ts';
-import { diffToWrite, undeclaredAmong } from '../../../kit/change-dangers.ts';
+import { diffToWrite, undeclaredAmong } from '../../../kit/build-change.ts';
 import {
   booleanField,
   type FormatProblem,

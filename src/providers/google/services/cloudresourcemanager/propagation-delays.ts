@@ -9,7 +9,7 @@ import {
   type LateEffect,
   type LateEffects,
   namesIn,
-} from '../../write-kit/refusals.ts';
+} from '../../write-kit/match-refusal-to-change.ts';
 
 /** The creator's permissions on a new project or folder take time to propagate, like any grant. */
 const isNotYetOurs: LateEffect = (change, refused) => {

@@ -2,7 +2,7 @@ import { type Advice, advice, type Hint, hinted, onRealCloud } from '../../../..
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { PresentObservation } from '../../../../core/steps/action-spec.ts';
 import { type JsonObject, objectOf, omit, textAt, type ValueObject } from '../../../../core/values/value.ts';
-import { withRefusals } from '../../../kit/change-dangers.ts';
+import { withRefusals } from '../../../kit/build-change.ts';
 import type { WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import { mergeBehind } from '../../generic/merge/comparison.ts';
 import { ofKind } from '../../generic/merge/field-node.ts';

@@ -17,7 +17,7 @@ import {
   namesIn,
   type Refused,
   textOf,
-} from '../../write-kit/refusals.ts';
+} from '../../write-kit/match-refusal-to-change.ts';
 
 const ACTING_ROLE = /^(roles\/(owner$|editor$|iam\.serviceAccount)|projects\/|organizations\/)/;
 

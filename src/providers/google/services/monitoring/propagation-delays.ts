@@ -1,4 +1,4 @@
-import { isNotVisible, type LateEffect, type LateEffects, nameOf } from '../../write-kit/refusals.ts';
+import { isNotVisible, type LateEffect, type LateEffects, nameOf } from '../../write-kit/match-refusal-to-change.ts';
 import { metricTypeOf, metricTypesIn, promqlName } from './queries.ts';
 
 const UNKNOWN_METRIC = /(cannot|could not) find (a )?metric|metric\b.* (is|are) (unknown|invalid)/i;

@@ -9,7 +9,7 @@ import {
   textAt,
   type ValueObject,
 } from '../../../../core/values/value.ts';
-import { changeOfFields } from '../../../kit/change-dangers.ts';
+import { changeOfFields } from '../../../kit/build-change.ts';
 import { type FormatProblem, type LinkProblem, listField, problem, textField } from '../../../kit/inputs.ts';
 import { about } from '../../../kit/linking.ts';
 import type { Target, WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';

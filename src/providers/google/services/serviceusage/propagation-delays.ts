@@ -9,7 +9,7 @@ import {
   isMissing,
   type LateEffect,
   type LateEffects,
-} from '../../write-kit/refusals.ts';
+} from '../../write-kit/match-refusal-to-change.ts';
 
 const isStillDisabled: LateEffect = (change, refused) => {
   const { failure, service } = refused;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../../../../src/core/values/value.ts';
-import { changeOfFields } from '../../../../../src/providers/kit/change-dangers.ts';
+import { changeOfFields } from '../../../../../src/providers/kit/build-change.ts';
 import { apply, cloudOf, make, ORG, operationOf, see, sent, writeAll } from '../../support/cloud.ts';
 import { stepOf } from '../../support/steps.ts';
 

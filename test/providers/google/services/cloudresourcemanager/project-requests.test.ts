@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ValueObject } from '../../../../../src/core/values/value.ts';
 import { googleCatalogue } from '../../../../../src/providers/google/catalogue.ts';
-import { changeOfFields } from '../../../../../src/providers/kit/change-dangers.ts';
+import { changeOfFields } from '../../../../../src/providers/kit/build-change.ts';
 import { declared, stepOf } from '../../support/steps.ts';
 
 const CRM = 'https://cloudresourcemanager.googleapis.com/v3';

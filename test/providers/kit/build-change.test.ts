@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ChangeContext, Declaration } from '../../../src/core/steps/action-spec.ts';
-import { changeOfFields, diffToWrite } from '../../../src/providers/kit/change-dangers.ts';
+import { changeOfFields, diffToWrite } from '../../../src/providers/kit/build-change.ts';
 
 const fields = { name: 'mutable', parent: 'movable', kind: 'fixed', size: 'growOnly', zone: 'fixed' };
 const declaration = { fields, changedByHand: ['zone'] } as unknown as Declaration;
