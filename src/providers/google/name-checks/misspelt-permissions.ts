@@ -5,18 +5,19 @@ import type { Diagnostic } from '../../../core/diagnostics.ts';
 import type { NamingStep } from '../../../core/steps/name-checks.ts';
 import { editDistance } from '../../../core/text/did-you-mean.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
-import { PERMISSION_FIELDS } from '../services/value-catalogues.ts';
+import { CONVENTIONS } from '../tables/conventions.ts';
 import { newValuesAt } from './new-values.ts';
 
 const MOST_EDITS = 2;
+const FIELDS = CONVENTIONS.flatMap(({ permissionField }) => permissionField ?? []);
 
 /** Some permissions have a second spelling, with the API's host. */
 const withoutHost = (permission: string) => permission.replace('.googleapis.com/', '.');
 
 export async function misspeltPermissions(steps: readonly NamingStep[]): Promise<Diagnostic[]> {
   const written = steps.flatMap((step) =>
-    (PERMISSION_FIELDS[step.spec.resourceType] ?? [])
-      .flatMap((field) => newValuesAt(step, field))
+    FIELDS.filter(({ kind }) => kind === step.spec.resourceType)
+      .flatMap(({ path }) => newValuesAt(step, path))
       .flatMap(({ path, value }) => (typeof value === 'string' ? { step, path, value } : [])),
   );
   if (written.length === 0) return [];

@@ -182,6 +182,3 @@ export const VALUE_CATALOGUES: readonly ValueCatalogue[] = [
   DATABASE_FLAGS,
   RUNTIMES,
 ];
-
-/** The fields that name permissions. No GET finds one, so only the generated list judges them. */
-export const PERMISSION_FIELDS: ValueCatalogue['fields'] = { 'iam.roles': ['includedPermissions'] };

@@ -70,6 +70,8 @@ export interface Conventions {
   readonly payloads?: Payloads;
   /** The read of a custom role, by its name. Only the service that keeps roles has it. */
   readonly roleRead?: (name: string) => ApiRequest;
+  /** The kind and the field that list a custom role's permissions. */
+  readonly permissionField?: { readonly kind: string; readonly path: string };
   /** The kind whose resources are identities. The last part of such a name is the address. */
   readonly accountKind?: string;
   /** The labels and annotations that the service puts on resources, also on those of other APIs. */

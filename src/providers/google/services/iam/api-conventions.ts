@@ -6,5 +6,6 @@ export const conventions: Conventions = {
   fullName: (written) =>
     written.replace(/\/projects\/-(\/serviceAccounts\/[^@/]+@([^./]+)\.iam\.gserviceaccount\.com)$/, '/projects/$2$1'),
   roleRead: (name) => ({ service: 'iam.googleapis.com', method: 'GET', path: `v1/${nameSegments(name)}` }),
+  permissionField: { kind: 'iam.roles', path: 'includedPermissions' },
   accountKind: 'iam.serviceAccounts',
 };
