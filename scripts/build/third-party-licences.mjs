@@ -14,7 +14,7 @@ The types and bounds of PostgreSQL's settings come from https://github.com/yande
 Copyright (c) 2018 YANDEX LLC, under the MIT License: https://opensource.org/license/mit
 `;
 
-const ROLE_TABLES = `The names of Google's roles and of their permissions come from https://github.com/iann0036/iam-dataset.
+const ROLE_TABLES = `The names of Google's roles, and of their permissions, come from https://github.com/iann0036/iam-dataset.
 
 ${readFileSync(new URL('./iam-dataset-licence.txt', import.meta.url), 'utf8')}`;
 

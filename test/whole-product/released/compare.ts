@@ -21,6 +21,12 @@ const FREE: ReadonlySet<string> = new Set([
 /** Random ids from the fake `yc`, and the emulator's long counted ids, in any position. */
 const MADE_UP = /\b(enp|e2l|e9b|fhm)[0-9a-z]{17}\b|\b10\d{17,19}\b/g;
 
+/** A sentence in a danger's text, which no digest covers. */
+const REWORDED = {
+  before: 'Deleting it also deletes its link to its subscriptions, which a new topic of that name does not get back.',
+  now: 'Its subscriptions stop for good, even if you create the topic again.',
+};
+
 /** Digests over such ids. */
 const DIGESTS: ReadonlySet<string> = new Set(['digest', 'plan_digest']);
 
@@ -43,7 +49,9 @@ export function differences(released: unknown, now: unknown, place = ''): readon
       return FREE.has(key) || (DIGESTS.has(key) && hasMadeUp(released)) ? [] : differences(value, now[key], at);
     });
   }
-  const [before, after] = [released, now].map((value) => JSON.stringify(value).replaceAll(MADE_UP, '$1'));
+  const [before, after] = [released, now].map((value) =>
+    JSON.stringify(value).replaceAll(MADE_UP, '$1').replace(REWORDED.before, REWORDED.now),
+  );
   return before === after ? [] : [`${place}: ${before} became ${after}`];
 }
 
