@@ -1,4 +1,4 @@
-// What a write would meet. children/assess-write.ts does the same for a resource without labels.
+// The obstacles and losses that a write would meet. children/assess-write.ts does the same for a resource without labels.
 
 import type { Change } from '../../core/changes/change.ts';
 import { type Diagnostic, diagnosticsOf } from '../../core/diagnostics.ts';
