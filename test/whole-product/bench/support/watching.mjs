@@ -79,7 +79,8 @@ async function search(infra, call) {
     value: sent,
     unit: 'requests',
     memory,
-    atMost: { value: 250, memory: 300 },
+    // Each of the 100 findings costs one read of its grants, for its dangers.
+    atMost: { value: 350, memory: 300 },
     note: `${round(ms / 1000, 1)} s`,
   };
 }
