@@ -8,7 +8,7 @@ const TABLES = [
   ...['import/import-targets', 'import/auto-created'],
   // These relate Terraform's types to the kinds.
   ...['import/terraform-rows', 'import/terraform-services', 'import/terraform-children'],
-  ...['terraform/attributes', 'terraform/reads', 'terraform/records'],
+  ...['terraform/drift-attributes', 'terraform/reads', 'terraform/records'],
 ];
 
 test('each file in kinds/ exports the kind of its name, and nothing else', () => {
