@@ -24,7 +24,7 @@ it.each([
   [
     'google.sqladmin.instances',
     0,
-    /^Inputs:\n {2}project .*\n {2}region .*the key region\n {2}databaseVersion .*\(\d+ values\)\n {2}settings /m,
+    /^Inputs:\n {2}project .*\n {2}region .*the key region\n {2}databaseVersion .*\(\d+ values\).*\n {2}settings /m,
   ],
   ['google.sqladmin.instances.databases', 0, /^Short inputs: project \+ instance \+ name$/m],
   ['google.run.services', 0, /^Keys.*: project, region as location, labels$/m],
@@ -80,6 +80,7 @@ it('keeps results and whole enums among the fields of the JSON', async () => {
           "a change can't be undone",
           'a change restarts it in some cases',
           expect.stringContaining('POSTGRES_16'),
+          "moved by MySQL's minor upgrades",
         ],
       },
     ]),

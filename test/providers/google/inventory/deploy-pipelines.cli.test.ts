@@ -43,9 +43,10 @@ test("a service account's deploy with plain gcloud is a pipeline's, unlike a per
   const { cloud, imported } = await firstRun(await openOn(withPart(addServices, 0)), '--kind run.services --short');
   expect(imported.playbook).toContain('# Deployed by a service account with gcloud.');
   await become(cloud, withPart(addServices, 1));
-  expect((await findings(cloud)).map((line) => /[\w-]+ modified/.exec(line)?.[0]).sort()).toEqual([
-    'by-hand modified',
-    'other-tool modified',
+  expect((await findings(cloud)).map((line) => line.replace(/.*\//, '')).sort()).toEqual([
+    'acme-shop unmanaged',
+    'by-hand modified template',
+    'other-tool modified template',
   ]);
 });
 
