@@ -11,7 +11,7 @@ import { placeNames } from '../../ownership/place-names.ts';
 import { isTargeted } from '../../ownership/target-selection.ts';
 import { stacksOfPlaybooks } from '../../plan/declared/in-playbook.ts';
 import { DEFAULT_OPTIONS } from '../../plan/engine-ports.ts';
-import { withCreatorGrants } from '../../playbook/config/pipeline-access.ts';
+import { withPipelineIgnores } from '../../playbook/config/pipeline-access.ts';
 import { nextCommands, stacksToUndo } from '../../verbs/drift/next-commands.ts';
 import { withGrantViolations } from '../../verbs/drift/policy-violations.ts';
 import type { DriftRequest } from '../../verbs/drift/request.ts';
@@ -160,7 +160,7 @@ async function checkStacks(given: Call) {
       prices: priceCatalogues,
       strict: flags.strict,
       keepsLive: known !== undefined,
-      ignores: await withCreatorGrants(workspace.config),
+      ignores: await withPipelineIgnores(workspace.config, 'drift'),
       now: host.now(),
       onResult: (resource: DriftEntry) => {
         if (!isStreamedLast) listener.stream({ type: 'drift_result', resource });

@@ -7,7 +7,7 @@ import type { OwnershipModel } from '../../core/log/fold.ts';
 import { markKnownOrphans } from '../../core/news/known-findings.ts';
 import { jsonEquals } from '../../core/values/value.ts';
 import { DEFAULT_OPTIONS } from '../../plan/engine-ports.ts';
-import { withCreatorGrants } from '../../playbook/config/pipeline-access.ts';
+import { withPipelineIgnores } from '../../playbook/config/pipeline-access.ts';
 import { type FoundOrphans, findOrphans, type OrphansRequest } from '../../verbs/orphans.ts';
 import { withOrphanAuthors } from '../../verbs/watching/authors.ts';
 import { withOneEnableCommand } from '../../verbs/watching/disabled-apis.ts';
@@ -114,7 +114,7 @@ async function listOrphans(call: Call, keep: (result: OrphansResult) => OrphansR
         ...access,
         ...selection,
         ...(stacks && { stacks, knownWords }),
-        ignores: await withCreatorGrants(loaded.config),
+        ignores: await withPipelineIgnores(loaded.config, 'orphans'),
         prices: priceCatalogues,
         now: call.host.now(),
         from: await scopeNamed(flags),

@@ -50,14 +50,27 @@ export async function readAccessFile(folder: string) {
     : { text, entries: entriesIn(valuesIn(ACCESS_FILE, text, accessShape())?.environments) };
 }
 
-/** The entries of infra.yaml's `ignore`, and the grants that an applier gets by creating its projects. */
-export async function withCreatorGrants(config: {
+interface IgnoreConfig {
   readonly file: string | null;
   readonly ignore: readonly DriftIgnore[];
-}): Promise<readonly DriftIgnore[]> {
+}
+
+/**
+ * The entries of infra.yaml's `ignore`, and the findings that a pipeline expects: the grants that an applier gets by
+ * creating its projects, and for `orphans` the projects themselves, which may have no step.
+ */
+export async function withPipelineIgnores(
+  config: IgnoreConfig,
+  verb: 'drift' | 'orphans',
+): Promise<readonly DriftIgnore[]> {
   // An older pipeline may have a playbook of that name. Without these entries, a report only has more findings.
   const file = config.file === null ? null : await readAccessFile(dirname(config.file)).catch(() => null);
-  const expected = file?.entries.filter(({ keys }) => keys[1] === 'creator_grants') ?? [];
-  const reason = 'the pipeline creates this project';
-  return [...config.ignore, ...expected.map(({ value }) => ({ urn: value, field: null, until: null, reason }))];
+  const listed = (key: string) => file?.entries.filter(({ keys }) => keys[1] === key).map(({ value }) => value) ?? [];
+  const ignore = (urn: string, reason: string) => ({ urn, field: null, until: null, reason });
+  const projects = verb === 'orphans' ? listed('projects') : [];
+  return [
+    ...config.ignore,
+    ...listed('creator_grants').map((urn) => ignore(urn, 'the pipeline creates this project')),
+    ...projects.map((id) => ignore(`google:cloudresourcemanager:project:${id}`, 'the pipeline works in this project')),
+  ];
 }

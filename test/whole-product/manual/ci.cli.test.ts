@@ -22,6 +22,7 @@ const ORG = 'organizations/123456789012';
 const PROJECTS = { dev: 'acme-dev', prod: 'acme-shop' };
 const BUCKET =
   '  - { step: files, action: google.storage.buckets.ensure, protect: false, input: { name: "{{ infra.project }}-files", location: EU } }\n';
+const INCOMPLETE = /UNCHECKED|NOT_VISIBLE|PARTIAL_SEARCH|API_DISABLED/;
 const BILLING = '0A1B2C-3D4E5F-6A7B8C';
 const RULE = { name: 'open', network: 'global/networks/main', allowed: [{ IPProtocol: 'tcp' }] };
 
@@ -45,7 +46,8 @@ function freeClaims(kind: ForgeKind, { name }: CiEvent, environment: string | un
   };
 }
 
-async function followPage(kind: ForgeKind, hasProject: boolean) {
+/** `workflow` replaces the steps of the README's service. */
+async function followPage(kind: ForgeKind, hasProject: boolean, workflow?: string) {
   const forge = await new FakeForge(kind).start();
   const tokens: Record<string, Principal> = { admin: { name: 'user:admin@acme.example', permissions: '*' } };
   // Only the policies that the bootstrap writes give these accounts anything.
@@ -81,6 +83,7 @@ async function followPage(kind: ForgeKind, hasProject: boolean) {
   edit(cwd, 'playbook.yaml', 'stack: shop, project: acme-shop', 'project: "{{ workload.project }}"');
   if (hasProject) edit(cwd, 'playbook.yaml', / +(parent|billing_account): .*\n/g, '');
   else edit(cwd, 'playbook.yaml', ORG, 'folders/77');
+  if (workflow !== undefined) edit(cwd, 'playbook.yaml', /^workflow:.*/ms, `workflow:\n${workflow}`);
   for (const [stack, project] of Object.entries(PROJECTS)) edit(cwd, `envs/${stack}.yaml`, 'acme-ci', project);
   const auth = 'auth: { type: bearer, token_env: INFRA_TOKEN }';
   edit(cwd, 'bootstrap.yaml', 'auth: { type: gcp_adc }', `${auth}\n  endpoint: ${cloud.url}`);
@@ -247,10 +250,17 @@ test.each([
   async (kind, hasProject, later) => {
     const team = await followPage(kind, hasProject);
     await team.merge(/app\/service: created/);
-    expect(await team.night()).not.toMatch(/UNCHECKED|NOT_VISIBLE|PARTIAL_SEARCH/);
+    expect(await team.night()).not.toMatch(INCOMPLETE);
     expect(team.forge.issues).toEqual([]);
     await addBucket(team);
     await expectLeastAccess(team);
     await later(team);
   },
 );
+
+test('the first night is quiet too without a step for the project, and without a database', async () => {
+  const team = await followPage('gitlab', true, BUCKET);
+  await team.merge(/files: created/);
+  expect.soft(await team.night()).not.toMatch(INCOMPLETE);
+  expect(team.forge.issues).toEqual([]);
+});

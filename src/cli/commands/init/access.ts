@@ -32,7 +32,7 @@ export interface AccessUpdate extends Omit<DerivedAccess, 'entries'> {
 }
 
 const NEW_FILE = `# infra init --access adds to this file, and removes nothing. Your own grants go under additions in the bootstrap.
-#   projects        where the environment's steps are
+#   projects        where the environment's steps are; orphans does not report these
 #   apis            what the bootstrap enables, by project
 #   reads           the permissions of each custom role
 #   grants          the roles, by resource and identity

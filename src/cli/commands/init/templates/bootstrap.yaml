@@ -17,8 +17,8 @@ workload:
   location: __location__
   # A name can pass to a stranger when a repository is renamed or deleted. The id can't.
   repository_id: "__repositoryId__"
-  # Google wants apikeys and cloudasset in the caller's own project, even for a search of another one.
-  apis: [apikeys, cloudasset, cloudresourcemanager, iam, iamcredentials, logging, storage, sts]
+  # Google wants apikeys, cloudasset and sqladmin in the caller's own project, even for a search of another one.
+  apis: [apikeys, cloudasset, cloudresourcemanager, iam, iamcredentials, logging, sqladmin, storage, sts]
 
   # infra init --access reads the next three values, and never changes this file.
   # The organisation's number. It holds the custom role that reads new projects.
