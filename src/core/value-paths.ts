@@ -13,6 +13,7 @@ export type Keys = readonly string[];
  * map's key may be `constructor`.
  */
 export function memberAt(value: Json | undefined, keys: Keys): Json | undefined;
+export function memberAt(value: Value | undefined, keys: Keys): Value | undefined;
 export function memberAt(value: Rendered | undefined, keys: Keys): Rendered | undefined;
 export function memberAt(value: Rendered | undefined, keys: Keys): Rendered | undefined {
   let member = value;

@@ -6,7 +6,7 @@ import { rolesIn } from '../role-files.mjs';
 const OUT = new URL('../../../src/providers/google/preflight/roles.json', import.meta.url);
 /** The verbs of the permissions that a write of infra can need. */
 const WRITES =
-  /^(create|update|delete|drop|undelete|move|set|enable|disable|add|remove|attach|detach|expand|switchTo|resize|upgrade|pause|resume|start|stop|actAs|use(ReadOnly)?$)/;
+  /^(create|update|delete|drop|undelete|move|set|enable|disable|add|remove|attach|detach|expand|switchTo|resize|upgrade|pause|resume|start|stop|actAs|bindPrivateDNS|targetWithPeeringZone|downloadArtifacts|use(ReadOnly)?$)/;
 /** Google grants these to its own agents, never to a caller. */
 const FOR_AGENTS = /serviceAgent|Agent$/i;
 

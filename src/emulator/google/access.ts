@@ -32,6 +32,9 @@ const ROLES: Readonly<Record<string, RegExp>> = {
     /^(compute\.(networks|subnetworks|addresses|globalAddresses|routers|routes)|servicenetworking\.services)\./,
   'roles/compute.networkUser': /^compute\.(networks|subnetworks)\.(get|list|use\w*)$/,
   'roles/compute.imageUser': /^compute\.images\.(get|list|useReadOnly)$/,
+  'roles/compute.loadBalancerServiceUser': /^compute\.(b|regionB)ackend(Buckets|Services)\.(get|list|use)$/,
+  'roles/artifactregistry.reader': /^artifactregistry\.\w+\.(get|list|downloadArtifacts)$/,
+  'roles/resourcemanager.projectIamAdmin': /^resourcemanager\.projects\.[gs]etIamPolicy$/,
   'roles/iam.serviceAccountAdmin':
     /^iam\.serviceAccounts\.(create|update|delete|undelete|disable|enable|get|list|[gs]etIamPolicy)$/,
   'roles/run.developer': /^run\.\w+\.(?!setIamPolicy)/,

@@ -1,30 +1,71 @@
 // Google checks that the creator of a resource may use the resources that it names.
-import { objectAt, objectsAt } from '../../json.ts';
+import { isList, isObject, type Json, ownEntry } from '../../json.ts';
 import { requireHeld } from '../store/access.ts';
-import { about, idOf, kindOf, type StoreRequest, stored } from '../store/request.ts';
+import { about, kindOf, type StoreRequest, stored } from '../store/request.ts';
 import { imageOfFamily } from '../store/services/compute-catalog.ts';
 import { referencedName } from '../store/services/compute-common.ts';
 
-const COMPUTE_USES = {
-  subnetwork: 'compute.subnetworks.use',
-  sourceImage: 'compute.images.useReadOnly',
-  sourceSnapshot: 'compute.snapshots.useReadOnly',
+/** By the last key of a field: the end of the permission on the resource that it names. */
+const COMPUTE_USES: Readonly<Record<string, string>> = {
+  defaultService: 'use',
+  healthChecks: 'useReadOnly',
+  instanceTemplate: 'useReadOnly',
+  service: 'use',
+  sourceImage: 'useReadOnly',
+  sourceSnapshot: 'useReadOnly',
+  subnetwork: 'use',
+  urlMap: 'use',
 };
+const REGIONAL = /\/regions\/[^/]+\/(backendServices|healthChecks|urlMaps)\//;
+const IMAGE = /^([\w-]+)-docker\.pkg\.dev\/([^/]+)\/([^/]+)\/.*/;
 
-/** It checks only the stored resources of other projects. A public image is not stored. */
+interface Use {
+  readonly service: string;
+  readonly name: string;
+  readonly permission: string;
+}
+
+/** It checks only stored resources. A public image is not stored. */
 export function checkUses(request: StoreRequest): void {
   const { world, method, body } = request;
   if (!world.knobs.realistic || method === 'GET' || stored(request) !== undefined) return;
-  const requireUse = (name: string, permission: string) => {
-    if (stored(request, name) && !name.startsWith(`projects/${idOf(request, 'projects')}/`))
-      requireHeld(about(request, name), permission);
-  };
-  if (kindOf(request) === 'pubsub.subscriptions') requireUse(String(body['topic']), 'pubsub.topics.attachSubscription');
-  if (request.service !== 'compute') return;
-  const disks = objectsAt(body, 'disks').map((disk) => objectAt(disk, 'initializeParams') ?? {});
-  for (const part of [body, ...objectsAt(body, 'networkInterfaces'), ...disks])
-    for (const [field, permission] of Object.entries(COMPUTE_USES)) {
-      const name = referencedName(part[field], request) ?? '';
-      requireUse(referencedName(imageOfFamily(name, request), request) ?? name, permission);
-    }
+  for (const { service, name, permission } of textFields(body).flatMap((one) => useIn(one, request) ?? [])) {
+    const used = about({ ...request, service }, name);
+    if (stored(used) !== undefined) requireHeld(used, permission);
+  }
+}
+
+interface TextField {
+  readonly keys: readonly string[];
+  readonly text: string;
+}
+
+function textFields(value: Json | undefined, keys: readonly string[] = []): readonly TextField[] {
+  if (typeof value === 'string') return [{ keys, text: value }];
+  if (isList(value)) return value.flatMap((item) => textFields(item, keys));
+  return isObject(value) ? Object.entries(value).flatMap(([key, inner]) => textFields(inner, [...keys, key])) : [];
+}
+
+function useIn({ keys, text }: TextField, request: StoreRequest): Use | undefined {
+  const { service } = request;
+  const [kind, key] = [kindOf(request), keys.at(-1) ?? ''];
+  if (kind === 'pubsub.subscriptions' && key === 'topic')
+    return { service, name: text, permission: 'pubsub.topics.attachSubscription' };
+  if (service === 'run' && key === 'image') {
+    const name = text.replace(IMAGE, 'projects/$2/locations/$1/repositories/$3');
+    return { service: 'artifactregistry', name, permission: 'artifactregistry.repositories.downloadArtifacts' };
+  }
+  if (kind === 'dns.managedZones' && key === 'networkUrl') {
+    const verb = keys[0] === 'peeringConfig' ? 'targetWithPeeringZone' : 'bindPrivateDNSZone';
+    return { service: 'compute', name: referencedName(text, request) ?? '', permission: `dns.networks.${verb}` };
+  }
+  const verb = service === 'compute' && kind !== 'compute.instanceTemplates' ? ownEntry(COMPUTE_USES, key) : undefined;
+  return verb === undefined ? undefined : computeUse(referencedName(text, request) ?? '', verb, request);
+}
+
+function computeUse(linked: string, verb: string, request: StoreRequest): Use {
+  const name = referencedName(imageOfFamily(linked, request), request) ?? linked;
+  const { collection } = about(request, name);
+  const word = REGIONAL.test(name) ? collection.replace(/^./, (first) => `region${first.toUpperCase()}`) : collection;
+  return { service: 'compute', name, permission: `compute.${word}.${verb}` };
 }

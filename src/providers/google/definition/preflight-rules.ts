@@ -33,16 +33,6 @@ export interface OwnNeed {
   readonly declared: Value | undefined;
 }
 
-/** A resource of the same service that a create names, and the permission to use it. */
-export interface UsedResource {
-  readonly name: string;
-  readonly permission: string;
-  /** The name stands for another resource, as a family does for its newest image. */
-  readonly isAlias: boolean;
-  /** Why the write may succeed without the permission. */
-  readonly doubt?: string;
-}
-
 /** `services/<service>/preflight.ts` exports these as `preflight`. They load only with the preflight. */
 export interface PreflightRules {
   /** The first word of the service's permissions, if it differs from the API's name. */
@@ -57,8 +47,6 @@ export interface PreflightRules {
   readonly alsoNeeded?: Readonly<Record<string, readonly AlsoNeeded[]>>;
   /** By kind: all of its permissions, where they don't follow from the method. */
   readonly ownNeeds?: Readonly<Record<string, (write: AskedWrite) => readonly OwnNeed[]>>;
-  /** Only those of other projects are tested. */
-  readonly usedResources?: (kind: string, fields: ValueObject) => readonly UsedResource[];
   /** Whether the caller has the permission on a resource whose `testIamPermissions` gave no answer. */
   readonly fallbackTest?: (name: string, permission: string, reads: Reads) => Promise<boolean | undefined>;
   /** By kind: the role that Google may grant to the creator of a new resource. */

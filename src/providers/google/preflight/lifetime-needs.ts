@@ -1,14 +1,13 @@
 // The access that each step needs from its create to its prune. Unlike a preflight, this knows only the playbooks.
 import type { AccessStep } from '../../../core/documents/pipeline-access.ts';
-import { displayObject } from '../../../core/values/value.ts';
 import type { PlannedWrite } from '../../preflight.ts';
 import { actionNamed, kindOf } from '../actions.ts';
 import { EVERY_WRITE } from '../definition/preflight-rules.ts';
-import { DEPLOYED_IMAGE, LINKED_RESOURCE, permissionsToActAs } from '../services/pipeline-roles.ts';
+import { permissionsToActAs } from '../services/pipeline-roles.ts';
 import { apiOf, projectOf } from './apis.ts';
-import { type Need, needsOf } from './needed-permissions.ts';
+import { needsOf } from './needed-permissions.ts';
 import { collectionsIn, permissionFor } from './permission-names.ts';
-import { genericResource, holdersOf, isContainer, ScopeFinder } from './places.ts';
+import { genericResource, holdersOf, isContainer, type Need, ScopeFinder } from './places.ts';
 import { mainRead, readsOf } from './read-permissions.ts';
 import { preflightRulesOf } from './service-rules.ts';
 
@@ -18,6 +17,8 @@ export interface WriteNeed {
   readonly place: string | null;
   /** The resource in that place on which a grant is enough. */
   readonly holder?: string | undefined;
+  /** The step only uses a resource there. */
+  readonly isUse?: boolean;
 }
 
 export interface StepNeeds extends AccessStep {
@@ -29,10 +30,6 @@ export interface StepNeeds extends AccessStep {
   readonly writes: readonly WriteNeed[];
   /** The resource around its own that takes grants, such as an object's bucket. */
   readonly holder?: string | undefined;
-  /** The projects of the images that it deploys. */
-  readonly registries: readonly string[];
-  /** The projects of the resources that it links to. */
-  readonly linkedProjects: readonly string[];
   /** Set if it declares a project with a parent. */
   readonly creation?: {
     readonly permission: string;
@@ -50,8 +47,12 @@ export function hasKnownNeeds({ declaration }: AccessStep): boolean {
 /** `all` has the steps that may declare the holders of these steps' resources, such as the bucket of a grant. */
 export function lifetimeNeeds(steps: readonly AccessStep[], all: readonly AccessStep[]): readonly StepNeeds[] {
   const declared = [...all, ...steps].filter(({ declaration }) => declaration.action.kind === 'ensure').map(asCreate);
+  // A step may take a link from one that only reads.
+  const described = steps
+    .filter(({ declaration }) => declaration.action.kind === 'read')
+    .map((step): PlannedWrite => ({ ...asCreate(step), change: 'update' }));
   // Without the projects' own steps, each search ends at a project.
-  const places = new ScopeFinder(declared.filter((write) => !isContainer(write)));
+  const places = new ScopeFinder([...declared, ...described].filter((write) => !isContainer(write)));
   const ancestors = new ScopeFinder(declared.filter(isContainer));
   const named = new ScopeFinder([]);
   return steps.map((step) => {
@@ -61,13 +62,12 @@ export function lifetimeNeeds(steps: readonly AccessStep[], all: readonly Access
       api: apiOf(write),
       mainRead: mainRead(write),
       reads: readsOf(write),
-      registries: step.mayWrite ? projectsNamed(write, DEPLOYED_IMAGE) : [],
-      linkedProjects: step.mayWrite ? projectsNamed(write, LINKED_RESOURCE) : [],
     };
     if (isContainer(write)) return { ...common, ...containerNeeds(step, ancestors) };
     const needs = step.mayWrite ? writeNeeds(write, places) : [];
-    const writes = needs.map(({ permission, place }) => ({
+    const writes = needs.map(({ permission, place, used }) => ({
       permission,
+      isUse: used !== undefined,
       place: plainPlace(place.container),
       holder: holdersOf(place, write)[0],
     }));
@@ -131,14 +131,4 @@ function furtherWrites(write: PlannedWrite): readonly string[] {
     .flatMap(([method]) => permissionFor(service, collectionsIn(pattern), method.slice(1)) ?? []);
   if (preflightRulesOf(service).runsAsAccount !== true) return setters;
   return [...setters, ...permissionsToActAs(write.declaration.action.resourceType, resource.fields)];
-}
-
-function projectsNamed(
-  { declaration, desired }: PlannedWrite,
-  { service, pattern, except }: { readonly service: string; readonly pattern: RegExp; readonly except?: RegExp },
-): readonly string[] {
-  if (declaration.action.service !== service) return [];
-  return [...JSON.stringify(displayObject(desired)).matchAll(pattern)]
-    .filter(([link]) => !except?.test(link))
-    .map(([, project]) => `projects/${project}`);
 }

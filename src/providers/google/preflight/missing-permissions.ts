@@ -9,8 +9,8 @@ import { valueOr } from '../read-kit/cached-reads.ts';
 import type { GoogleClient } from '../transport/client.ts';
 import { grantCommand } from '../transport/gcloud-command.ts';
 import type { ApiContext } from './apis.ts';
-import { type Need, needsOf } from './needed-permissions.ts';
-import { containerName, holdersOf, isContainer, ScopeFinder } from './places.ts';
+import { needsOf } from './needed-permissions.ts';
+import { containerName, holdersOf, isContainer, type Need, ScopeFinder } from './places.ts';
 import { roleHas, roleMayHave, smallestRole } from './roles.ts';
 import { preflightRulesOf } from './service-rules.ts';
 import { type Held, testPermissions } from './test-permissions.ts';
@@ -72,19 +72,20 @@ export class Access {
     return Promise.all(
       needs.map(async ({ all }, index) => {
         const found = await Promise.all((asked[index] ?? []).map((question) => this.#judge(question)));
-        const unnamed = all.some(({ permission }) => permission === undefined) ? [UNNAMED] : [];
+        const unnamed = all.filter(({ permission }) => permission === undefined).map(unnamedPermission);
         return [...found.filter((finding) => finding !== null), ...unnamed];
       }),
     );
   }
 
   /** The permission test for one need. Null if there is nothing to test. */
-  #question(write: PlannedWrite, { permission, place, doubt }: Need): Question | null {
+  #question(write: PlannedWrite, need: Need): Question | null {
+    const { permission, place } = need;
     if (permission === undefined) return null;
     const gained = place.created.filter((one) => this.#own.has(one)).flatMap((one) => CREATOR_GETS[typeOf(one)] ?? []);
     return gained.some((role) => roleHas(role, permission))
       ? null
-      : { write, permission, place, doubt, holders: holdersOf(place, write) };
+      : { ...need, write, permission, holders: holdersOf(place, write) };
   }
 
   async #ask(questions: readonly Question[], whom: (question: Question) => string | null | undefined): Promise<void> {
@@ -99,6 +100,13 @@ export class Access {
     return this.#answers.get(resource ?? '')?.get(permission);
   }
 
+  /** Google may refuse the test to a caller without any role there, as is usual in the project of a used resource. */
+  #heldOnContainer({ permission, place, used }: Question): Held | undefined {
+    const held = this.#held(place.container, permission);
+    const isStranger = typeof held === 'object' && held.code === 'PERMISSION_DENIED';
+    return isStranger && used !== undefined ? false : held;
+  }
+
   async #heldOnResource({ permission, place: { resource }, holders }: Question): Promise<Held | undefined> {
     const tested = this.#held(holders[0], permission);
     if (typeof tested === 'boolean' || resource === undefined) return tested;
@@ -109,7 +117,7 @@ export class Access {
   async #judge(question: Question): Promise<PreflightFinding | null> {
     const { permission, place, holders } = question;
     const [holder] = holders;
-    const above = this.#held(place.container, permission);
+    const above = this.#heldOnContainer(question);
     if (above === true) return null;
     const own = await this.#heldOnResource(question);
     if (own === true) return null;
@@ -188,7 +196,10 @@ export class Access {
 
 const ABOVE_PROJECTS = /^(folders|organizations)\//;
 
-const UNNAMED: PreflightFinding = { answer: 'unknown', detail: 'infra does not know the permission for this request.' };
+function unnamedPermission({ used }: Need): PreflightFinding {
+  const what = used === undefined ? 'the permission for this request' : `whether you need a permission to use ${used}`;
+  return { answer: 'unknown', detail: `infra does not know ${what}.` };
+}
 
 function unanswered(permission: string, on: string, why: Diagnostic | undefined): PreflightFinding {
   const detail = `Google did not say whether you have ${permission} on ${on}. ${why?.detail ?? ''}`.trim();

@@ -7,20 +7,13 @@ import type { Resource } from '../generic/model/resource.ts';
 import { splitFullName } from '../iam/requests.ts';
 import { containerService } from '../names.ts';
 import { ACT_AS, accountsIn } from '../services/iam/acting-as.ts';
-import { ownerOf, relativeName } from '../tables/names.ts';
+import { relativeName } from '../tables/names.ts';
 import type { ApiRequest } from '../transport/client.ts';
 import { collectionsIn, permissionFor } from './permission-names.ts';
-import { existing, genericResource, isContainer, isKnownName, type ResourceScope, type ScopeFinder } from './places.ts';
+import { existing, genericResource, isContainer, type Need, type ResourceScope, type ScopeFinder } from './places.ts';
 import { knownPermission } from './roles.ts';
 import { PAYLOAD_ACCESS, preflightRulesOf } from './service-rules.ts';
-
-/** A permission that a write needs. Undefined: infra does not know which one Google checks. */
-export interface Need {
-  readonly permission: string | undefined;
-  readonly place: ResourceScope;
-  /** Why the write may succeed although the permission is missing there. */
-  readonly doubt?: string | undefined;
-}
+import { useNeeds } from './use-needs.ts';
 
 /**
  * The permissions for a write's requests, and for the secret payloads that it reads. The plan has made all other reads
@@ -60,7 +53,7 @@ function requestNeeds(write: PlannedWrite, places: ScopeFinder): readonly Need[]
       ...own,
       ...furtherNeeds(write, resource, requests, places),
       ...accountsUsed(write, resource, requests, places),
-      ...foreignUses(write, resource, requests, places),
+      ...useNeeds(write, resource, requests, places),
     ];
   }
   const listed = kind.permissions[usualVerb(write)];
@@ -137,30 +130,6 @@ function furtherNeeds(
       const named = places.of(`//${resource.collection.service}.googleapis.com/${name}`, write.desired[field]);
       return { permission, place: named.container === null ? places.around(write) : named };
     });
-}
-
-function foreignUses(
-  write: PlannedWrite,
-  { collection, fields, project }: Resource,
-  requests: readonly ApiRequest[],
-  places: ScopeFinder,
-): Need[] {
-  const hasLink = (value: unknown, name: string) => JSON.stringify(value ?? {}).includes(`${name}"`);
-  const isNewLink = (name: string) =>
-    requests.some(({ body }) => hasLink(body, name)) && !hasLink(write.observation?.resource, name);
-  const { service } = collection;
-  return (preflightRulesOf(service).usedResources?.(write.declaration.action.resourceType, fields) ?? [])
-    .filter(({ name }) => isKnownName(name, write) && ownerOf(name) !== `projects/${project}`)
-    .filter(({ name }) => write.change === 'create' || isNewLink(name))
-    .map(({ permission, name, isAlias, doubt }) =>
-      isAlias
-        ? {
-            permission,
-            place: places.of(ownerOf(name)),
-            doubt: `the resource behind ${name} may have grants of its own`,
-          }
-        : { permission, place: places.of(`//${service}.googleapis.com/${name}`), doubt },
-    );
 }
 
 /** A value that is unknown until apply counts as on. */

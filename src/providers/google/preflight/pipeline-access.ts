@@ -23,10 +23,8 @@ import {
   creatorGrant,
   DATA_VIEWERS,
   DELETES_PROJECT,
-  DEPLOYED_IMAGE,
   GRANTED_ABOVE_PROJECTS,
   isPublicRead,
-  LINKED_RESOURCE,
   LINKS_BILLING,
   OWN_PROJECT_ROLE,
   POWERS,
@@ -189,8 +187,6 @@ class EnvironmentAccess {
     this.#add(['projects'], this.#projects.map(idOf));
     this.#enableApis();
     this.#grantWrites();
-    this.#grantRegistries();
-    this.#nameForeignLinks();
     const { newProjects, ownProject } = this.#pipeline;
     const readFrom = ({ place }: StepNeeds) => newProjects.get(place ?? '') ?? place ?? '';
     for (const [place, steps] of groupBy(this.#needs, readFrom)) this.#grantReads(place, steps);
@@ -238,7 +234,8 @@ class EnvironmentAccess {
         .flatMap((need) => this.#grantable(step, need) ?? []),
     );
     const own = this.#pipeline.projectsFor(this.#needs.filter(({ mayWrite }) => mayWrite));
-    const isDerived = ({ place, permission }: PlacedWrite) => own.includes(place) || permission === LINKS_BILLING;
+    const isDerived = ({ place, permission }: PlacedWrite) =>
+      permission === LINKS_BILLING || (own.includes(place) && (place !== ownProject || fitsOwnProject({ permission })));
     for (const [place, there] of groupBy(writes.filter(isDerived), (one) => one.place))
       this.#grant(place, applier, place === ownProject ? [OWN_PROJECT_ROLE] : rolesFor(there));
     const foreign = writes.filter((one) => !isDerived(one));
@@ -260,14 +257,17 @@ class EnvironmentAccess {
   }
 
   /** Null if the bootstrap can't or must not grant this write. It then says why. */
-  #grantable(step: StepNeeds, { place, permission, holder }: WriteNeed): PlacedWrite | null {
+  #grantable(step: StepNeeds, need: WriteNeed): PlacedWrite | null {
+    const { place, permission, isUse } = need;
     const { newProjects, ownProject, bootstrap } = this.#pipeline;
     if (!this.#admits(place, [step])) return null;
-    if ([place, step.place].includes(ownProject) && !fitsOwnProject({ permission }))
+    const writesInOwnProject = step.place === ownProject || (place === ownProject && !isUse);
+    if (writesInOwnProject && !fitsOwnProject(need))
       this.#pipeline.warn(
         `In the pipeline's own project ${bootstrap.project}, no write beyond ${OWN_PROJECT_ROLE} is derived, since it could reach the log and the identities. Move these steps to another project, with the resources that they use.`,
         [step],
       );
+    else if (permission === undefined && isUse) this.#nameUnknownUse(step, place);
     else if (permission === undefined) this.#noAnswer('infra does not know the permissions', [step]);
     else if (!isDerivable(permission)) this.#noAnswer(`no role that infra may derive has ${permission}`, [step]);
     else if (newProjects.has(place))
@@ -275,7 +275,7 @@ class EnvironmentAccess {
         `another environment creates ${idOf(place)}. Once it exists, list it under existing_projects in ${bootstrap.file}`,
         [step],
       );
-    else return { step, place, permission, holder };
+    else return { ...need, step, place, permission };
     return null;
   }
 
@@ -295,29 +295,13 @@ class EnvironmentAccess {
     );
   }
 
-  #grantRegistries(): void {
-    const { applier } = this.#environment;
-    for (const step of this.#needs)
-      for (const place of step.registries.filter((one) => this.#admits(one, [step]))) {
-        if (!this.#projects.includes(place)) this.#propose(place, applier, [DEPLOYED_IMAGE.role], [step]);
-        else if (!this.#pipeline.newProjects.has(place)) this.#grant(place, applier, [DEPLOYED_IMAGE.role]);
-      }
-  }
-
-  /** Names the links into other projects for which no table has a permission. */
-  #nameForeignLinks(): void {
+  /** Names a step that uses another project's resource with an unknown permission, unless the applier has a role there. */
+  #nameUnknownUse(step: StepNeeds, project: string): void {
     const { additions, file } = this.#pipeline.bootstrap;
     const added = additions.filter(({ identity }) => identity === this.#environment.applier);
-    const isCovered = (project: string, { writes }: StepNeeds) =>
-      writes.some(({ place }) => place === project) ||
-      this.#projects.includes(project) ||
-      added.some(({ place }) => `${place}/`.includes(`${project}/`));
-    for (const step of this.#needs)
-      for (const project of step.linkedProjects.filter((one) => !isCovered(one, step)))
-        this.#noAnswer(
-          `the applier may need a role to use a resource of ${project}, such as ${LINKED_RESOURCE.exampleRole}. Grant it under additions in ${file}`,
-          [step],
-        );
+    if (this.#projects.includes(project) || added.some(({ place }) => `${place}/`.includes(`${project}/`))) return;
+    const why = `the applier may need a role to use a resource of ${project}. Grant it under additions in ${file}`;
+    this.#noAnswer(why, [step]);
   }
 
   /** The applier gets the planner's reads, because it plans again. */

@@ -15,6 +15,16 @@ export interface ResourceScope {
   readonly resource?: ResourceName | undefined;
 }
 
+/** A permission that a write needs. Undefined: infra does not know which one Google checks. */
+export interface Need {
+  readonly permission: string | undefined;
+  readonly place: ResourceScope;
+  /** The name of the resource, if the write only uses it. */
+  readonly used?: string;
+  /** Why the write may succeed although the permission is missing there. */
+  readonly doubt?: string | undefined;
+}
+
 export interface ResourceName {
   readonly service: string;
   readonly name: string;

@@ -2,7 +2,7 @@
 
 import { displayObject, type ValueObject } from '../../../core/values/value.ts';
 import { bindingUrn } from './cloudresourcemanager/binding.ts';
-import { PUBLIC_IMAGE } from './compute/used-resources.ts';
+import { isPublicImage } from './compute/usable-resources.ts';
 import { ACT_AS, namesAccount } from './iam/acting-as.ts';
 
 /** It reads the hierarchy. A project's custom role can't have most of these permissions. */
@@ -56,7 +56,7 @@ export const PREDEFINED_VIEWERS: Readonly<Record<string, string>> = {
 };
 
 export const isPublicRead = (permission: string, place: string) =>
-  permission.startsWith('compute.images.') && PUBLIC_IMAGE.test(`${place}/global/images/`);
+  permission.startsWith('compute.images.') && isPublicImage(`${place}/global/images/`);
 
 /** By kind: the permission that reads it, where that is not named after its collection. */
 export const READ_WITH: Readonly<Record<string, string>> = {
@@ -86,22 +86,6 @@ const RUNS_AS_DEFAULT_ACCOUNT =
 export function permissionsToActAs(kind: string, fields: ValueObject): readonly string[] {
   return RUNS_AS_DEFAULT_ACCOUNT.test(kind) || namesAccount(displayObject(fields)) ? [ACT_AS] : [];
 }
-
-/** Cloud Run refuses an image that the deployer can't read. The pattern finds its project, unless that is Google's own. */
-export const DEPLOYED_IMAGE = {
-  service: 'run',
-  pattern:
-    /"image":"(?:[\w-]+-docker\.pkg\.dev|(?:\w+\.)?gcr\.io)\/(?!(?:cloudrun|google-samples)\/)([a-z][a-z\d-]+)\//g,
-  role: 'roles/artifactregistry.reader',
-};
-
-/** Compute Engine may check any link of a body, beyond those that the preflight knows. A peer's network needs no role. */
-export const LINKED_RESOURCE = {
-  service: 'compute',
-  pattern: /projects\/([a-z][a-z\d-]+)\/(?:global|regions|zones)\/(?!networks\/)[\w-]+\//g,
-  except: PUBLIC_IMAGE,
-  exampleRole: 'roles/compute.networkUser',
-};
 
 /** The URN of the grant that Google gives the account which creates a project. */
 export function creatorGrant(resource: string, account: { readonly id: string; readonly project: string }): string {

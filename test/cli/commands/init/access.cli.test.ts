@@ -17,6 +17,8 @@ const step = (name: string, action: string, input: object, more = {}) => ({
 });
 const TOPIC = step('topic', 'pubsub.topics.ensure', { name: 'orders-{{ infra.stack }}' });
 const BUCKET = step('files', 'storage.buckets.ensure', { name: 'acme-{{ infra.stack }}', location: 'EU' });
+const runService = (image: string) =>
+  step('app', 'run.services.ensure', { name: 'app', template: { containers: [{ image }] } });
 const projectIn = (parent: string) =>
   step('project', 'cloudresourcemanager.projects.ensure', { project_id: '{{ infra.project }}', parent });
 
@@ -111,8 +113,16 @@ test("the right to use another project's resource is printed for that resource a
       networkInterfaces: [{ subnetwork }],
     });
   const { cwd, derive, grants } = await repository([
-    machine('shared', 'projects/acme-host/regions/europe-west1/subnetworks/main', 'acme-images'),
-    machine('plain', 'main', 'debian-cloud'),
+    step('subnet', 'compute.subnetworks.describe', {
+      name: 'projects/acme-host/regions/europe-west1/subnetworks/main',
+    }),
+    machine('shared', '{{ steps.subnet.resource.selfLink }}', 'acme-cloud'),
+    runService('europe-west1-docker.pkg.dev/acme-ci/images/app:1'),
+    step('share', 'file.instances.ensure', {
+      name: 'projects/{{ infra.project }}/locations/europe-west1-b/instances/share',
+      fileShares: [{ name: 'files', sourceBackup: 'projects/acme-vault/locations/europe-west1/backups/daily' }],
+    }),
+    machine('plain', 'own', 'debian-cloud'),
     step('news', 'pubsub.subscriptions.ensure', { name: 'news', topic: 'projects/acme-bus/topics/news' }),
     step('map', 'compute.urlMaps.ensure', {
       name: 'projects/{{ infra.project }}/global/urlMaps/map',
@@ -120,18 +130,40 @@ test("the right to use another project's resource is printed for that resource a
     }),
   ]);
   const printed = await derive();
-  expect(printed.match(/No answer.*/g)).toEqual([expect.stringMatching(/acme-edge.*dev:map/)]);
+  expect(printed.match(/No answer.*/g)).toEqual([expect.stringMatching(/acme-vault.*dev:share/)]);
   expect(printed).not.toContain('plain');
-  const foreignGrants = async () => (await grants()).match(/(?<=apply-dev ).*acme-(host|images|bus).*/g)?.sort();
+  const foreignGrants = async () => (await grants()).match(/(?<=apply-dev )roles\/\w+\..* .*acme-(?!dev).*/g)?.sort();
   expect(await foreignGrants()).toBeUndefined();
   accept(cwd, printed);
   expect(await foreignGrants()).toEqual([
-    'roles/compute.imageUser projects/acme-images',
+    'roles/artifactregistry.reader //artifactregistry.googleapis.com/projects/acme-ci/locations/europe-west1/repositories/images',
+    'roles/compute.imageUser projects/acme-cloud',
+    'roles/compute.loadBalancerServiceUser //compute.googleapis.com/projects/acme-edge/global/backendServices/web',
     'roles/compute.networkUser //compute.googleapis.com/projects/acme-host/regions/europe-west1/subnetworks/main',
     'roles/pubsub.subscriber //pubsub.googleapis.com/projects/acme-bus/topics/news',
   ]);
   edit(cwd, 'bootstrap.yaml', /\/\/compute.*main/, 'projects/acme-host');
   expect(await derive()).not.toContain('not derived');
+});
+
+test("the right to use a resource of the environment's own project is derived, although no step declares it", async () => {
+  const { grants } = await repository([
+    runService('gcr.io/{{ infra.project }}/app:1'),
+    step('proxy', 'compute.targetHttpsProxies.ensure', {
+      name: 'projects/{{ infra.project }}/global/targetHttpsProxies/web',
+      urlMap: 'web',
+    }),
+    step('web', 'compute.instances.ensure', {
+      name: 'projects/{{ infra.project }}/zones/europe-west1-b/instances/web',
+      disks: [{ boot: true, initializeParams: { sourceSnapshot: 'global/snapshots/daily' } }],
+    }),
+  ]);
+  expect((await grants()).match(/(?<=apply-dev roles\/)(artifactregistry|compute)\S+/g)?.sort()).toEqual([
+    'artifactregistry.reader',
+    'compute.instanceAdmin',
+    'compute.loadBalancerAdmin',
+    'compute.storageAdmin',
+  ]);
 });
 
 test("an object's readers are only printed, for its bucket", async () => {

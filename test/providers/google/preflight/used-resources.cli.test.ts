@@ -13,15 +13,21 @@ const SNAPSHOT = `${LIBRARY}/global/snapshots/daily`;
 const DISK = `${LIBRARY}/zones/europe-west1-b/disks/origin`;
 const MACHINE = `${PROJECT}/zones/europe-west1-b/instances/web`;
 const TOPIC = `${HOST}/topics/news`;
+const NETWORK = `https://www.googleapis.com/compute/v1/${HOST}/global/networks/main`;
+const backend = (id: string) => `${HOST}/global/backendServices/${id}`;
+const repository = (id: string) => `${HOST}/locations/europe-west1/repositories/${id}`;
+const OWN_CHECK = `${PROJECT}/global/healthChecks/alive`;
 const DEBIAN = image('family/debian-12', 'projects/debian-cloud');
 
 const openCloud = rewinding(async () => {
-  const services = ['compute.googleapis.com', 'pubsub.googleapis.com'];
+  const services = ['artifactregistry', 'compute', 'dns', 'file', 'pubsub', 'run'].map(
+    (one) => `${one}.googleapis.com`,
+  );
   const resources = { [HOST]: [], [LIBRARY]: ['compute.images.list', 'compute.snapshots.list'] };
   const cloud = await openRealisticCloud({
     holdsPolls: true,
     tokens: {
-      [TOKEN]: { name: ME, permissions: '*', resources },
+      [TOKEN]: { name: ME, permissions: '*', lacks: ['compute.healthChecks.useReadOnly'], resources },
       'someone-else': { name: 'user:admin@acme.example', permissions: '*' },
     },
     seed: {
@@ -33,10 +39,10 @@ const openCloud = rewinding(async () => {
       })),
     },
   });
-  const grant = (role: string, name: string) =>
+  const grant = (role: string, name: string, service = 'compute') =>
     google(role, 'iam.bindings.ensure', {
-      resource: `//compute.googleapis.com/${name}`,
-      role: `roles/compute.${role}`,
+      resource: `//${service}.googleapis.com/${name}`,
+      role: `roles/${service}.${role}`,
       member: ME,
     });
   await applyAsAdmin(cloud, [
@@ -51,7 +57,12 @@ const openCloud = rewinding(async () => {
         ipCidrRange: `10.${index}.0.0/24`,
       }),
       google(`image_${id}`, 'compute.images.ensure', { name: image(id), family: id, sourceDisk: DISK }),
+      google(`backend_${id}`, 'compute.backendServices.ensure', { name: backend(id) }),
+      google(`repository_${id}`, 'artifactregistry.repositories.ensure', { name: repository(id), format: 'DOCKER' }),
     ]),
+    google('alive', 'compute.healthChecks.ensure', { name: OWN_CHECK, type: 'TCP', tcpHealthCheck: { port: 80 } }),
+    grant('loadBalancerServiceUser', backend('ours')),
+    grant('reader', repository('ours'), 'artifactregistry'),
     grant('networkUser', subnet('ours')),
     grant('imageUser', image('ours')),
   ]);
@@ -68,13 +79,30 @@ const machine = (subnetwork: string, sourceImage?: string) =>
   google('it', 'compute.instances.ensure', { name: MACHINE, ...properties(subnetwork, sourceImage) });
 const disk = (source: object) =>
   google('it', 'compute.disks.ensure', { name: `${PROJECT}/zones/europe-west1-b/disks/data`, ...source });
+const urlMap = (defaultService: string) =>
+  google('it', 'compute.urlMaps.ensure', { name: `${PROJECT}/global/urlMaps/web`, defaultService });
+const service = (id: string, more = {}) =>
+  google('it', 'run.services.ensure', {
+    name: `${PROJECT}/locations/europe-west1/services/app`,
+    template: { containers: [{ image: `europe-west1-docker.pkg.dev/acme-host/${id}/app:1`, ...more }] },
+  });
+const zone = (config: object) =>
+  google('it', 'dns.managedZones.ensure', {
+    name: `${PROJECT}/managedZones/inside`,
+    dnsName: 'acme.internal.',
+    description: 'Inside',
+    visibility: 'private',
+    ...config,
+  });
 
 /** The preflight's answer, and then the response to the write itself. */
 async function askAndSend(step: Step) {
   const { first, plan } = await preflight(await openCloud(), [step]);
   const [call] = plan.steps[0]?.would_call ?? [];
   const { method, url, body } = call as { method: string; url: string; body: object };
-  const sent = await fetch(url, { method, headers: { authorization: `Bearer ${TOKEN}` }, body: JSON.stringify(body) });
+  const host = `${plan.steps[0]?.action.split('.')[1]}.googleapis.com`;
+  const headers = { authorization: `Bearer ${TOKEN}`, 'x-forwarded-host': host };
+  const sent = await fetch(url, { method, headers, body: JSON.stringify(body) });
   return { ...first, status: sent.status, text: await sent.text() };
 }
 
@@ -86,7 +114,18 @@ it.each([
     'pubsub.topics.attachSubscription',
     google('it', 'pubsub.subscriptions.ensure', { name: `${PROJECT}/subscriptions/news`, topic: TOPIC }),
   ],
-])('refuses a create that lacks %s in another project', async (permission, step) => {
+  ['compute.backendServices.use', urlMap(backend('theirs'))],
+  ['artifactregistry.repositories.downloadArtifacts', service('theirs')],
+  ['dns.networks.bindPrivateDNSZone', zone({ privateVisibilityConfig: { networks: [{ networkUrl: NETWORK }] } })],
+  ['dns.networks.targetWithPeeringZone', zone({ peeringConfig: { targetNetwork: { networkUrl: NETWORK } } })],
+  [
+    'compute.healthChecks.useReadOnly',
+    google('it', 'compute.backendServices.ensure', {
+      name: `${PROJECT}/global/backendServices/web`,
+      healthChecks: ['global/healthChecks/alive'],
+    }),
+  ],
+])('refuses a create that lacks %s on a resource that it uses', async (permission, step) => {
   expect(await askAndSend(step)).toMatchObject({
     answer: 'no',
     missing: [permission],
@@ -98,8 +137,36 @@ it.each([
 it.each([
   ['a subnet and an image with grants of their own', machine(subnet('ours'), image('ours')), 'yes'],
   ['a family whose image has the grant', disk({ sourceImage: image('family/ours') }), 'unknown'],
+  ['a backend with a grant of its own', urlMap(backend('ours')), 'unknown'],
+  ['a repository with a grant of its own', service('ours'), 'yes'],
 ])('does not refuse %s', async (_, step, answer) => {
   expect(await askAndSend(step)).toMatchObject({ answer, status: 200 });
+});
+
+const share = (network: string, more = {}) =>
+  google('it', 'file.instances.ensure', {
+    name: `${PROJECT}/locations/europe-west1-b/instances/files`,
+    tier: 'BASIC_HDD',
+    networks: [{ network }],
+    fileShares: [{ name: 'files', capacityGb: 1024, ...more }],
+  });
+
+it.each([
+  ['compute.networks.use is missing on projects/acme-host', share(`${HOST}/global/networks/main`)],
+  ['backups/daily', share('main', { sourceBackup: `${HOST}/locations/europe-west1/backups/daily` })],
+])("can't tell for any other link into another project: %s", async (words, step) => {
+  const { first, reasons } = await preflight(await openCloud(), [step]);
+  expect(first?.answer).toBe('unknown');
+  expect(reasons).toEqual([expect.stringContaining(words)]);
+});
+
+it("asks nothing for a name that only Google's agent or the application uses", async () => {
+  const cloud = await openCloud();
+  const kmsKeyName = `${LIBRARY}/locations/europe-west1/keyRings/main/cryptoKeys/disks`;
+  for (const step of [disk({ diskEncryptionKey: { kmsKeyName } }), service('ours', { args: [DISK] })]) {
+    expect((await preflight(cloud, [step])).first?.answer).toBe('yes');
+    expect(questionsOf(cloud).join()).not.toContain(LIBRARY);
+  }
 });
 
 it('asks nothing about a public image', async () => {

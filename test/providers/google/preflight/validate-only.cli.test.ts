@@ -8,7 +8,7 @@ const service = (container = {}, tool = {}) =>
   google(
     'web',
     'run.services.ensure',
-    { name: NAME, template: { containers: [{ image: 'gcr.io/acme/web', ...container }] } },
+    { name: NAME, template: { containers: [{ image: 'gcr.io/acme-web/web', ...container }] } },
     tool,
   );
 const writesOf = ({ emulator }: Cloud) => emulator.requests.filter(({ method, path }) => isWrite(`${method} ${path}`));
@@ -17,7 +17,7 @@ const VALIDATED = { answer: 'yes', validated: true };
 describe('validateOnly', () => {
   it.each([
     ['create', [], [service()], []],
-    ['update', [service()], [service({ image: 'gcr.io/acme/next' })], []],
+    ['update', [service()], [service({ image: 'gcr.io/acme-web/next' })], []],
     ['delete', [service()], [topic('kept')], ['--prune']],
   ])('sends the very request of a %s, and changes nothing', async (change, before, after, flags) => {
     const cloud = await openAs();
@@ -50,7 +50,7 @@ describe('validateOnly', () => {
 
   it('hides an undeclared live value that a refusal quotes', async () => {
     const cloud = await openAs();
-    const containers = [{ image: 'gcr.io/acme/old', env: [{ name: 'UPSTREAM', value: 'set-by-hand-4711' }] }];
+    const containers = [{ image: 'gcr.io/acme-web/old', env: [{ name: 'UPSTREAM', value: 'set-by-hand-4711' }] }];
     await fetch(`${cloud.emulator.url}/v2/${NAME.replace(/\/web$/, '?serviceId=web')}`, {
       method: 'POST',
       headers: { authorization: 'Bearer someone-else', 'x-forwarded-host': 'run.googleapis.com' },
@@ -129,11 +129,11 @@ describe('validateOnly', () => {
   it('does not send back a secret of the live resource', async () => {
     const cloud = await openAs();
     await applyAsAdmin(cloud, [service()]);
-    const containers = [{ image: 'gcr.io/acme/web', env: [{ name: 'DB_PASSWORD', value: 'set-by-someone-else' }] }];
+    const containers = [{ image: 'gcr.io/acme-web/web', env: [{ name: 'DB_PASSWORD', value: 'set-by-someone-else' }] }];
     const headers = { authorization: 'Bearer someone-else', 'x-forwarded-host': 'run.googleapis.com' };
     const body = JSON.stringify({ template: { containers } });
     expect((await fetch(`${cloud.emulator.url}/v2/${NAME}`, { method: 'PATCH', headers, body })).status).toBe(200);
-    await preflight(cloud, [service({ image: 'gcr.io/acme/next' })]);
+    await preflight(cloud, [service({ image: 'gcr.io/acme-web/next' })]);
     expect(JSON.stringify(cloud.emulator.requests)).not.toContain('set-by-someone-else');
   });
 

@@ -1,5 +1,5 @@
 import { EVERY_WRITE, type PreflightRules } from '../../definition/preflight-rules.ts';
-import { isUsableSubnet, usedResources } from './used-resources.ts';
+import { isUsable } from './usable-resources.ts';
 
 const NETWORK_POLICY = { permission: 'compute.networks.updatePolicy', field: 'network' };
 const NEW_MACHINES = { on: ['create', 'update'], ifSent: /"(instanceTemplate|versions)":/ } as const;
@@ -17,8 +17,7 @@ export const preflight: PreflightRules = {
     'compute.routes': [{ ...NETWORK_POLICY, on: ['create'] }],
     'compute.subnetworks': [{ ...NETWORK_POLICY, on: ['create'] }],
   },
-  usedResources,
-  fallbackTest: isUsableSubnet,
+  fallbackTest: isUsable,
   runsAsAccount: true,
   runsNewCode: /\/instances\/[^/]+\/(setMetadata|setServiceAccount|attachDisk)$/,
   enabledIn: 'own project',

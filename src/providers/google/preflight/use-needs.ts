@@ -1,0 +1,59 @@
+// The permissions that a write needs on the other resources that it names.
+import { eachLeaf, memberAt, textsIn } from '../../../core/value-paths.ts';
+import { referencesIn, type Value } from '../../../core/values/value.ts';
+import type { PlannedWrite } from '../../preflight.ts';
+import type { Resource } from '../generic/model/resource.ts';
+import { type UsedResource, usedResource } from '../services/used-resources.ts';
+import { mayShareProject, ownerOf, relativeName } from '../tables/names.ts';
+import type { ApiRequest } from '../transport/client.ts';
+import { collectionsIn, permissionFor } from './permission-names.ts';
+import { genericResource, isKnownName, type Need, type ScopeFinder } from './places.ts';
+
+/** A guess counts only in another project, where the caller's own roles say nothing. */
+export function useNeeds(
+  write: PlannedWrite,
+  { fields, project }: Resource,
+  requests: readonly ApiRequest[],
+  places: ScopeFinder,
+): readonly Need[] {
+  const own = `projects/${project}`;
+  const isNew = newTextTest(write, requests);
+  const needs: Need[] = [];
+  eachLeaf(fields, (text, keys) => {
+    if (typeof text !== 'string') return;
+    const field = `${write.declaration.action.resourceType} ${keys.join('.').replace(/\.\d+/g, '')}`;
+    const used = usedResource(field, declaredName(memberAt(write.desired, keys), places) ?? text, own);
+    if (used === undefined || !isKnownName(used.name, write) || !isNew(text)) return;
+    if (!used.isGuess || !mayShareProject(used.name, own)) needs.push(needFor(used, places));
+  });
+  return needs;
+}
+
+/** Whether the write sends a text that the live resource lacks. */
+function newTextTest({ change, observation }: PlannedWrite, requests: readonly ApiRequest[]) {
+  if (change === 'create') return () => true;
+  const sent = requests.flatMap(({ body }) => textsIn(body));
+  const live = textsIn(observation?.resource);
+  const isAmong = (all: readonly string[], text: string) => all.some((one) => one.endsWith(relativeName(text)));
+  return (text: string) => isAmong(sent, text) && !isAmong(live, text);
+}
+
+/** For a link that only the apply will know: the name in the step that it comes from. */
+function declaredName(value: Value | undefined, places: ScopeFinder): string | undefined {
+  const link = referencesIn(value ?? null).find(({ path }) => path.endsWith('selfLink'));
+  const step = link && places.writeAt(link.address);
+  const name = step && genericResource(step)?.name;
+  return step && name && isKnownName(name, step) ? name : undefined;
+}
+
+function needFor({ service, name, needs, isGuess, isAlias, doubt }: UsedResource, places: ScopeFinder): Need {
+  const permissionTo = (verb: string) => permissionFor(service, collectionsIn(name), verb);
+  // The API tables have policy methods even for networks, on which no role lets anybody grant.
+  const hasOwnGrants = !isAlias && permissionTo('setIamPolicy') !== undefined;
+  return {
+    permission: needs.includes('.') ? needs : permissionTo(needs),
+    place: places.of(hasOwnGrants ? `//${service}.googleapis.com/${name}` : ownerOf(name)),
+    used: name,
+    doubt: isGuess ? `Google may not ask for it to use ${name}` : doubt,
+  };
+}
