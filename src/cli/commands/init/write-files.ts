@@ -60,20 +60,11 @@ export async function init(request: Pick<Invocation, 'host' | 'flags'>, ask: Ask
   const { host, flags } = request;
   if (flags.access && (await writtenBootstrap(host.cwd)) !== null) await requireBootstrap(host.cwd);
   const config = (await exists(join(host.cwd, 'infra.yaml'))) ? await readConfiguration(request) : null;
-  const stack = flags.stack ?? (config && mainStack(config));
   const playbooks = config === null ? [] : await configuredPaths(host.cwd, config);
-  const yandexFile = await yandexPlaybook(host.cwd, playbooks);
-  const cloud = chooseCloud(flags, yandexFile);
-  refuseYandexPipeline(flags, cloud, yandexFile);
-  // Beside a Yandex playbook, a terminal is not asked for a pipeline either.
-  const ci = yandexFile === null ? flags.ci : 'none';
-  const collected = await collectAnswers({ ...flags, stack, ci }, cloud, ask);
+  const stack = flags.stack ?? (config && mainStack(config));
+  const collected = await checkedAnswers({ host, flags: { ...flags, stack } }, playbooks, ask);
   if (collected === null) return null;
-  const { answers } = collected;
-  refuseFolderAsProject(answers.project, flags);
-  if (flags.previews && answers.ci === 'none')
-    throw failure('USAGE', '--previews is for a pipeline.', 'add --ci github or --ci gitlab');
-  if (answers.ci !== 'none') await requireRepositoryRoot(host.cwd);
+  const { answers, cloud } = collected;
   const stacks = config?.project?.stacks ?? null;
   const names = [answers.stack, ...(stacks?.keys() ?? [])];
   const bootstrap = answers.ci === 'none' ? USUAL_BOOTSTRAP : await bootstrapName(host.cwd, names, playbooks);
@@ -103,6 +94,25 @@ export async function init(request: Pick<Invocation, 'host' | 'flags'>, ask: Ask
     .map((one) => ({ ...one, paths: written.filter((path) => filled[path]?.includes(one.text)) }))
     .filter(({ paths }) => paths.length > 0);
   return { written, kept, placeholders, access: written.length > 0 || flags.access ? access : null, nextSteps };
+}
+
+/** Null if the person gave up. Throws DiagnosticError for answers that don't fit each other or the folder. */
+async function checkedAnswers(
+  { host, flags }: Pick<Invocation, 'host' | 'flags'>,
+  playbooks: readonly string[],
+  ask: Ask,
+) {
+  const yandexFile = await yandexPlaybook(host.cwd, playbooks);
+  const cloud = chooseCloud(flags, yandexFile);
+  refuseYandexPipeline(flags, cloud, yandexFile);
+  // Beside a Yandex playbook, a terminal is not asked for a pipeline either.
+  const ci = yandexFile === null ? flags.ci : 'none';
+  const collected = await collectAnswers({ ...flags, ci }, cloud, ask);
+  if (collected === null) return null;
+  refuseFolderAsProject(collected.answers.project, flags);
+  if (collected.answers.ci !== 'none') await requireRepositoryRoot(host.cwd);
+  else if (flags.previews) throw failure('USAGE', '--previews is for a pipeline.', 'add --ci github or --ci gitlab');
+  return { ...collected, cloud };
 }
 
 /** `init` makes dev the default stack, and puts the main stack in the environment after it. */
