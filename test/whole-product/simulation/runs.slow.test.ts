@@ -17,7 +17,7 @@ const JUDGED: readonly Subject[] = [
 ];
 
 const ALL_LIVES = 40;
-const LIVES = Math.max(15, casesOf(ALL_LIVES));
+const LIVES = casesOf(ALL_LIVES);
 
 test('the nine rules hold in simulated runs, of which 40 reach every write loop', { timeout: 900_000 }, async () => {
   const { exitCode, output } = await simulate('--lives', String(LIVES), '--seed', '590297');

@@ -16,7 +16,7 @@ function worlds(...args: string[]) {
 }
 
 test('pairs of choices pass in small worlds', { timeout: 900_000 }, async () => {
-  const names = sampleOf([...coverOfPairs(allWorlds()), ...coverOfPairs(accessWorlds())], 3).map(nameOf);
+  const names = sampleOf([...coverOfPairs(allWorlds()), ...coverOfPairs(accessWorlds())], 5).map(nameOf);
   const { exitCode, all } = await worlds('--pairs', '--brief', ...names);
   expect(all).toContain(`${names.length} worlds, 0 failed`);
   expect(exitCode).toBe(0);
