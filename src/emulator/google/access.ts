@@ -32,6 +32,8 @@ const ROLES: Readonly<Record<string, RegExp>> = {
     /^(compute\.(networks|subnetworks|addresses|globalAddresses|routers|routes)|servicenetworking\.services)\./,
   'roles/compute.networkUser': /^compute\.(networks|subnetworks)\.(get|list|use\w*)$/,
   'roles/compute.imageUser': /^compute\.images\.(get|list|useReadOnly)$/,
+  'roles/compute.loadBalancerAdmin':
+    /^compute\.(global|region)?(addresses|backend\w+|forwardingRules|healthChecks|networkEndpointGroups|ssl\w+|target\w+Proxies|urlMaps)\./i,
   'roles/compute.loadBalancerServiceUser': /^compute\.(b|regionB)ackend(Buckets|Services)\.(get|list|use)$/,
   'roles/artifactregistry.reader': /^artifactregistry\.\w+\.(get|list|downloadArtifacts)$/,
   'roles/resourcemanager.projectIamAdmin': /^resourcemanager\.projects\.[gs]etIamPolicy$/,

@@ -1,6 +1,6 @@
 // Google checks that the creator of a resource may use the resources that it names.
 import { isList, isObject, type Json, ownEntry } from '../../json.ts';
-import { requireHeld } from '../store/access.ts';
+import { computeCollection, requireHeld } from '../store/access.ts';
 import { about, kindOf, type StoreRequest, stored } from '../store/request.ts';
 import { imageOfFamily } from '../store/services/compute-catalog.ts';
 import { referencedName } from '../store/services/compute-common.ts';
@@ -16,7 +16,6 @@ const COMPUTE_USES: Readonly<Record<string, string>> = {
   subnetwork: 'use',
   urlMap: 'use',
 };
-const REGIONAL = /\/regions\/[^/]+\/(backendServices|healthChecks|urlMaps)\//;
 const IMAGE = /^([\w-]+)-docker\.pkg\.dev\/([^/]+)\/([^/]+)\/.*/;
 
 interface Use {
@@ -65,7 +64,6 @@ function useIn({ keys, text }: TextField, request: StoreRequest): Use | undefine
 
 function computeUse(linked: string, verb: string, request: StoreRequest): Use {
   const name = referencedName(imageOfFamily(linked, request), request) ?? linked;
-  const { collection } = about(request, name);
-  const word = REGIONAL.test(name) ? collection.replace(/^./, (first) => `region${first.toUpperCase()}`) : collection;
-  return { service: 'compute', name, permission: `compute.${word}.${verb}` };
+  const collection = computeCollection(name, about(request, name).collection);
+  return { service: 'compute', name, permission: `compute.${collection}.${verb}` };
 }

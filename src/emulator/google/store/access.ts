@@ -22,7 +22,7 @@ const RESPELLED: readonly (readonly [RegExp, string])[] = [
   [/^(compute\.\w+Policies\.get)(Rule|Association)$/, '$1'],
   [/^(compute\.instanceGroups\.list)Instances$/, '$1'],
   [/^(compute\.instanceGroups)\.(add|remove)Instances$/, '$1.update'],
-  [/^(compute\.networkEndpointGroups)\.listNetworkEndpoints$/, '$1.get'],
+  [/^(compute\.\w+EndpointGroups)\.listNetworkEndpoints$/, '$1.get'],
   [/^dns\.rrsets\./, 'dns.resourceRecordSets.'],
   [/^secretmanager\.secrets\.addVersion$/, 'secretmanager.versions.add'],
   [/^servicenetworking\.connections\.list$/, 'servicenetworking.services.get'],
@@ -40,12 +40,22 @@ const ALSO_CHECKED: readonly (readonly [RegExp, string])[] = [
 /** Services that work in a project where nobody enabled them. */
 const ALWAYS_ON = /^(cloudresourcemanager|essentialcontacts|iam|logging|orgpolicy|serviceusage|storage)$/;
 
+const NAMED_GLOBAL = /\/global\/(addresses|forwardingRules|networkEndpointGroups)\b/;
+const NAMED_REGIONAL =
+  /\/regions\/[^/]+\/(backendServices|healthChecks|networkEndpointGroups|sslCertificates|targetHttps?Proxies|urlMaps)\b/;
+
+/** The collection as Compute's permissions name it: `globalAddresses`, `regionUrlMaps`. */
+export function computeCollection(name: string, collection: string): string {
+  const scope = NAMED_GLOBAL.test(name) ? 'global' : NAMED_REGIONAL.test(name) ? 'region' : null;
+  return scope === null ? collection : collection.replace(/^./, (first) => scope + first.toUpperCase());
+}
+
 function permissionFor({ service, collection, method, verb, id, name }: StoreRequest): string {
   const called = verb === 'iam' ? `${method === 'PUT' ? 'set' : 'get'}IamPolicy` : verb;
   // Pub/Sub creates with PUT.
   const usual = service === 'pubsub' && method === 'PUT' ? 'create' : (ownEntry(VERBS, method) ?? 'update');
   const act = called ?? (method === 'GET' && id === undefined ? 'list' : usual);
-  const kind = service === 'compute' && name.includes('/global/addresses') ? 'globalAddresses' : collection;
+  const kind = service === 'compute' ? computeCollection(name, collection) : collection;
   return RESPELLED.reduce((spelt, [pattern, own]) => spelt.replace(pattern, own), `${service}.${kind}.${act}`);
 }
 
