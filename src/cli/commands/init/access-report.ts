@@ -24,7 +24,7 @@ export function accessLines(
     ...section(`No playbook needs these any more. ${revoke}`, entryLines(unneeded, wrap)),
     ...warnings.flatMap((text) => ['', ...wrap(`Warning: ${text}`, '')]),
     ...section(
-      `These grants are needed, but not derived. If you accept them, put them under additions in ${bootstrapFile}:`,
+      `These grants are needed, but not derived. If you accept them, and once their resources exist, put them under additions in ${bootstrapFile}:`,
       proposalLines(proposals),
     ),
   ];

@@ -65,14 +65,20 @@ export function lifetimeNeeds(steps: readonly AccessStep[], all: readonly Access
     };
     if (isContainer(write)) return { ...common, ...containerNeeds(step, ancestors) };
     const needs = step.mayWrite ? writeNeeds(write, places) : [];
-    const writes = needs.map(({ permission, place, used }) => ({
-      permission,
-      isUse: used !== undefined,
-      place: plainPlace(place.container),
-      holder: holdersOf(place, write)[0],
-    }));
+    const { container } = places.around(write);
     const [holder] = holdersOf(named.around(write), write);
-    return { ...common, place: plainPlace(places.around(write).container), holder, writes };
+    const writes = needs.map(({ permission, place, used }) => {
+      const isUse = used !== undefined;
+      // The place of a resource that a step declares has only its project.
+      const declaredHolder = !isUse && place.container === container ? holder : undefined;
+      return {
+        permission,
+        isUse,
+        place: plainPlace(place.container),
+        holder: holdersOf(place, write)[0] ?? declaredHolder,
+      };
+    });
+    return { ...common, place: plainPlace(container), holder, writes };
   });
 }
 

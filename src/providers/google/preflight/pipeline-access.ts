@@ -20,8 +20,8 @@ import {
   API_CONSUMER,
   BILLING_READER,
   BROWSER,
+  BUCKET_READERS,
   creatorGrant,
-  DATA_VIEWERS,
   DELETES_PROJECT,
   GRANTED_ABOVE_PROJECTS,
   isPublicRead,
@@ -55,7 +55,7 @@ export const deriveAccess: DeriveAccess = (given, bootstrap) => {
   const pipeline = new Pipeline(environments, bootstrap);
   for (const environment of environments) new EnvironmentAccess(environment, pipeline).derive();
   const proposals = distinct(pipeline.proposals).map((grant) => ({ ...grant, mark: markOf(grant.role) }));
-  const warnings = [...sharedProjects(environments, bootstrap), ...pipeline.warnings()];
+  const warnings = [...sharedProjects(environments, pipeline), ...pipeline.warnings()];
   return { entries: distinct(pipeline.entries), proposals, warnings };
 };
 
@@ -81,10 +81,13 @@ function projectsOf(needs: readonly StepNeeds[]): readonly string[] {
   return [...new Set(needs.map(({ place }) => place ?? '').filter(isProject))];
 }
 
-function sharedProjects(environments: readonly Environment[], { previewProject }: BootstrapValues): readonly string[] {
+function sharedProjects(environments: readonly Environment[], pipeline: Pipeline): readonly string[] {
+  const { previewProject } = pipeline.bootstrap;
   const writers = environments.flatMap(({ name, applier, needs }) => {
     const projects =
-      applier === PREVIEWER ? [`projects/${previewProject}`] : projectsOf(needs.filter(({ mayWrite }) => mayWrite));
+      applier === PREVIEWER
+        ? [`projects/${previewProject}`]
+        : pipeline.projectsFor(needs.filter(({ mayWrite }) => mayWrite));
     return projects.map((project) => ({ name, applier, project }));
   });
   return [...groupBy(writers, ({ project }) => project)]
@@ -126,10 +129,14 @@ class Pipeline {
     );
   }
 
-  /** The projects of an environment with these steps. A grant in another environment's project does not make it one. */
+  /**
+   * The projects of an environment with these steps. A step inside a resource, such as a zone's record or a secret's
+   * grant, does not make a project one of them. Nor does a grant on another environment's project.
+   */
   projectsFor(steps: readonly StepNeeds[]): readonly string[] {
-    const withResources = projectsOf(steps.filter(declaresResource));
-    return projectsOf(steps).filter((one) => withResources.includes(one) || !this.#resourceProjects.includes(one));
+    const direct = steps.filter(({ holder }) => holder === undefined);
+    const withResources = projectsOf(direct.filter(declaresResource));
+    return projectsOf(direct).filter((one) => withResources.includes(one) || !this.#resourceProjects.includes(one));
   }
 
   warn(text: string, steps: readonly AccessStep[]): void {
@@ -158,7 +165,7 @@ class Pipeline {
     this.proposals.push(grant);
     const why = isOrganization(place)
       ? 'it would hold in the whole organisation. Where you can, use a folder'
-      : "it would reach beyond the environment's projects";
+      : "it could reach beyond the environment's projects";
     this.warn(`A grant on ${place} is only printed below, because ${why}.`, steps);
   }
 }
@@ -177,7 +184,7 @@ class EnvironmentAccess {
     this.#previewProject = environment.applier === PREVIEWER ? `projects/${pipeline.bootstrap.previewProject}` : null;
     this.#needs = environment.needs
       .filter((step) => isManaged(step) || !isPublicRead(step.mainRead ?? '', step.place ?? ''))
-      .filter((step) => this.#admits(step.place, [step]));
+      .filter((step) => this.#undeclaredBucketOf(step) === null && this.#admits(step.place, [step]));
     this.#projects = pipeline.projectsFor(this.#needs.filter(isManaged));
   }
 
@@ -187,6 +194,7 @@ class EnvironmentAccess {
     this.#add(['projects'], this.#projects.map(idOf));
     this.#enableApis();
     this.#grantWrites();
+    this.#proposeOnBuckets();
     const { newProjects, ownProject } = this.#pipeline;
     const readFrom = ({ place }: StepNeeds) => newProjects.get(place ?? '') ?? place ?? '';
     for (const [place, steps] of groupBy(this.#needs, readFrom)) this.#grantReads(place, steps);
@@ -295,6 +303,22 @@ class EnvironmentAccess {
     );
   }
 
+  /** For a step in a bucket that no step declares. Its name does not tell its project. */
+  #undeclaredBucketOf({ place, holder, mainRead = '' }: StepNeeds) {
+    const reader = BUCKET_READERS[mainRead];
+    return place === null && holder && reader && this.#previewProject === null ? { name: holder, reader } : null;
+  }
+
+  #proposeOnBuckets(): void {
+    for (const step of this.#environment.needs) {
+      const bucket = this.#undeclaredBucketOf(step);
+      if (bucket === null) continue;
+      const writes = step.writes.flatMap(({ permission, holder }) => (holder === bucket.name && permission) || []);
+      this.#propose(bucket.name, this.#environment.applier, smallestRoles(writes), [step]);
+      for (const identity of this.#readers) this.#propose(bucket.name, identity, [bucket.reader], [step]);
+    }
+  }
+
   /** Names a step that uses another project's resource with an unknown permission, unless the applier has a role there. */
   #nameUnknownUse(step: StepNeeds, project: string): void {
     const { additions, file } = this.#pipeline.bootstrap;
@@ -345,7 +369,7 @@ class EnvironmentAccess {
     const { mainRead, holder: place } = step;
     if (mainRead === undefined) this.#noAnswer('infra does not know the permissions', [step]);
     if (mainRead === undefined || !READS_DATA.test(mainRead) || this.#previewProject !== null) return;
-    const role = DATA_VIEWERS[collectionOf(mainRead)];
+    const role = BUCKET_READERS[mainRead];
     if (role !== undefined && place !== undefined) {
       const readers = step.mayWrite ? [PLANNER, WATCHER] : this.#readers;
       const lacking = readers

@@ -46,8 +46,13 @@ export const POWERS: Readonly<Record<string, RegExp>> = {
 export const READS_DATA =
   /[./](\w*(objects|entities|documents|messages|rows|credentials|tokens|keyvaluemapentries|appkeys)|(developer|appgroup)?apps|conversations|fhirResources|logEntries|memories|parameterVersions|sessions|userCreds|variables)\.\w+$/i;
 
-/** By collection: the role that a team can grant on the resource that holds such data. */
-export const DATA_VIEWERS: Readonly<Record<string, string>> = { 'storage.objects': 'roles/storage.objectViewer' };
+/** By permission: the role that a team can grant on a single bucket. */
+export const BUCKET_READERS: Readonly<Record<string, string>> = {
+  'storage.buckets.get': 'roles/storage.bucketViewer',
+  'storage.buckets.getIamPolicy': 'roles/iam.securityReviewer',
+  'storage.objects.get': 'roles/storage.objectViewer',
+  'storage.objects.list': 'roles/storage.objectViewer',
+};
 
 /** Google refuses a custom role with a permission of these collections, so their viewers are granted. */
 export const PREDEFINED_VIEWERS: Readonly<Record<string, string>> = {

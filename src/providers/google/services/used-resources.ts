@@ -38,7 +38,7 @@ const CHECKED_FIELDS: readonly (readonly [field: RegExp, needs: string])[] = [
 /** The caller needs nothing for a name in these fields. */
 const UNCHECKED_FIELDS: readonly RegExp[] = [
   // A peer's network needs no role, and beside a subnet only the subnet's counts.
-  /^compute\.\S+ (.*\.)?network(Url)?$/,
+  /^(cloudfunctions|composer|compute|container|run)\.\S+ (.*\.)?network(Url)?$/,
   // Only the application reads these texts.
   /[ .](annotations|args|command|description|env|environmentVariables|labels|metadata|substitutions)(\.|$)/,
   // These only describe traffic.

@@ -104,6 +104,43 @@ test("a grant in prod's project does not make it dev's project", async () => {
   expect(printed).toMatch(/projects\/acme-prod is only printed.*dev:images/);
 });
 
+const grantOn = (resource: string, role: string) =>
+  step('grant', 'iam.bindings.ensure', { resource, role, member: 'group:{{ infra.stack }}@acme.example' });
+
+test("a step inside another project's resource gets only a printed grant, on that resource", async () => {
+  const secret = '//secretmanager.googleapis.com/projects/acme-host/secrets/shared';
+  const zone = 'projects/acme-prod/managedZones/acme';
+  const { cwd, derive, grants } = await repository([
+    TOPIC,
+    grantOn(secret, 'roles/secretmanager.secretAccessor'),
+    step(
+      'zone',
+      'dns.managedZones.ensure',
+      { name: zone, dnsName: 'acme.example.' },
+      { when: "{{ infra.stack == 'prod' }}" },
+    ),
+    step('record', 'dns.managedZones.rrsets.ensure', {
+      name: `${zone}/rrsets/{{ infra.stack }}.acme.example./A`,
+      rrdatas: ['192.0.2.1'],
+    }),
+  ]);
+  const ofDev = async () => (await grants()).match(/(?<=apply-dev roles.)(dns|secret).*/g)?.sort();
+  const printed = await derive();
+  expect(await ofDev()).toBeUndefined();
+  expect(printed).not.toContain('share the project');
+  accept(cwd, printed);
+  expect(await ofDev()).toEqual([`dns.editor //dns.googleapis.com/${zone}`, `secretmanager.admin ${secret}`]);
+});
+
+test('the access to a bucket that no step declares is printed', async () => {
+  const { cwd, derive, grants } = await repository([TOPIC, grantOn('gs://acme-old', 'roles/storage.objectViewer')]);
+  accept(cwd, await derive());
+  expect((await grants()).match(/.*(?= \S+acme-old)/g)).toEqual(
+    expect.arrayContaining(['apply-dev roles/storage.admin', 'plan roles/iam.securityReviewer']),
+  );
+  expect(await derive()).not.toMatch(/No answer|not derived/);
+});
+
 test("the right to use another project's resource is printed for that resource alone", async () => {
   const machine = (name: string, subnetwork: string, images: string) =>
     step(name, 'compute.instances.ensure', {
@@ -224,7 +261,7 @@ test("a subnet's grant gets a role that a project can hold", async () => {
     role: 'roles/compute.networkUser',
     member: 'user:ann@acme.example',
   });
-  expect((await repository([user])).read()).toContain('roles/compute.networkAdmin');
+  expect((await repository([TOPIC, user])).read()).toContain('roles/compute.networkAdmin');
 });
 
 test('previews get nothing outside their project', async () => {
