@@ -108,3 +108,13 @@ test('the plan job fails only beside the file of values, and not if the plan gra
   rmSync(join(cwd, 'pipeline-access.yaml'));
   expect(await exitWith('roles/pubsub.publisher', PLANNER)).toBe(0);
 });
+
+test("a grant's refused read is tested on its bucket", async () => {
+  const { cwd, env, declare } = await openShop();
+  declare({ step: 'old', action: 'google.storage.buckets.ensure', input: { name: 'acme-old', location: 'EU' } });
+  await planAndApply('playbook.yaml', { cwd, env: { ...env, INFRA_TOKEN: 'of-admin' } });
+  const input = { resource: 'gs://acme-old', role: 'roles/storage.objectViewer', member: 'group:a@acme.example' };
+  declare({ step: 'grant', action: 'google.iam.bindings.ensure', input });
+  const { stdout } = await infraInside(['plan', 'playbook.yaml', '--format', 'json'], { cwd, env });
+  expect(stdout).toMatch(/lacks storage.buckets.getIamPolicy on \S+acme-old.*infra init --access/s);
+});

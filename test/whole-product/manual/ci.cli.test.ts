@@ -57,7 +57,7 @@ async function followPage(kind: ForgeKind, hasProject: boolean, workflow?: strin
     organizations: [{ id: '123456789012', displayName: 'acme.example' }],
     billingAccounts: [{ id: BILLING }],
     folders: [{ id: '77', displayName: 'shop', parent: ORG }],
-    projects: Object.values<string>(hasProject ? PROJECTS : {}).map((projectId) => ({
+    projects: Object.values<string>(hasProject ? { ...PROJECTS, other: 'acme-other' } : {}).map((projectId) => ({
       projectId,
       parent: ORG,
       billingAccountName: `billingAccounts/${BILLING}`,
@@ -95,6 +95,7 @@ async function followPage(kind: ForgeKind, hasProject: boolean, workflow?: strin
     // New APIs and roles take minutes to work, and a preflight does not wait for them.
     await timing.sleep(600_000);
   };
+  rmSync(join(cwd, onPage(/Delete the example's `(.*?)`/)));
   await grantAccess();
   const { steps } = JSON.parse(await succeed('plan bootstrap.yaml --format json', admin));
   const declared = new Map<string, Declared>(
@@ -153,7 +154,7 @@ async function followPage(kind: ForgeKind, hasProject: boolean, workflow?: strin
       policy: { etag, bindings: change(bindings) },
     });
   };
-  return { forge, cwd, grantAccess, signsIn, tryJob, runJobs, merge, night, send, byHand, editProdPolicy };
+  return { cloud, forge, cwd, grantAccess, signsIn, tryJob, runJobs, merge, night, send, byHand, editProdPolicy };
 }
 
 type Team = Awaited<ReturnType<typeof followPage>>;
@@ -261,6 +262,34 @@ test.each([
 test('the first night is quiet too without a step for the project, and without a database', async () => {
   const team = await followPage('gitlab', true, BUCKET);
   await team.merge(/files: created/);
-  expect.soft(await team.night()).not.toMatch(INCOMPLETE);
+  expect(await team.night()).not.toMatch(INCOMPLETE);
   expect(team.forge.issues).toEqual([]);
+});
+
+test('a step in a project where the pipeline has no role stops the merge before its first write', async () => {
+  const { cloud, forge, cwd, runJobs, tryJob } = await followPage('github', true, BUCKET);
+  const foreign = BUCKET.replace('step: files', 'step: other, project: acme-other');
+  appendFileSync(join(cwd, 'playbook.yaml'), foreign.replace('-files', '-{{ infra.stack }}'));
+  const pull = forge.open();
+  await runJobs({ name: 'pull_request', pull });
+  const merged = forge.merge(pull);
+  const remedy = expect.stringMatching(/infra-apply-prod-4711@.*storage\.buckets\.create.*infra init --access/s);
+  const stopped = await tryJob(merged);
+  expect(stopped).toEqual({ code: 4, output: remedy });
+  expect(stopped.output).not.toContain('files: created');
+
+  // If Google answers no test, only the write shows it.
+  cloud.addFault({ path: 'testIamPermissions', action: { kind: 'respond', status: 404 } });
+  expect(await tryJob(merged)).toEqual({ code: 7, output: remedy });
+});
+
+test('the shipped load balancer applies with the derived access', async () => {
+  const modules = [
+    '{ step: project, use: infra/project, with: { project: "{{ infra.project }}", services: [compute, iam, run] } }',
+    '{ step: app, use: infra/run-service, with: { image: us-docker.pkg.dev/cloudrun/container/hello, access: load-balancer } }',
+    '{ step: web, use: infra/https-load-balancer, with: { service: app, domain: "{{ infra.project }}.acme.example" } }',
+  ];
+  const { merge } = await followPage('gitlab', true, modules.map((one) => `  - ${one}\n`).join(''));
+  await merge(/web\/\S+: created/);
+  await merge(/already as declared/);
 });

@@ -1,9 +1,10 @@
 // Tells a pipeline whose access `init` derives how to get what its account lacks. Other pipelines get no error from here.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Code, type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import { type Code, type Diagnostic, DiagnosticError, diagnostic } from '../../../core/diagnostics.ts';
 import { type JsonObject, listAt, objectOf, textAt } from '../../../core/values/value.ts';
 import { ACCESS_FILE } from '../../../playbook/config/pipeline-access.ts';
+import { escapeText } from '../../../views/text.ts';
 import { readsAccessFile, writtenBootstrap } from '../init/bootstrap-name.ts';
 import type { JobRequest } from './job-flags.ts';
 
@@ -16,13 +17,14 @@ export function missingReads(job: JobRequest, plan: JsonObject): Promise<Diagnos
   );
 }
 
-export function missingWrites(job: JobRequest, report: JsonObject): Promise<Diagnostic | null> {
-  return remedyFor(
-    job,
-    report,
-    'PREFLIGHT_REFUSED',
-    `${job.host.env['INFRA_SERVICE_ACCOUNT'] || "The job's account"} can't apply this plan, so nothing was changed.`,
-  );
+/** Throws DiagnosticError if the preflight has stopped the apply. After a denied write, the apply's exit code stays. */
+export async function explainMissingWrites(job: JobRequest, report: JsonObject): Promise<void> {
+  const account = job.host.env['INFRA_SERVICE_ACCOUNT'] || "The job's account";
+  const lead = `${account} can't apply this plan, so nothing was changed.`;
+  const refused = await remedyFor(job, report, 'PREFLIGHT_REFUSED', lead);
+  if (refused !== null) throw new DiagnosticError([refused]);
+  const denied = await remedyFor(job, report, 'PERMISSION_DENIED', `${account} lacks access.`);
+  if (denied !== null) job.runner.say(escapeText(`${denied.detail} ${denied.hint}`));
 }
 
 /** The plan below it has each permission. */

@@ -14,7 +14,7 @@ import { count, escapeText } from '../../../views/text.ts';
 import { earlierChange } from './earlier-jobs.ts';
 import type { Job, JobRequest } from './job-flags.ts';
 import { requireStacksInMatrix } from './matrix.ts';
-import { commentOn, missingReads, missingWrites, uncheckedDeletes } from './missing-access.ts';
+import { commentOn, explainMissingWrites, missingReads, uncheckedDeletes } from './missing-access.ts';
 import { drift, orphans } from './nightly.ts';
 import { applyPreview, destroyPreview } from './previews.ts';
 import { isComplete, runVerb, type VerbResult } from './run-verb.ts';
@@ -97,8 +97,7 @@ function exitOfPlanJob({ code, json }: VerbResult): ExitCode {
 async function apply(job: Job): Promise<ExitCode> {
   const digest = job.flags.confirm ?? (await reviewedDigest(job.forge, job.name, clockOf(job)));
   const { code, json } = await runVerb(job, 'apply', ['--confirm', digest, '--actor', job.forge.actor, ...job.words]);
-  const lacking = await missingWrites(job, json);
-  if (lacking !== null) throw new DiagnosticError([lacking]);
+  await explainMissingWrites(job, json);
   const deferred = deferredIn(json);
   if (deferred.length > 0)
     job.runner.say(`Deferred, and not applied: ${deferred.join(', ')}. Open another pull request to review that plan.`);

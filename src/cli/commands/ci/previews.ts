@@ -1,11 +1,11 @@
 // `infra ci preview` and `infra ci destroy`: the ephemeral stack of a pull request, applied without a review.
-import { DiagnosticError, failure } from '../../../core/diagnostics.ts';
+import { failure } from '../../../core/diagnostics.ts';
 import type { PullRequest } from '../../../forge/forge.ts';
 import { previewComment, publishPreview } from '../../../forge/preview-comment.ts';
 import { EXIT, type ExitCode } from '../../../library/exit-codes.ts';
 import { readConfiguration } from '../../../library/workspace/configuration.ts';
 import { flagsOfCommand, type Job } from './job-flags.ts';
-import { missingWrites } from './missing-access.ts';
+import { explainMissingWrites } from './missing-access.ts';
 import { runVerb, type VerbResult } from './run-verb.ts';
 
 export async function applyPreview(job: Job): Promise<ExitCode> {
@@ -28,8 +28,7 @@ export async function applyPreview(job: Job): Promise<ExitCode> {
     pull.number,
     `The preview \`${stack}\` ${state} commit \`${pull.head}\`.\n\n${markdown}`,
   );
-  const lacking = await missingWrites(job, json);
-  if (lacking !== null) throw new DiagnosticError([lacking]);
+  await explainMissingWrites(job, json);
   return code;
 }
 

@@ -5,6 +5,7 @@ import { listOf, objectOf, once, textAt } from '../../../core/values/value.ts';
 import type { PlannedStep, PlannedWrite, PreflightFinding } from '../../preflight.ts';
 import { kindOf } from '../actions.ts';
 import { readPolicy } from '../iam/requests.ts';
+import { idOf } from '../names.ts';
 import { valueOr } from '../read-kit/cached-reads.ts';
 import type { GoogleClient } from '../transport/client.ts';
 import { grantCommand } from '../transport/gcloud-command.ts';
@@ -100,11 +101,13 @@ export class Access {
     return this.#answers.get(resource ?? '')?.get(permission);
   }
 
-  /** Google may refuse the test to a caller without any role there, as is usual in the project of a used resource. */
-  #heldOnContainer({ permission, place, used }: Question): Held | undefined {
-    const held = this.#held(place.container, permission);
-    const isStranger = typeof held === 'object' && held.code === 'PERMISSION_DENIED';
-    return isStranger && used !== undefined ? false : held;
+  /** Google may refuse the test to a caller without any role in a project. It then refuses the project's read too. */
+  async #heldOnContainer({ permission, place: { container } }: Question): Promise<Held | undefined> {
+    const held = this.#held(container, permission);
+    const isRefused = typeof held === 'object' && held.code === 'PERMISSION_DENIED';
+    if (!isRefused || !container?.startsWith('projects/')) return held;
+    const read = await this.#preflight.reads.project(idOf(container));
+    return read.kind === 'failed' && read.status === 403 ? false : held;
   }
 
   async #heldOnResource({ permission, place: { resource }, holders }: Question): Promise<Held | undefined> {
@@ -117,7 +120,7 @@ export class Access {
   async #judge(question: Question): Promise<PreflightFinding | null> {
     const { permission, place, holders } = question;
     const [holder] = holders;
-    const above = this.#heldOnContainer(question);
+    const above = await this.#heldOnContainer(question);
     if (above === true) return null;
     const own = await this.#heldOnResource(question);
     if (own === true) return null;

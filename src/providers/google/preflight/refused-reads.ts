@@ -58,10 +58,12 @@ export async function explainRefusedReads(
   return (await Promise.all(asking)).flat();
 }
 
-/** The step's project. An object's name has none, so its bucket is asked. */
+/** The step's project. A bucket's name has none, so for its object or grant the bucket is asked. */
 function placeToTest(step: PlannedStep): string | null {
   const [project, resource] = [projectOf(step), genericResource(step)];
   if (project !== '') return isKnownName(project, step) ? `projects/${project}` : null;
+  const granted = step.declaration.action.isGrant === true ? textAt(step.desired, 'resource') : '';
+  if (takesGrants(granted)) return granted;
   if (!resource?.collection.kind.includes('.') || !isKnownName(resource.parent, step)) return null;
   const holder = policyResource(`//${resource.collection.service}.googleapis.com/${resource.parent}`);
   return takesGrants(holder) ? holder : null;
