@@ -7,6 +7,7 @@ export interface BootstrapValues {
   readonly file: string;
   /** The pipeline's own project. */
   readonly project: string;
+  readonly logBucket: string | null;
   readonly repositoryId: string;
   readonly organization: string | null;
   readonly previewProject: string | null;

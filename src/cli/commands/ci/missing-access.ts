@@ -50,6 +50,6 @@ async function remedyFor({ host: { cwd } }: JobRequest, report: JsonObject, code
   if (details.length === 0 || !existsSync(join(cwd, ACCESS_FILE))) return null;
   const bootstrap = await writtenBootstrap(cwd);
   if (bootstrap === null || !(await readsAccessFile(cwd, bootstrap))) return null;
-  const hint = `For missing access, run \`infra init --access\`, have an administrator apply ${bootstrap}.yaml, and run this job again.`;
+  const hint = `For missing access, run \`infra init --access\`, add any grants that it leaves to you, have an administrator apply ${bootstrap}.yaml, and run this job again.`;
   return diagnostic(code, [lead, ...new Set(details)].join(' '), { severity: 'error', hint });
 }

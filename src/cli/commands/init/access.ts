@@ -84,6 +84,7 @@ async function readBootstrap(cwd: string, file: string) {
   const number = z.coerce.string().check(z.regex(/^(organizations\/)?\d+$/, 'a number'));
   const workload = z.object({
     project,
+    bucket: z.nullish(z.string()),
     repository_id: number,
     organization: z.nullish(number),
     existing_projects: z.nullish(z.array(project)),
@@ -96,6 +97,7 @@ async function readBootstrap(cwd: string, file: string) {
   return {
     file,
     project: values.project,
+    logBucket: values.bucket ?? null,
     repositoryId: values.repository_id,
     organization: values.organization ?? null,
     previewProject: values.preview?.project ?? null,

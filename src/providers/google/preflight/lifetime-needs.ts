@@ -11,7 +11,7 @@ import { genericResource, holdersOf, isContainer, type Need, ScopeFinder } from 
 import { mainRead, readsOf } from './read-permissions.ts';
 import { preflightRulesOf } from './service-rules.ts';
 
-export interface WriteNeed {
+export interface WriteNeed extends Pick<Need, 'doubt'> {
   /** Undefined if infra does not know it. */
   readonly permission: string | undefined;
   readonly place: string | null;
@@ -67,13 +67,14 @@ export function lifetimeNeeds(steps: readonly AccessStep[], all: readonly Access
     const needs = step.mayWrite ? writeNeeds(write, places) : [];
     const { container } = places.around(write);
     const [holder] = holdersOf(named.around(write), write);
-    const writes = needs.map(({ permission, place, used }) => {
+    const writes = needs.map(({ permission, place, used, doubt }) => {
       const isUse = used !== undefined;
       // The place of a resource that a step declares has only its project.
       const declaredHolder = !isUse && place.container === container ? holder : undefined;
       return {
         permission,
         isUse,
+        doubt,
         place: plainPlace(place.container),
         holder: holdersOf(place, write)[0] ?? declaredHolder,
       };

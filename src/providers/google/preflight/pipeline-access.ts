@@ -33,6 +33,7 @@ import {
   READS_OF_EVERY_PLAN,
   WATCHER_ROLES,
 } from '../services/pipeline-roles.ts';
+import { lastId } from '../tables/names.ts';
 import { BASE_APIS } from './apis.ts';
 import { hasKnownNeeds, lifetimeNeeds, type StepNeeds, type WriteNeed } from './lifetime-needs.ts';
 import { roleHas, rolesWithAny, smallestRole, smallestRoles } from './roles.ts';
@@ -116,7 +117,7 @@ class Pipeline {
     this.bootstrap = bootstrap;
     this.ownProject = `projects/${bootstrap.project}`;
     const needs = environments.flatMap((one) => (one.applier === PREVIEWER ? [] : one.needs));
-    this.#resourceProjects = projectsOf(needs.filter(declaresResource));
+    this.#resourceProjects = projectsOf(needs.filter(declaresWholeResource));
     const organization = bootstrap.organization ?? needs.find(({ guard }) => guard?.requireOrg)?.guard?.requireOrg;
     this.organization = organization ? `organizations/${organization.replace(/.*\//, '')}` : null;
     const existing = [bootstrap.project, bootstrap.previewProject, ...bootstrap.existingProjects];
@@ -130,13 +131,12 @@ class Pipeline {
   }
 
   /**
-   * The projects of an environment with these steps. A step inside a resource, such as a zone's record or a secret's
-   * grant, does not make a project one of them. Nor does a grant on another environment's project.
+   * An environment's projects are those in which it declares a whole resource. If it has only grants and parts, such as
+   * a zone's records, they are the projects of these that no other environment has.
    */
   projectsFor(steps: readonly StepNeeds[]): readonly string[] {
-    const direct = steps.filter(({ holder }) => holder === undefined);
-    const withResources = projectsOf(direct.filter(declaresResource));
-    return projectsOf(direct).filter((one) => withResources.includes(one) || !this.#resourceProjects.includes(one));
+    const own = projectsOf(steps.filter(declaresWholeResource));
+    return own.length > 0 ? own : projectsOf(steps).filter((one) => !this.#resourceProjects.includes(one));
   }
 
   warn(text: string, steps: readonly AccessStep[]): void {
@@ -194,7 +194,7 @@ class EnvironmentAccess {
     this.#add(['projects'], this.#projects.map(idOf));
     this.#enableApis();
     this.#grantWrites();
-    this.#proposeOnBuckets();
+    for (const step of this.#environment.needs) this.#proposeOnBucket(step);
     const { newProjects, ownProject } = this.#pipeline;
     const readFrom = ({ place }: StepNeeds) => newProjects.get(place ?? '') ?? place ?? '';
     for (const [place, steps] of groupBy(this.#needs, readFrom)) this.#grantReads(place, steps);
@@ -247,10 +247,16 @@ class EnvironmentAccess {
     for (const [place, there] of groupBy(writes.filter(isDerived), (one) => one.place))
       this.#grant(place, applier, place === ownProject ? [OWN_PROJECT_ROLE] : rolesFor(there));
     const foreign = writes.filter((one) => !isDerived(one));
-    for (const [place, there] of groupBy(foreign, (one) => one.holder ?? one.place)) {
-      const steps = there.map(({ step }) => step);
-      this.#propose(place, applier, rolesFor(there), steps);
-    }
+    for (const [place, there] of groupBy(foreign, (one) => one.holder ?? one.place)) this.#proposeWrites(place, there);
+  }
+
+  #proposeWrites(place: string, writes: readonly PlacedWrite[]): void {
+    const identity = this.#environment.applier;
+    const steps = writes.map(({ step }) => step);
+    const roles = rolesFor(writes).filter((role) => !this.#pipeline.isAdded({ place, identity, role }));
+    this.#propose(place, identity, roles, steps);
+    if (roles.length > 0 && writes.every(({ doubt }) => doubt !== undefined))
+      this.#pipeline.warn(`The grant on ${place} may be needless: ${writes[0]?.doubt}.`, steps);
   }
 
   /** Moves a need whose role no project can hold. Null if the organisation is unknown, which it then says. */
@@ -309,14 +315,17 @@ class EnvironmentAccess {
     return place === null && holder && reader && this.#previewProject === null ? { name: holder, reader } : null;
   }
 
-  #proposeOnBuckets(): void {
-    for (const step of this.#environment.needs) {
-      const bucket = this.#undeclaredBucketOf(step);
-      if (bucket === null) continue;
-      const writes = step.writes.flatMap(({ permission, holder }) => (holder === bucket.name && permission) || []);
-      this.#propose(bucket.name, this.#environment.applier, smallestRoles(writes), [step]);
-      for (const identity of this.#readers) this.#propose(bucket.name, identity, [bucket.reader], [step]);
+  #proposeOnBucket(step: StepNeeds): void {
+    const bucket = this.#undeclaredBucketOf(step);
+    if (bucket === null) return;
+    const { logBucket, file } = this.#pipeline.bootstrap;
+    if (lastId(bucket.name) === logBucket) {
+      this.#noAnswer(`the pipeline gets no further role on its event log. Move these steps to ${file}`, [step]);
+      return;
     }
+    const writes = step.writes.flatMap(({ permission, holder }) => (holder === bucket.name && permission) || []);
+    this.#propose(bucket.name, this.#environment.applier, smallestRoles(writes), [step]);
+    for (const identity of this.#readers) this.#propose(bucket.name, identity, [bucket.reader], [step]);
   }
 
   /** Names a step that uses another project's resource with an unknown permission, unless the applier has a role there. */
@@ -423,8 +432,9 @@ function isManaged({ declaration }: StepNeeds): boolean {
   return declaration.action.kind !== 'read';
 }
 
-function declaresResource(step: StepNeeds): boolean {
-  return isManaged(step) && kindOf(step.declaration).policyEdit === undefined;
+function declaresWholeResource(step: StepNeeds): boolean {
+  const isPart = step.holder !== undefined || step.declaration.action.resourceType.split('.').length > 2;
+  return isManaged(step) && !isPart && kindOf(step.declaration).policyEdit === undefined;
 }
 
 function fitsOwnProject({ permission }: { readonly permission: string | undefined }): boolean {

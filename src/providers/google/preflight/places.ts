@@ -19,7 +19,7 @@ export interface ResourceScope {
 export interface Need {
   readonly permission: string | undefined;
   readonly place: ResourceScope;
-  /** The name of the resource, if the write only uses it. */
+  /** Set if the write only uses the resource: its name, or other words for it. */
   readonly used?: string;
   /** Why the write may succeed although the permission is missing there. */
   readonly doubt?: string | undefined;

@@ -1,13 +1,14 @@
 // The permissions that a write needs on the other resources that it names.
 import { eachLeaf, memberAt, textsIn } from '../../../core/value-paths.ts';
+import { isHidden } from '../../../core/values/redaction-marks.ts';
 import { referencesIn, type Value } from '../../../core/values/value.ts';
 import type { PlannedWrite } from '../../preflight.ts';
 import type { Resource } from '../generic/model/resource.ts';
-import { type UsedResource, usedResource } from '../services/used-resources.ts';
+import { isCheckedField, type UsedResource, usedResource } from '../services/used-resources.ts';
 import { mayShareProject, ownerOf, relativeName } from '../tables/names.ts';
 import type { ApiRequest } from '../transport/client.ts';
 import { collectionsIn, permissionFor } from './permission-names.ts';
-import { genericResource, isKnownName, type Need, type ScopeFinder } from './places.ts';
+import { existing, genericResource, isKnownName, type Need, type ScopeFinder } from './places.ts';
 
 /** A guess counts only in another project, where the caller's own roles say nothing. */
 export function useNeeds(
@@ -21,10 +22,17 @@ export function useNeeds(
   const needs: Need[] = [];
   eachLeaf(fields, (text, keys) => {
     if (typeof text !== 'string') return;
-    const field = `${write.declaration.action.resourceType} ${keys.join('.').replace(/\.\d+/g, '')}`;
-    const used = usedResource(field, declaredName(memberAt(write.desired, keys), places) ?? text, own);
-    if (used === undefined || !isKnownName(used.name, write) || !isNew(text)) return;
-    if (!used.isGuess || !mayShareProject(used.name, own)) needs.push(needFor(used, places));
+    const path = keys.join('.').replace(/\.\d+/g, '');
+    const field = `${write.declaration.action.resourceType} ${path}`;
+    const declared = memberAt(write.desired, keys) ?? null;
+    const used = usedResource(field, declaredName(declared, places) ?? text, own);
+    if (used !== undefined && isKnownName(used.name, write)) {
+      const isOwnGuess = used.isGuess && mayShareProject(used.name, own);
+      if (!isOwnGuess && isNew(text)) needs.push(needFor(used, places));
+    } else if (isCheckedField(field) && isNew(text)) {
+      for (const source of sourcesOf(declared, places).filter((one) => one !== own))
+        needs.push({ permission: undefined, place: existing(source), used: `the value of ${path}` });
+    }
   });
   return needs;
 }
@@ -39,11 +47,21 @@ function newTextTest({ change, observation }: PlannedWrite, requests: readonly A
 }
 
 /** For a link that only the apply will know: the name in the step that it comes from. */
-function declaredName(value: Value | undefined, places: ScopeFinder): string | undefined {
-  const link = referencesIn(value ?? null).find(({ path }) => path.endsWith('selfLink'));
+function declaredName(value: Value, places: ScopeFinder): string | undefined {
+  const link = referencesIn(value).find(({ path }) => path.endsWith('selfLink'));
   const step = link && places.writeAt(link.address);
   const name = step && genericResource(step)?.name;
   return step && name && isKnownName(name, step) ? name : undefined;
+}
+
+/** For a value that names no resource yet: the projects of the steps that it comes from. A secret's is null. */
+function sourcesOf(value: Value, places: ScopeFinder): readonly (string | null)[] {
+  if (isHidden(value)) return [null];
+  return referencesIn(value).flatMap(({ address }) => {
+    const step = places.writeAt(address);
+    const project = step && genericResource(step)?.project;
+    return project ? `projects/${project}` : [];
+  });
 }
 
 function needFor({ service, name, needs, isGuess, isAlias, doubt }: UsedResource, places: ScopeFinder): Need {

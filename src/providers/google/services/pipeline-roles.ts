@@ -2,8 +2,8 @@
 
 import { displayObject, type ValueObject } from '../../../core/values/value.ts';
 import { bindingUrn } from './cloudresourcemanager/binding.ts';
-import { isPublicImage } from './compute/usable-resources.ts';
 import { ACT_AS, namesAccount } from './iam/acting-as.ts';
+import { isPublicImage } from './used-resources.ts';
 
 /** It reads the hierarchy. A project's custom role can't have most of these permissions. */
 export const BROWSER = {

@@ -2,8 +2,7 @@
 // a field's path without list positions: `compute.instances networkInterfaces.subnetwork`.
 
 import { withProject } from '../generic/input/shorten-references.ts';
-import { relativeName } from '../tables/names.ts';
-import { isPublicImage } from './compute/usable-resources.ts';
+import { projectOf, relativeName } from '../tables/names.ts';
 
 export interface UsedResource {
   readonly service: string;
@@ -50,14 +49,31 @@ const UNCHECKED_FIELDS: readonly RegExp[] = [
 /** Nor for these: they are open to all, another identity uses them, or they have a rule of their own. */
 const UNCHECKED_NAMES = /\/(cryptoKeys|licenses|roles|secrets|serviceAccounts|serviceAttachments)\/|^projects\/[_-]\//;
 
+const PUBLIC_PROJECTS = [
+  /^(almalinux|centos|cos|debian|fedora|opensuse|oracle-linux|rhel|rocky-linux|suse|ubuntu-os|windows)(-\w+)*-cloud$/,
+  /^(confidential-\w+|gce-uefi|ml)-images$/,
+  /^(cloud-hpc-image-public|deeplearning-platform-release)$/,
+];
+
+/** Everybody may use these images, and nobody can grant on their projects. */
+export function isPublicImage(name: string): boolean {
+  return name.includes('/global/images/') && PUBLIC_PROJECTS.some((pattern) => pattern.test(projectOf(name)));
+}
+
+const DEPLOYED_IMAGE = /^run\..*containers\.image$/;
+
+export function isCheckedField(field: string): boolean {
+  return DEPLOYED_IMAGE.test(field) || CHECKED_FIELDS.some(([pattern]) => pattern.test(field));
+}
+
 const RESOURCE_NAME = /^projects\/[^/\s]+(\/[^/\s]+){2,}$/;
 const COMPUTE_NAME = /^projects\/[^/]+\/(global|regions|zones)\//;
-const OF_FAMILY = "the family's newest image may have grants of its own";
+const OF_FAMILY = "the family's newest image may be public, or have grants of its own";
 const OF_TEMPLATE = 'Google may ask for it only when a machine or group uses the template';
 
 /** The resource that a text names in a field of a kind. `own` is a name in the project of the written resource. */
 export function usedResource(field: string, text: string, own: string): UsedResource | undefined {
-  if (/^run\..*containers\.image$/.test(field)) return repositoryOf(text);
+  if (DEPLOYED_IMAGE.test(field)) return repositoryOf(text);
   const name = withProject(relativeName(text), own);
   if (!RESOURCE_NAME.test(name) || UNCHECKED_NAMES.test(name) || isPublicImage(name)) return undefined;
   const needs = CHECKED_FIELDS.find(([pattern]) => pattern.test(field))?.[1];
@@ -91,6 +107,6 @@ function repositoryOf(image: string): UsedResource | undefined {
     needs: 'artifactregistry.repositories.downloadArtifacts',
     isGuess: false,
     isAlias: location === undefined,
-    doubt: location ? undefined : "the image's repository may have grants of its own",
+    doubt: location ? undefined : "the image's repository may be public, or have grants of its own",
   };
 }

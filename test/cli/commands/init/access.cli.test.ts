@@ -86,7 +86,7 @@ test("in the pipeline's own project, only Pub/Sub is written", async () => {
   expect((await grants()).match(/(?<=apply-dev )roles\S+/g)?.sort()).toEqual(['roles/browser', 'roles/pubsub.editor']);
 });
 
-test("a grant in prod's project does not make it dev's project", async () => {
+test("a grant or a database in another project does not make it dev's project", async () => {
   const grant = (project: string) => ({
     resource: `projects/${project}`,
     role: 'roles/artifactregistry.reader',
@@ -97,10 +97,14 @@ test("a grant in prod's project does not make it dev's project", async () => {
     TOPIC,
     step('images', 'iam.bindings.ensure', grant('acme-prod'), { when }),
     step('tools', 'iam.bindings.ensure', grant('acme-tools'), { when }),
+    step(
+      'db',
+      'sqladmin.instances.databases.ensure',
+      { name: 'projects/acme-prod/instances/main/databases/dev' },
+      { when },
+    ),
   ]);
-  expect((await grants()).match(/.*projectIamAdmin.*/g)).toEqual([
-    'apply-dev roles/resourcemanager.projectIamAdmin projects/acme-tools',
-  ]);
+  expect(await grants()).not.toMatch(/projectIamAdmin|cloudsql/);
   expect(printed).toMatch(/projects\/acme-prod is only printed.*dev:images/);
 });
 
@@ -139,6 +143,28 @@ test('the access to a bucket that no step declares is printed', async () => {
     expect.arrayContaining(['apply-dev roles/storage.admin', 'plan roles/iam.securityReviewer']),
   );
   expect(await derive()).not.toMatch(/No answer|not derived/);
+});
+
+test("no role on the log's bucket is proposed", async () => {
+  const { printed } = await repository([TOPIC, grantOn('gs://acme-ci-infra-4711', 'roles/storage.objectViewer')]);
+  expect(printed).toMatch(/No answer.*event log.*dev:grant/);
+  expect(printed).not.toContain('storage.admin');
+});
+
+test('a link that only a read will tell is named, and so is a grant that may be needless', async () => {
+  const { printed } = await repository([
+    step('subnet', 'compute.subnetworks.describe', {
+      name: 'projects/acme-host/regions/europe-west1/subnetworks/main',
+    }),
+    step('zone', 'dns.managedZones.ensure', {
+      name: 'inside',
+      dnsName: 'acme.internal.',
+      privateVisibilityConfig: { networks: [{ networkUrl: '{{ steps.subnet.resource.network }}' }] },
+    }),
+    runService('gcr.io/some-vendor/app:1'),
+  ]);
+  expect(printed).toMatch(/No answer.*acme-host.*dev:zone/);
+  expect(printed).toMatch(/some-vendor may be needless.*public.*dev:app/);
 });
 
 test("the right to use another project's resource is printed for that resource alone", async () => {
@@ -261,7 +287,7 @@ test("a subnet's grant gets a role that a project can hold", async () => {
     role: 'roles/compute.networkUser',
     member: 'user:ann@acme.example',
   });
-  expect((await repository([TOPIC, user])).read()).toContain('roles/compute.networkAdmin');
+  expect((await repository([user])).read()).toContain('roles/compute.networkAdmin');
 });
 
 test('previews get nothing outside their project', async () => {

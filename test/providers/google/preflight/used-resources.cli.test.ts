@@ -169,6 +169,15 @@ it("asks nothing for a name that only Google's agent or the application uses", a
   }
 });
 
+it("can't tell for a secret link", async () => {
+  const secret = service('theirs', {
+    image: "europe-west1-docker.pkg.dev/acme-host/theirs/app:{{ 'v4711' | secret }}",
+  });
+  const { first, reasons } = await preflight(await openCloud(), [secret]);
+  expect(first?.answer).toBe('unknown');
+  expect(reasons).toEqual([expect.stringContaining('the value of template.containers.image')]);
+});
+
 it('asks nothing about a public image', async () => {
   const cloud = await openCloud();
   expect((await preflight(cloud, [disk({ sourceImage: DEBIAN })])).first?.answer).toBe('yes');

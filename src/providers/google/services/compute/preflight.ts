@@ -1,5 +1,5 @@
 import { EVERY_WRITE, type PreflightRules } from '../../definition/preflight-rules.ts';
-import { isUsable } from './usable-resources.ts';
+import { isUsable } from './test-by-reading.ts';
 
 const NETWORK_POLICY = { permission: 'compute.networks.updatePolicy', field: 'network' };
 const NEW_MACHINES = { on: ['create', 'update'], ifSent: /"(instanceTemplate|versions)":/ } as const;

@@ -2,19 +2,8 @@
 // resource, or none, gets no answer.
 import { textAt } from '../../../../core/values/value.ts';
 import type { Reads } from '../../read-kit/cached-reads.ts';
-import { afterProject, encodeName, ownerOf, projectOf } from '../../tables/names.ts';
+import { afterProject, encodeName, ownerOf } from '../../tables/names.ts';
 import { deniedPermission } from '../../transport/failure-details.ts';
-
-const PUBLIC_PROJECTS = [
-  /^(almalinux|centos|cos|debian|fedora|opensuse|oracle-linux|rhel|rocky-linux|suse|ubuntu-os|windows)(-\w+)*-cloud$/,
-  /^(confidential-\w+|gce-uefi|ml)-images$/,
-  /^(cloud-hpc-image-public|deeplearning-platform-release)$/,
-];
-
-/** Everybody may use these images, and nobody can grant on their projects. */
-export function isPublicImage(name: string): boolean {
-  return name.includes('/global/images/') && PUBLIC_PROJECTS.some((pattern) => pattern.test(projectOf(name)));
-}
 
 const readOf = (name: string) =>
   ({ service: 'compute.googleapis.com', method: 'GET', path: `compute/v1/${encodeName(name)}` }) as const;
