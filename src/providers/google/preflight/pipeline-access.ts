@@ -1,20 +1,14 @@
 // Decides which of the steps' needs a pipeline is granted, and where. docs/guides/pipeline-roles.md has the rules.
 
 import {
-  type AccessEntry,
   type AccessStep,
-  type BootstrapValues,
   type DeriveAccess,
-  type PipelineEnvironment,
-  type PipelineGrant,
   PLANNER,
   PREVIEWER,
   WATCHER,
 } from '../../../core/documents/pipeline-access.ts';
-import { append, groupBy } from '../../../core/graph.ts';
+import { groupBy } from '../../../core/graph.ts';
 import { lazily } from '../../../core/values/value.ts';
-import { kindOf } from '../actions.ts';
-import { policyResource } from '../iam/requests.ts';
 import { idOf } from '../names.ts';
 import {
   API_CONSUMER,
@@ -36,18 +30,20 @@ import {
 import { lastId } from '../tables/names.ts';
 import { BASE_APIS } from './apis.ts';
 import { hasKnownNeeds, lifetimeNeeds, type StepNeeds, type WriteNeed } from './lifetime-needs.ts';
+import {
+  type Environment,
+  isManaged,
+  isOrganization,
+  isProject,
+  Pipeline,
+  projectsOf,
+  sorted,
+} from './pipeline-environments.ts';
 import { roleHas, rolesWithAny, smallestRole, smallestRoles } from './roles.ts';
 import { preflightRulesOf } from './service-rules.ts';
 
-interface Environment extends PipelineEnvironment {
-  readonly needs: readonly StepNeeds[];
-}
-
-const isProject = (place: string) => place.startsWith('projects/');
 const isBilling = (place: string) => place.startsWith('billingAccounts/');
-const isOrganization = (place: string) => place.startsWith('organizations/');
 const collectionOf = (permission: string) => permission.replace(/\.\w+$/, '');
-const sorted = (names: readonly string[]) => [...new Set(names)].sort();
 const distinct = <T>(all: readonly T[]) => [...new Map(all.map((one) => [JSON.stringify(one), one])).values()];
 
 export const deriveAccess: DeriveAccess = (given, bootstrap) => {
@@ -78,10 +74,6 @@ function isDerivable(permission: string): boolean {
   return role.includes('.') && !roleHas(role, DELETES_PROJECT);
 }
 
-function projectsOf(needs: readonly StepNeeds[]): readonly string[] {
-  return [...new Set(needs.map(({ place }) => place ?? '').filter(isProject))];
-}
-
 function sharedProjects(environments: readonly Environment[], pipeline: Pipeline): readonly string[] {
   const { previewProject } = pipeline.bootstrap;
   const writers = environments.flatMap(({ name, applier, needs }) => {
@@ -97,77 +89,6 @@ function sharedProjects(environments: readonly Environment[], pipeline: Pipeline
       ([project, own]) =>
         `${own.map(({ name }) => name).join(' and ')} share the project ${idOf(project)}, so the roles for one reach the other's resources. Give each environment its own.`,
     );
-}
-
-/** The environments' shared settings, and the access that is derived for them. */
-class Pipeline {
-  readonly bootstrap: BootstrapValues;
-  readonly ownProject: string;
-  readonly organization: string | null;
-  /** The parent of each project that an applier creates. The bootstrap can't grant on such a project: it may not exist. */
-  readonly newProjects: ReadonlyMap<string, string | null>;
-  /** The folders that steps name as the parents of those projects. */
-  readonly parentFolders: readonly string[];
-  readonly entries: AccessEntry[] = [];
-  readonly proposals: PipelineGrant[] = [];
-  readonly #resourceProjects: readonly string[];
-  readonly #stepsByWarning = new Map<string, string[]>();
-
-  constructor(environments: readonly Environment[], bootstrap: BootstrapValues) {
-    this.bootstrap = bootstrap;
-    this.ownProject = `projects/${bootstrap.project}`;
-    const needs = environments.flatMap((one) => (one.applier === PREVIEWER ? [] : one.needs));
-    this.#resourceProjects = projectsOf(needs.filter(declaresWholeResource));
-    const organization = bootstrap.organization ?? needs.find(({ guard }) => guard?.requireOrg)?.guard?.requireOrg;
-    this.organization = organization ? `organizations/${organization.replace(/.*\//, '')}` : null;
-    const existing = [bootstrap.project, bootstrap.previewProject, ...bootstrap.existingProjects];
-    const creations = needs.flatMap(({ place, creation }) =>
-      place && creation && !existing.includes(idOf(place)) ? { ...creation, place } : [],
-    );
-    this.newProjects = new Map(creations.map(({ place, parent }) => [place, parent]));
-    this.parentFolders = creations.flatMap(({ parent, isInNewFolder }) =>
-      parent === null || isInNewFolder || isOrganization(parent) ? [] : parent,
-    );
-  }
-
-  /**
-   * An environment's projects are those in which it declares a whole resource. If it has only grants and parts, such as
-   * a zone's records, they are the projects of these that no other environment has.
-   */
-  projectsFor(steps: readonly StepNeeds[]): readonly string[] {
-    const own = projectsOf(steps.filter(declaresWholeResource));
-    return own.length > 0 ? own : projectsOf(steps).filter((one) => !this.#resourceProjects.includes(one));
-  }
-
-  warn(text: string, steps: readonly AccessStep[]): void {
-    for (const { declaration } of steps) append(this.#stepsByWarning, text, declaration.address);
-  }
-
-  warnings(): readonly string[] {
-    // A loop's steps are named once.
-    return [...this.#stepsByWarning].map(
-      ([text, steps]) => `${text} Steps: ${sorted(steps.map((one) => one.replace(/\[[^\]]*\]+/g, ''))).join(', ')}.`,
-    );
-  }
-
-  /** Whether the team's additions have the grant, on its resource or on the project in that resource's name. */
-  isAdded({ place, identity, role }: PipelineGrant): boolean {
-    const places = [place, /projects\/[^/]+/.exec(place)?.[0]];
-    return this.bootstrap.additions.some(
-      (one) => places.includes(policyResource(one.place)) && one.identity === identity && one.role === role,
-    );
-  }
-
-  /** Leaves a grant to the team. */
-  propose(grant: PipelineGrant, steps: readonly AccessStep[]): void {
-    if (this.isAdded(grant)) return;
-    const { place } = grant;
-    this.proposals.push(grant);
-    const why = isOrganization(place)
-      ? 'it would hold in the whole organisation. Where you can, use a folder'
-      : "it could reach beyond the environment's projects";
-    this.warn(`A grant on ${place} is only printed below, because ${why}.`, steps);
-  }
 }
 
 class EnvironmentAccess {
@@ -426,15 +347,6 @@ interface PlacedWrite extends WriteNeed {
 
 function rolesFor(writes: readonly PlacedWrite[]): readonly string[] {
   return sorted(smallestRoles(sorted(writes.map(({ permission }) => permission))));
-}
-
-function isManaged({ declaration }: StepNeeds): boolean {
-  return declaration.action.kind !== 'read';
-}
-
-function declaresWholeResource(step: StepNeeds): boolean {
-  const isPart = step.holder !== undefined || step.declaration.action.resourceType.split('.').length > 2;
-  return isManaged(step) && !isPart && kindOf(step.declaration).policyEdit === undefined;
 }
 
 function fitsOwnProject({ permission }: { readonly permission: string | undefined }): boolean {
