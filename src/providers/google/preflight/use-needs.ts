@@ -1,7 +1,7 @@
 // The permissions that a write needs on the other resources that it names.
 import { eachLeaf, memberAt, textsIn } from '../../../core/value-paths.ts';
 import { isHidden } from '../../../core/values/redaction-marks.ts';
-import { referencesIn, type Value } from '../../../core/values/value.ts';
+import { display, knownAfterApply, referencesIn, type Value } from '../../../core/values/value.ts';
 import type { PlannedWrite } from '../../preflight.ts';
 import type { Resource } from '../generic/model/resource.ts';
 import { isCheckedField, type UsedResource, usedResource } from '../services/used-resources.ts';
@@ -25,11 +25,12 @@ export function useNeeds(
     const path = keys.join('.').replace(/\.\d+/g, '');
     const field = `${write.declaration.action.resourceType} ${path}`;
     const declared = memberAt(write.desired, keys) ?? null;
-    const used = usedResource(field, declaredName(declared, places) ?? text, own);
+    const linked = declaredName(declared, places);
+    const used = usedResource(field, linked ?? text, own);
     if (used !== undefined && isKnownName(used.name, write)) {
       const isOwnGuess = used.isGuess && mayShareProject(used.name, own);
       if (!isOwnGuess && isNew(text)) needs.push(needFor(used, places));
-    } else if (isCheckedField(field) && isNew(text)) {
+    } else if (linked === undefined && isCheckedField(field) && isNew(text)) {
       for (const source of sourcesOf(declared, places).filter((one) => one !== own))
         needs.push({ permission: undefined, place: existing(source), used: `the value of ${path}` });
     }
@@ -46,9 +47,11 @@ function newTextTest({ change, observation }: PlannedWrite, requests: readonly A
   return (text: string) => isAmong(sent, text) && !isAmong(live, text);
 }
 
+const OWN_NAME = /^(resource\.)?(name|selfLink)$/;
+
 /** For a link that only the apply will know: the name in the step that it comes from. */
 function declaredName(value: Value, places: ScopeFinder): string | undefined {
-  const link = referencesIn(value).find(({ path }) => path.endsWith('selfLink'));
+  const link = referencesIn(value).find((one) => OWN_NAME.test(one.path) && display(value) === knownAfterApply(one));
   const step = link && places.writeAt(link.address);
   const name = step && genericResource(step)?.name;
   return step && name && isKnownName(name, step) ? name : undefined;

@@ -167,6 +167,24 @@ test('a link that only a read will tell is named, and so is a grant that may be 
   expect(printed).toMatch(/some-vendor may be needless.*public.*dev:app/);
 });
 
+test("a described public image needs no grant, and a budget's topic the right to grant on it", async () => {
+  const { printed, grants } = await repository([
+    step('image', 'compute.images.describe', { name: 'projects/debian-cloud/global/images/debian-12' }),
+    step('disk', 'compute.disks.ensure', {
+      name: 'projects/{{ infra.project }}/zones/europe-west1-b/disks/boot',
+      sourceImage: '{{ steps.image.resource.selfLink }}',
+    }),
+    TOPIC,
+    step('budget', 'billingbudgets.budgets.ensure', {
+      parent: 'billingAccounts/0A1B2C-3D4E5F-6A7B8C',
+      displayName: '{{ infra.stack }}',
+      notificationsRule: { pubsubTopic: '{{ steps.topic.resource.name }}' },
+    }),
+  ]);
+  expect(await grants()).toContain('apply-dev roles/pubsub.admin projects/acme-dev');
+  expect(printed).not.toContain('debian');
+});
+
 test("the right to use another project's resource is printed for that resource alone", async () => {
   const machine = (name: string, subnetwork: string, images: string) =>
     step(name, 'compute.instances.ensure', {
