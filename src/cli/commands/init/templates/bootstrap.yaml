@@ -17,8 +17,8 @@ workload:
   location: __location__
   # A name can pass to a stranger when a repository is renamed or deleted. The id can't.
   repository_id: "__repositoryId__"
-  # Google wants apikeys, cloudasset and sqladmin in the caller's own project, even for a search of another one.
-  apis: [apikeys, cloudasset, cloudresourcemanager, iam, iamcredentials, logging, sqladmin, storage, sts]
+  # Google wants apikeys and cloudasset in the caller's own project, even for a search of another one.
+  apis: [apikeys, cloudasset, cloudresourcemanager, iam, iamcredentials, logging, storage, sts]
 
   # infra init --access reads the next three values, and never changes this file.
   # The organisation's number. It holds the custom role that reads new projects.
@@ -46,6 +46,9 @@ __previewValues__
   enabled:
     - $loop: { in: "{{ workload.apis }}", iterator: api }
       $value: { project: "{{ workload.project }}", api: "{{ iter.api }}.googleapis.com" }
+    # The nightly search lists Cloud SQL through this project too. Without billing_account, add sqladmin to apis.
+    - $when: "{{ workload.billing_account is not none }}"
+      $value: { project: "{{ workload.project }}", api: sqladmin.googleapis.com }
     - $loop:
         - &environments { in: "{{ data.access.environments }}", iterator: env }
         - { in: "{{ iter.env.value.apis | default({}, true) }}", iterator: project }
