@@ -13,7 +13,7 @@ declare module 'vitest' {
 const chosen = inject('services');
 const all: Tried[] = [];
 
-for (const service of chosen.length > 0 ? chosen : sampleOf(serviceNames(), 8))
+for (const service of chosen.length > 0 ? chosen : sampleOf(serviceNames(), 16))
   test(`the empty values of ${service}`, async () => {
     const tried = await tryEmptyValues(service);
     all.push(...tried);

@@ -17,7 +17,7 @@ const { recordings, services } = inject('facts');
 const all = readdirSync('src/providers/google/tables/provider-facts').map((file) => file.replace(/\.json$/, ''));
 const judged: { readonly probe: Probe; readonly verdict: string }[] = [];
 
-for (const service of services.length > 0 ? services : sampleOf(all, 8))
+for (const service of services.length > 0 ? services : sampleOf(all, 16))
   test(`the facts of ${service}`, async () => {
     expect(all).toContain(service);
     const outcomes = await planProbes(probesOf(service));

@@ -24,7 +24,7 @@ declare module 'vitest' {
   }
 }
 
-const checkedForDrift = sampleOf(inject('recordings'), 4);
+const checkedForDrift = sampleOf(inject('recordings'), 8);
 
 for (const path of inject('recordings')) {
   const name = basename(path).replace(/\.\w+$/, '');

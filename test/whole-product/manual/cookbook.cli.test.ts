@@ -13,6 +13,7 @@ import { ROOT } from '../../support/program/cli-process.ts';
 import { expectPricesToAgree } from '../../support/scenes/prices.ts';
 import { applyInOneRun, SLOW } from '../../support/scenes/realistic.ts';
 import { RECIPES, VARIABLES } from '../../support/scenes/recipes.ts';
+import { sampleOf } from '../../support/soak.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 test('the cookbook has plain steps for the kinds that people build most', () => {
@@ -58,8 +59,10 @@ test.each(RECIPES)('$page: $task: applies, plans clean and is destroyed', SLOW, 
   expect(summary.create + summary.blocked).toBe(first.steps.length);
 });
 
+const ON_GOOGLE = RECIPES.filter(({ page }) => page === 'google.md');
+
 // `--emulator` assumes the APIs that a step needs, and takes any order. The realistic mode does neither.
-test.each(RECIPES.filter(({ page }) => page === 'google.md'))(
+test.each(sampleOf(ON_GOOGLE, 3))(
   '$task: one apply is enough in a project without APIs',
   SLOW,
   async ({ text, files }) => {

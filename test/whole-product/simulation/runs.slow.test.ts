@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { casesOf } from '../../support/soak.ts';
+import { casesOf, IS_SOAK } from '../../support/soak.ts';
 import type { Subject } from './oracle/exceptions.ts';
 import { simulate } from './simulate.ts';
 
@@ -29,13 +29,17 @@ test('the nine rules hold in simulated runs, of which 40 reach every write loop'
   expect(output).toMatch(/\d+ deletes\n +[\d.]+% \(\d+\): /);
 });
 
-test('the oracle accepts an update by id that a colleague has made first', { timeout: 180_000 }, async () => {
-  const { output } = await simulate('--lives', '1', '--seed', '898657502', '--events', [...Array(29).keys()].join());
-  expect(output).toMatch(/while PATCH \S+notificationChannels.*channel7 changed, spoke8 deleted/s);
-  expect(output).toContain('1 of 1 lives passed');
-});
+test.runIf(IS_SOAK)(
+  'the oracle accepts an update by id that a colleague has made first',
+  { timeout: 180_000 },
+  async () => {
+    const { output } = await simulate('--lives', '1', '--seed', '898657502', '--events', [...Array(29).keys()].join());
+    expect(output).toMatch(/while PATCH \S+notificationChannels.*channel7 changed, spoke8 deleted/s);
+    expect(output).toContain('1 of 1 lives passed');
+  },
+);
 
-test('a seed tells the same story each time', { timeout: 180_000 }, async () => {
+test.runIf(IS_SOAK)('a seed tells the same story each time', { timeout: 180_000 }, async () => {
   // The fake yc gives random ids, and they enter the digests.
   const story = async () => {
     const { output } = await simulate('--lives', '1', '--seed', '7', '--events', [...Array(48).keys()].join());

@@ -30,7 +30,7 @@ const OPEN = { sourceRanges: ['0.0.0.0/0'] };
 const BUCKET = 'storage storage/v1/b/acme-files';
 const PUBLIC = { bindings: [{ role: 'roles/storage.objectViewer', members: ['allUsers'] }] };
 
-test.each(FORGES)(
+test.each(sampleOf(FORGES, 2))(
   'a month of nights on %s tells each change once, with its author',
   async (kind) => {
     const cloud = await shop();

@@ -7,6 +7,7 @@ import { expectExit } from '../../../support/cloud/google.ts';
 import type { YcCloud } from '../../../support/cloud/yandex.ts';
 import { FakeClock } from '../../../support/fake-clock.ts';
 import { closeAfterwards } from '../../../support/opened.ts';
+import { sampleOf } from '../../../support/soak.ts';
 import { isWrite, type Mishap, TroubledRun } from '../../../support/yandex-services/mishaps.ts';
 import {
   census,
@@ -90,11 +91,14 @@ const UNPROVABLE = [
 // A life takes about a hundred commands, and over a minute on a busy machine.
 vi.setConfig({ testTimeout: 300_000 });
 
-test.each<[string, readonly Mishap[], readonly string[]]>([
+const TROUBLES: [string, readonly Mishap[], readonly string[]][] = [
   ['killed once it is sent', ['killed once it is sent'], []],
   ['killed as yc starts, and while it runs', ['killed as yc starts', 'killed while its operation runs'], UNPROVABLE],
   ['left without its answer', ['left without its answer'], []],
-])('a service lives its whole life, with each write %s, and sent once', async (_, mishaps, needPerson) => {
+];
+const SAMPLED = sampleOf(TROUBLES, 3, 1);
+
+test.each(SAMPLED)('a service lives with each write %s, and sent once', async (_, mishaps, needPerson) => {
   const cloud = await openYcWithKnobs({ operationPolls: 3 });
   const clock = new FakeClock();
   closeAfterwards(clock);
