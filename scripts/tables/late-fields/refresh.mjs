@@ -22,6 +22,7 @@ const RELEASES = {
   '0.9.0': 'e6936c5',
   '0.10.0': 'd030711',
   '0.11.0': '596ae28',
+  '0.12.0': '964b62c',
 };
 
 function exportsOf(folder) {
