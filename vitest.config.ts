@@ -3,13 +3,14 @@ import { changedFiles, removedPhrases } from './test/support/runner/changes.ts';
 import { constantExports } from './test/support/runner/constant-exports.ts';
 import { testsOfChanges, testsQuoting, withoutTests } from './test/support/runner/mirror.ts';
 import { WORKER_FLAGS } from './test/support/runner/node-flags.ts';
-import { partOf, TEST_FILES } from './test/support/runner/parts.ts';
+import { isSeeded, partOf, TEST_FILES } from './test/support/runner/parts.ts';
 import { SlowFirst } from './test/support/runner/slow-first.ts';
 
 /** `--mode` selects a part of the suite, or the tests of what changed. Without it, any file can be run. */
 function filesOf(mode: string): string[] {
   const files = TEST_FILES.filter((file) => partOf(file) !== 'servers');
-  if (mode === 'quick' || mode === 'full') return files.filter((file) => partOf(file) === mode);
+  if (['quick', 'full', 'slow'].includes(mode)) return files.filter((file) => partOf(file) === mode);
+  if (mode === 'seeded') return files.filter((file) => partOf(file) !== 'slow' && isSeeded(file));
   if (mode !== 'changed' && mode !== 'check') return files;
   const changed = changedFiles();
   const untested = withoutTests(changed);

@@ -1,4 +1,4 @@
-# The README's two commands, the linter, and the tests of the project's promises. The whole gate is .ci/run.
+# The README's two commands, the linter, the tests of the project's promises, and the cli files. The whole gate is .ci/run.
 name: CI
 
 on:
@@ -38,3 +38,23 @@ jobs:
       - run: npm run lint
       - name: The architecture, the providers' contract and the released fixtures
         run: npx vitest run test/architecture test/providers/contract test/whole-product/released
+
+  cli:
+    name: cli files, shard ${{ matrix.shard }}
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3, 4]
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+          fetch-depth: 0
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 24
+          cache: npm
+      - run: npm ci
+      - run: npm run test:full -- .cli.test.ts --shard=${{ matrix.shard }}/${{ strategy.job-total }}

@@ -42,9 +42,6 @@ const isChecked = {
   prices: checksOptional('prices', prices.measure),
 };
 
-// Only the gate asks for a sample.
-process.env.INFRA_TEST_PERCENT ??= '100';
-
 await startVitest('test', [], {
   root: fileURLToPath(new URL('../..', import.meta.url)),
   config: 'test/whole-product/conformance/vitest.config.ts',

@@ -2,13 +2,15 @@
 import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 
-const SLOWEST = 10;
+const SLOWEST = 15;
 
-/** A report that can't be read counts as a failure, and so does a file that did not even load. */
+const hasFailed = ({ status }) => status === 'failed';
+
+/** A report that can't be read counts as a failure, and so does a file that fails outside its tests. */
 function readReport(path) {
   try {
     const { testResults: files, numPassedTests, numFailedTests } = JSON.parse(readFileSync(path, 'utf8'));
-    const broken = files.filter((file) => file.status === 'failed' && file.assertionResults.length === 0);
+    const broken = files.filter((file) => hasFailed(file) && !file.assertionResults.some(hasFailed));
     return { files, passed: numPassedTests, failed: numFailedTests + broken.length };
   } catch {
     return { files: [], passed: 0, failed: 1 };

@@ -1,7 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import type { Fault, RecordedRequest } from '../../src/emulator/google/options.ts';
 import { pooled, problemsUnder, type Undisturbed, undisturbed } from '../support/safety/converging.ts';
-import { sampleOf } from '../support/soak.ts';
 
 type Action = Fault['action'];
 
@@ -79,25 +78,18 @@ vi.setConfig({ testTimeout: 240_000 });
 
 const isWrite = ({ method, path }: RecordedRequest): boolean => method !== 'GET' && !path.endsWith(':getIamPolicy');
 
-/** Numbers of the requests where a fault makes a difference: each write, and a sample of the reads. */
-function numbersOf(requests: readonly RecordedRequest[], action: Action, where: Where): readonly number[] {
+/** Numbers of the requests where a fault makes a difference. */
+function numbersOf(requests: readonly RecordedRequest[], where: Where): readonly number[] {
   // The first write is that of the policy, and its own read goes before it.
   const planning = requests.findIndex(isWrite) - 1;
-  // The faults take turns, so that each read meets some of them.
-  const turn = ONCE.filter(([, , scope]) => scope === where).findIndex(([, other]) => other === action);
-  const reads = sampleOf(
-    requests.filter((request) => !isWrite(request)),
-    4,
-    Math.max(turn, 0),
-  );
   return requests.flatMap((request, index) => {
     const matters = where === 'everywhere' || (where === 'writes' ? isWrite(request) : index >= planning);
-    return matters && (isWrite(request) || reads.includes(request)) ? [index + 1] : [];
+    return matters ? [index + 1] : [];
   });
 }
 
 async function problemsAt(known: Undisturbed, action: Action, where: Where, times: number): Promise<readonly string[]> {
-  const found = await pooled(numbersOf(known.requests, action, where), WIDTH, async (nth) => {
+  const found = await pooled(numbersOf(known.requests, where), WIDTH, async (nth) => {
     const problems = await problemsUnder({ nth, times, action }, known);
     const request = known.requests[nth - 1];
     return problems.map((problem) => `${nth}. ${request?.method} ${request?.path}: ${problem}`);

@@ -1,4 +1,4 @@
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { sep } from 'node:path';
 
 const FILES = readdirSync(new URL('../..', import.meta.url), {
@@ -15,8 +15,17 @@ export const HELPER_FILES: readonly string[] = FILES.filter((file) => !file.ends
 /** Their tests have no suffix, but they test the repository and the emulators, and not the product. */
 const NEVER_QUICK = /^test\/(architecture|emulator)\//;
 
-/** `npm test` runs the quick part, `npm run test:full` the full part, and `npm run test:servers` the third. */
-export function partOf(file: string): 'quick' | 'full' | 'servers' {
+/** The tests of `npm run test:live` rehearse that script. */
+const SLOW = /\.slow\.test\.ts$|^test\/whole-product\/live\//;
+
+/** `npm test` runs the quick part, and `npm run test:<part>` each other one. */
+export function partOf(file: string): 'quick' | 'full' | 'slow' | 'servers' {
   if (file.endsWith('.server.test.ts')) return 'servers';
-  return /\.(cli|e2e|slow)\.test\.ts$/.test(file) || NEVER_QUICK.test(file) ? 'full' : 'quick';
+  if (SLOW.test(file)) return 'slow';
+  return /\.(cli|e2e)\.test\.ts$/.test(file) || NEVER_QUICK.test(file) ? 'full' : 'quick';
+}
+
+/** A seeded test takes its number of cases from `casesOf`. */
+export function isSeeded(file: string): boolean {
+  return /^import .*\bcasesOf\b/m.test(readFileSync(new URL(`../../../${file}`, import.meta.url), 'utf8'));
 }

@@ -1,12 +1,14 @@
 import { defineConfig } from 'vitest/config';
 import { constantExports } from '../runner/constant-exports.ts';
 import { WORKER_FLAGS } from '../runner/node-flags.ts';
+import { isSeeded, partOf, TEST_FILES } from '../runner/parts.ts';
 import { SlowFirst } from '../runner/slow-first.ts';
 
-export default defineConfig({
+export default defineConfig(({ mode }) => ({
   plugins: [constantExports],
   test: {
-    include: ['test/**/*.server.test.ts'],
+    include: TEST_FILES.filter((file) => partOf(file) === 'servers' && (mode !== 'seeded' || isSeeded(file))),
+    globalSetup: ['test/support/runner/run-folder.ts'],
     setupFiles: ['test/support/runner/each-file.ts'],
     env: { AWS_EC2_METADATA_DISABLED: 'true', METADATA_SERVER_DETECTION: 'none' },
     // Generous, for a machine that has other work.
@@ -20,4 +22,4 @@ export default defineConfig({
     // These tests often wait for a server or for a lease's end.
     maxWorkers: 3,
   },
-});
+}));

@@ -5,20 +5,15 @@ import { expect, test } from 'vitest';
 import type { AnyCloud } from '../../support/cloud/any-cloud.ts';
 import { selectionOf } from '../../support/cloud/fixtures.ts';
 import { ROOT } from '../../support/program/cli-process.ts';
-import { casesOf, sampleOf } from '../../support/soak.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { type Edit, edited, type Owned } from './support/edits.ts';
 import { openGoogleFixture } from './support/google.ts';
 import { printed } from './support/printed.ts';
 import { openYandexFixture } from './support/yandex.ts';
 
-/** They come first, so that the gate plays both clouds. */
-const SMALL = ['small-service', 'yandex-gateway'];
 /** It is wrong on purpose. */
 const LEFT_OUT = ['twelve-mistakes'];
-const ALL = readdirSync(join(ROOT, 'fixtures/playbooks')).filter((name) => !LEFT_OUT.includes(name));
-const FIXTURES = [...SMALL, ...ALL.filter((name) => !SMALL.includes(name))].slice(0, casesOf(ALL.length));
-const ONE_EDIT_IN = 24;
+const FIXTURES = readdirSync(join(ROOT, 'fixtures/playbooks')).filter((name) => !LEFT_OUT.includes(name));
 
 type Change = { readonly urn: string; readonly kind: string; readonly edit: Edit };
 type Entry = { readonly urn: string; readonly drift: string; readonly known?: true };
@@ -54,7 +49,7 @@ test.each(FIXTURES)(
 
     const kinds = new Map(changes.filter((one) => one !== hidden).map((one) => [one.kind, one]));
     const results: Record<string, string> = {};
-    for (const change of sampleOf([...kinds.values()], ONE_EDIT_IN)) {
+    for (const change of kinds.values()) {
       rewindLog();
       fixture.setState(structuredClone(edited(state, change.edit)));
       results[change.kind] = await undo(cloud, `${drift} --known known.json`, change);

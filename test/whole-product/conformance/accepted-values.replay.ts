@@ -13,7 +13,6 @@ import { genericSteps } from '../../../src/providers/google/inventory/generic-st
 import { ownerOf } from '../../../src/providers/google/tables/names.ts';
 import { linked, stepOf } from '../../providers/google/support/steps.ts';
 import { infraInside } from '../../support/program/cli-host.ts';
-import { sampleOf } from '../../support/soak.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { PROVIDER_EXCEPTIONS, RIGHTLY_WARNED } from './exceptions.ts';
 import { readKind } from './support/recorded.ts';
@@ -84,10 +83,7 @@ test('the real resources, as an import writes them', async () => {
 });
 
 test("Google's samples for Terraform, as an import writes them", async () => {
-  const samples = sampleOf(
-    filesIn('twin/recordings').filter((path) => !path.endsWith('.md')),
-    4,
-  );
+  const samples = filesIn('twin/recordings').filter((path) => !path.endsWith('.md'));
   const checked = [];
   for (const sample of samples) {
     const cwd = temporaryFolder();

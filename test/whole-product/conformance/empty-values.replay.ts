@@ -1,7 +1,6 @@
 // Run by scripts/checks/conformance.mjs. Each empty value and each removed object must be sent, or named in the plan.
 import { afterAll, expect, inject, test } from 'vitest';
 import { serviceNames } from '../../../src/providers/google/tables/tables.ts';
-import { sampleOf } from '../../support/soak.ts';
 import { FATES, TRIALS, type Tried, tryEmptyValues } from './support/empty-probes.ts';
 
 declare module 'vitest' {
@@ -13,7 +12,7 @@ declare module 'vitest' {
 const chosen = inject('services');
 const all: Tried[] = [];
 
-for (const service of chosen.length > 0 ? chosen : sampleOf(serviceNames(), 16))
+for (const service of chosen.length > 0 ? chosen : serviceNames())
   test(`the empty values of ${service}`, async () => {
     const tried = await tryEmptyValues(service);
     all.push(...tried);

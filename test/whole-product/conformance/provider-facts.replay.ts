@@ -1,7 +1,6 @@
 // Run by scripts/checks/conformance.mjs. Plans an edit of each field in the provider's facts, and prints what became of them.
 import { readdirSync } from 'node:fs';
 import { afterAll, expect, inject, test } from 'vitest';
-import { sampleOf } from '../../support/soak.ts';
 import { planProbes } from './support/fact-plans.ts';
 import { FACTS, type Probe, probesOf } from './support/fact-probes.ts';
 import { contradictionsIn, VERDICTS, verdictOn } from './support/fact-verdicts.ts';
@@ -17,7 +16,7 @@ const { recordings, services } = inject('facts');
 const all = readdirSync('src/providers/google/tables/provider-facts').map((file) => file.replace(/\.json$/, ''));
 const judged: { readonly probe: Probe; readonly verdict: string }[] = [];
 
-for (const service of services.length > 0 ? services : sampleOf(all, 16))
+for (const service of services.length > 0 ? services : all)
   test(`the facts of ${service}`, async () => {
     expect(all).toContain(service);
     const outcomes = await planProbes(probesOf(service));

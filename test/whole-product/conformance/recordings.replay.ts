@@ -2,7 +2,6 @@
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { expect, inject, test } from 'vitest';
-import { sampleOf } from '../../support/soak.ts';
 import {
   EMULATOR_EXCEPTIONS,
   NEVER_EDITED,
@@ -24,8 +23,6 @@ declare module 'vitest' {
   }
 }
 
-const checkedForDrift = sampleOf(inject('recordings'), 8);
-
 for (const path of inject('recordings')) {
   const name = basename(path).replace(/\.\w+$/, '');
   if (path.endsWith('.log'))
@@ -33,11 +30,10 @@ for (const path of inject('recordings')) {
       expect(await transcriptDifferences(readFileSync(path, 'utf8'))).toEqual(TRANSCRIPT_EXCEPTIONS[name] ?? []);
     });
   else {
-    if (checkedForDrift.includes(path))
-      test(`drift of ${name}`, async () => {
-        const recorded = readKind(path);
-        expect(await driftReaches(recorded)).toEqual(expectedReaches(recorded));
-      });
+    test(`drift of ${name}`, async () => {
+      const recorded = readKind(path);
+      expect(await driftReaches(recorded)).toEqual(expectedReaches(recorded));
+    });
     test(name, async () => {
       const recorded = readKind(path);
       const problems = [...(await providerProblems(recorded)), ...(await emulatorProblems(recorded))];

@@ -13,7 +13,6 @@ import { ROOT } from '../../support/program/cli-process.ts';
 import { expectPricesToAgree } from '../../support/scenes/prices.ts';
 import { applyInOneRun, SLOW } from '../../support/scenes/realistic.ts';
 import { RECIPES, VARIABLES } from '../../support/scenes/recipes.ts';
-import { sampleOf } from '../../support/soak.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 test('the cookbook has plain steps for the kinds that people build most', () => {
@@ -62,19 +61,15 @@ test.each(RECIPES)('$page: $task: applies, plans clean and is destroyed', SLOW, 
 const ON_GOOGLE = RECIPES.filter(({ page }) => page === 'google.md');
 
 // `--emulator` assumes the APIs that a step needs, and takes any order. The realistic mode does neither.
-test.each(sampleOf(ON_GOOGLE, 3))(
-  '$task: one apply is enough in a project without APIs',
-  SLOW,
-  async ({ text, files }) => {
-    const createsProject = text.includes('cloudresourcemanager.projects.ensure');
-    const projects = createsProject ? [] : [{ projectId: 'acme-shop', parent: ORG, billingAccountName: ACCOUNT }];
-    const cloud = await openRealisticCloud({ seed: { projects } });
-    const withoutVariables = text.replace(/data: "{{ env\.\w+ }}"/, 'generate: {}');
-    cloud.writeText('playbook.yaml', yamlText(withDefaults(withoutVariables, cloud.defaults)));
-    for (const file of files) cloud.writeText(file.name, file.text);
-    await applyInOneRun(cloud);
-  },
-);
+test.each(ON_GOOGLE)('$task: one apply is enough in a project without APIs', SLOW, async ({ text, files }) => {
+  const createsProject = text.includes('cloudresourcemanager.projects.ensure');
+  const projects = createsProject ? [] : [{ projectId: 'acme-shop', parent: ORG, billingAccountName: ACCOUNT }];
+  const cloud = await openRealisticCloud({ seed: { projects } });
+  const withoutVariables = text.replace(/data: "{{ env\.\w+ }}"/, 'generate: {}');
+  cloud.writeText('playbook.yaml', yamlText(withDefaults(withoutVariables, cloud.defaults)));
+  for (const file of files) cloud.writeText(file.name, file.text);
+  await applyInOneRun(cloud);
+});
 
 /** The inputs that have the id of another step's resource. They are found by their values, and not by infra's table. */
 function shortReferences({ steps }: PlanDocument) {

@@ -1,6 +1,5 @@
 // Stacks of an infra.yaml as the releases left them: previews, baselines, Yandex's services, marks, keys, grants, needs.
 import { expect } from 'vitest';
-import { sampleOf } from '../../support/soak.ts';
 import { commandsOf, json, leftFolder, released } from './left-folder.ts';
 
 export const ACCESS = ['0.5.0/access', '0.6.0/access', '0.7.0/access'];
@@ -21,12 +20,7 @@ export const PENDING = [
   { fixture: '0.9.0/short', plans: ['creates', 'updates', 'prune'] },
   { fixture: '0.10.0/watched', plans: ['updates', 'disk'] },
   { fixture: '0.11.0/zoned', plans: ['updates'] },
-].map(({ fixture, plans }, index) => ({
-  fixture,
-  plans,
-  // Neighbouring releases give different plans to the built program.
-  forBuilt: sampleOf(plans, plans.length, index),
-}));
+];
 
 type Run = (cwd: string, ...argv: readonly string[]) => ReturnType<typeof json>;
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { differences, newDangerOf } from './compare.ts';
 import { json, leftFolder, released } from './left-folder.ts';
-import { commandsNamed, expectAppliedAndClean, expectSameOutcomes, PENDING, STACKS, STAGED } from './pending-plans.ts';
+import { commandsNamed, expectSameOutcomes, PENDING, STACKS, STAGED } from './pending-plans.ts';
 
 /** How the reports of `STACKS` differ today, by the command's name. The CHANGELOG names each correction. */
 const CORRECTIONS: Readonly<Record<string, readonly unknown[]>> = {
@@ -55,7 +55,7 @@ function dropAwaitedGrant({ steps = [] }: { steps?: { action?: string; depends_o
       step.depends_on = step.depends_on.filter((address) => !/^(app:)?publisher$/.test(address));
 }
 
-describe.each(PENDING)('$fixture', ({ fixture, plans, forBuilt }) => {
+describe.each(PENDING)('$fixture', ({ fixture, plans }) => {
   const named = (pattern: string) => commandsNamed(fixture, pattern);
 
   test.each(
@@ -68,12 +68,6 @@ describe.each(PENDING)('$fixture', ({ fixture, plans, forBuilt }) => {
     if (fixture.endsWith('/joined')) dropAwaitedGrant(now.document);
     expect(differences(before, now.document)).toEqual(corrections ?? []);
     expect([now.code, now.document.digest]).toEqual([code, before.digest]);
-  });
-
-  const otherPlans = plans.filter((plan) => !forBuilt.includes(plan));
-
-  test.each(otherPlans)('the pending plan "%s" is applied alike, and the next is clean', async (plan) => {
-    await expectAppliedAndClean(json, fixture, plan);
   });
 
   test.each(named(`confirmed-(?!(${plans.join('|')})$).*`))('$name has the same outcomes', async ({ name }) => {

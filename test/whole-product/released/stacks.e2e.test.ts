@@ -8,8 +8,8 @@ async function built(cwd: string, ...argv: readonly string[]) {
   return { code, document: JSON.parse(stdout) };
 }
 
-describe.each(PENDING)('$fixture', ({ fixture, forBuilt }) => {
-  test.each(forBuilt)('the pending plan "%s" is applied alike, and the next is clean', async (plan) => {
+describe.each(PENDING)('$fixture', ({ fixture, plans }) => {
+  test.each(plans)('the pending plan "%s" is applied alike, and the next is clean', async (plan) => {
     await expectAppliedAndClean(built, fixture, plan);
   });
 });

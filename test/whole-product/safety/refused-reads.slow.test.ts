@@ -1,12 +1,10 @@
-// Refuses each distinct read of each command that reports, in each way that Google refuses a caller. The gate plays a
-// part of that; `npm run test:refusals` plays all.
+// Refuses each distinct read of each command that reports, in each way that Google refuses a caller.
 import { expect, it } from 'vitest';
 import { ACCOUNT, type Cloud, ORG, openCloudInside } from '../../support/cloud/google.ts';
 import { google } from '../../support/cloud/playbooks.ts';
 import { applySteps } from '../../support/cloud/resources.ts';
 import { rewinding } from '../../support/cloud/shared-set-up.ts';
 import { group, member } from '../../support/scenes/groups.ts';
-import { casesOf } from '../../support/soak.ts';
 
 const SHOP = 'projects/acme-shop';
 const NETWORK = `${SHOP}/global/networks/main`;
@@ -140,17 +138,8 @@ async function play(cloud: Cloud, line: string) {
   return { code, stdout, report, doubts, reads: new Set(cloud.requests) };
 }
 
-/** By `INFRA_TEST_PERCENT`: 100 plays all, 50 each read in one way, and the gate's 10 every fifth read in one way. */
 function casesFor(reads: ReadonlySet<string>) {
-  const percent = casesOf(100);
-  const played = [...reads].sort().filter((_, at) => at % Math.ceil(50 / percent) === 0);
-  return played.flatMap((read, at) =>
-    WAYS.filter((_, index) => percent >= 100 || index === at % WAYS.length).map(([way, action]) => ({
-      read,
-      way,
-      action,
-    })),
-  );
+  return [...reads].sort().flatMap((read) => WAYS.map(([way, action]) => ({ read, way, action })));
 }
 
 /** A refusal of these reads may go unnamed, as long as the run loses no claim by it. */

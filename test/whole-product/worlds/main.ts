@@ -8,7 +8,7 @@ const DIMENSIONS = { ...CHOICES, ...ACCESS_CHOICES };
 
 const USAGE = `npm run worlds -- [FILTER...] [--pairs | --distinct] [--list] [--brief | --story]
   FILTER      choices with / between them, such as prune/email/failing,unready; a comma means "or"
-  --pairs     only the worlds of the gate, which have every pair of choices
+  --pairs     only a few worlds, which have every pair of choices
   --distinct  leave out the worlds that differ little from another
   --list      print the names, and play nothing
   --brief     print no story; by default, the first failure of each sort gets one

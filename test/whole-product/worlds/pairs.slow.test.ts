@@ -2,7 +2,6 @@ import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import { ROOT } from '../../support/program/cli-process.ts';
 import { FRUGAL_COLLECTOR } from '../../support/runner/node-flags.ts';
-import { sampleOf } from '../../support/soak.ts';
 import { accessWorlds } from './access/table.ts';
 import { allWorlds, coverOfPairs, nameOf } from './table.ts';
 
@@ -16,7 +15,7 @@ function worlds(...args: string[]) {
 }
 
 test('pairs of choices pass in small worlds', { timeout: 900_000 }, async () => {
-  const names = sampleOf([...coverOfPairs(allWorlds()), ...coverOfPairs(accessWorlds())], 5).map(nameOf);
+  const names = [...coverOfPairs(allWorlds()), ...coverOfPairs(accessWorlds())].map(nameOf);
   const { exitCode, all } = await worlds('--pairs', '--brief', ...names);
   expect(all).toContain(`${names.length} worlds, 0 failed`);
   expect(exitCode).toBe(0);

@@ -15,7 +15,6 @@ import {
 } from '../../../support/scenes/terraform-shop.ts';
 import { stateOf } from '../../../support/scenes/terraform-states.ts';
 import { byHand, SHOP, sent } from '../../../support/scenes/watching.ts';
-import { sampleOf } from '../../../support/soak.ts';
 
 const shop = rewinding(async () => {
   const cloud = await openStoredShop();
@@ -30,7 +29,7 @@ const OPEN = { sourceRanges: ['0.0.0.0/0'] };
 const BUCKET = 'storage storage/v1/b/acme-files';
 const PUBLIC = { bindings: [{ role: 'roles/storage.objectViewer', members: ['allUsers'] }] };
 
-test.each(sampleOf(FORGES, 2))(
+test.each(FORGES)(
   'a month of nights on %s tells each change once, with its author',
   async (kind) => {
     const cloud = await shop();
@@ -49,10 +48,7 @@ test.each(sampleOf(FORGES, 2))(
     };
     const told: Record<number, string[]> = {};
     const searched: number[] = [];
-    const days = Array.from({ length: 30 }, (_, at) => at + 1);
-    // A search lists every kind. Outside the soak it skips most nights on which nothing happens to its resources.
-    const searchDays = [...sampleOf(days, 29), 12, 15, 16];
-    for (const day of days) {
+    for (let day = 1; day <= 30; day += 1) {
       const template = { containers: [{ image: `gcr.io/acme/web:1.${day}` }] };
       const deploy = { labels: { ...MARKS, 'commit-sha': `c${day}` }, template };
       cloud.emulator.clearFaults();
@@ -60,7 +56,7 @@ test.each(sampleOf(FORGES, 2))(
       await changes[day]?.();
       cloud.deny('searchAllResources');
       if (day === 15) cloud.deny('firewalls|/topics|acme-files/iam');
-      const orphans = searchDays.includes(day) ? await night('orphans') : QUIET;
+      const orphans = await night('orphans');
       if (sent(cloud, 'entries:list') > 0) searched.push(day);
       const drift = await night();
       expect([day, drift.code, orphans.code]).toEqual([day, 0, 0]);
@@ -80,7 +76,7 @@ test.each(sampleOf(FORGES, 2))(
     for (const words of ['topics/gone', 'allUsers', '0.0.0.0/0', 'by bob@']) expect(drift).toContain(words);
     expect([...old, 'by someone@', 'by bob@'].filter((words) => !orphans.includes(words))).toEqual([]);
   },
-  120_000,
+  300_000,
 );
 
 test('a failed read is news once, on its second night, and keeps only its own findings', async () => {

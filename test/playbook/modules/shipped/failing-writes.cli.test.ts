@@ -6,7 +6,6 @@ import { FailingWrites } from '../../../support/cloud/failing-writes.ts';
 import { type Cloud, expectExit } from '../../../support/cloud/google.ts';
 import { yamlText } from '../../../support/cloud/playbooks.ts';
 import { openRealisticCloud } from '../../../support/cloud/realistic.ts';
-import { sampleOf } from '../../../support/soak.ts';
 
 // Each write of a service's life fails once: in its create, in an edit that moves it to new resources, and in a prune.
 
@@ -140,7 +139,7 @@ async function applyUntilDone(cloud: Cloud, writes: FailingWrites): Promise<void
 
 /** A life takes many runs, so each fixture has one seed. INFRA_TEST_SEEDS=1,2,3 fails each write in each way. */
 const SEEDS = (process.env['INFRA_TEST_SEEDS'] ?? '2').split(',').map(Number);
-const CASES = sampleOf(Object.keys(LIVES), 2).flatMap((fixture) => SEEDS.map((seed) => [fixture, seed] as const));
+const CASES = Object.keys(LIVES).flatMap((fixture) => SEEDS.map((seed) => [fixture, seed] as const));
 
 it.each(CASES)('%s converges when each write fails once (seed %i)', { timeout: 600_000 }, async (fixture, seed) => {
   // The last prune must not have to wait for Google to release the network.

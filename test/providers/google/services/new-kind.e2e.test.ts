@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
-import { IS_SOAK } from '../../../support/soak.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 const ROOT = fileURLToPath(new URL('../../../..', import.meta.url));
@@ -39,26 +38,22 @@ function nodeInCopy() {
   return (...argv: string[]) => execa(process.execPath, argv, { cwd, env, timeout: 300_000 });
 }
 
-test.runIf(IS_SOAK)(
-  'a kind as new:kind writes it passes its own test and the test of all examples',
-  {
-    timeout: 400_000,
-  },
-  async () => {
-    const node = nodeInCopy();
+test('a kind as new:kind writes it passes its own test and the test of all examples', {
+  timeout: 400_000,
+}, async () => {
+  const node = nodeInCopy();
 
-    const written = await node('scripts/scaffold/new-kind.mjs', 'google.pubsub.schemas');
+  const written = await node('scripts/scaffold/new-kind.mjs', 'google.pubsub.schemas');
 
-    expect(written.stdout.split('\n').at(-1)).toBe(`next: npx vitest run ${[OWN_TEST, ...CLASSING_TESTS].join(' ')}`);
-    expect(CLASSING_TESTS.filter((path) => !existsSync(join(ROOT, path)))).toEqual([]);
+  expect(written.stdout.split('\n').at(-1)).toBe(`next: npx vitest run ${[OWN_TEST, ...CLASSING_TESTS].join(' ')}`);
+  expect(CLASSING_TESTS.filter((path) => !existsSync(join(ROOT, path)))).toEqual([]);
 
-    const tests = [OWN_TEST, 'test/providers/google/curated-kinds.cli.test.ts', '--testNamePattern', 'is created'];
-    // The copy has no cache, so its first test also transforms the source.
-    const flags = ['--maxWorkers=1', '--reporter=json', '--testTimeout=240000'];
-    const { stdout } = await node('node_modules/vitest/vitest.mjs', 'run', ...tests, ...flags);
-    expect(JSON.parse(stdout).numPassedTests).toBe(2);
-  },
-);
+  const tests = [OWN_TEST, 'test/providers/google/curated-kinds.cli.test.ts', '--testNamePattern', 'is created'];
+  // The copy has no cache, so its first test also transforms the source.
+  const flags = ['--maxWorkers=1', '--reporter=json', '--testTimeout=240000'];
+  const { stdout } = await node('node_modules/vitest/vitest.mjs', 'run', ...tests, ...flags);
+  expect(JSON.parse(stdout).numPassedTests).toBe(2);
+});
 
 test("new:kind writes a small service's kind into its entry of the table", { timeout: 200_000 }, async () => {
   const node = nodeInCopy();

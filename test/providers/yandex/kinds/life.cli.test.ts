@@ -7,7 +7,6 @@ import { expectExit } from '../../../support/cloud/google.ts';
 import type { YcCloud } from '../../../support/cloud/yandex.ts';
 import { FakeClock } from '../../../support/fake-clock.ts';
 import { closeAfterwards } from '../../../support/opened.ts';
-import { sampleOf } from '../../../support/soak.ts';
 import { isWrite, type Mishap, TroubledRun } from '../../../support/yandex-services/mishaps.ts';
 import {
   census,
@@ -96,9 +95,8 @@ const TROUBLES: [string, readonly Mishap[], readonly string[]][] = [
   ['killed as yc starts, and while it runs', ['killed as yc starts', 'killed while its operation runs'], UNPROVABLE],
   ['left without its answer', ['left without its answer'], []],
 ];
-const SAMPLED = sampleOf(TROUBLES, 3, 1);
 
-test.each(SAMPLED)('a service lives with each write %s, and sent once', async (_, mishaps, needPerson) => {
+test.each(TROUBLES)('a service lives with each write %s, and sent once', async (_, mishaps, needPerson) => {
   const cloud = await openYcWithKnobs({ operationPolls: 3 });
   const clock = new FakeClock();
   closeAfterwards(clock);

@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import { casesOf } from '../../support/soak.ts';
+import type { Subject } from './oracle/exceptions.ts';
+import { simulate } from './simulate.ts';
+
+/** The summary lists only those that had a verdict. */
+const JUDGED: readonly Subject[] = [
+  'requests before the judge',
+  'removals of the second phase',
+  'steps that must be in effect',
+  'writes that needed another step',
+  'published outputs',
+  'outputs that were held back',
+  "values from another stack's output",
+  'removals in a needed stack',
+  'commands without the published values',
+];
+
+const ALL_LIVES = 40;
+const LIVES = casesOf(ALL_LIVES);
+
+test('the nine rules hold in simulated runs, of which 40 reach every write loop', { timeout: 900_000 }, async () => {
+  const { exitCode, output } = await simulate('--lives', String(LIVES), '--seed', '590297');
+  expect(output).toContain(`${LIVES} of ${LIVES} lives passed`);
+  expect(exitCode).toBe(0);
+  if (LIVES < ALL_LIVES) return;
+  expect(output).not.toContain('(0)');
+  for (const subject of JUDGED) expect(output).toContain(subject);
+  expect(output).toMatch(/\d+ deletes\n +[\d.]+% \(\d+\): /);
+});
