@@ -145,14 +145,33 @@ test('keeps what infra.yaml ignores, and what that uses', async () => {
   await expectKept(cloud, [urn, OLD], /infra.yaml ignores it.*used by subscriptions\/reader/);
 });
 
-test('keeps what an unfinished run was creating', async () => {
-  const { cloud } = await shop();
-  await own(cloud, google('lost', 'pubsub.topics.ensure', { name: `${SHOP}/topics/lost` }));
+async function leaveUnfinished(cloud: Cloud, step: Step) {
+  await own(cloud, step);
   const lines = cloud.readText('.infra/eventlog.jsonl').split('\n');
   const intent = cloud.rows.findLastIndex(({ type }) => String(type).endsWith('intent'));
   cloud.writeText('.infra/eventlog.jsonl', `${lines.slice(0, intent + 1).join('\n')}\n`);
   cloud.declare([ORDERS]);
+}
+
+test('keeps what an unfinished run was creating', async () => {
+  const { cloud } = await shop();
+  await leaveUnfinished(cloud, google('lost', 'pubsub.topics.ensure', { name: `${SHOP}/topics/lost` }));
   await expectKept(cloud, OLD.replace('old', 'lost'), 'an unfinished run of stack prod');
+});
+
+test('keeps each resource of a kind whose names the cloud chooses, while a create of it is unfinished', async () => {
+  const { cloud, made } = await shop();
+  const channel = { type: 'email', labels: { email_address: 'ops@acme.example' } };
+  const step = google('pager', 'monitoring.notificationChannels.ensure', {
+    parent: SHOP,
+    displayName: 'Pager',
+    ...channel,
+  });
+  await leaveUnfinished(cloud, step);
+  await made(`POST monitoring v3/${SHOP}/notificationChannels`, { displayName: 'Renamed', ...channel }, '');
+  const { unmanaged } = await cloud.report('orphans playbook.yaml --unmanaged');
+  const { urn } = unmanaged.find((one: { urn: string }) => one.urn.includes('Renamed'));
+  await expectKept(cloud, urn, 'an unfinished run of stack prod');
 });
 
 test("keeps what has Terraform's label, unless a state was read", async () => {

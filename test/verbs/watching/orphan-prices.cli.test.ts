@@ -3,6 +3,7 @@ import { google } from '../../support/cloud/playbooks.ts';
 import { openProjectWith, PROJECT } from '../../support/cloud/resources.ts';
 import { openYcCloudInside, UP_TO_THE_SUBNET } from '../../support/cloud/yandex.ts';
 import { BOOT, disk, machine, REGION, ZONE } from '../../support/scenes/prices.ts';
+import { stateOf, stored } from '../../support/scenes/terraform-states.ts';
 
 const topic = google('topic', 'pubsub.topics.ensure', { name: `${PROJECT}/topics/orders` });
 
@@ -69,6 +70,18 @@ test("a stack's orphan has its live price if the search has listed it, without a
   const { orphans, prices } = await cloud.json('orphans playbook.yaml --unmanaged');
   expect(orphans).toMatchObject([{ price: { monthly: 1.7, assumes: [], unpriced: [] } }]);
   expect(prices).toMatchObject([{ monthly: 5.7 }]);
+});
+
+test("an unmanaged machine's price leaves out the disk that a state has", async () => {
+  const cloud = await openProjectWith([topic]);
+  const make = (path: string, body: object) => cloud.outOfBand('POST', `/compute/v1/${ZONE}/${path}`, body);
+  await make('disks', { name: 'data', sizeGb: 100 });
+  const disks = [BOOT, { source: `${ZONE}/disks/data` }];
+  await make('instances', { name: 'vm', machineType: `${ZONE}/machineTypes/e2-standard-2`, disks });
+  const data = { id: `${ZONE}/disks/data`, name: 'data', project: 'acme-logs', zone: 'us-central1-a', size: 100 };
+  cloud.writeText('tf.json', stateOf([stored('compute_disk.data', data)]));
+  const { unmanaged } = await cloud.json('orphans playbook.yaml --unmanaged --from-terraform tf.json');
+  expect(unmanaged[0]).toMatchObject({ kind: 'compute.instances', price: { monthly: 50.62, unpriced: [] } });
 });
 
 test("on Yandex, a stack's orphan that has grown has its live price after a search", async () => {

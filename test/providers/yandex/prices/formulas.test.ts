@@ -39,6 +39,14 @@ test("a stopped machine's reserved address is idle", async () => {
   expect((await priceOf(address, user('STOPPED')))?.monthly).toBe(434.81);
 });
 
+test("a balancer's address counts once, with two listeners or with a price of its own", async () => {
+  const listeners = [{ address: 'address' }, { address: 'address' }];
+  const balancer = live('network_balancer', { type: 'external', listeners, target_groups: [{}] });
+  const alone = Number((await priceOf(balancer))?.monthly);
+  const besideAddress = Number((await priceOf(balancer, live('address', { zone_id: 'ru-central1-a' })))?.monthly);
+  expect(alone - besideAddress).toBeCloseTo(189.73, 1);
+});
+
 test('Kazakhstan is not priced', async () => {
   const disk = live('disk', { zone_id: 'kz1-a', size_gib: 10 });
   expect(await priceOf(disk)).toMatchObject({ monthly: null });
