@@ -103,3 +103,7 @@ test("a sentence keeps a setting of which a variable has a part, and loses a scr
     `${serviceAccount} failed: no login for '${REDACTED}'`,
   );
 });
+
+test('a setting with an equals sign is hidden, since it may be a list of credentials', () => {
+  expect(filterOf('run.services').value(`user=acme;pw=${TOKEN}`, 'client')).toBe(REDACTED);
+});
