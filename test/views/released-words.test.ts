@@ -2,7 +2,8 @@
 import { expect, test } from 'vitest';
 import { ofField } from '../../src/core/changes/field-dangers.ts';
 import { hintText, mention, sentence } from '../../src/core/command-hints.ts';
-import { withoutSensitive } from '../../src/verbs/drift/hide-sensitive.ts';
+import { UNFILTERED } from '../../src/core/secrets/report-filter.ts';
+import { shownEntry } from '../../src/verbs/drift/shown-entry.ts';
 import { renderText } from '../../src/views/human/render.ts';
 import { driftDangerLines } from '../../src/views/model/dangers.ts';
 import { resourceNames } from '../../src/views/model/resource-names.ts';
@@ -19,7 +20,9 @@ test.each([
   ['sourceRanges', 'sourceRanges: no details, because the resource has sensitive values'],
 ])('the short danger of a sensitive resource at %s', (path, text) => {
   const found = driftEntry({ dangers: [{ kind: 'public-access', path, ...ofField(path, 'gains hunter2') }] });
-  expect(driftDangerLines(driftReport([withoutSensitive(found, ['password'])]), 0, names)).toMatchObject([{ text }]);
+  expect(driftDangerLines(driftReport([shownEntry(found, UNFILTERED, ['password'])]), 0, names)).toMatchObject([
+    { text },
+  ]);
 });
 
 test("a plan's folded hold has its keeper's URN", () => {

@@ -25,6 +25,9 @@ export interface ReportFilter {
   path(path: string): string;
 }
 
+/** For a report that only the person who runs the command reads. */
+export const UNFILTERED: ReportFilter = { value: (value) => value, sentence: (text) => text, path: (path) => path };
+
 const TERM = /^[^\s"'`?=]*$/;
 /** A baseline's hash of a text. A short text can be guessed from it. */
 const FINGERPRINTS = /"?#[\da-f]{8}\b"?/g;

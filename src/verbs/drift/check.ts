@@ -20,14 +20,14 @@ import type { Resolved } from '../../plan/declared/in-playbook.ts';
 import { ignoredOf, ignoresOf } from '../../plan/ignore-entries.ts';
 import { disabledApiWarning } from '../watching/disabled-apis.ts';
 import { NO_UNDECLARED_DRIFT } from './expectation.ts';
-import { filterOf, shownRemark, withoutFreeText } from './hide-free-text.ts';
-import { shownPath, withoutSensitive } from './hide-sensitive.ts';
 import { violationsOf } from './policy-violations.ts';
 import { type Modified, pricedChangeOf, pricesOfDrift } from './prices.ts';
 import { faultOf } from './remarks.ts';
 import type { CheckRequest } from './request.ts';
+import { filterOf, shownRemark } from './resource-filter.ts';
 import { isOfStack, type Subject, type Subjects } from './resources-to-check.ts';
 import { uncomparedSecrets } from './secrets.ts';
+import { shownEntry, shownPath } from './shown-entry.ts';
 import type { StaleResult } from './stale-outputs.ts';
 
 /** The result of checking one resource. */
@@ -224,7 +224,7 @@ function compare(
   const dangers = [...(ignored === null ? [...ofDrift, ...ofOthers] : []), ...droppedFields(entry)];
   const judged =
     live && reasons.length === 0 ? expected.asDeploy({ ...entry, dangers }, live.resource) : { ...entry, dangers };
-  const shown = withoutSensitive(withoutFreeText(judged, filter), expected.sensitive);
+  const shown = shownEntry(judged, filter, expected.sensitive);
   request.onResult?.(shown);
   return shown;
 }

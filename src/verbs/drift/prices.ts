@@ -11,9 +11,9 @@ import { asLastApplied, type PriceSubject } from '../../core/prices/subjects.ts'
 import type { PresentObservation } from '../../core/steps/action-spec.ts';
 import { REDACTED } from '../../core/values/redaction-marks.ts';
 import { type Json, type JsonObject, listOf, memberOf, objectOf } from '../../core/values/value.ts';
-import { hideSensitive } from './hide-sensitive.ts';
 import type { CheckRequest } from './request.ts';
 import type { Subject } from './resources-to-check.ts';
+import { hideSensitive } from './shown-entry.ts';
 
 /** The real values. An entry has them only as far as a report may show them. */
 export interface Modified {

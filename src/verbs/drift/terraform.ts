@@ -13,11 +13,13 @@ import { canonicalJson, type Json, jsonEquals, objectOf, textAt } from '../../co
 import { Ownership } from '../../ownership/resource-index.ts';
 import { isNameOf, isSelected, isTargeted } from '../../ownership/target-selection.ts';
 import { type Ignores, ignoredOf } from '../../plan/ignore-entries.ts';
+import { secretHider, withoutSecrets } from '../watching/state-secrets.ts';
 import { withFoundGrants } from '../watching/unmanaged.ts';
 import { checkSubjects } from './check.ts';
 import { reviewManaged } from './managed-by-other-resource.ts';
 import { reportOf } from './report.ts';
 import type { CheckRequest } from './request.ts';
+import { entryWithoutCopies } from './shown-entry.ts';
 import type { Claim, Exclusive, StateClaims } from './terraform/claims.ts';
 import { changedPlacesOf, remediesOf } from './terraform/remedies.ts';
 import { findStateSubjects } from './terraform/resources-to-check.ts';
@@ -248,4 +250,11 @@ export function withGrantPlaces(report: DriftReport, before: DriftReport, claims
       extra.get(grant.urn) ?? { ...grant, terraform: grant.holder === null ? undefined : claims.placeOf(grant.holder) },
   );
   return { ...report, grants };
+}
+
+export function driftWithoutSecrets(report: DriftReport, secrets: readonly string[]): DriftReport {
+  if (secrets.length === 0) return report;
+  const hide = secretHider(secrets);
+  const resources = report.resources.map((entry) => entryWithoutCopies(entry, hide));
+  return { ...withoutSecrets({ ...report, resources: [] }, secrets), resources };
 }

@@ -3,36 +3,14 @@
 import type { DraftedScope } from '../../core/documents/inventory.ts';
 import { textHider } from '../../core/secrets/text-hider.ts';
 import { REDACTED } from '../../core/values/redaction-marks.ts';
+import { isJsonObject, type Json } from '../../core/values/value.ts';
 
 const SHORTEST = 4;
 
 /** The keys whose values are the report's own words or the user's paths, which a secret may equal by chance. */
-const OWN_WORDS: ReadonlySet<string> = new Set([
-  'drift',
-  'code',
-  'severity',
-  'reason',
-  'kind',
-  'danger',
-  'command',
-  'tool',
-  'changeable',
-  'verb',
-  'state',
-  'states',
-  'price',
-]);
+const OWN_WORDS = new Set('code severity reason kind command verb tool state states price'.split(' '));
 /** Below these keys, all is the cloud's or the state's. */
-const VALUES: ReadonlySet<string> = new Set([
-  'desired',
-  'actual',
-  'live',
-  'before',
-  'diff',
-  'condition',
-  'labels',
-  'ignored_fields',
-]);
+const VALUES = new Set(['desired', 'actual', 'condition', 'labels']);
 
 /** A short secret is part of many words by chance. So it is hidden only as a whole text, a name's segment, or in quotes. */
 export function secretHider(secrets: readonly string[]): (text: string) => string {
@@ -44,25 +22,29 @@ export function secretHider(secrets: readonly string[]): (text: string) => strin
   return (text) => hide(text).replace(alone, REDACTED);
 }
 
+/** A value of the cloud or of a state, whose keys may be copies too. */
+export function withoutCopies(value: Json, hide: (text: string) => string): Json {
+  if (typeof value === 'string') return hide(value);
+  if (Array.isArray(value)) return value.map((item: Json) => withoutCopies(item, hide));
+  if (!isJsonObject(value)) return value;
+  return Object.fromEntries(Object.entries(value).map(([key, item]) => [hide(key), withoutCopies(item, hide)]));
+}
+
 /**
  * The conversion hides a secret where the state has it. The cloud may have a copy anywhere else, and a range or a
- * member is compared even if it is sensitive. So each text of the report is searched.
+ * member is compared even if it is sensitive. So each text of the report is searched. Drift entries have a table of
+ * their own, in `drift/shown-entry.ts`.
  */
 export function withoutSecrets<Report>(report: Report, secrets: readonly string[]): Report {
   if (secrets.length === 0) return report;
   const hide = secretHider(secrets);
-  const walk = (value: unknown, isValue: boolean): unknown => {
-    if (typeof value === 'string') return hide(value);
-    if (Array.isArray(value)) return value.map((item) => walk(item, isValue));
-    if (typeof value !== 'object' || value === null) return value;
-    const members = Object.entries(value).map(([key, item]) =>
-      !isValue && OWN_WORDS.has(key)
-        ? [key, item]
-        : [isValue ? hide(key) : key, walk(item, isValue || VALUES.has(key))],
-    );
-    return Object.fromEntries(members);
+  const walk = (value: unknown, key = ''): unknown => {
+    if (OWN_WORDS.has(key)) return value;
+    if (VALUES.has(key) || typeof value !== 'object' || value === null) return withoutCopies(value as Json, hide);
+    if (Array.isArray(value)) return value.map((item) => walk(item));
+    return Object.fromEntries(Object.entries(value).map(([inner, item]) => [inner, walk(item, inner)]));
   };
-  return walk(report, false) as Report;
+  return walk(report) as Report;
 }
 
 /** A playbook is stored, and an apply would send a placeholder. So a step with a copy of a secret is left out. */

@@ -14,8 +14,8 @@ test('secrets that overlap leave no rest', () => {
 });
 
 test("the report's own words stay, but neither a key nor a value of the cloud", () => {
-  expect(withoutSecrets({ drift: 'modified', actual: { state: 'modified', modified: 1 } }, ['modified'])).toEqual({
-    drift: 'modified',
+  expect(withoutSecrets({ kind: 'modified', actual: { state: 'modified', modified: 1 } }, ['modified'])).toEqual({
+    kind: 'modified',
     actual: { state: REDACTED, [REDACTED]: 1 },
   });
 });

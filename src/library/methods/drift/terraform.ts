@@ -5,13 +5,18 @@ import { DiagnosticError, diagnosticsOf, failure } from '../../../core/diagnosti
 import type { DriftReport } from '../../../core/documents/reports.ts';
 import { markKnownDrift } from '../../../core/news/known-findings.ts';
 import { lazily } from '../../../core/values/value.ts';
-import { shownPath } from '../../../verbs/drift/hide-sensitive.ts';
 import { withGrantViolations } from '../../../verbs/drift/policy-violations.ts';
 import type { CheckRequest } from '../../../verbs/drift/request.ts';
-import { findTerraformDrift, TerraformClaims, withGrantPlaces } from '../../../verbs/drift/terraform.ts';
+import { shownPath } from '../../../verbs/drift/shown-entry.ts';
+import {
+  driftWithoutSecrets,
+  findTerraformDrift,
+  TerraformClaims,
+  withGrantPlaces,
+} from '../../../verbs/drift/terraform.ts';
 import { withDriftAuthors } from '../../../verbs/watching/authors.ts';
 import { withApisOfSearch, withOneEnableCommand } from '../../../verbs/watching/disabled-apis.ts';
-import { secretHider, withoutSecrets } from '../../../verbs/watching/state-secrets.ts';
+import { secretHider } from '../../../verbs/watching/state-secrets.ts';
 import { withGrants, withoutGrants } from '../../../verbs/watching/unmanaged.ts';
 import { flagWords, STACKS_FLAGS } from '../../flags.ts';
 import { completeHints } from '../../hints/next-command.ts';
@@ -87,7 +92,7 @@ export async function driftFromTerraform(call: Call) {
       ...completeHints(call, withOneEnableCommand(await withApisOfSearch(request, 'google', found.diagnostics))),
     ];
     const failed = failures.length > 0 && { error: true as const };
-    const report = withoutSecrets(
+    const report = driftWithoutSecrets(
       {
         ...found,
         ...failed,
@@ -127,7 +132,7 @@ async function checkStates(
   const judged = await withGrantViolations(request, report);
   const secrets = claims.states.flatMap((state) => state.secrets);
   const marked = known
-    ? markKnownDrift(judged, known, flags.strict, { shown: withoutSecrets(judged, secrets) })
+    ? markKnownDrift(judged, known, flags.strict, { shown: driftWithoutSecrets(judged, secrets) })
     : judged;
   return flags.who
     ? withDriftAuthors({ ...request, state: { model: claims.modelWithParents } }, marked, listener.awaitAuthors)
