@@ -57,6 +57,42 @@ test.each([
   expect([...testsOfChanges([path])]).toContain(file);
 });
 
+test.each([
+  'src/providers/google/preflight/pipeline-access.ts',
+  'src/providers/google/preflight/pipeline-environments.ts',
+  'src/providers/google/preflight/lifetime-needs.ts',
+  'src/providers/google/services/pipeline-roles.ts',
+  'src/playbook/config/pipeline-access.ts',
+])('a change to derived access in %s selects the tests of init', (path) => {
+  expect([...testsOfChanges([path])]).toContain('test/cli/commands/init/access.cli.test.ts');
+});
+
+test.each([
+  'src/providers/google/services/sqladmin/prices.ts',
+  'src/providers/google/services/compute/machine-prices.ts',
+  'src/providers/google/prices/unit-prices.json',
+  'src/providers/yandex/prices/formulas.ts',
+  'src/core/prices/formula.ts',
+  'src/views/model/prices.ts',
+  'src/library/run/priced-stream.ts',
+])('a change to prices in %s selects their tests in all layers', (path) => {
+  expect([...testsOfChanges([path])]).toEqual(
+    expect.arrayContaining([
+      'test/core/prices/pricing.test.ts',
+      'test/providers/google/prices/catalogue.test.ts',
+      'test/providers/yandex/prices/formulas.test.ts',
+      'test/plan/prices.cli.test.ts',
+      'test/verbs/drift/prices.cli.test.ts',
+      'test/verbs/watching/orphan-prices.cli.test.ts',
+    ]),
+  );
+});
+
+test('a change beside them selects neither', () => {
+  const selected = testsOfChanges(['src/providers/google/preflight/apis.ts', 'src/cli/output/pipeline-formats.ts']);
+  expect([...selected].filter((file) => /price|\/init\//.test(file))).toEqual([]);
+});
+
 test('a changed file that selects nothing is named', () => {
   expect([...testsOfChanges(['LICENSE'])]).toEqual([]);
   expect(withoutTests(['LICENSE', 'README.md', 'src/verbs/plan.ts'])).toEqual(['LICENSE']);

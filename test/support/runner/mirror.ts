@@ -9,15 +9,26 @@ const COMMAND = /^(?:src|test)\/(?:cli\/commands|library\/methods|verbs|views\/m
 /** Most of the work of these verbs is in `src/plan` and `src/apply`, and so are their tests. */
 const ENGINE_VERB = /^src\/verbs\/(plan|apply)\.ts$/;
 
-/** The tables that state one rule for many of Google's services lie above the services' own folders. */
-const GOOGLE_SERVICE = /^src\/providers\/google\/services\/\w+\//;
+/** Source files whose faults show in tests outside their mirror, which reach them only through other source files. */
+const FURTHER_TESTS = [
+  // The tables that state one rule for many of Google's services lie above the services' own folders.
+  { source: /^src\/providers\/google\/services\/\w+\//, tests: /^test\/providers\/google\/services\/[^/]+$/ },
+  // A price passes from a cloud's formula through a verb to a view.
+  { source: /^src\/.*price/, tests: /price|pricing/ },
+  // Only init derives a pipeline's access.
+  {
+    source: /^src\/.*\/(preflight\/pipeline-[\w-]+|pipeline-access|pipeline-roles|lifetime-needs)\.ts$/,
+    tests: /^test\/cli\/commands\/init\//,
+  },
+];
 
-/** The test files that the changes select: those in their mirror, and those that import one of them directly. */
+/** The test files that the changes select: those in their mirror, those that import one directly, and further ones. */
 export function testsOfChanges(paths: readonly string[]): ReadonlySet<string> {
   const changed = withDependentHelpers(paths);
   const importers = TEST_FILES.filter((file) => importsOf(file).some((target) => changed.has(target)));
-  const tables = paths.some((path) => GOOGLE_SERVICE.test(path)) ? testsIn('test/providers/google/services') : [];
-  return new Set([...paths.flatMap(testsOf), ...importers, ...tables]);
+  const rules = FURTHER_TESTS.filter(({ source }) => paths.some((path) => source.test(path)));
+  const further = TEST_FILES.filter((file) => rules.some(({ tests }) => tests.test(file)));
+  return new Set([...paths.flatMap(testsOf), ...importers, ...further]);
 }
 
 /** A change to a helper of the tests also changes the helpers that import it. */
