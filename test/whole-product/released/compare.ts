@@ -16,6 +16,10 @@ const FREE: ReadonlySet<string> = new Set([
   'infra-operation',
   'detail',
   'hint',
+  // These follow the tables of list prices.
+  'as_of',
+  'monthly',
+  'monthly_before',
 ]);
 
 /** Random ids from the fake `yc`, and the emulator's long counted ids, in any position. */

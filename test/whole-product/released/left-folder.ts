@@ -1,7 +1,7 @@
 import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { infraInside } from '../../support/program/cli-host.ts';
-import { ROOT, type SpawnOptions } from '../../support/program/cli-process.ts';
+import { infra, ROOT, type SpawnOptions } from '../../support/program/cli-process.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 export const RELEASED = join(ROOT, 'fixtures/released');
@@ -11,7 +11,7 @@ export function leftFolder(fixture: string): string {
   const cwd = temporaryFolder();
   cpSync(join(RELEASED, fixture), cwd, { recursive: true });
   cpSync(join(RELEASED, fixture, 'stored'), join(cwd, '.infra'), { recursive: true });
-  if (/\/(staged|edited|short|watched|zoned)$/.test(fixture)) pointPlansAt(cwd);
+  if (/\/(staged|edited|short|watched|zoned|priced)$/.test(fixture)) pointPlansAt(cwd);
   return cwd;
 }
 
@@ -21,7 +21,7 @@ function pointPlansAt(cwd: string): void {
   for (const path of readdirSync(plans).map((name) => join(plans, name)))
     writeFileSync(
       path,
-      readFileSync(path, 'utf8').replace(/(?<="full_path":")[^"]*\/(staged|edited|short|watched|zoned)/g, cwd),
+      readFileSync(path, 'utf8').replace(/(?<="full_path":")[^"]*\/(staged|edited|short|watched|zoned|priced)/g, cwd),
     );
 }
 
@@ -29,6 +29,12 @@ function pointPlansAt(cwd: string): void {
 export async function json(place: string | SpawnOptions, ...argv: readonly string[]) {
   const ended = await infraInside([...argv, '--format', 'json'], typeof place === 'string' ? { cwd: place } : place);
   return { code: ended.code, document: JSON.parse(ended.stdout) };
+}
+
+/** The same with the built program. */
+export async function built(cwd: string, ...argv: readonly string[]) {
+  const { code, stdout } = await infra([...argv, '--format', 'json'], { cwd });
+  return { code, document: JSON.parse(stdout) };
 }
 
 /** The document that the release printed. */

@@ -2,8 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { FakeForge, FORGE_TOKEN } from '../../support/ci/forge.ts';
 import { openNights, readable } from '../../support/ci/nights.ts';
 import { rewinding } from '../../support/cloud/shared-set-up.ts';
+import { infraInside } from '../../support/program/cli-host.ts';
 import { ROOT } from '../../support/program/cli-process.ts';
 import {
   bucket,
@@ -17,8 +19,10 @@ import {
 } from '../../support/scenes/terraform-shop.ts';
 import { reportBeside, stateOf } from '../../support/scenes/terraform-states.ts';
 import { byHand, SHOP } from '../../support/scenes/watching.ts';
+import { leftFolder } from './left-folder.ts';
+import { PRICED } from './pending-plans.ts';
 
-const RELEASES = ['0.10.0', '0.11.0'];
+const RELEASES = ['0.10.0', '0.11.0', '0.12.0'];
 const stored = (release: string, name: string) => join(ROOT, `fixtures/released/nightly-of-${release}`, name);
 const QUIET = { code: 0, told: [] };
 
@@ -56,17 +60,50 @@ test.each(RELEASES)('the issues of %s give no false news, and the next true one'
   expect((await night()).told).toEqual([expect.stringContaining('No longer a finding: allowed')]);
 });
 
-test.each(RELEASES)('the reports of %s give no false news, and their orphans are read for dangers', async (release) => {
+// That of 0.12.0 has the form of 0.11.0.
+test.each(['0.10.0', '0.11.0'])('the drift report of %s gives no false news', async (release) => {
   const cloud = await shop();
   await byHand(cloud, 'bob', DEPLOY, deploy(2));
   const drift = await reportBeside(
     cloud,
     `drift --from-terraform tf --grants --known ${stored(release, 'drift.json')}`,
   );
+  expect([drift.code, drift.summary.modified]).toEqual([0, 2]);
+});
+
+test.each(RELEASES)('the orphans that %s reported are no news, and are read for dangers', async (release) => {
+  const cloud = await shop();
+  await byHand(cloud, 'bob', DEPLOY, deploy(2));
   const orphans = await reportBeside(
     cloud,
     `orphans --unmanaged --from-terraform tf --known ${stored(release, 'orphans.json')}`,
   );
-  expect([drift.code, drift.summary.modified, orphans.code]).toEqual([0, 2, 0]);
+  expect(orphans.code).toBe(0);
   expect(orphans.unmanaged[0]).toMatchObject({ known: true, dangers: ['public-access'] });
+});
+
+test("a list's element and a violation in the issue of 0.12.0 end in silence once they are undone", async () => {
+  const cloud = await shop();
+  cloud.writeText('tf/a.tfstate', stateOf([firewall()]));
+  const condition = "'0.0.0.0/0' in resource.sourceRanges";
+  const policy = { name: 'closed', condition, resourceTypes: ['google.compute.firewalls'], actionType: 'DENY' };
+  cloud.writeText('closed.yaml', JSON.stringify({ ...policy, description: 'No.' }));
+  cloud.writeText('infra.yaml', 'policies: [closed.yaml]');
+  const { forge, night, log } = await openNights('github', cloud);
+  forge.post(forge.issues, readFileSync(stored('0.12.0', 'violation.md'), 'utf8'));
+  await editFirewall(cloud, { sourceRanges: ['10.0.0.0/8'], allowed: [{ IPProtocol: 'tcp' }] });
+  expect([await night(), forge.issues]).toMatchObject([QUIET, [{ isOpen: false }]]);
+  expect(log()).toContain('The drift is gone');
+});
+
+test("the issues of 0.12.0 about a playbook's stack give no false news", async () => {
+  const forge = await new FakeForge('github').start();
+  const env = { ...forge.variables({ name: 'schedule' }), GITHUB_TOKEN: FORGE_TOKEN };
+  const cwd = leftFolder(PRICED);
+  for (const [check = '', ...flags] of [['drift'], ['orphans', '--unmanaged']]) {
+    forge.post(forge.issues, readFileSync(stored('0.12.0', `${check}-of-priced.md`), 'utf8'));
+    const { code } = await infraInside(['ci', check, '--', '--stack', 'app', '--emulator', ...flags], { cwd, env });
+    expect([check, code]).toEqual([check, 0]);
+  }
+  expect([forge.issues, forge.issueComments]).toMatchObject([[{ isOpen: true }, { isOpen: true }], []]);
 });

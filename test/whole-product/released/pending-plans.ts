@@ -6,6 +6,7 @@ export const ACCESS = ['0.5.0/access', '0.6.0/access', '0.7.0/access'];
 export const STACKS = ['0.4.0/stacks', '0.5.0/stacks', '0.6.0/stacks', '0.7.0/stacks'];
 export const JOINED = '0.6.0/joined';
 export const STAGED = '0.7.0/staged';
+export const PRICED = '0.12.0/priced';
 
 /** For each fixture, the plans that were reviewed and not applied. */
 export const PENDING = [
@@ -20,6 +21,7 @@ export const PENDING = [
   { fixture: '0.9.0/short', plans: ['creates', 'updates', 'prune'] },
   { fixture: '0.10.0/watched', plans: ['updates', 'disk'] },
   { fixture: '0.11.0/zoned', plans: ['updates'] },
+  { fixture: PRICED, plans: ['clean-up', 'disk'] },
 ];
 
 type Run = (cwd: string, ...argv: readonly string[]) => ReturnType<typeof json>;

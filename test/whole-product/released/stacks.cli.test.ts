@@ -59,7 +59,9 @@ describe.each(PENDING)('$fixture', ({ fixture, plans }) => {
   const named = (pattern: string) => commandsNamed(fixture, pattern);
 
   test.each(
-    named(`(settled|drift)-.*|plan-(${plans.join('|')}|adopt|destroy-.*)|output|why|log-owned|validate|show.*|history`),
+    named(
+      `(settled|drift|orphans)-.*|plan-(${plans.join('|')}|adopt|destroy-.*)|output|why|log-owned|validate|show.*|history`,
+    ),
   )('$name gives the same exit code, digest and JSON keys', async ({ name, code, argv }) => {
     const [before, now] = [released(fixture, name), await json(leftFolder(fixture), ...argv)];
     const ofRelease = fixture === '0.4.0/stacks' ? CORRECTIONS_OF_0_4 : CORRECTIONS;

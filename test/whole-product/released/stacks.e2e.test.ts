@@ -1,12 +1,18 @@
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { infra } from '../../support/program/cli-process.ts';
-import { json, leftFolder, released } from './left-folder.ts';
-import { ACCESS, expectAppliedAndClean, JOINED, PENDING, STACKS, STAGED } from './pending-plans.ts';
-
-async function built(cwd: string, ...argv: readonly string[]) {
-  const { code, stdout } = await infra([...argv, '--format', 'json'], { cwd });
-  return { code, document: JSON.parse(stdout) };
-}
+import { differences } from './compare.ts';
+import { built, json, leftFolder, released } from './left-folder.ts';
+import {
+  ACCESS,
+  commandsNamed,
+  expectAppliedAndClean,
+  JOINED,
+  PENDING,
+  PRICED,
+  STACKS,
+  STAGED,
+} from './pending-plans.ts';
 
 describe.each(PENDING)('$fixture', ({ fixture, plans }) => {
   test.each(plans)('the pending plan "%s" is applied alike, and the next is clean', async (plan) => {
@@ -57,4 +63,13 @@ test('the claim that 0.7.0 moved, and the one that it offered, end in the new st
   expect(await topicsOf('new')).toEqual(['events', 'orders']);
   await built(cwd, 'apply', '--emulator', '--confirm', released(STAGED, 'plan-offered').digest);
   expect([await topicsOf('old'), await topicsOf('new')]).toEqual([['audit'], ['events', 'mails', 'orders']]);
+});
+
+test('the orphans that 0.12.0 named get the same report, and delete steps with the same digest', async () => {
+  const cwd = leftFolder(PRICED);
+  rmSync(join(cwd, 'clean-up.yaml'));
+  for (const { name, code, argv } of commandsNamed(PRICED, 'named-deletes|plan-clean-up')) {
+    const now = await built(cwd, ...argv);
+    expect([name, now.code, differences(released(PRICED, name), now.document)]).toEqual([name, code, []]);
+  }
 });

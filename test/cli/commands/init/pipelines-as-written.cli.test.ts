@@ -57,14 +57,20 @@ test.each(FORGES)('%s: a tarball that git ignored is named, with the remedy', as
   expect(ended).toMatchObject({ status: 1, stderr: expect.stringContaining(remedy) });
 });
 
-const RELEASED = FORGES.flatMap((kind) => ['0.3.0', '0.11.0'].map((release) => [kind, release] as const));
+const RELEASED = FORGES.flatMap((kind) => ['0.3.0', '0.11.0', '0.12.0'].map((release) => [kind, release] as const));
+
+/** Since 0.12.0 an apply job has a preflight, which asks for the topic's API. */
+const API_STEP = `  - step: api
+    action: google.serviceusage.services.enable
+    input: { project_id: acme-shop, service: pubsub.googleapis.com }
+`;
 
 test.each(RELEASED)(
   '%s: the pipeline that %s wrote still plans, applies and looks for drift',
   async (kind, release) => {
     const { forge, cwd, pull } = await openPull(kind);
     cpSync(join(ROOT, `fixtures/pipelines-${release}`), cwd, { recursive: true });
-    cpSync(join(cwd, 'p.yaml'), join(cwd, 'playbook.yaml'));
+    writeFileSync(join(cwd, 'playbook.yaml'), readFileSync(join(cwd, 'p.yaml'), 'utf8') + API_STEP);
     const run = async (event: CiEvent) => {
       const job = jobFor(cwd, forge, event);
       const env = { ...job.env, INFRA_EVENTLOG: '' };
@@ -73,7 +79,7 @@ test.each(RELEASED)(
       return stdout + stderr;
     };
     await run({ name: 'pull_request', pull });
-    expect(await run(forge.merge(pull))).toContain('2 changed');
+    expect(await run(forge.merge(pull))).toContain('3 changed');
     expect(await run({ name: 'schedule' })).toContain('No drift issue is open');
   },
 );
