@@ -1,11 +1,14 @@
 // Runs anew for every test file, also where files share a process and their modules.
 import fc from 'fast-check';
-import { afterAll, vi } from 'vitest';
+import { afterAll, afterEach, vi } from 'vitest';
 import { closeOpened } from '../opened.ts';
-import './local-names.ts';
+import { expectNoRefusedHost } from './refused-hosts.ts';
 
 // A run tries the same cases each time, so that a change alone decides whether it passes.
 fc.configureGlobal({ seed: Number(process.env['INFRA_TEST_SEED'] ?? 1) });
 
+afterEach(expectNoRefusedHost);
+// These run in reverse order, so this one also covers a file's own hooks.
+afterAll(expectNoRefusedHost);
 afterAll(closeOpened);
 afterAll(() => void vi.useRealTimers());

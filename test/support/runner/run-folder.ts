@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 /** Like /tmp, since some tests run the program as another user. */
-const OPEN_TO_ALL = 0o1777;
+export const OPEN_TO_ALL = 0o1777;
 
 export function setup(): () => void {
   const folder = mkdtempSync(join(tmpdir(), 'infra-'));
