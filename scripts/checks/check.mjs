@@ -1,4 +1,4 @@
-// The checks before a commit. The other tests run in `npm run test:full`.
+// The checks before a commit. The other tests run in .ci/run and .ci/release.
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 
