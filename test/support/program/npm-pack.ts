@@ -15,5 +15,7 @@ export async function npmPack(further: readonly string[] = []): Promise<string> 
   mkdirSync(join(cwd, 'node_modules/rolldown'), { recursive: true });
   cpSync(dirname(await builtCli()), join(cwd, 'dist'), { recursive: true });
   const env = environment(temporaryFolder(), {});
-  return join(cwd, execFileSync('npm', ['pack', '--silent', '--offline'], { cwd, env, encoding: 'utf8' }).trim());
+  // Even offline, npm asks the registry for a newer version of itself.
+  const argv = ['pack', '--silent', '--offline', '--no-update-notifier'];
+  return join(cwd, execFileSync('npm', argv, { cwd, env, encoding: 'utf8' }).trim());
 }

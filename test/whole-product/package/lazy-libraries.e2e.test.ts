@@ -52,7 +52,9 @@ test('an offline plan loads two chunks, its checks and pricing but no table of p
     const { stdout } = await infra(['plan', 'p.yaml', '--offline'], { cwd, env: { NODE_OPTIONS: '-r ./list.cjs' } });
     expect(stdout).toContain('acme-web');
     const files = readFileSync(join(cwd, 'loaded'), 'utf8').split('\n');
-    return files.map((file) => basename(file, '.cjs')).filter((name) => !/^(list|infra|entry|rolldown)/.test(name));
+    return files
+      .map((file) => basename(file, '.cjs'))
+      .filter((name) => !/^(list|loopback-only|infra|entry|rolldown)/.test(name));
   };
   expect(await chunksFor('acme-web')).toEqual(['main', 'workflow', 'name-checks', 'new-values', 'prices']);
   expect(await chunksFor('&id acme-web')).toEqual(['main', 'workflow', 'yaml', 'name-checks', 'new-values', 'prices']);
