@@ -133,12 +133,32 @@ export function grantedName(type: string, attributes: Attributes): string {
   const own = ownKeys(api.collections()[0]?.pattern ?? '', true).find((key) => attributes.has(key));
   const given = own === undefined ? '' : relativeName(attributes.need(own)).replace(/^v1\//, '');
   attributes.ignore('project', 'location', 'region', 'zone');
-  if (given.startsWith(LATE) || api.byName(given) !== undefined) return given;
-  // Cloud KMS also takes the ids alone: project/location/ring.
-  const ids = given.split('/');
+  const whole = given.startsWith(LATE) ? given : wholeName(api, given);
+  if (whole !== null) return whole;
+  try {
+    return byAttributes(type, attributes, true).input['name'] ?? '';
+  } catch (error) {
+    // A project, region or zone that the block takes from the provider may be null in the state. The id has it.
+    const isUnset = error instanceof Untranslatable && error.why === WHY.incomplete;
+    const ofId = isUnset ? wholeName(api, holderInId(attributes)) : null;
+    if (ofId === null) throw error;
+    return ofId;
+  }
+}
+
+/** Null unless the text names a resource of this kind. Cloud KMS and Spanner have the ids alone: project/location/ring. */
+function wholeName(api: ApiKind, text: string): string | null {
+  if (api.byName(text) !== undefined) return text;
+  const ids = text.split('/');
   const short = api.collections().find(({ pattern }) => ids.length > 1 && pattern.split('*').length === ids.length + 1);
-  if (short !== undefined) return short.pattern.replaceAll('*', () => ids.shift() ?? '');
-  return byAttributes(type, attributes, true).input['name'] ?? '';
+  return short?.pattern.replaceAll('*', () => ids.shift() ?? '') ?? null;
+}
+
+/** An `_iam_policy` has the id of its resource. A binding's goes on with the role, and a member's with the member too. */
+function holderInId({ values: { id, role } }: Attributes): string {
+  if (typeof id !== 'string') return '';
+  const [holder = ''] = typeof role === 'string' && role !== '' ? id.split(`/${role}`) : [id];
+  return relativeName(holder).replace(/^v1\//, '');
 }
 
 export function candidatesOf(type: string, kinds = kindsOf(type)): Candidate[] {

@@ -33,3 +33,32 @@ test('a resource without a name says which attribute it lacks', async () => {
     'google_pubsub_topic.x: project is not set',
   ]);
 });
+
+const [role, member] = ['roles/viewer', 'user:ann@acme.example'];
+const FORMS = {
+  member: (id: string) => ({ id: `${id}/${role}/${member}`, role, member }),
+  binding: (id: string) => ({ id: `${id}/${role}`, role, members: [member] }),
+  policy: (id: string) => ({ id, policy_data: JSON.stringify({ bindings: [{ role, members: [member] }] }) }),
+};
+const RUN = `${P}/locations/${region}/services/x`;
+
+test.each([
+  ['pubsub_subscription', { subscription: 'roles' }, `${P}/subscriptions/roles`, ''],
+  ['pubsub_topic', { topic: 'x' }, `${P}/topics/x`, ''],
+  ['bigquery_dataset', { dataset_id: 'x' }, `${P}/datasets/x`, ''],
+  ['bigtable_instance', { instance: 'x' }, `${P}/instances/x`, ''],
+  ['bigtable_table', { instance_name: 'x', table: 'y' }, `${P}/instances/x/tables/y`, ''],
+  ['spanner_instance', { instance: 'x' }, `${project}/x`, `${P}/instances/x`],
+  ['spanner_database', { instance: 'x', database: 'y' }, `${project}/x/y`, `${P}/instances/x/databases/y`],
+  ['dataproc_cluster', { cluster: 'x', region: null }, `${P}/regions/${region}/clusters/x`, ''],
+  ['compute_subnetwork', { subnetwork: 'x', project, region: null }, `${P}/regions/${region}/subnetworks/x`, ''],
+  ['cloud_run_service', { service: 'x', location: null }, `v1/${RUN}`, RUN],
+  ['project', {}, project, project],
+])('a grant on a %s that takes its place from the provider has it in its id', async (holder, values, id, name) => {
+  for (const [form, granting] of Object.entries(FORMS)) {
+    const grant = resource(`${holder}_iam_${form}.x`, { project: null, ...values, ...granting(id) });
+    const { playbook, leftOut } = await translate(state(grant));
+    expect([form, leftOut]).toEqual([form, {}]);
+    expect(JSON.stringify(playbook).replaceAll(/\{\{ [\w.]*project \}\}/g, project)).toContain(`${name || id}"`);
+  }
+});

@@ -117,6 +117,7 @@ function hidden(value: Attribute): Attribute {
 const ID_FORMS: readonly (readonly [type: RegExp, id: RegExp])[] = [
   [/^google_(storage_bucket|sql_database_instance)$/, /^(?<name>[^/]+)$/],
   [/^google_sql_user$/, /^(?<name>[^/]+)\/(?<host>.*)\/(?<instance>[^/]+)$/],
+  [/^google_project_iam_(member|binding|policy|audit_config)$/, /^(?:projects\/)?(?<project>[^/]+)(?:\/|$)/],
   [/^google_project_service$/, /^(?<project>[^/]+)\/(?<service>[^/]+)$/],
   [/^google_compute_(project_metadata|shared_vpc_host_project)$/, /^(?<project>[^/]+)$/],
   [/^google_compute_(router_peer|region_\w+)$/, /^projects\/(?<project>[^/]+)\/regions\/(?<region>[^/]+)\//],
