@@ -151,7 +151,10 @@ const COMMON_FLAGS = {
   showReads: toggle('--show-reads', 'also list the steps that only read, such as describe'),
   record: single('--record <file>', 'save everything that the plan reads to a file, without secrets, for a bug report'),
   replay: single('--replay <file>', "plan offline from a file that --record wrote; you can't apply that plan"),
-  grants: toggle('--grants', 'also list IAM grants on your resources that no stack owns, such as those made by hand'),
+  grants: toggle(
+    '--grants',
+    'also list IAM grants on your resources and their projects or folders that no stack owns, such as those made by hand',
+  ),
   strict: toggle(
     '--strict',
     "also exit with 2 for a harmless or unsure change to a field that you don't declare, or for a stack that is missing from infra.yaml",

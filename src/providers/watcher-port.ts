@@ -101,8 +101,12 @@ export type SearchPlace =
   | { readonly around: readonly Identified[]; readonly homes?: readonly string[] };
 
 export interface GrantsQuery {
-  /** These resources are checked, and so are the resources of the grants among them. */
+  /** These resources are checked, with the resources of the grants among them, and their projects or Yandex folders. */
   readonly mine: readonly Owned[];
+  /** The run's resources that other readers check meanwhile. One of them may be the folder that holds `mine`. */
+  readonly ofOtherReaders?: readonly Owned[];
+  /** The policies that an earlier search of the run has read. */
+  readonly alreadyRead?: ReadonlySet<string>;
   /** These are checked too. They come from a search for unmanaged resources. */
   readonly leftOutPolicies?: readonly string[] | undefined;
   /** The ownership of all stacks: a grant that any of them owns is no finding. */

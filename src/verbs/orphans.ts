@@ -1,7 +1,7 @@
 import { advice, infra, mention, sentence } from '../core/command-hints.ts';
 import { blockedBy, type Diagnostic, DiagnosticError, diagnostic, throwErrors } from '../core/diagnostics.ts';
 import { FORMAT_VERSION } from '../core/documents/enums.ts';
-import type { FoundGrants, OrphansReport } from '../core/documents/reports.ts';
+import { type FoundGrants, type OrphansReport, unreadPolicies } from '../core/documents/reports.ts';
 import { gapsOf } from '../core/documents/unchecked-reasons.ts';
 import {
   detectStackConflicts,
@@ -54,7 +54,7 @@ export interface OrphansRequest extends ReportRequest {
   /** The report gets the evidence for how an earlier finding has ended. */
   readonly followsFindings?: boolean;
   /** `--grants`: finds the grants on the stack's resources that no stack owns. */
-  readonly grants: ((mine: readonly Owned[], all: OwnershipModel) => Promise<FoundGrants>) | null;
+  readonly grants: ((all: OwnershipModel) => Promise<FoundGrants>) | null;
 }
 
 /** The report, and what a clean-up needs. */
@@ -107,7 +107,7 @@ export async function findOrphans(request: OrphansRequest): Promise<FoundOrphans
   const orphans = all.filter((item) => isSelected(request, (word) => isNameOf(ownership, item, word, request)));
   const excluded = all.filter((item) => request.excludes.some((word) => isNameOf(ownership, item, word, request)));
   const aliases = detectAliases(ownership).filter((group) => group.some((item) => item.stack === stack));
-  const found = await request.grants?.([...forStack(model, stack).owned.values()], model);
+  const found = await request.grants?.(model);
   const notice = stackNotice(model, request.isStackGiven ? stack : null);
   const managers = await managersOf(
     ownership,
@@ -126,7 +126,8 @@ export async function findOrphans(request: OrphansRequest): Promise<FoundOrphans
     gaps: [
       ...gapsOf({ unselected_resources: all.length - orphans.length }),
       ...logGaps(state),
-      ...gapsOf({ unread_policies: found?.diagnostics.length ?? 0, unsearched_grants: found?.unsearched ?? 0 }),
+      ...unreadPolicies(found?.diagnostics),
+      ...gapsOf({ unsearched_grants: found?.unsearched ?? 0 }),
     ],
     diagnostics: [
       ...state.diagnostics,

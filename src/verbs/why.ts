@@ -1,6 +1,6 @@
 // `infra why MEMBER`: the roles of a member, directly and through groups.
 import type { Access, AccessReport } from '../core/documents/access-report.ts';
-import type { FoundGrants, UncoveredGrant } from '../core/documents/reports.ts';
+import { type FoundGrants, type UncoveredGrant, unreadPolicies } from '../core/documents/reports.ts';
 import { gapsOf } from '../core/documents/unchecked-reasons.ts';
 import { compareText, groupBy } from '../core/graph.ts';
 import { claimsOn, type Owned, type OwnershipModel } from '../core/log/fold.ts';
@@ -51,11 +51,11 @@ export function findAccess(request: AccessRequest): AccessReport {
     memberships: reached.filter(({ group }) => group !== undefined),
     searched: searched?.sort() ?? null,
     unsearchedGroups: [...new Set(granted)].filter((group) => !known.has(group)).sort(),
-    gaps: gapsOf({
-      no_log: Number(owned.size + tombstones.size === 0),
-      unread_policies: diagnostics.length,
-      grants: Number(live === null),
-    }),
+    gaps: [
+      ...gapsOf({ no_log: Number(owned.size + tombstones.size === 0) }),
+      ...unreadPolicies(diagnostics),
+      ...gapsOf({ grants: Number(live === null) }),
+    ],
     diagnostics,
   };
 }

@@ -191,7 +191,7 @@ export function hasDrift(report: DriftReport): boolean {
 
 export type OrphanEntry = Omit<Printed<typeof orphan>, 'price'> & Priced;
 
-/** A live IAM grant that no stack owns, on a resource that a stack manages. */
+/** A live IAM grant that no stack owns, on a resource that a stack manages, or on its project or folder. */
 export interface UncoveredGrant extends Omit<Printed<typeof grant>, 'group'> {
   readonly condition: JsonObject | null;
   /** The URN that the grant would have if a step declared it. This key and the next five are not part of the JSON. */
@@ -216,6 +216,8 @@ export interface FoundGrants extends Sighted {
   /** The resources whose grants were read. For a group, whose members were read, `group` is that group as a member. */
   readonly searched?: readonly {
     readonly name: string;
+    /** A project or folder that was read only because it holds a checked resource. */
+    readonly isHome?: boolean;
     readonly group?: string | null;
     /** For a group: the live member of each membership, by the URN that the log has for it, if any. */
     readonly members?: ReadonlyMap<string, string>;
@@ -264,10 +266,20 @@ export function hasOrphans({ orphans, grants, unmanaged }: OrphansReport): boole
   return [orphans, grants, unmanaged?.resources ?? []].some(({ length }) => length > 0);
 }
 
+/** The gap for the `diagnostics` of a search for grants. */
+export function unreadPolicies(diagnostics: readonly Diagnostic[] = []): readonly Gap[] {
+  const names = [...new Set(diagnostics.flatMap(({ grantsOn }) => grantsOn ?? []))];
+  return gapsOf({ unread_policies: diagnostics.length }).map((gap) => (names.length === 0 ? gap : { ...gap, names }));
+}
+
 export function driftGaps({ gaps = [], summary, diagnostics }: DriftReport): readonly Gap[] {
-  const countOf = (wanted: Code) => diagnostics.filter(({ code }) => code === wanted).length;
-  const failed = { unread_metadata: countOf('METADATA_UNCHECKED'), unread_policies: countOf('GRANTS_UNCHECKED') };
-  const all = [...gaps, ...gapsOf({ no_baseline: summary.no_baseline, unread: summary.unchecked, ...failed })];
+  const withCode = (wanted: Code) => diagnostics.filter(({ code }) => code === wanted);
+  const unread_metadata = withCode('METADATA_UNCHECKED').length;
+  const all = [
+    ...gaps,
+    ...gapsOf({ no_baseline: summary.no_baseline, unread: summary.unchecked, unread_metadata }),
+    ...unreadPolicies(withCode('GRANTS_UNCHECKED')),
+  ];
   // Sort the gap `grants` last: nearly every run has it, and it must not distract from rarer gaps.
   return all.toSorted((a, b) => Number(a.reason === 'grants') - Number(b.reason === 'grants'));
 }

@@ -4,6 +4,7 @@ import { type Diagnostic, isError } from '../diagnostics.ts';
 import type { Authored, FailedList, UnmanagedEntry } from '../documents/authors-and-unmanaged.ts';
 import type { DriftEntry, DriftReport, OrphansReport, UncoveredGrant } from '../documents/reports.ts';
 import type { Gap } from '../documents/unchecked-reasons.ts';
+import { objectOf, textAt } from '../values/value.ts';
 import type { FailedRead, FoundTonight, Night, TrackedFinding } from './finding-lifecycle.ts';
 import {
   type Finding,
@@ -175,11 +176,15 @@ export function withSubjectOfName(finding: TrackedFinding): TrackedFinding {
   return hash === shortHash('missing', urn, null) ? { ...finding, sort: 'missing', subject: urn } : finding;
 }
 
-function readsOfEntry({ urn, terraform, drift, hasStaleResult, unmanaged_fields }: DriftEntry): readonly string[] {
+function readsOfEntry(entry: DriftEntry): readonly string[] {
+  const { urn, terraform, drift, actual, hasStaleResult, unmanaged_fields } = entry;
+  // An audit exemption is found in a policy.
+  const policy = drift === 'untracked' ? textAt(objectOf(actual), 'resource') : '';
   const further = [
     terraform?.state,
     hasStaleResult && RESULTS,
     drift === 'untracked' && ALL_GRANTS,
+    policy !== '' && grantsRead(policy),
     unmanaged_fields.some(({ of }) => of !== undefined) && INHERITED,
   ];
   return [urn, metadataRead(urn), ...further.filter((read) => typeof read === 'string')];

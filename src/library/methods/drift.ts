@@ -1,7 +1,7 @@
 import type { Advice } from '../../core/command-hints.ts';
 import { DiagnosticError } from '../../core/diagnostics.ts';
 import { type DriftEntry, type DriftReport, driftGaps, hasDrift, type Written } from '../../core/documents/reports.ts';
-import { stackName } from '../../core/log/fold.ts';
+import { type OwnershipModel, stackName } from '../../core/log/fold.ts';
 import { driftWithoutKnown, markKnownDrift } from '../../core/news/known-findings.ts';
 import { stackPrefix } from '../../core/steps/address.ts';
 import { objectOf } from '../../core/values/value.ts';
@@ -19,9 +19,9 @@ import { withUnallowedGrants } from '../../verbs/drift/unallowed-grants.ts';
 import { findDrift } from '../../verbs/drift.ts';
 import { withDriftAuthors } from '../../verbs/watching/authors.ts';
 import { withOneEnableCommand } from '../../verbs/watching/disabled-apis.ts';
+import { findDriftGrants, withGrants, withoutGrants } from '../../verbs/watching/grants.ts';
 import { joinDrift } from '../../verbs/watching/join-reports.ts';
 import { refuseUnknown, unlistedStacks } from '../../verbs/watching/owned-report-parts.ts';
-import { withGrants, withoutGrants } from '../../verbs/watching/unmanaged.ts';
 import type { WaysOut } from '../../views/model/verbs/drift.ts';
 import { SILENT_LISTENER } from '../caller.ts';
 import { hasSeveralStacks } from '../flags.ts';
@@ -167,7 +167,8 @@ async function checkStacks(given: Call) {
       },
     };
     const requests = checks.map((own) => ({ ...shared, ...own }));
-    const checked = await Promise.all(requests.map((request) => checkDrift(call, request, sessions)));
+    const compared = await Promise.all(requests.map((request) => compareStack(request, sessions)));
+    const checked = await withGrantsOfRun(call, compared, state.model);
     const reports = withKnown(call, checked, written).map(({ request, report }) =>
       flags.who ? withDriftAuthors(request, report, listener.awaitAuthors) : report,
     );
@@ -251,11 +252,19 @@ interface StackCheck {
   readonly report: DriftReport;
 }
 
-async function checkDrift({ flags }: Call, request: DriftRequest, sessions: Sessions): Promise<StackCheck> {
-  const compared = await withUnallowedGrants(request, await findDrift(request, sessions), sessions);
+async function compareStack(request: DriftRequest, sessions: Sessions): Promise<StackCheck> {
+  return { request, report: await withUnallowedGrants(request, await findDrift(request, sessions), sessions) };
+}
+
+/** Stacks may share a project, so one search for grants serves them all. */
+async function withGrantsOfRun({ flags, host }: Call, compared: readonly StackCheck[], all: OwnershipModel) {
   const leaveOut = flags.leaveOut.length === 0 ? null : flags.leaveOut;
-  const report = flags.grants ? await withGrants(request, compared, leaveOut) : withoutGrants(request, compared);
-  return { request, report: await withGrantViolations(request, report) };
+  const checks = flags.grants
+    ? withGrants(compared, await findDriftGrants(compared, { all, leaveOut, now: host.now() }))
+    : compared.map(({ request, report }) => ({ request, report: withoutGrants(request, report) }));
+  return Promise.all(
+    checks.map(async ({ request, report }) => ({ request, report: await withGrantViolations(request, report) })),
+  );
 }
 
 /** Stacks may share a resource, so its findings in all of them decide whether it is news. */

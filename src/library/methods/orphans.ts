@@ -3,7 +3,7 @@ import { advice, infra } from '../../core/command-hints.ts';
 import { type Diagnostic, DiagnosticError, diagnosticsOf, failure } from '../../core/diagnostics.ts';
 import { type OrphansReport, orphansGaps } from '../../core/documents/reports.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';
-import type { OwnershipModel } from '../../core/log/fold.ts';
+import { forStack, type OwnershipModel } from '../../core/log/fold.ts';
 import { markKnownOrphans } from '../../core/news/known-findings.ts';
 import { jsonEquals } from '../../core/values/value.ts';
 import { DEFAULT_OPTIONS } from '../../plan/engine-ports.ts';
@@ -11,16 +11,16 @@ import { withPipelineIgnores } from '../../playbook/config/pipeline-access.ts';
 import { type FoundOrphans, findOrphans, type OrphansRequest } from '../../verbs/orphans.ts';
 import { withOrphanAuthors } from '../../verbs/watching/authors.ts';
 import { withOneEnableCommand } from '../../verbs/watching/disabled-apis.ts';
+import { findOrphanedGrants } from '../../verbs/watching/grants.ts';
 import { joinOrphans } from '../../verbs/watching/join-reports.ts';
 import { pricedOrphans } from '../../verbs/watching/orphan-prices.ts';
 import { refuseUnknown, unlistedStacks } from '../../verbs/watching/owned-report-parts.ts';
-import { withoutSecrets } from '../../verbs/watching/state-secrets.ts';
+import { shownNames, withoutSecrets } from '../../verbs/watching/state-secrets.ts';
 import {
+  besideGrants,
   type FoundUnmanaged,
-  findOrphanedGrants,
   findUnmanaged,
   type UnmanagedRequest,
-  withForeignOwner,
 } from '../../verbs/watching/unmanaged.ts';
 import type { WrittenRemoval } from '../../views/model/verbs/orphans.ts';
 import { type Flags, hasSeveralStacks } from '../flags.ts';
@@ -115,6 +115,7 @@ async function listOrphans(call: Call, keep: (result: OrphansResult) => OrphansR
         ...selection,
         ...(stacks && { stacks, knownWords }),
         ignores: await withPipelineIgnores(loaded.config, 'orphans'),
+        ...(terraform?.secrets.length && { shown: shownNames(terraform.secrets) }),
         prices: priceCatalogues,
         now: call.host.now(),
         from: await scopeNamed(flags),
@@ -133,9 +134,9 @@ async function listOrphans(call: Call, keep: (result: OrphansResult) => OrphansR
         isStackGiven: flags.stack !== null,
         options: { ...DEFAULT_OPTIONS, emulator: flags.emulator, stack: loaded.options.stack },
       };
-      // One search for unmanaged resources covers all the stacks.
+      // One search for unmanaged resources, and one for grants, covers all the stacks.
       const found = await checkOrphans(
-        { ...call, flags: { ...flags, unmanaged: flags.unmanaged && index === 0 } },
+        index === 0 ? call : { ...call, flags: { ...flags, unmanaged: false, grants: false } },
         request,
         terraform,
       );
@@ -206,15 +207,14 @@ async function checkOrphans(
 ): Promise<FoundOrphans & Pick<FoundUnmanaged, 'uses' | 'cloudSearches'>> {
   const search = flags.unmanaged ? await findUnmanaged({ ...request, known }) : null;
   const leaveOut = flags.leaveOut.length === 0 ? null : flags.leaveOut;
-  const grants: OrphansRequest['grants'] = (mine, all) =>
-    findOrphanedGrants(
+  const grants: OrphansRequest['grants'] = (all) => {
+    const mine = (request.stacks ?? [request.stack]).flatMap((stack) => [...forStack(all, stack).owned.values()]);
+    return findOrphanedGrants(
       request,
-      withForeignOwner(
-        { mine, all, leaveOut, leftOutPolicies: search?.leftOutPolicies },
-        states?.model,
-        flags.unmanaged,
-      ),
+      { mine, all, leaveOut, leftOutPolicies: search?.leftOutPolicies },
+      states?.model,
     );
+  };
   const found = await findOrphans({
     ...request,
     namedOrphans:
@@ -225,10 +225,10 @@ async function checkOrphans(
   const diagnostics = [...found.report.diagnostics, ...(search?.diagnostics ?? [])];
   const gaps = [...(found.report.gaps ?? []), ...(search?.gaps ?? [])];
   const sighted = [found.report, search].flatMap((part) => part?.sighted ?? []);
-  const whole = { ...found.report, unmanaged: search?.unmanaged, sighted, gaps, diagnostics };
+  const { unmanaged, inquiries = new Map() } = search ? besideGrants(search, found.report.grants) : {};
+  const whole = { ...found.report, unmanaged, sighted, gaps, diagnostics };
   const report = known ? markKnownOrphans(whole, known, withoutSecrets(whole, states?.secrets ?? [])) : whole;
-  const authored =
-    flags.who && (await withOrphanAuthors(request, report, search?.inquiries ?? new Map(), listener.awaitAuthors));
+  const authored = flags.who && (await withOrphanAuthors(request, report, inquiries, listener.awaitAuthors));
   const { uses = null, cloudSearches = [] } = search ?? {};
   return { ...found, uses, cloudSearches, report: { ...report, ...authored, stack: whole.stack } };
 }

@@ -34,7 +34,7 @@ import type { Sleep } from './writes/waiting.ts';
 import { Write } from './writes/write.ts';
 import { failureOf, YcError } from './yc/errors.ts';
 import { readOperation } from './yc/operations.ts';
-import { listAll, openReads, readFolder, readOne, type Yc } from './yc/reads.ts';
+import { listAll, openReads, type Reads, readFolder, readOne, type Yc } from './yc/reads.ts';
 
 export interface YandexOptions extends Yc {
   readonly userData: UserDataPlace;
@@ -51,6 +51,7 @@ const systemSleep: Sleep = (ms, signal) => setTimeout(ms, undefined, { signal })
 export function createYandexReader(yc: YandexOptions): InventoryProvider {
   const identity = { providerId: PROVIDER_ID, scopeId: yc.settings.folderId, authenticationSource: 'cli-profile' };
   const seenPlaces = new Map<string, string>();
+  let latest: Reads | undefined;
   return {
     identity,
     capabilities: READ_CAPABILITIES,
@@ -60,7 +61,11 @@ export function createYandexReader(yc: YandexOptions): InventoryProvider {
       return { identity, available: errorCode === null, authenticated: null, errorCode };
     },
     checkAuthentication: () => checkAuthentication(yc, identity),
-    openSession: () => openSessionWithAhead(yc, seenPlaces),
+    openSession: () => {
+      const { session, reads } = openSessionWithAhead(yc, seenPlaces);
+      latest = reads;
+      return session;
+    },
     seenPlaces,
     listResources: (kind) => discovery(async () => (await listAll(openReads(yc), [knownKind(kind)])).map(entryOf)),
     getResource: (reference) => discovery(() => getResource(yc, reference)),
@@ -70,7 +75,7 @@ export function createYandexReader(yc: YandexOptions): InventoryProvider {
         return { found: lives.map(entryOf), notSearched };
       }),
     draftSteps: (request) => partial(() => draftFolder(yc, request)),
-    watcher: yandexWatcher(yc),
+    watcher: yandexWatcher(yc, () => (latest ??= openReads(yc))),
     translateLive: (request) =>
       discovery(async () => (await import('./import/terraform.ts')).liveTranslator(request, yc)),
     close: () => Promise.resolve(),

@@ -35,8 +35,7 @@ import { listAll, openReads, type Reads, requireVersion, type Yc } from './yc/re
 /** The option of a declaration that comes from a Terraform state. */
 export const IN_STATE = 'in_state';
 
-export function openSession(yc: Yc): ReadSession {
-  const reads = openReads(yc);
+export function openSession(yc: Yc, reads = openReads(yc)): ReadSession {
   // `assess` goes on from what `observe` has read for the same target.
   const lookups = new WeakMap<Target, Lookup>();
   const lookUp = (target: Target) => {

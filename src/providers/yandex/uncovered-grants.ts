@@ -11,10 +11,13 @@ import { CHILD_KINDS, findKind } from './actions.ts';
 import type { ChildKind } from './children/child.ts';
 import { childId, parentsOf, parseChildId } from './children/identity.ts';
 import { readParent } from './children/parents.ts';
+import { CLOUD_KIND } from './cloud-kind.ts';
 import { isEverybody } from './grants.ts';
 import { isId } from './inputs/formats.ts';
 import type { Parent } from './kind-types.ts';
-import { openReads, type Reads, type Yc } from './yc/reads.ts';
+import { folder } from './kinds/resourcemanager-folder.ts';
+import type { Reads } from './yc/reads.ts';
+import { NO_FOLDER } from './yc/settings.ts';
 
 const ADMINISTRATOR = /^((iam|resource-manager|organization-manager)\.)?admin$|\.owner$/;
 
@@ -25,6 +28,8 @@ interface Policy {
   readonly holder: string | null;
   /** The stack has a grant on this resource. */
   readonly isRequired: boolean;
+  /** A folder that is read only because it holds a resource. */
+  readonly isHome?: boolean;
 }
 
 export function grantKind(): ChildKind {
@@ -33,16 +38,15 @@ export function grantKind(): ChildKind {
   return found;
 }
 
-export async function findUncoveredGrants(
-  yc: Yc,
-  { mine, all, leaveOut, leftOutPolicies = [] }: GrantsQuery,
-): Promise<FoundGrants> {
-  const reads = openReads(yc);
+export async function findUncoveredGrants(reads: Reads, query: GrantsQuery): Promise<FoundGrants> {
+  const { mine, all, leaveOut, leftOutPolicies = [], ofOtherReaders = [], alreadyRead } = query;
+  const named = policiesOf(mine, leftOutPolicies);
+  const others = new Set([...named, ...policiesOf(ofOtherReaders, [])].map(({ parent }) => nameOf(parent)));
+  const homes = homePolicy(mine, reads.yc.settings.folderId).filter(({ parent }) => !others.has(nameOf(parent)));
+  const due = [...named, ...homes].filter(({ parent }) => alreadyRead?.has(nameOf(parent)) !== true);
   const covered = new Set([...all.owned.values()].map(({ resourceId }) => resourceId));
   const isLeftOut = (member: string) => leaveOut?.some((pattern) => matchesPattern(pattern, member)) ?? false;
-  const results = await Promise.all(
-    policiesOf(mine, leftOutPolicies).map((policy) => liveGrants(policy, reads, covered)),
-  );
+  const results = await Promise.all(due.map((policy) => liveGrants(policy, reads, covered)));
   const isUnsearched = (owned: Owned) => findKind(owned.resourceType)?.child === undefined && asParent(owned) === null;
   return {
     ...leftOutGrants(
@@ -84,13 +88,29 @@ function policiesOf(mine: readonly Owned[], named: readonly string[]): readonly 
     const parent = isGrant ? parseChildId(grantKind(), owned.resourceId)?.parent : asParent(owned);
     if (!parent) continue;
     const known = policies.get(nameOf(parent)) ?? { parent, stack: owned.stack, holder: null, isRequired: false };
-    policies.set(nameOf(parent), isGrant ? { ...known, isRequired: true } : { ...known, holder: owned.urn });
+    policies.set(
+      nameOf(parent),
+      isGrant ? { ...known, isRequired: true } : { ...known, holder: owned.urn, stack: owned.stack },
+    );
   }
   return [...policies].sort(([a], [b]) => compareText(a, b)).map(([, policy]) => policy);
 }
 
+/** The reader's folder, if it holds one of these resources. */
+function homePolicy(mine: readonly Owned[], folderId: string): readonly Policy[] {
+  const held = mine.find((owned) => !liesAboveFolders(owned));
+  const parent = folderId === NO_FOLDER ? null : asParent({ resourceType: folder.kind, resourceId: folderId });
+  return held && parent ? [{ parent, stack: held.stack, holder: null, isRequired: false, isHome: true }] : [];
+}
+
+/** A folder, or a grant on a folder or the cloud. Its step's folder only says which cloud is meant. */
+function liesAboveFolders({ resourceType, resourceId }: Owned): boolean {
+  const kind = findKind(resourceType)?.isGrant ? parseChildId(grantKind(), resourceId)?.parent.kind.kind : resourceType;
+  return kind === folder.kind || kind === CLOUD_KIND.kind;
+}
+
 async function liveGrants(policy: Policy, reads: Reads, covered: ReadonlySet<string | null>): Promise<FoundGrants> {
-  const { parent, stack, holder, isRequired } = policy;
+  const { parent, stack, holder, isRequired, isHome = false } = policy;
   const resource = nameOf(parent);
   // `drift` reports a resource that is gone.
   const read = await discovery(async () =>
@@ -108,5 +128,6 @@ async function liveGrants(policy: Policy, reads: Reads, covered: ReadonlySet<str
       const reach = { isPublic: isEverybody(member), administers: ADMINISTRATOR.test(role) };
       return { resource, role, member, condition: null, urn, stack, holder, settings, ...reach };
     });
-  return { grants, sighted: read.found.map(({ key }) => urnOf(key)), searched: [{ name: resource }], diagnostics: [] };
+  const sighted = read.found.map(({ key }) => urnOf(key));
+  return { grants, sighted, searched: [{ name: resource, isHome }], diagnostics: [] };
 }

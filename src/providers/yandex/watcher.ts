@@ -24,14 +24,14 @@ import { parseChildId } from './children/identity.ts';
 import { surveyAll } from './import/survey-folder.ts';
 import { isId } from './inputs/formats.ts';
 import { plainName } from './inputs/names.ts';
-import type { KindDefinition, OperationMetadata } from './kind-types.ts';
+import type { KindDefinition, OperationMetadata, Words } from './kind-types.ts';
 import { AUTO_DELETED } from './live-resource.ts';
 import { urnOfLive } from './ownership-labels.ts';
 import { summaryOfListed } from './summaries.ts';
 import { findUncoveredGrants, grantKind, policiesOn } from './uncovered-grants.ts';
 import { urnById, usageAmong } from './unmanaged-usage.ts';
 import { operationsWords } from './yc/commands.ts';
-import { openReads, readDocument, type Yc } from './yc/reads.ts';
+import { openReads, type Reads, readDocument, type Yc } from './yc/reads.ts';
 import { findOtherKind, type OtherKind } from './yc/undeclarable-kinds.ts';
 import { isDeclarable, type Listed } from './yc/undeclarable-reads.ts';
 
@@ -40,13 +40,14 @@ const BUILT_IN =
 const DEFAULTS = 'default log groups, which the cloud creates on first use';
 export const MADE_BY_CLOUD = [BUILT_IN, DEFAULTS];
 
-export function yandexWatcher(yc: Yc): Watcher {
+/** The searches for grants go on with the `latest` reads, so that a run reads each policy once. */
+export function yandexWatcher(yc: Yc, latest: () => Reads): Watcher {
   return {
     historyRole: 'auditor',
     findAuthors: (questions, onAnswer) => findAuthors(yc, questions, onAnswer),
     // The provider is opened on one folder, whichever way the place is given.
     findUnmanaged: (_place, query) => findUnmanaged(yc, query),
-    findGrants: (query) => findUncoveredGrants(yc, query),
+    findGrants: (query) => findUncoveredGrants(latest(), query),
   };
 }
 
@@ -73,11 +74,18 @@ async function findAuthors(
   onAnswer: () => void,
 ): Promise<readonly AuthorAnswer[]> {
   const nameOf = once((id: string) => accountName(yc, id));
-  return await Promise.all(questions.map((question) => authorsOf(yc, question, nameOf).finally(onAnswer)));
+  // All grants on a folder have the same operations.
+  const lists = new Map<string, Promise<unknown>>();
+  const read = (words: Words, subject: string) => {
+    const list = lists.get(subject) ?? readDocument(yc, words, subject);
+    lists.set(subject, list);
+    return list;
+  };
+  return await Promise.all(questions.map((question) => authorsOf(read, question, nameOf).finally(onAnswer)));
 }
 
 async function authorsOf(
-  yc: Yc,
+  read: (words: Words, subject: string) => Promise<unknown>,
   { finding, since }: AuthorQuestion,
   nameOf: (id: string) => Promise<string>,
 ): Promise<AuthorAnswer> {
@@ -88,7 +96,7 @@ async function authorsOf(
   try {
     const subject = `The operations of the ${history.kind.noun} ${history.id}`;
     const words = operationsWords(history.kind, history.id);
-    const rows = operations.safeParse((await readDocument(yc, words, subject)) ?? []).data;
+    const rows = operations.safeParse((await read(words, subject)) ?? []).data;
     if (rows === undefined)
       return { kind: 'unread', place, why: diagnostic('INVALID_RESPONSE', `${subject} are malformed.`) };
     const counted = rows.filter(

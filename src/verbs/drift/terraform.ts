@@ -13,8 +13,8 @@ import { canonicalJson, type Json, jsonEquals, objectOf, textAt } from '../../co
 import { Ownership } from '../../ownership/resource-index.ts';
 import { isNameOf, isSelected, isTargeted } from '../../ownership/target-selection.ts';
 import { type Ignores, ignoredOf } from '../../plan/ignore-entries.ts';
+import { withFoundGrants } from '../watching/grants.ts';
 import { secretHider, withoutSecrets } from '../watching/state-secrets.ts';
-import { withFoundGrants } from '../watching/unmanaged.ts';
 import { checkSubjects } from './check.ts';
 import { reviewManaged } from './managed-by-other-resource.ts';
 import { reportOf } from './report.ts';
@@ -128,7 +128,9 @@ function modelOf(owned: readonly Owned[]): OwnershipModel {
 
 /** Compares the cloud with the states. `request.state` has the model of the `claims`. */
 export async function findTerraformDrift(request: CheckRequest, claims: TerraformClaims): Promise<DriftReport> {
-  const [report, extra] = await Promise.all([compareClaims(request, claims), findExtraMembers(request, claims)]);
+  const report = await compareClaims(request, claims);
+  // The comparison has read these policies.
+  const extra = await findExtraMembers(request, claims);
   const found = extra.length === 0 ? report : withFoundGrants(request, report, extra);
   return { ...found, changedPlaces: changedPlacesOf(found, claims.states) };
 }

@@ -16,7 +16,7 @@ import { invalidPlaybook } from '../../plan/declared/in-own-stack.ts';
 import type { PreparedStep } from '../../plan/prepare/link-steps.ts';
 import { isNamed } from '../../plan/prepare/selection.ts';
 import { uncheckedGrants, uncoveredGrant } from '../../providers/watcher-port.ts';
-import { withFoundGrants } from '../watching/unmanaged.ts';
+import { withFoundGrants } from '../watching/grants.ts';
 import type { DriftRequest } from './request.ts';
 
 /** `sessions` are those of the comparison, so that each policy is read once. */

@@ -34,7 +34,7 @@ export function joinDrift(stacks: readonly string[], first: DriftReport, others:
   };
 }
 
-/** Only `first` has searched for unmanaged resources, on behalf of all stacks. */
+/** Only `first` has searched for unmanaged resources and for grants, on behalf of all stacks. */
 export function joinOrphans(
   stacks: readonly string[],
   first: OrphansReport,
@@ -48,10 +48,6 @@ export function joinOrphans(
     orphans: all.flatMap(({ orphans }) => orphans),
     conflicts: distinct(all.flatMap(({ conflicts }) => conflicts)),
     aliases: distinct(all.flatMap(({ aliases }) => aliases)),
-    grants: distinct(
-      all.flatMap(({ grants }) => grants),
-      ({ urn }) => urn,
-    ),
     sighted: all.flatMap(({ sighted = [] }) => sighted),
     gaps: joinGaps(all),
     diagnostics: distinct(all.flatMap(({ diagnostics }) => diagnostics)),
@@ -84,11 +80,17 @@ function joinGaps(reports: readonly { readonly gaps?: readonly Gap[] }[]): reado
   });
 }
 
-function joinLeftOut(all: readonly LeftOut[]): readonly LeftOut[] {
-  return [...groupBy(all, ({ why }) => why)].map(([why, groups]) => ({
-    why,
-    what: groups.flatMap(({ what }) => what),
-  }));
+/** Two searches may list one grant. Within one list a repeated entry counts, as for two login keys of a machine. */
+export function joinLeftOut(all: readonly LeftOut[]): readonly LeftOut[] {
+  return [...groupBy(all, ({ why }) => why)].map(([why, lists]) => {
+    const listed = new Set<string>();
+    const what = lists.flatMap((list) => {
+      const fresh = list.what.filter((entry) => !listed.has(entry));
+      for (const entry of fresh) listed.add(entry);
+      return fresh;
+    });
+    return { why, what };
+  });
 }
 
 function distinct<T>(items: readonly T[], keyOf: (item: T) => string = (item) => JSON.stringify(item)): readonly T[] {

@@ -1,7 +1,7 @@
 // An unmanaged resource gets the dangers that a plan would give its create, with those of its grants.
 import { type Danger, dangersBetween, described, ranked } from '../../core/changes/dangers.ts';
 import type { FieldGrant } from '../../core/changes/field-dangers.ts';
-import type { OrphanDanger } from '../../core/documents/authors-and-unmanaged.ts';
+import type { OrphanDanger, UnmanagedEntry } from '../../core/documents/authors-and-unmanaged.ts';
 import type { UncoveredGrant } from '../../core/documents/reports.ts';
 import { type Gap, gapsOf, namedGap } from '../../core/documents/unchecked-reasons.ts';
 import { groupBy } from '../../core/graph.ts';
@@ -64,6 +64,14 @@ export async function withDangers(
     ]);
     return { ...resource, dangers, hasUnreadDangers, lacksLastDangers: earlier !== undefined && last === undefined };
   });
+}
+
+/** A grant that `--grants` lists is no danger of its unmanaged project too. A public one stays, and ranks its resource first. */
+export function withoutListedGrants(entry: UnmanagedEntry, grants: readonly UncoveredGrant[]): UnmanagedEntry {
+  const { policies = [], dangers }: UnmanagedEntry & Partial<FoundResource> = entry;
+  const listed = grants.filter(({ resource, isPublic }) => !isPublic && policies.includes(resource));
+  const texts = new Set(listed.map((grant) => described(dangerOfGrant(grant)).text));
+  return texts.size === 0 ? entry : { ...entry, dangers: dangers?.filter(({ text }) => !texts.has(text)) };
 }
 
 function shownDangers(dangers: readonly Danger[], fields: Json, filter: ReportFilter): readonly OrphanDanger[] {

@@ -22,6 +22,11 @@ export function secretHider(secrets: readonly string[]): (text: string) => strin
   return (text) => hide(text).replace(alone, REDACTED);
 }
 
+/** For `Ignores.shown`, in a report that has no paths: a pasted entry has a name without its secrets. */
+export function shownNames(secrets: readonly string[]) {
+  return { name: secretHider(secrets), path: (_urn: string, path: string) => path };
+}
+
 /** A value of the cloud or of a state, whose keys may be copies too. */
 export function withoutCopies(value: Json, hide: (text: string) => string): Json {
   if (typeof value === 'string') return hide(value);

@@ -1,40 +1,27 @@
-import { hintOf } from '../../core/command-hints.ts';
-import {
-  type Diagnostic,
-  DiagnosticError,
-  diagnostic,
-  diagnosticsOf,
-  isError,
-  shortList,
-} from '../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
 import type { UnmanagedEntry, UnmanagedReport } from '../../core/documents/authors-and-unmanaged.ts';
-import type { ForeignClaims, LeftOut, UnmanagedQuery } from '../../core/documents/inventory.ts';
-import type { DriftReport, FoundGrants, Sighted } from '../../core/documents/reports.ts';
-import { type Gap, gapsOf } from '../../core/documents/unchecked-reasons.ts';
+import type { ForeignClaims, UnmanagedQuery } from '../../core/documents/inventory.ts';
+import type { Sighted, UncoveredGrant } from '../../core/documents/reports.ts';
+import type { Gap } from '../../core/documents/unchecked-reasons.ts';
 import { groupBy } from '../../core/graph.ts';
-import { forStack, type Owned, type OwnershipModel } from '../../core/log/fold.ts';
+import { forStack, type OwnershipModel } from '../../core/log/fold.ts';
 import type { KnownFindings } from '../../core/news/finding-lifecycle.ts';
 import { type JsonObject, jsonEquals } from '../../core/values/value.ts';
-import { type CloudAccess, type OpenedReader, providerRequest } from '../../ownership/cloud-readers.ts';
-import { Ownership } from '../../ownership/resource-index.ts';
+import type { OpenedReader } from '../../ownership/cloud-readers.ts';
 import { type Ignores, ignoredOf } from '../../plan/ignore-entries.ts';
 import {
   type Finding,
   failedSearch,
   type GrantsQuery,
   joinSearches,
-  leftOutGrants,
   type SearchPlace,
 } from '../../providers/watcher-port.ts';
-import { withExemptions } from '../drift/audit-exemptions.ts';
-import type { CheckRequest } from '../drift/request.ts';
 import { type Owners, UnmanagedUses } from '../orphans/users.ts';
 import type { Inquiry } from './authors.ts';
-import { dangerGaps, dangerousFirst, withDangers } from './orphan-dangers.ts';
+import { byReader, joinModels } from './grants.ts';
+import { dangerGaps, dangerousFirst, withDangers, withoutListedGrants } from './orphan-dangers.ts';
 import { type CloudSearch, dearestFirst, pricedUnmanaged } from './orphan-prices.ts';
 import type { ClaimsRequest } from './owned-report-parts.ts';
-
-type CloudRequest = CloudAccess & Pick<ClaimsRequest, 'state'>;
 
 export interface UnmanagedRequest extends ClaimsRequest, Ignores {
   readonly stack: string;
@@ -143,6 +130,13 @@ export async function findUnmanaged(request: UnmanagedRequest): Promise<FoundUnm
   };
 }
 
+/** The search as a report with these `grants` tells it: each grant once. */
+export function besideGrants(found: FoundUnmanaged, grants: readonly UncoveredGrant[]): FoundUnmanaged {
+  const told = new Map(found.unmanaged.resources.map((entry) => [entry, withoutListedGrants(entry, grants)]));
+  const inquiries = new Map([...found.inquiries].map(([entry, inquiry]) => [told.get(entry) ?? entry, inquiry]));
+  return { ...found, unmanaged: { ...found.unmanaged, resources: [...told.values()] }, inquiries };
+}
+
 /** One for each cloud, or for each folder where a provider is opened on one. */
 function searchesOf(request: UnmanagedRequest): { searches: readonly Search[]; skipped: readonly string[] } {
   const { stack, from, state, foreign = new Map<string, ForeignClaims>(), canSignIn = () => true } = request;
@@ -151,7 +145,7 @@ function searchesOf(request: UnmanagedRequest): { searches: readonly Search[]; s
     return { searches: [{ provider, place: { scope }, reader: readerOn(request, provider, settings) }], skipped: [] };
   }
   const resources = (request.stacks ?? [stack]).flatMap((one) => [...forStack(state.model, one).owned.values()]);
-  const ofLog = byReader(request, null, resources);
+  const ofLog = byReader([{ request, stack: null, mine: resources }]);
   const placed = [...foreign].filter(([, { places }]) => places.length > 0);
   const isSkipped = (provider: string) => !canSignIn(provider) && [...request.catalogues.keys()].some(canSignIn);
   const searches = new Map<unknown, Search>(
@@ -181,162 +175,4 @@ function readerOn(request: UnmanagedRequest, provider: string, own: JsonObject):
   const { settings = null, ...authority } = request.authOf(request.stack, provider);
   const merged = Object.keys(own).length === 0 ? settings : { ...settings, ...own };
   return request.readers.open({ provider, ...authority, settings: merged });
-}
-
-/** The resources, grouped by the provider that reads them: with the auth of `stack`, or else of each one's own. */
-function byReader(request: CloudRequest, stack: string | null, resources: readonly Owned[]) {
-  const { state, catalogues, readers } = request;
-  const ownership = new Ownership(catalogues, state.model);
-  const placed = resources.flatMap((owned) => {
-    const declaration = ownership.declarationOf(owned);
-    return declaration === null
-      ? []
-      : {
-          owned,
-          asked: providerRequest(catalogues, declaration, request.authOf(stack ?? owned.stack, owned.provider)),
-        };
-  });
-  return [...groupBy(placed, ({ asked }) => JSON.stringify(asked)).values()].flatMap((group) =>
-    group.slice(0, 1).map(({ asked }) => ({
-      provider: asked.provider,
-      settings: asked.settings,
-      owned: group.map(({ owned }) => owned),
-      reader: readers.open(asked),
-    })),
-  );
-}
-
-/** `--grants`, on every cloud. Throws DiagnosticError if none of them can be asked. */
-export async function findGrants(request: CloudRequest, stack: string, query: GrantsQuery): Promise<FoundGrants> {
-  const groups = await Promise.all(
-    byReader(request, stack, query.mine).map(async ({ owned, reader }) => ({ owned, opened: await reader })),
-  );
-  const refusals = groups.flatMap(({ opened }) =>
-    opened.kind === 'unusable' ? { ...opened.why, severity: 'error' as const } : [],
-  );
-  if (refusals.length > 0 && refusals.length === groups.length) throw new DiagnosticError(refusals);
-  const searches = groups.map(async ({ owned, opened }): Promise<FoundGrants> => {
-    if (opened.kind === 'unusable') return { grants: [], diagnostics: [] };
-    const found = await opened.provider.watcher?.findGrants({ ...query, mine: owned });
-    return found ?? { grants: [], diagnostics: [], unsearched: owned.length };
-  });
-  const found = await Promise.all(searches);
-  const ofUnknownKinds = query.mine.length - groups.flatMap(({ owned }) => owned).length;
-  return {
-    grants: withoutRepeats(found.flatMap(({ grants }) => grants)),
-    exemptions: found.flatMap(({ exemptions = [] }) => exemptions),
-    searched: found.flatMap(({ searched = [] }) => searched),
-    sighted: found.flatMap(({ sighted = [], searched = [] }) => [...sighted, ...searched.map(({ name }) => name)]),
-    leftOut: found.flatMap(({ leftOut = [] }) => leftOut),
-    diagnostics: [...refusals, ...found.flatMap(({ diagnostics }) => diagnostics)],
-    unsearched: found.reduce((sum, { unsearched = 0 }) => sum + unsearched, ofUnknownKinds),
-  };
-}
-
-function joinModels(ofLog: OwnershipModel, foreign: OwnershipModel | undefined): OwnershipModel {
-  return foreign === undefined ? ofLog : { ...ofLog, owned: new Map([...foreign.owned, ...ofLog.owned]) };
-}
-
-/** The grants of another tool are owned too. With `checksTheirs`, the policies of its resources are read as well. */
-export function withForeignOwner(
-  query: GrantsQuery,
-  foreign: OwnershipModel | undefined,
-  checksTheirs: boolean,
-): GrantsQuery {
-  if (foreign === undefined) return query;
-  const all = joinModels(query.all, foreign);
-  return { ...query, all, mine: checksTheirs ? [...query.mine, ...foreign.owned.values()] : query.mine };
-}
-
-/** Steps of several folders may grant on one resource. The reader that knows the resource's owner wins. */
-function withoutRepeats(grants: FoundGrants['grants']): FoundGrants['grants'] {
-  const same = groupBy(grants, ({ resource, role, member, condition }) =>
-    JSON.stringify([resource, role, member, condition]),
-  );
-  return [...same.values()].flatMap((all) => all.find(({ holder }) => holder !== null) ?? all.slice(0, 1));
-}
-
-function unreadGrants(error: unknown): FoundGrants {
-  return { grants: [], diagnostics: diagnosticsOf(error) };
-}
-
-/** Without `--grants`, drift reads only the grants that steps declare. */
-export function withoutGrants({ state }: CloudRequest, report: DriftReport): DriftReport {
-  const grants = report.resources.filter(({ urn }) => state.model.owned.has(urn)).length;
-  return { ...report, gaps: [...(report.gaps ?? []), ...gapsOf({ grants })] };
-}
-
-/** `drift --grants`. A policy that can't be read is a warning: the identity that checks drift may lack that permission. */
-export async function withGrants(
-  request: CheckRequest,
-  report: DriftReport,
-  leaveOut: GrantsQuery['leaveOut'],
-): Promise<DriftReport> {
-  const { model } = request.state;
-  const checked = report.resources.flatMap(({ urn }) => model.owned.get(urn) ?? []);
-  const found = await Promise.all(
-    [...groupBy(checked, ({ stack }) => stack)].map(([stack, owned]) =>
-      findGrants(request, stack, { mine: owned, all: model, leaveOut, now: request.now }).catch(unreadGrants),
-    ),
-  );
-  const asWarning = (why: Diagnostic) =>
-    isError(why)
-      ? { ...diagnostic('GRANTS_UNCHECKED', why.detail, { urn: why.urn, hint: hintOf(why) }), grantsOn: why.grantsOn }
-      : why;
-  return withFoundGrants(
-    request,
-    withExemptions(
-      request,
-      report,
-      found.flatMap(({ exemptions = [] }) => exemptions),
-    ),
-    found.map((one) => ({ ...one, diagnostics: one.diagnostics.map(asWarning) })),
-  );
-}
-
-function withoutIgnored(request: Ignores, grants: FoundGrants['grants']) {
-  return leftOutGrants(grants, ({ urn }) =>
-    ignoredOf(request, urn, 'untracked', []).ignored === null ? null : 'grants that infra.yaml ignores',
-  );
-}
-
-/** `orphans --grants`. */
-export async function findOrphanedGrants(request: UnmanagedRequest, query: GrantsQuery): Promise<FoundGrants> {
-  const found = await findGrants(request, request.stack, query);
-  return { ...found, grants: withoutIgnored(request, found.grants).grants };
-}
-
-/** Adds findings to those that the report has. Several stacks and steps may grant on one resource. */
-export function withFoundGrants(request: Ignores, report: DriftReport, found: readonly FoundGrants[]): DriftReport {
-  const all = [...(report.grants ?? []), ...found.flatMap((one) => one.grants)];
-  const grants = new Map(all.map((grant) => [grant.urn, grant]));
-  const unsearched = found.reduce((sum, one) => sum + (one.unsearched ?? 0), 0);
-  const sorted = withoutIgnored(request, [...grants.values()]);
-  const findings = new Set(sorted.grants.map(({ urn }) => urn));
-  const omitted = [...(report.leftOut ?? []), ...found.flatMap((one) => one.leftOut ?? []), ...sorted.leftOut];
-  const leftOut = [...groupBy(omitted, ({ why }) => why)]
-    .map(([why, groups]) => ({ why, what: joined(groups).filter((urn) => !findings.has(urn)) }))
-    .filter(({ what }) => what.length > 0);
-  const told = new Set(report.diagnostics.map(({ detail }) => detail));
-  return {
-    ...report,
-    grants: sorted.grants,
-    sighted: [report, ...found].flatMap(({ sighted = [] }) => sighted),
-    leftOut,
-    gaps: [...(report.gaps ?? []), ...gapsOf({ unsearched_grants: unsearched })],
-    diagnostics: [
-      ...report.diagnostics,
-      ...found.flatMap((one) => one.diagnostics).filter(({ detail }) => !told.has(detail)),
-    ],
-  };
-}
-
-/** Two searches may list one grant. Within one list a repeated entry counts, as for two login keys of a machine. */
-function joined(lists: readonly LeftOut[]): readonly string[] {
-  const listed = new Set<string>();
-  return lists.flatMap(({ what }) => {
-    const fresh = what.filter((entry) => !listed.has(entry));
-    for (const entry of fresh) listed.add(entry);
-    return fresh;
-  });
 }

@@ -1,16 +1,11 @@
 // The words of a drift report that compares with Terraform's states.
 
-import type {
-  DriftEntry,
-  DriftReport,
-  InTerraform,
-  TerraformPlace,
-  TerraformRemedies,
-} from '../../core/documents/reports.ts';
+import type { DriftEntry, DriftReport, InTerraform, TerraformPlace } from '../../core/documents/reports.ts';
 import { groupBy } from '../../core/graph.ts';
 import { withoutPositions } from '../../core/value-paths.ts';
 import { shellCommand, shellQuote } from '../shell.ts';
 import { count, escapeText } from '../text.ts';
+import { acceptGrantsLines, grantIgnores, ignoreBlock, ignoreLine } from './ignore-entries.ts';
 import type { Line } from './view.ts';
 
 const MOST_TARGETS = 3;
@@ -112,17 +107,11 @@ function workspaceOf(state: string): string | null {
   return /(^|\/)terraform\.tfstate$/.test(state) ? 'default' : (/^gs:.*\/([^/]+)\.tfstate$/.exec(state)?.[1] ?? null);
 }
 
+/** The entries of grants are never cut: an old project has many, and the nightly issue has no `-v`. */
 function ignoreLines({ resources, grants = [] }: DriftReport, verbose: boolean): readonly Line[] {
-  const quoted = (text: string) => `'${escapeText(text).replaceAll("'", "''")}'`;
-  const entryOf = ({ urn, field }: TerraformRemedies['ignores'][number]) =>
-    `  - { urn: ${quoted(urn)}, ${field === undefined ? '' : `field: ${quoted(field)}, `}reason: expected }`;
-  const named = grants.filter(({ isPublic }) => !isPublic);
-  const all = [...resources.flatMap(({ remedies }) => remedies?.ignores ?? []), ...named].map(entryOf);
-  if (all.length === 0) return [];
+  const all = resources.flatMap(({ remedies }) => remedies?.ignores ?? []).map(ignoreLine);
   const shown = verbose ? all : all.slice(0, MOST_IGNORES);
   const more = shown.length < all.length ? [`  # -v prints ${all.length - shown.length} more`] : [];
-  return [
-    'To ignore a change, such as one under ignore_changes, paste its entry into infra.yaml:',
-    { snippet: ['ignore:', ...shown, ...more].join('\n') },
-  ];
+  const lead = 'To ignore a change, such as one under ignore_changes, paste its entry into infra.yaml:';
+  return all.length === 0 ? acceptGrantsLines(grants) : ignoreBlock(lead, [...shown, ...grantIgnores(grants), ...more]);
 }

@@ -3,21 +3,17 @@
 import { CLOUD_NAMES, DEFAULT_CLOUD } from '../../../core/cloud-names.ts';
 import { type Diagnostic, DiagnosticError, diagnostic, throwErrors } from '../../../core/diagnostics.ts';
 import { FORMAT_VERSION } from '../../../core/documents/enums.ts';
-import type { FoundGrants, OrphansReport } from '../../../core/documents/reports.ts';
+import { type FoundGrants, type OrphansReport, unreadPolicies } from '../../../core/documents/reports.ts';
 import { gapsOf, namedGap } from '../../../core/documents/unchecked-reasons.ts';
 import { stacksOf } from '../../../core/log/fold.ts';
 import { markKnownOrphans } from '../../../core/news/known-findings.ts';
 import { EXACT_URN } from '../../../verbs/orphans.ts';
 import { withOrphanAuthors } from '../../../verbs/watching/authors.ts';
 import { withOneEnableCommand } from '../../../verbs/watching/disabled-apis.ts';
+import { findOrphanedGrants } from '../../../verbs/watching/grants.ts';
 import { logGaps, refuseUnknown } from '../../../verbs/watching/owned-report-parts.ts';
-import { withoutSecrets } from '../../../verbs/watching/state-secrets.ts';
-import {
-  findOrphanedGrants,
-  findUnmanaged,
-  type UnmanagedRequest,
-  withForeignOwner,
-} from '../../../verbs/watching/unmanaged.ts';
+import { shownNames, withoutSecrets } from '../../../verbs/watching/state-secrets.ts';
+import { besideGrants, findUnmanaged, type UnmanagedRequest } from '../../../verbs/watching/unmanaged.ts';
 import { completeHints } from '../../hints/next-command.ts';
 import { lastAppliedLender } from '../../playbooks/optional-playbooks.ts';
 import { authorityOfClouds } from '../../playbooks/scope-sign-in.ts';
@@ -67,6 +63,7 @@ export async function searchOnly(call: Call, from: UnmanagedRequest['from']) {
       targets: [],
       excludes: [],
       ignores: workspace.config.ignore,
+      ...(secrets.length > 0 && { shown: shownNames(secrets) }),
       prices: priceCatalogues,
       now: host.now(),
       historySince: host.now() - HISTORY_MS,
@@ -84,21 +81,15 @@ export async function searchOnly(call: Call, from: UnmanagedRequest['from']) {
       stack,
       stacks: stacksOf(state.model),
     };
-    const {
-      unmanaged,
-      gaps,
-      diagnostics,
-      inquiries,
-      leftOutPolicies,
-      uses,
-      sighted = [],
-    } = await findUnmanaged(request);
+    const search = await findUnmanaged(request);
+    const { gaps, diagnostics, leftOutPolicies, uses, sighted = [] } = search;
     refuseUnknown({ targets: flags.targets, excludes: [] }, (urn) => uses?.has(urn) === true, EXACT_URN);
     const leaveOut = flags.leaveOut.length === 0 ? null : flags.leaveOut;
     const ofLog = { mine: [...state.model.owned.values()], all: state.model, leaveOut, leftOutPolicies };
     const others: FoundGrants = flags.grants
-      ? await findOrphanedGrants(request, withForeignOwner(ofLog, model, true))
+      ? await findOrphanedGrants(request, ofLog, model)
       : { grants: [], diagnostics: [] };
+    const { unmanaged, inquiries } = besideGrants(search, others.grants);
     const found: OrphansReport = {
       format_version: FORMAT_VERSION,
       command: 'orphans',
@@ -115,7 +106,8 @@ export async function searchOnly(call: Call, from: UnmanagedRequest['from']) {
       gaps: [
         ...claims.gaps,
         ...gaps,
-        ...gapsOf({ unread_policies: others.diagnostics.length, unsearched_grants: others.unsearched ?? 0 }),
+        ...unreadPolicies(others.diagnostics),
+        ...gapsOf({ unsearched_grants: others.unsearched ?? 0 }),
         ...namedGap('unchecked_orphans', stacksOf(state.model)),
         ...logGaps(state).filter(({ reason }) => !hasStates || reason !== 'no_log'),
       ],

@@ -5,8 +5,8 @@ import { groupBy } from '../../../core/graph.ts';
 import { claimsOn, type Owned } from '../../../core/log/fold.ts';
 import type { LogState } from '../../../eventlog/event-log.ts';
 import { Ownership } from '../../../ownership/resource-index.ts';
+import { findGrants } from '../../../verbs/watching/grants.ts';
 import { stackNotice } from '../../../verbs/watching/owned-report-parts.ts';
-import { findGrants } from '../../../verbs/watching/unmanaged.ts';
 import { findAccess } from '../../../verbs/why.ts';
 import { completeHints } from '../../hints/next-command.ts';
 import { declaredUrns } from '../../playbooks/declared-urns.ts';
@@ -76,8 +76,9 @@ async function unownedGrants(call: Call, logged: Logged): Promise<readonly Found
     if ((flags.stack ?? stack) !== stack) continue;
     const lenders = given === null ? ((await orWarn(call, lendersOf(call, workspace.config, stack))) ?? []) : [given];
     const { authOf } = authorityOf(call, workspace, lenders, target);
+    const alreadyRead = new Set(found.flatMap(({ searched = [] }) => searched.map(({ name }) => name)));
     const search = withReaders(call, workspace, lenders, (readers) =>
-      findGrants({ state, catalogues, readers, authOf }, stack, { ...query, mine }),
+      findGrants([{ request: { state, catalogues, readers, authOf }, stack, mine }], { ...query, alreadyRead }),
     );
     found.push(await search.catch((error: unknown) => ({ grants: [], diagnostics: expected(error).diagnostics })));
   }

@@ -24,17 +24,21 @@ export function createGoogleReader(client: GoogleClient, options: GoogleReaderOp
   const callersProject = options.quotaProject ?? projectOfAccount(options.account);
   const open = () => new Reads(readOnly, { looksAtProjects: true, signal: options.signal, seenPlaces, callersProject });
   const { identity, checkAvailability, checkAuthentication, close } = createGoogleProvider(readOnly, options);
+  let latest: Reads | undefined;
   return {
     identity,
     capabilities: READ_CAPABILITIES,
     checkAvailability,
     checkAuthentication,
-    openSession: () => openGoogleSession(open()),
+    openSession: () => {
+      latest = open();
+      return openGoogleSession(latest);
+    },
     seenPlaces,
     ...discoverer(identity.scopeId, open, async (...asked) =>
       (await import('../watching/list-unmanaged.ts')).listUnmanaged(...asked),
     ),
-    watcher: googleWatcher(open),
+    watcher: googleWatcher(open, () => (latest ??= open())),
     translateLive: (request) =>
       discovery(async () => (await import('../terraform/convert/with-live-values.ts')).liveTranslator(request, open())),
     close,

@@ -1,5 +1,7 @@
+import { hintOf } from '../../../core/command-hints.ts';
+import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { FoundGrants } from '../../../core/documents/reports.ts';
-import { compareText } from '../../../core/graph.ts';
+import { compareText, groupBy } from '../../../core/graph.ts';
 import { type Owned, urnsByResourceId } from '../../../core/log/fold.ts';
 import type { LiveGrant, PolicyQuery } from '../../../core/steps/authoritative-grants.ts';
 import { type JsonObject, objectOf, omit, textAt } from '../../../core/values/value.ts';
@@ -13,18 +15,21 @@ import {
 } from '../../watcher-port.ts';
 import { definitionOf, GENERIC_KINDS } from '../actions.ts';
 import { mapSome } from '../definition/listing.ts';
-import { KEPT } from '../iam/google-managed-grants.ts';
+import { isSameProject, KEPT } from '../iam/google-managed-grants.ts';
 import { memberMatcher } from '../iam/members.ts';
 import { grantKey } from '../iam/policy.ts';
 import { grantsInField, policyResource, readPolicy, takesGrants } from '../iam/requests.ts';
-import { projectIdOf } from '../names.ts';
+import { idOf, projectIdOf } from '../names.ts';
 import { type Reads, valueOr } from '../read-kit/cached-reads.ts';
 import { grantOf } from '../services/cloudresourcemanager/binding.ts';
+import { isNumber } from '../transport/failure-details.ts';
 import { exemptionFinder } from './audit-exemptions.ts';
 import { auditNamesOf, isContents } from './audit-name-index.ts';
 import { subjectOfFact } from './audit-subjects.ts';
 import { liveGrantsIn } from './live-grants.ts';
 import { groupOfOwned, liveMembers } from './live-members.ts';
+
+const PROJECT = /^projects\/[^/]+$/;
 
 /** Finds the live grants, and the members of groups, that no stack owns. */
 export async function findUncoveredGrants(request: GrantsQuery, reads: Reads): Promise<FoundGrants> {
@@ -49,10 +54,14 @@ export async function findUncoveredGrants(request: GrantsQuery, reads: Reads): P
       resource,
       holder,
       isRequired: isRequired || known?.isRequired === true,
-      stack: owned.stack,
+      stack: holder?.stack ?? owned.stack,
     });
   }
-  const sorted = [...policies.values()].sort((a, b) => compareText(a.resource, b.resource));
+  const homes = await homePolicies(request.mine, [...policies.keys()], withProjectId, reads);
+  const isDue = ({ resource }: Policy) => request.alreadyRead?.has(resource) !== true;
+  const sorted = [...policies.values(), ...homes.policies]
+    .filter(isDue)
+    .sort((a, b) => compareText(a.resource, b.resource));
   const owned = [...request.all.owned.values()];
   const granted = owned.map(({ lastDesired }) => textAt(objectOf(lastDesired), 'resource'));
   // An entry that only the create sent counts as owned too.
@@ -65,7 +74,7 @@ export async function findUncoveredGrants(request: GrantsQuery, reads: Reads): P
   const ofPolicies = await mapSome(sorted, (policy) => liveGrants(policy, query, reads));
   const results = [
     ...ofPolicies,
-    ...(await mapSome(groupsOf(request.mine), (group) => membersOf(group, query, reads))),
+    ...(await mapSome(groupsOf(request.mine).filter(isDue), (group) => membersOf(group, query, reads))),
   ];
   const isRecorded = (grant: LiveGrant) =>
     covered.has(`${grant.desired['resource']} ${grantKey(grantOf(grant.desired))}`) ||
@@ -92,7 +101,7 @@ export async function findUncoveredGrants(request: GrantsQuery, reads: Reads): P
     ),
     sighted: results.flatMap(({ grants }) => grants.map(({ urn }) => urn)),
     searched: results.flatMap(({ searched }) => searched ?? []),
-    diagnostics: results.flatMap(({ diagnostics }) => diagnostics),
+    diagnostics: [...results, homes].flatMap(({ diagnostics }) => diagnostics),
   };
 }
 
@@ -103,6 +112,8 @@ interface Policy {
   readonly holder: Owned | undefined;
   /** The stack manages access to this resource. */
   readonly isRequired: boolean;
+  /** A project that is read only because it holds a resource. */
+  readonly isHome?: boolean;
 }
 
 interface PolicyRead extends Pick<FoundGrants, 'searched' | 'diagnostics'> {
@@ -124,6 +135,38 @@ function policiesOf(owned: Owned) {
   const further = auditNamesOf(service).furtherPolicy?.(own, objectOf(lastDesired));
   const names = [policyResource(`//${service}.googleapis.com/${own}`), ...(further ? [further] : [])];
   return names.map((name) => ({ owned, name, isOwn: true, isRequired: false }));
+}
+
+/** The projects that hold these resources, each by its id, unless their policies are `named` already. */
+async function homePolicies(
+  mine: readonly Owned[],
+  named: readonly string[],
+  withProjectId: (name: string) => string,
+  reads: Reads,
+) {
+  const byHome = groupBy(mine, (owned) => withProjectId(subjectOfFact(owned)?.home ?? ''));
+  const homes = [...byHome].filter(([home]) => PROJECT.test(home) && !named.includes(home));
+  const numbers = named.filter((name) => PROJECT.test(name) && isNumber(idOf(name))).map(idOf);
+  const resolved = await mapSome(homes, async ([home, [first]]): Promise<Policy | Diagnostic | []> => {
+    const read = isNumber(idOf(home)) ? await reads.project(idOf(home)) : null;
+    if (read?.kind === 'failed') return unknownProject(home, read.why);
+    const id = read === null ? idOf(home) : textAt(read.value, 'projectId');
+    const resource = `projects/${id}`;
+    const verdicts = await Promise.all(numbers.map((number) => isSameProject(number, id, reads)));
+    if (named.includes(resource) || verdicts.includes(true)) return [];
+    return { resource, stack: first?.stack ?? '', holder: undefined, isRequired: false, isHome: true };
+  });
+  const policies = resolved.flat().filter((one) => 'resource' in one);
+  return {
+    policies: [...groupBy(policies, ({ resource }) => resource).values()].flatMap((same) => same.slice(0, 1)),
+    diagnostics: resolved.flat().filter((one) => 'code' in one),
+  };
+}
+
+/** Earlier findings have the project's id, so the warning must not be tied to its number: it may hide any grant. */
+function unknownProject(number: string, why: Diagnostic): Diagnostic {
+  const detail = `The grants on ${number} are unchecked, unless it is a project that is known by its id: ${why.detail}`;
+  return diagnostic('GRANTS_UNCHECKED', detail, { hint: hintOf(why) });
 }
 
 /** The groups that the stack owns, or in which it owns a membership. */
@@ -152,14 +195,16 @@ async function membersOf(policy: Policy, query: PolicyQuery, reads: Reads): Prom
 }
 
 async function liveGrants(policy: Policy, query: PolicyQuery, reads: Reads): Promise<PolicyRead> {
-  const { resource, isRequired } = policy;
+  const { resource, isRequired, isHome = false } = policy;
   const answer = await readPolicy(resource, reads);
   // `drift` reports a resource that is gone.
-  if (answer.kind === 'failed' && answer.status === 404 && !isRequired) return { policy, grants: [], diagnostics: [] };
+  const isGone = answer.kind === 'failed' && answer.status === 404;
+  if (isGone && !isRequired && !isHome) return { policy, grants: [], diagnostics: [] };
   const read =
     answer.kind === 'failed' ? answer : await discovery(() => liveGrantsIn(resource, answer.value, query, reads));
+  const searched = [{ name: resource, isHome }];
   if (read.kind !== 'failed')
-    return { policy, live: valueOr(answer, {}), grants: read.found, searched: [{ name: resource }], diagnostics: [] };
+    return { policy, live: valueOr(answer, {}), grants: read.found, searched, diagnostics: [] };
   return {
     policy,
     grants: [],

@@ -14,6 +14,7 @@ import { orphanPriceText } from '../../../core/prices/price-text.ts';
 import { count, escapeHint, escapeText } from '../../text.ts';
 import { authorTexts, briefAuthor } from '../authors.ts';
 import { dangerousGrantLines, grantsSection } from '../grants.ts';
+import { acceptGrantsLines } from '../ignore-entries.ts';
 import { priceLines } from '../prices.ts';
 import { namedEntry, namedText, nameOf } from '../resource-names.ts';
 import { urnResource } from '../resources.ts';
@@ -86,7 +87,7 @@ export function orphansView(
       ...(unmanaged === undefined ? [] : leftOutLines(unmanaged.leftOut, verbose)),
       ...diagnostics.flatMap(({ code, detail }) => (code === 'NO_STATE_READ' ? escapeText(detail) : [])),
       ...(unmanaged?.resources.length ? [UNSEEN_USERS] : []),
-      ...(removal === null ? waysOut(report) : removalLines(report, removal, steps)),
+      ...(removal === null ? [...waysOut(report), ...acceptGrantsLines(grants)] : removalLines(report, removal, steps)),
     ],
   });
 }

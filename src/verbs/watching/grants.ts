@@ -1,0 +1,206 @@
+// `--grants`: the live grants that no stack or state has. A run searches once, for all its stacks.
+import { hintOf } from '../../core/command-hints.ts';
+import { type Diagnostic, DiagnosticError, diagnostic, diagnosticsOf, isError } from '../../core/diagnostics.ts';
+import type { DriftReport, FoundGrants } from '../../core/documents/reports.ts';
+import { gapsOf } from '../../core/documents/unchecked-reasons.ts';
+import { groupBy } from '../../core/graph.ts';
+import type { Owned, OwnershipModel } from '../../core/log/fold.ts';
+import { type CloudAccess, providerRequest } from '../../ownership/cloud-readers.ts';
+import { Ownership } from '../../ownership/resource-index.ts';
+import { type Ignores, ignoredOf } from '../../plan/ignore-entries.ts';
+import { type GrantsQuery, leftOutGrants, uncheckedGrants } from '../../providers/watcher-port.ts';
+import { withExemptions } from '../drift/audit-exemptions.ts';
+import type { CheckRequest } from '../drift/request.ts';
+import { joinLeftOut } from './join-reports.ts';
+import type { ClaimsRequest } from './owned-report-parts.ts';
+
+type CloudRequest = CloudAccess & Pick<ClaimsRequest, 'state'>;
+
+/** Resources, and the request that reads them: with the auth of `stack`, or else of each one's own. */
+interface Share {
+  readonly request: CloudRequest;
+  readonly stack: string | null;
+  readonly mine: readonly Owned[];
+}
+
+type RunQuery = Omit<GrantsQuery, 'mine' | 'ofOtherReaders'>;
+
+/** The resources, grouped by the provider that reads them. */
+export function byReader(shares: readonly Share[]) {
+  const placed = shares.flatMap(({ request: { state, catalogues, readers, authOf }, stack, mine }) => {
+    const ownership = new Ownership(catalogues, state.model);
+    return mine.flatMap((owned) => {
+      const declaration = ownership.declarationOf(owned);
+      const asked =
+        declaration && providerRequest(catalogues, declaration, authOf(stack ?? owned.stack, owned.provider));
+      return asked === null ? [] : { owned, asked, readers };
+    });
+  });
+  return [...groupBy(placed, ({ asked }) => JSON.stringify(asked)).values()].flatMap((group) =>
+    group.slice(0, 1).map(({ asked, readers }) => ({
+      provider: asked.provider,
+      settings: asked.settings,
+      owned: group.map(({ owned }) => owned),
+      reader: readers.open(asked),
+    })),
+  );
+}
+
+/** On every cloud. Throws DiagnosticError if none of them can be asked. */
+export async function findGrants(shares: readonly Share[], query: RunQuery): Promise<FoundGrants> {
+  const groups = await Promise.all(
+    byReader(shares).map(async ({ owned, reader }) => ({ owned, opened: await reader })),
+  );
+  const refusals = groups.flatMap(({ opened }) =>
+    opened.kind === 'unusable' ? { ...opened.why, severity: 'error' as const } : [],
+  );
+  if (refusals.length > 0 && refusals.length === groups.length) throw new DiagnosticError(refusals);
+  const searches = groups.map(async ({ owned, opened }): Promise<FoundGrants> => {
+    if (opened.kind === 'unusable') return { grants: [], diagnostics: [] };
+    const ofOtherReaders = groups.flatMap((other) => (other.owned === owned ? [] : other.owned));
+    const found = await opened.provider.watcher?.findGrants({ ...query, mine: owned, ofOtherReaders });
+    return found ?? { grants: [], diagnostics: [], unsearched: owned.length };
+  });
+  const found = await Promise.all(searches);
+  const ofUnknownKinds = shares.flatMap(({ mine }) => mine).length - groups.flatMap(({ owned }) => owned).length;
+  const diagnostics = [...refusals, ...found.flatMap((one) => one.diagnostics)];
+  return {
+    grants: withoutRepeats(found.flatMap(({ grants }) => grants)),
+    exemptions: found.flatMap(({ exemptions = [] }) => exemptions),
+    searched: found.flatMap(({ searched = [] }) => searched),
+    sighted: found.flatMap(({ sighted = [], searched = [] }) => [...sighted, ...searched.map(({ name }) => name)]),
+    leftOut: found.flatMap(({ leftOut = [] }) => leftOut),
+    diagnostics: [...new Map(diagnostics.map((one) => [`${one.severity} ${one.detail}`, one])).values()],
+    unsearched: found.reduce((sum, { unsearched = 0 }) => sum + unsearched, ofUnknownKinds),
+  };
+}
+
+export function joinModels(ofLog: OwnershipModel, foreign: OwnershipModel | undefined): OwnershipModel {
+  return foreign === undefined ? ofLog : { ...ofLog, owned: new Map([...foreign.owned, ...ofLog.owned]) };
+}
+
+/** Steps of several folders may grant on one resource. The reader that knows the resource's owner wins. */
+function withoutRepeats(grants: FoundGrants['grants']): FoundGrants['grants'] {
+  const same = groupBy(grants, ({ resource, role, member, condition }) =>
+    JSON.stringify([resource, role, member, condition]),
+  );
+  return [...same.values()].flatMap((all) => all.find(({ holder }) => holder !== null) ?? all.slice(0, 1));
+}
+
+/** Without `--grants`, drift reads only the grants that steps declare. */
+export function withoutGrants({ state }: CloudRequest, report: DriftReport): DriftReport {
+  const grants = report.resources.filter(({ urn }) => state.model.owned.has(urn)).length;
+  return { ...report, gaps: [...(report.gaps ?? []), ...gapsOf({ grants })] };
+}
+
+interface Checked {
+  readonly request: CheckRequest;
+  readonly report: DriftReport;
+}
+
+/** For `drift --grants`. A policy that can't be read is a warning: the identity that checks drift may lack that permission. */
+export async function findDriftGrants(checks: readonly Checked[], query: RunQuery): Promise<FoundGrants> {
+  const shares = checks.map((check) => ({ request: check.request, stack: null, mine: ownedIn(check) }));
+  const found = await findGrants(shares, query).catch((error: unknown) => ({
+    grants: [],
+    diagnostics: diagnosticsOf(error),
+  }));
+  const asWarning = (why: Diagnostic) =>
+    isError(why)
+      ? { ...diagnostic('GRANTS_UNCHECKED', why.detail, { urn: why.urn, hint: hintOf(why) }), grantsOn: why.grantsOn }
+      : why;
+  return { ...found, diagnostics: found.diagnostics.map(asWarning) };
+}
+
+function ownedIn({ request, report }: Checked): readonly Owned[] {
+  return report.resources.flatMap(({ urn }) => request.state.model.owned.get(urn) ?? []);
+}
+
+/**
+ * Gives each finding to one report: to the one that has it from an authoritative step, or else to its stack's. The
+ * first report gets all the rest.
+ */
+export function withGrants<Check extends Checked>(checks: readonly Check[], found: FoundGrants): readonly Check[] {
+  const byStack = new Map(checks.flatMap((check) => ownedIn(check).map(({ stack }) => [stack, check] as const)));
+  const told = new Map(
+    checks.flatMap((check) => (check.report.grants ?? []).map(({ urn, stack }) => [urn, { check, stack }] as const)),
+  );
+  const checkOf = ({ urn, stack }: { readonly urn: string; readonly stack: string }) =>
+    told.get(urn)?.check ?? byStack.get(stack) ?? checks[0];
+  const grants = found.grants.map((grant) => ({ ...grant, stack: told.get(grant.urn)?.stack ?? grant.stack }));
+  const warned = new Set(checks.flatMap(({ report }) => report.diagnostics.map(({ detail }) => detail)));
+  const rest = { ...found, diagnostics: found.diagnostics.filter(({ detail }) => !warned.has(detail)) };
+  return checks.map((check, at) => {
+    const { request, report } = check;
+    const isOwn = (finding: Parameters<typeof checkOf>[0]) => checkOf(finding) === check;
+    const own = { ...(at === 0 ? rest : { diagnostics: [] }), grants: grants.filter(isOwn) };
+    const exempted = withExemptions(request, report, found.exemptions?.filter(isOwn) ?? []);
+    return { ...check, report: withFoundGrants(request, exempted, [own]) };
+  });
+}
+
+/** For a run that lacks a state or a log. Any of them may grant on a project or folder, so its findings are in doubt. */
+export function withoutHomeFindings(found: FoundGrants, why: Diagnostic): FoundGrants {
+  const { searched = [], exemptions = [] } = found;
+  const homes = new Set(searched.flatMap(({ name, isHome }) => (isHome ? name : [])));
+  const exemptedIn = ({ actual }: (typeof exemptions)[number]) => String(actual['resource']);
+  const places = new Set([...found.grants.map(({ resource }) => resource), ...exemptions.map(exemptedIn)]);
+  const doubtful = [...homes].filter((home) => places.has(home));
+  return {
+    ...found,
+    grants: found.grants.filter(({ resource }) => !homes.has(resource)),
+    exemptions: exemptions.filter((one) => !homes.has(exemptedIn(one))),
+    diagnostics: [
+      ...found.diagnostics,
+      ...doubtful.flatMap((home) => uncheckedGrants(home, null, why, false).diagnostics),
+    ],
+  };
+}
+
+function withoutIgnored(request: Ignores, grants: FoundGrants['grants']) {
+  return leftOutGrants(grants, ({ urn }) =>
+    ignoredOf(request, urn, 'untracked', []).ignored === null ? null : 'grants that infra.yaml ignores',
+  );
+}
+
+/** `orphans --grants`. The resources of the `states` are checked too, and their grants are owned. */
+export async function findOrphanedGrants(
+  request: CloudRequest & Ignores & { readonly stack: string },
+  { mine, ...query }: GrantsQuery,
+  states: OwnershipModel | undefined,
+): Promise<FoundGrants> {
+  const shares = [
+    { request, stack: null, mine },
+    { request, stack: request.stack, mine: [...(states?.owned.values() ?? [])] },
+  ];
+  const found = await findGrants(shares, { ...query, all: joinModels(query.all, states) });
+  return { ...found, grants: withoutIgnored(request, found.grants).grants };
+}
+
+/** Adds findings to those that the report has. Several stacks and steps may grant on one resource. */
+export function withFoundGrants(request: Ignores, report: DriftReport, found: readonly FoundGrants[]): DriftReport {
+  const all = [...(report.grants ?? []), ...found.flatMap((one) => one.grants)];
+  const grants = new Map(all.map((grant) => [grant.urn, grant]));
+  const unsearched = found.reduce((sum, one) => sum + (one.unsearched ?? 0), 0);
+  const sorted = withoutIgnored(request, [...grants.values()]);
+  const findings = new Set(sorted.grants.map(({ urn }) => urn));
+  const leftOut = joinLeftOut([
+    ...(report.leftOut ?? []),
+    ...found.flatMap((one) => one.leftOut ?? []),
+    ...sorted.leftOut,
+  ])
+    .map(({ why, what }) => ({ why, what: what.filter((urn) => !findings.has(urn)) }))
+    .filter(({ what }) => what.length > 0);
+  const told = new Set(report.diagnostics.map(({ detail }) => detail));
+  return {
+    ...report,
+    grants: sorted.grants,
+    sighted: [report, ...found].flatMap(({ sighted = [] }) => sighted),
+    leftOut,
+    gaps: [...(report.gaps ?? []), ...gapsOf({ unsearched_grants: unsearched })],
+    diagnostics: [
+      ...report.diagnostics,
+      ...found.flatMap((one) => one.diagnostics).filter(({ detail }) => !told.has(detail)),
+    ],
+  };
+}
