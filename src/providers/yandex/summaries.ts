@@ -1,5 +1,6 @@
 // The telling fields of each kind, for the line of an unmanaged resource.
 import { summaryOf } from '../kit/summary.ts';
+import { API_KEYS } from './yc/undeclarable-kinds.ts';
 import { isDeclarable, type Listed } from './yc/undeclarable-reads.ts';
 
 const MACHINE = '{cores} cores, {memory_gib} GB, {platform_id}, {preemptible:flag}';
@@ -19,6 +20,8 @@ const SUMMARIES: Readonly<Record<string, string>> = {
 const SIZES = '{resource_preset_id}, {disk_size:gb} GB {disk_type_id}, {storage_size:gb} GB stored';
 
 export function summaryOfListed(live: Listed): string | null {
+  // A key has no name, and uses only its account.
+  if (live.kind === API_KEYS.kind) return `of the service account ${live.uses.join(', ')}`;
   const [template = '', fields] = isDeclarable(live)
     ? [SUMMARIES[live.kind], { ...live.fields, address: live.publicAddresses[0] ?? null }]
     : [SIZES, live.sizes];

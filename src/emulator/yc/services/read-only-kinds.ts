@@ -2,8 +2,11 @@ import { ClientFailure } from '../cli/failures.ts';
 import { type Call, type Command, folderOf } from '../resources/command.ts';
 import { storedOf } from '../world/services.ts';
 import type { Stored } from '../world/state.ts';
-import { limited, stored } from './define.ts';
+import { limited, partList, stored, targetIn } from './define.ts';
+import { ACCOUNT } from './iam.ts';
 import { operationsCommand } from './operations.ts';
+
+const API_KEYS = 'iam api-key';
 
 /** The fake only reads these. A test puts their rows into the state. */
 const GROUPS = [
@@ -25,7 +28,7 @@ const GROUPS = [
   'dataproc cluster',
   'datatransfer endpoint',
   'datatransfer transfer',
-  'iam api-key',
+  API_KEYS,
   'iam workload-identity federated-credential',
   'iam workload-identity oidc federation',
   'iot registry',
@@ -75,6 +78,22 @@ function listCommand(group: string): Command {
   };
 }
 
+/** A folder has no list of API keys. A key's row names its account. */
+const apiKeyList: Command = {
+  words: `${API_KEYS} list`,
+  flags: { 'service-account-id': 'string', 'service-account-name': 'string', limit: 'int' },
+  columns: ['id', 'created_at'],
+  run(call) {
+    const { id } = targetIn(ACCOUNT, call, 'service-account-');
+    const keys = storedOf(call.world.state, API_KEYS).map(({ row }) => row);
+    return partList(
+      call,
+      'api_keys',
+      keys.filter((key) => key['service_account_id'] === id),
+    );
+  },
+};
+
 function getCommand(group: string): Command {
   return {
     words: `${group} get`,
@@ -104,7 +123,7 @@ function usersCommand(service: string): Command {
 }
 
 export const otherCommands: readonly Command[] = [
-  ...GROUPS.map(listCommand),
+  ...GROUPS.map((group) => (group === API_KEYS ? apiKeyList : listCommand(group))),
   // An image's `get` knows the public images too.
   ...GROUPS.filter((group) => group !== 'compute image').map(getCommand),
   ...GROUPS.filter((group) => !WITHOUT_OPERATIONS.test(group)).map((group) =>

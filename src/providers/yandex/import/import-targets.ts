@@ -1,10 +1,10 @@
 // The type and the id by which Terraform imports a live resource.
 import type { ImportTarget, UnmanagedEntry } from '../../../core/documents/authors-and-unmanaged.ts';
-import { findOtherKind } from '../yc/undeclarable-kinds.ts';
+import { API_KEYS, findOtherKind } from '../yc/undeclarable-kinds.ts';
 import { typeOfKind } from './terraform-state.ts';
 
 /** Terraform's provider has no importer for them. */
-const WITHOUT_IMPORT = ['access_key', 'authorized_key', 'serverless_api_gateway', 'iot_core_registry'];
+const WITHOUT_IMPORT = ['access_key', 'authorized_key', API_KEYS.kind, 'serverless_api_gateway', 'iot_core_registry'];
 
 /** The sign between a parent's id and a child's key. */
 const SEPARATORS: Readonly<Record<string, string>> = {

@@ -12,8 +12,8 @@ import type { KindDefinition, Parent } from '../kind-types.ts';
 import type { Item, Live } from '../live-resource.ts';
 import { withCheckedMarks } from '../made-by-cloud.ts';
 import { listAll, type Reads } from '../yc/reads.ts';
-import { OTHER_KINDS, type OtherKind } from '../yc/undeclarable-kinds.ts';
-import { type Listed, listOther } from '../yc/undeclarable-reads.ts';
+import { API_KEYS, OTHER_KINDS, type OtherKind } from '../yc/undeclarable-kinds.ts';
+import { type Listed, listApiKeys, listOther } from '../yc/undeclarable-reads.ts';
 import { findMade, type MadeByCloud, machinesOfDisks } from './auto-created.ts';
 
 const HASH_DIGITS = 8;
@@ -60,11 +60,13 @@ export async function surveyToImport(reads: Reads, { kinds, unmanaged }: DraftRe
 /** For `orphans`: every kind that `yc` lists, but grants. Throws ReadFailed if a basic kind can't be read. */
 export async function surveyAll(reads: Reads): Promise<Survey<Listed> & Pick<MadeByCloud, 'provenIds'>> {
   const others = once((kind: OtherKind) => listOther(reads.yc, kind));
-  const [declarable, further] = await together([
+  const accounts = () => listAll(reads, [kindOf('service_account')]);
+  const [declarable, further, apiKeys] = await together([
     surveyReadable(reads),
     together(OTHER_KINDS.map((kind) => surveyIfReadable(kind, () => others(kind)))),
+    surveyIfReadable(API_KEYS, async () => listApiKeys(reads.yc, await accounts())),
   ]);
-  const survey = joinSurveys<Listed>([declarable, ...further]);
+  const survey = joinSurveys<Listed>([declarable, ...further, apiKeys]);
   const { ids, provenIds, doubts } = await findMade(reads, others, survey.lives);
   // A failed list of makers is among the failed lists already.
   const unread = [...new Set(doubts.values())].filter(

@@ -34,8 +34,8 @@ export const BILLING: Readonly<Record<string, Billing>> = {
   ...all(
     'free',
     `access_key alb_backend_group alb_http_router alb_target_group authorized_key certificate dns_record_set grant
-    network postgresql_database postgresql_user resourcemanager_folder route_table security_group service_account
-    subnet target_group`,
+    iam_service_account_api_key network postgresql_database postgresql_user resourcemanager_folder route_table
+    security_group service_account subnet target_group`,
   ),
 };
 

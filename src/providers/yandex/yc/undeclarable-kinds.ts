@@ -97,12 +97,14 @@ export const OTHER_KINDS: readonly OtherKind[] = [
   }),
 ];
 
+/** `yc` lists them only by service account, and they go with their account. */
+export const API_KEYS = other('iam api-key', 'yandex_iam_service_account_api_key', 'API key', NO_HISTORY);
+
 /** No search lists these, since each list costs a process. `drift` gets those that a state has. */
 const UNSEARCHED_KINDS: readonly OtherKind[] = [
   other('compute disk-placement-group', 'yandex_compute_disk_placement_group', 'disk placement group'),
   other('compute gpu-cluster', 'yandex_compute_gpu_cluster', 'GPU cluster'),
   other('compute placement-group', 'yandex_compute_placement_group', 'placement group'),
-  other('iam api-key', 'yandex_iam_service_account_api_key', 'API key', NO_HISTORY),
   other(
     'iam workload-identity federated-credential',
     'yandex_iam_workload_identity_federated_credential',
@@ -120,7 +122,7 @@ const UNSEARCHED_KINDS: readonly OtherKind[] = [
   other('vpc private-endpoint', 'yandex_vpc_private_endpoint', 'private endpoint'),
 ];
 
-export const GETTABLE_KINDS: readonly OtherKind[] = [...OTHER_KINDS, ...UNSEARCHED_KINDS];
+export const GETTABLE_KINDS: readonly OtherKind[] = [...OTHER_KINDS, API_KEYS, ...UNSEARCHED_KINDS];
 
 export function findOtherKind(name: string): OtherKind | null {
   return GETTABLE_KINDS.find(({ kind }) => kind === name) ?? null;

@@ -3,6 +3,7 @@ import * as z from 'zod/mini';
 import type { Code } from '../../../core/diagnostics.ts';
 import { textsIn, valueAt } from '../../../core/value-paths.ts';
 import { isJsonObject, type JsonObject } from '../../../core/values/value.ts';
+import { together } from '../../kit/reader-support.ts';
 import { isId } from '../inputs/formats.ts';
 import type { Words } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
@@ -11,7 +12,7 @@ import { OTHER_NOT_FOUND, YcError } from './errors.ts';
 import { nullIfGone, readDocument, requireFolder, type Yc } from './reads.ts';
 import { creationTimeOf, id, int, word } from './response-schemas.ts';
 import { API_LIMIT } from './settings.ts';
-import { type OtherKind, SERVERLESS_YDB } from './undeclarable-kinds.ts';
+import { API_KEYS, type OtherKind, SERVERLESS_YDB } from './undeclarable-kinds.ts';
 
 export interface OtherResource
   extends Pick<Live, 'kind' | 'id' | 'name' | 'folderId' | 'labels' | 'isBuiltIn' | 'status' | 'createdAt' | 'uses'> {
@@ -97,11 +98,13 @@ function badAnswer(subject: string, words: Words, detail: string, code: Code = '
   return new YcError(subject, { code, detail }, words);
 }
 
-/** Without `--limit`, `yc` lists as many rows as the API gives. */
-async function readRows(yc: Yc, words: Words, subject: string): Promise<readonly unknown[]> {
-  const rows = (await readDocument(yc, words, subject)) ?? [];
+/** Without `--limit`, `yc` lists as many rows as the API gives. It may wrap a parent's rows in an object, under `listKey`. */
+async function readRows(yc: Yc, words: Words, subject: string, listKey?: string): Promise<readonly unknown[]> {
+  const answer = (await readDocument(yc, words, subject)) ?? [];
+  const page = listKey !== undefined && isJsonObject(answer) ? answer : null;
+  const rows = page === null ? answer : Object.keys(page).length === 0 ? [] : page[listKey ?? ''];
   if (!Array.isArray(rows)) throw badAnswer(subject, words, 'the response is not a list.');
-  if (rows.length < API_LIMIT) return rows;
+  if (rows.length < API_LIMIT && !page?.['next_page_token']) return rows;
   throw badAnswer(subject, words, `it has ${rows.length} rows, and yc can't list more.`, 'INCOMPLETE_INVENTORY');
 }
 
@@ -109,12 +112,34 @@ async function readRows(yc: Yc, words: Words, subject: string): Promise<readonly
 export async function listOther(yc: Yc, kind: OtherKind): Promise<readonly OtherResource[]> {
   const [subject, words] = [`The list of ${kind.plural}`, [...kind.command, 'list']];
   requireFolder(yc, subject);
+  if (kind === API_KEYS) return await listApiKeys(yc, await accountsOf(yc));
   const rows = await readRows(yc, words, subject).catch((error: unknown) => {
     if (kind.isRetiring && error instanceof YcError && error.failure.code === 'UNSUPPORTED') return [];
     throw error;
   });
+  return resourcesOf(yc, kind, rows, { subject, words });
+}
+
+/** The API keys of these service accounts, with one command for each. */
+export async function listApiKeys(yc: Yc, accounts: readonly Pick<Live, 'id'>[]): Promise<readonly OtherResource[]> {
+  const lists = accounts.map(async ({ id: account }) => {
+    const subject = `The list of API keys of the service account ${account}`;
+    const words = [...API_KEYS.command, 'list', '--service-account-id', account];
+    return resourcesOf(yc, API_KEYS, await readRows(yc, words, subject, 'api_keys'), { subject, words });
+  });
+  return (await together(lists)).flat();
+}
+
+async function accountsOf(yc: Yc): Promise<readonly Pick<Live, 'id'>[]> {
+  const [subject, words] = ['The list of service accounts', ['iam', 'service-account', 'list']];
+  const accounts = z.array(z.object({ id })).safeParse(await readRows(yc, words, subject)).data;
+  if (accounts === undefined) throw badAnswer(subject, words, 'a row has an unknown shape.');
+  return accounts;
+}
+
+function resourcesOf(yc: Yc, kind: OtherKind, rows: readonly unknown[], read: { subject: string; words: Words }) {
   const found = rows.flatMap((one) => resourceOf(kind, one, yc) ?? []);
-  if (found.length < rows.length) throw badAnswer(subject, words, 'a row has an unknown shape.');
+  if (found.length < rows.length) throw badAnswer(read.subject, read.words, 'a row has an unknown shape.');
   return found;
 }
 

@@ -16,8 +16,10 @@ test.each(['named', 'vague'] as const)('a reader lists and gets each kind, if "n
     createYcInside({ stateFile: cloud.fake.stateFile, environment: { HOME: cloud.folder } }),
   );
   const yc = { runner, settings: SETTINGS, profile: 'default' };
+  const account = 'ajeaccount0000000001';
+  plant(cloud, 'iam service-account', { id: account, name: 'app' });
   for (const kind of GETTABLE_KINDS) {
-    plant(cloud, kind.command.join(' '), { id: THERE, name: 'Any name' });
+    plant(cloud, kind.command.join(' '), { id: THERE, name: 'Any name', service_account_id: account });
     expect(await listOther(yc, kind)).toMatchObject([{ kind: kind.kind, id: THERE, name: 'Any name' }]);
     expect([await getOther(yc, kind, THERE), await getOther(yc, kind, GONE)]).toMatchObject([{ id: THERE }, null]);
     await expect(getOther(yc, kind, '--help')).rejects.toThrow('its id is malformed');
