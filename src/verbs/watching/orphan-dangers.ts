@@ -54,7 +54,12 @@ export async function withDangers(
     const isOfPolicy = ({ isPublic, member }: FieldGrant) =>
       policies.some((name) => !isPublic || ownedPublic.some((own) => own.resource === name && own.member === member));
     const ofGrants = policies.flatMap((policy) => grants.get(policy) ?? []).map(dangerOfGrant);
-    const seen = [...ofFields.filter((danger) => !('grant' in danger && isOfPolicy(danger.grant))), ...ofGrants];
+    const ofSearch = resource.dangers?.map((danger) => ({ ...danger, path: null })) ?? [];
+    const seen = [
+      ...ofSearch,
+      ...ofFields.filter((danger) => !('grant' in danger && isOfPolicy(danger.grant))),
+      ...ofGrants,
+    ];
     const hasUnreadDangers = fields === null || policies.some((one) => unread.has(one));
     const [earlier] = findingsOfUnmanaged(resource).map(({ hash }) => known.get(hash));
     const last = earlier && dangersOf(earlier);

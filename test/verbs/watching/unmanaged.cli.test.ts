@@ -55,7 +55,7 @@ test('one search finds what nobody owns, and a live read drops what is gone', as
       },
       { name: `${SHOP}/instances/scratch`, kind: 'sqladmin.instances', changed_by: [{ who: 'ann@acme.example' }] },
     ],
-    not_searched: expect.arrayContaining(['compute.projects.metadata', 'storage.buckets.objects']),
+    not_searched: expect.arrayContaining(['iam.auditConfigs', 'storage.buckets.objects']),
   });
   expect(found.not_searched).not.toContain('cloudscheduler.jobs');
   expect(found.not_searched).not.toContain('compute.instances');

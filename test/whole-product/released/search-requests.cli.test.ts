@@ -1,4 +1,4 @@
-// The limits are the requests that release 0.11.0 sent in the same clouds.
+// The limits are the requests that release 0.11.0 sent in the same clouds, and those for what is watched since.
 import { expect, test } from 'vitest';
 import { disable } from '../../support/cloud/responses.ts';
 import { FOLDER } from '../../support/cloud/yandex.ts';
@@ -8,9 +8,13 @@ import { openShop, SHOP } from '../../support/scenes/watching.ts';
 import { plant } from '../../support/yandex-services/others.ts';
 import { EVERYTHING, openServices } from '../../support/yandex-services/steps.ts';
 
+/** A project's HMAC keys and its metadata. */
+const FURTHER_READS = 2;
+/** The API keys of the one service account. */
+const FURTHER_COMMANDS = 1;
 const SEARCH = 'orphans playbook.yaml --unmanaged';
 
-test('a search of Google sends no more requests than in 0.11.0', async () => {
+test('a search of Google sends few more requests than in 0.11.0', async () => {
   const cloud = await openShop();
   const { compute, disk, machine, made, topic, subscription, bucket, sql } = leaving(cloud);
   await Promise.all([sql('legacy'), bucket('acme-old'), topic('old'), topic('theirs'), disk('data')]);
@@ -24,13 +28,13 @@ test('a search of Google sends no more requests than in 0.11.0', async () => {
     expect((await cloud.report(line)).code).toBe(2);
     return cloud.requests.length;
   };
-  expect(await sentBy(SEARCH)).toBeLessThanOrEqual(38);
-  expect(await sentBy(`${SEARCH} --from-terraform tf.json --grants --who`)).toBeLessThanOrEqual(41);
+  expect(await sentBy(SEARCH)).toBeLessThanOrEqual(38 + FURTHER_READS);
+  expect(await sentBy(`${SEARCH} --from-terraform tf.json --grants --who`)).toBeLessThanOrEqual(41 + FURTHER_READS);
   disable(cloud, 'searchAll', 'cloudasset.googleapis.com', 'acme-shop');
-  expect(await sentBy(SEARCH)).toBeLessThanOrEqual(91);
+  expect(await sentBy(SEARCH)).toBeLessThanOrEqual(91 + FURTHER_READS);
 });
 
-test('a search of Yandex Cloud runs no more commands than in 0.11.0', async () => {
+test('a search of Yandex Cloud runs few more commands than in 0.11.0', async () => {
   const cloud = await openServices(EVERYTHING, { operationPolls: 0 });
   for (const [at, words] of ['compute snapshot', 'compute image', 'managed-mysql cluster'].entries())
     plant(cloud, words, { id: `fd8manual0000000000${at}` });
@@ -39,8 +43,8 @@ test('a search of Yandex Cloud runs no more commands than in 0.11.0', async () =
     expect((await cloud.report(line)).code).toBe(2);
     return cloud.commands.length;
   };
-  expect(await sentBy(SEARCH)).toBeLessThanOrEqual(67);
+  expect(await sentBy(SEARCH)).toBeLessThanOrEqual(67 + FURTHER_COMMANDS);
   // With an empty log, each of the stack's resources is a finding.
   cloud.writeText('none.jsonl', '');
-  expect(await sentBy(`${SEARCH} --eventlog none.jsonl --from ${FOLDER}`)).toBeLessThanOrEqual(107);
+  expect(await sentBy(`${SEARCH} --eventlog none.jsonl --from ${FOLDER}`)).toBeLessThanOrEqual(107 + FURTHER_COMMANDS);
 });

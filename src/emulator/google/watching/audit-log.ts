@@ -35,11 +35,20 @@ const SPELLINGS: Readonly<Record<string, Spell>> = {
     const method = ownEntry({ create: 'insert', update: 'patch' }, verb) ?? verb;
     return { methodName: `v1.compute.${segments.at(-2)}.${method}` };
   },
-  storage: ({ verb }, [, bucket]) => ({
-    methodName: verb === 'SetIamPolicy' ? 'storage.setIamPermissions' : `storage.buckets.${verb}`,
-    resourceName: `projects/_/buckets/${bucket}`,
-    labels: { bucket_name: bucket },
-  }),
+  storage: ({ verb, container }, [, bucket, collection, accessId]) => {
+    // Only the response names a new key.
+    if (collection === 'hmacKeys')
+      return {
+        methodName: `storage.hmacKeys.${verb}`,
+        resourceName: container,
+        ...(verb === 'create' && { response: { metadata: { accessId } } }),
+      };
+    return {
+      methodName: verb === 'SetIamPolicy' ? 'storage.setIamPermissions' : `storage.buckets.${verb}`,
+      resourceName: `projects/_/buckets/${bucket}`,
+      labels: { bucket_name: bucket },
+    };
+  },
   sqladmin: ({ verb }, [, project, , instance, collection = 'instances', child]) => {
     const isNew = verb === 'create' && child === undefined;
     return {

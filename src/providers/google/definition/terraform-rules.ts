@@ -79,8 +79,8 @@ export type HasNewCode = (live: JsonObject) => boolean | null;
 /** A type whose action has inputs of its own, not the fields of an API. Its functions throw Untranslatable. */
 export interface WrittenType {
   readonly steps: (attributes: Attributes) => TranslatedStep[];
-  /** The resource's name, if a search for unmanaged resources can find it. */
-  readonly nameOf?: (attributes: Attributes) => string;
+  /** The resource's name, or those of its items, if a search for unmanaged resources can find it. */
+  readonly nameOf?: (attributes: Attributes) => string | readonly string[];
   /** For `drift`, if `steps` may fail without any sensitive value: a step with no more values than it takes to find the resource. */
   readonly bareStep?: (attributes: Attributes) => TranslatedStep;
   /** For `drift`: the desired values that the state is sure of, and that no input takes. */

@@ -187,7 +187,7 @@ export class GenericFinder implements Finder {
     const lists: readonly PlacedList[] = LOCATION.test(collection.parentPattern)
       ? await inAllLocations(asked, reads)
       : [{ answer: await listResources(asked, reads) }];
-    if (await this.#isUnused(collection, home, lists)) return [];
+    if (await this.isUnused(collection.service, home, lists[0]?.answer)) return [];
     const items = lists.flatMap(({ answer, place = parent }) => {
       if (answer.kind === 'ok' && answer.unreachable?.length)
         this.#refuse(kind, place, {
@@ -204,9 +204,9 @@ export class GenericFinder implements Finder {
   }
 
   /** Whether the caller's project lacks an API that the searched project lacks too. Enabling it would show nothing. */
-  async #isUnused({ service }: Collection, home: string, [first]: readonly PlacedList[]): Promise<boolean> {
+  async isUnused(service: string, home: string, answer: Answer<unknown> | undefined): Promise<boolean> {
     const [api, { reads }] = [`${service}.googleapis.com`, this.#survey];
-    const isLacking = first?.answer.kind === 'failed' && isApiUnusable(first.answer) && !isApiOff(first.answer);
+    const isLacking = answer?.kind === 'failed' && isApiUnusable(answer) && !isApiOff(answer);
     if (!isLacking || reads.callersProject === null || isMadeWithoutApi(api) || !home.startsWith('projects/'))
       return false;
     const enabled = await enabledServices(idOf(home), reads);

@@ -23,7 +23,7 @@ const KINDS: readonly (readonly [Billing, string])[] = [
     compute.firewallPolicies.associations compute.routers.bgpPeers compute.routers.interfaces
     dns.managedZones.rrsets dns.policies logging.exclusions logging.sinks monitoring.dashboards
     monitoring.notificationChannels pubsub.schemas
-    sqladmin.instances.databases sqladmin.instances.sslCerts sqladmin.instances.users`,
+    sqladmin.instances.databases sqladmin.instances.sslCerts sqladmin.instances.users storage.hmacKeys`,
   ],
   [
     'by use',

@@ -43,5 +43,6 @@ export const SUMMARIES: Readonly<Record<string, string>> = {
   'spanner.instances': '{processingUnits} processing units, {config:id}',
   'sqladmin.instances': '{databaseVersion}, {settings.tier}, {settings.activationPolicy:state}',
   'storage.buckets': '{storageClass}, {location}',
+  'storage.hmacKeys': 'of {serviceAccountEmail}',
   'vpcaccess.connectors': '{machineType}, {ipCidrRange}',
 };

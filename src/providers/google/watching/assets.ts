@@ -13,6 +13,7 @@ import {
   ALWAYS_LISTED,
   assetPages,
   INDEXED_LATE,
+  kindsOfDefaults,
   OF_ORGANIZATION,
   SEARCHED_KINDS,
 } from '../services/cloudasset/cloudasset.ts';
@@ -59,7 +60,7 @@ export async function assetsOf(scope: string, survey: Survey): Promise<ScopeAsse
     if (page.kind === 'failed' && isRefused(page)) return withoutSearch(scope, survey, page);
     found.push(...given(page, `The assets of ${scope}`).map((result) => assetOf(result, scope, survey.listedWithId)));
   }
-  const listed = await listedAssets(LISTED_BESIDE_SEARCH, survey);
+  const listed = await listedAssets([...new Set([...LISTED_BESIDE_SEARCH, ...kindsOfDefaults(found)])], survey);
   const uncovered = kindsBesides(scope, [...SEARCHED_KINDS, ...LISTED_BESIDE_SEARCH]);
   return {
     assets: [...withApiNames(found), ...listed.assets],

@@ -25,8 +25,11 @@ export interface Subject {
 /** Null for a kind that this version does not know. */
 export function subjectOf(finding: Finding): Subject | null {
   if (finding.about === 'grant') return inPolicyOf(finding.resource, finding);
-  if (finding.about === 'unmanaged')
-    return { service: finding.type, names: [finding.id], loggedUnder: [], home: finding.scope };
+  if (finding.about === 'unmanaged') {
+    const { type, id, scope } = finding;
+    // An item of a project's metadata is logged under the project.
+    return { service: type, names: [id], loggedUnder: id.startsWith(`${scope}/metadata/`) ? [scope] : [], home: scope };
+  }
   const subject = subjectOfFact(finding);
   const projects = finding.inheritsFrom?.map(ownerOf) ?? [];
   const inner = finding.paths?.flatMap((path) => innerNames(finding.resourceType, subject?.names ?? [], path)) ?? [];

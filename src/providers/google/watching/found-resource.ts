@@ -14,7 +14,7 @@ import type { Unmanaged } from './unmanaged.ts';
 import { usageOf } from './usage.ts';
 
 export function foundResource(found: Unmanaged): FoundResource {
-  const { urn, name, kind, asset, live, isUnread, parts = [] } = found;
+  const { urn, name, kind, asset, live, isUnread, parts = [], summary = null, dangers } = found;
   const createdAt = creationTimeIn(live?.body ?? null) ?? asset.createdAt;
   const madeAt = createdAt ?? issuedAt(found);
   const finding = { about: 'unmanaged', type: asset.service, id: asset.name, scope: asset.home, createdAt } as const;
@@ -38,8 +38,9 @@ export function foundResource(found: Unmanaged): FoundResource {
     policies,
     parts: parts.map(foundResource),
     created_at: madeAt === undefined ? null : new Date(madeAt).toISOString(),
-    summary: live ? summaryOf(`${SUMMARIES[kind ?? ''] ?? ''}, ${STATE}`, live.body) : null,
+    summary: live ? summaryOf(`${SUMMARIES[kind ?? ''] ?? ''}, ${STATE}`, live.body) : summary,
     labels,
+    dangers,
     isUnread,
     usage: () => usageOf(found, labels),
   };

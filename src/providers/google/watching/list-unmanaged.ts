@@ -6,9 +6,12 @@ import { genericSteps, inventoryRows, type PolicyHolder, policyHolder } from '..
 import { LISTINGS, type ListedKind, type SearchResult } from '../inventory/inventory.ts';
 import { isOfManager, type SearchQuery } from '../inventory/selection.ts';
 import { mayBeSecret, mayBeStrangersSecret, type SecretTest } from '../inventory/without-secrets.ts';
+import { METADATA_KIND } from '../services/compute/project-metadata.ts';
 import { lastId } from '../tables/names.ts';
 import { auditNamesOf } from './audit-name-index.ts';
 import { searchScope, type Unmanaged } from './unmanaged.ts';
+
+const NOT_COPIED = `items of a project's metadata, whose values may be secret (a ${METADATA_KIND} step declares one)`;
 
 /** The unmanaged resources of a scope for `inventory` and `import`, without those that `known` lists. Throws ReadFailed. */
 export async function listUnmanaged(
@@ -69,7 +72,7 @@ async function listedOf(
   const found = group.flatMap(({ live }) => live ?? []);
   const steps = generic === null ? [] : genericSteps(generic, found, isSecretAt);
   const unread = group.filter(({ live }) => live === undefined);
-  const why = generic === null ? UNDECLARABLE : "resources that can't be read";
+  const why = kind === METADATA_KIND ? NOT_COPIED : generic === null ? UNDECLARABLE : "resources that can't be read";
   return {
     resources: [
       ...inventoryRows(found),

@@ -24,10 +24,12 @@ import type { SearchQuery } from '../inventory/selection.ts';
 import { idOf, projectUrn } from '../names.ts';
 import type { Answer, FailedRead } from '../read-kit/cached-reads.ts';
 import { creationTimeIn } from '../read-kit/creation-time.ts';
+import { watchedDefault } from '../services/changed-defaults.ts';
 import { parentNameOf, projectOf } from '../tables/names.ts';
 import { addedEntries } from './added-list-entries.ts';
 import { assetsOf, type SeenAsset } from './assets.ts';
 import { auditNamesOf, serviceOfContainer } from './audit-name-index.ts';
+import { openingItems } from './metadata-items.ts';
 import { keyOf, OwnedIndex } from './owned-index.ts';
 
 export interface Unmanaged extends UnmanagedEntry, Partial<Pick<LiveAsset, 'input'>> {
@@ -52,7 +54,13 @@ export interface ScopeSearch extends Pick<UnmanagedSearch, 'listedOwned'> {
 }
 
 /** The verdict on an asset. Null if it is gone, or is not inside the scope. */
-type Verdict = Unmanaged | 'managed' | { readonly leftOut: string } | null;
+type Verdict = Unmanaged | 'managed' | LeftOutAsset | null;
+
+interface LeftOutAsset {
+  readonly leftOut: string;
+  /** One of Google's defaults is harmless. If it was a finding, then somebody has undone its change. */
+  readonly isHarmless?: true;
+}
 
 const OF_OWNED_PARENT = 'parts of a resource that a stack owns';
 const CONTAINER = /^(projects|folders|organizations)\/[^/]+$/;
@@ -64,7 +72,10 @@ export async function searchScope(
   query: SearchQuery,
   listed: readonly Pick<Asset, 'service' | 'name'>[] = [],
 ): Promise<ScopeSearch> {
-  const { assets: seen, notSearched, refused } = await assetsOf(scope, survey);
+  const [{ assets: seen, notSearched, refused }, metadata] = await Promise.all([
+    assetsOf(scope, survey),
+    query.selection === undefined ? openingItems(survey) : null,
+  ]);
   // Some resources are listed under two types. A list's item comes last, and replaces the search's result.
   const assets = new Map(seen.map((asset) => [keyOf(asset.service, asset.name), asset]));
   const owned = new OwnedIndex(query, survey);
@@ -77,9 +88,11 @@ export async function searchScope(
     .map(([, asset]) => asset);
   const holders = survey.containers.flatMap((home) => owned.inside(home));
   const entries = await addedEntries(holders, query, survey.reads);
-  const verdicts = [
+  const items = metadata?.items ?? [];
+  const verdicts: readonly Verdict[] = [
     ...withoutParts(await mapSome(sorted, (asset) => sorter.verdictOn(asset)), assets),
     ...entries.filter(({ asset, name }) => !known.has(keyOf(asset.service, name))),
+    ...items.map((item) => (owned.has(item.asset.service, item.name) ? 'managed' : item)),
   ];
   const resources: Unmanaged[] = [];
   const ignored: Unmanaged[] = [];
@@ -105,15 +118,18 @@ export async function searchScope(
     managed: verdicts.filter((verdict) => verdict === 'managed').length,
     sighted: [
       ...survey.containers,
-      ...sorted.filter((_, at) => verdicts[at] !== null).map(({ name }) => name),
-      ...entries.map(({ asset }) => asset.name),
+      ...sorted.filter((_, at) => isSighted(verdicts[at] ?? null)).map(({ name }) => name),
+      ...[...entries, ...items].map(({ asset }) => asset.name),
     ],
     leftOut: [...leftOut].map(([why, what]) => ({ why, what })),
     leftOutPolicies: unlisted
       .filter((_, at) => areSensitive[at])
       .map(({ service, name }) => policyResource(`//${service}.googleapis.com/${name}`)),
-    notSearched,
-    refused: [...refused, ...sorter.refused],
+    notSearched:
+      metadata === null
+        ? notSearched
+        : [...metadata.notSearched, ...notSearched.filter((kind) => kind !== metadata.kind)],
+    refused: [...refused, ...sorter.refused, ...(metadata?.refused ?? [])],
     warnings: sorter.warnings,
   };
 }
@@ -151,8 +167,13 @@ function isUnmanaged(verdict: Verdict): verdict is Unmanaged {
   return verdict !== null && verdict !== 'managed' && 'asset' in verdict;
 }
 
-function isLeftOut(verdict: Verdict): boolean {
+function isLeftOut(verdict: Verdict): verdict is LeftOutAsset {
   return verdict !== null && verdict !== 'managed' && 'leftOut' in verdict;
+}
+
+/** An earlier finding that is still sighted has been accepted, and not undone. */
+function isSighted(verdict: Verdict): boolean {
+  return verdict !== null && !(isLeftOut(verdict) && verdict.isHarmless);
 }
 
 /** Sorts the assets of one search. Only an asset that looks unmanaged is read. */
@@ -163,13 +184,14 @@ class Sorter {
   readonly around: Surroundings;
   /** The kinds whose leftovers may be missing, because their managers can't be listed. */
   readonly refused: RefusedList[] = [];
-  readonly #findsLeftovers: boolean;
+  /** False for `--kind all`, which lists people's resources, and judges none. */
+  readonly #findsOrphans: boolean;
   readonly #unread = new Map<string, Pick<FailedRead, 'why' | 'refusal'>>();
 
   constructor(survey: Survey, owned: OwnedIndex, { selection }: SearchQuery, assets: ReadonlyMap<string, SeenAsset>) {
     this.#survey = survey;
     this.#owned = owned;
-    this.#findsLeftovers = selection === undefined;
+    this.#findsOrphans = selection === undefined;
     const active = new Set(survey.projectIds);
     const deleted = survey.projects.filter((project) => !active.has(textAt(project, 'projectId')));
     this.#deletedProjects = new Set(deleted.map(({ projectId }) => `projects/${projectId}`));
@@ -202,7 +224,7 @@ class Sorter {
     if (CONTAINER.test(name) && service === serviceOfContainer(name)) return this.#container(asset);
     if (this.#isPartOfOwned(asset)) return { leftOut: OF_OWNED_PARENT };
     const origin = await this.#originOf(asset);
-    if (origin !== null) return { leftOut: origin.group };
+    if (origin !== null) return this.#leftOutIfHarmless(asset, origin);
     if (asset.listed !== undefined) return this.#live(asset, asset.listed);
     const written = await auditNamesOf(service).readAsset?.(asset, this.#survey.reads);
     if (written !== undefined) return this.#writtenOut(asset, written);
@@ -219,13 +241,23 @@ class Sorter {
   /** Null for a person's resource, and for the leftover of a deleted manager. */
   async #originOf(asset: Asset): Promise<Judgement | null> {
     const origin = await originOf(asset, this.around);
-    if (origin === null || !this.#findsLeftovers) return origin;
+    if (origin === null || !this.#findsOrphans) return origin;
     const leftover = await isLeftover(asset, this.#survey.reads);
     if (leftover.kind === 'ok') return leftover.value ? null : origin;
     const kind = `${asset.service}.${resourceNamed(asset.service, asset.name)?.collection.kind}`;
     const detail = `infra can't tell which of them ${origin.managedBy} has left behind. ${leftover.why.detail}`;
     this.refused.push(refusedList(kind, asset.home, { ...leftover, why: { ...leftover.why, detail } }, this.#survey));
     return origin;
+  }
+
+  /** If the default's list has failed, the report names its kind as not searched. */
+  async #leftOutIfHarmless(asset: SeenAsset, { group }: Judgement): Promise<Verdict> {
+    const rule = this.#findsOrphans ? watchedDefault(asset) : undefined;
+    if (rule === undefined) return { leftOut: group };
+    const dangers = asset.listed ? rule.dangersOf(asset, (name) => this.#owned.has(asset.service, name)) : [];
+    if (asset.listed === undefined || dangers.length === 0) return { leftOut: group, isHarmless: true };
+    const verdict = await this.#live(asset, asset.listed);
+    return isUnmanaged(verdict) ? { ...verdict, dangers } : verdict;
   }
 
   #isPartOfOwned({ service, name }: Asset): boolean {

@@ -83,6 +83,7 @@ function createHmacKey(request: StoreRequest): Json {
     state: 'ACTIVE',
     timeCreated: world.now(),
   });
+  logStored(about(request, `${name}/${accessId}`), 'create');
   return { kind: 'storage#hmacKey', metadata, secret: newSecret(request) };
 }
 

@@ -1,5 +1,7 @@
+import type { Asset } from '../../definition/audit-names.ts';
 import { nameSegments } from '../../names.ts';
 import { type ListAnswer, NOT_EMPTY, type Reads } from '../../read-kit/cached-reads.ts';
+import { watchedDefault } from '../changed-defaults.ts';
 
 export const SEARCH_NEEDS = 'cloudasset.googleapis.com in the quota project, and roles/cloudasset.viewer on the scope';
 
@@ -60,10 +62,16 @@ export const OF_ORGANIZATION = /^(accesscontextmanager|cloudidentity)\./;
 /** Matches the kinds that the search indexes late: IAM's after up to seven days, and the others every seven hours. */
 export const INDEXED_LATE = /^(iam|sqladmin|logging|cloudfunctions|workflows)\./;
 
+/** The search does not show the settings of Google's defaults, so the kinds of those that it has found are listed. */
+export function kindsOfDefaults(found: readonly Asset[]): readonly string[] {
+  return found.flatMap((asset) => watchedDefault(asset)?.kind ?? []);
+}
+
 /** These kinds give access, and so are always listed, although infra knows them only as a part or not in depth. */
 export const ALWAYS_LISTED: readonly string[] = [
   'apikeys.keys',
   'iam.serviceAccounts.keys',
+  'storage.hmacKeys',
   'compute.networks.peerings',
 ];
 

@@ -1,4 +1,4 @@
-// The metadata items that let people into a machine. No key, user or comment leaves this file.
+// The metadata items that let people into a machine. No key, user or comment is shown or stored.
 import { asSet, type FoundFields, fingerprint, isAtOrBelow, type Setting } from '../../../../core/changes/baseline.ts';
 import type { Omission } from '../../../../core/changes/ignored-by-drift.ts';
 import { valueAt, withValue } from '../../../../core/value-paths.ts';
@@ -103,8 +103,13 @@ export function asKeyRing(value: string): FoundFields {
 
 /** The lasting keys in the value of a metadata item, as a baseline has them. */
 export function markOfKeys(value: string): Json {
-  const marks = new Set(linesOf(value).flatMap((line) => (expiryOf(line) === null ? markOf(line) : [])));
+  const marks = new Set(lastingKeysIn(value).map(markOf));
   return marks.size === 0 ? 0 : asSet([...marks]);
+}
+
+/** The lines of a metadata item's value that do not expire. */
+export function lastingKeysIn(value: string): readonly string[] {
+  return linesOf(value).filter((line) => expiryOf(line) === null);
 }
 
 /** OpenSSH's fingerprint of each public key, by its mark. */

@@ -21,6 +21,7 @@ import { textField } from '../../../kit/inputs.ts';
 import type { Target } from '../../../read-records.ts';
 import type { WriteOperation, WriteResult } from '../../../write-records.ts';
 import { apiAction } from '../../definition/api-action.ts';
+import type { LiveAsset } from '../../definition/audit-names.ts';
 import { type ResourceDefinition, resultShape, type Writing } from '../../definition/define-resource.ts';
 import { identityField, projectField } from '../../definition/inputs.ts';
 import { quotedForms } from '../../generic/secrets/live-secrets.ts';
@@ -34,7 +35,7 @@ import { projectScriptWarnings } from './boot-scripts.ts';
 import { asKeyRing } from './login-keys.ts';
 import { METADATA_DANGERS } from './machine.ts';
 
-const TYPE = 'compute.projects.metadata';
+export const METADATA_KIND = 'compute.projects.metadata';
 const URN = 'google:compute:projects.metadata:';
 const API = 'compute.googleapis.com';
 /** Attempts at metadata that others keep changing. */
@@ -59,7 +60,7 @@ function ofOneItem(rule: DangerRule): DangerRule {
 
 /** One item of the metadata that all machines of a project share. */
 export const kind: ResourceDefinition = {
-  type: TYPE,
+  type: METADATA_KIND,
   service: 'compute',
   noun: 'project metadata item',
   notes: "One item of a project's `commonInstanceMetadata`. The other items stay.",
@@ -69,12 +70,12 @@ export const kind: ResourceDefinition = {
   result: resultShape(['key', 'value']),
   actions: [
     apiAction(FIELDS, {
-      name: `${TYPE}.ensure`,
+      name: `${METADATA_KIND}.ensure`,
       kind: 'ensure',
       input: [projectField, KEY, { ...VALUE, required: true }],
     }),
     apiAction(FIELDS, {
-      name: `${TYPE}.delete`,
+      name: `${METADATA_KIND}.delete`,
       kind: 'delete',
       input: [projectField, KEY, VALUE],
       desired: (values) => omit(values, ['value']),
@@ -117,11 +118,15 @@ function nameOf(desired: ValueObject): string {
   return `projects/${projectIn(desired)}/metadata/${textAt(desired, 'key')}`;
 }
 
+export function itemOfProject(input: { readonly project: string; readonly key: string }): LiveAsset {
+  return { urn: URN + nameOf(input), name: nameOf(input), kind: METADATA_KIND, input };
+}
+
 function pathOf(desired: ValueObject): string {
   return `compute/v1/projects/${segment(projectIn(desired))}`;
 }
 
-async function readMetadata(desired: ValueObject, reads: Reads): Promise<Answer<JsonObject>> {
+export async function readMetadata(desired: ValueObject, reads: Reads): Promise<Answer<JsonObject>> {
   const project = await reads.get({ service: API, method: 'GET', path: pathOf(desired) });
   return mapAnswer(project, ({ commonInstanceMetadata }) => objectOf(commonInstanceMetadata));
 }

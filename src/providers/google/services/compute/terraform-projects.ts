@@ -26,10 +26,12 @@ export const PROJECT_TYPES: Readonly<Record<string, WrittenType>> = {
   compute_project_metadata: {
     steps: metadataSteps,
     withImplied: withProjectKeys,
+    nameOf: itemNames,
     refresh: async (stored, reads) => ({ metadata: await projectMetadata(stored, reads) }),
   },
   compute_project_metadata_item: {
     steps: (attributes) => [metadataStep(attributes, attributes.need('key', 'id'), attributes.secretText('value'))],
+    nameOf: (attributes) => attributes.fill('projects/{project}/metadata/{key|id}'),
     refresh: async (stored, reads) => ({
       value: (await projectMetadata(stored, reads))[stored.need('key', 'id')] ?? gone(),
     }),
@@ -55,6 +57,14 @@ function withProjectKeys(steps: readonly TranslatedStep[]): readonly TranslatedS
   const [first] = steps;
   if (first === undefined || steps.some(hasProjectKeys)) return steps;
   return [...steps, { ...first, suffix: 'ssh-keys', input: { ...first.input, key: 'ssh-keys', value: '' } }];
+}
+
+/** The items that `drift` compares. */
+function itemNames(attributes: Attributes): readonly string[] {
+  const metadata = attributes.take('metadata');
+  const keys = isBlock(metadata) ? Object.keys(metadata) : [];
+  const steps = withProjectKeys(keys.map((key) => metadataStep(attributes, key, '')));
+  return steps.map(({ input }) => `projects/${input['project']}/metadata/${input['key']}`);
 }
 
 async function computeProject(project: string, reads: Reads, method = ''): Promise<JsonObject> {

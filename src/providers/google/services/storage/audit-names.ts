@@ -1,10 +1,23 @@
+import { valueAt } from '../../../../core/value-paths.ts';
 import { listOf } from '../../../../core/values/value.ts';
-import type { AuditNames } from '../../definition/audit-names.ts';
+import type { AuditEntry, AuditNames } from '../../definition/audit-names.ts';
 import { grantOfAcl } from './acl.ts';
 
+/** The create is logged under the project, and only its response names the key. */
+function newHmacKey({ method, project, payload }: AuditEntry): string | undefined {
+  const id = method === 'storage.hmacKeys.create' && valueAt(payload, 'response.metadata.accessId');
+  return id ? `projects/${project}/hmacKeys/${id}` : undefined;
+}
+
+function bucketOrObject({ name }: AuditEntry): string {
+  return name.replace(/^projects\/_\/buckets\//, 'b/').replace(/^(b\/[^/]+)\/objects\//, '$1/o/');
+}
+
 export const auditNames: AuditNames = {
-  namesIn: ({ name }) => [name.replace(/^projects\/_\/buckets\//, 'b/').replace(/^(b\/[^/]+)\/objects\//, '$1/o/')],
-  logsIds: /./,
+  namesIn: (entry) => [newHmacKey(entry) ?? bucketOrObject(entry)],
+  logsIds: /^(?!projects\/[^/]+\/hmacKeys\/)/,
+  // Only the form of a key's create is known.
+  untraced: /\/hmacKeys\//,
   rolesInFields: /^roles\/storage\.legacy/,
   nameOfAsset: ({ name, type }) => (type.endsWith('/Bucket') ? `b/${name}` : name),
   contents: ['storage.buckets.objects'],

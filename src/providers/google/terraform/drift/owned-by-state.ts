@@ -56,7 +56,7 @@ export function claimOf(instance: Instance, all: readonly Instance[]): Claim {
   const values = withPartsOfId(instance.type, instance.values);
   if (!isGeneric(type)) {
     const name = unlessUntranslatable(() => WRITTEN_TYPES.get(type)?.nameOf?.(new Attributes(values)) ?? '');
-    return { owned: [], names: name ? [name] : [], isUnidentified: name === null };
+    return { owned: [], names: name ? [name].flat() : [], isUnidentified: name === null };
   }
   // A resource may have several names, as a build trigger has an id and a name.
   const forms = new Set([values, TYPES.get(type)?.prepare?.(values, all) ?? values]);

@@ -57,7 +57,10 @@ function network(project: Project, day: number): void {
     nextHopPeering: peering,
   });
   project.firewall('safeguard', 'default-allow-internal', '10.128.0.0/9', { priority: 65534 });
-  project.firewall('safeguard', 'default-allow-ssh', '35.235.240.0/20', { priority: 65534 });
+  project.firewall('safeguard', 'default-allow-ssh', '35.235.240.0/20', {
+    priority: 65534,
+    allowed: [{ IPProtocol: 'tcp', ports: ['22'] }],
+  });
   const nat = { name: 'out', natIpAllocateOption: 'AUTO_ONLY' };
   const router = project.compute('person', `${REGION}/routers/egress`, {
     network: NETWORK,

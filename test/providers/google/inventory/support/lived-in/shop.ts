@@ -1,3 +1,4 @@
+import { tcp } from '../../../../../support/scenes/project-defaults.ts';
 import { addCluster, addIngress, addService, addVolume } from './kubernetes.ts';
 import {
   DEFAULT_ACCOUNT,
@@ -58,7 +59,12 @@ function addDefaults(project: Project, day: number): void {
     return project.compute('manager', `regions/${region}/subnetworks/default`, { network: NETWORK, ipCidrRange });
   });
   project.compute('safeguard', 'global/networks/default', { autoCreateSubnetworks: true, subnetworks });
-  for (const rule of ['ssh', 'rdp', 'icmp']) project.firewall('safeguard', `default-allow-${rule}`, '0.0.0.0/0');
+  for (const [rule, allowed] of Object.entries({
+    ssh: [tcp('22')],
+    rdp: [tcp('3389')],
+    icmp: [{ IPProtocol: 'icmp' }],
+  }))
+    project.firewall('safeguard', `default-allow-${rule}`, '0.0.0.0/0', { allowed });
   project.firewall('safeguard', 'default-allow-internal', '10.128.0.0/9');
   for (const [id, maker, retentionDays] of [
     ['_Default', 'safeguard', 30],
