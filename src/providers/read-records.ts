@@ -39,6 +39,8 @@ export interface Target {
   readonly history?: FieldHistory | undefined;
   /** Drift, an adoption or a first baseline needs the undeclared fields, even where they take a read of their own. */
   readonly checksUndeclared?: boolean | undefined;
+  /** Accepts the changed values of variables and arguments that need no hiding. A plan has none: its digest covers them. */
+  readonly mayShow?: ((text: string) => boolean) | undefined;
   /**
    * The desired values of the grants and list elements that a stack owns or the playbook declares. `former` asks for
    * those that the log records as deleted or given up.

@@ -37,8 +37,10 @@ it('reads a mark from text only in the stored forms: a validated name, a report,
     'src/core/values/value.ts',
     'src/providers/google/tables/names.ts',
   ]);
-  expect(filesWith(/\b(countMarks|isNamedMark)\(/)).toEqual([
+  expect(filesWith(/\b(countMarks|beforeMarks|isNamedMark)\(/)).toEqual([
     'src/core/news/findings.ts',
+    'src/core/news/follow-path.ts',
+    'src/core/secrets/instance-keys.ts',
     'src/core/values/redaction-marks.ts',
     'src/eventlog/copy.ts',
     'src/library/recording/hide-secrets.ts',

@@ -2,6 +2,7 @@
 
 import type { FoundFields, Setting } from '../changes/baseline.ts';
 import type { Baseline } from '../log/facts.ts';
+import type { Secret } from '../secrets/secret.ts';
 import type { Identified } from '../steps/action-spec.ts';
 import type { Json, JsonObject } from '../values/value.ts';
 
@@ -20,6 +21,8 @@ export type Stored =
 export interface StoredFields {
   /** The paths, without list positions, at which the step has sensitive values. No report may show them. */
   readonly sensitive: readonly string[];
+  /** The values that the step hides, by places such as `env[DB_PASSWORD].value`. A read compares them in memory. */
+  readonly secrets?: ReadonlyMap<string, Secret> | undefined;
   /** The paths of the state's values that no read returns. */
   readonly unreturned: readonly string[];
   stateOf(setting: Setting, now: FoundFields): Stored;

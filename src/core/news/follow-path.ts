@@ -1,5 +1,7 @@
 // Finds the value that a finding's path stands for, on the night of the finding and on later ones.
-import { isAtOrBelow } from '../changes/baseline.ts';
+import { isAtOrBelow, isRelated } from '../changes/baseline.ts';
+import { withoutPositions } from '../value-paths.ts';
+import { beforeMarks } from '../values/redaction-marks.ts';
 import { isJsonObject, type Json, memberOf, objectOf } from '../values/value.ts';
 import { showsHidden } from './findings.ts';
 
@@ -37,6 +39,13 @@ export function namingMembers(value: Json, path: string): readonly string[] {
     if (inner !== undefined) return [member, ...namingMembers(inner.found, inner.rest)];
   }
   return [];
+}
+
+/** Like `isRelated`, for the paths of two nights. One may hide a name that the other shows, or end at a sensitive field. */
+export function mayBeRelated(one: string, other: string): boolean {
+  const covers = (vague: string, exact: string) =>
+    showsHidden(vague) ? exact.startsWith(beforeMarks(vague)) : isAtOrBelow(withoutPositions(exact), vague);
+  return isRelated(one, other) || covers(one, other) || covers(other, one);
 }
 
 interface Reached {

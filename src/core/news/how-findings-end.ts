@@ -8,7 +8,7 @@ import { forbids, type Violation } from '../policies/findings.ts';
 import { type Json, jsonEquals, lazily, listOf, memberOf } from '../values/value.ts';
 import type { End, Night, TrackedFinding } from './finding-lifecycle.ts';
 import { type Finding, findingsOfEntry, shortHash, showsHidden, violationHash, violationName } from './findings.ts';
-import { fieldAt, namingMembers } from './follow-path.ts';
+import { fieldAt, mayBeRelated, namingMembers } from './follow-path.ts';
 
 type Ends = Pick<Night, 'endOf' | 'nameOf'>;
 
@@ -111,11 +111,15 @@ export function endsOfDrift({ resources, violations = [], sighted }: DriftReport
   const byUrn = lazily(() => new Map(resources.map((entry) => [entry.urn, entry])));
   // A resource that Terraform has made again may have a new id.
   const byAddress = lazily(() => new Map(resources.map((one) => [one.terraform && addressMark(one.terraform), one])));
+  const addresses = lazily(() => resources.map(({ terraform }) => terraform?.address ?? ''));
   const endOf = (finding: TrackedFinding): End => {
     const { sort, subject = '', place, path } = finding;
     if (sort === undefined || sort === 'unowned') return ofSearch.endOf(finding);
     const entry = byUrn().get(subject) ?? (place === undefined ? undefined : byAddress().get(place));
     if (sort === 'violation') return endOfViolation(finding, entry, violations, ofSearch);
+    // An address with a hidden key may be that of any instance.
+    if (place !== undefined && !byUrn().has(subject) && showsHidden(entry?.terraform?.address ?? addresses()))
+      return 'unknown';
     if (entry !== undefined && path !== undefined) return endOfField({ ...finding, path }, entry, isStrict);
     if (entry?.ignored != null && entry.drift === sort) return 'kept';
     return (
@@ -136,7 +140,9 @@ function endOfField(finding: FieldFinding, entry: DriftEntry, isStrict: boolean)
   const { drift, ignored, ignored_fields, deployedPaths = [] } = entry;
   if (drift !== 'in_sync' && drift !== 'modified') return ignored === null ? 'superseded' : 'unknown';
   const isAt = (other: string) => isRelated(other, finding.path);
-  const stillDiffers = [...differencesOf(entry), ...entry.unmanaged_fields].some((one) => isAt(one.path));
+  const stillDiffers = [...differencesOf(entry), ...entry.unmanaged_fields].some((one) =>
+    mayBeRelated(one.path, finding.path),
+  );
   if (stillDiffers && (ignored !== null || Object.keys(ignored_fields).some(isAt))) return 'kept';
   if (stillDiffers && !isStrict && (entry.deployedBy !== undefined || deployedPaths.some(isAt))) return 'uncounted';
   const listed = findingsOfEntry({ ...entry, drift: 'modified' }, true);
@@ -147,7 +153,7 @@ function endOfField(finding: FieldFinding, entry: DriftEntry, isStrict: boolean)
 /** The field has a third value. Its new finding stands for the old one only if an undo leads to the same value. */
 function endOfChangedField(finding: FieldFinding, entry: DriftEntry, isStrict: boolean): End {
   const successors = findingsOfEntry(entry, isStrict).filter(
-    (one) => one.path !== undefined && isRelated(one.path, finding.path),
+    (one) => one.path !== undefined && mayBeRelated(one.path, finding.path),
   );
   const records = [fieldOf(entry, finding).declared, ...successors.map((one) => marksOfField(entry, one).expected)];
   const isRecorded = (mark: string | undefined) => mark !== undefined && records.includes(mark);
@@ -155,7 +161,9 @@ function endOfChangedField(finding: FieldFinding, entry: DriftEntry, isStrict: b
   const isRecordHidden = entry.terraform !== undefined && records.every((mark) => mark === undefined);
   if (hasSameRecord(finding, entry) || isRecorded(finding.expected) || isRecordHidden)
     return successors.length > 0 ? 'superseded' : 'unknown';
-  return isRecorded(finding.live) ? 'kept' : 'unknown';
+  if (isRecorded(finding.live)) return 'kept';
+  // An earlier release may have hidden the record that tonight's report shows.
+  return entry.terraform && finding.expected === undefined && successors.length > 0 ? 'superseded' : 'unknown';
 }
 
 /** The live value agrees with its record again. Either of them may have moved. */

@@ -233,17 +233,26 @@ export function mentionsSecret(text: string): boolean {
  * The variables, headers, metadata items and arguments in `live` that must be hidden, because neither the step
  * (`declared`) nor its last fact (`applied`) has their values. Empty values and bare options such as `--verbose` are
  * not hidden. Nor is a live plain word whose name the step declares with a public text, so that drift can say
- * `info → debug`.
+ * `info → debug`. `mayShow` accepts further values there, and under a new name if no declared value is secret.
  */
-export function undeclaredValues(live: Json, declared: Json, applied: Json): readonly NamedValue[] {
+export function undeclaredValues(
+  live: Json,
+  declared: Json,
+  applied: Json,
+  mayShow: (text: string) => boolean = () => false,
+): readonly NamedValue[] {
   const undeclaredOf = ({ findIn, identityOf, wordOf }: typeof NAMED) => {
     const found = findIn(live);
     if (found.length === 0) return found;
     const now = findIn(declared);
     const known = new Set([...now, ...findIn(applied)].map(identityOf));
     const plain = new Set(now.flatMap(({ id, text }) => (mentionsSecret(text) ? [] : id)));
-    const isShown = (one: NamedValue) =>
-      wordOf(one.text) === '' || known.has(identityOf(one)) || (plain.has(one.id) && PLAIN_WORD.test(wordOf(one.text)));
+    const isShown = (one: NamedValue) => {
+      const word = wordOf(one.text);
+      if (word === '' || known.has(identityOf(one))) return true;
+      if (plain.has(one.id)) return PLAIN_WORD.test(word) || mayShow(word);
+      return mayShow(word) && now.every(({ id }) => plain.has(id));
+    };
     return found.filter((one) => !isShown(one));
   };
   return [...undeclaredOf(NAMED), ...undeclaredOf(INNER)];

@@ -2,11 +2,13 @@
 // what may be shown, so a field that nobody has thought of is hidden.
 
 import { inlineValue } from '../text/inline-value.ts';
-import { type Keys, withoutPositions } from '../value-paths.ts';
+import { elementName, type Keys, withoutPositions } from '../value-paths.ts';
 import { hiddenOption, holdsHiddenSetting, REDACTED } from '../values/redaction-marks.ts';
-import { isJsonObject, type Json } from '../values/value.ts';
+import { isJsonObject, type Json, objectOf, textAt } from '../values/value.ts';
 import { isCredentialText } from './credential-texts.ts';
 import { isInArguments, isInNamedValue, isPlainWord, optionOf } from './env-and-header-values.ts';
+import { isHarmless } from './harmless-values.ts';
+import { isNamedLikeSecret } from './secret-keys.ts';
 
 export interface FieldCatalogue {
   /**
@@ -46,19 +48,31 @@ const PROSE: readonly RegExp[] = [
   /(schedule|cron|cron_?(expression|spec)|recurrence)$/i,
   /(description|display_?name|friendlyName|(^|\.)title)$/i,
   /(^|\.)((denial)?condition\.?expression|attributeCondition)$/i,
-  /(^|\.)conditionMatchedLog\.filter$/,
 ];
+/** The filters of logs and alerts. It is tested with the resource's type and the field's path. */
+const FILTER = /^logging\..*[ .]filter$|^monitoring\.alertPolicies .*[fF]ilter$|[ .]conditionMatchedLog\.filter$/;
+const RECORD_DATA = /^dns\.\S+ (.*\.)?rrdatas$|^dns_record_set data$/;
 const URL_PARTS = /^([a-z][a-z\d+.:-]*:\/\/)(?:[^/?#\s]*@)?((?:[\w.*-]+|\[[\da-f:]+\])(?::\d+)?)([/?#].*)?$/i;
 const LINK_OR_SCOPE =
   /^(gs|bq|s3|principal|principalSet):\/\/|^https:\/\/[\w.-]+\.googleapis\.com\/(auth|([\w-]+\/){0,3}(projects|folders|organizations|billingAccounts|locations|b))\/[^#]*$/;
-/** A route of a gateway that has only words and parameters, such as `/v1/orders/{id}`. A webhook's has a token. */
-const PLAIN_ROUTE = /^(\/([a-z._-]{0,16}\d?|\{\w+\+?\}))+$/;
+/** A part of a path such as `/v1/orders/{id}` or `/static/*`. A webhook's path has a token. */
+const PLAIN_SEGMENT = /^([a-z._-]{0,16}\d?|\{\w+\+?\}|\*\*?)$/;
+const FULL_NAME = /^\/\/[\w.-]+\.googleapis\.com\//;
+/** Such a field has a path even without the first slash. */
+const PATH_FIELD = /(^p|_p|P)aths?$/;
+const RESOURCE_NAME = /^(projects|folders|organizations)\//;
 
-/** The filter for one resource. Without a catalogue or a type, no field is known, and only plain words are shown. */
-export function reportFilter(catalogue: FieldCatalogue | undefined, resourceType: string | null): ReportFilter {
+/**
+ * The filter for one resource. Without a catalogue or a type, no field is known, and only plain words and harmless
+ * values are shown. `resource` tells a DNS record's type.
+ */
+export function reportFilter(
+  catalogue: FieldCatalogue | undefined,
+  resourceType: string | null,
+  resource: Json = null,
+): ReportFilter {
   const isNamed = (keys: Keys) => resourceType !== null && catalogue?.namesField(resourceType, keys) === true;
-  const isProse = (path: string) =>
-    PROSE.some((field) => field.test(path)) || /^logging\..*[ .]filter$/.test(`${resourceType} ${path}`);
+  const isProse = (path: string) => PROSE.some((field) => field.test(path)) || FILTER.test(`${resourceType} ${path}`);
   /** By each text that was met: how it is shown. One that any field shows is no secret in a sentence. */
   const forms = new Map<string, string>();
   const noted = (text: string, shown: string) => {
@@ -67,26 +81,37 @@ export function reportFilter(catalogue: FieldCatalogue | undefined, resourceType
   };
   const hidden = () => [...forms].filter(([text, shown]) => text !== shown).sort(longestFirst);
 
-  /** The first rule that fits decides. */
-  function shownText(text: string, keys: Keys): string {
+  /** The first rule that fits decides. `element` is the name of the list's element that has the text. */
+  function shownText(text: string, keys: Keys, element: string): string {
     if (text === '' || isPlainWord(text) || holdsHiddenSetting(text)) return text;
-    if (NESTED_SCHEDULE.test(keys.join('.'))) return text;
-    const labels = keys.findIndex((key) => LABELS.test(key));
+    const [path, key = ''] = [keys.join('.'), keys.at(-1)];
+    const recordType = RECORD_DATA.test(`${resourceType} ${path}`) ? recordTypeOf(resource) : undefined;
+    // A TXT record often proves that somebody owns the domain.
+    if (recordType === 'TXT') return REDACTED;
+    if (recordType !== undefined && !text.includes('://')) return text;
+    if (isHarmless(text) && ![element, key].some(isNamedLikeSecret)) return text;
+    if (NESTED_SCHEDULE.test(path)) return text;
+    const labels = keys.findIndex((one) => LABELS.test(one));
     // A metric's `labels` are no map: they describe its labels.
     const isLabel = labels >= 0 && isNamed(keys.slice(0, labels + 1)) && keys[labels - 1] !== 'metricDescriptor';
-    if (isLabel) return keys.at(-1) === INPUTS_DIGEST ? REDACTED : shownTerm(text);
+    if (isLabel) return key === INPUTS_DIGEST ? REDACTED : shownTerm(text);
     // A function's own `entrypoint` names its handler, and is no command.
     if (isInArguments(keys) && keys.join() !== 'entrypoint') return shownArgument(text);
-    if (!isNamed(keys) || isInNamedValue(keys) || PAYLOAD.test(keys.at(-1) ?? '')) return REDACTED;
-    return isProse(keys.join('.')) ? text : shownTerm(text);
+    if (!isNamed(keys) || isInNamedValue(keys) || PAYLOAD.test(key)) return REDACTED;
+    if (isProse(path)) return text;
+    const isPath = PATH_FIELD.test(key) && !/^\/|:\/\//.test(text) && !RESOURCE_NAME.test(text);
+    return isPath && !isPlainPath(text) ? REDACTED : shownTerm(text);
   }
 
-  function shownValue(value: Json, keys: Keys): Json {
-    if (typeof value === 'string') return noted(value, shownText(value, keys));
-    if (Array.isArray(value)) return value.map((item: Json) => shownValue(item, keys));
+  function shownValue(value: Json, keys: Keys, element: string): Json {
+    if (typeof value === 'string') return noted(value, shownText(value, keys, element));
+    if (Array.isArray(value)) return value.map((item: Json) => shownValue(item, keys, elementName(item) ?? element));
     if (!isJsonObject(value)) return value;
     return Object.fromEntries(
-      Object.entries(value).map(([key, item]) => [noted(key, shownKey(key)), shownValue(item, [...keys, key])]),
+      Object.entries(value).map(([key, item]) => [
+        noted(key, shownTerm(key)),
+        shownValue(item, [...keys, key], element),
+      ]),
     );
   }
 
@@ -102,13 +127,34 @@ export function reportFilter(catalogue: FieldCatalogue | undefined, resourceType
   }
 
   return {
-    value: (value, path = '') => shownValue(value, path === '' ? [] : withoutPositions(path).split('.')),
+    value: (value, path = '') =>
+      shownValue(
+        value,
+        path === '' ? [] : withoutPositions(path).split('.'),
+        /\[([^[]*)\][^[]*$/.exec(path)?.[1] ?? '',
+      ),
     sentence: shownSentence,
     path: (path) => hidden().reduce(withoutName, path),
   };
 }
 
+/** A record's name may end in its type. */
+function recordTypeOf(record: Json): string | undefined {
+  return /(?:^|\/)([A-Z][A-Z\d]*)$/.exec(textAt(objectOf(record), 'type') || textAt(objectOf(record), 'name'))?.[1];
+}
+
+function isPlainPath(path: string): boolean {
+  return path.split('/').every((segment) => PLAIN_SEGMENT.test(segment) || isPlainWord(segment));
+}
+
+/** A key of `for_each` is often made of several values, so each of its URLs is judged alone. */
+export function shownInstanceKey(key: string): string {
+  if (key.includes('://')) return key.replace(/[a-z][a-z\d]{0,30}:\/\/\S*/gi, shownTerm);
+  return key.startsWith('/') || isCredentialText(key) ? shownTerm(key) : key;
+}
+
 function shownTerm(text: string): string {
+  if (text.startsWith('/') && !FULL_NAME.test(text) && !isPlainPath(text)) return REDACTED;
   const isTerm = TERM.test(text) && text.search(FINGERPRINTS) < 0 && !isCredentialText(text);
   if (isTerm && (!text.includes('://') || LINK_OR_SCOPE.test(text))) return text;
   const [, scheme, host = ''] = URL_PARTS.exec(text) ?? [];
@@ -119,11 +165,9 @@ function shownTerm(text: string): string {
 function shownArgument(text: string): string {
   const option = optionOf(text);
   if (option === '') return SHORT_OPTION.test(text) ? text : REDACTED;
-  return text === option || isPlainWord(text.slice(option.length + 1)) ? text : hiddenOption(option);
-}
-
-function shownKey(key: string): string {
-  return key.startsWith('/') && !PLAIN_ROUTE.test(key) ? REDACTED : shownTerm(key);
+  const value = text.slice(option.length + 1);
+  const isShown = text === option || isPlainWord(value) || (isHarmless(value) && !isNamedLikeSecret(option));
+  return isShown ? text : hiddenOption(option);
 }
 
 type Form = readonly [text: string, shown: string];
@@ -152,5 +196,5 @@ function withoutName(path: string, [text, shown]: Form): string {
   const rest = path
     .replaceAll(`[${text}]`, () => `[${shown}]`)
     .replaceAll(JSON.stringify(text), () => JSON.stringify(shown));
-  return shownKey(text) === text ? rest : rest.replaceAll(`.${text}`, () => `.${shown}`);
+  return shownTerm(text) === text ? rest : rest.replaceAll(`.${text}`, () => `.${shown}`);
 }

@@ -8,6 +8,9 @@ import { isUnknown, type Json, type Reference, type ReferenceLookup, type Value 
  */
 export const WRITTEN = 'the playbook or its variables';
 
+/** The name in `Secret.sources` for a value that a state of Terraform's hides. */
+export const STORED = "Terraform's state";
+
 interface SecretOrigin {
   readonly sources: readonly string[];
   readonly refs?: readonly Reference[];

@@ -51,3 +51,8 @@ export function holdsHiddenSetting(value: unknown): boolean {
 export function countMarks(text: string): number {
   return text.split(REDACTED).length - 1;
 }
+
+/** For such a text: its start, up to the first hidden value. */
+export function beforeMarks(text: string): string {
+  return text.split(REDACTED)[0] ?? '';
+}

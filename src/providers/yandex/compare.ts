@@ -6,6 +6,7 @@ import { droppedKeys } from '../../core/changes/diff.ts';
 import type { Omission } from '../../core/changes/ignored-by-drift.ts';
 import { listedLateFields } from '../../core/changes/late-fields.ts';
 import { type Diagnostic, diagnostic, isError } from '../../core/diagnostics.ts';
+import { isHeldBack } from '../../core/secrets/credential-texts.ts';
 import type { Rendered } from '../../core/secrets/secret.ts';
 import { hideLike } from '../../core/secrets/secret-keys.ts';
 import type { PresentObservation } from '../../core/steps/action-spec.ts';
@@ -39,7 +40,7 @@ import { undoOf } from './undo-drift.ts';
 /** The number of loop positions to try for a digest that was made before the elements had keys. */
 const POSITIONS = 100;
 
-type Compared = Pick<Target, 'declaration' | 'desired' | 'recorded' | 'interrupted' | 'history'> & {
+type Compared = Pick<Target, 'declaration' | 'desired' | 'recorded' | 'interrupted' | 'history' | 'mayShow'> & {
   /** The plan knew the digest, so `recorded` has the live label only if the hidden inputs are unchanged. */
   readonly isPlanned?: boolean;
 };
@@ -257,7 +258,7 @@ function comparedLabels({ labels }: Live, { declaration, desired }: Compared): J
 }
 
 /** The fields that may hold secrets, with every value hidden that the step neither declares nor has last applied. */
-function concealed({ kind, fields }: Live, { desired, recorded }: Compared): JsonObject {
+function concealed({ kind, fields }: Live, { desired, recorded, mayShow }: Compared): JsonObject {
   const keys = kindOf(kind)
     .fields.filter((field) => field.mayHoldSecrets && mayBeSecret(field, fields[fieldKey(field)]))
     .map(fieldKey);
@@ -265,7 +266,10 @@ function concealed({ kind, fields }: Live, { desired, recorded }: Compared): Jso
     [desired, objectOf(recorded)].some((values) => memberAt(values, path) === leaf);
   const suspects = Object.fromEntries(Object.entries(fields).filter(([key]) => keys.includes(key)));
   // A fact lacks the value of a variable such as TOKEN_URL, or of a route such as /token, so drift can't compare it.
-  const shown = (leaf: Rendered, path: Keys) => (isDeclared(leaf, path) ? leaf : OTHER_SECRET);
+  const isHarmless = (leaf: Rendered, path: Keys) =>
+    memberAt(desired, path) !== undefined && mayShow?.(String(leaf)) === true && !isHeldBack(leaf, suspects, path);
+  const shown = (leaf: Rendered, path: Keys) =>
+    isDeclared(leaf, path) || isHarmless(leaf, path) ? leaf : OTHER_SECRET;
   return objectOf(
     mapLeaves(hideLike(suspects, [displayObject(desired)]), (leaf, path) =>
       isHidden(memberAt(desired, path)) ? REDACTED : shown(leaf, path),

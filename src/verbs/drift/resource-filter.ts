@@ -16,7 +16,7 @@ export function filterOf(
   if (!hidesFreeText) return UNFILTERED;
   const { provider = '', resourceType = null } = declaration?.action ?? {};
   const catalogue = catalogues.get(provider);
-  const filter = reportFilter(catalogue, resourceType);
+  const filter = reportFilter(catalogue, resourceType, desired);
   // A sentence or a path may quote a value that the entry lacks. Most resources have neither.
   const informed = lazily(() => {
     filter.value(desired);

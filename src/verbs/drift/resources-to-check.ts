@@ -1,5 +1,7 @@
+import type { StoredFields } from '../../core/documents/terraform-records.ts';
 import { type Owned, stackName } from '../../core/log/fold.ts';
 import { withoutMovedValues } from '../../core/secrets/former-plain-text.ts';
+import { isHarmless } from '../../core/secrets/harmless-values.ts';
 import type { Declaration, Observation } from '../../core/steps/action-spec.ts';
 import { printAddress } from '../../core/steps/address.ts';
 import type { Playbook, Step } from '../../core/steps/step.ts';
@@ -18,7 +20,7 @@ import { refuseUnknown } from '../watching/owned-report-parts.ts';
 import type { Expectation } from './expectation.ts';
 import { expectationOfLog } from './expectation-from-log.ts';
 import type { CheckRequest, DriftRequest } from './request.ts';
-import { withSecretsOf } from './secrets.ts';
+import { withSecrets, withSecretsOf } from './secrets.ts';
 
 /** A resource that is owned or declared. */
 interface Resource {
@@ -115,17 +117,18 @@ export function ownedResource(
   owned: Owned,
   sessions: Sessions,
   declaredBy?: Step,
+  ofState?: StoredFields['secrets'],
 ): Resource {
   const { urn, stack, step, resourceId } = owned;
   const fromFact = ownership.declarationOf(owned);
-  const declaration = fromFact && withSecretsOf(declaredBy, fromFact);
+  const declaration = fromFact && withSecrets(ofState, withSecretsOf(declaredBy, fromFact));
   const observe: Resource['observe'] = async (peers): Promise<Observation> => {
     if (declaration === null) return { kind: 'unreadable', why: unknownKind(urn) };
     const opened = await openReader(request, stack, declaration);
     const entries = (sort?: 'former') => (sort === 'former' ? formerEntries : ownedEntries)(ownership);
     const clears = declaredBy?.droppedFields === 'clear';
     const target = { ...recordedTarget(declaration, resourceId, owned.memory, clears), entries };
-    const seen = await readTarget(opened, { ...target, peers, checksUndeclared: true }, sessions);
+    const seen = await readTarget(opened, { ...target, peers, checksUndeclared: true, mayShow: isHarmless }, sessions);
     const isReplaced = hasOtherId(owned, seen) || (isNameTaken(seen) && resourceId !== null);
     return isReplaced ? { kind: 'absent' } : seen;
   };

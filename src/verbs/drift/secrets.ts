@@ -1,4 +1,5 @@
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import type { Secret } from '../../core/secrets/secret.ts';
 import { hideLike, redactedPlaces } from '../../core/secrets/secret-keys.ts';
 import { placedSecrets } from '../../core/secrets/secret-sources.ts';
 import { uncomparedPlaces } from '../../core/secrets/uncompared-secrets.ts';
@@ -12,12 +13,18 @@ export function withSecretsOf(step: Step | undefined, fromFact: Declaration): De
   if (step?.secrets === undefined) return fromFact;
   const desired = objectOf(hideLike(display(fromFact.desired), [display(step.input)]));
   const known = placedSecrets(step).filter(({ secret }) => secret.refs.length === 0);
-  const secrets = redactedPlaces(desired).flatMap((keys) =>
-    known
-      .filter(({ place }) => place === placeText(desired, keys))
-      .map(({ secret }) => [keys.join('.'), secret] as const),
-  );
-  return { ...fromFact, desired, secrets: new Map(secrets) };
+  return withSecrets(new Map(known.map(({ place, secret }) => [place, secret])), { ...fromFact, desired });
+}
+
+/** Gives the declaration its hidden values, which are `known` by their places. */
+export function withSecrets(known: ReadonlyMap<string, Secret> | undefined, declaration: Declaration): Declaration {
+  if (known === undefined) return declaration;
+  const { desired } = declaration;
+  const secrets = redactedPlaces(desired).flatMap((keys) => {
+    const secret = known.get(placeText(desired, keys));
+    return secret === undefined ? [] : [[keys.join('.'), secret] as const];
+  });
+  return { ...declaration, secrets: new Map(secrets) };
 }
 
 /** Names the secrets of an owned resource that the drift check could not compare. */

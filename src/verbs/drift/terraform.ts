@@ -9,6 +9,7 @@ import { type Gap, type GapReason, gapsOf } from '../../core/documents/unchecked
 import { compareText, groupBy } from '../../core/graph.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';
 import type { Owned, OwnershipModel } from '../../core/log/fold.ts';
+import { withShownKeys } from '../../core/secrets/instance-keys.ts';
 import { canonicalJson, type Json, jsonEquals, objectOf, textAt } from '../../core/values/value.ts';
 import { Ownership } from '../../ownership/resource-index.ts';
 import { isNameOf, isSelected, isTargeted } from '../../ownership/target-selection.ts';
@@ -97,9 +98,9 @@ export class TerraformClaims {
     this.#forbiddenBy.set(urn, exclusive);
   }
 
-  /** The address, unless it also stands for other members, or for a resource of another workspace. Then the URN. */
+  /** The address, unless it also stands for other members, hidden keys or another workspace's resource. Then the URN. */
   soleNameOf({ place: { address }, owned: { urn }, isOfParent }: Claim): string {
-    if (isOfParent) return urn;
+    if (isOfParent || withShownKeys(address) !== address) return urn;
     return this.#byAddress.get(address)?.every((one) => 'owned' in one && one.owned.urn === urn) ? address : urn;
   }
 

@@ -1,6 +1,7 @@
 // Keeps the secrets of Terraform's states out of what is read from the cloud beside them.
 
 import type { DraftedScope } from '../../core/documents/inventory.ts';
+import { keysToHide, withShownKeys } from '../../core/secrets/instance-keys.ts';
 import { textHider } from '../../core/secrets/text-hider.ts';
 import { REDACTED } from '../../core/values/redaction-marks.ts';
 import { isJsonObject, type Json } from '../../core/values/value.ts';
@@ -12,8 +13,15 @@ const OWN_WORDS = new Set('code severity reason kind command verb tool state sta
 /** Below these keys, all is the cloud's or the state's. */
 const VALUES = new Set(['desired', 'actual', 'condition', 'labels']);
 
-/** A short secret is part of many words by chance. So it is hidden only as a whole text, a name's segment, or in quotes. */
+/** A secret that is a key of `for_each` is filtered as any URL is, so its host stays. */
 export function secretHider(secrets: readonly string[]): (text: string) => string {
+  const others = secrets.filter((secret) => !keysToHide(secret).includes(secret));
+  const hide = copyHider(others);
+  return others.length === secrets.length ? hide : (text) => withShownKeys(hide(text));
+}
+
+/** A short secret is part of many words by chance. So it is hidden only as a whole text, a name's segment, or in quotes. */
+function copyHider(secrets: readonly string[]): (text: string) => string {
   const hide = textHider(secrets, SHORTEST);
   const short = [...new Set(secrets)].filter(({ length }) => length > 0 && length < SHORTEST);
   if (short.length === 0) return hide;

@@ -2,6 +2,7 @@
 
 import type { DriftEntry, DriftReport, InTerraform, TerraformPlace } from '../../core/documents/reports.ts';
 import { groupBy } from '../../core/graph.ts';
+import { addressBeforeHiddenKey } from '../../core/secrets/instance-keys.ts';
 import { withoutPositions } from '../../core/value-paths.ts';
 import { shellCommand, shellQuote } from '../shell.ts';
 import { count, escapeText } from '../text.ts';
@@ -73,8 +74,9 @@ function commandLines(
   const addresses = [...new Set(places.map(({ address }) => address))];
   const others = changedPlaces.filter((place) => place.state === state && !addresses.includes(place.address));
   const mustSpareOthers = others.length > 0 || gaps.some(({ reason }) => reason === 'unselected_resources');
-  const targets =
-    mustSpareOthers || addresses.length <= MOST_TARGETS ? addresses.map((address) => `-target=${address}`) : [];
+  const named = mustSpareOthers || addresses.length <= MOST_TARGETS ? addresses.map(addressBeforeHiddenKey) : [];
+  const targets = [...new Set(named)].map((address) => `-target=${address}`);
+  const blocks = [...new Set(named)].filter((address) => !addresses.includes(address)).map(escapeText);
   const dependencies = others
     .filter(({ neededBy }) => neededBy.some((user) => addresses.includes(user)))
     .map(({ address }) => escapeText(address));
@@ -90,6 +92,7 @@ function commandLines(
     ...(dependencies.length === 0
       ? []
       : [`Terraform can't leave out a dependency, so the commands below also cover ${dependencies.join(', ')}.`]),
+    ...blocks.map((block) => `A key of ${block} is hidden, so the commands below cover all its instances.`),
     `To undo the changes${states.length > 1 ? ` of ${escapeText(state)}` : ''}, run this in the folder of the state's configuration:`,
     terraform('plan'),
     ...(mayApply ? [terraform('apply')] : []),

@@ -32,6 +32,17 @@ test.each([
   ['storage_bucket', 'policy.Statement.Action', 's3:GetObject'],
   ['storage_bucket', 'policy.Statement.Condition.IpAddress.aws:SourceIp', '0.0.0.0/0'],
   ['logging.metrics', 'metricDescriptor.labels[mass].description', 'The mass in kg'],
+  ['run.services', 'template.containers[app].resources.limits.memory', '512Mi'],
+  ['run.services', 'template.containers[app].resources.limits.cpu', '1000m'],
+  ['run.services', 'template.containers[app].env[TIMEOUT].value', '1h30m'],
+  ['run.services', 'template.containers[app].env[DB_HOST].value', '10.20.0.3:5432'],
+  ['run.services', 'template.containers[app].args', '--grace=30s'],
+  ['serverless_function', 'environment.TRUSTED', '2001:db8::/32'],
+  ['serverless_function', 'environment.DEBUG', 'True'],
+  ['monitoring.alertPolicies', 'conditions[cpu].conditionThreshold.filter', 'resource.type = "gce_instance"'],
+  ['monitoring.uptimeCheckConfigs', 'httpCheck.path', '/v1/orders/{id}/health'],
+  ['compute.urlMaps', 'pathMatchers.pathRules.paths', '/static/*'],
+  ['cloudresourcemanager.tagBindings', 'parent', '//cloudresourcemanager.googleapis.com/projects/470011223344'],
 ])('%s shows the setting %s', (kind, path, text) => {
   expect(filterOf(kind).value(text, path)).toBe(text);
 });
@@ -40,7 +51,15 @@ test.each([
   ['run.services', 'annotations.description', TOKEN, REDACTED],
   ['run.services', 'fieldOfNextYear.displayName', TOKEN, REDACTED],
   ['run.services', 'template.containers.args', `--upstream=${TOKEN}`, `--upstream=${REDACTED}`],
-  ['run.services', 'template.containers.resources.limits.memory', '512Mi', REDACTED],
+  ['monitoring.uptimeCheckConfigs', 'httpCheck.path', `/status/${TOKEN}`, REDACTED],
+  ['monitoring.uptimeCheckConfigs', 'httpCheck.path', `status/${TOKEN}`, REDACTED],
+  ['cloudscheduler.jobs', 'appEngineHttpTarget.relativeUri', `/run/${TOKEN}`, REDACTED],
+  ['serverless_trigger', 'container_path', `/${TOKEN}`, REDACTED],
+  ['run.services', 'template.containers[app].env[DB_PASSWORD].value', '4711m', REDACTED],
+  ['serverless_function', 'environment.API_KEY', '10.0.0.1', REDACTED],
+  ['run.services', 'template.containers.args', '--db-password=30s', `--db-password=${REDACTED}`],
+  ['run.services', 'template.containers[app].env[PIN].value', '47110815', REDACTED],
+  ['monitoring.alertPolicies', 'conditions.conditionPrometheusQueryLanguage.query', 'up == 0', REDACTED],
   ['monitoring.alertPolicies', 'documentation.subject', `Log in with ${TOKEN}`, REDACTED],
   ['run.services', 'client', 'two words', REDACTED],
   ['cloudfunctions.functions', 'serviceConfig.environmentVariables.labels', TOKEN, REDACTED],
@@ -106,4 +125,22 @@ test("a sentence keeps a setting of which a variable has a part, and loses a scr
 
 test('a setting with an equals sign is hidden, since it may be a list of credentials', () => {
   expect(filterOf('run.services').value(`user=acme;pw=${TOKEN}`, 'client')).toBe(REDACTED);
+});
+
+test.each([
+  [googleCatalogue, 'dns.managedZones.rrsets', 'rrdatas', (type: string) => ({ name: `rrsets/acme.example./${type}` })],
+  [yandexCatalogue, 'dns_record_set', 'data', (type: string) => ({ type })],
+])('a DNS record is shown, unless it is of type TXT (%#)', (catalogue, kind, path, recordOf) => {
+  const shown = (type: string, text: string) => reportFilter(catalogue, kind, recordOf(type)).value([text], path);
+  expect(shown('MX', '10 mail.acme.example.')).toEqual(['10 mail.acme.example.']);
+  expect(shown('TXT', TOKEN)).toEqual([REDACTED]);
+  expect(shown('CAA', `0 iodef "https://acme.example/${TOKEN}"`)).toEqual([REDACTED]);
+});
+
+test("a variable's harmless value is hidden under a secret's name", () => {
+  const env = ['DB_PASSWORD', 'TIMEOUT'].map((name) => ({ name, value: '30s' }));
+  expect(filterOf('run.services').value(env, 'template.containers.env')).toMatchObject([
+    { value: REDACTED },
+    { value: '30s' },
+  ]);
 });

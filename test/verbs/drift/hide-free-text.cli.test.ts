@@ -1,7 +1,9 @@
-// Plants an unmarked token under ordinary names, and looks for it in all that drift writes or posts.
+// Plants a token under ordinary names, in paths, in keys of `for_each` and in marked sets of variables, and looks for it
+// in all that drift writes or posts.
 
 import { rmSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { isAtOrBelow } from '../../../src/core/changes/baseline.ts';
 import { eachLeaf, withoutPositions } from '../../../src/core/value-paths.ts';
 import type { JsonObject } from '../../../src/core/values/value.ts';
 import { memoryIn } from '../../../src/forge/issue-memory.ts';
@@ -20,11 +22,22 @@ import { byHand, machine, openShop, SHOP, setMetadata } from '../../support/scen
 import { plant } from '../../support/yandex-services/others.ts';
 import { openServices, theOne } from '../../support/yandex-services/steps.ts';
 import { stateText } from '../../support/yandex-services/terraform.ts';
-import { base64, CANARY, googleResources, seedOf, type Texts, textsOf } from './support/planted-tokens.ts';
+import {
+  base64,
+  CANARY,
+  googleResources,
+  seedOf,
+  type Texts,
+  textsOf,
+  withKeys,
+  withMarkedVariables,
+} from './support/planted-tokens.ts';
 
 const FORMS = [CANARY, ...[0, 1, 2].map((start) => base64(CANARY.slice(start, start + 12)))];
 const FORMATS = ['json', 'ndjson', 'markdown', 'html', 'sarif', 'junit', 'github'];
 const [LIVE, EDITED, EXCHANGED] = [textsOf('1', 'nginx'), textsOf('1', 'caddy'), textsOf('2', 'nginx')];
+
+const VARIABLE = /[ .]env\.value$|(environment|variables)\.mailer$/i;
 
 const hasToken = (text: string) => FORMS.some((form) => text.includes(form));
 
@@ -42,7 +55,7 @@ async function published(cloud: AnyCloud, words: string, command: 'drift' | 'orp
   expectNoToken(log(), ...issues, ...FORMATS.map((format) => cloud.readText(`report.${format}`)));
   const report = JSON.parse(cloud.readText('report.json'));
   const marked = forge.issues.flatMap(({ body }) => memoryIn(body)?.findings ?? []);
-  return { ...report, hashes: marked.map(({ hash, live, expected }) => [hash, live, expected]) };
+  return { ...report, hashes: marked.map(({ hash, live, expected, place }) => [hash, live, expected, place]) };
 }
 
 interface Entry {
@@ -69,8 +82,8 @@ async function expectHidden(
     uid: process.getuid?.() ?? 0,
   });
   const library = await openInstance(host, { cwd: cloud.folder });
-  const check = async (texts: Texts) => {
-    cloud.writeText('tf.json', stateWith(texts));
+  const check = async (texts: Texts, marked = (state: string) => state) => {
+    cloud.writeText('tf.json', marked(withKeys(stateWith(texts), texts)));
     const { resources, hashes } = await published(cloud, words);
     const entries: readonly Entry[] = resources;
     if (texts === LIVE) expect(entries.filter(({ drift }) => drift !== 'in_sync')).toEqual([]);
@@ -87,9 +100,15 @@ async function expectHidden(
   await check(LIVE);
   const edited = await check(EDITED);
   expect(await check(EXCHANGED), 'no hash depends on a hidden text').toEqual(edited);
+  // The other free texts are now copies of a marked value.
+  await check(LIVE, withMarkedVariables);
+  const { differences } = await check(EDITED, withMarkedVariables);
+  const isFound = (field: string) => differences.some((found) => isAtOrBelow(field, found));
+  expect(edited.differences.filter((field) => !isFound(field))).toEqual([]);
+  expect(differences).toEqual(expect.arrayContaining(edited.differences.filter((field) => VARIABLE.test(field))));
 
   rmSync(cloud.logFile);
-  const state = JSON.parse(stateWith(LIVE));
+  const state = JSON.parse(withKeys(stateWith(LIVE), LIVE));
   cloud.writeText('tf.json', JSON.stringify({ ...state, resources: state.resources.slice(1, 2) }));
   await published(cloud, words, 'orphans');
   const orphans = await library.orphans({ fromTerraform: ['tf.json'], unmanaged: true, ...signIn });

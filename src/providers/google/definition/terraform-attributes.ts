@@ -132,6 +132,8 @@ export class Attributes {
   readonly unreturned = new Set<string>();
   /** No step will be applied, so one may lack an attribute that restricts its resource. */
   isForComparison = false;
+  /** The steps get the values of secret fields too. Whoever converts so must hide them. */
+  isInClear = false;
   readonly #used = new Set<string>();
 
   readonly #expressions: Json;
@@ -149,7 +151,8 @@ export class Attributes {
 
   /** The same resource with other values, of which none is used yet. */
   with(values: Block): Attributes {
-    return Object.assign(new Attributes(values, this.#expressions), { isForComparison: this.isForComparison });
+    const { isForComparison, isInClear } = this;
+    return Object.assign(new Attributes(values, this.#expressions), { isForComparison, isInClear });
   }
 
   /** The paths of the fields that have lost a part of their value. */

@@ -1,6 +1,7 @@
 import { CLOUD_NAMES } from '../../../core/cloud-names.ts';
 import { failure } from '../../../core/diagnostics.ts';
 import type { DraftRequest } from '../../../core/documents/inventory.ts';
+import { keysToHide } from '../../../core/secrets/instance-keys.ts';
 import { textHider } from '../../../core/secrets/text-hider.ts';
 import { type Json, type JsonObject, objectOf, textAt } from '../../../core/values/value.ts';
 import { memberOrNull, nonEmptyTextsIn, objectsIn } from './json.ts';
@@ -181,7 +182,7 @@ function secretsOf(instances: readonly Instance[], others: readonly Json[]) {
       const isSegment = (secret: string) => !names.has(secret) && `/${value}/`.includes(`/${secret}/`);
       return redact(value) !== value || own.get(instance)?.some(isSegment) === true;
     },
-    texts: [...long, ...secretParts(others, instances)],
+    texts: [...long, ...secretParts(others, instances), ...instances.flatMap(({ address }) => keysToHide(address))],
     redact,
     /** For keys, and comments that name them. Hiding the word `password` there would give away such a password. */
     redactNames: textHider(unlikeTheirNames, SHORTEST),

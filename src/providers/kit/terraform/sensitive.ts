@@ -1,5 +1,5 @@
 import { secretWords } from '../../../core/secrets/secret-words.ts';
-import { isJsonObject, type Json } from '../../../core/values/value.ts';
+import { isJsonObject, type Json, mapMembers } from '../../../core/values/value.ts';
 import { memberOrNull, nonEmptyTextsIn } from './json.ts';
 
 /** Whether the provider's schema marks an attribute. Older states don't repeat those marks. */
@@ -10,6 +10,9 @@ export const WELL_KNOWN_SECRET = new RegExp(
   String.raw`^random_password\.(result|bcrypt_hash)$|\.${secretWords('attribute')}$`,
 );
 
+/** The attributes that have variables as a map. */
+const VARIABLES = /(^|_)(env|env_vars|environment|variables)$/;
+
 /** One mask in the shape of `value`, from Terraform's masks and the schema's marks. */
 export function maskOf(
   value: Json,
@@ -19,6 +22,8 @@ export function maskOf(
 ): Json {
   // One sensitive variable marks a container's whole set of them. Their names are no secret.
   if (masks.includes(true) && isPairList(value)) return value.map(() => ({ value: true }));
+  if (masks.includes(true) && isJsonObject(value) && VARIABLES.test(path.at(-1) ?? ''))
+    return mapMembers(value, () => true);
   if (masks.includes(true) || isMarked(path)) return true;
   if (typeof value !== 'object' || value === null) return null;
   const members = Object.keys(Object.assign({}, value, ...masks)).map((key) => {

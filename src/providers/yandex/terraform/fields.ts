@@ -3,7 +3,7 @@
 import { baselineOf, isAtOrBelow, KEY_MARKS, RECORDED, type Setting } from '../../../core/changes/baseline.ts';
 import type { StoredFields, Stored as StoredValue } from '../../../core/documents/terraform-records.ts';
 import { isCredentialText, isHeldBack } from '../../../core/secrets/credential-texts.ts';
-import { eachLeaf, memberAt } from '../../../core/value-paths.ts';
+import { eachLeaf, type Keys, memberAt } from '../../../core/value-paths.ts';
 import {
   isJsonObject,
   type Json,
@@ -160,12 +160,20 @@ function withoutPaths(fields: JsonObject, paths: readonly string[]): JsonObject 
 
 /** The fields that have a value which the state marks, or free text which looks like a secret. */
 function secretsAmong(desired: JsonObject, { kind, instance }: Stored) {
-  const marked = markedIn(instance.values, instance.sensitive).map(({ text }) => text);
-  const isMarked = (text: string) =>
-    marked.some((one) => one === text || (one.length >= SHORTEST_COPY && text.includes(one)));
   const free = kindOf(kind)
     .fields.filter(({ mayHoldSecrets }) => mayHoldSecrets)
     .map(fieldKey);
+  // A variable's short value, such as `true` or `128`, equals other settings by chance.
+  const marked = markedIn(instance.values, instance.sensitive).map(({ name, text }) => ({
+    text,
+    variable: free.some((field) => memberAt(desired, [field, name]) === text) ? name : null,
+  }));
+  const isMarked = (text: string, keys: Keys) =>
+    marked.some((one) =>
+      one.text.length >= SHORTEST_COPY
+        ? text.includes(one.text)
+        : one.text === text && (one.variable === null || one.variable === keys[1]),
+    );
   // A policy or a specification is one marked string in the state, and a tree here.
   const trees = Object.keys(desired).filter((field) => memberOrNull(instance.sensitive, field) === true);
   // A message, such as a trigger's payload, has no names that would tell its secrets.
@@ -177,7 +185,7 @@ function secretsAmong(desired: JsonObject, { kind, instance }: Stored) {
     const looksSecret = (free.includes(String(keys[0])) && isHeldBack(leaf, desired, keys)) || isCredentialText(text);
     if (looksSecret && text.length >= SHORTEST_COPY) secrets.push(text);
     const members = keys.filter((_, at) => !Array.isArray(memberAt(desired, keys.slice(0, at))));
-    if (looksSecret || isMarked(text)) sensitive.push(members.join('.'));
+    if (looksSecret || isMarked(text, keys)) sensitive.push(members.join('.'));
   });
   return { sensitive: [...new Set(sensitive)], secrets };
 }

@@ -34,7 +34,7 @@ export async function findStateSubjects(request: CheckRequest, { states, compare
     ({ name }) => name,
   );
   const all = compared.map((claim): StateSubject => {
-    const resource = ownedResource(request, claimed, claim.owned, sessions);
+    const resource = ownedResource(request, claimed, claim.owned, sessions, undefined, claim.stored?.secrets);
     const paths = governed.get(nameOf(claim))?.map(({ path }) => path) ?? [];
     const expected = claim.stored
       ? expectationOfState({ ...claim, stored: claim.stored }, resource.desired, paths, request)

@@ -15,11 +15,34 @@ export function textsOf(token: string, nearby: string) {
   return {
     term,
     script: `#!/bin/sh\ninstall ${nearby}\nlogin ${CANARY}${token}\n`,
-    path: `/in?v=${term}`,
+    path: `/in/${term}`,
     url: `https://acme.example/in?v=${term}`,
   };
 }
 export type Texts = ReturnType<typeof textsOf>;
+
+/** Makes each resource of the state an instance of a `for_each` over URLs. */
+export function withKeys(state: string, { url }: Texts): string {
+  return withInstances(state, (instance) => ({ ...instance, index_key: url }));
+}
+
+/** Marks each set or map of variables as a whole, as Terraform does if one of them is sensitive. */
+export function withMarkedVariables(state: string): string {
+  const marksIn = (value: Json, path: readonly Json[]): readonly Json[] =>
+    Object.entries(typeof value === 'object' ? (value ?? {}) : {}).flatMap(([key, item]) => {
+      const step = Array.isArray(value)
+        ? { type: 'index', value: { value: Number(key) } }
+        : { type: 'get_attr', value: key };
+      return /^env$|(environment|variables)$/.test(key) ? [[...path, step]] : marksIn(item, [...path, step]);
+    });
+  return withInstances(state, (one) => ({ ...one, sensitive_attributes: marksIn(one['attributes'] ?? null, []) }));
+}
+
+function withInstances(text: string, change: (instance: JsonObject) => JsonObject): string {
+  const state = JSON.parse(text);
+  for (const resource of state.resources) resource.instances = resource.instances.map(change);
+  return JSON.stringify(state);
+}
 
 /** The name of each entry of a map, and of each element of a list. */
 const NAME = 'mailer';

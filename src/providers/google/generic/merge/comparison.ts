@@ -66,6 +66,7 @@ export interface MergeHistory {
   /** During a write: the `chosen` of the read before it. A later read would take the write's effects for a person's. */
   readonly chosen?: readonly string[];
   readonly checksUndeclared?: Target['checksUndeclared'];
+  readonly mayShow?: Target['mayShow'];
   /** The sort of an earlier write whose response was never read. */
   readonly unanswered?: 'create' | 'update' | undefined;
   readonly secrets?: DeclaredSecrets;
@@ -285,6 +286,7 @@ function inputOf(resource: Resource, live: JsonObject, mergeHistory: MergeHistor
       ...knownSecrets(resource, mergeHistory),
       declared: fields,
       applied: applied ?? null,
+      mayShow: mergeHistory.mayShow,
     }),
     sameSecret: (keys, value) => mergeHistory.secrets?.matches(keys, value),
     ...lookups,

@@ -1,5 +1,5 @@
 import { DiagnosticError } from '../../../../core/diagnostics.ts';
-import type { Secret } from '../../../../core/secrets/secret.ts';
+import { type Secret, STORED } from '../../../../core/secrets/secret.ts';
 import { ResolvedSecrets, SOURCES } from '../../../../core/secrets/secret-sources.ts';
 import type { Keys } from '../../../../core/value-paths.ts';
 import { withoutPositions } from '../../../../core/value-paths.ts';
@@ -13,6 +13,8 @@ import { fieldsAlong } from './live-secrets.ts';
 const MASKED = /\*{3}|•{3}|^\.{3}|\.{3}$|^\W?(redacted|hidden)\W?$/i;
 /** Google always returns variables, so a missing one was removed. */
 const VARIABLE = /(^|\.)(env\.\d+\.value|(env|environment)Variables\.[^.]+)$/;
+/** A state has only the variables that Google has returned, in any map of them. */
+const STORED_VARIABLE = /([vV]ariables|[eE]nvVars|substitutions)\./;
 
 /** Compares a step's secrets with live values, in memory. It reads no payload. */
 export class DeclaredSecrets {
@@ -20,6 +22,7 @@ export class DeclaredSecrets {
   readonly compared = new Set<string>();
   readonly #resource: Resource;
   readonly #values = new Map<string, Json>();
+  readonly #stored = new Set<string>();
 
   constructor(
     resource: Resource,
@@ -30,12 +33,18 @@ export class DeclaredSecrets {
     for (const [path, secret] of secrets) {
       const value = valueIfKnown(resolved, secret);
       if (value !== undefined) this.#values.set(path, value);
+      if (secret.sources.includes(STORED)) this.#stored.add(path);
     }
   }
 
-  /** The secrets' values, for finding their copies in a live resource. */
+  /**
+   * The secrets' values, for finding their copies in a live resource. A state also marks public values, such as a
+   * project's id, so its report has its own search for copies.
+   */
   get texts(): readonly string[] {
-    return [...this.#values.values()].filter((value) => typeof value === 'string');
+    return [...this.#values].flatMap(([path, value]) =>
+      typeof value === 'string' && !this.#stored.has(path) ? value : [],
+    );
   }
 
   /** Undefined if this run lacks the secret, or Google does not return it. */
@@ -47,15 +56,16 @@ export class DeclaredSecrets {
 
   #verdict(keys: Keys, live: Json): boolean | undefined {
     const path = keys.join('.');
-    if (live === null || live === '') return VARIABLE.test(path) ? false : undefined;
     const declared = this.#values.get(path);
+    const isVariable = VARIABLE.test(path) || (this.#stored.has(path) && STORED_VARIABLE.test(path));
+    if (live === null || live === '') return isVariable ? declared === '' : undefined;
     const fields = fieldsAlong(this.#resource.schema, keys);
     if (declared === undefined || fields.some((field) => field.refusesLiteral)) return undefined;
     const isSame = this.#resource.rules.compare.same?.[fields.at(-1)?.path ?? ''];
     if (covers(live, declared) || isSame?.(declared, live, {}, {})) return true;
     if (fields.at(-1)?.type === 'bytes' && bytesOf(declared).equals(bytesOf(live))) return true;
     const isCutShort = fields.some((field) => field.isWriteOnly) && String(declared).includes(String(live));
-    return isCutShort || (MASKED.test(String(live)) && !VARIABLE.test(path)) ? undefined : false;
+    return isCutShort || (MASKED.test(String(live)) && !isVariable) ? undefined : false;
   }
 }
 

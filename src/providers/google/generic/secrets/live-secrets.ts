@@ -87,11 +87,12 @@ export function quotedForms(texts: readonly string[]): string[] {
 interface Declared {
   readonly declared: Json;
   readonly applied: Json;
+  readonly mayShow?: ((text: string) => boolean) | undefined;
 }
 
 /** The locations in a live resource of the variables and credentials that somebody else has set. */
-function undeclaredPlaces(live: Json, schema: Field, { declared, applied }: Declared): readonly Keys[] {
-  const places = undeclaredValues(live, declared, applied).map(({ keys }) => keys);
+function undeclaredPlaces(live: Json, schema: Field, { declared, applied, mayShow }: Declared): readonly Keys[] {
+  const places = undeclaredValues(live, declared, applied, mayShow).map(({ keys }) => keys);
   const isDeclared = (text: string) =>
     JSON.stringify([declared, applied]).includes(JSON.stringify(text).slice(1, -1).replace(/\/$/, ''));
   places.push(

@@ -267,7 +267,8 @@ function fieldsOf(type: string, attributes: Attributes, located: Located): JsonO
 
   function convert(value: Attribute, field: Field, path: Path): Json {
     const takesVariable = ['text', 'bytes', 'any'].includes(field.type) && !isRestricting(path[0] ?? '');
-    if (isSensitive(value) || field.isSecret) return takesVariable ? REDACTED : omit(WHY.sensitive, path);
+    const isSecret = field.isSecret && !(attributes.isInClear && takesVariable && !field.refusesLiteral);
+    if (isSensitive(value) || isSecret) return takesVariable ? REDACTED : omit(WHY.sensitive, path);
     if (value instanceof Withheld) return omit(value.why, path);
     if (field.type === 'list') return ofList(value, field, path);
     return field.type === 'object' || field.type === 'map'

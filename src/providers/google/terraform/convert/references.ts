@@ -1,4 +1,5 @@
 import { expression } from '../../../../core/documents/terraform-import.ts';
+import type { StoredFields } from '../../../../core/documents/terraform-records.ts';
 import { append, closureOf } from '../../../../core/graph.ts';
 import {
   isJsonObject,
@@ -28,8 +29,10 @@ export interface Translated {
 
 /** A resource as `drift` compares it. */
 export interface Compared extends Translated {
-  /** The paths, without list positions, at which the main step has sensitive values in clear. */
+  /** The paths, without list positions, at which the steps have sensitive values in clear. */
   readonly sensitive?: readonly string[];
+  /** By a step's suffix: the values that it hides. */
+  readonly secrets?: ReadonlyMap<string | undefined, StoredFields['secrets']>;
 }
 
 /** Attributes that take a resource's name and nothing else. Others may have text around a reference. */

@@ -128,6 +128,7 @@ interface Drafting {
   readonly configuration?: Configuration;
   readonly live?: LiveValues | null;
   readonly isForComparison?: boolean;
+  readonly isInClear?: boolean;
   /** Default: all of the document. */
   readonly only?: readonly Instance[];
   readonly refusals?: ReadonlyMap<string, string>;
@@ -145,6 +146,7 @@ export function draftAll(
     live = null,
     refusals = new Map(),
     isForComparison = false,
+    isInClear = false,
     only = document.instances,
   }: Drafting = {},
 ) {
@@ -190,7 +192,7 @@ export function draftAll(
     const found = live?.get(instance);
     if (found instanceof Untranslatable) throw found;
     const attributes = found === undefined ? read(instance) : new Attributes(found.values);
-    attributes.isForComparison = isForComparison;
+    Object.assign(attributes, { isForComparison, isInClear });
     const claim = claims.of(instance);
     const drafts = found === undefined ? stepsOf(type, attributes, claim) : liveSteps(type, found, attributes, claim);
     const steps = withSwitches(type, drafts, attributes, found !== undefined)

@@ -19,7 +19,7 @@ import { isGeneric, webhooksIn, withOnlyWebhooksOpen } from '../convert/resource
 import { draftAll, isGoogleResource, typeOf, withUnenforcedKeys } from '../convert/translate-state.ts';
 import { TYPES, WRITTEN_TYPES } from '../service-rules.ts';
 import { cloudIdOf, overridesOf, recordedResource } from './identify-resource.ts';
-import { withSensitiveDangers } from './sensitive-dangers.ts';
+import { withSensitiveValues } from './sensitive-values.ts';
 import { listPartsIn, listsOf, withListsUnshared } from './shared-lists.ts';
 import { storedFieldsOf } from './stored-fields.ts';
 
@@ -35,7 +35,7 @@ export function googleRecords(state: TerraformDocument): StateRecords {
   const [inOrder, variables] = [{ ...document, instances: ordered }, { fill: withOnlyWebhooksOpen }];
   const configuration = new Configuration(inOrder);
   const { all: hidden, joins } = draftAll(inOrder, variables, { configuration, isForComparison: true });
-  const all = withSensitiveDangers(hidden, inOrder, variables).map(withSensitiveWebhooks);
+  const all = withSensitiveValues(hidden, inOrder).map(withSensitiveWebhooks);
   const drafted = new Set(all.filter(({ steps }) => steps.length > 0).map(({ instance }) => instance));
   const isConverted = ({ instance, attributes }: Translated) =>
     drafted.has(joiningOf(instance) === undefined ? instance : (joins.holderOf(instance) ?? instance)) ||
@@ -137,14 +137,15 @@ function formsOf(text: string): readonly string[] {
 
 /**
  * Ranges and members are always compared, also if they come from a sensitive variable, and no resource is found without
- * its project. So the conversion gets them, and the report hides the `opened` texts.
+ * its project. So the conversion gets them, and the report hides the `opened` texts. It also gets a name that only
+ * contains a secret, as `api-production` does once a marked set has the variable `ENV=production`.
  */
 function withAccessOpened(document: TerraformDocument) {
-  const projects = sensitiveProjects(document.instances);
-  const opened = new Set(projects);
+  const ids = sensitiveIds(document.instances);
+  const opened = new Set(ids);
   const open = (value: Json, mask: Json, isElement = false): Json => {
     if (mask === null) return null;
-    if (typeof value === 'string' && mask === true && (givesAccess(value) || projects.includes(value))) {
+    if (typeof value === 'string' && mask === true && (givesAccess(value) || ids.includes(value))) {
       opened.add(value);
       return null;
     }
@@ -161,13 +162,29 @@ function withAccessOpened(document: TerraformDocument) {
   const originals = new Map(instances.map((one, at) => [one, document.instances[at]]));
   const { secrets } = document;
   for (const text of secrets.texts.filter(givesAccess)) opened.add(text);
-  const withoutProjects = (value: string) => projects.reduce((rest, id) => rest.replaceAll(id, '-'), value);
+  const names = unmarkedNames(document.instances);
+  const withoutIds = (value: string) => ids.reduce((rest, id) => rest.replaceAll(id, '-'), value);
   const areIn = (value: string, instance: Instance) =>
-    !opened.has(value) && secrets.areIn(withoutProjects(value), originals.get(instance) ?? instance);
+    !opened.has(value) && !names.has(value) && secrets.areIn(withoutIds(value), originals.get(instance) ?? instance);
   return { document: { ...document, instances, secrets: { ...secrets, areIn } }, opened: [...opened] };
 }
 
-function sensitiveProjects(instances: readonly Instance[]): readonly string[] {
-  const marked = instances.filter((one) => isGoogleResource(one) && memberOrNull(one.sensitive, 'project') === true);
-  return [...new Set(marked.map(({ values }) => textAt(values, 'project')))].filter((id) => id !== '');
+/** No step can do without these. */
+function sensitiveIds(instances: readonly Instance[]): readonly string[] {
+  const ids = instances
+    .filter(isGoogleResource)
+    .flatMap(({ values, sensitive }) =>
+      ['project', 'billing_account'].flatMap((key) =>
+        memberOrNull(sensitive, key) === true ? textAt(values, key) : [],
+      ),
+    );
+  return [...new Set(ids)].filter((id) => id !== '');
+}
+
+/** The provider builds an id from top-level attributes, so one of those may be in it at any length. */
+function unmarkedNames(instances: readonly Instance[]): ReadonlySet<string> {
+  const unmarked = instances.filter(
+    (one) => isGoogleResource(one) && one.sensitive !== true && !Object.values(one.sensitive ?? {}).includes(true),
+  );
+  return new Set(unmarked.flatMap(({ values }) => ['id', 'name', 'self_link'].map((key) => textAt(values, key))));
 }

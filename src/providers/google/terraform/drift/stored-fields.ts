@@ -40,7 +40,7 @@ const NONE: readonly string[] = [];
 const NOTHING = {};
 const LABELS = /(^|\.)(labels|userLabels|resourceLabels|annotations)$/;
 
-interface Knowledge extends Pick<StoredFields, 'sensitive' | 'unreturned'> {
+interface Knowledge extends Pick<StoredFields, 'sensitive' | 'secrets' | 'unreturned'> {
   readonly type: string;
   /** Null for a kind with inputs of its own. */
   readonly root: Field | null;
@@ -66,7 +66,7 @@ interface Knowledge extends Pick<StoredFields, 'sensitive' | 'unreturned'> {
 /** Splits what the state has into the step to compare, and the knowledge that takes the place of a baseline. */
 export function storedFieldsOf(
   draft: TranslatedStep,
-  { instance, attributes, sensitive = NONE }: Compared,
+  { instance, attributes, sensitive = NONE, secrets }: Compared,
   lost: readonly string[],
 ) {
   const [type, { values }] = [typeOf(instance), instance];
@@ -81,6 +81,7 @@ export function storedFieldsOf(
     type,
     root,
     sensitive,
+    secrets: secrets?.get(draft.suffix),
     unreturned: draft.suffix === undefined && attributes.unreturned.size > 0 ? [...attributes.unreturned] : NONE,
     name: textAt(input, 'name'),
     fields: sharedFields(JSON.stringify(draft.suffix === undefined ? [...attributes.fields] : [])),
@@ -143,6 +144,10 @@ class StateFields implements StoredFields {
 
   get sensitive(): readonly string[] {
     return this.#known.sensitive;
+  }
+
+  get secrets(): StoredFields['secrets'] {
+    return this.#known.secrets;
   }
 
   get unreturned(): readonly string[] {
