@@ -25,5 +25,7 @@ test('a broken chain has all keys of the contract', () => {
 
 test('prints a history with more rows than a call can have arguments', () => {
   const row = { sequence: 1, recordedAt: null, actor: null, item: { kind: 'other', type: 'row' }, json: {} } as const;
-  expect(renderHistory(Array(200_000).fill(row), VERBOSE).split('\n')).toHaveLength(200_001);
+  const rows = Array(130_000).fill(row);
+  expect(() => Array.of(...rows)).toThrow(RangeError);
+  expect(renderHistory(rows, VERBOSE).split('\n')).toHaveLength(rows.length + 1);
 }, 60_000);
