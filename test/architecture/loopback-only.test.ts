@@ -97,7 +97,10 @@ beforeAll(async () => {
 }, 120_000);
 
 const stubbed = () => readFileSync(join(cwd, 'stubs.log'), 'utf8');
-const failureNaming = (host) => ({ status: 'failed', message: expect.stringContaining(`tried to reach ${host}. `) });
+const failureNaming = (host: string) => ({
+  status: 'failed',
+  message: expect.stringContaining(`tried to reach ${host}. `),
+});
 
 test.each(Object.keys(REFUSED))('%s is refused before it is opened, and fails its test by name', (target) => {
   expect(outcomes.get(target)).toMatchObject(failureNaming(target));

@@ -26,7 +26,8 @@ async function filesOfStages(path: string): Promise<readonly string[]> {
 }
 
 const isLong = (file: string) => file.endsWith('.slow.test.ts') || file.startsWith('test/whole-product/live/');
-let [ofGate, ofRelease]: (readonly string[])[] = [];
+let ofGate: readonly string[] = [];
+let ofRelease: readonly string[] = [];
 
 beforeAll(async () => {
   ofGate = await filesOfStages('.ci/run');
@@ -53,7 +54,7 @@ test('the conformance knows each of its files', () => {
 });
 
 test('.ci/release refuses an unknown stage before it installs anything', async () => {
-  expect(await execa('.ci/release', ['slow', 'fast'], { cwd: ROOT, reject: false })).toMatchObject({
+  expect(await execa(join(ROOT, '.ci/release'), ['slow', 'fast'], { cwd: ROOT, reject: false })).toMatchObject({
     exitCode: 3,
     stdout: '',
     stderr: expect.stringMatching(/^There is no stage 'fast'. Choose from: slow /),
