@@ -48,6 +48,15 @@ async function titlesIn(cloud: Cloud) {
 }
 
 describe('a new title', () => {
+  it('is the one under which drift watches the resource, with or without the playbook', async () => {
+    const cloud = await having(check('Old'));
+    await applySteps(cloud, [check('New')]);
+    for (const line of ['drift playbook.yaml', 'drift --stack prod'])
+      expect((await cloud.report(line)).resources).toMatchObject([
+        { urn: expect.stringContaining('New'), drift: 'in_sync' },
+      ]);
+  });
+
   it('renames each of the four kinds in place, and the log follows', async () => {
     const titled = (title: string) => [alert(title), check(title), dashboard(title), budget(title)];
     const cloud = await having(...titled('Old'));

@@ -236,6 +236,9 @@ export class Ledger {
         one.wasTouched ||= by !== 'infra';
         if (actor !== 'console') one.writers.add(actor);
       }
+      // A rename in place moves the stack's record to the new name, where its report settles it again.
+      if (change.before && change.after && change.before.name !== change.after.name)
+        this.applied.delete(`${actor} ${labelOf(change.before)}`);
       if (change.after !== undefined) continue;
       this.#living.delete(thing.key);
       this.applied.delete(`${actor} ${labelOf(thing)}`);
