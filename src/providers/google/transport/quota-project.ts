@@ -1,6 +1,6 @@
 import { type ApiCall, type ApiFailure, apiAt, type GoogleService } from './client.ts';
 import { isZeroQuota, lacksQuotaProject } from './failure-details.ts';
-import type { Attempt } from './retry.ts';
+import { type Attempt, isRateLimit } from './retry.ts';
 
 export interface Quota {
   /** Sent as x-goog-user-project. */
@@ -21,27 +21,50 @@ export function quotaProjectOf(quota: Quota, call: ApiCall): string | null {
   return call.omitQuotaProject === true ? null : quotaProjectFor(quota, call.service);
 }
 
-/** Returns a function that makes one attempt of a call, and a second if the API asks for the login's quota project. */
+/** All logins together get 120 reads of Logging a minute, so waiting for that quota may never end. */
+const CROWDED_API = 'logging';
+
+/**
+ * Returns a function that makes one attempt of a call, and a second if the API asks for the login's quota project.
+ * Logging also gets that project when the shared quota is used up, for as long as it accepts the project.
+ */
 export function withQuotaOnDemand<Sent extends { readonly attempt: Attempt }>(
   quota: Quota,
   send: (call: ApiCall, url: URL) => Promise<Sent>,
 ): typeof send {
   const { quotaProject, quotaAskedBy } = quota;
   if (quotaProject === null || quotaAskedBy === undefined) return send;
-  return async (call, url) => {
+  let offer: 'not made' | 'made' | 'refused' = 'not made';
+  return async function sendAttempt(call, url): Promise<Sent> {
+    const api = apiAt(call.service);
     const wasWithheld = quotaProjectFor(quota, call.service) === null;
     const sent = await send(call, url);
-    const hasAsked = wasWithheld && sent.attempt.kind === 'refused' && asksForQuotaProject(sent.attempt.failure);
-    if (!hasAsked) return sent;
-    quotaAskedBy.add(apiAt(call.service));
+    if (sent.attempt.kind !== 'refused') return sent;
+    const { failure } = sent.attempt;
+    if (wasWithheld && asksForQuotaProject(failure)) {
+      quotaAskedBy.add(api);
+      return send(call, url);
+    }
+    if (api !== CROWDED_API) return sent;
+    if (wasWithheld && offer !== 'refused' && isRateLimit(failure) && isOfSharedProject(failure)) {
+      offer = 'made';
+      quotaAskedBy.add(api);
+      return sendAttempt(call, url);
+    }
+    if (wasWithheld || offer === 'not made' || !refusesQuotaProject(failure)) return sent;
+    offer = 'refused';
+    quotaAskedBy.delete(api);
     return send(call, url);
   };
 }
 
+const isOfSharedProject = (failure: ApiFailure) => lacksQuotaProject({ ...failure, quotaProject: null });
+const refusesQuotaProject = ({ diagnostic }: ApiFailure) => ['QUOTA_PROJECT', 'API_DISABLED'].includes(diagnostic.code);
+
 /** All logins share the quotas of gcloud's own project, and some of those are zero. */
 function asksForQuotaProject(failure: ApiFailure): boolean {
   if (failure.diagnostic.code === 'QUOTA_PROJECT') return true;
-  return isZeroQuota(failure) && lacksQuotaProject({ ...failure, quotaProject: null });
+  return isZeroQuota(failure) && isOfSharedProject(failure);
 }
 
 /** Without a quota project, Google counts a service account's client-based calls against the account's own project. */

@@ -223,6 +223,34 @@ test("a rate limit of gcloud's own project is waited for", async () => {
   expect(calls.filter((call) => call.quotaProject !== undefined)).toEqual([]);
 });
 
+test.each([
+  { refusal: null, projects: [undefined, 'acme-shop'] },
+  { refusal: 'SERVICE_DISABLED', projects: [undefined, 'acme-shop', undefined] },
+  { refusal: 'USER_PROJECT_DENIED', projects: [undefined, 'acme-shop', undefined] },
+])("--who tries the login's project when Logging's shared quota is used up (refusal: $refusal)", async (row) => {
+  const { cloud, run, calls } = await signIn({ seed, quotaProject: 'acme-shop' });
+  await cloud.outOfBand('POST', '/v1/projects/acme-shop/services:batchEnable', {
+    serviceIds: ['pubsub.googleapis.com', 'logging.googleapis.com'],
+  });
+  cloud.clock.advance(600_000);
+  cloud.writeText('shop.yaml', playbook(contentsOf('acme-shop').topic));
+  await run(`apply --confirm ${digestIn((await run('plan shop.yaml')).stdout)}`);
+  cloud.clock.advance(600_000);
+  await cloud.outOfBand('DELETE', '/v1/projects/acme-shop/topics/orders', undefined, 'pubsub');
+  cloud.clock.advance(600_000);
+  const refuse = (nth: number, code: number, details: object[]) => {
+    const body = { error: { code, message: 'Refused.', details } };
+    cloud.emulator.addFault({ path: 'entries:list', nth, action: { kind: 'respond', status: code, body } });
+  };
+  refuse(1, 429, ofGcloud('RATE_LIMIT_EXCEEDED'));
+  const own = { consumer: 'projects/acme-shop', service: 'logging.googleapis.com' };
+  if (row.refusal !== null) refuse(2, 403, ofGcloud(row.refusal, own));
+  calls.length = 0;
+  expect((await run('drift shop.yaml --who')).stdout).toContain('colleague@example.com');
+  expect(calls.filter(({ api }) => api === 'logging').map((call) => call.quotaProject)).toEqual(row.projects);
+  expect(calls.filter((call) => call.api !== 'logging' && call.quotaProject !== undefined)).toEqual([]);
+});
+
 test('an apply waits if an API that it has just enabled refuses a poll', async () => {
   const { plan, run, cloud } = await personWith(
     '{ step: apis, action: google.serviceusage.services.enable, input: { project_id: acme-shop, services: [compute] } }',
