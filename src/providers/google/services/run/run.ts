@@ -95,6 +95,7 @@ const runService = refine('run.services', {
       ...serviceRules.choices.alternatives,
       within('spec.template.spec.containers.env', ['value', 'valueFrom']),
     ],
+    ruledOut: { 'traffic.revision': ({ type }) => type === 'TRAFFIC_TARGET_ALLOCATION_TYPE_LATEST' },
   },
   health: { repair: NEW_REVISION, waiting: starvedRevision },
   requests: { additions: FORCED_REVISION },

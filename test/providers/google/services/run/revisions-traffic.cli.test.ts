@@ -25,4 +25,17 @@ describe('pinned traffic', () => {
     writeShop(cloud, web('2', { traffic }));
     expect(await codes(cloud)).toEqual([]);
   });
+
+  it('is named by drift if the step wants the latest revision, and an apply undoes it', async () => {
+    const cloud = await open();
+    writeShop(cloud, web('1', { traffic: [{ type: 'TRAFFIC_TARGET_ALLOCATION_TYPE_LATEST', percent: 100 }] }));
+    await cloud.applied();
+    await cloud.outOfBand('PATCH', `/v2/${AT}/services/web?updateMask=traffic`, { traffic }, 'run');
+    cloud.clock.advance(MINUTE);
+    expect(flat(await cloud.drift('--stack', 'shop'))).toMatch(/traffic\[0\]\.revision: .*web-00001-emu/);
+    await cloud.applied();
+    expectExit(await cloud.drift('--stack', 'shop', '--strict'), 0);
+    const live = await cloud.outOfBand('GET', `/v2/${AT}/services/web`, undefined, 'run');
+    expect(Object(live).traffic).toEqual([{ type: 'TRAFFIC_TARGET_ALLOCATION_TYPE_LATEST', percent: 100 }]);
+  });
 });
