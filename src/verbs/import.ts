@@ -13,7 +13,7 @@ import type { Catalogues } from '../core/steps/catalogue.ts';
 import { type Json, type JsonObject, unknownOf, type ValueObject } from '../core/values/value.ts';
 import { MAX_BYTES } from '../playbook/files/read-bytes.ts';
 import { MAX_STEPS } from '../playbook/steps/loops.ts';
-import { type StepText, writePlaybook } from '../playbook/syntax/write-playbook.ts';
+import { type PlaybookText, type StepText, writePlaybook } from '../playbook/syntax/write-playbook.ts';
 import { nameSteps } from './import/names.ts';
 import { onlyResource } from './import/one-resource.ts';
 import { sectionsOf } from './import/sections.ts';
@@ -57,6 +57,8 @@ export interface ImportResult {
   readonly warnings: readonly Diagnostic[];
 }
 
+type Sections = PlaybookText['sections'];
+
 /** The playbook's comment names this many omitted resources for each reason, and counts the rest. */
 const NAMED = 20;
 
@@ -83,17 +85,20 @@ export async function runImport(request: ImportRequest): Promise<ImportResult> {
   if (steps.length === 0) throw new DiagnosticError([nothingIn(drafted.found, request, drafted), ...warnings]);
   const hasShortSteps = unmanaged !== undefined;
   const gaps = [...partialListLines(notSearched), ...warnings.map(({ detail }) => detail)];
-  const comment = [...header(drafted.found, request), ...gaps.flatMap((line) => ['', line])];
-  const head = {
-    comment: comment.map((line) => request.completeCommands?.(line) ?? hintText(line)),
-    name: `import-${scope.replaceAll(/[^A-Za-z0-9]+/g, '-')}`,
-    defaults: defaultsOf(request, drafted.found),
-    hasShortSteps,
+  const playbookOf = (sections: Sections): PlaybookText => {
+    const comment = [...header(drafted.found, request, sections), ...gaps.flatMap((line) => ['', line])];
+    return {
+      comment: comment.map((line) => request.completeCommands?.(line) ?? hintText(line)),
+      name: `import-${scope.replaceAll(/[^A-Za-z0-9]+/g, '-')}`,
+      defaults: defaultsOf(request, drafted.found),
+      hasShortSteps,
+      sections,
+    };
   };
   const text =
     request.short === undefined
-      ? writePlaybook({ ...head, sections: longSections(steps, hasShortSteps ? {} : { provider }) })
-      : await shortPlaybook(head, steps, request.short);
+      ? writePlaybook(playbookOf(longSections(steps, hasShortSteps ? {} : { provider })))
+      : await shortPlaybook(playbookOf, steps, request.short);
   refuseTooLarge(scope, steps, text);
   return { provider, scope, text, steps: steps.length, leftOut, notSearched, warnings };
 }
@@ -129,7 +134,9 @@ function defaultsOf({ auth, endpoint = null }: ImportRequest, { stack, defaults 
   };
 }
 
-function header(drafted: DraftedScope, { unmanaged, ofStates, short }: ImportRequest): readonly Hint[] {
+function header(drafted: DraftedScope, request: ImportRequest, sections: Sections): readonly Hint[] {
+  const { unmanaged, ofStates, short } = request;
+  const adopt = adoptLines(request, sections);
   const owners = ofStates === undefined ? 'no stack' : 'no stack or Terraform state';
   const counted = short === undefined ? [] : drafted.leftOut.filter(({ isOfCloud }) => isOfCloud);
   const counts = counted.map(({ why, what }) => `Left out: ${why} (${what.length})`);
@@ -137,7 +144,7 @@ function header(drafted: DraftedScope, { unmanaged, ofStates, short }: ImportReq
     `What is live in ${drafted.scope}${unmanaged === undefined ? '' : ` and owned by ${owners}`}, as infra import found it.`,
     MAY_HOLD_SECRETS,
     '',
-    ...(drafted.unmarked === 0 ? recordedLines(drafted) : markedLines(drafted)),
+    ...(drafted.unmarked === 0 ? recordedLines(drafted, adopt) : markedLines(drafted, adopt)),
     ...(drafted.remarks.length === 0 ? [] : ['', ...drafted.remarks]),
     ...(counts.length === 0 ? [] : ['', ...counts]),
     ...drafted.leftOut.flatMap((one) => (counted.includes(one) ? [] : leftOutLines(one, NAMED))),
@@ -147,28 +154,36 @@ function header(drafted: DraftedScope, { unmanaged, ofStates, short }: ImportReq
 export const MAY_HOLD_SECRETS =
   'Read it before you commit it: a script, variable or other free text may hold a secret.';
 export const THIS_FILE = { placeholder: '<this file>' };
-const ADOPT = advice`  ${infra('adopt', THIS_FILE)}, review it, then run it again with --confirm <digest>`;
+const BEFORE_MOVING = 'Do so before you move steps to another playbook: adopting that one would accept its drift too.';
 const PLAN_AND_APPLY = advice`  ${infra('plan', THIS_FILE)}, then ${infra('apply', THIS_FILE, '--confirm', { placeholder: '<digest>' })}`;
 const WITHOUT_ADOPT = "An apply alone manages their fields, but destroy and --prune then won't delete them.";
 
-function recordedLines({ steps }: DraftedScope): readonly Hint[] {
+/** People paste the step of one resource into their own playbook, so its command names the step. */
+function adoptLines({ resource, unmanaged }: ImportRequest, sections: Sections): readonly Hint[] {
+  const named = resource === undefined ? [] : sections.flatMap(({ steps }) => steps);
+  const command = infra('adopt', THIS_FILE, ...named.flatMap(({ step }) => ['--target', step]));
+  const adopt = advice`  ${command}, review it, then run it again with --confirm <digest>`;
+  return resource === undefined && unmanaged === undefined ? [adopt] : [adopt, BEFORE_MOVING];
+}
+
+function recordedLines({ steps }: DraftedScope, adopt: readonly Hint[]): readonly Hint[] {
   const failed = steps.filter(({ hasFailed }) => hasFailed).map(({ key }) => `  ${key.replace(/^[\w.]+:/, '')}`);
   const toRecord = 'To record that the stack owns these resources, run:';
-  if (failed.length === 0) return [`Its plan changes nothing. ${toRecord}`, ADOPT, WITHOUT_ADOPT];
+  if (failed.length === 0) return [`Its plan changes nothing. ${toRecord}`, ...adopt, WITHOUT_ADOPT];
   return [
     'The cloud reports these as failed. The plan deploys such a resource again, or is blocked if no update can repair it:',
     ...failed,
     `The others are as declared. ${toRecord}`,
-    ADOPT,
+    ...adopt,
     WITHOUT_ADOPT,
   ];
 }
 
-function markedLines({ unmarked }: DraftedScope): readonly Hint[] {
+function markedLines({ unmarked }: DraftedScope, adopt: readonly Hint[]): readonly Hint[] {
   const these = unmarked === 1 ? 'One of these resources does' : `${unmarked} of these resources do`;
   return [
     'To record that the stack owns all this:',
-    ADOPT,
+    ...adopt,
     `${these} not have ownership labels yet. The plan adds the labels and changes nothing else.`,
     'infra changes or deletes a resource only after its labels are applied:',
     PLAN_AND_APPLY,

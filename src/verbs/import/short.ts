@@ -56,7 +56,7 @@ export function withNoun(noun: string, title: string): string {
 
 /** The short form of a scope's playbook. */
 export async function shortPlaybook(
-  head: Omit<PlaybookText, 'sections'>,
+  playbookOf: (sections: PlaybookText['sections']) => PlaybookText,
   drafts: readonly StepDraft[],
   form: ShortForm & { readonly catalogues: Catalogues },
 ): Promise<string> {
@@ -78,7 +78,7 @@ export async function shortPlaybook(
       step: placeOf(key).name,
       tool: objectOf(placed(tool, placeOf)),
     }));
-    return writePlaybook(inShortForm({ ...head, sections }, short, form));
+    return writePlaybook(inShortForm(playbookOf(sections), short, form));
   };
   // A reference may close a cycle, or stand where a plan needs a value. Variables take the place of references then.
   // Services often have each other's URLs, so those references go first.
