@@ -42,6 +42,10 @@ export const COMMAND_LINE = {
     'The default stack is not listed',
     "`stack` in infra.yaml names no entry of `stacks`. A command without `--stack` then plans a stack of that name, without any entry's variables or guard.",
   ),
+  WORKLOAD_OF_OTHER_STACK: warn(
+    "A file of variables is another stack's",
+    "infra.yaml lists the file that you gave to `--workload` only for other stacks. The flag chooses no stack, so the run gives those values to its own stack, and may replace or prune all of that stack's resources.",
+  ),
   FILE_UNREADABLE: entry(
     'usage',
     'A file could not be read',

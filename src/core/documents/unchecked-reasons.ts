@@ -3,6 +3,7 @@ export const GAP_REASONS = [
   'unselected_steps',
   'unselected_resources',
   'unlisted_stacks',
+  'other_stacks',
   'secrets',
   'no_baseline',
   'unread',

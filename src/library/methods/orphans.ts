@@ -2,12 +2,14 @@ import { CLOUD_NAMES, DEFAULT_CLOUD } from '../../core/cloud-names.ts';
 import { advice, infra } from '../../core/command-hints.ts';
 import { type Diagnostic, DiagnosticError, diagnosticsOf, failure } from '../../core/diagnostics.ts';
 import { type OrphansReport, orphansGaps } from '../../core/documents/reports.ts';
+import { type Gap, namedGap } from '../../core/documents/unchecked-reasons.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';
 import { forStack, type OwnershipModel } from '../../core/log/fold.ts';
 import { markKnownOrphans } from '../../core/news/known-findings.ts';
 import { jsonEquals } from '../../core/values/value.ts';
 import { DEFAULT_OPTIONS } from '../../plan/engine-ports.ts';
 import { withPipelineIgnores } from '../../playbook/config/pipeline-access.ts';
+import { orderOfStacks } from '../../playbook/config/stacks.ts';
 import { type FoundOrphans, findOrphans, type OrphansRequest } from '../../verbs/orphans.ts';
 import { withOrphanAuthors } from '../../verbs/watching/authors.ts';
 import { withOneEnableCommand } from '../../verbs/watching/disabled-apis.ts';
@@ -40,7 +42,13 @@ import { withLogs } from '../wiring/logs.ts';
 import { type Readers, withReaders } from '../wiring/providers.ts';
 import { CLOUDS } from '../wiring/registry.ts';
 import { authorityOf, signsIn } from '../workspace/built-in-credentials.ts';
-import { configuredPaths, readConfiguration, stackNames, withEphemeralStacks } from '../workspace/configuration.ts';
+import {
+  type Configuration,
+  configuredPaths,
+  readConfiguration,
+  stackNames,
+  withEphemeralStacks,
+} from '../workspace/configuration.ts';
 import { type LoadedPlaybook, openWorkspace } from '../workspace/workspace.ts';
 import { withImportCommands } from './orphans/import-commands.ts';
 import { listedSteps } from './orphans/listed-steps.ts';
@@ -59,7 +67,7 @@ export async function orphans(call: Call): Promise<OrphansResult> {
   if (flags.fromTerraform.length > 0 && !flags.unmanaged)
     throw failure('USAGE', "Terraform's states only tell which live resources are unmanaged.", 'add --unmanaged');
   const withPlaybooks = await playbooksOf(call);
-  if (withPlaybooks !== null) return keepingResult((keep) => listOrphans(withPlaybooks, keep));
+  if (withPlaybooks !== null) return keepingResult((keep) => listOrphans(withPlaybooks, flags, keep));
   const found = await (await import('./orphans/without-playbook.ts')).searchOnly(call, await scopeNamed(flags));
   streamReport(call, found.report);
   return found;
@@ -91,7 +99,12 @@ function asksForStack(call: Call): boolean {
   return playbooks.length > 0 || hasSeveralStacks(flags) || flags.stack !== null || excludesSteps;
 }
 
-async function listOrphans(call: Call, keep: (result: OrphansResult) => OrphansResult): Promise<OrphansResult> {
+/** `typed` are the caller's flags. Those of `call` may have gained the default stack. */
+async function listOrphans(
+  call: Call,
+  typed: Flags,
+  keep: (result: OrphansResult) => OrphansResult,
+): Promise<OrphansResult> {
   const { flags } = call;
   const catalogues = await call.catalogues.loadAll();
   const { playbooks, byStack } = await openByStack(call);
@@ -156,7 +169,12 @@ async function listOrphans(call: Call, keep: (result: OrphansResult) => OrphansR
         orphans: await pricedOrphans({ prices: priceCatalogues, state }, joined.orphans, found.cloudSearches),
         commands: orphanCommands({ ...call, loaded: namingAll(loaded, playbooks) }, joined, byStack, state.model),
         ...(terraform && { states: terraform.states, hasLockedState: terraform.isLocked }),
-        gaps: [...unlisted, ...(terraform?.gaps ?? []), ...(joined.gaps ?? [])],
+        gaps: [
+          ...unlisted,
+          ...otherStacks(typed, loaded.config, byStack),
+          ...(terraform?.gaps ?? []),
+          ...(joined.gaps ?? []),
+        ],
       };
       if (file === null) return { checked };
       const cleanUp = await sparingDeclared(run, found, state);
@@ -181,6 +199,15 @@ async function listOrphans(call: Call, keep: (result: OrphansResult) => OrphansR
   }).catch((error: unknown) => {
     throw new DiagnosticError(completeHints(run, diagnosticsOf(error)));
   });
+}
+
+/** The stacks that `--all` would add to a run whose caller has chosen none. */
+function otherStacks(typed: Flags, { project }: Configuration, checked: ReadonlyMap<string, unknown>): readonly Gap[] {
+  if (typed.stack !== null || hasSeveralStacks(typed) || project === null) return [];
+  return namedGap(
+    'other_stacks',
+    orderOfStacks(project.stacks).filter((stack) => !checked.has(stack)),
+  );
 }
 
 async function claimsBeside(call: Call, loaded: LoadedPlaybook, canSignIn: (provider: string) => boolean) {

@@ -29,6 +29,7 @@ import { withForgottenStack } from './missing-stack-hint.ts';
 import { overruledByPlaybook, overruledByStoredPlan } from './overridden-flags.ts';
 import { ownStackOf, refuseOtherStacks, stackWorkloads } from './resolve-stack-flag.ts';
 import { asDamagedPlan, planToApply } from './stored-plan.ts';
+import { workloadsOfOtherStacks } from './workloads-of-other-stacks.ts';
 
 /**
  * Reads one playbook, or several for one plan. `variablesFor` lets a replay exchange the exposed variables.
@@ -63,7 +64,7 @@ export async function openPlaybook(
   const own = flags.stack === null ? ownStackOf(usual) : null;
   const loaded = own === null ? usual : await openIn(selectStack(config, own), own);
   refuseOtherStacks(call, loaded);
-  return loaded;
+  return { ...loaded, notices: [...loaded.notices, ...(await workloadsOfOtherStacks(call, loaded))] };
 }
 
 /** The stack's workload files, then those of `--workload`. */

@@ -78,7 +78,7 @@ function ownerOf(path: string): number | null {
   }
 }
 
-function realPath(path: string): string {
+export function realPath(path: string): string {
   try {
     return realpathSync.native(path);
   } catch {

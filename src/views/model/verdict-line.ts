@@ -9,6 +9,8 @@ const WORDS: Readonly<Record<GapReason, (number: number, names: readonly string[
   unselected_resources: (number) => `${count(number, 'resource')} that --target or --exclude left out`,
   unlisted_stacks: (number, names) =>
     `${count(number, 'stack')} that infra.yaml does not list (${shortList(names)}; another repository on this log may own ${number === 1 ? 'it' : 'them'})`,
+  other_stacks: (number, names) =>
+    `${count(number, 'other stack')} of infra.yaml (${shortList(names)}; --all checks ${number === 1 ? 'it' : 'them'} too)`,
   secrets: (number, names, { unset = [] }) => secretWords(number, names, unset.map(escapeText)),
   no_baseline: (number) =>
     `the undeclared fields of ${count(number, 'resource')} without a baseline (adopt --baseline records one)`,

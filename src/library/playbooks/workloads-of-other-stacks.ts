@@ -1,0 +1,36 @@
+// `--workload envs/prod.yaml` without `--stack prod` gives prod's values to another stack.
+import { dirname, resolve } from 'node:path';
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import { stackList } from '../../core/steps/reason-phrases.ts';
+import { stacksOfPlaybooks } from '../../plan/declared/in-playbook.ts';
+import { expandGlobs } from '../../playbook/files/globs.ts';
+import type { Call } from '../run/call.ts';
+import { settingsOfStack } from '../workspace/configuration.ts';
+import { realPath } from '../workspace/unused-configs.ts';
+import type { LoadedPlaybook } from '../workspace/workspace.ts';
+
+/** Warns of each file of `--workload` that infra.yaml assigns to some stacks, but to none of the run's. */
+export async function workloadsOfOtherStacks(
+  { flags, host }: Call,
+  { config, playbook, options }: LoadedPlaybook,
+): Promise<readonly Diagnostic[]> {
+  const { file, project } = config;
+  if (flags.workloads.length === 0 || file === null || project === null) return [];
+  const folder = dirname(file);
+  const entries = await Promise.all(
+    [...project.stacks].map(async ([name, settings]) => {
+      const paths = await expandGlobs(folder, settings.workloads);
+      return { name, settings, files: paths.map((path) => realPath(resolve(folder, path))) };
+    }),
+  );
+  const running = [...stacksOfPlaybooks([playbook], options)];
+  const own = running.map((stack) => settingsOfStack(config, stack));
+  return [...new Set(flags.workloads)].flatMap((path) => {
+    const readers = entries.filter(({ files }) => files.includes(realPath(resolve(host.cwd, path))));
+    if (readers.length === 0 || readers.some(({ settings }) => own.includes(settings))) return [];
+    const names = readers.map(({ name }) => name);
+    const detail = `infra.yaml assigns ${path} to ${stackList(names)}, but this run gives its values to ${stackList(running)}.`;
+    const hint = `if you mean ${names.join(' or ')}, choose it with --stack, and leave this --workload out`;
+    return diagnostic('WORKLOAD_OF_OTHER_STACK', detail, { hint });
+  });
+}
