@@ -9,6 +9,7 @@ import { reasonText, type Skip, shownHold } from '../core/steps/hold-reasons.ts'
 import type { Step } from '../core/steps/step.ts';
 import { display, displayObject, isKnown, type JsonObject, objectOf, referencesIn } from '../core/values/value.ts';
 import { hasOtherId } from '../ownership/resource-index.ts';
+import { acceptedDriftNote, dangersOfAccepted } from './dangers/accepted-values.ts';
 import { type DangerContext, stepDangers } from './dangers/step-dangers.ts';
 import { formerResourceNote, startsEmpty } from './decide/former-resource.ts';
 import { ownDigest } from './digest/digest-input.ts';
@@ -112,6 +113,7 @@ export function dangerContextOf(run: PlannedStep): DangerContext {
     hasData: traits !== null && (holdsData || traits.losesData || traits.takesContents),
     ofDefaults: () =>
       (kind === 'ensure' && catalogue.traitsOf(spec.resourceType).dangersOfDefaults?.(run.desired)) || [],
+    ofAccepted: dangersOfAccepted(run),
     startsEmpty: startsEmpty(run),
     followsReplacement: dependencies.some((other) => other.change === 'replace'),
     gainsNothing: observation?.kind === 'absent' && observation.gainsNothing === true,
@@ -194,7 +196,7 @@ export function showSkipped(step: Step, why: Skip, catalogues: Catalogues): Plan
 /** The step's own diagnostics, and its notes. Several requests may have the same note. */
 export function shownDiagnostics(run: PlannedStep): readonly Diagnostic[] {
   const ofRequests = [...(run.deletion?.requests ?? []), ...run.requests].flatMap(({ notes = [] }) => notes);
-  const notes = [...ofRequests, ...formerResourceNote(run)];
+  const notes = [...ofRequests, ...formerResourceNote(run), ...acceptedDriftNote(run)];
   if (notes.length === 0) return [...run.diagnostics];
   const { address, source } = run.item.step;
   const located = notes.map((note) => [note.detail, { ...note, address, urn: run.urn, source }] as const);

@@ -106,6 +106,10 @@ export const PLANS = {
     'An undeclared field has changed dangerously',
     'Somebody changed a field that your step does not set. The change opens access, turns off a protection or deletes data. A plain apply does not undo it.',
   ),
+  DRIFT_ACCEPTED: note(
+    'The adoption accepts drift',
+    'The resource has changed since the log last recorded it. `infra adopt` records the live values of every step that it covers, and `drift` then takes them for right.',
+  ),
   NOT_REVERTED: warn(
     'A changed field is not reverted',
     "`--revert` can't undo somebody's change to this field. Either the log has only a hash of the former value, or no update can change the field, or `apply` does not carry out the step, as with `dry_run`. The other fields are still reverted.",

@@ -18,6 +18,7 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   CONFIG_INVALID: 'Correct the key at the position shown. `infra schema config` lists the keys of infra.yaml.',
   CONFIG_UNUSED: 'Name the infra.yaml that you mean with `--config`.',
   STACK_UNLISTED: 'Correct `stack` in infra.yaml, or add the stack to `stacks`.',
+  WORKLOAD_OF_OTHER_STACK: 'Choose the stack with `--stack`, which also reads its files of variables.',
   FILE_UNREADABLE: "Check the path and the file's permissions, and save the file as UTF-8.",
   FILESET_UNREADABLE: 'Build the folder before you plan, or correct `folder`, `include` and `exclude`.',
   IGNORED_FILES: 'Add `ignore_file` to the fileset, or create the file that it names. To upload those files on purpose, name an ignore file that does not list them.',
@@ -275,6 +276,7 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   // Plans
   CONTENTS_GO: 'Back up the data that you still need before you confirm, or set `protect: true` on the step.',
   DANGEROUS_DRIFT: 'Undo the change with `infra plan --revert`, accept it with `infra adopt`, or name the field under `ignore` in infra.yaml.',
+  DRIFT_ACCEPTED: 'To keep the drift in view, leave its step out with `--exclude`.',
   NOT_REVERTED: "Declare the field with its former value and apply, or change it with the cloud's own tools.",
   DANGEROUS_VALUE: 'Declare the field with a safe value and apply, or accept the live value with `infra adopt --baseline`.',
   UNBINDS: 'If a network that stays still needs the policy, keep its step, or set `protect: true` on it.',

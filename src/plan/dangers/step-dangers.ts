@@ -26,6 +26,8 @@ export interface DangerContext extends OutsideContext {
   readonly hasData: boolean;
   /** The dangers of the values that the cloud gives to the fields which the step's create omits. */
   readonly ofDefaults?: (() => readonly Danger[]) | undefined;
+  /** For an adoption: the dangers of the live values that it accepts, beside its `unmanaged_fields`. */
+  readonly ofAccepted?: readonly DescribedDanger[];
   /** The step's former resource holds data, which the new one does not get. */
   readonly startsEmpty?: boolean;
   /** The step adds a grant, but the live policy already gives the member that access. */
@@ -60,13 +62,15 @@ const LIFTED: Danger = { kind: 'protection-off', path: 'protect', text: 'protect
 
 /**
  * The dangers of applying one planned step, such as data loss or public access, the gravest first. A step that changes
- * nothing in the cloud, because it is held, blocked, unchanged or an adoption, has only three sorts: dangerous undeclared
+ * nothing in the cloud, because it is held, blocked, unchanged or an adoption, has only three sorts: dangerous live
  * values that its adoption accepts, a lifted `protect`, and fields that have left the playbook.
  */
 export function stepDangers(step: Step, context: DangerContext): readonly Danger[] {
   const lifted = context.liftsProtection ? [LIFTED] : [];
-  if (!mayChange(step))
-    return [...ranked([...unmanagedDangers(step.unmanaged_fields), ...lifted]), ...droppedFields(step)];
+  if (!mayChange(step)) {
+    const accepted = distinct([...(context.ofAccepted ?? []), ...unmanagedDangers(step.unmanaged_fields)]);
+    return [...ranked([...accepted, ...lifted]), ...droppedFields(step)];
+  }
   const isRemade = step.change === 'create' && context.followsReplacement;
   const isUnfinished = context.catalogue.leftByRuns.some((field) => field in step.diff);
   return ranked([
@@ -87,8 +91,11 @@ export function unmanagedDangers(fields: FieldDetails['unmanaged_fields'] = []):
   const dangers = fields.flatMap(({ path, danger: kind, why, whyParts }) =>
     kind === null ? [] : { kind, path, text: why ?? path, ...whyParts },
   );
-  // Several fields of one new rule, such as a firewall rule's ports and ranges, have the same text. They count as one
-  // danger.
+  return distinct(dangers);
+}
+
+/** Several fields of one new rule, such as a firewall rule's ports and ranges, have the same text. They are one danger. */
+function distinct(dangers: readonly DescribedDanger[]): readonly DescribedDanger[] {
   return [...new Map(dangers.map((danger) => [danger.text, danger])).values()];
 }
 

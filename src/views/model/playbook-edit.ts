@@ -24,8 +24,10 @@ export function withPlaybookEdit(shown: View, edit: PlaybookEdit, confirmation: 
   const diff: Section = { layout: 'verbatim', title: 'Diff', entries: [entry('diff', { details })] };
   const edited = edit.values.filter(({ leftAlone }) => leftAlone === null);
   const leftAlone = edit.values.filter((value) => value.leftAlone !== null);
-  // The plan itself names the dangers of undeclared fields.
   const ofSteps = edit.values.filter(({ isUndeclared }) => !isUndeclared);
+  // The plan itself names the dangers of the values that it adopts, but not those of an earlier adoption.
+  const named = new Set(shown.dangers.map(({ kind, name }) => `${kind} ${name}`));
+  const further = distinctDangerLines(ofSteps).filter(({ kind, name }) => !named.has(`${kind} ${name}`));
   const isOnlyEdit = confirmation !== null && edit.files.length > 0;
   return {
     ...shown,
@@ -35,7 +37,7 @@ export function withPlaybookEdit(shown: View, edit: PlaybookEdit, confirmation: 
       ...(details.length > 0 ? [diff] : []),
       ...listed('Left alone', leftAlone),
     ],
-    dangers: ranked([...shown.dangers, ...distinctDangerLines(ofSteps)]),
+    dangers: ranked([...shown.dangers, ...further]),
     closing: [
       ...closingLines(
         edit,

@@ -181,7 +181,9 @@ function unchangedWords(step: PlanStep): string {
   return `${isDelete || present === false ? 'already gone' : (doubtAbout(step) ?? 'already as declared')}${recording}`;
 }
 
-function recordWords({ isOwned, recordsProtection }: PlanStep, record: RecordKind): string {
+function recordWords({ isOwned, recordsProtection, diagnostics }: PlanStep, record: RecordKind): string {
+  if (record === 'own' && diagnostics.some(({ code }) => code === 'DRIFT_ACCEPTED'))
+    return "record the live values as this stack's";
   const words = isOwned ? 'record the edited step' : RECORDS[record];
   return recordsProtection && (isOwned || record === 'rename') ? `${words} and its changed protection` : words;
 }
