@@ -1,6 +1,6 @@
 import { type ApiCall, type ApiFailure, apiAt, type GoogleService } from './client.ts';
 import { isZeroQuota, lacksQuotaProject } from './failure-details.ts';
-import { type Attempt, isRateLimit } from './retry.ts';
+import { type Attempt, isLogRead, isRateLimit } from './retry.ts';
 
 export interface Quota {
   /** Sent as x-goog-user-project. */
@@ -21,12 +21,10 @@ export function quotaProjectOf(quota: Quota, call: ApiCall): string | null {
   return call.omitQuotaProject === true ? null : quotaProjectFor(quota, call.service);
 }
 
-/** All logins together get 120 reads of Logging a minute, so waiting for that quota may never end. */
-const CROWDED_API = 'logging';
-
 /**
  * Returns a function that makes one attempt of a call, and a second if the API asks for the login's quota project.
- * Logging also gets that project when the shared quota is used up, for as long as it accepts the project.
+ * All logins together get only 120 reads of the audit log a minute. When those are used up, that API is offered the
+ * project too, and goes back to waiting if it refuses the project.
  */
 export function withQuotaOnDemand<Sent extends { readonly attempt: Attempt }>(
   quota: Quota,
@@ -34,7 +32,7 @@ export function withQuotaOnDemand<Sent extends { readonly attempt: Attempt }>(
 ): typeof send {
   const { quotaProject, quotaAskedBy } = quota;
   if (quotaProject === null || quotaAskedBy === undefined) return send;
-  let offer: 'not made' | 'made' | 'refused' = 'not made';
+  const offers = new Map<string, 'made' | 'refused'>();
   return async function sendAttempt(call, url): Promise<Sent> {
     const api = apiAt(call.service);
     const wasWithheld = quotaProjectFor(quota, call.service) === null;
@@ -45,14 +43,14 @@ export function withQuotaOnDemand<Sent extends { readonly attempt: Attempt }>(
       quotaAskedBy.add(api);
       return send(call, url);
     }
-    if (api !== CROWDED_API) return sent;
-    if (wasWithheld && offer !== 'refused' && isRateLimit(failure) && isOfSharedProject(failure)) {
-      offer = 'made';
+    const isCrowdedOut = isLogRead(call) && isRateLimit(failure) && isOfSharedProject(failure);
+    if (wasWithheld && isCrowdedOut && offers.get(api) !== 'refused') {
+      offers.set(api, 'made');
       quotaAskedBy.add(api);
       return sendAttempt(call, url);
     }
-    if (wasWithheld || offer === 'not made' || !refusesQuotaProject(failure)) return sent;
-    offer = 'refused';
+    if (wasWithheld || !offers.has(api) || !refusesQuotaProject(failure)) return sent;
+    offers.set(api, 'refused');
     quotaAskedBy.delete(api);
     return send(call, url);
   };

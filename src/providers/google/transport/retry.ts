@@ -47,7 +47,7 @@ export class Retries {
     if (isQuotaUsedUp(failure)) return null;
     // No count of attempts bounds this: `Stall` ends the wait when the API makes no progress.
     if (isRateLimit(failure)) {
-      const isLogQuota = this.#call.path.endsWith('entries:list') && /minute/i.test(quotaOf(failure));
+      const isLogQuota = isLogRead(this.#call) && /minute/i.test(quotaOf(failure));
       const floor = isFolderQuota(this.#call) || isLogQuota ? SMALL_QUOTA_FLOOR_MS : 0;
       return Math.max(retryDelayMs, floor, backoff(waits.rateLimit++, this.#random));
     }
@@ -145,6 +145,11 @@ export function isRateLimit(failure: ApiFailure): boolean {
 /** Whether Google refused because of a concurrent change. */
 export function isCollision({ status, canonical }: ApiFailure): boolean {
   return status === 409 && canonical === 'ABORTED';
+}
+
+/** Reads of the audit log have a small quota of their own. */
+export function isLogRead({ path }: ApiCall): boolean {
+  return path.endsWith('entries:list');
 }
 
 /** Folder creates and moves have a small quota of their own. */
