@@ -185,7 +185,7 @@ export function isFreeValue(leaf: string, root: Rendered, keys: Keys): boolean {
   return value !== '' && !PLAIN_WORD.test(value);
 }
 
-function withoutOption(argument: string): string {
+export function withoutOption(argument: string): string {
   const option = optionOf(argument);
   return option === '' ? argument : argument.slice(option.length + 1);
 }

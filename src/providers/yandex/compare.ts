@@ -7,6 +7,7 @@ import type { Omission } from '../../core/changes/ignored-by-drift.ts';
 import { listedLateFields } from '../../core/changes/late-fields.ts';
 import { type Diagnostic, diagnostic, isError } from '../../core/diagnostics.ts';
 import { isHeldBack } from '../../core/secrets/credential-texts.ts';
+import { withoutOption } from '../../core/secrets/env-and-header-values.ts';
 import type { Rendered } from '../../core/secrets/secret.ts';
 import { hideLike } from '../../core/secrets/secret-keys.ts';
 import type { PresentObservation } from '../../core/steps/action-spec.ts';
@@ -267,7 +268,9 @@ function concealed({ kind, fields }: Live, { desired, recorded, mayShow }: Compa
   const suspects = Object.fromEntries(Object.entries(fields).filter(([key]) => keys.includes(key)));
   // A fact lacks the value of a variable such as TOKEN_URL, or of a route such as /token, so drift can't compare it.
   const isHarmless = (leaf: Rendered, path: Keys) =>
-    memberAt(desired, path) !== undefined && mayShow?.(String(leaf)) === true && !isHeldBack(leaf, suspects, path);
+    memberAt(desired, path) !== undefined &&
+    mayShow?.(withoutOption(String(leaf))) === true &&
+    !isHeldBack(leaf, suspects, path);
   const shown = (leaf: Rendered, path: Keys) =>
     isDeclared(leaf, path) || isHarmless(leaf, path) ? leaf : OTHER_SECRET;
   return objectOf(

@@ -252,14 +252,28 @@ test('an instance that leaves its state is not taken for another one whose key i
 
 test('on Yandex, a marked map names its variable and hides no other field, and a harmless value is shown', async () => {
   const cloud = await openServices({
-    app: ['serverless.container', { name: 'app', image: 'app:2', environment: { TIMEOUT: '60s', LIMIT: '128' } }],
+    app: [
+      'serverless.container',
+      {
+        name: 'app',
+        image: 'app:2',
+        args: ['--grace=2m', '--peer=Canary7'],
+        environment: { TIMEOUT: '60s', LIMIT: '128' },
+      },
+    ],
   });
   const state = stateText({
     'yandex_serverless_container.app': {
       ...{ id: theOne(cloud, 'serverless container').id, folder_id: FOLDER, name: 'app' },
       memory: 256,
       execution_timeout: '3s',
-      image: [{ url: 'app:1', environment: { TIMEOUT: '30s', LIMIT: '128', SIZE: '256' } }],
+      image: [
+        {
+          url: 'app:1',
+          args: ['--grace=1m', '--delay=1m'],
+          environment: { TIMEOUT: '30s', LIMIT: '128', SIZE: '256' },
+        },
+      ],
     },
   });
   const changesIn = async (text: string) => {
@@ -269,6 +283,10 @@ test('on Yandex, a marked map names its variable and hides no other field, and a
   };
   const open = await changesIn(state);
   expect(open).toMatchObject({ 'environment.TIMEOUT': ['30s', '60s'], image: ['app:1', 'app:2'] });
+  expect(open['args']).toEqual([
+    ['--grace=1m', '--delay=1m'],
+    ['--grace=2m', OTHER_SECRET],
+  ]);
   expect(await changesIn(withMarkedVariables(state))).toEqual({
     ...open,
     'environment.TIMEOUT': [REDACTED, REDACTED],
