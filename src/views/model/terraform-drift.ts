@@ -1,6 +1,7 @@
 // The words of a drift report that compares with Terraform's states.
 
 import type { DriftEntry, DriftReport, InTerraform, TerraformPlace } from '../../core/documents/reports.ts';
+import type { GapReason } from '../../core/documents/unchecked-reasons.ts';
 import { groupBy } from '../../core/graph.ts';
 import { addressBeforeHiddenKey } from '../../core/secrets/instance-keys.ts';
 import { withoutPositions } from '../../core/value-paths.ts';
@@ -11,6 +12,7 @@ import type { Line } from './view.ts';
 
 const MOST_TARGETS = 3;
 const MOST_IGNORES = 20;
+const UNREAD_STATES: readonly GapReason[] = ['excluded_states', 'skipped_states', 'unread_states'];
 
 export const REFRESH_LIMIT = "infra can't see a change that Terraform has since refreshed into its state.";
 
@@ -52,6 +54,7 @@ export function terraformClosing(report: DriftReport, verbose = false): readonly
   const strangers = grants.some(({ isExtraMember }) => !isExtraMember)
     ? ['Terraform leaves a grant alone that no binding or policy covers. Revoke it, or add an _iam_member for it.']
     : [];
+  const lacksState = report.gaps?.some(({ reason }) => UNREAD_STATES.includes(reason));
   const entries = changed.some(({ remedies }) => remedies?.hasStranger)
     ? ['Terraform leaves an entry of a list alone that none of its resources has. Remove it, or add a resource for it.']
     : [];
@@ -60,6 +63,9 @@ export function terraformClosing(report: DriftReport, verbose = false): readonly
   return [
     REFRESH_LIMIT,
     ...strangers,
+    ...(strangers.length > 0 && lacksState
+      ? ['First look at the states that were not read: one may have the grant.']
+      : []),
     ...entries,
     ...byState.flatMap(([state, own]) => commandLines(state, own, report)),
     ...ignoreLines(report, verbose),

@@ -213,6 +213,14 @@ describe('beside a state', () => {
     expect(sent(cloud, 'acme-shop:getIamPolicy')).toBe(1);
   });
 
+  test('the advice to revoke a grant warns of a state that --exclude left out', async () => {
+    const cloud = await openOldProject();
+    const warning = 'states that were not read';
+    expect((await beside(cloud, BESIDE)).stdout).not.toContain(warning);
+    cloud.writeText('tf/iam.tfstate', stateOf([member({ project: 'acme-shop' })]));
+    expect((await beside(cloud, `${BESIDE} --exclude tf/iam.tfstate`)).stdout).toContain(warning);
+  });
+
   test('an entry that hides a sensitive project is accepted as it is printed', async () => {
     const cloud = await openOldProject();
     const values = { id: `${SHOP}/topics/orders`, project: 'acme-shop', name: 'orders' };

@@ -9,7 +9,16 @@ import {
   WHY,
 } from '../definition/terraform-attributes.ts';
 import { type ApiKind, type Collection, kindNames, mayOmitName } from '../generic/model/collections.ts';
-import { idsIn, kindsOfPath, lastId, parentNameOf, relativeName, showPattern, singular } from '../tables/names.ts';
+import {
+  idsIn,
+  kindsOfPath,
+  lastId,
+  ownerOf,
+  parentNameOf,
+  relativeName,
+  showPattern,
+  singular,
+} from '../tables/names.ts';
 import { serviceNames, tableOf, versionsOf } from '../tables/tables.ts';
 import { definitionOf } from './argument-table.ts';
 import { IDS_AS_NAMES, SERVICES, TYPES } from './service-rules.ts';
@@ -150,6 +159,7 @@ export function grantedName(type: string, attributes: Attributes): string {
 function wholeName(api: ApiKind, text: string): string | null {
   if (api.byName(text) !== undefined) return text;
   const ids = text.split('/');
+  if (ownerOf(text) !== '') return null;
   const short = api.collections().find(({ pattern }) => ids.length > 1 && pattern.split('*').length === ids.length + 1);
   return short?.pattern.replaceAll('*', () => ids.shift() ?? '') ?? null;
 }

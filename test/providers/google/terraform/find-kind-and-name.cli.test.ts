@@ -62,3 +62,9 @@ test.each([
     expect(JSON.stringify(playbook).replaceAll(/\{\{ [\w.]*project \}\}/g, project)).toContain(`${name || id}"`);
   }
 });
+
+test("a grant whose id is another kind's name is left out, and not put on a resource of mixed-up ids", async () => {
+  const values = { project: null, database: 'x', ...FORMS.member(`${P}/x`) };
+  const { leftOut } = await translate(state(resource('spanner_database_iam_member.x', values)));
+  expect(leftOut[WHY.incomplete]).toHaveLength(1);
+});
