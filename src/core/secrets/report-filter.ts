@@ -48,10 +48,11 @@ const PROSE: readonly RegExp[] = [
   /(schedule|cron|cron_?(expression|spec)|recurrence)$/i,
   /(description|display_?name|friendlyName|(^|\.)title)$/i,
   /(^|\.)((denial)?condition\.?expression|attributeCondition)$/i,
+  /(^|\.)condition(Threshold|Absent|MatchedLog)\.(filter|denominatorFilter)$/,
 ];
-/** The filters of logs and alerts. It is tested with the resource's type and the field's path. */
-const FILTER = /^logging\..*[ .]filter$|^monitoring\.alertPolicies .*[fF]ilter$|[ .]conditionMatchedLog\.filter$/;
-const RECORD_DATA = /^dns\.\S+ (.*\.)?rrdatas$|^dns_record_set data$/;
+/** These two are tested with the resource's type and the field's path. */
+const LOG_FILTER = /^logging\..*[ .]filter$/;
+const RECORD_DATA = /[ .]rrdatas$|^dns_record_set data$/;
 const URL_PARTS = /^([a-z][a-z\d+.:-]*:\/\/)(?:[^/?#\s]*@)?((?:[\w.*-]+|\[[\da-f:]+\])(?::\d+)?)([/?#].*)?$/i;
 const LINK_OR_SCOPE =
   /^(gs|bq|s3|principal|principalSet):\/\/|^https:\/\/[\w.-]+\.googleapis\.com\/(auth|([\w-]+\/){0,3}(projects|folders|organizations|billingAccounts|locations|b))\/[^#]*$/;
@@ -72,7 +73,8 @@ export function reportFilter(
   resource: Json = null,
 ): ReportFilter {
   const isNamed = (keys: Keys) => resourceType !== null && catalogue?.namesField(resourceType, keys) === true;
-  const isProse = (path: string) => PROSE.some((field) => field.test(path)) || FILTER.test(`${resourceType} ${path}`);
+  const isProse = (path: string) =>
+    PROSE.some((field) => field.test(path)) || LOG_FILTER.test(`${resourceType} ${path}`);
   /** By each text that was met: how it is shown. One that any field shows is no secret in a sentence. */
   const forms = new Map<string, string>();
   const noted = (text: string, shown: string) => {
