@@ -65,6 +65,10 @@ export const PROVIDERS = {
     "`--who` can't say who made a change, because it could not read Google's Admin Activity log or a Yandex resource's operations. In JSON, `changed_by` is null.",
   ),
   GRANTS_UNCHECKED: warn("A resource's grants are unchecked", "`--grants` could not read the resource's IAM policy."),
+  DANGERS_UNCHECKED: warn(
+    "An unmanaged resource's grants are unchecked",
+    "`orphans --unmanaged` could not read a finding's policy, so it can't say whether the resource is open to others.",
+  ),
   METADATA_UNCHECKED: warn(
     "A machine's metadata is unchecked",
     '`yc compute instance get --full` failed, so infra would not notice an added SSH key or an opened serial console.',

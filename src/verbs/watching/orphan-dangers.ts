@@ -1,6 +1,8 @@
 // An unmanaged resource gets the dangers that a plan would give its create, with those of its grants.
 import { type Danger, dangersBetween, described, ranked } from '../../core/changes/dangers.ts';
 import type { FieldGrant } from '../../core/changes/field-dangers.ts';
+import { hintOf } from '../../core/command-hints.ts';
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { OrphanDanger, UnmanagedEntry } from '../../core/documents/authors-and-unmanaged.ts';
 import type { UncoveredGrant } from '../../core/documents/reports.ts';
 import { type Gap, gapsOf, namedGap } from '../../core/documents/unchecked-reasons.ts';
@@ -33,7 +35,7 @@ export async function withDangers(
   request: Request,
   { provider, watcher, all }: Cloud,
   resources: readonly FoundResource[],
-): Promise<readonly Judged[]> {
+): Promise<{ readonly resources: readonly Judged[]; readonly diagnostics: readonly Diagnostic[] }> {
   const known = new Map(request.known?.map((one) => [one.hash, one]));
   const leftOutPolicies = resources.flatMap(({ policies }) => policies);
   const query = { mine: [], all, leaveOut: null, leftOutPolicies, now: request.now };
@@ -46,7 +48,7 @@ export async function withDangers(
     .filter((owned) => owned.provider === provider)
     .flatMap(({ resourceType, lastDesired }) => catalogue?.grantsIn(resourceType, objectOf(lastDesired)) ?? [])
     .filter(({ isPublic }) => isPublic);
-  return resources.map((resource) => {
+  const judged = resources.map((resource) => {
     const { kind, policies } = resource;
     const fields = resource.fields();
     const ofFields = catalogue && kind !== null && fields !== null ? dangersBetween(catalogue, kind, [{}, fields]) : [];
@@ -69,6 +71,12 @@ export async function withDangers(
     ]);
     return { ...resource, dangers, hasUnreadDangers, lacksLastDangers: earlier !== undefined && last === undefined };
   });
+  // "Not checked" names each such resource, and one missing role is usually the cause for all.
+  const causes = found?.diagnostics.slice(0, 1) ?? [];
+  return {
+    resources: judged,
+    diagnostics: causes.map((why) => diagnostic('DANGERS_UNCHECKED', why.detail, { hint: hintOf(why) })),
+  };
 }
 
 /** A grant that `--grants` lists is no danger of its unmanaged project too. A public one stays, and ranks its resource first. */

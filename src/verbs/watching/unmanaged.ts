@@ -93,9 +93,10 @@ export async function findUnmanaged(request: UnmanagedRequest): Promise<FoundUnm
     if (found === undefined) return failedSearch(provider, diagnostic('UNSUPPORTED', 'This cloud has no search.'));
     cloudSearches.push({ ...found, provider });
     const priced = await pricedUnmanaged(request, { ...found, provider });
-    const resources = await withDangers(request, { provider, watcher: opened.provider.watcher, all }, priced);
+    const cloud = { provider, watcher: opened.provider.watcher, all };
+    const { resources, diagnostics } = await withDangers(request, cloud, priced);
     for (const entry of resources) readers.set(entry.finding, reader);
-    return { ...found, resources };
+    return { ...found, resources, diagnostics: [...found.diagnostics, ...diagnostics] };
   });
   const search = joinSearches(await Promise.all(searches));
   const {

@@ -90,6 +90,9 @@ test('a failed read of grants changes no exit code, and is tried again', async (
     ['b/acme-open'],
     expect.arrayContaining(['unread_dangers']),
   ]);
+  expect(failed.diagnostics).toMatchObject([
+    { code: 'DANGERS_UNCHECKED', severity: 'warning', detail: expect.stringMatching(/acme-open.*PERMISSION_DENIED/) },
+  ]);
   expect((await cloud.report(`${ORPHANS} --known old.json`)).code).toBe(0);
   cloud.emulator.clearFaults();
   const read = await cloud.report(`${ORPHANS} --known old.json`);

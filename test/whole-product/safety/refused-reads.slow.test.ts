@@ -145,6 +145,7 @@ function casesFor(reads: ReadonlySet<string>) {
 /** A refusal of these reads may go unnamed, as long as the run loses no claim by it. */
 const SPARE_READS: Readonly<Record<string, string>> = {
   'GET /v3/projects': 'Each project is then read by itself.',
+  [`GET /v3/${SHOP}`]: "If the caller's project can't use that API, a search learns the number from Service Usage.",
   [`GET /v1/${ACCOUNT}`]: "Few may read it, and the project's own link says whether billing works.",
 };
 
