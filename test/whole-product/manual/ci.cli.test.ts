@@ -221,10 +221,17 @@ async function changeByHand({ forge, night, byHand, editProdPolicy }: Team) {
   await byHand('compute', 'compute/v1/projects/acme-shop/global/firewalls', RULE);
   await byHand('sqladmin', 'v1/projects/acme-shop/instances/main/users', { name: 'eve', password: 'letmein' });
   await byHand('iam', 'v1/projects/acme-shop/serviceAccounts/intern@acme-shop.iam.gserviceaccount.com/keys', {});
+  await byHand(
+    'storage',
+    'storage/v1/projects/acme-shop/hmacKeys?serviceAccountEmail=intern@acme-shop.iam.gserviceaccount.com',
+    {},
+  );
+  const items = [{ key: 'serial-port-enable', value: 'true' }];
+  await byHand('compute', 'compute/v1/projects/acme-shop/setCommonInstanceMetadata', { items });
   await night();
   const [drift, orphans] = forge.issues.map(({ body }) => body);
   expect(drift).toMatch(/roles\/owner to serviceAccount:infra-apply-dev.*by admin/s);
-  for (const finding of ['(4)', 'firewalls/open', 'users/eve', '/keys/', 'by admin'])
+  for (const finding of ['(6)', 'firewalls/open', 'users/eve', '/keys/', '/hmacKeys/', 'serial console on', 'by admin'])
     expect(orphans).toContain(finding);
 }
 
