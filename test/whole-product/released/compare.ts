@@ -40,7 +40,8 @@ export function differences(released: unknown, now: unknown, place = ''): readon
     if (!Array.isArray(now)) return [`${place}: no list`];
     if (place.endsWith('diagnostics')) return missingCodes(released, now, place);
     const length = released.length === now.length ? [] : [`${place}: ${released.length} became ${now.length}`];
-    return [...length, ...released.flatMap((item, index) => differences(item, now[index], `${place}[${index}]`))];
+    const common = released.slice(0, now.length);
+    return [...length, ...common.flatMap((item, index) => differences(item, now[index], `${place}[${index}]`))];
   }
   if (isObject(released)) {
     if (!isObject(now)) return [`${place}: no object`];
