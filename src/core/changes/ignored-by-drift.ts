@@ -10,6 +10,12 @@ export const LEFT_OUT = {
 } as const;
 
 /**
+ * The console's SSH keys expire within minutes. Anybody can give a key a distant expiry, to make it pass for one of
+ * those.
+ */
+export const LONGEST_LOGIN_MS = 24 * 60 * 60 * 1000;
+
+/**
  * A part of a live resource that `drift` does not compare. The report lists it under "Not checked" if its reason is a
  * `GapReason`, and otherwise under "Left out".
  */

@@ -1,4 +1,4 @@
-import { LEFT_OUT } from '../../core/changes/ignored-by-drift.ts';
+import { LEFT_OUT, LONGEST_LOGIN_MS } from '../../core/changes/ignored-by-drift.ts';
 import { FORMAT_VERSION } from '../../core/documents/enums.ts';
 import type { LeftOut } from '../../core/documents/inventory.ts';
 import { countVerdicts, type DriftEntry, type DriftReport } from '../../core/documents/reports.ts';
@@ -8,12 +8,6 @@ import { secretsGap } from '../../core/secrets/uncompared-secrets.ts';
 import { nameInUrn } from '../../core/steps/address.ts';
 import type { Check } from './check.ts';
 import type { CheckRequest } from './request.ts';
-
-/**
- * The console's SSH keys expire within minutes. Anybody can give a key a distant expiry, to make it pass for one of
- * those.
- */
-const LONGEST_LOGIN_MS = 24 * 60 * 60 * 1000;
 
 /** The reasons whose words alone don't tell which inputs are meant. */
 const OF_INPUTS: readonly GapReason[] = ['unrecorded_fields', 'assigned_values', 'unsure_fields'];

@@ -28,8 +28,13 @@ export function sshKey(user: string) {
   return { line, material, fingerprint: sshFingerprint(line) ?? '' };
 }
 
+export function expiringKey(inMinutes: number): string {
+  const expireOn = new Date(Date.now() + inMinutes * 60_000).toISOString().replace(/\.\d+Z/, '+0000');
+  return `eve:ssh-ed25519 ${sshKey('eve').material} google-ssh ${JSON.stringify({ userName: 'eve@acme.example', expireOn })}`;
+}
+
 /** The key that a login from the console adds. */
-export const LOGIN_KEY = `eve:ssh-ed25519 ${sshKey('eve').material} google-ssh {"userName":"eve@acme.example","expireOn":"2027-01-01T00:00:00+0000"}`;
+export const LOGIN_KEY = expiringKey(5);
 
 export function changing(cloud: Cloud, person = 'bob') {
   const call = (line: string, body?: object) => byHand(cloud, person, line, body);

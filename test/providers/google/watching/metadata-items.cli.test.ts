@@ -3,7 +3,14 @@ import { openNightsOf } from '../../../support/ci/nights.ts';
 import { google } from '../../../support/cloud/playbooks.ts';
 import { rewinding } from '../../../support/cloud/shared-set-up.ts';
 import { cleanUp, ORDERS } from '../../../support/scenes/old-project.ts';
-import { changing, itemName, LOGIN_KEY, PROJECT, sshKey } from '../../../support/scenes/project-defaults.ts';
+import {
+  changing,
+  expiringKey,
+  itemName,
+  LOGIN_KEY,
+  PROJECT,
+  sshKey,
+} from '../../../support/scenes/project-defaults.ts';
 import { beside, reportBeside, stateOf, stored } from '../../../support/scenes/terraform-states.ts';
 import { names } from '../../../support/scenes/unmanaged.ts';
 import { openShop, SHOP } from '../../../support/scenes/watching.ts';
@@ -45,6 +52,19 @@ test('only the items that open machines are findings', async () => {
       text: `SSH key ${key}`,
     })),
   });
+});
+
+test('a key with more than a day to go is a lasting one, and a later expiry is no news', async () => {
+  const { cloud, set } = await shop();
+  const { night } = await openNightsOf('github', cloud);
+  await set({ 'ssh-keys': expiringKey(23 * 60) });
+  expect(await night('orphans')).toEqual(QUIET);
+  await set({ 'ssh-keys': expiringKey(25 * 60) });
+  const { told } = await night('orphans');
+  expect(told).toEqual([expect.stringContaining(sshKey('eve').fingerprint)]);
+  expect(told.join()).not.toContain('eve@');
+  await set({ 'ssh-keys': expiringKey(1e7) });
+  expect(await night('orphans')).toEqual(QUIET);
 });
 
 test('no report, import or clean-up shows a key, its user or a script', async () => {

@@ -1,6 +1,6 @@
 // The metadata items that let people into a machine. No key, user or comment is shown or stored.
 import { asSet, type FoundFields, fingerprint, isAtOrBelow, type Setting } from '../../../../core/changes/baseline.ts';
-import type { Omission } from '../../../../core/changes/ignored-by-drift.ts';
+import { LONGEST_LOGIN_MS, type Omission } from '../../../../core/changes/ignored-by-drift.ts';
 import { valueAt, withValue } from '../../../../core/value-paths.ts';
 import { type Json, type JsonObject, listOf, objectOf, omit, textAt } from '../../../../core/values/value.ts';
 import { sshFingerprint } from '../../../kit/ssh-keys.ts';
@@ -101,15 +101,18 @@ export function asKeyRing(value: string): FoundFields {
   };
 }
 
-/** The lasting keys in the value of a metadata item, as a baseline has them. */
+/**
+ * The keys in the value of a metadata item, as a baseline has them. It has no key with an expiry, however distant: the
+ * mark of an unchanged item must not change with the time.
+ */
 export function markOfKeys(value: string): Json {
-  const marks = new Set(lastingKeysIn(value).map(markOf));
+  const marks = new Set(linesOf(value).flatMap((line) => (expiryOf(line) === null ? markOf(line) : [])));
   return marks.size === 0 ? 0 : asSet([...marks]);
 }
 
-/** The lines of a metadata item's value that do not expire. */
-export function lastingKeysIn(value: string): readonly string[] {
-  return linesOf(value).filter((line) => expiryOf(line) === null);
+/** The lines of a metadata item's value that never expire, or later than a login's key would. */
+export function lastingKeysIn(value: string, now: number): readonly string[] {
+  return linesOf(value).filter((line) => (expiryOf(line) ?? Number.POSITIVE_INFINITY) > now + LONGEST_LOGIN_MS);
 }
 
 /** OpenSSH's fingerprint of each public key, by its mark. */

@@ -33,7 +33,7 @@ async function read(project: string, reads: Reads): Promise<Answer<readonly (Liv
 function openingOf(item: JsonObject): Opening | null {
   const [key, value] = [textAt(item, 'key'), textAt(item, 'value')];
   const opening = (summary: string, danger: OrphanDanger) => ({ summary, dangers: [danger] });
-  if (SSH_ITEMS.includes(key)) return openingOfKeys(lastingKeysIn(value));
+  if (SSH_ITEMS.includes(key)) return openingOfKeys(lastingKeysIn(value, Date.now()));
   if (STARTUP_SCRIPT.test(key) && value.trim() !== '')
     return opening('start-up script', { kind: 'new-code', text: "the project's machines run it at each boot" });
   if (switchIn([item], 'serial-port-enable') === 'TRUE')
