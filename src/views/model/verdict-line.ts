@@ -20,7 +20,7 @@ const WORDS: Readonly<Record<GapReason, (number: number, names: readonly string[
     `the results of other steps in ${count(number, 'resource or output', 'resources or outputs')}`,
   unread_members: (number) => `${count(number, 'list')} of members that no step declares, such as a group's machines`,
   unread_policies: (number, names) =>
-    `the grants of ${count(number, 'resource')} whose policy could not be read${names.length === 0 ? '' : ` (${shortList(names)})`}`,
+    `the grants of ${count(number, 'resource')} (${names.length === 0 ? '' : `${shortList(names)}; `}a policy, a state or the event log could not be read)`,
   unread_references: (number, names) =>
     `${count(number, 'reference')} whose resource could not be read (${shortList(names)})`,
   unread_catalogues: (number, names) =>

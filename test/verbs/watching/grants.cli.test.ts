@@ -241,7 +241,8 @@ describe('beside a state', () => {
       cloud.writeText(file, '{ "version": \n{}\n');
       const { grants, not_checked } = await reportBeside(cloud, BESIDE);
       expect(grants).toEqual([]);
-      expect(not_checked).toContainEqual(expect.objectContaining({ text: expect.stringContaining(`(${SHOP})`) }));
+      const text = expect.stringContaining(`(${SHOP}; a policy, a state or the event log could not be read)`);
+      expect(not_checked).toContainEqual(expect.objectContaining({ text }));
     },
   );
 
