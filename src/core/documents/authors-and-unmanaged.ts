@@ -54,6 +54,8 @@ export interface UnmanagedEntry
   readonly canBeUsed?: boolean | undefined;
   /** Its cloud allows a delete only once a stack has imported it. Not part of the JSON. */
   readonly needsImport?: boolean;
+  /** No clean-up deletes it, even after an import. Not part of the JSON. */
+  readonly isUndeletable?: boolean;
   /** Its project or folder. Not part of the JSON. */
   readonly home?: string;
   /** The cloud's own id of it, which `name` may not be. Not part of the JSON. */
@@ -80,6 +82,8 @@ export interface FailedList {
   readonly why: string | null;
   /** The searched project has not enabled the API. The users of its other resources still count as checked. */
   readonly isOfUnusedApi?: boolean;
+  /** The only kinds that its resources can use. Default: they may use anything. */
+  readonly usedKinds?: readonly string[] | undefined;
 }
 
 /** The result of `orphans --unmanaged`. */

@@ -1,6 +1,6 @@
 // Who uses an unmanaged resource. The graph of uses answers, over a model in which the states' resources and the
 // unmanaged ones stand beside the log's, as if a stack had adopted them.
-import type { ResourceUser } from '../../core/documents/authors-and-unmanaged.ts';
+import type { FailedList, ResourceUser } from '../../core/documents/authors-and-unmanaged.ts';
 import { append, compareText, groupBy } from '../../core/graph.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';
 import type { Owned } from '../../core/log/fold.ts';
@@ -46,6 +46,11 @@ interface Holder {
   readonly user: KnownUser;
 }
 
+/** A list or a read that has failed, and may hide a user. */
+interface Unread extends Pick<FailedList, 'usedKinds'> {
+  readonly place: string | null | undefined;
+}
+
 /** An unmanaged resource as the model has it. */
 export interface Unowned {
   readonly key: ResourceKey;
@@ -63,8 +68,8 @@ export class UnmanagedUses {
   /** The findings, with their parts and the ignored resources. One that infra has no kind for is missing. */
   readonly unowned: ReadonlyMap<FoundResource, Unowned>;
   readonly #users = new Map<ResourceKey, KnownUser[]>();
-  /** The projects or folders in which a list or a read has failed. Null stands for all. */
-  readonly #unread: ReadonlySet<string | null | undefined>;
+  /** The failed lists and reads, by project or folder. Null stands for all. */
+  readonly #unread: ReadonlyMap<string | null | undefined, readonly Unread[]>;
 
   constructor(owners: Owners, { resources, ignored = [], homes = [], failedLists = [] }: UnmanagedSearch) {
     const { catalogues, log, inStates } = owners;
@@ -84,11 +89,12 @@ export class UnmanagedUses {
     const openIntents = new Map(log.openIntents.map((open) => [open.intent.urn, open]));
     this.graph = useGraph({ ownership: this.ownership, stackRows: log.stackRows, openIntents });
     this.graph.addCandidates([...adopted.map(({ owned, usage }) => ({ ...owned, live: usage.live })), ...along]);
-    this.#unread = new Set([
-      ...failedLists.flatMap(({ place, isOfUnusedApi }) => (isOfUnusedApi ? [] : [place])),
-      ...all.filter(({ isUnread }) => isUnread).map(({ home }) => home),
-      ...(log.diagnostics.some(({ hidesFacts }) => hidesFacts) ? [null] : []),
-    ]);
+    const unread: readonly Unread[] = [
+      ...failedLists.filter(({ isOfUnusedApi }) => !isOfUnusedApi),
+      ...all.filter(({ isUnread }) => isUnread).map(({ home }) => ({ place: home })),
+      ...(log.diagnostics.some(({ hidesFacts }) => hidesFacts) ? [{ place: null }] : []),
+    ];
+    this.#unread = groupBy(unread, ({ place }) => place);
     this.#addFamilies();
     this.#findUsers();
   }
@@ -115,8 +121,9 @@ export class UnmanagedUses {
 
   readonly #urns = lazily(() => new Set([...this.unowned.keys()].map(({ urn }) => urn)));
 
-  areUsersChecked({ found, usage }: Unowned): boolean {
-    return !usage.hasUnseenUsers && !this.#unread.has(null) && !this.#unread.has(found.home);
+  areUsersChecked({ found, owned, usage }: Unowned): boolean {
+    const mayHideUser = ({ usedKinds }: Unread) => usedKinds?.includes(owned.resourceType) ?? true;
+    return !usage.hasUnseenUsers && ![null, found.home].some((place) => this.#unread.get(place)?.some(mayHideUser));
   }
 
   /** The resources that its delete takes along: its contents, and others such as a machine's disks. */

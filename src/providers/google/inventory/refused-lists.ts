@@ -2,6 +2,7 @@
 
 import { hintOf } from '../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
+import type { FailedList } from '../../../core/documents/authors-and-unmanaged.ts';
 import { compareText, groupBy } from '../../../core/graph.ts';
 import type { Survey } from '../definition/listing.ts';
 import { idOf } from '../names.ts';
@@ -11,7 +12,7 @@ import { ownerOf, projectOf } from '../tables/names.ts';
 import { consumerOf, deniedPermission } from '../transport/failure-details.ts';
 import { enableCommand } from '../transport/gcloud-command.ts';
 
-export interface RefusedList {
+export interface RefusedList extends Pick<FailedList, 'usedKinds'> {
   /** Null for the search of Cloud Asset Inventory, which stands for all kinds. */
   readonly kind: string | null;
   readonly place: string;

@@ -16,6 +16,8 @@ import {
   kindsOfDefaults,
   OF_ORGANIZATION,
   SEARCHED_KINDS,
+  USED_KINDS,
+  USED_KINDS_BESIDE_SEARCH,
 } from '../services/cloudasset/cloudasset.ts';
 import { ownerOf } from '../tables/names.ts';
 import { auditNamesOf, isContents, serviceOfContainer } from './audit-name-index.ts';
@@ -60,7 +62,8 @@ export async function assetsOf(scope: string, survey: Survey): Promise<ScopeAsse
     if (page.kind === 'failed' && isRefused(page)) return withoutSearch(scope, survey, page);
     found.push(...given(page, `The assets of ${scope}`).map((result) => assetOf(result, scope, survey.listedWithId)));
   }
-  const listed = await listedAssets([...new Set([...LISTED_BESIDE_SEARCH, ...kindsOfDefaults(found)])], survey);
+  const kinds = [...new Set([...LISTED_BESIDE_SEARCH, ...kindsOfDefaults(found)])];
+  const listed = await listedAssets(kinds, survey, USED_KINDS_BESIDE_SEARCH);
   const uncovered = kindsBesides(scope, [...SEARCHED_KINDS, ...LISTED_BESIDE_SEARCH]);
   return {
     assets: [...withApiNames(found), ...listed.assets],
@@ -106,7 +109,7 @@ function assetOf(result: JsonObject, scope: string, withId: (name: string) => st
 }
 
 async function withoutSearch(scope: string, survey: Survey, search: FailedRead): Promise<ScopeAssets> {
-  const listed = await listedAssets(LISTED_WITHOUT_SEARCH, survey);
+  const listed = await listedAssets(LISTED_WITHOUT_SEARCH, survey, USED_KINDS);
   const containers = survey.containers.map((name) => plainAsset(serviceOfContainer(name), name, name, NOTHING));
   const unlisted = kindsBesides(scope, ['folder', 'project', ...IN_DEPTH]);
   // Once it is enabled, the search finds further kinds, and each finding is read through its own API.
@@ -119,11 +122,12 @@ async function withoutSearch(scope: string, survey: Survey, search: FailedRead):
   };
 }
 
-async function listedAssets(kinds: readonly string[], survey: Survey): Promise<ScopeAssets> {
+async function listedAssets(kinds: readonly string[], survey: Survey, used: typeof USED_KINDS): Promise<ScopeAssets> {
   const finder = new GenericFinder(survey, false);
   const items = (await Promise.all(kinds.map((kind) => finder.find(kind)))).flat();
   const assets = items.map((item) => ({ ...assetOfFound(item), name: survey.listedWithId(item.name), listed: item }));
-  return { assets, notSearched: finder.notSearched, refused: finder.refused };
+  const refused = finder.refused.map((list) => ({ ...list, usedKinds: used[list.kind ?? ''] }));
+  return { assets, notSearched: finder.notSearched, refused };
 }
 
 /** The kinds that a search of the scope is asked for, less those that it has `covered`. `--grants` reads the grants. */

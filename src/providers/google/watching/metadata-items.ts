@@ -16,5 +16,7 @@ export async function openingItems(survey: Survey) {
     const items = (await finder.isUnused(service, home, answer)) ? null : finder.accept(answer, kind, home);
     return (items ?? []).map((item) => ({ ...item, asset: plainAsset(service, item.name, home, {}) }));
   });
-  return { kind, items: found.flat(), notSearched: finder.notSearched, refused: finder.refused };
+  // An item's value is kept from the graph of uses, so even a read item is no user.
+  const refused = finder.refused.map((list) => ({ ...list, usedKinds: [] }));
+  return { kind, items: found.flat(), notSearched: finder.notSearched, refused };
 }

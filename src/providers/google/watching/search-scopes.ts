@@ -59,7 +59,7 @@ export async function trySearch(around: Around['around'], reads: Reads): Promise
 }
 
 /** An API that a searched project does not use is nothing to tell, unless that may be the caller's own project. */
-function failedList({ kind, place, why, disabled }: RefusedList): FailedList {
+function failedList({ kind, place, why, disabled, usedKinds }: RefusedList): FailedList {
   const home = homeOf(place);
   const isUntold = disabled?.isCallers === 'unknown';
   return {
@@ -67,6 +67,7 @@ function failedList({ kind, place, why, disabled }: RefusedList): FailedList {
     place: home,
     why: isUntold ? null : why.detail,
     isOfUnusedApi: isUntold || (home !== null && disabled?.project === idOf(home)),
+    usedKinds,
   };
 }
 

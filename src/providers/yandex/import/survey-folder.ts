@@ -64,7 +64,7 @@ export async function surveyAll(reads: Reads): Promise<Survey<Listed> & Pick<Mad
   const [declarable, further, apiKeys] = await together([
     surveyReadable(reads),
     together(OTHER_KINDS.map((kind) => surveyIfReadable(kind, () => others(kind)))),
-    surveyIfReadable(API_KEYS, async () => listApiKeys(reads.yc, await accounts())),
+    surveyIfReadable(API_KEYS, async () => listApiKeys(reads.yc, await accounts()), ['service_account']),
   ]);
   const survey = joinSurveys<Listed>([declarable, ...further, apiKeys]);
   const { ids, provenIds, doubts } = await findMade(reads, others, survey.lives);
@@ -95,13 +95,14 @@ async function surveyReadable(reads: Reads): Promise<Survey> {
 async function surveyIfReadable<Resource>(
   { kind, plural }: KindDefinition | OtherKind,
   list: () => Promise<readonly Resource[]>,
+  usedKinds?: FailedList['usedKinds'],
 ): Promise<Survey<Resource>> {
   const listed = await discovery(list);
   if (listed.kind !== 'failed') return { lives: listed.found, notSearched: [] };
   return {
     lives: [],
     notSearched: [`${plural} (${listed.why.code})`],
-    failedLists: [{ kind, why: listed.why.detail }],
+    failedLists: [{ kind, why: listed.why.detail, usedKinds }],
   };
 }
 

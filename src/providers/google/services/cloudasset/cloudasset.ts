@@ -75,6 +75,17 @@ export const ALWAYS_LISTED: readonly string[] = [
   'compute.networks.peerings',
 ];
 
+/** By kind, all that its resources can use. Any other kind may use anything. */
+export const USED_KINDS: Readonly<Record<string, readonly string[]>> = {
+  'storage.hmacKeys': ['iam.serviceAccounts'],
+};
+
+/** The same beside the search, which finds the firewall rules itself. Their list then only serves the default rules. */
+export const USED_KINDS_BESIDE_SEARCH: typeof USED_KINDS = {
+  ...USED_KINDS,
+  'compute.firewalls': ['compute.networks', 'iam.serviceAccounts'],
+};
+
 /** Matches the kinds, and their APIs, that a project may have while the API is off there. The console makes them so. */
 export const MADE_WITHOUT_API =
   /^(apikeys|cloudresourcemanager|essentialcontacts|iam|logging|orgpolicy|sqladmin|storage)\./;
