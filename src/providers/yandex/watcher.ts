@@ -221,6 +221,7 @@ function foundResource(live: Listed, folder: SearchedFolder): FoundResource {
     billedFields: () => billedFieldsOf(live),
     parts: bootDisks.filter((disk) => disk.id === fields['boot_disk_id']).map((disk) => foundResource(disk, folder)),
     policies: policiesOn(live),
+    isUndeletable: !isDeclarable(live),
     usage: () => usageOf(live),
   };
 }

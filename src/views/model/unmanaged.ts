@@ -51,7 +51,7 @@ export function unmanagedWaysOut(report: UnmanagedReport, hasStates: boolean): r
     ...(further > 0 ? [`Do the same for ${count(further, 'more scope')}.`] : []),
   ];
   return [
-    ...new Set(resources.map(wayToDelete)),
+    ...new Set(resources.filter(({ isUndeletable }) => !isUndeletable).map(wayToDelete)),
     'To keep one as it is, list its URN under ignore in infra.yaml.',
     ...(hasStates ? ['To import them into Terraform, add --out imports.tf, which writes the import blocks.'] : []),
     ...(hasImports ? imports : []),

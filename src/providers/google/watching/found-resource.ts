@@ -4,7 +4,9 @@ import { VARIANT_FIELDS } from '../../../core/documents/authors-and-unmanaged.ts
 import { objectOf, omit, textAt } from '../../../core/values/value.ts';
 import { reportedLabels, summaryOf } from '../../kit/summary.ts';
 import type { FoundResource } from '../../watcher-port.ts';
+import { Resource } from '../generic/model/resource.ts';
 import { withoutSecrets } from '../generic/secrets/live-secrets.ts';
+import { hasDelete } from '../generic/write/in-place-changes.ts';
 import { isContainer, policyResource, takesGrants } from '../iam/requests.ts';
 import { shownLabels } from '../inventory/generic-steps.ts';
 import { creationTimeIn } from '../read-kit/creation-time.ts';
@@ -42,8 +44,14 @@ export function foundResource(found: Unmanaged): FoundResource {
     labels,
     dangers,
     isUnread,
+    isUndeletable: isUndeletable(found),
     usage: () => usageOf(found, labels),
   };
+}
+
+function isUndeletable({ urn, name, live }: Unmanaged): boolean {
+  if (urn === null || isContainer(name)) return true;
+  return live !== undefined && !hasDelete(new Resource(live.list.collection, { name }));
 }
 
 /** An account's key has no creation time, but says since when it is valid. */

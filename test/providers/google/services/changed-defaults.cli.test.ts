@@ -112,6 +112,16 @@ test('no clean-up deletes the default sink or bucket, and an import gives them s
   expect(playbook).toMatch(/retentionDays: 1\b.*disabled: true/s);
 });
 
+test('the report advises a clean-up only if that can delete some finding', async () => {
+  const { cloud, edit } = await shop();
+  const printed = async () => (await cloud.run(ORPHANS.split(' '))).stdout;
+  await edit.sink({ disabled: true });
+  await edit.logBucket({ retentionDays: 1 });
+  expect((await printed()).match(/To (delete some|keep one)/g)).toEqual(['To keep one']);
+  await edit.metadata({ 'enable-oslogin': 'FALSE' });
+  expect(await printed()).toContain('To delete some');
+});
+
 test('a further change is news, a failed list ends nothing, and an undo ends in silence', async () => {
   const { cloud, edit } = await shop();
   const { night, forge } = await openNightsOf('github', cloud);
