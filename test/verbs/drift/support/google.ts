@@ -28,6 +28,8 @@ const DEEPEST = 4;
 const GUIDE = readFileSync(join(ROOT, 'docs/reference/drift.md'), 'utf8');
 const PERIMETERS = 'accesscontextmanager.accessPolicies.servicePerimeters';
 const OTHER_FOLDER = 'folders/900';
+/** Google takes no condition on these. */
+const BASIC_ROLE = /^roles\/(owner|editor|viewer)$/;
 
 export async function openGoogleFixture(name: string): Promise<FixtureCloud> {
   const stateFile = join(temporaryFolder(), 'google.json');
@@ -113,7 +115,7 @@ function grantEdits({ last_desired: desired }: Owned, { policies, projectIds }: 
     role === desired['role'] && members.includes(member)
       ? editsAt(['policies', key, 'bindings', String(at)], {
           [`members.${members.indexOf(member)}`]: 'user:other@acme.example',
-          condition: { title: 'By hand', expression: 'true' },
+          ...(!BASIC_ROLE.test(role) && { condition: { title: 'By hand', expression: 'true' } }),
         })
       : [],
   );

@@ -1,0 +1,118 @@
+// Makes each edit of the drift tests in turn, and runs the undo as the report prints it.
+import { cpSync, readdirSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect } from 'vitest';
+import type { AnyCloud } from '../../../support/cloud/any-cloud.ts';
+import { selectionOf } from '../../../support/cloud/fixtures.ts';
+import { ROOT } from '../../../support/program/cli-process.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
+import { type Edit, edited, type Owned } from './edits.ts';
+import { openGoogleFixture } from './google.ts';
+import { printed } from './printed.ts';
+import { openYandexFixture } from './yandex.ts';
+
+/** It is wrong on purpose. */
+const LEFT_OUT = ['twelve-mistakes'];
+const ALL = readdirSync(join(ROOT, 'fixtures/playbooks')).filter((name) => !LEFT_OUT.includes(name));
+const WITH_STACKS = ['landing-zone', 'two-stages'];
+const ON_YANDEX = ALL.filter((name) => name.startsWith('yandex-'));
+
+/** Each group takes minutes, and has a test file of its own so that they run at once. */
+export const FIXTURES = {
+  google: ALL.filter((name) => ![...WITH_STACKS, ...ON_YANDEX].includes(name)),
+  stacks: WITH_STACKS,
+  yandex: ON_YANDEX,
+};
+
+type Change = { readonly urn: string; readonly kind: string; readonly edit: Edit };
+type Entry = { readonly urn: string; readonly drift: string; readonly known?: true };
+type Problem = { readonly severity: string; readonly code: string; readonly detail: string };
+type Step = {
+  readonly urn: string;
+  readonly outcome?: string;
+  readonly held: string | null;
+  readonly diagnostics: readonly Problem[];
+};
+type Outcome = { readonly steps?: readonly Step[]; readonly diagnostics: readonly Problem[] };
+
+/** Makes each kind of change by hand in a fixture's cloud, and runs the undo that `drift` prints. */
+export async function expectEachUndo(name: string): Promise<void> {
+  const fixture = await (name.startsWith('yandex-') ? openYandexFixture : openGoogleFixture)(name);
+  const { cloud } = fixture;
+  await cloud.confirm(`apply ${selectionOf(name)}`);
+  const { owned }: { owned: Owned[] } = await cloud.json('log owned');
+  const applied = structuredClone(fixture.state());
+  const changes = owned.flatMap((one) =>
+    fixture.editsOf(one, applied).map((edit) => ({ urn: one.urn, kind: kindOf(one, edit), edit })),
+  );
+
+  // `--known` hides one change, which the undo of another resource must leave.
+  const hidden = changes.findLast(({ edit }) => edit.keys.slice(-2).join() === 'labels,by-hand');
+  const state = hidden ? edited(applied, hidden.edit) : applied;
+  const drift = `drift ${selectionOf(name)} --strict`;
+  fixture.setState(structuredClone(state));
+  await cloud.run(`${drift} --out known.json`.split(' '));
+  const rewindLog = savedLog(cloud);
+
+  const kinds = new Map(changes.filter((one) => one !== hidden).map((one) => [one.kind, one]));
+  const results: Record<string, string> = {};
+  for (const change of kinds.values()) {
+    rewindLog();
+    fixture.setState(structuredClone(edited(state, change.edit)));
+    results[change.kind] = await undo(cloud, `${drift} --known known.json`, change);
+  }
+  expect(Object.entries(results).filter(([, result]) => !/^(ended|explained)/.test(result))).toEqual([]);
+  expect(Object.values(results)).toContain('ended');
+}
+
+/** Alike resources have the same kinds of change. */
+function kindOf({ resource_type: type }: Owned, { keys }: Edit): string {
+  const fields = keys.slice(2).filter((key) => !/^\d+$|^[a-z\d]{20}$|\//.test(key));
+  return `${type} ${fields.join('.')}`;
+}
+
+/** Returns a function that puts the log back. */
+function savedLog({ folder }: AnyCloud): () => void {
+  const [log, copy] = [join(folder, '.infra'), temporaryFolder()];
+  cpSync(log, copy, { recursive: true });
+  return () => {
+    rmSync(log, { recursive: true });
+    cpSync(copy, log, { recursive: true });
+  };
+}
+
+/** Returns `ended`, `explained`, or the fault. */
+async function undo(cloud: AnyCloud, drift: string, { urn }: Change): Promise<string> {
+  const { text, undo: commands } = await printed(cloud, `${drift} --out before.json`);
+  const before = newsIn(JSON.parse(cloud.readText('before.json')));
+  if (!before.includes(urn)) return 'the report does not list it';
+  let why = /No command undoes|The undo below does not cover/.exec(text)?.[0];
+  for (const command of commands) {
+    const plan: Outcome & { digest?: string | null } = await cloud.json(command);
+    why ??= objectionTo(urn, plan);
+    if (!plan.digest) continue;
+    const applied: Outcome = await cloud.json(`${command.replace('plan', 'apply')} --confirm ${plan.digest}`);
+    const written = applied.steps?.filter(({ outcome }) => outcome === 'changed' || outcome === 'deleted') ?? [];
+    const unlisted = written.filter((step) => !before.includes(step.urn));
+    if (unlisted.length > 0) return `it writes ${unlisted.map((step) => step.urn)}`;
+    const error = problemsOf(applied).find(({ severity }) => severity === 'error');
+    if (error && !why) return `the apply fails: ${error.code} ${error.detail}`;
+  }
+  if (!newsIn(await cloud.json(drift)).includes(urn)) return 'ended';
+  return why ? `explained: ${why}` : `it stays after ${commands}`;
+}
+
+function newsIn({ resources }: { resources: readonly Entry[] }): readonly string[] {
+  return resources.filter((one) => one.drift !== 'in_sync' && !one.known).map((one) => one.urn);
+}
+
+function problemsOf({ steps = [], diagnostics }: Outcome): readonly Problem[] {
+  return [...diagnostics, ...steps.flatMap((step) => step.diagnostics)];
+}
+
+/** The plan's reason not to put the resource back. */
+function objectionTo(urn: string, plan: Outcome): string | undefined {
+  const step = plan.steps?.find((one) => one.urn === urn);
+  const isObjection = ({ severity, code }: Problem) => severity === 'error' || code === 'NOT_REVERTED';
+  return step?.held ?? step?.diagnostics.find(isObjection)?.code;
+}
