@@ -149,13 +149,8 @@ function isPlainPath(path: string): boolean {
   return path.split('/').every((segment) => PLAIN_SEGMENT.test(segment) || isPlainWord(segment));
 }
 
-/** A key of `for_each` is often made of several values, so each of its URLs is judged alone. */
-export function shownInstanceKey(key: string): string {
-  if (key.includes('://')) return key.replace(/[a-z][a-z\d]{0,30}:\/\/\S*/gi, shownTerm);
-  return key.startsWith('/') || isCredentialText(key) ? shownTerm(key) : key;
-}
-
-function shownTerm(text: string): string {
+/** A single word, name, path or URL, as a report shows it. */
+export function shownTerm(text: string): string {
   if (text.startsWith('/') && !FULL_NAME.test(text) && !isPlainPath(text)) return REDACTED;
   const isTerm = TERM.test(text) && text.search(FINGERPRINTS) < 0 && !isCredentialText(text);
   if (isTerm && (!text.includes('://') || LINK_OR_SCOPE.test(text))) return text;

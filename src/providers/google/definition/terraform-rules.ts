@@ -87,6 +87,8 @@ export interface WrittenType {
   readonly alsoCompared?: TypeRule['alsoCompared'];
   /** For `drift`: adds steps for what the resource rules out by not having it. */
   readonly withImplied?: (steps: readonly TranslatedStep[]) => readonly TranslatedStep[];
+  /** For `drift`: each step is an item with a `key` and a `value`. This attribute has the value, or a map of them. */
+  readonly itemsIn?: string;
   /** The resource consists only of its secret, so it can't be imported without that. */
   readonly needsSecret?: true;
   readonly implied?: TypeRule['implied'];

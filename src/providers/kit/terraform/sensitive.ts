@@ -1,6 +1,6 @@
 import { secretWords } from '../../../core/secrets/secret-words.ts';
 import { isJsonObject, type Json, mapMembers } from '../../../core/values/value.ts';
-import { memberOrNull, nonEmptyTextsIn } from './json.ts';
+import { memberOrNull } from './json.ts';
 
 /** Whether the provider's schema marks an attribute. Older states don't repeat those marks. */
 export type IsSensitive = (type: string, path: readonly string[]) => boolean;
@@ -37,12 +37,22 @@ function isPairList(value: Json): value is readonly Json[] {
   return Array.isArray(value) && value.every((item) => isJsonObject(item) && 'name' in item && 'value' in item);
 }
 
-/** The sensitive strings, each under the name of its attribute, map entry or pair. */
-export function markedIn(value: Json, mask: Json, name = ''): { readonly name: string; readonly text: string }[] {
+interface Marked {
+  /** Of its attribute, map entry or pair. */
+  readonly name: string;
+  readonly text: string;
+}
+
+/** The sensitive strings that are not empty. */
+export function markedIn(value: Json, mask: Json): readonly Marked[] {
+  return allMarkedIn(value, mask).filter(({ text }) => text !== '');
+}
+
+export function allMarkedIn(value: Json, mask: Json, name = ''): readonly Marked[] {
   if (typeof value !== 'object' || value === null)
-    return mask === true ? nonEmptyTextsIn(value).map((text) => ({ name, text })) : [];
+    return mask === true && typeof value === 'string' ? [{ name, text: value }] : [];
   return Object.entries(value).flatMap(([key, item]) => {
     const own = key === 'value' ? String(memberOrNull(value, 'name') ?? key) : key;
-    return markedIn(item, mask === true || memberOrNull(mask, key), Array.isArray(value) ? name : own);
+    return allMarkedIn(item, mask === true || memberOrNull(mask, key), Array.isArray(value) ? name : own);
   });
 }

@@ -15,7 +15,7 @@ import {
   textAt,
 } from '../../../core/values/value.ts';
 import { memberOrNull } from '../../kit/terraform/json.ts';
-import { markedIn } from '../../kit/terraform/sensitive.ts';
+import { allMarkedIn } from '../../kit/terraform/sensitive.ts';
 import { kindOf } from '../actions.ts';
 import { fieldKey, isUsual } from '../define-kind.ts';
 import type { Stored } from '../import/terraform-state.ts';
@@ -164,10 +164,12 @@ function secretsAmong(desired: JsonObject, { kind, instance }: Stored) {
     .fields.filter(({ mayHoldSecrets }) => mayHoldSecrets)
     .map(fieldKey);
   // A variable's short value, such as `true` or `128`, equals other settings by chance.
-  const marked = markedIn(instance.values, instance.sensitive).map(({ name, text }) => ({
-    text,
-    variable: free.some((field) => memberAt(desired, [field, name]) === text) ? name : null,
-  }));
+  const marked = allMarkedIn(instance.values, instance.sensitive)
+    .map(({ name, text }) => ({
+      text,
+      variable: free.some((field) => memberAt(desired, [field, name]) === text) ? name : null,
+    }))
+    .filter(({ text, variable }) => text !== '' || variable !== null);
   const isMarked = (text: string, keys: Keys) =>
     marked.some((one) =>
       one.text.length >= SHORTEST_COPY

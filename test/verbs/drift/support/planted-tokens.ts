@@ -21,9 +21,11 @@ export function textsOf(token: string, nearby: string) {
 }
 export type Texts = ReturnType<typeof textsOf>;
 
-/** Makes each resource of the state an instance of a `for_each` over URLs. */
-export function withKeys(state: string, { url }: Texts): string {
-  return withInstances(state, (instance) => ({ ...instance, index_key: url }));
+/** Makes each resource of the state an instance of a `for_each` over URLs, paths or queries. */
+export function withKeys(state: string, { url, path, term }: Texts): string {
+  const keys = [url, `partner:${path}`, `partner.acme.example/in?verify=${term}`, `partner.acme.example${path}`];
+  let count = 0;
+  return withInstances(state, (instance) => ({ ...instance, index_key: keys[count++ % keys.length] ?? url }));
 }
 
 /** Marks each set or map of variables as a whole, as Terraform does if one of them is sensitive. */

@@ -4,7 +4,8 @@ import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { OTHER_SECRET, REDACTED } from '../../../../src/core/values/redaction-marks.ts';
-import { openNights } from '../../../support/ci/nights.ts';
+import { memoryIn } from '../../../../src/forge/issue-memory.ts';
+import { openNights, readable } from '../../../support/ci/nights.ts';
 import { type Cloud, openCloudInside } from '../../../support/cloud/google.ts';
 import { google } from '../../../support/cloud/playbooks.ts';
 import { rewinding } from '../../../support/cloud/shared-set-up.ts';
@@ -84,6 +85,45 @@ test('a marked set of variables is compared: the report names each variable, and
   expect(JSON.stringify(report)).not.toMatch(/Canary|production|[36]0s/);
 });
 
+const markAt = (path: string) => ({
+  sensitive_attributes: [
+    path
+      .split('.')
+      .map((key) => (key === '0' ? { type: 'index', value: { value: 0 } } : { type: 'get_attr', value: key })),
+  ],
+});
+
+test.each(['env', 'env.0.value'])('a mark on %s hides addresses and members, stored or live', async (path) => {
+  const cloud = await shop();
+  const before = { HOST: '10.1.2.3', ...(path === 'env' && { RANGE: '10.2.0.0/16', ADMIN: 'user:ann@acme.example' }) };
+  const values = { id: SERVICE, project: 'acme-shop', template: [{ containers: containers(before) }] };
+  const state = stateOf([stored('cloud_run_v2_service.api', values, markAt(`template.0.containers.0.${path}`))]);
+  cloud.writeText('tf/a.tfstate', state);
+  const check = () => reportBeside(cloud, 'drift --from-terraform tf');
+  await deploy(cloud, before);
+  expect((await check()).code).toBe(0);
+  const { night, forge, log } = await openNights('github', cloud);
+  const hashes = [];
+  for (const [HOST, RANGE, ADMIN, ADDED] of [
+    ['10.9.9.9:5432', '768Mi', 'sandbox', '10.8.8.8'],
+    ['true', '10.7.0.0/16', '45s', '10.6.6.6'],
+  ] as const) {
+    await deploy(cloud, { HOST, ADDED, ...(path === 'env' && { RANGE, ADMIN }) });
+    const report = await check();
+    expect(changesOf(report).filter(([at]) => at !== variable('ADDED'))).toEqual(
+      Object.keys(before).map((name) => [`${variable(name)}.value`, REDACTED, OTHER_SECRET]),
+    );
+    await night();
+    const issues = forge.issues.map(({ body }) => readable(body));
+    expect([JSON.stringify(report), log(), ...issues].join()).not.toMatch(/\b10\.\d\.\d\.\d|768Mi|sandbox|"45s/);
+    hashes.push(
+      forge.issues.flatMap(({ body }) => memoryIn(body)?.findings ?? []).map(({ hash, live }) => [hash, live]),
+    );
+  }
+  expect(hashes[0]).toHaveLength(Object.keys(before).length + 1);
+  expect(hashes[1]).toEqual(hashes[0]);
+});
+
 test("without a mark, a variable with a secret's name is compared and hidden, and a harmless one is shown", async () => {
   const cloud = await shop();
   cloud.writeText('tf.json', SERVICE_STATE);
@@ -136,6 +176,73 @@ test("a marked item of a project's metadata, and an object's content, are compar
   };
   expect(await verdictsWith('Canary1')).toEqual(['in_sync', 'in_sync']);
   expect(await verdictsWith('Canary2')).toEqual(['modified', 'modified']);
+});
+
+test("a project's marked metadata is compared and judged item by item", async () => {
+  const [sam, eve] = ['sam', 'eve'].map((user) => `${user}:ssh-ed25519 AAAAC3NzaC1lZDI1NTE5${user}`);
+  const items = { 'enable-oslogin': 'TRUE', 'ssh-keys': sam, db: '10.1.2.3', mailer: 'Canary1', spare: '' };
+  const cloud = await openShop(
+    Object.entries(items).map(([key, value], at) =>
+      google(`item${at}`, 'compute.projects.metadata.ensure', { project: 'acme-shop', key, value }),
+    ),
+  );
+  const check = (metadata: object, mark = 'metadata') => {
+    cloud.writeText(
+      'tf.json',
+      stateOf([stored('compute_project_metadata.all', { id: 'acme-shop', metadata }, markAt(mark))]),
+    );
+    return reportBeside(cloud, DRIFT);
+  };
+  const quiet = await check(items);
+  expect([quiet.code, gapsOf(quiet)]).toEqual([0, { grants: 5 }]);
+
+  const edited = {
+    'enable-oslogin': 'FALSE',
+    'ssh-keys': `${sam}\n${eve}`,
+    db: '10.9.9.9',
+    mailer: 'Canary2',
+    spare: 'sandbox',
+  };
+  await byHand(cloud, 'ann', `POST compute compute/v1/${SHOP}/setCommonInstanceMetadata`, {
+    items: Object.entries(edited).map(([key, value]) => ({ key, value })),
+  });
+  const report = await check(items);
+  expect(report.summary.modified).toBe(5);
+  expect(JSON.stringify(report)).not.toMatch(/Canary|10\.\d\.\d|sandbox|TRUE|FALSE|AAAA/);
+  const { stdout } = await beside(cloud, DRIFT);
+  expect(stdout).toMatch(/Public access \(1\):\s+\S+ssh-keys/);
+  expect(stdout).toMatch(/Protection turned off \(1\):\s+\S+enable-oslogin/);
+  const ofOneMark = JSON.stringify(await check(items, 'metadata.spare'));
+  expect([ofOneMark.includes('FALSE'), ofOneMark.includes('sandbox')]).toEqual([true, false]);
+});
+
+test('a marked policy that cannot be compared stands under "Not checked"', async () => {
+  const cloud = await shop();
+  const list_policy = [{ allow: [{ values: ['Canary1'] }] }];
+  const values = {
+    id: 'acme-shop:gcp.resourceLocations',
+    project: 'acme-shop',
+    constraint: 'gcp.resourceLocations',
+    list_policy,
+  };
+  cloud.writeText('tf.json', stateOf([stored('project_organization_policy.it', values, sensitive('list_policy'))]));
+  const report = await reportBeside(cloud, DRIFT);
+  expect(gapsOf(report)).toMatchObject({ unconverted_resources: 1 });
+  expect(JSON.stringify(report)).not.toContain('Canary');
+});
+
+test('a marked address of a DNS record hides the live one', async () => {
+  const zone = `${SHOP}/managedZones/shop`;
+  const [id, name] = [`${zone}/rrsets/acme.example./A`, 'acme.example.'];
+  const cloud = await openShop([
+    google('zone', 'dns.managedZones.ensure', { name: zone, dnsName: name, description: 'Shop' }),
+    google('a', 'dns.managedZones.rrsets.ensure', { name: id, ttl: 60, rrdatas: ['10.9.9.9'] }),
+  ]);
+  const values = { id, project: 'acme-shop', managed_zone: 'shop', name, type: 'A', ttl: 60, rrdatas: ['10.1.2.3'] };
+  cloud.writeText('tf.json', stateOf([stored('dns_record_set.a', values, sensitive('rrdatas'))]));
+  const report = await reportBeside(cloud, DRIFT);
+  expect(changesOf(report)).toEqual([['rrdatas', REDACTED, REDACTED]]);
+  expect(JSON.stringify(report)).not.toMatch(/10\.\d\.\d/);
 });
 
 test("a project's marked billing account is compared, and hidden", async () => {
@@ -258,7 +365,7 @@ test('on Yandex, a marked map names its variable and hides no other field, and a
         name: 'app',
         image: 'app:2',
         args: ['--grace=2m', '--peer=Canary7'],
-        environment: { TIMEOUT: '60s', LIMIT: '128' },
+        environment: { TIMEOUT: '60s', LIMIT: '128', SPARE: '10.9.9.9', ADDED: '10.8.8.8' },
       },
     ],
   });
@@ -271,7 +378,7 @@ test('on Yandex, a marked map names its variable and hides no other field, and a
         {
           url: 'app:1',
           args: ['--grace=1m', '--delay=1m'],
-          environment: { TIMEOUT: '30s', LIMIT: '128', SIZE: '256' },
+          environment: { TIMEOUT: '30s', LIMIT: '128', SIZE: '256', SPARE: '' },
         },
       ],
     },
@@ -291,5 +398,9 @@ test('on Yandex, a marked map names its variable and hides no other field, and a
     ...open,
     'environment.TIMEOUT': [REDACTED, REDACTED],
     'environment.SIZE': [REDACTED, REDACTED],
+    'environment.SPARE': [REDACTED, REDACTED],
   });
+  expect((await cloud.run(`${DRIFT} --credential yc_profile --format json`.split(' '))).stdout).not.toMatch(
+    /10\.\d\.\d|60s/,
+  );
 });

@@ -1,6 +1,13 @@
+import { REDACTED } from '../../../../core/values/redaction-marks.ts';
 import { type JsonObject, objectOf } from '../../../../core/values/value.ts';
 import { objectsIn } from '../../../kit/terraform/json.ts';
-import { Attributes, isBlock, type TranslatedStep, Withheld, whole } from '../../definition/terraform-attributes.ts';
+import {
+  type Attributes,
+  isBlock,
+  type TranslatedStep,
+  Withheld,
+  whole,
+} from '../../definition/terraform-attributes.ts';
 import { answered, gone } from '../../definition/terraform-live-reads.ts';
 import { plainSteps, type WrittenType } from '../../definition/terraform-rules.ts';
 import { segment } from '../../names.ts';
@@ -25,12 +32,14 @@ export const PROJECT_TYPES: Readonly<Record<string, WrittenType>> = {
   },
   compute_project_metadata: {
     steps: metadataSteps,
+    itemsIn: 'metadata',
     withImplied: withProjectKeys,
     nameOf: itemNames,
     refresh: async (stored, reads) => ({ metadata: await projectMetadata(stored, reads) }),
   },
   compute_project_metadata_item: {
-    steps: (attributes) => [metadataStep(attributes, attributes.need('key', 'id'), attributes.secretText('value'))],
+    steps: (attributes) => [metadataStep(attributes, attributes.need('key', 'id'), itemValue(attributes, 'value'))],
+    itemsIn: 'value',
     nameOf: (attributes) => attributes.fill('projects/{project}/metadata/{key|id}'),
     refresh: async (stored, reads) => ({
       value: (await projectMetadata(stored, reads))[stored.need('key', 'id')] ?? gone(),
@@ -42,12 +51,17 @@ function metadataStep(attributes: Attributes, key: string, value: string): Trans
   return { action: METADATA_ACTION, input: { project: attributes.need('project'), key, value } };
 }
 
+/** A marked value that is empty arrives as null. */
+function itemValue(items: Attributes, key: string): string {
+  return items.isForComparison && items.take(key) === null ? REDACTED : items.secretText(key);
+}
+
 function metadataSteps(attributes: Attributes): TranslatedStep[] {
   const metadata = attributes.take('metadata');
   if (metadata instanceof Withheld) whole(metadata, 'metadata');
-  const items = new Attributes(isBlock(metadata) ? metadata : {});
+  const items = attributes.with(isBlock(metadata) ? metadata : {});
   return Object.keys(items.values).map((key) => ({
-    ...metadataStep(attributes, key, items.secretText(key)),
+    ...metadataStep(attributes, key, itemValue(items, key)),
     suffix: key,
   }));
 }

@@ -29,8 +29,8 @@ export interface Translated {
 
 /** A resource as `drift` compares it. */
 export interface Compared extends Translated {
-  /** The paths, without list positions, at which the steps have sensitive values in clear. */
-  readonly sensitive?: readonly string[];
+  /** By a step's suffix: the paths, without list positions, at which it has sensitive values in clear. */
+  readonly sensitive?: ReadonlyMap<string | undefined, readonly string[]>;
   /** By a step's suffix: the values that it hides. */
   readonly secrets?: ReadonlyMap<string | undefined, StoredFields['secrets']>;
 }

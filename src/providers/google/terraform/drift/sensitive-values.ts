@@ -3,7 +3,7 @@
 // - Any other value goes into the step, so that it is compared and judged as usual. The report hides it by its path.
 
 import { isAtOrBelow, isRelated } from '../../../../core/changes/baseline.ts';
-import { isInArguments, isInNamedValue } from '../../../../core/secrets/env-and-header-values.ts';
+import { isInArguments, isInNamedValue, isPlainWord } from '../../../../core/secrets/env-and-header-values.ts';
 import { Secret, STORED } from '../../../../core/secrets/secret.ts';
 import { redactedPlaces } from '../../../../core/secrets/secret-keys.ts';
 import { type Keys, mapLeaves, memberAt, placeText } from '../../../../core/value-paths.ts';
@@ -17,6 +17,7 @@ import {
   listOf,
   objectOf,
   omit,
+  textAt,
 } from '../../../../core/values/value.ts';
 import type { Instance, TerraformDocument } from '../../../kit/terraform/document.ts';
 import { type TranslatedStep, WHY } from '../../definition/terraform-attributes.ts';
@@ -30,7 +31,13 @@ import { draftAll, isGoogleResource, typeOf } from '../convert/translate-state.t
 import { WRITTEN_TYPES } from '../service-rules.ts';
 import { collectionOf } from './stored-fields.ts';
 
-export function withSensitiveValues(all: readonly Translated[], document: TerraformDocument): readonly Compared[] {
+/** `openedIn` gives the marked texts that the first conversion has got in clear. */
+export function withSensitiveValues(
+  converted: readonly Translated[],
+  document: TerraformDocument,
+  openedIn: (instance: Instance) => readonly string[],
+): readonly Compared[] {
+  const all = converted.map((one) => withMarksRestored(one, openedIn(one.instance)));
   const marked = new Set(all.filter(hasHiddenValue));
   if (marked.size === 0) return all;
   const twins = new Map<Instance, Instance>(document.instances.map((one) => [one, { ...one, sensitive: null }]));
@@ -49,6 +56,25 @@ export function withSensitiveValues(all: readonly Translated[], document: Terraf
   });
 }
 
+/**
+ * An opened text has lost its mark, so the live value in its place would be shown. That is only meant where it gives
+ * access, as a firewall's range does.
+ */
+function withMarksRestored(resource: Translated, opened: readonly string[]): Translated {
+  if (opened.length === 0) return resource;
+  const steps = resource.steps.map((step) => {
+    const { root, dangerous } = schemaOf(step, resource.instance);
+    const input = mapLeaves(step.input, (leaf, keys) => {
+      if (typeof leaf !== 'string' || !opened.includes(leaf)) return leaf;
+      const fields = fieldsOf(step.input, keys);
+      const isSetting = root?.has(keys[0] ?? '') && !dangerous.some((path) => isRelated(path, fields.join('.')));
+      return isSetting || isInNamedValue(fields) || isInArguments(fields) ? REDACTED : leaf;
+    });
+    return { ...step, input: objectOf(input) };
+  });
+  return { ...resource, steps };
+}
+
 function hasHiddenValue({ instance, attributes, steps }: Translated): boolean {
   const isMarked = (value: Json | undefined, mask: Json): boolean => {
     if (mask === true) return value != null;
@@ -63,7 +89,8 @@ function withValuesOf(clear: Translated, hidden: Translated): Compared {
   const type = typeOf(hidden.instance);
   const twinOf = ({ suffix }: TranslatedStep) => clear.steps.find((one) => one.suffix === suffix);
   // The other types' inputs are not the paths that a report has.
-  const hasPaths = isGeneric(type) || WRITTEN_TYPES.get(type)?.container !== undefined;
+  const { container, itemsIn } = WRITTEN_TYPES.get(type) ?? {};
+  const hasPaths = isGeneric(type) || container !== undefined || itemsIn !== undefined;
   const parts = hidden.steps.map((step) => {
     const whole = twinOf(step);
     if (whole === undefined) return { step, sensitive: [], secrets: new Map() };
@@ -84,7 +111,7 @@ function withValuesOf(clear: Translated, hidden: Translated): Compared {
     ...hidden,
     attributes: isWhole ? clear.attributes : hidden.attributes,
     steps: parts.map(({ step }) => step),
-    sensitive: [...new Set([...parts.flatMap(({ sensitive }) => sensitive), ...doubts])],
+    sensitive: new Map(parts.map(({ step, sensitive }) => [step.suffix, [...new Set([...sensitive, ...doubts])]])),
     secrets: new Map(parts.map(({ step, secrets }) => [step.suffix, secrets])),
   };
 }
@@ -98,11 +125,18 @@ interface Schema {
 
 function schemaOf(step: TranslatedStep, instance: Instance): Schema {
   const collection = collectionOf(step);
-  if (collection === undefined) return { root: null, dangerous: [] };
+  if (collection === undefined) return { root: null, dangerous: isSwitchItem(step, instance) ? ['value'] : [] };
   const root = Field.of(collection);
   const { dangers = {}, deletion } = root.rules;
   const restricting = restrictingFields(typeOf(instance), root, Object.keys(instance.values));
   return { root, dangerous: [...Object.keys(dangers), ...(deletion.guard ? [deletion.guard] : []), ...restricting] };
+}
+
+/** Such as `enable-oslogin: TRUE`. */
+function isSwitchItem({ input }: TranslatedStep, instance: Instance): boolean {
+  return (
+    WRITTEN_TYPES.get(typeOf(instance))?.itemsIn !== undefined && isPlainWord(textAt(input, 'value').toLowerCase())
+  );
 }
 
 const fieldsOf = (input: Json, keys: Keys) =>

@@ -5,10 +5,11 @@ import { AUTHORITATIVE } from '../../../../core/steps/authoritative-grants.ts';
 import { MODIFIER_KEYS } from '../../../../core/steps/step.ts';
 import { textsIn } from '../../../../core/value-paths.ts';
 import { parseCidr } from '../../../../core/values/cidr.ts';
-import { type Json, omit, textAt } from '../../../../core/values/value.ts';
+import { isJsonObject, type Json, mapMembers, objectOf, omit, textAt } from '../../../../core/values/value.ts';
 import { Configuration } from '../../../kit/terraform/configuration.ts';
 import type { Instance, TerraformDocument } from '../../../kit/terraform/document.ts';
 import { memberOrNull } from '../../../kit/terraform/json.ts';
+import { markedIn } from '../../../kit/terraform/sensitive.ts';
 import { GENERIC_KINDS } from '../../actions.ts';
 import { type TranslatedStep, WHY } from '../../definition/terraform-attributes.ts';
 import { Resource } from '../../generic/model/resource.ts';
@@ -27,7 +28,7 @@ import { storedFieldsOf } from './stored-fields.ts';
 const COMPARED_ANYWAY: readonly string[] = [WHY.repeated, WHY.zero, WHY.short, WHY.noSwitch];
 
 export function googleRecords(state: TerraformDocument): StateRecords {
-  const { document, opened } = withAccessOpened(state);
+  const { document, opened, openedIn } = withAccessOpened(state);
   const { instances, deposed, secrets } = document;
   const leaving = new Set([...instances.filter(({ isTainted }) => isTainted), ...deposed]);
   // A grant belongs to the first resource that makes it.
@@ -35,7 +36,7 @@ export function googleRecords(state: TerraformDocument): StateRecords {
   const [inOrder, variables] = [{ ...document, instances: ordered }, { fill: withOnlyWebhooksOpen }];
   const configuration = new Configuration(inOrder);
   const { all: hidden, joins } = draftAll(inOrder, variables, { configuration, isForComparison: true });
-  const all = withSensitiveValues(hidden, inOrder).map(withSensitiveWebhooks);
+  const all = withSensitiveValues(hidden, inOrder, openedIn).map(withSensitiveWebhooks);
   const drafted = new Set(all.filter(({ steps }) => steps.length > 0).map(({ instance }) => instance));
   const isConverted = ({ instance, attributes }: Translated) =>
     drafted.has(joiningOf(instance) === undefined ? instance : (joins.holderOf(instance) ?? instance)) ||
@@ -64,8 +65,12 @@ export function googleRecords(state: TerraformDocument): StateRecords {
 /** The report hides a webhook's live address by its path, and the stored one wherever it is. */
 function withSensitiveWebhooks(resource: Compared): Compared & { readonly webhooks: readonly string[] } {
   const found = resource.steps.flatMap(webhooksIn);
-  const sensitive = [...(resource.sensitive ?? []), ...found.flatMap(({ path }) => path ?? [])];
-  return { ...resource, ...(sensitive.length > 0 && { sensitive }), webhooks: found.map(({ text }) => text) };
+  if (found.length === 0) return { ...resource, webhooks: [] };
+  const paths = found.flatMap(({ path }) => path ?? []);
+  const sensitive = new Map(
+    resource.steps.map(({ suffix }) => [suffix, [...(resource.sensitive?.get(suffix) ?? []), ...paths]]),
+  );
+  return { ...resource, sensitive, webhooks: found.map(({ text }) => text) };
 }
 
 function comparedSteps({ instance, steps }: Translated): readonly TranslatedStep[] {
@@ -139,6 +144,7 @@ function formsOf(text: string): readonly string[] {
  * Ranges and members are always compared, also if they come from a sensitive variable, and no resource is found without
  * its project. So the conversion gets them, and the report hides the `opened` texts. It also gets a name that only
  * contains a secret, as `api-production` does once a marked set has the variable `ENV=production`.
+ * `openedIn` gives the opened texts that a resource itself marks.
  */
 function withAccessOpened(document: TerraformDocument) {
   const ids = sensitiveIds(document.instances);
@@ -158,7 +164,7 @@ function withAccessOpened(document: TerraformDocument) {
     ]);
     return Object.fromEntries(members);
   };
-  const instances = document.instances.map((one) => ({ ...one, sensitive: open(one.values, one.sensitive) }));
+  const instances = document.instances.map((one) => ({ ...one, sensitive: open(one.values, withItemsMarked(one)) }));
   const originals = new Map(instances.map((one, at) => [one, document.instances[at]]));
   const { secrets } = document;
   for (const text of secrets.texts.filter(givesAccess)) opened.add(text);
@@ -166,17 +172,32 @@ function withAccessOpened(document: TerraformDocument) {
   const withoutIds = (value: string) => ids.reduce((rest, id) => rest.replaceAll(id, '-'), value);
   const areIn = (value: string, instance: Instance) =>
     !opened.has(value) && !names.has(value) && secrets.areIn(withoutIds(value), originals.get(instance) ?? instance);
-  return { document: { ...document, instances, secrets: { ...secrets, areIn } }, opened: [...opened] };
+  const openedIn = (instance: Instance) => {
+    const { values, sensitive } = originals.get(instance) ?? instance;
+    return markedIn(values, sensitive).flatMap(({ name, text }) =>
+      opened.has(text) && !NEEDED_IDS.includes(name) ? text : [],
+    );
+  };
+  return { document: { ...document, instances, secrets: { ...secrets, areIn } }, opened: [...opened], openedIn };
+}
+
+/** A mark on a whole map of items becomes a mark on each value, since the keys name the steps. */
+function withItemsMarked(instance: Instance): Json {
+  const { values, sensitive } = instance;
+  const key = (isGoogleResource(instance) && WRITTEN_TYPES.get(typeOf(instance))?.itemsIn) || '';
+  const items = values[key];
+  if (!isJsonObject(items) || memberOrNull(sensitive, key) !== true) return sensitive;
+  return { ...objectOf(sensitive), [key]: mapMembers(items, () => true) };
 }
 
 /** No step can do without these. */
+const NEEDED_IDS = ['project', 'billing_account'];
+
 function sensitiveIds(instances: readonly Instance[]): readonly string[] {
   const ids = instances
     .filter(isGoogleResource)
     .flatMap(({ values, sensitive }) =>
-      ['project', 'billing_account'].flatMap((key) =>
-        memberOrNull(sensitive, key) === true ? textAt(values, key) : [],
-      ),
+      NEEDED_IDS.flatMap((key) => (memberOrNull(sensitive, key) === true ? textAt(values, key) : [])),
     );
   return [...new Set(ids)].filter((id) => id !== '');
 }

@@ -66,7 +66,7 @@ interface Knowledge extends Pick<StoredFields, 'sensitive' | 'secrets' | 'unretu
 /** Splits what the state has into the step to compare, and the knowledge that takes the place of a baseline. */
 export function storedFieldsOf(
   draft: TranslatedStep,
-  { instance, attributes, sensitive = NONE, secrets }: Compared,
+  { instance, attributes, sensitive, secrets }: Compared,
   lost: readonly string[],
 ) {
   const [type, { values }] = [typeOf(instance), instance];
@@ -80,7 +80,7 @@ export function storedFieldsOf(
   const stored = new StateFields({
     type,
     root,
-    sensitive,
+    sensitive: sensitive?.get(draft.suffix) ?? NONE,
     secrets: secrets?.get(draft.suffix),
     unreturned: draft.suffix === undefined && attributes.unreturned.size > 0 ? [...attributes.unreturned] : NONE,
     name: textAt(input, 'name'),
