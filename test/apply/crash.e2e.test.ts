@@ -90,7 +90,7 @@ const isWrite = ({ method, path }: RecordedRequest): boolean => method !== 'GET'
 
 describe('killed at a request', () => {
   it('before it was carried out', async () => {
-    const numbers = requests.flatMap((request, index) => (isWrite(request) || index % 5 === 0 ? [index + 1] : []));
+    const numbers = requests.map((_, index) => index + 1);
     const problems = await pooled(numbers, WIDTH, async (nth) =>
       (await problemsAfter(killAtRequest(nth, 'hang'))).map((problem) => `${nth}: ${problem}`),
     );

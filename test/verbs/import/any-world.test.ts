@@ -173,6 +173,6 @@ it('any organisation imports to a playbook that plans no change and, once adopte
         await close();
       }
     }),
-    { numRuns: casesOf(25), interruptAfterTimeLimit: 20_000 },
+    { numRuns: casesOf(25) },
   );
-});
+}, 300_000);
