@@ -17,7 +17,10 @@ function filesOf(mode: string): string[] {
   if (untested.length > 0) console.log(`No tests are selected for: ${untested.join(', ')}`);
   const ofChanges = new Set([...testsOfChanges(changed), ...testsQuoting(removedPhrases())]);
   const isAlwaysChecked = (file: string) => partOf(file) === 'quick' || file.startsWith('test/architecture/');
-  return files.filter((file) => ofChanges.has(file) || (mode === 'check' && isAlwaysChecked(file)));
+  const selected = files.filter((file) => ofChanges.has(file) || (mode === 'check' && isAlwaysChecked(file)));
+  const sweeps = selected.filter((file) => partOf(file) === 'slow' && !changed.includes(file));
+  if (sweeps.length > 0) console.log(`These take minutes, and are left to npm run test:slow: ${sweeps.join(' ')}`);
+  return selected.filter((file) => !sweeps.includes(file));
 }
 
 export default defineConfig(({ mode }) => ({
