@@ -82,7 +82,7 @@ in_memory() { TMPDIR=$memory_folder "$@"; }
 # Node 20 reads the NODE_EXTRA_CA_CERTS file at every start, and the tests start it often.
 with_servers() { NODE_EXTRA_CA_CERTS='' PATH="$PATH:$programs/minio/bin:$programs/linters/bin" "$@"; }
 
-# Prints each stage's time, the slowest test files, and how many tests passed and failed. Fails if a stage did.
+# Prints each stage's time, the slowest test files, and how many tests passed and failed. Fails if a stage or a test did.
 finish() {
   printf '%s\n' '' "$(<"$reports/times")" "$(clock "$SECONDS")  in all" ''
   if compgen -G "$reports/*.json" >/dev/null; then node scripts/checks/count-tests.mjs "$reports"/*.json; fi

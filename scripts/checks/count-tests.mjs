@@ -1,4 +1,4 @@
-// Prints the slowest files of vitest's JSON reports, and then `N passed, N failed`.
+// Prints the slowest files of vitest's JSON reports, and then `N passed, N failed`. Exits with 1 if any failed.
 import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 
@@ -27,3 +27,4 @@ for (const file of files.slice(0, SLOWEST))
 
 const total = (key) => reports.reduce((sum, report) => sum + report[key], 0);
 console.log(`\n${total('passed')} passed, ${total('failed')} failed`);
+if (total('failed') > 0) process.exitCode = 1;

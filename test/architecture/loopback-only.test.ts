@@ -71,6 +71,7 @@ test('variables', () => {
 });`;
 
 const IN_HOOK = "test('harmless', () => {});\nafterAll(() => failure(net.connect(443, 'hook.invalid')));";
+const EXPECTED = "test.fails('expected', () => fetch('https://expected.invalid'));";
 
 const cwd = temporaryFolder();
 const outcomes = new Map();
@@ -83,6 +84,7 @@ beforeAll(async () => {
     'stubs.cjs': STUBS,
     'hosts.test.mjs': [PRELUDE, ...tests, SAME_VARIABLES].join('\n'),
     'hook.test.mjs': PRELUDE + IN_HOOK,
+    'expected.test.mjs': PRELUDE + EXPECTED,
     'vitest.config.mjs': `export default ${JSON.stringify({ cacheDir: 'cache', test: { setupFiles, maxWorkers: 1 } })};`,
   };
   for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text);
@@ -115,6 +117,10 @@ test.each(Object.keys(ALLOWED))('%s is reached', (address) => {
 test("a refusal in a file's own hook fails that file, and the run", () => {
   expect(outcomes.get('hook.test.mjs')).toMatchObject(failureNaming('hook.invalid:443'));
   expect(exitCode).toBe(1);
+});
+
+test('a test that expects to fail still fails its file', () => {
+  expect(outcomes.get('expected.test.mjs')).toMatchObject(failureNaming('expected.invalid:443'));
 });
 
 test('a Node process sees only the NODE_OPTIONS that it was given', () => {

@@ -60,3 +60,11 @@ test('.ci/release refuses an unknown stage before it installs anything', async (
     stderr: expect.stringMatching(/^There is no stage 'fast'. Choose from: slow /),
   });
 });
+
+test('a report that was never written fails the closing lines', async () => {
+  const argv = [join(ROOT, 'scripts/checks/count-tests.mjs'), 'no-such-report.json'];
+  expect(await execa(process.execPath, argv, { reject: false })).toMatchObject({
+    exitCode: 1,
+    stdout: expect.stringContaining('0 passed, 1 failed'),
+  });
+});
