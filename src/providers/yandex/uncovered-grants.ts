@@ -14,8 +14,7 @@ import { readParent } from './children/parents.ts';
 import { CLOUD_KIND } from './cloud-kind.ts';
 import { isEverybody } from './grants.ts';
 import { isId } from './inputs/formats.ts';
-import type { Parent } from './kind-types.ts';
-import { folder } from './kinds/resourcemanager-folder.ts';
+import type { KindDefinition, Parent } from './kind-types.ts';
 import type { Reads } from './yc/reads.ts';
 import { NO_FOLDER } from './yc/settings.ts';
 
@@ -99,14 +98,19 @@ function policiesOf(mine: readonly Owned[], named: readonly string[]): readonly 
 /** The reader's folder, if it holds one of these resources. */
 function homePolicy(mine: readonly Owned[], folderId: string): readonly Policy[] {
   const held = mine.find((owned) => !liesAboveFolders(owned));
-  const parent = folderId === NO_FOLDER ? null : asParent({ resourceType: folder.kind, resourceId: folderId });
-  return held && parent ? [{ parent, stack: held.stack, holder: null, isRequired: false, isHome: true }] : [];
+  const place = parentsOf(grantKind()).find(({ kind }) => isFolder(kind));
+  if (held === undefined || place === undefined || folderId === NO_FOLDER || !isId(folderId)) return [];
+  return [{ parent: { ...place, id: folderId }, stack: held.stack, holder: null, isRequired: false, isHome: true }];
 }
+
+/** No other kind lies directly in the cloud. */
+const isFolder = ({ scope }: KindDefinition) => scope === 'cloud';
 
 /** A folder, or a grant on a folder or the cloud. Its step's folder only says which cloud is meant. */
 function liesAboveFolders({ resourceType, resourceId }: Owned): boolean {
-  const kind = findKind(resourceType)?.isGrant ? parseChildId(grantKind(), resourceId)?.parent.kind.kind : resourceType;
-  return kind === folder.kind || kind === CLOUD_KIND.kind;
+  const own = findKind(resourceType);
+  const kind = own?.isGrant ? parseChildId(grantKind(), resourceId)?.parent.kind : own;
+  return kind ? isFolder(kind) || kind.kind === CLOUD_KIND.kind : false;
 }
 
 async function liveGrants(policy: Policy, reads: Reads, covered: ReadonlySet<string | null>): Promise<FoundGrants> {

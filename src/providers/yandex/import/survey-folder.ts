@@ -2,7 +2,7 @@ import type { FailedList } from '../../../core/documents/authors-and-unmanaged.t
 import type { DraftRequest } from '../../../core/documents/inventory.ts';
 import { once, sha256Hex } from '../../../core/values/value.ts';
 import { discovery, together } from '../../kit/reader-support.ts';
-import { BASIC_KINDS, kindOf, kindsNamed } from '../actions.ts';
+import { ALL_KINDS, BASIC_KINDS, kindOf, kindsNamed } from '../actions.ts';
 import { type ChildKind, isChild, isIssued } from '../children/child.ts';
 import { childId, parentsOf } from '../children/identity.ts';
 import { CLOUD_KIND } from '../cloud-kind.ts';
@@ -60,11 +60,13 @@ export async function surveyToImport(reads: Reads, { kinds, unmanaged }: DraftRe
 /** For `orphans`: every kind that `yc` lists, but grants. Throws ReadFailed if a basic kind can't be read. */
 export async function surveyAll(reads: Reads): Promise<Survey<Listed> & Pick<MadeByCloud, 'provenIds'>> {
   const others = once((kind: OtherKind) => listOther(reads.yc, kind));
-  const accounts = () => listAll(reads, [kindOf('service_account')]);
+  const accountKinds = ALL_KINDS.filter(({ isAccount }) => isAccount);
+  const usedByKeys = accountKinds.map(({ kind }) => kind);
+  const listKeys = async () => listApiKeys(reads.yc, await listAll(reads, accountKinds));
   const [declarable, further, apiKeys] = await together([
     surveyReadable(reads),
     together(OTHER_KINDS.map((kind) => surveyIfReadable(kind, () => others(kind)))),
-    surveyIfReadable(API_KEYS, async () => listApiKeys(reads.yc, await accounts()), ['service_account']),
+    surveyIfReadable(API_KEYS, listKeys, usedByKeys),
   ]);
   const survey = joinSurveys<Listed>([declarable, ...further, apiKeys]);
   const { ids, provenIds, doubts } = await findMade(reads, others, survey.lives);
