@@ -45,7 +45,7 @@ function hostileOrphans(name: string) {
     aliases: [{ resource_id: name, urns: [name, name] }],
     grants: [
       {
-        urn: '',
+        urn: name,
         stack: 'prod',
         holder: null,
         isPublic: false,
@@ -187,7 +187,8 @@ describe.each(['markdown drift', 'markdown orphans', 'markdown failure'])('%s', 
   test.each(MARKUP)('treats %j as plain text', (name) => {
     // Strip the renderer's own markup; no other markup may remain.
     const strip = (text: string) => text.replaceAll(/<\/?code>|<br>/g, '').replaceAll(/&#\d+;/g, '·');
-    const text = strip(render(name));
+    // A <pre> block knows no Markdown, so only a tag could leave it.
+    const text = strip(render(name).replaceAll(/^<pre>[^<>]*<\/pre>$/gm, ''));
     expect(text).not.toMatch(/[<>`*~$[\]]/);
     expect(text).not.toMatch(/@\w|#\d|https?:|www\./);
     const cells = (markdown: string) =>

@@ -1,3 +1,5 @@
+import { expect } from 'vitest';
+
 /** Keys whose values vary between runs or are human-readable text. */
 const FREE: ReadonlySet<string> = new Set([
   'execution_id',
@@ -63,6 +65,16 @@ export function differences(released: unknown, now: unknown, place = ''): readon
 /** The differences of a step whose update is now known to interrupt it. */
 export function newDangerOf(step: number): string[] {
   return ['dangers', 'danger_details'].map((key) => `steps[${step}].${key}: 0 became 1`);
+}
+
+/** The differences of a search that now covers the project's metadata, which was the first of the unsearched kinds. */
+export function searchedMetadata(gap: number): unknown[] {
+  return [
+    'not_searched: 7 became 6',
+    ...Array(6).fill(expect.stringMatching(/^not_searched\[\d\]: /)),
+    `not_checked[${gap}].count: 7 became 6`,
+    expect.stringMatching(/^not_checked\[\d\]\.text: "compute\.projects\.metadata, (.*)" became "\1"$/),
+  ];
 }
 
 function hasMadeUp(value: unknown): boolean {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { differences, newDangerOf } from './compare.ts';
+import { differences, newDangerOf, searchedMetadata } from './compare.ts';
 import { json, leftFolder, released } from './left-folder.ts';
 import { commandsNamed, expectSameOutcomes, PENDING, STACKS, STAGED } from './pending-plans.ts';
 
@@ -43,17 +43,10 @@ const CLEARED_RETENTION = [
 ];
 /** An object's delete now names the generation that was read. No digest covers that. */
 const ONE_GENERATION = expect.stringMatching(/url: "(\S+)" became "\1\?ifGenerationMatch=\d+"$/);
-/** The project's metadata is now searched. It was the first of that list, so the others move up. */
-const SEARCHED_METADATA = [
-  'not_searched: 7 became 6',
-  ...Array(6).fill(expect.stringMatching(/^not_searched\[\d\]: /)),
-  'not_checked[0].count: 7 became 6',
-  expect.stringMatching(/^not_checked\[0\]\.text: "compute\.projects\.metadata, (.*)" became "\1"$/),
-];
 const CORRECTIONS_BY_FIXTURE: Readonly<Record<string, typeof CORRECTIONS>> = {
   [STAGED]: { 'plan-environments': [ONE_GENERATION, ONE_GENERATION], 'plan-files': [ONE_GENERATION] },
   '0.8.0/edited': { 'plan-cleared': CLEARED_RETENTION, 'plan-replaced': CLEARED_RETENTION },
-  '0.12.0/priced': { 'orphans-app': SEARCHED_METADATA },
+  '0.12.0/priced': { 'orphans-app': searchedMetadata(0) },
 };
 
 /** The service of `JOINED` now also waits for its account's grant, the step `publisher`. No digest covers that. */

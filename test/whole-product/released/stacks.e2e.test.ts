@@ -1,7 +1,7 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { differences } from './compare.ts';
+import { differences, searchedMetadata } from './compare.ts';
 import { built, json, leftFolder, released } from './left-folder.ts';
 import {
   ACCESS,
@@ -70,6 +70,7 @@ test('the orphans that 0.12.0 named get the same report, and delete steps with t
   rmSync(join(cwd, 'clean-up.yaml'));
   for (const { name, code, argv } of commandsNamed(PRICED, 'named-deletes|plan-clean-up')) {
     const now = await built(cwd, ...argv);
-    expect([name, now.code, differences(released(PRICED, name), now.document)]).toEqual([name, code, []]);
+    const corrections = name === 'named-deletes' ? searchedMetadata(1) : [];
+    expect([name, now.code, differences(released(PRICED, name), now.document)]).toEqual([name, code, corrections]);
   }
 });

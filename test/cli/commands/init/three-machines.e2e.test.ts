@@ -62,7 +62,7 @@ async function bootstrappedTeam(kind: ForgeKind) {
     expect(code, output).toBe(0);
     expect(output).not.toMatch(TOKENS);
     const writes = cloud.requests.filter(
-      ({ method, path }) => method !== 'GET' && !/:(list|testIamPermissions)$/.test(path),
+      ({ method, path }) => method !== 'GET' && !/:(list|getIamPolicy|testIamPermissions)$/.test(path),
     );
     const isApplier = job.env['INFRA_SERVICE_ACCOUNT']?.startsWith('infra-apply-') === true;
     expect(isApplier).toBe(job.environment === 'infra-apply-prod');
