@@ -1,4 +1,5 @@
 // Builds the manual as a site with search, in .site/html. With --serve it serves the site on loopback instead.
+// With --install it only fetches the site's packages, which a test can't do.
 import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, posix, sep } from 'node:path';
@@ -20,6 +21,7 @@ const LINK = /(?<!!)\[([^\]]+)\]\((?!\w+:|#)([^)#]+)(#[^)]*)?\)/g;
 const LARGE_HEAP = ['--max-semi-space-size=128', '--initial-old-space-size=2048'];
 
 install();
+if (process.argv.includes('--install')) process.exit(0);
 rmSync(pages, { recursive: true, force: true });
 for (const path of SOURCES)
   write(pagePath(path), path.endsWith('.md') ? pageText(path) : readFileSync(join(root, path)));
