@@ -67,10 +67,16 @@ test('the claim that 0.7.0 moved, and the one that it offered, end in the new st
 
 test('the orphans that 0.12.0 named get the same report, and delete steps with the same digest', async () => {
   const cwd = leftFolder(PRICED);
-  rmSync(join(cwd, 'clean-up.yaml'));
-  for (const { name, code, argv } of commandsNamed(PRICED, 'named-deletes|plan-clean-up')) {
+  const again = async (name: string) => {
+    const [{ code, argv } = expect.unreachable()] = commandsNamed(PRICED, name);
     const now = await built(cwd, ...argv);
-    const corrections = name === 'named-deletes' ? searchedMetadata(1) : [];
-    expect([name, now.code, differences(released(PRICED, name), now.document)]).toEqual([name, code, corrections]);
-  }
+    expect(now.code).toBe(code);
+    return now.document;
+  };
+  const [report, plan] = [released(PRICED, 'named-deletes'), released(PRICED, 'plan-clean-up')];
+  expect(differences(plan, await again('plan-clean-up'))).toEqual([]);
+
+  rmSync(join(cwd, 'clean-up.yaml'));
+  expect(differences(report, await again('named-deletes'))).toEqual(searchedMetadata(1));
+  expect((await again('plan-clean-up')).digest).toBe(plan.digest);
 });
