@@ -52,7 +52,10 @@ function asWhole(
 ): Reversal | Irreversible {
   const [key, paths] = [fieldKey(field), pathsOf(formers)];
   const restored = formers.reduce((values, { keys, value }) => withValue(values, keys, value), live)[key] ?? null;
-  const value = withUsual(withoutUnset(restored), field) ?? emptyLike(live[key] ?? null);
+  const former = withUsual(withoutUnset(restored), field);
+  // For such a switch, off is a choice of its own.
+  if (former === null && field.isOnUnlessSet) return { paths, why: NOT_UNSET };
+  const value = former ?? emptyLike(live[key] ?? null);
   if (holdsHidden(value))
     return { paths, why: `${key} can only be written whole, and its other values may be secrets.` };
   if (accepts(field, value)) return { paths, within: key, sets: { keys: [key], value } };
