@@ -24,6 +24,9 @@ export const FIXTURES = {
   yandex: ON_YANDEX,
 };
 
+/** Nobody can make these changes: a channel's type is fixed, and Google gives an address only to a user of IAM. */
+const IMPOSSIBLE = ['monitoring.notificationChannels type', 'sqladmin.instances.users iamEmail'];
+
 type Change = { readonly urn: string; readonly kind: string; readonly edit: Edit };
 type Entry = { readonly urn: string; readonly drift: string; readonly known?: true };
 type Problem = { readonly severity: string; readonly code: string; readonly detail: string };
@@ -55,6 +58,7 @@ export async function expectEachUndo(name: string): Promise<void> {
   const rewindLog = savedLog(cloud);
 
   const kinds = new Map(changes.filter((one) => one !== hidden).map((one) => [one.kind, one]));
+  for (const kind of IMPOSSIBLE) kinds.delete(kind);
   const results: Record<string, string> = {};
   for (const change of kinds.values()) {
     rewindLog();

@@ -24,9 +24,11 @@ export interface FixtureCloud {
   editsOf(owned: Owned, state: JsonObject): readonly Edit[];
 }
 
+/** A position past a list's end adds an element. */
 export function edited(holder: Json | undefined, { keys: [key, ...rest], value }: Edit): Json {
   if (key === undefined) return value;
-  if (Array.isArray(holder)) return holder.with(Number(key), edited(holder[Number(key)], { keys: rest, value }));
+  if (Array.isArray(holder))
+    return holder.toSpliced(Number(key), 1, edited(holder[Number(key)], { keys: rest, value }));
   return { ...objectOf(holder), [key]: edited(memberOf(holder, key), { keys: rest, value }) };
 }
 

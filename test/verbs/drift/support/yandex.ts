@@ -91,7 +91,7 @@ const CHANGES: Readonly<Record<string, Readonly<Record<string, Change>>>> = {
     lifecycle_rules: ['lifecycle_rules', [{ enabled: true, expiration: { days: '1' } }]],
     website_settings: ['website_settings.index', 'index.html'],
     policy: ['policy.Statement', [{ Effect: 'Allow', Principal: '*', Action: 's3:GetObject' }]],
-    labels: ['tags.0.value', 'by-hand'],
+    labels: ['tags.99', { key: 'by-hand', value: 'yes' }],
   },
   postgresql_cluster: {
     hosts: ['hosts.0.assign_public_ip', true],
