@@ -152,6 +152,12 @@ function hasDeclaredPayer(stack: readonly Resource[]): boolean {
   return isLinked && isInDeclared && stack.some(({ name, stays }) => stays && containersOf(name).includes('shop'));
 }
 
+/** A container's protection guards no role from `--prune`. An account that stayed only for that role may then go too. */
+function goingWithRole(stack: readonly Resource[]): readonly string[] {
+  const isReleased = stack.some(({ name, protect }) => name === 'runner' && protect === false);
+  return isReleased ? ['viewer', 'runner'] : ['viewer'];
+}
+
 const resource = (name: string, protect: boolean | undefined = false, stays = false) => ({ name, protect, stays });
 const EXAMPLES: [Resource[]][] = [
   [[resource('team'), resource('admins')]],
@@ -172,11 +178,13 @@ it('destroy, --prune and a clean-up leave the same resources', { timeout: 600_00
       rewind();
     }
     await cloud.close();
-    const { destroy = [], '--prune': pruned = [] } = left;
+    const { destroy = [], '--prune': pruned = [], 'clean-up': cleaned = [] } = left;
     const isWaived = (name: string) => name === 'billing' && hasDeclaredPayer(stack) && !pruned.includes(name);
-    const afterPrune = hasDeclaredShield(stack) ? pruned : destroy.filter((name) => !isWaived(name));
-    expect(left).toEqual({ destroy, 'destroy --prune': destroy, '--prune': afterPrune, 'clean-up': afterPrune });
-    expect(destroy).toEqual(expect.arrayContaining([...pruned]));
+    const afterCleanUp = hasDeclaredShield(stack) ? cleaned : destroy.filter((name) => !isWaived(name));
+    const revoked = afterCleanUp.includes('viewer') && !pruned.includes('viewer') ? goingWithRole(stack) : [];
+    const afterPrune = afterCleanUp.filter((name) => pruned.includes(name) || !revoked.includes(name));
+    expect(left).toEqual({ destroy, 'destroy --prune': destroy, '--prune': afterPrune, 'clean-up': afterCleanUp });
+    expect(destroy).toEqual(expect.arrayContaining([...cleaned]));
     const untouchable = stack.filter(({ protect, stays }) => protect === true || stays).map(({ name }) => name);
     expect(pruned).toEqual(expect.arrayContaining(untouchable.flatMap((name) => [name, ...containersOf(name)])));
   };

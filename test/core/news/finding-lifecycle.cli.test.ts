@@ -277,7 +277,9 @@ test.each(seeds.flatMap((seed) => [true, false].map((hasState) => ({ seed, hasSt
     for (let day = 0; day < NIGHTS; day++) {
       cloud.emulator.clearFaults();
       await world.playDay(draw);
-      const failed = [...Object.keys(READS), lastFailed, lastFailed, lastFailed][draw() % 13] ?? '';
+      const drawn = [...Object.keys(READS), lastFailed, lastFailed, lastFailed][draw() % 13] ?? '';
+      // A resource that has left the state is not read, so no read of it can fail.
+      const failed = hasState && drawn === world.deletion.name && world.deletion.position === 'accepted' ? '' : drawn;
       [failedNights, lastFailed] = [failed === lastFailed ? failedNights + 1 : 1, failed];
       if (failed !== '') cloud.deny(READS[failed] ?? '');
       const { told } = await night();

@@ -68,7 +68,10 @@ async function lostBy(type: string, sample: Sample, answer: (fields: Json) => Js
   const [offline] = googleTranslator(request)(new Map()).steps;
   if (offline === undefined || offline.losses.some((loss) => loss.includes('expose_env'))) return null;
   const input = objectOf(offline.tool['input'] as Json);
-  const reads = { get: async () => ({ kind: 'ok', value: answer(input) }) };
+  const reads = {
+    get: async () => ({ kind: 'ok', value: answer(input) }),
+    list: async () => ({ kind: 'ok', value: [] }),
+  };
   if (!('name' in input)) return null;
   const [live] = (await liveTranslator(request, reads as unknown as Reads))(new Map()).steps;
   const kept = new Set(leavesOf(live?.tool['input']));
