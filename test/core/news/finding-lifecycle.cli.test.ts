@@ -273,7 +273,7 @@ test.each(seeds.flatMap((seed) => [true, false].map((hasState) => ({ seed, hasSt
       ...BUCKETS.map((bucket) => new BucketObserver(bucket)),
       ...world.switches.map((one) => new SwitchObserver(one)),
     ];
-    let [lastFailed, failedNights, hasOtherEnds] = ['', 0, false];
+    let [lastFailed, failedNights, failedNightsOfGrant, hasOtherEnds] = ['', 0, 0, false];
     for (let day = 0; day < NIGHTS; day++) {
       cloud.emulator.clearFaults();
       await world.playDay(draw);
@@ -281,12 +281,16 @@ test.each(seeds.flatMap((seed) => [true, false].map((hasState) => ({ seed, hasSt
       // A resource that has left the state is not read, so no read of it can fail.
       const failed = hasState && drawn === world.deletion.name && world.deletion.position === 'accepted' ? '' : drawn;
       [failedNights, lastFailed] = [failed === lastFailed ? failedNights + 1 : 1, failed];
+      // A grant that has entered the state is a resource, whose own failed reads count from then on.
+      const isGrantUnread = hasState && failed === world.grant.name && world.grant.position === 'accepted';
+      failedNightsOfGrant = isGrantUnread ? failedNightsOfGrant + 1 : 0;
       if (failed !== '') cloud.deny(READS[failed] ?? '');
       const { told } = await night();
       const read = observers.filter(({ name }) => name !== failed);
       for (const observer of read) hasOtherEnds = observer.check(world, told.join()) || hasOtherEnds;
       const isNews = read.some(({ name }) => told.join().includes(name));
-      if (!isNews && (failed === '' || failedNights !== 2)) expect(told).toEqual([]);
+      const isSecondFailure = failed !== '' && [failedNights, failedNightsOfGrant].includes(2);
+      if (!isNews && !isSecondFailure) expect(told).toEqual([]);
       if (log().includes('is gone')) expect(hasOtherEnds, 'gone means that each value is back').toBe(false);
       hasOtherEnds &&= forge.issues.some(({ isOpen }) => isOpen);
     }
