@@ -523,3 +523,8 @@ export function flagWords(flags: Flags, ...names: readonly FlagName[]): readonly
 export function hasSeveralStacks({ all, stacks, environments }: Flags): boolean {
   return all || stacks.length > 0 || environments.length > 0;
 }
+
+/** The patterns of `--leave-out`. Without the flag it is null, and each cloud leaves out its own agents. */
+export function leftOutMembers({ leaveOut }: Flags): readonly string[] | null {
+  return leaveOut.length === 0 ? null : leaveOut;
+}

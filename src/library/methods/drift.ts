@@ -24,7 +24,7 @@ import { joinDrift } from '../../verbs/watching/join-reports.ts';
 import { refuseUnknown, unlistedStacks } from '../../verbs/watching/owned-report-parts.ts';
 import type { WaysOut } from '../../views/model/verbs/drift.ts';
 import { SILENT_LISTENER } from '../caller.ts';
-import { hasSeveralStacks } from '../flags.ts';
+import { hasSeveralStacks, leftOutMembers } from '../flags.ts';
 import { completeCommands, completeHints } from '../hints/next-command.ts';
 import { openEachStack } from '../playbooks/load-joined-stacks.ts';
 import { publishedNeeds } from '../playbooks/needed-outputs.ts';
@@ -258,7 +258,7 @@ async function compareStack(request: DriftRequest, sessions: Sessions): Promise<
 
 /** Stacks may share a project, so one search for grants serves them all. */
 async function withGrantsOfRun({ flags, host }: Call, compared: readonly StackCheck[], all: OwnershipModel) {
-  const leaveOut = flags.leaveOut.length === 0 ? null : flags.leaveOut;
+  const leaveOut = leftOutMembers(flags);
   const checks = flags.grants
     ? withGrants(compared, await findDriftGrants(compared, { all, leaveOut, now: host.now() }))
     : compared.map(({ request, report }) => ({ request, report: withoutGrants(request, report) }));

@@ -4,6 +4,7 @@ import type { Coverage } from '../../core/documents/events.ts';
 import { ALL_KINDS } from '../../core/documents/inventory.ts';
 import { runImport } from '../../verbs/import.ts';
 import type { ImportReport } from '../../views/model/verbs/import.ts';
+import { leftOutMembers } from '../flags.ts';
 import { completeCommands, completeHints } from '../hints/next-command.ts';
 import { withProviderOfCredential } from '../playbooks/scope-sign-in.ts';
 import type { Call } from '../run/call.ts';
@@ -52,7 +53,6 @@ async function fromCloud(call: Call, resource: string | null): Promise<ImportRep
 }
 
 async function fromScope(call: Call, resource?: string): Promise<ImportReport> {
-  const { leaveOut } = call.flags;
   return withScope(call, async ({ reader, kinds, stack, inherited, identity, auth, endpoint, unmanaged, ofStates }) =>
     runImport({
       reader,
@@ -68,7 +68,7 @@ async function fromScope(call: Call, resource?: string): Promise<ImportReport> {
       completeCommands: (line) => completeCommands(call, line),
       auth: auth === null ? null : authText(auth),
       endpoint: endpoint === null ? null : endpointText(endpoint),
-      leaveOut: leaveOut.length === 0 ? null : leaveOut,
+      leaveOut: leftOutMembers(call.flags),
     }),
   );
 }

@@ -25,7 +25,7 @@ import {
   type UnmanagedRequest,
 } from '../../verbs/watching/unmanaged.ts';
 import type { WrittenRemoval } from '../../views/model/verbs/orphans.ts';
-import { type Flags, hasSeveralStacks } from '../flags.ts';
+import { type Flags, hasSeveralStacks, leftOutMembers } from '../flags.ts';
 import { completeHints } from '../hints/next-command.ts';
 import { openEachStack } from '../playbooks/load-joined-stacks.ts';
 import { openPlaybook } from '../playbooks/open.ts';
@@ -233,7 +233,7 @@ async function checkOrphans(
   states: { readonly model: OwnershipModel | undefined; readonly secrets: readonly string[] } | null,
 ): Promise<FoundOrphans & Pick<FoundUnmanaged, 'uses' | 'cloudSearches'>> {
   const search = flags.unmanaged ? await findUnmanaged({ ...request, known }) : null;
-  const leaveOut = flags.leaveOut.length === 0 ? null : flags.leaveOut;
+  const leaveOut = leftOutMembers(flags);
   const grants: OrphansRequest['grants'] = (all) => {
     const mine = (request.stacks ?? [request.stack]).flatMap((stack) => [...forStack(all, stack).owned.values()]);
     return findOrphanedGrants(

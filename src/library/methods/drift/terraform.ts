@@ -27,7 +27,7 @@ import {
 } from '../../../verbs/watching/grants.ts';
 import { secretHider } from '../../../verbs/watching/state-secrets.ts';
 import { SILENT_LISTENER } from '../../caller.ts';
-import { flagWords, STACKS_FLAGS } from '../../flags.ts';
+import { flagWords, leftOutMembers, STACKS_FLAGS } from '../../flags.ts';
 import { completeHints } from '../../hints/next-command.ts';
 import { authorityOfClouds } from '../../playbooks/scope-sign-in.ts';
 import type { Call } from '../../run/call.ts';
@@ -162,7 +162,7 @@ async function withStateGrants(
   { request, report }: { readonly request: CheckRequest; readonly report: DriftReport },
   { ofLog, whyUnknown }: OtherOwners,
 ): Promise<DriftReport> {
-  const leaveOut = flags.leaveOut.length === 0 ? null : flags.leaveOut;
+  const leaveOut = leftOutMembers(flags);
   const all = joinModels(request.state.model, ofLog);
   const found = await findDriftGrants([{ request, report }], { all, leaveOut, now: request.now });
   const [checked] = withGrants([{ request, report }], whyUnknown ? withoutHomeFindings(found, whyUnknown) : found);

@@ -14,6 +14,7 @@ import { findOrphanedGrants } from '../../../verbs/watching/grants.ts';
 import { logGaps, refuseUnknown } from '../../../verbs/watching/owned-report-parts.ts';
 import { shownNames, withoutSecrets } from '../../../verbs/watching/state-secrets.ts';
 import { besideGrants, findUnmanaged, type UnmanagedRequest } from '../../../verbs/watching/unmanaged.ts';
+import { leftOutMembers } from '../../flags.ts';
 import { completeHints } from '../../hints/next-command.ts';
 import { lastAppliedLender } from '../../playbooks/optional-playbooks.ts';
 import { authorityOfClouds } from '../../playbooks/scope-sign-in.ts';
@@ -84,7 +85,7 @@ export async function searchOnly(call: Call, from: UnmanagedRequest['from']) {
     const search = await findUnmanaged(request);
     const { gaps, diagnostics, leftOutPolicies, uses, sighted = [] } = search;
     refuseUnknown({ targets: flags.targets, excludes: [] }, (urn) => uses?.has(urn) === true, EXACT_URN);
-    const leaveOut = flags.leaveOut.length === 0 ? null : flags.leaveOut;
+    const leaveOut = leftOutMembers(flags);
     const ofLog = { mine: [...state.model.owned.values()], all: state.model, leaveOut, leftOutPolicies };
     const others: FoundGrants = flags.grants
       ? await findOrphanedGrants(request, ofLog, model)

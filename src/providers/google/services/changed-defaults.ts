@@ -47,7 +47,7 @@ function dangersOfBucket({ attributes }: Asset): readonly OrphanDanger[] {
   return days < RETENTION_DAYS ? [{ kind: 'data-expiry', text }] : [];
 }
 
-/** What each rule of the default network admits when Google creates it. */
+/** The rules of the default network, as Google creates them. */
 const RULES: Readonly<Record<string, { readonly source: string; readonly allowed: readonly JsonObject[] }>> = {
   'default-allow-ssh': { source: EVERYWHERE, allowed: [{ IPProtocol: 'tcp', ports: ['22'] }] },
   'default-allow-rdp': { source: EVERYWHERE, allowed: [{ IPProtocol: 'tcp', ports: ['3389'] }] },
