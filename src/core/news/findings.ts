@@ -71,6 +71,10 @@ export function findingsOfGrant({ resource, role, member, condition }: ShownGran
   return whole('grant', resource, role, member, condition);
 }
 
+export function isHiddenExtraMember({ isExtraMember = false, member }: UncoveredGrant): boolean {
+  return isExtraMember && showsHidden(member);
+}
+
 export function findingsOfViolation(
   violation: Pick<Violation, 'urn' | 'policy' | 'severity' | 'why' | 'exempted'>,
 ): readonly Finding[] {

@@ -13,6 +13,7 @@ import {
   findingsOfOrphan,
   findingsOfUnmanaged,
   findingsOfViolation,
+  isHiddenExtraMember,
   type ShownEntry,
   shortHash,
   violationName,
@@ -147,7 +148,8 @@ function foundInEntry(entry: DriftEntry, isStrict: boolean): readonly FoundTonig
 function foundInGrant(grant: UncoveredGrant, isLocked: boolean): readonly FoundTonight[] {
   return tracked(findingsOfGrant(grant), grantName(grant), readsOfGrant(grant), {
     sort: 'unowned',
-    subject: sightMark(grant.urn),
+    // Once its binding has it, it is hidden like the other members. So no night can tell that from an undo.
+    subject: isHiddenExtraMember(grant) ? undefined : sightMark(grant.urn),
     place: sightMark(grant.resource),
     authors: authorsOf(grant),
     isOfRunningApply: isLocked && grant.changed_by?.[0]?.tool === 'Terraform',

@@ -22,6 +22,7 @@ import { reportOf } from './report.ts';
 import type { CheckRequest } from './request.ts';
 import { entryWithoutCopies } from './shown-entry.ts';
 import type { Claim, Exclusive, StateClaims } from './terraform/claims.ts';
+import { withoutLiveAccess } from './terraform/marked-access.ts';
 import { changedPlacesOf, remediesOf } from './terraform/remedies.ts';
 import { findStateSubjects } from './terraform/resources-to-check.ts';
 import { atChangedPart, withListParts } from './terraform/shared-lists.ts';
@@ -37,6 +38,7 @@ export class TerraformClaims {
   readonly #byKey: ReadonlyMap<string, readonly Claim[]>;
   readonly #byAddress: ReadonlyMap<string, readonly (Claim | Exclusive)[]>;
   readonly #locked: ReadonlySet<string>;
+  readonly #withMarkedAccess: ReadonlyMap<string, ReadonlySet<string>>;
   /** By the URN of a live grant: the binding or policy that allows no such member. */
   readonly #forbiddenBy = new Map<string, Exclusive>();
 
@@ -47,6 +49,7 @@ export class TerraformClaims {
     const all = states.flatMap(({ claims }) => claims).sort((a, b) => detailOf(b) - detailOf(a));
     this.states = states;
     this.#locked = new Set(states.filter(({ isLocked }) => isLocked).map(({ name }) => name));
+    this.#withMarkedAccess = new Map(states.map(({ name, withMarkedAccess }) => [name, withMarkedAccess]));
     this.#ownership = new Ownership(catalogues, modelOf(all.map(({ owned }) => owned)));
     this.#byKey = groupBy(all, ({ owned }) => this.#ownership.keyOf(owned.urn));
     this.#byAddress = groupBy(
@@ -91,6 +94,14 @@ export class TerraformClaims {
 
   sensitivePathsOf(urn: string): readonly string[] {
     return (this.#byKey.get(this.keyOf(urn)) ?? []).flatMap(({ stored }) => stored?.sensitive ?? []);
+  }
+
+  /** Whether a state marks a range or member of the resource or its parts, or of the binding that lacks the grant. */
+  hasMarkedAccess(urn: string): boolean {
+    const claims = [this.#byKey.get(this.keyOf(urn)) ?? this.#forbiddenBy.get(urn) ?? []].flat();
+    return claims
+      .flatMap((one) => [one.place, ...('written' in one ? one.written.flatMap(({ parts }) => parts) : [])])
+      .some(({ state, address }) => this.#withMarkedAccess.get(state)?.has(address));
   }
 
   /** Gives the grant the address of its binding or policy, for `ignore`. */
@@ -255,7 +266,9 @@ export function withGrantPlaces(report: DriftReport, before: DriftReport, claims
   return { ...report, grants };
 }
 
-export function driftWithoutSecrets(report: DriftReport, secrets: readonly string[]): DriftReport {
+export function driftWithoutSecrets(found: DriftReport, claims: TerraformClaims): DriftReport {
+  const report = withoutLiveAccess(found, (urn) => claims.hasMarkedAccess(urn));
+  const secrets = claims.states.flatMap((state) => state.secrets);
   if (secrets.length === 0) return report;
   const hide = secretHider(secrets);
   const resources = report.resources.map((entry) => entryWithoutCopies(entry, hide));

@@ -1,5 +1,7 @@
 // The entries of infra.yaml's `ignore` that a report offers, as one block to paste.
+
 import type { Removal, TerraformRemedies, UncoveredGrant } from '../../core/documents/reports.ts';
+import { isHiddenExtraMember } from '../../core/news/findings.ts';
 import { escapeText } from '../text.ts';
 import type { Line } from './view.ts';
 
@@ -14,7 +16,7 @@ export function ignoreLine({ urn, field }: IgnoreEntry): string {
 /** Nobody should accept a public grant in passing. Nor does an entry save a grant that an authoritative step removes. */
 export function grantIgnores(grants: readonly UncoveredGrant[], unallowed: readonly Removal[] = []): readonly string[] {
   const removed = new Set(unallowed.map(({ urn }) => urn));
-  return grants.filter(({ urn, isPublic }) => !isPublic && !removed.has(urn)).map(ignoreLine);
+  return grants.filter((one) => !one.isPublic && !isHiddenExtraMember(one) && !removed.has(one.urn)).map(ignoreLine);
 }
 
 export function ignoreBlock(lead: string, lines: readonly string[]): readonly Line[] {

@@ -110,7 +110,7 @@ export async function driftFromTerraform(call: Call) {
         gaps: [...gaps, ...(found.gaps ?? []).map((gap) => withOtherCloud(gap, 'drift', call, excludes))],
         diagnostics,
       },
-      secrets,
+      claims,
     );
     // The model has the sensitive ranges, members and other dangerous values in clear.
     const hasSensitive = states.some((state) => state.claims.some(({ stored }) => stored?.sensitive.length));
@@ -182,9 +182,8 @@ async function checkStates(
     ? withGrantPlaces(await withStateGrants(call, { request, report: compared }, others), compared, claims)
     : withoutGrants(request, compared);
   const judged = await withGrantViolations(request, report);
-  const secrets = claims.states.flatMap((state) => state.secrets);
   const marked = known
-    ? markKnownDrift(judged, known, flags.strict, { shown: driftWithoutSecrets(judged, secrets) })
+    ? markKnownDrift(judged, known, flags.strict, { shown: driftWithoutSecrets(judged, claims) })
     : judged;
   return flags.who
     ? withDriftAuthors({ ...request, state: { model: claims.modelWithParents } }, marked, listener.awaitAuthors)

@@ -17,6 +17,7 @@ import type { Declaration } from '../../../core/steps/action-spec.ts';
 import type { ProviderCatalogue } from '../../../core/steps/catalogue.ts';
 import { BLANK_STEP, type Step } from '../../../core/steps/step.ts';
 import { displayObject, type Json, type JsonObject, omit } from '../../../core/values/value.ts';
+import { marksAccess } from './marked-access.ts';
 
 /** One state's claim on one resource or grant. */
 export interface Claim {
@@ -73,6 +74,8 @@ export interface StateClaims
   readonly isLocked: boolean;
   /** By address: the blocks that an instance depends on, directly or not. */
   readonly dependencies: ReadonlyMap<string, readonly string[]>;
+  /** The addresses of the instances with a sensitive range or member. */
+  readonly withMarkedAccess: ReadonlySet<string>;
   readonly claims: readonly Claim[];
   readonly exclusives: readonly Exclusive[];
   /** The types of the resources whose values are not compared, one for each instance. */
@@ -82,7 +85,14 @@ export interface StateClaims
 }
 
 interface State extends Pick<StateClaims, 'name' | 'isLocked'> {
-  readonly document: { readonly instances: readonly { address: string; dependsOn: readonly string[] }[] };
+  readonly document: { readonly instances: readonly StateInstance[] };
+}
+
+interface StateInstance {
+  readonly address: string;
+  readonly dependsOn: readonly string[];
+  readonly values: JsonObject;
+  readonly sensitive: Json;
 }
 
 export function claimsOf(
@@ -124,6 +134,9 @@ export function claimsOf(
     name,
     isLocked,
     dependencies: new Map(document.instances.map(({ address, dependsOn }) => [address, dependsOn])),
+    withMarkedAccess: new Set(
+      document.instances.flatMap(({ address, values, sensitive }) => (marksAccess(values, sensitive) ? address : [])),
+    ),
     claims: [
       ...claims,
       ...ofExistence.filter((claim) => !compared.has(keyOf(claim))),

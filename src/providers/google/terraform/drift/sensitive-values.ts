@@ -57,8 +57,8 @@ export function withSensitiveValues(
 }
 
 /**
- * An opened text has lost its mark, so the live value in its place would be shown. That is only meant where it gives
- * access, as a firewall's range does.
+ * An opened text has lost its mark, so the live value in its place would be shown. Where it gives access, as a
+ * firewall's range does, it stays open to be judged, and `withoutLiveAccess` hides the live values.
  */
 function withMarksRestored(resource: Translated, opened: readonly string[]): Translated {
   if (opened.length === 0) return resource;
