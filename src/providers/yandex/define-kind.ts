@@ -24,7 +24,7 @@ import { watchedSettingsOf } from './inputs/watched-settings.ts';
 import type { Field, KindDefinition, KindSpec, KindTraits, LinkedStep } from './kind-types.ts';
 import type { Live } from './live-resource.ts';
 import { usedIdsIn } from './used-ids.ts';
-import { type BaseRow, creationTimeOf } from './yc/response-schemas.ts';
+import { type BaseRow, creationTimeOf, lastUseOf } from './yc/response-schemas.ts';
 
 /** The cloud can make these changes in place, so they never call for a replacement. */
 const BY_HAND: readonly Field['change'][] = ['stop', 'restart', 'interface', 'public address', 'by hand'];
@@ -136,7 +136,8 @@ export function defineKind<Row extends BaseRow>({ row, live, ...traits }: KindSp
       const { data } = row.safeParse(value);
       if (data === undefined) return null;
       const [uses, watchedSettings] = [usedIdsIn(traits.kind, value), watchedSettingsOf(traits.kind, value)];
-      return liveOf(traits.kind, data, { ...live(data), uses, watchedSettings, createdAt: creationTimeOf(value) });
+      const times = { createdAt: creationTimeOf(value), lastUsedAt: lastUseOf(value) };
+      return liveOf(traits.kind, data, { ...live(data), uses, watchedSettings, ...times });
     },
   };
 }

@@ -96,7 +96,7 @@ yandex.serverless.container:
   memory_mib: 256
   service_account_dependency: iam_service_account
   $grant:
-    role: container-registry.images.puller
+    role: cloud-registry.artifacts.puller
     service_account_dependency: iam_service_account
     folder_id: b1gexamplefolder0001
 yandex.serverless.function:

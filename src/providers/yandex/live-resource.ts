@@ -26,6 +26,8 @@ export interface Live {
   /** The UID, for a kind whose id is only its name. */
   readonly creationMark?: CreationMark | undefined;
   readonly createdAt?: string | undefined;
+  /** Of an account or a key. It changes by itself, so nothing compares it. */
+  readonly lastUsedAt?: string | undefined;
   readonly folderId: string;
   readonly name: string;
   readonly status: string;
@@ -84,7 +86,7 @@ export function allUses({ uses, deployments = [] }: Live): readonly string[] {
 }
 
 /** One row of a parent's list. */
-export interface Item {
+export interface Item extends Pick<Live, 'lastUsedAt'> {
   /** Unique in the parent: made of the fields, or the id that the server issued. */
   readonly key: string;
   readonly fields: JsonObject;

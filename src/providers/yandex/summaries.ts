@@ -20,6 +20,11 @@ const SUMMARIES: Readonly<Record<string, string>> = {
 const SIZES = '{resource_preset_id}, {disk_size:gb} GB {disk_type_id}, {storage_size:gb} GB stored';
 
 export function summaryOfListed(live: Listed): string | null {
+  const lastUse = live.lastUsedAt && `last used ${live.lastUsedAt.slice(0, 10)}`;
+  return [tellingFields(live), lastUse].filter(Boolean).join(', ') || null;
+}
+
+function tellingFields(live: Listed): string | null {
   // A key has no name, and uses only its account.
   if (live.kind === API_KEYS.kind) return `of the service account ${live.uses.join(', ')}`;
   const [template = '', fields] = isDeclarable(live)

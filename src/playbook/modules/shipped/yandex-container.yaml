@@ -8,7 +8,7 @@ inputs:
   name: { type: string, description: The name of the container and of its service account. }
   image:
     type: string
-    description: The container image. A private image also needs `registry_id` or `registry_folder_id`.
+    description: The container image. A private image also needs `registry_id`.
   registry_id:
     type: string
     default: null
@@ -19,8 +19,8 @@ inputs:
     type: string
     default: null
     description: >-
-      The id of the folder whose Container Registry (`cr.yandex`) has the image. The module lets the container's service
-      account pull images in that folder.
+      Grants the pulling role of Container Registry in this folder. That service's last day was 14 December 2026, so
+      set `registry_id` instead: a registry keeps its id when you migrate it to Cloud Registry.
   memory_mib:
     type: integer
     minimum: 128

@@ -1,7 +1,9 @@
 // A child is a resource without labels inside another one: a grant, a record set, a database, a secret's version.
+
 import { completeKind } from '../define-kind.ts';
 import type { ChildTraits, KindDefinition, KindTraits, Parent, SecretCommand, Words } from '../kind-types.ts';
 import type { Item } from '../live-resource.ts';
+import { lastUseOf } from '../yc/response-schemas.ts';
 
 export type ChildKind = KindDefinition & { readonly child: ChildTraits };
 
@@ -28,7 +30,9 @@ type ChildSpec<Row> = Omit<ChildTraits, 'items'> & {
 export function defineChild<Row>(traits: KindTraits, { row, item, ...rest }: ChildSpec<Row>): KindDefinition {
   const items: ChildTraits['items'] = (value, parent) => {
     const { data } = row.safeParse(value);
-    return data === undefined ? null : [item(data, parent) ?? []].flat();
+    if (data === undefined) return null;
+    const [found, lastUsedAt] = [item(data, parent), lastUseOf(value)];
+    return found === null ? [] : [{ ...found, ...(lastUsedAt && { lastUsedAt }) }];
   };
   const definition = completeKind(traits, traits.fields);
   const derived = Object.fromEntries((rest.derived ?? []).map((key) => [key, 'mutable'] as const));

@@ -13,6 +13,8 @@ export interface YcFailure {
   readonly retryable?: boolean;
   /** Nothing was sent: `yc` never ran, or its own parser refused the arguments. */
   readonly isDefinite?: boolean;
+  /** `yc` was stopped before it could answer. */
+  readonly isCutShort?: boolean;
   /** The gRPC status that `yc` returned. */
   readonly status?: Status;
   /** The folder that the response names, if it is not the expected one. */
@@ -175,10 +177,21 @@ export function failureOf(result: CommandResult, words: Words): YcFailure {
     prevented: notSent('the run was interrupted before yc started'),
     timeout: { code: 'TIMEOUT', detail: `yc timed out and was stopped after ${seconds}.`, retryable: true },
     overflow: { code: 'INVALID_RESPONSE', detail: 'yc exceeded the output limit, and was stopped.' },
-    aborted: { code: 'COMMAND_FAILED', detail: `the run was interrupted; yc was stopped after ${seconds}.` },
-    signal: { code: 'COMMAND_FAILED', detail: `yc was ended by a signal after ${seconds}.` },
+    aborted: {
+      code: 'COMMAND_FAILED',
+      detail: `the run was interrupted; yc was stopped after ${seconds}.`,
+      isCutShort: true,
+    },
+    signal: { code: 'COMMAND_FAILED', detail: `yc was ended by a signal after ${seconds}.`, isCutShort: true },
   };
   return byEnd[result.end];
+}
+
+const REFUSALS: readonly Code[] = ['UNSUPPORTED', 'PERMISSION_DENIED', 'NOT_FOUND', 'CONFLICT', 'COMMAND_FAILED'];
+
+/** `yc` or the service has said no. A timeout, a rate limit, a lost sign-in or a garbled answer says nothing of the service. */
+export function isRefusal({ code, isDefinite, isCutShort }: YcFailure): boolean {
+  return REFUSALS.includes(code) && !isDefinite && !isCutShort;
 }
 
 function notSent(reason: string): YcFailure {

@@ -70,7 +70,7 @@ const CAUSES: readonly (readonly [text: RegExp, cause: Cause])[] = [
     {
       detail: 'the service account may not pull the image',
       fields: ['image', 'service_account_id'],
-      hint: 'Grant it container-registry.images.puller. A new grant may take a minute.',
+      hint: 'Grant it cloud-registry.artifacts.puller. A new grant may take a minute.',
     },
   ],
   [

@@ -35,6 +35,14 @@ export function creationTimeOf(row: unknown): string | undefined {
   return data && new Date(data.created_at).toISOString();
 }
 
+const used = z.object({ last_used_at: z.optional(timestamp), last_authenticated_at: z.optional(timestamp) });
+
+/** When a key was last used, or an account last signed in. In UTC. Undefined if the row has no valid time. */
+export function lastUseOf(row: unknown): string | undefined {
+  const { last_used_at, last_authenticated_at: time = last_used_at } = used.safeParse(row).data ?? {};
+  return time && new Date(time).toISOString();
+}
+
 /** A duration, which `yc` prints as `90s`. */
 export const seconds = z.pipe(
   z.string().check(z.regex(/^\d{1,12}(\.\d+)?s$/)),

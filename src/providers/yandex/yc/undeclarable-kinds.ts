@@ -16,8 +16,8 @@ export interface OtherKind {
   readonly makes?: { readonly list: string; readonly flag: string; readonly idPath: string };
   /** A folder's delete does not ask for it. */
   readonly holdsNothing?: true;
-  /** The service's shutdown is announced, so a new `yc` may lack the command. */
-  readonly isRetiring?: true;
+  /** The service's last day has passed. It is still asked, and any refusal means that it has nothing. */
+  readonly isClosed?: true;
 }
 
 type Traits = Partial<Omit<OtherKind, 'service' | 'noun' | 'command'>>;
@@ -93,7 +93,7 @@ export const OTHER_KINDS: readonly OtherKind[] = [
   other('container registry', 'yandex_container_registry', 'container registry', {
     ...NO_HISTORY,
     plural: 'container registries',
-    isRetiring: true,
+    isClosed: true,
   }),
 ];
 

@@ -8,20 +8,25 @@ import { isId } from '../inputs/formats.ts';
 import type { Words } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
 import { usedIdsIn } from '../used-ids.ts';
-import { OTHER_NOT_FOUND, YcError } from './errors.ts';
+import { isRefusal, OTHER_NOT_FOUND, YcError } from './errors.ts';
 import { nullIfGone, readDocument, requireFolder, type Yc } from './reads.ts';
-import { creationTimeOf, id, int, word } from './response-schemas.ts';
+import { creationTimeOf, id, int, lastUseOf, word } from './response-schemas.ts';
 import { API_LIMIT } from './settings.ts';
 import { API_KEYS, type OtherKind, SERVERLESS_YDB } from './undeclarable-kinds.ts';
 
 export interface OtherResource
-  extends Pick<Live, 'kind' | 'id' | 'name' | 'folderId' | 'labels' | 'isBuiltIn' | 'status' | 'createdAt' | 'uses'> {
+  extends Pick<
+    Live,
+    'kind' | 'id' | 'name' | 'folderId' | 'labels' | 'isBuiltIn' | 'status' | 'createdAt' | 'lastUsedAt' | 'uses'
+  > {
   /** Its type in Terraform, where its kind's first type is the wrong one. */
   readonly type?: string | undefined;
   /** The target groups that an instance group has made. */
   readonly partIds: readonly string[];
   /** The members of `SIZES` that it has. */
   readonly sizes: JsonObject;
+  /** The number of machines that an instance group keeps now. */
+  readonly groupSize?: number | undefined;
 }
 
 /** A resource of any kind that `yc` lists. */
@@ -55,6 +60,7 @@ const row = z.object({
   ...SIZES,
   size: detail(int),
   config: detail(z.extend(hosts, { clickhouse: detail(hosts), kafka: detail(hosts) })),
+  managed_instances_state: detail(z.object({ target_size: detail(int) })),
   source_disk_id: detail(id),
   serverless_database: z.optional(z.unknown()),
   load_balancer_state: balancing,
@@ -77,7 +83,9 @@ function resourceOf({ kind }: OtherKind, response: unknown, { settings }: Yc): O
     uses: usedIdsIn(kind, response).filter((one) => one !== found.source_disk_id && !partIds.includes(one)),
     status: found.status ?? '',
     createdAt: creationTimeOf(found),
+    lastUsedAt: lastUseOf(response),
     sizes: sizesOf(found),
+    groupSize: found.managed_instances_state?.target_size,
     type: found.serverless_database === undefined ? undefined : SERVERLESS_YDB,
     partIds,
   };
@@ -114,7 +122,7 @@ export async function listOther(yc: Yc, kind: OtherKind): Promise<readonly Other
   requireFolder(yc, subject);
   if (kind === API_KEYS) return await listApiKeys(yc, await accountsOf(yc));
   const rows = await readRows(yc, words, subject).catch((error: unknown) => {
-    if (kind.isRetiring && error instanceof YcError && error.failure.code === 'UNSUPPORTED') return [];
+    if (kind.isClosed && error instanceof YcError && isRefusal(error.failure)) return [];
     throw error;
   });
   return resourcesOf(yc, kind, rows, { subject, words });

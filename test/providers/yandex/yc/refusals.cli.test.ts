@@ -105,7 +105,7 @@ test.each([
     'serverless container revision deploy',
     'PermissionDenied',
     'Not enough permissions to use image',
-    'see "image", "service_account_dependency".*images.puller',
+    'see "image", "service_account_dependency".*artifacts.puller',
   ],
 ])('%s: %s, %j', async (match, code, text, told) => {
   const cloud = await copy();
