@@ -82,10 +82,12 @@ export interface FoundResource extends UnmanagedEntry {
   readonly policies: readonly string[];
 }
 
-export interface UnmanagedSearch extends Omit<UnmanagedReport, 'resources'>, Sighted {
+export interface UnmanagedSearch extends Omit<UnmanagedReport, 'resources' | 'idleVolumes'>, Sighted {
   readonly resources: readonly FoundResource[];
   /** The resources that infra.yaml ignores. They count as users. */
   readonly ignored?: readonly FoundResource[];
+  /** The unattached volumes of living clusters. They are among `leftOut`, and only their price is told. */
+  readonly idleVolumes?: readonly FoundResource[];
   /** The owned resources that a list has shown whole, each under its owner's URN. */
   readonly listedOwned?: readonly { readonly urn: string; billedFields(): JsonObject }[];
   /** The searched projects, whose numbers a user may have in place of their ids. */
@@ -194,6 +196,7 @@ export function joinSearches(searches: readonly UnmanagedSearch[]): UnmanagedSea
   return {
     resources: searches.flatMap(({ resources }) => resources),
     ignored: searches.flatMap(({ ignored = [] }) => ignored),
+    idleVolumes: searches.flatMap(({ idleVolumes = [] }) => idleVolumes),
     listedOwned: searches.flatMap(({ listedOwned = [] }) => listedOwned),
     homes: searches.flatMap(({ homes = [] }) => homes),
     managed: searches.reduce((sum, { managed }) => sum + managed, 0),

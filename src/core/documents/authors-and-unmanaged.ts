@@ -1,6 +1,6 @@
 import type { DescribedDanger } from '../changes/dangers.ts';
 import { compareText } from '../graph.ts';
-import type { Priced } from '../prices/price.ts';
+import type { Priced, PricedEntry } from '../prices/price.ts';
 import { jsonEquals } from '../values/value.ts';
 import type { LeftOut } from './inventory.ts';
 import type { KNOWN, Printed } from './schemas/parts.ts';
@@ -92,6 +92,8 @@ export interface UnmanagedReport {
   /** The number of live resources that a stack owns. */
   readonly managed: number;
   readonly leftOut: readonly LeftOut[];
+  /** The unattached volumes of living clusters, which are among `leftOut`. Not part of the JSON. */
+  readonly idleVolumes?: readonly PricedEntry[];
   /** The kinds and places that were not searched, and may have more unmanaged resources. */
   readonly notSearched: readonly string[];
   /** Not part of the JSON. */

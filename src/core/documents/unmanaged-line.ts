@@ -19,7 +19,7 @@ export function unmanagedLine(resource: UnmanagedEntry): string {
 
 const MOST_USERS = 3;
 
-function usersText({ used_by, hasUncheckedUsers, canBeUsed }: UnmanagedEntry): string {
+export function usersText({ used_by, hasUncheckedUsers, canBeUsed }: UnmanagedEntry): string {
   const users = used_by ?? [];
   if (users.length === 0) return hasUncheckedUsers ? 'users not checked' : canBeUsed ? 'no user found' : '';
   const more = users.length > MOST_USERS ? ` and ${users.length - MOST_USERS} more` : '';
@@ -38,7 +38,7 @@ const MOST_LABELS = 3;
 /** These say whom to ask, so they come first. */
 const TELLING_LABEL = /owner|team|contact|creat|^env|terraform/;
 
-function labelsText(labels: Readonly<Record<string, string>>): string {
+export function labelsText(labels: Readonly<Record<string, string>>): string {
   const keys = Object.keys(labels).sort();
   const shown = [...new Set([...keys.filter((key) => TELLING_LABEL.test(key)), ...keys])].slice(0, MOST_LABELS);
   return shown.map((key) => (labels[key] === '' ? key : `${key}=${labels[key]}`)).join(', ');

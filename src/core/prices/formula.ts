@@ -161,6 +161,27 @@ export function inPlace(place: string, all: readonly Part[]): readonly Part[] {
   return all.map((one) => ({ ...one, place }));
 }
 
+/** The parts of a pool's or a group's members. Without a `count` they have no price, but a report can tell of a resize. */
+export function members(name: string, count: number | null, each: readonly Part[]): readonly Part[] {
+  if (count !== null) return times(count, each);
+  return [{ ...unpricedPart(name), units: unlisted(...each.map(({ units }) => units)), remark: 'their number varies' }];
+}
+
+interface Scaling {
+  /** The group's, as `BilledResource` has it. */
+  readonly change: string | null;
+  readonly noun: string;
+  readonly least: number;
+  /** 0 if the cloud has not told it. */
+  readonly live: number;
+}
+
+/** A live group that is an orphan, or is deleted, counts its live size. Null for any other that may scale to 0. */
+export function autoscaledSize({ change, noun, least, live }: Scaling, assume: Assume): number | null {
+  if ((change === 'none' || change === 'delete') && live > least) return assume(live, `its present size of ${live}`);
+  return least === 0 ? null : minimumOf(least, noun, assume);
+}
+
 /** An autoscaled group counts its minimum. */
 export function minimumOf(count: number, noun: string, assume: Assume): number {
   return assume(count, `the minimum of ${count} ${noun}${count === 1 ? '' : 's'}`);

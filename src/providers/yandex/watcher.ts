@@ -3,7 +3,7 @@ import { causeOf, diagnostic } from '../../core/diagnostics.ts';
 import type { Author } from '../../core/documents/authors-and-unmanaged.ts';
 import type { LeftOut, UnmanagedQuery } from '../../core/documents/inventory.ts';
 import { groupBy } from '../../core/graph.ts';
-import { listAt, objectOf, once, textAt } from '../../core/values/value.ts';
+import { type JsonObject, listAt, objectOf, once, textAt } from '../../core/values/value.ts';
 import { discovery } from '../kit/reader-support.ts';
 import { reportedLabels } from '../kit/summary.ts';
 import {
@@ -21,6 +21,7 @@ import {
 import { findKind } from './actions.ts';
 import { isChild } from './children/child.ts';
 import { parseChildId } from './children/identity.ts';
+import { isIdleVolume } from './import/auto-created.ts';
 import { surveyAll } from './import/survey-folder.ts';
 import { isId } from './inputs/formats.ts';
 import { plainName } from './inputs/names.ts';
@@ -183,7 +184,9 @@ async function findUnmanaged(yc: Yc, query: UnmanagedQuery): Promise<UnmanagedSe
   if (listed.kind === 'failed') return failedSearch(scope, listed.why, scope);
   const { unmanaged, managed, leftOut, disks } = withoutBootDisks(listed.found.lives, query);
   const usageOf = usageAmong(listed.found.lives, unmanaged);
-  const resources = unmanaged.map((live) => foundResource(live, { scope, bootDisks: disks, usageOf }));
+  const billedFieldsOf = billingAmong(listed.found.lives);
+  const folder = { scope, bootDisks: disks, usageOf, billedFieldsOf };
+  const resources = unmanaged.map((live) => foundResource(live, folder));
   const failedLists = (listed.found.failedLists ?? []).map((list) => ({ ...list, place: scope }));
   // An earlier report that had a maker's proven part was mistaken. Nobody has kept that finding, so its end is no news.
   const sighted = [scope, ...listed.found.lives.map(({ id }) => id).filter((id) => !listed.found.provenIds.has(id))];
@@ -192,18 +195,23 @@ async function findUnmanaged(yc: Yc, query: UnmanagedQuery): Promise<UnmanagedSe
     const urn = owners.get(live.id);
     return urn === undefined ? [] : { urn, billedFields: () => billedFieldsOf(live) };
   });
+  const builtIn = new Set(leftOut.flatMap(({ why, what }) => (why === BUILT_IN ? what : [])));
+  const idleVolumes = listed.found.lives
+    .filter((live) => isIdleVolume(live) && builtIn.has(leftOutName(live)))
+    .map((live) => foundResource(live, folder));
   const { notSearched } = listed.found;
-  return { resources, listedOwned, managed, leftOut, sighted, notSearched, failedLists, diagnostics: [] };
+  return { resources, idleVolumes, listedOwned, managed, leftOut, sighted, notSearched, failedLists, diagnostics: [] };
 }
 
 interface SearchedFolder {
   readonly scope: string;
   readonly bootDisks: readonly Listed[];
   usageOf(live: Listed): Usage;
+  billedFieldsOf(live: Listed): JsonObject;
 }
 
 function foundResource(live: Listed, folder: SearchedFolder): FoundResource {
-  const { scope, bootDisks, usageOf } = folder;
+  const { scope, bootDisks, usageOf, billedFieldsOf } = folder;
   const { kind, id, labels } = live;
   const fields = isDeclarable(live) ? live.fields : live.sizes;
   return {
@@ -226,11 +234,18 @@ function foundResource(live: Listed, folder: SearchedFolder): FoundResource {
   };
 }
 
-function billedFieldsOf(live: Listed) {
-  if (!isDeclarable(live)) return live.sizes;
-  const { watchedSettings, status, publicAddresses, deletionObstacle, fields } = live;
-  const used = deletionObstacle?.isUse === true;
-  return { ...watchedSettings, status, public_addresses: publicAddresses, used, ...fields };
+/** Only its instance group tells a node group's live size. */
+function billingAmong(lives: readonly Listed[]): (live: Listed) => JsonObject {
+  const sizes = new Map(
+    lives.flatMap((one) => (!isDeclarable(one) && one.groupSize ? [[one.id, one.groupSize] as const] : [])),
+  );
+  return (live) => {
+    if (!isDeclarable(live)) return live.sizes;
+    const { watchedSettings, status, publicAddresses, deletionObstacle, fields, partIds = [] } = live;
+    const used = deletionObstacle?.isUse === true;
+    const live_size = sizes.get(partIds[0] ?? '') ?? null;
+    return { ...watchedSettings, status, public_addresses: publicAddresses, used, live_size, ...fields };
+  };
 }
 
 /** A hand-made machine is one finding, with its boot disk. An import needs a step for each. */

@@ -48,6 +48,17 @@ export async function pricedUnmanaged(request: Request, search: CloudSearch): Pr
   return resources.map((resource, at) => ({ ...resource, ...(subjects[at] && priced.get(subjects[at])) }));
 }
 
+/** For resources whose price no other resource bears on. */
+export async function pricedAlone(
+  { prices }: Request,
+  provider: string,
+  resources: readonly FoundResource[] = [],
+): Promise<readonly FoundResource[]> {
+  const subjects = resources.map((one) => subjectOf(provider, one, 'none'));
+  const priced = await priceSubjects(prices, subjects);
+  return resources.map((resource, at) => ({ ...resource, ...(subjects[at] && priced.get(subjects[at])) }));
+}
+
 function ownedSubjects({ state }: Request, searches: readonly CloudSearch[]): readonly PriceSubject[] {
   const listed = new Map(searches.flatMap(({ listedOwned = [] }) => listedOwned).map((one) => [one.urn, one]));
   return [...state.model.owned.values()].map((owned) => {

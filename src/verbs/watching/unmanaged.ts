@@ -20,7 +20,7 @@ import { type Owners, UnmanagedUses } from '../orphans/users.ts';
 import type { Inquiry } from './authors.ts';
 import { byReader, joinModels } from './grants.ts';
 import { dangerGaps, dangerousFirst, withDangers, withoutListedGrants } from './orphan-dangers.ts';
-import { type CloudSearch, dearestFirst, pricedUnmanaged } from './orphan-prices.ts';
+import { type CloudSearch, dearestFirst, pricedAlone, pricedUnmanaged } from './orphan-prices.ts';
 import type { ClaimsRequest } from './owned-report-parts.ts';
 
 export interface UnmanagedRequest extends ClaimsRequest, Ignores {
@@ -96,7 +96,8 @@ export async function findUnmanaged(request: UnmanagedRequest): Promise<FoundUnm
     const cloud = { provider, watcher: opened.provider.watcher, all };
     const { resources, diagnostics } = await withDangers(request, cloud, priced);
     for (const entry of resources) readers.set(entry.finding, reader);
-    return { ...found, resources, diagnostics: [...found.diagnostics, ...diagnostics] };
+    const idleVolumes = await pricedAlone(request, provider, found.idleVolumes);
+    return { ...found, resources, idleVolumes, diagnostics: [...found.diagnostics, ...diagnostics] };
   });
   const search = joinSearches(await Promise.all(searches));
   const {

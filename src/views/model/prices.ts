@@ -16,6 +16,15 @@ export function priceDetails({ price }: Priced): readonly EntryDetail[] {
   return price && isWorthTelling(price) ? [fieldDetail('list price', priceText(price))] : [];
 }
 
+/** `$51 a month; 1 is not priced`, for resources that are in no total of the report. */
+export function sumText(entries: readonly PricedEntry[]): string {
+  const all = countedPrices(entries);
+  const amounts = sumPrices(all.filter(({ monthly }) => monthly)).map((sum) => `${amountText(sum)} a month`);
+  const unpriced = all.filter((price) => price.unpriced.length > 0).length;
+  if (amounts.length === 0) return 'not priced';
+  return amounts.join(' and ') + (unpriced === 0 ? '' : `; ${count(unpriced, 'is', 'are')} not priced`);
+}
+
 /** One closing line, or none if no price changes. */
 export function priceLines(entries: readonly PricedEntry[], lead = 'List price'): readonly string[] {
   const all = countedPrices(entries);

@@ -5,6 +5,7 @@ import { groupBy } from '../../core/graph.ts';
 import { count, escapeText } from '../text.ts';
 import { authorTexts, briefAuthor } from './authors.ts';
 import type { DangerLine } from './danger-kinds.ts';
+import { sumText } from './prices.ts';
 import { type EntrySection, entry, type Line, list } from './view.ts';
 
 /** The findings, and under `-v` the resources that were left out. */
@@ -78,6 +79,18 @@ export function leftOutSections(leftOut: readonly LeftOut[], verbose: boolean): 
 export function managedText({ resources, managed }: UnmanagedReport): string {
   if (managed + resources.length === 0) return 'The search gave no resources';
   return `${managed} of ${managed + resources.length} resources are managed`;
+}
+
+/** The line of what a search has left out. Volumes that nothing has attached cost money, although they are no findings. */
+export function leftOutOfSearch({ leftOut, idleVolumes = [] }: UnmanagedReport, verbose: boolean): readonly string[] {
+  const lines = leftOutLines(leftOut, verbose);
+  if (idleVolumes.length === 0) return lines;
+  const volumes = count(
+    idleVolumes.length,
+    'unattached volume of a living cluster',
+    'unattached volumes of living clusters',
+  );
+  return [[...lines, `What is left out includes ${volumes}: ${sumText(idleVolumes)}.`].join(' ')];
 }
 
 export function leftOutLines(leftOut: readonly LeftOut[], verbose: boolean): readonly string[] {

@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest';
 import { google } from '../../support/cloud/playbooks.ts';
 import { openProjectWith, PROJECT } from '../../support/cloud/resources.ts';
-import { openYcCloudInside, UP_TO_THE_SUBNET } from '../../support/cloud/yandex.ts';
+import { FOLDER, openYcCloudInside, UP_TO_THE_SUBNET } from '../../support/cloud/yandex.ts';
 import { BOOT, disk, machine, REGION, ZONE } from '../../support/scenes/prices.ts';
 import { stateOf, stored } from '../../support/scenes/terraform-states.ts';
+import { plant } from '../../support/yandex-services/others.ts';
+import { EVERYTHING, only, openServices, SUBNET, theOne } from '../../support/yandex-services/steps.ts';
 
 const topic = google('topic', 'pubsub.topics.ensure', { name: `${PROJECT}/topics/orders` });
 
@@ -94,4 +96,54 @@ test("on Yandex, a stack's orphan that has grown has its live price after a sear
   expect((await cloud.json('orphans playbook.yaml --unmanaged')).prices).toMatchObject([
     { monthly: 2865.25, priced: 3 },
   ]);
+});
+
+test("the line of what is left out has the price of a living cluster's unattached volumes", async () => {
+  const name = `${PROJECT}/locations/us-central1-a/clusters/apps`;
+  const cloud = await openProjectWith([google('gke', 'container.clusters.ensure', { name, initialNodeCount: 1 })]);
+  const make = (path: string, body: object) => cloud.outOfBand('POST', `/compute/v1/${ZONE}/${path}`, body);
+  const labels = { 'goog-gke-volume': '', 'goog-k8s-cluster-name': 'apps' };
+  for (const id of ['idle', 'idle-too', 'mounted'])
+    await make('disks', { name: id, labels, sizeGb: 100, type: `${ZONE}/diskTypes/pd-ssd` });
+  const disks = [BOOT, { source: `${ZONE}/disks/mounted` }];
+  await make('instances', {
+    name: 'node',
+    labels: { 'goog-gke-node': '' },
+    machineType: `${ZONE}/machineTypes/e2-small`,
+    disks,
+  });
+  const told = 'What is left out includes 2 unattached volumes of living clusters: $34 a month.';
+  const textOf = async (...flags: string[]) =>
+    (await cloud.run(['orphans', 'playbook.yaml', '--unmanaged', ...flags])).stdout.replace(/\s+/g, ' ');
+  expect(await textOf()).toContain(told);
+  expect(await textOf('-v')).toContain(told);
+  cloud.deny('searchAllResources');
+  expect(await textOf()).toContain(told);
+  expect(await textOf()).not.toContain('List price');
+});
+
+test("on Yandex, a cluster's unattached volume has its price, and a node group its live size", async () => {
+  const cloud = await openServices(
+    {
+      ...only(EVERYTHING, 'net'),
+      sub: ['vpc.subnet', SUBNET],
+      ...only(EVERYTHING, 'account', 'editor', 'k8s', 'nodes'),
+    },
+    { operationPolls: 0 },
+  );
+  await cloud.yc(
+    ...`compute disk create --name k8s-csi-${'3f6e2b1c9d'.repeat(4)} --size 100 --zone ${SUBNET.zone_id}`.split(' '),
+  );
+  const id = 'cl1nodes000000000001';
+  plant(cloud, 'compute instance-group', { id, name: 'of-nodes', managed_instances_state: { target_size: '8' } });
+  const { id: nodes } = theOne(cloud, 'managed-kubernetes node-group');
+  cloud.fake.change(({ services }) => {
+    const { row } = services['managed-kubernetes node-group']?.[nodes] ?? { row: {} };
+    Object.assign(row, { instance_group_id: id, scale_policy: { auto_scale: { max_size: '9' } } });
+  });
+  cloud.writeText('none.jsonl', '');
+  const line = `orphans --unmanaged --from ${FOLDER} --credential sandbox --eventlog none.jsonl`;
+  const { stdout } = await cloud.run(line.split(' '));
+  expect(stdout).toMatch(/₽ a month \(assumes its present size of 8/);
+  expect(stdout).toContain('What is left out includes 1 unattached volume of a living cluster: 346 ₽ a month.');
 });

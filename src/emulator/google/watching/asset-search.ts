@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { type Json, type JsonObject, nonEmpty, ownEntry } from '../../json.ts';
+import { type Json, type JsonObject, nonEmpty, objectsAt, ownEntry } from '../../json.ts';
 import { type Caller, holds } from '../access.ts';
 import { type Authenticated, serviceDisabled } from '../authentication.ts';
 import { withNumber } from '../store/request.ts';
@@ -50,7 +50,7 @@ export function searchAssets(
       !NOT_IN_INVENTORY.test(`${service}.${collectionIn(name)}`) && !/^tagBindings\/|\/payload$/.test(name);
     return isKnown && isInside(container);
   });
-  const items = [...containerAssets(world, isInside), ...stored.map((one) => storedAsset(one, world))];
+  const items = [...containerAssets(world, isInside), ...withDiskUsers(stored).map((one) => storedAsset(one, world))];
   const size = world.forcedPageSize ?? Math.min(Number(query['pageSize']) || LARGEST_PAGE, LARGEST_PAGE);
   const { items: results, nextPageToken } = page(
     { items, keyOf: ({ name }) => name, scope: [scope] },
@@ -65,6 +65,22 @@ interface Stored {
   readonly name: string;
   readonly container: string;
   readonly body: JsonObject;
+}
+
+/** A disk's result lists the machines that have attached it. */
+function withDiskUsers(stored: readonly Stored[]): readonly Stored[] {
+  const users = new Map<string, string[]>();
+  for (const { name, body } of stored.filter(
+    (one) => one.service === 'compute' && collectionIn(one.name) === 'instances',
+  ))
+    for (const { source } of objectsAt(body, 'disks')) {
+      const disk = String(source).replace(/^.*?(?=projects\/)/, '');
+      users.set(disk, [...(users.get(disk) ?? []), `https://www.googleapis.com/compute/v1/${name}`]);
+    }
+  return stored.map((one) => {
+    const own = users.get(one.name);
+    return own === undefined ? one : { ...one, body: { ...one.body, users: own } };
+  });
 }
 
 /** The stored resources without the newest, and with those that were deleted lately. */

@@ -13,6 +13,7 @@ import { resourceNamed } from './neighbouring-resources.ts';
 
 const NO = { kind: 'ok', value: false } as const;
 const LONGEST_LABEL = 63;
+const VOLUME_NAME = /\bpvc-[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 
 /** Whether the asset is unattached, its labels name its managers, and live lists lack each of them. */
 export async function isLeftover(asset: Asset, reads: Reads): Promise<Answer<boolean>> {
@@ -28,6 +29,13 @@ export async function isLeftover(asset: Asset, reads: Reads): Promise<Answer<boo
   const resource = resourceNamed(service, name);
   const read = resource && (await lookUp(resource, reads));
   return read?.kind === 'failed' ? read : { kind: 'ok', value: read?.kind === 'found' && !isAttached(read.live.body) };
+}
+
+/** A disk that a cluster has made for a volume, and that no node has attached, as far as the search has shown. */
+export function isIdleVolume({ service, name, labels, attributes }: Asset): boolean {
+  const isOfCluster = 'goog-k8s-cluster-name' in labels && !('goog-gke-node' in labels);
+  const isVolume = isOfCluster || 'goog-gke-volume' in labels || VOLUME_NAME.test(name);
+  return service === 'compute' && /\/disks\/[^/]+$/.test(name) && isVolume && !isAttached(attributes);
 }
 
 function isAttached({ users, status }: JsonObject): boolean {

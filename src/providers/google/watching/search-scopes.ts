@@ -34,6 +34,7 @@ export async function findUnmanaged(place: SearchPlace, query: UnmanagedQuery, r
       ...found,
       resources: found.resources.map(foundResource),
       ignored: found.ignored.map(foundResource),
+      idleVolumes: found.idleVolumes.map(foundResource),
       diagnostics: warnings,
     };
   });

@@ -17,7 +17,7 @@ import { policyResource } from '../iam/requests.ts';
 import { hasSensitivePolicy, type Judgement, originOf } from '../inventory/creators.ts';
 import type { Found } from '../inventory/generic-finder.ts';
 import { importedFields, withoutName } from '../inventory/generic-steps.ts';
-import { isLeftover } from '../inventory/leftovers.ts';
+import { isIdleVolume, isLeftover } from '../inventory/leftovers.ts';
 import { liveSurroundings, plainAsset, resourceNamed } from '../inventory/neighbouring-resources.ts';
 import { enablingHint, type RefusedList, refusedList } from '../inventory/refused-lists.ts';
 import type { SearchQuery } from '../inventory/selection.ts';
@@ -43,6 +43,7 @@ export interface Unmanaged extends UnmanagedEntry, Partial<Pick<LiveAsset, 'inpu
 export interface ScopeSearch extends Pick<UnmanagedSearch, 'listedOwned'> {
   readonly resources: readonly Unmanaged[];
   readonly ignored: readonly Unmanaged[];
+  readonly idleVolumes: readonly Unmanaged[];
   readonly homes: readonly Identified[];
   readonly managed: number;
   readonly sighted: readonly string[];
@@ -110,6 +111,7 @@ export async function searchScope(
   return {
     resources,
     ignored,
+    idleVolumes: unlisted.filter(isIdleVolume).flatMap(asSeen),
     listedOwned: sorted.flatMap(({ service, name, listed: live }) => {
       const owner = live && owned.named(service, name);
       return owner ? { urn: owner.urn, billedFields: () => live.body } : [];

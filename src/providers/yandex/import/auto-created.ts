@@ -8,7 +8,7 @@ import { type Live, RESOURCE_LABEL } from '../live-resource.ts';
 import { withCheckedMarks } from '../made-by-cloud.ts';
 import { listAll, listOrCause, type Reads } from '../yc/reads.ts';
 import { findOtherKind, type OtherKind } from '../yc/undeclarable-kinds.ts';
-import { type Listed, listMade, type OtherResource } from '../yc/undeclarable-reads.ts';
+import { isDeclarable, type Listed, listMade, type OtherResource } from '../yc/undeclarable-reads.ts';
 
 interface Making {
   readonly maker: string;
@@ -56,6 +56,11 @@ const MAKINGS: readonly Making[] = [
     (maker): Making => ({ maker, kinds: ['lockbox_secret'], partIdOf: ({ name }) => PASSWORD_NAME.exec(name)?.[1] }),
   ),
 ];
+
+/** A disk that a cluster has made for a volume, and that no node has attached. */
+export function isIdleVolume(one: Listed): boolean {
+  return one.kind === 'disk' && VOLUME_NAME.test(one.name) && isDeclarable(one) && !one.deletionObstacle?.isUse;
+}
 
 export interface MadeByCloud {
   readonly ids: ReadonlySet<string>;

@@ -3,8 +3,9 @@
 import type { BilledResource, Billing, Links } from '../../../core/prices/catalogue.ts';
 import {
   type Assume,
+  autoscaledSize,
   type Fields,
-  minimumOf,
+  members,
   type Part,
   part,
   parts,
@@ -152,12 +153,13 @@ function masterParts({ fields }: BilledResource): readonly Part[] {
   return [...masters, ...part('public address', () => fields.isOn('public_ip') && { 'network address': 1 })];
 }
 
-function nodeGroupParts({ fields }: BilledResource): readonly Part[] {
+function nodeGroupParts({ fields, change }: BilledResource): readonly Part[] {
   return parts('nodes', (assume) => {
+    const live = fields.number('live_size', 0);
     const count = fields.has('auto_scale')
-      ? minimumOf(fields.number('auto_scale.min'), 'node', assume)
+      ? autoscaledSize({ change, noun: 'node', least: fields.number('auto_scale.min'), live }, assume)
       : fields.number('fixed_size');
-    return times(count, [
+    return members('nodes', count, [
       ...machineParts(fields, 'standard-v3'),
       ...part('boot disk', () => ({
         [`disk ${fields.text('disk_type_id') || 'network-hdd'}`]:

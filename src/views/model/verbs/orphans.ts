@@ -19,7 +19,13 @@ import { priceLines } from '../prices.ts';
 import { namedEntry, namedText, nameOf } from '../resource-names.ts';
 import { urnResource } from '../resources.ts';
 import { stackLine, stacksOf } from '../stacks.ts';
-import { leftOutLines, managedText, unmanagedDangerLines, unmanagedSections, unmanagedWaysOut } from '../unmanaged.ts';
+import {
+  leftOutOfSearch,
+  managedText,
+  unmanagedDangerLines,
+  unmanagedSections,
+  unmanagedWaysOut,
+} from '../unmanaged.ts';
 import { gapText, verdictLine } from '../verdict-line.ts';
 import { type Detail, type Entry, entry, type Line, list, type ResourceNames, type View, view } from '../view.ts';
 import { targetWords } from '../words.ts';
@@ -84,7 +90,7 @@ export function orphansView(
     closing: [
       ...(isOnlyUnmanaged ? [] : (report.stacks ?? [])).map((stack) => stackLine(stack, orphansOf(stack))),
       ...priceLines([...orphans, ...(unmanaged?.resources ?? [])]),
-      ...(unmanaged === undefined ? [] : leftOutLines(unmanaged.leftOut, verbose)),
+      ...(unmanaged === undefined ? [] : leftOutOfSearch(unmanaged, verbose)),
       ...diagnostics.flatMap(({ code, detail }) => (code === 'NO_STATE_READ' ? escapeText(detail) : [])),
       ...(unmanaged?.resources.length ? [UNSEEN_USERS] : []),
       ...(removal === null ? [...waysOut(report), ...acceptGrantsLines(grants)] : removalLines(report, removal, steps)),

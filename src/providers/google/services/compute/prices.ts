@@ -1,13 +1,13 @@
 import type { BilledResource, Formula, Links } from '../../../../core/prices/catalogue.ts';
 import {
   type Assume,
+  autoscaledSize,
   type Fields,
   inPlace,
-  minimumOf,
+  members,
   type Part,
   part,
   parts,
-  times,
   type Units,
   unlisted,
 } from '../../../../core/prices/formula.ts';
@@ -177,17 +177,21 @@ function groupParts(group: BilledResource): readonly Part[] {
     const template = group.linked('compute.instanceTemplates', link);
     if (template === undefined) return part('machines', () => unlisted(size, lastId(link)));
     if (versions.length > 1) assume(null, 'the main template for all machines');
-    return times(size, machineParts({ ...template, change: 'create' }, template.fields.at('properties')));
+    return members('machines', size, machineParts({ ...template, change: 'create' }, template.fields.at('properties')));
   });
 }
 
-function groupSize(group: BilledResource, assume: Assume): number {
+function groupSize(group: BilledResource, assume: Assume): number | null {
+  const { fields, change } = group;
   const policy = group.users('compute.autoscalers', scaledGroup)[0]?.fields.at('autoscalingPolicy');
-  if (policy && policy.text('mode') !== 'OFF') return minimumOf(policy.number('minNumReplicas', 1), 'machine', assume);
-  const size = group.fields.number('targetSize', 0);
-  return policy === undefined && group.fields.has('status.autoscaler')
-    ? assume(size, `its present size of ${size}`)
-    : size;
+  if (policy && policy.text('mode') !== 'OFF') {
+    // A step's `targetSize` is only the size at the start.
+    const live = fields.has('status') ? fields.number('targetSize', 0) : 0;
+    return autoscaledSize({ change, noun: 'machine', least: policy.number('minNumReplicas', 1), live }, assume);
+  }
+  const size = fields.number('targetSize', 0);
+  if (policy !== undefined || !fields.has('status.autoscaler')) return size;
+  return size === 0 ? null : assume(size, `its present size of ${size}`);
 }
 
 /** An autoscaler is free, but it resizes its group. It carries that price if the report does not price the group. */

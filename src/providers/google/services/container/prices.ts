@@ -1,13 +1,13 @@
 import type { BilledResource, Formula } from '../../../../core/prices/catalogue.ts';
 import {
   type Assume,
+  autoscaledSize,
   type Fields,
-  minimumOf,
+  members,
   type Part,
   part,
   parts,
   partsOfMember,
-  times,
   unlisted,
 } from '../../../../core/prices/formula.ts';
 import { isZone, locationIn, parentNameOf } from '../../tables/names.ts';
@@ -53,7 +53,9 @@ function inlinePoolParts(cluster: BilledResource): readonly Part[] {
 /** `resource` is the pool, or the cluster that has it in its list. */
 function poolParts(pool: Fields, resource: BilledResource, cluster: Fields | undefined): readonly Part[] {
   const config = pool.at(pool.has('nodeConfig') ? 'nodeConfig' : 'config');
-  return parts('nodes', (assume) => times(nodeCount(pool, resource, cluster, assume), nodeParts(config, resource)));
+  return parts('nodes', (assume) =>
+    members('nodes', nodeCount(pool, resource, cluster, assume), nodeParts(config, resource)),
+  );
 }
 
 /** A pool's counts are for each of its zones. */
@@ -62,21 +64,26 @@ function nodeCount(
   { name, change }: BilledResource,
   cluster: Fields | undefined,
   assume: Assume,
-): number {
+): number | null {
   const zones = () =>
     pool.list('locations').length ||
     cluster?.list('locations').length ||
     (isZone(locationIn(name)) ? 1 : assume(3, '3 zones'));
-  if (pool.isOn('autoscaling.enabled')) {
-    const total = pool.number('autoscaling.totalMinNodeCount', 0);
-    return minimumOf(total || pool.number('autoscaling.minNodeCount', 0) * zones(), 'node', assume);
-  }
   const isLive = pool.has('status');
   // Only a cluster tells a live size, that of all its pools together. An update may change it.
-  if (isLive && change !== 'update' && cluster?.has('currentNodeCount') && cluster.list('nodePools').length === 1)
-    return cluster.number('currentNodeCount');
+  const isTold =
+    isLive && change !== 'update' && cluster?.has('currentNodeCount') && cluster.list('nodePools').length === 1;
+  const live = isTold ? cluster?.number('currentNodeCount') : undefined;
+  if (pool.isOn('autoscaling.enabled')) {
+    const total = pool.number('autoscaling.totalMinNodeCount', 0);
+    const least = total || pool.number('autoscaling.minNodeCount', 0) * zones();
+    return autoscaledSize({ change, noun: 'node', least, live: live ?? 0 }, assume);
+  }
+  if (live !== undefined) return live;
   const count = pool.number('initialNodeCount', 0) * zones();
-  return isLive ? assume(count, `${count} ${count === 1 ? 'node' : 'nodes'}, by initialNodeCount`) : count;
+  if (!isLive) return count;
+  // A pool that began empty may have been resized since.
+  return count === 0 ? null : assume(count, `${count} ${count === 1 ? 'node' : 'nodes'}, by initialNodeCount`);
 }
 
 function nodeParts(config: Fields, { changes }: BilledResource): readonly Part[] {
