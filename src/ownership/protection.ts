@@ -62,6 +62,13 @@ export class Protection {
     const guard = this.#guardOf(owned);
     if (guard === null)
       return step?.isProtected || this.isProtected(owned) ? { kind: 'protected', why: PROTECTED } : undefined;
+    // An unmanaged resource has no ensure step.
+    if (this.#isDeleteStep && this.#loggedAs(owned).length === 0)
+      return {
+        kind: 'protected',
+        why: PROTECTED,
+        hint: `The cloud's deletion protection is on. Turn ${guard} off with the cloud's own tools first.`,
+      };
     const lifting = step?.isProtected || this.#hasProtect(owned) ? ' In that apply, also write protect: false.' : '';
     return { kind: 'protected', why: PROTECTED, hint: guardHint(guard, owned) + lifting };
   }

@@ -140,8 +140,9 @@ function foundRemedy(held: readonly PlanStep[]): readonly string[] {
 }
 
 function protectionRemedy(held: readonly PlanStep[]): readonly string[] {
-  const kept = held.filter(({ hold }) =>
-    hold?.reason === 'retained' ? hold.isProtected : hold?.reason === 'protected',
+  // A resource that the log lacks has no step to apply, and its own warning has the way.
+  const kept = held.filter(({ hold, recorded }) =>
+    hold?.reason === 'retained' ? hold.isProtected : hold?.reason === 'protected' && recorded !== null,
   );
   const orUse = kept.some(({ address }) => outermostUse(address) !== null)
     ? ', or to the step that uses its module'

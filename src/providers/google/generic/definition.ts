@@ -171,7 +171,12 @@ function define(api: ApiKind, book: RuleBook): GenericDefinition {
       const resource = of(target.desired);
       if (write.kind === 'create') return assessCreate(resource, write.replaces);
       if (write.kind === 'update') return assessUpdate(resource, write.live, target, reads);
-      return assessDelete(resource, write.live, book.dataKindsIn(`${service}.${resource.collection.kind}`), reads);
+      return assessDelete(
+        { resource, declaration: target.declaration },
+        write.live,
+        book.dataKindsIn(`${service}.${resource.collection.kind}`),
+        reads,
+      );
     },
     requests: (context) => plannedRequests(of(context.desired), context),
     additions: rules.requests.additions,
@@ -184,7 +189,12 @@ function define(api: ApiKind, book: RuleBook): GenericDefinition {
       const resource = of(operation.desired);
       const result = await applyChange(resource, operation, writing);
       if (operation.change !== 'delete') return result;
-      return explainRefusedDelete(resource, operation.observation?.id ?? resource.name, result, freshReads(writing));
+      return explainRefusedDelete(
+        { resource, declaration: operation.declaration },
+        operation.observation?.id ?? resource.name,
+        result,
+        freshReads(writing),
+      );
     },
   };
 }

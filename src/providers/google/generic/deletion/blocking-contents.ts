@@ -1,6 +1,6 @@
 import { type Hint, hintOf, joinHints } from '../../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
-import type { PresentObservation } from '../../../../core/steps/action-spec.ts';
+import type { Declaration, PresentObservation } from '../../../../core/steps/action-spec.ts';
 import { type Occupant, occupiedBy } from '../../../../core/steps/blocking-contents.ts';
 import { type JsonObject, listOf, objectOf, omit, textAt } from '../../../../core/values/value.ts';
 import type { WriteResult } from '../../../write-records.ts';
@@ -24,9 +24,16 @@ export const NO_SUCH_LIST: ReadonlySet<number | null> = new Set([400, 404, 409, 
 
 type Found = Occupant | FailedRead;
 
+/** A resource that is to be deleted, with the step that does it. */
+export interface Deleted {
+  readonly resource: Resource;
+  readonly declaration: Declaration;
+}
+
 /** A list that can't be read gives a warning: Google still refuses the delete if it has to. */
-export async function findOccupants(resource: Resource, seen: PresentObservation, reads: Reads) {
-  const found = await occupantsOf(resource, { name: seen.id ?? resource.name, body: objectOf(seen.resource) }, reads);
+export async function findOccupants(deleted: Deleted, seen: PresentObservation, reads: Reads) {
+  const { resource } = deleted;
+  const found = await occupantsOf(deleted, { name: seen.id ?? resource.name, body: objectOf(seen.resource) }, reads);
   const failure = found.find((one) => 'why' in one && !NO_SUCH_LIST.has(one.status) && !isApiOff(one));
   const warnings = failure !== undefined && 'why' in failure ? [unlisted(resource, failure)] : [];
   return { warnings, occupants: withoutFailures(found) };
@@ -45,47 +52,49 @@ const SAYS_IN_USE = /\bin use\b|being used|still (using|referenced|attached)|res
 const BY_STATUS = ['ALREADY_EXISTS', 'CONFLICT', 'REQUEST_REFUSED'];
 
 /** Explains a refused delete as a plan would have. Google's statuses for it read like a duplicate or a conflict. */
-export async function explainRefusedDelete(resource: Resource, id: string, result: WriteResult, reads: Reads) {
+export async function explainRefusedDelete(deleted: Deleted, id: string, result: WriteResult, reads: Reads) {
+  const { resource } = deleted;
   if (result.kind !== 'failed' || !BY_STATUS.includes(result.why.code)) return result;
   const { address, urn, detail, quotation: quote = detail } = result.why;
   const now = resource.rules.deletion.refused === undefined ? null : await lookUp(resource, reads, id);
-  const found = now?.kind === 'found' ? await occupantsOf(resource, now.live, reads) : [];
-  const why = occupiedBy(withoutFailures(found))[0] ?? byWords(resource, id, quote);
+  const found = now?.kind === 'found' ? await occupantsOf(deleted, now.live, reads) : [];
+  const why = occupiedBy(withoutFailures(found))[0] ?? byWords(deleted, id, quote);
   return why === null ? result : { ...result, why: { ...why, address, urn, detail: `${why.detail} ${quote}` } };
 }
 
-function byWords(resource: Resource, id: string, quote: string): Diagnostic | null {
+function byWords(deleted: Deleted, id: string, quote: string): Diagnostic | null {
   if (SAYS_NOT_EMPTY.test(quote))
-    return diagnostic('NOT_EMPTY', "It can't be deleted while it has contents.", { hint: remedy(resource, EMPTY_IT) });
+    return diagnostic('NOT_EMPTY', "It can't be deleted while it has contents.", { hint: remedy(deleted, EMPTY_IT) });
   if (!SAYS_IN_USE.test(quote)) return null;
-  const { users, unlistedUsers } = resource.rules.deletion.refused ?? {};
-  const hint = remedy(resource, unlistedUsers?.(id) ?? FREE_IT);
+  const { users, unlistedUsers } = deleted.resource.rules.deletion.refused ?? {};
+  const hint = remedy(deleted, unlistedUsers?.(id) ?? FREE_IT);
   return users?.heldByGoogle?.(quote) ?? diagnostic('IN_USE', "It can't be deleted while it is in use.", { hint });
 }
 
 const EMPTY_IT = 'Empty it first: delete or move its contents.';
 const FREE_IT = 'Delete or change the resources that depend on it first.';
 
-function remedy(resource: Resource, usual: Hint): Hint {
+function remedy({ resource, declaration }: Deleted, usual: Hint): Hint {
   const hasForce = resource.collection.delete?.options?.['force'] !== undefined;
   const option = resource.rules.deletion.refused?.option ?? (hasForce ? 'force' : null);
-  return option === null
-    ? usual
-    : joinHints(
-        [usual, `Or apply options: { ${option}: true } to a step that declares it, to delete it regardless.`],
-        ' ',
-      );
+  if (option === null) return usual;
+  // A prune, whose address is its URN, and a replacement take the options that were last applied.
+  const takesOwnOptions = declaration.address !== declaration.urn && declaration.replacedBy === undefined;
+  const edit = `options: { ${option}: true }`;
+  const way = takesOwnOptions ? `write ${edit} in this step` : `apply ${edit} to a step that declares it`;
+  return joinHints([usual, `Or ${way}, to delete it regardless.`], ' ');
 }
 
-async function occupantsOf(resource: Resource, live: Live, reads: Reads): Promise<readonly Found[]> {
+async function occupantsOf(deleted: Deleted, live: Live, reads: Reads): Promise<readonly Found[]> {
+  const { resource } = deleted;
   const kind = `${resource.collection.service}.${resource.collection.kind}`;
   const rule = resource.rules.deletion.refused;
   if (rule === undefined || isForced(rule, resource.options)) return [];
   const collections = (rule.contents ?? []).map((one) => (typeof one === 'string' ? { kind: `${kind}.${one}` } : one));
   const lists = await Promise.all([
-    ...collections.map((contents) => contentsIn(resource, live, contents, reads)),
-    rule.users === undefined ? [] : usersOf(resource, live, rule.users, reads),
-    rule.boundBy === undefined ? [] : usersOf(resource, live, { kinds: rule.boundBy }, reads).then(withoutFailures),
+    ...collections.map((contents) => contentsIn(deleted, live, contents, reads)),
+    rule.users === undefined ? [] : usersOf(deleted, live, rule.users, reads),
+    rule.boundBy === undefined ? [] : usersOf(deleted, live, { kinds: rule.boundBy }, reads).then(withoutFailures),
   ]);
   return [...lists.flat(), ...(rule.listsUsers === undefined ? [] : listedUsers(live, rule.listsUsers))];
 }
@@ -98,7 +107,7 @@ function collectionIn(parent: string, kind: string): Resource | null {
   return Resource.find(new ApiKind(kind, () => NO_RULES), { parent });
 }
 
-async function contentsIn(outer: Resource, live: Live, contents: Contents, reads: Reads): Promise<readonly Found[]> {
+async function contentsIn(outer: Deleted, live: Live, contents: Contents, reads: Reads): Promise<readonly Found[]> {
   const { kind, below = '', isInTheWay = () => true } = contents;
   const inner = collectionIn(live.name + below, kind);
   if (inner === null) return [];
@@ -143,7 +152,8 @@ function listedUsers({ name, body }: Live, list: OwnList): readonly Occupant[] {
     .map((id) => ({ ...occupantNamed(kindOf(id), id), relation: 'user', remedy }));
 }
 
-async function usersOf(used: Resource, live: Live, users: Users, reads: Reads): Promise<readonly Found[]> {
+async function usersOf(deleted: Deleted, live: Live, users: Users, reads: Reads): Promise<readonly Found[]> {
+  const used = deleted.resource;
   if (used.project === '') return [];
   // A dependent resource may name the project by its number.
   const endings = users.spellings?.(live.name) ?? [afterProject(live.name)];
@@ -159,7 +169,7 @@ async function usersOf(used: Resource, live: Live, users: Users, reads: Reads): 
       .filter(refersToIt)
       .map((item) => ({ item, id: inner?.nameOf(item) ?? relativeName(textAt(item, 'selfLink')) }))
       .filter(({ item, id }) => !users.goesByItself?.(id, item, live))
-      .map(({ id }) => ({ ...occupantNamed(kind, id), relation: 'user', remedy: remedy(used, FREE_IT) }));
+      .map(({ id }) => ({ ...occupantNamed(kind, id), relation: 'user', remedy: remedy(deleted, FREE_IT) }));
   };
   return (await Promise.all(users.kinds.map(usersIn))).flat();
 }

@@ -8,7 +8,7 @@ import { type JsonObject, objectOf } from '../../../../core/values/value.ts';
 import { effectWarnings } from '../../../kit/edit-effects.ts';
 import type { Target } from '../../../read-records.ts';
 import type { Reads } from '../../read-kit/cached-reads.ts';
-import { findOccupants } from '../deletion/blocking-contents.ts';
+import { type Deleted, findOccupants } from '../deletion/blocking-contents.ts';
 import { whyBuiltIn } from '../deletion/built-in-parts.ts';
 import { dataLoss } from '../deletion/data-loss.ts';
 import { unbindingWarnings } from '../deletion/unbind-policies.ts';
@@ -69,11 +69,12 @@ function effectsOf({ rules: { effects } }: Resource, live: PresentObservation): 
 
 /** `innerKinds` are the kinds inside the resource that hold data. */
 export async function assessDelete(
-  resource: Resource,
+  deleted: Deleted,
   live: PresentObservation,
   innerKinds: readonly string[],
   reads: Reads,
 ): Promise<Assessment> {
+  const { resource } = deleted;
   const body = objectOf(live.resource);
   const obstacles = [
     ...deleteObstacles(resource, body),
@@ -81,7 +82,7 @@ export async function assessDelete(
     ...unbindingWarnings(resource, body),
   ];
   const losses = await dataLoss(resource, live, innerKinds, reads);
-  const { occupants, warnings } = await findOccupants(resource, live, reads);
+  const { occupants, warnings } = await findOccupants(deleted, live, reads);
   return { obstacles, warnings: [...losses, ...warnings], occupants };
 }
 
