@@ -61,6 +61,8 @@ export interface OrphansRequest extends ReportRequest {
 export interface FoundOrphans extends Omit<CleanUpRequest, 'catalogues' | 'includeFound' | 'endpointOf'> {
   readonly report: OrphansReport & { readonly stack: string };
   readonly playbooks: readonly Prepared[];
+  /** The stack's orphans that `--target` does not name, and `--exclude` does not either. */
+  readonly unnamed: readonly Owned[];
 }
 
 /** The playbooks' resources, and the names under which the log may have them. */
@@ -157,6 +159,7 @@ export async function findOrphans(request: OrphansRequest): Promise<FoundOrphans
     ownership,
     orphans,
     excluded,
+    unnamed: request.targets.length === 0 ? [] : all.filter((one) => !orphans.includes(one) && !excluded.includes(one)),
     declared: staying,
     graph,
     keepers: deletions.length > 0 ? await keepersAmong(resources, log) : [],

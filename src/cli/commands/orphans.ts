@@ -8,7 +8,7 @@ import { importTargets } from '../../library/wiring/catalogues.ts';
 import { orphansDocument } from '../../views/json/reports.ts';
 import { foldedOrphansView } from '../../views/model/new-findings.ts';
 import { withOwned } from '../../views/model/resources.ts';
-import { orphansView } from '../../views/model/verbs/orphans.ts';
+import { namedRemovalView, orphansView } from '../../views/model/verbs/orphans.ts';
 import type { Detail } from '../../views/model/view.ts';
 import type { CommandSpec } from '../command.ts';
 import { ORPHANS_OUTPUT_FLAGS } from '../formats.ts';
@@ -35,6 +35,8 @@ async function show(
 ): Promise<ExitCode> {
   const now = host.now();
   const view = (detail: Detail) => {
+    // A page, `-v` and the formats that programs read have the whole report.
+    if (removal?.named && !detail.verbose && detail.names) return namedRemovalView(report, removal, detail, now);
     const shown =
       flags.known === null
         ? orphansView(report, removal, { ...detail, now })

@@ -17,11 +17,12 @@ export function unmanagedLine(resource: UnmanagedEntry): string {
   return parts.filter(Boolean).join('; ');
 }
 
-const MOST_USERS = 3;
+export const NO_USER = 'no user found';
+export const MOST_USERS = 3;
 
 export function usersText({ used_by, hasUncheckedUsers, canBeUsed }: UnmanagedEntry): string {
   const users = used_by ?? [];
-  if (users.length === 0) return hasUncheckedUsers ? 'users not checked' : canBeUsed ? 'no user found' : '';
+  if (users.length === 0) return hasUncheckedUsers ? 'users not checked' : canBeUsed ? NO_USER : '';
   const more = users.length > MOST_USERS ? ` and ${users.length - MOST_USERS} more` : '';
   const unchecked = hasUncheckedUsers ? '; other users not checked' : '';
   return `used by ${users.slice(0, MOST_USERS).map(userText).join(', ')}${more}${unchecked}`;

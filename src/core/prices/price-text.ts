@@ -18,15 +18,22 @@ export function amountText(price: Price | PriceSum): string {
   return sign + money(Math.abs(difference), price.currency);
 }
 
-export function priceText(price: Price): string {
-  const { unpriced, assumes, monthly, monthly_before: before } = price;
-  if (unpriced.length > 0 && differenceOf(price) === 0)
-    return monthly === null || before === null ? 'not priced' : `not priced (${unpriced.join(', ')})`;
-  const remarks = [
+export function isWithoutFigure(price: Price): boolean {
+  return price.unpriced.length > 0 && differenceOf(price) === 0;
+}
+
+export function priceRemarks({ assumes, unpriced }: Price): readonly string[] {
+  return [
     ...(assumes.length === 0 ? [] : [`assumes ${assumes.join(', ')}`]),
     ...(unpriced.length === 0 ? [] : [`not priced: ${unpriced.join(', ')}`]),
   ];
-  return `${amountText(price)} a month${remarks.map((remark) => ` (${remark})`).join('')}`;
+}
+
+export function priceText(price: Price): string {
+  const { unpriced, monthly, monthly_before: before } = price;
+  if (isWithoutFigure(price))
+    return monthly === null || before === null ? 'not priced' : `not priced (${unpriced.join(', ')})`;
+  return [`${amountText(price)} a month`, ...priceRemarks(price).map((remark) => `(${remark})`)].join(' ');
 }
 
 /** Empty for an orphan that costs nothing by being there. */

@@ -13,7 +13,7 @@ import type { LinkedStep } from '../../ownership/step-resources.ts';
 import { planDeletions } from '../../plan/deletion/deletion-planner.ts';
 import { type Ignores, ignoredOf } from '../../plan/ignore-entries.ts';
 import type { linkRemovals } from '../../plan/prepare/delete-steps.ts';
-import { hasOwner, type UnmanagedUses, type Unowned } from './users.ts';
+import { distinctUsers, hasOwner, type UnmanagedUses, type Unowned } from './users.ts';
 
 export interface NamedRequest extends Ignores {
   readonly uses: UnmanagedUses;
@@ -33,26 +33,50 @@ export interface NamedDelete {
   readonly along: readonly string[];
 }
 
+/** A resource that a clean-up leaves out. */
+export interface Kept {
+  readonly urn: string;
+  readonly why: Hint;
+  /** The URNs of what keeps it, as far as a further `--target` would delete that too. */
+  readonly couldGoToo?: readonly string[];
+}
+
 export interface NamedDeletes {
   readonly deletes: readonly NamedDelete[];
-  readonly kept: readonly { readonly urn: string; readonly why: Hint }[];
+  readonly kept: readonly Kept[];
   /** By URN, the resources that must be deleted first. The stack's own orphans are among both. */
   readonly earlier: Edges;
 }
 
 type Link = (resources: readonly Owned[]) => ReturnType<typeof linkRemovals>;
 
-/** `orphans` are the stack's own resources that the same clean-up deletes. */
-export async function planNamedDeletes(
-  request: NamedRequest,
-  orphans: readonly Owned[],
-  link: Link,
-): Promise<NamedDeletes> {
+/** The stack's own orphans. */
+export interface OwnOrphans {
+  /** The same clean-up deletes these. */
+  readonly going: readonly Owned[];
+  /** Of these resources, the orphans that it would delete too if `--target` named them. */
+  couldGo(users: readonly Owned[]): Promise<readonly Owned[]>;
+}
+
+export async function planNamedDeletes(request: NamedRequest, own: OwnOrphans, link: Link): Promise<NamedDeletes> {
   const { uses } = request;
   const targets = new Set<string | null>(request.targets);
   const named = [...uses.unowned.values()].filter(({ found }) => targets.has(found.urn));
   const rules = new NamedRules(request, link);
+  const { going, kept, needed } = await sortOut(uses, rules, named, own.going);
+  const further = await furtherTargets(request, rules, { named, needed }, own);
+  const byUrn = new Map([...kept].map(([one, why]) => [urnOf(one), { why, couldGoToo: further.get(one) ?? [] }]));
+  return {
+    deletes: going.map((one) => namedDelete(uses, one)),
+    kept: [...byUrn].map(([urn, hold]) => ({ urn, ...hold })),
+    earlier: usersFirst(uses, going, sendersOf(uses, going, own.going)),
+  };
+}
+
+/** `needed` are those of the kept resources that stay for a user, or for their contents. */
+async function sortOut(uses: UnmanagedUses, rules: NamedRules, named: readonly Unowned[], orphans: readonly Owned[]) {
   const kept = new Map<Unowned, Hint>();
+  const needed: Unowned[] = [];
   let going = named;
   // A resource that stays keeps what it uses, so the rules run until they keep nothing more.
   for (let reasons = rules.ofEach(named); ; ) {
@@ -60,15 +84,56 @@ export async function planNamedDeletes(
     going = going.filter((one) => !kept.has(one));
     const senders = sendersOf(uses, going, orphans);
     reasons = reasonsOf(going, (one) => whyStillNeeded(uses, one, senders));
+    needed.push(...reasons.keys());
     if (reasons.size === 0) reasons = await retained(uses, going, senders);
-    if (reasons.size === 0) break;
+    if (reasons.size > 0) continue;
+    // A resource that was kept in an early round may have gained further users that stay.
+    for (const one of needed) kept.set(one, whyStillNeeded(uses, one, senders) ?? kept.get(one) ?? '');
+    return { going, kept, needed };
   }
-  const byUrn = new Map([...kept].map(([one, why]) => [urnOf(one), why]));
-  return {
-    deletes: going.map((one) => namedDelete(uses, one)),
-    kept: [...byUrn].map(([urn, why]) => ({ urn, why })),
-    earlier: usersFirst(uses, going, sendersOf(uses, going, orphans)),
-  };
+}
+
+/** For each needed resource, the URNs of its users, and of theirs, that the clean-up would take if they were named too. */
+async function furtherTargets(
+  { uses, report, targets }: NamedRequest,
+  rules: NamedRules,
+  { named, needed }: { readonly named: readonly Unowned[]; readonly needed: readonly Unowned[] },
+  own: OwnOrphans,
+): Promise<ReadonlyMap<Unowned, readonly string[]>> {
+  if (needed.length === 0) return new Map();
+  const { ownership } = uses;
+  const listed = new Set(report.unmanaged?.resources.map(({ urn }) => urn));
+  const findings = new Map(
+    [...uses.unowned.values()].flatMap((one) => (listed.has(one.found.urn) ? [[one.key, one] as const] : [])),
+  );
+  const keepers = new Map(needed.map((one) => [one, [...keepersOf(uses, one, findings)]]));
+  const keys = [...new Set([...keepers.values()].flat())];
+  const orphans = await own.couldGo(
+    keys.flatMap((key) => ownership.urnsOf(key).flatMap((urn) => ownership.entryOf(urn) ?? [])),
+  );
+  const tried = new Set([...named, ...keys.flatMap((key) => findings.get(key) ?? [])]);
+  const { going } = await sortOut(uses, rules, [...tried], [...own.going, ...orphans]);
+  const urns = new Map([
+    ...going.map((one) => [one.key, urnOf(one)] as const),
+    ...orphans.map(({ urn }) => [ownership.keyOf(urn), urn] as const),
+  ]);
+  const unnamed = (some: readonly ResourceKey[]) =>
+    some.flatMap((key) => urns.get(key) ?? []).filter((urn) => !targets.includes(urn));
+  return new Map([...keepers].map(([one, some]) => [one, unnamed(some)]));
+}
+
+/** The users and contents that must go before the resource, at any depth. */
+function keepersOf(uses: UnmanagedUses, first: Unowned, findings: ReadonlyMap<ResourceKey, Unowned>): Set<ResourceKey> {
+  const keys = new Set([first.key]);
+  for (const key of keys) {
+    const one = key === first.key ? first : findings.get(key);
+    if (one === undefined) continue;
+    for (const user of uses.usersOf(one)) if (user.key !== null) keys.add(user.key);
+    if (!uses.ownership.hasTrait(one.owned, 'mustBeEmpty')) continue;
+    for (const { urn } of uses.goingWith(one)) keys.add(uses.ownership.keyOf(urn));
+  }
+  keys.delete(first.key);
+  return keys;
 }
 
 const urnOf = ({ found, owned }: Unowned) => found.urn ?? owned.urn;
@@ -217,8 +282,8 @@ function sendersOf(uses: UnmanagedUses, going: readonly Unowned[], orphans: read
 }
 
 function whyStillNeeded(uses: UnmanagedUses, one: Unowned, senders: Senders): Hint | null {
-  const user = uses.usersOf(one).find(({ key }) => !senders.has(key));
-  if (user !== undefined) return `used by ${userText(user)}, which stays`;
+  const users = distinctUsers(uses.usersOf(one).filter(({ key }) => !senders.has(key))).map(userText);
+  if (users.length > 0) return `used by ${users.join(', ')}, which ${users.length === 1 ? 'stays' : 'stay'}`;
   const inner = uses.goingWith(one).find(({ urn }) => !senders.has(uses.ownership.keyOf(urn)));
   return inner === undefined ? null : sentence`it must be empty, and ${mention(inner.urn)} stays in it`;
 }

@@ -20,7 +20,7 @@ import { graphOf } from '../../plan/graph/edges.ts';
 import { linkRemovals, type Removal } from '../../plan/prepare/delete-steps.ts';
 import type { LinkRequest } from '../../plan/prepare/link-steps.ts';
 import { nameSteps } from '../import/names.ts';
-import { type NamedDelete, type NamedRequest, planNamedDeletes } from './named-deletes.ts';
+import { type Kept, type NamedDelete, type NamedRequest, type OwnOrphans, planNamedDeletes } from './named-deletes.ts';
 
 export interface CleanUpRequest {
   readonly catalogues: Catalogues;
@@ -52,7 +52,7 @@ export interface CleanUpStep {
 
 export interface CleanUp {
   readonly steps: readonly CleanUpStep[];
-  readonly kept: readonly { readonly urn: string; readonly why: Hint }[];
+  readonly kept: readonly Kept[];
   readonly diagnostics: readonly Diagnostic[];
   /** Those of the deleted resources that nobody owns. */
   readonly named?: readonly NamedDelete[];
@@ -102,9 +102,16 @@ function link({ catalogues, endpointOf }: Linking, resources: readonly Owned[]) 
 }
 
 /** Adds the unmanaged resources that `--target` names to the clean-up of a stack's own orphans. */
-export async function withNamedOrphans(own: CleanUp, request: NamedRequest & Linking): Promise<CleanUp> {
+export async function withNamedOrphans(
+  own: CleanUp,
+  request: NamedRequest & Linking & Pick<OwnOrphans, 'couldGo'>,
+): Promise<CleanUp> {
   const orphans = own.steps.map(({ owned }) => owned);
-  const { deletes, kept, earlier } = await planNamedDeletes(request, orphans, (some) => link(request, some));
+  const { deletes, kept, earlier } = await planNamedDeletes(
+    request,
+    { going: orphans, couldGo: request.couldGo },
+    (some) => link(request, some),
+  );
   const { removals } = link(request, [...orphans, ...deletes.map(({ owned }) => owned)]);
   const urns = new Map(own.steps.map(({ name, owned }) => [name, owned.urn]));
   const ofOwn = own.steps.map(
@@ -114,11 +121,13 @@ export async function withNamedOrphans(own: CleanUp, request: NamedRequest & Lin
   for (const [urn, users] of [...ofOwn, ...earlier])
     for (const user of users) if (!edges.get(urn)?.includes(user)) addUnlessCycle(edges, urn, user);
   // JSON has no closing lines.
-  const notes = kept.map(({ urn, why }) =>
-    diagnostic('NOT_PRUNED', sentence`It stays: ${why}.`, { severity: 'note', urn }),
-  );
+  const notes = kept.map(({ urn, why, couldGoToo = [] }) => {
+    const targets = couldGoToo.map((one) => `--target ${one}`).join(' ');
+    const hint = targets === '' ? null : `These could go too: ${targets}`;
+    return diagnostic('NOT_PRUNED', sentence`It stays: ${why}.`, { severity: 'note', urn, hint });
+  });
   return {
-    steps: namedInOrder(removals, edges),
+    steps: namedInOrder(removals, edges, new Set(deletes.map(({ owned }) => owned.urn))),
     kept: [...own.kept, ...kept],
     diagnostics: [...own.diagnostics, ...notes],
     named: deletes,
@@ -153,13 +162,26 @@ function whyWithoutStep(outcome: Outcome, owned: Owned | null): Hint | null {
   return owned === null || isMade(owned) ? WITH_CONTAINER : `found as declared; ${WITH_CONTAINER}`;
 }
 
-/** `earlier` has, by URN, the resources that must be deleted first. */
-function namedInOrder(removals: readonly Removal[], earlier: Edges): readonly CleanUpStep[] {
+/** `pg-data-old`, or the part of an account's address before its project. */
+function shortIdOf({ resourceId, urn }: Owned): string {
+  return (resourceId ?? urn).replace(/.*[/:]/, '').replace(/@.*/, '');
+}
+
+/** `earlier` has, by URN, the resources that must be deleted first. The `unmanaged` get a kind and an id, if that is unique. */
+function namedInOrder(
+  removals: readonly Removal[],
+  earlier: Edges,
+  unmanaged: ReadonlySet<string> = new Set(),
+): readonly CleanUpStep[] {
   const providerOrder = graphOf(removals.map(({ item }) => item));
   const names = nameSteps(
     removals.map(({ owned, tool }) => ({
       key: owned.urn,
-      names: [`delete ${owned.resourceType} ${textsIn(tool['input'] ?? null).join(' ')}`, `delete ${owned.urn}`],
+      names: [
+        ...(unmanaged.has(owned.urn) ? [`delete ${owned.resourceType} ${shortIdOf(owned)}`] : []),
+        `delete ${owned.resourceType} ${textsIn(tool['input'] ?? null).join(' ')}`,
+        `delete ${owned.urn}`,
+      ],
     })),
   );
   const nameOf = (urn: string) => names.get(urn) ?? urn;

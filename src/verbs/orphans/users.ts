@@ -102,7 +102,7 @@ export class UnmanagedUses {
   /** The finding with its users. */
   described<Found extends FoundResource>(found: Found): Found {
     const one = this.unowned.get(found);
-    const users = one === undefined || one.usage.isHome ? [] : distinct(this.usersOf(one));
+    const users = one === undefined || one.usage.isHome ? [] : distinctUsers(this.usersOf(one));
     const hasUncheckedUsers = one === undefined || !this.areUsersChecked(one);
     const used_by = hasUncheckedUsers && users.length === 0 ? null : users;
     return {
@@ -210,7 +210,7 @@ function shownStack(stack: string | null = null): string | null {
 }
 
 /** A resource may count as declared and as last applied. Those with an owner come first. */
-function distinct(users: readonly KnownUser[]): readonly ResourceUser[] {
+export function distinctUsers(users: readonly KnownUser[]): readonly ResourceUser[] {
   const byName = new Map<string, ResourceUser>();
   const urns = new Set<string | null>();
   for (const { key: _key, ...user } of users) {

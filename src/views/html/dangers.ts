@@ -38,7 +38,7 @@ export function dangerFlag(kind: DangerKind): Markup {
 /** More kinds than this may not fit on the first screen, so a row of counts comes first. */
 const KINDS_AT_A_GLANCE = 4;
 
-export function dangersSection({ dangers, sections }: View, rows: Rows): Content {
+export function dangersSection({ dangers, sections }: View, rows: Rows, id = 'dangers', title = 'Dangers'): Content {
   if (dangers.length === 0) {
     const hasChanges = sections.some(
       ({ layout, entries }) => layout === 'steps' && entries.some(({ status }) => status === 'changes'),
@@ -57,8 +57,8 @@ export function dangersSection({ dangers, sections }: View, rows: Rows): Content
       <ul>${dangerItems(members, rows)}</ul>
     </div>`,
   );
-  return html`<section id="dangers" aria-labelledby="dangers-title">
-    <h2 id="dangers-title">Dangers</h2>
+  return html`<section id="${id}" aria-labelledby="${id}-title">
+    <h2 id="${id}-title">${title}</h2>
     ${kinds.length > KINDS_AT_A_GLANCE && html`<ul class="tiles">${tiles}</ul>`}
     <div class="card">${groups}</div>
   </section>`;

@@ -10,7 +10,7 @@ import { type Content, html, type Markup } from './markup.ts';
 import type { Row, Rows } from './rows.ts';
 
 /** The page's script filters by these attributes. */
-function filterAttributes({ entry, dangers, isQuiet }: Row): Markup {
+export function filterAttributes({ entry, dangers, isQuiet }: Row): Markup {
   const rules = dangers.length > 0 ? `${entry.rule} danger` : entry.rule;
   return html`data-rules="${rules}"${isQuiet && html` data-quiet`}`;
 }
@@ -51,7 +51,7 @@ function bodyOf({ entry, section, member }: Row, rows: Rows): Content {
 }
 
 /** Colours the two sides of `field: old → new`, and the lines of a diff. The words are those of the text format. */
-function detailElements(detail: EntryDetail): Content {
+export function detailElements(detail: EntryDetail): Content {
   if (typeof detail === 'string') return html`<div>${detail}</div>`;
   if (detail.kind === 'hold') return labelled('held', hintText(detail.why));
   const lines = detail.lines.map(lineElement);
@@ -80,10 +80,10 @@ function linksTo(words: string, others: readonly Row[]): Content {
   return others.length > 0 && html`<p class="links neighbours"><b>${words}</b> ${links}${more}</p>`;
 }
 
-/** The rows of a section that the tree does not have. A log has all its rows here, in their order. */
+/** The rows of a section that neither the tree nor the table of orphans has. A log has all its rows here, in their order. */
 export function otherSection(section: Section, rows: Rows): Content {
   const own = rows.all.filter(
-    (row) => row.section === section && (row.member === null || section.layout === 'history'),
+    (row) => row.section === section && !row.entry.orphan && (row.member === null || section.layout === 'history'),
   );
   if (own.length === 0) return null;
   return html`<section class="group">
@@ -96,7 +96,6 @@ export function otherSection(section: Section, rows: Rows): Content {
 function sectionBody(section: Section, own: readonly Row[], rows: Rows): Content {
   if (section.layout === 'verbatim')
     return html`<div class="diff">${own.flatMap(({ entry }) => entry.details.flatMap(detailTexts).map((line) => html`<div>${line || ' '}</div>`))}</div>`;
-  if ('isUnfolded' in section && section.isUnfolded) return own.map(unfoldedRow);
   if (section.layout !== 'table') return own.map((row) => (hasBody(row) ? rowElement(row, rows) : plainRow(row)));
   const lines = own.map((row) => {
     const cells = row.entry.details.map((cell) => html`<td>${firstLine(cell)}</td>`);
@@ -118,11 +117,4 @@ function hasBody({ entry, section }: Row): boolean {
 
 function plainRow(row: Row): Markup {
   return html`<p class="row flat" ${filterAttributes(row)}><code>${row.entry.name}</code> <span class="text">${row.entry.text}</span></p>`;
-}
-
-/** The last part of a long name tells it from its neighbours. */
-function unfoldedRow(row: Row): Markup {
-  const { name, text, details } = row.entry;
-  const end = name.lastIndexOf('/') + 1;
-  return html`<div class="row flat unfolded" id="${row.id}" ${filterAttributes(row)}><code title="${name}">${name.slice(0, end)}<b>${name.slice(end)}</b></code> <span class="text">${text}</span> ${row.dangers.map(dangerFlag)}${details.map(detailElements)}</div>`;
 }

@@ -8,6 +8,7 @@ import { count } from '../text.ts';
 import DRAWING_STYLE from './browser/drawing.css?raw';
 import LIST_STYLE from './browser/list.css?raw';
 import MEDIA_STYLE from './browser/media.css?raw';
+import ORPHANS_STYLE from './browser/orphans.css?raw';
 import PAGE_STYLE from './browser/page.css?raw';
 import SCRIPT from './browser/page.js?raw';
 import { dangersSection } from './dangers.ts';
@@ -15,10 +16,13 @@ import { dependenciesSection } from './dependencies.ts';
 import { diagnosticList } from './diagnostics.ts';
 import { otherSection } from './entries.ts';
 import { type Content, html, Markup } from './markup.ts';
+import { OPEN, orphansTable } from './orphans-table.ts';
 import { Rows } from './rows.ts';
 import { treeSection } from './tree.ts';
 
-const STYLE = [PAGE_STYLE, LIST_STYLE, DRAWING_STYLE, MEDIA_STYLE].join('\n');
+const STYLE = [PAGE_STYLE, LIST_STYLE, ORPHANS_STYLE, DRAWING_STYLE, MEDIA_STYLE].join('\n');
+
+const OTHER_DANGERS = 'Further dangers';
 
 /** A browser hashes the text after it has normalised its line ends, which a checkout on Windows may have changed. */
 function allowed(source: string): string {
@@ -28,7 +32,7 @@ function allowed(source: string): string {
 /** Nothing loads and nothing runs but the page's own style and script. */
 const POLICY = `default-src 'none'; style-src ${allowed(STYLE)}; script-src ${allowed(SCRIPT)}; base-uri 'none'; form-action 'none'`;
 
-/** One file that needs no network. It can be read without its script, which only adds search and filters. */
+/** One file that needs no network. It can be read without its script, which only adds search, filters and sorting. */
 export function renderHtml(view: View, { command, version }: Pick<RunContext, 'command' | 'version'>): string {
   const rows = new Rows(view);
   const verb = command === 'infra' ? command : `infra ${command}`;
@@ -37,13 +41,24 @@ export function renderHtml(view: View, { command, version }: Pick<RunContext, 'c
   const [, main = verdict, rest = ''] = /^(.*?(?:;|(?= Not checked:)))( .*)$/.exec(verdict) ?? [];
   const errors = [...view.diagnostics, ...rows.all.flatMap(({ entry }) => entry.diagnostics)].filter(isError);
   const remarks = view.diagnostics.filter((item) => !isError(item));
+  const opening = view.opening ?? [];
+  const closing = view.closing.filter((line) => line !== '' && !opening.map(lineText).includes(lineText(line)));
+  // Only an open resource ranks above the table of orphans.
+  const hasTable = rows.all.some(({ entry }) => entry.orphan);
+  const first = view.dangers.filter(({ kind }) => !hasTable || OPEN.includes(kind));
+  const later = view.dangers.filter(({ kind }) => hasTable && !OPEN.includes(kind));
   const parts: readonly (readonly [id: string, title: string, content: Content])[] = [
-    ['dangers', 'Dangers', view.dangers.length > 0 && dangersSection(view, rows)],
+    ['dangers', 'Dangers', first.length > 0 && dangersSection({ ...view, dangers: first }, rows)],
     titled('errors', 'Errors', diagnosticList(errors, rows)),
     ['list', 'Details', listing(view, rows)],
+    [
+      'other-dangers',
+      OTHER_DANGERS,
+      later.length > 0 && dangersSection({ ...view, dangers: later }, rows, 'other-dangers', OTHER_DANGERS),
+    ],
     ['dependencies', 'Dependencies', dependenciesSection(rows)],
     titled('warnings', 'Warnings and notes', diagnosticList(remarks, rows)),
-    titled('next', 'Next steps', view.closing.filter((line) => line !== '').map(closingLine)),
+    titled('next', 'Next steps', closing.map(closingLine)),
   ];
   const present = parts.filter(([, , content]) => content);
   const links = present.map(([id, title]) => html`<a href="#${id}">${title}</a> `);
@@ -60,8 +75,9 @@ export function renderHtml(view: View, { command, version }: Pick<RunContext, 'c
     <body>
     <header>
     <div class="top"><code class="verb">${verb}</code>${links.length > 1 && html`<nav aria-label="Sections">${links}</nav>`}</div>
+    ${opening.length > 0 && html`<div class="opening">${opening.map(closingLine)}</div>`}
     <h1>${main}${rest !== '' && html`<span class="rest">${rest}</span>`}</h1>
-    ${view.title !== null && view.title !== verdict && html`<p class="subtitle">${view.title}</p>`}${shares(rows)}
+    ${view.title !== null && view.title !== verdict && html`<p class="subtitle">${view.title}</p>`}${!hasTable && shares(rows)}
     </header>
     <main>${view.dangers.length === 0 && dangersSection(view, rows)}${present.map(([, , content]) => content)}</main>
     <script>${new Markup(SCRIPT)}</script>
@@ -111,9 +127,13 @@ function sum(numbers: readonly number[]): number {
 
 function listing(view: View, rows: Rows): Content {
   if (rows.all.length === 0) return null;
-  const sections = view.sections.map((section) => otherSection(section, rows));
+  const table = orphansTable(rows);
+  // A warning about the findings stands before them.
+  const warnings = view.sections.filter((section) => table && 'ink' in section && section.ink === 'warning');
+  const others = (sections: View['sections']) => sections.map((section) => otherSection(section, rows));
+  const sections = others(view.sections.filter((section) => !warnings.includes(section)));
   const isText = view.sections.every(({ layout }) => layout === 'verbatim');
-  return html`<div id="list">${!isText && toolbar(rows)}${treeSection(rows)}${sections}</div>`;
+  return html`<div id="list">${!isText && toolbar(rows)}${others(warnings)}${table}${treeSection(rows)}${sections}</div>`;
 }
 
 function toolbar(rows: Rows): Markup {

@@ -45,7 +45,7 @@ export class Rows {
     this.all = view.sections.flatMap((section, at) =>
       section.entries.map((entry, index) => {
         const member = members.get(entry) ?? null;
-        const ownDangers = 'isUnfolded' in section ? dangers.get(entry.name) : [];
+        const ownDangers = entry.orphan ? dangers.get(entry.name) : [];
         return {
           id: `row-${at}-${index}`,
           entry,
@@ -59,7 +59,7 @@ export class Rows {
       }),
     );
     for (const row of this.all) {
-      if ('isUnfolded' in row.section) this.#byName.set(row.entry.name, row);
+      if (row.entry.orphan) this.#byName.set(row.entry.name, row);
       if (row.member === null) continue;
       const { key, needs, after } = row.member.resource;
       this.#byKey.set(key, row);

@@ -5,27 +5,31 @@ import { groupBy } from '../../core/graph.ts';
 import { count, escapeText } from '../text.ts';
 import { authorTexts, briefAuthor } from './authors.ts';
 import type { DangerLine } from './danger-kinds.ts';
+import { unmanagedCells } from './orphan-cells.ts';
 import { sumText } from './prices.ts';
-import { type EntrySection, entry, type Line, list } from './view.ts';
+import { type Entry, type EntrySection, entry, type Line, list } from './view.ts';
 
 /** The findings, and under `-v` the resources that were left out. */
 export function unmanagedSections(
   { resources, leftOut }: UnmanagedReport,
   { verbose, now, hasStates }: { readonly verbose: boolean; readonly now: number; readonly hasStates: boolean },
 ): readonly EntrySection[] {
-  const entryOf = (resource: UnmanagedEntry) => {
-    const { urn, name } = resource;
-    const text = urn === null ? '(infra has no kind for it)' : urn.endsWith(name) ? '' : `(${escapeText(name)})`;
-    return entry(escapeText(urn ?? name), {
-      status: 'deviates',
-      rule: 'unmanaged',
-      author: briefAuthor(resource),
-      text,
-      details: [escapeText(unmanagedLine(resource)), ...authorTexts(resource, now, 'ever')].filter(Boolean),
-    });
-  };
   const title = hasStates ? 'Live, and in no state or stack' : 'Live, and owned by no stack';
-  return [{ ...list(title, 'bold', resources.map(entryOf)), isUnfolded: true }, ...leftOutSections(leftOut, verbose)];
+  const entries = resources.map((resource) => unmanagedEntry(resource, now));
+  return [list(title, 'bold', entries), ...leftOutSections(leftOut, verbose)];
+}
+
+export function unmanagedEntry(resource: UnmanagedEntry, now: number): Entry {
+  const { urn, name } = resource;
+  const text = urn === null ? '(infra has no kind for it)' : urn.endsWith(name) ? '' : `(${escapeText(name)})`;
+  return entry(escapeText(urn ?? name), {
+    status: 'deviates',
+    rule: 'unmanaged',
+    author: briefAuthor(resource),
+    text,
+    details: [escapeText(unmanagedLine(resource)), ...authorTexts(resource, now, 'ever')].filter(Boolean),
+    orphan: unmanagedCells(resource, now),
+  });
 }
 
 /** One line for each kind of danger that a resource has. */

@@ -7,6 +7,7 @@ import type { PlanStep } from '../../core/documents/plan.ts';
 import type { Json } from '../../core/values/value.ts';
 import type { DangerLine } from './danger-kinds.ts';
 import type { EntryDetail } from './details.ts';
+import type { OrphanCells } from './orphan-cells.ts';
 import type { PlaceNames } from './place-names.ts';
 
 /** Colour only emphasises: the output must say the same without it. */
@@ -102,6 +103,8 @@ export interface Entry {
   readonly isProtected?: boolean | undefined;
   /** Another entry or an earlier run has told the same, so a short report leaves this one out. */
   readonly isRepeat?: boolean | undefined;
+  /** Its row in a page's table of orphans. */
+  readonly orphan?: OrphanCells | undefined;
 }
 
 /** A step or an owned resource, as the tree and the drawings show it. Only `kind` and `path` are escaped. */
@@ -136,8 +139,6 @@ export interface EntrySection {
   readonly ink?: Ink;
   /** Markdown has it as a list, since a table is too wide for a phone. */
   readonly isNarrow?: boolean;
-  /** A page shows the entries' details at once, since the names alone say too little. */
-  readonly isUnfolded?: boolean;
   /** The headings of a table. */
   readonly columns?: readonly string[];
   /** Between an entry's name and its text, in a list. */
@@ -178,6 +179,8 @@ export interface View {
   /** About the whole run. */
   readonly diagnostics: readonly Diagnostic[];
   readonly summary: string | null;
+  /** A page begins with these, and leaves them out of `closing`. */
+  readonly opening?: readonly Line[];
   /** Follows the summary: the digest, and what to do next. */
   readonly closing: readonly Line[];
 }

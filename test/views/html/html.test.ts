@@ -41,6 +41,11 @@ const VIEWS: Readonly<Record<string, (name: string) => View>> = {
     const removal = { file: name, command: 'infra plan x', steps: 1, kept: [{ urn: name, why: name }] };
     return orphansView(orphansReport({ orphans: [orphanEntry({ urn: name })], grants }), removal);
   },
+  unmanaged: (name) => {
+    const used_by = Array.from({ length: 4 }, () => ({ urn: null, stack: name, address: name }));
+    const resources = [{ urn: name, name, kind: name, summary: name, labels: { [name]: name }, used_by }];
+    return orphansView(orphansReport({ unmanaged: { resources, managed: 0, leftOut: [], notSearched: [] } }), null);
+  },
   log: (name) => {
     const item = { kind: 'intent', urn: name, address: name, operation: name } as const;
     return historyView(null, [{ sequence: 1, recordedAt: name, actor: name, item, json: null }], []);
@@ -58,9 +63,10 @@ function textsOf({ title, summary, dangers, sections, diagnostics, closing }: Vi
   return [
     ...[title, summary, ...sections.map(({ note }) => note)].map((text) => text ?? ''),
     ...dangers.flatMap(({ name, text }) => [name, text]),
-    ...entries.flatMap(({ name, details, remarks }) => [
+    ...entries.flatMap(({ name, details, remarks, orphan }) => [
       name === 'result' ? '' : name,
-      ...details.flatMap(detailTexts),
+      // The table has an unmanaged resource's line in parts.
+      ...(orphan?.users ? [...orphan.about, orphan.users.text, ...orphan.users.all] : details).flatMap(detailTexts),
       ...remarks.map(hintText),
     ]),
     ...entries.map((entry) => ('subject' in entry ? String(entry.subject) : entry.text)),
@@ -148,4 +154,12 @@ it("a page colours the label of a step's remark like a field", () => {
   const page = pageOf(fullView(planOf([step])));
   for (const label of ['in the archive', 'not visible to this identity', 'preflight'])
     expect(page).toContain(`<span class="field">${label}: </span>`);
+});
+
+it('warns above the table of orphans that Terraform may own them', () => {
+  const resources = [{ urn: 'google:pubsub:topics:projects/p/topics/old', name: 'old', kind: 'pubsub.topics' }];
+  const unmanaged = { resources, managed: 0, leftOut: [], notSearched: [] };
+  const gaps = [{ reason: 'unidentified_types', count: 1, names: ['google_future'] }] as const;
+  const { text } = readPage(pageOf(orphansView(orphansReport({ unmanaged, gaps }), null)));
+  expect(text).toMatch(/Terraform may own.*topics\/old/s);
 });

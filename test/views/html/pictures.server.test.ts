@@ -6,11 +6,13 @@ import axe from 'axe-core';
 import { execa } from 'execa';
 import { type BrowserContextOptions, chromium, type Page } from 'playwright-core';
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
+import { lazily } from '../../../src/core/values/value.ts';
 import { renderDot } from '../../../src/views/graph/dot.ts';
 import { escapeText } from '../../../src/views/text.ts';
 import { builtCli } from '../../support/program/built-cli.ts';
 import { environment } from '../../support/program/cli-process.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { pageOfManyOrphans } from '../support/many-orphans.ts';
 import { fullView, MARKUP_NAMES, namedPlan, pageOf } from '../support/pictures.ts';
 import { planOf } from '../support/plans.ts';
 
@@ -56,6 +58,11 @@ async function open(file: string, options: BrowserContextOptions = {}): Promise<
   await page.goto(url);
   return page;
 }
+
+const manyOrphans = lazily(async () => {
+  writeFileSync(join(cwd, 'unmanaged.html'), await pageOfManyOrphans());
+  return 'unmanaged.html';
+});
 
 const shownRows = (page: Page) => page.locator('.row > summary code:visible').allTextContents();
 const focused = (page: Page) => page.locator(':focus').textContent();
@@ -141,9 +148,12 @@ it.each([
   ['plan', 'dark', 380],
   ['drift', 'light', 380],
   ['orphans', 'dark', 1280],
+  ['unmanaged', 'light', 1280],
+  ['unmanaged', 'dark', 380],
   ['log', 'light', 380],
   ['failure', 'dark', 380],
 ] as const)('%s, %s at %i pixels, fits, and axe finds nothing serious', async (name, colorScheme, width) => {
+  if (name === 'unmanaged') await manyOrphans();
   const page = await open(`${name}.html`, { colorScheme, viewport: { width, height: 800 } });
   expect((await page.title()).includes('failed')).toBe(name === 'failure');
   await page.evaluate(
@@ -162,6 +172,57 @@ it.each([
   );
   const serious = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical');
   expect(serious.map(({ id, nodes }) => `${id}: ${nodes[0]?.html} ${nodes[0]?.failureSummary}`)).toEqual([]);
+});
+
+describe('the page of 200 orphans', () => {
+  const ids = (page: Page) => page.locator('#orphans tbody tr:visible code b').allTextContents();
+  const sortBy = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
+
+  it('begins with the total and the warning, and ranks only an open resource above the dearest', async () => {
+    const page = await open(await manyOrphans(), { javaScriptEnabled: false });
+    expect(await page.locator('header').textContent()).toMatch(
+      /List price: \$19,\d{3} a month.*may use a resource unseen/s,
+    );
+    expect(await page.locator('#next').textContent()).not.toMatch(/List price|unseen/);
+    const all = await ids(page);
+    expect([all.length, ...all.slice(0, 3)]).toEqual([200, 'acme-public', 'disk-150', 'disk-149']);
+    expect((await page.locator('#orphans tbody tr').nth(1).boundingBox())?.y).toBeLessThan(720);
+    expect(await page.locator('#dangers').textContent()).not.toContain('acme-shared');
+    expect(await page.locator('#other-dangers').textContent()).toContain('acme-shared');
+    expect((await page.locator('#orphans thead').allInnerTexts()).join().replace(/\s+/g, ' ').trim()).toBe(
+      'Resource Price Age Users',
+    );
+  });
+
+  it('sorts by price, age and users, both ways, with the unknown at the end', async () => {
+    const page = await open(await manyOrphans());
+    await sortBy(page, 'Price');
+    expect((await ids(page)).slice(0, 2)).toEqual(['disk-150', 'disk-149']);
+    await sortBy(page, 'Price');
+    expect((await ids(page)).slice(0, 2)).toEqual(['disk-1', 'disk-2']);
+    expect(await page.locator('[aria-sort=ascending] button').textContent()).toBe('Price');
+
+    const days = async () =>
+      (await page.locator('#orphans td:nth-child(3)').allTextContents()).map((text) => text.slice(-10));
+    await sortBy(page, 'Age');
+    const dated = (await days()).filter(Boolean);
+    expect(dated.length).toBeGreaterThan(150);
+    expect((await days()).slice(0, dated.length)).toEqual(dated.toSorted());
+    await page.keyboard.press('Enter');
+    expect((await days()).slice(0, dated.length)).toEqual(dated.toSorted().reverse());
+
+    // Equals keep the order that they had.
+    await sortBy(page, 'Price');
+    await sortBy(page, 'Users');
+    expect(await page.locator('#orphans tbody tr').first().textContent()).toMatch(/disk-150.*no user found/s);
+    await sortBy(page, 'Users');
+    expect((await ids(page))[0]).toBe('topic-1');
+    expect(await page.locator('[aria-sort]').count()).toBe(1);
+
+    await page.getByRole('searchbox').fill('reader-6');
+    expect(await ids(page)).toEqual(['topic-1', 'reader-6']);
+    expect(await page.getByRole('status').textContent()).toBe('2 of 200 shown');
+  });
 });
 
 describe('hostile names', () => {

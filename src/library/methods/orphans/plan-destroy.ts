@@ -4,6 +4,7 @@ import { diagnostic } from '../../../core/diagnostics.ts';
 import type { OrphansReport } from '../../../core/documents/reports.ts';
 import { UNSEEN_USERS, unmanagedLine } from '../../../core/documents/unmanaged-line.ts';
 import { UNSCOPED } from '../../../core/log/facts.ts';
+import type { Owned } from '../../../core/log/fold.ts';
 import { phrase, phraseSentence } from '../../../core/steps/reason-phrases.ts';
 import type { JsonObject } from '../../../core/values/value.ts';
 import type { EventLog, LogState } from '../../../eventlog/event-log.ts';
@@ -73,12 +74,19 @@ async function cleanUpOf(
 ): Promise<CleanUp> {
   const endpointOf = (provider: string) => (flags.emulator ? null : authority.authOf(stack, provider).endpoint);
   const linking = { catalogues, endpointOf };
-  const ofStack =
+  const ofOwn = async (further: readonly Owned[]): Promise<CleanUp> =>
     own === null
       ? { steps: [], kept: [], diagnostics: [] }
-      : await planCleanUp({ ...own, ...linking, includeFound: flags.includeFound });
+      : planCleanUp({ ...own, ...linking, orphans: [...own.orphans, ...further], includeFound: flags.includeFound });
+  const ofStack = await ofOwn([]);
   if (!named?.targets.some((urn) => named.uses.has(urn))) return ofStack;
-  return withNamedOrphans(ofStack, { ...named, ...linking, report });
+  const couldGo = async (users: readonly Owned[]) => {
+    const urns = new Set(users.map(({ urn }) => urn));
+    const further = own?.unnamed.filter(({ urn }) => urns.has(urn)) ?? [];
+    const { steps } = further.length === 0 ? ofStack : await ofOwn(further);
+    return further.filter(({ urn }) => steps.some(({ owned }) => owned.urn === urn));
+  };
+  return withNamedOrphans(ofStack, { ...named, ...linking, report, couldGo });
 }
 
 /** Writes no file if there is nothing to delete. */
@@ -96,7 +104,18 @@ export async function writeRemoval(
     pathWord(file),
     ...contextWords(isBelow ? call : { ...call, flags: { ...call.flags, config } }, 'plan'),
   ]);
-  const written = { file, command: `infra plan ${words}`, steps: removal.steps.length, kept: removal.kept };
+  const written: WrittenRemoval = {
+    file,
+    command: `infra plan ${words}`,
+    steps: removal.steps.length,
+    kept: removal.kept,
+    ...(removal.named && {
+      named: withoutSecrets(
+        removal.named.map(({ urn }) => urn),
+        secrets,
+      ),
+    }),
+  };
   const result = { written, diagnostics: removal.diagnostics };
   if (removal.steps.length === 0) return result;
   const text = writePlaybook({

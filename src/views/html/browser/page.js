@@ -1,4 +1,4 @@
-// The page's own script: search, filters, links to rows, and print. It never turns text into markup.
+// The page's own script: search, filters, sorting, links to rows, and print. It never turns text into markup.
 
 /** @type {(selector: string, within?: ParentNode) => HTMLElement[]} */
 const all = (selector, within = document) =>
@@ -112,6 +112,23 @@ function trace(node) {
   }
 }
 
+/** A second click on a heading reverses the order. A cell without a rank stays at the end. @param {HTMLElement} button */
+function sortBy(button) {
+  const heading = button.closest('th');
+  const body = button.closest('table')?.tBodies[0];
+  if (!heading || !body) return;
+  const usual = button.dataset.order ?? '';
+  const isReversed = heading.getAttribute('aria-sort') === usual;
+  for (const other of all('[aria-sort]')) other.removeAttribute('aria-sort');
+  const reverse = usual === 'ascending' ? 'descending' : 'ascending';
+  heading.setAttribute('aria-sort', isReversed ? reverse : usual);
+  const ranked = [...body.rows].map((row) => {
+    const rank = row.cells[heading.cellIndex]?.dataset.rank;
+    return { row, rank: rank === undefined ? Number.MAX_VALUE : Number(rank) * (isReversed ? -1 : 1) };
+  });
+  for (const { row } of ranked.sort((a, b) => a.rank - b.rank)) body.append(row);
+}
+
 /** @type {(selector: string, type: string, listener: (target: HTMLElement, event: Event) => void) => void} */
 function on(selector, type, listener) {
   document.addEventListener(type, (event) => {
@@ -130,6 +147,7 @@ on('.chip', 'click', (chip) => {
   toggle(chip);
   filter();
 });
+on('[data-order]', 'click', sortBy);
 on('#expand', 'click', (button) => {
   const open = button.textContent === 'Expand all';
   for (const fold of folds('.tree details')) fold.open = open || openAtFirst.has(fold);

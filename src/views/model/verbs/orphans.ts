@@ -11,10 +11,12 @@ import {
 import type { Gap } from '../../../core/documents/unchecked-reasons.ts';
 import { UNSEEN_USERS } from '../../../core/documents/unmanaged-line.ts';
 import { orphanPriceText } from '../../../core/prices/price-text.ts';
+import { shellCommand } from '../../shell.ts';
 import { count, escapeHint, escapeText } from '../../text.ts';
 import { authorTexts, briefAuthor } from '../authors.ts';
 import { dangerousGrantLines, grantsSection } from '../grants.ts';
 import { acceptGrantsLines } from '../ignore-entries.ts';
+import { agedCells, pricedCells } from '../orphan-cells.ts';
 import { priceLines } from '../prices.ts';
 import { namedEntry, namedText, nameOf } from '../resource-names.ts';
 import { urnResource } from '../resources.ts';
@@ -23,6 +25,7 @@ import {
   leftOutOfSearch,
   managedText,
   unmanagedDangerLines,
+  unmanagedEntry,
   unmanagedSections,
   unmanagedWaysOut,
 } from '../unmanaged.ts';
@@ -35,7 +38,9 @@ export interface WrittenRemoval {
   readonly file: string;
   readonly command: string;
   readonly steps: number;
-  readonly kept: readonly { readonly urn: string; readonly why: Hint }[];
+  readonly kept: readonly { readonly urn: string; readonly why: Hint; readonly couldGoToo?: readonly string[] }[];
+  /** Set if `--target` names an unmanaged resource: the URNs of those that have a step. */
+  readonly named?: readonly string[];
 }
 
 export function orphansView(
@@ -51,6 +56,7 @@ export function orphansView(
   const states = count(report.states?.length ?? 0, 'Terraform state');
   const place = report.byLogAlone ? `in ${escapeText(report.byLogAlone.scope)}` : `beside ${states}`;
   const subject = hasNoStack(report) ? `Unmanaged resources ${place}` : `Orphans of ${noun} ${names}`;
+  const total = priceLines([...orphans, ...(unmanaged?.resources ?? [])]);
   return view({
     title: `${subject} on ${targetWords(report.target)}`,
     headline: hasNoStack(report)
@@ -87,15 +93,59 @@ export function orphansView(
     resources: () => orphans.map(({ urn, last_desired }) => urnResource(urn, last_desired)),
     diagnostics: diagnostics.filter((one) => !isInClosingLines(one)),
     summary: verdictLine(summaryLine(report), verbose ? orphansGaps(report) : shortGaps(report), { verbose }),
+    opening: orphans.length > 0 || unmanaged?.resources.length ? [...total, { warning: UNSEEN_USERS }] : [],
     closing: [
       ...(isOnlyUnmanaged ? [] : (report.stacks ?? [])).map((stack) => stackLine(stack, orphansOf(stack))),
-      ...priceLines([...orphans, ...(unmanaged?.resources ?? [])]),
+      ...total,
       ...(unmanaged === undefined ? [] : leftOutOfSearch(unmanaged, verbose)),
-      ...diagnostics.flatMap(({ code, detail }) => (code === 'NO_STATE_READ' ? escapeText(detail) : [])),
+      ...noStateLines(report),
       ...(unmanaged?.resources.length ? [UNSEEN_USERS] : []),
       ...(removal === null ? [...waysOut(report), ...acceptGrantsLines(grants)] : removalLines(report, removal, steps)),
     ],
   });
+}
+
+/** The answer to `--plan-destroy` with named resources: what goes, what stays, and why. The rest of the search is left out. */
+export function namedRemovalView(report: OrphansReport, removal: WrittenRemoval, detail: Detail, now: number): View {
+  const { file, steps, kept, named } = removal;
+  const [going, staying] = [new Set<string | null>(named), new Set(kept.map(({ urn }) => urn))];
+  const resources = report.unmanaged?.resources.filter(({ urn }) => going.has(urn)) ?? [];
+  const orphans = report.orphans.filter(({ urn }) => !staying.has(urn));
+  const entries = [
+    ...resources.map((resource) => unmanagedEntry(resource, now)),
+    ...orphans.map((orphan) => namedEntry(detail.names, orphan, orphanEntry(orphan, now, false))),
+  ];
+  const counts = [`${steps} to delete`, ...(kept.length === 0 ? [] : [`${kept.length} not to be deleted`])];
+  // The orphans that were not named are not the question.
+  const gaps = shortGaps(report).filter(({ reason }) => reason !== 'unselected_resources');
+  return view({
+    title: `Clean-up on ${targetWords(report.target)}`,
+    headline: [counts.join(', ')],
+    sections: [list('To be deleted', 'bold', entries)],
+    diagnostics: report.diagnostics.filter((one) => !isInClosingLines(one)),
+    summary: verdictLine(`${counts.join(', ')}.`, gaps, detail),
+    closing: [
+      ...priceLines([...resources, ...orphans], 'List price of these'),
+      ...noStateLines(report),
+      ...(steps === 0 ? [] : [UNSEEN_USERS]),
+      ...keptLines(removal, detail.names),
+      '',
+      ...(steps === 0
+        ? [`All of these stay, so ${escapeText(file)} was not written.`]
+        : reviewLines(removal, kept.length > 0)),
+      ...(steps === 0 ? importsToDelete(report, staying) : []),
+    ],
+  });
+}
+
+/** Where the cloud allows a delete only after an import, the answer has that way. */
+function importsToDelete({ unmanaged, states }: OrphansReport, urns: ReadonlySet<string | null>): readonly Line[] {
+  const needsImport = unmanaged?.resources.some((one) => one.needsImport && urns.has(one.urn));
+  return unmanaged && needsImport ? unmanagedWaysOut(unmanaged, states !== undefined) : [];
+}
+
+function noStateLines({ diagnostics }: OrphansReport): readonly Line[] {
+  return diagnostics.flatMap(({ code, detail }) => (code === 'NO_STATE_READ' ? escapeText(detail) : []));
 }
 
 function isInClosingLines({ code, severity }: Diagnostic): boolean {
@@ -105,16 +155,22 @@ function isInClosingLines({ code, severity }: Diagnostic): boolean {
 function waysOut({ orphans, commands, unmanaged, states, diagnostics }: OrphansReport): readonly Line[] {
   const mayBeOthers = diagnostics.some(({ code }) => code === 'NO_PLAYBOOK');
   return [
-    ...(orphans.length === 0 || mayBeOthers || !commands ? [] : commandLines(commands)),
+    ...(orphans.length === 0 || mayBeOthers || !commands
+      ? []
+      : commandLines(commands, Boolean(unmanaged?.resources.length))),
     ...(unmanaged === undefined ? [] : unmanagedWaysOut(unmanaged, states !== undefined)),
   ];
 }
 
-function commandLines({ prune, forget }: NonNullable<OrphansReport['commands']>): readonly Line[] {
+function commandLines(
+  { prune, forget }: NonNullable<OrphansReport['commands']>,
+  hasUnmanaged: boolean,
+): readonly Line[] {
+  const these = hasUnmanaged ? 'those that a stack owns' : 'these';
   return [
     ...(prune === null
-      ? ['To delete these, add --plan-destroy clean-up.yaml.']
-      : ['To delete these:', { command: prune }]),
+      ? [`To delete ${these}, add --plan-destroy clean-up.yaml.`]
+      : [`To delete ${these}:`, { command: prune }]),
     'To keep one:',
     { command: forget },
   ];
@@ -160,6 +216,17 @@ function orphanEntry(orphan: OrphanEntry, now: number, hasRun: boolean): Entry {
     details,
     author: briefAuthor(orphan),
     resource: orphan.urn,
+    orphan: {
+      ...pricedCells(orphan),
+      ...agedCells(orphan.since, now),
+      about: [
+        escapeText(
+          `Owned by stack ${orphan.stack}, and declared by no playbook${orphan.protected ? '; protected' : ''}`,
+        ),
+        ...authorTexts(orphan, now, 'fact'),
+      ],
+      users: null,
+    },
   });
 }
 
@@ -195,10 +262,10 @@ function summaryLine(report: OrphansReport): string {
 
 function removalLines(
   { unmanaged, states }: OrphansReport,
-  { file, command, steps, kept }: WrittenRemoval,
+  removal: WrittenRemoval,
   names: ResourceNames | undefined,
 ): readonly Line[] {
-  const left = kept.map(({ urn, why }) => `  ${nameOf(names, { urn })}: ${namedText(escapeHint(why), names)}`);
+  const { file, steps, kept } = removal;
   const unwritten = `so ${escapeText(file)} was not written.`;
   const without = unmanaged?.resources.length
     ? [
@@ -206,13 +273,24 @@ function removalLines(
         ...unmanagedWaysOut(unmanaged, states !== undefined),
       ]
     : [`There is nothing to delete, ${unwritten}`];
-  return [
-    ...(left.length === 0 ? [] : ['', 'Not to be deleted:', ...left]),
-    '',
-    ...(steps === 0
-      ? without
-      : [`To delete ${steps === 1 ? 'it' : `these ${steps}`}, review the playbook that was written:`, { command }]),
-  ];
+  return [...keptLines(removal, names), '', ...(steps === 0 ? without : reviewLines(removal))];
+}
+
+function keptLines({ kept }: WrittenRemoval, names: ResourceNames | undefined): readonly Line[] {
+  const lines = kept.flatMap(({ urn, why, couldGoToo = [] }): readonly Line[] => {
+    const targets = couldGoToo.map((one) => `      ${escapeText(shellCommand(['--target', one]))}`);
+    const offer = `    ${targets.length === 1 ? 'This' : 'These'} could go too, if you add:`;
+    return [
+      `  ${nameOf(names, { urn })}: ${namedText(escapeHint(why), names)}`,
+      ...(targets.length === 0 ? [] : [offer, { snippet: targets.join('\n') }]),
+    ];
+  });
+  return lines.length === 0 ? [] : ['', 'Not to be deleted:', ...lines];
+}
+
+function reviewLines({ steps, command }: WrittenRemoval, isRest = false): readonly Line[] {
+  const which = isRest ? 'the rest' : steps === 1 ? 'it' : `these ${steps}`;
+  return [`To delete ${which}, review the playbook that was written:`, { command }];
 }
 
 function orphanCount(report: OrphansReport): string {
