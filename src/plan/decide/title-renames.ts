@@ -35,7 +35,7 @@ export async function renamingInPlace(
 /** Asks the steps that the run does not plan: the skipped ones, and those of other playbooks and stacks. */
 async function isDeclaredByOthers(context: PlanContext, { step }: PreparedStep, former: Owned): Promise<boolean> {
   const declarers = stackOf(context).given().declarersOf(former.urn);
-  if (declarers.some((other) => other.step.address !== step.address && !other.isDoubtful)) return true;
+  if (declarers.some((other) => other.step.address !== step.address && other.basis !== 'superseded')) return true;
   if ((await declaredElsewhere(context))?.(former) !== undefined) return true;
   const { playbook, options, target, declared } = context.prepared;
   const run = { ...context, target, declared, stacks: stacksOfPlaybooks([playbook], options) };

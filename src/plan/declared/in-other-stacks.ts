@@ -10,15 +10,15 @@ import { localAddress, type Playbook, playbooksIn } from '../../core/steps/step.
 import { lazily, onceWeakly } from '../../core/values/value.ts';
 import type { LogState } from '../../eventlog/event-log.ts';
 import { coOwnersOf, leftToOthersNote } from '../../ownership/claims.ts';
-import { ForeignSteps, type Match } from '../../ownership/other-stacks-steps.ts';
 import type { Ownership } from '../../ownership/resource-index.ts';
+import { isCertain, type Match, StepMatcher } from '../../ownership/step-matcher.ts';
 import type { LinkedStep } from '../../ownership/step-resources.ts';
 import { stepNameOf } from '../../ownership/target-selection.ts';
 import type { Planning } from '../context.ts';
 import { DEFAULT_OPTIONS, type EnginePorts, type ListedStack } from '../engine-ports.ts';
 import type { IntendedVerdict } from '../prepare/link-steps.ts';
 import { targetsOfStep } from '../prepare/prepare.ts';
-import { Declarations, linkedSteps, stacksOfPlaybooks } from './in-playbook.ts';
+import { declarersIn, linkedSteps, stacksOfPlaybooks } from './in-playbook.ts';
 
 export interface PruningRun {
   readonly ports: Pick<EnginePorts, 'catalogues' | 'listedStacks'>;
@@ -55,14 +55,16 @@ export async function declaredByListedStacks(
   if (claims.length === 0 || ports.listedStacks === undefined) return { kept, unbuilt: [], diagnostics: [] };
 
   const others = await othersOf(run);
-  const selected = new ForeignSteps(ownership, declared, ({ step }) => step.selectedStack !== undefined);
+  const selected = new StepMatcher(ownership, declared, ({ step }) =>
+    step.selectedStack === undefined ? null : 'other stack',
+  );
   for (const claim of claims) {
     const matches = [
       // The run's own reads settle the doubts about its steps.
-      ...selected.matching(claim).filter(({ isCertain }) => isCertain),
-      ...others.flatMap(({ parts }) => parts.flatMap((steps) => steps.matching(claim))),
-    ];
-    const match = matches.find(({ isCertain }) => isCertain) ?? matches[0];
+      ...selected.declaring(claim).filter(isCertain),
+      ...others.flatMap(({ parts }) => parts.flatMap(({ matcher }) => matcher.declaring(claim))),
+    ].filter(({ item }) => item.stack !== claim.stack);
+    const match = matches.find(isCertain) ?? matches[0];
     if (match !== undefined) kept.set(claim.urn, declaredBy(match));
   }
   const loops = others.flatMap(({ unlistedLoops }) => unlistedLoops);
@@ -91,7 +93,7 @@ export async function hasLeftListedStack(context: Planning, claim: Owned): Promi
   const others = await othersOf({ ...context, target, stacks: stacksOfPlaybooks([playbook], options) });
   const stack = others.find(({ name }) => name === claim.stack);
   if (stack?.unlisted && context.ownership.declarationOf(claim)?.action.fileInputs !== undefined) return false;
-  return stack?.warning === null && stack.parts.every((steps) => steps.declaring(claim).length === 0);
+  return stack?.warning === null && stack.parts.every(({ matcher }) => matcher.declaring(claim).length === 0);
 }
 
 /** The ensure steps of the listed stacks beside the run's, and a warning for each stack that is not fully known. */
@@ -135,10 +137,15 @@ function linkStack({ ports, ownership, target }: PruningRun, listed: ListedStack
       errors.push(...error.diagnostics.filter(isError));
     }
   }
-  const parts = [...linked.values()].map((steps) => new ForeignSteps(ownership, steps, isAtTarget));
+  const placeOf = (item: LinkedStep) => (isAtTarget(item) ? 'other stack' : null);
+  const parts = [...linked].map(([playbook, steps]) => ({
+    playbook,
+    steps,
+    matcher: new StepMatcher(ownership, steps, placeOf),
+  }));
   const declarers = lazily(() =>
-    [...linked]
-      .flatMap(([playbook, steps]) => new Declarations(ownership).add(playbooksIn(playbook), steps).declarers)
+    parts
+      .flatMap(({ playbook, steps, matcher }) => declarersIn(playbooksIn(playbook), steps, matcher.resources))
       .filter(({ item }) => item.spec.kind === 'ensure' && isAtTarget(item)),
   );
   const unlistedLoops = listed.playbooks
@@ -170,8 +177,9 @@ function unlistedWarning(name: string, [loop]: readonly string[]): Diagnostic | 
   return diagnostic('OTHER_PLAYBOOK_INVALID', detail, { hint });
 }
 
-function declaredBy({ item, isCertain }: Match): Phrase {
-  const key = isCertain ? 'declared_by_stack' : 'maybe_declared_by_stack';
+function declaredBy(match: Match): Phrase {
+  const { item } = match;
+  const key = isCertain(match) ? 'declared_by_stack' : 'maybe_declared_by_stack';
   return phrase(key, stackName(item.stack), localAddress(item.step));
 }
 

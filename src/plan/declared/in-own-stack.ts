@@ -9,20 +9,16 @@ import { type Playbook, playbooksIn } from '../../core/steps/step.ts';
 import { lazily } from '../../core/values/value.ts';
 import type { Staying } from '../../ownership/deletion-candidates.ts';
 import type { Ownership } from '../../ownership/resource-index.ts';
+import type { Resolved } from '../../ownership/step-matcher.ts';
 import type { EnginePorts } from '../engine-ports.ts';
 import type { Prepared } from '../prepare/prepare.ts';
-import {
-  Declarations,
-  type Declarer,
-  type Linking,
-  linkedSteps,
-  type Resolved,
-  stacksOfPlaybooks,
-} from './in-playbook.ts';
+import { Declarations, type Declarer, type Linking, linkedSteps, stacksOfPlaybooks } from './in-playbook.ts';
 
-export type StackPorts = Pick<EnginePorts, 'catalogues' | 'otherPlaybooks'>;
+export type StackPorts = Pick<EnginePorts, 'catalogues' | 'otherPlaybooks' | 'listedStacks'>;
 
 export interface GivenPlaybooks extends Linking {
+  /** The steps that the run plans, by address. If missing, those are all that no condition skips. */
+  readonly steps?: ReadonlyMap<string, unknown>;
   /** The resource that each step's read found, by step address. A step that was not read has no entry. */
   readonly resolved?: ReadonlyMap<string, Resolved>;
 }
@@ -54,14 +50,25 @@ export class StackDeclarations {
   readonly given = lazily(() => {
     const { playbooks, resolved } = this.#run;
     const linked = linkedSteps(this.#ports, this.#ownership, this.#run);
-    return new Declarations(this.#ownership).add(playbooks.flatMap(playbooksIn), linked, resolved);
+    const run = { planned: this.#planned(), resolved };
+    return new Declarations(this.#ownership, this.#ports).add(playbooks.flatMap(playbooksIn), linked, run);
   });
+
+  /** A blocked step's hint deletes the resource in its way by `--target URN`, so that step must not keep it then. */
+  #planned(): ReadonlySet<string> {
+    const { playbooks, steps, options } = this.#run;
+    const isByUrn = options.targets.some((word) => this.#ownership.entryOf(word) !== null);
+    if (steps !== undefined && !isByUrn) return new Set(steps.keys());
+    return new Set(
+      playbooks.flatMap((one) => one.steps).flatMap(({ skip, address }) => (skip === null ? address : [])),
+    );
+  }
 
   /** The declarations and names of the other playbooks, and the errors of those that do not load. */
   readonly others = lazily(async () => {
     const loaded = (await this.#ports.otherPlaybooks?.load()) ?? { playbooks: [], errors: [] };
     const errors = [...loaded.errors];
-    const declarations = new Declarations(this.#ownership);
+    const declarations = new Declarations(this.#ownership, this.#ports);
     for (const { playbook, stack, others } of loaded.playbooks) {
       try {
         const linking = { playbooks: [playbook], options: { ...this.#run.options, stack } };
@@ -106,8 +113,8 @@ export class StackDeclarations {
       return declarations
         .declarersOf(urn)
         .filter(
-          ({ item, step, isDoubtful }) =>
-            item?.spec.kind !== 'delete' && !isDoubtful && isOfStack(item?.stack ?? step.stack),
+          ({ item, step, basis }) =>
+            item?.spec.kind !== 'delete' && basis !== 'superseded' && isOfStack(item?.stack ?? step.stack),
         );
     };
   });

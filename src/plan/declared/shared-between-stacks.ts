@@ -8,6 +8,7 @@ import type { Step } from '../../core/steps/step.ts';
 import { jsonEquals } from '../../core/values/value.ts';
 import { asSeenBy, underEachUrn } from '../../ownership/claims.ts';
 import { Ownership, type ResourceKey } from '../../ownership/resource-index.ts';
+import type { Resolved } from '../../ownership/step-matcher.ts';
 import { StepResources } from '../../ownership/step-resources.ts';
 import type { Planning } from '../context.ts';
 import type { StepGraph } from '../graph/step-graph.ts';
@@ -16,7 +17,6 @@ import { prunesUndeclared, withoutSteps } from '../prepare/prepare.ts';
 import { isShareable } from '../stack-isolation.ts';
 import type { StepRun } from '../step-run.ts';
 import { StackDeclarations } from './in-own-stack.ts';
-import type { Resolved } from './in-playbook.ts';
 import { recordedBy } from './undeclared-resources.ts';
 
 /** The log as a run of this stack alone sees it: as the owner of each resource that it claims. */
@@ -65,8 +65,8 @@ function sharedClaims({ ownership, prepared }: Planning): readonly Owned[] {
 export function undeclaredShares(planning: Planning, resolved?: ReadonlyMap<string, Resolved>): readonly Owned[] {
   const claims = sharedClaims(planning);
   if (claims.length === 0) return [];
-  const { playbook, declared, options } = planning.prepared;
-  const query = { playbooks: [playbook], declared, options, ...(resolved && { resolved }) };
+  const { playbook, declared, steps, options } = planning.prepared;
+  const query = { playbooks: [playbook], declared, steps, options, ...(resolved && { resolved }) };
   const declarations = new StackDeclarations(planning.ports, planning.ownership, query).given();
   return claims.filter(recordedBy([playbook], options)).filter((claim) => !declarations.has(claim));
 }

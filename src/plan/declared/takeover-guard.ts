@@ -61,7 +61,10 @@ async function judgeRename(context: StackRun, run: DecidedStep, renamed: Renamed
   const stack = stackOf(context);
   const hasOwnAddress = ({ urn }: Declarer) => renamed.isByAddress && urn !== null && urn !== renamed.urn;
   // A step with another logical id could only have meant the live resource.
-  const ensurers = (await stack.ensurers())(renamed.urn).filter((one) => run.live !== null || !hasOwnAddress(one));
+  const ensurers = (await stack.ensurers())(renamed.urn)
+    .filter((one) => run.live !== null || !hasOwnAddress(one))
+    // A step that has nothing but the resource's name waits for this rename to free it.
+    .filter(({ basis }) => basis !== 'name');
   const other = ensurers.find(({ item }) => item === null || !agree(item, run.item));
   if (other !== undefined)
     return [

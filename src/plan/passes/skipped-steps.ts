@@ -25,7 +25,7 @@ export function nameResourcesOfSkipped({ context, undeclared, own, diagnostics }
     .filter((claim) => isSelected(options, (word) => isNameOf(ownership, claim, word, options)));
   const skippedStepOf = (claim: Owned) => {
     const all = undeclared.declarations().declarersOf(claim.urn);
-    const declarers = all.filter((one) => !one.isDoubtful && mayBeOf(one.playbook, claim.stack));
+    const declarers = all.filter((one) => one.basis !== 'superseded' && mayBeOf(one.playbook, claim.stack));
     if (declarers.some(({ step, urn }) => urn !== null && declared.has(step.address))) return undefined;
     // The last is the step as it is written, where the others are the instances of its loop or module.
     return declarers.findLast(({ step, item }) => !declared.has(step.address) && item?.spec.kind !== 'delete')?.step;

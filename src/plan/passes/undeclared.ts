@@ -17,8 +17,8 @@ import type { StepRun } from '../step-run.ts';
 export async function findUndeclaredResources(draft: PlanDraft): Promise<void> {
   const { ports, prepared } = draft.context;
   if (!isConverging(prepared)) return;
-  const { playbook, declared, options } = prepared;
-  const query = { playbooks: [playbook], declared, resolved: resolvedResources(draft.own), options };
+  const { playbook, declared, steps, options } = prepared;
+  const query = { playbooks: [playbook], declared, steps, resolved: resolvedResources(draft.own), options };
   const { ownership, leaving } = leaveTogether(
     draft.context.ownership,
     undeclaredShares(draft.context, query.resolved),

@@ -36,11 +36,11 @@ export interface Leftovers {
 }
 
 export async function findLeftovers(planning: Planning, ensured: Teardowns): Promise<Leftovers> {
-  const { playbook, declared, options } = planning.prepared;
+  const { playbook, declared, steps, options } = planning.prepared;
   const meant = [...ensured].map(
     ([address, { owned, urn }]) => [address, { urn: owned?.urn ?? urn, id: null }] as const,
   );
-  const query = { playbooks: [playbook], declared, resolved: new Map(meant), options };
+  const query = { playbooks: [playbook], declared, steps, resolved: new Map(meant), options };
   const undeclared = await findUndeclared(planning.ports, planning.ownership, query);
   const { ownership, pruned, diagnostics } = await prunedResources(planning, undeclared);
   const withStep = new Set(ownedOnes(ensured).map(({ owned }) => ownership.keyOf(owned.urn)));

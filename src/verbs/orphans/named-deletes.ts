@@ -7,8 +7,8 @@ import type { Owned } from '../../core/log/fold.ts';
 import { phraseSentence } from '../../core/steps/reason-phrases.ts';
 import { localAddress } from '../../core/steps/step.ts';
 import { isKnown, jsonEquals, objectOf } from '../../core/values/value.ts';
-import { ForeignSteps } from '../../ownership/other-stacks-steps.ts';
 import type { ResourceKey } from '../../ownership/resource-index.ts';
+import { StepMatcher } from '../../ownership/step-matcher.ts';
 import type { LinkedStep } from '../../ownership/step-resources.ts';
 import { planDeletions } from '../../plan/deletion/deletion-planner.ts';
 import { type Ignores, ignoredOf } from '../../plan/ignore-entries.ts';
@@ -167,7 +167,7 @@ class NamedRules {
   readonly #link: Link;
   readonly #byKey: ReadonlyMap<ResourceKey, Unowned>;
   readonly #byUrn: ReadonlyMap<string, readonly Unowned[]>;
-  readonly #playbooks: readonly ForeignSteps[];
+  readonly #playbooks: readonly StepMatcher[];
   readonly #stepsByType: ReadonlyMap<string, readonly LinkedStep[]>;
 
   constructor(request: NamedRequest, link: Link) {
@@ -176,7 +176,7 @@ class NamedRules {
     this.#link = link;
     this.#byKey = new Map([...unowned.values()].map((one) => [one.key, one]));
     this.#byUrn = groupBy(unowned.values(), urnOf);
-    this.#playbooks = owners.playbooks.map((steps) => new ForeignSteps(ownership, steps, () => true));
+    this.#playbooks = owners.playbooks.map((steps) => new StepMatcher(ownership, steps, () => 'other stack'));
     this.#stepsByType = groupBy(
       owners.playbooks.flatMap((steps) => [...steps.values()]),
       ({ spec }) => spec.resourceType,

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { foldFacts } from '../../src/core/log/fold.ts';
 import { displayObject } from '../../src/core/values/value.ts';
-import { ForeignSteps } from '../../src/ownership/other-stacks-steps.ts';
 import { Ownership } from '../../src/ownership/resource-index.ts';
+import { isCertain, StepMatcher } from '../../src/ownership/step-matcher.ts';
 import { DEFAULT_OPTIONS } from '../../src/plan/engine-ports.ts';
 import { prepare } from '../../src/plan/prepare/prepare.ts';
 import { googleCatalogue } from '../../src/providers/google/catalogue.ts';
@@ -21,15 +21,19 @@ async function linked(stack: string, steps: readonly Step[]) {
   return prepare({ catalogues }, playbook, DEFAULT_OPTIONS, 'plan').declared;
 }
 
-/** How the steps of `stack` match the resource that the stack `old` has made with the step `applied`. */
-async function matchOf(applied: Step, steps: readonly Step[], stack = 'new') {
+/** How the steps of the stack `new` match the resource that the stack `old` has made with the step `applied`. */
+async function matchOf(applied: Step, steps: readonly Step[]) {
   const facts = [...(await linked('old', [applied])).values()].map(({ spec, declaration: { urn, desired } }) =>
     fact('it', { urn: urn ?? '', resource_type: spec.resourceType, stack: 'old', desired: displayObject(desired) }),
   );
   const model = foldFacts(facts);
-  const foreign = new ForeignSteps(new Ownership(catalogues, model), await linked(stack, [READ, ...steps]), () => true);
-  const matches = [...model.owned.values()].flatMap((claim) => foreign.matching(claim));
-  return matches.map(({ isCertain }) => (isCertain ? 'certain' : 'possible')).join() || 'none';
+  const matcher = new StepMatcher(
+    new Ownership(catalogues, model),
+    await linked('new', [READ, ...steps]),
+    () => 'other stack',
+  );
+  const matches = [...model.owned.values()].flatMap((claim) => matcher.declaring(claim));
+  return matches.map((match) => (isCertain(match) ? 'certain' : 'possible')).join() || 'none';
 }
 
 const topic = (project: string, id: string, verb = 'ensure') =>
@@ -46,10 +50,6 @@ test.each([
   ['an unknown id in another project', 'none', [topic('acme-prod', ANY)]],
 ])("another stack's step with %s is a match: %s", async (_, match, steps) => {
   expect(await matchOf(JOBS, steps)).toBe(match);
-});
-
-test("the owner's own step is no match", async () => {
-  expect(await matchOf(JOBS, [JOBS], 'old')).toBe('none');
 });
 
 describe('a grant', () => {
