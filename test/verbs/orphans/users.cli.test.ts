@@ -295,7 +295,14 @@ test('on Yandex Cloud a resource has its line, and goes by the printed way throu
   ])
     await cloud.yc(...line.split(' '));
   const { unmanaged } = await cloud.json(ORPHANS);
-  const { stdout } = await cloud.run([...ORPHANS.split(' '), '--plan-destroy', 'x.yaml', '--target', unmanaged[0].urn]);
+  const { stdout } = await cloud.run([
+    ...ORPHANS.split(' '),
+    '-v',
+    '--plan-destroy',
+    'x.yaml',
+    '--target',
+    unmanaged[0].urn,
+  ]);
   expect(stdout).toMatch(/50 GB network-hdd; made [\d-]{10}; owner=bob; no user found/);
   expect(stdout).toMatch(/\(old\)\n.*used by subnet\/stray/);
   expect(stdout).toMatch(/import it first.*x.yaml was not written/s);

@@ -65,7 +65,7 @@ test('the claim that 0.7.0 moved, and the one that it offered, end in the new st
   expect([await topicsOf('old'), await topicsOf('new')]).toEqual([['audit'], ['events', 'mails', 'orders']]);
 });
 
-test('the orphans that 0.12.0 named get the same report, and delete steps with the same digest', async () => {
+test('the orphans that 0.12.0 named get the same report and the same deletes, and its file keeps its digest', async () => {
   const cwd = leftFolder(PRICED);
   const again = async (name: string) => {
     const [{ code, argv } = expect.unreachable()] = commandsNamed(PRICED, name);
@@ -78,5 +78,8 @@ test('the orphans that 0.12.0 named get the same report, and delete steps with t
 
   rmSync(join(cwd, 'clean-up.yaml'));
   expect(differences(report, await again('named-deletes'))).toEqual(searchedMetadata(1));
-  expect((await again('plan-clean-up')).digest).toBe(plan.digest);
+  // A new file has shorter names for its steps, and a digest covers those.
+  const deletes = ({ steps }: typeof plan) =>
+    steps.map(({ urn, change, requests }: Record<string, unknown>) => ({ urn, change, requests }));
+  expect(deletes(await again('plan-clean-up'))).toEqual(deletes(plan));
 });

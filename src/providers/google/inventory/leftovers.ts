@@ -6,14 +6,13 @@ import type { ManagerLabels } from '../definition/creator-marks.ts';
 import { Resource } from '../generic/model/resource.ts';
 import { listResources, lookUp } from '../generic/read/observe.ts';
 import { type Answer, isApiOff, type Reads, valueOr } from '../read-kit/cached-reads.ts';
-import { MANAGER_LABELS, OUTLIVES_MANAGER } from '../services/creator-marks.ts';
+import { isClusterVolume, MANAGER_LABELS, OUTLIVES_MANAGER } from '../services/creator-marks.ts';
 import { lastId } from '../tables/names.ts';
 import { inAllLocations } from './all-locations.ts';
 import { resourceNamed } from './neighbouring-resources.ts';
 
 const NO = { kind: 'ok', value: false } as const;
 const LONGEST_LABEL = 63;
-const VOLUME_NAME = /\bpvc-[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 
 /** Whether the asset is unattached, its labels name its managers, and live lists lack each of them. */
 export async function isLeftover(asset: Asset, reads: Reads): Promise<Answer<boolean>> {
@@ -32,10 +31,8 @@ export async function isLeftover(asset: Asset, reads: Reads): Promise<Answer<boo
 }
 
 /** A disk that a cluster has made for a volume, and that no node has attached, as far as the search has shown. */
-export function isIdleVolume({ service, name, labels, attributes }: Asset): boolean {
-  const isOfCluster = 'goog-k8s-cluster-name' in labels && !('goog-gke-node' in labels);
-  const isVolume = isOfCluster || 'goog-gke-volume' in labels || VOLUME_NAME.test(name);
-  return service === 'compute' && /\/disks\/[^/]+$/.test(name) && isVolume && !isAttached(attributes);
+export function isIdleVolume(asset: Asset): boolean {
+  return isClusterVolume(asset) && !isAttached(asset.attributes);
 }
 
 function isAttached({ users, status }: JsonObject): boolean {

@@ -412,6 +412,14 @@ export const OUTLIVES_MANAGER = named(
   `(disks|addresses|forwardingRules|b|topics|subscriptions)/${ID}`,
 );
 
+const VOLUME_NAME = new RegExp(`\\bpvc-${UUID}$`);
+
+/** A disk that GKE has made for a volume, and not for a node. */
+export function isClusterVolume({ service, name, labels }: Asset): boolean {
+  if (service !== 'compute' || collectionOf(name) !== 'disks' || 'goog-gke-node' in labels) return false;
+  return 'goog-k8s-cluster-name' in labels || 'goog-gke-volume' in labels || VOLUME_NAME.test(name);
+}
+
 /** No manager opens these to everybody. A person has done so, or has borrowed the name, and so they are a person's. */
 export const OPENED_BY_HAND: readonly Mark[] = [
   { name: compute(`firewalls/(gk[e3]|aet|aef)-${ID}(?<!-exkubelet)`), confirm: letsAnybodyIn },

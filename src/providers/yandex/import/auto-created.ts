@@ -26,14 +26,15 @@ const BALANCER_NAME = /^k8s-[0-9a-f]{40}$/;
 /** Connection Manager keeps a database user's password in a secret that it names after the connection. */
 const PASSWORD_NAME = /^connection-([a-z0-9]{20})$/;
 
+const VOLUMES: Making = {
+  maker: 'kubernetes_cluster',
+  kinds: ['disk'],
+  // The label alone proves nothing: a person's disk gets it too, once a pod mounts the disk.
+  markOf: ({ name, labels }) => (VOLUME_NAME.test(name) ? (labels['managed-kubernetes-cluster-id'] ?? ANY) : undefined),
+};
+
 const MAKINGS: readonly Making[] = [
-  {
-    maker: 'kubernetes_cluster',
-    kinds: ['disk'],
-    // The label alone proves nothing: a person's disk gets it too, once a pod mounts the disk.
-    markOf: ({ name, labels }) =>
-      VOLUME_NAME.test(name) ? (labels['managed-kubernetes-cluster-id'] ?? ANY) : undefined,
-  },
+  VOLUMES,
   {
     maker: 'kubernetes_cluster',
     kinds: ['network_balancer', 'target_group'],
@@ -59,7 +60,9 @@ const MAKINGS: readonly Making[] = [
 
 /** A disk that a cluster has made for a volume, and that no node has attached. */
 export function isIdleVolume(one: Listed): boolean {
-  return one.kind === 'disk' && VOLUME_NAME.test(one.name) && isDeclarable(one) && !one.deletionObstacle?.isUse;
+  return (
+    VOLUMES.kinds.includes(one.kind) && VOLUME_NAME.test(one.name) && isDeclarable(one) && !one.deletionObstacle?.isUse
+  );
 }
 
 export interface MadeByCloud {
