@@ -29,6 +29,8 @@ const author = z.object({
   tool: z.nullable(z.enum(AUTHOR_TOOLS)),
 });
 const dangers = z.array(z.object({ kind: z.enum(DANGER_KINDS), text: word }));
+const maybe = z.nullable(word);
+const user = z.object({ urn: maybe, stack: maybe, address: maybe, name: z.optional(word), text: z.optional(word) });
 const finding = z.extend(
   z.partial(
     z.object({
@@ -47,6 +49,7 @@ const finding = z.extend(
       run: z.union([z.number(), word]),
       dangers,
       dangersSoFar: dangers,
+      users: z.array(user),
     }),
   ),
   { hash: word },
@@ -79,14 +82,17 @@ export function withoutMemory(body: string): string {
   return body.replace(LINE, '');
 }
 
-/** Many findings lose their names first, then their oldest authors, then all but their hashes. `forgotten` ones have no room at all. */
+/** Many findings lose their users first, then their names, then their oldest authors, then all but their hashes. `forgotten` ones have no room at all. */
 export function memoryText(memory: Memory): { readonly text: string; readonly forgotten: number } {
   const { failures } = memory;
-  const findings = memory.findings.map((one) => ({ ...one, authors: one.authors && distinctAuthors(one.authors) }));
+  const all = memory.findings.map((one) => ({ ...one, authors: one.authors && distinctAuthors(one.authors) }));
+  const findings = all.map((one) => ({ ...one, users: undefined }));
   const packed = (kept: readonly TrackedFinding[], failed = failures) =>
     `\n\n<!-- infra findings: ${deflateSync(JSON.stringify({ ...memory, findings: kept, failures: failed }), { level: 9 }).toString('base64')} -->`;
-  const whole = packed(findings);
-  if (whole.length <= NAMES_ROOM) return { text: whole, forgotten: 0 };
+  for (const form of [all, findings]) {
+    const text = packed(form);
+    if (text.length <= NAMES_ROOM) return { text, forgotten: 0 };
+  }
   for (const form of shorterForms(findings)) {
     const text = packed(form);
     if (text.length <= DETAILS_ROOM) return { text, forgotten: 0 };

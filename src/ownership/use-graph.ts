@@ -100,6 +100,7 @@ const AMONG_CANDIDATES: readonly UseSort[] = [
   ...ACTS_WITH,
   'upkeep',
   'ingress',
+  'variable',
   'dependency',
   'former account',
   'public grant',
@@ -222,7 +223,7 @@ export class UseGraph {
   /** The resources of which a report calls `user` a user. */
   namedAsUserOf(user: User): readonly ResourceKey[] {
     const uses = this.usesOf(user).filter(({ sort }) => !WIDE_GUESSES.includes(sort));
-    return [...uses.map(({ key }) => key), ...this.usedBy(user, ['container', 'likely part', ...ADVISORY])];
+    return [...uses.map(({ key }) => key), ...this.usedBy(user, ['container', 'likely part', 'variable', ...ADVISORY])];
   }
 
   /** The uses of a stack whose steps are not known: the source of each output that it was applied with. */

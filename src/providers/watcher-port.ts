@@ -1,6 +1,13 @@
 import { hintOf } from '../core/command-hints.ts';
-import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
-import type { Author, UnmanagedEntry, UnmanagedReport } from '../core/documents/authors-and-unmanaged.ts';
+import { type Diagnostic, diagnostic, shortList } from '../core/diagnostics.ts';
+import type {
+  Author,
+  FailedList,
+  OrphanAccess,
+  PlainGrant,
+  UnmanagedEntry,
+  UnmanagedReport,
+} from '../core/documents/authors-and-unmanaged.ts';
 import type { UnmanagedQuery } from '../core/documents/inventory.ts';
 import type { FoundGrants, Sighted, UncoveredGrant } from '../core/documents/reports.ts';
 import { groupBy } from '../core/graph.ts';
@@ -82,10 +89,37 @@ export interface FoundResource extends UnmanagedEntry {
   readonly policies: readonly string[];
 }
 
+/** A live resource that is no finding, or a live grant, as a user of the findings. Its values may be secret. */
+export interface LiveUser {
+  readonly resource: Identified;
+  /** The URN under which a stack or a state has it. */
+  readonly ownedAs?: string | undefined;
+  readonly name?: string | undefined;
+  /** Set for a grant. */
+  readonly grant?: PlainGrant | undefined;
+  /** The URN of the resource that it goes with: its manager, or the holder of a grant. */
+  readonly goesWith?: string | undefined;
+  /** Whether it may be a user of a resource that it names. Its container or manager is only named. */
+  mayUse(used: Identified): boolean;
+}
+
+/** What the further lists have shown. */
+export interface FurtherUsers {
+  readonly users: readonly LiveUser[];
+  /** By the URN in their usage, the findings for which the lists were sent, with their grants. */
+  readonly covered: ReadonlyMap<string, Omit<OrphanAccess, 'keys'>>;
+  readonly failedLists: readonly Pick<FailedList, 'place' | 'usedKinds'>[];
+  readonly diagnostics: readonly Diagnostic[];
+}
+
 export interface UnmanagedSearch extends Omit<UnmanagedReport, 'resources' | 'idleVolumes'>, Sighted {
   readonly resources: readonly FoundResource[];
   /** The resources that infra.yaml ignores. They count as users. */
   readonly ignored?: readonly FoundResource[];
+  /** The further users that the search has read anyway. */
+  readonly liveUsers?: readonly LiveUser[];
+  /** Each sends the further lists for those of these findings that lie in its own projects or folders. */
+  readonly furtherLists?: readonly ((due: readonly FoundResource[]) => Promise<FurtherUsers>)[];
   /** The unattached volumes of living clusters. They are among `leftOut`, and only their price is told. */
   readonly idleVolumes?: readonly FoundResource[];
   /** The owned resources that a list has shown whole, each under its owner's URN. */
@@ -188,6 +222,17 @@ export function uncheckedGrants(
   return { grants: [], diagnostics: [{ ...problem, grantsOn: resource }] };
 }
 
+/** One missing role is usually the cause for all, so only the first of the `causes` is quoted. */
+export function uncheckedUsers(
+  causes: readonly { readonly what: string; readonly why: Diagnostic }[],
+): readonly Diagnostic[] {
+  const unread = shortList([...new Set(causes.map(({ what }) => what))]);
+  return causes.slice(0, 1).map(({ why }) => {
+    const detail = `infra can't tell which findings ${unread} use: ${why.detail}`;
+    return diagnostic('ORPHAN_USERS_UNCHECKED', detail, { hint: hintOf(why) });
+  });
+}
+
 export function joinSearches(searches: readonly UnmanagedSearch[]): UnmanagedSearch {
   const leftOut = groupBy(
     searches.flatMap((one) => one.leftOut),
@@ -197,6 +242,8 @@ export function joinSearches(searches: readonly UnmanagedSearch[]): UnmanagedSea
     resources: searches.flatMap(({ resources }) => resources),
     ignored: searches.flatMap(({ ignored = [] }) => ignored),
     idleVolumes: searches.flatMap(({ idleVolumes = [] }) => idleVolumes),
+    liveUsers: searches.flatMap(({ liveUsers = [] }) => liveUsers),
+    furtherLists: searches.flatMap(({ furtherLists = [] }) => furtherLists),
     listedOwned: searches.flatMap(({ listedOwned = [] }) => listedOwned),
     homes: searches.flatMap(({ homes = [] }) => homes),
     managed: searches.reduce((sum, { managed }) => sum + managed, 0),

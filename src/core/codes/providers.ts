@@ -69,6 +69,10 @@ export const PROVIDERS = {
     "An unmanaged resource's grants are unchecked",
     "`orphans --unmanaged` could not read a finding's policy, so it can't say whether the resource is open to others.",
   ),
+  ORPHAN_USERS_UNCHECKED: warn(
+    'The users of unmanaged resources are unchecked',
+    '`orphans --unmanaged` could not read some live resources or grants, which may use a finding. No clean-up takes such a finding.',
+  ),
   METADATA_UNCHECKED: warn(
     "A machine's metadata is unchecked",
     '`yc compute instance get --full` failed, so infra would not notice an added SSH key or an opened serial console.',

@@ -148,6 +148,8 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   AUTHORS_UNREAD: 'Ask for `roles/logging.viewer` (on Yandex: `auditor`), or leave `--who` out.',
   GRANTS_UNCHECKED: 'Ask for `roles/iam.securityReviewer` (on Yandex: `auditor`), and run the command again.',
   DANGERS_UNCHECKED: 'Ask for `roles/iam.securityReviewer` (on Yandex: `auditor`), and run the command again.',
+  ORPHAN_USERS_UNCHECKED:
+    'Ask for `roles/viewer` and `roles/iam.securityReviewer` (on Yandex: `viewer`), and run the command again.',
   METADATA_UNCHECKED: 'Ask for `compute.viewer` on the folder, and run the command again.',
   SCOPE_MISMATCH: 'Check the folder or project of the step, the credential and the `yc` profile.',
   UNAVAILABLE: "Check your network, your proxy and the cloud's status page, and run the command again.",

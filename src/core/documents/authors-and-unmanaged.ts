@@ -1,4 +1,5 @@
 import type { DescribedDanger } from '../changes/dangers.ts';
+import type { Hint } from '../command-hints.ts';
 import { compareText } from '../graph.ts';
 import type { Priced, PricedEntry } from '../prices/price.ts';
 import { jsonEquals } from '../values/value.ts';
@@ -37,7 +38,24 @@ export type OrphanDanger = Pick<DescribedDanger, 'kind' | 'text'>;
 export type ResourceUser = NonNullable<Printed<typeof unmanaged>['used_by']>[number] & {
   /** An unmanaged user's name, which its URN may lack. Not part of the JSON. */
   readonly name?: string | undefined;
+  /** The words for a user that is no resource, such as a grant or a state. Not part of the JSON. */
+  readonly text?: string | undefined;
 };
+
+export interface PlainGrant {
+  readonly resource: string;
+  readonly role: string;
+  readonly member: string;
+}
+
+/** The grants and keys of an unmanaged resource. They keep nothing from being deleted, but somebody may rely on them. */
+export interface OrphanAccess {
+  /** The grants whose member it is. */
+  readonly roles: readonly PlainGrant[];
+  /** The grants on it. */
+  readonly grants: readonly PlainGrant[];
+  readonly keys: number;
+}
 
 /** A live resource that no stack owns. `urn` and `kind` are null if `infra` has no kind for such a resource. */
 export interface UnmanagedEntry
@@ -50,6 +68,8 @@ export interface UnmanagedEntry
   readonly hasUnreadDangers?: boolean;
   /** It may have further users. Not part of the JSON. */
   readonly hasUncheckedUsers?: boolean;
+  /** Not part of the JSON. */
+  readonly access?: OrphanAccess | undefined;
   /** Other resources can use one of its kind. Not part of the JSON. */
   readonly canBeUsed?: boolean | undefined;
   /** Its cloud allows a delete only once a stack has imported it. Not part of the JSON. */
@@ -62,6 +82,15 @@ export interface UnmanagedEntry
   readonly cloudId?: string;
   /** Missing if the resource was not read. Not part of the JSON. */
   readonly variant?: Readonly<Partial<Record<(typeof VARIANT_FIELDS)[number], string>>> | undefined;
+}
+
+/** Returns a function that gives the users which a finding keeps for later nights. Other findings are read each night. */
+export function lastingUsers(all: readonly Pick<UnmanagedEntry, 'urn'>[]) {
+  const findings = new Set(all.flatMap(({ urn }) => urn ?? []));
+  return (users: UnmanagedEntry['used_by']): readonly ResourceUser[] | undefined => {
+    const lasting = users?.filter(({ urn }) => urn !== null && !findings.has(urn));
+    return lasting?.length ? lasting : undefined;
+  };
 }
 
 /** The live fields that decide a resource's type or id in Terraform, where its kind and name don't. */
@@ -84,6 +113,8 @@ export interface FailedList {
   readonly isOfUnusedApi?: boolean;
   /** The only kinds that its resources can use. Default: they may use anything. */
   readonly usedKinds?: readonly string[] | undefined;
+  /** Set for the cloud's index of all kinds: how to make it searchable. No clean-up takes a finding without it. */
+  readonly remedy?: Hint | undefined;
 }
 
 /** The result of `orphans --unmanaged`. */

@@ -1,6 +1,6 @@
 // An unmanaged resource in one line, for reports and for the header of a clean-up.
 import { orphanPriceText } from '../prices/price-text.ts';
-import type { ResourceUser, UnmanagedEntry } from './authors-and-unmanaged.ts';
+import type { OrphanAccess, ResourceUser, UnmanagedEntry } from './authors-and-unmanaged.ts';
 
 export const UNSEEN_USERS = 'Applications, other projects and changes by hand may use a resource unseen.';
 
@@ -20,16 +20,44 @@ export function unmanagedLine(resource: UnmanagedEntry): string {
 export const NO_USER = 'no user found';
 export const MOST_USERS = 3;
 
-export function usersText({ used_by, hasUncheckedUsers, canBeUsed }: UnmanagedEntry): string {
+export function usersText({ used_by, hasUncheckedUsers, canBeUsed, access }: UnmanagedEntry): string {
   const users = used_by ?? [];
-  if (users.length === 0) return hasUncheckedUsers ? 'users not checked' : canBeUsed ? NO_USER : '';
-  const more = users.length > MOST_USERS ? ` and ${users.length - MOST_USERS} more` : '';
+  const ofAccess = canBeUsed && access ? accessTexts(access) : [];
+  if (users.length === 0 && hasUncheckedUsers) return [...ofAccess, 'users not checked'].join('; ');
+  if (users.length === 0) return ofAccess.join('; ') || (canBeUsed ? NO_USER : '');
   const unchecked = hasUncheckedUsers ? '; other users not checked' : '';
-  return `used by ${users.slice(0, MOST_USERS).map(userText).join(', ')}${more}${unchecked}`;
+  return `used by ${firstOf(users.map(userText))}${unchecked}`;
+}
+
+function firstOf(names: readonly string[]): string {
+  const more = names.length > MOST_USERS ? ` and ${names.length - MOST_USERS} more` : '';
+  return names.slice(0, MOST_USERS).join(', ') + more;
+}
+
+/** `has 2 roles, 1 key` and `granted to checkout`. */
+function accessTexts({ roles, keys, grants }: OrphanAccess): readonly string[] {
+  const counted = (count: number, noun: string) => (count === 0 ? [] : `${count} ${noun}${count === 1 ? '' : 's'}`);
+  const own = [counted(roles.length, 'role'), counted(keys, 'key')].flat();
+  const members = new Set(
+    grants.map(({ member }) => member.replace(/^serviceAccount:([^@]+).*|^(?:user|group):/, '$1')),
+  );
+  return [
+    ...(own.length === 0 ? [] : [`has ${own.join(', ')}`]),
+    ...(members.size === 0 ? [] : [`granted to ${firstOf([...members])}`]),
+  ];
+}
+
+/** Each grant of the resource, for the header of a clean-up. The lines are not escaped. */
+export function accessLines({ access }: UnmanagedEntry): readonly string[] {
+  return [
+    ...(access?.roles ?? []).map(({ role, resource }) => `Has ${role} on ${resource}`),
+    ...(access?.grants ?? []).map(({ role, member }) => `Grants ${role} to ${member}`),
+  ];
 }
 
 /** `checkout (stack prod)`, Terraform's address, or `instances/quick-test` for a resource without an owner. */
-export function userText({ urn, stack, address, name }: ResourceUser): string {
+export function userText({ urn, stack, address, name, text }: ResourceUser): string {
+  if (text !== undefined) return text;
   const [, , kind = '', ...path] = (urn ?? '').split(':');
   const own = address ?? `${kind.replace(/.*\./, '')}/${(name ?? path.join(':')).replace(/.*\/(?![A-Z]+$)/, '')}`;
   return stack === null ? own : `${own} (stack ${stack})`;

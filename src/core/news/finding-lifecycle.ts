@@ -1,5 +1,5 @@
 // The life of a finding, from the last report to tonight's. `--known` and the nightly jobs of `infra ci` both go by it.
-import type { Author, OrphanDanger } from '../documents/authors-and-unmanaged.ts';
+import type { Author, OrphanDanger, ResourceUser } from '../documents/authors-and-unmanaged.ts';
 import { groupBy } from '../graph.ts';
 import type { ExecutionId } from '../log/facts.ts';
 import { shortHash } from './findings.ts';
@@ -35,6 +35,8 @@ export interface TrackedFinding {
   readonly dangers?: readonly OrphanDanger[] | undefined;
   /** Takes their place while a read of them fails. */
   readonly dangersSoFar?: readonly OrphanDanger[] | undefined;
+  /** Of an unmanaged resource, for the nights that don't look for all of its users. */
+  readonly users?: readonly ResourceUser[] | undefined;
 }
 
 export type KnownFindings = readonly TrackedFinding[];

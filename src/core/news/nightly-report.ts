@@ -1,7 +1,9 @@
 // A report as the nightly job tracks it: its findings, the reads that each depends on, and the reads that failed.
+
 import { isRelated } from '../changes/baseline.ts';
 import { type Diagnostic, isError } from '../diagnostics.ts';
 import type { Authored, FailedList, UnmanagedEntry } from '../documents/authors-and-unmanaged.ts';
+import { lastingUsers } from '../documents/authors-and-unmanaged.ts';
 import type { DriftEntry, DriftReport, OrphansReport, UncoveredGrant } from '../documents/reports.ts';
 import type { Gap } from '../documents/unchecked-reasons.ts';
 import { objectOf, textAt } from '../values/value.ts';
@@ -74,13 +76,14 @@ export function nightOfDrift(report: DriftReport, isStrict: boolean): Night {
 export function nightOfOrphans(report: OrphansReport): Night {
   const { orphans, grants, unmanaged, gaps = [], diagnostics, hasLockedState = false } = report;
   const { resources = [], failedLists = [] } = unmanaged ?? {};
+  const lasting = lastingUsers(resources);
   const findings = [
     ...orphans.flatMap((one) => {
       const about = { sort: 'orphan', subject: sightMark(one.urn), authors: authorsOf(one) } as const;
       return tracked(findingsOfOrphan(one), one.urn, [], about);
     }),
     ...grants.flatMap((grant) => foundInGrant(grant, hasLockedState)),
-    ...resources.flatMap((one) => foundInUnmanaged(one, hasLockedState)),
+    ...resources.flatMap((one) => foundInUnmanaged({ ...one, used_by: lasting(one.used_by) ?? null }, hasLockedState)),
   ];
   const lists = failedLists.map((one) => ({ read: listRead(one), why: one.why, counts: one.kind === 'everything' }));
   const hasFailedSearch = lists.some(({ counts }) => counts);
@@ -163,6 +166,7 @@ function foundInUnmanaged(entry: UnmanagedEntry, isLocked: boolean): readonly Fo
     subject: sightMark(cloudId),
     place: sightMark(home),
     authors: authorsOf(entry),
+    ...(entry.used_by && { users: entry.used_by }),
     ...(hasUnreadDangers ? { dangersSoFar: dangers } : { dangers }),
     isOfRunningApply: isLocked && changed_by?.at(-1)?.tool === 'Terraform',
   });

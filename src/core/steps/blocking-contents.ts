@@ -11,6 +11,8 @@ export interface Occupant {
   readonly id: string | null;
   readonly urn: string | null;
   readonly remedy: Hint;
+  /** The remedies of the other occupants would destroy it, so they are not shown. */
+  readonly mustSurvive?: boolean;
 }
 
 /**
@@ -20,7 +22,8 @@ export interface Occupant {
 export function occupiedBy(occupants: readonly Occupant[]): readonly Diagnostic[] {
   return [...groupBy(occupants, ({ relation }) => relation)].map(([relation, group]) => {
     const names = shortList([...new Set(group.map(({ name }) => name))]);
-    const hint = joinHints(distinctHints(group.map(({ remedy }) => remedy)), ' ');
+    const precious = group.filter(({ mustSurvive }) => mustSurvive);
+    const hint = joinHints(distinctHints((precious.length > 0 ? precious : group).map(({ remedy }) => remedy)), ' ');
     return relation === 'contents'
       ? diagnostic('NOT_EMPTY', `It can't be deleted while it contains ${names}.`, { hint })
       : diagnostic('IN_USE', `It can't be deleted while it is used by ${names}.`, { hint });

@@ -70,6 +70,8 @@ export type NeedSort =
   | 'pinned'
   /** The firewall rules that let traffic in to or from a template's machines, by their tag or account. */
   | 'ingress'
+  /** One of its variables has the bare id of the other, which lies in its project. Only `orphans` asks for this. */
+  | 'variable'
   /** Its billing, its further APIs and its way to the network. */
   | 'upkeep';
 

@@ -50,6 +50,7 @@ import {
   withEphemeralStacks,
 } from '../workspace/configuration.ts';
 import { type LoadedPlaybook, openWorkspace } from '../workspace/workspace.ts';
+import { bucketsInUse } from './orphans/buckets-in-use.ts';
 import { withImportCommands } from './orphans/import-commands.ts';
 import { listedSteps } from './orphans/listed-steps.ts';
 import { namingAll, orphanCommands } from './orphans/next-commands.ts';
@@ -140,6 +141,7 @@ async function listOrphans(
           catalogues: access.catalogues,
           log: state,
           inStates: terraform?.users() ?? [],
+          buckets: bucketsInUse(flags, loaded),
         }),
         stack,
         playbooks: own.map(({ playbook }) => playbook),
@@ -232,7 +234,8 @@ async function checkOrphans(
   request: StackCheck,
   states: { readonly model: OwnershipModel | undefined; readonly secrets: readonly string[] } | null,
 ): Promise<FoundOrphans & Pick<FoundUnmanaged, 'uses' | 'cloudSearches'>> {
-  const search = flags.unmanaged ? await findUnmanaged({ ...request, known }) : null;
+  const namedForDelete = request.forCleanUp ? request.targets : [];
+  const search = flags.unmanaged ? await findUnmanaged({ ...request, known, namedForDelete }) : null;
   const leaveOut = leftOutMembers(flags);
   const grants: OrphansRequest['grants'] = (all) => {
     const mine = (request.stacks ?? [request.stack]).flatMap((stack) => [...forStack(all, stack).owned.values()]);

@@ -1,10 +1,12 @@
 // Reads the earlier report of `--known`.
+
 import { resolve } from 'node:path';
 import * as z from 'zod/mini';
 import { DANGER_KINDS } from '../../core/changes/dangers.ts';
 import { advice, finished, hinted } from '../../core/command-hints.ts';
 import { DiagnosticError, diagnosticsOf, failure } from '../../core/diagnostics.ts';
 import type { Authored } from '../../core/documents/authors-and-unmanaged.ts';
+import { lastingUsers } from '../../core/documents/authors-and-unmanaged.ts';
 import { AUTHOR_TOOLS, VERDICTS } from '../../core/documents/enums.ts';
 import type { KnownFindings, TrackedFinding } from '../../core/news/finding-lifecycle.ts';
 import {
@@ -77,6 +79,7 @@ const ofOrphans = z.object({
     kind: maybeText,
     danger_details: z._default(z.array(z.object({ kind: z.enum(DANGER_KINDS), text })), []),
     known: z.optional(z.boolean()),
+    used_by: z.nullish(z.array(z.object({ urn: maybeText, stack: maybeText, address: maybeText }))),
     ...AUTHORED,
   }),
   unread_dangers: z.optional(z.array(text)),
@@ -144,12 +147,17 @@ function orphansFindings(document: JsonObject): KnownFindings | undefined {
   // A report of 0.10.0 has no dangers, and a failed read may have kept them from each report since.
   const lacksDangers = ({ name, known }: (typeof report.unmanaged)[number]) =>
     report.unread_dangers === undefined || (hasUncompared && known && unread.has(name));
+  const lasting = lastingUsers(report.unmanaged);
   return [
     ...report.orphans.flatMap((one) => tracked(findingsOfOrphan(one), one)),
     ...report.grants.flatMap((one) => tracked(findingsOfGrant(one), one)),
     ...report.unmanaged.flatMap((one) => {
       const dangers = lacksDangers(one) ? undefined : one.danger_details;
-      return tracked(findingsOfUnmanaged(one), one).map((finding) => ({ ...finding, dangers }));
+      return tracked(findingsOfUnmanaged(one), one).map((finding) => ({
+        ...finding,
+        dangers,
+        users: lasting(one.used_by),
+      }));
     }),
   ];
 }

@@ -42,6 +42,7 @@ import { checkGuardOffline, createdPlace, placesOf } from './guard.ts';
 import { fieldGrants, holdsGrants, includesGrant } from './iam/grants-in-fields.ts';
 import { scopeOfPolicy } from './iam/own-grants.ts';
 import { addressesOf, addressFields, fullNames } from './link/full-names.ts';
+import { variableIndex } from './link/ids-in-variables.ts';
 import { ingressIndex, upkeepIndex } from './link/indirect-needs.ts';
 import { complete, validateResolved } from './link/inputs-from-results.ts';
 import { bearingOf, link, placeKeysUsedBy } from './link/link.ts';
@@ -122,6 +123,7 @@ export const googleCatalogue: ProviderCatalogue = {
         parts: asUrns(parts),
         revision: asUrns(revision),
         pinned: asUrns(pinned),
+        variable: asUrns(variableIndex(known)),
         upkeep: asUrns(upkeepIndex(known, allKnown)),
         ingress: asUrns(ingressIndex(known, allKnown)),
       };

@@ -4,7 +4,7 @@ import { lazily } from '../../core/values/value.ts';
 import type { Usage } from '../watcher-port.ts';
 import { findKind, kindOf, kindsNamed } from './actions.ts';
 import { allUses } from './live-resource.ts';
-import { FURTHER_USED_KINDS, USES } from './used-ids.ts';
+import { FURTHER_USED_KINDS } from './used-ids.ts';
 import { findOtherKind } from './yc/undeclarable-kinds.ts';
 import { isDeclarable, type Listed } from './yc/undeclarable-reads.ts';
 
@@ -15,6 +15,9 @@ const usedKinds = lazily(
       ...FURTHER_USED_KINDS,
     ]),
 );
+
+/** A few fields can name these kinds, but their users are people and programs. "No user found" would mislead. */
+const ENTRY_POINTS = /_cluster$|^serverless_(function|container|api_gateway)$/;
 
 export function urnById({ kind, folderId, id }: Listed): string {
   const { service } = findOtherKind(kind) ?? kindOf(kind);
@@ -29,13 +32,11 @@ function namesUsedBy(live: Listed): readonly string[] {
 }
 
 /** `lives` are all the folder's resources. */
-export function usageAmong(lives: readonly Listed[], unmanaged: readonly Listed[]): (live: Listed) => Usage {
+export function usageAmong(lives: readonly Listed[]): (live: Listed) => Usage {
   const users = new Map<string, Listed[]>();
   // A network's default group goes with it, but a cluster's machine holds its disks.
   for (const live of lives.filter(({ isBuiltIn, kind }) => !isBuiltIn || findKind(kind)?.isMachine))
     for (const name of namesUsedBy(live)) append(users, name, live);
-  // A list lacks the details, such as a function's versions, and a search runs no further command.
-  const unseen = new Set(unmanaged.flatMap(({ kind }) => (findKind(kind)?.details && USES[kind]?.further) || []));
   return (live) => {
     const { id, kind } = live;
     const own = isDeclarable(live) ? live : null;
@@ -48,8 +49,8 @@ export function usageAmong(lives: readonly Listed[], unmanaged: readonly Listed[
       along: [],
       listedUsers: listed.map((user) => ({ id: user.id, urn: urnById(user) })),
       isHome: findKind(kind)?.scope === 'cloud',
-      canBeUsed: !findKind(kind)?.isMachine && usedKinds().has(kind),
-      hasUnseenUsers: unseen.has(kind) || (own?.deletionObstacle?.isUse === true && listed.length === 0),
+      canBeUsed: !findKind(kind)?.isMachine && !ENTRY_POINTS.test(kind) && usedKinds().has(kind),
+      hasUnseenUsers: own?.deletionObstacle?.isUse === true && listed.length === 0,
       terraformLabel: null,
     };
   };

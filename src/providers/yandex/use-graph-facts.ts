@@ -29,6 +29,8 @@ export const uses: ProviderCatalogue['uses'] = {
     revision: null,
     pinned: null,
     ingress: null,
+    // An id is unique, so it is a mention wherever it stands.
+    variable: null,
     upkeep: null,
   }),
   namesOf,

@@ -21,6 +21,7 @@ import {
 import { findKind } from './actions.ts';
 import { isChild } from './children/child.ts';
 import { parseChildId } from './children/identity.ts';
+import { furtherUsers } from './further-users.ts';
 import { isIdleVolume } from './import/auto-created.ts';
 import { surveyAll } from './import/survey-folder.ts';
 import { isId } from './inputs/formats.ts';
@@ -47,7 +48,7 @@ export function yandexWatcher(yc: Yc, latest: () => Reads): Watcher {
     historyRole: 'auditor',
     findAuthors: (questions, onAnswer) => findAuthors(yc, questions, onAnswer),
     // The provider is opened on one folder, whichever way the place is given.
-    findUnmanaged: (_place, query) => findUnmanaged(yc, query),
+    findUnmanaged: (_place, query) => findUnmanaged(yc, query, latest),
     findGrants: (query) => findUncoveredGrants(latest(), query),
   };
 }
@@ -178,12 +179,12 @@ async function accountName(yc: Yc, id: string): Promise<string> {
   return id;
 }
 
-async function findUnmanaged(yc: Yc, query: UnmanagedQuery): Promise<UnmanagedSearch> {
+async function findUnmanaged(yc: Yc, query: UnmanagedQuery, latest: () => Reads): Promise<UnmanagedSearch> {
   const { folderId: scope } = yc.settings;
   const listed = await discovery(() => surveyAll(openReads(yc)));
   if (listed.kind === 'failed') return failedSearch(scope, listed.why, scope);
   const { unmanaged, managed, leftOut, disks } = withoutBootDisks(listed.found.lives, query);
-  const usageOf = usageAmong(listed.found.lives, unmanaged);
+  const usageOf = usageAmong(listed.found.lives);
   const billedFieldsOf = billingAmong(listed.found.lives);
   const folder = { scope, bootDisks: disks, usageOf, billedFieldsOf };
   const resources = unmanaged.map((live) => foundResource(live, folder));
@@ -200,7 +201,20 @@ async function findUnmanaged(yc: Yc, query: UnmanagedQuery): Promise<UnmanagedSe
     .filter((live) => isIdleVolume(live) && builtIn.has(leftOutName(live)))
     .map((live) => foundResource(live, folder));
   const { notSearched } = listed.found;
-  return { resources, idleVolumes, listedOwned, managed, leftOut, sighted, notSearched, failedLists, diagnostics: [] };
+  const searched = { lives: listed.found.lives, findings: unmanaged, owners };
+  const furtherLists = [(due: readonly FoundResource[]) => furtherUsers(latest(), searched, due)];
+  return {
+    resources,
+    idleVolumes,
+    listedOwned,
+    furtherLists,
+    managed,
+    leftOut,
+    sighted,
+    notSearched,
+    failedLists,
+    diagnostics: [],
+  };
 }
 
 interface SearchedFolder {

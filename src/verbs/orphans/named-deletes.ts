@@ -192,6 +192,7 @@ class NamedRules {
         ofAll ??
         this.#whyClaimed(one.owned) ??
         this.#whyPartIsClaimed(one) ??
+        this.#request.uses.whyUnsearched(one) ??
         (this.#request.uses.areUsersChecked(one) ? null : 'users not checked, because a list or a read has failed') ??
         this.#whyUndeletable(one),
     );

@@ -1,9 +1,12 @@
 // Who uses an unmanaged resource. The graph of uses answers, over a model in which the states' resources and the
 // unmanaged ones stand beside the log's, as if a stack had adopted them.
-import type { FailedList, ResourceUser } from '../../core/documents/authors-and-unmanaged.ts';
+import type { Hint } from '../../core/command-hints.ts';
+import type { FailedList, OrphanAccess, ResourceUser } from '../../core/documents/authors-and-unmanaged.ts';
 import { append, compareText, groupBy } from '../../core/graph.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';
 import type { Owned } from '../../core/log/fold.ts';
+import type { KnownFindings } from '../../core/news/finding-lifecycle.ts';
+import { findingsOfUnmanaged } from '../../core/news/findings.ts';
 import type { Identified } from '../../core/steps/action-spec.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
 import { localAddress } from '../../core/steps/step.ts';
@@ -14,7 +17,7 @@ import { contentsAtAnyDepth } from '../../ownership/containment.ts';
 import { Ownership, type ResourceKey } from '../../ownership/resource-index.ts';
 import type { LinkedStep } from '../../ownership/step-resources.ts';
 import { NOBODY, type UseGraph, type User, useGraph } from '../../ownership/use-graph.ts';
-import type { FoundResource, UnmanagedSearch, Usage } from '../../providers/watcher-port.ts';
+import type { FoundResource, FurtherUsers, LiveUser, UnmanagedSearch, Usage } from '../../providers/watcher-port.ts';
 
 /** One instance of a Terraform state. */
 export interface StateUser {
@@ -23,6 +26,14 @@ export interface StateUser {
   readonly owned: Owned | null;
   /** Its values, if the conversion has lost or hidden some. They may be secret. */
   readonly texts: readonly string[];
+}
+
+/** A bucket that this run reads. */
+export interface BucketInUse {
+  readonly name: string;
+  /** `gs://NAME` or `s3://NAME`. */
+  readonly url: string;
+  readonly holds: 'the Terraform states' | 'the event log';
 }
 
 /** All that may use an unmanaged resource, besides the other unmanaged ones. */
@@ -34,6 +45,7 @@ export interface Owners {
   /** Why the steps of a listed playbook are not all known. */
   readonly unreadPlaybook: string | null;
   readonly inStates: readonly StateUser[];
+  readonly buckets: readonly BucketInUse[];
 }
 
 export interface KnownUser extends ResourceUser {
@@ -68,10 +80,20 @@ export class UnmanagedUses {
   /** The findings, with their parts and the ignored resources. One that infra has no kind for is missing. */
   readonly unowned: ReadonlyMap<FoundResource, Unowned>;
   readonly #users = new Map<ResourceKey, KnownUser[]>();
+  readonly #byKey: ReadonlyMap<ResourceKey, Unowned>;
+  /** The user that stands for each resource of the model. */
+  readonly #holderOf = new Map<ResourceKey | null, KnownUser>();
+  readonly #findings: readonly FoundResource[];
+  readonly #known: ReadonlyMap<string, KnownFindings[number]>;
   /** The failed lists and reads, by project or folder. Null stands for all. */
-  readonly #unread: ReadonlyMap<string | null | undefined, readonly Unread[]>;
+  readonly #unread: Map<string | null | undefined, Unread[]>;
+  /** The places that the cloud's index of all kinds has not served. */
+  readonly #unsearched: readonly FailedList[];
+  /** By URN, the findings for which the further lists were sent. */
+  readonly #covered = new Map<string, Omit<OrphanAccess, 'keys'>>();
 
-  constructor(owners: Owners, { resources, ignored = [], homes = [], failedLists = [] }: UnmanagedSearch) {
+  constructor(owners: Owners, search: UnmanagedSearch, known: KnownFindings = []) {
+    const { resources, ignored = [], homes = [], failedLists = [], liveUsers = [] } = search;
     const { catalogues, log, inStates } = owners;
     const all = [...resources, ...ignored].flatMap((found) => [found, ...found.parts]);
     const adopted = all.flatMap((found) => {
@@ -86,6 +108,10 @@ export class UnmanagedUses {
     this.owners = owners;
     this.ownership = new Ownership(catalogues, { ...log.model, owned });
     this.unowned = new Map(adopted.map((one) => [one.found, { ...one, key: this.ownership.keyOf(one.owned.urn) }]));
+    this.#byKey = new Map([...this.unowned.values()].map((one) => [one.key, one]));
+    this.#findings = resources;
+    this.#known = new Map(known.map((one) => [one.hash, one]));
+    this.#unsearched = failedLists.filter(({ remedy }) => remedy !== undefined);
     const openIntents = new Map(log.openIntents.map((open) => [open.intent.urn, open]));
     this.graph = useGraph({ ownership: this.ownership, stackRows: log.stackRows, openIntents });
     this.graph.addCandidates([...adopted.map(({ owned, usage }) => ({ ...owned, live: usage.live })), ...along]);
@@ -94,24 +120,67 @@ export class UnmanagedUses {
       ...all.filter(({ isUnread }) => isUnread).map(({ home }) => ({ place: home })),
       ...(log.diagnostics.some(({ hidesFacts }) => hidesFacts) ? [{ place: null }] : []),
     ];
-    this.#unread = groupBy(unread, ({ place }) => place);
+    this.#unread = new Map();
+    for (const one of unread) append(this.#unread, one.place, one);
     this.#addFamilies();
     this.#findUsers();
+    for (const user of liveUsers) this.#addLiveUser(user);
+  }
+
+  /** The findings that are `named` for a delete, and the new ones that have no user yet. */
+  dueForFurtherLists(named: readonly string[]): readonly FoundResource[] {
+    const urns = new Set<string | null>(named);
+    return this.#findings.filter((found) => {
+      const one = this.unowned.get(found);
+      if (one === undefined || one.usage.isHome) return false;
+      return urns.has(found.urn) || (this.#earlier(found) === undefined && this.usersOf(one).length === 0);
+    });
+  }
+
+  addFurther(all: readonly FurtherUsers[]): void {
+    for (const { users, covered, failedLists } of all) {
+      for (const user of users) this.#addLiveUser(user);
+      for (const [urn, access] of covered) this.#covered.set(urn, access);
+      for (const list of failedLists) append(this.#unread, list.place, list);
+    }
   }
 
   /** The finding with its users. */
   described<Found extends FoundResource>(found: Found): Found {
     const one = this.unowned.get(found);
-    const users = one === undefined || one.usage.isHome ? [] : distinctUsers(this.usersOf(one));
-    const hasUncheckedUsers = one === undefined || !this.areUsersChecked(one);
-    const used_by = hasUncheckedUsers && users.length === 0 ? null : users;
+    const grants = one && this.#covered.get(one.owned.urn);
+    const isHome = one?.usage.isHome === true;
+    const isSkipped = grants === undefined && !isHome;
+    const users =
+      one === undefined || isHome
+        ? []
+        : distinctUsers([...this.usersOf(one), ...(isSkipped ? this.#earlierUsers(found) : [])]);
+    const hasFailed = one === undefined || !this.areUsersChecked(one);
+    const isUnknown = users.length === 0 && (hasFailed || isSkipped);
+    // The line of an entry point claims nothing of its users, so a skipped list needs no word there.
+    const hasUncheckedUsers = hasFailed || (isUnknown && one.usage.canBeUsed);
+    const keys = one && !isHome ? this.goingWith(one).filter((part) => this.ownership.hasTrait(part, 'isKey')) : [];
+    const used_by = isUnknown ? null : users;
     return {
       ...found,
       used_by,
       hasUncheckedUsers,
+      access: { roles: [], grants: [], ...grants, keys: keys.length },
       canBeUsed: one?.usage.canBeUsed,
       needsImport: Boolean(this.ownership.catalogueOf(found.urn ?? '')?.labels),
     };
+  }
+
+  #earlier(found: FoundResource) {
+    return findingsOfUnmanaged(found).map(({ hash }) => this.#known.get(hash))[0];
+  }
+
+  /** A user with an owner has ended once no stack or state has it. */
+  #earlierUsers(found: FoundResource): readonly KnownUser[] {
+    return (this.#earlier(found)?.users ?? []).flatMap((user) => {
+      const key = this.ownership.keyOf(user.urn ?? '');
+      return user.address === null ? { ...user, key } : (this.#holderOf.get(key) ?? []);
+    });
   }
 
   /** Whether this is the exact URN of an unmanaged resource. */
@@ -126,6 +195,12 @@ export class UnmanagedUses {
     return !usage.hasUnseenUsers && ![null, found.home].some((place) => this.#unread.get(place)?.some(mayHideUser));
   }
 
+  /** Lists alone miss the users of most kinds. */
+  whyUnsearched({ found }: Unowned): Hint | null {
+    const list = this.#unsearched.find(({ place }) => place === null || place === found.home);
+    return list?.remedy ?? null;
+  }
+
   /** The resources that its delete takes along: its contents, and others such as a machine's disks. */
   readonly goingWith = once(({ owned, usage }: Unowned): readonly Owned[] => {
     const { ownership } = this;
@@ -136,12 +211,12 @@ export class UnmanagedUses {
   });
 
   /** The users of the resource and of its unowned parts. Those parts are no users themselves. */
-  readonly usersOf = once((one: Unowned): readonly KnownUser[] => {
+  usersOf(one: Unowned): readonly KnownUser[] {
     const parts = this.goingWith(one).filter((part) => !hasOwner(part));
     const whole = new Set([one.key, ...parts.map(({ urn }) => this.ownership.keyOf(urn))]);
     const isPart = ({ key, address }: KnownUser) => key !== null && address === null && whole.has(key);
     return [...whole].flatMap((key) => this.#users.get(key) ?? []).filter((user) => !isPart(user));
-  });
+  }
 
   #addFamilies(): void {
     const members = [...this.unowned.values()].flatMap(({ key, found, usage: { familyName: name } }) =>
@@ -159,16 +234,36 @@ export class UnmanagedUses {
       const used = new Set([ownership.keyOf(resource.urn), ...this.graph.namedAsUserOf(resource)]);
       for (const key of used) append(this.#users, key, user);
     }
-    const byKey = new Map(holders.map(({ user }) => [user.key, user]));
+    for (const { user } of holders) this.#holderOf.set(user.key, user);
     for (const { key, usage } of this.unowned.values())
       for (const { urn, id } of usage.listedUsers) {
         const own = ownership.keyOf(ownership.withId(id)[0]?.urn ?? urn);
-        append(this.#users, key, byKey.get(own) ?? { key: own, urn, stack: null, address: null });
+        append(this.#users, key, this.#holderOf.get(own) ?? { key: own, urn, stack: null, address: null });
       }
   }
 
+  #addLiveUser(live: LiveUser): void {
+    const { ownership } = this;
+    const user = this.#nameOf(live);
+    // The graph follows no grant of `NOBODY` to its member, and a pool is named only there.
+    const resource = { ...asOwned(live.resource), ...(live.grant && { stack: UNSCOPED }) };
+    for (const key of new Set(this.graph.namedAsUserOf(resource))) {
+      const used = this.#byKey.get(key)?.owned ?? ownership.resources.get(key)?.[0];
+      if (used !== undefined && live.mayUse(used)) append(this.#users, key, user);
+    }
+  }
+
+  /** A manager answers for what it has made. A grant keeps its own name, and ends with the resource that it goes with. */
+  #nameOf({ resource: { urn }, ownedAs = urn, name, grant, goesWith }: LiveUser): KnownUser {
+    const own = this.ownership.keyOf(ownedAs);
+    const key = goesWith === undefined ? own : this.ownership.keyOf(goesWith);
+    const text = grant && `a grant of ${grant.role} to ${grant.member}`;
+    const holder = this.#holderOf.get(own) ?? (grant ? undefined : this.#holderOf.get(key));
+    return holder ?? { key, urn, name, text, stack: null, address: null };
+  }
+
   #holders(): readonly Holder[] {
-    const { log, playbooks, inStates } = this.owners;
+    const { log, playbooks, inStates, buckets } = this.owners;
     const holder = (resource: User, address: string | null, found?: FoundResource): Holder => ({
       resource,
       user: {
@@ -184,6 +279,7 @@ export class UnmanagedUses {
       ...[...log.model.owned.values()].map((owned) => holder(owned, owned.step)),
       ...this.graph.unsettled().map((resource) => holder(resource, null)),
       ...inStates.map(({ owned, texts, address }) => holder(withTexts(owned, texts), address)),
+      ...buckets.map(holderOfBucket),
       ...[...this.unowned.values()].map(({ owned, found }) => holder(owned, null, found)),
     ];
   }
@@ -198,6 +294,12 @@ function holderOfStep({ spec, step, stack, declaration }: LinkedStep): Holder | 
       ? withTexts(null, textsIn(lastDesired))
       : { ...spec, urn: urn ?? '', lastDesired, secretInputs };
   return { resource, user: { key: null, urn, stack: shownStack(stack ?? step.stack), address: localAddress(step) } };
+}
+
+/** Google's buckets take S3's protocol too, so the scheme does not tell the cloud. */
+function holderOfBucket({ name, url, holds }: BucketInUse): Holder {
+  const user = { key: null, urn: null, stack: null, address: url, text: `${holds} in ${url}` };
+  return { resource: withTexts(null, [`gs://${name}`]), user };
 }
 
 function withTexts(owned: Owned | null, texts: readonly string[]): User {

@@ -36,6 +36,8 @@ export interface UnmanagedRequest extends ClaimsRequest, Ignores {
   /** Called only if the search finds something. */
   owners(): Promise<Owners>;
   readonly known?: KnownFindings | undefined;
+  /** The URNs that `--target` names for a delete. */
+  readonly namedForDelete?: readonly string[] | undefined;
 }
 
 export interface FoundUnmanaged extends Pick<GrantsQuery, 'leftOutPolicies'>, Sighted {
@@ -107,9 +109,14 @@ export async function findUnmanaged(request: UnmanagedRequest): Promise<FoundUnm
     ignored: _ignored,
     homes: _homes,
     listedOwned: _,
+    liveUsers: _liveUsers,
+    furtherLists = [],
     ...unmanaged
   } = search;
-  const uses = search.resources.length === 0 ? null : new UnmanagedUses(await request.owners(), search);
+  const uses = search.resources.length === 0 ? null : new UnmanagedUses(await request.owners(), search, request.known);
+  const due = uses?.dueForFurtherLists(request.namedForDelete ?? []) ?? [];
+  const further = due.length === 0 ? [] : await Promise.all(furtherLists.map((send) => send(due)));
+  uses?.addFurther(further);
   const resources = dangerousFirst(dearestFirst(unmanaged.resources)).map((found) => uses?.described(found) ?? found);
   const inquiries = new Map<UnmanagedEntry, Inquiry>();
   for (const entry of resources) {
@@ -125,7 +132,7 @@ export async function findUnmanaged(request: UnmanagedRequest): Promise<FoundUnm
     gaps,
     leftOutPolicies,
     sighted,
-    diagnostics,
+    diagnostics: [...diagnostics, ...further.flatMap((one) => one.diagnostics)],
     inquiries,
     cloudSearches,
     uses,

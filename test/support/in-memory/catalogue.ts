@@ -112,6 +112,7 @@ export const memoryCatalogue: ProviderCatalogue = {
       revision: null,
       pinned: null,
       ingress: null,
+      variable: null,
       upkeep: null,
     }),
     namesOf: () => [],

@@ -210,11 +210,11 @@ test('an address that machines share leads to each, and they do not use each oth
   expect(usersIn(await cloud.report(ORPHANS))).toEqual({ left: 'prod api', right: 'prod api' });
 });
 
-test("a variable may have a bucket's name or topics/ID, but a bare word means no topic", async () => {
+test("a variable may have a bucket's name, topics/ID or a topic's id", async () => {
   const { cloud, topic, bucket } = await shop();
   await Promise.all([topic('short'), topic('word'), bucket('acme-old')]);
   cloud.declare([ORDERS, service('api', 'topics/short'), service('job', 'acme-old'), service('web', 'word')]);
-  expect(usersIn(await cloud.report(ORPHANS))).toEqual({ short: 'prod api', 'acme-old': 'prod job' });
+  expect(usersIn(await cloud.report(ORPHANS))).toEqual({ short: 'prod api', 'acme-old': 'prod job', word: 'prod web' });
 });
 
 test("a declared grant leads to its member, and to the providers of its member's pool", async () => {

@@ -7,6 +7,7 @@ import { ACCOUNT } from './iam.ts';
 import { operationsCommand } from './operations.ts';
 
 const API_KEYS = 'iam api-key';
+const FEDERATED_CREDENTIALS = 'iam workload-identity federated-credential';
 
 /** The fake only reads these. A test puts their rows into the state. */
 const GROUPS = [
@@ -29,7 +30,7 @@ const GROUPS = [
   'datatransfer endpoint',
   'datatransfer transfer',
   API_KEYS,
-  'iam workload-identity federated-credential',
+  FEDERATED_CREDENTIALS,
   'iam workload-identity oidc federation',
   'iot registry',
   'kms asymmetric-encryption-key',
@@ -78,21 +79,26 @@ function listCommand(group: string): Command {
   };
 }
 
-/** A folder has no list of API keys. A key's row names its account. */
-const apiKeyList: Command = {
-  words: `${API_KEYS} list`,
+/** A folder has no list of these. Each row names its account. */
+const LISTED_BY_ACCOUNT: Readonly<Record<string, string>> = {
+  [API_KEYS]: 'api_keys',
+  [FEDERATED_CREDENTIALS]: 'federated_credentials',
+};
+
+const listByAccount = (group: string, listKey: string): Command => ({
+  words: `${group} list`,
   flags: { 'service-account-id': 'string', 'service-account-name': 'string', limit: 'int' },
   columns: ['id', 'created_at'],
   run(call) {
     const { id } = targetIn(ACCOUNT, call, 'service-account-');
-    const keys = storedOf(call.world.state, API_KEYS).map(({ row }) => row);
+    const keys = storedOf(call.world.state, group).map(({ row }) => row);
     return partList(
       call,
-      'api_keys',
+      listKey,
       keys.filter((key) => key['service_account_id'] === id),
     );
   },
-};
+});
 
 function getCommand(group: string): Command {
   return {
@@ -123,7 +129,10 @@ function usersCommand(service: string): Command {
 }
 
 export const otherCommands: readonly Command[] = [
-  ...GROUPS.map((group) => (group === API_KEYS ? apiKeyList : listCommand(group))),
+  ...GROUPS.map((group) => {
+    const listKey = LISTED_BY_ACCOUNT[group];
+    return listKey === undefined ? listCommand(group) : listByAccount(group, listKey);
+  }),
   // An image's `get` knows the public images too.
   ...GROUPS.filter((group) => group !== 'compute image').map(getCommand),
   ...GROUPS.filter((group) => !WITHOUT_OPERATIONS.test(group)).map((group) =>

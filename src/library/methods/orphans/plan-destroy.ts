@@ -2,7 +2,7 @@ import { dirname, resolve, sep } from 'node:path';
 import { advice, hintText, infra, sentence } from '../../../core/command-hints.ts';
 import { diagnostic } from '../../../core/diagnostics.ts';
 import type { OrphansReport } from '../../../core/documents/reports.ts';
-import { UNSEEN_USERS, unmanagedLine } from '../../../core/documents/unmanaged-line.ts';
+import { accessLines, UNSEEN_USERS, unmanagedLine } from '../../../core/documents/unmanaged-line.ts';
 import { UNSCOPED } from '../../../core/log/facts.ts';
 import type { Owned } from '../../../core/log/fold.ts';
 import { phrase, phraseSentence } from '../../../core/steps/reason-phrases.ts';
@@ -160,6 +160,7 @@ function namedDeleteLines({ unmanaged, states }: OrphansReport, deletes: readonl
     const entry = entries.get(urn);
     const details = [
       entry && escapeText(unmanagedLine(entry)),
+      ...(entry ? accessLines(entry).map(escapeText) : []),
       losesData && 'Its data is deleted with it.',
       mustBeEmpty && 'The cloud refuses the delete while it has contents.',
       ...along.map((name) => `Goes along: ${name}`),

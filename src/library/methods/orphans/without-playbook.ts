@@ -29,6 +29,7 @@ import { withReaders } from '../../wiring/providers.ts';
 import { noAuth, signsIn, stackOf } from '../../workspace/built-in-credentials.ts';
 import { openWorkspace } from '../../workspace/workspace.ts';
 import { HISTORY_MS } from '../drift/terraform.ts';
+import { bucketsInUse } from './buckets-in-use.ts';
 import { withImportCommands } from './import-commands.ts';
 import { stepsThatLoad } from './listed-steps.ts';
 import { isLocked, writeRemoval } from './plan-destroy.ts';
@@ -70,6 +71,7 @@ export async function searchOnly(call: Call, from: UnmanagedRequest['from']) {
       historySince: host.now() - HISTORY_MS,
       from,
       known: call.known,
+      namedForDelete: file === null ? [] : flags.targets,
       foreign: byProvider,
       foreignModel: model,
       canSignIn,
@@ -78,6 +80,7 @@ export async function searchOnly(call: Call, from: UnmanagedRequest['from']) {
         catalogues: claims.catalogues,
         log: state,
         inStates: claims.users(),
+        buckets: bucketsInUse(flags, workspace),
       }),
       stack,
       stacks: stacksOf(state.model),

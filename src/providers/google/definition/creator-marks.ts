@@ -41,6 +41,10 @@ export interface Origin {
   readonly group: string;
   /** The sort of resource that manages these, such as `GKE cluster`. Missing for Google's defaults, and for data. */
   readonly manager?: string;
+  /** The manager's kind. A resource is no user of its manager. */
+  readonly managerKind?: string;
+  /** They are records or copies of another resource, and use nothing by themselves. */
+  readonly usesNothing?: true;
   /** The manager's own service. It may put its labels on the manager too, which a person has made. */
   readonly service?: string;
   /** A default whose settings matter for safety, so that `import --short` gives it a step. */

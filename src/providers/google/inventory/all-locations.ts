@@ -34,7 +34,7 @@ export async function inAllLocations(list: Resource, reads: Reads): Promise<read
   }
   if (locations.value.length === 0) return [{ answer }];
   const lists = await mapSome(locations.value, (location) => inOne(lastId(textAt(location, 'name'))));
-  const served = lists.filter((one) => !isUnknownLocation(one.answer));
+  const served = lists.filter((one) => !isUnknownLocation(one.answer) && !isClosedLocation(one.answer));
   return served.length > 0 ? served : lists;
 }
 
@@ -58,6 +58,11 @@ function isUnknownLocation(answer: ListAnswer): boolean {
   return (
     answer.kind === 'failed' && answer.status === 400 && /^Unexpected location/.test(answer.refusal?.message ?? '')
   );
+}
+
+/** Google lists `me-central2` for every project, and opens it only to some billing accounts. The others have nothing there. */
+function isClosedLocation(answer: ListAnswer): boolean {
+  return answer.kind === 'failed' && answer.refusal?.reason === 'LOCATION_POLICY_VIOLATED';
 }
 
 async function aggregated(list: Resource, reads: Reads): Promise<ListAnswer> {

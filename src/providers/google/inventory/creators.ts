@@ -9,7 +9,9 @@ import { resourceNamed } from './neighbouring-resources.ts';
 const MARKS = ORIGINS.flatMap((origin) => origin.marks.map((mark) => ({ origin, mark })));
 const BUILT_IN_MARKS = MARKS.filter(({ mark }) => mark.isBuiltIn);
 
-export interface Judgement extends Pick<Origin, 'group' | 'isSafeguard'> {
+export interface Judgement extends Pick<Origin, 'group' | 'isSafeguard' | 'managerKind' | 'usesNothing'> {
+  /** The manager's id, or '' if the mark has none. */
+  readonly managerId: string;
   /** `the GKE cluster apps`, or `a GKE cluster` if the mark has no name. Null for a default. */
   readonly managedBy: string | null;
 }
@@ -21,7 +23,7 @@ export async function originOf(asset: Asset, around: Surroundings): Promise<Judg
     const id = isOwnLabel ? null : matchPatterns(mark, asset);
     if (id === null || !(await isConfirmed(mark, asset, around))) continue;
     if (await hasMarkAmong(OPENED_BY_HAND, asset, around)) return null;
-    return { ...origin, managedBy: managerWords(origin, id) };
+    return { ...origin, managerId: id, managedBy: managerWords(origin, id) };
   }
   return null;
 }

@@ -55,7 +55,7 @@ export function needsIndex(
   candidates: readonly Known[],
   all: () => readonly Known[],
   isDestroy: boolean,
-): Record<Exclude<NeedSort, 'upkeep' | 'ingress' | 'latest'>, FindNeeds> {
+): Record<Exclude<NeedSort, 'upkeep' | 'ingress' | 'latest' | 'variable'>, FindNeeds> {
   const isGrant = ({ resource }: Known) => resource?.traits?.isGrant === true;
   const inNamed = (view: Known) => namesIn(view).map((name) => `in ${name}`);
   const asAccounts = (view: Known, user: Known) => [

@@ -41,6 +41,7 @@ const NO_COPY = /^(?!compute\/.*\/(snapshots|images|machineImages)\/)/;
 const GKE: Origin = {
   group: 'resources of GKE clusters',
   manager: 'GKE cluster',
+  managerKind: 'container.clusters',
   service: 'container',
   marks: [
     { name: NO_COPY, label: /^goog-k8s-cluster-name=(?<id>.*)/ },
@@ -77,6 +78,7 @@ const MANAGERS: readonly Origin[] = [
   {
     group: 'resources of Composer environments',
     manager: 'Composer environment',
+    managerKind: 'composer.environments',
     service: 'composer',
     marks: [
       { name: NO_COPY, label: /^goog-composer-environment=(?<id>.*)/ },
@@ -93,6 +95,7 @@ const MANAGERS: readonly Origin[] = [
   {
     group: 'resources of Cloud Functions',
     manager: 'Cloud Run function',
+    managerKind: 'cloudfunctions.functions',
     service: 'cloudfunctions',
     marks: [
       { name: named('run', `services/(?<id>${ID})`), label: /^goog-managed-by=cloudfunctions$/, isBuiltIn: true },
@@ -106,6 +109,7 @@ const MANAGERS: readonly Origin[] = [
   {
     group: 'topics and subscriptions of Eventarc triggers',
     manager: 'Eventarc trigger',
+    managerKind: 'eventarc.triggers',
     service: 'eventarc',
     marks: [
       { name: topicOrSubscription(`eventarc-(${REGION}|${MULTI_REGION})-${ID}-\\d{3}`) },
@@ -115,6 +119,7 @@ const MANAGERS: readonly Origin[] = [
   {
     group: 'resources of Dataproc',
     manager: 'Dataproc cluster',
+    managerKind: 'dataproc.clusters',
     service: 'dataproc',
     marks: [
       { name: NO_COPY, label: /^goog-dataproc-(cluster-name|batch-id|session-id)=(?<id>.*)/ },
@@ -136,11 +141,13 @@ const MANAGERS: readonly Origin[] = [
   {
     group: 'machines of Workbench instances',
     manager: 'Workbench instance',
+    managerKind: 'notebooks.instances',
     marks: [{ name: compute(`(instances|disks)/${ID}`), label: /^(notebooks-product|goog-caip-notebook)=/ }],
   },
   {
     group: 'resources of VPC connectors',
     manager: 'VPC connector',
+    managerKind: 'vpcaccess.connectors',
     marks: [{ name: compute(`(firewalls|subnetworks|disks|autoscalers|instance\\w+)/aet-[a-z]+-?[a-z]+\\d+-${ID}`) }],
   },
   {
@@ -175,6 +182,7 @@ const MANAGERS: readonly Origin[] = [
   {
     group: 'machines of managed groups',
     manager: 'managed instance group',
+    managerKind: 'compute.instanceGroupManagers',
     marks: [
       {
         name: compute(`${GROUPS}/${ID}`),
@@ -188,11 +196,13 @@ const MANAGERS: readonly Origin[] = [
   },
   {
     group: 'subnets of auto-mode networks',
+    usesNothing: true,
     manager: 'network',
     marks: [{ name: compute(`subnetworks/(?<id>${ID})`), confirm: isAutomaticSubnet }],
   },
   {
     group: 'scheduled snapshots',
+    usesNothing: true,
     manager: 'snapshot schedule',
     marks: [
       { name: compute(`snapshots/${ID}`), field: ['sourceSnapshotSchedulePolicy', /(?<id>[^/]+)$/] },
@@ -203,6 +213,7 @@ const MANAGERS: readonly Origin[] = [
   {
     // A backup that somebody has asked for is a person's, since it stays and costs money.
     group: 'automatic backups',
+    usesNothing: true,
     manager: 'backup schedule',
     marks: [
       { name: /\/backups\/[^/]+$/, field: ['type', /^(AUTOMATED|CONTINUOUS|SCHEDULED)$/] },
@@ -214,6 +225,7 @@ const MANAGERS: readonly Origin[] = [
   },
   {
     group: 'tables of log sinks',
+    usesNothing: true,
     manager: 'log sink',
     marks: [
       { name: named('bigquery', 'tables/\\w+_googleapis_com_(\\w+_\\d{8}|activity|data_access|system_event|policy)') },
@@ -222,6 +234,7 @@ const MANAGERS: readonly Origin[] = [
   },
   {
     group: 'databases and users of Cloud SQL replicas',
+    usesNothing: true,
     manager: 'primary Cloud SQL instance',
     marks: [
       { name: named('sqladmin', `(databases|users)/${ID}`), parent: (own) => textAt(own, 'masterInstanceName') !== '' },
@@ -299,6 +312,7 @@ function ofSqlEngine(engine: string, ending: string): Mark {
 /** These come before the managers: somebody may have turned on the flow logs of an automatic subnet. */
 const TUNED_DEFAULTS: Origin = {
   group: 'subnets of auto-mode networks',
+  usesNothing: true,
   isSafeguard: true,
   marks: [{ name: compute(`subnetworks/${ID}`), field: ['logConfig.enable', /true/], confirm: isAutomaticSubnet }],
 };
@@ -311,6 +325,7 @@ const DEFAULTS: readonly Origin[] = [
   },
   {
     group: 'disks that were created with their machine',
+    managerKind: 'compute.instances',
     isSafeguard: true,
     marks: [{ name: compute(`disks/${ID}`), confirm: (disk) => machineOf(disk) !== null }],
   },
@@ -328,6 +343,7 @@ const DEFAULTS: readonly Origin[] = [
   },
   {
     group: 'routes of networks and peerings',
+    usesNothing: true,
     marks: [
       { name: compute('routes/(default|peering)-route-(r-)?[0-9a-f]+'), isBuiltIn: true },
       {
@@ -339,6 +355,7 @@ const DEFAULTS: readonly Origin[] = [
   },
   {
     group: 'versions, revisions and runs of other resources',
+    usesNothing: true,
     marks: [
       { type: /\/(Revision|Execution|SecretVersion|CryptoKeyVersion|BackupRun|DockerImage|RecentQuery|Build)$/ },
       { type: /^(dataflow|dataproc|batch)\.googleapis\.com\/(Job|Batch|Session)$/ },
@@ -349,7 +366,7 @@ const DEFAULTS: readonly Origin[] = [
     ],
   },
   // Google enables many APIs for each new project, and others as dependencies.
-  { group: 'enabled APIs', marks: [{ name: /^serviceusage\// }] },
+  { group: 'enabled APIs', usesNothing: true, marks: [{ name: /^serviceusage\// }] },
   {
     group: BUILT_IN,
     marks: [

@@ -10,12 +10,50 @@ export function familyNameOf(kind: string, live: JsonObject): string | undefined
 }
 
 /** A few fields can name these kinds, but their users are people and programs. "No user found" would mislead. */
-const ENTRY_POINTS = ['compute.instances', 'compute.forwardingRules'];
+const ENTRY_POINTS = /^compute\.(instances|forwardingRules)$|\.(clusters|nodePools|services|functions|environments)$/;
 
 const referredKinds = lazily(
   () => new Set(Object.values(references.byKind).flatMap((rows) => Object.values(rows()).flatMap(({ to }) => to))),
 );
 
-export function isUsedByResources(kind: string): boolean {
-  return referredKinds().has(kind) && !ENTRY_POINTS.includes(kind);
+export function isUsedByResources(kind: string, holdsData: boolean): boolean {
+  return (holdsData || referredKinds().has(kind)) && !ENTRY_POINTS.test(kind);
+}
+
+/** Programs take these by their bare ids, and their clients add the project. */
+export const NAMED_IN_VARIABLES = [
+  'bigquery.datasets',
+  'cloudtasks.queues',
+  'pubsub.subscriptions',
+  'pubsub.topics',
+  'secretmanager.secrets',
+];
+
+/** Matches `SERVICE/NAME` of the resources that use nothing, whoever has made them. */
+export const USES_NOTHING = /^serviceusage\/|\/(versions|cryptoKeyVersions)\/[^/]+$/;
+
+/** A list of tables lacks the query of a view, and the sources of an external table. */
+export function isListedInPart(kind: string, item: JsonObject): boolean {
+  return kind === 'bigquery.datasets.tables' && item['type'] !== 'TABLE';
+}
+
+/** No search finds these users, and each parent has a list of its own. So only a finding of a `used` kind asks for them. */
+export const USERS_BY_PARENT = [
+  { kind: 'storage.buckets.notificationConfigs', parent: 'storage.buckets', used: ['pubsub.topics'] },
+];
+
+export const ACCOUNT_KIND = 'iam.serviceAccounts';
+export const POOL_KIND = 'iam.workloadIdentityPools';
+
+/** A live grant uses these, wherever it is. */
+export const USED_BY_GRANTS = ['iam.roles', POOL_KIND, `${POOL_KIND}.providers`];
+
+const IS_PROGRAM = /^serviceAccount:|^principal(Set)?:\/\/iam\.googleapis\.com\//;
+/** A custom role may have any permission. */
+const ACTS_AS =
+  /^roles\/(owner|editor|iam\.(workloadIdentityUser|serviceAccount(User|(OpenId)?TokenCreator)))$|^(projects|organizations)\//;
+
+/** Whether this grant on a service account lets a federated identity or an account act as it. */
+export function letsProgramActAs({ role, member }: { readonly role: string; readonly member: string }): boolean {
+  return IS_PROGRAM.test(member) && ACTS_AS.test(role);
 }

@@ -1,21 +1,33 @@
+import { advice, type Hint } from '../../../core/command-hints.ts';
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import type { FailedList } from '../../../core/documents/authors-and-unmanaged.ts';
 import type { UnmanagedQuery } from '../../../core/documents/inventory.ts';
 import { compareText } from '../../../core/graph.ts';
 import { textAt } from '../../../core/values/value.ts';
 import { discovery } from '../../kit/reader-support.ts';
-import { failedSearch, IGNORED, joinSearches, type SearchPlace, type UnmanagedSearch } from '../../watcher-port.ts';
+import {
+  type FoundResource,
+  failedSearch,
+  IGNORED,
+  joinSearches,
+  type SearchPlace,
+  type UnmanagedSearch,
+} from '../../watcher-port.ts';
 import { isApiUnusable, mapSome } from '../definition/listing.ts';
 import { type RefusedList, refusalWarnings, refusedList } from '../inventory/refused-lists.ts';
 import { nameByNumber, parseScope, surveyOf } from '../inventory/survey-scope.ts';
 import { idOf } from '../names.ts';
 import { type Reads, valueOr } from '../read-kit/cached-reads.ts';
+import { SEARCH_NEEDS } from '../services/cloudasset/cloudasset.ts';
 import { ownerOf } from '../tables/names.ts';
 import { isNumber } from '../transport/failure-details.ts';
+import { enableCommand } from '../transport/gcloud-command.ts';
 import { addedEntries } from './added-list-entries.ts';
 import { lackedBySearch } from './assets.ts';
 import { subjectOfFact } from './audit-subjects.ts';
 import { foundResource } from './found-resource.ts';
+import { furtherUsers } from './further-users.ts';
+import { type Crowd, crowdsOf, listedUsers } from './live-users.ts';
 import { searchScope } from './unmanaged.ts';
 
 type Around = Extract<SearchPlace, { around: unknown }>;
@@ -25,14 +37,20 @@ export async function findUnmanaged(place: SearchPlace, query: UnmanagedQuery, r
   const { scopes, doubtful } =
     'scope' in place ? { scopes: [parseScope(place.scope)], doubtful: [] } : await projectsAround(place, reads);
   const refusedLists = [...doubtful];
+  const crowds: Crowd[] = [];
   const searches = await mapSome(scopes, async (scope): Promise<UnmanagedSearch> => {
-    const search = await discovery(async () => searchScope(scope, await surveyOf(scope, reads, null), query));
+    const search = await discovery(async () => {
+      const survey = await surveyOf(scope, reads, null);
+      return { survey, ...(await searchScope(scope, survey, query)) };
+    });
     if (search.kind === 'failed') return failedSearch(scope, search.why, homeOf(scope));
-    const { warnings, refused, ...found } = search.found;
+    const { warnings, refused, survey, bystanders: _, ...found } = search.found;
+    const resources = found.resources.map(foundResource);
+    crowds.push(...crowdsOf(survey, search.found, resources));
     refusedLists.push(...refused);
     return {
       ...found,
-      resources: found.resources.map(foundResource),
+      resources,
       ignored: found.ignored.map(foundResource),
       idleVolumes: found.idleVolumes.map(foundResource),
       diagnostics: warnings,
@@ -44,6 +62,8 @@ export async function findUnmanaged(place: SearchPlace, query: UnmanagedQuery, r
   const failedLists = [...(all.failedLists ?? []), ...refusedLists.map(failedList)];
   const joined = {
     ...all,
+    liveUsers: crowds.flatMap(listedUsers),
+    furtherLists: [(due: readonly FoundResource[]) => furtherUsers(crowds, due)],
     notSearched,
     failedLists,
     diagnostics: [...refusalWarnings(refusedLists), ...all.diagnostics],
@@ -69,7 +89,14 @@ function failedList({ kind, place, why, disabled, usedKinds }: RefusedList): Fai
     why: isUntold ? null : why.detail,
     isOfUnusedApi: isUntold || (home !== null && disabled?.project === idOf(home)),
     usedKinds,
+    remedy: kind === null ? searchRemedy(disabled) : undefined,
   };
+}
+
+function searchRemedy(disabled: RefusedList['disabled']): Hint {
+  const why = "its users may be unseen without Cloud Asset Inventory's search";
+  if (disabled === undefined) return `${why}, which needs ${SEARCH_NEEDS}`;
+  return advice`${why}; enable it: ${enableCommand([disabled.api], disabled.consumer, disabled.project)}`;
 }
 
 /** Null unless the place lies in one project whose id is known. */

@@ -40,10 +40,21 @@ export interface Unmanaged extends UnmanagedEntry, Partial<Pick<LiveAsset, 'inpu
   readonly parts?: readonly Unmanaged[];
 }
 
+/** A live resource that is no finding. */
+export interface Bystander {
+  readonly asset: SeenAsset;
+  /** The URN under which a stack or a state has it. */
+  readonly ownedAs?: string | undefined;
+  /** Set if it is left out because of who has made it. */
+  readonly origin?: Judgement | undefined;
+}
+
 export interface ScopeSearch extends Pick<UnmanagedSearch, 'listedOwned'> {
   readonly resources: readonly Unmanaged[];
   readonly ignored: readonly Unmanaged[];
   readonly idleVolumes: readonly Unmanaged[];
+  /** The managed and the left-out resources. */
+  readonly bystanders: readonly Bystander[];
   readonly homes: readonly Identified[];
   readonly managed: number;
   readonly sighted: readonly string[];
@@ -59,6 +70,7 @@ type Verdict = Unmanaged | 'managed' | LeftOutAsset | null;
 
 interface LeftOutAsset {
   readonly leftOut: string;
+  readonly origin?: Judgement;
   /** One of Google's defaults is harmless. If it was a finding, then somebody has undone its change. */
   readonly isHarmless?: true;
 }
@@ -115,6 +127,11 @@ export async function searchScope(
     listedOwned: sorted.flatMap(({ service, name, listed: live }) => {
       const owner = live && owned.named(service, name);
       return owner ? { urn: owner.urn, billedFields: () => live.body } : [];
+    }),
+    bystanders: sorted.flatMap((asset, at) => {
+      const verdict = verdicts[at] ?? null;
+      if (verdict === 'managed') return { asset, ownedAs: owned.named(asset.service, asset.name)?.urn };
+      return isLeftOut(verdict) ? { asset, origin: verdict.origin } : [];
     }),
     homes: survey.projects.map(identifiedProject),
     managed: verdicts.filter((verdict) => verdict === 'managed').length,
@@ -253,11 +270,12 @@ class Sorter {
   }
 
   /** If the default's list has failed, the report names its kind as not searched. */
-  async #leftOutIfHarmless(asset: SeenAsset, { group }: Judgement): Promise<Verdict> {
+  async #leftOutIfHarmless(asset: SeenAsset, origin: Judgement): Promise<Verdict> {
+    const leftOut = { leftOut: origin.group, origin };
     const rule = this.#findsOrphans ? watchedDefault(asset) : undefined;
-    if (rule === undefined) return { leftOut: group };
+    if (rule === undefined) return leftOut;
     const dangers = asset.listed ? rule.dangersOf(asset, (name) => this.#owned.has(asset.service, name)) : [];
-    if (asset.listed === undefined || dangers.length === 0) return { leftOut: group, isHarmless: true };
+    if (asset.listed === undefined || dangers.length === 0) return { ...leftOut, isHarmless: true };
     const verdict = await this.#live(asset, asset.listed);
     return isUnmanaged(verdict) ? { ...verdict, dangers } : verdict;
   }
@@ -271,7 +289,7 @@ class Sorter {
   /** The resource itself has marks that a search does not show. */
   async #afterRead(asset: Asset, live: Found): Promise<Verdict> {
     const origin = await this.#originOf(plainAsset(asset.service, asset.name, asset.home, live.body));
-    return origin === null ? this.#live(asset, live) : { leftOut: origin.group };
+    return origin === null ? this.#live(asset, live) : { leftOut: origin.group, origin };
   }
 
   #writtenOut(asset: Asset, read: Answer<readonly LiveAsset[]>): Verdict {

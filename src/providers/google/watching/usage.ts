@@ -23,17 +23,11 @@ const NO_USE =
 
 export function usageOf({ urn, name, kind, live, asset, input = {} }: Unmanaged, labels: JsonObject): Usage | null {
   if (urn === null || kind === null) return null;
-  const identity = live === undefined ? input : { ...importedFields(kind, {}, live.list), name };
-  const isUsable = isUsedByResources(kind) || live?.list.rules.deletion.holdsData === true;
+  const identity = live === undefined ? input : identityOf(kind, name, live);
+  const isUsable = isUsedByResources(kind, live?.list.rules.deletion.holdsData === true);
   const isHome = isContainer(name);
   return {
-    resource: {
-      // Two findings may share a URN that has their title.
-      urn: live === undefined ? urn : (new Resource(live.list.collection, { name }).urn ?? urn),
-      resourceType: kind,
-      resourceId: name,
-      lastDesired: { ...(live && settingsOf(live)), ...identity },
-    },
+    resource: live ? asFact(kind, name, live, urn) : { urn, resourceType: kind, resourceId: name, lastDesired: input },
     identity,
     live: live?.body ?? {},
     ...(live && {
@@ -47,6 +41,21 @@ export function usageOf({ urn, name, kind, live, asset, input = {} }: Unmanaged,
     hasUnseenUsers: false,
     terraformLabel: TERRAFORM_LABEL in { ...asset.labels, ...labels } ? TERRAFORM_LABEL : null,
   };
+}
+
+/** Its URN has its name, since two resources may share one that has their title. */
+export function asFact(kind: string, name: string, live: Found, otherUrn = name): Identified {
+  const urn = new Resource(live.list.collection, { name }).urn ?? otherUrn;
+  return {
+    urn,
+    resourceType: kind,
+    resourceId: name,
+    lastDesired: { ...settingsOf(live), ...identityOf(kind, name, live) },
+  };
+}
+
+function identityOf(kind: string, name: string, { list }: Found): JsonObject {
+  return { ...importedFields(kind, {}, list), name };
 }
 
 function settingsOf({ body, list }: Found): JsonObject {

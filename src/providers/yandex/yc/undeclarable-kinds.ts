@@ -100,17 +100,20 @@ export const OTHER_KINDS: readonly OtherKind[] = [
 /** `yc` lists them only by service account, and they go with their account. */
 export const API_KEYS = other('iam api-key', 'yandex_iam_service_account_api_key', 'API key', NO_HISTORY);
 
+/** Each lets a workload outside the cloud act as a service account. `yc` lists them only by account. */
+export const FEDERATED_CREDENTIALS = other(
+  'iam workload-identity federated-credential',
+  'yandex_iam_workload_identity_federated_credential',
+  'federated credential',
+  NO_HISTORY,
+);
+
 /** No search lists these, since each list costs a process. `drift` gets those that a state has. */
 const UNSEARCHED_KINDS: readonly OtherKind[] = [
   other('compute disk-placement-group', 'yandex_compute_disk_placement_group', 'disk placement group'),
   other('compute gpu-cluster', 'yandex_compute_gpu_cluster', 'GPU cluster'),
   other('compute placement-group', 'yandex_compute_placement_group', 'placement group'),
-  other(
-    'iam workload-identity federated-credential',
-    'yandex_iam_workload_identity_federated_credential',
-    'federated credential',
-    NO_HISTORY,
-  ),
+  FEDERATED_CREDENTIALS,
   other(
     'iam workload-identity oidc federation',
     'yandex_iam_workload_identity_oidc_federation',

@@ -77,6 +77,12 @@ export const ALWAYS_LISTED: readonly string[] = [
 
 /** By kind, all that its resources can use. Any other kind may use anything. */
 export const USED_KINDS: Readonly<Record<string, readonly string[]>> = {
+  'bigquery.datasets.tables': [
+    ...['bigquery.datasets', 'bigquery.datasets.routines', 'bigquery.datasets.tables'],
+    ...['bigqueryconnection.connections', 'bigtableadmin.instances', 'bigtableadmin.instances.tables'],
+    ...['cloudkms.keyRings', 'cloudkms.keyRings.cryptoKeys', 'storage.buckets'],
+    ...['datacatalog.taxonomies', 'datacatalog.taxonomies.policyTags'],
+  ],
   'storage.hmacKeys': ['iam.serviceAccounts'],
 };
 

@@ -162,6 +162,11 @@ function respectsLock(declared: Json, live: Json | undefined): boolean {
   return isLocked !== true || (isKept && Number(wanted.retentionPeriod) >= Number(retentionPeriod));
 }
 
+/** A state of Terraform or its lock, or a segment of an event log. */
+const RECORD = /\.(tfstate|tflock)$|(^|\/)log\/\d{12}\.jsonl$/;
+const MOVE_RECORDS =
+  'It holds a Terraform state or an event log. Keep the bucket, or first move those to another one, and point their users at it.';
+
 /** Under versioning, a deleted object stays as a noncurrent version, so its step does not empty the bucket. */
 function objectIn(bucket: Live, object: JsonObject): Occupant {
   const name = textAt(object, 'name');
@@ -172,6 +177,7 @@ function objectIn(bucket: Live, object: JsonObject): Occupant {
     name: `${isNoncurrent ? 'a noncurrent version of the object' : 'the object'} ${name}`,
     relation: 'contents',
     remedy: advice`Empty the bucket first: ${removeAll(bucket.name)}`,
+    ...(RECORD.test(name) && { remedy: MOVE_RECORDS, mustSurvive: true }),
   };
 }
 

@@ -1,0 +1,127 @@
+// The further lists of a folder: the details that its lists lack, such as a function's versions, and its live grants.
+import type { Diagnostic } from '../../core/diagnostics.ts';
+import type { PlainGrant } from '../../core/documents/authors-and-unmanaged.ts';
+import { groupBy } from '../../core/graph.ts';
+import type { Identified } from '../../core/steps/action-spec.ts';
+import { mapAt, textAt } from '../../core/values/value.ts';
+import { discovery } from '../kit/reader-support.ts';
+import { type FoundResource, type FurtherUsers, type LiveUser, uncheckedUsers } from '../watcher-port.ts';
+import { findKind, kindOf } from './actions.ts';
+import { parseChildId } from './children/identity.ts';
+import { folder as folderKind } from './kinds/resourcemanager-folder.ts';
+import { allUses, type Live } from './live-resource.ts';
+import { grantKind, policiesOn } from './uncovered-grants.ts';
+import { urnById } from './unmanaged-usage.ts';
+import { USES } from './used-ids.ts';
+import type { Reads } from './yc/reads.ts';
+import { isDeclarable, type Listed, listFederatedCredentials } from './yc/undeclarable-reads.ts';
+
+interface Folder {
+  readonly lives: readonly Listed[];
+  readonly findings: readonly Listed[];
+  /** By cloud id, the URN under which a stack or a state has a resource. */
+  readonly owners: ReadonlyMap<string | null, string>;
+}
+
+/** Of the roles on a service account, these let their subject act as it. */
+const ACTS_AS = /^(iam\.)?(admin|editor)$|^iam\.serviceAccounts\.(user|tokenCreator|admin)$/;
+
+const isAccount = ({ kind }: { readonly kind: string | null }) => findKind(kind ?? '')?.isAccount === true;
+
+export async function furtherUsers(reads: Reads, folder: Folder, due: readonly FoundResource[]): Promise<FurtherUsers> {
+  const { lives, findings } = folder;
+  const place = reads.yc.settings.folderId;
+  const own = due.filter(({ home }) => home === place);
+  if (own.length === 0) return { users: [], covered: new Map(), failedLists: [], diagnostics: [] };
+  const failures: { what: string; why: Diagnostic; usedKinds: readonly string[] | undefined }[] = [];
+  const each = async <Item, Found>(
+    items: readonly Item[],
+    read: (item: Item) => Promise<readonly Found[]>,
+    about: (item: Item) => { what: string; usedKinds: readonly string[] | undefined },
+  ) => {
+    const results = await Promise.all(items.map(async (item) => ({ item, list: await discovery(() => read(item)) })));
+    for (const { item, list } of results) if (list.kind === 'failed') failures.push({ ...about(item), why: list.why });
+    return results.flatMap(({ list }) => (list.kind === 'failed' ? [] : list.found));
+  };
+  const detailed = lives.filter(isDeclarable).filter(({ kind }) => kindOf(kind).details !== undefined);
+  const accounts = own.some(isAccount) ? findings.filter(isAccount) : [];
+  const accountKinds = [...new Set(accounts.map(({ kind }) => kind))];
+  // The findings' own policies have been read for their dangers. An account may have its roles anywhere.
+  const holders = accounts.length === 0 ? findings : [{ kind: folderKind.kind, id: place }, ...lives];
+  const ids = new Set(lives.map(({ id }) => id));
+  const [wholes, credentials, grants] = await Promise.all([
+    each(
+      detailed,
+      async (live) => [await reads.whole(kindOf(live.kind), live)],
+      ({ kind }) => ({ what: `the ${kindOf(kind).plural}`, usedKinds: USES[kind]?.further }),
+    ),
+    each(
+      accounts,
+      ({ id }) => listFederatedCredentials(reads.yc, id),
+      () => ({ what: 'the federated credentials', usedKinds: accountKinds }),
+    ),
+    each(
+      holders.flatMap(policiesOn),
+      (policy) => grantsOn(policy, reads),
+      () => ({ what: 'the grants', usedKinds: accountKinds }),
+    ),
+  ]);
+  const names = new Map(lives.filter(isAccount).map(({ id, name }) => [subjectOf(id), `serviceAccount:${name}`]));
+  const named = (grant: PlainGrant) => ({ ...grant, member: names.get(grant.member) ?? grant.member });
+  const [byMember, byResource] = [groupBy(grants, ({ member }) => member), groupBy(grants, ({ resource }) => resource)];
+  const grantsOf = (live: Listed) => policiesOn(live).flatMap((policy) => byResource.get(policy) ?? []);
+  const accessOf = (live: Listed) => ({
+    roles: byMember.get(subjectOf(live.id)) ?? [],
+    grants: grantsOf(live).map(named),
+  });
+  const covered = findings.filter((live) => accounts.length > 0 || !isAccount(live));
+  const told = failures.filter(({ usedKinds }) => usedKinds?.length !== 0);
+  return {
+    users: [
+      ...wholes.map((live) => userOf(live, [...allUses(live), ...idsInVariables(live, ids)], folder)),
+      ...credentials.map((live) => userOf(live, live.uses, folder)),
+      ...accounts.flatMap((account) =>
+        grantsOf(account).flatMap((grant) => (actsAs(grant, account) ? grantAsUser(grant, named(grant), account) : [])),
+      ),
+    ],
+    covered: new Map(covered.map((live) => [urnById(live), accessOf(live)])),
+    failedLists: told.map(({ usedKinds }) => ({ place, usedKinds })),
+    diagnostics: uncheckedUsers(told),
+  };
+}
+
+const subjectOf = (id: string) => `serviceAccount:${id}`;
+
+async function grantsOn(resource: string, reads: Reads): Promise<readonly PlainGrant[]> {
+  const parent = parseChildId(grantKind(), resource)?.parent;
+  const items = parent === undefined ? [] : await reads.items(grantKind(), parent);
+  return items.map(({ fields }) => ({ resource, role: textAt(fields, 'role'), member: textAt(fields, 'subject') }));
+}
+
+function idsInVariables({ fields }: Live, ids: ReadonlySet<string>): readonly string[] {
+  return Object.values(mapAt(fields, 'environment')).flatMap((value) =>
+    typeof value === 'string' && ids.has(value) ? value : [],
+  );
+}
+
+/** Only these ids are uses. The graph would also take the id in a longer name for one. */
+function naming(ids: readonly string[]) {
+  return { lastDesired: { used_ids: ids }, mayUse: ({ resourceId }: Identified) => ids.includes(resourceId ?? '') };
+}
+
+function userOf(live: Listed, ids: readonly string[], { owners }: Folder): LiveUser {
+  const { lastDesired, mayUse } = naming(ids.filter((id) => id !== live.id));
+  const resource = { urn: urnById(live), resourceType: live.kind, resourceId: live.id, lastDesired };
+  return { resource, ownedAs: owners.get(live.id), name: live.name || live.id, mayUse };
+}
+
+function actsAs({ role, member }: PlainGrant, { id }: Listed): boolean {
+  return member.startsWith(subjectOf('')) && member !== subjectOf(id) && ACTS_AS.test(role);
+}
+
+function grantAsUser({ resource, role, member }: PlainGrant, grant: PlainGrant, { id }: Listed): LiveUser {
+  const { lastDesired, mayUse } = naming([id]);
+  const resourceId = `${resource}/${role}/${member}`;
+  const urn = `yandex:iam:grant:${resourceId}`;
+  return { resource: { urn, resourceType: grantKind().kind, resourceId, lastDesired }, grant, mayUse };
+}

@@ -1,0 +1,66 @@
+import { expect, test } from 'vitest';
+import { flat } from '../../support/cloud/responses.ts';
+import { usersIn } from '../../support/scenes/old-project.ts';
+import { NET, openConverged, SUB } from '../../support/scenes/yandex.ts';
+import { plant } from '../../support/yandex-services/others.ts';
+
+const ORPHANS = 'orphans playbook.yaml --unmanaged';
+const FURTHER = /version list|federated-credential|folder list-access-bindings/;
+
+async function openFolder() {
+  const cloud = await openConverged([NET, SUB]);
+  const yc = (line: string) => cloud.yc(...line.split(' ')).catch((error) => expect(String(error)).toContain('done'));
+  const idOf = async (words: string) => ((await cloud.yc(...words.split(' '))) as { id: string }).id;
+  const ids: Record<string, string> = {};
+  for (const name of ['machine', 'runner', 'pipeline', 'target', 'reader', 'idle'])
+    ids[name] = await idOf(`iam service-account create --name ${name}`);
+  const group = await idOf('vpc security-group create --name web --network-name net');
+  const secret = await idOf('lockbox secret create --name token');
+  await yc(
+    `compute instance create --name vm --zone ru-central1-a --network-interface subnet-name=sub,security-group-ids=${group} --service-account-id ${ids['machine']} --create-boot-disk image-id=fd8example0000000000`,
+  );
+  await yc('serverless function create --name hook');
+  await yc(
+    `serverless function version create --function-name hook --runtime nodejs22 --entrypoint index.run --package-bucket-name code --package-object-name a.zip --service-account-id ${ids['runner']} --environment SECRET=${secret}`,
+  );
+  await yc(
+    `iam service-account add-access-binding --name target --role iam.serviceAccounts.tokenCreator --subject serviceAccount:${ids['pipeline']}`,
+  );
+  await yc(
+    `serverless function add-access-binding --name hook --role functions.functionInvoker --subject serviceAccount:${ids['reader']}`,
+  );
+  const credential = { id: 'ajefederated00000001', service_account_id: ids['pipeline'] ?? '' };
+  plant(cloud, 'iam workload-identity federated-credential', credential);
+  return cloud;
+}
+
+test("a function's version, a federated credential and a grant are users, which a known night keeps without a list", async () => {
+  const cloud = await openFolder();
+  const users = {
+    machine: expect.any(String),
+    web: expect.any(String),
+    runner: expect.any(String),
+    token: expect.any(String),
+    pipeline: 'ajefederated00000001',
+    target: expect.stringMatching(/^serviceAccount:/),
+  };
+  expect(usersIn(await cloud.report(`${ORPHANS} --out known.json`))).toEqual(users);
+  const text = flat((await cloud.run(ORPHANS.split(' '))).stdout);
+  expect(text).toMatch(/\(runner\) [^:]*used by serverless_function\/hook/);
+  expect(text).toMatch(/\(token\) [^:]*used by serverless_function\/hook/);
+  expect(text).toMatch(/\(reader\) [^:]*has 1 role/);
+  expect(text).toMatch(/\(idle\) [^:]*no user found/);
+  expect(text).not.toMatch(/\(hook\) [^:]*no user found/);
+
+  cloud.fake.addFaults({
+    match: 'serverless function version list',
+    action: { kind: 'fail', failure: 'permission_denied' },
+  });
+  const refused = await cloud.report(ORPHANS);
+  expect(usersIn(refused)).toMatchObject({ runner: 'not checked', idle: 'not checked' });
+  expect(refused.diagnostics).toMatchObject([{ code: 'ORPHAN_USERS_UNCHECKED' }]);
+
+  const before = cloud.commands.length;
+  expect(usersIn(await cloud.report(`${ORPHANS} --known known.json`))).toMatchObject(users);
+  expect(cloud.commands.slice(before).filter((line) => FURTHER.test(line))).toEqual([]);
+});
