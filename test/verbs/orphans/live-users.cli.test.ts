@@ -99,7 +99,10 @@ const PAIRS: readonly (readonly [used: Seeded, user: Seeded])[] = [
   ],
 ];
 
-async function openWith(seeded: readonly Seeded[], policies: Record<string, object> = {}): Promise<Cloud> {
+async function openWith(
+  seeded: readonly Seeded[],
+  policies: Record<string, ReturnType<typeof policy>> = {},
+): Promise<Cloud> {
   const entries = seeded.map(([name, body]) => [`//${name}`, { name: name.replace(/^\w+\//, ''), ...body }]);
   const seed = {
     projects: [{ projectId: 'acme-shop', number: '4200', parent: ORG }],
@@ -171,8 +174,6 @@ test('a night without news sends no further list, and a known finding keeps its 
       spare: 'not checked',
     });
     expect(furtherLists(cloud)).toEqual([]);
-    // As many as the search and the dangers take alone.
-    expect(cloud.requests.length).toBeLessThanOrEqual(27);
   }
   // Only a topic asks for notifications.
   cloud.resetRequests();

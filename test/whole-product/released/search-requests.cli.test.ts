@@ -1,4 +1,5 @@
 // The limits are the requests that release 0.11.0 sent in the same clouds, and those for what is watched since.
+// They hold for a night on which all findings are known. Only a new finding asks for the further lists of users.
 import { expect, test } from 'vitest';
 import { disable } from '../../support/cloud/responses.ts';
 import { FOLDER } from '../../support/cloud/yandex.ts';
@@ -12,6 +13,7 @@ import { EVERYTHING, openServices } from '../../support/yandex-services/steps.ts
 const FURTHER_READS = 2;
 /** The API keys of the one service account. */
 const FURTHER_COMMANDS = 1;
+const FURTHER_LISTS = 20;
 const SEARCH = 'orphans playbook.yaml --unmanaged';
 
 test('a search of Google sends few more requests than in 0.11.0', async () => {
@@ -25,7 +27,11 @@ test('a search of Google sends few more requests than in 0.11.0', async () => {
   cloud.writeText('tf.json', stateOf([stored('pubsub_topic.theirs', { id: `${SHOP}/topics/theirs` })]));
   const sentBy = async (line: string) => {
     cloud.resetRequests();
-    expect((await cloud.report(line)).code).toBe(2);
+    expect((await cloud.report(`${line} --out known.json`)).code).toBe(2);
+    const first = cloud.requests.length;
+    cloud.resetRequests();
+    expect((await cloud.report(`${line} --known known.json`)).code).toBe(0);
+    expect(first - cloud.requests.length).toBeLessThanOrEqual(FURTHER_LISTS);
     return cloud.requests.length;
   };
   expect(await sentBy(SEARCH)).toBeLessThanOrEqual(38 + FURTHER_READS);
@@ -40,7 +46,11 @@ test('a search of Yandex Cloud runs few more commands than in 0.11.0', async () 
     plant(cloud, words, { id: `fd8manual0000000000${at}` });
   const sentBy = async (line: string) => {
     cloud.resetRequests();
-    expect((await cloud.report(line)).code).toBe(2);
+    expect((await cloud.report(`${line} --out known.json`)).code).toBe(2);
+    const first = cloud.commands.length;
+    cloud.resetRequests();
+    expect((await cloud.report(`${line} --known known.json`)).code).toBe(0);
+    expect(first - cloud.commands.length).toBeLessThanOrEqual(FURTHER_LISTS);
     return cloud.commands.length;
   };
   expect(await sentBy(SEARCH)).toBeLessThanOrEqual(67 + FURTHER_COMMANDS);

@@ -1,7 +1,7 @@
 // The managed and the left-out resources of a project, as users of its findings. The asset search shows only their names.
 import { groupBy } from '../../../core/graph.ts';
 import type { Identified } from '../../../core/steps/action-spec.ts';
-import { once } from '../../../core/values/value.ts';
+import { lazily, onceWeakly } from '../../../core/values/value.ts';
 import type { FoundResource, LiveUser } from '../../watcher-port.ts';
 import { GENERIC_KINDS } from '../actions.ts';
 import { mapSome, type Survey } from '../definition/listing.ts';
@@ -63,7 +63,7 @@ export function crowdsOf(
   return [...groupBy(all, ({ home = '' }) => home)].map(([home, findings]) => {
     const own = unowned.get(home) ?? [];
     const bystanders = byHome.get(home) ?? [];
-    const members = once<readonly Member[], void>(() => [
+    const members = lazily(() => [
       ...own.flatMap(({ asset, name }) => memberOf({ asset }, true, name)),
       ...bystanders.flatMap((one) => memberOf(one, false)),
     ]);
@@ -152,16 +152,19 @@ function userOf({ asset: { name }, ownedAs, origin }: Bystander, live: Found, cr
   };
 }
 
-const BY_KIND = new WeakMap<Crowd, ReadonlyMap<string, readonly Member[]>>();
+const byKindAndId = onceWeakly((crowd: Crowd) =>
+  groupBy(crowd.members(), ({ kind, name }) => `${kind} ${lastId(name)}`),
+);
 
-/** By its mark, or else by its name. Undefined unless exactly one resource fits. */
+/** By its mark, or else by some words of its name. Undefined unless exactly one resource fits. */
 function managerOf(name: string, { managerKind, managerId }: Judgement, crowd: Crowd): Member | undefined {
   if (managerKind === undefined) return undefined;
-  const byKind = BY_KIND.get(crowd) ?? groupBy(crowd.members(), ({ kind }) => kind);
-  BY_KIND.set(crowd, byKind);
-  const words = `-${lastId(name)}-`;
-  const fits = (id: string) => (managerId === '' ? words.includes(`-${id}-`) : id === managerId);
-  const [only, other] = (byKind.get(managerKind) ?? []).filter((one) => fits(lastId(one.name)));
+  const words = lastId(name).split('-');
+  const runs = words.flatMap((_, start) =>
+    words.slice(start).map((_, at) => words.slice(start, start + at + 1).join('-')),
+  );
+  const ids = new Set(managerId === '' ? runs : [managerId]);
+  const [only, other] = [...ids].flatMap((id) => byKindAndId(crowd).get(`${managerKind} ${id}`) ?? []);
   return other === undefined ? only : undefined;
 }
 

@@ -86,24 +86,35 @@ async function search(infra, call) {
   };
 }
 
-/** How `orphans --unmanaged` grows with its findings. Half of them use the other half. */
+/** How `orphans --unmanaged` grows with its findings. Half of them use the other half, and left-out services the rest. */
 async function growth({ folder, cli }) {
   const measure = (size) => {
     const scope = `projects/${PROJECTS[0]}`;
     const pairs = Array.from({ length: size / 2 }, (_, index) => {
-      const [topic, name] = [`${scope}/topics/old-${index}`, `${scope}/subscriptions/old-${index}`];
+      const [topic, name] = [`${scope}/topics/old-${index}`, `${scope}/subscriptions/inbox-${index}`];
       return [
         { name: topic, labels: { owner: 'bob' } },
         { name, topic },
       ];
     });
-    const resources = Object.fromEntries(pairs.flat().map((one) => [`//pubsub/${one.name}`, one]));
+    const services = pairs.map((_, index) => ({
+      name: `${scope}/locations/us-east1/services/reader-${index}`,
+      labels: { 'goog-managed-by': 'tool' },
+      template: { containers: [{ image: 'acme/app', env: [{ name: 'INBOX', value: `inbox-${index}` }] }] },
+    }));
+    // An account asks for every policy.
+    const robot = { name: `${scope}/serviceAccounts/robot@${PROJECTS[0]}.iam.gserviceaccount.com` };
+    const resources = Object.fromEntries([
+      ...pairs.flat().map((one) => [`//pubsub/${one.name}`, one]),
+      ...services.map((one) => [`//run/${one.name}`, one]),
+      [`//iam/${robot.name}`, robot],
+    ]);
     return withEmulator({ folder }, { ...seedOfProjects(PROJECTS), resources }, 0, async ({ origin, env }) => {
       writeFileSync(join(folder, 'few.yaml'), resourcesIn(origin, PROJECTS, 1, TOPICS));
       const args = [cli, 'orphans', 'few.yaml', '--unmanaged', '--from', scope, '--format', 'json', '-q'];
       const { ms, memory, stdout } = await run(args, { cwd: folder, env, expect: [2] });
       const used = JSON.parse(stdout).unmanaged.filter(({ used_by }) => used_by?.length === 1).length;
-      if (used !== size / 2) throw new Error(`orphans named the users of ${used} resources`);
+      if (used !== size) throw new Error(`orphans named the users of ${used} resources`);
       return { ms, memory };
     });
   };
