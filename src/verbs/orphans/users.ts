@@ -296,7 +296,7 @@ function holderOfStep({ spec, step, stack, declaration }: LinkedStep): Holder | 
   return { resource, user: { key: null, urn, stack: shownStack(stack ?? step.stack), address: localAddress(step) } };
 }
 
-/** Google's buckets take S3's protocol too, so the scheme does not tell the cloud. */
+/** A bucket may take either protocol, so the URL's scheme does not tell its cloud. */
 function holderOfBucket({ name, url, holds }: BucketInUse): Holder {
   const user = { key: null, urn: null, stack: null, address: url, text: `${holds} in ${url}` };
   return { resource: withTexts(null, [`gs://${name}`]), user };

@@ -1,5 +1,6 @@
 // By kind: whether other resources can use an unmanaged one, and which family it is in.
 import { type JsonObject, lazily, objectOf, textAt } from '../../../core/values/value.ts';
+import { USED_KINDS_BESIDE_SEARCH } from './cloudasset/cloudasset.ts';
 import { references } from './references.ts';
 
 /** An image family passes over its deprecated images. */
@@ -41,6 +42,14 @@ export function isListedInPart(kind: string, item: JsonObject): boolean {
 export const USERS_BY_PARENT = [
   { kind: 'storage.buckets.notificationConfigs', parent: 'storage.buckets', used: ['pubsub.topics'] },
 ];
+
+/** Undefined if such a resource may use anything. */
+export function kindsUsedBy(kind: string): readonly string[] | undefined {
+  return USED_KINDS_BESIDE_SEARCH[kind];
+}
+
+/** Nobody grants on the left-out machines and rules of a manager, and a dataset may have thousands of tables. */
+export const COMES_IN_BULK = /^compute\.|^bigquery\.datasets\.tables$/;
 
 export const ACCOUNT_KIND = 'iam.serviceAccounts';
 export const POOL_KIND = 'iam.workloadIdentityPools';

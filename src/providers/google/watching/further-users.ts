@@ -9,9 +9,9 @@ import { isDeletedMember } from '../iam/members.ts';
 import { listedGrantsOf, type PlacedGrant } from '../iam/policy.ts';
 import { policyResource, readPolicy, takesGrants } from '../iam/requests.ts';
 import { idOf } from '../names.ts';
-import { bindingUrn } from '../services/cloudresourcemanager/binding.ts';
 import {
   ACCOUNT_KIND,
+  COMES_IN_BULK,
   letsProgramActAs,
   POOL_KIND,
   USED_BY_GRANTS,
@@ -19,6 +19,7 @@ import {
 } from '../services/unmanaged-uses.ts';
 import { lastId } from '../tables/names.ts';
 import { isContents } from './audit-name-index.ts';
+import { grantAsFact } from './live-grants.ts';
 import {
   type Crowd,
   failed,
@@ -97,10 +98,8 @@ async function readGrants(crowd: Crowd, readsAll: boolean): Promise<ReadGrants> 
   };
 }
 
-/** Nobody grants on a manager's machines and rules, and a dataset may have thousands of tables. */
 function hasOwnGrants({ origin, kind }: Member): boolean {
-  const isBulk = kind.startsWith('compute.') || kind === 'bigquery.datasets.tables';
-  return !isContents(kind) && (origin === undefined || !isBulk);
+  return !isContents(kind) && (origin === undefined || !COMES_IN_BULK.test(kind));
 }
 
 /** Every bucket and dataset has its default grants. One to a deleted member gives nobody anything. */
@@ -128,10 +127,8 @@ function usersOf(
   holder: Member | undefined,
   signIns: ReadonlyMap<string, string>,
 ): readonly LiveUser[] {
-  const { resource: policy, role, member, condition } = grant;
-  const desired = { resource: policy, role, member, ...(condition && { condition }) };
-  const resource = { urn: bindingUrn(desired) ?? '', resourceType: 'binding', resourceId: null, lastDesired: desired };
-  const user = { resource, grant: plain(grant) };
+  const { member } = grant;
+  const user = { resource: grantAsFact(grant), grant: plain(grant) };
   const ofRoleAndPool = {
     ...user,
     goesWith: holder?.ownedAs ?? holder?.resource.urn ?? undefined,

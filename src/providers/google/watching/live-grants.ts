@@ -1,7 +1,7 @@
 // The entries of a live policy, as authoritative steps and `--grants` judge them.
 
 import { groupBy } from '../../../core/graph.ts';
-import type { Placed } from '../../../core/steps/action-spec.ts';
+import type { Identified, Placed } from '../../../core/steps/action-spec.ts';
 import type { LiveGrant, PolicyQuery, PolicySurvey } from '../../../core/steps/authoritative-grants.ts';
 import { type JsonObject, listOf, mapAt, objectOf, textAt } from '../../../core/values/value.ts';
 import { about } from '../../kit/linking.ts';
@@ -9,7 +9,7 @@ import { discovery } from '../../kit/reader-support.ts';
 import type { Target } from '../../read-records.ts';
 import { isSameProject, KEPT, whyKept } from '../iam/google-managed-grants.ts';
 import { EVERYBODY } from '../iam/grants-in-fields.ts';
-import { administersAccess, type Grant, grantKey, hasGrant, listedGrantsOf } from '../iam/policy.ts';
+import { administersAccess, type Grant, grantKey, hasGrant, listedGrantsOf, type PlacedGrant } from '../iam/policy.ts';
 import { grantsInField, policyResource, readPolicy } from '../iam/requests.ts';
 import { isNamedLikeAgent } from '../iam/service-agents.ts';
 import { idOf } from '../names.ts';
@@ -97,6 +97,12 @@ export async function liveGrantsIn(
     .map(async (grant) => entry(grant, await whyKept(grant, { reads, now: query.now, project })));
   const authorized = grantsInField(resource)?.authorizedIn(policy).filter(isUndeclared) ?? [];
   return [...(await Promise.all(judged)), ...authorized.map((one) => entry(one, KEPT.authorized))];
+}
+
+/** A live grant as the fact of its step would have it. */
+export function grantAsFact({ resource, role, member, condition }: PlacedGrant): Identified {
+  const lastDesired = { resource, role, member, ...(condition && { condition: declarableCondition(condition) }) };
+  return { urn: bindingUrn(lastDesired) ?? '', resourceType: 'binding', resourceId: null, lastDesired };
 }
 
 /** The grants that a resource's declared fields maintain. A field that only the create sends maintains none. */

@@ -12,8 +12,7 @@ import type { Judgement } from '../inventory/creators.ts';
 import { type Found, listIn } from '../inventory/generic-finder.ts';
 import { resourceNamed } from '../inventory/neighbouring-resources.ts';
 import { type FailedRead, isApiOff } from '../read-kit/cached-reads.ts';
-import { USED_KINDS_BESIDE_SEARCH } from '../services/cloudasset/cloudasset.ts';
-import { isListedInPart, type USERS_BY_PARENT, USES_NOTHING } from '../services/unmanaged-uses.ts';
+import { isListedInPart, kindsUsedBy, type USERS_BY_PARENT, USES_NOTHING } from '../services/unmanaged-uses.ts';
 import { lastId, projectOf } from '../tables/names.ts';
 import { keyOf } from './owned-index.ts';
 import type { Bystander, ScopeSearch } from './unmanaged.ts';
@@ -169,12 +168,7 @@ function managerOf(name: string, { managerKind, managerId }: Judgement, crowd: C
 }
 
 /** The search still shows a resource for a while after it, or its API, has gone. */
-export function failed(
-  read: FailedRead,
-  kind: string,
-  home: string,
-  usedKinds = USED_KINDS_BESIDE_SEARCH[kind],
-): ReadUsers {
+export function failed(read: FailedRead, kind: string, home: string, usedKinds = kindsUsedBy(kind)): ReadUsers {
   const isAbsent = read.status === 404 || isApiOff(read);
   return { users: [], failures: isAbsent ? [] : [{ what: `the ${kind} of ${home}`, why: read.why, usedKinds }] };
 }
