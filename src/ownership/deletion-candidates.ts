@@ -14,6 +14,8 @@ export interface Candidate {
   readonly name: string;
   /** Undefined for a resource that no playbook declares any more. */
   readonly step?: CandidateStep | undefined;
+  /** The playbook consents to this delete: see consent.ts. Protection decides whether that counts. */
+  readonly hasConsent?: boolean | undefined;
   /** The resource's owner is another stack than the step's. */
   readonly isForeign?: boolean;
   /** The step's stack has already given up its claim, and another stack still owns the resource. */

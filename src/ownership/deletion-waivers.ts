@@ -11,6 +11,8 @@ export type Rule =
   | 'defaultProtection'
   /** A protected container, and a data store that is kept, keep their contents. */
   | 'containerProtection'
+  /** So does a container with only its default protection. The next two rules are cases of this one. */
+  | 'defaultOfContainer'
   /** So does a container with only its default protection, if a playbook still declares it. */
   | 'defaultOfDeclaredContainer'
   /** So does a container with only its default protection, if it has left the playbook but is no candidate. */
@@ -30,7 +32,7 @@ export type Rule =
   /** The contents of a project need no request if the project is deleted. */
   | 'contentsGoAlong';
 
-const WAIVERS: Readonly<Record<Way, readonly Rule[]>> = {
+const WAIVERS: Readonly<Record<Way | 'consent', readonly Rule[]>> = {
   destroy: ['needsOfStrangers'],
   prune: ['defaultOfDeclaredContainer', 'upkeepOfDeclared'],
   'clean-up': [
@@ -61,8 +63,10 @@ const WAIVERS: Readonly<Record<Way, readonly Rule[]>> = {
     'implicitGrants',
     'contentsGoAlong',
   ],
+  // For one candidate, in addition to the row of its way: see consent.ts.
+  consent: ['defaultProtection', 'defaultOfContainer'],
 };
 
-export function waives(way: Way, rule: Rule): boolean {
+export function waives(way: Way | 'consent', rule: Rule): boolean {
   return WAIVERS[way].includes(rule);
 }

@@ -8,9 +8,10 @@ import type { Owned } from '../core/log/fold.ts';
 import { outermostUse } from '../core/steps/address.ts';
 import { phrase } from '../core/steps/reason-phrases.ts';
 import type { Json } from '../core/values/value.ts';
+import { lastingProtectionOf } from './consent.ts';
 import { enclosing } from './containment.ts';
 import type { Candidate, Deletion } from './deletion-candidates.ts';
-import { waives } from './deletion-waivers.ts';
+import { type Rule, waives } from './deletion-waivers.ts';
 import type { ResourceKey } from './resource-index.ts';
 import type { Reason } from './retention-reason.ts';
 
@@ -133,8 +134,18 @@ export class Protection {
 
   isProtected(owned: Owned): boolean {
     const { way, ownership } = this.#deletion;
-    if (waives(way, 'defaultProtection')) return this.#isExpresslyProtected(owned);
+    if (waives(way, 'defaultProtection') || this.consentWaives(owned, 'defaultProtection'))
+      return this.#isExpresslyProtected(owned);
     return ownership.isProtected(owned, this.#liveOf(owned));
+  }
+
+  /** Only a candidate can have consent, so a resource that stays keeps its protection, and all that it uses. */
+  consentWaives(owned: Owned, rule: Rule): boolean {
+    const candidate = this.#asCandidate(owned);
+    if (!candidate?.hasConsent || candidate.isForeign || candidate.step?.isProtected) return false;
+    return (
+      waives('consent', rule) && lastingProtectionOf(this.#deletion.ownership, owned, this.#liveOf(owned)) === null
+    );
   }
 
   /** Whether the log has `protect: false` for the candidate, so that it does not follow a container that is kept. */
@@ -205,6 +216,9 @@ export class Protection {
 
   #shields(container: ResourceKey, inner: Owned): boolean {
     const candidate = this.#candidates.get(container);
+    const isExpress = () =>
+      candidate?.step?.isProtected || this.#entriesOf(container).some((outer) => this.#isExpresslyProtected(outer));
+    if (this.consentWaives(inner, 'defaultOfContainer') && !isExpress()) return false;
     if (candidate !== undefined) return this.ofItself(candidate) !== undefined;
     const { way, ownership, staying: { excluded = [] } = {} } = this.#deletion;
     const shieldsByDefault = (outer: Owned) =>

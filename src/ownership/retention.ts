@@ -229,7 +229,7 @@ class DeletionRules {
     // A Map's iterator also visits the entries that are added during the loop, so newly kept stores are covered too.
     for (const store of reasons.keys())
       for (const key of contents.get(store) ?? []) {
-        if (this.#leaves(key, store)) continue;
+        if (this.#leaves(key, store) || this.#leavesByConsent(key, store)) continue;
         const why = phrase('kept_with', this.#nameOf(store));
         this.retention.keep(key, 'part', why);
         this.retention.keepNeedsOf(key, phrase('user_is', this.#nameOf(key), why));
@@ -310,7 +310,8 @@ class DeletionRules {
    */
   keepPartsOfNeeded(): void {
     for (const [key] of this.#followers()) {
-      if (this.#has(key, 'takesContents') || this.#containersOf(key).some((one) => this.#isReleased(one))) continue;
+      if (this.#has(key, 'takesContents') || this.#hasConsent(key)) continue;
+      if (this.#containersOf(key).some((one) => this.#isReleased(one))) continue;
       const whole = this.#deletion.containment
         .parentsOf(key)
         .find((parent) => this.#has(parent, 'takesContents') && this.retention.reasons.get(parent)?.kind === 'needed');
@@ -435,6 +436,18 @@ class DeletionRules {
     return (isProtected || mentions(reason.why, 'user_pinned')) && this.#isRevocable(key);
   }
 
+  /** Consent frees a table from a dataset that nobody may delete, but not from one that is in use. */
+  #leavesByConsent(key: ResourceKey, store: ResourceKey): boolean {
+    const reason = this.retention.reasons.get(store);
+    const isIdle = ({ kind }: Reason) => kind === 'protected' || kind === 'found';
+    return reason !== undefined && this.#hasConsent(key) && [reason, ...(reason.further ?? [])].every(isIdle);
+  }
+
+  #hasConsent(key: ResourceKey): boolean {
+    const candidate = this.#candidates.get(key);
+    return candidate !== undefined && this.#protection.consentWaives(candidate.owned, 'defaultOfContainer');
+  }
+
   #staysAsFound(owned: Owned): boolean {
     const { way, ownership, found } = this.#deletion;
     if (found === 'delete' || waives(way, 'claim')) return false;
@@ -487,12 +500,13 @@ class DeletionRules {
   }
 
   /**
-   * Whether `key` is among the resources to delete, has `protect: false` of its own in the log, and is not kept by any
-   * rule so far. It is then deleted with its contents.
+   * Whether `key` is among the resources to delete, has consent or `protect: false` of its own in the log, and is not
+   * kept by any rule so far. It is then deleted with its contents.
    */
   #isReleased(key: ResourceKey): boolean {
     const candidate = this.#candidates.get(key);
-    return candidate !== undefined && this.#protection.isLifted(candidate) && !this.retention.reasons.has(key);
+    if (candidate === undefined || this.retention.reasons.has(key)) return false;
+    return this.#protection.isLifted(candidate) || this.#hasConsent(key);
   }
 
   /**

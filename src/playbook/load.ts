@@ -318,6 +318,7 @@ function finish(open: OpenPlaybook, order: Order, tokens: StepTokens): LoadResul
     ...(outputs.length > 0 && { outputs }),
     ...(outputsRead.length > 0 && { outputsRead }),
     ...defaults,
+    ...(written.unprotect.length > 0 && { unprotect: written.unprotect }),
     ...(stack !== null && settingsOf(open.settings, stack)?.isEphemeral && { ephemeralStack: stack }),
     ...listedFilesOf(open),
     ...(context.variables.hasWrittenSecret && { hasWrittenSecret: true }),

@@ -20,6 +20,7 @@ import { type DeletionPlan, planDeletions, verdictOf } from '../plan/deletion/de
 import { resolveInterruptedCreates } from '../plan/deletion/interrupted-creates.ts';
 import { endOfUse } from '../plan/deletion/remaining-users.ts';
 import { furtherGuards, notPruned } from '../plan/deletion/undeclared-delete-steps.ts';
+import { listedInUnprotect } from '../plan/deletion/unprotect-entries.ts';
 import { followsEphemeralStack } from '../plan/ephemeral.ts';
 import type { IntendedVerdict, PreparedStep } from '../plan/prepare/link-steps.ts';
 import type { Prepared } from '../plan/prepare/prepare.ts';
@@ -114,7 +115,11 @@ function formerResources({ declared, playbook }: Prepared, all: Teardowns, owner
 async function planTeardowns(planning: Planning, all: Teardowns, leftovers: Leftovers): Promise<DeletionPlan> {
   const { ownership, sessionOf, openIntents, prepared } = planning;
   const readers = ownedOnes(all).map(({ owned, item }) => ({ owned, open: () => planning.open(item) }));
-  const candidates = ownedOnes(all).map((one) => candidateOf(one, all, ownership));
+  const isListed = listedInUnprotect(planning);
+  const candidates = ownedOnes(all).map((one) => ({
+    ...candidateOf(one, all, ownership),
+    hasConsent: isListed(one.owned) || (!one.item.isPruned && one.item.step.protect === false),
+  }));
   const live = await readLiveGuards(ownership, readers, sessionOf);
   const deletion: Deletion = {
     way: 'destroy',

@@ -427,6 +427,8 @@ export interface ResourceTraits {
   readonly inheritsGuard: boolean;
   /** No way of deleting waives the protection of the resource, for itself or its contents: an encryption key. */
   readonly hasFirmProtection: boolean;
+  /** Consent in the playbook does not end its default protection: no plan can list what is lost with a project or group. */
+  readonly ignoresConsent?: boolean;
   /** The cloud refuses to delete the resource while it is in use, and no read can list its users. */
   readonly hasUnlistedUsers: boolean;
   /** The cloud refuses to delete the resource while it is in use, and a plan reads the list of its users. */

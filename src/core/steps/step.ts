@@ -272,6 +272,12 @@ export interface DeferredStack {
   readonly reason: string;
 }
 
+/** An entry of the top-level key `unprotect`. */
+export interface UnprotectEntry {
+  readonly urn: string;
+  readonly source: SourcePosition;
+}
+
 /** A playbook after it was read, its templates were rendered and its steps were checked. */
 export interface Playbook {
   /** The playbook's file path, as given on the command line. */
@@ -294,6 +300,8 @@ export interface Playbook {
   readonly listedFiles?: ListedFiles;
   /** The playbook's `defaults.prune`. */
   readonly prune?: boolean;
+  /** Its own entries. Those of joined playbooks are in the `parts`. */
+  readonly unprotect?: readonly UnprotectEntry[];
   /** For each provider, a dummy step without an action that carries only the playbook's `defaults`, such as `auth`. */
   readonly defaults?: readonly Step[];
   /** The name of the run's stack, if infra.yaml marks that stack as ephemeral. */

@@ -100,7 +100,7 @@ async function whyRetained(context: PlanContext, run: StepRun, owned: Owned, liv
   const { prepared } = context;
   const { ownership, address, item } = run;
   const step = { isProtected: item.step.protect === true, hasOwnRelease: item.step.hasOwnRelease };
-  const candidates = [{ owned, name: address, step }];
+  const candidates = [{ owned, name: address, step, hasConsent: step.hasOwnRelease }];
   const { outcomes } = await planDeletions({
     way: 'replacement',
     ownership,

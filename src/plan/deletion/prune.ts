@@ -33,6 +33,7 @@ import { pruneAlone } from './delete-first.ts';
 import { enterCandidates, type Outcome, planDeletions, verdictOf } from './deletion-planner.ts';
 import { uniqueName } from './freed-names-and-contents.ts';
 import { AFTER_DEFERRAL, notPruned, removalsOf } from './undeclared-delete-steps.ts';
+import { listedInUnprotect } from './unprotect-entries.ts';
 
 /**
  * Makes the steps of `--prune`: a delete step for each resource in `undeclared.selected`, with users and contents
@@ -57,9 +58,11 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
   const read = ownedReader(ownership, readers, context.sessionOf, context.openIntents);
   const within = { ...context, ownership };
   const graph = useGraph(within);
+  const isListed = listedInUnprotect(within);
   const candidates = undeclared.selected.map((owned) => ({
     owned,
     name: owned.urn,
+    hasConsent: isListed(owned),
     whyUndeletable: undeletable.get(owned.urn),
   }));
   await enterCandidates({ ownership, graph, candidates }, read);

@@ -9,6 +9,7 @@ import { MAX_BYTES } from '../files/read-bytes.ts';
 import type { Filesets } from '../render/filesets-variable.ts';
 import type { VariableSources } from '../render/variables.ts';
 import { ownWorkload } from '../render/workload.ts';
+import { refuseUnprotectInModule } from '../syntax/unprotect.ts';
 import { readPlaybook, type WrittenPlaybook } from '../syntax/workflow.ts';
 import type { Findings } from '../yaml/diagnostic-collector.ts';
 import { nodeAt, positionOf, type TreeNode } from '../yaml/tree.ts';
@@ -106,6 +107,7 @@ class ModuleReader {
     const parsed = parseFile({ path, fullPath, text: file.text, data: file.data }, findings);
     const written = readPlaybook(parsed.tree, findings);
     if (written === null) return null;
+    refuseUnprotectInModule(written.root, findings);
     refuseCallersKeys(written.defaults, findings);
     for (const { tool } of written.steps) if ('node' in tool) refuseCallersKeys(tool.node, findings);
     const read = await readData(written, parsed, this.#access, 'module');

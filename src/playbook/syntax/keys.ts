@@ -45,6 +45,7 @@ import {
   STEP_NAMES,
   TEXT,
   TEXTS,
+  URNS,
 } from './value-types.ts';
 
 const INPUTS = valueType('a mapping', () => z.record(z.string(), inputSchema()));
@@ -77,6 +78,10 @@ export const ROOT_KEYS = {
   defaults: optional(
     MAPPING,
     'Settings that every step gets unless it has its own: `{ stack: prod, reconcile: enforce }`.',
+  ),
+  unprotect: optional(
+    URNS,
+    'The exact URNs of resources that a prune or `destroy` may delete although they are protected by default: `["google:storage:buckets:b/acme-uploads"]`.',
   ),
   ...ignored('keychain', 'executor', 'workbook', 'vars', 'spec', 'tracing'),
   workflow: optional(WORKFLOW, 'The list of steps. Only a playbook with `outputs` may have none.'),

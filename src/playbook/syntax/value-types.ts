@@ -1,5 +1,6 @@
 // The types of the values in `keys.ts`, after their templates are rendered.
 import * as z from 'zod/mini';
+import { CLOUD_NAMES } from '../../core/cloud-names.ts';
 import { inAnyCase } from '../../core/text/characters.ts';
 import { isJsonObject, type JsonObject } from '../../core/values/value.ts';
 import { valueType } from '../yaml/key-table.ts';
@@ -22,6 +23,9 @@ export const ANYTHING = valueType('a value', () => z.unknown());
 export const BOOLEAN = valueType('true or false', () => z.boolean());
 export const TEXT = valueType('a string', () => scalar(z.minLength(1)));
 export const TEXTS = valueType('a list of strings', () => z.array(TEXT.schema()));
+export const URNS = valueType('a list of URNs', () =>
+  z.array(z.string().check(z.regex(new RegExp(`^(${CLOUD_NAMES.join('|')}):[\\w.-]+:[\\w.-]+:[^*]+$`)))),
+);
 export const MAPPING = valueType('a mapping', () =>
   z.custom<JsonObject>(isJsonObject).check(z.meta({ type: 'object' })),
 );

@@ -19,6 +19,7 @@ import {
   STEP_KEYS,
 } from './keys.ts';
 import { type Routing, readRouting } from './next-routes.ts';
+import { readUnprotect } from './unprotect.ts';
 
 export type StepTool =
   | { readonly kind: 'provider'; readonly node: MapNode }
@@ -68,7 +69,8 @@ export function readPlaybook(tree: TreeNode | null, findings: Findings) {
   const inputs = declarations && readInputs(declarations, findings);
   if (inputs?.size !== declarations?.entries.size) return null;
   const [files, filesets] = [part('files'), part('filesets')];
-  return { root, inputs, outputs, name: name ?? '', workload, defaults, data, files, filesets, steps };
+  const unprotect = readUnprotect(root, findings);
+  return { root, inputs, outputs, name: name ?? '', workload, defaults, data, files, filesets, unprotect, steps };
 }
 
 /** A module that only computes its outputs needs no step. Null: an error was reported. */

@@ -198,6 +198,8 @@ export interface KindTraits {
   readonly isContainer?: true;
   /** Even a delete step respects its default protection, because data elsewhere is lost with it. */
   readonly hasFirmProtection?: true;
+  /** See `ResourceTraits.ignoresConsent`. */
+  readonly ignoresConsent?: true;
   /** Its result may have `AUTO_DELETED`. */
   readonly takesOthersAlong?: true;
   /** How a disposable resource is emptied before its delete. `obstacle` is the remedy for contents that stay. */

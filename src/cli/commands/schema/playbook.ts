@@ -103,6 +103,7 @@ function rootSchema(): JsonSchema & { definitions?: Schemas } {
   const root = tableSchema(ROOT_KEYS, (key, schema) => {
     if (key === 'workflow') return { ...schema, items: ref('step') };
     if (key === 'defaults') return orEmpty(ref('defaults'));
+    if (key === 'unprotect') return orEmpty(schema);
     return schema.type === 'object' && key !== 'metadata' ? orEmpty(schema) : schema;
   });
   const longSteps = where('workflow', { type: 'array', items: { not: has('action') } });

@@ -10,6 +10,7 @@ export const folder = defineKind({
   noun: 'folder',
   plural: 'folders',
   data: 'protected',
+  ignoresConsent: true,
   scope: 'cloud',
   mustBeEmpty: true,
   replacesLabels: true,

@@ -56,7 +56,7 @@ export const refinement = refine('cloudidentity.groups', {
   compare: { same: { 'groupKey.id': ignoreCase } },
   // Google binds a grant to the group's id, so a new group with the same address has no access.
   // It holds no data, but a new group could not take its place.
-  traits: { protectedByDefault: true, groupAsMember },
+  traits: { protectedByDefault: true, ignoresConsent: true, groupAsMember },
   deletion: { alsoDeletes: 'its memberships, and the access of every grant to it' },
   import: { listedIn: ['customers/*'], listOptions: { view: 'FULL' } },
   order: { aliases: (desired) => groupNames(addressOfGroup(desired)) },

@@ -151,7 +151,13 @@ export const kind: ResourceDefinition = {
     project: projectIdIn,
     aliases: (desired) => [asWhole(projectIdIn(desired))],
   },
-  traits: { protectedByDefault: true, takesContents: true, isContainer: true, endsWithContainer: false },
+  traits: {
+    protectedByDefault: true,
+    ignoresConsent: true,
+    takesContents: true,
+    isContainer: true,
+    endsWithContainer: false,
+  },
   retention: CONTAINER_RETENTION,
   coversMethods: { move: 'parent', undelete: 'undelete' },
   permissions: {
