@@ -31,6 +31,7 @@ import { warnOfScheduledDestructions } from './passes/scheduled-destructions.ts'
 import { nameResourcesOfSkipped } from './passes/skipped-steps.ts';
 import {
   findUndeclaredResources,
+  noteSpentEntries,
   planPrunes,
   planRevocations,
   refuseKeptHolders,
@@ -93,6 +94,7 @@ const PASSES: readonly Pass[] = [
   warnOfManagers,
   warnOfMissedVersions,
   nameResourcesOfSkipped,
+  noteSpentEntries,
   warnOfEarlierEnvironments,
   announceReviewedSteps,
 ];

@@ -20,7 +20,7 @@ import { type DeletionPlan, planDeletions, verdictOf } from '../plan/deletion/de
 import { resolveInterruptedCreates } from '../plan/deletion/interrupted-creates.ts';
 import { endOfUse } from '../plan/deletion/remaining-users.ts';
 import { furtherGuards, notPruned } from '../plan/deletion/undeclared-delete-steps.ts';
-import { listedInUnprotect } from '../plan/deletion/unprotect-entries.ts';
+import { entriesThatDontHelp, listedInUnprotect } from '../plan/deletion/unprotect-entries.ts';
 import { followsEphemeralStack } from '../plan/ephemeral.ts';
 import type { IntendedVerdict, PreparedStep } from '../plan/prepare/link-steps.ts';
 import type { Prepared } from '../plan/prepare/prepare.ts';
@@ -41,7 +41,7 @@ export async function intendDestroy(planning: Planning): Promise<Planning> {
   const { ownership } = leftovers;
   const all: Teardowns = new Map([...ensured, ...leftovers.pruned]);
   const within = { ...planning, ownership };
-  const plan = await planTeardowns(within, all, leftovers);
+  const { plan, warnings } = await planTeardowns(within, all, leftovers);
   const blocked = blockedByForeign(all, ownership);
   const taking = new Map<string, Teardown>();
   for (const [address, one] of all) {
@@ -55,6 +55,7 @@ export async function intendDestroy(planning: Planning): Promise<Planning> {
     ...base.diagnostics,
     ...formerResources(base, all, ownership),
     ...leftovers.diagnostics,
+    ...warnings,
     ...plan.staysPublic(planning.ports.catalogues),
   ];
   const prepared = asDeleteSteps({ ...base, diagnostics }, taking, plan.order);
@@ -112,7 +113,7 @@ function formerResources({ declared, playbook }: Prepared, all: Teardowns, owner
   );
 }
 
-async function planTeardowns(planning: Planning, all: Teardowns, leftovers: Leftovers): Promise<DeletionPlan> {
+async function planTeardowns(planning: Planning, all: Teardowns, leftovers: Leftovers) {
   const { ownership, sessionOf, openIntents, prepared } = planning;
   const readers = ownedOnes(all).map(({ owned, item }) => ({ owned, open: () => planning.open(item) }));
   const isListed = listedInUnprotect(planning);
@@ -134,7 +135,8 @@ async function planTeardowns(planning: Planning, all: Teardowns, leftovers: Left
     found: prepared.options.includeFound ? 'delete' : 'keep',
   };
   const read = ownedReader(ownership, readers, sessionOf, openIntents);
-  return await planDeletions(deletion, underBothNames(planning, all, read));
+  const plan = await planDeletions(deletion, underBothNames(planning, all, read));
+  return { plan, warnings: entriesThatDontHelp(planning, deletion) };
 }
 
 function candidateOf(one: Teardown & { readonly owned: Owned }, all: Teardowns, ownership: Ownership): Candidate {

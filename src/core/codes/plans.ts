@@ -45,6 +45,14 @@ export const PLANS = {
     'The protection stays as last applied',
     'A resource keeps the value of `protect` that you last applied. Removing the line from the playbook does not change it. Nor does editing it in a step that `apply` does not carry out, such as one with `dry_run`.',
   ),
+  UNPROTECT_IGNORED: warn(
+    'An entry of unprotect does not help',
+    "`unprotect` ends only the default protection, and not that of a project, folder, group or key. It does not end `protect: true`, or the cloud's own deletion protection. See docs/reference/deletion.md.",
+  ),
+  UNPROTECT_DONE: note(
+    'An entry of unprotect can go',
+    'The stack has deleted the resource that the entry names. If the entry stays, it would also free a later resource of that name.',
+  ),
   UNDECIDED: note(
     'Planned without reading the cloud',
     "infra did not read the live resource, because the run is offline or the step has no usable `auth`. So the plan can't say whether the step would change anything.",

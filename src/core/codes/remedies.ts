@@ -290,6 +290,8 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   REPLACE_ON: 'To keep the resource, undo the edit, or take the field out of `replace_on`.',
   EDIT_NOT_SENT: "The warning's hint says how to get your edit applied. Follow it, or undo the edit.",
   PROTECTION_UNCHANGED: 'Write `protect: true` or `protect: false` in the step, and apply it.',
+  UNPROTECT_IGNORED: "Remove the entry. To delete the resource, first apply its step with `protect: false`, and with the cloud's own protection off.",
+  UNPROTECT_DONE: 'Remove the entry from `unprotect`.',
   DELETES_FIRST: 'Apply at a time when the gap does no harm, or change the new resource so that both can exist.',
   SUCCESSOR_NOT_READY: 'Keep both the old and the new resource in your playbook and in use, and remove the old resource once the new one works.',
   UNDECIDED: 'Give the step a working `auth`, and plan without `--offline`.',

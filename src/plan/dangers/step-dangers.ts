@@ -59,6 +59,10 @@ const STARTS_EMPTY: Danger = {
   text: "gets none of the data of the step's old resource",
 };
 const LIFTED: Danger = { kind: 'protection-off', path: 'protect', text: 'protect: false lets infra delete it' };
+const LIFTED_FOR_BOTH: Danger = {
+  ...LIFTED,
+  text: `${LIFTED.text}; the new resource is unprotected too, until you apply protect: true`,
+};
 
 /**
  * The dangers of applying one planned step, such as data loss or public access, the gravest first. A step that changes
@@ -66,7 +70,7 @@ const LIFTED: Danger = { kind: 'protection-off', path: 'protect', text: 'protect
  * values that its adoption accepts, a lifted `protect`, and fields that have left the playbook.
  */
 export function stepDangers(step: Step, context: DangerContext): readonly Danger[] {
-  const lifted = context.liftsProtection ? [LIFTED] : [];
+  const lifted = context.liftsProtection ? [step.change === 'replace' ? LIFTED_FOR_BOTH : LIFTED] : [];
   if (!mayChange(step)) {
     const accepted = distinct([...(context.ofAccepted ?? []), ...unmanagedDangers(step.unmanaged_fields)]);
     return [...ranked([...accepted, ...lifted]), ...droppedFields(step)];

@@ -33,7 +33,7 @@ import { pruneAlone } from './delete-first.ts';
 import { enterCandidates, type Outcome, planDeletions, verdictOf } from './deletion-planner.ts';
 import { uniqueName } from './freed-names-and-contents.ts';
 import { AFTER_DEFERRAL, notPruned, removalsOf } from './undeclared-delete-steps.ts';
-import { listedInUnprotect } from './unprotect-entries.ts';
+import { entriesThatDontHelp, listedInUnprotect } from './unprotect-entries.ts';
 
 /**
  * Makes the steps of `--prune`: a delete step for each resource in `undeclared.selected`, with users and contents
@@ -107,6 +107,7 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
   const deletions = orderOf(ordered).flatMap((address) => byAddress.get(address) ?? []);
   const isDeclared = ({ urn }: Diagnostic) => urn !== null && isApply && (moved.has(urn) || heirs.has(urn));
   diagnostics.push(...staysPublic(context.ports.catalogues).filter((warning) => !isDeclared(warning)));
+  diagnostics.push(...entriesThatDontHelp(within, { candidates, live }));
   return { steps: [...afterNewKeys(deletions, planned), ...staying], diagnostics };
 }
 

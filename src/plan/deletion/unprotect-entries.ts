@@ -1,7 +1,11 @@
-// The entries of `unprotect` that count in a run. ownership/consent.ts has the rule.
+// The entries of `unprotect` that count in a run, and what a plan says of them. ownership/consent.ts has the rule.
 
-import type { Owned } from '../../core/log/fold.ts';
+import { mention, sentence } from '../../core/command-hints.ts';
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import { type Owned, saysGone } from '../../core/log/fold.ts';
 import { playbooksIn, type UnprotectEntry } from '../../core/steps/step.ts';
+import { type LastingProtection, lastingProtectionOf } from '../../ownership/consent.ts';
+import type { Deletion } from '../../ownership/deletion-candidates.ts';
 import type { Planning } from '../context.ts';
 import { stacksOfPlaybooks } from '../declared/in-playbook.ts';
 
@@ -18,7 +22,46 @@ function entriesOf({ prepared: { playbook, options } }: Run): readonly (Unprotec
 
 /** Returns a test for whether a playbook of the resource's stack lists it under `unprotect`. */
 export function listedInUnprotect(run: Run): (owned: Owned) => boolean {
+  const entryFor = entryFinder(run);
+  return (owned) => entryFor(owned) !== undefined;
+}
+
+function entryFinder(run: Run): (owned: Owned) => UnprotectEntry | undefined {
   const nameOf = ({ stack, urn }: Pick<Owned, 'stack' | 'urn'>) => `${stack} ${run.ownership.keyOf(urn)}`;
-  const listed = new Set(entriesOf(run).map(nameOf));
-  return (owned) => listed.has(nameOf(owned));
+  const entries = new Map(entriesOf(run).map((entry) => [nameOf(entry), entry]));
+  return (owned) => entries.get(nameOf(owned));
+}
+
+const LASTING: Readonly<Record<LastingProtection, string>> = {
+  cloud: "The cloud's own deletion protection is on.",
+  applied: 'It has an applied protect: true.',
+  kind: 'A project, folder, group or key is protected until protect: false is applied to its step.',
+};
+
+/** A warning for each listed candidate that has a protection which no entry ends. */
+export function entriesThatDontHelp(run: Run, deletion: Pick<Deletion, 'candidates' | 'live'>): readonly Diagnostic[] {
+  const { ownership } = run;
+  const entryFor = entryFinder(run);
+  return deletion.candidates.flatMap(({ owned, step }) => {
+    const [entry, live] = [entryFor(owned), deletion.live?.get(ownership.keyOf(owned.urn))];
+    if (entry === undefined) return [];
+    const lasting = lastingProtectionOf(ownership, owned, live);
+    const isLasting = lasting !== null && (lasting !== 'kind' || ownership.isProtected(owned));
+    if (!isLasting && !step?.isProtected) return [];
+    const why = isLasting ? LASTING[lasting] : 'Its step protects it.';
+    const detail = sentence`The entry does not help for ${mention(owned.urn)}. ${why}`;
+    return diagnostic('UNPROTECT_IGNORED', detail, { urn: owned.urn, source: entry.source });
+  });
+}
+
+/** A note for each entry whose resource its stack has deleted. Left in place, it would free a later one of that name. */
+export function spentEntries(run: Run): readonly Diagnostic[] {
+  const { ownership } = run;
+  const { tombstones } = ownership.model;
+  return entriesOf(run).flatMap(({ urn, stack, source }) => {
+    const ending = tombstones.get(urn) ?? tombstones.get(ownership.canonicalUrn(urn));
+    if (ending?.stack !== stack || !saysGone(ending) || ownership.ownedAs(urn).length > 0) return [];
+    const detail = sentence`${mention(urn)} is deleted, so its entry can go.`;
+    return diagnostic('UNPROTECT_DONE', detail, { urn, source, hint: 'Remove the entry from unprotect.' });
+  });
 }

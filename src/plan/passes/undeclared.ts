@@ -9,6 +9,7 @@ import { leaveTogether, releasingAll, undeclaredShares } from '../declared/share
 import { findUndeclared, isPruning, withNewStacks } from '../declared/undeclared-resources.ts';
 import { neededDeletes } from '../deletion/remaining-users.ts';
 import { askAboutRenames } from '../deletion/rename-suggestions.ts';
+import { spentEntries } from '../deletion/unprotect-entries.ts';
 import type { PlanDraft } from '../plan-draft.ts';
 import { isConverging } from '../prepare/prepare.ts';
 import type { StepRun } from '../step-run.ts';
@@ -49,6 +50,10 @@ function resolvedResources(own: readonly StepRun[]) {
 
 export function suggestRenames({ context, own, undeclared }: PlanDraft): void {
   if (undeclared !== null) askAboutRenames(context.prepared, own, undeclared.all);
+}
+
+export function noteSpentEntries({ context, diagnostics }: PlanDraft): void {
+  diagnostics.push(...spentEntries(context));
 }
 
 /** Adds a delete step for each grant that an authoritative step removes. */
