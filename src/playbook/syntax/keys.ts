@@ -186,7 +186,10 @@ export const TOOL_KEYS = {
     'What `apply` does about a difference: `report` (the default) only shows it, `enforce` changes the cloud, and `adopt` records the live values.',
   ),
   dry_run: optional(DRY_RUN, 'With `true`, plans show the step, but `apply` does not carry it out.'),
-  protect: optional(FLAG, 'With `true`, infra refuses to delete the resource until you have applied `false`.'),
+  protect: optional(
+    FLAG,
+    'With `true`, infra refuses to delete the resource until you have applied `false`. `false` also ends the default protection of data.',
+  ),
   replace: optional(
     FLAG,
     "With `true`, an edit of a field that can't be changed in place deletes the resource and creates it again.",

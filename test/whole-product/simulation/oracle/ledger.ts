@@ -274,6 +274,8 @@ export class Ledger {
       );
       const labels = [...this.labelsOf(step.urn), ...own.map(declaredLabel)];
       const isReleased = own.some((one) => one.step['protect'] === false);
+      // In the plan that deletes, `protect: false` ends the default protection, and no applied `protect: true`.
+      const isOnlyConsent = argv[0] === 'destroy' || step.change === 'replace';
       const isRecorded = step.change !== 'none' || step.record !== null;
       for (const label of labels) {
         if (isReleased) this.released.set(label, step.urn);
@@ -286,7 +288,7 @@ export class Ledger {
         if (argv[0] !== 'destroy' && step.change !== 'delete') biography.knownTo.add(stack);
         for (const field of this.kindOf(thing)?.mutableFields ?? [])
           biography.valuesSeen.add(`${field.input}=${valueAt(thing.fields, livePath(field))}`);
-        if (isReleased) biography.isCertainlyProtected = false;
+        if (isReleased && !isOnlyConsent) biography.isCertainlyProtected = false;
         if (stack === PREVIEW && (step.record === 'release' || step.record === 'tombstone'))
           biography.wasLetGo = 'by the preview';
         if (step.record === 'tombstone' && this.#lostContainerAtBirth(thing)) biography.wasLetGo = 'with its container';
