@@ -1,4 +1,4 @@
-// A new resource's name is unknown until the apply, but it is certain to differ from that of its step's former one.
+// A new resource's name is unknown until the apply, but it is certain to differ from that of an older one.
 
 import { isRelated } from '../../core/changes/baseline.ts';
 import { type Difference, differencesOf } from '../../core/changes/differences.ts';
@@ -8,16 +8,25 @@ import { eachLeaf, withoutPositions } from '../../core/value-paths.ts';
 import { type Json, unknownsIn } from '../../core/values/value.ts';
 import type { PlannedStep, StepRun } from '../step-run.ts';
 
-/** The errors for the immutable fields that name a step's former resource, and would have to follow it to the new one. */
+/** The errors for the immutable fields that name another resource now, and would have to take a new one's name. */
 export function whyTiedToFormer(run: StepRun): readonly Diagnostic[] {
-  const renamed = run.dependencies.filter(({ former, change }) => former !== null && change === 'create');
-  if (run.live === null || renamed.length === 0) return [];
+  return fieldsTakingNewNames(run).map(({ path, source }) => {
+    const detail =
+      source.former === null
+        ? `${path} can't be changed in place, and it would name the new resource of ${source.address}.`
+        : `${path} can't be changed in place, and it names the resource of ${source.address}, which gets a new name.`;
+    return diagnostic('UNSUPPORTED', detail, { hint: 'Give this resource another name too.', replaceLead: 'Or' });
+  });
+}
+
+/** The immutable fields that take the name of a renamed or newly declared resource. They count as edited. */
+export function fieldsTakingNewNames(run: StepRun): readonly { path: string; source: PlannedStep }[] {
+  const created = run.dependencies.filter(({ change }) => change === 'create');
+  if (run.live === null || created.length === 0) return [];
   const fixed = differencesOf(run.live.change).filter(({ changeable }) => changeable === 'no');
   return fixed.flatMap((field) => {
-    const source = renamed.find((one) => takesResultOf(one, field, run) && namesOnlyFormer(field.actual, one));
-    if (source === undefined) return [];
-    const detail = `${field.path} can't be changed in place, and it names the resource of ${source.address}, which gets a new name.`;
-    return diagnostic('UNSUPPORTED', detail, { hint: 'Give this resource another name too.', replaceLead: 'Or' });
+    const source = created.find((one) => takesResultOf(one, field, run) && namesAnother(field.actual, one));
+    return source === undefined ? [] : { path: field.path, source };
   });
 }
 
@@ -31,13 +40,25 @@ function takesResultOf({ address }: PlannedStep, field: Difference, { desired }:
 
 const NAMING_RESULT = /(^|\.)(name|selfLink|id|email|resource_id)$/;
 
-/** A resource that only moves to another place keeps its short name. */
-function namesOnlyFormer(live: Json, { former, urn }: PlannedStep): boolean {
-  const [name, newName] = [nameInUrn(former?.urn ?? ''), nameInUrn(urn ?? '')];
-  const shortName = name.split('/').at(-1);
-  const isShortNameNew = urn !== null && shortName !== newName.split('/').at(-1);
-  const ending = `/${isShortNameNew ? shortName : name}`;
+/** Whether the `live` value is sure not to name the resource that `source` creates. */
+function namesAnother(live: Json, { former, urn, ownership, item }: PlannedStep): boolean {
   const texts: string[] = [];
   eachLeaf(live, (leaf) => void texts.push(`/${leaf}`));
-  return texts.some((text) => text.endsWith(ending));
+  const names = (name: string) => texts.some((text) => text.endsWith(`/${name}`));
+  if (former !== null) {
+    // A resource that only moves to another place keeps its short name.
+    const isShortNameNew = urn !== null && shortName(former.urn) !== shortName(urn);
+    return names(isShortNameNew ? shortName(former.urn) : nameInUrn(former.urn));
+  }
+  // The log still has a resource that somebody deleted by hand. To create it again is no edit.
+  if (urn === null || ownership.entryOf(urn) !== null) return false;
+  if (!names(shortName(urn))) return true;
+  const { resourceType } = item.spec;
+  return [...ownership.model.owned.values()].some(
+    (one) => one.resourceType === resourceType && names(nameInUrn(one.urn)),
+  );
+}
+
+function shortName(urn: string): string {
+  return nameInUrn(urn).split('/').at(-1) ?? '';
 }

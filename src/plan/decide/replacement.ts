@@ -5,6 +5,7 @@ import { isHidden } from '../../core/values/redaction-marks.ts';
 import { displayObject, isJsonObject, type Json, jsonEquals, objectOf } from '../../core/values/value.ts';
 import { Containment } from '../../ownership/containment.ts';
 import { namesakeOf } from '../../ownership/resource-index.ts';
+import { fieldsTakingNewNames } from '../checks/renamed-source.ts';
 import { hasProtect, insteadOfReplacement, isAbout } from '../checks/replacement.ts';
 import type { PlanContext } from '../context.ts';
 import { hasMovedHere } from '../declared/moved-between-stacks.ts';
@@ -53,7 +54,8 @@ export function wantsReplacement(
   if (!isConverging(prepared) || alreadyWritten?.has(run.address)) return false;
   if (prepared.options.replaces?.some((word) => isNamed(item, word))) return true;
   if (editedReplacingFields(run, live).length > 0) return true;
-  return item.step.replace === true && live.change.fixed.some((path) => isEdited(run, path));
+  if (item.step.replace !== true) return false;
+  return live.change.fixed.some((path) => isEdited(run, path)) || fieldsTakingNewNames(run).length > 0;
 }
 
 /**
