@@ -45,6 +45,11 @@ export interface PreflightRules {
   readonly derivesPermissions?: boolean;
   /** By kind: the permissions that Google checks beside that of the method. */
   readonly alsoNeeded?: Readonly<Record<string, readonly AlsoNeeded[]>>;
+  /**
+   * By kind: the fields that a method of another resource changes. `path` matches that request, and `field` has no list
+   * positions.
+   */
+  readonly otherMethods?: Readonly<Record<string, readonly { field: string; path: RegExp; permission: string }[]>>;
   /** By kind: all of its permissions, where they don't follow from the method. */
   readonly ownNeeds?: Readonly<Record<string, (write: AskedWrite) => readonly OwnNeed[]>>;
   /** Whether the caller has the permission on a resource whose `testIamPermissions` gave no answer. */

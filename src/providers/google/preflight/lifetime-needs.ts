@@ -1,11 +1,12 @@
 // The access that each step needs from its create to its prune. Unlike a preflight, this knows only the playbooks.
 import type { AccessStep } from '../../../core/documents/pipeline-access.ts';
+import { isMap, type Value } from '../../../core/values/value.ts';
 import type { PlannedWrite } from '../../preflight.ts';
 import { actionNamed, kindOf } from '../actions.ts';
 import { EVERY_WRITE } from '../definition/preflight-rules.ts';
 import { permissionsToActAs } from '../services/pipeline-roles.ts';
 import { apiOf, projectOf } from './apis.ts';
-import { needsOf } from './needed-permissions.ts';
+import { needsOf, otherMethodsOf } from './needed-permissions.ts';
 import { collectionsIn, permissionFor } from './permission-names.ts';
 import { genericResource, holdersOf, isContainer, type Need, ScopeFinder } from './places.ts';
 import { mainRead, readsOf } from './read-permissions.ts';
@@ -136,6 +137,15 @@ function furtherWrites(write: PlannedWrite): readonly string[] {
   const setters = Object.entries(own)
     .filter(([, { sets = '' }]) => sets in resource.fields)
     .flatMap(([method]) => permissionFor(service, collectionsIn(pattern), method.slice(1)) ?? []);
-  if (preflightRulesOf(service).runsAsAccount !== true) return setters;
-  return [...setters, ...permissionsToActAs(write.declaration.action.resourceType, resource.fields)];
+  const others = otherMethodsOf(write).filter(({ field }) => declares(write.desired, field.split('.')));
+  const methods = [...setters, ...others.map(({ permission }) => permission)];
+  if (preflightRulesOf(service).runsAsAccount !== true) return methods;
+  return [...methods, ...permissionsToActAs(write.declaration.action.resourceType, resource.fields)];
+}
+
+function declares(value: Value | undefined, keys: readonly string[]): boolean {
+  const [key, ...rest] = keys;
+  if (key === undefined) return value != null;
+  if (Array.isArray(value)) return value.some((element) => declares(element, keys));
+  return isMap(value) && declares(value[key], rest);
 }

@@ -48,7 +48,15 @@ function requestNeeds(write: PlannedWrite, places: ScopeFinder): readonly Need[]
     const ruled = ruledNeeds(write, resource, places);
     if (ruled !== undefined) return ruled;
     const requests = kind.requests(write);
-    const own = requests.map((request) => ({ permission: methodPermission(write, resource, request), place }));
+    const own = requests.map((request): Need => {
+      const other = otherMethodsOf(write).find(({ path }) => path.test(request.path));
+      if (other === undefined) return { permission: methodPermission(write, resource, request), place };
+      const name = relativeName(request.path.replace(/^.*?\/(?=projects\/)|\/\w+$/g, ''));
+      return {
+        permission: other.permission,
+        place: places.of(`//${resource.collection.service}.googleapis.com/${name}`),
+      };
+    });
     return [
       ...own,
       ...furtherNeeds(write, resource, requests, places),
@@ -61,6 +69,10 @@ function requestNeeds(write: PlannedWrite, places: ScopeFinder): readonly Need[]
   if (kind.order.needsAccessTo === undefined || change === 'delete') return own;
   const account = places.of(kind.order.needsAccessTo(desired));
   return [...own, { permission: 'billing.resourceAssociations.create', place: account }];
+}
+
+export function otherMethodsOf({ declaration: { action } }: PlannedWrite) {
+  return preflightRulesOf(action.resourceType).otherMethods?.[action.resourceType] ?? [];
 }
 
 function usualVerb({ change }: PlannedWrite): 'create' | 'update' | 'delete' {

@@ -38,3 +38,19 @@ it.each([
   const refused = await fetch(url, { method, headers, body: body ? JSON.stringify(body) : null });
   expect([refused.status, await refused.text()]).toEqual([403, expect.stringContaining(permission)]);
 });
+
+it("a boot disk's growth needs the disk's permission, and not the machine's", async () => {
+  const machine = (diskSizeGb: number) =>
+    google('it', 'compute.instances.ensure', {
+      name: 'projects/acme-web/zones/europe-west1-b/instances/web',
+      machineType: 'e2-small',
+      disks: [
+        { initializeParams: { sourceImage: 'projects/debian-cloud/global/images/family/debian-12', diskSizeGb } },
+      ],
+      networkInterfaces: [{ network: 'main' }],
+    });
+  const cloud = await openAs({ lacks: ['compute.disks.resize', 'compute.instances.update'] });
+  await applyAsAdmin(cloud, [network, machine(20)]);
+  const { first } = await preflight(cloud, [machine(50)]);
+  expect(first).toMatchObject({ answer: 'no', missing: ['compute.disks.resize'] });
+});

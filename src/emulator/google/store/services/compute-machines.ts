@@ -54,6 +54,23 @@ const RESOURCE_POLICIES: Setters = {
 
 const NAME = /^[a-z]([-a-z0-9]{0,61}[a-z0-9])?$/;
 
+/** A disk only grows, even while it is attached. Its machines then show the new size. */
+const resize: Setter = (live, request) => {
+  const { sizeGb = null } = request.body;
+  if (Number(sizeGb) === Number(live['sizeGb']))
+    throw refusal(`Invalid value for field 'sizeGb': '${sizeGb}'. The new size must be larger than the existing one.`);
+  checkDiskGrows('sizeGb', request.body, live);
+  const isIt = ({ source }: JsonObject) => referencedName(source, request) === request.name;
+  for (const [name, machine] of storedBelow(request, `projects/${idOf(request, 'projects')}/zones/`)) {
+    if (!/\/instances\/[^/]+$/.test(name) || !objectsAt(machine, 'disks').some(isIt)) continue;
+    const disks = objectsAt(machine, 'disks').map((disk) =>
+      isIt(disk) ? { ...disk, diskSizeGb: String(sizeGb) } : disk,
+    );
+    save(about(request, name, PLAIN), { ...machine, disks });
+  }
+  return request.body;
+};
+
 const DISKS: Habits = {
   ...PLAIN,
   validId: NAME,
@@ -66,7 +83,7 @@ const DISKS: Habits = {
   fixed: ['type', 'sourceImage', 'sourceSnapshot', 'architecture'],
   defaults: () => ({ status: 'READY' }),
   check: (disk, live) => checkDiskGrows('sizeGb', disk, live),
-  setters: { ...RESOURCE_POLICIES, setLabels, resize: (_, { body }) => body },
+  setters: { ...RESOURCE_POLICIES, setLabels, resize },
   methods: { createSnapshot },
   shown: diskWithUsers,
 };

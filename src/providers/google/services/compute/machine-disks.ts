@@ -1,9 +1,11 @@
 // What the disks of a machine or a template need in a request.
 
 import { withValue } from '../../../../core/value-paths.ts';
-import { type JsonObject, listOf, objectOf, omit } from '../../../../core/values/value.ts';
+import { type JsonObject, listOf, objectOf, omit, textAt } from '../../../../core/values/value.ts';
+import type { EditEffect } from '../../../kit/edit-effects.ts';
+import { type CallsFor, elementAt, type MethodCall } from '../../generic/model/calls.ts';
 import type { Completion, Refusal } from '../../generic/model/kind-rules.ts';
-import { locationIn } from '../../tables/names.ts';
+import { lastId, locationIn } from '../../tables/names.ts';
 
 const disksOf = (holder: JsonObject) => listOf(holder['disks']).map(objectOf);
 const isLocalSsd = (disk: JsonObject) => disk['type'] === 'SCRATCH';
@@ -41,6 +43,36 @@ export const withoutInitializeParams: Completion = (request) => {
   const body = objectOf(request.body);
   const disks = disksOf(body).map((disk) => omit(disk, ['initializeParams']));
   return disks.length === 0 ? request : { ...request, body: { ...body, disks } };
+};
+
+const BOOT_SIZE = 'disks.0.initializeParams.diskSizeGb';
+
+/** Adds the growth of the boot disk, which has a method of its own, to the calls for the other changes of `disks`. */
+export function withBootDiskGrowth(otherCalls: CallsFor): CallsFor {
+  return (edit, collection) => {
+    const size = edit.changes.find(({ node }) => node.keys.join('.') === BOOT_SIZE);
+    if (size === undefined) return otherCalls(edit, collection);
+    const growth = growthCalls(elementAt(edit.before, 'disks', 0), Number(size.after));
+    const others = otherCalls({ ...edit, changes: edit.changes.filter((change) => change !== size) }, collection);
+    return growth && others && [...growth, ...others];
+  };
+}
+
+/** Null for a regional disk, and for a smaller size. Google refuses the size that the disk has already. */
+function growthCalls(disk: JsonObject, wanted: number): MethodCall[] | null {
+  const [source, size] = [textAt(disk, 'source'), Number(disk['diskSizeGb'])];
+  if (wanted === size) return [];
+  if (!(wanted > size) || !/(^|\/)zones\//.test(source)) return null;
+  const path = `projects/*/zones/*/disks/${lastId(source)}/resize`;
+  return [{ method: { verb: 'POST', path, operation: true }, content: () => ({ body: { sizeGb: String(wanted) } }) }];
+}
+
+export const BOOT_DISK_GROWTH: EditEffect = {
+  sort: 'boot',
+  fields: ['disks.initializeParams.diskSizeGb'],
+  consequence: 'grows the boot disk, but its file system may grow only at the next boot',
+  hint: 'A public image grows it when the machine boots. With any other image, grow it inside the machine.',
+  holdsFor: ({ desired }, { before }) => Number(desired) !== Number(elementAt(before, 'disks', 0)['diskSizeGb']),
 };
 
 export function whyNoRestart(machine: JsonObject, options: JsonObject): Refusal | null {

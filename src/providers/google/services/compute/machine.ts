@@ -32,7 +32,13 @@ import { lastId, relativeName } from '../../tables/names.ts';
 import { BOOT_SCRIPTS } from './boot-scripts.ts';
 import { MACHINE_FIELDS, TEMPLATE_FIELDS } from './fields.ts';
 import { LOGIN_KEYS, withoutLoginItems } from './login-keys.ts';
-import { withMachineDisks, withoutInitializeParams, withTemplateDisks } from './machine-disks.ts';
+import {
+  BOOT_DISK_GROWTH,
+  withBootDiskGrowth,
+  withMachineDisks,
+  withoutInitializeParams,
+  withTemplateDisks,
+} from './machine-disks.ts';
 import { isSwitchable, schedulingCalls } from './machine-scheduling.ts';
 import { itemsOfProject } from './overrides.ts';
 import { usersAmong } from './resource-users.ts';
@@ -257,7 +263,7 @@ const machine = refine('compute.instances', {
     canUpdateTo: { 'scheduling.provisioningModel': isSwitchable },
     changedElsewhere: {
       disks:
-        'Declare the disk as google.compute.disks to create or resize it, and keep this step\'s initializeParams.diskSizeGb as it was. A machine attaches data disks by "source", at the end of its list. Before you swap a boot disk, apply autoDelete: false to keep the old one.',
+        'No disk shrinks, and only a zonal boot disk grows with its diskSizeGb. Grow any other with gcloud, and keep its diskSizeGb here. A machine attaches data disks by "source", at the end of its list. Before you swap a boot disk, apply autoDelete: false to keep the old one.',
       networkInterfaces: 'Keep the number and order of the interfaces, or change them with gcloud first.',
     },
     replaceLeads: {
@@ -285,7 +291,7 @@ const machine = refine('compute.instances', {
     methods: { status: STATUS_METHODS },
     calls: {
       serviceAccounts: accountCalls,
-      disks: diskCalls,
+      disks: withBootDiskGrowth(diskCalls),
       networkInterfaces: interfaceCalls,
       scheduling: schedulingCalls,
       status: statusCalls,
@@ -295,7 +301,7 @@ const machine = refine('compute.instances', {
     notSentBack: ['status'],
     clashingMembers: { resourcePolicies: ONE_AT_A_TIME },
   },
-  effects: [BOOT_SCRIPTS],
+  effects: [BOOT_SCRIPTS, BOOT_DISK_GROWTH],
   dangers: {
     status: stopsAt('TERMINATED', 'SUSPENDED'),
     'networkInterfaces.accessConfigs': externalAddress,

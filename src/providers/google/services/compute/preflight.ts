@@ -17,6 +17,15 @@ export const preflight: PreflightRules = {
     'compute.routes': [{ ...NETWORK_POLICY, on: ['create'] }],
     'compute.subnetworks': [{ ...NETWORK_POLICY, on: ['create'] }],
   },
+  otherMethods: {
+    'compute.instances': [
+      {
+        field: 'disks.initializeParams.diskSizeGb',
+        path: /\/disks\/[^/]+\/resize$/,
+        permission: 'compute.disks.resize',
+      },
+    ],
+  },
   fallbackTest: isUsable,
   runsAsAccount: true,
   runsNewCode: /\/instances\/[^/]+\/(setMetadata|setServiceAccount|attachDisk)$/,

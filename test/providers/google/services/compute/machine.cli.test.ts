@@ -139,7 +139,7 @@ it.each([
   [{ hostname: 'a.example' }, "can't be changed in place"],
   [{ disks: [boot('app-2')] }, "can't be changed in place"],
   [nics({ nicType: 'GVNIC' }), "can't be changed in place"],
-  [{ disks: [boot('app-1', 30)] }, 'no method'],
+  [{ disks: [boot('app-1', 15)] }, 'no method'],
   [{ disks: [boot(), { initializeParams: { diskSizeGb: 5 } }] }, 'no method'],
 ])('blocks %j: %s', async (edit, why) => {
   const { change, diagnostics } = await (await plain()).plan(edit);

@@ -1,0 +1,50 @@
+import { expect, it } from 'vitest';
+import { google } from '../../../../support/cloud/playbooks.ts';
+import { PROJECT } from '../../../../support/cloud/resources.ts';
+import { boot, MACHINE, NETWORK, open, read, ZONE } from '../../support/machine.ts';
+
+const DISK = `${PROJECT}/${ZONE}/disks/app`;
+const sized = (size: number) => ({ disks: [boot('app-1', size)] });
+
+it('grows the boot disk in place, and warns of its file system', async () => {
+  const { cloud, plan, apply } = await open();
+  const planned = await plan(sized(50));
+  expect(planned.change).toBe('update');
+  expect(planned.diagnostics).toMatchObject([
+    { code: 'WRITE_ONLY' },
+    { code: 'NOT_IN_EFFECT', detail: expect.stringContaining('may grow only at the next boot') },
+  ]);
+  expect(await apply(sized(50))).toMatchObject({ calls: ['resize'], bodies: [{ sizeGb: '50' }] });
+  expect(await cloud.outOfBand('GET', `/compute/v1/${DISK}`)).toMatchObject({ sizeGb: '50' });
+  expect(await read(cloud)).toMatchObject({ status: 'RUNNING', disks: [{ diskSizeGb: '50' }] });
+  expect((await plan(sized(50))).change).toBe('none');
+  expect((await plan(sized(30))).change).toBe('blocked');
+});
+
+it('grows it together with other changes of the disks', async () => {
+  const { apply } = await open();
+  const { calls } = await apply({ disks: [{ ...boot('app-1', 50), autoDelete: true }] });
+  expect(calls).toEqual(['resize', 'setDiskAutoDelete']);
+});
+
+it('sends nothing for a disk that was grown by hand to that size, and never shrinks it', async () => {
+  const { cloud, plan } = await open();
+  await cloud.outOfBand('POST', `/compute/v1/${DISK}/resize`, { sizeGb: '50' });
+  expect((await plan(sized(20))).change).toBe('none');
+  expect((await plan(sized(40))).change).toBe('blocked');
+  expect((await plan(sized(50))).diagnostics).toMatchObject([{ code: 'WRITE_ONLY' }]);
+  cloud.resetRequests();
+  await cloud.applied();
+  expect(cloud.writes).toEqual([]);
+  expect((await plan(sized(50))).change).toBe('none');
+});
+
+it('leaves the size to a step of the boot disk', async () => {
+  const { cloud } = await open();
+  const machine = google('it', 'compute.instances.ensure', { name: `${PROJECT}/${ZONE}/instances/app`, ...MACHINE });
+  cloud.declare([NETWORK, machine, google('boot', 'compute.disks.ensure', { name: DISK, sizeGb: 50 })]);
+  cloud.resetRequests();
+  await cloud.applied();
+  expect(cloud.writes).toEqual([expect.stringMatching(/disks\/app\/resize$/)]);
+  expect((await cloud.plan()).plan.summary).toMatchObject({ none: 3, update: 0, blocked: 0 });
+});
