@@ -32,6 +32,7 @@ import { declaredUsers } from './declared-users.ts';
 import { pruneAlone } from './delete-first.ts';
 import { enterCandidates, type Outcome, planDeletions, verdictOf } from './deletion-planner.ts';
 import { uniqueName } from './freed-names-and-contents.ts';
+import { TakenAlong } from './taken-along.ts';
 import { AFTER_DEFERRAL, notPruned, removalsOf } from './undeclared-delete-steps.ts';
 import { entriesThatDontHelp, listedInUnprotect } from './unprotect-entries.ts';
 
@@ -67,6 +68,7 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
   }));
   await enterCandidates({ ownership, graph, candidates }, read);
   const live = await readLiveGuards(ownership, readers, context.sessionOf);
+  const along = new TakenAlong(ownership, planned);
   const { outcomes, gone, order, staysPublic } = await planDeletions(
     {
       way: 'prune',
@@ -78,7 +80,7 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
         ...(await stayingBeside(within, undeclared, planned, read)),
         declaredAlong: await declaredAlong(within, { candidates, live }),
       },
-      leaving: stepsThatMoveOrDelete(ownership, planned),
+      leaving: new Map([...along.leaving(undeclared.selected), ...stepsThatMoveOrDelete(ownership, planned)]),
       revokesAccess: isApply,
       found: wayWithFound(context.prepared),
     },
@@ -94,7 +96,7 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
   const going: PreparedStep[] = [];
   const staying: PreparedStep[] = [];
   for (const { owned, item } of pruned) {
-    const outcome = heldToKeep(outcomes.get(owned.urn) ?? { kind: 'delete' }, item);
+    const outcome = heldToKeep(along.outcomeOf(owned, outcomes.get(owned.urn) ?? { kind: 'delete' }), item);
     const offer =
       offerOf(context, owned, item, moved.get(owned.urn)) ?? releaseTo(heirs.get(owned.urn), within, { owned, item });
     if (offer !== null) staying.push({ ...item, verdict: offer });
