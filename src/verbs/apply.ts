@@ -125,7 +125,7 @@ async function applyLocked(ports: EnginePorts, request: ApplyRequest, prepared: 
     const asPlanned = shown.get(address);
     if (asPlanned === undefined) return;
     const step = showApplied(withKnownValues(withPolicyWarnings(asPlanned, run), run, results), end, urn);
-    outcomes.set(address, step);
+    outcomes.set(address, { ...step, asPlanned: { dangers: asPlanned.dangers, diagnostics: asPlanned.diagnostics } });
     ports.emit({ type: 'step_outcome', step });
   };
   const resumed = new Set(runs.filter(({ address }) => begun.has(address)));

@@ -19,7 +19,7 @@ import { saidOnce } from '../../views/model/drop-repeats.ts';
 import { failureView } from '../../views/model/failure.ts';
 import { namedDiagnostics, resourceNames, withStepNames } from '../../views/model/resource-names.ts';
 import { verbatimView } from '../../views/model/verbatim.ts';
-import { withoutWarningsOf } from '../../views/model/verbs/apply.ts';
+import { withoutWarningsOf, withPlannedDangersCounted } from '../../views/model/verbs/apply.ts';
 import type { Detail, ResourceNames, View } from '../../views/model/view.ts';
 import type { Invocation } from '../command.ts';
 import { type Format, formatsOf, PICTURE_FORMATS, parseFormat } from '../formats.ts';
@@ -242,8 +242,13 @@ export class Output implements Listener {
 
   /** The part of a report that the stream does not show yet. */
   #unseen(report: View, stream: StreamTraits): View {
-    const rest = this.#previewed === null || stream === FILE ? report : withoutWarningsOf(this.#previewed, report);
+    const rest = stream === FILE ? report : this.#withoutPlanned(report);
     return stream.isTTY ? this.progress.unseen(rest) : rest;
+  }
+
+  #withoutPlanned(report: View): View {
+    if (this.#previewed !== null) return withoutWarningsOf(this.#previewed, report);
+    return this.#settings.flags.verbose ? report : withPlannedDangersCounted(report);
   }
 
   #optionsFor(stream: StreamTraits): HumanOptions {

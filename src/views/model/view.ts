@@ -170,6 +170,8 @@ export interface View {
   readonly headline: readonly (string | { readonly code: string })[] | null;
   /** Gravest first. */
   readonly dangers: readonly DangerLine[];
+  /** Of an apply: the dangers of the same steps, as the confirmed plan had them. */
+  readonly plannedDangers?: () => readonly DangerLine[];
   /** None is empty. */
   readonly sections: readonly Section[];
   /** A function, because most formats don't need them. */

@@ -11,7 +11,7 @@ import {
 import { groupBy } from '../../../core/graph.ts';
 import { pendingWords } from '../../../core/steps/readiness.ts';
 import { count, escapeText, nonZero } from '../../text.ts';
-import type { DangerLine } from '../danger-kinds.ts';
+import { type DangerLine, dangerGroups } from '../danger-kinds.ts';
 import { otherStacksSentence, stepDangerLines, withoutQuoted, withoutValuesIn } from '../dangers.ts';
 import { type EntryDetail, fieldDetail } from '../details.ts';
 import {
@@ -65,7 +65,9 @@ export function applyView(report: ApplyReport, given: ApplyOptions): View {
   const title = `${TITLES[report.command]} ${playbookPaths(report)} on ${targetWords(report.target)}`;
   const run = wantsEverything(options) ? [escapeText(`run ${report.execution_id}`)] : [];
   const doubtOf = (step: AppliedStep) => (statusOf(step) === 'failed' ? doneWords(step) : null);
-  const dangers = stepDangerLines(withoutValuesIn(report.steps.filter(mayHaveHappened), options), doubtOf, options);
+  const dangersOf = (all: readonly AppliedStep[]) =>
+    stepDangerLines(withoutValuesIn(all.filter(mayHaveHappened), options), doubtOf, options);
+  const dangers = dangersOf(report.steps);
   const steps = withoutQuoted(report.steps, dangers);
   const listed = steps.filter((step) => outcomeClass(step) !== 'idle').length;
   const section = (heading: string, wanted: OutcomeClass): EntrySection => ({
@@ -79,6 +81,7 @@ export function applyView(report: ApplyReport, given: ApplyOptions): View {
   return view({
     title: [escapeText(title), ...stackWords(report), ...run].join(', '),
     dangers,
+    plannedDangers: () => dangersOf(report.steps.map((step) => ({ ...step, ...step.asPlanned }))),
     sections: [
       { ...done, followsTitle: !options.verbose && done.entries.length === listed },
       section('Not done', 'undone'),
@@ -167,16 +170,31 @@ export function withoutWarningsOf(plan: View, report: View): View {
     const entries = section.entries.map((one) => ({ ...one, diagnostics: untold(one.name, one.diagnostics) }));
     return { ...section, entries };
   });
-  const hasFailed = report.sections.some(({ entries }) => entries.some(({ status }) => status === 'failed'));
-  const dangers = hasFailed ? report.dangers : unplannedDangers(plan, report);
+  const dangers = hasFailed(report) ? report.dangers : unplannedDangers(plan.dangers, report);
   return { ...report, sections, dangers, diagnostics: untold('', report.diagnostics) };
 }
 
+/** The report with one line in place of the dangers that the confirmed plan has shown. After a failure, it keeps them. */
+export function withPlannedDangersCounted(report: View): View {
+  if (report.plannedDangers === undefined || report.dangers.length === 0 || hasFailed(report)) return report;
+  const unplanned = new Set(unplannedDangers(report.plannedDangers(), report));
+  const counts = dangerGroups(report.dangers.filter((danger) => !unplanned.has(danger))).map(
+    ({ title, members }) => `${title.toLowerCase()} (${members.length})`,
+  );
+  if (counts.length === 0) return report;
+  const dangers = report.dangers.filter((danger) => unplanned.has(danger));
+  return { ...report, dangers, closing: [`As planned: ${counts.join(', ')}.`, ...report.closing] };
+}
+
+function hasFailed({ sections }: View): boolean {
+  return sections.some(({ entries }) => entries.some(({ status }) => status === 'failed'));
+}
+
 /** The apply has filled in unknown values, so only the texts of quoted warnings can be compared with the plan's. */
-function unplannedDangers(plan: View, report: View): readonly DangerLine[] {
+function unplannedDangers(ofPlan: readonly DangerLine[], report: View): readonly DangerLine[] {
   const keyOf = ({ name, kind, quotes = [] }: DangerLine) =>
     [name, kind, ...quotes.map(({ detail }) => detail)].join('\n');
-  const planned = groupBy(plan.dangers, keyOf);
+  const planned = groupBy(ofPlan, keyOf);
   return [...groupBy(report.dangers, keyOf)].flatMap(([key, alike]) =>
     alike.length > (planned.get(key)?.length ?? 0) ? alike : [],
   );
