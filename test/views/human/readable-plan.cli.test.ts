@@ -129,7 +129,7 @@ test("a project's destroy warns once that its workloads stop, in every format", 
   for (const format of ['human', 'markdown', 'html', 'github', 'junit']) expectOnce(await destroy('--format', format));
   // Scripts find a warning in SARIF by its code.
   expect(await destroy('--format', 'sarif')).toContain('"ruleId": "STOPS_WORKLOADS"');
-  expectOnce(await destroy('--confirm', /^Digest: (.*)/m.exec(await destroy())?.[1] ?? ''));
+  expectOnce(await destroy('-v', '--confirm', /^Digest: (.*)/m.exec(await destroy())?.[1] ?? ''));
 });
 
 test('an apply that asks does not repeat the warning of the plan above it, nor the row of its step', async () => {
