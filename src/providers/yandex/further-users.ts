@@ -8,9 +8,8 @@ import { discovery } from '../kit/reader-support.ts';
 import { type FoundResource, type FurtherUsers, type LiveUser, uncheckedUsers } from '../watcher-port.ts';
 import { findKind, kindOf } from './actions.ts';
 import { parseChildId } from './children/identity.ts';
-import { folder as folderKind } from './kinds/resourcemanager-folder.ts';
 import { allUses, type Live } from './live-resource.ts';
-import { grantKind, policiesOn } from './uncovered-grants.ts';
+import { grantKind, policiesOn, policiesOnFolder } from './uncovered-grants.ts';
 import { urnById } from './unmanaged-usage.ts';
 import { USES } from './used-ids.ts';
 import type { Reads } from './yc/reads.ts';
@@ -47,7 +46,8 @@ export async function furtherUsers(reads: Reads, folder: Folder, due: readonly F
   const accounts = own.some(isAccount) ? findings.filter(isAccount) : [];
   const accountKinds = [...new Set(accounts.map(({ kind }) => kind))];
   // The findings' own policies have been read for their dangers. An account may have its roles anywhere.
-  const holders = accounts.length === 0 ? findings : [{ kind: folderKind.kind, id: place }, ...lives];
+  const policies =
+    accounts.length === 0 ? findings.flatMap(policiesOn) : [...policiesOnFolder(place), ...lives.flatMap(policiesOn)];
   const ids = new Set(lives.map(({ id }) => id));
   const [wholes, credentials, grants] = await Promise.all([
     each(
@@ -61,7 +61,7 @@ export async function furtherUsers(reads: Reads, folder: Folder, due: readonly F
       () => ({ what: 'the federated credentials', usedKinds: accountKinds }),
     ),
     each(
-      holders.flatMap(policiesOn),
+      policies,
       (policy) => grantsOn(policy, reads),
       () => ({ what: 'the grants', usedKinds: accountKinds }),
     ),

@@ -75,6 +75,10 @@ export function policiesOn({ kind, id }: { readonly kind: string; readonly id: s
   return parent === null ? [] : [nameOf(parent)];
 }
 
+export function policiesOnFolder(id: string): readonly string[] {
+  return parentsOf(grantKind()).flatMap(({ kind }) => (isFolder(kind) ? policiesOn({ kind: kind.kind, id }) : []));
+}
+
 /** The policies of the owned resources, of the resources that the stack grants on, and of those that are `named`. */
 function policiesOf(mine: readonly Owned[], named: readonly string[]): readonly Policy[] {
   const policies = new Map<string, Policy>();

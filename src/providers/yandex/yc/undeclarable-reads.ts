@@ -121,6 +121,8 @@ export async function listOther(yc: Yc, kind: OtherKind): Promise<readonly Other
   const [subject, words] = [`The list of ${kind.plural}`, [...kind.command, 'list']];
   requireFolder(yc, subject);
   if (kind === API_KEYS) return await listApiKeys(yc, await accountsOf(yc));
+  if (kind === FEDERATED_CREDENTIALS)
+    return (await together((await accountsOf(yc)).map((account) => listFederatedCredentials(yc, account.id)))).flat();
   const rows = await readRows(yc, words, subject).catch((error: unknown) => {
     if (kind.isClosed && error instanceof YcError && isRefusal(error.failure)) return [];
     throw error;

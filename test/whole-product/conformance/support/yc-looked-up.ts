@@ -98,7 +98,7 @@ export const LOOKED_UP: Readonly<Record<string, readonly string[]>> = {
   'iam access-key delete': ['id'],
   'iam access-key list': ['service-account-id', 'service-account-name', 'limit'],
   'iam api-key list': ['service-account-id', 'service-account-name', 'limit'],
-  'iam workload-identity federated-credential list': ['service-account-id'],
+  'iam workload-identity federated-credential list': ['service-account-id', 'service-account-name', 'limit'],
   'iam key delete': ['id'],
   'iam key list': ['service-account-id', 'service-account-name', 'limit'],
   'iam user-account get': ['id', 'login'],
