@@ -198,7 +198,7 @@ export class Protection {
     if (this.#deletion.ownership.hasTrait(owned, 'inheritsGuard')) return forAll;
     const alone =
       step === undefined
-        ? 'name it in a delete step that has protect: false'
+        ? 'declare it again with protect: false in its own step, apply that, then remove the step'
         : `write protect: false in its own step${andInUse(owned)}${this.#isDeleteStep ? '' : ', and apply that first'}`;
     return sentence`${forAll} To delete it alone, ${alone}. ${NOT_INHERITED}`;
   }

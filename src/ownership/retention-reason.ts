@@ -1,6 +1,7 @@
 import type { Hint } from '../core/command-hints.ts';
 import type { Code } from '../core/diagnostics.ts';
 import type { Owned } from '../core/log/fold.ts';
+import type { UnprotectOffer } from '../core/steps/hold-reasons.ts';
 import type { Phrase } from '../core/steps/reason-phrases.ts';
 import type { User } from './use-graph.ts';
 
@@ -30,6 +31,12 @@ export interface Reason {
   readonly shield?: { readonly container: Owned; readonly guard: string | null };
   /** Reasons that would keep the resource once this one has ended. Only hints name them. */
   readonly further?: readonly Reason[];
+  /** What `unprotect` would do: free it by an entry of its own, or by others' entries, or not suffice. Only for hints. */
+  readonly withConsent?:
+    | { readonly kind: 'offered'; readonly offer: UnprotectOffer }
+    | { readonly kind: 'follows' }
+    | { readonly kind: 'stays'; readonly reason: Reason }
+    | undefined;
 }
 
 /** The code of the diagnostic that has a reason's own hint. */

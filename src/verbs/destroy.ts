@@ -16,11 +16,12 @@ import { useGraph } from '../ownership/use-graph.ts';
 import type { Planning } from '../plan/context.ts';
 import { liveStepsOf, readAsDeclared } from '../plan/decide/read-without-planning.ts';
 import { declaredAlong } from '../plan/declared/in-cascading-deletes.ts';
-import { type DeletionPlan, planDeletions, verdictOf } from '../plan/deletion/deletion-planner.ts';
+import { type DeletionPlan, verdictOf } from '../plan/deletion/deletion-planner.ts';
 import { resolveInterruptedCreates } from '../plan/deletion/interrupted-creates.ts';
 import { endOfUse } from '../plan/deletion/remaining-users.ts';
-import { furtherGuards, notPruned } from '../plan/deletion/undeclared-delete-steps.ts';
+import { furtherGuards, notPruned, wayByConsent } from '../plan/deletion/undeclared-delete-steps.ts';
 import { entriesThatDontHelp, listedInUnprotect } from '../plan/deletion/unprotect-entries.ts';
+import { offerIn, planWithOffers } from '../plan/deletion/unprotect-offers.ts';
 import { followsEphemeralStack } from '../plan/ephemeral.ts';
 import type { IntendedVerdict, PreparedStep } from '../plan/prepare/link-steps.ts';
 import type { Prepared } from '../plan/prepare/prepare.ts';
@@ -135,7 +136,7 @@ async function planTeardowns(planning: Planning, all: Teardowns, leftovers: Left
     found: prepared.options.includeFound ? 'delete' : 'keep',
   };
   const read = ownedReader(ownership, readers, sessionOf, openIntents);
-  const plan = await planDeletions(deletion, underBothNames(planning, all, read));
+  const plan = await planWithOffers(planning, deletion, underBothNames(planning, all, read));
   return { plan, warnings: entriesThatDontHelp(planning, deletion) };
 }
 
@@ -184,7 +185,7 @@ function judge(planning: Planning, one: Teardown, findings: Findings): Pick<Tear
   if (outcome?.kind === 'keep') {
     const { why, kind } = outcome.reason;
     const remark = remarkOn(planning, one, outcome.reason);
-    const held = { reason: 'retained', why, isProtected: kind === 'protected' } as const;
+    const held = { reason: 'retained', why, isProtected: kind === 'protected', ...offerIn(outcome.reason) } as const;
     return { held, verdict: { kind: 'kept', ...(remark && { why: remark }) } };
   }
   if (one.verdict !== null) return { verdict: one.verdict };
@@ -208,7 +209,12 @@ function remarkOn(planning: Planning, one: Teardown, kept: Reason): Diagnostic |
     });
   }
   const further = kept.kind === 'protected' ? furtherGuards(kept, planning, item) : '';
+  const byConsent = wayByConsent(kept, planning, item);
   // The report's end says how to lift a plain protection.
+  if (byConsent !== null)
+    return further === '' && kept.withConsent?.kind !== 'stays'
+      ? undefined
+      : diagnostic('PROTECTED', byConsent, { severity: 'warning' });
   if (further !== '') {
     const way = kept.hint ?? 'To delete it, first apply protect: false to its step.';
     return diagnostic('PROTECTED', sentence`${way}${further}`, { severity: 'warning' });
@@ -287,7 +293,10 @@ function isLeft({ item, owned }: Teardown): boolean {
 }
 
 function unowned({ item, tombstone }: Teardown): IntendedVerdict {
-  const hint = 'Adopt it first, or delete it with an explicit delete step.';
+  // A delete step would waive the protection too.
+  const { protectedByDefault, holdsData } = item.catalogue.traitsOf(item.spec.resourceType);
+  const hint =
+    protectedByDefault || holdsData ? 'Adopt it first.' : 'Adopt it first, or delete it with an explicit delete step.';
   const why = notOurs(item, 'the log does not show that this stack created or adopted it', hint);
   return { kind: 'unowned', why, wasOurs: tombstone !== null };
 }

@@ -35,10 +35,17 @@ describe("Google's deletion protection", () => {
     expect(said).toContain('kept with db/instance, which is protected');
   });
 
-  it("lets the hint's delete step end the hold of an older fact", async () => {
+  it("lets the hint's step end the hold of an older fact", async () => {
     const cloud = await openProjectWith([instance(), database(FREE)]);
     ageFacts(cloud);
-    expect((await remove(cloud, 'prune')).said).toContain('name it in a delete step that has protect: false');
+    expect((await remove(cloud, 'prune')).said).toContain('declare it again with protect: false in its own step');
+    await applySteps(cloud, [instance(), database(FREE)]);
+    expect((await remove(cloud, 'prune')).sent).toEqual(['orders']);
+  });
+
+  it('lets a delete step with protect: false end the hold of an older fact', async () => {
+    const cloud = await openProjectWith([instance(), database(FREE)]);
+    ageFacts(cloud);
     expect((await remove(cloud, 'prune', [database(FREE, 'delete')])).sent).toEqual(['orders']);
   });
 

@@ -163,7 +163,7 @@ export const REFUSALS = {
   ),
   MAYBE_RENAMED: warn(
     'Was it renamed?',
-    "The step now gives another name or parent than at your last apply, as when you edit a folder's display name. So the plan creates a new, empty resource. You may have meant to rename or move the old one.",
+    "The step now gives another name or parent than at your last apply, as when you edit a folder's display name. Or you have renamed both a Yandex resource and its step. So the plan creates a new, empty resource. You may have meant to rename or move the old one.",
   ),
   FORMER_RESOURCE: warn(
     'A former resource of this step stays',

@@ -415,6 +415,8 @@ export interface ResourceTraits {
    * The resource is a data store, such as a dataset. As long as it is kept from deletion, its contents are kept too.
    */
   readonly holdsData: boolean;
+  /** Any data store but one of files or images, such as a disk or a bucket. Only hints tell the two apart. */
+  readonly isDatabaseOrSecret?: boolean;
   /** A plan shows the resource's deletion as the danger `data-loss`. Unlike `holdsData`, this gives no protection. */
   readonly losesData: boolean;
   /** A delete only schedules the destruction of its data. Until then, a read warns with `DESTRUCTION_SCHEDULED`. */
@@ -562,6 +564,8 @@ export interface Words {
   readonly placeKeys?: readonly PlaceKey[];
   /** The warnings about deleting such a resource are not about data, so they don't make the delete a `data-loss`. */
   readonly hasNoData?: boolean;
+  /** What is lost with such a resource, if "its data" says too little. */
+  readonly loss?: string | undefined;
   /**
    * The words after the noun, in which `{field}` stands for a desired value: `of {role}`. Default: the id and the name.
    */

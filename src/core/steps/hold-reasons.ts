@@ -5,11 +5,26 @@ import { keeperIn, mentions, type Phrase, phrase, phraseSentence } from './reaso
 
 type PlainHold = { readonly reason: 'dry_run' | 'report' | 'adopt' | 'excluded' | 'no_auth' | 'protected' };
 
+/** An entry of `unprotect` that would end a hold, together with the plan's other offers. No digest covers it. */
+export interface UnprotectOffer {
+  readonly urn: string;
+  /** The playbook that must list it. */
+  readonly file: string;
+  /** That playbook has the key already. */
+  readonly hasKey: boolean;
+}
+
 /** Why a step's change is shown but not made, although the step is not blocked. */
 export type Hold =
   | PlainHold
   /** A rule of ownership/retention.ts, or of an authoritative step, keeps the resource. */
-  | { readonly reason: 'retained'; readonly why: Phrase; readonly isProtected?: boolean };
+  | {
+      readonly reason: 'retained';
+      readonly why: Phrase;
+      readonly isProtected?: boolean;
+      readonly endsByConsent?: boolean;
+      readonly unprotect?: UnprotectOffer;
+    };
 
 /** A hold as a shown or stored plan has it, with its phrase put into words. */
 export type ShownHold =
@@ -18,6 +33,9 @@ export type ShownHold =
       readonly reason: 'retained';
       readonly text: Hint;
       readonly isProtected?: boolean;
+      /** An entry of `unprotect` ends its protection, so nobody needs to apply `protect: false`. */
+      readonly endsByConsent?: boolean;
+      readonly unprotect?: UnprotectOffer;
       /** The address or URN of the resource that stays, and that contains or needs this one. */
       readonly keeper?: string | undefined;
       /** A group's old machines use the resource until a person updates them. */

@@ -1,18 +1,21 @@
 // What only a replacement can get wrong. Its delete and its create also pass the checks of any other.
 
-import { joinHints, quoteArgument, sentence } from '../../core/command-hints.ts';
-import { type Diagnostic, diagnostic, isError, resourceList } from '../../core/diagnostics.ts';
+import { type Hint, joinHints, quoteArgument, sentence } from '../../core/command-hints.ts';
+import { type Diagnostic, diagnostic, isError, resourceList, shortList } from '../../core/diagnostics.ts';
 import { isMade, type Owned } from '../../core/log/fold.ts';
+import { outermostUse } from '../../core/steps/address.ts';
 import { failureOf } from '../../core/steps/readiness.ts';
 import { phraseSentence } from '../../core/steps/reason-phrases.ts';
 import { displayObject, type Json, jsonEquals, objectOf, referencesIn } from '../../core/values/value.ts';
 import { coOwnersOf } from '../../ownership/claims.ts';
+import { isFreedByConsent } from '../../ownership/consent.ts';
 import { type LiveResources, liveFields, readLiveGuards } from '../../ownership/live-protection.ts';
 import type { Placed } from '../../ownership/resource-index.ts';
 import { codeOf, type Reason } from '../../ownership/retention-reason.ts';
 import { stepNameOf } from '../../ownership/target-selection.ts';
 import { useGraph } from '../../ownership/use-graph.ts';
 import type { PlanContext } from '../context.ts';
+import { hasImmutableEdit } from '../decide/immutable-edit.ts';
 import { readAsDeclared } from '../decide/read-without-planning.ts';
 import { declaredAlong } from '../declared/in-cascading-deletes.ts';
 import { declaredElsewhere } from '../declared/in-own-stack.ts';
@@ -136,7 +139,11 @@ async function whyRetained(context: PlanContext, run: StepRun, owned: Owned, liv
     return [diagnostic('NOT_OURS', detail, { hint })];
   }
   if (reason.kind === 'needed')
-    return [diagnostic('NOT_REPLACEABLE', detail, { hint: sentence`It is ${text}. ${renameHint(run)}` })];
+    return [diagnostic('NOT_REPLACEABLE', detail, { hint: sentence`It is ${text}. ${renameHint(context, run)}` })];
+  const isDefault = reason.kind === 'protected' && !step.isProtected;
+  const way =
+    isDefault && isFreedByConsent(ownership, owned, run.live?.resource) ? wayPastDefault(context, run, owned) : null;
+  if (way !== null) return [diagnostic('PROTECTED', detail, { hint: way, hasCompleteHint: true })];
   const undoing = Object.keys(run.live?.change.diff ?? {}).length === 0 ? '' : 'undo this edit and ';
   const hint = `${address} is protected. To replace it, ${undoing}apply protect: false first.${then}`;
   const container = ' Its container needs no change, and stays protected.';
@@ -148,16 +155,57 @@ async function whyRetained(context: PlanContext, run: StepRun, owned: Owned, liv
   ];
 }
 
+/**
+ * The edit that gets a step past its default protection in one plan. Only a machine is offered `protect: false`: any
+ * other resource's data is worth a successor beside it. Null for a machine whose step the user can't edit.
+ */
+function wayPastDefault(context: PlanContext, run: StepRun, owned: Owned): Hint | null {
+  const { address, item, ownership, deletion } = run;
+  if (!ownership.hasTrait(owned, 'takesOthersAlong'))
+    return `${address} holds data, so it is protected. ${renameHint(context, run)} The old one stays until you delete it.`;
+  if (item.step.module?.isShipped) return null;
+  const isAsked = deletion !== null;
+  const isByEdit = !isAsked && hasImmutableEdit(run);
+  const use = outermostUse(address);
+  const keys = `${isByEdit ? 'replace: true and ' : ''}protect: false to the step`;
+  const inUse = use === null ? '' : `, and protect: false to ${use}, which uses its module`;
+  const flags = [
+    ...(isAsked || isByEdit ? [] : [`--replace ${quoteArgument(address)}`]),
+    ...(isMade(owned) || context.prepared.options.includeFound ? [] : ['--include-found']),
+  ];
+  const planning = flags.length === 0 ? '' : `, and plan with ${flags.join(' ')}`;
+  return `${address} is protected. To replace it, add ${keys}${inUse}${planning}. You lose ${item.spec.words?.loss ?? 'its data'}.`;
+}
+
+/** Where a user writes a key for the step. A shipped module is no file of theirs. */
+export function placeOfKeys({ step }: PreparedStep): string {
+  return step.module?.isShipped ? `${outermostUse(step.address)}, for all the steps of its module` : 'the step';
+}
+
 /** Where the logical id ties a step to its resource, another name alone would rename the old resource. */
 export function anotherName({ catalogue }: PreparedStep): string {
   return catalogue.labels === null ? 'another name' : 'another name and logical_id';
 }
 
-function renameHint(run: StepRun): string {
+function renameHint({ prepared }: PlanContext, run: StepRun): string {
   const warmUp = warmUpOf(run);
   const another = anotherName(run.item);
-  if (warmUp === null) return `To create the new resource first, give it ${another}, and use --prune.`;
-  return `Give the new resource ${another}. ${warmUp.reason} ${adviseBoth(warmUp)}`;
+  if (warmUp !== null) return `Give the new resource ${another}. ${warmUp.reason} ${adviseBoth(warmUp)}`;
+  const tied = [...prepared.declared.values()].filter((item) => isTiedTo(item, run)).map(({ step }) => step.address);
+  const replacing = tied.length === 0 ? '' : `, and add replace: true to ${shortList(tied)}`;
+  const pruning = prepared.playbook.prune ? '' : ', and use --prune';
+  return `To create the new resource first, give it ${another}${replacing}${pruning}.`;
+}
+
+/** Whether the step takes a result of `run` in an immutable field, so that only a replacement follows a successor. */
+function isTiedTo({ step, spec, declaration, catalogue }: PreparedStep, run: StepRun): boolean {
+  const traits = catalogue.traitsOf(spec.resourceType);
+  // `replace: true` does nothing for a grant, and a data store's protection would block it.
+  if (spec.kind !== 'ensure' || step.replace === true || traits.isGrant || traits.holdsData) return false;
+  return Object.entries(declaration.desired).some(
+    ([field, value]) =>
+      declaration.fields[field] === 'fixed' && referencesIn(value).some(({ address }) => address === run.address),
+  );
 }
 
 /**
@@ -189,7 +237,9 @@ function whyNeeded(
   const names = resourceList([...new Set(users.map(({ step, urn }) => step ?? urn))]);
   const detail = sentence`Other resources are inside it or use it: ${resourceList([...new Set(users.map(({ urn }) => urn))])}.`;
   if (!ownership.hasTrait(owned, 'isTemplate'))
-    return [diagnostic('NOT_REPLACEABLE', detail, { hint: sentence`It is needed by ${names}. ${renameHint(run)}` })];
+    return [
+      diagnostic('NOT_REPLACEABLE', detail, { hint: sentence`It is needed by ${names}. ${renameHint(context, run)}` }),
+    ];
   const follows = ({ step }: Dependant) =>
     referencesIn(context.prepared.declared.get(step ?? '')?.declaration.desired ?? null).some(
       ({ address }) => address === run.address,

@@ -8,6 +8,7 @@ import { reasonSentence } from '../../core/steps/hold-reasons.ts';
 import type { PlanContext } from '../context.ts';
 import { isPruning } from '../declared/undeclared-resources.ts';
 import { losesData, pruneAlone } from '../deletion/delete-first.ts';
+import { lineToKeep } from '../deletion/rename-suggestions.ts';
 import { graphOf } from '../graph/edges.ts';
 import type { StepGraph } from '../graph/step-graph.ts';
 import type { StepRun } from '../step-run.ts';
@@ -93,11 +94,11 @@ function whyNotPruned({ prepared, ownership }: PlanContext, { taker, holder }: H
   if (owned === undefined) return [noStep, 'Apply the step that gives it up first, or in the same plan.'];
   if (ownership.isProtectedInLog(owned))
     return ['is protected', 'Declare its step again, and apply it with protect: false.'];
-  if (ownership.hasTrait(owned, 'losesData'))
-    return [
-      LOSES_DATA,
-      advice`Save the data, and delete it in a plan of its own: ${pruneAlone([owned.urn], prepared.options)}`,
-    ];
+  if (ownership.hasTrait(owned, 'losesData')) {
+    const line = taker.change === 'create' ? lineToKeep(taker.item, owned, taker.desired) : null;
+    const save = line === null ? 'Save' : `To rename it in place, add ${line} to this step. Otherwise save`;
+    return [LOSES_DATA, advice`${save} the data, and delete it first: ${pruneAlone([owned.urn], prepared.options)}`];
+  }
   return isPruning(prepared, owned)
     ? null
     : [noStep, 'If no playbook declares it any more, plan with --prune, which deletes it first.'];

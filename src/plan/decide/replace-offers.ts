@@ -1,14 +1,16 @@
-// The one place that offers `--replace`. A provider or a check only marks a diagnostic with `replaceLead`. Where the
-// replacement would be refused, the hint gets the way past that refusal instead.
+// The one place that offers a replacement: `replace: true` where that would do, and `--replace`. A provider or a check
+// only marks a diagnostic with `replaceLead`. Where the replacement would be refused, the hint gets the way past that
+// refusal instead.
 
 import { distinctHints, type Hint, hinted, hintOf, joinHints, quoteArgument } from '../../core/command-hints.ts';
 import { type Diagnostic, detailOf, isError } from '../../core/diagnostics.ts';
 import { KEEP_LIVE_VALUE } from '../checks/live-checks.ts';
-import { insteadOfReplacement, knownRefusals } from '../checks/replacement.ts';
+import { insteadOfReplacement, knownRefusals, placeOfKeys } from '../checks/replacement.ts';
 import type { PlanContext } from '../context.ts';
 import { adviseBoth, warmUpOf } from '../deletion/successor-warm-up.ts';
 import { isConverging } from '../prepare/prepare.ts';
 import { StepRun } from '../step-run.ts';
+import { hasImmutableEdit } from './immutable-edit.ts';
 import { planStep } from './plan-step.ts';
 import { isReplaceable, ownedToReplace, planDeleteOfOld, wantsReplacement } from './replacement.ts';
 import { improveHints } from './set-decision.ts';
@@ -43,9 +45,21 @@ function hintWith({ hints, sort }: Ways, run: StepRun, found: Diagnostic): Hint 
       ? { complete: [], bare: [need], instead: [own] }
       : { complete: [own], bare: [own, REFUSED], instead: [own] };
   if (hints.length > 0) return joinHints([...leads[sort], ...hints], ' ');
-  const offer = `${found.replaceLead} plan with --replace ${quoteArgument(run.address)} to delete the resource and create it again.`;
   const warmUp = warmUpOf(run);
-  return joinHints([own, offer, ...(warmUp === null ? [] : [warmUp.reason, adviseBoth(warmUp)])], ' ');
+  const downtime = warmUp === null ? [] : [warmUp.reason, adviseBoth(warmUp)];
+  return joinHints([...offersAfter(own, run, found), ...downtime], ' ');
+}
+
+/** A pipeline passes no flag, so the edit comes before it. */
+function offersAfter(own: Hint, run: StepRun, { replaceLead }: Diagnostic): readonly Hint[] {
+  const flag = `plan with --replace ${quoteArgument(run.address)}`;
+  if (!hasImmutableEdit(run)) return [own, `${replaceLead} ${flag} to delete the resource and create it again.`];
+  const { ownership, item } = run;
+  const hasData = ownership.hasTrait(item.spec, 'losesData') || ownership.hasTrait(item.spec, 'holdsData');
+  const edit = `replace: true to ${placeOfKeys(item)}, to delete the resource and create it again${hasData ? ', without its data' : ''}.`;
+  return own === KEEP_LIVE_VALUE
+    ? [`Add ${edit}`, `Or ${flag} to do so once. Otherwise keep the live value.`]
+    : [own, `${replaceLead} add ${edit}`, `Or ${flag} to do so once.`];
 }
 
 async function waysPastRefusals(context: PlanContext, run: StepRun): Promise<Ways> {

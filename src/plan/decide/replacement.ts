@@ -1,11 +1,8 @@
 import { advice, hinted, infra, PLAYBOOK, quoteArgument } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, throwErrors } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
-import { isHidden } from '../../core/values/redaction-marks.ts';
-import { displayObject, isJsonObject, type Json, jsonEquals, objectOf } from '../../core/values/value.ts';
 import { Containment } from '../../ownership/containment.ts';
 import { namesakeOf } from '../../ownership/resource-index.ts';
-import { fieldsTakingNewNames } from '../checks/renamed-source.ts';
 import { hasProtect, insteadOfReplacement, isAbout } from '../checks/replacement.ts';
 import type { PlanContext } from '../context.ts';
 import { hasMovedHere } from '../declared/moved-between-stacks.ts';
@@ -15,6 +12,7 @@ import { isConverging, type Prepared } from '../prepare/prepare.ts';
 import { isNamed, unknownTargets } from '../prepare/selection.ts';
 import { StepRun } from '../step-run.ts';
 import type { Replacement } from './decide.ts';
+import { hasImmutableEdit } from './immutable-edit.ts';
 import { planStep } from './plan-step.ts';
 import { editedReplacingFields } from './replace-on.ts';
 
@@ -54,27 +52,7 @@ export function wantsReplacement(
   if (!isConverging(prepared) || alreadyWritten?.has(run.address)) return false;
   if (prepared.options.replaces?.some((word) => isNamed(item, word))) return true;
   if (editedReplacingFields(run, live).length > 0) return true;
-  if (item.step.replace !== true) return false;
-  return live.change.fixed.some((path) => isEdited(run, path)) || fieldsTakingNewNames(run).length > 0;
-}
-
-/**
- * Whether the playbook has changed the value at `path` since the last apply. `replace: true` acts only on such edits. A
- * difference with another cause, such as the cloud's normalisation, would come back after every replacement.
- */
-function isEdited(run: StepRun, path: string): boolean {
-  let before: Json | undefined = run.recorded;
-  let now: Json | undefined = displayObject(run.desired);
-  for (const key of path.split(/[.[]/)) {
-    if (!isJsonObject(before) || !isJsonObject(now) || !(key in before || key in now)) break;
-    before = before[key];
-    now = now[key];
-  }
-  if (!isHidden(now)) return !jsonEquals(before, now);
-  // The log never has a secret's value, so it can't be compared. The playbook changes a secret by a new revision or
-  // source, and those fields are in the diff.
-  const [recorded, desired] = [objectOf(run.recorded), displayObject(run.desired)];
-  return Object.keys(run.diff).some((field) => !jsonEquals(recorded[field], desired[field] ?? null));
+  return item.step.replace === true && hasImmutableEdit(run);
 }
 
 /**

@@ -99,7 +99,7 @@ function whyNeeded(stack: string, users: readonly string[], own: ReadonlySet<str
   const outside = users.find((user) => !own.has(user));
   const hint =
     outside === undefined
-      ? 'This plan keeps those resources, and says why. For a protected one, first apply protect: false.'
+      ? 'This plan keeps those resources, and says why, and how to delete them.'
       : advice`Destroy ${outside} first: ${infra('destroy', '--stack', outside)}`;
   return diagnostic('STACK_NEEDED', `Stack ${stack} is needed by ${who} resources.`, { hint });
 }

@@ -30,11 +30,12 @@ import { isConverging, type Prepared } from '../prepare/prepare.ts';
 import type { StepRun } from '../step-run.ts';
 import { declaredUsers } from './declared-users.ts';
 import { pruneAlone } from './delete-first.ts';
-import { enterCandidates, type Outcome, planDeletions, verdictOf } from './deletion-planner.ts';
+import { enterCandidates, type Outcome, verdictOf } from './deletion-planner.ts';
 import { uniqueName } from './freed-names-and-contents.ts';
 import { TakenAlong } from './taken-along.ts';
 import { AFTER_DEFERRAL, notPruned, removalsOf } from './undeclared-delete-steps.ts';
 import { entriesThatDontHelp, listedInUnprotect } from './unprotect-entries.ts';
+import { offerIn, planWithOffers } from './unprotect-offers.ts';
 
 /**
  * Makes the steps of `--prune`: a delete step for each resource in `undeclared.selected`, with users and contents
@@ -69,7 +70,8 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
   await enterCandidates({ ownership, graph, candidates }, read);
   const live = await readLiveGuards(ownership, readers, context.sessionOf);
   const along = new TakenAlong(ownership, planned);
-  const { outcomes, gone, order, staysPublic } = await planDeletions(
+  const { outcomes, gone, order, staysPublic } = await planWithOffers(
+    within,
     {
       way: 'prune',
       ownership,
@@ -318,7 +320,7 @@ function placeAfterApply({ item: { spec, declaration }, urn, address, desired }:
 }
 
 function keptStep(item: PreparedStep, reason: Reason, why: Diagnostic): PreparedStep {
-  return { ...item, held: { reason: 'retained', why: reason.why }, verdict: { kind: 'kept', why } };
+  return { ...item, held: { reason: 'retained', why: reason.why, ...offerIn(reason) }, verdict: { kind: 'kept', why } };
 }
 
 /**

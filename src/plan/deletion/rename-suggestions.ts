@@ -1,14 +1,26 @@
-// Notices when a step's new resource may be its old resource under another name, and suggests the `was:` line.
+// Notices when a step's new resource may be its old resource under another name, and suggests the line that keeps it:
+// `was:`, or `logical_id:`.
 
 import { mention, sentence } from '../../core/command-hints.ts';
 import { diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
-import type { Owned } from '../../core/log/fold.ts';
+import { type Owned, stackName } from '../../core/log/fold.ts';
+import { withoutKeys } from '../../core/steps/address.ts';
 import { localAddress } from '../../core/steps/step.ts';
-import { displayObject, type Json, objectOf } from '../../core/values/value.ts';
+import {
+  display,
+  displayObject,
+  isKnown,
+  type Json,
+  jsonEquals,
+  objectOf,
+  onceWeakly,
+  textAt,
+} from '../../core/values/value.ts';
 import { stepNameOf } from '../../ownership/target-selection.ts';
+import type { Planning } from '../context.ts';
 import { playbookOf } from '../declared/undeclared-resources.ts';
-import { fullStepName } from '../prepare/link-steps.ts';
+import { fullStepName, type PreparedStep } from '../prepare/link-steps.ts';
 import type { Prepared } from '../prepare/prepare.ts';
 import type { StepRun } from '../step-run.ts';
 
@@ -39,6 +51,71 @@ export function askAboutRenames(prepared: Prepared, planned: readonly StepRun[],
       const hint = `To keep it, add this line to the step's input${alone}:\n${line}`;
       step.note(diagnostic('MAYBE_RENAMED', detail, { hint }));
     }
+  }
+}
+
+type Run = Pick<Planning, 'prepared' | 'ownership'>;
+
+/** Whether a step may have been meant for the undeclared `owned`: its former step, or a new one in that step's place. */
+export function mayBeRenamed(run: Run, owned: Owned): boolean {
+  return hasStep(run.prepared, owned) || renamedStepOf(run, owned) !== undefined;
+}
+
+const authorsIn = onceWeakly(
+  ({ declared }: Prepared) =>
+    new Set(
+      [...declared.values()]
+        .filter(({ spec }) => spec.kind !== 'read')
+        .map(({ stack, playbook, step }) => `${stackName(stack)} ${playbook}/${localAddress(step)}`),
+    ),
+);
+
+/** Whether the playbook still has the step that once declared `owned`. */
+export function hasStep(prepared: Prepared, { stack, playbook, step }: Owned): boolean {
+  return authorsIn(prepared).has(`${stack} ${playbook}/${step}`);
+}
+
+const labelledSteps = onceWeakly(({ declared }: Prepared) =>
+  groupBy(
+    [...declared.values()].filter(({ spec, catalogue }) => spec.kind === 'ensure' && catalogue.labels !== null),
+    ({ stack, spec }) => `${stackName(stack)} ${spec.provider} ${spec.resourceType}`,
+  ),
+);
+
+/** The only new step of its kind that `logical_id` would tie to `owned`, whose own step is gone. */
+export function renamedStepOf({ prepared, ownership }: Run, owned: Owned): PreparedStep | undefined {
+  if (hasStep(prepared, owned)) return undefined;
+  const alike = labelledSteps(prepared).get(`${owned.stack} ${owned.provider} ${owned.resourceType}`) ?? [];
+  const [only, ...others] = alike.filter(({ declaration }) => ownership.entryOf(declaration.urn ?? '') === null);
+  return only !== undefined && others.length === 0 && lineToKeep(only, owned) !== null ? only : undefined;
+}
+
+/** The `logical_id:` line with which a step would rename `owned` in place. Null if no such line would. */
+export function lineToKeep(item: PreparedStep, owned: Owned, desired = item.declaration.desired): string | null {
+  const { step, spec, catalogue, declaration } = item;
+  const isOwnStep = withoutKeys(step.address) === step.address && step.module === undefined;
+  if (!isOwnStep || spec.resourceType !== owned.resourceType) return null;
+  const applied = objectOf(owned.lastDesired);
+  const needsNewResource = Object.entries(desired).some(
+    ([field, value]) =>
+      declaration.fields[field] === 'fixed' && isKnown(value) && !jsonEquals(display(value), applied[field]),
+  );
+  if (needsNewResource) return null;
+  if (catalogue.labels === null || catalogue.labels.areApart(declaration.urn ?? '', owned.urn)) return null;
+  const { tool = {} } = catalogue.removalOf(owned.resourceType, owned.urn, owned.lastDesired) ?? {};
+  const id = textAt(tool, 'logical_id');
+  return id === '' ? null : `logical_id: ${yamlText(id)}`;
+}
+
+/** Where a step's address identifies its resource, renaming both step and resource would delete the old data. */
+export function askAboutRenamedSteps(context: Run, planned: readonly StepRun[], undeclared: readonly Owned[]): void {
+  const withData = undeclared.filter((owned) => context.ownership.hasTrait(owned, 'losesData'));
+  for (const [item, [owned, ...others]] of groupBy(withData, (one) => renamedStepOf(context, one))) {
+    const run = item && planned.find(({ address, change }) => address === item.step.address && change === 'create');
+    if (run === undefined || owned === undefined || others.length > 0) continue;
+    const detail = sentence`No step declares ${mention(owned.urn)} any more. If this step is meant to rename it, say so; otherwise a new, empty ${run.item.spec.words?.noun ?? owned.resourceType} is created.`;
+    const hint = `To keep it, add this line to the step, beside input:\n${lineToKeep(run.item, owned)}`;
+    run.note(diagnostic('MAYBE_RENAMED', detail, { hint }));
   }
 }
 

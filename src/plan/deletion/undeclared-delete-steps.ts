@@ -9,8 +9,9 @@ import { outermostUse, withoutKeys } from '../../core/steps/address.ts';
 import { mentions, type Phrase, phrase, phraseSentence } from '../../core/steps/reason-phrases.ts';
 import { agreeOnService, leadToDifferentServers } from '../../core/steps/service-short-names.ts';
 import { localAddress, type Step } from '../../core/steps/step.ts';
-import { jsonEquals, once, onceWeakly } from '../../core/values/value.ts';
+import { jsonEquals, once } from '../../core/values/value.ts';
 import { coOwnersOf } from '../../ownership/claims.ts';
+import { lastingProtectionOf } from '../../ownership/consent.ts';
 import { resolveAliases } from '../../ownership/project-number-aliases.ts';
 import { liftingEdit } from '../../ownership/protection.ts';
 import type { Ownership } from '../../ownership/resource-index.ts';
@@ -24,6 +25,7 @@ import { linkRemovals, type Removal } from '../prepare/delete-steps.ts';
 import { type PreparedStep, reconcileOf } from '../prepare/link-steps.ts';
 import { isConverging, type Prepared, targetsOfStep } from '../prepare/prepare.ts';
 import { endOfRollout, endOfUse } from './remaining-users.ts';
+import { hasStep, lineToKeep, renamedStepOf } from './rename-suggestions.ts';
 
 /**
  * Makes a delete step for each resource in `undeclared.selected`, without ordering the steps. A resource that no action
@@ -169,7 +171,7 @@ async function findAliases(context: Planning, pruned: readonly Removal[], declar
   return { ownership, doubtful: pruned.filter(isDoubtful) };
 }
 
-const UNPIN = advice`Send all traffic to the latest revision and drop the tags of earlier ones, apply that, then prune again: \`${infra('plan', PLAYBOOK, '--prune')}\`. Or use a delete step.`;
+const UNPIN = advice`Send all traffic to the latest revision and drop the tags of earlier ones, apply that, then prune again: \`${infra('plan', PLAYBOOK, '--prune')}\`.`;
 export const AFTER_DEFERRAL = advice`Apply this plan, and then the next one, which has that stack: ${infra('plan', PLAYBOOK, '--prune')}`;
 const AFTER_UPDATE = advice`Apply that update first, or in the same plan: ${infra('plan', PLAYBOOK, '--prune')}`;
 const NOT_OURS = 'Not deleted: it existed before this stack.';
@@ -183,11 +185,15 @@ export function notPruned(context: Planning, item: PreparedStep, reason: Reason,
   const { ownership } = context;
   const { kind, why } = reason;
   const { address, source } = item.step;
-  const release = handOverHint(ownership, address, whyUndeletable) ?? ownHint(reason, context, item);
+  const byConsent = wayByConsent(reason, context, item);
+  const release =
+    handOverHint(ownership, address, whyUndeletable) ??
+    (byConsent === null ? ownHint(reason, context, item) : undefined);
   const way =
     wayForFormer(reason, context, item) ??
     release ??
-    (mentions(why, 'user_pinned') ? UNPIN : hintToDelete(reason, context, item)) ??
+    (byConsent && advice`${byConsent} To keep it unmanaged: ${infra('forget', address)}`) ??
+    (mentions(why, 'user_pinned') ? hintToUnpin(ownership, item) : hintToDelete(reason, context, item)) ??
     null;
   const lasting = kind === 'protected' && release === undefined ? whyNotDisposable(ownership, item) : '';
   const naming = whyUndeletable?.key === 'no_playbook_named' ? `${NAME_PLAYBOOKS} playbooks: [${source.file}]` : null;
@@ -229,31 +235,57 @@ function afterProtection(reason: Reason, context: Planning, item: PreparedStep):
   return advice`${furtherGuards(reason, context, item)} To keep it unmanaged: ${infra('forget', item.step.address)}`;
 }
 
-/** The usual hints ask for an edit of the resource's step. If that now means another resource, they would expose it. */
+const LIST_IT = 'list its URN under unprotect';
+
+/** The way past a protection that consent ends. Null for any other reason. */
+export function wayByConsent(reason: Reason, context: Planning, item: PreparedStep): Hint | null {
+  const { kind, further = [], withConsent } = reason;
+  if (withConsent === undefined) return null;
+  if (withConsent.kind === 'follows')
+    return 'It is deleted too, once you add the unprotect block that this plan prints.';
+  const guards = furtherGuards(reason, context, item);
+  if (withConsent.kind === 'offered')
+    return sentence`To delete it, ${LIST_IT} in ${withConsent.offer.file}, as the end of this plan shows.${guards}`;
+  if (kind !== 'protected') return null;
+  const { reason: next } = withConsent;
+  const isTold = further.some((one) => one.kind === next.kind);
+  const rest = isTold ? '' : sentence` That alone is not enough, as it would still stay: ${phraseSentence(next.why)}.`;
+  return sentence`To delete it, ${LIST_IT}.${rest}${guards}`;
+}
+
+/** If a step may have been meant for the resource, the first remedy is to keep it. Its step must not be unprotected. */
 function wayForFormer(reason: Reason, context: Planning, item: PreparedStep): Hint | null {
   const { kind, why } = reason;
   const { ownership, prepared } = context;
   const isOfProtection = kind === 'protected' || kind === 'contained' || mentions(why, 'takes_protected_along');
   const owned = ownership.entryOf(item.step.address, item.stack);
-  if (!isOfProtection || owned === null || !hasStep(prepared, owned)) return null;
-  const guard = ownership.guardOf(owned);
-  const id = item.catalogue.labels === null ? '' : ' its former folder and logical_id, and';
-  const subject = kind === 'needed' ? 'the protected resource that it would take along' : 'it';
+  if (!isOfProtection || owned === null) return null;
+  const renamed = renamedStepOf(context, owned);
+  if (renamed === undefined && !hasStep(prepared, owned)) return null;
+  const former = item.catalogue.labels === null ? 'name and place' : 'folder and logical_id';
   // Without the key, a short report can fold the elements of a loop.
-  return advice`Step ${withoutKeys(owned.step ?? '')} now means another resource, so leave that step as it is. To delete the old ${mention(owned.urn)}, declare ${subject} in a new step with${id} protect: false${guard === null ? '' : ` and ${guard} off`}, apply that, then remove the new step.${furtherGuards(reason, context, item)} To keep it unmanaged: ${infra('forget', owned.urn)}`;
+  const keep =
+    renamed === undefined
+      ? sentence`Step ${withoutKeys(owned.step ?? '')} now means another resource. To keep ${mention(owned.urn)}, give the step its former ${former} again.`
+      : `To rename it in place, add ${lineToKeep(renamed, owned)} to the step ${renamed.step.address}.`;
+  const remove = wayByConsent(reason, context, item) ?? wayToDeleteFormer(reason, context, item, owned);
+  return advice`${keep} ${remove} To keep it unmanaged: ${infra('forget', owned.urn)}`;
 }
 
-const authorsIn = onceWeakly(
-  ({ declared }: Prepared) =>
-    new Set(
-      [...declared.values()]
-        .filter(({ spec }) => spec.kind !== 'read')
-        .map(({ stack, playbook, step }) => `${stackName(stack)} ${playbook}/${localAddress(step)}`),
-    ),
-);
+function wayToDeleteFormer(reason: Reason, context: Planning, item: PreparedStep, owned: Owned): Hint {
+  const { ownership } = context;
+  const guard = ownership.guardOf(owned);
+  const id = item.catalogue.labels === null ? '' : ' its former folder and logical_id';
+  if (reason.kind !== 'needed' && lastingProtectionOf(ownership, owned) === null && ownership.holdsData(owned))
+    return `To move its data, declare it in a further step${id && ` with${id}`}, and remove that step when you are done.`;
+  const subject = reason.kind === 'needed' ? 'the protected resource that it would take along' : 'it';
+  return sentence`To delete it, declare ${subject} in a new step with${id && `${id}, and`} protect: false${guard === null ? '' : ` and ${guard} off`}, apply that, then remove the new step.${furtherGuards(reason, context, item)}`;
+}
 
-function hasStep(prepared: Prepared, { stack, playbook, step }: Owned): boolean {
-  return authorsIn(prepared).has(`${stack} ${playbook}/${step}`);
+/** A delete step would waive the protection too. */
+function hintToUnpin(ownership: Ownership, { step, stack }: PreparedStep): Hint {
+  const owned = ownership.entryOf(step.address, stack);
+  return owned === null || ownership.isProtected(owned) ? UNPIN : advice`${UNPIN} Or use a delete step.`;
 }
 
 function hintToDelete(reason: Reason, context: Planning, item: PreparedStep): Hint | undefined {

@@ -8,7 +8,7 @@ import { movedWithPlaybook } from '../declared/moved-between-stacks.ts';
 import { leaveTogether, releasingAll, undeclaredShares } from '../declared/shared-between-stacks.ts';
 import { findUndeclared, isPruning, withNewStacks } from '../declared/undeclared-resources.ts';
 import { neededDeletes } from '../deletion/remaining-users.ts';
-import { askAboutRenames } from '../deletion/rename-suggestions.ts';
+import { askAboutRenamedSteps, askAboutRenames } from '../deletion/rename-suggestions.ts';
 import { spentEntries } from '../deletion/unprotect-entries.ts';
 import type { PlanDraft } from '../plan-draft.ts';
 import { isConverging } from '../prepare/prepare.ts';
@@ -49,7 +49,9 @@ function resolvedResources(own: readonly StepRun[]) {
 }
 
 export function suggestRenames({ context, own, undeclared }: PlanDraft): void {
-  if (undeclared !== null) askAboutRenames(context.prepared, own, undeclared.all);
+  if (undeclared === null) return;
+  askAboutRenames(context.prepared, own, undeclared.all);
+  askAboutRenamedSteps(context, own, undeclared.all);
 }
 
 export function noteSpentEntries({ context, diagnostics }: PlanDraft): void {

@@ -16,12 +16,13 @@ const PLACE_KEYS: readonly PlaceKey[] = [
  * without.
  */
 export function planWordsFor(kind: ReadDefinition, action: ActionDefinition, book: RuleBook): Words {
-  const { alsoDeletes, breaks, holdsData } = book.ofKind(kind.type).deletion;
+  const { alsoDeletes, breaks, holdsData, takesAlong } = book.ofKind(kind.type).deletion;
   return {
     nameKeys: NAME_KEYS,
     placeKeys: PLACE_KEYS,
     title: action.generic === undefined ? undefined : titleOf(kind, book),
     hasNoData: (alsoDeletes ?? breaks) !== undefined && !holdsData,
+    loss: holdsData ? alsoDeletes : takesAlong?.words,
     ...(action.words ?? { noun: kind.noun, ...(action.kind === 'read' ? {} : kind.words) }),
   };
 }

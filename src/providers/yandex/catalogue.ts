@@ -218,6 +218,8 @@ function traitsOf(resourceType: string): ResourceTraits {
     isProjectWide: false,
     isUpkeep: false,
     holdsData: data === 'protected',
+    // Buckets and registries are the ones that must be empty.
+    isDatabaseOrSecret: data === 'protected' && !mustBeEmpty,
     losesData: data !== 'none',
     isContainer,
     isGrant,

@@ -109,12 +109,12 @@ function withLiveDigest(applied: JsonObject, { labels }: Live): JsonObject {
     : { ...applied, labels: { ...objectOf(applied['labels']), [SPEC_LABEL]: digest } };
 }
 
-const UNDO_OR_REPLACE = { hint: 'Undo the edit.', replaceLead: 'Or' };
+const KEEP_OR_REPLACE = { hint: 'Keep the live value.', replaceLead: 'Or' };
 
 function awaitsReplacement({ kind }: Live): Diagnostic {
   const { noun, hiddenNoun } = kindOf(kind);
   const detail = `This ${noun} was created with another ${hiddenNoun}. The declared one takes effect on a new ${noun} only.`;
-  return diagnostic('ACTION_NEEDED', detail, UNDO_OR_REPLACE);
+  return diagnostic('ACTION_NEEDED', detail, KEEP_OR_REPLACE);
 }
 
 /** The declared sizes that the cloud's autoscaling has left behind. Such a size is only the least one. */
@@ -222,7 +222,7 @@ function refusalOf(fields: readonly Field[], diff: Diff): Diagnostic | null {
     return why ? { field, text: `${fieldKey(field)} ${why}.` } : [];
   });
   if (reasons.length === 0) return null;
-  const ways = reasons.some(({ field }) => field.isReplacedIfRefused) ? UNDO_OR_REPLACE : {};
+  const ways = reasons.some(({ field }) => field.isReplacedIfRefused) ? KEEP_OR_REPLACE : {};
   return diagnostic('UNSUPPORTED', reasons.map(({ text }) => text).join(' '), ways);
 }
 

@@ -10,6 +10,7 @@ import type { Hold } from '../../core/steps/hold-reasons.ts';
 import { escapeText } from '../text.ts';
 import { namedText } from './resource-names.ts';
 import { holdSentence } from './step.ts';
+import { unprotectBlocks } from './unprotect-block.ts';
 import type { Detail, Line } from './view.ts';
 
 interface Stopped {
@@ -122,7 +123,7 @@ const HOLD_REMEDIES: Readonly<Partial<Record<Hold['reason'], string>>> = {
 };
 
 /** Says how to lift the holds that a key of the playbook causes. */
-export function holdRemedies(steps: readonly PlanStep[]): readonly string[] {
+export function holdRemedies(steps: readonly PlanStep[]): readonly Line[] {
   const held = steps.filter(isHeldChange);
   // A prune has a hint of its own, and its former step may now mean another resource.
   const ofSteps = held.filter(({ address }) => !isUrn(address));
@@ -131,6 +132,7 @@ export function holdRemedies(steps: readonly PlanStep[]): readonly string[] {
     ...[...reasons].flatMap((reason) => HOLD_REMEDIES[reason] ?? []),
     ...protectionRemedy(ofSteps),
     ...foundRemedy(ofSteps),
+    ...unprotectBlocks(held),
   ];
 }
 
@@ -142,7 +144,9 @@ function foundRemedy(held: readonly PlanStep[]): readonly string[] {
 function protectionRemedy(held: readonly PlanStep[]): readonly string[] {
   // A resource that the log lacks has no step to apply, and its own warning has the way.
   const kept = held.filter(({ hold, recorded }) =>
-    hold?.reason === 'retained' ? hold.isProtected : hold?.reason === 'protected' && recorded !== null,
+    hold?.reason === 'retained'
+      ? hold.isProtected && !hold.endsByConsent
+      : hold?.reason === 'protected' && recorded !== null,
   );
   const orUse = kept.some(({ address }) => outermostUse(address) !== null)
     ? ', or to the step that uses its module'

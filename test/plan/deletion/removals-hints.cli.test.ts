@@ -3,8 +3,8 @@ import { google, grant, type Step } from '../../support/cloud/playbooks.ts';
 import { openProject, openProjectWith, PROJECT } from '../../support/cloud/resources.ts';
 
 const topic = (tool = {}) => google('topic', 'pubsub.topics.ensure', { name: `${PROJECT}/topics/orders` }, tool);
-const bucket = (tool = {}, location = 'EU') =>
-  google('files', 'storage.buckets.ensure', { name: 'acme-files', project: 'acme-logs', location }, tool);
+const bucket = (tool = {}) =>
+  google('files', 'storage.buckets.ensure', { name: 'acme-files', project: 'acme-logs', location: 'EU' }, tool);
 const subscription = (more = {}) =>
   google('sub', 'pubsub.subscriptions.ensure', {
     name: `${PROJECT}/subscriptions/worker`,
@@ -29,7 +29,7 @@ const saidIn = ({ steps }: Report) =>
 
 test('the first hint for a bucket that is older than its stack names every guard, and the way to keep it', async () => {
   const cloud = await withFound([topic(), bucket()]);
-  const guards = /protect: false.*--include-found.*only if it is empty/;
+  const guards = /unprotect.*--include-found.*only if it is empty/;
   expect(saidIn(await cloud.json('destroy playbook.yaml'))).toMatch(guards);
   cloud.declare([topic()]);
   const said = saidIn(await cloud.json('plan --prune'));
@@ -44,13 +44,13 @@ test('the first hint for a bucket that is older than its stack names every guard
   expect((await cloud.applied('--prune', '--include-found')).summary.deleted).toBe(1);
 });
 
-test("the first hint for the stack's own bucket says that it must be empty, in a destroy and in a replacement", async () => {
+test("the first hint for the stack's own bucket says that it must be empty", async () => {
   const cloud = await openProjectWith([topic({ protect: true }), bucket()]);
-  const guards = /protect: false.*only if it is empty/;
+  const guards = /unprotect.*only if it is empty/;
   // The protected topic has no second guard, and so no warning.
   expect(saidIn(await cloud.json('destroy playbook.yaml')).split('\n')).toEqual([expect.stringMatching(guards)]);
-  cloud.declare([bucket({}, 'US')]);
-  expect(saidIn(await cloud.json('plan'))).toMatch(guards);
+  cloud.declare([topic({ protect: true })]);
+  expect(saidIn(await cloud.json('plan --prune'))).toMatch(guards);
 });
 
 test('the hint for a protected resource names the declared resource that needs it', async () => {

@@ -221,6 +221,13 @@ const WAYS: readonly (readonly [RegExp, Way])[] = [
     },
   ],
   [
+    /list its URN under unprotect/,
+    (person, { step, hint }) => {
+      person.topKeys = { ...person.topKeys, unprotect: [step] };
+      if (hint.includes('--include-found')) person.flags.push('--include-found');
+    },
+  ],
+  [
     /Step (\w+) now means another resource.*in a new step/,
     (person, { words: [step = ''], hint }) => {
       const old = { ...person.applied[step], protect: false, ...(hint.includes('logical_id') && { logical_id: step }) };

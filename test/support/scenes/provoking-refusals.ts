@@ -133,7 +133,7 @@ export function onBothClouds(plain: [Steps, Keys], store: [Steps, Keys], renamin
         person.flags.push('--prune');
       }),
       hints: 1,
-      deletes: ['old'],
+      deletes,
     },
   };
 }

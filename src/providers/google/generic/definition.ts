@@ -30,6 +30,9 @@ import { hasDelete } from './write/in-place-changes.ts';
 import { lockOf } from './write/locks.ts';
 import { plannedRequests } from './write/planned-requests.ts';
 
+/** The data stores of any other service count as databases. */
+const STORES_FILES: readonly string[] = ['artifactregistry', 'compute', 'file', 'storage'];
+
 export interface GenericDefinition extends BuiltKind {
   readonly api: ApiKind;
 }
@@ -103,6 +106,7 @@ function define(api: ApiKind, book: RuleBook): GenericDefinition {
     traits: {
       protectedByDefault: rules.deletion.holdsData === true,
       holdsData: rules.deletion.holdsData === true,
+      isDatabaseOrSecret: rules.deletion.holdsData === true && !STORES_FILES.includes(service),
       canBeGuarded: rules.deletion.guard !== undefined,
       takesOthersAlong: rules.deletion.takesAlong !== undefined,
       hasUnlistedUsers: rules.deletion.refused?.unlistedUsers !== undefined,

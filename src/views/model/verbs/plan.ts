@@ -308,7 +308,7 @@ function heldDestroyLine({ command, steps }: Plan): string | null {
   return `Nothing to destroy: ${holds.length} ${are} held (${why.join('; ')})${hint}.`;
 }
 
-function idleLines(plan: Plan, { names }: Detail): readonly string[] {
+function idleLines(plan: Plan, { names }: Detail): readonly Line[] {
   const held = plan.steps.filter(isHeldChange);
   const first = firstHolds(held);
   const causes = first.length === 0 ? held : first;

@@ -1,0 +1,70 @@
+// The one place that offers `unprotect`. It plans the deletion again as if the entries were there, and offers only those
+// that would get their resources deleted. The report joins them into one block.
+
+import type { UnprotectOffer } from '../../core/steps/hold-reasons.ts';
+import { once } from '../../core/values/value.ts';
+import type { ReadOwned } from '../../ownership/already-deleted.ts';
+import { isFreedByConsent } from '../../ownership/consent.ts';
+import type { Candidate, Deletion } from '../../ownership/deletion-candidates.ts';
+import type { Reason } from '../../ownership/retention-reason.ts';
+import type { Planning } from '../context.ts';
+import { playbookOf } from '../declared/undeclared-resources.ts';
+import { type DeletionPlan, type Outcome, planDeletions } from './deletion-planner.ts';
+import { mayBeRenamed } from './rename-suggestions.ts';
+
+/** Like `planDeletions`. The reason of each kept resource also says what `unprotect` would do for it. */
+export async function planWithOffers(context: Planning, deletion: Deletion, reader: ReadOwned): Promise<DeletionPlan> {
+  const read = once(reader);
+  const plan = await planDeletions(deletion, read);
+  const isKept = ({ name }: Candidate, { outcomes }: DeletionPlan) => outcomes.get(name)?.kind === 'keep';
+  const kept = deletion.candidates.filter((one) => isKept(one, plan));
+  const eligible = new Set(kept.filter((one) => mayBeListed(context, deletion, one)));
+  if (eligible.size === 0) return plan;
+
+  const withEntries = (listed: ReadonlySet<Candidate>) => {
+    const candidates = deletion.candidates.map((one) => (listed.has(one) ? { ...one, hasConsent: true } : one));
+    return planDeletions({ ...deletion, candidates }, read);
+  };
+  const withAll = await withEntries(eligible);
+  let [offered, trial] = [eligible, withAll];
+  // A resource that stays anyway gets no entry. It is then protected again, and may keep further ones.
+  while ([...offered].some((one) => isKept(one, trial))) {
+    offered = new Set([...offered].filter((one) => !isKept(one, trial)));
+    trial = offered.size === 0 ? plan : await withEntries(offered);
+  }
+
+  const prospectOf = (one: Candidate): Reason['withConsent'] => {
+    if (offered.has(one)) return { kind: 'offered', offer: offerFor(context, one) };
+    if (!isKept(one, trial)) return { kind: 'follows' };
+    const anyway = eligible.has(one) ? withAll.outcomes.get(one.name) : undefined;
+    return anyway?.kind === 'keep' ? { kind: 'stays', reason: anyway.reason } : undefined;
+  };
+  const outcomes = new Map<string, Outcome>(plan.outcomes);
+  for (const one of kept) {
+    const [outcome, withConsent] = [outcomes.get(one.name), prospectOf(one)];
+    if (outcome?.kind === 'keep' && withConsent !== undefined)
+      outcomes.set(one.name, { kind: 'keep', reason: { ...outcome.reason, withConsent } });
+  }
+  return { ...plan, outcomes };
+}
+
+function mayBeListed(context: Planning, { ownership, live }: Deletion, candidate: Candidate): boolean {
+  const { owned, step, hasConsent, isForeign } = candidate;
+  // A destroy from the log reads no playbook.
+  if (hasConsent || isForeign || step?.isProtected || context.prepared.playbook.isFromLog) return false;
+  // A mistyped name must not be one pasted block away from the loss of a database.
+  const mayBeTypo = step === undefined && mayBeRenamed(context, owned);
+  if (mayBeTypo && ownership.hasTrait(owned, 'isDatabaseOrSecret')) return false;
+  return isFreedByConsent(ownership, owned, live?.get(ownership.keyOf(owned.urn)));
+}
+
+function offerFor({ prepared }: Planning, { owned }: Candidate): UnprotectOffer {
+  const { path, unprotect = [] } = playbookOf(prepared, owned);
+  return { urn: owned.urn, file: path, hasKey: unprotect.length > 0 };
+}
+
+/** For the hold of a kept resource. */
+export function offerIn({ withConsent }: Reason) {
+  if (withConsent === undefined) return {};
+  return { endsByConsent: true, ...(withConsent.kind === 'offered' && { unprotect: withConsent.offer }) };
+}
