@@ -73,7 +73,7 @@ describe('progress on a terminal', () => {
 
 it.each([
   ['after a question', 0],
-  ['with --confirm', 1],
+  ['with --confirm', 0],
   ['after a failure', 1],
 ])('an apply %s names its stack, and lists the dangers again %i times', async (way, times) => {
   const cloud = await openProject();

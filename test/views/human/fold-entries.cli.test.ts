@@ -107,7 +107,7 @@ describe('the prune of a project with many grants', () => {
   test('names each grant that went with it', async () => {
     const cloud = await retiring(false);
     const digest = (await cloud.plan('--prune')).plan.digest ?? '';
-    const { stdout } = await cloud.run(['apply', 'playbook.yaml', '--prune', '--confirm', digest]);
+    const { stdout } = await cloud.run(['apply', 'playbook.yaml', '--prune', '-v', '--confirm', digest]);
     for (const member of MEMBERS) expect(stdout.replace(/\s+/g, ' ')).toContain(`${member} loses roles/browser`);
   });
 

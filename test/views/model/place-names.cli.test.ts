@@ -38,7 +38,7 @@ workflow:
 ${grant('there', '{{ steps.prod.resource.id }}')}
 ${grant('here', 'b1gexamplefolder0001')}
 `);
-  const { stdout } = await folder.run('apply', '--confirm', (await folder.plan()).digest ?? '');
+  const { stdout } = await folder.run('apply', '-v', '--confirm', (await folder.plan()).digest ?? '');
   const text = stdout.replace(/\s+/g, ' ');
   expect(text).toMatch(/serviceAccount:\w{20} \(deployer\) gains viewer on \w{20} \(production\)/);
   expect(text).toMatch(/on b1gexamplefolder0001 \(\S+\)/);
