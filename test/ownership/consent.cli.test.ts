@@ -187,7 +187,7 @@ describe('unprotect', () => {
     const urns = await urnsOf(cloud, 'secret');
     cloud.declare([bucket(), instance(false), database()]);
     list(cloud, urns);
-    expectExit(await cloud.run(['forget', ...urns]), 0);
+    await cloud.confirm('forget', ...urns);
     expect((await cloud.plan()).plan.diagnostics).toEqual([]);
   });
 
