@@ -10,7 +10,7 @@
 //   instance and orders    deletes both, unless a service still uses one, or one has an applied `protect: true`
 //   the key                keeps the key, and says that the entry does not help
 
-import type { Owned } from '../core/log/fold.ts';
+import { claimsOn, type Owned } from '../core/log/fold.ts';
 import type { Json } from '../core/values/value.ts';
 import type { Ownership } from './resource-index.ts';
 
@@ -28,4 +28,19 @@ export function lastingProtectionOf(ownership: Ownership, owned: Owned, live?: J
 /** Whether the resource has a default protection that consent would end. Another rule, such as a use, may still keep it. */
 export function isFreedByConsent(ownership: Ownership, owned: Owned, live?: Json): boolean {
   return ownership.isProtectedInLog(owned, live) && lastingProtectionOf(ownership, owned, live) === null;
+}
+
+/**
+ * Whether a step's `protect: false` is consent. It is not once another stack has claimed the resource: that stack's
+ * protection outranks the word and outlasts its claim, so the word may be older than the protection.
+ */
+export function takesProtectFalse(ownership: Ownership, { urn, stack }: Owned): boolean {
+  const claimants = (entry: Owned) => [
+    ...claimsOn(entry).map((claim) => claim.stack),
+    ...(entry.sharing?.former ?? []),
+  ];
+  return ownership
+    .ownedAs(urn)
+    .flatMap(claimants)
+    .every((claimant) => claimant === stack);
 }

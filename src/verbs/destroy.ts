@@ -6,6 +6,7 @@ import { playbooksIn } from '../core/steps/step.ts';
 import { displayObject, referencesIn } from '../core/values/value.ts';
 import { ownedReader, type ReadOwned } from '../ownership/already-deleted.ts';
 import { readSessions } from '../ownership/cloud-readers.ts';
+import { takesProtectFalse } from '../ownership/consent.ts';
 import { Containment } from '../ownership/containment.ts';
 import type { Candidate, Container, Deletion } from '../ownership/deletion-candidates.ts';
 import { readLiveGuards } from '../ownership/live-protection.ts';
@@ -120,7 +121,7 @@ async function planTeardowns(planning: Planning, all: Teardowns, leftovers: Left
   const isListed = listedInUnprotect(planning);
   const candidates = ownedOnes(all).map((one) => ({
     ...candidateOf(one, all, ownership),
-    hasConsent: isListed(one.owned) || (!one.item.isPruned && one.item.step.protect === false),
+    hasConsent: isListed(one.owned) || (one.item.step.protect === false && takesProtectFalse(ownership, one.owned)),
   }));
   const live = await readLiveGuards(ownership, readers, sessionOf);
   const deletion: Deletion = {

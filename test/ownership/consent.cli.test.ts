@@ -331,6 +331,18 @@ describe('protect: false that is not applied', () => {
   });
 });
 
+it("an old protect: false does not end a former co-owner's protection, but unprotect does", async () => {
+  const cloud = await openProjectWith([bucket()], { stack: 'dev' });
+  await applySteps(cloud, [bucket(FREE)]);
+  cloud.declare([bucket()], { stack: 'dev' });
+  await confirmRemoval(cloud, 'destroy', 'playbook.yaml');
+  cloud.declare([bucket(FREE)]);
+  expect(stepAt((await cloud.plan('--replace', 'files')).plan, 'files').change).toBe('blocked');
+  expect((await remove(cloud, 'destroy', [])).sent).toEqual([]);
+  cloud.declare([bucket(FREE)]);
+  expect((await remove(cloud, 'destroy', ['files'])).sent).toEqual(['acme-files']);
+});
+
 describe('one careless edit', () => {
   it('that loses all steps deletes nothing', async () => {
     const firm = FIRM.flatMap(([, steps]) => steps);

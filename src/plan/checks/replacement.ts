@@ -8,7 +8,7 @@ import { failureOf } from '../../core/steps/readiness.ts';
 import { phraseSentence } from '../../core/steps/reason-phrases.ts';
 import { displayObject, type Json, jsonEquals, objectOf, referencesIn } from '../../core/values/value.ts';
 import { coOwnersOf } from '../../ownership/claims.ts';
-import { isFreedByConsent } from '../../ownership/consent.ts';
+import { isFreedByConsent, takesProtectFalse } from '../../ownership/consent.ts';
 import { type LiveResources, liveFields, readLiveGuards } from '../../ownership/live-protection.ts';
 import type { Placed } from '../../ownership/resource-index.ts';
 import { codeOf, type Reason } from '../../ownership/retention-reason.ts';
@@ -103,7 +103,9 @@ async function whyRetained(context: PlanContext, run: StepRun, owned: Owned, liv
   const { prepared } = context;
   const { ownership, address, item } = run;
   const step = { isProtected: item.step.protect === true, hasOwnRelease: item.step.hasOwnRelease };
-  const candidates = [{ owned, name: address, step, hasConsent: step.hasOwnRelease }];
+  const candidates = [
+    { owned, name: address, step, hasConsent: step.hasOwnRelease && takesProtectFalse(ownership, owned) },
+  ];
   const { outcomes } = await planDeletions({
     way: 'replacement',
     ownership,
@@ -142,7 +144,9 @@ async function whyRetained(context: PlanContext, run: StepRun, owned: Owned, liv
     return [diagnostic('NOT_REPLACEABLE', detail, { hint: sentence`It is ${text}. ${renameHint(context, run)}` })];
   const isDefault = reason.kind === 'protected' && !step.isProtected;
   const way =
-    isDefault && isFreedByConsent(ownership, owned, run.live?.resource) ? wayPastDefault(context, run, owned) : null;
+    isDefault && takesProtectFalse(ownership, owned) && isFreedByConsent(ownership, owned, run.live?.resource)
+      ? wayPastDefault(context, run, owned)
+      : null;
   if (way !== null) return [diagnostic('PROTECTED', detail, { hint: way, hasCompleteHint: true })];
   const undoing = Object.keys(run.live?.change.diff ?? {}).length === 0 ? '' : 'undo this edit and ';
   const hint = `${address} is protected. To replace it, ${undoing}apply protect: false first.${then}`;
