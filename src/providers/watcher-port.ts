@@ -99,6 +99,8 @@ export interface LiveUser {
   readonly grant?: PlainGrant | undefined;
   /** The URN of the resource that it goes with: its manager, or the holder of a grant. */
   readonly goesWith?: string | undefined;
+  /** It stands for a workload outside the cloud's resources, such as a pipeline. */
+  readonly isOutside?: boolean | undefined;
   /** Whether it may be a user of a resource that it names. Its container or manager is only named. */
   mayUse(used: Identified): boolean;
 }
@@ -108,7 +110,7 @@ export interface FurtherUsers {
   readonly users: readonly LiveUser[];
   /** By the URN in their usage, the findings for which the lists were sent, with their grants. */
   readonly covered: ReadonlyMap<string, Omit<OrphanAccess, 'keys'>>;
-  readonly failedLists: readonly Pick<FailedList, 'place' | 'usedKinds'>[];
+  readonly failedLists: readonly (Pick<FailedList, 'usedKinds'> & { readonly provider: string })[];
   readonly diagnostics: readonly Diagnostic[];
 }
 
@@ -118,7 +120,7 @@ export interface UnmanagedSearch extends Omit<UnmanagedReport, 'resources' | 'id
   readonly ignored?: readonly FoundResource[];
   /** The further users that the search has read anyway. */
   readonly liveUsers?: readonly LiveUser[];
-  /** Each sends the further lists for those of these findings that lie in its own projects or folders. */
+  /** Each sends the further lists of its projects or folders, if one of these findings lies in its cloud. */
   readonly furtherLists?: readonly ((due: readonly FoundResource[]) => Promise<FurtherUsers>)[];
   /** The unattached volumes of living clusters. They are among `leftOut`, and only their price is told. */
   readonly idleVolumes?: readonly FoundResource[];
@@ -166,6 +168,11 @@ export interface Watcher {
   trySearch?(around: readonly Identified[]): Promise<readonly Diagnostic[]>;
   /** An unreadable policy is reported, and the others are still checked. */
   findGrants(query: GrantsQuery): Promise<FoundGrants>;
+}
+
+/** A user may lie in any project or folder of the finding's cloud. */
+export function findingsIn(provider: string, all: readonly FoundResource[]): readonly FoundResource[] {
+  return all.filter(({ urn }) => urn?.startsWith(`${provider}:`));
 }
 
 export const IGNORED = 'resources that infra.yaml ignores';

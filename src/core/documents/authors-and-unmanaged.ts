@@ -46,6 +46,8 @@ export interface PlainGrant {
   readonly resource: string;
   readonly role: string;
   readonly member: string;
+  /** It is on the project or folder around the finding. */
+  readonly isInherited?: boolean;
 }
 
 /** The grants and keys of an unmanaged resource. They keep nothing from being deleted, but somebody may rely on them. */

@@ -1,6 +1,6 @@
 // An unmanaged resource in one line, for reports and for the header of a clean-up.
 import { orphanPriceText } from '../prices/price-text.ts';
-import type { OrphanAccess, ResourceUser, UnmanagedEntry } from './authors-and-unmanaged.ts';
+import type { OrphanAccess, PlainGrant, ResourceUser, UnmanagedEntry } from './authors-and-unmanaged.ts';
 
 export const UNSEEN_USERS = 'Applications, other projects and changes by hand may use a resource unseen.';
 
@@ -51,8 +51,12 @@ function accessTexts({ roles, keys, grants }: OrphanAccess): readonly string[] {
 export function accessLines({ access }: UnmanagedEntry): readonly string[] {
   return [
     ...(access?.roles ?? []).map(({ role, resource }) => `Has ${role} on ${resource}`),
-    ...(access?.grants ?? []).map(({ role, member }) => `Grants ${role} to ${member}`),
+    ...(access?.grants ?? []).map((grant) => `Grants ${grantText(grant)}`),
   ];
+}
+
+export function grantText({ role, member, resource, isInherited }: PlainGrant): string {
+  return `${role} to ${member}${isInherited ? ` on ${resource}` : ''}`;
 }
 
 /** `checkout (stack prod)`, Terraform's address, or `instances/quick-test` for a resource without an owner. */

@@ -5,13 +5,13 @@ import { groupBy } from '../../core/graph.ts';
 import type { Identified } from '../../core/steps/action-spec.ts';
 import { mapAt, textAt } from '../../core/values/value.ts';
 import { discovery } from '../kit/reader-support.ts';
-import { type FoundResource, type FurtherUsers, type LiveUser, uncheckedUsers } from '../watcher-port.ts';
+import { type FoundResource, type FurtherUsers, findingsIn, type LiveUser, uncheckedUsers } from '../watcher-port.ts';
 import { findKind, kindOf } from './actions.ts';
 import { parseChildId } from './children/identity.ts';
 import { allUses, type Live } from './live-resource.ts';
 import { grantKind, policiesOn, policiesOnFolder } from './uncovered-grants.ts';
 import { urnById } from './unmanaged-usage.ts';
-import { USES } from './used-ids.ts';
+import { registryIdsIn, USES } from './used-ids.ts';
 import type { Reads } from './yc/reads.ts';
 import { isDeclarable, type Listed, listFederatedCredentials } from './yc/undeclarable-reads.ts';
 
@@ -25,13 +25,16 @@ interface Folder {
 /** Of the roles on a service account, these let their subject act as it. */
 const ACTS_AS = /^(iam\.)?(admin|editor)$|^iam\.serviceAccounts\.(user|tokenCreator|admin)$/;
 
+const PROVIDER = 'yandex';
+
 const isAccount = ({ kind }: { readonly kind: string | null }) => findKind(kind ?? '')?.isAccount === true;
 
 export async function furtherUsers(reads: Reads, folder: Folder, due: readonly FoundResource[]): Promise<FurtherUsers> {
   const { lives, findings } = folder;
   const place = reads.yc.settings.folderId;
   const own = due.filter(({ home }) => home === place);
-  if (own.length === 0) return { users: [], covered: new Map(), failedLists: [], diagnostics: [] };
+  if (findingsIn(PROVIDER, due).length === 0)
+    return { users: [], covered: new Map(), failedLists: [], diagnostics: [] };
   const failures: { what: string; why: Diagnostic; usedKinds: readonly string[] | undefined }[] = [];
   const each = async <Item, Found>(
     items: readonly Item[],
@@ -48,12 +51,14 @@ export async function furtherUsers(reads: Reads, folder: Folder, due: readonly F
   // The findings' own policies have been read for their dangers. An account may have its roles anywhere.
   const policies =
     accounts.length === 0 ? findings.flatMap(policiesOn) : [...policiesOnFolder(place), ...lives.flatMap(policiesOn)];
-  const ids = new Set(lives.map(({ id }) => id));
   const [wholes, credentials, grants] = await Promise.all([
     each(
       detailed,
       async (live) => [await reads.whole(kindOf(live.kind), live)],
-      ({ kind }) => ({ what: `the ${kindOf(kind).plural}`, usedKinds: USES[kind]?.further }),
+      ({ kind }) => ({
+        what: `the ${kindOf(kind).plural}`,
+        usedKinds: USES[kind]?.further?.concat(USES[kind].imageFrom ?? []),
+      }),
     ),
     each(
       accounts,
@@ -70,22 +75,26 @@ export async function furtherUsers(reads: Reads, folder: Folder, due: readonly F
   const named = (grant: PlainGrant) => ({ ...grant, member: names.get(grant.member) ?? grant.member });
   const [byMember, byResource] = [groupBy(grants, ({ member }) => member), groupBy(grants, ({ resource }) => resource)];
   const grantsOf = (live: Listed) => policiesOn(live).flatMap((policy) => byResource.get(policy) ?? []);
+  // Nearly every folder has a deployer that may act as all its accounts, so a grant there holds none.
+  const onFolder = policiesOnFolder(place).flatMap((policy) => byResource.get(policy) ?? []);
+  const inheritedBy = (account: Listed) =>
+    onFolder.filter((grant) => actsAs(grant, account)).map((grant) => ({ ...grant, isInherited: true }));
   const accessOf = (live: Listed) => ({
     roles: byMember.get(subjectOf(live.id)) ?? [],
-    grants: grantsOf(live).map(named),
+    grants: [...grantsOf(live), ...(isAccount(live) ? inheritedBy(live) : [])].map(named),
   });
   const covered = findings.filter((live) => accounts.length > 0 || !isAccount(live));
   const told = failures.filter(({ usedKinds }) => usedKinds?.length !== 0);
   return {
     users: [
-      ...wholes.map((live) => userOf(live, [...allUses(live), ...idsInVariables(live, ids)], folder)),
+      ...wholes.map((live) => userOf(live, [...allUses(live), ...idsInFields(live)], folder)),
       ...credentials.map((live) => userOf(live, live.uses, folder)),
       ...accounts.flatMap((account) =>
         grantsOf(account).flatMap((grant) => (actsAs(grant, account) ? grantAsUser(grant, named(grant), account) : [])),
       ),
     ],
     covered: new Map(covered.map((live) => [urnById(live), accessOf(live)])),
-    failedLists: told.map(({ usedKinds }) => ({ place, usedKinds })),
+    failedLists: told.map(({ usedKinds }) => ({ provider: PROVIDER, usedKinds })),
     diagnostics: uncheckedUsers(told),
   };
 }
@@ -98,10 +107,19 @@ async function grantsOn(resource: string, reads: Reads): Promise<readonly PlainG
   return items.map(({ fields }) => ({ resource, role: textAt(fields, 'role'), member: textAt(fields, 'subject') }));
 }
 
-function idsInVariables({ fields }: Live, ids: ReadonlySet<string>): readonly string[] {
-  return Object.values(mapAt(fields, 'environment')).flatMap((value) =>
-    typeof value === 'string' && ids.has(value) ? value : [],
-  );
+/** The registry of its image, and its variables, each of which may be an id. */
+function idsInFields({ fields }: Live): readonly string[] {
+  const variables = Object.values(mapAt(fields, 'environment')).filter((value) => typeof value === 'string');
+  return [...registryIdsIn(textAt(fields, 'image')), ...variables];
+}
+
+/** The folder's resources as users of those in other folders, as far as its lists show that. */
+export function usersOfOtherFolders(folder: Folder): readonly LiveUser[] {
+  const own = new Set(folder.lives.map(({ id }) => id));
+  return folder.lives.flatMap((live) => {
+    const ids = (isDeclarable(live) ? allUses(live) : live.uses).filter((id) => !own.has(id));
+    return ids.length === 0 ? [] : userOf(live, ids, folder);
+  });
 }
 
 /** Only these ids are uses. The graph would also take the id in a longer name for one. */

@@ -19,6 +19,8 @@ interface Uses {
    * resource from under its user.
    */
   readonly further?: readonly string[];
+  /** The kinds that hold the image in its field `image`. */
+  readonly imageFrom?: readonly string[];
 }
 
 /** Of every kind: the resource itself, and where it lies. */
@@ -46,7 +48,11 @@ export const USES: Readonly<Record<string, Uses>> = {
   network_balancer: { further: ['subnet'] },
   postgresql_cluster: { noUse: { cluster_id: 'own' }, further: ['subnet', 'kms_key'] },
   serverless_api_gateway: { noUse: { 'attached_domains.domain_id': 'part' }, further: ['subnet'] },
-  serverless_container: { noUse: { container_id: 'own' }, further: DEPLOYED },
+  serverless_container: {
+    noUse: { container_id: 'own' },
+    further: DEPLOYED,
+    imageFrom: ['container_registry', 'registry'],
+  },
   serverless_function: { noUse: { function_id: 'own' }, further: DEPLOYED },
   serverless_trigger: { further: ['service_account', 'serverless_api_gateway', 'storage_bucket'] },
   storage_bucket: {
@@ -85,6 +91,11 @@ export const FURTHER_USED_KINDS: readonly string[] = [
   ...Object.values(USES).flatMap(({ further = [] }) => further),
   ...['address', 'certificate', 'filesystem', 'gateway', 'image', 'snapshot', 'target_group'],
 ];
+
+/** The id in an address such as `cr.yandex/ID/app:1`. None if the image lies outside Yandex's registries. */
+export function registryIdsIn(image: string): readonly string[] {
+  return /^(?:cr\.yandex|(?:cr|registry)\.[\w.]*yandex\w*\.\w+)\/(\w+)\//.exec(image)?.slice(1) ?? [];
+}
 
 /** A function's `named_service_accounts` has ids under names that the user chooses. */
 const ID_PATH = /(^|[._])ids?$|(^|\.)bucket$|^named_service_accounts\./;

@@ -21,7 +21,7 @@ import {
 import { findKind } from './actions.ts';
 import { isChild } from './children/child.ts';
 import { parseChildId } from './children/identity.ts';
-import { furtherUsers } from './further-users.ts';
+import { furtherUsers, usersOfOtherFolders } from './further-users.ts';
 import { isIdleVolume } from './import/auto-created.ts';
 import { surveyAll } from './import/survey-folder.ts';
 import { isId } from './inputs/formats.ts';
@@ -207,6 +207,7 @@ async function findUnmanaged(yc: Yc, query: UnmanagedQuery, latest: () => Reads)
     resources,
     idleVolumes,
     listedOwned,
+    liveUsers: usersOfOtherFolders(searched),
     furtherLists,
     managed,
     leftOut,

@@ -128,7 +128,8 @@ function keepersOf(uses: UnmanagedUses, first: Unowned, findings: ReadonlyMap<Re
   for (const key of keys) {
     const one = key === first.key ? first : findings.get(key);
     if (one === undefined) continue;
-    for (const user of uses.usersOf(one)) if (user.key !== null) keys.add(user.key);
+    // Deleting a pool or its account would only lock out a workload that still runs.
+    for (const user of uses.usersOf(one)) if (user.key !== null && !user.isOutside) keys.add(user.key);
     if (!uses.ownership.hasTrait(one.owned, 'mustBeEmpty')) continue;
     for (const { urn } of uses.goingWith(one)) keys.add(uses.ownership.keyOf(urn));
   }

@@ -2,6 +2,7 @@
 // unmanaged ones stand beside the log's, as if a stack had adopted them.
 import type { Hint } from '../../core/command-hints.ts';
 import type { FailedList, OrphanAccess, ResourceUser } from '../../core/documents/authors-and-unmanaged.ts';
+import { grantText } from '../../core/documents/unmanaged-line.ts';
 import { append, compareText, groupBy } from '../../core/graph.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';
 import type { Owned } from '../../core/log/fold.ts';
@@ -51,6 +52,7 @@ export interface Owners {
 export interface KnownUser extends ResourceUser {
   /** Null for a step, which stays whatever becomes of its resource. */
   readonly key: ResourceKey | null;
+  readonly isOutside?: boolean | undefined;
 }
 
 interface Holder {
@@ -58,10 +60,12 @@ interface Holder {
   readonly user: KnownUser;
 }
 
-/** A list or a read that has failed, and may hide a user. */
-interface Unread extends Pick<FailedList, 'usedKinds'> {
-  readonly place: string | null | undefined;
+/** A list or a read that has failed. It may hide a user of any finding in its cloud, or in all if that is null. */
+interface Unread extends Pick<FailedList, 'usedKinds' | 'remedy'> {
+  readonly provider: string | null;
 }
+
+type SearchOfCloud = Pick<UnmanagedSearch, 'failedLists'> & { readonly provider: string };
 
 /** An unmanaged resource as the model has it. */
 export interface Unowned {
@@ -85,14 +89,14 @@ export class UnmanagedUses {
   readonly #holderOf = new Map<ResourceKey | null, KnownUser>();
   readonly #findings: readonly FoundResource[];
   readonly #known: ReadonlyMap<string, KnownFindings[number]>;
-  /** The failed lists and reads, by project or folder. Null stands for all. */
-  readonly #unread: Map<string | null | undefined, Unread[]>;
+  /** The failed lists and reads, by cloud. */
+  readonly #unread = new Map<string | null, Unread[]>();
   /** The places that the cloud's index of all kinds has not served. */
-  readonly #unsearched: readonly FailedList[];
+  readonly #unsearched: readonly Unread[];
   /** By URN, the findings for which the further lists were sent. */
   readonly #covered = new Map<string, Omit<OrphanAccess, 'keys'>>();
 
-  constructor(owners: Owners, search: UnmanagedSearch, known: KnownFindings = []) {
+  constructor(owners: Owners, search: UnmanagedSearch, clouds: readonly SearchOfCloud[], known: KnownFindings = []) {
     const { resources, ignored = [], homes = [], failedLists = [], liveUsers = [] } = search;
     const { catalogues, log, inStates } = owners;
     const all = [...resources, ...ignored].flatMap((found) => [found, ...found.parts]);
@@ -111,17 +115,23 @@ export class UnmanagedUses {
     this.#byKey = new Map([...this.unowned.values()].map((one) => [one.key, one]));
     this.#findings = resources;
     this.#known = new Map(known.map((one) => [one.hash, one]));
-    this.#unsearched = failedLists.filter(({ remedy }) => remedy !== undefined);
+    const providers = new Map(
+      clouds.flatMap(({ failedLists = [], provider }) => failedLists.map((list) => [list, provider] as const)),
+    );
+    const failed = failedLists.map((list) => ({
+      ...list,
+      provider: list.place === null ? null : (providers.get(list) ?? null),
+    }));
+    this.#unsearched = failed.filter(({ remedy }) => remedy !== undefined);
     const openIntents = new Map(log.openIntents.map((open) => [open.intent.urn, open]));
     this.graph = useGraph({ ownership: this.ownership, stackRows: log.stackRows, openIntents });
     this.graph.addCandidates([...adopted.map(({ owned, usage }) => ({ ...owned, live: usage.live })), ...along]);
     const unread: readonly Unread[] = [
-      ...failedLists.filter(({ isOfUnusedApi }) => !isOfUnusedApi),
-      ...all.filter(({ isUnread }) => isUnread).map(({ home }) => ({ place: home })),
-      ...(log.diagnostics.some(({ hidesFacts }) => hidesFacts) ? [{ place: null }] : []),
+      ...failed.filter(({ isOfUnusedApi }) => !isOfUnusedApi),
+      ...all.filter(({ isUnread }) => isUnread).map(({ urn }) => ({ provider: urn?.split(':')[0] ?? null })),
+      ...(log.diagnostics.some(({ hidesFacts }) => hidesFacts) ? [{ provider: null }] : []),
     ];
-    this.#unread = new Map();
-    for (const one of unread) append(this.#unread, one.place, one);
+    for (const one of unread) append(this.#unread, one.provider, one);
     this.#addFamilies();
     this.#findUsers();
     for (const user of liveUsers) this.#addLiveUser(user);
@@ -141,7 +151,7 @@ export class UnmanagedUses {
     for (const { users, covered, failedLists } of all) {
       for (const user of users) this.#addLiveUser(user);
       for (const [urn, access] of covered) this.#covered.set(urn, access);
-      for (const list of failedLists) append(this.#unread, list.place, list);
+      for (const list of failedLists) append(this.#unread, list.provider, list);
     }
   }
 
@@ -190,14 +200,14 @@ export class UnmanagedUses {
 
   readonly #urns = lazily(() => new Set([...this.unowned.keys()].map(({ urn }) => urn)));
 
-  areUsersChecked({ found, owned, usage }: Unowned): boolean {
+  areUsersChecked({ owned, usage }: Unowned): boolean {
     const mayHideUser = ({ usedKinds }: Unread) => usedKinds?.includes(owned.resourceType) ?? true;
-    return !usage.hasUnseenUsers && ![null, found.home].some((place) => this.#unread.get(place)?.some(mayHideUser));
+    return !usage.hasUnseenUsers && ![null, owned.provider].some((cloud) => this.#unread.get(cloud)?.some(mayHideUser));
   }
 
   /** Lists alone miss the users of most kinds. */
-  whyUnsearched({ found }: Unowned): Hint | null {
-    const list = this.#unsearched.find(({ place }) => place === null || place === found.home);
+  whyUnsearched({ owned }: Unowned): Hint | null {
+    const list = this.#unsearched.find(({ provider }) => provider === null || provider === owned.provider);
     return list?.remedy ?? null;
   }
 
@@ -254,12 +264,12 @@ export class UnmanagedUses {
   }
 
   /** A manager answers for what it has made. A grant keeps its own name, and ends with the resource that it goes with. */
-  #nameOf({ resource: { urn }, ownedAs = urn, name, grant, goesWith }: LiveUser): KnownUser {
+  #nameOf({ resource: { urn }, ownedAs = urn, name, grant, goesWith, isOutside }: LiveUser): KnownUser {
     const own = this.ownership.keyOf(ownedAs);
     const key = goesWith === undefined ? own : this.ownership.keyOf(goesWith);
-    const text = grant && `a grant of ${grant.role} to ${grant.member}`;
+    const text = grant && `a grant of ${grantText(grant)}`;
     const holder = this.#holderOf.get(own) ?? (grant ? undefined : this.#holderOf.get(key));
-    return holder ?? { key, urn, name, text, stack: null, address: null };
+    return holder ?? { key, isOutside, urn, name, text, stack: null, address: null };
   }
 
   #holders(): readonly Holder[] {
@@ -315,7 +325,7 @@ function shownStack(stack: string | null = null): string | null {
 export function distinctUsers(users: readonly KnownUser[]): readonly ResourceUser[] {
   const byName = new Map<string, ResourceUser>();
   const urns = new Set<string | null>();
-  for (const { key: _key, ...user } of users) {
+  for (const { key: _key, isOutside: _isOutside, ...user } of users) {
     const { urn, stack, address } = user;
     const name = `${stack} ${address ?? urn}`;
     if (!byName.get(name)?.urn && (urn === null || !urns.has(urn))) byName.set(name, user);

@@ -14,7 +14,7 @@ type Request = Pick<ClaimsRequest, 'prices' | 'state'> & {
   readonly foreign?: ReadonlyMap<string, ForeignClaims> | undefined;
 };
 
-export interface CloudSearch extends Pick<UnmanagedSearch, 'resources' | 'listedOwned'> {
+export interface CloudSearch extends Pick<UnmanagedSearch, 'resources' | 'listedOwned' | 'failedLists'> {
   readonly provider: string;
 }
 

@@ -113,7 +113,10 @@ export async function findUnmanaged(request: UnmanagedRequest): Promise<FoundUnm
     furtherLists = [],
     ...unmanaged
   } = search;
-  const uses = search.resources.length === 0 ? null : new UnmanagedUses(await request.owners(), search, request.known);
+  const uses =
+    search.resources.length === 0
+      ? null
+      : new UnmanagedUses(await request.owners(), search, cloudSearches, request.known);
   const due = uses?.dueForFurtherLists(request.namedForDelete ?? []) ?? [];
   const further = due.length === 0 ? [] : await Promise.all(furtherLists.map((send) => send(due)));
   uses?.addFurther(further);

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { flat } from '../../support/cloud/responses.ts';
+import { FOLDER, OTHER_FOLDER } from '../../support/cloud/yandex.ts';
 import { usersIn } from '../../support/scenes/old-project.ts';
 import { NET, openConverged, SUB } from '../../support/scenes/yandex.ts';
 import { plant } from '../../support/yandex-services/others.ts';
@@ -63,4 +64,43 @@ test("a function's version, a federated credential and a grant are users, which 
   const before = cloud.commands.length;
   expect(usersIn(await cloud.report(`${ORPHANS} --known known.json`))).toMatchObject(users);
   expect(cloud.commands.slice(before).filter((line) => FURTHER.test(line))).toEqual([]);
+});
+
+test("a container of another searched folder uses its image's registry and its account", async () => {
+  const input = { name: 'api', image: 'cr.yandex/crpold/api:1' };
+  const action = 'yandex.serverless.container.ensure';
+  const tool = { kind: 'provider', action, input, settings: { folder_id: OTHER_FOLDER } };
+  const cloud = await openConverged([NET, { step: 'api', tool }]);
+  const yc = async (line: string) => (await cloud.yc(...line.split(' '))) as { id: string };
+  const [runner, caller] = [
+    await yc('iam service-account create --name runner'),
+    await yc('iam service-account create --name caller'),
+  ];
+  const api = /--container-id\W+(\w+)/.exec(JSON.stringify(cloud.fake.commands()))?.[1];
+  plant(cloud, 'container registry', { id: 'crp00000000000000001', name: 'images' });
+  plant(cloud, 'container registry', { id: 'crp00000000000000002', name: 'spare' });
+  await yc(
+    `serverless container revision deploy --container-id ${api} --image cr.yandex/crp00000000000000001/api:1 --service-account-id ${runner.id}`,
+  );
+  expect(usersIn(await cloud.report(`${ORPHANS} --out known.json`))).toEqual({
+    images: expect.stringContaining('api'),
+    runner: expect.stringContaining('api'),
+  });
+  const before = cloud.commands.length;
+  await cloud.report(`${ORPHANS} --known known.json`);
+  expect(cloud.commands.slice(before).filter((line) => FURTHER.test(line))).toEqual([]);
+
+  // A grant on the folder holds nothing, and is named.
+  await yc(
+    `resource-manager folder add-access-binding --id ${FOLDER} --role iam.serviceAccounts.user --subject serviceAccount:${runner.id}`,
+  ).catch((error) => expect(String(error)).toContain('done'));
+  expect(flat((await cloud.run(ORPHANS.split(' '))).stdout)).toMatch(
+    new RegExp(`${caller.id} \\(caller\\) [^:]*granted to runner`),
+  );
+
+  cloud.fake.addFaults({
+    match: 'serverless container revision list',
+    action: { kind: 'fail', failure: 'permission_denied' },
+  });
+  expect(usersIn(await cloud.report(ORPHANS))).toMatchObject({ images: 'not checked', runner: 'not checked' });
 });

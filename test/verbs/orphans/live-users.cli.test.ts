@@ -105,7 +105,10 @@ async function openWith(
 ): Promise<Cloud> {
   const entries = seeded.map(([name, body]) => [`//${name}`, { name: name.replace(/^\w+\//, ''), ...body }]);
   const seed = {
-    projects: [{ projectId: 'acme-shop', number: '4200', parent: ORG }],
+    projects: [
+      { projectId: 'acme-shop', number: '4200', parent: ORG },
+      { projectId: 'acme-prod', number: '4300', parent: ORG },
+    ],
     resources: Object.fromEntries(entries),
     policies: Object.entries(policies).map(([resource, policy]) => ({ resource, policy })),
   };
@@ -343,3 +346,70 @@ test('the buckets of the states and of the event log are in use, and no plan adv
   expect(plan).toContain('It holds a Terraform state or an event log.');
   expect(plan).not.toContain('storage rm');
 });
+
+const twoProjects = rewinding(async () => {
+  const cloud = await openWith([repository('shared'), topicOf('spare'), [`iam/${SHOP}/${POOL}/forge`], robot('far')], {
+    'projects/acme-prod': policy('roles/run.viewer', workload('forge'), `serviceAccount:${email('far')}`),
+  });
+  const name = 'projects/acme-prod/locations/us-east1/services/api';
+  await applySteps(cloud, [ORDERS, google('api', 'run.services.ensure', { name, ...running({}) })]);
+  await byHand(cloud, 'bob', `PATCH run v2/${name}`, running({ image: image('shared') }));
+  return { cloud, report: await cloud.report(`${ORPHANS} --out known.json`) };
+});
+
+test('the live resources and grants of another searched project are users, and a known night lists none', async () => {
+  const { cloud, report } = await twoProjects();
+  expect(usersIn(report)).toEqual({ shared: 'prod api', forge: expect.any(String) });
+  expect(await textOf(cloud)).toMatch(/far@\S+ [^:]*has 1 role/);
+  expect(await cleanUp(cloud, urnIn(report, 'shared', 'forge'))).toMatchObject({ file: null });
+  cloud.resetRequests();
+  expect(usersIn(await cloud.report(`${ORPHANS} --known known.json`))).toMatchObject({ shared: 'prod api' });
+  expect(furtherLists(cloud)).toEqual([]);
+});
+
+test.each(['acme-prod/locations/.*/services$', 'acme-prod:searchAll'])(
+  'a refused list of another searched project leaves the users unchecked: %s',
+  async (path) => {
+    const { cloud, report } = await twoProjects();
+    cloud.deny(path);
+    expect(usersIn(await cloud.report(ORPHANS))).toMatchObject({ spare: 'not checked' });
+    expect(await cleanUp(cloud, urnIn(report, 'spare'))).toMatchObject({ file: null });
+  },
+);
+
+test.each([workload('forge'), 'serviceAccount:acme-shop.svc.id.goog[shop/api]'])(
+  "a federated identity's grant on the project holds its accounts: %s",
+  async (member) => {
+    const cloud = await openWith([robot('first'), robot('runner')], {
+      [SHOP]: policy('roles/iam.serviceAccountTokenCreator', member),
+    });
+    const { file, reasons } = await cleanUp(cloud, urnIn(await cloud.report(ORPHANS), email('runner')));
+    expect(file).toBeNull();
+    expect(reasons).toContain(`a grant of roles/iam.serviceAccountTokenCreator to ${member} on ${SHOP}`);
+  },
+);
+
+test("an account's grant on the project holds no account, and is named unless it is a service agent's", async () => {
+  const deployer = `serviceAccount:${email('deployer')}`;
+  const agents = ['4200@cloudservices', 'service-4200@gcp-sa-pubsub.iam'].map(
+    (name) => `serviceAccount:${name}.gserviceaccount.com`,
+  );
+  const cloud = await openWith([robot('runner'), robot('deployer')], {
+    [SHOP]: policy('roles/iam.serviceAccountUser', deployer, ...agents),
+  });
+  const text = await textOf(cloud);
+  expect(text).toMatch(/runner@\S+ [^:]*granted to deployer(?!,)/);
+  expect(text.match(/granted to/g)).toHaveLength(1);
+  const { file } = await cleanUp(cloud, urnIn(await cloud.report(ORPHANS), email('runner')));
+  expect(file?.match(/Grants .*/g)).toEqual([`Grants roles/iam.serviceAccountUser to ${deployer} on ${SHOP}`]);
+});
+
+test.each([email('deployer'), 'forge', email('target')])(
+  'no hint offers the pool or the account of a pipeline: %s',
+  async (id) => {
+    const { cloud, report } = await granted();
+    const { reasons } = await cleanUp(cloud, urnIn(report, id));
+    expect(reasons).toContain('used by a grant');
+    expect(reasons).not.toContain('could go too');
+  },
+);

@@ -58,11 +58,15 @@ export const POOL_KIND = 'iam.workloadIdentityPools';
 export const USED_BY_GRANTS = ['iam.roles', POOL_KIND, `${POOL_KIND}.providers`];
 
 const IS_PROGRAM = /^serviceAccount:|^principal(Set)?:\/\/iam\.googleapis\.com\//;
+const IS_FEDERATED = /^principal(Set)?:\/\/iam\.googleapis\.com\/|^serviceAccount:[^@]+\.id\.goog\[/;
 /** A custom role may have any permission. */
 const ACTS_AS =
   /^roles\/(owner|editor|iam\.(workloadIdentityUser|serviceAccount(User|(OpenId)?TokenCreator)))$|^(projects|organizations)\//;
 
-/** Whether this grant on a service account lets a federated identity or an account act as it. */
+/** An identity of a pool, or a Kubernetes account. */
+export const isFederated = (member: string) => IS_FEDERATED.test(member);
+
+/** Whether this grant on a service account, or on its project, lets a federated identity or an account act as it. */
 export function letsProgramActAs({ role, member }: { readonly role: string; readonly member: string }): boolean {
   return IS_PROGRAM.test(member) && ACTS_AS.test(role);
 }

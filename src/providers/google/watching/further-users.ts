@@ -1,17 +1,25 @@
-// The further lists of a project: its other live resources, and the live grants that bear on its findings.
-import type { OrphanAccess, PlainGrant } from '../../../core/documents/authors-and-unmanaged.ts';
+// The further lists of the searched projects: their other live resources, and the live grants that bear on the findings.
+import type { PlainGrant } from '../../../core/documents/authors-and-unmanaged.ts';
 import { compareText, groupBy } from '../../../core/graph.ts';
 import type { Identified } from '../../../core/steps/action-spec.ts';
-import { type FoundResource, type FurtherUsers, type LiveUser, uncheckedUsers } from '../../watcher-port.ts';
+import {
+  type FoundResource,
+  type FurtherUsers,
+  findingsIn,
+  type LiveUser,
+  uncheckedUsers,
+} from '../../watcher-port.ts';
 import { mapSome } from '../definition/listing.ts';
 import { KEPT, whyKept } from '../iam/google-managed-grants.ts';
 import { isDeletedMember } from '../iam/members.ts';
 import { listedGrantsOf, type PlacedGrant } from '../iam/policy.ts';
 import { policyResource, readPolicy, takesGrants } from '../iam/requests.ts';
+import { isServiceAgent } from '../iam/service-agents.ts';
 import { idOf } from '../names.ts';
 import {
   ACCOUNT_KIND,
   COMES_IN_BULK,
+  isFederated,
   letsProgramActAs,
   POOL_KIND,
   USED_BY_GRANTS,
@@ -20,54 +28,48 @@ import {
 import { lastId } from '../tables/names.ts';
 import { isContents } from './audit-name-index.ts';
 import { grantAsFact } from './live-grants.ts';
-import {
-  type Crowd,
-  failed,
-  joined,
-  type Member,
-  type ReadUsers,
-  unlistedUsers,
-  usersInParents,
-} from './live-users.ts';
+import { type Crowd, failed, joined, type Member, unlistedUsers, usersInParents } from './live-users.ts';
 
 /** These kinds depend on the grants of other resources: an account has them, and the rest is used by them. */
 const IN_GRANTS = [ACCOUNT_KIND, ...USED_BY_GRANTS];
 
+const PROVIDER = 'google';
+
 export async function furtherUsers(crowds: readonly Crowd[], due: readonly FoundResource[]): Promise<FurtherUsers> {
-  const byHome = groupBy(due, ({ home }) => home);
-  const asked = crowds.filter(({ home }) => byHome.has(home)).sort((a, b) => compareText(a.home, b.home));
-  const all = await mapSome(asked, async (crowd) => {
-    const kinds = new Set(byHome.get(crowd.home)?.map(({ kind }) => kind));
-    const isDue = (used: readonly string[]) => used.some((kind) => kinds.has(kind));
-    const [resources, inParents, grants] = await Promise.all([
+  const kinds = new Set(findingsIn(PROVIDER, due).map(({ kind }) => kind));
+  const isDue = (used: readonly string[]) => used.some((kind) => kinds.has(kind));
+  const asked = kinds.size === 0 ? [] : crowds.toSorted((a, b) => compareText(a.home, b.home));
+  const reads = await mapSome(asked, async (crowd) => {
+    const [resources, inParents, policies] = await Promise.all([
       unlistedUsers(crowd),
       Promise.all(USERS_BY_PARENT.filter(({ used }) => isDue(used)).map((rule) => usersInParents(rule, crowd))),
       readGrants(crowd, isDue(IN_GRANTS)),
     ]);
-    const skipped = [...USERS_BY_PARENT.map(({ used }) => used), IN_GRANTS].filter((used) => !isDue(used)).flat();
-    const covered = crowd.findings.filter(({ kind }) => !skipped.includes(kind ?? ''));
-    const access = covered.flatMap((found) => {
-      const urn = found.usage()?.resource.urn;
-      return urn === undefined ? [] : [[urn, grants.accessOf(found)] as const];
-    });
-    return { ...joined([resources, ...inParents, grants]), access, home: crowd.home };
+    return { ...joined([resources, ...inParents, { users: [], ...policies }]), grants: policies.grants };
+  });
+  const { users, failures } = joined(reads);
+  const grants = liveGrants(
+    asked.flatMap((crowd) => crowd.members()),
+    reads.flatMap((one) => one.grants),
+  );
+  const skipped = [...USERS_BY_PARENT.map(({ used }) => used), IN_GRANTS].filter((used) => !isDue(used)).flat();
+  const covered = asked.flatMap(({ findings }) => findings).filter(({ kind }) => !skipped.includes(kind ?? ''));
+  const access = covered.flatMap((found) => {
+    const urn = found.usage()?.resource.urn;
+    return urn === undefined ? [] : [[urn, grants.accessOf(found)] as const];
   });
   return {
-    users: all.flatMap(({ users }) => users),
-    covered: new Map(all.flatMap(({ access }) => access)),
-    failedLists: all.flatMap(({ failures, home }) => failures.map(({ usedKinds }) => ({ place: home, usedKinds }))),
-    diagnostics: uncheckedUsers(all.flatMap(({ failures }) => failures)),
+    users: [...users, ...grants.users],
+    covered: new Map(access),
+    failedLists: failures.map(({ usedKinds }) => ({ provider: PROVIDER, usedKinds })),
+    diagnostics: uncheckedUsers(failures),
   };
-}
-
-interface ReadGrants extends ReadUsers {
-  accessOf(found: FoundResource): Omit<OrphanAccess, 'keys'>;
 }
 
 const policyOf = ({ asset, name }: Member) => policyResource(`//${asset.service}.googleapis.com/${name}`);
 
 /** The findings' own policies have been read for their dangers. `readsAll` adds the project's, and those of the rest. */
-async function readGrants(crowd: Crowd, readsAll: boolean): Promise<ReadGrants> {
+async function readGrants(crowd: Crowd, readsAll: boolean) {
   const { home, survey, findings } = crowd;
   const holders = new Map(crowd.members().map((one) => [policyOf(one), one]));
   const own = new Set(findings.flatMap(({ policies }) => policies));
@@ -84,16 +86,38 @@ async function readGrants(crowd: Crowd, readsAll: boolean): Promise<ReadGrants> 
     const areCounted = await Promise.all(grants.map((grant) => isCounted(grant, query)));
     return { grants: grants.filter((_, at) => areCounted[at]), failures: [] };
   });
-  const grants = reads.flatMap((one) => one.grants);
+  return { grants: reads.flatMap(({ grants }) => grants), failures: reads.flatMap(({ failures }) => failures) };
+}
+
+/** The grants as users, and as the access of each finding. */
+function liveGrants(members: readonly Member[], grants: readonly PlacedGrant[]) {
+  const holders = new Map(members.map((one) => [policyOf(one), one]));
   const byMember = groupBy(grants, ({ member }) => member.toLowerCase());
   const byResource = groupBy(grants, ({ resource }) => resource);
-  const signIns = new Map(crowd.members().flatMap((one) => (one.isUnowned ? signInOf(one) : [])));
+  const signIns = new Map(members.flatMap((one) => (one.isUnowned ? signInOf(one) : [])));
+  const actors = groupBy(
+    grants.filter((grant) => letsProgramActAs(grant) && !isServiceAgent(grant.member)),
+    ({ resource }) => resource,
+  );
+  /** The grants on the project that let another program act as each of its accounts. */
+  const inheritedBy = (account: string, home = '') =>
+    (actors.get(home) ?? []).filter(({ member }) => member !== memberOf(account));
+  // Nearly every project has a deployer that may act as all its accounts, so an account's grant there holds none.
+  const ofProjects = members
+    .filter(({ kind, isUnowned }) => kind === ACCOUNT_KIND && isUnowned)
+    .flatMap((account) =>
+      inheritedBy(account.name, account.asset.home)
+        .filter(({ member }) => isFederated(member))
+        .map((grant) => actingAs(account, grant, inherited(grant), signIns)),
+    );
   return {
-    users: grants.flatMap((grant) => usersOf(grant, holders.get(grant.resource), signIns)),
-    failures: reads.flatMap(({ failures }) => failures),
-    accessOf: ({ kind, name, policies }) => ({
+    users: [...grants.flatMap((grant) => usersOf(grant, holders.get(grant.resource), signIns)), ...ofProjects],
+    accessOf: ({ kind, name, policies, home }: FoundResource) => ({
       roles: kind === ACCOUNT_KIND ? (byMember.get(memberOf(name).toLowerCase()) ?? []).map(plain) : [],
-      grants: policies.flatMap((policy) => byResource.get(policy) ?? []).map(plain),
+      grants: [
+        ...policies.flatMap((policy) => byResource.get(policy) ?? []).map(plain),
+        ...(kind === ACCOUNT_KIND ? inheritedBy(name, home).map(inherited) : []),
+      ],
     }),
   };
 }
@@ -109,6 +133,7 @@ async function isCounted(grant: PlacedGrant, query: Parameters<typeof whyKept>[1
 }
 
 const plain = ({ resource, role, member }: PlacedGrant): PlainGrant => ({ resource, role, member });
+const inherited = (grant: PlacedGrant): PlainGrant => ({ ...plain(grant), isInherited: true });
 const memberOf = (account: string) => `serviceAccount:${lastId(account)}`;
 const POOL = /workloadIdentityPools\/[^/]+/;
 
@@ -128,14 +153,31 @@ function usersOf(
   signIns: ReadonlyMap<string, string>,
 ): readonly LiveUser[] {
   const { member } = grant;
-  const user = { resource: grantAsFact(grant), grant: plain(grant) };
   const ofRoleAndPool = {
-    ...user,
+    resource: grantAsFact(grant),
+    grant: plain(grant),
+    isOutside: isFederated(member),
     goesWith: holder?.ownedAs ?? holder?.resource.urn ?? undefined,
     mayUse: ({ resourceType }: Identified) => USED_BY_GRANTS.includes(resourceType),
   };
   if (holder?.kind !== ACCOUNT_KIND || !letsProgramActAs(grant) || member === memberOf(holder.name))
     return [ofRoleAndPool];
-  const goesWith = signIns.get(POOL.exec(member)?.[0] ?? member);
-  return [ofRoleAndPool, { ...user, goesWith, mayUse: ({ resourceId }) => resourceId === holder.name }];
+  return [ofRoleAndPool, actingAs(holder, grant, plain(grant), signIns)];
+}
+
+/** The graph follows a grant only to its own resource, so one on the project counts as one on the account. */
+function actingAs(
+  account: Member,
+  grant: PlacedGrant,
+  shown: PlainGrant,
+  signIns: ReadonlyMap<string, string>,
+): LiveUser {
+  const { member } = grant;
+  return {
+    resource: { ...grantAsFact({ ...grant, resource: policyOf(account) }), urn: grantAsFact(grant).urn },
+    grant: shown,
+    isOutside: isFederated(member),
+    goesWith: signIns.get(POOL.exec(member)?.[0] ?? member),
+    mayUse: ({ resourceId }) => resourceId === account.name,
+  };
 }

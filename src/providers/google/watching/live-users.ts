@@ -49,7 +49,7 @@ export interface ReadUsers {
   readonly failures: readonly FailedUsers[];
 }
 
-/** One for each place that has findings. */
+/** One for each searched place. Its resources may use the findings of another. */
 export function crowdsOf(
   survey: Survey,
   { resources, ignored, bystanders: others }: ScopeSearch,
@@ -59,7 +59,10 @@ export function crowdsOf(
     !origin?.usesNothing && !isContainer(asset.name) && !USES_NOTHING.test(`${asset.service}/${asset.name}`);
   const byHome = groupBy(others.filter(mayUse), ({ asset }) => asset.home);
   const unowned = groupBy([...resources, ...ignored], ({ asset }) => asset.home);
-  return [...groupBy(all, ({ home = '' }) => home)].map(([home, findings]) => {
+  const found = groupBy(all, ({ home = '' }) => home);
+  const homes = new Set([...found.keys(), ...unowned.keys(), ...others.map(({ asset }) => asset.home)]);
+  return [...homes].map((home) => {
+    const findings = found.get(home) ?? [];
     const own = unowned.get(home) ?? [];
     const bystanders = byHome.get(home) ?? [];
     const members = lazily(() => [
