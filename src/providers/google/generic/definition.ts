@@ -6,6 +6,7 @@ import { allowsFor, runsAs, runsAsOrDefault } from '../../kit/access-widening.ts
 import { type DangerRule, type DangerRules, expiresAfter, keepsFor, protects, withDefault } from '../../kit/dangers.ts';
 import { DEFAULT_ACCOUNT } from '../definition/field-facts.ts';
 import { projectUrn } from '../names.ts';
+import { STORES_FILES } from '../services/file-stores.ts';
 import { nameForms } from '../tables/name-forms.ts';
 import { projectOf, relativeName, singular } from '../tables/names.ts';
 import { serviceNames } from '../tables/tables.ts';
@@ -29,9 +30,6 @@ import { find, observe } from './read/observe.ts';
 import { hasDelete } from './write/in-place-changes.ts';
 import { lockOf } from './write/locks.ts';
 import { plannedRequests } from './write/planned-requests.ts';
-
-/** The data stores of any other service count as databases. */
-const STORES_FILES: readonly string[] = ['artifactregistry', 'compute', 'file', 'storage'];
 
 export interface GenericDefinition extends BuiltKind {
   readonly api: ApiKind;
