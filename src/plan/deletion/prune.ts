@@ -19,6 +19,7 @@ import { useGraph } from '../../ownership/use-graph.ts';
 import { answersFor, type Heir, hasMovedToList, heirsOfPruned, wayToKnow, whyStays } from '../access/moved-grants.ts';
 import { gainedBy } from '../access/step-access.ts';
 import type { Planning } from '../context.ts';
+import { hasImmutableEdit } from '../decide/immutable-edit.ts';
 import { declaredAlong } from '../declared/in-cascading-deletes.ts';
 import { hasLeftListedStack, offerVerdict } from '../declared/in-other-stacks.ts';
 import { stacksOfPlaybooks } from '../declared/in-playbook.ts';
@@ -91,7 +92,7 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
 
   async function keptWithRemedy(owned: Owned, item: PreparedStep, kept: Reason): Promise<PreparedStep> {
     const reason = await withJointPrune(context, withWayToKnow(context, kept, owned, heirs.get(owned.urn)));
-    const advised = withWayPast(context.prepared, item, reason, stuck.get(owned.urn));
+    const advised = withWayPast(context.prepared, item, withBlockedUser(reason, planned), stuck.get(owned.urn));
     return keptStep(item, reason, notPruned(within, item, advised, undeletable.get(owned.urn)));
   }
 
@@ -161,6 +162,18 @@ async function withJointPrune(context: Planning, reason: Reason): Promise<Reason
     ...reason,
     why,
     hint: advice`Stack ${user.stack} no longer declares ${mention(user.urn)}. Prune both in one plan: \`${plan}\``,
+  };
+}
+
+/** The user may be pointed elsewhere already, by an edit that needs a replacement. No earlier apply is needed then. */
+function withBlockedUser(reason: Reason, planned: readonly StepRun[]): Reason {
+  const { kind, user, hint } = reason;
+  if (kind !== 'needed' || user === undefined || hint !== undefined) return reason;
+  const run = planned.find(({ urn, change }) => urn === user.urn && change === 'blocked');
+  if (run === undefined || !hasImmutableEdit(run)) return reason;
+  return {
+    ...reason,
+    hint: `Follow the hint of ${run.address}, which is blocked. If that ends this use, the same plan deletes this resource.`,
   };
 }
 

@@ -227,6 +227,15 @@ describe('an immutable field', () => {
     expect(await team.apply()).toEqual([expect.stringContaining('subscriptions/worker')]);
   });
 
+  it('follows a topic that is renamed with its step', async () => {
+    const worker = google('pubsub.subscriptions', { name: 'worker', topic: '{{ steps.events.resource.name }}' });
+    const team = await onGoogle({ events: topic('events'), worker });
+    team.rename('events', 'orders', { name: 'orders' });
+    team.edit('worker', { topic: '{{ steps.orders.resource.name }}' });
+    await team.follow('worker');
+    expect(await team.apply()).toEqual([expect.stringContaining('/worker'), expect.stringContaining('topics/events')]);
+  });
+
   it.each([{}, { replace: true }])('of a machine also takes protect: false, from %o', async (keys) => {
     const team = await onGoogle(WEB);
     team.edit('machine', { disks: disks('debian-13') }, keys);
