@@ -104,3 +104,20 @@ test("a container of another searched folder uses its image's registry and its a
   });
   expect(usersIn(await cloud.report(ORPHANS))).toMatchObject({ images: 'not checked', runner: 'not checked' });
 });
+
+test('an ignored resource of another searched folder is a user', async () => {
+  const action = 'yandex.vpc.network.ensure';
+  const tool = { kind: 'provider', action, input: { name: 'far' }, settings: { folder_id: OTHER_FOLDER } };
+  const cloud = await openConverged([NET, { step: 'far', tool }]);
+  const account = (await cloud.yc('iam', 'service-account', 'create', '--name', 'writer')) as { id: string };
+  const id = 'cnptrail000000000001';
+  const row = { id, folder_id: OTHER_FOLDER, name: 'trail', service_account_id: account.id };
+  cloud.fake.change(({ services }) => {
+    services['audit-trails trail'] = { [id]: { id, folderId: OTHER_FOLDER, row, parts: {} } };
+  });
+  const { unmanaged } = await cloud.report(ORPHANS);
+  const { urn } = unmanaged.find(({ name }: { name: string }) => name === 'trail');
+  cloud.writeText('infra.yaml', `ignore: [{ urn: "${urn}", reason: audits }]`);
+  const report = await cloud.report(ORPHANS);
+  expect([report.unmanaged.length, usersIn(report)]).toEqual([1, { writer: id }]);
+});
