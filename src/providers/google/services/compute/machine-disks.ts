@@ -72,7 +72,7 @@ export const BOOT_DISK_GROWTH: EditEffect = {
   fields: ['disks.initializeParams.diskSizeGb'],
   consequence: 'grows the boot disk, but its file system may grow only at the next boot',
   hint: 'A public image grows it when the machine boots. With any other image, grow it inside the machine.',
-  holdsFor: ({ desired }, { before }) => Number(desired) !== Number(elementAt(before, 'disks', 0)['diskSizeGb']),
+  holdsFor: ({ desired }, { before }) => Number(desired) > Number(elementAt(before, 'disks', 0)['diskSizeGb']),
 };
 
 export function whyNoRestart(machine: JsonObject, options: JsonObject): Refusal | null {

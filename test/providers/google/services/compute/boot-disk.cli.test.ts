@@ -31,7 +31,9 @@ it('sends nothing for a disk that was grown by hand to that size, and never shri
   const { cloud, plan } = await open();
   await cloud.outOfBand('POST', `/compute/v1/${DISK}/resize`, { sizeGb: '50' });
   expect((await plan(sized(20))).change).toBe('none');
-  expect((await plan(sized(40))).change).toBe('blocked');
+  const smaller = await plan(sized(40));
+  expect(smaller.change).toBe('blocked');
+  expect(JSON.stringify(smaller.diagnostics)).not.toContain('grows the boot disk');
   expect((await plan(sized(50))).diagnostics).toMatchObject([{ code: 'WRITE_ONLY' }]);
   cloud.resetRequests();
   await cloud.applied();
