@@ -136,6 +136,22 @@ describe('one careless edit loses nothing', () => {
     expect(cloud.writes).toEqual([]);
   });
 
+  it('if a secret is renamed with its step, and its version has replace: true', async () => {
+    const withSecret = (step: string, keys = {}): Steps => ({
+      [step]: ['lockbox.secret', { name: step }, keys],
+      value: ['lockbox.version', { lockbox_dependency: step, key: 'token', generate: {} }, { replace: true }],
+    });
+    const cloud = await openServices(withSecret('old'));
+    declareServices(cloud, withSecret('new'));
+    const { change, diagnostics } = stepAt((await cloud.plan()).plan, 'value');
+    expect(change).toBe('blocked');
+    expect(diagnostics).toContainEqual(
+      expect.objectContaining({ code: 'PROTECTED', hint: expect.stringContaining('logical_id: old') }),
+    );
+    declareServices(cloud, withSecret('new', { logical_id: 'old' }));
+    expect(await changes(cloud, '--prune')).toEqual({ new: 'update' });
+  });
+
   it('if names are mistyped under replace: true', async () => {
     const cloud = await applied();
     const replacing = withKeys({ replace: true }, ...Object.keys(STEPS));

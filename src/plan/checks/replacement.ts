@@ -1,6 +1,6 @@
 // What only a replacement can get wrong. Its delete and its create also pass the checks of any other.
 
-import { type Hint, joinHints, quoteArgument, sentence } from '../../core/command-hints.ts';
+import { type Hint, joinHints, mention, quoteArgument, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, isError, resourceList, shortList } from '../../core/diagnostics.ts';
 import { isMade, type Owned } from '../../core/log/fold.ts';
 import { outermostUse } from '../../core/steps/address.ts';
@@ -9,6 +9,7 @@ import { phraseSentence } from '../../core/steps/reason-phrases.ts';
 import { displayObject, type Json, jsonEquals, objectOf, referencesIn } from '../../core/values/value.ts';
 import { coOwnersOf } from '../../ownership/claims.ts';
 import { isFreedByConsent, takesProtectFalse } from '../../ownership/consent.ts';
+import { enclosing } from '../../ownership/containment.ts';
 import { type LiveResources, liveFields, readLiveGuards } from '../../ownership/live-protection.ts';
 import type { Placed } from '../../ownership/resource-index.ts';
 import { codeOf, type Reason } from '../../ownership/retention-reason.ts';
@@ -20,6 +21,7 @@ import { readAsDeclared } from '../decide/read-without-planning.ts';
 import { declaredAlong } from '../declared/in-cascading-deletes.ts';
 import { declaredElsewhere } from '../declared/in-own-stack.ts';
 import { planDeletions } from '../deletion/deletion-planner.ts';
+import { hasStep, lineToKeep, renamedStepOf } from '../deletion/rename-suggestions.ts';
 import { adviseBoth, warmUpOf } from '../deletion/successor-warm-up.ts';
 import { emptyingHint } from '../deletion/undeclared-delete-steps.ts';
 import { fullStepName, type PreparedStep } from '../prepare/link-steps.ts';
@@ -96,8 +98,8 @@ export function isAbout({ declaration }: PreparedStep, { address }: StepRun): bo
 
 /**
  * The error if `destroy` would keep `owned`, the resource to replace: for example, it is protected, another stack
- * claims it too, or the stack never created or adopted it. As under `--prune`, a container that is protected only by
- * default does not protect the resources inside it.
+ * claims it too, or the stack never created or adopted it. As under `--prune`, a declared container that is
+ * protected only by default does not protect the resources inside it.
  */
 async function whyRetained(context: PlanContext, run: StepRun, owned: Owned, live: LiveResources) {
   const { prepared } = context;
@@ -106,13 +108,16 @@ async function whyRetained(context: PlanContext, run: StepRun, owned: Owned, liv
   const candidates = [
     { owned, name: address, step, hasConsent: step.hasOwnRelease && takesProtectFalse(ownership, owned) },
   ];
+  const elsewhere = await declaredElsewhere(context);
+  const undeclared = storesWithoutStep(context, owned).filter((store) => elsewhere?.(store) === undefined);
   const { outcomes } = await planDeletions({
     way: 'replacement',
     ownership,
     graph: useGraph(context),
     candidates,
     staying: {
-      elsewhere: await declaredElsewhere(context),
+      elsewhere,
+      excluded: undeclared,
       declaredAlong: await declaredAlong(context, { candidates, live }),
     },
     live,
@@ -123,6 +128,9 @@ async function whyRetained(context: PlanContext, run: StepRun, owned: Owned, liv
   const reason: Reason = outcome.kind === 'keep' ? outcome.reason : { kind: 'shared', why: outcome.why };
   const text = phraseSentence(reason.why);
   const detail = sentence`A replacement deletes the resource, but destroy would keep it: ${text}.`;
+  const [store] = undeclared;
+  if (reason.kind === 'contained' && store !== undefined)
+    return [diagnostic('PROTECTED', detail, { hint: wayBackTo(context, store), hasCompleteHint: true })];
   // A reason hides those after it, so its hint names their remedies too.
   const lifting = hasProtect(run) ? ` In that apply, also give ${quoteArgument(address)} protect: false.` : '';
   const flags = `--replace ${quoteArgument(address)}${isMade(owned) ? '' : ' --include-found'}`;
@@ -157,6 +165,23 @@ async function whyRetained(context: PlanContext, run: StepRun, owned: Owned, liv
       hasCompleteHint: true,
     }),
   ];
+}
+
+/** The data stores around `owned` that the run does not declare, such as a secret whose step has been renamed. */
+function storesWithoutStep({ prepared, ownership }: PlanContext, owned: Owned): readonly Owned[] {
+  const isDeclared = (store: Owned) =>
+    hasStep(prepared, store) ||
+    [...prepared.declared.values()].some(
+      ({ declaration: { urn } }) => urn !== null && ownership.keyOf(urn) === ownership.keyOf(store.urn),
+    );
+  return enclosing(ownership, owned).filter((store) => ownership.hasTrait(store, 'holdsData') && !isDeclared(store));
+}
+
+function wayBackTo(context: PlanContext, store: Owned): Hint {
+  const renamed = renamedStepOf(context, store);
+  const lead = sentence`No step declares ${mention(store.urn)} any more.`;
+  if (renamed === undefined) return sentence`${lead} Declare it again.`;
+  return sentence`${lead} If ${renamed.step.address} is meant to rename it, add this line to that step:\n${lineToKeep(renamed, store) ?? ''}`;
 }
 
 /**
