@@ -27,11 +27,19 @@ function awaitsOutput(command: Command): boolean {
   return errorsOf(command).some(({ code }) => code === 'OUTPUT_NOT_PUBLISHED');
 }
 
+/** A run does not read another stack's playbooks, so it can't know that they must be planned one at a time. */
+function needsOnePlaybook({ terminal, stack }: Team, named: Team['stack'] | undefined): boolean {
+  if (named === undefined || named === stack) return false;
+  return terminal.playbooksOf(named).some((one) => terminal.scopeOf(named, one, false).files.length > 0);
+}
+
 /** Runs a printed command, and confirms the plan that it shows. */
-async function obey({ terminal, stack, calm }: Team, words: readonly string[]): Promise<Command> {
+async function obey(team: Team, words: readonly string[]): Promise<Command> {
+  const { terminal, stack, calm } = team;
   const named = STACKS.find((one) => one === words[words.indexOf('--stack') + 1]);
   const command = await terminal.typeExactly<Plan>(named ?? stack, words);
-  if ((command.exitCode === 3 || command.exitCode === 4) && !awaitsOutput(command))
+  const isExcused = awaitsOutput(command) || needsOnePlaybook(team, named);
+  if ((command.exitCode === 3 || command.exitCode === 4) && !isExcused)
     throw new Breach(
       8,
       'a printed command does not run as printed',
