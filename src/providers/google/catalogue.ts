@@ -53,6 +53,7 @@ import { isRollingOut, type Known, needsIndex, withoutUsers } from './link/runti
 import { namesField } from './named-fields.ts';
 import { CHOSEN, projectIdOf, projectUrn, type UrnsOf } from './names.ts';
 import { kind as projectKind } from './services/cloudresourcemanager/project.ts';
+import { storesFiles } from './services/file-stores.ts';
 import { withMainName } from './tables/name-forms.ts';
 import type { ApiRequest } from './transport/client.ts';
 
@@ -78,7 +79,10 @@ export const googleCatalogue: ProviderCatalogue = {
     const { resource, desired } = readFact({ resourceType, urn, lastDesired });
     return resource?.containers(urn, desired) ?? [];
   },
-  traitsOf: once((resourceType) => ({ ...USUAL_TRAITS, ...definitionOf(resourceType, '')?.traits })),
+  traitsOf: once((resourceType) => {
+    const traits = { ...USUAL_TRAITS, ...definitionOf(resourceType, '')?.traits };
+    return { ...traits, isDatabaseOrSecret: traits.holdsData && !storesFiles(resourceType) };
+  }),
   dangersOf: (resourceType, before, after) => {
     const rules = kindOfType(resourceType)?.dangers;
     return rules === undefined ? [] : fieldDangers(rules, before, after);

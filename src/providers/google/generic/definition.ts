@@ -6,7 +6,6 @@ import { allowsFor, runsAs, runsAsOrDefault } from '../../kit/access-widening.ts
 import { type DangerRule, type DangerRules, expiresAfter, keepsFor, protects, withDefault } from '../../kit/dangers.ts';
 import { DEFAULT_ACCOUNT } from '../definition/field-facts.ts';
 import { projectUrn } from '../names.ts';
-import { STORES_FILES } from '../services/file-stores.ts';
 import { nameForms } from '../tables/name-forms.ts';
 import { projectOf, relativeName, singular } from '../tables/names.ts';
 import { serviceNames } from '../tables/tables.ts';
@@ -104,7 +103,6 @@ function define(api: ApiKind, book: RuleBook): GenericDefinition {
     traits: {
       protectedByDefault: rules.deletion.holdsData === true,
       holdsData: rules.deletion.holdsData === true,
-      isDatabaseOrSecret: rules.deletion.holdsData === true && !STORES_FILES.includes(service),
       canBeGuarded: rules.deletion.guard !== undefined,
       takesOthersAlong: rules.deletion.takesAlong !== undefined,
       hasUnlistedUsers: rules.deletion.refused?.unlistedUsers !== undefined,

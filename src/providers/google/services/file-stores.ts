@@ -1,2 +1,4 @@
-/** The services whose data stores hold files or disks. Those of any other service count as databases or secrets. */
-export const STORES_FILES: readonly string[] = ['artifactregistry', 'compute', 'file', 'storage'];
+const STORES_FILES = /^(artifactregistry|compute|file|storage)\./;
+
+/** Whether a data store of this kind holds files or disks. Any other counts as a database or a secret. */
+export const storesFiles = (kind: string) => STORES_FILES.test(kind);
