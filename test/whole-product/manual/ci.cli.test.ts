@@ -195,7 +195,7 @@ async function editAndPrune({ cwd, merge, grantAccess }: Team) {
   await merge(/app\/service: changed/);
   edit(cwd, 'playbook.yaml', / {2}- step: app.*/s, BUCKET);
   await grantAccess();
-  await merge(/delete Cloud Run service \S+services\/app/);
+  await merge(/app\/service: deleted/);
 }
 
 async function pruneFullBucket({ forge, cwd, tryJob, send }: Team) {
