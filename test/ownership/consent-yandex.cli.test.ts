@@ -57,7 +57,7 @@ const withKeys = (keys: object, ...names: readonly string[]): Steps =>
   );
 
 /** Leaves only the `staying` steps, and lists the resources of the `listed` ones. */
-async function declare(cloud: YcCloud, staying: Steps, listed: readonly string[]): Promise<void> {
+async function declareWithEntries(cloud: YcCloud, staying: Steps, listed: readonly string[]): Promise<void> {
   const { plan } = await cloud.plan();
   declareServices(cloud, staying, { unprotect: listed.map((address) => stepAt(plan, address).urn) });
   cloud.resetRequests();
@@ -73,7 +73,7 @@ const ALL_DATA = expect.arrayContaining(
 describe('unprotect', () => {
   it('frees the listed data in one apply, and its entries are then spent', async () => {
     const cloud = await applied();
-    await declare(cloud, only(STEPS, 'network', 'subnet', ...LASTING), DATA);
+    await declareWithEntries(cloud, only(STEPS, 'network', 'subnet', ...LASTING), DATA);
     await cloud.applied('--prune');
     expect(deletes(cloud)).toEqual(ALL_DATA);
     const { plan } = await cloud.plan('--prune');
@@ -83,7 +83,7 @@ describe('unprotect', () => {
 
   it.each(LASTING)('does not help for %s', async (address) => {
     const cloud = await applied();
-    await declare(cloud, only(STEPS, ...Object.keys(STEPS).filter((one) => one !== address)), [address]);
+    await declareWithEntries(cloud, only(STEPS, ...Object.keys(STEPS).filter((one) => one !== address)), [address]);
     expect((await cloud.plan('--prune')).plan.diagnostics).toMatchObject([{ code: 'UNPROTECT_IGNORED' }]);
     await cloud.converge('--prune');
     expect(cloud.writes).toEqual([]);
@@ -91,7 +91,7 @@ describe('unprotect', () => {
 
   it('keeps a cluster whose database is not listed', async () => {
     const cloud = await applied();
-    await declare(cloud, NETWORK, ['cluster']);
+    await declareWithEntries(cloud, NETWORK, ['cluster']);
     await cloud.converge('--prune');
     expect(cloud.writes).toEqual([]);
   });
@@ -99,7 +99,7 @@ describe('unprotect', () => {
   it('never empties a bucket', async () => {
     const cloud = await applied();
     fillBuckets(cloud);
-    await declare(cloud, NETWORK, ['files']);
+    await declareWithEntries(cloud, NETWORK, ['files']);
     await cloud.converge('--prune');
     expect(theOne(cloud, 'storage bucket').parts['objects']).toHaveLength(1);
   });
