@@ -34,7 +34,7 @@ describe('a GKE cluster', () => {
   it('is not downgraded, and no replacement is advised for a missing method', async () => {
     const { plan } = await open();
     expect((await plan({ initialClusterVersion: '1.9' })).change).toBe('none');
-    expect((await plan({ description: 'new' })).diagnostics[0]?.hint).toContain('--replace');
+    expect((await plan({ description: 'new' })).diagnostics[0]?.hint).toContain('give it another name');
     const { change, diagnostics } = await plan({ nodeConfig: { machineType: 'n2-standard-8' } });
     expect([change, diagnostics[0]?.hint]).toEqual(['blocked', expect.stringMatching(/^Declare the pool/)]);
   });
