@@ -152,6 +152,16 @@ describe('one careless edit loses nothing', () => {
     expect(await changes(cloud, '--prune')).toEqual({ new: 'update' });
   });
 
+  it("if the hint for a secret's successor is followed", async () => {
+    const cloud = await openServices({
+      secret: ['lockbox.secret', { name: 'token' }],
+      value: ['lockbox.version', { lockbox_dependency: 'secret', key: 'token', generate: {} }],
+    });
+    const hints = stepAt((await cloud.plan('--replace', 'secret')).plan, 'secret').diagnostics.map(({ hint }) => hint);
+    expect(hints.join()).toContain('another name');
+    expect(hints.join()).not.toContain('replace: true');
+  });
+
   it('if names are mistyped under replace: true', async () => {
     const cloud = await applied();
     const replacing = withKeys({ replace: true }, ...Object.keys(STEPS));

@@ -228,6 +228,8 @@ function renameHint({ prepared }: PlanContext, run: StepRun): string {
 
 /** Whether the step takes a result of `run` in an immutable field, so that only a replacement follows a successor. */
 function isTiedTo({ step, spec, declaration, catalogue }: PreparedStep, run: StepRun): boolean {
+  // Replacing a secret's version or a database's part would delete it from the old store, which is meant to stay.
+  if (run.ownership.hasTrait(run.item.spec, 'isDatabaseOrSecret')) return false;
   const traits = catalogue.traitsOf(spec.resourceType);
   // `replace: true` does nothing for a grant, and a data store's protection would block it.
   if (spec.kind !== 'ensure' || step.replace === true || traits.isGrant || traits.holdsData) return false;
