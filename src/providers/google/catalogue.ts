@@ -53,7 +53,6 @@ import { isRollingOut, type Known, needsIndex, withoutUsers } from './link/runti
 import { namesField } from './named-fields.ts';
 import { CHOSEN, projectIdOf, projectUrn, type UrnsOf } from './names.ts';
 import { kind as projectKind } from './services/cloudresourcemanager/project.ts';
-import { storesFiles } from './services/file-stores.ts';
 import { withMainName } from './tables/name-forms.ts';
 import type { ApiRequest } from './transport/client.ts';
 
@@ -79,10 +78,7 @@ export const googleCatalogue: ProviderCatalogue = {
     const { resource, desired } = readFact({ resourceType, urn, lastDesired });
     return resource?.containers(urn, desired) ?? [];
   },
-  traitsOf: once((resourceType) => {
-    const traits = { ...USUAL_TRAITS, ...definitionOf(resourceType, '')?.traits };
-    return { ...traits, isDatabaseOrSecret: traits.holdsData && !storesFiles(resourceType) };
-  }),
+  traitsOf: once((resourceType) => ({ ...USUAL_TRAITS, ...definitionOf(resourceType, '')?.traits })),
   dangersOf: (resourceType, before, after) => {
     const rules = kindOfType(resourceType)?.dangers;
     return rules === undefined ? [] : fieldDangers(rules, before, after);

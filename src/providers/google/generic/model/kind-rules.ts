@@ -467,6 +467,8 @@ interface DeletionRules {
   readonly method?: Method;
   /** A delete loses data, so it is protected by default. Google's API descriptions don't mark this. */
   readonly holdsData?: boolean;
+  /** Its data is files or a disk. Any other data store counts as a database or a secret. */
+  readonly storesFiles?: boolean;
   /** A resource with these fields has no data of its own. It keeps the protection of its kind. */
   readonly storesNothing?: (fields: JsonObject) => boolean;
   /** The field that turns Google's own deletion protection on. */

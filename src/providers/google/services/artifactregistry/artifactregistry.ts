@@ -31,7 +31,7 @@ export const refinement = [
       ],
     },
     lists: { sets: ['virtualRepositoryConfig.upstreamPolicies'] },
-    deletion: { alsoDeletes: 'all its packages and images', holdsData: true },
+    deletion: { alsoDeletes: 'all its packages and images', holdsData: true, storesFiles: true },
     dangers: {
       cleanupPolicies: CLEANUP_DANGERS,
       cleanupPolicyDryRun: protects(),

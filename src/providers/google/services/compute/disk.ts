@@ -59,6 +59,7 @@ export const refinement = refine('compute.disks', {
   deletion: {
     alsoDeletes: 'its data',
     holdsData: true,
+    storesFiles: true,
     refused: { listsUsers: { ...COMPUTE_LINKS, field: 'users', remedy: 'Detach the disk first.' } },
   },
   fields: {

@@ -40,6 +40,7 @@ export const refinement = [
     dangers: { 'fileShares.nfsExportOptions.ipRanges': opensToInternet() },
     deletion: {
       holdsData: true,
+      storesFiles: true,
       guard: 'deletionProtectionEnabled',
       refused: { contents: ['snapshots'], option: 'force' },
     },

@@ -104,6 +104,7 @@ export const refinement = refine('storage.buckets', {
   grants: { lists: ['acl', 'defaultObjectAcl'], member: ['entity', 'domain'] },
   deletion: {
     holdsData: true,
+    storesFiles: true,
     refused: {
       contents: [{ kind: 'storage.buckets.objects', query: { versions: 'true' }, describe: objectIn }],
       isMereContainer: true,
