@@ -31,7 +31,7 @@ export interface Reason {
   readonly shield?: { readonly container: Owned; readonly guard: string | null };
   /** Reasons that would keep the resource once this one has ended. Only hints name them. */
   readonly further?: readonly Reason[];
-  /** What `unprotect` would do: free it by an entry of its own, or by others' entries, or not suffice. Only for hints. */
+  /** For hints: whether `unprotect` would free it by its own entry, by others' entries, or not at all. */
   readonly withConsent?:
     | { readonly kind: 'offered'; readonly offer: UnprotectOffer }
     | { readonly kind: 'follows' }

@@ -105,7 +105,7 @@ export interface LiveUser {
   mayUse(used: Identified): boolean;
 }
 
-/** What the further lists have shown. */
+/** The results of the further lists. */
 export interface FurtherUsers {
   readonly users: readonly LiveUser[];
   /** By the URN in their usage, the findings for which the lists were sent, with their grants. */

@@ -122,7 +122,7 @@ export interface Plan extends Omit<Printed<typeof PLAN_KEYS>, DerivedPlanKeys> {
 
 export interface AppliedStep extends PlanStep, Omit<Printed<typeof OUTCOME_KEYS>, 'provider_fact'> {
   readonly provider_fact: ProviderFact | null;
-  /** What the plan has shown of the step, before its unknown values were filled in. Not part of the JSON. */
+  /** The step as the plan has shown it, before its unknown values were filled in. Not part of the JSON. */
   readonly asPlanned?: Pick<PlanStep, 'dangers' | 'diagnostics'>;
 }
 

@@ -564,7 +564,7 @@ export interface Words {
   readonly placeKeys?: readonly PlaceKey[];
   /** The warnings about deleting such a resource are not about data, so they don't make the delete a `data-loss`. */
   readonly hasNoData?: boolean;
-  /** What is lost with such a resource, if "its data" says too little. */
+  /** The words for the loss of such a resource, if "its data" says too little. */
   readonly loss?: string | undefined;
   /**
    * The words after the noun, in which `{field}` stands for a desired value: `of {role}`. Default: the id and the name.

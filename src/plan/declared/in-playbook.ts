@@ -40,7 +40,7 @@ export interface LinkedDeclarer extends Declarer {
   readonly uniqueUrn: string | null;
 }
 
-/** What a run knows about its own steps. */
+/** The facts that a run has about its own steps. */
 interface OwnSteps {
   /** The addresses of the steps that it plans. */
   readonly planned: ReadonlySet<string>;
