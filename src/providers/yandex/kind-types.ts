@@ -472,6 +472,8 @@ export interface Inspected
 
 export interface Inspection {
   readonly item: Item;
+  /** Its live parent. The step may name another. */
+  readonly parentId: string;
   readonly desired: JsonObject;
   /** The values that were last applied. */
   readonly applied: JsonObject;

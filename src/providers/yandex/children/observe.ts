@@ -154,7 +154,7 @@ export async function describeChild(
     (target.pending?.size ? (target.peers ?? []) : [])
       .filter(({ address, action }) => action.resourceType === kind && target.pending?.has(address))
       .map(({ desired }) => desired);
-  const inspection = { item, desired: displayObject(target.desired), applied, itemsOf, pendingOf };
+  const inspection = { item, parentId: parent.id, desired: displayObject(target.desired), applied, itemsOf, pendingOf };
   const own: Inspected = (await inspect?.(inspection)) ?? item;
   const unreadable = unreadFieldsOf(definition);
   const actual = {

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import { SOURCES } from '../../../core/secrets/secret-sources.ts';
-import { type JsonObject, listAt, omit, textAt } from '../../../core/values/value.ts';
+import { type JsonObject, listAt, omit } from '../../../core/values/value.ts';
 import { allowsEach, loosens } from '../../kit/access-widening.ts';
 import { booleanField, numberField, textField } from '../../kit/inputs.ts';
 import { defineChild } from '../children/child.ts';
@@ -96,9 +96,16 @@ export const postgresqlUser = defineChild(
  * The server adds the databases that a user owns, so only the permissions that the step has declared are compared.
  * Drift watches the other ones on other people's databases.
  */
-async function inspectPermissions({ item, desired, applied, itemsOf, pendingOf }: Inspection): Promise<Inspected> {
+async function inspectPermissions({
+  item,
+  parentId,
+  desired,
+  applied,
+  itemsOf,
+  pendingOf,
+}: Inspection): Promise<Inspected> {
   const live = listAt(item.fields, 'permissions').map(String);
-  const databases = live.length === 0 ? [] : await itemsOf(postgresqlDatabase, textAt(desired, 'cluster_id'));
+  const databases = live.length === 0 ? [] : await itemsOf(postgresqlDatabase, parentId);
   const owned = databases.filter(({ fields }) => fields['owner'] === item.key).map(({ key }) => key);
   const given = live.filter((one) => !owned.includes(one));
   const watched = (values: JsonObject): JsonObject =>
