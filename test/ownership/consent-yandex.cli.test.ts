@@ -152,6 +152,20 @@ describe('one careless edit loses nothing', () => {
     expect(await changes(cloud, '--prune')).toEqual({ new: 'update' });
   });
 
+  it('if a secret gets another logical_id, and its version has replace: true', async () => {
+    const withSecret = (name: string): Steps => ({
+      secret: ['lockbox.secret', { name }, { logical_id: name }],
+      value: ['lockbox.version', { lockbox_dependency: 'secret', key: 'token', generate: {} }, { replace: true }],
+    });
+    const cloud = await openServices(withSecret('old'));
+    declareServices(cloud, withSecret('new'));
+    const { change, diagnostics } = stepAt((await cloud.plan()).plan, 'value');
+    expect(change).toBe('blocked');
+    expect(diagnostics).toContainEqual(
+      expect.objectContaining({ code: 'PROTECTED', hint: expect.stringContaining('former folder and logical_id') }),
+    );
+  });
+
   it("if the hint for a secret's successor is followed", async () => {
     const cloud = await openServices({
       secret: ['lockbox.secret', { name: 'token' }],

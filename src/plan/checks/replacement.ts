@@ -6,7 +6,7 @@ import { isMade, type Owned } from '../../core/log/fold.ts';
 import { outermostUse } from '../../core/steps/address.ts';
 import { failureOf } from '../../core/steps/readiness.ts';
 import { phraseSentence } from '../../core/steps/reason-phrases.ts';
-import { displayObject, type Json, jsonEquals, objectOf, referencesIn } from '../../core/values/value.ts';
+import { displayObject, type Json, jsonEquals, objectOf, referencesIn, textAt } from '../../core/values/value.ts';
 import { coOwnersOf } from '../../ownership/claims.ts';
 import { isFreedByConsent, takesProtectFalse } from '../../ownership/consent.ts';
 import { enclosing } from '../../ownership/containment.ts';
@@ -19,9 +19,9 @@ import type { PlanContext } from '../context.ts';
 import { hasImmutableEdit } from '../decide/immutable-edit.ts';
 import { readAsDeclared } from '../decide/read-without-planning.ts';
 import { declaredAlong } from '../declared/in-cascading-deletes.ts';
-import { declaredElsewhere } from '../declared/in-own-stack.ts';
+import { declaredElsewhere, stackOf } from '../declared/in-own-stack.ts';
 import { planDeletions } from '../deletion/deletion-planner.ts';
-import { hasStep, lineToKeep, renamedStepOf } from '../deletion/rename-suggestions.ts';
+import { wayToKeep } from '../deletion/rename-suggestions.ts';
 import { adviseBoth, warmUpOf } from '../deletion/successor-warm-up.ts';
 import { emptyingHint } from '../deletion/undeclared-delete-steps.ts';
 import { fullStepName, type PreparedStep } from '../prepare/link-steps.ts';
@@ -126,62 +126,62 @@ async function whyRetained(context: PlanContext, run: StepRun, owned: Owned, liv
   const outcome = outcomes.get(address);
   if (outcome?.kind !== 'keep' && outcome?.kind !== 'release') return [];
   const reason: Reason = outcome.kind === 'keep' ? outcome.reason : { kind: 'shared', why: outcome.why };
-  const text = phraseSentence(reason.why);
-  const detail = sentence`A replacement deletes the resource, but destroy would keep it: ${text}.`;
   const [store] = undeclared;
-  if (reason.kind === 'contained' && store !== undefined)
-    return [diagnostic('PROTECTED', detail, { hint: wayBackTo(context, store), hasCompleteHint: true })];
+  if (reason.kind !== 'contained' || store === undefined) return [refusalFor(context, run, owned, reason)];
+  const hint = sentence`No step declares ${mention(store.urn)} any more. ${wayToKeep(context, store) ?? 'Declare it again.'}`;
+  return [diagnostic('PROTECTED', destroyWouldKeep(reason), { hint, hasCompleteHint: true })];
+}
+
+function destroyWouldKeep({ why }: Reason): Hint {
+  return sentence`A replacement deletes the resource, but destroy would keep it: ${phraseSentence(why)}.`;
+}
+
+/** The error for a resource that stays for `reason`, with the way past it. */
+function refusalFor(context: PlanContext, run: StepRun, owned: Owned, reason: Reason): Diagnostic {
+  const { ownership, address, item } = run;
+  const detail = destroyWouldKeep(reason);
   // A reason hides those after it, so its hint names their remedies too.
   const lifting = hasProtect(run) ? ` In that apply, also give ${quoteArgument(address)} protect: false.` : '';
   const flags = `--replace ${quoteArgument(address)}${isMade(owned) ? '' : ' --include-found'}`;
   const then = ` Only then can ${flags} delete it and create it again.${emptyingHint(ownership, item)}`;
   if (reason.hint !== undefined) {
     const hint = joinHints([reason.hint, reason.kind === 'protected' ? then : ''], '');
-    return [diagnostic(codeOf(reason), detail, { hint })];
+    return diagnostic(codeOf(reason), detail, { hint });
   }
   if (reason.kind === 'shared') {
     const takeOvers = coOwnersOf(ownership, owned).map(({ stack }) => `--take-over ${quoteArgument(stack)}`);
     const hint = `Apply with ${takeOvers.join(' ')} --target ${quoteArgument(address)} first, with the step's fields as they are live.${lifting}${then}`;
-    return [diagnostic('NOT_OURS', detail, { hint })];
+    return diagnostic('NOT_OURS', detail, { hint });
   }
   if (reason.kind === 'found') {
     const hint = `It is older than this stack, so plan with ${flags}.${emptyingHint(ownership, item)}`;
-    return [diagnostic('NOT_OURS', detail, { hint })];
+    return diagnostic('NOT_OURS', detail, { hint });
   }
   if (reason.kind === 'needed')
-    return [diagnostic('NOT_REPLACEABLE', detail, { hint: sentence`It is ${text}. ${renameHint(context, run)}` })];
-  const isDefault = reason.kind === 'protected' && !step.isProtected;
+    return diagnostic('NOT_REPLACEABLE', detail, {
+      hint: sentence`It is ${phraseSentence(reason.why)}. ${renameHint(context, run)}`,
+    });
+  const isDefault = reason.kind === 'protected' && item.step.protect !== true;
   const way =
     isDefault && takesProtectFalse(ownership, owned) && isFreedByConsent(ownership, owned, run.live?.resource)
       ? wayPastDefault(context, run, owned)
       : null;
-  if (way !== null) return [diagnostic('PROTECTED', detail, { hint: way, hasCompleteHint: true })];
+  if (way !== null) return diagnostic('PROTECTED', detail, { hint: way, hasCompleteHint: true });
   const undoing = Object.keys(run.live?.change.diff ?? {}).length === 0 ? '' : 'undo this edit and ';
   const hint = `${address} is protected. To replace it, ${undoing}apply protect: false first.${then}`;
   const container = ' Its container needs no change, and stays protected.';
-  return [
-    diagnostic('PROTECTED', detail, {
-      hint: reason.kind === 'contained' ? hint + container : hint,
-      hasCompleteHint: true,
-    }),
-  ];
+  return diagnostic('PROTECTED', detail, {
+    hint: reason.kind === 'contained' ? hint + container : hint,
+    hasCompleteHint: true,
+  });
 }
 
-/** The data stores around `owned` that the run does not declare, such as a secret whose step has been renamed. */
-function storesWithoutStep({ prepared, ownership }: PlanContext, owned: Owned): readonly Owned[] {
-  const isDeclared = (store: Owned) =>
-    hasStep(prepared, store) ||
-    [...prepared.declared.values()].some(
-      ({ declaration: { urn } }) => urn !== null && ownership.keyOf(urn) === ownership.keyOf(store.urn),
-    );
-  return enclosing(ownership, owned).filter((store) => ownership.hasTrait(store, 'holdsData') && !isDeclared(store));
-}
-
-function wayBackTo(context: PlanContext, store: Owned): Hint {
-  const renamed = renamedStepOf(context, store);
-  const lead = sentence`No step declares ${mention(store.urn)} any more.`;
-  if (renamed === undefined) return sentence`${lead} Declare it again.`;
-  return sentence`${lead} If ${renamed.step.address} is meant to rename it, add this line to that step:\n${lineToKeep(renamed, store) ?? ''}`;
+/** The stack's data stores around `owned` that the run does not declare, such as a secret whose step has been renamed. */
+export function storesWithoutStep(context: PlanContext, owned: Owned): readonly Owned[] {
+  const { ownership } = context;
+  return enclosing(ownership, owned)
+    .filter((store) => store.stack === owned.stack && ownership.hasTrait(store, 'holdsData'))
+    .filter((store) => !stackOf(context).given().has(store));
 }
 
 /**
@@ -191,7 +191,7 @@ function wayBackTo(context: PlanContext, store: Owned): Hint {
 function wayPastDefault(context: PlanContext, run: StepRun, owned: Owned): Hint | null {
   const { address, item, ownership, deletion } = run;
   if (!ownership.hasTrait(owned, 'takesOthersAlong'))
-    return `${address} holds data, so it is protected. ${renameHint(context, run)} The old one stays until you delete it.`;
+    return `${address} holds data, so it is protected. ${oldNameHint(run, owned) ?? renameHint(context, run)} The old one stays until you delete it.`;
   if (item.step.module?.isShipped) return null;
   const isAsked = deletion !== null;
   const isByEdit = !isAsked && hasImmutableEdit(run);
@@ -204,6 +204,13 @@ function wayPastDefault(context: PlanContext, run: StepRun, owned: Owned): Hint 
   ];
   const planning = flags.length === 0 ? '' : `, and plan with ${flags.join(' ')}`;
   return `${address} is protected. To replace it, add ${keys}${inUse}${planning}. You lose ${item.spec.words?.loss ?? 'its data'}.`;
+}
+
+/** Where the logical id ties a step to its resource, an edited name that can't change may be a typo. */
+function oldNameHint({ item, live }: StepRun, { lastDesired }: Owned): Hint | null {
+  if (item.catalogue.labels === null || !live?.change.fixed.includes('name')) return null;
+  const name = textAt(objectOf(lastDesired), 'name');
+  return `To keep it, go back to name: ${name}. To create an empty one with the new name, give the step another logical_id.`;
 }
 
 /** Where a user writes a key for the step. A shipped module is no file of theirs. */
@@ -220,7 +227,9 @@ function renameHint({ prepared }: PlanContext, run: StepRun): string {
   const warmUp = warmUpOf(run);
   const another = anotherName(run.item);
   if (warmUp !== null) return `Give the new resource ${another}. ${warmUp.reason} ${adviseBoth(warmUp)}`;
-  const tied = [...prepared.declared.values()].filter((item) => isTiedTo(item, run)).map(({ step }) => step.address);
+  // Replacing a secret's version or a database's part would delete it from the old store, which is meant to stay.
+  const others = run.ownership.hasTrait(run.item.spec, 'isDatabaseOrSecret') ? [] : [...prepared.declared.values()];
+  const tied = others.filter((item) => isTiedTo(item, run)).map(({ step }) => step.address);
   const replacing = tied.length === 0 ? '' : `, and add replace: true to ${shortList(tied)}`;
   const pruning = prepared.playbook.prune ? '' : ', and use --prune';
   return `To create the new resource first, give it ${another}${replacing}${pruning}.`;
@@ -228,8 +237,6 @@ function renameHint({ prepared }: PlanContext, run: StepRun): string {
 
 /** Whether the step takes a result of `run` in an immutable field, so that only a replacement follows a successor. */
 function isTiedTo({ step, spec, declaration, catalogue }: PreparedStep, run: StepRun): boolean {
-  // Replacing a secret's version or a database's part would delete it from the old store, which is meant to stay.
-  if (run.ownership.hasTrait(run.item.spec, 'isDatabaseOrSecret')) return false;
   const traits = catalogue.traitsOf(spec.resourceType);
   // `replace: true` does nothing for a grant, and a data store's protection would block it.
   if (spec.kind !== 'ensure' || step.replace === true || traits.isGrant || traits.holdsData) return false;

@@ -5,7 +5,7 @@
 import { distinctHints, type Hint, hinted, hintOf, joinHints, quoteArgument } from '../../core/command-hints.ts';
 import { type Diagnostic, detailOf, isError } from '../../core/diagnostics.ts';
 import { KEEP_LIVE_VALUE } from '../checks/live-checks.ts';
-import { insteadOfReplacement, knownRefusals, placeOfKeys } from '../checks/replacement.ts';
+import { insteadOfReplacement, knownRefusals, placeOfKeys, storesWithoutStep } from '../checks/replacement.ts';
 import type { PlanContext } from '../context.ts';
 import { adviseBoth, warmUpOf } from '../deletion/successor-warm-up.ts';
 import { isConverging } from '../prepare/prepare.ts';
@@ -67,7 +67,9 @@ async function waysPastRefusals(context: PlanContext, run: StepRun): Promise<Way
   if (instead !== undefined) return { hints: [instead], sort: 'instead' };
   const owned = await ownedToReplace(context, run);
   const known = 'why' in owned ? [owned.why] : await knownRefusals(context, run, owned);
-  const isSettled = known.some(({ code }) => code === 'NOT_REPLACEABLE');
+  // Once its store is declared again, the resource needs no replacement.
+  const hasLostStore = known.length > 0 && !('why' in owned) && storesWithoutStep(context, owned).length > 0;
+  const isSettled = hasLostStore || known.some(({ code }) => code === 'NOT_REPLACEABLE');
   // A clean plan sends no request for a hint.
   const mayTry = isConverging(context.prepared) && run.change !== 'none';
   const tried = mayTry && !isSettled ? await errorsOfTrial(context, run) : [];

@@ -45,11 +45,14 @@ import { offerIn, planWithOffers } from './unprotect-offers.ts';
  * playbook's own steps, which must be planned already.
  */
 export async function pruneSteps(context: Planning, undeclared: Undeclared, planned: readonly StepRun[]) {
-  const { ownership, pruned, undeletable, moved, diagnostics } = await removalsOf(
-    context,
-    undeclared,
-    unsafeToPrune(context, undeclared.selected, planned),
-  );
+  const {
+    ownership,
+    pruned,
+    undeletable,
+    moved: elsewhere,
+    diagnostics,
+  } = await removalsOf(context, undeclared, unsafeToPrune(context, undeclared.selected, planned));
+  const moved = new Map([...elsewhere].filter(([urn]) => !isNamedInOwnStack(ownership, urn, planned)));
   const isApply = isConverging(context.prepared);
   const stuck = stuckSuccessors(context.prepared, pruned, planned);
   for (const [urn, { held, address }] of stuck)
@@ -88,6 +91,7 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
       found: wayWithFound(context.prepared),
     },
     read,
+    planned,
   );
 
   async function keptWithRemedy(owned: Owned, item: PreparedStep, kept: Reason): Promise<PreparedStep> {
@@ -114,6 +118,13 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
   diagnostics.push(...staysPublic(context.ports.catalogues).filter((warning) => !isDeclared(warning)));
   diagnostics.push(...entriesThatDontHelp(within, { candidates, live }));
   return { steps: [...afterNewKeys(deletions, planned), ...staying], diagnostics };
+}
+
+/** Such a resource's step was renamed, and has not moved, even if another stack declares that name too. */
+function isNamedInOwnStack(ownership: Ownership, urn: string, planned: readonly StepRun[]): boolean {
+  const owned = ownership.entryOf(urn);
+  const own = planned.filter(({ stack, change }) => change === 'blocked' && stack === owned?.stack);
+  return owned !== null && wantedByBlockedSteps(ownership, [owned], own).length > 0;
 }
 
 function keepForHeirs(

@@ -1,7 +1,7 @@
 // Notices when a step's new resource may be its old resource under another name, and suggests the line that keeps it:
 // `was:`, or `logical_id:`.
 
-import { mention, sentence } from '../../core/command-hints.ts';
+import { type Hint, mention, sentence } from '../../core/command-hints.ts';
 import { diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import { type Owned, stackName } from '../../core/log/fold.ts';
@@ -61,6 +61,17 @@ export function mayBeRenamed(run: Run, owned: Owned): boolean {
   return hasStep(run.prepared, owned) || renamedStepOf(run, owned) !== undefined;
 }
 
+/** The edit with which that step declares `owned` again. Null if no step may have been meant for it. */
+export function wayToKeep(run: Run, owned: Owned): Hint | null {
+  const renamed = renamedStepOf(run, owned);
+  if (renamed !== undefined)
+    return `To rename it in place, add ${lineToKeep(renamed, owned)} to the step ${renamed.step.address}.`;
+  if (!hasStep(run.prepared, owned)) return null;
+  const former = run.ownership.catalogueOf(owned.urn)?.labels ? 'folder and logical_id' : 'name and place';
+  // Without the key, a short report can fold the elements of a loop.
+  return sentence`Step ${withoutKeys(owned.step ?? '')} now means another resource. To keep ${mention(owned.urn)}, give the step its former ${former} again.`;
+}
+
 const authorsIn = onceWeakly(
   ({ declared }: Prepared) =>
     new Set(
@@ -71,7 +82,7 @@ const authorsIn = onceWeakly(
 );
 
 /** Whether the playbook still has the step that once declared `owned`. */
-export function hasStep(prepared: Prepared, { stack, playbook, step }: Owned): boolean {
+function hasStep(prepared: Prepared, { stack, playbook, step }: Owned): boolean {
   return authorsIn(prepared).has(`${stack} ${playbook}/${step}`);
 }
 
@@ -83,7 +94,7 @@ const labelledSteps = onceWeakly(({ declared }: Prepared) =>
 );
 
 /** The only new step of its kind that `logical_id` would tie to `owned`, whose own step is gone. */
-export function renamedStepOf({ prepared, ownership }: Run, owned: Owned): PreparedStep | undefined {
+function renamedStepOf({ prepared, ownership }: Run, owned: Owned): PreparedStep | undefined {
   if (hasStep(prepared, owned)) return undefined;
   const alike = labelledSteps(prepared).get(`${owned.stack} ${owned.provider} ${owned.resourceType}`) ?? [];
   const [only, ...others] = alike.filter(({ declaration }) => ownership.entryOf(declaration.urn ?? '') === null);

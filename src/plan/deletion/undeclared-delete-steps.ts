@@ -1,11 +1,11 @@
 // Makes the delete steps for undeclared resources. Both `apply --prune` and `destroy --prune` use them.
 
-import { advice, type Hint, infra, joinHints, mention, PLAYBOOK, sentence } from '../../core/command-hints.ts';
+import { advice, type Hint, infra, joinHints, PLAYBOOK, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, throwErrors } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';
 import { type Owned, stackName } from '../../core/log/fold.ts';
-import { outermostUse, withoutKeys } from '../../core/steps/address.ts';
+import { outermostUse } from '../../core/steps/address.ts';
 import { mentions, type Phrase, phrase, phraseSentence } from '../../core/steps/reason-phrases.ts';
 import { agreeOnService, leadToDifferentServers } from '../../core/steps/service-short-names.ts';
 import { localAddress, type Step } from '../../core/steps/step.ts';
@@ -25,7 +25,7 @@ import { linkRemovals, type Removal } from '../prepare/delete-steps.ts';
 import { type PreparedStep, reconcileOf } from '../prepare/link-steps.ts';
 import { isConverging, type Prepared, targetsOfStep } from '../prepare/prepare.ts';
 import { endOfRollout, endOfUse } from './remaining-users.ts';
-import { hasStep, lineToKeep, renamedStepOf } from './rename-suggestions.ts';
+import { wayToKeep } from './rename-suggestions.ts';
 
 /**
  * Makes a delete step for each resource in `undeclared.selected`, without ordering the steps. A resource that no action
@@ -256,18 +256,12 @@ export function wayByConsent(reason: Reason, context: Planning, item: PreparedSt
 /** If a step may have been meant for the resource, the first remedy is to keep it. Its step must not be unprotected. */
 function wayForFormer(reason: Reason, context: Planning, item: PreparedStep): Hint | null {
   const { kind, why } = reason;
-  const { ownership, prepared } = context;
+  const { ownership } = context;
   const isOfProtection = kind === 'protected' || kind === 'contained' || mentions(why, 'takes_protected_along');
   const owned = ownership.entryOf(item.step.address, item.stack);
   if (!isOfProtection || owned === null) return null;
-  const renamed = renamedStepOf(context, owned);
-  if (renamed === undefined && !hasStep(prepared, owned)) return null;
-  const former = item.catalogue.labels === null ? 'name and place' : 'folder and logical_id';
-  // Without the key, a short report can fold the elements of a loop.
-  const keep =
-    renamed === undefined
-      ? sentence`Step ${withoutKeys(owned.step ?? '')} now means another resource. To keep ${mention(owned.urn)}, give the step its former ${former} again.`
-      : `To rename it in place, add ${lineToKeep(renamed, owned)} to the step ${renamed.step.address}.`;
+  const keep = wayToKeep(context, owned);
+  if (keep === null) return null;
   const remove = wayByConsent(reason, context, item) ?? wayToDeleteFormer(reason, context, item, owned);
   return advice`${keep} ${remove} To keep it unmanaged: ${infra('forget', owned.urn)}`;
 }

@@ -2,18 +2,29 @@
 // that would get their resources deleted. The report joins them into one block.
 
 import type { UnprotectOffer } from '../../core/steps/hold-reasons.ts';
+import { phrase } from '../../core/steps/reason-phrases.ts';
 import { once } from '../../core/values/value.ts';
 import type { ReadOwned } from '../../ownership/already-deleted.ts';
 import { isFreedByConsent } from '../../ownership/consent.ts';
+import { enclosing } from '../../ownership/containment.ts';
 import type { Candidate, Deletion } from '../../ownership/deletion-candidates.ts';
 import type { Reason } from '../../ownership/retention-reason.ts';
 import type { Planning } from '../context.ts';
 import { playbookOf } from '../declared/undeclared-resources.ts';
+import type { StepRun } from '../step-run.ts';
 import { type DeletionPlan, type Outcome, planDeletions } from './deletion-planner.ts';
 import { mayBeRenamed } from './rename-suggestions.ts';
 
-/** Like `planDeletions`. The reason of each kept resource also says what `unprotect` would do for it. */
-export async function planWithOffers(context: Planning, deletion: Deletion, reader: ReadOwned): Promise<DeletionPlan> {
+/**
+ * Like `planDeletions`. The reason of each kept resource also says what `unprotect` would do for it. `planned` has the
+ * playbook's own steps, if the deletes follow them.
+ */
+export async function planWithOffers(
+  context: Planning,
+  deletion: Deletion,
+  reader: ReadOwned,
+  planned: readonly StepRun[] = [],
+): Promise<DeletionPlan> {
   const read = once(reader);
   const plan = await planDeletions(deletion, read);
   const isKept = ({ name }: Candidate, { outcomes }: DeletionPlan) => outcomes.get(name)?.kind === 'keep';
@@ -21,8 +32,9 @@ export async function planWithOffers(context: Planning, deletion: Deletion, read
   const eligible = new Set(kept.filter((one) => mayBeListed(context, deletion, one)));
   if (eligible.size === 0) return plan;
 
+  const blocked = planned.filter(({ change }) => change === 'blocked');
   const withEntries = (listed: ReadonlySet<Candidate>) => {
-    const candidates = deletion.candidates.map((one) => (listed.has(one) ? { ...one, hasConsent: true } : one));
+    const candidates = deletion.candidates.map((one) => (listed.has(one) ? asListed(deletion, one, blocked) : one));
     return planDeletions({ ...deletion, candidates }, read);
   };
   const withAll = await withEntries(eligible);
@@ -46,6 +58,14 @@ export async function planWithOffers(context: Planning, deletion: Deletion, read
       outcomes.set(one.name, { kind: 'keep', reason: { ...outcome.reason, withConsent } });
   }
   return { ...plan, outcomes };
+}
+
+/** An entry frees nothing inside a data store whose step is blocked: that step's remedy may be a successor. */
+function asListed({ ownership }: Deletion, candidate: Candidate, blocked: readonly StepRun[]): Candidate {
+  const stores = enclosing(ownership, candidate.owned).filter((outer) => ownership.hasTrait(outer, 'holdsData'));
+  const stuck = blocked.find((run) => stores.some(({ urn }) => urn === run.urn));
+  const whyUndeletable = candidate.whyUndeletable ?? (stuck && phrase('successor_blocked', stuck.address));
+  return { ...candidate, hasConsent: true, whyUndeletable };
 }
 
 function mayBeListed(context: Planning, { ownership, live }: Deletion, candidate: Candidate): boolean {

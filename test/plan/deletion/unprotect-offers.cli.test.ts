@@ -287,6 +287,51 @@ describe('on Yandex Cloud', () => {
     expect(await team.apply()).toEqual([]);
   });
 
+  const CLUSTER = {
+    sub: VM.sub,
+    cluster: yandex('postgresql.cluster', {
+      name: 'main',
+      network_dependency: 'net',
+      hosts: [{ zone_id: 'ru-central1-a', subnet_dependency: 'sub' }],
+      version: '16',
+      resource_preset_id: 's3-c2-m8',
+      disk_type_id: 'network-ssd',
+      disk_size_gib: 20,
+    }),
+    user: yandex('postgresql.user', { cluster_dependency: 'cluster', name: 'app' }),
+    database: yandex('postgresql.database', { cluster_dependency: 'cluster', name: 'orders', owner: 'app' }),
+  };
+
+  // With the name `main`, the unapplied prod declares dev's cluster too.
+  it.each(['main', 'shop'])('logical_id keeps a cluster whose step is renamed, with the name %s', async (name) => {
+    const team = await onYandex(CLUSTER);
+    team.rename('cluster', 'pg', { name });
+    for (const step of ['user', 'database']) team.edit(step, { cluster_dependency: 'pg' });
+    expect(await team.follow('pg')).not.toMatch(/"prod"|DANGEROUS_DRIFT|another owner|\\n/);
+    expect(await team.apply()).toEqual([]);
+  });
+
+  it('prints no block for a database that its blocked cluster would keep', async () => {
+    const team = await onYandex(CLUSTER);
+    team.edit('cluster', { environment: 'prestable' }, { replace: true, protect: false });
+    team.remove('database');
+    const text = await team.read();
+    expect(blockIn(text)).toBe('');
+    expect(text.replace(/\s+/g, ' ')).toContain('it would still stay: cluster is blocked');
+  });
+
+  it.each([
+    ['database', CLUSTER],
+    ['bucket', { bucket: yandex('storage.bucket', { name: 'acme-files' }) }],
+  ])('offers a mistyped %s its old name first', async (step, steps) => {
+    const team = await onYandex(steps);
+    team.edit(step, { name: 'typo' });
+    const text = (await team.read()).replace(/\s+/g, ' ');
+    expect(text).toMatch(/To keep it, go back to name: .* another logical_id/);
+    team.edit(step, { name: /go back to name: ([\w-]+)/.exec(text)?.[1] });
+    expect(await team.apply()).toEqual([]);
+  });
+
   it('warns before an unprotected disk is lost to such a rename', async () => {
     const team = await onYandex({ boot: VM.boot });
     team.rename('boot', 'data', { name: 'data' });
