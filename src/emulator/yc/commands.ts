@@ -15,6 +15,7 @@ import { subnetCommands } from './resources/subnet.ts';
 import { apiGatewayCommands } from './services/api-gateway.ts';
 import { balancerCommands } from './services/balancers.ts';
 import { dnsCommands } from './services/dns.ts';
+import { federationCommands } from './services/federations.ts';
 import { iamCommands } from './services/iam.ts';
 import { securityCommands } from './services/kms-lockbox-certificates.ts';
 import { kubernetesCommands } from './services/kubernetes.ts';
@@ -37,6 +38,7 @@ export const COMMANDS: readonly Command[] = [
   getImage,
   ...operationCommands,
   ...iamCommands,
+  ...federationCommands,
   ...routingCommands,
   ...dnsCommands,
   ...securityCommands,

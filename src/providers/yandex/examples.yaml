@@ -22,6 +22,15 @@ yandex.dns.zone: { name: acme, zone: acme.example, visibility: public }
 
 yandex.iam.access_key: { service_account_dependency: iam_service_account, lockbox_dependency: lockbox_secret }
 yandex.iam.authorized_key: { service_account_dependency: iam_service_account, lockbox_dependency: lockbox_secret }
+yandex.iam.federated_credential:
+  service_account_dependency: iam_service_account
+  federation_dependency: iam_federation
+  external_subject_id: repo:acme@123/shop@456:environment:prod
+yandex.iam.federation:
+  name: github
+  issuer: https://token.actions.githubusercontent.com
+  jwks_url: https://token.actions.githubusercontent.com/.well-known/jwks
+  audiences: [https://github.com/acme]
 yandex.iam.grant:
   role: lockbox.payloadViewer
   service_account_dependency: iam_service_account

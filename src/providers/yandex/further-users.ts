@@ -13,7 +13,7 @@ import { grantKind, policiesOn, policiesOnFolder } from './uncovered-grants.ts';
 import { urnById } from './unmanaged-usage.ts';
 import { registryIdsIn, USES } from './used-ids.ts';
 import type { Reads } from './yc/reads.ts';
-import { isDeclarable, type Listed, listFederatedCredentials } from './yc/undeclarable-reads.ts';
+import { isDeclarable, type Listed } from './yc/undeclarable-reads.ts';
 
 interface Folder {
   readonly lives: readonly Listed[];
@@ -51,7 +51,7 @@ export async function furtherUsers(reads: Reads, folder: Folder, due: readonly F
   // The findings' own policies have been read for their dangers. An account may have its roles anywhere.
   const policies =
     accounts.length === 0 ? findings.flatMap(policiesOn) : [...policiesOnFolder(place), ...lives.flatMap(policiesOn)];
-  const [wholes, credentials, grants] = await Promise.all([
+  const [wholes, grants] = await Promise.all([
     each(
       detailed,
       async (live) => [await reads.whole(kindOf(live.kind), live)],
@@ -59,11 +59,6 @@ export async function furtherUsers(reads: Reads, folder: Folder, due: readonly F
         what: `the ${kindOf(kind).plural}`,
         usedKinds: USES[kind]?.further?.concat(USES[kind].imageFrom ?? []),
       }),
-    ),
-    each(
-      accounts,
-      ({ id }) => listFederatedCredentials(reads.yc, id),
-      () => ({ what: 'the federated credentials', usedKinds: accountKinds }),
     ),
     each(
       policies,
@@ -88,7 +83,6 @@ export async function furtherUsers(reads: Reads, folder: Folder, due: readonly F
   return {
     users: [
       ...wholes.map((live) => userOf(live, [...allUses(live), ...idsInFields(live)], folder)),
-      ...credentials.map((live) => userOf(live, live.uses, folder)),
       ...accounts.flatMap((account) =>
         grantsOf(account).flatMap((grant) => (actsAs(grant, account) ? grantAsUser(grant, named(grant), account) : [])),
       ),

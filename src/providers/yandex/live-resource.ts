@@ -92,7 +92,11 @@ export interface Item extends Pick<Live, 'lastUsedAt'> {
   readonly fields: JsonObject;
   /** May hold infra's marker. */
   readonly description?: string;
-  readonly createdAt?: string;
+  readonly createdAt?: string | undefined;
+  /** The id that the server issued, if that is not the key. */
+  readonly issuedId?: string;
+  /** The ids of the resources that are in use while it exists. */
+  readonly uses?: readonly string[];
   /** Members of the step's result. */
   readonly outputs?: JsonObject;
   /** The cloud creates and deletes it together with its parent. */

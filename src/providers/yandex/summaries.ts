@@ -9,6 +9,8 @@ const SUMMARIES: Readonly<Record<string, string>> = {
   address: '{address}',
   disk: '{size_gib} GB {type}',
   dns_zone: '{zone}',
+  federated_credential: 'for {external_subject_id}',
+  federation: '{issuer}, {disabled:flag}',
   instance: MACHINE,
   kubernetes_cluster: 'version {version}',
   kubernetes_node_group: `size {fixed_size}, ${MACHINE}`,

@@ -185,6 +185,23 @@ export const EVERYTHING: Steps = {
   ],
   key: ['iam.access_key', { service_account_dependency: 'account', lockbox_dependency: 'secret' }],
   signer: ['iam.authorized_key', { service_account_dependency: 'account', lockbox_dependency: 'secret' }],
+  github: [
+    'iam.federation',
+    {
+      name: 'github',
+      issuer: 'https://ci.example.com',
+      jwks_url: 'https://ci.example.com/jwks',
+      audiences: ['shop', 'blog'],
+    },
+  ],
+  pipeline: [
+    'iam.federated_credential',
+    {
+      service_account_dependency: 'account',
+      federation_dependency: 'github',
+      external_subject_id: 'repo:acme@1/shop@2:environment:prod',
+    },
+  ],
   auditor: ['iam.grant', { role: 'auditor', service_account_dependency: 'account', cloud_id: CLOUD_ID }],
   logs: ['logging.group', { name: 'logs', retention_period_hours: 48 }, RELEASED],
   zone: ['dns.zone', { name: 'inside', zone: 'shop.internal', visibility: 'private', network_dependency: 'net' }],
@@ -298,6 +315,7 @@ export const EVERYTHING: Steps = {
 /** A change in place for each kind that has one. */
 export const EDITS = {
   net: { labels: { tier: 'prod' } },
+  github: { jwks_url: 'https://ci.example.com/keys', audiences: ['shop', 'a,b'], disabled: true },
   gateway: { name: 'egress' },
   routes: { static_routes: [{ destination_prefix: '10.8.0.0/16', next_hop_address: '10.0.0.9' }] },
   account: { description: 'Serves the shop', labels: { team: 'shop' } },

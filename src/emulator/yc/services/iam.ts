@@ -28,7 +28,7 @@ export const ACCOUNT: Service = {
   },
 };
 
-const OF_ACCOUNT: FlagTypes = { 'service-account-id': 'string', 'service-account-name': 'string' };
+export const OF_ACCOUNT: FlagTypes = { 'service-account-id': 'string', 'service-account-name': 'string' };
 
 interface Keys {
   readonly words: string;

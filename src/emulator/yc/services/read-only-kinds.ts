@@ -3,11 +3,10 @@ import { type Call, type Command, folderOf } from '../resources/command.ts';
 import { storedOf } from '../world/services.ts';
 import type { Stored } from '../world/state.ts';
 import { limited, partList, stored, targetIn } from './define.ts';
-import { ACCOUNT } from './iam.ts';
+import { ACCOUNT, OF_ACCOUNT } from './iam.ts';
 import { operationsCommand } from './operations.ts';
 
 const API_KEYS = 'iam api-key';
-const FEDERATED_CREDENTIALS = 'iam workload-identity federated-credential';
 
 /** The fake only reads these. A test puts their rows into the state. */
 const GROUPS = [
@@ -30,8 +29,6 @@ const GROUPS = [
   'datatransfer endpoint',
   'datatransfer transfer',
   API_KEYS,
-  FEDERATED_CREDENTIALS,
-  'iam workload-identity oidc federation',
   'iot registry',
   'kms asymmetric-encryption-key',
   'kms asymmetric-signature-key',
@@ -80,25 +77,20 @@ function listCommand(group: string): Command {
 }
 
 /** A folder has no list of these. Each row names its account. */
-const LISTED_BY_ACCOUNT: Readonly<Record<string, string>> = {
-  [API_KEYS]: 'api_keys',
-  [FEDERATED_CREDENTIALS]: 'federated_credentials',
-};
-
-const listByAccount = (group: string, listKey: string): Command => ({
-  words: `${group} list`,
-  flags: { 'service-account-id': 'string', 'service-account-name': 'string', limit: 'int' },
+const listApiKeys: Command = {
+  words: `${API_KEYS} list`,
+  flags: { ...OF_ACCOUNT, limit: 'int' },
   columns: ['id', 'created_at'],
   run(call) {
     const { id } = targetIn(ACCOUNT, call, 'service-account-');
-    const keys = storedOf(call.world.state, group).map(({ row }) => row);
+    const keys = storedOf(call.world.state, API_KEYS).map(({ row }) => row);
     return partList(
       call,
-      listKey,
+      'api_keys',
       keys.filter((key) => key['service_account_id'] === id),
     );
   },
-});
+};
 
 function getCommand(group: string): Command {
   return {
@@ -129,10 +121,7 @@ function usersCommand(service: string): Command {
 }
 
 export const otherCommands: readonly Command[] = [
-  ...GROUPS.map((group) => {
-    const listKey = LISTED_BY_ACCOUNT[group];
-    return listKey === undefined ? listCommand(group) : listByAccount(group, listKey);
-  }),
+  ...GROUPS.map((group) => (group === API_KEYS ? listApiKeys : listCommand(group))),
   // An image's `get` knows the public images too.
   ...GROUPS.filter((group) => group !== 'compute image').map(getCommand),
   ...GROUPS.filter((group) => !WITHOUT_OPERATIONS.test(group)).map((group) =>

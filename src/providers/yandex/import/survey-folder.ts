@@ -162,6 +162,6 @@ export function asLive({ kind }: ChildKind, item: Item, owner: Holder): Live {
   const end = `-${sha256Hex(id).slice(0, HASH_DIGITS)}`;
   const name = slug.length > LABEL_LENGTH ? slug.slice(0, LABEL_LENGTH - end.length) + end : slug;
   const live = liveOf(kind, { id, folder_id: folderId, name, labels: {} }, { isBuiltIn: item.isBuiltIn === true });
-  const { createdAt, lastUsedAt } = item;
-  return { ...live, createdAt, lastUsedAt, fields: { ...item.fields, [parent.field]: parent.id } };
+  const { createdAt, lastUsedAt, uses = [] } = item;
+  return { ...live, createdAt, lastUsedAt, uses, fields: { ...item.fields, [parent.field]: parent.id } };
 }

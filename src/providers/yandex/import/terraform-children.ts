@@ -1,6 +1,6 @@
 // Terraform's resources that are items of another resource, as `yc` would list them.
 
-import { type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
+import { type JsonObject, listOf, objectOf, omit, textAt } from '../../../core/values/value.ts';
 import { objectsIn } from '../../kit/terraform/json.ts';
 import { oneDocument } from '../yc/response-schemas.ts';
 
@@ -68,6 +68,10 @@ export const CHILD_TYPES: ReadonlyMap<string, ChildType> = new Map<string, Child
   ],
   ['yandex_iam_service_account_key', { kind: 'authorized_key', parent: OF_ACCOUNT, rows: keyRows }],
   ['yandex_iam_service_account_static_access_key', { kind: 'access_key', parent: OF_ACCOUNT, rows: keyRows }],
+  [
+    'yandex_iam_workload_identity_federated_credential',
+    { kind: 'federated_credential', parent: OF_ACCOUNT, rows: (credential) => [omit(credential, ['created_at'])] },
+  ],
   ...Object.entries(GRANTED).flatMap(([type, parent]) =>
     ['member', 'binding'].map(
       (way) => [`yandex_${type}_iam_${way}`, { kind: 'grant', parent, rows: grantRows }] as const,

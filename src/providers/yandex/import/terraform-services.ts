@@ -25,6 +25,11 @@ const POSTGRESQL: TerraformType = {
 
 export const SERVICE_TYPES: Readonly<Record<string, TerraformType>> = {
   yandex_iam_service_account: { kind: 'service_account' },
+  yandex_iam_workload_identity_oidc_federation: {
+    kind: 'federation',
+    // `disabled` is the argument, and `enabled` is the cloud's response.
+    row: ({ enabled, disabled }) => ({ enabled: enabled ?? disabled !== true }),
+  },
   yandex_vpc_gateway: { kind: 'gateway' },
   yandex_vpc_route_table: { kind: 'route_table', row: (table) => ({ static_routes: listOf(table['static_route']) }) },
   yandex_dns_zone: {

@@ -15,6 +15,7 @@ import { postgresqlDatabase } from './postgresql-database.ts';
 
 const COMMAND = ['managed-postgresql', 'user'];
 const name = z.string();
+const connection = z.optional(z.object({ connection_id: z.optional(z.string()) }));
 
 export const postgresqlUser = defineChild(
   {
@@ -66,9 +67,15 @@ export const postgresqlUser = defineChild(
       grants: listOf(name),
       login: z._default(z.boolean(), true),
       deletion_protection: z.optional(z.boolean()),
-      connection_manager: z.optional(z.object({ connection_id: z.optional(z.string()) })),
+      user_connection_manager: connection,
+      connection_manager: connection,
     }),
-    item: ({ deletion_protection: isProtected, connection_manager: manager, ...found }) => {
+    item: ({
+      deletion_protection: isProtected,
+      user_connection_manager: manager,
+      connection_manager: deprecated,
+      ...found
+    }) => {
       const permissions = sorted(found.permissions.map((one) => one.database_name));
       const fields = { ...found, permissions, grants: sorted(found.grants) };
       const outputs = { name: found.name, permissions };
@@ -77,7 +84,7 @@ export const postgresqlUser = defineChild(
         fields,
         outputs,
         isProtected,
-        connectionId: manager?.connection_id,
+        connectionId: manager?.connection_id || deprecated?.connection_id,
         isBuiltIn: found.name === INITIAL,
       };
     },

@@ -34,9 +34,9 @@ export const BILLING: Readonly<Record<string, Billing>> = {
   ...all('by use', 'kms_key lockbox_version serverless_api_gateway serverless_function serverless_trigger'),
   ...all(
     'free',
-    `access_key alb_backend_group alb_http_router alb_target_group authorized_key certificate dns_record_set grant
-    iam_service_account_api_key network postgresql_database postgresql_user resourcemanager_folder route_table
-    security_group service_account subnet target_group`,
+    `access_key alb_backend_group alb_http_router alb_target_group authorized_key certificate dns_record_set
+    federated_credential federation grant iam_service_account_api_key network postgresql_database postgresql_user
+    resourcemanager_folder route_table security_group service_account subnet target_group`,
   ),
 };
 

@@ -100,26 +100,11 @@ export const OTHER_KINDS: readonly OtherKind[] = [
 /** `yc` lists them only by service account, and they go with their account. */
 export const API_KEYS = other('iam api-key', 'yandex_iam_service_account_api_key', 'API key', NO_HISTORY);
 
-/** Each lets a workload outside the cloud act as a service account. `yc` lists them only by account. */
-export const FEDERATED_CREDENTIALS = other(
-  'iam workload-identity federated-credential',
-  'yandex_iam_workload_identity_federated_credential',
-  'federated credential',
-  NO_HISTORY,
-);
-
 /** No search lists these, since each list costs a process. `drift` gets those that a state has. */
 const UNSEARCHED_KINDS: readonly OtherKind[] = [
   other('compute disk-placement-group', 'yandex_compute_disk_placement_group', 'disk placement group'),
   other('compute gpu-cluster', 'yandex_compute_gpu_cluster', 'GPU cluster'),
   other('compute placement-group', 'yandex_compute_placement_group', 'placement group'),
-  FEDERATED_CREDENTIALS,
-  other(
-    'iam workload-identity oidc federation',
-    'yandex_iam_workload_identity_oidc_federation',
-    'federation',
-    NO_HISTORY,
-  ),
   other('smartcaptcha captcha', 'yandex_smartcaptcha_captcha', 'captcha', NO_HISTORY),
   other('smartwebsecurity security-profile', 'yandex_sws_security_profile', 'security profile', NO_HISTORY),
   other('vpc private-endpoint', 'yandex_vpc_private_endpoint', 'private endpoint'),

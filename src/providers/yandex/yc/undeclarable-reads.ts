@@ -12,7 +12,7 @@ import { isRefusal, OTHER_NOT_FOUND, YcError } from './errors.ts';
 import { nullIfGone, readDocument, requireFolder, type Yc } from './reads.ts';
 import { creationTimeOf, id, int, lastUseOf, word } from './response-schemas.ts';
 import { API_LIMIT } from './settings.ts';
-import { API_KEYS, FEDERATED_CREDENTIALS, type OtherKind, SERVERLESS_YDB } from './undeclarable-kinds.ts';
+import { API_KEYS, type OtherKind, SERVERLESS_YDB } from './undeclarable-kinds.ts';
 
 export interface OtherResource
   extends Pick<
@@ -121,8 +121,6 @@ export async function listOther(yc: Yc, kind: OtherKind): Promise<readonly Other
   const [subject, words] = [`The list of ${kind.plural}`, [...kind.command, 'list']];
   requireFolder(yc, subject);
   if (kind === API_KEYS) return await listApiKeys(yc, await accountsOf(yc));
-  if (kind === FEDERATED_CREDENTIALS)
-    return (await together((await accountsOf(yc)).map((account) => listFederatedCredentials(yc, account.id)))).flat();
   const rows = await readRows(yc, words, subject).catch((error: unknown) => {
     if (kind.isClosed && error instanceof YcError && isRefusal(error.failure)) return [];
     throw error;
@@ -138,13 +136,6 @@ export async function listApiKeys(yc: Yc, accounts: readonly Pick<Live, 'id'>[])
     return resourcesOf(yc, API_KEYS, await readRows(yc, words, subject, 'api_keys'), { subject, words });
   });
   return (await together(lists)).flat();
-}
-
-export async function listFederatedCredentials(yc: Yc, account: string): Promise<readonly OtherResource[]> {
-  const subject = `The list of federated credentials of the service account ${account}`;
-  const words = [...FEDERATED_CREDENTIALS.command, 'list', '--service-account-id', account];
-  const rows = await readRows(yc, words, subject, 'federated_credentials');
-  return resourcesOf(yc, FEDERATED_CREDENTIALS, rows, { subject, words });
 }
 
 async function accountsOf(yc: Yc): Promise<readonly Pick<Live, 'id'>[]> {
