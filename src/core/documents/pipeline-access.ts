@@ -5,7 +5,7 @@ import type { GuardSpec } from '../steps/step.ts';
 /** The values of the bootstrap that decide where access may be granted. */
 export interface BootstrapValues {
   readonly file: string;
-  /** The pipeline's own project. */
+  /** The pipeline's own project, or its folder on a cloud without projects. */
   readonly project: string;
   readonly logBucket: string | null;
   readonly repositoryId: string;
@@ -54,3 +54,24 @@ export interface DerivedAccess {
 }
 
 export type DeriveAccess = (environments: readonly PipelineEnvironment[], bootstrap: BootstrapValues) => DerivedAccess;
+
+/** A cloud's part in `init --access`. */
+export interface PipelineAccess {
+  /** The key of a bootstrap's workload that has the pipeline's own project or folder. It tells the bootstrap's cloud. */
+  readonly homeKey: string;
+  /** The lists of the file of values, each with its line in the file's header. */
+  readonly lists: Readonly<Record<string, string>>;
+  derivation(): Promise<DeriveAccess>;
+}
+
+export function grantsIn(entries: readonly AccessEntry[]): readonly PipelineGrant[] {
+  return entries.flatMap(({ keys: [, list, place = '', identity = ''], value: role }) =>
+    list === 'grants' ? { place, identity, role } : [],
+  );
+}
+
+/** A loop's steps are named once. */
+export function warningWithSteps(text: string, addresses: readonly string[]): string {
+  const steps = new Set(addresses.map((address) => address.replace(/\[[^\]]*\]+/g, '')));
+  return `${text} Steps: ${[...steps].sort().join(', ')}.`;
+}

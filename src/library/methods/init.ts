@@ -1,6 +1,11 @@
 // The library's part of `infra init --access`: it loads the pipeline's stacks offline, and asks what access they need.
 import { type Diagnostic, diagnosticsOf, isError } from '../../core/diagnostics.ts';
-import { type AccessStep, type BootstrapValues, PREVIEWER } from '../../core/documents/pipeline-access.ts';
+import {
+  type AccessStep,
+  type BootstrapValues,
+  type PipelineAccess,
+  PREVIEWER,
+} from '../../core/documents/pipeline-access.ts';
 import { uncheckedIn } from '../../core/steps/needed-outputs.ts';
 import { skippedLog } from '../../eventlog/stand-in-logs.ts';
 import { prepare } from '../../plan/prepare/prepare.ts';
@@ -9,9 +14,9 @@ import { openSelected } from '../playbooks/load-joined-stacks.ts';
 import { inStack } from '../playbooks/resolve-stack-flag.ts';
 import type { Call } from '../run/call.ts';
 import { withPlaybookRun } from '../run/playbook-run.ts';
-import { CLOUDS } from '../wiring/registry.ts';
 
 interface AccessRequest {
+  readonly cloud: PipelineAccess;
   readonly bootstrap: BootstrapValues;
   /** A job without stacks applies the call's playbooks. */
   readonly jobs: readonly { readonly name: string; readonly applier: string; readonly stacks: readonly string[] }[];
@@ -25,7 +30,7 @@ interface Loaded {
   readonly gaps: readonly string[];
 }
 
-export async function deriveAccess(call: Call, { bootstrap, jobs }: AccessRequest) {
+export async function deriveAccess(call: Call, { cloud, bootstrap, jobs }: AccessRequest) {
   const previews = jobs.flatMap(({ applier, stacks }) => (applier === PREVIEWER ? stacks : []));
   const lasting = jobs.flatMap(({ applier, stacks }) => (applier === PREVIEWER ? [] : stacks));
   const joined = await load(call, { stacks: lasting });
@@ -37,9 +42,7 @@ export async function deriveAccess(call: Call, { bootstrap, jobs }: AccessReques
     applier,
     steps: stacks.length === 0 ? joined.steps : steps.filter(({ stack }) => stacks.includes(stack ?? '')),
   }));
-  const [loadDerivation] = Object.values(CLOUDS).flatMap(({ pipelineAccess }) => pipelineAccess ?? []);
-  if (loadDerivation === undefined) throw new TypeError('no cloud has pipelines');
-  const derived = (await loadDerivation())(environments, bootstrap);
+  const derived = (await cloud.derivation())(environments, bootstrap);
   const gaps = all.flatMap((one) => one.gaps);
   // A stack that is loaded alone may need values that only its job has, so its errors are only gaps.
   return { ...derived, warnings: [...gaps, ...derived.warnings], errors: joined.errors, isComplete: gaps.length === 0 };

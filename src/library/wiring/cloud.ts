@@ -5,7 +5,7 @@ import { diagnostic } from '../../core/diagnostics.ts';
 import type { ImportTarget, UnmanagedEntry } from '../../core/documents/authors-and-unmanaged.ts';
 import type { Locator } from '../../core/documents/hierarchy.ts';
 import type { ForeignClaims } from '../../core/documents/inventory.ts';
-import type { DeriveAccess } from '../../core/documents/pipeline-access.ts';
+import type { PipelineAccess } from '../../core/documents/pipeline-access.ts';
 import type { Explanation } from '../../core/documents/reports.ts';
 import type { Translator } from '../../core/documents/terraform-import.ts';
 import type { StateRecords } from '../../core/documents/terraform-records.ts';
@@ -50,7 +50,7 @@ export interface CloudDefinition<Opened extends OpenedCloud = OpenedCloud> {
   /** The folders and projects by which a report groups its resources. */
   hierarchy(): Promise<Locator>;
   /** For `init --access`. Null unless the pipelines that `init` writes sign in to this cloud. */
-  readonly pipelineAccess: (() => Promise<DeriveAccess>) | null;
+  readonly pipelineAccess: PipelineAccess | null;
   readonly descriptions: Descriptions;
   readonly terraform: TerraformSupport;
 }

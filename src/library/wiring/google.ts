@@ -32,7 +32,17 @@ export const google: CloudDefinition<GoogleCloud> = {
   policies: async () => (await import('../../providers/google/policies/catalogue.ts')).googlePolicies,
   hierarchy: async () => locateGoogle,
   prices: async () => (await import('../../providers/google/prices/catalogue.ts')).googlePrices,
-  pipelineAccess: async () => (await import('../../providers/google/preflight/pipeline-access.ts')).deriveAccess,
+  pipelineAccess: {
+    homeKey: 'project',
+    lists: {
+      projects: "where the environment's steps are; orphans does not report these",
+      apis: 'what the bootstrap enables, by project',
+      reads: 'the permissions of each custom role',
+      grants: 'the roles, by resource and identity',
+      creator_grants: 'what Google gives the creator of a project; drift does not report these',
+    },
+    derivation: async () => (await import('../../providers/google/preflight/pipeline-access.ts')).deriveAccess,
+  },
   descriptions: {
     explain: async (name, version, docs) => {
       const { explain } = await import('../../providers/google/describe/explain.ts');

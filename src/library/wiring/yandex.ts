@@ -21,7 +21,11 @@ export const yandex: CloudDefinition = {
   policies: async () => (await import('../../providers/yandex/policies.ts')).yandexPolicies,
   prices: async () => (await import('../../providers/yandex/prices/catalogue.ts')).yandexPrices,
   hierarchy: async () => (await import('../../providers/yandex/locate-in-hierarchy.ts')).locateYandex,
-  pipelineAccess: null,
+  pipelineAccess: {
+    homeKey: 'folder_id',
+    lists: { grants: 'the roles, by folder and identity' },
+    derivation: async () => (await import('../../providers/yandex/pipeline-access.ts')).deriveAccess,
+  },
   descriptions: {
     explain: async (name) => (await import('../../providers/yandex/explain.ts')).explainYandex(name),
     commonKinds: async () => [(await yandex.descriptions.explain('yandex', null)).facts['kinds']].flat().map(String),

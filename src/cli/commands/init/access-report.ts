@@ -5,6 +5,9 @@ import type { AccessUpdate } from './access.ts';
 
 type Wrap = (text: string, indent: string) => readonly string[];
 
+/** A custom role with more is only counted. The file has them all. */
+const MOST_PERMISSIONS = 30;
+
 export function accessKeys({ added, unneeded, proposals, warnings }: AccessUpdate): object {
   const marked = (one: Pick<AccessEntry, 'mark'>) => ({ ...one, mark: one.mark ?? null });
   return { added: added.map(marked), unneeded, proposals: proposals.map(marked), warnings };
@@ -34,6 +37,8 @@ function entryLines(entries: readonly AccessEntry[], wrap: Wrap): readonly strin
   return [...groupBy(entries, ({ keys }) => keys[0])].flatMap(([environment, own]) => [
     `  ${environment}`,
     ...[...groupBy(own, titleOf)].flatMap(([title, listed]) => {
+      if (listed[0]?.keys[1] === 'reads' && listed.length > MOST_PERMISSIONS)
+        return wrap(`${title}: ${listed.length} permissions`, '    ');
       const plain = listed.filter(({ mark }) => mark === undefined).map(({ value }) => value);
       const marked = listed.flatMap(({ value, mark }) =>
         mark === undefined ? [] : wrap(`${value} (${mark})`, '      '),

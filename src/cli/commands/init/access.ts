@@ -8,11 +8,14 @@ import {
   type AccessEntry,
   type BootstrapValues,
   type DerivedAccess,
+  grantsIn,
+  type PipelineAccess,
   PREVIEWER,
 } from '../../../core/documents/pipeline-access.ts';
 import { SILENT_LISTENER } from '../../../library/caller.ts';
 import { callMethod } from '../../../library/methods.ts';
 import { replaceFile } from '../../../library/system/output-files.ts';
+import { CLOUDS } from '../../../library/wiring/registry.ts';
 import { configuredPaths, readConfiguration } from '../../../library/workspace/configuration.ts';
 import { ACCESS_FILE, entriesIn, readAccessFile, valuesIn } from '../../../playbook/config/pipeline-access.ts';
 import { entryOfStack, pipelineStacks } from '../../../playbook/config/stacks.ts';
@@ -31,14 +34,6 @@ export interface AccessUpdate extends Omit<DerivedAccess, 'entries'> {
   readonly isWritten: boolean;
 }
 
-const NEW_FILE = `# infra init --access adds to this file, and removes nothing. Your own grants go under additions in the bootstrap.
-#   projects        where the environment's steps are; orphans does not report these
-#   apis            what the bootstrap enables, by project
-#   reads           the permissions of each custom role
-#   grants          the roles, by resource and identity
-#   creator_grants  what Google gives the creator of a project; drift does not report these
-environments: {}
-`;
 /** It stands for every preview. */
 const PREVIEW_STACK = 'pr-1';
 
@@ -49,19 +44,20 @@ export async function updateAccess(request: Request, name: string): Promise<Acce
   if ((await lstat(path).catch(() => null))?.isFile() === false)
     throw failure('USAGE', `${ACCESS_FILE} is a folder or a symbolic link.`, 'move it away');
   const before = await readAccessFile(host.cwd);
-  const { identities, ...bootstrap } = await readBootstrap(host.cwd, `${name}.yaml`);
+  const { cloud, identities, ...values } = await readBootstrap(host.cwd, `${name}.yaml`);
+  const bootstrap = { ...values, granted: grantsIn(before?.entries ?? []) };
   const selection = await selectJobs(request, name, bootstrap);
   // Nothing needs cleaning up, so a signal may just end the process.
   const { signal } = new AbortController();
   const listenForInterrupts = () => ({ stop: signal, abort: signal, received: () => null, dispose() {} });
   const derived = await callMethod(
     'init',
-    { ...selection, bootstrap },
+    { ...selection, cloud, bootstrap },
     { host, listener: SILENT_LISTENER, listenForInterrupts },
   );
   if (flags.access) throwErrors(derived.errors);
   const added = without(derived.entries, before?.entries ?? []);
-  const text = withEntries(before?.text ?? NEW_FILE, added);
+  const text = withEntries(before?.text ?? newFile(cloud), added);
   const isWritten = before === null || added.length > 0;
   try {
     if (isWritten) await (before === null ? writeFile : replaceFile)(path, text);
@@ -79,11 +75,34 @@ export async function updateAccess(request: Request, name: string): Promise<Acce
   return { bootstrapFile: bootstrap.file, added, unneeded, proposals: derived.proposals, warnings, text, isWritten };
 }
 
+function newFile({ lists }: PipelineAccess): string {
+  const width = Math.max(...Object.keys(lists).map(({ length }) => length));
+  return [
+    '# infra init --access adds to this file, and removes nothing. Your own grants go under additions in the bootstrap.',
+    ...Object.entries(lists).map(([key, meaning]) => `#   ${key.padEnd(width)}  ${meaning}`),
+    'environments: {}\n',
+  ].join('\n');
+}
+
+/** The bootstrap's cloud, and the id of the pipeline's own project or folder. */
+function homeOf(file: string, text: string) {
+  const clouds = Object.values(CLOUDS).flatMap(({ pipelineAccess }) => pipelineAccess ?? []);
+  const id = z.optional(z.string().check(z.regex(/^[a-z][a-z\d.:-]+$/, "a project's or a folder's id")));
+  for (const cloud of clouds) {
+    const home = valuesIn(file, text, z.object({ workload: z.object({ [cloud.homeKey]: id }) }))?.workload[
+      cloud.homeKey
+    ];
+    if (home !== undefined) return { cloud, project: home };
+  }
+  const keys = clouds.map(({ homeKey }) => homeKey).join(' or ');
+  throw failure('CONFIG_INVALID', `The workload of ${file} has no ${keys}.`, 'restore the key that init has written');
+}
+
 async function readBootstrap(cwd: string, file: string) {
+  const { text } = await readTextFile(join(cwd, file), file);
   const project = z.string().check(z.regex(/^[a-z][a-z\d.:-]+$/, "a project's id"));
   const number = z.coerce.string().check(z.regex(/^(organizations\/)?\d+$/, 'a number'));
   const workload = z.object({
-    project,
     bucket: z.nullish(z.string()),
     repository_id: number,
     organization: z.nullish(number),
@@ -92,11 +111,11 @@ async function readBootstrap(cwd: string, file: string) {
     identities: z.record(z.string(), z.unknown()),
     preview: z.optional(z.object({ project })),
   });
-  const values = valuesIn(file, (await readTextFile(join(cwd, file), file)).text, z.object({ workload }))?.workload;
+  const values = valuesIn(file, text, z.object({ workload }))?.workload;
   if (values === undefined) throw failure('CONFIG_INVALID', `${file} has no workload.`);
   return {
     file,
-    project: values.project,
+    ...homeOf(file, text),
     logBucket: values.bucket ?? null,
     repositoryId: values.repository_id,
     organization: values.organization ?? null,

@@ -1,0 +1,211 @@
+// Decides which roles a pipeline is granted on which folders. docs/guides/pipeline-roles.md has the rules.
+import {
+  type AccessEntry,
+  type AccessStep,
+  type BootstrapValues,
+  type DeriveAccess,
+  grantsIn,
+  type PipelineEnvironment,
+  type PipelineGrant,
+  PLANNER,
+  WATCHER,
+  warningWithSteps,
+} from '../../core/documents/pipeline-access.ts';
+import { groupBy } from '../../core/graph.ts';
+import type { Declaration } from '../../core/steps/action-spec.ts';
+import { textAt } from '../../core/values/value.ts';
+import { ACTIONS } from './actions.ts';
+import { writtenDependencies } from './define-kind.ts';
+import { isId } from './inputs/formats.ts';
+import { kmsKey } from './kinds/kms-key.ts';
+import { storageBucket } from './kinds/storage-bucket.ts';
+import { folderOfField } from './related-folders.ts';
+
+const [AUDITOR, EDITOR, ADMIN, PAYLOAD_VIEWER] = ['auditor', 'editor', 'admin', 'lockbox.payloadViewer'];
+
+/** The kinds of which an auditor sees too little. The basic `viewer` would also read every bucket's objects. */
+const VIEWERS: Readonly<Record<string, readonly string[]>> = {
+  'api-gateway.viewer': ['serverless_api_gateway'],
+  'dns.viewer': ['dns_zone', 'dns_record_set'],
+  'functions.viewer': ['serverless_function'],
+  'managed-postgresql.viewer': ['postgresql_cluster', 'postgresql_database', 'postgresql_user'],
+  'serverless-containers.viewer': ['serverless_container'],
+};
+
+/** The nightly jobs also read the kinds that no step declares, and the machines' metadata. */
+const WATCHER_ROLES = [AUDITOR, 'compute.viewer', ...Object.keys(VIEWERS)];
+
+const MARKS: Readonly<Record<string, string>> = {
+  [ADMIN]: 'can grant roles',
+  [PAYLOAD_VIEWER]: "can read secrets' values",
+  'managed-postgresql.viewer': "can read clusters' logs",
+};
+
+/** The roles that a step takes on one folder. */
+interface Need {
+  readonly step: AccessStep;
+  readonly place: string;
+  readonly reads: readonly string[];
+  /** Only the applier gets these. */
+  readonly writes: readonly string[];
+}
+
+interface Warning {
+  readonly step: AccessStep;
+  readonly text: string;
+}
+
+export const deriveAccess: DeriveAccess = (given, bootstrap) => {
+  const warnings: Warning[] = [];
+  const environments = given.map((environment) => {
+    const needs = environment.steps.flatMap((step) => {
+      const own = needsOf(step, environment);
+      const text = whyUnderived(step, own, bootstrap);
+      if (text !== null) warnings.push({ step, text });
+      return text === null ? own : [];
+    });
+    return { ...environment, needs };
+  });
+  const all = environments.flatMap(({ needs }) => needs);
+  const entries: AccessEntry[] = [];
+  const proposals: PipelineGrant[] = [];
+  const writers: Writer[] = [];
+  for (const { name, applier, needs } of environments) {
+    const [folders, written] = [
+      foldersOf(needs, all),
+      foldersOf(
+        needs.filter(({ step }) => step.mayWrite),
+        all,
+      ),
+    ];
+    writers.push(...written.map((place) => ({ name, applier, place })));
+    for (const [place, there] of groupBy(needs, (need) => need.place))
+      for (const grant of grantsOn(place, there, applier)) {
+        const { identity, role } = grant;
+        const isWrite = there.some(({ writes }) => writes.includes(role));
+        if (written.includes(place) || (folders.includes(place) && !isWrite))
+          entries.push({ keys: [name, 'grants', place, identity], value: role, mark: MARKS[role] });
+        else if (!includesGrant(bootstrap.additions, grant)) {
+          if (!includesGrant(proposals, grant)) proposals.push(grant);
+          const text = `A grant on ${place} is only printed below, because it reaches beyond the environment's folders.`;
+          warnings.push(...there.map(({ step }) => ({ step, text })));
+        }
+      }
+  }
+  return {
+    entries,
+    proposals: proposals
+      .filter((one) => !includesGrant(grantsIn(entries), one))
+      .map((one) => ({ ...one, mark: MARKS[one.role] })),
+    warnings: [...sharedFolders(writers), ...withSteps(warnings)],
+  };
+};
+
+const kindOfStep = ({ action }: Declaration) => ACTIONS.get(action.name)?.definition;
+const folderOfStep = ({ options }: Declaration) => textAt(options, 'folder_id');
+const isManaged = ({ step }: Need) => step.declaration.action.kind !== 'read';
+
+function needsOf(step: AccessStep, { steps }: PipelineEnvironment): readonly Need[] {
+  const { declaration, mayWrite } = step;
+  const kind = kindOfStep(declaration)?.kind ?? '';
+  const reads = [AUDITOR, ...Object.keys(VIEWERS).filter((role) => VIEWERS[role]?.includes(kind))];
+  const writes = mayWrite ? [EDITOR, ...(needsAdmin(declaration) ? [ADMIN] : [])] : [];
+  const payloads = mayWrite ? payloadFolders(declaration, steps) : [];
+  return [
+    { step, place: folderOfStep(declaration), reads: [AUDITOR], writes: [] },
+    ...resourceFolders(declaration).map((place) => ({ step, place, reads, writes })),
+    ...payloads.map((place) => ({ step, place, reads: [], writes: [PAYLOAD_VIEWER] })),
+  ];
+}
+
+/** A child lies where its parent does. A parent with a bare id counts as in the step's folder. */
+function resourceFolders(declaration: Declaration): readonly string[] {
+  const [definition, { desired }] = [kindOfStep(declaration), declaration];
+  const folders = (definition ? writtenDependencies(definition) : [])
+    .filter(({ field }) => field in desired)
+    .map(({ kind, field }) => (kind.scope === 'cloud' ? textAt(desired, field) : folderOfField(declaration, field)));
+  return folders.length > 0 ? folders : [folderOfStep(declaration)];
+}
+
+/** The folders of the secrets whose values the step sends. */
+function payloadFolders({ secrets }: Declaration, steps: readonly AccessStep[]): readonly string[] {
+  const refs = [...(secrets?.values() ?? [])].flatMap((secret) => secret.refs).filter(({ isPayload }) => isPayload);
+  return steps
+    .filter(({ declaration }) => refs.some(({ address }) => address === declaration.address))
+    .map(({ declaration }) => folderOfField(declaration, 'lockbox_id'));
+}
+
+/** An editor assigns no role, deletes no key, and does not decide who may use a bucket. */
+function needsAdmin(declaration: Declaration): boolean {
+  const [definition, { action, desired }] = [kindOfStep(declaration), declaration];
+  if (definition === kmsKey) return action.kind === 'delete';
+  if (definition === storageBucket)
+    return ['acl', 'policy', 'public_read', 'public_list', 'public_config_read'].some((key) => desired[key]);
+  return definition?.isGrant === true;
+}
+
+/** Null if the step's roles may be derived or proposed. */
+function whyUnderived({ declaration }: AccessStep, needs: readonly Need[], bootstrap: BootstrapValues): string | null {
+  const definition = kindOfStep(declaration);
+  if (definition === undefined) return 'No answer: the pipeline signs in only to Yandex Cloud.';
+  if (needs.some(({ place }) => place === bootstrap.project))
+    return `On the pipeline's own folder ${bootstrap.project}, no role is derived, since it could reach the log and the identities. Move these steps to another folder: set each environment's own in envs/, and run infra init --access.`;
+  const readsOneFolder = ACTIONS.get(declaration.action.name)?.verb === 'get';
+  if (
+    (definition?.scope === 'cloud' && !readsOneFolder) ||
+    (definition?.child?.cloudField ?? '') in declaration.desired
+  )
+    return `No role on the whole cloud is derived, since it would reach the pipeline's own folder. Move these steps to ${bootstrap.file}, which an administrator applies.`;
+  return needs.every(({ place }) => isId(place)) ? null : "No answer: the playbooks don't give the id of the folder.";
+}
+
+/**
+ * An environment's folders are those in which it declares a whole resource. If it has only grants and parts, such as a
+ * zone's records, they are its steps' folders that no other environment has.
+ */
+function foldersOf(own: readonly Need[], all: readonly Need[]): readonly string[] {
+  const stepFolders = (needs: readonly Need[]) => [
+    ...new Set(needs.filter(isManaged).map(({ step }) => folderOfStep(step.declaration))),
+  ];
+  const isWhole = ({ step }: Need) => kindOfStep(step.declaration)?.child === undefined;
+  const [folders, taken] = [stepFolders(own.filter(isWhole)), stepFolders(all.filter(isWhole))];
+  return folders.length > 0 ? folders : stepFolders(own).filter((place) => !taken.includes(place));
+}
+
+function grantsOn(place: string, needs: readonly Need[], applier: string): readonly PipelineGrant[] {
+  const [reads, writes] = [needs.flatMap((need) => need.reads), needs.flatMap((need) => need.writes)];
+  const roles = {
+    [applier]: writes.includes(EDITOR) ? writes : [...reads, ...writes],
+    [PLANNER]: reads,
+    [WATCHER]: needs.some((need) => isManaged(need) && folderOfStep(need.step.declaration) === place)
+      ? WATCHER_ROLES
+      : reads,
+  };
+  return Object.entries(roles).flatMap(([identity, own]) =>
+    [...new Set(own)].map((role) => ({ place, identity, role })),
+  );
+}
+
+function includesGrant(all: readonly PipelineGrant[], { place, identity, role }: PipelineGrant): boolean {
+  return all.some((one) => one.place === place && one.identity === identity && one.role === role);
+}
+
+type Writer = Pick<PipelineEnvironment, 'name' | 'applier'> & { readonly place: string };
+
+function sharedFolders(writers: readonly Writer[]): readonly string[] {
+  return [...groupBy(writers, ({ place }) => place)]
+    .filter(([, own]) => new Set(own.map(({ applier }) => applier)).size > 1)
+    .map(
+      ([place, own]) =>
+        `${own.map(({ name }) => name).join(' and ')} share the folder ${place}, so the roles for one reach the other's resources. Give each environment its own.`,
+    );
+}
+
+function withSteps(warnings: readonly Warning[]): readonly string[] {
+  return [...groupBy(warnings, ({ text }) => text)].map(([text, own]) =>
+    warningWithSteps(
+      text,
+      own.map(({ step }) => step.declaration.address),
+    ),
+  );
+}
