@@ -72,6 +72,21 @@ export class ForgeApi {
     throw this.#failed(`GET ${path}`, `the list has more than ${MOST_PAGES} pages`);
   }
 
+  /** A list whose pages are objects, with the items under `key` and a `total_count`. */
+  async listUnder(key: string, path: string): Promise<readonly JsonObject[]> {
+    const items: JsonObject[] = [];
+    for (let page = 1; page <= MOST_PAGES; page++) {
+      const { [key]: listed, total_count: total } = objectOf(
+        jsonOrNull(await this.#send(this.#pageCall(path, {}, page))),
+      );
+      const added = Array.isArray(listed) ? listed.filter(isJsonObject) : [];
+      items.push(...added);
+      if (typeof total === 'number' && items.length >= total) return items;
+      if (added.length === 0) break;
+    }
+    throw this.#failed(`GET ${path}`, 'the response is not a whole list');
+  }
+
   /** A list's first page, as further evidence: it is empty if the forge does not offer the list. */
   async glance(path: string, filter: Filter = {}): Promise<readonly JsonObject[]> {
     const answer = await this.#optional(this.#pageCall(path, filter, 1));

@@ -1,4 +1,4 @@
-import { failure } from '../core/diagnostics.ts';
+import { type Diagnostic, failure } from '../core/diagnostics.ts';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -69,6 +69,8 @@ export interface Forge {
   editIssue(id: number, body: string): Promise<void>;
   closeIssue(id: number): Promise<void>;
   label(name: string): Promise<Label>;
+  /** Finds the environments that another branch could use. Null if the forge has no rule for that. */
+  readonly checkEnvironments: ((names: readonly string[], branch: string) => Promise<readonly Diagnostic[]>) | null;
 }
 
 export function requireVariable(env: Environment, name: string, hint = 'see docs/ci.md'): string {

@@ -4,6 +4,7 @@ import { type JsonObject, mapAt, objectOf, textAt } from '../core/values/value.t
 import type { HttpClient } from '../http/client.ts';
 import { ForgeApi } from './api.ts';
 import { type Clock, type Environment, type Forge, type Post, type PullRequest, requireVariable } from './forge.ts';
+import { checkEnvironments } from './github-environments.ts';
 import { openLabel } from './label.ts';
 
 /** The author of everything that a job's own token writes. */
@@ -11,16 +12,20 @@ const BOT = 'github-actions[bot]';
 const COMMENT_QUERY = 'query($id: ID!) { node(id: $id) { ... on IssueComment { createdAt lastEditedAt } } }';
 /** The branch on which a merge queue tries a pull request. */
 const QUEUE_BRANCH = /^refs\/heads\/gh-readonly-queue\/.+\/pr-(\d+)-[0-9a-f]+$/;
+const ACTIONS_HINT =
+  "Give the job the permission actions: read. A private repository on GitHub's free plan can't restrict an environment.";
 
 export async function openGithub(env: Environment, http: HttpClient, clock: Clock): Promise<Forge> {
-  const api = new ForgeApi(http, clock, {
+  const settings = {
     name: 'GitHub',
     base: `${requireVariable(env, 'GITHUB_API_URL')}/repos/${requireVariable(env, 'GITHUB_REPOSITORY')}`,
     graphql: env['GITHUB_GRAPHQL_URL'],
     token: requireVariable(env, 'GITHUB_TOKEN'),
     headers: { accept: 'application/vnd.github+json', 'x-github-api-version': '2022-11-28' },
     accessHint: "check the job's permissions: plan writes pull-requests, apply reads them, and drift writes issues",
-  });
+  };
+  const api = new ForgeApi(http, clock, settings);
+  const actionsApi = new ForgeApi(http, clock, { ...settings, accessHint: ACTIONS_HINT });
   const event = await readEvent(requireVariable(env, 'GITHUB_EVENT_PATH'));
   const queued = QUEUE_BRANCH.exec(textAt(mapAt(event, 'merge_group'), 'head_ref'))?.[1];
   return {
@@ -63,6 +68,7 @@ export async function openGithub(env: Environment, http: HttpClient, clock: Cloc
     openIssue: (title, body) => api.write('POST', '/issues', { title, body }),
     editIssue: (id, body) => api.write('PATCH', `/issues/${id}`, { body }),
     closeIssue: (id) => api.write('PATCH', `/issues/${id}`, { state: 'closed' }),
+    checkEnvironments: (names, branch) => checkEnvironments(actionsApi, names, branch),
     label: (name) => openLabel(api, '/labels', name, 'ededed'),
   };
 }

@@ -71,6 +71,7 @@ export async function openGitlab(env: Environment, http: HttpClient, clock: Cloc
     openIssue: (title, body) => api.write('POST', `${project}/issues`, { title, description: inert(body) }),
     editIssue: (id, body) => api.write('PUT', `${project}/issues/${id}`, { description: inert(body) }),
     closeIssue: (id) => api.write('PUT', `${project}/issues/${id}`, { state_event: 'close' }),
+    checkEnvironments: null,
     label: (name) => openLabel(api, `${project}/labels`, name, '#ededed'),
   };
 }

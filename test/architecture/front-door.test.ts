@@ -30,6 +30,8 @@ const SURFACE = [
   'wiring/catalogues.ts',
   // Google's descriptions of fields, for `--docs`.
   'wiring/field-descriptions.ts',
+  // A job's keyless sign-in, for `ci`.
+  'wiring/job-sign-in.ts',
   // Starting an emulator, for `emulator` and `demo`.
   'emulators/google.ts',
   'emulators/yc.ts',

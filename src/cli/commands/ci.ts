@@ -66,7 +66,8 @@ function defaultName({ stack, all, stacks, environments }: Flags): string {
 
 function runnerOf({ host, runOther }: Invocation): JobRunner {
   return {
-    run: (argv, env, watch) => withoutWorkflowCommands({ ...host, env }, (quoted) => runOther(argv, quoted, watch)),
+    run: (argv, access, watch) =>
+      withoutWorkflowCommands({ ...host, ...access }, (quoted) => runOther(argv, quoted, watch)),
     say: (line) => host.stderr.write(`${line}\n`),
     annotate: (commands) => host.stdout.write(commands),
   };

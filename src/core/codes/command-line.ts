@@ -79,6 +79,15 @@ export const COMMAND_LINE = {
     'A request to GitHub or GitLab failed',
     'GitHub or GitLab gave no usable response, or the job has reached their rate limit.',
   ),
+  ENVIRONMENT_OPEN: entry(
+    'refused',
+    'Another branch could sign in as the pipeline',
+    "A GitHub environment of `INFRA_GUARDED_ENVIRONMENTS` is missing, or is not limited to your protected branch. Yandex Cloud can't check a job's branch, so whoever can push one could act as that environment's service account.",
+  ),
+  ENVIRONMENT_UNCHECKED: warn(
+    "The job can't read the rules of a GitHub environment",
+    'GitHub did not tell which branches may use an environment of `INFRA_GUARDED_ENVIRONMENTS`. The job goes on without that check.',
+  ),
   NOT_RECORDED: entry(
     'usage',
     'The recording lacks a response',

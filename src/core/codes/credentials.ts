@@ -29,7 +29,7 @@ export const CREDENTIALS = {
   ENDPOINT_NOT_ALLOWED: entry(
     'refused',
     'The endpoint is not allowed',
-    "The playbook's `endpoint` would send requests to another server than Google.",
+    "The playbook's `endpoint` would send requests to another server than Google. Or an S3 endpoint would send a CI job's token to another server than Yandex Object Storage.",
   ),
   CREDENTIAL_MISDIRECTED: entry(
     'refused',

@@ -26,6 +26,8 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   LOG_READ_ONLY: 'Give `--eventlog` a writable log, and pass the read-only log to `--read-eventlog`.',
   FORGE_REFUSED: "Let the job's token write comments and issues, or replace an expired token.",
   FORGE_FAILED: 'Wait some minutes, and run the job again if the hint says so.',
+  ENVIRONMENT_OPEN: 'Create the environment, and give it "Selected branches and tags" with your protected branch as the only rule.',
+  ENVIRONMENT_UNCHECKED: "Give the job the permission `actions: read`, and look at the environment's rules yourself.",
   DOCS_UNAVAILABLE: 'Check that this machine reaches googleapis.com, and run the command again.',
   NOT_RECORDED: 'Replay with the recorded playbook and flags, or record again with `--record`.',
   NOT_AVAILABLE: 'Upgrade infra.',

@@ -4,6 +4,7 @@ import { progress, render } from './cli/output.ts';
 import { findCommand, parseCommand } from './commands.ts';
 import { dueFaults, type Invocation, patch, runFaults, SHAPES } from './faults.ts';
 import { type Answer, appendLog, type FakeYcHost, metadataFiles } from './host.ts';
+import { callerOf } from './world/access.ts';
 import type { FakeYcState } from './world/state.ts';
 import { readHabits, transact } from './world/store.ts';
 import { World } from './world/world.ts';
@@ -79,8 +80,10 @@ function runCommand({ host, line, faults }: Omit<Invocation, 'stateFile'>, state
   if (host.env['HOME'] === undefined) throw new FlagFailure('$HOME is not defined');
   const profile = flags.text('profile') ?? 'default';
   if (state.profiles?.includes(profile) === false) throw new FlagFailure(`profile "${profile}" not found`);
+  const request = { words: command.words, isChange: command.isChange === true, isFull: flags.has('full') };
+  const world = new World(state, callerOf(state, host.env['YC_IAM_TOKEN'], request));
 
-  let { output, created, seconds = 0 } = command.run({ world: new World(state), flags, operands, host });
+  let { output, created, seconds = 0 } = command.run({ world, flags, operands, host });
   for (const fault of faults) {
     if (fault.kind === 'hide' && created !== undefined) created.hiddenReads = fault.reads;
     if (fault.kind === 'patch') output = patch(output, fault.set);

@@ -88,8 +88,6 @@ const CAUSES: readonly Cause[] = [
   },
 ];
 
-const PERMISSIONS = 'readers need s3:GetObject and s3:ListBucket, writers also s3:PutObject';
-
 function element({ body }: BucketAnswer, name: string): string {
   return new RegExp(`<${name}>([^<]*)<`).exec(body.toString())?.[1] ?? '';
 }
@@ -112,14 +110,14 @@ export function rightRegion(answer: BucketAnswer): string | null {
   return /^[a-z0-9-]{1,30}$/.exec(String(headers['x-amz-bucket-region'] ?? element(answer, 'Region')))?.[0] ?? null;
 }
 
-export function s3Refusal(location: BucketLocation, answer: BucketAnswer, action: string): Error {
+export function s3Refusal(location: BucketLocation, answer: BucketAnswer, action: string, accessHint: string): Error {
   const reason = reasonOf(answer);
   if (reason.status === 404 && reason.cause === undefined) return noBucket(location);
-  return refusal(location, reason, action, usualHint(answer));
+  return refusal(location, reason, action, usualHint(answer, accessHint));
 }
 
-function usualHint(answer: BucketAnswer): string {
-  if (answer.status === 401 || answer.status === 403) return PERMISSIONS;
+function usualHint(answer: BucketAnswer, accessHint: string): string {
+  if (answer.status === 401 || answer.status === 403) return accessHint;
   if (answer.status === 501) return 'the store must support conditional writes';
   const region = rightRegion(answer);
   return region === null ? "check AWS_REGION and AWS_ENDPOINT_URL, or the profile's" : `set AWS_REGION=${region}`;

@@ -3,6 +3,7 @@ import { isAbsolute, join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { debuglog } from 'node:util';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import type { JobTokens } from '../../core/job-sign-in.ts';
 import type { CommandRunner, Program } from '../../providers/command-runner.ts';
 import { childProcesses } from './child-process.ts';
 
@@ -10,6 +11,8 @@ import { childProcesses } from './child-process.ts';
 export interface System {
   readonly cwd: string;
   readonly env: Readonly<Record<string, string | undefined>>;
+  /** Only `infra ci` sets them, for the command that it runs. */
+  readonly jobTokens?: JobTokens | undefined;
   readonly home: string;
   readonly user: string;
   /** Null where the system has none. */

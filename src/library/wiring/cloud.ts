@@ -16,6 +16,7 @@ import type { ProviderCatalogue } from '../../core/steps/catalogue.ts';
 import type { ProviderSchema } from '../../core/values/json-schema.ts';
 import type { OwnAuthority } from '../../ownership/cloud-readers.ts';
 import type { Finding, Probe } from '../../providers/doctor.ts';
+import type { JobSignIn } from '../../providers/job-sign-in.ts';
 import type { LiveImport, TerraformDocument } from '../../providers/kit/terraform/document.ts';
 import type { Dictionary } from '../../providers/kit/terraform/explain-types.ts';
 import type {
@@ -41,6 +42,8 @@ export interface CloudDefinition<Opened extends OpenedCloud = OpenedCloud> {
   catalogue(): Promise<ProviderCatalogue>;
   /** The online half, for one command. It must load and send nothing until a provider is asked for. */
   open(context: CloudContext): Opened;
+  /** For `infra ci`: trades a job's ID token for access. Null if the cloud has no keyless sign-in. */
+  readonly pipelineSignIn: JobSignIn | null;
   /** The meaning of `--from` and `--folder`. */
   scopes(): Promise<Scopes>;
   /** Its resources as a policy's condition reads them. */

@@ -28,6 +28,8 @@ export const google: CloudDefinition<GoogleCloud> = {
   vocabulary: VOCABULARIES.google,
   catalogue: async () => googleCatalogue,
   open: googleCloud,
+  pipelineSignIn: async (request) =>
+    (await import('../../providers/google/transport/job-sign-in.ts')).signInJob(request),
   scopes: async () => (await import('../../providers/google/inventory/scopes.ts')).googleScopes,
   policies: async () => (await import('../../providers/google/policies/catalogue.ts')).googlePolicies,
   hierarchy: async () => locateGoogle,

@@ -156,7 +156,7 @@ async function isMissing(path: string): Promise<boolean> {
 type AnyLog = JsonlLog | StreamLog | SharedLog | InspectableLog;
 type LogCall = Pick<Call, 'host' | 'flags' | 'catalogues' | 'signIns'> & Partial<Pick<Call, 'deadline' | 'listener'>>;
 
-async function openLog(call: LogCall, { folder }: Workspace, source: LogSource): Promise<AnyLog> {
+async function openLog(call: LogCall, { folder, config }: Workspace, source: LogSource): Promise<AnyLog> {
   const { host, flags, deadline } = call;
   const common = { mapForeign: call.catalogues.toOurs, skipInvalid: flags.skipInvalid };
   if (source.kind === 'stdin')
@@ -166,7 +166,12 @@ async function openLog(call: LogCall, { folder }: Workspace, source: LogSource):
   }
   if (source.kind === 'shared') {
     const { openSharedLog } = await import('./shared-log.ts');
-    return openSharedLog(call, source, { ...common, cacheFolder: cacheFolder(host), ...(deadline && { deadline }) });
+    return openSharedLog(call, source, {
+      ...common,
+      cacheFolder: cacheFolder(host),
+      allowedEndpoints: config.allowedEndpoints,
+      ...(deadline && { deadline }),
+    });
   }
   if (source.kind === 'server') {
     const { openEhdbLog } = await import('../../eventlog/foreign/ehdb-http.ts');

@@ -19,10 +19,17 @@ import { noteStorageStandIn } from './emulator-variables.ts';
 export type SignIns = Map<string, TokenSource>;
 
 interface Caller {
-  readonly host: Pick<System, 'env' | 'user' | 'hostname' | 'now'>;
+  readonly host: Pick<System, 'env' | 'jobTokens' | 'user' | 'hostname' | 'now'>;
   readonly flags: Pick<Flags, 'actor' | 'impersonate'>;
   readonly signIns?: SignIns;
   readonly listener?: Listener;
+}
+
+interface LogOptions extends ReadOptions {
+  readonly cacheFolder: string;
+  readonly deadline?: AbortSignal;
+  /** The further origins that may get a job's token. */
+  readonly allowedEndpoints?: readonly string[];
 }
 
 const TTL_MS = { usual: 60_000, least: 3000, most: 86_400_000 };
@@ -33,14 +40,14 @@ const LARGEST_OBJECT_BYTES = 500 << 20;
 export async function openSharedLog(
   call: Caller,
   location: StoreLocation,
-  options: ReadOptions & { readonly cacheFolder: string; readonly deadline?: AbortSignal },
+  { allowedEndpoints = [], ...options }: LogOptions,
 ): Promise<SharedLog> {
   const { host, flags } = call;
   const actor = { user: flags.actor ?? host.user, host: host.hostname };
   return new SharedLog({
     ...options,
     ttlMs: leaseTtl(host),
-    store: await openStore(call, location),
+    store: await openStore(call, location, allowedEndpoints),
     context: { execution_id: host.now() * 1000, actor, infra: VERSION, target: 'cloud' },
     now: () => host.now(),
   });
@@ -58,12 +65,19 @@ function leaseTtl({ env }: Caller['host']): number {
   throw failure('USAGE', 'INFRA_LEASE_TTL must be a duration of at least 3s and at most 24h, such as 60s.');
 }
 
-async function openStore(call: Caller, location: StoreLocation): Promise<ObjectStore> {
-  const { env } = call.host;
+async function openStore(
+  call: Caller,
+  location: StoreLocation,
+  allowedEndpoints: readonly string[],
+): Promise<ObjectStore> {
+  const { env, jobTokens } = call.host;
   if (location.store === 'postgres')
     return (await import('../../eventlog/stores/postgres.ts')).openPostgres(location, env);
   const http = new HttpClient({ bodyBytes: LARGEST_OBJECT_BYTES }, readProxy(env));
-  if (location.store === 's3') return (await import('../../eventlog/stores/s3.ts')).openS3(location, http, env);
+  if (location.store === 's3') {
+    const { openS3 } = await import('../../eventlog/stores/s3.ts');
+    return openS3(location, http, { env, bearer: jobTokens?.s3, allowedEndpoints });
+  }
   const standIn = storageStandIn(call);
   return cloudStorage(location, http, standIn === null ? { token: await callersToken(call) } : { standIn });
 }

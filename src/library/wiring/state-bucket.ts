@@ -24,7 +24,7 @@ const RETRY_BUDGET_MS = 30_000;
 const WORKSPACES = 'env:/';
 
 const S3_HINT =
-  "Set AWS_ENDPOINT_URL, AWS_REGION and the keys as the `backend` block has them. Yandex's endpoint is https://storage.yandexcloud.net, and the keys need storage.viewer.";
+  "Set AWS_ENDPOINT_URL, AWS_REGION and the keys as the `backend` block has them. Yandex's endpoint is https://storage.yandexcloud.net, and the keys need storage.viewer. A job that signs in to Yandex needs only that role.";
 
 export interface StateBuckets {
   /** An object, or the states below a prefix. Throws DiagnosticError. */
@@ -37,10 +37,12 @@ export function openStateBuckets(call: Call, workspace: Workspace, readers: Read
   if (call.flags.offline) throw failure('USAGE', "--offline can't read states in a bucket.");
   const access = lazily(() => accessOf(call, workspace, readers));
   const http = new HttpClient({ bodyBytes: MAX_BYTES }, readProxy(call.host.env));
+  const { env, jobTokens } = call.host;
+  const s3Caller = { env, bearer: jobTokens?.s3, allowedEndpoints: workspace.config.allowedEndpoints };
   const openStore = async (location: BucketLocation) =>
     location.store === 'gs'
       ? cloudStorage(location, http, await access())
-      : (await import('../../eventlog/stores/s3.ts')).openS3(location, http, call.host.env);
+      : (await import('../../eventlog/stores/s3.ts')).openS3(location, http, s3Caller);
   const filesOf = async (url: string) => {
     const scheme = url.startsWith('gs:') ? 'gs' : 's3';
     const [, bucket, path = ''] = /^\w+:\/\/([a-z0-9][a-z0-9._-]*)(?:\/(\P{Cc}*))?$/u.exec(url) ?? [];

@@ -17,6 +17,7 @@ export const yandex: CloudDefinition = {
   vocabulary: VOCABULARIES.yandex,
   catalogue: async () => (await import('../../providers/yandex/catalogue.ts')).yandexCatalogue,
   open: yandexCloud,
+  pipelineSignIn: async (request) => (await import('../../providers/yandex/job-sign-in.ts')).signInJob(request),
   scopes: async () => (await import('../../providers/yandex/scopes.ts')).yandexScopes,
   policies: async () => (await import('../../providers/yandex/policies.ts')).yandexPolicies,
   prices: async () => (await import('../../providers/yandex/prices/catalogue.ts')).yandexPrices,
@@ -66,7 +67,8 @@ function yandexCloud(context: CloudContext): OpenedCloud {
     emulated = (await import('../emulators/yc.ts')).installEmulatedYc(context);
     return { kind: 'found', path: (await emulated).path };
   });
-  const program = { executable, environment: call.host.env, runnerOf: call.host.runnerOf, signal };
+  const jobToken = emulator ? undefined : call.host.jobTokens?.yc;
+  const program = { executable, environment: call.host.env, jobToken, runnerOf: call.host.runnerOf, signal };
   const mutex = new KeyedMutex();
   const allReads = new ConcurrencyLimit(() => READS_AT_ONCE);
   const requestOf = ({ auth, settings = null }: ProviderRequest): OpenYandexRequest => ({

@@ -12,6 +12,7 @@ import {
   type ResolvedExecutable,
   readOnlyRunner,
   reducedEnvironment,
+  runnerWithToken,
   type Unusable,
   unusable,
 } from './yc/executable.ts';
@@ -28,6 +29,8 @@ export interface OpenYandexRequest {
   runnerOf(program: Program): CommandRunner;
   /** The caller's environment; `yc` gets a small part of it. */
   readonly environment: Readonly<Record<string, string | undefined>>;
+  /** The IAM token of a job that `infra ci` has signed in. */
+  readonly jobToken?: (() => string) | undefined;
   readonly userData: UserDataPlace;
   /** Kills running commands. */
   readonly signal: AbortSignal;
@@ -41,7 +44,7 @@ export interface OpenYandexRequest {
   readonly mutex?: YandexOptions['mutex'];
 }
 
-type ProgramRequest = Pick<OpenYandexRequest, 'executable' | 'runnerOf' | 'environment' | 'signal'>;
+type ProgramRequest = Pick<OpenYandexRequest, 'executable' | 'runnerOf' | 'environment' | 'jobToken' | 'signal'>;
 type Opened<Provider> = { readonly kind: 'open'; readonly provider: Provider } | Unusable;
 type ProgramCheck = { readonly kind: 'checked'; readonly errorCode: Code | null } | Unusable;
 
@@ -86,8 +89,9 @@ async function open<T>(request: OpenYandexRequest, providerOf: (options: YandexO
 async function findRunner(request: ProgramRequest): Promise<CommandRunner | Unusable> {
   const found = await request.executable();
   if (found.kind === 'unusable') return found;
-  const environment = reducedEnvironment(request.environment);
-  return request.runnerOf({ executable: found.path, environment, signal: request.signal });
+  const { runnerOf, jobToken, signal } = request;
+  const program = { executable: found.path, environment: reducedEnvironment(request.environment), signal };
+  return jobToken === undefined ? runnerOf(program) : runnerWithToken(runnerOf, program, jobToken());
 }
 
 /** Only the caller's configuration can name a profile, never a playbook. */

@@ -1,3 +1,4 @@
+import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { View } from '../model/view.ts';
 import { escapeText } from '../text.ts';
 import { type Finding, findingsOf, listingsOf, type RunContext, summaryTexts } from './findings.ts';
@@ -20,7 +21,13 @@ export function renderGithub(view: View, context: RunContext): string {
   return annotations.map((item) => commandLine(item, context)).join('');
 }
 
-function commandLine({ severity, title, lines, source }: Annotation, { pathOf }: RunContext): string {
+/** The annotation of a problem that is the job's own, and so in no report and no file. */
+export function diagnosticCommand({ severity, code, detail, hint }: Diagnostic): string {
+  const lines = hint === null ? [detail] : [detail, hint];
+  return commandLine({ severity, title: code, lines, source: null }, { pathOf: (file) => file });
+}
+
+function commandLine({ severity, title, lines, source }: Annotation, { pathOf }: Pick<RunContext, 'pathOf'>): string {
   const inFile = source === null || source.isWholeFile ? '' : `line=${source.line},col=${source.column},`;
   const place = source === null ? '' : `file=${property(pathOf(source.file))},${inFile}`;
   const message = lines.map((line) => escapeText(line).replaceAll('%', '%25')).join('%0A');

@@ -1,4 +1,5 @@
 // A stand-in for the APIs of GitHub and GitLab. Each forge answers only its own paths, methods and fields.
+
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -7,10 +8,14 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { closeAfterwards } from '../opened.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
+import { idToken } from './id-tokens.ts';
 
 export const FORGES = ['github', 'gitlab'] as const;
 export type ForgeKind = (typeof FORGES)[number];
 export const FORGE_TOKEN = 'token-of-the-forge';
+/** The start of the subject of GitHub's ID tokens. */
+export const SUBJECT_PREFIX = 'repo:acme@123/shop@4711';
+export const ID_REQUEST_TOKEN = 'token-for-id';
 const BOT = 'github-actions[bot]';
 const UNKNOWN_TOKEN: Answer = { status: 401, body: { message: 'Bad credentials' } };
 
@@ -48,6 +53,9 @@ export type CiEvent =
   | { readonly name: 'push'; readonly commit: string }
   | { readonly name: 'schedule' };
 
+/** An environment's deployment branches. A list has the patterns of its rules; that of a tag starts with `tag:`. */
+export type Admitted = 'any' | 'protected' | readonly string[];
+
 type Fields = Readonly<Record<string, string>>;
 type Answer = Omit<Fault, 'method'>;
 type Routes = Readonly<Record<string, (id: string, fields: Fields) => object | undefined>>;
@@ -64,9 +72,16 @@ export class FakeForge {
   readonly faults: Fault[] = [];
   /** How many answers of each list still lack a merge. */
   readonly lag = { byCommit: 0, latest: 0 };
+  readonly environments = new Map<string, Admitted>();
+  /** The job has `actions: read`, which a private repository's environments need. */
+  mayReadActions = true;
+  /** They replace the claims of each ID token. */
+  claims: object = {};
   hasGraphql = true;
   url = '';
   #ticks = 0;
+  /** Of the jobs that may ask for an ID token. */
+  readonly #subjects: string[] = [];
 
   constructor(kind: ForgeKind) {
     this.kind = kind;
@@ -75,8 +90,9 @@ export class FakeForge {
   async start(): Promise<this> {
     const server = createServer(async (request, response) => {
       const fields = JSON.parse((await text(request)) || '{}');
-      const isKnown = request.headers.authorization === `Bearer ${FORGE_TOKEN}` && request.headers['user-agent'];
       const url = new URL(request.url ?? '', this.url);
+      const token = url.pathname === '/id' ? ID_REQUEST_TOKEN : FORGE_TOKEN;
+      const isKnown = request.headers.authorization === `Bearer ${token}` && request.headers['user-agent'];
       const { status, headers, body } = isKnown ? this.#answer(request.method ?? '', url, fields) : UNKNOWN_TOKEN;
       response.writeHead(status, headers).end(JSON.stringify(body ?? {}));
     }).listen(0, '127.0.0.1');
@@ -152,6 +168,17 @@ export class FakeForge {
     };
   }
 
+  /** What GitHub gives a job with `id-token: write`. An environment takes the branch's place in the subject. */
+  idTokenVariables(event: CiEvent, environment?: string): Fields {
+    const ref = event.name === 'merge_group' ? queueRef(event.pull) : 'refs/heads/main';
+    const ofEvent = event.name === 'pull_request' ? 'pull_request' : `ref:${ref}`;
+    const job = this.#subjects.push(`${SUBJECT_PREFIX}:${environment ? `environment:${environment}` : ofEvent}`) - 1;
+    return {
+      ACTIONS_ID_TOKEN_REQUEST_URL: `${this.url}/id?job=${job}`,
+      ACTIONS_ID_TOKEN_REQUEST_TOKEN: ID_REQUEST_TOKEN,
+    };
+  }
+
   #answer(method: string, { pathname, searchParams }: URL, fields: Fields): Answer {
     const path = pathname
       .replace('/v4', '')
@@ -160,6 +187,8 @@ export class FakeForge {
     this.requests.push(route);
     const fault = this.faults[0]?.method === method ? this.faults.shift() : undefined;
     if (fault !== undefined) return fault;
+    if (path === '/id') return this.#idToken(searchParams);
+    if (path.startsWith('~/environments') && this.kind === 'github') return this.#environments(path, searchParams);
     if (path.startsWith('~/labels')) return this.#label(method, path.split('/')[2], fields);
     if ((fields['body']?.length ?? 0) > 65_536 && this.kind === 'github') return { status: 422 };
     const routes = this.kind === 'github' ? this.#github() : this.#gitlab();
@@ -168,8 +197,29 @@ export class FakeForge {
       ...fields,
     });
     if (body === undefined) return { status: 404 };
-    const [size, page] = [Number(searchParams.get('per_page') ?? 20), Number(searchParams.get('page') ?? 1)];
-    return { status: 200, body: Array.isArray(body) ? body.slice((page - 1) * size, page * size) : body };
+    return { status: 200, body: Array.isArray(body) ? pageOf(body, searchParams) : body };
+  }
+
+  #idToken(query: URLSearchParams): Answer {
+    const [sub, aud] = [this.#subjects[Number(query.get('job'))], query.get('audience') ?? 'https://github.com/acme'];
+    return { status: 200, body: { value: idToken({ sub, aud, ...this.claims }) } };
+  }
+
+  #environments(path: string, query: URLSearchParams): Answer {
+    if (!this.mayReadActions) return { status: 403, body: { message: 'Resource not accessible by integration' } };
+    const listed = (key: string, all: readonly object[]) => ({
+      status: 200,
+      body: { total_count: all.length, [key]: pageOf(all, query) },
+    });
+    if (path === '~/environments') return listed('environments', [...this.environments].map(githubEnvironment));
+    const [, name = ''] = /^~\/environments\/([^/]+)\/deployment-branch-policies$/.exec(path) ?? [];
+    const admitted = this.environments.get(decodeURIComponent(name));
+    if (typeof admitted !== 'object') return { status: 404 };
+    const rules = admitted.map((rule) => ({
+      name: rule.replace(/^tag:/, ''),
+      type: rule.startsWith('tag:') ? 'tag' : 'branch',
+    }));
+    return listed('branch_policies', rules);
   }
 
   #label(method: string, named: string | undefined, { name = '', color = '', description = '' }: Fields): Answer {
@@ -272,7 +322,21 @@ export class FakeForge {
 export function githubPayload(event: CiEvent): object {
   if (event.name === 'pull_request') return { pull_request: githubPull(event.pull) };
   if (event.name !== 'merge_group') return {};
-  return { merge_group: { head_ref: `refs/heads/gh-readonly-queue/main/pr-${event.pull.number}-${'b'.repeat(40)}` } };
+  return { merge_group: { head_ref: queueRef(event.pull) } };
+}
+
+function queueRef({ number }: Pull): string {
+  return `refs/heads/gh-readonly-queue/main/pr-${number}-${'b'.repeat(40)}`;
+}
+
+function pageOf<Item>(all: readonly Item[], query: URLSearchParams): readonly Item[] {
+  const [size, page] = [Number(query.get('per_page') ?? 20), Number(query.get('page') ?? 1)];
+  return all.slice((page - 1) * size, page * size);
+}
+
+function githubEnvironment([name, admitted]: readonly [string, Admitted]): object {
+  const policy = { protected_branches: admitted === 'protected', custom_branch_policies: admitted !== 'protected' };
+  return { name, deployment_branch_policy: admitted === 'any' ? null : policy };
 }
 
 function mergeRequestVariables({ number, isFork }: Pull): Fields {

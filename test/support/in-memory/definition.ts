@@ -43,6 +43,7 @@ function definitionOf(pool: MemoryPool): CloudDefinition {
       },
       close: () => pool.close(),
     }),
+    pipelineSignIn: null,
     scopes: async () => ({
       recognises: () => false,
       toSearch: unsupported,

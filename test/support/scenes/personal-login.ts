@@ -1,34 +1,18 @@
 // A person with a gcloud login. A proxy on loopback plays Google's token server and host names, and forwards nothing
 // but to the realistic emulator.
-import { execFileSync } from 'node:child_process';
-import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
-import { createServer, type IncomingMessage, request, type ServerResponse } from 'node:http';
-import { createServer as createTlsServer } from 'node:https';
-import type { AddressInfo, Socket } from 'node:net';
-import { join } from 'node:path';
+import { type IncomingMessage, request, type ServerResponse } from 'node:http';
 import { text } from 'node:stream/consumers';
-import tls from 'node:tls';
-import { onTestFinished, vi } from 'vitest';
-import { lazily } from '../../../src/core/values/value.ts';
+import { onTestFinished } from 'vitest';
 import type { EmulatorSeed, Principal } from '../../../src/emulator/google/options.ts';
 import { isWrite } from '../cloud/google.ts';
+import { playHosts } from '../cloud/played-hosts.ts';
 import { openRealisticCloud } from '../cloud/realistic.ts';
 import { type FakeHostOptions, runInfra } from '../program/cli-host.ts';
 import { environment } from '../program/cli-process.ts';
-import { temporaryFolder } from '../temporary-folder.ts';
 
 const LOGIN = { type: 'authorized_user', client_id: 'gcloud', client_secret: 'of-gcloud', refresh_token: 'of-login' };
 const ACCESS_TOKEN = 'access-token-of-the-person';
 const COLLEAGUE: Principal = { name: 'user:colleague@example.com', permissions: '*' };
-const CERTIFICATE =
-  'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout key.pem -out cert.pem -subj /CN=test -addext subjectAltName=DNS:*.googleapis.com';
-
-const certificate = lazily(() => {
-  const cwd = temporaryFolder();
-  execFileSync('openssl', CERTIFICATE.split(' '), { cwd, stdio: 'ignore' });
-  return { key: readFileSync(join(cwd, 'key.pem')), cert: readFileSync(join(cwd, 'cert.pem')) };
-});
 
 export const PERSON = 'user:emulator@example.com';
 
@@ -86,12 +70,8 @@ export async function signIn({ seed, quotaProject, permissions = '*' }: Person) 
 }
 
 /** Returns the proxy's URL. */
-export async function playGoogle(emulator: string, calls: SentCall[]): Promise<string> {
-  // NODE_EXTRA_CA_CERTS is read only when a process starts.
-  const { createSecureContext } = tls;
-  const trust = vi.spyOn(tls, 'createSecureContext');
-  trust.mockImplementation((options) => createSecureContext({ ...options, ca: certificate().cert }));
-  const google = createTlsServer(certificate(), (incoming, response) => {
+export function playGoogle(emulator: string, calls: SentCall[]): Promise<string> {
+  return playHosts((incoming, response) => {
     const { method, url = '', headers } = incoming;
     const api = headers.host?.split('.')[0] ?? '';
     if (api === 'oauth2') return void issueToken(incoming, response);
@@ -105,19 +85,6 @@ export async function playGoogle(emulator: string, calls: SentCall[]): Promise<s
     );
     incoming.pipe(forwarded.on('error', () => response.destroy()));
   });
-  const tunnels: Socket[] = [];
-  const proxy = createServer().on('connect', (_request, socket: Socket) => {
-    tunnels.push(socket.setNoDelay());
-    socket.write('HTTP/1.1 200 OK\r\n\r\n');
-    google.emit('connection', socket);
-  });
-  await once(proxy.listen(0, '127.0.0.1'), 'listening');
-  onTestFinished(() => {
-    trust.mockRestore();
-    for (const socket of tunnels) socket.destroy();
-    proxy.close();
-  });
-  return `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`;
 }
 
 async function issueToken(incoming: IncomingMessage, response: ServerResponse): Promise<void> {

@@ -1,5 +1,6 @@
+import { setTimeout as pause } from 'node:timers/promises';
 import { Command, CommanderError } from 'commander';
-import type { Forge } from '../../../forge/forge.ts';
+import type { Clock, Forge } from '../../../forge/forge.ts';
 import type { ExitCode } from '../../../library/exit-codes.ts';
 import { type Flags, METHOD_FLAGS } from '../../../library/flags.ts';
 import type { System } from '../../../library/system/system.ts';
@@ -9,7 +10,7 @@ import { addFlags, readFlags } from '../../parse-flags.ts';
 /** The job's log, and the program that writes to it. */
 export interface JobRunner {
   /** Runs a command line of infra, which prints as usual. */
-  run(argv: readonly string[], env: System['env'], watch?: Watch): Promise<ExitCode>;
+  run(argv: readonly string[], access: Pick<System, 'env' | 'jobTokens'>, watch?: Watch): Promise<ExitCode>;
   /** A line for the person who reads the log. */
   say(line: string): void;
   /** Workflow commands for GitHub's runner. */
@@ -38,4 +39,14 @@ export function flagsOfCommand({ words }: JobRequest): Flags {
     if (!(error instanceof CommanderError)) throw error;
   }
   return readFlags(parser);
+}
+
+export function clockOf({ host, runner }: JobRequest): Clock {
+  return {
+    now: () => host.now(),
+    wait: (seconds, why) => {
+      runner.say(`Waiting ${seconds} s: ${why}.`);
+      return host.timing?.sleep(1000 * seconds) ?? pause(1000 * seconds);
+    },
+  };
 }

@@ -1,9 +1,7 @@
-import { setTimeout as pause } from 'node:timers/promises';
 import { advice, finished } from '../../../core/command-hints.ts';
-import { blockedFailure, DiagnosticError, failure, shortList } from '../../../core/diagnostics.ts';
+import { blockedFailure, DiagnosticError, diagnosticsOf, failure, shortList } from '../../../core/diagnostics.ts';
 import { isUrn } from '../../../core/steps/address.ts';
 import { type JsonObject, listAt, mapAt, objectOf, textAt } from '../../../core/values/value.ts';
-import type { Clock } from '../../../forge/forge.ts';
 import { openGithub } from '../../../forge/github.ts';
 import { openGitlab } from '../../../forge/gitlab.ts';
 import { publishPlan, requireSameInQueue, reviewedDigest } from '../../../forge/plan-comment.ts';
@@ -12,18 +10,19 @@ import { readProxy } from '../../../http/proxy.ts';
 import { EXIT, type ExitCode } from '../../../library/exit-codes.ts';
 import { count, escapeText } from '../../../views/text.ts';
 import { earlierChange } from './earlier-jobs.ts';
-import type { Job, JobRequest } from './job-flags.ts';
+import { checkingEnvironments } from './guarded-environments.ts';
+import { clockOf, type Job, type JobRequest } from './job-flags.ts';
 import { requireStacksInMatrix } from './matrix.ts';
 import { commentOn, explainMissingWrites, missingReads, uncheckedDeletes } from './missing-access.ts';
 import { drift, orphans } from './nightly.ts';
 import { applyPreview, destroyPreview } from './previews.ts';
-import { isComplete, runVerb, type VerbResult } from './run-verb.ts';
+import { failedText, isComplete, runVerb, type VerbResult } from './run-verb.ts';
 
 const JOBS: Readonly<Record<string, (job: Job) => Promise<ExitCode>>> = {
-  plan,
+  plan: checkingEnvironments(plan),
   apply,
-  drift,
-  orphans,
+  drift: checkingEnvironments(drift),
+  orphans: checkingEnvironments(orphans),
   preview: applyPreview,
   destroy: destroyPreview,
 };
@@ -52,26 +51,21 @@ export async function runJob(request: JobRequest, verb: string): Promise<ExitCod
   }
 }
 
-function clockOf({ host, runner }: JobRequest): Clock {
-  return {
-    now: () => host.now(),
-    wait: (seconds, why) => {
-      runner.say(`Waiting ${seconds} s: ${why}.`);
-      return host.timing?.sleep(1000 * seconds) ?? pause(1000 * seconds);
-    },
-  };
-}
-
 /** A failed plan also replaces the comment, so that no older digest stays on show. */
-async function plan(job: Job): Promise<ExitCode> {
+async function plan(job: Job, notices: readonly string[] = []): Promise<ExitCode> {
   // The job's machine is discarded. Without a saved plan, the command in the comment names the playbooks.
-  const result = await runVerb(job, 'plan', ['--no-save', ...job.words]);
+  const result = await runVerb(job, 'plan', ['--no-save', ...job.words]).catch(async (error: unknown) => {
+    const failed = { markdown: [...notices, failedText('plan')].join('\n\n'), digest: null };
+    // A job that can't sign in may be unable to comment too. The first error is the one to show.
+    await publishPlan(job.forge, job.name, failed).catch(diagnosticsOf);
+    throw error;
+  });
   const { code, markdown, digest } = result;
   const earlier = await earlierChange(job, result);
   const lacking = await missingReads(job, result.json);
   const warnings = [earlier?.warning, uncheckedDeletes(result.json)].filter((one) => one != null);
   const shown = {
-    markdown: [...(lacking === null ? [] : [commentOn(lacking)]), ...warnings, markdown].join('\n\n'),
+    markdown: [...notices, ...(lacking === null ? [] : [commentOn(lacking)]), ...warnings, markdown].join('\n\n'),
     digest: isComplete(code) ? digest : null,
     deferred: deferredIn(result.json),
   };

@@ -1,12 +1,17 @@
 import { appendFile, mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { hintText } from '../../../core/command-hints.ts';
+import type { JobAccess } from '../../../core/job-sign-in.ts';
 import { type JsonObject, objectOf, omit, scalarText, textAt } from '../../../core/values/value.ts';
+import { jobIdentity } from '../../../forge/job-identity.ts';
 import type { ShownPlan } from '../../../forge/plan-comment.ts';
-import { prepareSignIn } from '../../../forge/sign-in.ts';
+import { HttpClient } from '../../../http/client.ts';
+import { readProxy } from '../../../http/proxy.ts';
 import { EXIT, type ExitCode } from '../../../library/exit-codes.ts';
+import { signInJob } from '../../../library/wiring/job-sign-in.ts';
 import type { Watch } from '../../command.ts';
-import type { JobRequest } from './job-flags.ts';
+import { clockOf, type JobRequest } from './job-flags.ts';
 
 export interface VerbResult extends ShownPlan {
   readonly code: ExitCode;
@@ -14,7 +19,15 @@ export interface VerbResult extends ShownPlan {
 }
 
 /** The command does not get these, so no playbook can see them. */
-const JOB_TOKENS = ['GITHUB_TOKEN', 'ACTIONS_ID_TOKEN_REQUEST_TOKEN', 'GITLAB_TOKEN', 'GITLAB_ID_TOKEN'];
+const JOB_TOKENS = [
+  'GITHUB_TOKEN',
+  'ACTIONS_ID_TOKEN_REQUEST_TOKEN',
+  'GITLAB_TOKEN',
+  'GITLAB_ID_TOKEN',
+  'YC_IAM_TOKEN',
+];
+
+const NO_SIGN_IN: JobAccess = { env: {} };
 
 /** Runs the command, and shows its result in the job's summary, annotations and outputs. */
 export async function runVerb(
@@ -43,26 +56,44 @@ function recordOf({ execution_id: run, head }: JsonObject): string | null {
 
 /** Signs in unless the playbook is untrusted, and runs the command. Only the job's log gets its result. */
 export async function runUnshown(
-  { host, runner }: JobRequest,
+  job: JobRequest,
   verb: string,
   words: readonly string[],
   watch?: Watch,
 ): Promise<VerbResult & { readonly annotations: string }> {
-  const { env } = host;
+  const { env } = job.host;
   // GitHub empties RUNNER_TEMP even after a job that was killed.
   const folder = await mkdtemp(join(env['RUNNER_TEMP'] || tmpdir(), 'infra-ci-'));
   const read = (format: string) => readFile(join(folder, format), 'utf8').catch(() => '');
   try {
-    const signIn = words.includes('--untrusted') ? {} : await prepareSignIn(env, folder);
+    const access = words.includes('--untrusted') ? NO_SIGN_IN : await signIn(job, folder);
     const outs = ['markdown', 'json', 'github'].flatMap((format) => ['--out', `${format}=${join(folder, format)}`]);
-    const code = await runner.run([verb, ...outs, ...words], { ...omit(env, JOB_TOKENS), ...signIn }, watch);
-    const markdown = (await read('markdown')) || `infra ${verb} failed. The job's log says why.\n`;
+    const given = { env: { ...omit(env, JOB_TOKENS), ...access.env }, jobTokens: access.tokens };
+    const code = await job.runner.run([verb, ...outs, ...words], given, watch);
+    if (!isComplete(code) && access.afterFailure !== undefined) job.runner.say(hintText(access.afterFailure));
+    const markdown = (await read('markdown')) || failedText(verb);
     const json = objectOf(JSON.parse((await read('json')) || '{}'));
     const digest = textAt(json, 'digest') || null;
     return { code, markdown, json, digest, annotations: await read('github') };
   } finally {
     await rm(folder, { recursive: true, force: true });
   }
+}
+
+async function signIn(job: JobRequest, folder: string): Promise<JobAccess> {
+  const { env } = job.host;
+  const [http, clock] = [new HttpClient({}, readProxy(env)), clockOf(job)];
+  try {
+    const identity = jobIdentity(env, http, clock);
+    return identity === null ? NO_SIGN_IN : await signInJob({ identity, env, folder, http, wait: clock.wait });
+  } finally {
+    await http.close();
+  }
+}
+
+/** Stands for the report of a command that has none. */
+export function failedText(verb: string): string {
+  return `infra ${verb} failed. The job's log says why.\n`;
 }
 
 export function isComplete(code: ExitCode): boolean {

@@ -2,14 +2,13 @@ import { ownEntry } from '../../json.ts';
 import { notFound } from '../cli/failures.ts';
 import type { Command } from './command.ts';
 
-/** Every command runs as this account. */
-export const CALLER_ID = 'ajefakeuser000000001';
-
 export const accountCommands: readonly Command[] = [
   {
     words: 'iam whoami',
     flags: {},
-    run: ({ world }) => ({ output: world.knobs.services?.whoami === 'object' ? { id: CALLER_ID } : CALLER_ID }),
+    run: ({ world: { knobs, caller } }) => ({
+      output: knobs.services?.whoami === 'object' ? { id: caller.id } : caller.id,
+    }),
   },
   {
     words: 'iam user-account get',

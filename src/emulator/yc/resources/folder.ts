@@ -38,6 +38,7 @@ function cloudIdOf({ world, flags, operands }: Call): string {
   const id = flags.text('id') ?? operands[0] ?? '';
   if (!Object.values(world.state.folders).some(({ cloudId }) => cloudId === id))
     throw notFound(`Cloud ${id} not found`);
+  if (!world.caller.mayUse(id)) throw denied();
   return id;
 }
 
@@ -67,6 +68,7 @@ function inCloud({ world, flags }: Call): readonly Folder[] {
 function create(call: Call): Folder {
   const { world, flags } = call;
   const [name = '', cloudId = ''] = [flags.text('name'), flags.text('cloud-id')];
+  if (!world.caller.mayUse(cloudId)) throw denied();
   if (inCloud(call).some((other) => other.name === name))
     throw new RpcFailure('AlreadyExists', `Folder with name ${name} already exists`);
   const folder: Folder = {
@@ -90,7 +92,7 @@ function set({ flags }: Call, folder: Folder): Folder {
 
 function allowedFolder(call: Call): Folder {
   const folder = findFolder(call);
-  if (folder.forbidden) throw denied();
+  if (call.world.isForbidden(folder.id)) throw denied();
   return folder;
 }
 

@@ -24,7 +24,7 @@ export function targetOf<K extends KindName>(call: Call, kind: K, find = existin
     throw new ClientFailure(`only one of ${nounOf(kind)} id and name can be specified`);
   const found =
     operand === undefined ? byIdOrName(call, kind, { id, name }, find) : byOperand(call, kind, operand, find);
-  if (call.world.state.folders[found.folderId]?.forbidden) throw denied();
+  if (call.world.isForbidden(found.folderId)) throw denied();
   return found;
 }
 

@@ -1,11 +1,11 @@
 import type { JsonObject } from '../../json.ts';
 import { ClientFailure, invalid, notFound, RpcFailure } from '../cli/failures.ts';
 import { message } from '../cli/output.ts';
+import { PERSON } from '../world/access.ts';
 import { isWellFormed, newId, VPC_PREFIX } from '../world/ids.ts';
 import { KINDS, nounOf } from '../world/kinds.ts';
 import type { KindName, Operation } from '../world/state.ts';
 import type { World } from '../world/world.ts';
-import { CALLER_ID } from './account.ts';
 import type { Call, Command, Outcome } from './command.ts';
 import { targetOf } from './lookup.ts';
 
@@ -40,8 +40,8 @@ export function answerChange({ world, flags }: Call, { kind, verb, id, response 
   return isAsync ? { output: operationJson(operation, true) } : { output: response, seconds };
 }
 
-export function recordOperation({ state: { operations } }: World, operation: Operation): void {
-  operations[operation.id] = operation;
+export function recordOperation({ state: { operations }, caller }: World, operation: Operation): void {
+  operations[operation.id] = caller === PERSON ? operation : { ...operation, createdBy: caller.id };
   for (const old of Object.keys(operations).slice(0, -RETAINED)) delete operations[old];
 }
 
@@ -50,7 +50,7 @@ export function operationJson(operation: Operation, running = operation.pollsLef
     id: operation.id,
     description: operation.description,
     created_at: operation.createdAt,
-    created_by: operation.createdBy ?? CALLER_ID,
+    created_by: operation.createdBy ?? PERSON.id,
     modified_at: operation.createdAt,
     done: !running,
     metadata: operation.metadata,

@@ -144,7 +144,7 @@ export function targetIn(service: Service, call: Call, flag = ''): Stored {
 /** Finds an id in any folder, as `yc` does. */
 export function stored({ words, noun }: Service, world: World, id: string): Stored {
   const found = ownEntry(world.state.services[words] ?? {}, id);
-  if (found !== undefined && world.state.folders[found.folderId]?.forbidden !== true) return found;
+  if (found !== undefined && !world.isForbidden(found.folderId)) return found;
   const { missing = 'named' } = world.knobs.services ?? {};
   if (found !== undefined || missing === 'denied') throw denied();
   throw notFound(missing === 'named' ? `${noun} ${id} not found` : 'The requested entity was not found');

@@ -91,7 +91,7 @@ function bucketOf(call: Call, name = nameOf(call)): Stored {
   const found = ownEntry(call.world.state.services[BUCKET] ?? {}, name);
   if (found === undefined)
     throw call.world.knobs.services?.missing === 'denied' ? denied() : notFound('The specified bucket does not exist');
-  if (call.world.state.folders[found.folderId]?.forbidden) throw denied();
+  if (call.world.isForbidden(found.folderId)) throw denied();
   return found;
 }
 

@@ -169,6 +169,8 @@ export interface FakeYcState {
   images: Record<string, Image>;
   /** Any profile when absent. */
   profiles?: readonly string[];
+  /** The valid values of YC_IAM_TOKEN. No command adds one. */
+  tokens?: Record<string, { readonly accountId: string; readonly expiresAtMs: number }>;
   resources: Resources;
   /** By the words of a kind's commands, and by id. */
   services: Record<string, Record<string, Stored>>;

@@ -1,15 +1,18 @@
 import { ownEntry } from '../../json.ts';
 import { denied, exhausted, notFound } from '../cli/failures.ts';
 import type { FakeYcKnobs, Folder, Image } from '../options.ts';
+import { type Caller, PERSON } from './access.ts';
 import { KINDS } from './kinds.ts';
 import { type FakeYcState, type KindName, type NetworkInterface, newImage, type Of, type Resource } from './state.ts';
 
 /** The cloud's state during one call, and what reads show of it. */
 export class World {
   readonly state: FakeYcState;
+  readonly caller: Caller;
 
-  constructor(state: FakeYcState) {
+  constructor(state: FakeYcState, caller = PERSON) {
     this.state = state;
+    this.caller = caller;
   }
 
   get knobs(): FakeYcKnobs {
@@ -67,17 +70,21 @@ export class World {
     else delete table[id];
   }
 
+  isForbidden(folderId: string): boolean {
+    return this.state.folders[folderId]?.forbidden === true || !this.caller.mayUse(folderId);
+  }
+
   writableFolder(id: string): Folder {
     const folder = ownEntry(this.state.folders, id);
     if (folder === undefined) throw notFound(`Folder with id ${id} not found`);
-    if (folder.forbidden) throw denied();
+    if (this.isForbidden(id)) throw denied();
     return folder;
   }
 
   /** A list gets the same refusal for an unknown folder and a forbidden one. */
   checkReadable(id: string): void {
     const folder = ownEntry(this.state.folders, id);
-    if (folder === undefined || folder.forbidden) throw denied();
+    if (folder === undefined || this.isForbidden(id)) throw denied();
   }
 
   image(id: string): Image | undefined {

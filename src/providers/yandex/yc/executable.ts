@@ -2,8 +2,9 @@ import { constants, existsSync } from 'node:fs';
 import { access, realpath, stat } from 'node:fs/promises';
 import { delimiter, dirname, isAbsolute, join, resolve, sep } from 'node:path';
 import { type Code, diagnostic } from '../../../core/diagnostics.ts';
+import { REDACTED } from '../../../core/values/redaction-marks.ts';
 import { lazily } from '../../../core/values/value.ts';
-import { CommandResult, type CommandRunner } from '../../command-runner.ts';
+import { CommandResult, type CommandRunner, type Program } from '../../command-runner.ts';
 import type { ConcurrencyLimit } from '../../kit/concurrency-limit.ts';
 import type { OpenedProvider } from '../../lifecycle-provider.ts';
 import { CHILD_KINDS, LISTED_KINDS } from '../actions.ts';
@@ -101,7 +102,7 @@ const USER_VARIABLES = ['HOME', 'USER', 'LOGNAME', 'LANG', 'LC_ALL', 'TZ', 'TMPD
 const PROXY_VARIABLES = ['HTTP_PROXY', 'HTTPS_PROXY', 'NO_PROXY', 'http_proxy', 'https_proxy', 'no_proxy'];
 const CERTIFICATE_VARIABLES = ['SSL_CERT_FILE', 'SSL_CERT_DIR'];
 
-/** Leaves out `YC_IAM_TOKEN` and the like: the profile alone decides who acts. */
+/** Leaves out `YC_IAM_TOKEN` and the like: a stray one would override the profile. */
 export function reducedEnvironment(environment: Readonly<Record<string, string | undefined>>): Record<string, string> {
   // Relative entries of PATH would run programs from the current folder.
   const folders = (environment['PATH'] ?? '').split(delimiter).filter(isAbsolute);
@@ -111,6 +112,22 @@ export function reducedEnvironment(environment: Readonly<Record<string, string |
     if (value !== undefined) reduced[name] = value;
   }
   return reduced;
+}
+
+/** Runs `yc` as the token's account, whatever the profile. If `yc` echoes the token, no reader of its output sees it. */
+export function runnerWithToken(
+  runnerOf: (program: Program) => CommandRunner,
+  program: Program,
+  token: string,
+): CommandRunner {
+  const runner = runnerOf({ ...program, environment: { ...program.environment, YC_IAM_TOKEN: token } });
+  const hidden = (text: string) => text.replaceAll(token, REDACTED);
+  return {
+    async run(...call) {
+      const { end, exitCode, elapsedMs, stdout, stderr } = await runner.run(...call);
+      return new CommandResult({ end, exitCode, elapsedMs, stdout: hidden(stdout), stderr: hidden(stderr) });
+    },
+  };
 }
 
 /** The commands that the kinds declare as their reads, up to the first flag or operand. */

@@ -3,14 +3,16 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { IdentityPoolClient } from 'google-auth-library';
-import { expect, onTestFinished, test } from 'vitest';
-import { prepareSignIn } from '../../src/forge/sign-in.ts';
-import { readDefaultCredentials } from '../../src/providers/google/transport/credential-files.ts';
-import { FakeForge, FORGES } from '../support/ci/forge.ts';
-import { ended, openPull } from '../support/ci/pull.ts';
-import { initialised } from '../support/ci/repository.ts';
-import { jobFor } from '../support/ci/runner.ts';
-import { temporaryFolder } from '../support/temporary-folder.ts';
+import { assert, expect, onTestFinished, test } from 'vitest';
+import { jobIdentity } from '../../../../src/forge/job-identity.ts';
+import { HttpClient } from '../../../../src/http/client.ts';
+import { signInJob } from '../../../../src/library/wiring/job-sign-in.ts';
+import { readDefaultCredentials } from '../../../../src/providers/google/transport/credential-files.ts';
+import { FakeForge, FORGES } from '../../../support/ci/forge.ts';
+import { ended, openPull } from '../../../support/ci/pull.ts';
+import { initialised } from '../../../support/ci/repository.ts';
+import { jobFor } from '../../../support/ci/runner.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 const AUDIENCE =
   '//iam.googleapis.com/projects/1234567890/locations/global/workloadIdentityPools/infra-4711/providers/apply-prod';
@@ -39,7 +41,11 @@ test.each(FORGES)("%s: the apply job trades its ID token for the applier's token
   forge.url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
 
   const { env } = jobFor((await initialised(kind)).cwd, forge, forge.merge(forge.open()));
-  const credential = await readDefaultCredentials(await prepareSignIn(env, temporaryFolder()));
+  const [http, wait] = [new HttpClient({}, null), async () => undefined];
+  const identity = jobIdentity(env, http, { now: Date.now, wait });
+  assert(identity);
+  const access = await signInJob({ identity, env, folder: temporaryFolder(), http, wait });
+  const credential = await readDefaultCredentials(access.env);
   const onLoopback = JSON.stringify(credential).replace(/https:\/\/\w+\.googleapis\.com/g, forge.url);
   expect(await new IdentityPoolClient(JSON.parse(onLoopback)).getAccessToken()).toMatchObject({
     token: 'of-the-applier',

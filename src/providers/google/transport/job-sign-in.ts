@@ -1,17 +1,17 @@
 // Keyless sign-in: Google's library trades the job's ID token for a service account's token, and renews it.
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { failure } from '../core/diagnostics.ts';
-import { type Environment, requireVariable } from './forge.ts';
+import { failure } from '../../../core/diagnostics.ts';
+import type { IdTokenSource, JobAccess } from '../../../core/job-sign-in.ts';
+import type { JobSignInRequest } from '../../job-sign-in.ts';
 
 const PROVIDER = /^projects\/\d+\/locations\/global\/workloadIdentityPools\/[a-z0-9-]+\/providers\/[a-z0-9-]+$/;
 const ACCOUNT = /^[a-z0-9-]+@[a-z0-9.-]+$/;
 
 /** Writes a credential file into a private folder, and returns the variable that selects it. Sends nothing. */
-export async function prepareSignIn(env: Environment, folder: string): Promise<Environment> {
-  if (!env['INFRA_IDENTITY_PROVIDER'] && !env['INFRA_SERVICE_ACCOUNT']) return {};
-  const provider = requireVariable(env, 'INFRA_IDENTITY_PROVIDER');
-  const account = requireVariable(env, 'INFRA_SERVICE_ACCOUNT');
+export async function signInJob({ identity, env, folder }: JobSignInRequest): Promise<JobAccess> {
+  const { provider } = identity;
+  const account = identity.account();
   if (!PROVIDER.test(provider)) {
     const detail = `The identity provider "${provider}" is not projects/<number>/locations/global/workloadIdentityPools/<pool>/providers/<name>.`;
     const unprotected = env['GITLAB_CI'] ? ', with "Protect variable" off: a merge request gets no protected one' : '';
@@ -25,26 +25,20 @@ export async function prepareSignIn(env: Environment, folder: string): Promise<E
     subject_token_type: 'urn:ietf:params:oauth:token-type:jwt',
     token_url: 'https://sts.googleapis.com/v1/token',
     service_account_impersonation_url: `https://iamcredentials.googleapis.com/v1/projects/-/serviceAccounts/${account}:generateAccessToken`,
-    credential_source: env['GITHUB_ACTIONS'] ? githubSource(env, audience) : await gitlabSource(env, folder),
+    credential_source: await credentialSource(identity.idTokenSource(`https:${audience}`), folder),
   };
   const path = join(folder, 'credential.json');
   await writeFile(path, JSON.stringify(credential), { mode: 0o600 });
-  return { GOOGLE_APPLICATION_CREDENTIALS: path };
+  return { env: { GOOGLE_APPLICATION_CREDENTIALS: path } };
 }
 
 /** GitHub's ID tokens last minutes, so each renewal asks for a new one. */
-function githubSource(env: Environment, audience: string): object {
-  const hint = 'give the job the permission id-token: write';
-  const url = requireVariable(env, 'ACTIONS_ID_TOKEN_REQUEST_URL', hint);
-  return {
-    url: `${url}${url.includes('?') ? '&' : '?'}${new URLSearchParams({ audience: `https:${audience}` })}`,
-    headers: { authorization: `Bearer ${requireVariable(env, 'ACTIONS_ID_TOKEN_REQUEST_TOKEN', hint)}` },
-    format: { type: 'json', subject_token_field_name: 'value' },
-  };
-}
-
-async function gitlabSource(env: Environment, folder: string): Promise<object> {
+async function credentialSource(source: IdTokenSource, folder: string): Promise<object> {
+  if ('url' in source) {
+    const format = { type: 'json', subject_token_field_name: 'value' };
+    return { url: source.url, headers: { authorization: `Bearer ${source.bearer}` }, format };
+  }
   const file = join(folder, 'id-token');
-  await writeFile(file, requireVariable(env, 'GITLAB_ID_TOKEN', "list it under the job's id_tokens"), { mode: 0o600 });
+  await writeFile(file, source.token, { mode: 0o600 });
   return { file };
 }

@@ -1,0 +1,48 @@
+import { failure } from '../core/diagnostics.ts';
+import type { IdTokenSource, JobIdentity } from '../core/job-sign-in.ts';
+import { parseUrl } from '../core/text/urls.ts';
+import { textAt } from '../core/values/value.ts';
+import type { HttpClient } from '../http/client.ts';
+import { ForgeApi } from './api.ts';
+import { type Clock, type Environment, requireVariable } from './forge.ts';
+
+const PERMISSION = 'give the job the permission id-token: write';
+
+/** Null if the job asks for no sign-in, because it has credentials of its own. */
+export function jobIdentity(env: Environment, http: HttpClient, clock: Clock): JobIdentity | null {
+  if (!env['INFRA_IDENTITY_PROVIDER'] && !env['INFRA_SERVICE_ACCOUNT']) return null;
+  return {
+    provider: requireVariable(env, 'INFRA_IDENTITY_PROVIDER'),
+    account: (hint) => requireVariable(env, 'INFRA_SERVICE_ACCOUNT', hint),
+    idTokenSource: (audience) => sourceOf(env, audience),
+    idToken: async (audience) => fetchIdToken(sourceOf(env, audience), http, clock),
+  };
+}
+
+function sourceOf(env: Environment, audience: string): IdTokenSource {
+  if (!env['GITHUB_ACTIONS'])
+    return { token: requireVariable(env, 'GITLAB_ID_TOKEN', "list it under the job's id_tokens") };
+  const url = requireVariable(env, 'ACTIONS_ID_TOKEN_REQUEST_URL', PERMISSION);
+  return {
+    url: `${url}${url.includes('?') ? '&' : '?'}${new URLSearchParams({ audience })}`,
+    bearer: requireVariable(env, 'ACTIONS_ID_TOKEN_REQUEST_TOKEN', PERMISSION),
+  };
+}
+
+async function fetchIdToken(source: IdTokenSource, http: HttpClient, clock: Clock): Promise<string> {
+  if ('token' in source) return source.token;
+  const url = parseUrl(source.url);
+  if (url === null) throw failure('USAGE', 'ACTIONS_ID_TOKEN_REQUEST_URL is not a URL.', 'leave it as GitHub sets it');
+  const api = new ForgeApi(http, clock, {
+    name: 'GitHub',
+    base: url.origin,
+    graphql: undefined,
+    token: source.bearer,
+    headers: { accept: 'application/json' },
+    accessHint: PERMISSION,
+  });
+  const token = textAt(await api.get(url.pathname + url.search), 'value');
+  if (token === '')
+    throw failure('FORGE_FAILED', "GitHub's response has no ID token for the job.", 'run the job again');
+  return token;
+}
