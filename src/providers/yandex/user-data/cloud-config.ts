@@ -73,11 +73,6 @@ export function cloudConfig(bytes: Buffer, subject: string, desired: ValueObject
     const detail = `has fields that are not accepted (${others.length}), the first in line ${line}.`;
     throw invalid(detail, `Accepted: ${FIELDS.join(', ')}.`);
   }
-  if (text.replaceAll('$$', '').includes('$'))
-    throw invalid(
-      'has a "$", which yc would replace by a variable of its own environment.',
-      'Write "$$" for each "$".',
-    );
   const hasKeys = 'ssh_public_keys' in desired;
   if (hasKeys && 'users' in config && !isSeq(document.get('users')))
     throw invalid('must have "users" as a list, so that ssh_public_keys can be added.');
@@ -87,6 +82,12 @@ export function cloudConfig(bytes: Buffer, subject: string, desired: ValueObject
       'Define the user in one place: in the file, or by ssh_username and ssh_public_keys.',
     );
   const content = `${HEADER}\n${hasKeys ? withKeys(document, config, desired) : body}`;
+  // Adding the keys turns an escape such as `\x24` into a dollar, and yc's environment may have a job's token.
+  if (content.replaceAll('$$', '').includes('$'))
+    throw invalid(
+      'has a "$", which yc would replace by a variable of its own environment.',
+      'Write "$$" for each "$".',
+    );
   if (Buffer.byteLength(content) > MAX_BYTES) throw tooLarge(subject);
   return { content, warnings: lockedOut(config, subject, textAt(desired, 'ssh_public_key')) };
 }
