@@ -6,7 +6,7 @@ export interface JobIdentity {
   /** INFRA_IDENTITY_PROVIDER. */
   readonly provider: string;
   /** INFRA_SERVICE_ACCOUNT. `hint` is the remedy if it is not set. */
-  account(hint?: string): string;
+  account(hint?: Hint): string;
   /** Sends nothing. It is for a library that fetches and renews the ID token itself. */
   idTokenSource(audience: string): IdTokenSource;
   idToken(audience: string): Promise<string>;

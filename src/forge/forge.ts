@@ -1,3 +1,4 @@
+import type { Hint } from '../core/command-hints.ts';
 import { type Diagnostic, failure } from '../core/diagnostics.ts';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
@@ -73,7 +74,7 @@ export interface Forge {
   readonly checkEnvironments: ((names: readonly string[], branch: string) => Promise<readonly Diagnostic[]>) | null;
 }
 
-export function requireVariable(env: Environment, name: string, hint = 'see docs/ci.md'): string {
+export function requireVariable(env: Environment, name: string, hint: Hint = 'see docs/ci.md'): string {
   const value = env[name];
   if (value) return value;
   throw failure('USAGE', `infra ci needs the variable ${name}, which this job does not have.`, hint);

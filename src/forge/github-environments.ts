@@ -1,5 +1,6 @@
 // An environment's ID token names no branch. Where a cloud checks only that subject, GitHub's rule for deployment
 // branches alone keeps another branch from signing in.
+import { hintOf } from '../core/command-hints.ts';
 import { causeOf, type Diagnostic, diagnostic, shortList } from '../core/diagnostics.ts';
 import { type JsonObject, mapAt, textAt } from '../core/values/value.ts';
 import type { ForgeApi } from './api.ts';
@@ -47,7 +48,7 @@ async function gapIn(api: ForgeApi, environment: JsonObject | undefined, branch:
   return others.length === 0 ? null : `admits ${shortList(others)}`;
 }
 
-function unchecked(names: readonly string[], branch: string, { detail, hint }: Diagnostic): Diagnostic {
+function unchecked(names: readonly string[], branch: string, why: Diagnostic): Diagnostic {
   const lead = `The job can't tell whether only ${branch} may use ${names.join(', ')}.`;
-  return diagnostic('ENVIRONMENT_UNCHECKED', `${lead} ${detail}`, { hint });
+  return diagnostic('ENVIRONMENT_UNCHECKED', `${lead} ${why.detail}`, { hint: hintOf(why) });
 }

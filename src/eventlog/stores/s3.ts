@@ -27,7 +27,7 @@ interface Access {
   /** The remedy for a denied request. */
   readonly hint: string;
   /** The request's headers, with those that authorise it. */
-  headersOf(request: aws4.Request & { readonly headers: Headers }): Promise<Headers>;
+  headersOf(request: Omit<aws4.Request, 'headers'> & { readonly headers: Headers }): Promise<Headers>;
 }
 
 export async function openS3(location: BucketLocation, http: HttpClient, caller: S3Caller): Promise<ObjectStore> {

@@ -1,7 +1,7 @@
 // Keyless sign-in: `infra ci` trades the job's ID token for a service account's IAM token. The provider never does.
 // That token lasts up to 12 hours, so it is not renewed.
 import { steadyBackoff } from '../../core/backoff.ts';
-import { advice, onRealCloud } from '../../core/command-hints.ts';
+import { advice, finished, onRealCloud } from '../../core/command-hints.ts';
 import { type DiagnosticError, failure } from '../../core/diagnostics.ts';
 import type { JobAccess } from '../../core/job-sign-in.ts';
 import { type JsonObject, objectOf, textAt } from '../../core/values/value.ts';
@@ -23,11 +23,10 @@ const OAUTH_ERROR = /^(invalid_(request|client|grant|scope|target)|unauthorized_
 const RETRIES = 4;
 const BACKOFF = { firstMs: 1000, longestMs: 30_000 };
 
-const SET_ACCOUNT =
-  "apply the bootstrap, then set the GitHub variable that the job's service-account names to that account's id";
+const SET_ACCOUNT = advice`apply the bootstrap, and set the repository's variable INFRA_ACCOUNTS to the result of ${finished('infra output bootstrap.yaml accounts')}`;
 const STORAGE_ROLES =
   "on the bucket's folder, the job's account needs storage.viewer to read, and storage.uploader to write";
-const REACHING_THE_LOG = advice`To reach a log in Object Storage yourself, as for \`log copy\` and \`recover\`, get a key with \`${onRealCloud('yc iam access-key issue-ephemeral --session-name infra')}\`. See docs/reference/shared-log.md.`;
+const REACHING_THE_LOG = advice`To reach a log in Object Storage yourself, as for \`log copy\` and \`recover\`, get a key with \`${onRealCloud('yc iam access-key issue-ephemeral --session-name infra')}\`. See docs/reference/shared-log.md#yandex-object-storage.`;
 
 type Result = Answered<Buffer> | Unanswered;
 
