@@ -11,6 +11,7 @@ import { planResource } from './decide/plan-resource.ts';
 import { type LeavingClaims, seenByStack } from './declared/shared-between-stacks.ts';
 import type { Undeclared } from './declared/undeclared-resources.ts';
 import type { Leaving } from './deletion/name-collisions.ts';
+import { isBlockedByContents } from './deletion/pruned-contents.ts';
 import { removesResource } from './deletion/steps-that-remove.ts';
 import { StepGraph } from './graph/step-graph.ts';
 import { settledOwnership } from './intents/resolve-intent.ts';
@@ -49,6 +50,8 @@ export class PlanDraft {
   readonly shown = new Map<StepRun, PlanStep>();
   /** By address, the function that starts to plan the step, once. */
   readonly #plans = new Map<string, () => Promise<StepRun>>();
+  /** The context in which the own steps of a selected stack were planned. */
+  #contextOfStack: (stack: string | undefined) => PlanContext = () => this.context;
 
   /** `earlier` has the steps that another draft has planned, by address. */
   constructor(planning: Planning, earlier: ReadonlyMap<string, StepRun> = new Map()) {
@@ -70,21 +73,29 @@ export class PlanDraft {
   /** Plans the playbook's own steps, which must be ordered with dependencies first. */
   async planOwn(items: readonly PreparedStep[]): Promise<void> {
     const { context } = this;
-    const contextOf = once((stack: string | undefined): PlanContext => {
+    this.#contextOfStack = once((stack: string | undefined): PlanContext => {
       if (stack === undefined || !isConverging(context.prepared)) return context;
       const ownership = seenByStack(context.ownership, stack);
       return ownership === context.ownership
         ? context
         : { ...context, ownership, ownershipAfter: settledOwnership(ownership) };
     });
-    this.own = await this.#plan(({ step }) => contextOf(step.selectedStack), items);
+    this.own = await this.#plan(({ step }) => this.#contextOfStack(step.selectedStack), items);
+  }
+
+  /** Plans own steps anew, now that they can see the added steps. They must be under review, and include their dependants. */
+  async planAgain(items: readonly PreparedStep[]): Promise<void> {
+    const added = this.runs.slice(this.own.length).map(({ item }) => item);
+    const contextOf = once((stack: string | undefined) => withSteps(this.#contextOfStack(stack), added));
+    for (const { step } of items) this.underReview.delete(step.address);
+    const runs = await this.#plan(({ step }) => contextOf(step.selectedStack), items);
+    this.own = runs.slice(0, this.own.length);
   }
 
   /** Plans steps that are in no playbook, which must be ordered with dependencies first, and returns them. */
   async planAdded(items: readonly PreparedStep[]): Promise<readonly StepRun[]> {
     const { context, runs: before } = this;
-    const declared = new Map([...context.prepared.declared, ...items.map((one) => [one.step.address, one] as const)]);
-    const withAdded = { ...context, prepared: { ...context.prepared, declared } };
+    const withAdded = withSteps(context, items);
     const runs = await this.#plan(() => withAdded, items);
     return runs.slice(before.length);
   }
@@ -120,7 +131,8 @@ export class PlanDraft {
   }
 
   #mayBeRevised(run: StepRun): boolean {
-    const isJudgedLater = removesResource(run) || mayEndAccess(run) || run.wanted.length > 0;
+    const isJudgedLater =
+      removesResource(run) || mayEndAccess(run) || run.wanted.length > 0 || isBlockedByContents(run);
     return (
       isJudgedLater || this.underAuthority.has(run.address) || blockersOf(run).some((one) => this.underReview.has(one))
     );
@@ -139,6 +151,11 @@ export class PlanDraft {
     this.shown.set(run, step);
     return step;
   }
+}
+
+function withSteps(context: PlanContext, items: readonly PreparedStep[]): PlanContext {
+  const declared = new Map([...context.prepared.declared, ...items.map((one) => [one.step.address, one] as const)]);
+  return { ...context, prepared: { ...context.prepared, declared } };
 }
 
 /**

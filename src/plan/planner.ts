@@ -32,6 +32,7 @@ import { nameResourcesOfSkipped } from './passes/skipped-steps.ts';
 import {
   findUndeclaredResources,
   noteSpentEntries,
+  planEmptiedContainers,
   planPrunes,
   planRevocations,
   refuseKeptHolders,
@@ -65,6 +66,7 @@ const PASSES: readonly Pass[] = [
   // A revoked grant needs no prune, and does not keep the resources that it names.
   planRevocations,
   planPrunes,
+  planEmptiedContainers,
 
   // The plan has all its steps from here on.
   refuseKeptHolders,

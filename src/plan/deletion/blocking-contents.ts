@@ -38,7 +38,7 @@ export async function judgeOccupants(run: StepRun, context: PlanContext): Promis
 async function removersOf(context: PlanContext, run: StepRun, occupant: Occupant): Promise<readonly string[]> {
   const { byKey, edges } = stepIndex(context);
   const dependencies = run.dependencies.filter(({ liveId }) => liveId !== null && liveId === occupant.id);
-  const steps = keysOf(run, occupant).flatMap((key) => byKey.get(key) ?? []);
+  const steps = keysOfOccupant(run, occupant).flatMap((key) => byKey.get(key) ?? []);
   const removers: string[] = [];
   for (const address of new Set([
     ...dependencies.map((one) => one.address),
@@ -58,7 +58,7 @@ async function removersOf(context: PlanContext, run: StepRun, occupant: Occupant
  * the resource rather than lying inside it, its owned parts. For example, a router stops using an address when the
  * router's NAT is deleted.
  */
-function keysOf({ ownership }: StepRun, { id, urn, relation }: Occupant): readonly ResourceKey[] {
+export function keysOfOccupant({ ownership }: StepRun, { id, urn, relation }: Occupant): readonly ResourceKey[] {
   const parts = id !== null && relation === 'user' ? ownership.deletedWith(id) : [];
   const urns = [...ownership.withId(id), ...parts].map((owned) => owned.urn);
   return [...urns, ...(urn === null ? [] : [urn])].map((one) => ownership.keyOf(one));

@@ -1,5 +1,5 @@
 // The undeclared resources that a delete step of the playbook takes along. Contents that the cloud wants deleted first
-// are not among them: they block that step, so it sends no delete.
+// are not among them: they block that step until their prunes are planned. See pruned-contents.ts.
 
 import type { Owned } from '../../core/log/fold.ts';
 import type { Leaving } from '../../ownership/deletion-candidates.ts';

@@ -7,12 +7,14 @@ import { stacksOfPlaybooks } from '../declared/in-playbook.ts';
 import { movedWithPlaybook } from '../declared/moved-between-stacks.ts';
 import { leaveTogether, releasingAll, undeclaredShares } from '../declared/shared-between-stacks.ts';
 import { findUndeclared, isPruning, withNewStacks } from '../declared/undeclared-resources.ts';
+import { advisePrune, isBlockedByContents, stepsFreedByPrunes } from '../deletion/pruned-contents.ts';
 import { neededDeletes } from '../deletion/remaining-users.ts';
 import { askAboutRenamedSteps, askAboutRenames } from '../deletion/rename-suggestions.ts';
 import { spentEntries } from '../deletion/unprotect-entries.ts';
 import type { PlanDraft } from '../plan-draft.ts';
 import { isConverging } from '../prepare/prepare.ts';
 import type { StepRun } from '../step-run.ts';
+import { blockNeededDeletes } from './own-steps.ts';
 
 /** Finds the owned resources that the playbook no longer declares. For `adopt` and `destroy` it searches nothing. */
 export async function findUndeclaredResources(draft: PlanDraft): Promise<void> {
@@ -98,6 +100,20 @@ async function addPruneSteps(draft: PlanDraft): Promise<void> {
   const { steps, diagnostics } = await pruneSteps(context, left, [...own, ...going]);
   draft.diagnostics.push(...diagnostics.filter((one) => !draft.diagnostics.includes(one)));
   await draft.planAdded(steps.map((item) => releasingAll(item, context.ownership, draft.leavingClaims)));
+}
+
+/** Lets a delete step follow the prunes of the contents that have blocked it, such as a bucket's objects. */
+export async function planEmptiedContainers(draft: PlanDraft): Promise<void> {
+  const { context, undeclared, own, graph } = draft;
+  const blocked = own.filter(isBlockedByContents);
+  if (undeclared === null || blocked.length === 0) return;
+  const unpruned = undeclared.selected.filter((owned) => !isPruning(context.prepared, owned));
+  for (const run of blocked) advisePrune(run, unpruned);
+  const freed = stepsFreedByPrunes(graph);
+  if (freed.length === 0) return;
+  await draft.planAgain(freed);
+  draft.isReordered = true;
+  await blockNeededDeletes(draft);
 }
 
 /**

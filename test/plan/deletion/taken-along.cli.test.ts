@@ -68,18 +68,6 @@ it('keeps the contents in the log if the delete fails', async () => {
   expect((await cloud.plan()).plan.steps).toMatchObject(secret.map(() => ({ change: 'none', record: null })));
 });
 
-it("deletes a bucket's objects first", async () => {
-  const cloud = await openProjectWith([
-    google('bucket', 'storage.buckets.ensure', { project: 'acme-logs', name: 'acme-files', location: 'EU' }),
-    google('file', 'storage.buckets.objects.ensure', { bucket: 'acme-files', name: 'a.txt', content: 'a' }),
-  ]);
-  cloud.declare([google('old', 'storage.buckets.delete', { name: 'acme-files' })]);
-  expect(await planned(cloud)).toEqual(['blocked', 'delete']);
-  await cloud.converge('--prune');
-  await cloud.applied('--prune');
-  expect(cloud.writes.map((write) => write.split('/').at(-1))).toEqual(['a.txt', 'acme-files']);
-});
-
 it('keeps a table while the delete of its dataset is blocked', async () => {
   const cloud = await openProjectWith(dataset);
   cloud.declare([google('old', 'bigquery.datasets.delete', { name: DATASET })]);

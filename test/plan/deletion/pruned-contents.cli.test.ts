@@ -1,0 +1,97 @@
+import { expect, it } from 'vitest';
+import { type Cloud, expectExit, stepAt } from '../../support/cloud/google.ts';
+import { google } from '../../support/cloud/playbooks.ts';
+import { openProjectWith, PROJECT } from '../../support/cloud/resources.ts';
+
+const NAME = 'acme-files';
+const bucket = (input = {}) =>
+  google('bucket', 'storage.buckets.ensure', { project: 'acme-logs', name: NAME, location: 'EU', ...input });
+const object = (id: string) =>
+  google(id, 'storage.buckets.objects.ensure', { bucket: NAME, name: `${id}.txt`, content: id });
+const FILLED = [bucket(), object('a'), object('b')];
+const DELETE = google('old', 'storage.buckets.delete', { name: NAME });
+const TOPIC = { name: `${PROJECT}/topics/files` };
+
+const deleted = ({ writes }: Cloud) =>
+  writes.filter((write) => write.startsWith('DELETE')).map((write) => write.split('/').at(-1));
+const deleteStep = async (cloud: Cloud, ...flags: string[]) =>
+  stepAt((await cloud.plan('--prune', ...flags)).plan, 'old');
+
+it("advises a prune, which deletes a bucket's objects and then the bucket in one apply", async () => {
+  const cloud = await openProjectWith(FILLED);
+  cloud.declare([DELETE]);
+  const { stdout } = await cloud.run(['plan', 'playbook.yaml']);
+  const [, key = ''] = /hint: Add (\w+): true to the playbook's defaults/.exec(stdout) ?? [];
+  expect(stdout).not.toContain('gcloud');
+  cloud.declare([DELETE], { [key]: true });
+  await cloud.applied();
+  expect(deleted(cloud)).toEqual([expect.stringContaining('.txt'), expect.stringContaining('.txt'), NAME]);
+  expectExit(await cloud.plan('--detailed-exitcode'), 0);
+});
+
+it('deletes its other pruned contents first too, and frees the delete steps behind it', async () => {
+  const notification = { bucket: NAME, topic: `//pubsub.googleapis.com/${TOPIC.name}`, payload_format: 'NONE' };
+  const cloud = await openProjectWith([
+    ...FILLED,
+    google('topic', 'pubsub.topics.ensure', TOPIC),
+    google('news', 'storage.buckets.notificationConfigs.ensure', notification),
+  ]);
+  cloud.declare([DELETE, { ...google('topic', 'pubsub.topics.delete', TOPIC), depends_on: ['old'] }]);
+  await cloud.applied('--prune');
+  expect(deleted(cloud).slice(3)).toEqual([NAME, 'files']);
+  expectExit(await cloud.plan('--prune', '--detailed-exitcode'), 0);
+});
+
+it('is blocked by an object that the plan does not delete, and names only that one', async () => {
+  const cloud = await openProjectWith(FILLED);
+  const urn = String(stepAt((await cloud.plan()).plan, 'b').urn);
+  const blocked = {
+    change: 'blocked',
+    diagnostics: [{ code: 'NOT_EMPTY', detail: "It can't be deleted while it contains the object b.txt." }],
+  };
+  cloud.declare([DELETE]);
+  expect(await deleteStep(cloud, '--exclude', urn)).toMatchObject(blocked);
+  await cloud.confirm(`forget ${urn}`);
+  expect(await deleteStep(cloud)).toMatchObject(blocked);
+  expect((await cloud.plan()).stdout).not.toContain('Add prune: true');
+});
+
+it('is blocked under versioning, where a deleted object stays', async () => {
+  const cloud = await openProjectWith([bucket({ versioning: { enabled: true } }), object('a')]);
+  cloud.declare([DELETE]);
+  expect((await deleteStep(cloud)).change).toBe('blocked');
+});
+
+it('stays blocked if it would take along a content that the prune keeps', async () => {
+  const notification = { bucket: NAME, topic: `//pubsub.googleapis.com/${TOPIC.name}`, payload_format: 'NONE' };
+  const topic = google('topic', 'pubsub.topics.ensure', TOPIC);
+  const cloud = await openProjectWith([
+    ...FILLED,
+    topic,
+    google('news', 'storage.buckets.notificationConfigs.ensure', notification),
+  ]);
+  const heldSuccessor = google('news', 'pubsub.topics.ensure', { name: `${TOPIC.name}-2` }, { dry_run: true });
+  cloud.declare([DELETE, topic, heldSuccessor]);
+  expect((await deleteStep(cloud)).change).toBe('blocked');
+});
+
+it('stays blocked while a resource whose update is held still needs the bucket', async () => {
+  const topic = google('topic', 'pubsub.topics.ensure', TOPIC);
+  const sink = (target: string, keys = {}) => {
+    const input = { name: `${PROJECT}/subscriptions/sink`, topic: TOPIC.name, cloudStorageConfig: { bucket: target } };
+    return google('sink', 'pubsub.subscriptions.ensure', input, keys);
+  };
+  const cloud = await openProjectWith([...FILLED, topic, sink(NAME)]);
+  cloud.declare([DELETE, topic, sink('acme-other', { dry_run: true })]);
+  expect((await deleteStep(cloud)).change).toBe('blocked');
+});
+
+it("sends no delete of the bucket if an object's delete fails", async () => {
+  const cloud = await openProjectWith([bucket(), object('a')]);
+  cloud.declare([DELETE]);
+  expect((await deleteStep(cloud)).change).toBe('delete');
+  const action = { kind: 'respond', status: 400, body: { error: { code: 400, message: 'No.' } } } as const;
+  cloud.emulator.addFault({ method: 'DELETE', path: `/storage/v1/b/${NAME}/o/a.txt`, action });
+  await cloud.converge('--prune');
+  expect(deleted(cloud)).toEqual(['a.txt']);
+});
