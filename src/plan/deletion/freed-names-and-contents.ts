@@ -4,7 +4,7 @@ import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { addUnlessCycle, topologicalOrder } from '../../core/graph.ts';
 import type { Owned, OwnershipModel } from '../../core/log/fold.ts';
 import { textsIn } from '../../core/value-paths.ts';
-import { displayObject } from '../../core/values/value.ts';
+import { displayObject, textAt } from '../../core/values/value.ts';
 import type { PlanContext } from '../context.ts';
 import { graphOf } from '../graph/edges.ts';
 import type { PreparedStep } from '../prepare/link-steps.ts';
@@ -80,7 +80,14 @@ function endsUse(user: StepRun, { liveId }: StepRun): boolean {
     return false;
   const hasId = (side: 'before' | 'after') =>
     textsIn(item.catalogue.uses.liveValues(live, side)).some((text) => text.includes(liveId));
-  return hasId('before') && !hasId('after');
+  return hasId('before') ? !hasId('after') : dropsSibling(user, liveId);
+}
+
+/** A field names a resource of the same parent by the last part of its id alone, as a database names its owner. */
+function dropsSibling({ live, liveId, diff }: StepRun, siblingId: string): boolean {
+  if (live === null || liveId === null) return false;
+  const parent = liveId.slice(0, liveId.lastIndexOf('/') + 1);
+  return Object.keys(diff).some((field) => parent + textAt(live.actual, field) === siblingId);
 }
 
 /** Drops the obstacles to the step's write that one of the `earlier` steps takes out of the way. */

@@ -1,6 +1,7 @@
 // What a write to a resource without labels would meet.
 
 import { type Diagnostic, diagnostic, failure } from '../../../core/diagnostics.ts';
+import { outermostUse, withoutKeys } from '../../../core/steps/address.ts';
 import { phrase } from '../../../core/steps/reason-phrases.ts';
 import { type Assessment, bySeverity, obstructed, type Write } from '../../../core/steps/write-assessment.ts';
 import { displayObject, listAt, textAt } from '../../../core/values/value.ts';
@@ -71,7 +72,7 @@ async function assessDelete(definition: ChildKind, found: Child, target: Target,
   const users = await furtherUsers(used, ending, target, reads);
   return {
     obstacles: [
-      ...(await possessionsOf(definition, found, reads)),
+      ...(await possessionsOf(definition, found, target, reads)),
       ...protection,
       ...lost,
       ...blockers,
@@ -94,16 +95,30 @@ async function lostPermissions({ child, noun }: ChildKind, { parent, item }: Chi
 
 /**
  * The sibling children that this one owns, such as a user's databases. The engine drops those that the plan deletes
- * first.
+ * first, or gives another owner.
  */
-async function possessionsOf({ kind }: ChildKind, { parent, item }: Child, reads: Reads): Promise<Diagnostic[]> {
+async function possessionsOf({ kind }: ChildKind, { parent, item }: Child, target: Target, reads: Reads) {
   const blockers: Diagnostic[] = [];
   for (const other of CHILD_KINDS.filter(({ child }) => child.ownerKind === kind))
     for (const { key } of (await reads.items(other, parent)).filter(({ fields }) => fields['owner'] === item.key)) {
-      const hint = `Give the ${other.noun} another owner and apply that, or delete it first.`;
+      const hint = wayToNewOwner(other, item.key, target);
       blockers.push(
         diagnostic('CONFLICT', `It owns the ${other.noun} ${key}.`, { resourceId: childId(parent, key), hint }),
       );
     }
   return blockers;
+}
+
+/** A replacement deletes first, so only a user with another logical id can take over in the same plan. */
+function wayToNewOwner({ noun }: ChildKind, owner: string, { declaration }: Target): string {
+  const { replacedBy, address, urn } = declaration;
+  if (replacedBy === undefined) {
+    const order = address === urn ? '' : ` A delete step must also have the ${noun}'s step in its depends_on.`;
+    return `Give the ${noun} another owner, or delete it.${order}`;
+  }
+  const naming = replacedBy.desired['name'] === owner ? 'another name and ' : '';
+  // One fixed id can't serve all the elements of a loop, or all the uses of a module.
+  const isSingle = urn !== null && outermostUse(address) === null && withoutKeys(address) === address;
+  const id = isSingle ? `logical_id: ${urn.split('/').at(-1)}-2` : 'another logical_id';
+  return `To create the new user first, give this step ${naming}${id}, and make that user the ${noun}'s owner. With pruning on, the same plan deletes the old user.`;
 }
