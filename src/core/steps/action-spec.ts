@@ -456,6 +456,8 @@ export interface ResourceTraits {
   readonly isTemplate?: boolean;
   /** For a hint: how to keep a resource that its delete would take along. Default: by detaching it. */
   readonly howToKeepAttached?: string;
+  /** Fields of which an update makes only some edits. For any other, a hint offers `replace_on`. */
+  readonly partlyFixedFields?: readonly string[];
   /** The top-level fields whose former values stay in use until a roll-out has ended, such as a group's template. */
   readonly rolledOutFields: readonly string[] | null;
   /** The resource is a key: a credential that other steps use, and that must work until they have its successor. */

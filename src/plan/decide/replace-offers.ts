@@ -12,6 +12,7 @@ import { isConverging } from '../prepare/prepare.ts';
 import { StepRun } from '../step-run.ts';
 import { hasImmutableEdit } from './immutable-edit.ts';
 import { planStep } from './plan-step.ts';
+import { REPLACE_ON_LASTS, replaceOnLine } from './replace-on.ts';
 import { isReplaceable, ownedToReplace, planDeleteOfOld, wantsReplacement } from './replacement.ts';
 import { improveHints } from './set-decision.ts';
 
@@ -53,7 +54,12 @@ function hintWith({ hints, sort }: Ways, run: StepRun, found: Diagnostic): Hint 
 /** A pipeline passes no flag, so the edit comes before it. */
 function offersAfter(own: Hint, run: StepRun, { replaceLead }: Diagnostic): readonly Hint[] {
   const flag = `plan with --replace ${quoteArgument(run.address)}`;
-  if (!hasImmutableEdit(run)) return [own, `${replaceLead} ${flag} to delete the resource and create it again.`];
+  if (!hasImmutableEdit(run)) {
+    const line = replaceOnLine(run);
+    if (line === null) return [own, `${replaceLead} ${flag} to delete the resource and create it again.`];
+    const adding = `${replaceLead} add ${line} to the step, to delete the resource and create it again.`;
+    return [own, adding, REPLACE_ON_LASTS, `Or ${flag} to do so once.`];
+  }
   const { ownership, item } = run;
   const hasData = ownership.hasTrait(item.spec, 'losesData') || ownership.hasTrait(item.spec, 'holdsData');
   const edit = `replace: true to ${placeOfKeys(item)}, to delete the resource and create it again${hasData ? ', without its data' : ''}.`;

@@ -13,12 +13,26 @@ import type { StepRun } from '../step-run.ts';
 /** The fields of `replace_on` that the playbook has edited since the last apply, if the resource lacks that edit. */
 export function editedReplacingFields(run: StepRun, live: PresentObservation): readonly string[] {
   const { replaceOn } = run.item.step;
-  if (replaceOn === undefined) return [];
+  return replaceOn === undefined ? [] : editedAmong(replaceOn, run, live);
+}
+
+/** The `replace_on` line that would turn the step's blocked edit into a replacement, or null. */
+export function replaceOnLine(run: StepRun): string | null {
+  const { live, change, item } = run;
+  if (live === null || change !== 'blocked' || item.step.module?.isShipped) return null;
+  const edited = editedAmong(item.catalogue.traitsOf(item.spec.resourceType).partlyFixedFields ?? [], run, live);
+  return edited.length === 0 ? null : `replace_on: [${[...(item.step.replaceOn ?? []), ...edited].join(', ')}]`;
+}
+
+export const REPLACE_ON_LASTS =
+  'Take replace_on out again afterwards, or each later edit of that field replaces it too.';
+
+function editedAmong(paths: readonly string[], run: StepRun, live: PresentObservation): readonly string[] {
   const applied = lastPlaybookValues(run);
   if (applied === null) return [];
   // The log has no secret's value. The playbook edits one by a new revision or source.
   const editsSecrets = Object.keys(live.change.diff).some(isModifier);
-  return replaceOn.filter((path) => {
+  return paths.filter((path) => {
     const declared = partAt(run.declared, path);
     if (editsSecrets && holdsHidden(declared)) return true;
     const fromLive = editsBetween(partAt(live.change.before, path), declared);

@@ -241,6 +241,7 @@ const machine = refine('compute.instances', {
   traits: {
     memberOf: ['compute.instanceGroups', 'compute.networkEndpointGroups'],
     howToKeepAttached: "keep that disk: first apply autoDelete: false to it in the machine's disks, with no other edit",
+    partlyFixedFields: ['disks.source', 'disks.initializeParams.diskSizeGb'],
   },
   health: { states: { PENDING: 'in_progress' } },
   input: { check: (desired) => [...surplusElements(desired), ...shortScopes(desired)] },
@@ -267,7 +268,7 @@ const machine = refine('compute.instances', {
       networkInterfaces: 'Keep the number and order of the interfaces, or change them with gcloud first.',
     },
     replaceLeads: {
-      disks: 'For another boot disk, give the step replace_on: [disks.source], or',
+      disks: 'For another boot disk,',
     },
     needsStop: NEEDS_STOP,
   },
@@ -377,9 +378,12 @@ function reusedBootDisk(declared: JsonObject, live: JsonObject, differing: reado
   );
   const name = textAt(params, 'diskName') || lastId(textAt(live, 'name'));
   const old = elementAt(live, 'disks', 0);
-  if (!hasNewSource || old['autoDelete'] === true || lastId(textAt(old, 'source')) !== name) return null;
+  const isSmaller =
+    differing.includes('disks[0].initializeParams.diskSizeGb') &&
+    Number(params['diskSizeGb']) < Number(old['diskSizeGb']);
+  if (!(hasNewSource || isSmaller) || old['autoDelete'] === true || lastId(textAt(old, 'source')) !== name) return null;
   return {
     detail: `The boot disk ${name} outlasts the machine, and Google would attach it again instead of creating a new one.`,
-    hint: 'Give the new disk another name in initializeParams.diskName.',
+    hint: 'Give the new disk another name in initializeParams.diskName, and the step replace: true.',
   };
 }
