@@ -95,3 +95,23 @@ it("sends no delete of the bucket if an object's delete fails", async () => {
   await cloud.converge('--prune');
   expect(deleted(cloud)).toEqual(['a.txt']);
 });
+
+it('keeps a delete step behind it blocked while a held update still needs its resource', async () => {
+  const events = { name: `${PROJECT}/topics/events` };
+  const users = (deadLetterTopic: string, keys = {}) => {
+    const input = { name: `${PROJECT}/subscriptions/sink`, topic: events.name, deadLetterPolicy: { deadLetterTopic } };
+    return [
+      google('events', 'pubsub.topics.ensure', events),
+      google('sink', 'pubsub.subscriptions.ensure', input, keys),
+    ];
+  };
+  const cloud = await openProjectWith([
+    ...FILLED,
+    google('topic', 'pubsub.topics.ensure', TOPIC),
+    ...users(TOPIC.name),
+  ]);
+  const behind = { ...google('topic', 'pubsub.topics.delete', TOPIC), depends_on: ['old'] };
+  cloud.declare([DELETE, behind, ...users(`${TOPIC.name}-2`, { dry_run: true })]);
+  const { plan } = await cloud.plan('--prune');
+  expect(['old', 'topic'].map((address) => stepAt(plan, address).change)).toEqual(['delete', 'blocked']);
+});
