@@ -6,11 +6,12 @@ const ACCOUNT = 'ajeexampleaccount001';
 const CLOUD = 'b1gfakecloud00000001';
 const GRANT = `resource-manager folder add-access-binding --id ${FOLDER} --role viewer --subject system:allUsers`;
 
-/** Runs a command in FOLDER, which has a secret, as an account with one role. */
+/** Runs a command in FOLDER, which has a secret and a zone, as an account with one role. */
 async function runWith(role: string, place: string, line: string, token = 'valid') {
   const cloud = await openYcCloudInside();
   await cloud.yc('lockbox', 'secret', 'create', '--name', 'key');
   await cloud.yc('lockbox', 'secret', 'add-version', '--name', 'key', '--payload', '[{"key":"a","text_value":"b"}]');
+  await cloud.yc('dns', 'zone', 'create', '--name', 'shop', '--zone', 'example.com.', '--public-visibility');
   cloud.fake.change((state) => {
     state.grants[place] = [{ role, subject: `serviceAccount:${ACCOUNT}` }];
     state.tokens = {
@@ -31,6 +32,8 @@ test.each([
   ['admin', OTHER_FOLDER, 'vpc network list', false],
   ['storage.viewer', FOLDER, 'vpc network list', false],
   ['storage.viewer', FOLDER, 'storage bucket list', true],
+  ['auditor', FOLDER, 'dns zone list-records --name shop', false],
+  ['dns.viewer', FOLDER, 'dns zone list-records --name shop', true],
   ['auditor', FOLDER, 'vpc network create', false],
   ['auditor', FOLDER, 'lockbox secret delete --name key', false],
   ['editor', FOLDER, 'vpc network create', true],

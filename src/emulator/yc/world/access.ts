@@ -16,7 +16,14 @@ export const PERSON: Caller = { id: 'ajefakeuser000000001', mayUse: () => true }
 const LEVELS = ['auditor', 'viewer', 'editor', 'admin'];
 
 /** By the start of a command, where that is not the start of its roles. */
-const SERVICES = { 'serverless container': 'serverless-containers', 'serverless function': 'functions' };
+const SERVICES = {
+  'serverless container': 'serverless-containers',
+  'serverless function': 'functions',
+  'serverless api-gateway': 'api-gateway',
+};
+
+const HIDDEN_FROM_AUDITORS =
+  /^(dns zone list-records|managed-postgresql (user|database) |serverless api-gateway get-spec)/;
 
 interface Request {
   readonly words: string;
@@ -58,5 +65,5 @@ function sufficientRoles(request: Request): readonly string[] {
 function levelOf({ words, isChange, isFull }: Request): string {
   if (words.endsWith('-access-binding') || words === 'kms symmetric-key delete') return 'admin';
   if (isChange) return 'editor';
-  return words === 'compute instance get' && isFull ? 'viewer' : 'auditor';
+  return HIDDEN_FROM_AUDITORS.test(words) || (words === 'compute instance get' && isFull) ? 'viewer' : 'auditor';
 }
