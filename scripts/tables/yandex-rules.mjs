@@ -14,6 +14,7 @@ const SETTINGS = new URL('../../src/providers/yandex/inputs/postgresql-settings.
 const REQUESTS = `certificatemanager.v1.RequestNewCertificateRequest
   cloudregistry.v1.CreateRegistryRequest compute.v1.CreateDiskRequest compute.v1.CreateInstanceRequest
   dns.v1.CreateDnsZoneRequest dns.v1.UpsertRecordSetsRequest iam.v1.CreateKeyRequest iam.v1.CreateServiceAccountRequest
+  iam.v1.workload.CreateFederatedCredentialRequest iam.v1.workload.oidc.CreateFederationRequest
   iam.v1.awscompatibility.CreateAccessKeyRequest k8s.v1.CreateClusterRequest k8s.v1.CreateNodeGroupRequest
   kms.v1.CreateSymmetricKeyRequest loadbalancer.v1.CreateNetworkLoadBalancerRequest
   loadbalancer.v1.CreateTargetGroupRequest lockbox.v1.AddVersionRequest lockbox.v1.CreateSecretRequest

@@ -96,7 +96,7 @@ export function lastingUsers(all: readonly Pick<UnmanagedEntry, 'urn'>[]) {
 }
 
 /** The live fields that decide a resource's type or id in Terraform, where its kind and name don't. */
-export const VARIANT_FIELDS = ['type', 'instanceType', 'environment', 'runtime', 'name', 'host'] as const;
+export const VARIANT_FIELDS = ['type', 'instanceType', 'environment', 'runtime', 'name', 'host', 'id'] as const;
 
 /** The type and the id by which Terraform imports a resource. */
 export interface ImportTarget {

@@ -23,7 +23,8 @@ const GOOGLE_HOST = /(^|\.)(googleapis\.com|google\.com|pkg\.dev|gcr\.io|microso
 const SCRIPT_PATH = /^\/macros\/s\/[\w-]{8}/;
 const DSNS: readonly RegExp[] = [
   // A DSN such as `app:password@db:5432/shop`; and, anywhere in a script, `app:password@tcp(db)/shop`.
-  /^[\w.-]+:[^\s@$%{</][^\s@]*@(\/|[\w.-]+(:\d+|\/))(?<!@sha\d+:\d+)/,
+  // The subject of a GitHub job's token, `repo:acme@123/shop@456`, only looks like one.
+  /^(?!repo:[\w-]+@\d+\/[\w.-]+@\d)[\w.-]+:[^\s@$%{</][^\s@]*@(\/|[\w.-]+(:\d+|\/))(?<!@sha\d+:\d+)/,
   /(^|[\s="'])[\w.-]+:[^\s@$%{</][^\s@]{0,200}@(tcp\(|unix\(|cloudsql)/,
   // Oracle's form: `app/password@db:1521`.
   /^jdbc:\S+[:/]\w+\/[^\s@]+@|^\w+\/[^\s@/$%{<]+@(?!sha\d+:)(\/\/)?[\w.-]+:\d+/i,

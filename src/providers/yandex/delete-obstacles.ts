@@ -2,9 +2,11 @@
 import { contentsWarning, type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
 import { listAt, mapAt } from '../../core/values/value.ts';
-import { together } from '../kit/reader-support.ts';
+import { discovery, together } from '../kit/reader-support.ts';
 import type { Target } from '../read-records.ts';
-import { kindOf, LISTED_KINDS } from './actions.ts';
+import { CHILD_KINDS, kindOf, LISTED_KINDS } from './actions.ts';
+import type { ChildKind } from './children/child.ts';
+import { childId, parentsOf } from './children/identity.ts';
 import { childrenOfDeleted } from './children/observe.ts';
 import { canUse, peerKind } from './define-kind.ts';
 import { emptyingWarnings } from './empty-before-delete.ts';
@@ -109,10 +111,36 @@ export async function deletionBlockers(live: Live, target: Target, reads: Reads)
   return [
     ...blockers,
     ...users.map((user) => usedBy(user, live)),
+    ...(await signInsUsing(live, readsOfStack(reads, target))),
     ...emptyingWarnings(declaration, live),
     ...(await disksTakenAlong(live, reads)),
     ...problems.map((why) => ({ ...why, severity: 'warning' as const })),
   ];
+}
+
+/** A federation's credentials. The engine drops those that the plan deletes first. */
+async function signInsUsing(live: Live, folders: readonly Reads[]): Promise<readonly Diagnostic[]> {
+  const used = kindOf(live.kind);
+  const kinds = used.isAccount ? [] : CHILD_KINDS.filter((kind) => kind.child.isSignIn && canUse(kind, used));
+  const searches = folders.map(async (reads) => {
+    const list = await discovery(() => together(kinds.map((kind) => childrenUsing(live, kind, reads))));
+    return list.kind === 'failed' ? usersUnknown(live, reads, { ...list.why, severity: 'warning' }) : list.found.flat();
+  });
+  return (await Promise.all(searches)).flat();
+}
+
+async function childrenUsing(used: Live, kind: ChildKind, reads: Reads): Promise<readonly Diagnostic[]> {
+  const [place] = parentsOf(kind);
+  if (place === undefined) return [];
+  const found = (await listAll(reads, [place.kind])).map(async ({ id, name }) => {
+    const parent = { ...place, id };
+    const users = (await reads.items(kind, parent)).filter(({ uses }) => uses?.includes(used.id));
+    return users.map(({ key, issuedId = key }) => {
+      const detail = `The ${kind.noun} ${issuedId} of the ${place.kind.noun} ${name} uses it.`;
+      return diagnostic('CONFLICT', detail, { resourceId: childId(parent, key), hint: 'Delete that first.' });
+    });
+  });
+  return (await together(found)).flat();
 }
 
 async function disksTakenAlong({ kind, outputs }: Live, reads: Reads): Promise<readonly Diagnostic[]> {

@@ -432,6 +432,11 @@ export interface ChildTraits {
   readonly listedIn?: string;
   /** Without a deletion protection of its own, it has its parent's. */
   readonly inheritsProtection?: true;
+  /**
+   * It lets a workload outside the cloud act as its parent. That holds none of the parent's roles, which must stay
+   * revocable, but blocks the delete of its other dependencies.
+   */
+  readonly isSignIn?: true;
   /** The parent says which of these children is the current one. */
   readonly hasCurrent?: true;
   /** An update adds to this list before it deletes from it. It deletes only if a read shows every declared element. */

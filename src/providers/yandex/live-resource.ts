@@ -23,6 +23,8 @@ export interface Deployment {
 export interface Live {
   readonly kind: string;
   readonly id: string;
+  /** The id that the server issued to a child whose key is made of its fields. */
+  readonly issuedId?: string | undefined;
   /** The UID, for a kind whose id is only its name. */
   readonly creationMark?: CreationMark | undefined;
   readonly createdAt?: string | undefined;
@@ -86,15 +88,13 @@ export function allUses({ uses, deployments = [] }: Live): readonly string[] {
 }
 
 /** One row of a parent's list. */
-export interface Item extends Pick<Live, 'lastUsedAt'> {
+export interface Item extends Pick<Live, 'lastUsedAt' | 'issuedId'> {
   /** Unique in the parent: made of the fields, or the id that the server issued. */
   readonly key: string;
   readonly fields: JsonObject;
   /** May hold infra's marker. */
   readonly description?: string;
   readonly createdAt?: string | undefined;
-  /** The id that the server issued, if that is not the key. */
-  readonly issuedId?: string;
   /** The ids of the resources that are in use while it exists. */
   readonly uses?: readonly string[];
   /** Members of the step's result. */

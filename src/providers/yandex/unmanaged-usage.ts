@@ -41,7 +41,10 @@ export function usageAmong(lives: readonly Listed[]): (live: Listed) => Usage {
     const { id, kind } = live;
     const own = isDeclarable(live) ? live : null;
     const listed = [id, ...ownAddresses(live)].flatMap((name) => users.get(name) ?? []);
-    const lastDesired = { ...(findKind(kind)?.child && own?.fields), used_ids: namesUsedBy(live) };
+    const { child } = findKind(kind) ?? {};
+    // Contents are no users, but a way to sign in keeps its account in use.
+    const isContent = child !== undefined && !child.isSignIn;
+    const lastDesired = { ...(isContent && own?.fields), used_ids: namesUsedBy(live) };
     return {
       resource: { urn: urnById(live), resourceType: kind, resourceId: id, lastDesired },
       identity: {},

@@ -9,7 +9,6 @@ import { findKind, kindOf } from './actions.ts';
 import { alternativesTo, fieldKey } from './define-kind.ts';
 import { objectsAt } from './inputs/fields.ts';
 import type { KindDefinition } from './kind-types.ts';
-import { federatedCredential } from './kinds/federated-credential.ts';
 import { AUTO_DELETED, allUses, type Deployment, type Live } from './live-resource.ts';
 import { usedIdsIn } from './used-ids.ts';
 
@@ -103,9 +102,7 @@ function grantsAmong(all: readonly Placed[]): (user: User) => readonly string[] 
   });
   return ({ resourceType, lastDesired, live = null }) => {
     const definition = findKind(resourceType);
-    // Whoever signs in with a credential is outside the cloud, and its roles must stay revocable.
-    if (definition === null || definition.isGrant || definition === federatedCredential || grants.length === 0)
-      return [];
+    if (definition === null || definition.isGrant || definition.child?.isSignIn || grants.length === 0) return [];
     const named = usedIdsIn(resourceType, [lastDesired, live]);
     return named.flatMap((id) => byAccount.get(id) ?? []).map((grant) => grant.urn);
   };

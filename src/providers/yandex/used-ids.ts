@@ -19,6 +19,8 @@ interface Uses {
    * resource from under its user.
    */
   readonly further?: readonly string[];
+  /** All the kinds that it can use. If its list fails, the users of the other kinds are still known. */
+  readonly only?: readonly string[];
   /** The kinds that hold the image in its field `image`. */
   readonly imageFrom?: readonly string[];
 }
@@ -42,6 +44,8 @@ export const USES: Readonly<Record<string, Uses>> = {
   network: { noUse: { default_security_group_id: 'part' } },
   address: { further: ['subnet', 'dns_zone'] },
   security_group: { noUse: { 'rules.id': 'part' } },
+  federation: { only: [] },
+  federated_credential: { only: ['service_account', 'federation'] },
   kms_key: { noUse: { 'primary_version.id': 'part', 'primary_version.key_id': 'own' } },
   kubernetes_node_group: { noUse: { instance_group_id: 'part' }, further: ['dns_zone'] },
   lockbox_secret: { noUse: { 'current_version.id': 'part', 'current_version.secret_id': 'own' } },

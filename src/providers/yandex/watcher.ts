@@ -238,7 +238,7 @@ function foundResource(live: Listed, folder: SearchedFolder): FoundResource {
     labels: reportedLabels(labels),
     home: scope,
     cloudId: id,
-    variant: 'type' in live && live.type !== undefined ? { type: live.type } : undefined,
+    variant: variantOf(live),
     finding: { about: 'unmanaged', type: kind, id, scope },
     fields: () => fields,
     billedFields: () => billedFieldsOf(live),
@@ -247,6 +247,11 @@ function foundResource(live: Listed, folder: SearchedFolder): FoundResource {
     isUndeletable: !isDeclarable(live),
     usage: () => usageOf(live),
   };
+}
+
+function variantOf(live: Listed): FoundResource['variant'] {
+  if (isDeclarable(live)) return live.issuedId === undefined ? undefined : { id: live.issuedId };
+  return live.type === undefined ? undefined : { type: live.type };
 }
 
 /** Only its instance group tells a node group's live size. */

@@ -45,6 +45,7 @@ it.each([
   'jdbc:oracle:thin:app/pw@db:1521/shop',
   'Server=db;Uid=app;Pwd=pw',
   'Server=db;Uid=app;Pwd={pw}',
+  'repo:pw@db/shop',
   'scott/pw@db:1521/orcl',
   '#!/bin/sh\nexport DB=app:pw@tcp(db)/shop',
   'https://api.example/a?token=%2Babc',
@@ -66,6 +67,7 @@ it.each([
   `shop/app@sha256:${'0a'.repeat(32)}`,
   'ssh://git@git.example/a.git',
   '20240101:AAAA',
+  'repo:acme@123/shop@456:environment:prod',
   'https://$TOKEN@git.example/a.git',
   'gs://bucket/0123456789abcdef0123456789abcdef.zip',
 ])('%j is none', (text) => expect(isCredentialText(text)).toBe(false));

@@ -142,6 +142,10 @@ const EDITS: Readonly<Record<string, readonly Edit[]>> = {
   'cloudscheduler.jobs': [['httpTarget.oidcToken.serviceAccountEmail', null, 'admin', GAINED]],
   'sqladmin.instances.users': [['databaseRoles', ['a'], ['a', 'b'], GAINED]],
   'container.clusters.nodePools': [['config.workloadMetadataConfig.mode', 'GKE_METADATA', 'GCE_METADATA', OFF]],
+  'yandex.federation': [
+    ['audiences', ['shop'], ['blog', 'shop'], GAINED],
+    ['disabled', true, false, GAINED],
+  ],
   'yandex.instance': [['service_account_id', '', 'aje1', GAINED]],
   'yandex.serverless_function': [['service_account_id', '', 'aje1', GAINED]],
   'yandex.postgresql_user': [

@@ -14,7 +14,7 @@ const REASONS: Readonly<Record<string, string>> = {
   '--output': 'keeps a private key off the terminal',
   '--name --cluster-id --version-id --role --subject --record': 'names what the step changes',
   '--description --tags': "carries infra's own marks, beside the declared values",
-  '--new-name --new-description --new-cron-expression --postgresql-version --lc-type --range':
+  '--new-name --new-description --new-cron-expression --postgresql-version --lc-type --range --disable --enable':
     'is an input by another name',
   '--network-ids --source-image-id --invoke-function-id --invoke-function-service-account-id':
     'is a declared reference',

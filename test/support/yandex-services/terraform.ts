@@ -1,6 +1,6 @@
 import { stringify } from 'yaml';
 import { FOLDER, type YcCloud } from '../cloud/yandex.ts';
-import { CLOUD_ID, specFor, theOne } from './steps.ts';
+import { CLOUD_ID, EVERYTHING, specFor, theOne } from './steps.ts';
 
 const zone = 'ru-central1-a';
 
@@ -120,6 +120,12 @@ export function storedServices(cloud: YcCloud): Resources {
       },
       package: [{ bucket_name: 'acme.files', object_name: 'job.zip', sha_256: 'a'.repeat(64) }],
     },
+    iam_workload_identity_oidc_federation: {
+      ...EVERYTHING['github']?.[1],
+      id: id('iam workload-identity oidc federation'),
+      disabled: false,
+      enabled: true,
+    },
     logging_group: { id: id('logging group'), name: 'logs', retention_period: '48h0m0s' },
     function_trigger: {
       ...{ id: id('serverless trigger'), name: 'nightly', timer: [{ cron_expression: '0 3 ? * * *', payload: '' }] },
@@ -175,6 +181,9 @@ export function storedServices(cloud: YcCloud): Resources {
       container_id: container,
       role: 'serverless-containers.containerInvoker',
       members: ['system:allUsers'],
+    },
+    iam_workload_identity_federated_credential: {
+      ...theOne(cloud, 'iam service-account').parts['federated_credentials']?.[0],
     },
     dns_recordset: { id: 'd', zone_id: dns, name: 'web', type: 'A', ttl: 600, data: ['10.0.0.5', '10.0.0.6'] },
     mdb_postgresql_user: {

@@ -6,7 +6,7 @@ import { NET, openConverged, SUB } from '../../support/scenes/yandex.ts';
 import { plant } from '../../support/yandex-services/others.ts';
 
 const ORPHANS = 'orphans playbook.yaml --unmanaged';
-const FURTHER = /version list|federated-credential|folder list-access-bindings/;
+const FURTHER = /version list|folder list-access-bindings/;
 
 async function openFolder() {
   const cloud = await openConverged([NET, SUB]);
@@ -30,8 +30,12 @@ async function openFolder() {
   await yc(
     `serverless function add-access-binding --name hook --role functions.functionInvoker --subject serviceAccount:${ids['reader']}`,
   );
-  const credential = { id: 'ajefederated00000001', service_account_id: ids['pipeline'] ?? '' };
-  plant(cloud, 'iam workload-identity federated-credential', credential);
+  const federation = await idOf(
+    'iam workload-identity oidc federation create --name ci --issuer https://ci.example.com --jwks-url https://ci.example.com/jwks --audiences shop',
+  );
+  await yc(
+    `iam workload-identity federated-credential create --service-account-id ${ids['pipeline']} --federation-id ${federation} --external-subject-id main`,
+  );
   return cloud;
 }
 
@@ -42,7 +46,8 @@ test("a function's version, a federated credential and a grant are users, which 
     web: expect.any(String),
     runner: expect.any(String),
     token: expect.any(String),
-    pipeline: 'ajefederated00000001',
+    pipeline: expect.stringMatching(/main$/),
+    ci: expect.stringMatching(/main$/),
     target: expect.stringMatching(/^serviceAccount:/),
   };
   expect(usersIn(await cloud.report(`${ORPHANS} --out known.json`))).toEqual(users);

@@ -11,8 +11,8 @@ import { EVERYTHING, openServices } from '../../support/yandex-services/steps.ts
 
 /** A project's HMAC keys and its metadata. */
 const FURTHER_READS = 2;
-/** The API keys of the one service account. */
-const FURTHER_COMMANDS = 1;
+/** The federations, and the API keys and federated credentials of the one service account. */
+const FURTHER_COMMANDS = 3;
 const FURTHER_LISTS = 20;
 const SEARCH = 'orphans playbook.yaml --unmanaged';
 

@@ -8,12 +8,13 @@ import { escapeText } from '../../../views/text.ts';
 import { readsAccessFile, writtenBootstrap } from '../init/bootstrap-name.ts';
 import type { JobRequest } from './job-flags.ts';
 
-export function missingReads(job: JobRequest, plan: JsonObject): Promise<Diagnostic | null> {
-  return remedyFor(
-    job,
-    plan,
-    'READ_PERMISSION_MISSING',
-    "The apply would refuse this plan, because the job can't read all of its resources.",
+/** A cloud that can't be asked for a permission only denies the read, which blocks the step. */
+export async function missingReads(job: JobRequest, plan: JsonObject): Promise<Diagnostic | null> {
+  const lead = "The apply would refuse this plan, because the job can't read all of its resources.";
+  const blocked = listAt(plan, 'steps').filter((step) => objectOf(step)['change'] === 'blocked');
+  return (
+    (await remedyFor(job, plan, 'READ_PERMISSION_MISSING', lead)) ??
+    (await remedyFor(job, { steps: blocked }, 'PERMISSION_DENIED', lead))
   );
 }
 

@@ -17,6 +17,7 @@ export function importTargetOf({ kind, cloudId, variant }: UnmanagedEntry): Impo
   if (kind === null || cloudId === undefined || WITHOUT_IMPORT.includes(kind)) return null;
   const type = variant?.type ?? findOtherKind(kind)?.types[0] ?? typeOfKind(kind);
   if (type === undefined) return null;
+  if (variant?.id !== undefined) return { type, id: variant.id };
   const [, parentId, ...key] = cloudId.split('/');
   if (parentId === undefined) return { type, id: cloudId };
   const separator = SEPARATORS[kind];

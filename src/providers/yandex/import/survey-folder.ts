@@ -11,6 +11,7 @@ import { LABEL_LENGTH } from '../inputs/formats.ts';
 import type { KindDefinition, Parent } from '../kind-types.ts';
 import type { Item, Live } from '../live-resource.ts';
 import { withCheckedMarks } from '../made-by-cloud.ts';
+import { USES } from '../used-ids.ts';
 import { listAll, type Reads } from '../yc/reads.ts';
 import { API_KEYS, OTHER_KINDS, type OtherKind } from '../yc/undeclarable-kinds.ts';
 import { type Listed, listApiKeys, listOther } from '../yc/undeclarable-reads.ts';
@@ -88,7 +89,7 @@ async function surveyReadable(reads: Reads): Promise<Survey> {
   const surveyOf = async (kind: KindDefinition): Promise<Survey> =>
     kind.isGrant || !isListable(kind)
       ? { lives: [], notSearched: [kind.plural] }
-      : await surveyIfReadable(kind, () => livesOf(reads, kind));
+      : await surveyIfReadable(kind, () => livesOf(reads, kind), USES[kind.kind]?.only);
   const [basic, surveys] = await together([listAll(reads, BASIC_KINDS), together(further.map(surveyOf))]);
   const survey = joinSurveys([{ lives: basic, notSearched: [] }, ...surveys]);
   return { ...survey, lives: await withCheckedMarks(reads, survey.lives) };
@@ -137,7 +138,9 @@ async function childrenIn(reads: Reads, definition: ChildKind, place: Omit<Paren
       : await withCheckedMarks(reads, await listAll(reads, [place.kind]));
   const children = owners.map(async ({ id, name, madeFor }) => {
     const parent = { ...place, id };
-    return (await reads.items(definition, parent)).map((item) => {
+    // Items with one key are one resource.
+    const byKey = new Map((await reads.items(definition, parent)).map((item) => [item.key, item]));
+    return [...byKey.values()].map((item) => {
       const isBuiltIn = item.isBuiltIn || (madeFor !== undefined && item.isUsualInBuiltInParent === true);
       return asLive(definition, { ...item, isBuiltIn }, { parent, name, folderId });
     });
@@ -162,6 +165,6 @@ export function asLive({ kind }: ChildKind, item: Item, owner: Holder): Live {
   const end = `-${sha256Hex(id).slice(0, HASH_DIGITS)}`;
   const name = slug.length > LABEL_LENGTH ? slug.slice(0, LABEL_LENGTH - end.length) + end : slug;
   const live = liveOf(kind, { id, folder_id: folderId, name, labels: {} }, { isBuiltIn: item.isBuiltIn === true });
-  const { createdAt, lastUsedAt, uses = [] } = item;
-  return { ...live, createdAt, lastUsedAt, uses, fields: { ...item.fields, [parent.field]: parent.id } };
+  const { createdAt, lastUsedAt, issuedId, uses = [] } = item;
+  return { ...live, createdAt, lastUsedAt, issuedId, uses, fields: { ...item.fields, [parent.field]: parent.id } };
 }

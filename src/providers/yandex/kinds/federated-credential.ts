@@ -57,6 +57,7 @@ export const federatedCredential = defineChild(
       uses: [account.id, fields.federation_id],
     }),
     keyOf,
+    isSignIn: true,
     inspect: withDuplicates,
     create: ({ parent, desired }) => [
       [

@@ -216,6 +216,7 @@ const NO_ARGUMENTS: ReadonlySet<string> = new Set([
     'issuer',
   ],
   ...['not_after', 'not_before', 'serial', 'subject', 'network_id'],
+  ...['audiences', 'jwks_url', 'enabled'],
 ]);
 
 const ARGUMENTS: ReadonlyMap<string, string> = new Map(Object.entries(PROVIDER));

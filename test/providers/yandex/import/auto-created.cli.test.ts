@@ -114,21 +114,24 @@ test("a group's machines and a schedule's snapshots are only counted, unless the
   );
 });
 
-test("the secret with a database user's password is only counted while a user may have its connection", async () => {
-  const cloud = await openServices(
-    { ...NETWORK, ...only(EVERYTHING, 'pg'), user: ['postgresql.user', { cluster_dependency: 'pg', name: 'app' }] },
-    { operationPolls: 0 },
-  );
-  const [live, former] = ['a59live0000000000001', 'a59gone0000000000001'];
-  cloud.fake.change(({ services }) => {
-    for (const { parts } of Object.values(services['managed-postgresql cluster'] ?? {}))
-      for (const user of parts['user'] ?? []) user['connection_manager'] = { connection_id: live };
-  });
-  for (const id of [live, former]) await made(cloud, `lockbox secret create --name connection-${id}`);
-  expect(await orphanNames(cloud)).toEqual([`connection-${former}`]);
-  const { playbook } = await cloud.json(`${IMPORT} --kind lockbox_secret`);
-  expect([live, former].filter((id) => playbook.includes(`name: connection-${id}`))).toEqual([former]);
-});
+test.each(['connection_manager', 'user_connection_manager'])(
+  "a password's secret is only counted while a user's %s has its connection",
+  async (member) => {
+    const cloud = await openServices(
+      { ...NETWORK, ...only(EVERYTHING, 'pg'), user: ['postgresql.user', { cluster_dependency: 'pg', name: 'app' }] },
+      { operationPolls: 0 },
+    );
+    const [live, former] = ['a59live0000000000001', 'a59gone0000000000001'];
+    cloud.fake.change(({ services }) => {
+      for (const { parts } of Object.values(services['managed-postgresql cluster'] ?? {}))
+        for (const user of parts['user'] ?? []) user[member] = { connection_id: live };
+    });
+    for (const id of [live, former]) await made(cloud, `lockbox secret create --name connection-${id}`);
+    expect(await orphanNames(cloud)).toEqual([`connection-${former}`]);
+    const { playbook } = await cloud.json(`${IMPORT} --kind lockbox_secret`);
+    expect([live, former].filter((id) => playbook.includes(`name: connection-${id}`))).toEqual([former]);
+  },
+);
 
 test.each(['mysql', 'clickhouse'])("a %s cluster accounts only for its own users' secrets", async (engine) => {
   const cloud = await openServices(only(EVERYTHING, 'net'), { operationPolls: 0 });

@@ -93,6 +93,8 @@ test("a declarable kind has Terraform's type, and a child the id that its import
       "yandex_function",
       "yandex_function_trigger",
       "yandex_iam_service_account",
+      "yandex_iam_workload_identity_federated_credential",
+      "yandex_iam_workload_identity_oidc_federation",
       "yandex_kms_symmetric_key",
       "yandex_kubernetes_cluster",
       "yandex_kubernetes_node_group",

@@ -18,6 +18,8 @@ const AT_ONCE: Readonly<Record<string, string>> = {
   disk: '',
   dns_record_set: 'data',
   dns_zone: 'network_id network_ids',
+  federated_credential: '',
+  federation: 'jwks_url audiences disabled',
   gateway: '',
   grant: '',
   instance: 'service_account_id secondary_disks',

@@ -21,7 +21,7 @@ function resourcesOf(cloud: YcCloud): Record<string, JsonObject> {
   const idOf = (all: Record<string, { id: string; name: string }>, name: string) =>
     Object.values(all).find((one) => one.name === name)?.id ?? '';
   const account = theOne(cloud, 'iam service-account');
-  const [accessKey, signer] = Object.values(account.parts).map(([first]) => first?.['id']);
+  const [accessKey, signer] = ['keys', 'authorized_keys'].map((part) => account.parts[part]?.[0]?.['id']);
   const here = { folder_id: FOLDER, zone: ZONE, description: '', labels: {} };
   const disk = (name: string) => ({ ...here, id: idOf(resources.disk, name), name, snapshot_id: '', block_size: 4096 });
   const nic = { subnet_id: idOf(resources.subnet, 'sub'), ip_address: '10.0.0.5', nat: true, security_group_ids: [] };
@@ -107,7 +107,10 @@ const LOGS = { group_id: 'e231', levels: ['error'], resource_types: ['a'], resou
 /** By the inputs that they change: the edits that take several attributes, or one that is no argument. */
 const EDITS: readonly (readonly [inputs: RegExp, edit: Edit])[] = [
   [/\.description$/, () => ({ description: 'Other' })],
-  [/^(target|logging)_group\.labels$/, () => ({ labels: { team: 'other' } })],
+  [/^federation\.(issuer|jwks_url)$/, () => ({ issuer: 'https://other.example', jwks_url: 'https://other.example' })],
+  [/^federation\.audiences$/, () => ({ audiences: ['other'] })],
+  [/^federation\.disabled$/, () => ({ disabled: true, enabled: false })],
+  [/^(federation|target_group|logging_group)\.labels$/, () => ({ labels: { team: 'other' } })],
   [/^logging_group\.data_stream$/, () => ({ data_stream: '/other' })],
   [/^certificate\.serial$/, () => ({ type: 'IMPORTED', serial: 'ab' })],
   [

@@ -32,7 +32,7 @@ import { messageNamed } from './support/messages.ts';
 const OPERATION = messageNamed(messageOf('operation get'));
 
 /** The API's protos have these since this release of the SDK was made. */
-const NEWER_THAN_SDK = ['ServiceAccount.expires_at', 'ServiceAccount.status'];
+const NEWER_THAN_SDK = ['User.user_connection_manager', 'ServiceAccount.expires_at', 'ServiceAccount.status'];
 /** The type of the operations whose metadata the fake does not emulate. */
 const UNTYPED = 'type.googleapis.com/yandex.cloud.operation.Metadata';
 
@@ -114,6 +114,8 @@ const READERS: readonly Reader[] = [
 
 /** These reads share their schema with other messages, and do without the field. */
 const SHARED_READS = ['Folder.folder_id', 'NodeGroup.folder_id', 'UserAccount.name'];
+/** Every row is asked for its last use, which only accounts and keys have. */
+const LAST_USE = /(?<!^ServiceAccount)\.last_authenticated_at$|(?<!^(Access)?Key)\.last_used_at$/;
 
 test('the provider reads only fields of the protos, and accepts their types', () => {
   const [existing, lacking] = [new Set<string>(), new Set<string>()];
@@ -121,7 +123,8 @@ test('the provider reads only fields of the protos, and accepts their types', ()
     const sample = watchedSample(messageNamed(message), (field, exists) => (exists ? existing : lacking).add(field));
     return read(sample) == null;
   });
-  expect({ refused: refused.map(([message]) => message), lacking: [...lacking].sort() }).toEqual({
+  const unexpected = [...lacking].filter((field) => !LAST_USE.test(field));
+  expect({ refused: refused.map(([message]) => message), lacking: unexpected.sort() }).toEqual({
     refused: [],
     lacking: [...SHARED_READS, ...NEWER_THAN_SDK].sort(),
   });

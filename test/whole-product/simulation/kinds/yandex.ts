@@ -15,6 +15,7 @@ export const SECOND_FOLDER_ID = 'b1gexamplefolder0002';
 
 export const CLOUD_ID = 'b1gfakecloud00000001';
 
+const ISSUER = 'https://ci.example.com';
 const GIB = 2 ** 30;
 const zone_id = 'ru-central1-a';
 const SSH_KEYS = ['x', 'y'].map((letter) => {
@@ -181,6 +182,24 @@ export const YANDEX_KINDS: readonly Kind[] = [
       ...CHILD,
       type: 'grant',
     },
+  ),
+  yandex(
+    'issuer',
+    'iam.federation',
+    ({ name }) => ({ name, issuer: ISSUER, jwks_url: `${ISSUER}/jwks`, audiences: ['shop'] }),
+    {
+      mutableFields: [...COMMON, mutable('jwks_url', `${ISSUER}/jwks`, `${ISSUER}/keys`)],
+    },
+  ),
+  yandex(
+    'signin',
+    'iam.federated_credential',
+    (names) => ({
+      service_account_dependency: names.step('robot'),
+      federation_dependency: names.step('issuer'),
+      external_subject_id: names.name,
+    }),
+    { ...CHILD, needs: ['robot', 'issuer'] },
   ),
   yandex('loggroup', 'logging.group', onlyName, {
     ...DATA,

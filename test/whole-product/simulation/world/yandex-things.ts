@@ -15,6 +15,7 @@ const TYPES: Readonly<Record<string, string>> = {
   'vpc gateway': 'vpc.gateway',
   'vpc route-table': 'vpc.route_table',
   'iam service-account': 'iam.service_account',
+  'iam workload-identity oidc federation': 'iam.federation',
   'kms symmetric-key': 'kms.key',
   'lockbox secret': 'lockbox.secret',
   'dns zone': 'dns.zone',
@@ -38,6 +39,7 @@ const PART_TYPES: Readonly<Record<string, string>> = {
   records: 'dns.record_set',
   keys: 'iam.access_key',
   authorized_keys: 'iam.authorized_key',
+  federated_credentials: 'iam.federated_credential',
   objects: 'storage.objects',
 };
 
@@ -138,7 +140,9 @@ function service({ id, row, parts, madeFor }: Stored, type: string | undefined, 
   const children = Object.keys(PART_TYPES).flatMap((list) =>
     listAt(parts, list)
       .filter((part) => part['type'] !== 'NS' && part['type'] !== 'SOA' && part['name'] !== 'infra_initial')
-      .map((part) => child(listAt(parts, list), part, PART_TYPES[list], nameIn(part['name']) ?? name)),
+      .map((part) =>
+        child(listAt(parts, list), part, PART_TYPES[list], nameIn(part['name'] ?? part['external_subject_id']) ?? name),
+      ),
   );
   const current = listAt(parts, 'versions').at(-1);
   const entries = current?.['status'] === 'ACTIVE' ? listAt(current, 'entries') : [];

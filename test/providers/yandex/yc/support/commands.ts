@@ -10,6 +10,8 @@ const GROUPS: Readonly<Record<string, string>> = {
   'iam key': 'iam/v1/key.Key',
   'iam service-account': 'iam/v1/service_account.ServiceAccount',
   'iam user-account': 'iam/v1/user_account.UserAccount',
+  'iam workload-identity federated-credential': 'iam/v1/workload/federated_credential.FederatedCredential',
+  'iam workload-identity oidc federation': 'iam/v1/workload/oidc/federation.Federation',
   'kms symmetric-key': 'kms/v1/symmetric_key.SymmetricKey',
   'load-balancer network-load-balancer': 'loadbalancer/v1/network_load_balancer.NetworkLoadBalancer',
   'load-balancer target-group': 'loadbalancer/v1/target_group.TargetGroup',

@@ -96,6 +96,8 @@ export const REQUESTS: Readonly<Record<string, Request>> = {
   service_account: { message: 'iam/v1/service_account_service.CreateServiceAccountRequest' },
   access_key: { message: 'iam/v1/awscompatibility/access_key_service.CreateAccessKeyRequest' },
   authorized_key: { message: 'iam/v1/key_service.CreateKeyRequest' },
+  federation: { message: 'iam/v1/workload/oidc/federation_service.CreateFederationRequest' },
+  federated_credential: { message: 'iam/v1/workload/federated_credential_service.CreateFederatedCredentialRequest' },
   grant: {
     message: BINDINGS,
     paths: {
@@ -317,6 +319,7 @@ export const DELIBERATE: Readonly<Record<string, string>> = {
   'yc would take a name that starts with "-", or with another sign, for a flag.': `postgresql_*.name:fewer-characters
     postgresql_database.owner:fewer-characters postgresql_database.template_db:fewer-characters`,
   'The protos limit only the length, and infra checks the form too.': `serverless_trigger.cron_expression:fewer-lengths
+    federation.issuer:fewer-lengths federation.jwks_url:fewer-lengths
     logging_group.data_stream:fewer-lengths kubernetes_node_group.node_name:fewer-lengths`,
   'infra adds the final dot, which counts.': 'dns_record_set.name:fewer-lengths',
   "A queue's trigger takes 0. The check of the whole step refuses it for the other types.":
