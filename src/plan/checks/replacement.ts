@@ -18,6 +18,7 @@ import { useGraph } from '../../ownership/use-graph.ts';
 import type { PlanContext } from '../context.ts';
 import { hasImmutableEdit } from '../decide/immutable-edit.ts';
 import { readAsDeclared } from '../decide/read-without-planning.ts';
+import { REPLACE_ON_LASTS, replaceOnLine } from '../decide/replace-on.ts';
 import { declaredAlong } from '../declared/in-cascading-deletes.ts';
 import { declaredElsewhere, stackOf } from '../declared/in-own-stack.ts';
 import { planDeletions } from '../deletion/deletion-planner.ts';
@@ -194,16 +195,19 @@ function wayPastDefault(context: PlanContext, run: StepRun, owned: Owned): Hint 
     return `${address} holds data, so it is protected. ${oldNameHint(run, owned) ?? renameHint(context, run)} The old one stays until you delete it.`;
   if (item.step.module?.isShipped) return null;
   const isAsked = deletion !== null;
-  const isByEdit = !isAsked && hasImmutableEdit(run);
+  const isImmutable = hasImmutableEdit(run);
+  const edit = isImmutable ? 'replace: true' : replaceOnLine(run);
+  const isByEdit = !isAsked && edit !== null;
   const use = outermostUse(address);
-  const keys = `${isByEdit ? 'replace: true and ' : ''}protect: false to the step`;
+  const keys = `${isByEdit ? `${edit} and ` : ''}protect: false to the step`;
   const inUse = use === null ? '' : `, and protect: false to ${use}, which uses its module`;
   const flags = [
     ...(isAsked || isByEdit ? [] : [`--replace ${quoteArgument(address)}`]),
     ...(isMade(owned) || context.prepared.options.includeFound ? [] : ['--include-found']),
   ];
   const planning = flags.length === 0 ? '' : `, and plan with ${flags.join(' ')}`;
-  return `${address} is protected. To replace it, add ${keys}${inUse}${planning}. You lose ${item.spec.words?.loss ?? 'its data'}.`;
+  const lasting = isByEdit && !isImmutable ? ` ${REPLACE_ON_LASTS}` : '';
+  return `${address} is protected. To replace it, add ${keys}${inUse}${planning}. You lose ${item.spec.words?.loss ?? 'its data'}.${lasting}`;
 }
 
 /** Where the logical id ties a step to its resource, an edited name that can't change may be a typo. */

@@ -19,7 +19,6 @@ import { useGraph } from '../../ownership/use-graph.ts';
 import { answersFor, type Heir, hasMovedToList, heirsOfPruned, wayToKnow, whyStays } from '../access/moved-grants.ts';
 import { gainedBy } from '../access/step-access.ts';
 import type { Planning } from '../context.ts';
-import { hasImmutableEdit } from '../decide/immutable-edit.ts';
 import { declaredAlong } from '../declared/in-cascading-deletes.ts';
 import { hasLeftListedStack, offerVerdict } from '../declared/in-other-stacks.ts';
 import { stacksOfPlaybooks } from '../declared/in-playbook.ts';
@@ -33,6 +32,7 @@ import { declaredUsers } from './declared-users.ts';
 import { pruneAlone } from './delete-first.ts';
 import { enterCandidates, type Outcome, verdictOf } from './deletion-planner.ts';
 import { uniqueName } from './freed-names-and-contents.ts';
+import { mayEndUse } from './remaining-users.ts';
 import { TakenAlong } from './taken-along.ts';
 import { AFTER_DEFERRAL, notPruned, removalsOf } from './undeclared-delete-steps.ts';
 import { entriesThatDontHelp, listedInUnprotect } from './unprotect-entries.ts';
@@ -96,7 +96,7 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
 
   async function keptWithRemedy(owned: Owned, item: PreparedStep, kept: Reason): Promise<PreparedStep> {
     const reason = await withJointPrune(context, withWayToKnow(context, kept, owned, heirs.get(owned.urn)));
-    const advised = withWayPast(context.prepared, item, withBlockedUser(reason, planned), stuck.get(owned.urn));
+    const advised = withWayPast(context.prepared, item, withBlockedUser(reason, owned, planned), stuck.get(owned.urn));
     return keptStep(item, reason, notPruned(within, item, advised, undeletable.get(owned.urn)));
   }
 
@@ -176,12 +176,12 @@ async function withJointPrune(context: Planning, reason: Reason): Promise<Reason
   };
 }
 
-/** The user may be pointed elsewhere already, by an edit that needs a replacement. No earlier apply is needed then. */
-function withBlockedUser(reason: Reason, planned: readonly StepRun[]): Reason {
+/** The user may be pointed elsewhere already, by an edit that is blocked. No earlier apply is needed then. */
+function withBlockedUser(reason: Reason, owned: Owned, planned: readonly StepRun[]): Reason {
   const { kind, user, hint } = reason;
   if (kind !== 'needed' || user === undefined || hint !== undefined) return reason;
   const run = planned.find(({ urn, change }) => urn === user.urn && change === 'blocked');
-  if (run === undefined || !hasImmutableEdit(run)) return reason;
+  if (run === undefined || !mayEndUse(run, owned)) return reason;
   return {
     ...reason,
     hint: `Follow the hint of ${run.address}, which is blocked. If that ends this use, the same plan deletes this resource.`,

@@ -16,6 +16,7 @@ import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { closureOf, groupBy, reversed } from '../../core/graph.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { mentions, type Phrase, phrase, phraseSentence } from '../../core/steps/reason-phrases.ts';
+import { textsIn } from '../../core/value-paths.ts';
 import { once, referencesIn } from '../../core/values/value.ts';
 import { contentsAtAnyDepth } from '../../ownership/containment.ts';
 import type { Keeper } from '../../ownership/deletion-candidates.ts';
@@ -33,6 +34,7 @@ import {
   userName,
 } from '../../ownership/use-graph.ts';
 import type { Planning } from '../context.ts';
+import { hasImmutableEdit } from '../decide/immutable-edit.ts';
 import { improveHints, type RemovalHold, type Revision } from '../decide/set-decision.ts';
 import { recordedBy } from '../declared/undeclared-resources.ts';
 import type { StepGraph } from '../graph/step-graph.ts';
@@ -158,6 +160,12 @@ export function adviseOnBlockingUsers(context: Planning, run: StepRun): void {
     const user = found.code === 'CONFLICT' && found.urn !== run.urn ? context.ownership.entryOf(found.urn ?? '') : null;
     return user === null || user.stack === run.stack ? null : endOfUse(context, user);
   });
+}
+
+/** Whether the step's edit may end its use of a resource: it needs a replacement, or changes a field with that id. */
+export function mayEndUse(run: StepRun, { resourceId }: Owned): boolean {
+  const changed = Object.values(run.diff).flatMap(({ actual }) => textsIn(actual));
+  return hasImmutableEdit(run) || (resourceId !== null && changed.some((text) => text.endsWith(resourceId)));
 }
 
 /** Tells the user how to make a resource that stays stop using another. */

@@ -51,22 +51,22 @@ it('leaves the size to a step of the boot disk', async () => {
   expect((await cloud.plan()).plan.summary).toMatchObject({ none: 3, update: 0, blocked: 0 });
 });
 
-it.each([['an unprotected', { protect: false }]])(
-  'the printed edit gives %s machine a smaller boot disk in one apply',
-  async (_, keys) => {
-    const withDisk = (size: number) => ({ disks: [{ ...boot('app-1', size), autoDelete: true }] });
-    const { cloud, plan } = await open(withDisk(50));
-    await plan(withDisk(20), keys);
-    const text = (await cloud.run(['plan', 'playbook.yaml'])).stdout.replace(/\s+/g, ' ');
-    const [, field = '', release] = /replace_on: \[(.*?)\]( and protect: false)?/.exec(text) ?? [];
-    const edited = { ...keys, replace_on: [field], ...(release && { protect: false }) };
-    expect((await plan(withDisk(20), edited)).change).toBe('replace');
-    await cloud.applied();
-    expect(await cloud.outOfBand('GET', `/compute/v1/${DISK}`)).toMatchObject({ sizeGb: 20 });
-    expect((await plan(withDisk(20), edited)).change).toBe('none');
-    expect(text).toContain('Take replace_on out again');
-  },
-);
+it.each([
+  ['an unprotected', { protect: false }],
+  ['a protected', {}],
+])('the printed edit gives %s machine a smaller boot disk in one apply', async (_, keys) => {
+  const withDisk = (size: number) => ({ disks: [{ ...boot('app-1', size), autoDelete: true }] });
+  const { cloud, plan } = await open(withDisk(50));
+  await plan(withDisk(20), keys);
+  const text = (await cloud.run(['plan', 'playbook.yaml'])).stdout.replace(/\s+/g, ' ');
+  const [, field = '', release] = /replace_on: \[(.*?)\]( and protect: false)?/.exec(text) ?? [];
+  const edited = { ...keys, replace_on: [field], ...(release && { protect: false }) };
+  expect((await plan(withDisk(20), edited)).change).toBe('replace');
+  await cloud.applied();
+  expect(await cloud.outOfBand('GET', `/compute/v1/${DISK}`)).toMatchObject({ sizeGb: 20 });
+  expect((await plan(withDisk(20), edited)).change).toBe('none');
+  expect(text).toContain('Take replace_on out again');
+});
 
 it('advises another name for a smaller boot disk if the old one outlasts the machine', async () => {
   const { cloud, plan } = await open(sized(50));
