@@ -215,6 +215,11 @@ export class Ownership {
     return id == null ? [] : this.#byId.get(id);
   }
 
+  /** In a cloud with ownership labels, children of two kinds may share an id, as a database and a user of one name do. */
+  withLiveId({ resourceType }: Pick<Owned, 'resourceType'>, id: string | null | undefined): readonly Owned[] {
+    return this.withId(id).filter((one) => one.resourceType === resourceType || !this.catalogueOf(one.urn)?.labels);
+  }
+
   atPlace(place: string | null): Owned | null {
     if (place === null) return null;
     this.#byPlace ??= new Index(this.model.owned.values(), (item) => [this.placeOfOwned(item)]);

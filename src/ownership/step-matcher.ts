@@ -191,7 +191,7 @@ export class StepMatcher {
     const as = (basis: Basis, ...all: readonly ({ readonly urn: string | null } | null | undefined)[]) =>
       all.flatMap((one) => (one?.urn == null ? [] : { urn: one.urn, basis }));
     return [
-      ...as('urn', { urn: resources.urnOf(item) }, owned, live, ...this.#ownership.withId(live?.id)),
+      ...as('urn', { urn: resources.urnOf(item) }, owned, live, ...this.#ownership.withLiveId(item.spec, live?.id)),
       ...as('resource_id', ...this.#withGivenId(item)),
       ...as('name', live === undefined && owned === null ? this.#meantBy(item) : null),
       ...as('superseded', resources.formerOf(item)),

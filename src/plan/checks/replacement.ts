@@ -192,7 +192,7 @@ export function storesWithoutStep(context: PlanContext, owned: Owned): readonly 
 function wayPastDefault(context: PlanContext, run: StepRun, owned: Owned): Hint | null {
   const { address, item, ownership, deletion } = run;
   if (!ownership.hasTrait(owned, 'takesOthersAlong'))
-    return `${address} holds data, so it is protected. ${oldNameHint(run, owned) ?? renameHint(context, run)} The old one stays until you delete it.`;
+    return sentence`${address} holds data, so it is protected. ${oldNameHint(run, owned) ?? renameHint(context, run)} The old one stays until you delete it.`;
   if (item.step.module?.isShipped) return null;
   const isAsked = deletion !== null;
   const isImmutable = hasImmutableEdit(run);

@@ -136,8 +136,8 @@ function dependingOnUsers(item: PreparedStep, inTheWay: readonly StepRun[], doub
  * All the URNs of the step's resource. A step may name the resource by its id, while the log and an obstacle name it by
  * its parent and name.
  */
-function urnsOf({ urn, ownership, live }: StepRun): readonly string[] {
-  return [...(urn === null ? [] : [urn]), ...ownership.withId(live?.id).map((owned) => owned.urn)];
+function urnsOf({ item, urn, ownership, live }: StepRun): readonly string[] {
+  return [...(urn === null ? [] : [urn]), ...ownership.withLiveId(item.spec, live?.id).map((owned) => owned.urn)];
 }
 
 function removesObstacle(other: StepRun, run: StepRun): boolean {

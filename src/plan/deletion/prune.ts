@@ -328,7 +328,8 @@ function keepsFormer(stuck: StepRun, former: Owned): boolean {
  */
 function stepsThatMoveOrDelete(ownership: Ownership, planned: readonly StepRun[]): ReadonlyMap<ResourceKey, Leaving> {
   const leaving = planned.filter((run) => hasPendingWrite(run) && ['move', 'delete'].includes(run.change));
-  const keyOf = ({ liveId, urn }: StepRun) => ownership.keyOf(ownership.withId(liveId)[0]?.urn ?? urn ?? '');
+  const keyOf = ({ item, liveId, urn }: StepRun) =>
+    ownership.keyOf(ownership.withLiveId(item.spec, liveId)[0]?.urn ?? urn ?? '');
   return new Map(leaving.map((run) => [keyOf(run), { name: run.address, isDelete: run.kind === 'delete' }]));
 }
 

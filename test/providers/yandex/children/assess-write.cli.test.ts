@@ -53,3 +53,24 @@ test("the old owner's delete step follows the database's update under depends_on
   await cloud.applied();
   expectExit(await cloud.plan('--detailed-exitcode'), 0);
 });
+
+const openNamesakes = (keys = {}) =>
+  openServices({ ...BARE, ...user('orders'), ...database({ owner: 'orders' }, keys) }, { operationPolls: 0 });
+const deletesOf = ({ writes }: { writes: readonly string[] }) => writes.filter((write) => write.includes(' delete '));
+
+test('a user with the name of a declared database is pruned, and the database stays', async () => {
+  const cloud = await openNamesakes();
+  declareServices(cloud, { ...BARE, ...user('bob', { logical_id: 'next' }), ...database({ owner: 'bob' }) });
+  await cloud.applied('--prune');
+  expect(deletesOf(cloud)).toEqual(['managed-postgresql user delete orders']);
+  expectExit(await cloud.plan('--prune', '--detailed-exitcode'), 0);
+});
+
+test.each([
+  [{}, { held: 1, delete: 0 }],
+  [{ protect: false }, { held: 0, delete: 1 }],
+])('a removed database with the name of a declared user is undeclared: %j', async (keys, summary) => {
+  const cloud = await openNamesakes(keys);
+  declareServices(cloud, { ...BARE, ...user('orders') });
+  expect((await cloud.plan('--prune')).plan.summary).toMatchObject(summary);
+});
