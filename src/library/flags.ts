@@ -219,7 +219,7 @@ export const FLAGS = {
 
   // init, ci
   project: single('--project <id>', 'the Google Cloud project'),
-  folderId: single('--folder-id <id>', 'the Yandex Cloud folder'),
+  folderId: single('--folder-id <id>', "the Yandex Cloud folder; with --ci, the pipeline's own"),
   ci: single(
     '--ci <system>',
     'also write a pipeline, and a playbook that creates its service accounts and log: github or gitlab',
@@ -228,12 +228,16 @@ export const FLAGS = {
     '--repository-id <n>',
     "your repository's numeric id on GitHub or GitLab; only its jobs may sign in to Google",
   ),
+  subject: single(
+    '--subject <prefix>',
+    "the start of the subject in your repository's ID tokens, such as repo:acme@123/shop@456; only its jobs may sign in to Yandex Cloud",
+  ),
   parent: single(
     '--parent <name>',
     'create the projects in organizations/N or folders/N (default: use one that exists)',
   ),
   billingAccount: single('--billing-account <id>', 'link the project to this billing account'),
-  location: single('--location <location>', "the location of the log's bucket (default US)"),
+  location: single('--location <location>', "the location of the log's bucket on Google (default US)"),
   branch: single('--branch <name>', 'the branch whose merges are applied (default main)'),
   source: single('--source <tarball>', 'the path or URL from which jobs install infra (default ./vendor/infra.tgz)'),
   access: toggle('--access', "derive the pipeline's access from the playbooks, and add it to pipeline-access.yaml"),

@@ -6,7 +6,7 @@ import { read, SOURCE_PATHS } from './source-files.ts';
 /** The files that test a cloud's name, with their number of such lines. Ask a `CloudDefinition` before you add one. */
 const TESTS_OF_A_NAME: Readonly<Record<string, readonly [lines: number, reason: string]>> = {
   'cli/commands/completion/known-values.ts': [1, "Only Google's kinds are completed."],
-  'cli/commands/init/choose-cloud.ts': [2, 'The generated pipelines and `--project` are for Google alone.'],
+  'cli/commands/init/choose-cloud.ts': [1, '`--project` is for Google alone.'],
   'core/changes/late-fields.ts': [1, "Two releases logged Yandex's fields in another way."],
   'eventlog/fold/older-baselines.ts': [1, "Older releases' baselines differ by cloud."],
   'eventlog/rows/parse-own-rows.ts': [1, "Older rows hold secrets, which Google's generic kinds hide by place."],

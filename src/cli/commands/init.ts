@@ -14,7 +14,7 @@ import { type Initialised, init, initAccess } from './init/write-files.ts';
 export const command: CommandSpec = {
   operands: [],
   flags: [
-    reworded('provider', 'the cloud to write a playbook for (default google)'),
+    reworded('provider', 'the cloud to write a playbook and a pipeline for (default google)'),
     'project',
     'folderId',
     reworded(
@@ -25,6 +25,7 @@ export const command: CommandSpec = {
     'previews',
     'access',
     'repositoryId',
+    'subject',
     'parent',
     'billingAccount',
     'location',
@@ -38,6 +39,7 @@ export const command: CommandSpec = {
     'infra init --project acme-shop',
     'infra init --provider yandex --folder-id b1gexamplefolder0001',
     'infra init --ci github --project acme-ci --parent organizations/123456789012 --repository-id 4711',
+    'infra init --ci github --provider yandex --folder-id b1gexamplefolder0001 --repository-id 456 --subject repo:acme@123/shop@456',
     'infra init --ci gitlab --previews',
     'infra init --access',
   ],
@@ -58,12 +60,13 @@ async function runInit(invocation: Invocation): Promise<ExitCode> {
     host.stderr.write('\nNothing was written.\n');
     return EXIT.declined;
   }
-  const { written, kept, placeholders, access, nextSteps } = result;
+  const { written, kept, placeholders, warnings, access, nextSteps } = result;
   const text = resultText(result, styleOf(host.stdout, host.env, flags));
   const keys = {
     written,
     kept,
     placeholders: placeholders.map(({ flag }) => flag),
+    ...(warnings.length > 0 && { warnings }),
     ...(access && { access: accessKeys(access) }),
     next_steps: nextSteps.map(hintText),
   };
@@ -83,7 +86,7 @@ async function ask({ host, flags }: Invocation, { prompt, pattern, expected, fal
   }
 }
 
-function resultText({ written, kept, placeholders, access, nextSteps }: Initialised, room: Room): string {
+function resultText({ written, kept, placeholders, warnings, access, nextSteps }: Initialised, room: Room): string {
   const madeUp = placeholders.flatMap(({ text, standsFor, paths }) =>
     wrapped(
       `${text} is a placeholder. For the real cloud, replace it with ${standsFor} in ${paths.join(', ')}.`,
@@ -97,6 +100,7 @@ function resultText({ written, kept, placeholders, access, nextSteps }: Initiali
     ...(written.includes('infra.yaml') ? ['', ...wrapped(DISTINCT_STACKS, '', room)] : []),
     ...(madeUp.length === 0 ? [] : ['', ...madeUp]),
     ...(access === null ? [] : accessLines(access, (text, indent) => wrapped(text, indent, room))),
+    ...warnings.flatMap((warning) => ['', ...wrapped(`Warning: ${warning}`, '', room)]),
   ].map(escapeText);
   const next = nextSteps.flatMap((step, index) => numbered(step, index + 1, room));
   return [...lines, ...(written.length === 0 ? [] : ['', 'Next:', ...next])].map((line) => `${line}\n`).join('');

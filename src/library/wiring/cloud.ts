@@ -6,6 +6,7 @@ import type { ImportTarget, UnmanagedEntry } from '../../core/documents/authors-
 import type { Locator } from '../../core/documents/hierarchy.ts';
 import type { ForeignClaims } from '../../core/documents/inventory.ts';
 import type { PipelineAccess } from '../../core/documents/pipeline-access.ts';
+import type { PipelineJobs } from '../../core/documents/pipeline-jobs.ts';
 import type { Explanation } from '../../core/documents/reports.ts';
 import type { Translator } from '../../core/documents/terraform-import.ts';
 import type { StateRecords } from '../../core/documents/terraform-records.ts';
@@ -54,6 +55,8 @@ export interface CloudDefinition<Opened extends OpenedCloud = OpenedCloud> {
   hierarchy(): Promise<Locator>;
   /** For `init --access`. Null unless the pipelines that `init` writes sign in to this cloud. */
   readonly pipelineAccess: PipelineAccess | null;
+  /** For `init --ci`: the log's address, the sign-in and the tools of the jobs. */
+  readonly pipelineJobs: PipelineJobs;
   readonly descriptions: Descriptions;
   readonly terraform: TerraformSupport;
 }

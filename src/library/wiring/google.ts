@@ -45,6 +45,19 @@ export const google: CloudDefinition<GoogleCloud> = {
     },
     derivation: async () => (await import('../../providers/google/preflight/pipeline-access.ts')).deriveAccess,
   },
+  pipelineJobs: {
+    logUrl: (bucket) => `gs://${bucket}/infra`,
+    variables: ({ repositoryId }) => ({
+      INFRA_POOL: `projects/\${{ vars.INFRA_PROJECT_NUMBER }}/locations/global/workloadIdentityPools/infra-${repositoryId}`,
+    }),
+    signIn: (identity, { home, repositoryId }) => ({
+      'identity-provider': `\${{ env.INFRA_POOL }}/providers/${identity}`,
+      'service-account': `infra-${identity}-${repositoryId}@${home}.iam.gserviceaccount.com`,
+    }),
+    tools: [],
+    checksBranch: true,
+    refusals: {},
+  },
   descriptions: {
     explain: async (name, version, docs) => {
       const { explain } = await import('../../providers/google/describe/explain.ts');

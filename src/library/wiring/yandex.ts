@@ -27,6 +27,23 @@ export const yandex: CloudDefinition = {
     lists: { grants: 'the roles, by folder and identity' },
     derivation: async () => (await import('../../providers/yandex/pipeline-access.ts')).deriveAccess,
   },
+  pipelineJobs: {
+    logUrl: (bucket) => `s3://${bucket}/infra`,
+    variables: () => ({}),
+    signIn: (identity, { repositoryId }) => ({
+      'identity-provider': `yandex:infra-${repositoryId}`,
+      // Yandex chooses the ids. Without the variable, the job still starts, and says how to set it.
+      'service-account': `\${{ fromJSON(vars.INFRA_ACCOUNTS || '{}').${identity} }}`,
+    }),
+    tools: ['yc'],
+    checksBranch: false,
+    refusals: {
+      gitlab:
+        "Yandex admits only exact subjects, and a merge request's subject has the name of its branch. So the plan job could not sign in.",
+      previews:
+        'A preview runs unreviewed code, so it needs a folder and a log of its own, which the bootstrap does not create.',
+    },
+  },
   descriptions: {
     explain: async (name) => (await import('../../providers/yandex/explain.ts')).explainYandex(name),
     commonKinds: async () => [(await yandex.descriptions.explain('yandex', null)).facts['kinds']].flat().map(String),

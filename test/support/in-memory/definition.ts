@@ -56,6 +56,14 @@ function definitionOf(pool: MemoryPool): CloudDefinition {
     prices: async () => null,
     hierarchy: async () => () => () => [],
     pipelineAccess: null,
+    pipelineJobs: {
+      logUrl: (bucket) => `s3://${bucket}/infra`,
+      variables: () => ({}),
+      signIn: (identity, { home }) => ({ 'identity-provider': home, 'service-account': identity }),
+      tools: [],
+      checksBranch: true,
+      refusals: {},
+    },
     descriptions: {
       explain: unsupported,
       commonKinds: async () => [],

@@ -3,6 +3,7 @@ import { type CloudName, VOCABULARIES } from '../../../core/cloud-names.ts';
 import { advice, finished } from '../../../core/command-hints.ts';
 import { failure } from '../../../core/diagnostics.ts';
 import { FLAGS, type Flags, flagWords } from '../../../library/flags.ts';
+import { CLOUDS } from '../../../library/wiring/registry.ts';
 
 export interface Question {
   /** Answers go into YAML, shell lines and IAM conditions, so no pattern admits a quote, a space or `$`. */
@@ -14,7 +15,7 @@ export interface Question {
   /** Set if the fallback works on the emulator only: the words for the value to put in its place. */
   readonly standsFor?: string;
   readonly needsPipeline?: true;
-  /** Set if only one cloud has the question. Only Google has pipelines. */
+  /** Set if only one cloud has the question. */
   readonly cloud?: CloudName;
 }
 
@@ -47,7 +48,6 @@ const QUESTIONS = {
     pattern: /^(github|gitlab|none)$/,
     expected: 'github, gitlab or none',
     fallback: 'none',
-    cloud: 'google',
   },
   repositoryId: {
     prompt: "The repository's numeric id",
@@ -57,6 +57,16 @@ const QUESTIONS = {
     fallback: '0000000000',
     standsFor: "your repository's numeric id",
     needsPipeline: true,
+  },
+  subject: {
+    prompt: "The start of its tokens' subject (repo:OWNER@ID/NAME@ID)",
+    pattern: /^repo:([\w-]+@\d+\/[\w.-]+@\d+|[\w-]+\/[\w.-]+)$/,
+    expected: 'repo:OWNER@OWNER_ID/NAME@ID, or repo:OWNER/NAME, with nothing after it',
+    // A subject starts with the name of a claim, so no repository can have this one.
+    fallback: 'your-subject-prefix',
+    standsFor: "the start of your tokens' subject, such as repo:acme@123/shop@456,",
+    needsPipeline: true,
+    cloud: 'yandex',
   },
   parent: {
     prompt: 'Organisation or folder, if infra is to create the project',
@@ -78,6 +88,7 @@ const QUESTIONS = {
     expected: 'a location such as EU or us-central1',
     fallback: 'US',
     needsPipeline: true,
+    cloud: 'google',
   },
   branch: {
     prompt: 'Branch to apply from',
@@ -105,18 +116,27 @@ type Key = keyof typeof QUESTIONS;
 export const ANSWER_KEYS = Object.keys(QUESTIONS) as Key[];
 export type Answers = Readonly<Record<Key, string>>;
 
-const STACK_QUESTIONS: Readonly<Record<CloudName, Question>> = {
-  google: QUESTIONS.stack,
-  // The stack's name is a label, and part of the example's names.
+/** The questions that a cloud puts in another way. */
+const OWN_QUESTIONS: Readonly<Record<CloudName, Partial<Record<Key, Question>>>> = {
+  google: {},
   yandex: {
-    ...QUESTIONS.stack,
-    pattern: /^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$/,
-    expected: 'a name of up to 40 lower-case letters, digits and hyphens',
+    // The stack's name is a label, and part of the example's names.
+    stack: {
+      ...QUESTIONS.stack,
+      pattern: /^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$/,
+      expected: 'a name of up to 40 lower-case letters, digits and hyphens',
+    },
+    ci: {
+      ...QUESTIONS.ci,
+      prompt: 'Pipeline (github or none)',
+      pattern: /^(github|none)$/,
+      expected: 'github or none',
+    },
   },
 };
 
 function questionsFor(cloud: CloudName): readonly [Key, Question][] {
-  return Object.entries({ ...QUESTIONS, stack: STACK_QUESTIONS[cloud] }) as [Key, Question][];
+  return Object.entries({ ...QUESTIONS, ...OWN_QUESTIONS[cloud] }) as [Key, Question][];
 }
 
 const SEE_HELP = advice`see ${finished('infra init --help')}`;
@@ -143,9 +163,10 @@ export async function collectAnswers(flags: Flags, cloud: CloudName, ask: Ask): 
   const answers: Partial<Record<Key, string>> = {};
   const placeholders: Placeholder[] = [];
   for (const [key, question] of questions) {
-    const isIdle = (question.cloud ?? cloud) !== cloud || (question.needsPipeline && answers.ci === 'none');
-    if (isIdle && question.needsPipeline && flags[key] !== null)
-      throw failure('USAGE', `${flagOf(key)} is for a pipeline.`, 'add --ci github or --ci gitlab');
+    const lacksPipeline = question.needsPipeline && answers.ci === 'none';
+    const isIdle = (question.cloud ?? cloud) !== cloud || lacksPipeline;
+    if (lacksPipeline && flags[key] !== null)
+      throw failure('USAGE', `${flagOf(key)} is for a pipeline.`, addPipelineHint(cloud));
     const answer = flags[key] ?? (isIdle ? '' : await ask(question));
     if (answer === null) return null;
     const { fallback, standsFor } = question;
@@ -156,16 +177,27 @@ export async function collectAnswers(flags: Flags, cloud: CloudName, ask: Ask): 
   return { answers: answers as Answers, placeholders };
 }
 
+function addPipelineHint(cloud: CloudName): string {
+  return CLOUDS[cloud].pipelineJobs.refusals.gitlab ? 'add --ci github' : 'add --ci github or --ci gitlab';
+}
+
 function checkFlag(flags: Flags, key: Key, question: Question, cloud: CloudName): void {
   const given = flags[key];
   if (given === null) return;
-  const only = question.needsPipeline ? 'google' : (question.cloud ?? cloud);
+  const only = question.cloud ?? cloud;
   if (only !== cloud && given !== question.fallback) {
     const detail = `${flagOf(key)} is for ${VOCABULARIES[only].title}, and this playbook is for ${VOCABULARIES[cloud].title}.`;
     throw failure('USAGE', detail, `leave it out, or give --provider ${only}`);
   }
   if (!question.pattern.test(given))
     throw failure('USAGE', `${flagWords(flags, key).join(' ')}: expected ${question.expected}.`, SEE_HELP);
+}
+
+export function answerWarnings({ subject }: Answers): readonly string[] {
+  if (subject === QUESTIONS.subject.fallback || subject.includes('@')) return [];
+  return [
+    `The subject ${subject} has no ids. If the repository or its owner is renamed or deleted, whoever takes the name can sign in. Opt in to GitHub's immutable subjects, and write repo:OWNER@OWNER_ID/NAME@ID in the bootstrap.`,
+  ];
 }
 
 /** The place in the repository for the program's tarball. Null if the jobs get it from elsewhere. */

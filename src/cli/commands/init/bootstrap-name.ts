@@ -7,7 +7,7 @@ import { ACCESS_FILE } from '../../../playbook/config/pipeline-access.ts';
 export const USUAL_BOOTSTRAP = 'bootstrap';
 const NAMES = [USUAL_BOOTSTRAP, 'infra-bootstrap'];
 
-/** The name of the identity pool, which every release of `init` has written. */
+/** The name of the identity pool or federation, which every release of `init` has written. */
 const MARK = 'infra-{{ workload.repository_id }}';
 
 const textOf = (cwd: string, path: string) => readFile(join(cwd, path), 'utf8').catch(() => null);

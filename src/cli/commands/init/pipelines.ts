@@ -1,22 +1,31 @@
+import { PLANNER, WATCHER } from '../../../core/documents/pipeline-access.ts';
+import type { PipelineJobs, PipelineNames } from '../../../core/documents/pipeline-jobs.ts';
 import type { Answers } from './answers.ts';
+import { TEMPLATES, type Texts, type Values } from './fill-templates.ts';
 
-/** The names that a person needs for the forge's settings. */
-interface Names {
+/** The names in the jobs, and in the forge's settings. */
+interface Names extends PipelineNames {
   readonly bootstrapFile: string;
   /** The lines of the matrix. */
   readonly jobs: readonly string[];
   /** The forge's environments that approve an apply. */
   readonly approvals: readonly string[];
+  /** The forge's variable that takes the bootstrap's output. */
+  readonly variable: string;
 }
 
 /** The parts that differ between the forges. */
-interface Pipeline {
+export interface Pipeline {
   /** The file that has the matrix. */
   readonly file: string;
   /** The template of each file. */
   readonly files: Readonly<Record<string, string>>;
   /** The template of each job that applies. */
   readonly applyJob: string;
+  /** The cloud's part of those templates. */
+  readonly values: Values;
+  /** The lines with which a job signs in, unless its template has them. */
+  signIn(identity: string): readonly string[];
   /** For the bootstrap playbook. The claims are those of a job's ID token. */
   readonly trust: Readonly<
     Record<'issuer' | 'idClaim' | 'runClaim' | `${'plan' | 'apply' | 'watch' | 'preview'}Condition`, string>
@@ -25,7 +34,7 @@ interface Pipeline {
   readonly settings: readonly string[];
   /** The next step that leads to that list. */
   readonly settingsStep: string;
-  /** Where the project's number goes. */
+  /** Where the bootstrap's output goes. */
   readonly variable: string;
 }
 
@@ -42,20 +51,29 @@ const NEXT_CONDITION = '\n        - ';
 
 export function githubPipeline(
   { branch, issuer }: Answers,
-  { bootstrapFile: bootstrap, jobs, approvals }: Names,
+  names: Names,
+  cloud: PipelineJobs,
   hasPreviews: boolean,
 ): Pipeline {
+  const { jobs, approvals } = names;
+  const guard = cloud.checksBranch ? guardByCloud(names) : guardByGithub(names, branch);
+  const signIn = (identity: string) => yamlLines(cloud.signIn(identity, names));
+  const installs = cloud.tools.map((tool) => [
+    `.github/actions/${tool}/action.yml`,
+    `${TEMPLATES}/install-${tool}.yml`,
+  ]);
   return {
     file: GITHUB_FILE,
     files: {
-      [GITHUB_FILE]: 'src/cli/commands/init/templates/github.yml',
-      '.github/workflows/infra-drift.yml': 'src/cli/commands/init/templates/github-drift.yml',
+      [GITHUB_FILE]: `${TEMPLATES}/github.yml`,
+      '.github/workflows/infra-drift.yml': `${TEMPLATES}/github-drift.yml`,
       ...(hasPreviews && {
-        '.github/workflows/infra-previews.yml': 'src/cli/commands/init/templates/github-previews.yml',
+        '.github/workflows/infra-previews.yml': `${TEMPLATES}/github-previews.yml`,
       }),
       '.github/actions/infra/action.yml': 'action.yml',
+      ...Object.fromEntries(installs),
     },
-    applyJob: 'src/cli/commands/init/templates/github-apply.yml',
+    applyJob: `${TEMPLATES}/github-apply.yml`,
     trust: {
       issuer: issuer || 'https://token.actions.githubusercontent.com',
       idClaim: 'repository_id',
@@ -71,14 +89,79 @@ export function githubPipeline(
         NEXT_CONDITION,
       ),
     },
+    signIn,
+    values: {
+      ...guard.values,
+      signInVariables: [...yamlLines(cloud.variables(names)), ...guard.variables],
+      installTools: cloud.tools.map((tool) => `- uses: ./.github/actions/${tool}`),
+      planSignIn: signIn(PLANNER),
+      watchSignIn: signIn(WATCHER),
+    },
     settings: [
       `Protect the branch ${branch}, and require ${jobs.map((job) => `the check "plan (${job})"`).join(' and ')}. The nightly job runs only if it is the default branch.`,
       `Create ${environmentWords(approvals)} with required reviewers. In a private repository they need GitHub Enterprise; without them, the merge is the approval.`,
-      `For a private repository on GitHub Free, delete each condition on assertion.environment from ${bootstrap}. Everyone who can push, and every apply job, can then apply any environment.`,
+      ...guard.settings,
     ],
-    settingsStep: `On GitHub, protect the branch ${branch}, and create ${environmentWords(approvals)} with required reviewers. The top of ${GITHUB_FILE} has the details.`,
-    variable: "the repository's variable INFRA_PROJECT_NUMBER",
+    settingsStep: `On GitHub, protect the branch ${branch}, and ${guard.step} The top of ${GITHUB_FILE} has the details.`,
+    variable: `the repository's variable ${names.variable}`,
   };
+}
+
+/** The way in which other branches are kept from signing in as an applier or as the watcher. */
+interface BranchGuard {
+  readonly values: Values;
+  /** Lines of the workflows' `env`. */
+  readonly variables: readonly string[];
+  readonly settings: readonly string[];
+  /** Continues the sentence of the next step. */
+  readonly step: string;
+}
+
+function guardByCloud({ bootstrapFile, approvals }: Names): BranchGuard {
+  return {
+    values: {
+      planKeys: [],
+      watchKeys: [],
+      checkPermissions: 'contents: read, id-token: write',
+      watchNote: "Only a scheduled run can sign in as this job's service account.",
+    },
+    variables: [],
+    settings: [
+      `For a private repository on GitHub Free, delete each condition on assertion.environment from ${bootstrapFile}. Everyone who can push, and every apply job, can then apply any environment.`,
+    ],
+    step: `create ${environmentWords(approvals)} with required reviewers.`,
+  };
+}
+
+function guardByGithub({ bootstrapFile, approvals }: Names, branch: string): BranchGuard {
+  const [planEnvironment, watchEnvironment] = [`infra-${PLANNER}`, `infra-${WATCHER}`];
+  const guarded = [...approvals, watchEnvironment];
+  const risk = 'or any branch can sign in as their service accounts';
+  return {
+    values: {
+      planEnvironment,
+      watchEnvironment,
+      planKeys: [`environment: ${planEnvironment}`],
+      watchKeys: [`environment: ${watchEnvironment}`],
+      // The jobs read the environments' rules.
+      checkPermissions: 'actions: read, contents: read, id-token: write',
+      watchNote: `Only jobs of the environment ${watchEnvironment} can sign in as its service account.`,
+    },
+    variables: [
+      '# The plan job and the nightly jobs fail while one of these environments is missing, or admits another branch.',
+      ...yamlLines({ INFRA_GUARDED_ENVIRONMENTS: guarded.join(' '), INFRA_GUARDED_BRANCH: `"${branch}"` }),
+    ],
+    settings: [
+      `Create ${watchEnvironment} without reviewers. GitHub creates ${planEnvironment}, which must admit every branch.`,
+      `In ${guarded.join(', ')}, set "Deployment branches and tags" to "Selected branches and tags", with the branch ${branch} alone. Do so before you apply ${bootstrapFile}, ${risk}.`,
+      "A private repository on GitHub Free has no such rule, and can't use this pipeline.",
+    ],
+    step: `create ${environmentWords(guarded)} with ${branch} as their only deployment branch. Do so first, ${risk}.`,
+  };
+}
+
+function yamlLines(values: Texts): readonly string[] {
+  return Object.entries(values).map(([key, value]) => `${key}: ${value}`);
 }
 
 function environmentWords(names: readonly string[]): string {
@@ -88,14 +171,16 @@ function environmentWords(names: readonly string[]): string {
 /** GitLab reads one file, so a repository that has other jobs must include ours. */
 export function gitlabPipeline(
   { branch, issuer }: Answers,
-  { bootstrapFile: bootstrap, approvals }: Names,
+  { bootstrapFile: bootstrap, approvals, variable }: Names,
   hasOtherJobs: boolean,
 ): Pipeline {
   const file = hasOtherJobs ? GITLAB_INCLUDE : GITLAB_FILE;
   return {
     file,
-    files: { [file]: 'src/cli/commands/init/templates/gitlab.yml' },
-    applyJob: 'src/cli/commands/init/templates/gitlab-apply.yml',
+    files: { [file]: `${TEMPLATES}/gitlab.yml` },
+    applyJob: `${TEMPLATES}/gitlab-apply.yml`,
+    values: {},
+    signIn: () => [],
     trust: {
       issuer: issuer || 'https://gitlab.com',
       idClaim: 'project_id',
@@ -124,6 +209,6 @@ export function gitlabPipeline(
       'Turn ci_allow_fork_pipelines_to_run_in_parent_project off.',
     ],
     settingsStep: `${hasOtherJobs ? INCLUDE_STEP : ''}On GitLab, make the settings that the top of ${file} lists. Above all, set "Minimum role to use pipeline variables" to "No one allowed".`,
-    variable: 'the variable INFRA_PROJECT_NUMBER, with "Protect variable" off,',
+    variable: `the variable ${variable}, with "Protect variable" off,`,
   };
 }

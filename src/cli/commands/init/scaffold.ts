@@ -5,15 +5,16 @@ import type { CloudName } from '../../../core/cloud-names.ts';
 import { advice, finished, type Hint, joinHints } from '../../../core/command-hints.ts';
 import { failure } from '../../../core/diagnostics.ts';
 import { generatedName } from '../../../core/steps/generated-names.ts';
-import { packageRoot } from '../../../library/system/package-root.ts';
-import { ACCESS_FILE } from '../../../playbook/config/pipeline-access.ts';
+import { CLOUDS } from '../../../library/wiring/registry.ts';
 import { CONFIG_NAME, parseProjectConfig } from '../../../playbook/config/project.ts';
 import { entryOfStack, pipelineStacks, type StackSettings } from '../../../playbook/config/stacks.ts';
 import { shellQuote } from '../../../views/shell.ts';
 import { type Answers, vendoredPath } from './answers.ts';
 import { type ApplyJob, applyJobs } from './apply-jobs.ts';
+import { SCAFFOLDS } from './cloud-scaffolds.ts';
+import { fill, TEMPLATES, type Texts, type Values } from './fill-templates.ts';
 import { jobGroups, matrixValues } from './job-groups.ts';
-import { GITLAB_FILE, githubPipeline, gitlabPipeline } from './pipelines.ts';
+import { GITLAB_FILE, githubPipeline, gitlabPipeline, type Pipeline } from './pipelines.ts';
 import { environmentLines, lastingStacks, type NewStack, previewStack, stackLine, yamlText } from './stacks.ts';
 
 export interface Scaffold {
@@ -45,24 +46,7 @@ interface Request {
   readonly bootstrap: string;
 }
 
-const TEMPLATES = 'src/cli/commands/init/templates';
 const STARTER = 'playbook.yaml';
-
-interface CloudScaffold {
-  readonly starterTemplate: string;
-  /** The line of a stack's workload file that says where its resources lie. */
-  placeOf(stack: NewStack, answers: Answers): string;
-  partOf(request: Request, playbooks: readonly string[]): Part | Promise<Part>;
-}
-
-const SCAFFOLDS: Readonly<Record<CloudName, CloudScaffold>> = {
-  google: { starterTemplate: 'playbook.yaml', placeOf: ({ project }) => `project: ${project}`, partOf: forGoogle },
-  yandex: {
-    starterTemplate: 'yandex-playbook.yaml',
-    placeOf: (_stack, { folderId }) => `folder_id: ${folderId}`,
-    partOf: forYandex,
-  },
-};
 
 export async function scaffoldOf(request: Request): Promise<Scaffold> {
   const { cloud, answers, existing, bootstrap } = request;
@@ -73,18 +57,19 @@ export async function scaffoldOf(request: Request): Promise<Scaffold> {
     ...(existing.stacks === null ? lastingStacks(answers) : []),
     ...(request.hasPreviews ? [previewStack(answers)] : []),
   ];
-  const { starterTemplate, placeOf, partOf } = SCAFFOLDS[cloud];
-  const part = await partOf(request, playbooks);
+  const ofCloud = SCAFFOLDS[cloud];
+  const part = answers.ci === 'none' ? withoutPipeline(request, playbooks) : await withPipeline(request, playbooks);
   const templates = {
-    ...(playbooks.includes(STARTER) && { [STARTER]: `${TEMPLATES}/${starterTemplate}` }),
+    ...(playbooks.includes(STARTER) && { [STARTER]: `${TEMPLATES}/${ofCloud.templates.starter}` }),
     'infra.yaml': `${TEMPLATES}/config.yaml`,
     ...part.templates,
   };
   const config = { defaultStack: yamlText(request.defaultStack), ...configLines(newStacks) };
   const playbookName = generatedName(randomUUID());
-  const files = { ...(await fill(templates, { ...answers, ...part.values, ...config, playbookName })) };
+  const cloudValues = await ofCloud.values(answers, `${bootstrap}.yaml`);
+  const files = { ...(await fill(templates, { ...answers, ...cloudValues, ...part.values, ...config, playbookName })) };
   for (const stack of newStacks) {
-    const values = { name: stack.key, place: placeOf(stack, answers) };
+    const values = { name: stack.key, place: ofCloud.placeOf(stack, answers) };
     Object.assign(files, await fill({ [stack.file]: `${TEMPLATES}/workload.yaml` }, values));
   }
   const setStack =
@@ -110,45 +95,24 @@ async function newSettings(answers: Answers): Promise<ReadonlyMap<string, StackS
 
 interface Part {
   readonly templates: Texts;
-  readonly values: Texts;
+  readonly values: Values;
   /** The edits that an existing infra.yaml needs. They are part of the first step. */
   readonly configEdits: readonly string[];
   readonly nextSteps: readonly [Hint, ...Hint[]];
 }
 
-async function forGoogle(request: Request, playbooks: readonly string[]): Promise<Part> {
-  const { answers } = request;
-  return answers.ci === 'none' ? await withoutPipeline(answers, playbooks) : await withPipeline(request, playbooks);
-}
-
-function forYandex({ answers: { folderId } }: Request, playbooks: readonly string[]): Part {
-  const check = advice`Check your login: ${finished(`infra doctor --from ${folderId} --credential yc_profile`)}`;
+function withoutPipeline({ cloud, answers }: Request, playbooks: readonly string[]): Part {
+  const check = advice`Check your login: ${finished(SCAFFOLDS[cloud].doctor(answers))}`;
   return {
     templates: {},
-    values: { logUrl: 's3://BUCKET/infra' },
-    configEdits: [],
-    nextSteps: [tryOut(playbooks), check],
-  };
-}
-
-async function withoutPipeline(answers: Answers, playbooks: readonly string[]): Promise<Part> {
-  const { parent, billingAccount, project, stack } = answers;
-  const names = [...(parent === '' ? [] : ['project']), ...(billingAccount === '' ? [] : ['billing']), 'api'];
-  const fragments = Object.fromEntries(names.map((name) => [name, `${TEMPLATES}/${name}-step.yaml`]));
-  // Stacks that share a project can't both own its billing link.
-  const billingWhen = parent === '' ? `\n    when: "{{ infra.stack == '${stack}' }}"` : '';
-  const projectSteps = Object.values(await fill(fragments, { ...answers, billingWhen })).join('\n');
-  const check = advice`Check your login: ${finished(`infra doctor --from ${parent || `projects/${project}`}`)}`;
-  return {
-    templates: {},
-    values: { projectSteps, logUrl: 'gs://BUCKET/infra' },
+    values: { logUrl: CLOUDS[cloud].pipelineJobs.logUrl('BUCKET') },
     configEdits: [],
     nextSteps: [tryOut(playbooks), check],
   };
 }
 
 async function withPipeline(request: Request, playbooks: readonly string[]): Promise<Part> {
-  const { cwd, answers, existing, hasPreviews, bootstrap } = request;
+  const { cwd, cloud, answers, existing, hasPreviews, bootstrap } = request;
   const bootstrapFile = `${bootstrap}.yaml`;
   const stackSettings = existing.stacks ?? (await newSettings(answers));
   const named = pipelineStacks(stackSettings, bootstrap);
@@ -157,44 +121,49 @@ async function withPipeline(request: Request, playbooks: readonly string[]): Pro
   const typedPlaybooks = named.length === 0 ? playbooks : null;
   const applying = applyJobs(matrix, typedPlaybooks, answers.repositoryId);
   const approvals = [...new Set(applying.map(({ applier }) => applier.forgeEnvironment))];
-  const names = { bootstrapFile, jobs: matrix.map(({ name }) => name), approvals };
+  const { templates, homeOf, bootstrapSteps, handover } = SCAFFOLDS[cloud];
+  const { pipelineJobs } = CLOUDS[cloud];
+  const names = {
+    home: homeOf(answers),
+    repositoryId: answers.repositoryId,
+    bootstrapFile,
+    jobs: matrix.map(({ name }) => name),
+    approvals,
+    variable: handover.variable,
+  };
   typedPlaybooks?.forEach(requirePlainPath);
-  const { file, files, applyJob, trust, settings, settingsStep, variable } =
+  const pipeline =
     answers.ci === 'github'
-      ? githubPipeline(answers, names, hasPreviews)
+      ? githubPipeline(answers, names, pipelineJobs, hasPreviews)
       : gitlabPipeline(answers, names, await hasOtherGitlabJobs(cwd));
+  const { file, files, trust, settings, settingsStep, variable } = pipeline;
   await requireAppliers(request, file, applying);
-  const bucket = `${answers.project}-infra-${answers.repositoryId}`;
+  const bucket = `${names.home}-infra-${answers.repositoryId}`;
   const previews = await previewPart(request, trust);
-  const projectSteps = `  # ${bootstrapFile} declares the project and its APIs. Apply it first, also on the emulator.\n  # Use the module infra/project only for other projects.`;
   const hasOwnPlaybooks = existing.playbooks.some((path) => path !== bootstrapFile);
-  const ofOwnPlaybooks = `If your playbooks declare ${answers.project} or its APIs, as infra/project does, remove those steps, and add --take-over ${answers.stack} to this command. `;
-  const logUrl = `gs://${bucket}/infra`;
+  const logUrl = pipelineJobs.logUrl(bucket);
   return {
-    templates: { [bootstrapFile]: `${TEMPLATES}/bootstrap.yaml`, ...files },
+    templates: { [bootstrapFile]: `${TEMPLATES}/${templates.bootstrap}`, ...files },
     values: {
       ...trust,
+      ...pipeline.values,
       ...previews.values,
       ...matrixValues(matrix, typedPlaybooks),
-      ...(await applyPart(applying, applyJob, { ...answers, ...trust })),
+      ...(await applyPart(request, applying, pipeline)),
       bootstrap,
       bucket,
       logUrl,
       pipelineFile: file,
       settings: settings.map((setting) => `# - ${setting}`).join('\n'),
-      parent: answers.parent || 'null',
-      organization: JSON.stringify(/^organizations\/(\d+)$/.exec(answers.parent)?.[1] ?? null),
-      billingAccount: answers.billingAccount || 'null',
-      projectSteps,
     },
     configEdits: previews.configEdits,
     nextSteps: [
       // Existing playbooks may still declare the bootstrap's project and APIs.
       tryOut([bootstrapFile, ...(hasOwnPlaybooks ? [] : playbooks)]),
       settingsStep,
-      advice`After each edit of your playbooks or their projects, run infra init --access. Read ${bootstrapFile} and ${ACCESS_FILE}. ${hasOwnPlaybooks ? ofOwnPlaybooks : ''}Apply them as an administrator: ${finished(`infra apply ${bootstrapFile}`)}`,
+      ...bootstrapSteps(answers, bootstrapFile, hasOwnPlaybooks),
       advice`Share the log, and then set eventlog: ${logUrl} in infra.yaml: ${finished(`infra log copy ${shellQuote(existing.eventlog)} ${logUrl}`)}`,
-      advice`Set ${variable} to the result of: ${finished(`infra output ${bootstrapFile} project_number`)}`,
+      advice`Set ${variable} to the result of: ${finished(`infra output ${bootstrapFile} ${handover.output}`)}`,
       commitStep(answers),
     ],
   };
@@ -207,10 +176,12 @@ function commitStep(answers: Answers): Hint {
 }
 
 /** The apply jobs for the pipeline, and their identities for the bootstrap. */
-async function applyPart(jobs: readonly ApplyJob[], template: string, shared: Texts): Promise<Texts> {
+async function applyPart({ cloud, answers }: Request, jobs: readonly ApplyJob[], pipeline: Pipeline): Promise<Texts> {
+  const templates = { job: pipeline.applyJob, applier: `${TEMPLATES}/${SCAFFOLDS[cloud].templates.applier}` };
+  const shared = { ...answers, ...pipeline.trust, ...pipeline.values };
   const texts = await Promise.all(
     jobs.map(({ applier, values }) =>
-      fill({ job: template, applier: `${TEMPLATES}/bootstrap-applier.yaml` }, { ...shared, ...applier, ...values }),
+      fill(templates, { ...shared, ...applier, ...values, applySignIn: pipeline.signIn(applier.identity) }),
     ),
   );
   return {
@@ -271,16 +242,4 @@ function requirePlainPath(path: string): void {
 async function hasOtherGitlabJobs(cwd: string): Promise<boolean> {
   const text = await readFile(join(cwd, GITLAB_FILE), 'utf8').catch(() => null);
   return text !== null && !text.includes('infra ci ');
-}
-
-type Texts = Readonly<Record<string, string>>;
-
-/** A template writes a value as `__name__`, because playbooks and pipelines have their own use for braces. */
-async function fill(templates: Texts, values: Texts): Promise<Texts> {
-  const files: Record<string, string> = {};
-  for (const [path, template] of Object.entries(templates)) {
-    const text = await readFile(join(packageRoot(), template), 'utf8');
-    files[path] = text.replace(/__([a-zA-Z]+)__/g, (written, name: string) => values[name] ?? written);
-  }
-  return files;
 }

@@ -12,7 +12,7 @@ import { ACCESS_FILE } from '../../../playbook/config/pipeline-access.ts';
 import type { Invocation } from '../../command.ts';
 import { playbookSchemaText } from '../schema/playbook.ts';
 import { type AccessUpdate, updateAccess } from './access.ts';
-import { ANSWER_KEYS, type Ask, collectAnswers, type Placeholder, vendoredPath } from './answers.ts';
+import { ANSWER_KEYS, type Ask, answerWarnings, collectAnswers, type Placeholder, vendoredPath } from './answers.ts';
 import {
   bootstrapName,
   readsAccessFile,
@@ -20,7 +20,7 @@ import {
   USUAL_BOOTSTRAP,
   writtenBootstrap,
 } from './bootstrap-name.ts';
-import { chooseCloud, refuseFolderAsProject, refuseYandexPipeline, yandexPlaybook } from './choose-cloud.ts';
+import { chooseCloud, choosePipeline, playbookByCloud, refuseFolderAsProject } from './choose-cloud.ts';
 import { ownTarball } from './own-tarball.ts';
 import { scaffoldOf } from './scaffold.ts';
 import { DEV } from './stacks.ts';
@@ -31,6 +31,7 @@ export interface Initialised {
   readonly kept: readonly string[];
   /** The made-up values, each with the written files that have it. */
   readonly placeholders: readonly (Placeholder & { readonly paths: readonly string[] })[];
+  readonly warnings: readonly string[];
   readonly access: AccessUpdate | null;
   readonly nextSteps: readonly Hint[];
 }
@@ -51,8 +52,8 @@ export async function initAccess({ host, flags }: Pick<Invocation, 'host' | 'fla
     `Commit ${ACCESS_FILE}. New roles take some minutes to work.`,
   ];
   return access.isWritten
-    ? { written: [ACCESS_FILE], kept: [], placeholders: [], access, nextSteps }
-    : { written: [], kept: [ACCESS_FILE], placeholders: [], access, nextSteps: [] };
+    ? { written: [ACCESS_FILE], kept: [], placeholders: [], warnings: [], access, nextSteps }
+    : { written: [], kept: [ACCESS_FILE], placeholders: [], warnings: [], access, nextSteps: [] };
 }
 
 /** Changes no file but that of the pipeline's access. Null if the person gave up, and nothing was written. */
@@ -93,7 +94,14 @@ export async function init(request: Pick<Invocation, 'host' | 'flags'>, ask: Ask
   const placeholders = collected.placeholders
     .map((one) => ({ ...one, paths: written.filter((path) => filled[path]?.includes(one.text)) }))
     .filter(({ paths }) => paths.length > 0);
-  return { written, kept, placeholders, access: written.length > 0 || flags.access ? access : null, nextSteps };
+  return {
+    written,
+    kept,
+    placeholders,
+    warnings: answerWarnings(answers),
+    access: written.length > 0 || flags.access ? access : null,
+    nextSteps,
+  };
 }
 
 /** Null if the person gave up. Throws DiagnosticError for answers that don't fit each other or the folder. */
@@ -102,11 +110,9 @@ async function checkedAnswers(
   playbooks: readonly string[],
   ask: Ask,
 ) {
-  const yandexFile = await yandexPlaybook(host.cwd, playbooks);
-  const cloud = chooseCloud(flags, yandexFile);
-  refuseYandexPipeline(flags, cloud, yandexFile);
-  // Beside a Yandex playbook, a terminal is not asked for a pipeline either.
-  const ci = yandexFile === null ? flags.ci : 'none';
+  const found = await playbookByCloud(host.cwd, playbooks);
+  const cloud = chooseCloud(flags, found);
+  const ci = choosePipeline(flags, cloud, found);
   const collected = await collectAnswers({ ...flags, ci }, cloud, ask);
   if (collected === null) return null;
   refuseFolderAsProject(collected.answers.project, flags);

@@ -12,11 +12,11 @@
         with: { persist-credentials: false }
       - uses: actions/checkout@v5
         with: { ref: "${{ github.event.before }}", path: .infra-rules, persist-credentials: false }
+      __installTools__
       - uses: ./.github/actions/infra
         with:
           command: apply
           args: __githubToPlan__ --prune --preflight --lock-timeout 30m --rules-from .infra-rules/infra.yaml
           name: "__githubName__"
           source: ${{ env.INFRA_SOURCE }}
-          identity-provider: ${{ env.INFRA_POOL }}/providers/__identity__
-          service-account: infra-__identity__-__repositoryId__@__project__.iam.gserviceaccount.com
+          __applySignIn__

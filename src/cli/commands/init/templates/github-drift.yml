@@ -11,19 +11,20 @@ permissions: {}
 
 env:
   # This overrides infra.yaml, so that a change there can't choose another log.
-  INFRA_EVENTLOG: gs://__bucket__/infra
-  INFRA_POOL: projects/${{ vars.INFRA_PROJECT_NUMBER }}/locations/global/workloadIdentityPools/infra-__repositoryId__
+  INFRA_EVENTLOG: __logUrl__
+  __signInVariables__
   INFRA_SOURCE: __source__
   # The job fails while the matrix of this file lacks a stack of infra.yaml.
   INFRA_PIPELINE: .github/workflows/infra-drift.yml
 
 jobs:
   # Runs infra drift. It opens an issue with the changes and their authors, and closes it when the drift is gone.
-  # Only a scheduled run can sign in as this job's service account. To check again by hand, re-run the last one.
+  # __watchNote__ To check again by hand, re-run the last one.
   drift:
     name: drift (${{ matrix.stack }})
     if: github.event_name == 'schedule'
-    permissions: { contents: read, id-token: write, issues: write }
+    __watchKeys__
+    permissions: { __checkPermissions__, issues: write }
     strategy:
       fail-fast: false
       matrix:
@@ -35,31 +36,32 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with: { persist-credentials: false }
+      __installTools__
       - uses: ./.github/actions/infra
         with:
           command: drift
           args: __githubToCheck__ --who
           name: ${{ matrix.stack }}
           source: ${{ env.INFRA_SOURCE }}
-          identity-provider: ${{ env.INFRA_POOL }}/providers/watch
-          service-account: infra-watch-__repositoryId__@__project__.iam.gserviceaccount.com
+          __watchSignIn__
 
   # Runs infra orphans --unmanaged, once for all stacks. It keeps an issue open while their projects have resources that no stack owns.
   orphans:
     name: orphans
     if: github.event_name == 'schedule'
-    permissions: { contents: read, id-token: write, issues: write }
+    __watchKeys__
+    permissions: { __checkPermissions__, issues: write }
     concurrency: infra-orphans
     timeout-minutes: 30
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v5
         with: { persist-credentials: false }
+      __installTools__
       - uses: ./.github/actions/infra
         with:
           command: orphans
           args: __toSearch__ --unmanaged --who
           name: all
           source: ${{ env.INFRA_SOURCE }}
-          identity-provider: ${{ env.INFRA_POOL }}/providers/watch
-          service-account: infra-watch-__repositoryId__@__project__.iam.gserviceaccount.com
+          __watchSignIn__

@@ -19,8 +19,8 @@ permissions: {}
 
 env:
   # This overrides infra.yaml, so that a change there can't choose another log.
-  INFRA_EVENTLOG: gs://__bucket__/infra
-  INFRA_POOL: projects/${{ vars.INFRA_PROJECT_NUMBER }}/locations/global/workloadIdentityPools/infra-__repositoryId__
+  INFRA_EVENTLOG: __logUrl__
+  __signInVariables__
   INFRA_SOURCE: __source__
   # The plan job fails while a matrix of this file lacks a stack of infra.yaml.
   INFRA_PIPELINE: __pipelineFile__
@@ -55,7 +55,8 @@ jobs:
   plan:
     name: plan (${{ matrix.stack }})
     if: github.event_name == 'merge_group' || (github.event_name == 'pull_request' && github.event.pull_request.head.repo.full_name == github.repository)
-    permissions: { contents: read, id-token: write, pull-requests: write }
+    __planKeys__
+    permissions: { __checkPermissions__, pull-requests: write }
     strategy:
       fail-fast: false
       matrix:
@@ -71,13 +72,13 @@ jobs:
         with: { persist-credentials: false }
       - uses: actions/checkout@v5
         with: { ref: "${{ github.event.merge_group.base_sha || github.base_ref }}", path: .infra-rules, persist-credentials: false }
+      __installTools__
       - uses: ./.github/actions/infra
         with:
           command: plan
           args: __githubToPlan__ --prune --rules-from .infra-rules/infra.yaml
           name: ${{ matrix.stack }}
           source: ${{ env.INFRA_SOURCE }}
-          identity-provider: ${{ env.INFRA_POOL }}/providers/plan
-          service-account: infra-plan-__repositoryId__@__project__.iam.gserviceaccount.com
+          __planSignIn__
 
 __applyJobs__

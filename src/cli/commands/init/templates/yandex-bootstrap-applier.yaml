@@ -1,0 +1,1 @@
+    __identity__: { environment: __forgeEnvironment__, log_role: storage.uploader }
