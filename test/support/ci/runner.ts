@@ -17,15 +17,26 @@ export interface Job {
   readonly needs: readonly string[];
   /** The name of its check. */
   readonly name: string;
+  /** The steps of the repository's other actions that run first. */
+  readonly tools: readonly { readonly run: string; readonly env: Texts }[];
   readonly install: string;
   readonly script: string;
   readonly env: Texts;
   readonly environment: string | undefined;
+  /** Of its token on GitHub. */
+  readonly permissions: Texts;
 }
 
 /** The pipelines of earlier releases have their drift job in infra.yml. */
 const DRIFT = 'infra-drift.yml';
 const REPOSITORY_VARIABLES = { INFRA_PROJECT_NUMBER: '1234567890' };
+
+const variablesSet = new WeakMap<FakeForge, Texts>();
+
+/** Sets a variable of the repository on GitHub. */
+export function setVariable(forge: FakeForge, name: string, value: string): void {
+  variablesSet.set(forge, { ...variablesSet.get(forge), [name]: value });
+}
 
 /** The job that plans, applies or checks the pipeline's last stack. */
 export function jobFor(repository: string, forge: FakeForge, event: CiEvent): Job {
@@ -97,15 +108,16 @@ function githubJobs(
       repository: 'acme/shop',
       token: FORGE_TOKEN,
     },
-    vars: REPOSITORY_VARIABLES,
+    vars: { ...REPOSITORY_VARIABLES, ...variablesSet.get(forge) },
+    fromJSON: JSON.parse,
     contains: (text: string, part: string) => text.includes(part),
   };
   // The expressions are JavaScript too, except for names with a hyphen.
-  const evaluate = (expression: string) => runInNewContext(expression.replace(/\.(\w+-\w+)/g, "['$1']"), context);
+  const evaluate = (expression: string) => runInNewContext(expression.replace(/\.(\w+-[\w-]+)/g, "['$1']"), context);
   const expand = (texts: Texts) =>
     mapTexts(texts, (text) => text.replace(/\$\{\{(.*?)\}\}/g, (_all, expression) => evaluate(expression) ?? ''));
 
-  const started = Object.keys(jobs).filter((name) => evaluate(jobs[name].if));
+  const started = Object.keys(jobs).filter((name) => evaluate(jobs[name].if ?? 'true'));
   const lines = started.flatMap((key) =>
     (jobs[key].strategy?.matrix.include ?? [undefined]).map((line: object) => [key, line]),
   );
@@ -115,6 +127,7 @@ function githubJobs(
     Object.assign(context, { env: expand(env), matrix });
     const action = readYaml(repository, step.uses, 'action.yml');
     Object.assign(context, { inputs: { name: action.inputs.name.default, ...expand(step.with) } });
+    const earlier: string[] = job.steps.slice(0, -1).map(({ uses = '' }) => uses);
     const [install, run] = action.runs.steps;
     const idToken = {
       ACTIONS_ID_TOKEN_REQUEST_URL: `${forge.url}/id?v=2`,
@@ -124,6 +137,8 @@ function githubJobs(
       key,
       needs: job.needs ?? [],
       name: expand({ name: job.name ?? '' })['name'] ?? '',
+      tools: earlier.flatMap((uses) => (uses.startsWith('./') ? readYaml(repository, uses, 'action.yml').runs.steps : [])),
+      permissions: job.permissions,
       install: install.run,
       script: run.run,
       environment: job.environment,
@@ -151,6 +166,8 @@ function gitlabJobs(repository: string, forge: FakeForge, event: CiEvent): Job[]
       key: name,
       needs: job.needs ?? [],
       name,
+      tools: [],
+      permissions: {},
       install,
       script: job.script.join('\n'),
       environment: job.environment?.name,

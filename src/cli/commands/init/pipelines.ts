@@ -145,7 +145,7 @@ function guardByGithub({ bootstrapFile, approvals }: Names, branch: string): Bra
       watchKeys: [`environment: ${watchEnvironment}`],
       // The jobs read the environments' rules.
       checkPermissions: 'actions: read, contents: read, id-token: write',
-      watchNote: `Only jobs of the environment ${watchEnvironment} can sign in as its service account.`,
+      watchNote: `A scheduled run signs in through the environment ${watchEnvironment}, which must admit no other branch.`,
     },
     variables: [
       '# The plan job and the nightly jobs fail while one of these environments is missing, or admits another branch.',

@@ -4,7 +4,7 @@ import { beforeEach, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { FakeForge, FORGE_TOKEN } from '../../../support/ci/forge.ts';
 import { planAndApply, succeed } from '../../../support/ci/repository.ts';
-import { YANDEX_WORKFLOW } from '../../../support/ci/yandex-workflow.ts';
+import { COPIED_WORKFLOW } from '../../../support/ci/yandex-workflow.ts';
 import { expectExit } from '../../../support/cloud/google.ts';
 import { FOLDER, openYcCloudInside } from '../../../support/cloud/yandex.ts';
 import { runInfra } from '../../../support/program/cli-host.ts';
@@ -28,8 +28,8 @@ test('a Yandex playbook has the same layout, is formatted, and applies on the em
   await succeed('plan --all --emulator --detailed-exitcode', { cwd });
 });
 
-test('a terminal is asked only for the folder and the stack', async () => {
-  const answers = ['acme-shop', FOLDER, 'Prod', 'live'];
+test('a terminal is asked only for the folder, the stack and the pipeline', async () => {
+  const answers = ['acme-shop', FOLDER, 'Prod', 'live', 'gitlab', 'none'];
   const { code, host } = await runInfra(['init', '--provider', 'yandex'], { cwd, tty: true, answers });
   expect([code, host.questions.length]).toEqual([0, answers.length]);
   expect(read('envs/live.yaml')).toContain(`folder_id: ${FOLDER}`);
@@ -37,11 +37,17 @@ test('a terminal is asked only for the folder and the stack', async () => {
 
 test.each([
   [`--project ${FOLDER}`, `infra init --provider yandex --folder-id ${FOLDER}`],
-  [`--folder-id ${FOLDER} --ci github`, 'docs/guides/yandex-pipeline.md'],
+  [`--folder-id ${FOLDER} --ci gitlab`, "a merge request's subject has the name of its branch"],
   [`--folder-id ${FOLDER} --project acme-shop`, '--project is for Google Cloud'],
   [`--folder-id ${FOLDER} --provider google`, '--folder-id is for Yandex Cloud'],
-  ['--provider yandex --branch trunk', '--branch is for Google Cloud'],
-  ['--provider yandex --previews', 'docs/guides/yandex-pipeline.md'],
+  ['--provider yandex --branch trunk', '--branch is for a pipeline'],
+  ['--provider yandex --ci github --location EU', '--location is for Google Cloud'],
+  ['--ci github --subject repo:acme/shop', '--subject is for Yandex Cloud'],
+  ['--provider yandex --subject repo:acme/shop', '--subject is for a pipeline'],
+  ['--provider yandex --ci github --subject repo:acme/shop:pull_request', 'expected repo:OWNER@OWNER_ID/NAME@ID'],
+  ['--provider yandex --ci github --subject repo:acme/*', 'expected repo:OWNER@OWNER_ID/NAME@ID'],
+  ['--access --subject repo:acme/shop', 'not from --subject'],
+  ['--provider yandex --ci github --previews', 'needs a folder and a log of its own'],
   ['--folder-id default', "expected a folder's id"],
   ['--provider yandex --stack Prod', 'lower-case'],
 ])('init %s is refused, and writes nothing', async (flags, words) => {
@@ -49,14 +55,17 @@ test.each([
   expect([code, stderr.replace(/\s+/g, ' '), readdirSync(cwd)]).toEqual([3, expect.stringContaining(words), []]);
 });
 
-test('beside a Yandex playbook, with or without an infra.yaml, --ci points to the guide', async () => {
-  await succeed(`init --folder-id ${FOLDER}`, { cwd });
-  for (const flags of ['--ci github', '--ci gitlab --project acme-ci']) {
+test.each([
+  ['yandex', '--project acme-ci', 'Yandex'],
+  ['google', '--provider yandex', 'Google'],
+])("beside a playbook for %s, with or without an infra.yaml, another cloud's pipeline is refused", async (cloud, flags, title) => {
+  await succeed(`init --provider ${cloud}`, { cwd });
+  for (const hasConfig of [true, false]) {
+    if (!hasConfig) rmSync(join(cwd, 'infra.yaml'));
     const before = readdirSync(cwd);
-    const { code, stderr } = await runInfra(['init', ...flags.split(' ')], { cwd });
+    const { code, stderr } = await runInfra(`init --ci github ${flags}`.split(' '), { cwd });
     expect([code, readdirSync(cwd)]).toEqual([3, before]);
-    expect(stderr).toMatch(/playbook.yaml\s+is\s+a\s+playbook\s+for\s+Yandex.*yandex-pipeline.md/s);
-    rmSync(join(cwd, 'infra.yaml'), { force: true });
+    expect(stderr.replace(/\s+/g, ' ')).toContain(`playbook.yaml is a playbook for ${title}`);
   }
 });
 
@@ -66,7 +75,7 @@ test('a comment about Yandex does not make a playbook one for Yandex', async () 
   expect(read('playbook.yaml')).toContain('google.pubsub');
 });
 
-test("init's next steps work, and the guide's jobs post a plan and find a stray, without a write", async () => {
+test("init's next steps work, and a released guide's jobs post a plan and find a stray, without a write", async () => {
   const cloud = await openYcCloudInside();
   for (const path of ['playbook.yaml', '.config']) rmSync(join(cloud.folder, path), { recursive: true });
   const { next_steps: nextSteps } = await cloud.json(`init --provider yandex --folder-id ${FOLDER}`);
@@ -79,7 +88,7 @@ test("init's next steps work, and the guide's jobs post a plan and find a stray,
 
   const forge = await new FakeForge('github').start();
   const pull = forge.open();
-  const steps: { if?: string; run?: string }[] = parse(YANDEX_WORKFLOW).jobs.check.steps;
+  const steps: { if?: string; run?: string }[] = parse(COPIED_WORKFLOW).jobs.check.steps;
   for (const { if: condition = '', run = '' } of steps.filter((step) => step.run?.startsWith('infra '))) {
     const event = condition.includes('schedule')
       ? ({ name: 'schedule' } as const)

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { FakeForge, FORGES } from '../../../support/ci/forge.ts';
 import { initialised, succeed } from '../../../support/ci/repository.ts';
 import { jobFor } from '../../../support/ci/runner.ts';
-import { YANDEX_WORKFLOW } from '../../../support/ci/yandex-workflow.ts';
+import { COPIED_WORKFLOW, WATCH_WORKFLOW } from '../../../support/ci/yandex-workflow.ts';
 import { environment } from '../../../support/program/cli-process.ts';
 import { npmPack } from '../../../support/program/npm-pack.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
@@ -47,8 +47,16 @@ test('the workflow for stacks that need each other passes actionlint', async () 
   expectNoFindings('actionlint', [], cwd);
 });
 
-test("the guide's workflow for Yandex Cloud passes actionlint", () => {
-  expectNoFindings('actionlint', ['-'], temporaryFolder(), YANDEX_WORKFLOW);
+test('the workflows for Yandex Cloud pass actionlint, and the install of yc passes shellcheck', async () => {
+  const cwd = temporaryFolder();
+  await succeed('init --ci github --provider yandex --source ./../infra.tgz', { cwd });
+  writeFileSync(join(cwd, '.github/workflows/copied.yml'), COPIED_WORKFLOW);
+  writeFileSync(join(cwd, '.github/workflows/terraform.yml'), WATCH_WORKFLOW);
+  execFileSync('git', ['init', '--quiet'], { cwd });
+  expectNoFindings('actionlint', [], cwd);
+  const { tools } = jobFor(cwd, new FakeForge('github'), { name: 'schedule' });
+  expect(tools).toHaveLength(1);
+  expectNoFindings('shellcheck', ['--shell=bash', '-'], cwd, tools[0]?.run);
 });
 
 test('both pipelines install the packed infra without a registry, and it has the templates', {
