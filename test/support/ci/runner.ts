@@ -137,7 +137,9 @@ function githubJobs(
       key,
       needs: job.needs ?? [],
       name: expand({ name: job.name ?? '' })['name'] ?? '',
-      tools: earlier.flatMap((uses) => (uses.startsWith('./') ? readYaml(repository, uses, 'action.yml').runs.steps : [])),
+      tools: earlier.flatMap((uses) =>
+        uses.startsWith('./') ? readYaml(repository, uses, 'action.yml').runs.steps : [],
+      ),
       permissions: job.permissions,
       install: install.run,
       script: run.run,

@@ -61,7 +61,8 @@ const QUESTIONS = {
   subject: {
     prompt: "The start of its tokens' subject (repo:OWNER@ID/NAME@ID)",
     pattern: /^repo:([\w-]+@\d+\/[\w.-]+@\d+|[\w-]+\/[\w.-]+)$/,
-    expected: 'repo:OWNER@OWNER_ID/NAME@ID or repo:OWNER/NAME: see `gh api repos/OWNER/NAME/actions/oidc/customization/sub --jq .sub_claim_prefix`',
+    expected:
+      'repo:OWNER@OWNER_ID/NAME@ID or repo:OWNER/NAME: see `gh api repos/OWNER/NAME/actions/oidc/customization/sub --jq .sub_claim_prefix`',
     // A subject starts with the name of a claim, so no repository can have this one.
     fallback: 'your-subject-prefix',
     standsFor: "the start of your tokens' subject, such as repo:acme@123/shop@456,",

@@ -58,16 +58,19 @@ test.each([
 test.each([
   ['yandex', '--project acme-ci', 'Yandex'],
   ['google', '--provider yandex', 'Google'],
-])("beside a playbook for %s, with or without an infra.yaml, another cloud's pipeline is refused", async (cloud, flags, title) => {
-  await succeed(`init --provider ${cloud}`, { cwd });
-  for (const hasConfig of [true, false]) {
-    if (!hasConfig) rmSync(join(cwd, 'infra.yaml'));
-    const before = readdirSync(cwd);
-    const { code, stderr } = await runInfra(`init --ci github ${flags}`.split(' '), { cwd });
-    expect([code, readdirSync(cwd)]).toEqual([3, before]);
-    expect(stderr.replace(/\s+/g, ' ')).toContain(`playbook.yaml is a playbook for ${title}`);
-  }
-});
+])(
+  "beside a playbook for %s, with or without an infra.yaml, another cloud's pipeline is refused",
+  async (cloud, flags, title) => {
+    await succeed(`init --provider ${cloud}`, { cwd });
+    for (const hasConfig of [true, false]) {
+      if (!hasConfig) rmSync(join(cwd, 'infra.yaml'));
+      const before = readdirSync(cwd);
+      const { code, stderr } = await runInfra(`init --ci github ${flags}`.split(' '), { cwd });
+      expect([code, readdirSync(cwd)]).toEqual([3, before]);
+      expect(stderr.replace(/\s+/g, ' ')).toContain(`playbook.yaml is a playbook for ${title}`);
+    }
+  },
+);
 
 test('a comment about Yandex does not make a playbook one for Yandex', async () => {
   writeFileSync(join(cwd, 'app.yaml'), '# provider: yandex\nworkflow: []\n');

@@ -15,7 +15,7 @@ workload:
   # It only makes names unique.
   repository_id: "__repositoryId__"
   # The start of the subject in this repository's ID tokens. A refused job prints its whole subject.
-  subject: "__subject__"
+  subject: __subject__
 
   # Your own grants, by folder and identity: { b1gexamplefolder0002: { apply-prod: [compute.images.user] } }
   additions: {}
