@@ -129,10 +129,6 @@ function githubJobs(
     Object.assign(context, { inputs: { name: action.inputs.name.default, ...expand(step.with) } });
     const earlier: string[] = job.steps.slice(0, -1).map(({ uses = '' }) => uses);
     const [install, run] = action.runs.steps;
-    const idToken = {
-      ACTIONS_ID_TOKEN_REQUEST_URL: `${forge.url}/id?v=2`,
-      ACTIONS_ID_TOKEN_REQUEST_TOKEN: 'token-for-id',
-    };
     return {
       key,
       needs: job.needs ?? [],
@@ -146,7 +142,7 @@ function githubJobs(
       environment: job.environment,
       env: {
         ...forge.variables(event),
-        ...(job.permissions['id-token'] === 'write' && idToken),
+        ...(job.permissions['id-token'] === 'write' && forge.idTokenVariables(event, job.environment)),
         ...expand({ ...env, ...install.env, ...run.env }),
       },
     };

@@ -98,6 +98,8 @@ workflow:
       - in: "{{ workload.grants | selectattr('place', 'eq', iter.place) | selectattr('identity', 'eq', iter.identity) | map(attribute='role') }}"
         iterator: role
     action: yandex.iam.grant.ensure
+    # With this, the plan checks that the folder exists.
+    settings: { folder_id: "{{ iter.place }}" }
     input:
       role: "{{ iter.role }}"
       service_account_dependency: accounts[{{ iter.identity }}]

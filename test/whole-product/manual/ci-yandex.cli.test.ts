@@ -1,0 +1,178 @@
+// Follows docs/ci.md on Yandex Cloud, and the recipe for Terraform's states. Each job has only its bootstrap's roles.
+import { appendFileSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { FakeForge, SUBJECT_PREFIX } from '../../support/ci/forge.ts';
+import { readable } from '../../support/ci/nights.ts';
+import { edit, succeed } from '../../support/ci/repository.ts';
+import { argumentsOf, type Job, jobFor, jobsFor, orphansJob, runInOrder, setVariable } from '../../support/ci/runner.ts';
+import { startYandexServices } from '../../support/ci/yandex-services.ts';
+import { WATCH_ADDITIONS, WATCH_WORKFLOW } from '../../support/ci/yandex-workflow.ts';
+import { everythingIn, FOLDER, OTHER_FOLDER, openYcCloudInside } from '../../support/cloud/yandex.ts';
+import { ROOT } from '../../support/program/cli-process.ts';
+import { stateText } from '../../support/yandex-services/terraform.ts';
+
+const GUIDE = readFileSync(join(ROOT, 'docs/ci.md'), 'utf8').replace(/^.*### On Yandex Cloud/s, '');
+const HOME = onPage(/--folder-id (\w+)/);
+const NIGHT = { name: 'schedule' } as const;
+const INCOMPLETE = /warning[[:]|Not checked|UNCHECKED/i;
+
+function onPage(pattern: RegExp): string {
+  const found = pattern.exec(GUIDE)?.[1];
+  if (found === undefined) throw new Error(`docs/ci.md has nothing like ${pattern}.`);
+  return found.replace(/ \\\n +/, ' ');
+}
+
+/** A repository after the guide's `init`. */
+async function openRepository() {
+  const cloud = await openYcCloudInside({ folders: [HOME, FOLDER, OTHER_FOLDER].map((id) => ({ id })) });
+  const forge = await new FakeForge('github').start();
+  const yandex = await startYandexServices(cloud.fake);
+  const cwd = cloud.folder;
+  const remove = (...paths: string[]) => {
+    for (const path of paths) rmSync(join(cwd, path), { recursive: true });
+  };
+  const asPerson = (line: string) => succeed(line, { cwd, env: cloud.env(yandex.personEnv) });
+  const applyBootstrap = async () => {
+    const { digest } = JSON.parse(await asPerson('plan bootstrap.yaml --format json'));
+    await asPerson(`apply bootstrap.yaml --confirm ${digest}`);
+    setVariable(forge, onPage(/gh variable set (\w+)/), await asPerson(onPage(/`infra (output .*?) \|/)));
+  };
+  const outputs: string[] = [];
+  const run = async (job: Job, ...flags: string[]) => {
+    forge.mayReadActions = job.permissions['actions'] === 'read';
+    const env = { ...job.env, ...yandex.env, ...(job.tools.length === 0 && { INFRA_YC: '/nonexistent' }) };
+    const { code, stdout, stderr } = await cloud.run([...argumentsOf(job), ...flags], env);
+    outputs.push(stdout, stderr);
+    return { code, output: (stdout + stderr).replace(/\s+/g, ' ') };
+  };
+  const pass = async (job: Job, ...flags: string[]) => {
+    const { code, output } = await run(job, ...flags);
+    expect(code, output).toBe(0);
+    return output;
+  };
+  remove('playbook.yaml', '.config');
+  await asPerson(`${onPage(/```sh\ninfra (init [^`]*)\n```/)} --source ./../infra.tgz`);
+  return { cloud, cwd, forge, yandex, outputs, remove, asPerson, applyBootstrap, run, pass };
+}
+
+async function followGuide() {
+  const repository = await openRepository();
+  const { cwd, forge, asPerson } = repository;
+  for (const [name] of onPage(/create the environments (.*?)\./).matchAll(/infra[\w-]+/g)) forge.environments.set(name, ['main']);
+  edit(cwd, 'envs/dev.yaml', HOME, OTHER_FOLDER);
+  edit(cwd, 'envs/prod.yaml', HOME, FOLDER);
+  expect(await asPerson(onPage(/`infra (init --access)`/))).not.toMatch(INCOMPLETE);
+  await repository.applyBootstrap();
+  await asPerson(onPage(/`infra (log copy .*?)`/));
+  repository.remove('.infra');
+  appendFileSync(join(cwd, 'infra.yaml'), `eventlog: ${onPage(/ (s3:\S+)`/)}\n`);
+  const pull = forge.open();
+  const plans = jobsFor(cwd, forge, { name: 'pull_request', pull }) as [Job, Job];
+  return { ...repository, pull, plans, nightly: [...jobsFor(cwd, forge, NIGHT), orphansJob(cwd, forge)] };
+}
+
+test("init's playbook gets its comments, both applies and a quiet night, without a key or a shown token", async () => {
+  const { cloud, cwd, forge, yandex, outputs, pull, plans, nightly, asPerson, pass } = await followGuide();
+  yandex.requests.length = 0;
+  await pass(jobFor(cwd, forge, { name: 'pull_request', pull: forge.open(true) }));
+  expect(yandex.requests).toEqual([]);
+
+  for (const job of plans) expect(await pass(job)).not.toMatch(INCOMPLETE);
+  await pass(plans[1], '--record', 'recording.json');
+  expect(pull.comments.map(({ body }) => /worker-\w+/.exec(body)?.[0])).toEqual(['worker-dev', 'worker-prod']);
+  await pass(jobFor(cwd, forge, { name: 'merge_group', pull }));
+  const applied = await runInOrder(jobsFor(cwd, forge, forge.merge(pull)), (job) => pass(job).then(() => 0));
+  expect([...applied.keys()].map(({ key }) => key)).toEqual(['apply-dev', 'apply-prod']);
+  for (const job of nightly) expect(await pass(job)).not.toMatch(INCOMPLETE);
+  expect(forge.issues).toEqual([]);
+
+  await cloud.yc('vpc', 'network', 'create', '--name', 'stray');
+  await cloud.yc('iam', 'service-account', 'update', '--name', 'worker-prod', '--new-name', 'renamed');
+  for (const job of nightly) await pass(job);
+  expect(forge.issues.map(({ body }) => /renamed|stray/.exec(body)?.[0])).toEqual(['renamed', 'stray']);
+
+  expect(new Set(yandex.requests)).toEqual(new Set(['auth.yandex.cloud', 'storage.yandexcloud.net Bearer']));
+  expect(cloud.commands.filter((words) => words.endsWith('key create'))).toEqual([]);
+  expect(everythingIn(join(cwd, '.github'))).not.toMatch(/secrets\.|AWS_/);
+  expect(cloud.readText('recording.json')).toContain('service-account');
+  const argvs = cloud.fake.commands().map(({ argv }) => argv);
+  const posts = JSON.stringify([pull.comments, forge.issues]);
+  const left = [...outputs, ...argvs, ...yandex.objects.values(), posts, everythingIn(cwd)].join('\n');
+  expect(yandex.tokens.length).toBeGreaterThan(20);
+  expect(yandex.tokens.filter((token) => left.includes(token))).toEqual([]);
+  await asPerson('plan --env dev --detailed-exitcode');
+  await asPerson('drift bootstrap.yaml --grants');
+});
+
+test("no job can sign in as another job's account", async () => {
+  const { cloud, cwd, forge, yandex, outputs, pull, plans, run, pass } = await followGuide();
+  const accountOf = ({ env }: Job) => env['INFRA_SERVICE_ACCOUNT'] ?? '';
+  const expectRefusal = async (job: Job, other: Job) => {
+    cloud.resetRequests();
+    const { code, output } = await run({ ...job, env: { ...job.env, INFRA_SERVICE_ACCOUNT: accountOf(other) } });
+    expect([code, cloud.commands], output).toEqual([4, []]);
+    expect(output).toContain(`${SUBJECT_PREFIX}:environment:${job.environment}`);
+    expect(output).toContain('yandex:infra-4711');
+  };
+  const appliers = jobsFor(cwd, forge, { name: 'push', commit: pull.head });
+  for (const other of [...appliers, orphansJob(cwd, forge)]) await expectRefusal(plans[0], other);
+  await pass(plans[0]);
+  const [dev, prod] = jobsFor(cwd, forge, forge.merge(pull)) as [Job, Job];
+  await expectRefusal(dev, prod);
+  await expectRefusal(orphansJob(cwd, forge), prod);
+  await pass(dev);
+  expect(yandex.tokens.filter((token) => outputs.join().includes(token))).toEqual([]);
+});
+
+test.each(['infra-apply-prod', 'infra-watch'])('the plan and the night fail while %s admits any branch', async (name) => {
+  const { forge, plans, nightly, run } = await followGuide();
+  forge.environments.set(name, 'any');
+  for (const job of [...plans, ...nightly])
+    expect(await run(job)).toEqual({ code: 5, output: expect.stringContaining(name) });
+});
+
+test('one apply of the bootstrap changes the subject, and the old one is refused', async () => {
+  const { cwd, forge, plans, applyBootstrap, run, pass } = await followGuide();
+  edit(cwd, 'bootstrap.yaml', SUBJECT_PREFIX, 'repo:acme@123/store@4711');
+  await applyBootstrap();
+  expect(await run(plans[0])).toMatchObject({ code: 4 });
+  forge.claims = { sub: 'repo:acme@123/store@4711:environment:infra-plan' };
+  await pass(plans[0]);
+});
+
+test("a mistyped folder of an environment fails the bootstrap's plan, before any write", async () => {
+  const { cloud, cwd, asPerson } = await openRepository();
+  edit(cwd, 'envs/prod.yaml', HOME, 'b1gexamplefolder0009');
+  await asPerson('init --access');
+  const { code, stdout, stderr } = await cloud.run(['plan', 'bootstrap.yaml']);
+  expect([code, stdout + stderr]).toEqual([4, expect.stringMatching(/b1gexamplefolder0009\s+does\s+not\s+exist/)]);
+});
+
+test("a job without the accounts' ids names the variable", async () => {
+  const { cwd, forge, run } = await followGuide();
+  setVariable(forge, 'INFRA_ACCOUNTS', '');
+  expect(await run(orphansJob(cwd, forge))).toEqual({ code: 3, output: expect.stringContaining('INFRA_ACCOUNTS') });
+});
+
+test("the recipe finds drift and a stray beside Terraform's states", async () => {
+  const { cloud, cwd, forge, yandex, remove, applyBootstrap, pass } = await openRepository();
+  const { id } = (await cloud.yc('vpc', 'network', 'create', '--name', 'renamed')) as { id: string };
+  await cloud.yc('vpc', 'network', 'create', '--name', 'stray');
+  await cloud.yc('storage', 'bucket', 'create', '--name', 'acme-tfstate');
+  cloud.fake.change(({ services }) => {
+    Object.assign(services['storage bucket']?.['acme-tfstate'] ?? {}, { folderId: OTHER_FOLDER });
+  });
+  const state = stateText({ 'yandex_vpc_network.main': { id, folder_id: FOLDER, name: 'main' } });
+  yandex.objects.set('acme-tfstate/terraform.tfstate', Buffer.from(state));
+
+  remove('playbook.yaml', 'infra.yaml', 'envs', '.github/workflows/infra.yml');
+  forge.environments.set('infra-watch', ['main']);
+  edit(cwd, 'bootstrap.yaml', /^ {4}(plan|apply-\w+): .*\n| {2}- step: log.*\n(.+\n)+/gm, '');
+  edit(cwd, 'bootstrap.yaml', '  additions: {}\n', WATCH_ADDITIONS);
+  await applyBootstrap();
+  remove('.infra');
+  cloud.writeText('.github/workflows/infra-drift.yml', WATCH_WORKFLOW);
+  for (const job of jobsFor(cwd, forge, NIGHT)) expect(await pass(job)).not.toMatch(INCOMPLETE);
+  expect(forge.issues.map(({ body }) => /renamed|stray/.exec(readable(body))?.[0])).toEqual(['renamed', 'stray']);
+});
