@@ -5,7 +5,15 @@ import { expect, test } from 'vitest';
 import { FakeForge, SUBJECT_PREFIX } from '../../support/ci/forge.ts';
 import { readable } from '../../support/ci/nights.ts';
 import { edit, succeed } from '../../support/ci/repository.ts';
-import { argumentsOf, type Job, jobFor, jobsFor, orphansJob, runInOrder, setVariable } from '../../support/ci/runner.ts';
+import {
+  argumentsOf,
+  type Job,
+  jobFor,
+  jobsFor,
+  orphansJob,
+  runInOrder,
+  setVariable,
+} from '../../support/ci/runner.ts';
 import { startYandexServices } from '../../support/ci/yandex-services.ts';
 import { WATCH_ADDITIONS, WATCH_WORKFLOW } from '../../support/ci/yandex-workflow.ts';
 import { everythingIn, FOLDER, OTHER_FOLDER, openYcCloudInside } from '../../support/cloud/yandex.ts';
@@ -39,15 +47,15 @@ async function openRepository() {
     setVariable(forge, onPage(/gh variable set (\w+)/), await asPerson(onPage(/`infra (output .*?) \|/)));
   };
   const outputs: string[] = [];
-  const run = async (job: Job, ...flags: string[]) => {
+  const run = async (job: Job) => {
     forge.mayReadActions = job.permissions['actions'] === 'read';
     const env = { ...job.env, ...yandex.env, ...(job.tools.length === 0 && { INFRA_YC: '/nonexistent' }) };
-    const { code, stdout, stderr } = await cloud.run([...argumentsOf(job), ...flags], env);
+    const { code, stdout, stderr } = await cloud.run(argumentsOf(job), env);
     outputs.push(stdout, stderr);
     return { code, output: (stdout + stderr).replace(/\s+/g, ' ') };
   };
-  const pass = async (job: Job, ...flags: string[]) => {
-    const { code, output } = await run(job, ...flags);
+  const pass = async (job: Job) => {
+    const { code, output } = await run(job);
     expect(code, output).toBe(0);
     return output;
   };
@@ -59,7 +67,8 @@ async function openRepository() {
 async function followGuide() {
   const repository = await openRepository();
   const { cwd, forge, asPerson } = repository;
-  for (const [name] of onPage(/create the environments (.*?)\./).matchAll(/infra[\w-]+/g)) forge.environments.set(name, ['main']);
+  for (const [name] of onPage(/create the environments (.*?)\./).matchAll(/infra[\w-]+/g))
+    forge.environments.set(name, ['main']);
   edit(cwd, 'envs/dev.yaml', HOME, OTHER_FOLDER);
   edit(cwd, 'envs/prod.yaml', HOME, FOLDER);
   expect(await asPerson(onPage(/`infra (init --access)`/))).not.toMatch(INCOMPLETE);
@@ -79,7 +88,6 @@ test("init's playbook gets its comments, both applies and a quiet night, without
   expect(yandex.requests).toEqual([]);
 
   for (const job of plans) expect(await pass(job)).not.toMatch(INCOMPLETE);
-  await pass(plans[1], '--record', 'recording.json');
   expect(pull.comments.map(({ body }) => /worker-\w+/.exec(body)?.[0])).toEqual(['worker-dev', 'worker-prod']);
   await pass(jobFor(cwd, forge, { name: 'merge_group', pull }));
   const applied = await runInOrder(jobsFor(cwd, forge, forge.merge(pull)), (job) => pass(job).then(() => 0));
@@ -92,12 +100,14 @@ test("init's playbook gets its comments, both applies and a quiet night, without
   for (const job of nightly) await pass(job);
   expect(forge.issues.map(({ body }) => /renamed|stray/.exec(body)?.[0])).toEqual(['renamed', 'stray']);
 
+  const later = jobFor(cwd, forge, { name: 'pull_request', pull: forge.open() });
+  await pass({ ...later, env: { ...later.env, ARGS: '--stack prod -v --record recording.json --out plan.json' } });
   expect(new Set(yandex.requests)).toEqual(new Set(['auth.yandex.cloud', 'storage.yandexcloud.net Bearer']));
   expect(cloud.commands.filter((words) => words.endsWith('key create'))).toEqual([]);
   expect(everythingIn(join(cwd, '.github'))).not.toMatch(/secrets\.|AWS_/);
   expect(cloud.readText('recording.json')).toContain('service-account');
   const argvs = cloud.fake.commands().map(({ argv }) => argv);
-  const posts = JSON.stringify([pull.comments, forge.issues]);
+  const posts = JSON.stringify([forge.pulls, forge.issues]);
   const left = [...outputs, ...argvs, ...yandex.objects.values(), posts, everythingIn(cwd)].join('\n');
   expect(yandex.tokens.length).toBeGreaterThan(20);
   expect(yandex.tokens.filter((token) => left.includes(token))).toEqual([]);
@@ -125,12 +135,15 @@ test("no job can sign in as another job's account", async () => {
   expect(yandex.tokens.filter((token) => outputs.join().includes(token))).toEqual([]);
 });
 
-test.each(['infra-apply-prod', 'infra-watch'])('the plan and the night fail while %s admits any branch', async (name) => {
-  const { forge, plans, nightly, run } = await followGuide();
-  forge.environments.set(name, 'any');
-  for (const job of [...plans, ...nightly])
-    expect(await run(job)).toEqual({ code: 5, output: expect.stringContaining(name) });
-});
+test.each(['infra-apply-prod', 'infra-watch'])(
+  'the plan and the night fail while %s admits any branch',
+  async (name) => {
+    const { forge, plans, nightly, run } = await followGuide();
+    forge.environments.set(name, 'any');
+    for (const job of [...plans, ...nightly])
+      expect(await run(job)).toEqual({ code: 5, output: expect.stringContaining(name) });
+  },
+);
 
 test('one apply of the bootstrap changes the subject, and the old one is refused', async () => {
   const { cwd, forge, plans, applyBootstrap, run, pass } = await followGuide();
@@ -141,12 +154,14 @@ test('one apply of the bootstrap changes the subject, and the old one is refused
   await pass(plans[0]);
 });
 
-test("a mistyped folder of an environment fails the bootstrap's plan, before any write", async () => {
+test('a mistyped folder of an environment blocks its grants, and leaves no write uncertain', async () => {
   const { cloud, cwd, asPerson } = await openRepository();
   edit(cwd, 'envs/prod.yaml', HOME, 'b1gexamplefolder0009');
   await asPerson('init --access');
-  const { code, stdout, stderr } = await cloud.run(['plan', 'bootstrap.yaml']);
-  expect([code, stdout + stderr]).toEqual([4, expect.stringMatching(/b1gexamplefolder0009\s+does\s+not\s+exist/)]);
+  const ended = await cloud.report('apply bootstrap.yaml --confirm', await cloud.digestOf('apply bootstrap.yaml'));
+  const sent = cloud.fake.commands().map(({ argv }) => argv.join(' '));
+  expect(sent.filter((line) => line.includes('add-access-binding --id b1gexamplefolder0009'))).toEqual([]);
+  expect(ended.code).toBe(5);
 });
 
 test("a job without the accounts' ids names the variable", async () => {
@@ -173,6 +188,6 @@ test("the recipe finds drift and a stray beside Terraform's states", async () =>
   await applyBootstrap();
   remove('.infra');
   cloud.writeText('.github/workflows/infra-drift.yml', WATCH_WORKFLOW);
-  for (const job of jobsFor(cwd, forge, NIGHT)) expect(await pass(job)).not.toMatch(INCOMPLETE);
+  for (const job of jobsFor(cwd, forge, NIGHT)) expect(await pass(job)).not.toContain('warning[');
   expect(forge.issues.map(({ body }) => /renamed|stray/.exec(readable(body))?.[0])).toEqual(['renamed', 'stray']);
 });

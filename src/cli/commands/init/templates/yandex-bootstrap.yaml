@@ -90,16 +90,22 @@ workflow:
       service_account_dependency: accounts[{{ iter.identity.key }}]
       folder_id: "{{ workload.folder_id }}"
 
+  # A mistyped folder is found here, by the plan.
+  - step: folders
+    loop: &places { in: "{{ workload.grants | map(attribute='place') }}", iterator: place }
+    action: yandex.resourcemanager.folder.get
+    settings: { folder_id: "{{ iter.place }}" }
+    input: { id: "{{ iter.place }}" }
+
   - step: access
+    depends_on: [folders]
     loop:
-      - { in: "{{ workload.grants | map(attribute='place') }}", iterator: place }
+      - *places
       - in: "{{ workload.grants | selectattr('place', 'eq', iter.place) | map(attribute='identity') }}"
         iterator: identity
       - in: "{{ workload.grants | selectattr('place', 'eq', iter.place) | selectattr('identity', 'eq', iter.identity) | map(attribute='role') }}"
         iterator: role
     action: yandex.iam.grant.ensure
-    # With this, the plan checks that the folder exists.
-    settings: { folder_id: "{{ iter.place }}" }
     input:
       role: "{{ iter.role }}"
       service_account_dependency: accounts[{{ iter.identity }}]
