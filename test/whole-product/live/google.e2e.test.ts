@@ -29,7 +29,11 @@ const refusal = {
 interface Report {
   readonly passed: boolean;
   readonly left: readonly string[] | null;
-  readonly stages: readonly { readonly stage: string; readonly error: string | null }[];
+  readonly stages: readonly {
+    readonly stage: string;
+    readonly error: string | null;
+    readonly commands: readonly { readonly exit: number }[];
+  }[];
 }
 
 /** A project that has a network of its own. */
@@ -95,6 +99,18 @@ it('lives the short life on the realistic emulator, and leaves nothing', { timeo
   );
   expect(atob(data)).toHaveLength(32);
   for (const secret of [data, atob(data), 'token-of-the-emulator']) expect(output + text).not.toContain(secret);
+});
+
+it('passes although the clean plan and the first drift each get a stale read', { timeout: SLOW }, async () => {
+  const cloud = await existingProject();
+  const missing = { kind: 'respond', status: 404, body: { error: { code: 404, status: 'NOT_FOUND' } } } as const;
+  for (const nth of [4, 9]) cloud.emulator.addFault({ method: 'GET', path: '/topics/live-', nth, action: missing });
+  const { code, output, report } = await live(on(cloud));
+  expect(code, output).toBe(0);
+  const exitsOf = (name: string) =>
+    report?.stages.find(({ stage }) => stage === name)?.commands.map(({ exit }) => exit);
+  expect(exitsOf('clean plan')).toEqual([0, 0]);
+  expect(exitsOf('drift')?.slice(0, 2)).toEqual([2, 0]);
 });
 
 it('goes on after a failed check, and reports its field, but no project or person', { timeout: SLOW }, async () => {

@@ -13,7 +13,7 @@ const REPORTED = [0, 2];
 const PARTLY_DONE = 7;
 /** The network, its subnet, its reserved range and its private connection. None of them costs money. */
 const OF_NETWORK = /^network\//;
-/** The audit log and Cloud Asset Inventory learn of a change late. */
+/** The audit log and Cloud Asset Inventory learn of a change late, and any read just after a write may be stale. */
 const LATE_READS = { tries: 9, pauseMs: 15_000 };
 
 /** The stages of the service's life. A stage throws if `infra` does anything but the expected. */
@@ -78,16 +78,15 @@ export class Life {
     },
     drift: async () => {
       const { address, field, step } = this.#run.scenario.outside;
-      const before = await this.#drifted();
+      const before = await this.#lasting(() => this.#drifted());
       this.#writeOutside([step(this.#run)]);
       await this.#apply(await this.#infra(['plan', OUTSIDE.playbook], OUTSIDE), OUTSIDE.log);
-      await this.#eventually('drift --who names no author', async () => {
-        const found = (await this.#drifted('--who')).find(({ urn }) => urn === this.#urnOf(address));
-        if (!differingFields(found ?? {}).includes(field)) throw new Error(`drift did not find ${field} of ${address}`);
-        return found.changed_by?.length > 0;
-      });
-      const unexpected = before.filter(({ urn }) => !this.#unsettled.has(urn));
-      if (unexpected.length > 0) throw new Error(`untouched resources have drift: ${listed(unexpected)}`);
+      const isChanged = (one) => one.urn === this.#urnOf(address) && differingFields(one).includes(field);
+      const hasAuthor = (one) => one?.changed_by?.length > 0;
+      const found = await this.#eventually(async () => (await this.#drifted('--who')).find(isChanged), hasAuthor);
+      if (found === undefined) throw new Error(`drift did not find ${field} of ${address}`);
+      if (!hasAuthor(found)) throw new Error('drift --who names no author');
+      if (before.length > 0) throw new Error(`untouched resources have drift: ${listed(before)}`);
     },
     repair: () => this.#applyOne('update'),
     adopt: async () => {
@@ -97,9 +96,9 @@ export class Life {
       await this.#expectClean();
     },
     orphans: async () => {
-      await this.#eventually("orphans does not list the secret for a log that doesn't own it", async () =>
-        (await this.#unmanaged(OUTSIDE)).some(({ urn }) => urn === this.#urnOf('secret')),
-      );
+      const hasSecret = (all) => all.some(({ urn }) => urn === this.#urnOf('secret'));
+      if (!hasSecret(await this.#eventually(() => this.#unmanaged(OUTSIDE), hasSecret)))
+        throw new Error("orphans does not list the secret for a log that doesn't own it");
       const owned = await this.#unmanaged({ playbook: PLAYBOOK });
       if (owned.length > 0) throw new Error(`orphans lists the run's own: ${owned.map(({ kind }) => kind).join(', ')}`);
     },
@@ -167,7 +166,7 @@ export class Life {
   }
 
   async #expectClean() {
-    const changes = changesOf(await this.#infra(['plan', PLAYBOOK])).filter(({ urn }) => !this.#unsettled.has(urn));
+    const changes = await this.#lasting(async () => changesOf(await this.#infra(['plan', PLAYBOOK])));
     for (const { urn } of changes) this.#unsettled.add(urn);
     if (changes.length > 0) throw new Error(`the plan is not clean: ${listed(changes)}`);
   }
@@ -183,9 +182,17 @@ export class Life {
     return unmanaged.filter(({ name }) => name.includes(this.#run.name));
   }
 
-  async #eventually(failure, holds) {
-    for (let tries = 1; !(await holds()); tries += 1) {
-      if (tries === LATE_READS.tries) throw new Error(failure);
+  /** The differences that do not go away by themselves, without those for which a stage has failed already. */
+  #lasting(read) {
+    const readNew = async () => (await read()).filter(({ urn }) => !this.#unsettled.has(urn));
+    return this.#eventually(readNew, (differences) => differences.length === 0);
+  }
+
+  /** Returns the first result that is as expected, or else the last one. */
+  async #eventually(read, isExpected) {
+    for (let tries = 1; ; tries += 1) {
+      const result = await read();
+      if (isExpected(result) || tries === LATE_READS.tries) return result;
       if (this.#run.target === 'cloud') await sleep(LATE_READS.pauseMs);
     }
   }
