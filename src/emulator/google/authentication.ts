@@ -30,6 +30,9 @@ const RESOURCE_BASED = 'compute.googleapis.com';
 export const CLIENT_BASED =
   /^(accesscontextmanager|apikeys|billingbudgets|cloudasset|cloudbilling|cloudidentity|cloudresourcemanager|essentialcontacts|iam|orgpolicy|sqladmin)$/;
 
+/** These must be on in the caller's project, and in the resource's too. */
+const IN_BOTH_PROJECTS = /^(cloudbuild|cloudkms|container)$/;
+
 export interface Authority {
   readonly world: World;
   readonly tokens: Readonly<Record<string, Principal>> | undefined;
@@ -66,9 +69,12 @@ export function authenticate(
   return { principal, quotaProject: quotaProject?.toString() };
 }
 
-/** Without the header, client-based calls and Service Networking's polls count against a service account's project. */
+/** Without the header, the calls of those APIs and Service Networking's polls count against a service account's project. */
 function ownQuotaProject({ world, principal }: Caller, service: string, path: string): string | undefined {
-  const isCounted = CLIENT_BASED.test(service) || (service === 'servicenetworking' && path.includes('/operations/'));
+  const isCounted =
+    CLIENT_BASED.test(service) ||
+    IN_BOTH_PROJECTS.test(service) ||
+    (service === 'servicenetworking' && path.includes('/operations/'));
   if (!world.knobs.realistic || !isCounted) return undefined;
   return world.findProject(/^serviceAccount:.+@([^.]+)\.iam\./.exec(principal.name)?.[1] ?? '')?.projectId;
 }

@@ -68,9 +68,10 @@ export interface PreflightRules {
   /**
    * Where the API has to be enabled. Default: in the resource's project, and in the quota project if its calls carry one.
    * The caller's project is the quota project, or else that of the calling service account. `both projects`: in the
-   * resource's and in the caller's. `own project`: Google ignores the quota project.
+   * resource's and in the caller's. `both for polls`: the same, but reads pass without the caller's.
+   * `own project`: Google ignores the quota project.
    */
-  readonly enabledIn?: 'quota project' | "caller's project" | 'both projects' | 'own project';
+  readonly enabledIn?: 'quota project' | "caller's project" | 'both projects' | 'both for polls' | 'own project';
   /** The API is known to refuse a personal login that sends no quota project, so a plan can tell before its first call. */
   readonly asksForQuotaProject?: boolean;
   /** The service's requests name a project by its number, which `apply` has to read first. */

@@ -98,16 +98,18 @@ export class Apis {
     const { enabledIn, asksForQuotaProject } = preflightRulesOf(api);
     const { quota } = this.#context;
     const sent = asksForQuotaProject ? quota.quotaProject : quotaProjectFor(quota, api);
-    const countsAccount = enabledIn === "caller's project" || enabledIn === 'both projects';
+    const countsAccount =
+      enabledIn === "caller's project" || enabledIn === 'both projects' || enabledIn === 'both for polls';
     const callers = sent ?? (countsAccount ? this.#projectOfAccount : null);
     const inOwn = [{ api, project: own, where: `the project ${own}` }];
     const inCallers = callers === null ? [] : [{ api, project: callers, where: `the quota project ${callers}` }];
     const inOther = callers === own ? [] : inCallers;
     // The plan has just read an existing resource through this API, but it has polled no operation.
     const wasRead = step.observation !== null;
-    if (enabledIn === 'both projects') return [...(wasRead ? [] : inOwn), ...inOther];
+    if (enabledIn === 'both for polls') return [...(wasRead ? [] : inOwn), ...inOther];
     if (wasRead) return [];
-    if (own === '' || enabledIn === 'quota project' || (countsAccount && callers !== null)) return inCallers;
+    if (own === '' || enabledIn === 'quota project' || (enabledIn === "caller's project" && callers !== null))
+      return inCallers;
     return enabledIn === 'own project' || this.#context.trials.passed.has(api) ? inOwn : [...inOwn, ...inOther];
   }
 

@@ -19,7 +19,7 @@ const enable = (project: string, api = 'sqladmin') =>
 const refusals = (hints: readonly string[]) => hints.map((hint) => ({ answer: 'no', hint: onRealCloud(hint) }));
 
 async function findingsOf(step: Step, caller: GoogleProviderOptions) {
-  const services = ['sqladmin.googleapis.com', 'servicenetworking.googleapis.com'];
+  const services = ['sqladmin.googleapis.com', 'servicenetworking.googleapis.com', 'cloudkms.googleapis.com'];
   const projects = [{ projectId: 'acme-on', services }, { projectId: 'acme-off' }];
   const emulator = closeAfterwards(await startGoogleEmulator({ seed: { projects } }));
   const credential = fixedToken('anywhere', 'a token', 'the-token');
@@ -70,4 +70,17 @@ it.each([
   const input = { network: `projects/${project}/global/networks/main`, reservedPeeringRanges: ['range'] };
   const step = stepOf('connection', 'servicenetworking.services.connections.ensure', input);
   expect(await findingsOf(step, caller)).toMatchObject(refusals(off.map((one) => enable(one, 'servicenetworking'))));
+});
+
+it.each([
+  ['acme-on', 'acme-on', []],
+  ['acme-on', 'acme-off', ['acme-off']],
+  ['acme-off', 'acme-on', ['acme-off']],
+])("Cloud KMS's API for a ring in %s, called by an account of %s, is missing in %j", async (project, home, off) => {
+  const step = stepOf('ring', 'cloudkms.keyRings.ensure', {
+    name: `projects/${project}/locations/global/keyRings/main`,
+  });
+  expect(await findingsOf(step, { account: robotOf(home) })).toMatchObject(
+    refusals(off.map((one) => enable(one, 'cloudkms'))),
+  );
 });
