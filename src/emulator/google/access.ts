@@ -29,11 +29,12 @@ const ROLES: Readonly<Record<string, RegExp>> = {
   'roles/browser': /^resourcemanager\.((folders|projects)\.(get|list)|organizations\.get|projects\.getIamPolicy)$/,
   'roles/compute.viewer': /^compute\.\w+\.(get|list|aggregatedList|getIamPolicy)$/,
   'roles/compute.networkAdmin':
-    /^(compute\.(networks|subnetworks|addresses|globalAddresses|routers|routes)|servicenetworking\.services)\./,
+    /^(compute\.(networks|subnetworks|addresses|globalAddresses|routers|routes|\w+Operations)|servicenetworking\.services)\./,
   'roles/compute.networkUser': /^compute\.(networks|subnetworks)\.(get|list|use\w*)$/,
+  'roles/compute.publicIpAdmin': /^compute\.(addresses|globalAddresses)\./,
   'roles/compute.imageUser': /^compute\.images\.(get|list|useReadOnly)$/,
   'roles/compute.loadBalancerAdmin':
-    /^compute\.(global|region)?(addresses|backend\w+|forwardingRules|healthChecks|networkEndpointGroups|ssl\w+|target\w+Proxies|urlMaps)\./i,
+    /^compute\.(global|region)?(addresses|backend\w+|forwardingRules|healthChecks|networkEndpointGroups|ssl\w+|target\w+Proxies|urlMaps|(zone)?Operations)\./i,
   'roles/compute.loadBalancerServiceUser': /^compute\.(b|regionB)ackend(Buckets|Services)\.(get|list|use)$/,
   'roles/artifactregistry.reader': /^artifactregistry\.\w+\.(get|list|downloadArtifacts)$/,
   'roles/resourcemanager.projectIamAdmin': /^resourcemanager\.projects\.[gs]etIamPolicy$/,

@@ -18,10 +18,6 @@ export interface Declared {
   readonly attributeCondition?: string;
 }
 
-const LISTED_BY_REVIEWER = `apikeys.keys cloudfunctions.functions cloudscheduler.jobs cloudsql.databases cloudsql.instances
-  cloudsql.users datastore.databases iam.roles iam.serviceAccountKeys iam.serviceAccounts iam.workloadIdentityPools
-  iam.workloadIdentityPoolProviders logging.buckets logging.logMetrics logging.sinks workflows.workflows`;
-
 /** The preflight's table has only permissions that write. These are the reads that the jobs rely on. */
 const READS: Readonly<Record<string, readonly string[]>> = {
   'roles/browser': [
@@ -32,13 +28,6 @@ const READS: Readonly<Record<string, readonly string[]>> = {
     'projects.getIamPolicy',
     'projects.list',
   ].map((name) => `resourcemanager.${name}`),
-  'roles/iam.securityReviewer': [
-    ...['compute.subnetworks', 'iam.serviceAccounts', 'run.services', 'secretmanager.secrets'].map(
-      (kind) => `${kind}.getIamPolicy`,
-    ),
-    ...LISTED_BY_REVIEWER.split(/\s+/).map((kind) => `${kind}.list`),
-    'resourcemanager.hierarchyNodes.listTagBindings',
-  ],
   'roles/compute.viewer': ['compute.firewalls.get', 'compute.networks.list'],
   'roles/cloudasset.viewer': ['cloudasset.assets.searchAllResources'],
   'roles/logging.viewer': ['logging.logEntries.list'],

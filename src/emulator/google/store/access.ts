@@ -13,7 +13,17 @@ const RESPELLED: readonly (readonly [RegExp, string])[] = [
   [/^sqladmin\./, 'cloudsql.'],
   [/^cloudsql\.backups\./, 'cloudsql.backupRuns.'],
   [/^iam\.keys\./, 'iam.serviceAccountKeys.'],
+  [/^iam\.workloadIdentityPools\./, 'iam.googleapis.com/workloadIdentityPools.'],
+  [/^iam\.providers\./, 'iam.googleapis.com/workloadIdentityPoolProviders.'],
+  [/^logging\.metrics\./, 'logging.logMetrics.'],
   [/^firestore\.databases\.list$/, 'datastore.databases.list'],
+  [/^firestore\.databases\.get$/, 'datastore.databases.getMetadata'],
+  [/^accesscontextmanager\.accessPolicies\./, 'accesscontextmanager.policies.'],
+  [/^appengine\.apps\./, 'appengine.applications.'],
+  [/^bigquery\.datasets\.list$/, 'bigquery.datasets.get'],
+  [/^orgpolicy\.policies\.get$/, 'orgpolicy.policy.get'],
+  [/^storage\.notificationConfigs\.(get|list)$/, 'storage.buckets.get'],
+  [/^(compute\.instanceGroupManagers)\.listManagedInstances$/, '$1.get'],
   [/^firestore\.indexes\./, 'datastore.schemas.'],
   [/^resourcemanager\.tagBindings\.list$/, 'resourcemanager.hierarchyNodes.listTagBindings'],
   [/^billingbudgets\./, 'billing.'],
@@ -77,7 +87,8 @@ export function isHeld(request: StoreRequest, permission: string): boolean {
   const inside = parts.map((_, cut) => storeKey(request, parts.slice(0, parts.length - cut).join('/')));
   // A bucket's name does not have its project.
   const number = parts[0] === 'b' ? stored(request, parts.slice(0, 2).join('/'))?.['projectNumber'] : undefined;
-  const container = placeOf(request).owner ?? (number === undefined ? name : `projects/${number}`);
+  const project = parts[0] === 'apps' ? parts[1] : number;
+  const container = placeOf(request).owner ?? (project === undefined ? name : `projects/${project}`);
   return holds(request, withNumber(world, container), permission, inside);
 }
 
@@ -104,6 +115,13 @@ export function checkAccess(request: StoreRequest): void {
   if (request.quotaProject !== undefined && CLIENT_BASED.test(service)) return;
   if (!isEnabled(project, api) || isLagging(world, LAG.api(project, api)))
     throw serviceDisabled(ownerNumber(world, path), api);
+}
+
+/** Compute asks a permission for a poll, even of the caller who has started the operation. */
+export function checkPoll(request: StoreRequest): void {
+  const scope = /^projects\/[^/]+\/(global|region|zone)/.exec(request.name)?.[1];
+  if (request.world.knobs.realistic && request.service === 'compute' && scope !== undefined)
+    requireHeld(request, `compute.${scope}Operations.get`);
 }
 
 /** Only Compute asks a permission for it: that to list the collection. Cloud Storage has it as a GET of `iam/testPermissions`. */

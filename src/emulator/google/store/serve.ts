@@ -8,7 +8,7 @@ import { checkWildcard, listLocations } from '../realistic/location-wildcards.ts
 import { checkUses } from '../realistic/used-resources.ts';
 import { withDeltas } from '../watching/writes.ts';
 import { ApiError } from '../wire/errors.ts';
-import { checkAccess, testPermissions } from './access.ts';
+import { checkAccess, checkPoll, testPermissions } from './access.ts';
 import { HOSTS } from './hosts.ts';
 import { answerRepeat, logStored, pollOperation } from './operations.ts';
 import {
@@ -52,7 +52,10 @@ export function serveStored(asked: Omit<StoreRequest, 'habits'>): Json {
   const isTrial = asked.query['validateOnly'] === 'true' || asked.body['validateOnly'] === true;
   const world = isTrial ? asked.world.copy() : asked.world;
   const request = byStoredName({ ...asked, world, habits: { ...host, ...host.collections?.[collection] } });
-  if (collection === 'operations') return pollOperation(request);
+  if (collection === 'operations') {
+    checkPoll(request);
+    return pollOperation(request);
+  }
   if (verb === 'testIamPermissions' || asked.name.endsWith('/iam/testPermissions')) return testPermissions(request);
   const open = method === 'GET' ? request.habits.publicRead?.(request) : undefined;
   if (open !== undefined) return open;

@@ -4,7 +4,7 @@ import { isMap, type Value } from '../../../core/values/value.ts';
 import type { PlannedWrite } from '../../preflight.ts';
 import { actionNamed, kindOf } from '../actions.ts';
 import { EVERY_WRITE } from '../definition/preflight-rules.ts';
-import { permissionsToActAs } from '../services/pipeline-roles.ts';
+import { POLLED_WITH, permissionsToActAs } from '../services/pipeline-roles.ts';
 import { apiOf, projectOf } from './apis.ts';
 import { needsOf, otherMethodsOf } from './needed-permissions.ts';
 import { collectionsIn, permissionFor } from './permission-names.ts';
@@ -58,11 +58,12 @@ export function lifetimeNeeds(steps: readonly AccessStep[], all: readonly Access
   const named = new ScopeFinder([]);
   return steps.map((step) => {
     const write = asCreate(step);
+    const polls = step.mayWrite ? (POLLED_WITH[step.declaration.action.service] ?? []) : [];
     const common = {
       ...step,
       api: apiOf(write),
       mainRead: mainRead(write),
-      reads: readsOf(write),
+      reads: [...readsOf(write), ...polls],
     };
     if (isContainer(write)) return { ...common, ...containerNeeds(step, ancestors) };
     const needs = step.mayWrite ? writeNeeds(write, places) : [];

@@ -27,6 +27,7 @@ import {
   READS_OF_EVERY_PLAN,
   WATCHER_ROLES,
 } from '../services/pipeline-roles.ts';
+import { WATCHER_READS, WATCHER_READS_ABOVE_PROJECTS } from '../services/watcher-reads.ts';
 import { lastId } from '../tables/names.ts';
 import { BASE_APIS } from './apis.ts';
 import { hasKnownNeeds, lifetimeNeeds, type StepNeeds, type WriteNeed } from './lifetime-needs.ts';
@@ -264,7 +265,7 @@ class EnvironmentAccess {
     const roles = isBilling(place) ? [BILLING_READER] : [BROWSER.role, ...this.#readerRoles(place, steps)];
     const isWatched = !isBilling(place) && steps.some(isManaged);
     for (const identity of this.#readers) {
-      const all = identity === WATCHER && isWatched ? [...roles, ...WATCHER_ROLES] : roles;
+      const all = identity === WATCHER && isWatched ? [...roles, ...this.#watcherRoles(place)] : roles;
       if (isDerived) this.#grant(place, identity, all);
       else this.#propose(place, identity, all, steps);
     }
@@ -274,11 +275,25 @@ class EnvironmentAccess {
     return this.#previewProject === null ? [this.#environment.applier, PLANNER, WATCHER] : [PREVIEWER];
   }
 
-  /** Google's own viewers often read data too, so the reads get a custom role. A folder can't hold one. */
+  /** The project or organisation that holds a place's custom roles. A folder can't hold one. */
+  #homeOfRoles(place: string): string | null {
+    return place.startsWith('folders/') ? this.#pipeline.organization : place;
+  }
+
+  /** The watcher also reads the kinds that no playbook has. The planner must not, so this is a second custom role. */
+  #watcherRoles(place: string): readonly string[] {
+    const home = this.#homeOfRoles(place);
+    if (home === null) return WATCHER_ROLES;
+    const role = `${home}/roles/infraWatcher${this.#pipeline.bootstrap.repositoryId}`;
+    this.#add(['reads', role], sorted([...WATCHER_READS, ...(isProject(home) ? [] : WATCHER_READS_ABOVE_PROJECTS)]));
+    return [role, ...WATCHER_ROLES];
+  }
+
+  /** Google's own viewers often read data too, so the reads get a custom role. */
   #readerRoles(place: string, steps: readonly StepNeeds[]): readonly string[] {
-    const { organization, bootstrap } = this.#pipeline;
+    const { bootstrap } = this.#pipeline;
     for (const step of steps) this.#nameUnreadable(step);
-    const home = place.startsWith('folders/') ? organization : place;
+    const home = this.#homeOfRoles(place);
     if (home === null) {
       this.#pipeline.warn(
         `The custom role that reads in ${place} needs the organisation's id. Set organization in ${bootstrap.file}, and run infra init --access.`,

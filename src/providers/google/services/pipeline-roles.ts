@@ -11,13 +11,8 @@ export const BROWSER = {
   permissions: /^resourcemanager\.((folders|organizations|projects)\.(get|list)|projects\.getIamPolicy)$/,
 };
 
-/** They search for resources, list them, tell a person's machine from Google's, and read the audit log. */
-export const WATCHER_ROLES = [
-  'roles/cloudasset.viewer',
-  'roles/compute.viewer',
-  'roles/iam.securityReviewer',
-  'roles/logging.viewer',
-];
+/** They search for resources, and read Compute Engine and the audit log. watcher-reads.ts has the watcher's other reads. */
+export const WATCHER_ROLES = ['roles/cloudasset.viewer', 'roles/compute.viewer', 'roles/logging.viewer'];
 /** Google counts the watcher's searches against the pipeline's own project. */
 export const API_CONSUMER = 'roles/serviceusage.serviceUsageConsumer';
 export const BILLING_READER = 'roles/billing.viewer';
@@ -81,6 +76,12 @@ export const FURTHER_READS: Readonly<Record<string, readonly string[]>> = {
   'dns.managedZones': ['dns.resourceRecordSets.list'],
   'run.jobs': ['run.executions.get'],
   'sqladmin.instances': ['cloudsql.backupRuns.get'],
+};
+
+/** By service: the permissions to poll its operations. Some small roles lack them, such as `compute.publicIpAdmin`. */
+export const POLLED_WITH: Readonly<Record<string, readonly string[]>> = {
+  compute: ['compute.globalOperations.get', 'compute.regionOperations.get', 'compute.zoneOperations.get'],
+  eventarc: ['eventarc.operations.get'],
 };
 
 /** These run as a default account unless the step names another. */

@@ -1,11 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import type { ExampleStep } from '../../../../src/core/documents/reports.ts';
-import { explain } from '../../../../src/providers/google/describe/explain.ts';
 import { explainYandex } from '../../../../src/providers/yandex/explain.ts';
 import { complaintsOf, emulatedFolder } from '../../../support/cloud/emulated-life.ts';
 import { yamlText } from '../../../support/cloud/playbooks.ts';
 import { infraInside } from '../../../support/program/cli-host.ts';
+import { distinct, GOOGLE_KINDS, googleExamples } from '../../../support/scenes/kind-examples.ts';
 import { SLOW } from '../../../support/scenes/realistic.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
@@ -20,7 +19,7 @@ const YANDEX = {
 const CLOUDS = [
   {
     cloud: 'google',
-    kinds: [...(explain('google').facts['known_in_depth'] ?? []), 'google.storage.buckets.objects'],
+    kinds: GOOGLE_KINDS,
     defaults: GOOGLE,
   },
   { cloud: 'yandex', kinds: explainYandex('yandex').facts['kinds'] ?? [], defaults: YANDEX },
@@ -51,11 +50,6 @@ describe.each(CLOUDS)('$cloud', ({ kinds, defaults }) => {
   });
 });
 
-/** Each step once, though several examples may need it. */
-function distinct(steps: readonly ExampleStep[]): ExampleStep[] {
-  return [...new Map(steps.map((step) => [step.step, step])).values()];
-}
-
 async function applyTogether(defaults: object, workflow: readonly object[]) {
   const folder = emulatedFolder(ENV);
   folder.write(`${headOf(defaults)}${yamlText({ workflow })}`);
@@ -69,22 +63,5 @@ test("Yandex's examples apply together, plan clean and are destroyed", SLOW, asy
 });
 
 test("Google's examples apply together, plan clean and are destroyed", SLOW, async () => {
-  const steps = distinct(CLOUDS[0]?.kinds.flatMap((kind) => explain(kind).example_steps) ?? []);
-  // The examples name these resources by ids that Google gives.
-  const madeBy = (kind: string) => `{{ steps.${kind}.resource.name }}`;
-  const text = JSON.stringify(steps)
-    .replace(/(tagKeys|tagValues)\/\d+/g, (_, word) => madeBy(`cloudresourcemanager_${word}`))
-    .replace(/groups\/01\w+/g, madeBy('cloudidentity_groups'))
-    .replace(/accessPolicies\/\d+/g, madeBy('accesscontextmanager_accessPolicies'));
-  const range = {
-    name: 'projects/acme-net/global/addresses/google-services',
-    network: 'projects/acme-net/global/networks/shared',
-    addressType: 'INTERNAL',
-    purpose: 'VPC_PEERING',
-    prefixLength: 16,
-  };
-  await applyTogether(GOOGLE, [
-    ...JSON.parse(text),
-    { step: 'range', action: 'google.compute.addresses.ensure', input: range },
-  ]);
+  await applyTogether(GOOGLE, googleExamples());
 });

@@ -299,6 +299,34 @@ test("the planner may list the records that stand in the way of a zone's prune",
   expect((await repository([zone])).read()).toContain('dns.resourceRecordSets.list');
 });
 
+test("only the watcher reads the kinds that no playbook has, and in a folder also the folder's policy", async () => {
+  const { read, grants } = await repository([projectIn('folders/7'), TOPIC]);
+  const role = 'organizations/42/roles/infraWatcher4711';
+  expect((await grants()).match(/.*(infraWatcher|securityReviewer).*/g)).toEqual([`watch ${role} folders/7`]);
+  expect(parse(read()).environments.dev.reads[role]).toEqual(
+    expect.arrayContaining(['redis.instances.get', 'resourcemanager.folders.getIamPolicy']),
+  );
+});
+
+test("an access policy is read under the name that Google's roles have", async () => {
+  const input = { parent: 'organizations/42', title: '{{ infra.stack }}' };
+  const { read } = await repository([step('policy', 'accesscontextmanager.accessPolicies.ensure', input)]);
+  const { reads } = parse(read()).environments.dev;
+  expect(reads['organizations/42/roles/infraReader4711']).toContain('accesscontextmanager.policies.list');
+  expect(read()).not.toContain('accessPolicies');
+});
+
+test("GKE and Cloud Build are enabled in the pipeline's project", async () => {
+  const name = (kind: string) => `projects/{{ infra.project }}/locations/europe-west1/${kind}/main`;
+  const { read } = await repository([
+    step('cluster', 'container.clusters.describe', { name: name('clusters') }),
+    step('pool', 'cloudbuild.workerPools.describe', { name: name('workerPools') }),
+  ]);
+  expect(parse(read()).environments.dev.apis['acme-ci']).toEqual(
+    expect.arrayContaining(['cloudbuild.googleapis.com', 'container.googleapis.com']),
+  );
+});
+
 test("a subnet's grant gets a role that a project can hold", async () => {
   const user = step('user', 'iam.bindings.ensure', {
     resource: '//compute.googleapis.com/projects/{{ infra.project }}/regions/europe-west1/subnetworks/main',

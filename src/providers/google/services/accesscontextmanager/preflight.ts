@@ -1,3 +1,7 @@
 import type { PreflightRules } from '../../definition/preflight-rules.ts';
 
-export const preflight: PreflightRules = { enabledIn: 'quota project', asksForQuotaProject: true };
+export const preflight: PreflightRules = {
+  methods: [[/^accesscontextmanager\.accessPolicies\./, 'accesscontextmanager.policies.']],
+  enabledIn: 'quota project',
+  asksForQuotaProject: true,
+};
