@@ -7,6 +7,7 @@ import {
   type PipelineEnvironment,
   type PipelineGrant,
   PREVIEWER,
+  warningWithSteps,
 } from '../../../core/documents/pipeline-access.ts';
 import { append } from '../../../core/graph.ts';
 import { kindOf } from '../actions.ts';
@@ -67,10 +68,7 @@ export class Pipeline {
   }
 
   warnings(): readonly string[] {
-    // A loop's steps are named once.
-    return [...this.#stepsByWarning].map(
-      ([text, steps]) => `${text} Steps: ${sorted(steps.map((one) => one.replace(/\[[^\]]*\]+/g, ''))).join(', ')}.`,
-    );
+    return [...this.#stepsByWarning].map(([text, steps]) => warningWithSteps(text, steps));
   }
 
   /** Whether the team's additions have the grant, on its resource or on the project in that resource's name. */

@@ -13,6 +13,8 @@ export const BROWSER = {
 
 /** They search for resources, and read Compute Engine and the audit log. watcher-reads.ts has the watcher's other reads. */
 export const WATCHER_ROLES = ['roles/cloudasset.viewer', 'roles/compute.viewer', 'roles/logging.viewer'];
+/** Older releases gave it to the watcher. It lists OAuth clients' secrets, Apigee's values and Data Access logs. */
+export const FORMER_WATCHER_ROLE = 'roles/iam.securityReviewer';
 /** Google counts the watcher's searches against the pipeline's own project. */
 export const API_CONSUMER = 'roles/serviceusage.serviceUsageConsumer';
 export const BILLING_READER = 'roles/billing.viewer';

@@ -20,7 +20,11 @@ export async function bootstrap(cloud: Cloud): Promise<void> {
   cloud.writeText('infra.yaml', 'stacks: { prod: { playbooks: [playbook.yaml] } }\n');
   const init = `init --ci github --project acme-ops --parent ${ORG} --billing-account ${ACCOUNT_ID} --repository-id 4711 --source ./../infra.tgz --yes`;
   expectExit(await cloud.run(init.split(' ')), 0);
+  pointAtEmulator(cloud);
+  await apply(cloud, 'bootstrap.yaml');
+}
+
+export function pointAtEmulator(cloud: Cloud): void {
   const access = `auth: { type: bearer, token_env: INFRA_TEST_TOKEN }\n  endpoint: ${cloud.emulator.url}`;
   cloud.writeText('bootstrap.yaml', cloud.readText('bootstrap.yaml').replace('auth: { type: gcp_adc }', access));
-  await apply(cloud, 'bootstrap.yaml');
 }
