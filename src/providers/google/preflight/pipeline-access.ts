@@ -29,8 +29,8 @@ import {
   READS_DATA,
   READS_OF_EVERY_PLAN,
   WATCHER_ROLES,
+  watcherReadsIn,
 } from '../services/pipeline-roles.ts';
-import { WATCHER_READS, WATCHER_READS_ABOVE_PROJECTS } from '../services/watcher-reads.ts';
 import { lastId } from '../tables/names.ts';
 import { BASE_APIS } from './apis.ts';
 import { hasKnownNeeds, lifetimeNeeds, type StepNeeds, type WriteNeed } from './lifetime-needs.ts';
@@ -103,7 +103,7 @@ function formerWatcherRole({ granted, additions, file }: BootstrapValues): reado
     .map(({ place }) => place);
   if (places.length === 0) return [];
   return [
-    `The watcher still has ${FORMER_WATCHER_ROLE} on ${shortList(sorted(places))}, which can list secrets and data. The custom role infraWatcher replaces it. Delete the old role's lines now, and run infra apply ${file} --prune.`,
+    `The watcher still has ${FORMER_WATCHER_ROLE} on ${shortList(sorted(places))}, which can list secrets and data. The custom role infraWatcher replaces it. Delete the old role's lines now, and apply ${file} with --prune.`,
   ];
 }
 
@@ -300,7 +300,7 @@ class EnvironmentAccess {
     const home = this.#homeOfRoles(place);
     if (home === null) return WATCHER_ROLES;
     const role = `${home}/roles/infraWatcher${this.#pipeline.bootstrap.repositoryId}`;
-    this.#add(['reads', role], sorted([...WATCHER_READS, ...(isProject(home) ? [] : WATCHER_READS_ABOVE_PROJECTS)]));
+    this.#add(['reads', role], sorted(watcherReadsIn(home)));
     return [role, ...WATCHER_ROLES];
   }
 

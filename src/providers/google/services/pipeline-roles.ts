@@ -4,6 +4,7 @@ import { displayObject, type ValueObject } from '../../../core/values/value.ts';
 import { bindingUrn } from './cloudresourcemanager/binding.ts';
 import { ACT_AS, namesAccount } from './iam/acting-as.ts';
 import { isPublicImage } from './used-resources.ts';
+import { WATCHER_READS, WATCHER_READS_ABOVE_PROJECTS } from './watcher-reads.ts';
 
 /** It reads the hierarchy. A project's custom role can't have most of these permissions. */
 export const BROWSER = {
@@ -11,8 +12,14 @@ export const BROWSER = {
   permissions: /^resourcemanager\.((folders|organizations|projects)\.(get|list)|projects\.getIamPolicy)$/,
 };
 
-/** They search for resources, and read Compute Engine and the audit log. watcher-reads.ts has the watcher's other reads. */
+/** They search for resources, and read Compute Engine and the audit log. */
 export const WATCHER_ROLES = ['roles/cloudasset.viewer', 'roles/compute.viewer', 'roles/logging.viewer'];
+
+/** The permissions of the watcher's custom role, which this project or organisation holds. */
+export function watcherReadsIn(home: string): readonly string[] {
+  return home.startsWith('projects/') ? WATCHER_READS : [...WATCHER_READS, ...WATCHER_READS_ABOVE_PROJECTS];
+}
+
 /** Older releases gave it to the watcher. It lists OAuth clients' secrets, Apigee's values and Data Access logs. */
 export const FORMER_WATCHER_ROLE = 'roles/iam.securityReviewer';
 /** Google counts the watcher's searches against the pipeline's own project. */

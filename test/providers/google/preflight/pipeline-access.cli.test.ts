@@ -63,7 +63,7 @@ test(
     const warnings = async () => (await cloud.report('init --access')).access.warnings.join('\n');
     const roles = () => JSON.stringify(cloud.state.policies).match(/securityReviewer|infraWatcher4711/g);
     expect(roles()).toEqual(['securityReviewer']);
-    expect(await warnings()).toMatch(/securityReviewer on projects.acme-ci, .*secrets.*apply bootstrap.yaml --prune/);
+    expect(await warnings()).toMatch(/securityReviewer on projects.acme-ci, .*secrets.*bootstrap.yaml with --prune/);
     edit(cloud.folder, 'pipeline-access.yaml', /.*securityReviewer\n/g, '');
     expect(await warnings()).not.toContain('securityReviewer');
     await apply(cloud, 'bootstrap.yaml --prune');
