@@ -40,10 +40,12 @@ const STEPS: Steps = {
 
 /**
  * The inputs that take any text besides a name and a description, by kind. `plant` fills them, except for a record
- * set's data, which DNS tells to whoever asks.
+ * set's data, which DNS tells to whoever asks, and an issuer and a subject, which nobody can edit.
  */
 const FREE_TEXTS = {
   'dns.record_set': 'data',
+  'iam.federated_credential': 'external_subject_id',
+  'iam.federation': 'issuer jwks_url audiences',
   'loadbalancer.network_balancer': 'target_groups.health_check_path',
   'postgresql.cluster': 'postgresql_config',
   'serverless.api_gateway': 'variables',
@@ -83,6 +85,7 @@ const HEADERS = {
 /** By the words of `yc`: values for dotted paths of a stored resource. */
 const BY_HAND: Readonly<Record<string, Readonly<Record<string, Json>>>> = {
   'dns zone': { 'parts.records.2.description': inUrl('record'), 'parts.records.3.description': inUrl('record') },
+  'iam workload-identity oidc federation': { 'row.jwks_url': inUrl('keys'), 'row.audiences': [inUrl('audience')] },
   'load-balancer network-load-balancer': {
     'row.attached_target_groups.0.health_checks.0.http_options': { port: '80', path: inPath('check') },
   },

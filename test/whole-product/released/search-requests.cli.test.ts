@@ -54,7 +54,10 @@ test('a search of Yandex Cloud runs few more commands than in 0.11.0', async () 
     return cloud.commands.length;
   };
   expect(await sentBy(SEARCH)).toBeLessThanOrEqual(67 + FURTHER_COMMANDS);
-  // With an empty log, each of the stack's resources is a finding.
+  // With an empty log, each of the stack's resources is a finding, and each of their kinds is listed again.
+  const federations = 1;
   cloud.writeText('none.jsonl', '');
-  expect(await sentBy(`${SEARCH} --eventlog none.jsonl --from ${FOLDER}`)).toBeLessThanOrEqual(107 + FURTHER_COMMANDS);
+  expect(await sentBy(`${SEARCH} --eventlog none.jsonl --from ${FOLDER}`)).toBeLessThanOrEqual(
+    107 + federations + FURTHER_COMMANDS,
+  );
 });

@@ -127,5 +127,5 @@ test("a delete without a response is not repeated unasked, since the account's o
   cloud.fake.addFaults({ match: `${CREDENTIAL} delete`, nth: 1, action: { kind: 'exit', when: 'before' } });
   await expect(cloud.applied('--prune')).rejects.toThrow();
   const { stdout } = await cloud.run(['plan', 'playbook.yaml', '--prune', '--format', 'json']);
-  expect(stdout).toContain('whether its delete never arrived');
+  expect(stdout).toContain('a read does not show whether the request succeeded');
 });

@@ -82,6 +82,7 @@ const EDITS: Readonly<Record<string, readonly object[]>> = {
   routes: [{ static_routes: [] }],
   group: [{ rules: rules(80) }],
   address: PROTECTION,
+  github: [{ jwks_url: 'https://ci.example.com/keys', audiences: ['a,b'], disabled: true }, { disabled: false }],
   boot: [{ size_gib: 30 }],
   machine: each({
     ...{ memory_gib: 8, cores: 4, core_fraction: 50, platform_id: 'standard-v2', preemptible: false, ...ROBOT },

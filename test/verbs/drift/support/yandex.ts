@@ -147,11 +147,6 @@ const CHANGES: Readonly<Record<string, Readonly<Record<string, Change>>>> = {
       { queue_id: 'yrn:yc:ymq:ru-central1:b1g:a', service_account_id: ID },
     ],
   },
-  federation: {
-    jwks_url: ['jwks_url', 'https://other.example.com/jwks'],
-    audiences: ['audiences', ['other']],
-    disabled: ['enabled', false],
-  },
   logging_group: {
     retention_period_hours: ['retention_period', '3600s'],
     data_stream: ['data_stream', '/ru-central1/b1gbyhand/etnbyhand/logs'],
