@@ -23,7 +23,7 @@ import { stateText } from '../../support/yandex-services/terraform.ts';
 const GUIDE = readFileSync(join(ROOT, 'docs/ci.md'), 'utf8').replace(/^.*### On Yandex Cloud/s, '');
 const HOME = onPage(/--folder-id (\w+)/);
 const NIGHT = { name: 'schedule' } as const;
-const INCOMPLETE = /warning[[:]|Not checked|UNCHECKED/i;
+const INCOMPLETE = /warning[[:]|could not|UNCHECKED/i;
 
 function onPage(pattern: RegExp): string {
   const found = pattern.exec(GUIDE)?.[1];
