@@ -112,7 +112,7 @@ test("init's playbook gets its comments, both applies and a quiet night, without
   expect(yandex.tokens.length).toBeGreaterThan(20);
   expect(yandex.tokens.filter((token) => left.includes(token))).toEqual([]);
   await asPerson('plan --env dev --detailed-exitcode');
-  await asPerson('drift bootstrap.yaml --grants');
+  await asPerson('drift bootstrap.yaml --stack bootstrap --grants');
 });
 
 test("no job can sign in as another job's account", async () => {
