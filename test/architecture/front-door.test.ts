@@ -26,7 +26,7 @@ const SURFACE = [
   'workspace/configuration.ts',
   'workspace/selected-stack-names.ts',
   'workspace/workspace.ts',
-  // The providers' offline knowledge, for `explain`, `schema`, `completion` and the pictures.
+  // The providers' offline knowledge, for `explain`, `schema`, `completion`, `init` and the pictures.
   'wiring/catalogues.ts',
   // Google's descriptions of fields, for `--docs`.
   'wiring/field-descriptions.ts',

@@ -137,3 +137,8 @@ export async function googleNames() {
 /** Another tool's log may name a provider that infra does not know. */
 export const priceCatalogues: PriceCatalogues = async (provider) =>
   isCloudName(provider) ? await CLOUDS[provider].prices() : null;
+
+/** A cloud's part of the pipeline that `init` writes. */
+export function pipelineParts(cloud: CloudName): Pick<CloudDefinition, 'pipelineAccess' | 'pipelineJobs'> {
+  return CLOUDS[cloud];
+}

@@ -3,7 +3,7 @@ import { type CloudName, VOCABULARIES } from '../../../core/cloud-names.ts';
 import { advice, finished } from '../../../core/command-hints.ts';
 import { failure } from '../../../core/diagnostics.ts';
 import { FLAGS, type Flags, flagWords } from '../../../library/flags.ts';
-import { CLOUDS } from '../../../library/wiring/registry.ts';
+import { pipelineParts } from '../../../library/wiring/catalogues.ts';
 
 export interface Question {
   /** Answers go into YAML, shell lines and IAM conditions, so no pattern admits a quote, a space or `$`. */
@@ -179,7 +179,7 @@ export async function collectAnswers(flags: Flags, cloud: CloudName, ask: Ask): 
 }
 
 function addPipelineHint(cloud: CloudName): string {
-  return CLOUDS[cloud].pipelineJobs.refusals.gitlab ? 'add --ci github' : 'add --ci github or --ci gitlab';
+  return pipelineParts(cloud).pipelineJobs.refusals.gitlab ? 'add --ci github' : 'add --ci github or --ci gitlab';
 }
 
 function checkFlag(flags: Flags, key: Key, question: Question, cloud: CloudName): void {

@@ -5,7 +5,7 @@ import { CLOUD_NAMES, type CloudName, VOCABULARIES } from '../../../core/cloud-n
 import { advice, finished } from '../../../core/command-hints.ts';
 import { failure } from '../../../core/diagnostics.ts';
 import type { Flags } from '../../../library/flags.ts';
-import { CLOUDS } from '../../../library/wiring/registry.ts';
+import { pipelineParts } from '../../../library/wiring/catalogues.ts';
 import { writtenBootstrap } from './bootstrap-name.ts';
 
 /** A playbook may not load yet, so its text decides. */
@@ -38,7 +38,7 @@ export function chooseCloud({ provider, folderId, project }: Flags, playbooks: P
 /** The value of `--ci`; null if a terminal may be asked. Throws DiagnosticError for a pipeline that could not work. */
 export function choosePipeline({ ci, previews }: Flags, cloud: CloudName, playbooks: PlaybookByCloud): string | null {
   const { title } = VOCABULARIES[cloud];
-  const { refusals } = CLOUDS[cloud].pipelineJobs;
+  const { refusals } = pipelineParts(cloud).pipelineJobs;
   if (ci === 'gitlab' && refusals.gitlab)
     throw failure(
       'USAGE',

@@ -5,7 +5,7 @@ import type { CloudName } from '../../../core/cloud-names.ts';
 import { advice, finished, type Hint, joinHints } from '../../../core/command-hints.ts';
 import { failure } from '../../../core/diagnostics.ts';
 import { generatedName } from '../../../core/steps/generated-names.ts';
-import { CLOUDS } from '../../../library/wiring/registry.ts';
+import { pipelineParts } from '../../../library/wiring/catalogues.ts';
 import { CONFIG_NAME, parseProjectConfig } from '../../../playbook/config/project.ts';
 import { entryOfStack, pipelineStacks, type StackSettings } from '../../../playbook/config/stacks.ts';
 import { shellQuote } from '../../../views/shell.ts';
@@ -105,7 +105,7 @@ function withoutPipeline({ cloud, answers }: Request, playbooks: readonly string
   const check = advice`Check your login: ${finished(SCAFFOLDS[cloud].doctor(answers))}`;
   return {
     templates: {},
-    values: { logUrl: CLOUDS[cloud].pipelineJobs.logUrl('BUCKET') },
+    values: { logUrl: pipelineParts(cloud).pipelineJobs.logUrl('BUCKET') },
     configEdits: [],
     nextSteps: [tryOut(playbooks), check],
   };
@@ -122,7 +122,7 @@ async function withPipeline(request: Request, playbooks: readonly string[]): Pro
   const applying = applyJobs(matrix, typedPlaybooks, answers.repositoryId);
   const approvals = [...new Set(applying.map(({ applier }) => applier.forgeEnvironment))];
   const { templates, homeOf, bootstrapSteps, handover } = SCAFFOLDS[cloud];
-  const { pipelineJobs } = CLOUDS[cloud];
+  const { pipelineJobs } = pipelineParts(cloud);
   const names = {
     home: homeOf(answers),
     repositoryId: answers.repositoryId,
