@@ -20,6 +20,7 @@ test("the files are formatted, have nothing of Google, and their subject is no r
   const { cwd, result, read } = await initialised();
   expect(result.placeholders).toEqual(['--folder-id', '--repository-id', '--subject']);
   expect(result).not.toHaveProperty('warnings');
+  expect(result.next_steps.join()).toMatch(/only deployment branch.*infra apply.*issue-ephemeral.*log copy/);
   for (const path of result.written.filter((one: string) => /\.ya?ml$/.test(one)))
     expect(read(path)).not.toMatch(/__[a-zA-Z]+__|google|gs:\/\/|INFRA_POOL|assertion/i);
   expect(read('bootstrap.yaml')).toMatch(/^ {2}subject: [a-z-]+$/m);
