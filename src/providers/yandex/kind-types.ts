@@ -432,10 +432,7 @@ export interface ChildTraits {
   readonly listedIn?: string;
   /** Without a deletion protection of its own, it has its parent's. */
   readonly inheritsProtection?: true;
-  /**
-   * It lets a workload outside the cloud act as its parent. That holds none of the parent's roles, which must stay
-   * revocable, but blocks the delete of its other dependencies.
-   */
+  /** It lets an outside workload act as its parent. So it uses the parent, and blocks its other dependencies' delete. */
   readonly isSignIn?: true;
   /** The parent says which of these children is the current one. */
   readonly hasCurrent?: true;

@@ -11,7 +11,9 @@ import type { JobRequest } from './job-flags.ts';
 /** A cloud that can't be asked for a permission only denies the read, which blocks the step. */
 export async function missingReads(job: JobRequest, plan: JsonObject): Promise<Diagnostic | null> {
   const lead = "The apply would refuse this plan, because the job can't read all of its resources.";
-  const blocked = listAt(plan, 'steps').filter((step) => objectOf(step)['change'] === 'blocked');
+  const blocked = listAt(plan, 'steps')
+    .map(objectOf)
+    .filter(({ change }) => change === 'blocked');
   return (
     (await remedyFor(job, plan, 'READ_PERMISSION_MISSING', lead)) ??
     (await remedyFor(job, { steps: blocked }, 'PERMISSION_DENIED', lead))

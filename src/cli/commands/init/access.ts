@@ -3,6 +3,7 @@ import { lstat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isCollection, parseDocument, Scalar, visit, YAMLMap, YAMLSeq } from 'yaml';
 import * as z from 'zod/mini';
+import { CLOUD_NAMES } from '../../../core/cloud-names.ts';
 import { failure, messageOf, throwErrors } from '../../../core/diagnostics.ts';
 import {
   type AccessEntry,
@@ -15,7 +16,7 @@ import {
 import { SILENT_LISTENER } from '../../../library/caller.ts';
 import { callMethod } from '../../../library/methods.ts';
 import { replaceFile } from '../../../library/system/output-files.ts';
-import { CLOUDS } from '../../../library/wiring/registry.ts';
+import { pipelineParts } from '../../../library/wiring/catalogues.ts';
 import { configuredPaths, readConfiguration } from '../../../library/workspace/configuration.ts';
 import { ACCESS_FILE, entriesIn, readAccessFile, valuesIn } from '../../../playbook/config/pipeline-access.ts';
 import { entryOfStack, pipelineStacks } from '../../../playbook/config/stacks.ts';
@@ -86,7 +87,7 @@ function newFile({ lists }: PipelineAccess): string {
 
 /** The bootstrap's cloud, and the id of the pipeline's own project or folder. */
 function homeOf(file: string, text: string) {
-  const clouds = Object.values(CLOUDS).flatMap(({ pipelineAccess }) => pipelineAccess ?? []);
+  const clouds = CLOUD_NAMES.flatMap((name) => pipelineParts(name).pipelineAccess ?? []);
   const id = z.optional(z.string().check(z.regex(/^[a-z][a-z\d.:-]+$/, "a project's or a folder's id")));
   for (const cloud of clouds) {
     const home = valuesIn(file, text, z.object({ workload: z.object({ [cloud.homeKey]: id }) }))?.workload[

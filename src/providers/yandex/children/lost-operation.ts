@@ -52,7 +52,7 @@ export async function findLostOperation(
   const { apiName, isWrittenBy, keyOf } = definition.child;
   const isNewGrant = definition.isGrant === true && change === 'create';
   const isTraceable = apiName !== undefined || isNewGrant || (change === 'delete' && keyOf !== undefined);
-  const place = isTraceable && isWrittenBy !== undefined ? placeOf(definition, fact) : null;
+  const place = isTraceable ? placeOf(definition, fact) : null;
   const listed = place && (await readOperations(yc, place.parent));
   if (place === null || listed === null) return null;
   const onChild = listed.filter(({ metadata = {} }) => isWrittenBy?.(metadata, place.key));
