@@ -148,10 +148,10 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   STATES_DENIED: 'Ask for roles/storage.objectViewer on the bucket, or pipe `terraform state pull` into `--from-terraform -`.',
   STATES_UNAVAILABLE: 'Check the URL against the `backend` block, or pipe `terraform state pull` into `--from-terraform -`.',
   AUTHORS_UNREAD: 'Ask for `roles/logging.viewer` (on Yandex: `auditor`), or leave `--who` out.',
-  GRANTS_UNCHECKED: 'Ask for `roles/iam.securityReviewer` (on Yandex: `auditor`), and run the command again.',
-  DANGERS_UNCHECKED: 'Ask for `roles/iam.securityReviewer` (on Yandex: `auditor`), and run the command again.',
+  GRANTS_UNCHECKED: 'Ask for `roles/iam.securityReviewer` (on Yandex: `auditor`), and run the command again. For a pipeline, run `infra init --access` instead.',
+  DANGERS_UNCHECKED: 'Ask for `roles/iam.securityReviewer` (on Yandex: `auditor`), and run the command again. For a pipeline, run `infra init --access` instead.',
   ORPHAN_USERS_UNCHECKED:
-    'Ask for `roles/viewer` and `roles/iam.securityReviewer` (on Yandex: `viewer`), and run the command again.',
+    'Ask for `roles/viewer` and `roles/iam.securityReviewer` (on Yandex: `auditor`, and the viewer role of the refused service), and run the command again. For a pipeline, run `infra init --access` instead.',
   METADATA_UNCHECKED: 'Ask for `compute.viewer` on the folder, and run the command again.',
   SCOPE_MISMATCH: 'Check the folder or project of the step, the credential and the `yc` profile.',
   UNAVAILABLE: "Check your network, your proxy and the cloud's status page, and run the command again.",
