@@ -132,6 +132,6 @@ test('a plan job whose read is denied says how to get the access', async () => {
   const ofForge = Object.entries(job.env).filter(([name]) => !name.startsWith('INFRA_'));
   const env = { ...Object.fromEntries(ofForge), ...cloud.env() };
   const ended = await infraInside(argumentsOf(job), { cwd: cloud.folder, env });
-  expectExit(ended, 4);
-  expect(flat(ended.stderr)).toMatch(/can't read all of its resources.*infra init --access/);
+  expectExit(ended, 5);
+  expect(flat(ended.stderr)).toMatch(/lacks access.*infra init --access/);
 });

@@ -8,16 +8,19 @@ import { escapeText } from '../../../views/text.ts';
 import { readsAccessFile, writtenBootstrap } from '../init/bootstrap-name.ts';
 import type { JobRequest } from './job-flags.ts';
 
-/** A cloud that can't be asked for a permission only denies the read, which blocks the step. */
-export async function missingReads(job: JobRequest, plan: JsonObject): Promise<Diagnostic | null> {
-  const lead = "The apply would refuse this plan, because the job can't read all of its resources.";
+const CANNOT_READ = "The apply would refuse this plan, because the job can't read all of its resources.";
+
+export function missingReads(job: JobRequest, plan: JsonObject): Promise<Diagnostic | null> {
+  return remedyFor(job, plan, 'READ_PERMISSION_MISSING', CANNOT_READ);
+}
+
+/** A cloud that can't be asked for a permission only denies the read. That blocks the step, which fails the job. */
+export async function deniedReads(job: JobRequest, plan: JsonObject): Promise<string | null> {
   const blocked = listAt(plan, 'steps')
     .map(objectOf)
     .filter(({ change }) => change === 'blocked');
-  return (
-    (await remedyFor(job, plan, 'READ_PERMISSION_MISSING', lead)) ??
-    (await remedyFor(job, { steps: blocked }, 'PERMISSION_DENIED', lead))
-  );
+  const denied = await remedyFor(job, { steps: blocked }, 'PERMISSION_DENIED', CANNOT_READ);
+  return denied && commentOn(denied);
 }
 
 /** Throws DiagnosticError if the preflight has stopped the apply. After a denied write, the apply's exit code stays. */

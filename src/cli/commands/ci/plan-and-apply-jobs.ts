@@ -13,7 +13,7 @@ import { earlierChange } from './earlier-jobs.ts';
 import { checkingEnvironments } from './guarded-environments.ts';
 import { clockOf, type Job, type JobRequest } from './job-flags.ts';
 import { requireStacksInMatrix } from './matrix.ts';
-import { commentOn, explainMissingWrites, missingReads, uncheckedDeletes } from './missing-access.ts';
+import { commentOn, deniedReads, explainMissingWrites, missingReads, uncheckedDeletes } from './missing-access.ts';
 import { drift, orphans } from './nightly.ts';
 import { applyPreview, destroyPreview } from './previews.ts';
 import { failedText, isComplete, runVerb, type VerbResult } from './run-verb.ts';
@@ -63,7 +63,8 @@ async function plan(job: Job, notices: readonly string[] = []): Promise<ExitCode
   const { code, markdown, digest } = result;
   const earlier = await earlierChange(job, result);
   const lacking = await missingReads(job, result.json);
-  const warnings = [earlier?.warning, uncheckedDeletes(result.json)].filter((one) => one != null);
+  const denied = lacking === null ? await deniedReads(job, result.json) : null;
+  const warnings = [denied, earlier?.warning, uncheckedDeletes(result.json)].filter((one) => one != null);
   const shown = {
     markdown: [...notices, ...(lacking === null ? [] : [commentOn(lacking)]), ...warnings, markdown].join('\n\n'),
     digest: isComplete(code) ? digest : null,
