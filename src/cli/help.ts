@@ -1,10 +1,16 @@
+import { join } from 'node:path';
 import type { Command } from 'commander';
+import { packageRoot } from '../library/system/package-root.ts';
 import { commandLines, fitted } from '../views/human/wrap-lines.ts';
 import { hanging, pad, wrap } from '../views/text.ts';
 import { type Host, styleOf } from './host/host.ts';
 
 /** Where less room is left beside the terms, each description goes below its term. */
 const NARROWEST_DESCRIPTION = 36;
+
+export function manualText(): string {
+  return `Manual:\n  ${join(packageRoot(), 'docs', 'README.md')}`;
+}
 
 /** Makes the help of the program, and of the commands added after this call, fit the window. */
 export function fitHelp(program: Command, host: Host): void {

@@ -72,6 +72,7 @@ export async function runCli(given: readonly string[], host: Host, watch?: Watch
     help?.fitHelp(program, host);
     const fold = (example: string) => help?.foldExample(example, host) ?? example;
     program.addHelpText('after', examplesText(EXAMPLES, fold));
+    if (help !== null) program.addHelpText('after', help.manualText);
     // Only the help and the suggestions for a mistyped command need the other commands.
     const offered = verb === undefined || asksForHelp ? VERBS : VERBS.filter(([name]) => name === verb);
     for (const [name, summary, load] of offered) {

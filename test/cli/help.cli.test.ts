@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { FLAG_GROUPS } from '../../src/cli/flag-groups.ts';
 import { FLAGS } from '../../src/library/flags.ts';
@@ -24,4 +25,9 @@ test('infra alone lists the verbs, and fails', async () => {
   const { code, stdout, stderr } = await runInfra([]);
   expect([code, stdout]).toEqual([3, '']);
   expect(stderr).toMatch(/^Make a change:\n {2}plan +show what apply would do/m);
+});
+
+test('the help ends with the path of the manual', async () => {
+  const [, path = ''] = /\nManual:\n {2}(.+)\n$/.exec((await runInfra(['--help'])).stdout) ?? [];
+  expect(readFileSync(path, 'utf8')).toMatch(/^# The manual\n/);
 });
