@@ -40,7 +40,24 @@ test.each(Object.entries(GUARDS))('the text of the guard %s stands once in its f
   expect(readFileSync(join(ROOT, file), 'utf8').split(text)).toHaveLength(2);
 });
 
-test('the safety page names each exception of the oracle in bold', () => {
-  const page = readFileSync(join(ROOT, 'docs/safety.md'), 'utf8').toLowerCase();
-  expect(Object.keys(EXCEPTIONS).filter((name) => !page.includes(`**${name}**`))).toEqual([]);
+const LIMIT_OF: Readonly<Record<keyof typeof EXCEPTIONS, string>> = {
+  'an edit just before the write': 'A read and a write are two requests.',
+  'an edit during a create': 'A read and a write are two requests.',
+  'an edit of a hidden value': "A secret that is kept nowhere can't be compared.",
+  'a recreated resource without a uid': 'The cloud does not say who made a resource.',
+  'a resource that somebody else made after a create without a response': 'The cloud does not say who made a resource.',
+  'one made during the create': 'The cloud does not say who made a resource.',
+  'a resource that differs from its step': 'The cloud does not say who made a resource.',
+  'a create that gets no response and fails later': 'Requests land late, and reads lag.',
+  'a create that lands after its repeat': 'Requests land late, and reads lag.',
+  'a read that lags behind an interrupted delete': 'Requests land late, and reads lag.',
+  'a delete that succeeds without effect': 'The cloud does not say who made a resource.',
+  'a take-over that a crash cuts in two': 'A take-over that a crash cuts in two',
+  'a container that is recreated during an apply': 'The cloud does not say who made a resource.',
+};
+
+test('each exception of the oracle is a case of a limit or fault that the safety page names in bold', () => {
+  const page = readFileSync(join(ROOT, 'docs/safety.md'), 'utf8');
+  expect(Object.keys(LIMIT_OF)).toEqual(Object.keys(EXCEPTIONS));
+  expect(Object.values(LIMIT_OF).filter((limit) => !page.includes(`**${limit}**`))).toEqual([]);
 });

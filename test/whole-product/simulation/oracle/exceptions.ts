@@ -1,6 +1,6 @@
 /**
- * Where a rule does not hold, and why. Each line is where the oracle lets a breach pass, and `docs/safety.md` names each
- * in bold.
+ * Where a rule does not hold, and why. Each line is where the oracle lets a breach pass, and `docs/safety.md` names its
+ * limit in bold.
  */
 export const EXCEPTIONS = {
   'an edit just before the write': 'Without an etag, the cloud cannot refuse a write that follows an edit closely.',

@@ -5,7 +5,7 @@ import { lastId, relativeName } from '../../tables/names.ts';
 import { sameQuantity } from '../model/common-rules.ts';
 import type { MergeInput } from './field-node.ts';
 
-// Tells whether a returned string is a normalised value of the sent one. docs/reference/editing.md lists the forms.
+// Tells whether a returned string is a normalised value of the sent one. docs/reference/editing.md has examples.
 
 type Pair = Spelling & Pick<MergeInput, 'numberOf'>;
 

@@ -7,7 +7,7 @@ import type { Field } from '../model/field.ts';
 import { documentOf, formOf, isSameAddress } from './equivalent-strings.ts';
 import type { Finding, MergeInput } from './field-node.ts';
 
-// The normalised values that count as equal in every kind. docs/reference/editing.md lists them.
+// The normalised values that count as equal in every kind. docs/reference/editing.md has examples.
 
 const GUARD = /(^|\.)(etag|fingerprint|labelFingerprint)$/;
 const LABEL = /(^|\.)labels\./;
