@@ -11,6 +11,9 @@ export { ITEM_TESTS } from './src/playbook/template/list-filters.ts';
 export { parseExpression } from './src/playbook/template/parser.ts';
 `;
 
+/** An editor shows each description alone, so each says what NoETL is. The page need not repeat that. */
+const NOETL_PLAYBOOKS = /(?<=for )playbooks (written for|of) the workflow tool NoETL/;
+
 const EXPRESSIONS = [
   ['literals, `.` and `[]`', "{'a': [true, none, 1.5]}.a[-1]"],
   ['`+ - * / // %` on numbers', '7 // 2 + 1'],
@@ -54,13 +57,14 @@ export function playbookPage(code, page) {
 }
 
 function keysText(keys) {
-  const rows = Object.entries(keys).map(([name, key]) => [codeSpan(name), key?.description ?? null]);
+  const rows = Object.entries(keys).map(([name, key]) => [
+    codeSpan(name),
+    key?.description?.replace(NOETL_PLAYBOOKS, 'NoETL') ?? null,
+  ]);
   const used = rows.filter(([, description]) => description !== null);
   const ignored = rows.filter(([, description]) => description === null).map(([key]) => key);
   const note =
-    ignored.length === 0
-      ? ''
-      : `\n\nThese keys have no effect. They are accepted so that playbooks written for the workflow tool NoETL still load: ${ignored.join(', ')}.`;
+    ignored.length === 0 ? '' : `\n\nThese keys of NoETL are accepted, and have no effect: ${ignored.join(', ')}.`;
   return table(['key', 'meaning'], used) + note;
 }
 

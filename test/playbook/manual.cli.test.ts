@@ -5,8 +5,10 @@ import { planSchema } from '../support/cloud/contract.ts';
 import { runInfra } from '../support/program/cli-host.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
-const pageOf = (name: string) => readFileSync(new URL(`../../docs/reference/${name}`, import.meta.url), 'utf8');
-const PAGE = pageOf('playbook.md');
+const SECTIONS = readFileSync(new URL('../../docs/reference/playbook.md', import.meta.url), 'utf8').split(/^## /m);
+/** This section has a playbook of its own. */
+const SHORT_NAMES = SECTIONS.find((section) => section.startsWith('Short names')) ?? '';
+const PAGE = SECTIONS.filter((section) => section !== SHORT_NAMES).join('');
 
 /** A block that starts with a file name is that file. Steps continue org.yaml's workflow; other keys go to its root. */
 function filesOfPage(): ReadonlyMap<string, string> {
@@ -44,15 +46,14 @@ test('the examples of docs/reference/playbook.md plan with the addresses that th
   await run('plan', 'org.yaml', '--emulator', '--detailed-exitcode');
 });
 
-test('the examples of docs/reference/short-form.md plan the full names in their comments', async () => {
-  const page = pageOf('short-form.md');
-  const [playbook, ...steps] = [...page.matchAll(/```yaml\n(.*?)```/gs)].map(([, block = '']) => block);
+test('the example of short names plans the full names in its comments', async () => {
+  const [, playbook = ''] = /```yaml\n(.*?)```/s.exec(SHORT_NAMES) ?? [];
   const cwd = temporaryFolder();
-  writeFileSync(join(cwd, 'shop.yaml'), playbook + steps.join('').replace(/^(?=.)/gm, '  '));
+  writeFileSync(join(cwd, 'shop.yaml'), playbook);
   const { code, stdout } = await runInfra(['plan', 'shop.yaml', '--emulator', '--format', 'json'], { cwd, home: cwd });
   expect(code, stdout).toBe(0);
   const planned = planSchema.parse(JSON.parse(stdout)).steps.map(({ address, urn }) => [address, urn?.split(':')[3]]);
-  const named = [...page.matchAll(/- step: (\w+) # (.*)/g)].map(([, address, name]) => [address, name]);
+  const named = [...SHORT_NAMES.matchAll(/- step: (\w+) # (.*)/g)].map(([, address, name]) => [address, name]);
   expect(named).not.toEqual([]);
   expect(planned).toEqual(expect.arrayContaining(named));
 });

@@ -68,9 +68,7 @@ it("compiles the guide's example, which prints what the guide says and nothing e
 });
 
 it('passes the tests of the guide on testing a module', () => {
-  const guide = ['modules.md', 'testing-modules.md']
-    .map((page) => readFileSync(join(ROOT, 'docs/guides', page), 'utf8'))
-    .join('');
+  const guide = readFileSync(join(ROOT, 'docs/guides/modules.md'), 'utf8');
   mkdirSync(join(project, 'modules'));
   for (const [, name = '', text = ''] of guide.matchAll(/^```\w+\n(?:#|\/\/) (\S+)\n(.*?)^```/gms))
     writeFileSync(join(project, name), text);

@@ -1,4 +1,4 @@
-// The value that a policy reads in a field that has none. docs/reference/policies.md has the same table.
+// The value that a policy reads in a field that has none.
 
 import {
   CLOUD_DECIDES,
