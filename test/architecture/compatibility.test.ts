@@ -42,7 +42,7 @@ test('each test that test/whole-product/compatibility/README.md names exists', (
 
 test('test/whole-product/compatibility/README.md and the manual name the same differences', () => {
   const listed = [
-    ...rowsUnder('docs/reference/noetl.md', 'What differs'),
+    ...rowsUnder('docs/guides/noetl.md', 'What differs'),
     ...rowsUnder('docs/reference/yandex.md', 'Coming from F-Layer'),
   ];
   expect(listed).not.toEqual([]);

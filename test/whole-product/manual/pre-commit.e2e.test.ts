@@ -1,4 +1,4 @@
-// Installs the hook of docs/guides/pre-commit.md in a repository, and commits with git and the built program.
+// Installs the hook of docs/reference/command-line.md in a repository, and commits with git and the built program.
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
@@ -9,7 +9,8 @@ import { edit, succeed } from '../../support/ci/repository.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const read = (path: string) => readFileSync(join(packageRoot(), path), 'utf8');
-const blocks = [...read('docs/guides/pre-commit.md').matchAll(/```\w+\n(.*?)```/gs)].map(([, block]) => block);
+const [, SECTION = ''] = read('docs/reference/command-line.md').split('\n## Check before a commit');
+const blocks = [...SECTION.matchAll(/```\w+\n(.*?)```/gs)].map(([, block]) => block);
 const [CHECKS = '', HOOK = '', INSTALL = '', CONFIG = ''] = blocks;
 
 test('the hook stops an unformatted or invalid playbook, and lets a sound one pass', async () => {

@@ -127,7 +127,7 @@ it.each([
   ['google_storage_bucket_iam_member', 'kinds/google.iam.bindings'],
   ['variables', 'guides/environments'],
   ['workload identity', 'guides/workload-identity'],
-  ['pre-commit', 'guides/pre-commit'],
+  ['pre-commit', 'command-line.html#check-before-a-commit'],
   ['rollback', 'guides/rollback'],
   ['state list', 'commands/show'],
   ['auto-approve', 'command-line.html#applying-from-a-script'],
