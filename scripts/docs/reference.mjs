@@ -3,12 +3,11 @@
 import { stringify } from 'yaml';
 import { loadSource } from '../build/load-source.mjs';
 import { EXIT_MEANINGS } from './exit-meanings.mjs';
-import { current, fillParts, keepCurrent, quoted, table } from './generated-files.mjs';
-import { KIND_RULE_EXPORTS, kindRuleTables } from './kind-rules.mjs';
+import { current, keepCurrent, quoted, table } from './generated-files.mjs';
 import { PLAYBOOK_EXPORTS, playbookPage } from './playbook-page.mjs';
 
 const NOTICE = '<!-- Written by `npm run docs` from the code. Do not edit. -->';
-const ENTRY = `${PLAYBOOK_EXPORTS}${KIND_RULE_EXPORTS}
+const ENTRY = `${PLAYBOOK_EXPORTS}
 export { describeShipped, shippedModules } from './src/playbook/modules/describe.ts';
 export { CODES } from './src/core/diagnostics.ts';
 export { BLOCK_REASONS } from './src/core/codes/block-reasons.ts';
@@ -29,16 +28,12 @@ const USUAL_VERBS = { google: ['ensure', 'delete', 'describe', 'list'], yandex: 
 const NAMES_STEP = 'names the step of ';
 
 const code = await loadSource(ENTRY);
-const ruleTables = kindRuleTables(code);
-const withRuleTables = (path) => fillParts(current(path), (name) => ruleTables[name]);
 const pages = {
   'docs/reference/errors.md': errorsPage(code),
   'docs/reference/actions.md': actionsPage(code),
   'docs/reference/shipped-modules.md': shippedPage(code, current('docs/reference/shipped-modules.md')),
   'docs/reference/playbook.md': playbookPage(code, current('docs/reference/playbook.md')),
   'docs/reference/values.md': playbookPage(code, current('docs/reference/values.md')),
-  'docs/reference/workloads.md': withRuleTables('docs/reference/workloads.md'),
-  'docs/reference/yandex-rules.md': withRuleTables('docs/reference/yandex-rules.md'),
 };
 keepCurrent('docs', pages);
 
@@ -148,7 +143,7 @@ function googleText({ ACTIONS, CURATED, GENERIC_KINDS, showPattern }) {
   ]);
   return [
     '## Google',
-    '`infra` knows the kinds below [in depth](../concepts.md#how-well-a-kind-is-known). You declare [any other Google resource](any-resource.md) in the same way.',
+    '`infra` knows the kinds below [in depth](../concepts.md#how-well-a-kind-is-known). You declare [any other Google resource](google.md#declare-any-google-resource) in the same way.',
     'Write an action in full, as in `action: google.pubsub.topics.ensure`. If the step has `service: pubsub.googleapis.com`, `action: topics.ensure` is enough.',
     `Unless its section says otherwise, a kind's action ends in one of ${quoted(USUAL_VERBS.google)}.`,
     'Inputs in **bold** are required. `storage.buckets.{create,get}` stands for two IAM permissions.',

@@ -9,7 +9,7 @@ import { isUpdatable } from '../support/fields.ts';
 /** Nothing that runs depends on these. */
 const BOOKKEEPING = ['name', 'description', 'labels', 'deletion_protection'];
 
-/** The inputs that need no restart, roll-out or boot. docs/reference/yandex-rules.md has the delays of some. */
+/** The inputs that need no restart, roll-out or boot. docs/reference/yandex-services.md has the delays of some. */
 const AT_ONCE: Readonly<Record<string, string>> = {
   access_key: 'lockbox_id id_entry value_entry revision',
   address: '',
