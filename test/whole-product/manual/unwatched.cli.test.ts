@@ -8,7 +8,7 @@ import { runInfra } from '../../support/program/cli-host.ts';
 
 const ID = PROJECT.replace('projects/', '');
 const SECRET = `${PROJECT}/secrets/key`;
-const PAGE = readFileSync(new URL('../../../docs/reference/drift.md', import.meta.url), 'utf8');
+const PAGE = readFileSync(new URL('../../../docs/guides/drift.md', import.meta.url), 'utf8');
 const SECTION = PAGE.split("## What the nightly jobs don't see")[1] ?? '';
 const OWNED = [
   google('key', 'secretmanager.secrets.ensure', { name: SECRET, replication: { automatic: {} } }),
