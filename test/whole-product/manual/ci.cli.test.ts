@@ -14,7 +14,7 @@ import { infraInside } from '../../support/program/cli-host.ts';
 import { ROOT } from '../../support/program/cli-process.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
-const PAGES = ['docs/ci.md', 'docs/guides/pipeline-roles.md', 'docs/reference/pipelines.md'];
+const PAGES = ['docs/ci.md', 'docs/guides/pipeline-roles.md'];
 const MANUAL = PAGES.map((page) => readFileSync(join(ROOT, page), 'utf8')).join('\n');
 const SERVICE = readFileSync(join(ROOT, 'fixtures/playbooks/small-service/playbook.yaml'), 'utf8');
 const accountOf = (identity: string) => `infra-${identity}-4711@acme-ci.iam.gserviceaccount.com`;

@@ -151,7 +151,7 @@ test("one apply moves a group to its next release's template, and deletes the ol
 });
 
 test('the playbook beside the code plans its archive', async () => {
-  const guide = readFileSync(join(ROOT, 'docs/guides/code-and-files.md'), 'utf8');
+  const guide = readFileSync(join(ROOT, 'docs/guides/releasing.md'), 'utf8').replace(/^.*## Deploy code/s, '');
   const cwd = temporaryFolder();
   for (const folder of ['.git', 'infra', 'functions/hello']) mkdirSync(join(cwd, folder), { recursive: true });
   for (const [, name = '', text = ''] of guide.matchAll(/^```yaml\n# (\S+)\n(.*?)^```/gms))

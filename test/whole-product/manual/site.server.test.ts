@@ -128,7 +128,7 @@ it.each([
   ['variables', 'guides/environments'],
   ['workload identity', 'guides/workload-identity'],
   ['pre-commit', 'command-line.html#check-before-a-commit'],
-  ['rollback', 'guides/rollback'],
+  ['rollback', 'guides/releasing'],
   ['state list', 'commands/show'],
   ['auto-approve', 'command-line.html#applying-from-a-script'],
   ['default labels', 'guides/labels'],
