@@ -1,4 +1,4 @@
-# Hooks for https://pre-commit.com. They run the infra that is on your PATH: see docs/guides/pre-commit.md.
+# Hooks for https://pre-commit.com. They run the infra that is on your PATH: see docs/reference/command-line.md.
 - id: infra-fmt
   name: infra fmt --check
   entry: infra fmt --check

@@ -65,7 +65,7 @@ plan:
 
 apply:
   purpose: Carries out a plan that you have reviewed. It plans again first, and refuses if the changes are no longer those of your digest. At a terminal you can leave `--confirm` out; `apply` then shows the plan and asks.
-  see: "[applying from a script](../reference/command-line.md#applying-from-a-script-auto-approve), [rolling back a deploy](../guides/rollback.md)"
+  see: "[applying from a script](../reference/command-line.md#applying-from-a-script-auto-approve), [rolling back a deploy](../guides/releasing.md#roll-back-a-deploy)"
   exits:
     0: Every change was made, apart from [a few deletes that may wait](../reference/errors.md#exit-codes).
     2: A change was held back, or a stack needs a second plan.
@@ -164,7 +164,7 @@ history:
     Lists the runs that changed something, newest first: when, who, which stack, and which fields. It reads only the event log, so for changes that people made by hand, use [`infra drift --who`](drift.md).
 
     A run is `done` if the cloud carried out each of its requests. Otherwise it is `partly failed`, or its `outcome unknown`. The log does not record a step that never started, or whether a resource became ready later.
-  see: "[`infra why`](why.md) for one resource, [rolling back a deploy](../guides/rollback.md)"
+  see: "[`infra why`](why.md) for one resource, [rolling back a deploy](../guides/releasing.md#roll-back-a-deploy)"
   exits: { 0: "The runs are printed, or there are none.", 6: The log could not be read. }
   examples:
     - { title: See the latest changes, in: released, run: [history --limit 5 --emulator] }
@@ -175,7 +175,7 @@ history:
 
 drift:
   purpose: Finds changes that were made outside `infra`. It compares each owned resource with the values that you last applied, and changes nothing. With `--from-terraform`, it compares the cloud with Terraform's states instead.
-  see: "[handling drift](../guides/drift.md), [drift from Terraform's states](../reference/terraform-states.md#drift)"
+  see: "[handling drift](../guides/drift.md), [drift from Terraform's states](../guides/watching-terraform.md#what-is-compared)"
   exits: { 0: There is no drift., 2: "A resource differs, is missing, or could not be checked.", 4: null, 6: null }
   examples:
     - { title: Check a stack, run: [drift --stack prod --emulator] }
@@ -228,7 +228,7 @@ forget:
 
 why:
   purpose: Shows everything that the event log knows about one resource. Given a user, group or service account, it lists that member's roles and the steps that grant them.
-  see: "[`infra history`](history.md) for all resources, [groups](../reference/groups.md)"
+  see: "[`infra history`](history.md) for all resources, [groups](../reference/grants.md#groups)"
   exits: { 0: The answer is printed., 4: null, 6: null }
   examples:
     - { title: See the history of a resource, in: released, run: [why web --emulator] }
@@ -249,7 +249,7 @@ validate:
     Checks syntax, templates, inputs, references and policies, as a plan would before its first request. It needs no network, credentials, secrets or event log, and writes nothing, so it suits a pre-commit hook. Warnings don't fail it.
 
     Without a playbook, it checks every stack of `infra.yaml`. A stack whose name is a pattern, such as `pr-*`, is checked under the name `pr-1`. If it needs a variable that only your pipeline sets, the result names it as not checked. The folders that your playbooks upload must exist. Only [`infra plan`](plan.md) can tell whether the cloud allows a change.
-  see: "[checking before a commit](../guides/pre-commit.md), [`infra fmt`](fmt.md), [policies](../guides/policies.md)"
+  see: "[checking before a commit](../reference/command-line.md#check-before-a-commit-pre-commit-hook), [`infra fmt`](fmt.md), [policies](../guides/policies.md)"
   exits: { 0: The playbooks are valid. }
   examples:
     - { title: Check the repository, in: written, run: [validate] }

@@ -160,7 +160,7 @@ export function kindIndex(pages) {
   ]);
   return paragraphs(
     '# Kinds',
-    'These kinds are [known in depth](../concepts.md#how-well-a-kind-is-known), or have a step in this manual. For [any other resource](../reference/any-resource.md) of Google, `infra explain google.<service>` lists the kinds and their fields.',
+    'These kinds are [known in depth](../concepts.md#how-well-a-kind-is-known), or have a step in this manual. For [any other resource](../reference/google.md#declare-any-google-resource) of Google, `infra explain google.<service>` lists the kinds and their fields.',
     [['service', 'kinds'], ['---', '---'], ...rows].map(tableRow).join('\n'),
   );
 }

@@ -1,5 +1,5 @@
 // Writes Google's table of unit prices, and prints each price that vanished or moved far.
-// See docs/reference/prices.md.
+// See docs/reference/formats.md.
 import { existsSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';

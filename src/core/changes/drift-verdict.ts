@@ -1,4 +1,4 @@
-// Whether the change of an undeclared field is drift. docs/reference/drift.md has the same table.
+// Whether the change of an undeclared field is drift.
 import type { FIELD_VERDICTS } from '../documents/enums.ts';
 
 export type FieldVerdict = (typeof FIELD_VERDICTS)[number];

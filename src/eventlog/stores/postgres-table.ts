@@ -47,8 +47,7 @@ interface TableChoice {
   readonly warning: Diagnostic | null;
 }
 
-const SPLIT_HINT =
-  'add ?schema=NAME to the URL, the same for the whole team; see "PostgreSQL" in docs/reference/shared-log.md';
+const SPLIT_HINT = 'add ?schema=NAME to the URL, the same for the whole team; see "PostgreSQL" in docs/guides/teams.md';
 
 /** `named` is the URL's `schema`. Throws DiagnosticError if nothing says which of several tables is meant. */
 export function chooseTable(url: string, tables: readonly TableRow[], named: string | null): TableChoice {

@@ -26,7 +26,7 @@ const BACKOFF = { firstMs: 1000, longestMs: 30_000 };
 const SET_ACCOUNT = advice`apply the bootstrap, and set the repository's variable INFRA_ACCOUNTS to the result of ${finished('infra output bootstrap.yaml accounts')}`;
 const STORAGE_ROLES =
   "on the bucket's folder, the job's account needs storage.viewer to read, and storage.uploader to write";
-const REACHING_THE_LOG = advice`To reach a log in Object Storage yourself, as for \`log copy\` and \`recover\`, get a key with \`${onRealCloud('yc iam access-key issue-ephemeral --session-name infra')}\`. See docs/reference/shared-log.md#yandex-object-storage.`;
+const REACHING_THE_LOG = advice`To reach a log in Object Storage yourself, as for \`log copy\` and \`recover\`, get a key with \`${onRealCloud('yc iam access-key issue-ephemeral --session-name infra')}\`. See docs/guides/teams.md#yandex-object-storage.`;
 
 type Result = Answered<Buffer> | Unanswered;
 

@@ -1,4 +1,4 @@
-// Follows the short guides block by block, and then looks at what they have built.
+// Follows the short recipes block by block, and then looks at what they have built.
 import { execSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,8 +8,9 @@ import { environment, ROOT } from '../../support/program/cli-process.ts';
 import { expectQuoted, sideOf } from '../../support/program/quoted-output.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
-async function follow(guide: string) {
-  const page = readFileSync(join(ROOT, 'docs/guides', guide), 'utf8');
+async function follow(page: string, heading: string) {
+  const sections = readFileSync(join(ROOT, 'docs', page), 'utf8').split('\n## ');
+  const recipe = sections.find((section) => section.startsWith(`${heading}\n`)) ?? '';
   const cwd = temporaryFolder();
   const write = (name: string, text: string) => writeFileSync(join(cwd, name), text);
   write('.gitconfig', '[user]\nname = test\nemail = test@acme.example\n');
@@ -30,7 +31,7 @@ async function follow(guide: string) {
   }
 
   let printed = '';
-  for (const [, language, block = ''] of page.matchAll(/```(\w+)\n(.*?)```/gs)) {
+  for (const [, language, block = ''] of recipe.matchAll(/```(\w+)\n(.*?)```/gs)) {
     if (language === 'yaml') write(/^# (\S+)/.exec(block)?.[1] ?? '', block);
     if (language === 'json') write('terraform.json', block);
     if (language === 'diff') edit(sideOf(block, '+'), sideOf(block, '-'));
@@ -44,7 +45,7 @@ async function follow(guide: string) {
 }
 
 test('a reverted commit brings the old image back, and makes the service private', async () => {
-  const { show, printed } = await follow('rollback.md');
+  const { show, printed } = await follow('guides/releasing.md', 'Roll back a deploy');
   expect(printed).toContain('invokerIamDisabled');
   const service = await show('web');
   expect(service).toContain('apps/web:1');
@@ -52,7 +53,7 @@ test('a reverted commit brings the old image back, and makes the service private
 });
 
 test('default labels reach each resource that has labels, and the policy misses a removed one', async () => {
-  const { show, edit, type } = await follow('labels.md');
+  const { show, edit, type } = await follow('reference/playbook.md', 'Default labels');
   for (const step of ['orders', 'uploads', 'db']) expect(await show(step)).toContain('cost-center: retail');
   expect(await show('uploads')).toContain('data: personal');
   edit('team: shop, ', '');
@@ -60,14 +61,14 @@ test('default labels reach each resource that has labels, and the policy misses 
 });
 
 test('the pods may act as the account that reads the bucket', async () => {
-  const { type } = await follow('workload-identity.md');
+  const { type } = await follow('reference/workloads.md', 'Workload Identity on GKE');
   const rolesOf = (account: string) => type(`infra why serviceAccount:${account} --emulator`);
   expect(await rolesOf('acme-shop.svc.id.goog[shop/web]')).toContain('roles/iam.workloadIdentityUser');
   expect(await rolesOf('shop-web@acme-shop.iam.gserviceaccount.com')).toContain('roles/storage.objectViewer');
 });
 
 test("Terraform's output reaches the subscription, and its name reaches Helm as JSON", async () => {
-  const { show, printed } = await follow('other-tools.md');
+  const { show, printed } = await follow('guides/from-terraform.md', 'Use `infra` beside Terraform or Helm');
   expect(JSON.parse(printed)).toEqual({ pubsub: { subscription: 'projects/acme-shop/subscriptions/worker' } });
   expect(await show('worker')).toContain('projects/acme-shop/topics/orders');
 });

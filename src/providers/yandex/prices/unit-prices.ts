@@ -1,5 +1,5 @@
 // Yandex Cloud's prices for Russia, in roubles with VAT for an hour. They are kept by hand, from the services' pricing
-// pages in yandex-cloud/docs (CC BY 4.0). Their date is in catalogue.ts and in docs/reference/prices.md.
+// pages in yandex-cloud/docs (CC BY 4.0). Their date is in catalogue.ts and in docs/reference/formats.md.
 
 import type { PriceTable } from '../../../core/prices/catalogue.ts';
 
