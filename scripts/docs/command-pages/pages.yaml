@@ -187,7 +187,7 @@ drift:
 
 orphans:
   purpose: Lists the resources that a stack still owns, but that no playbook declares any more. It changes nothing. Delete them with [`infra plan --prune`](plan.md), or keep them with [`infra forget`](forget.md).
-  see: "[ownership](../reference/ownership.md), [handling drift](../guides/drift.md)"
+  see: "[ownership](../reference/ownership.md), [cleaning up a project](../guides/cleaning-up.md)"
   exits: { 0: Nothing was found., 2: Something was found., 4: null, 6: null }
   examples:
     - { title: Check a stack, run: [orphans --emulator] }
@@ -228,7 +228,7 @@ forget:
 
 why:
   purpose: Shows everything that the event log knows about one resource. Given a user, group or service account, it lists that member's roles and the steps that grant them.
-  see: "[`infra history`](history.md) for all resources, [groups](../reference/grants.md#groups)"
+  see: "[`infra history`](history.md) for all resources, [what a member may do](../reference/grants.md#what-a-member-may-do)"
   exits: { 0: The answer is printed., 4: null, 6: null }
   examples:
     - { title: See the history of a resource, in: released, run: [why web --emulator] }
