@@ -66,7 +66,7 @@ export function wayToKeep(run: Run, owned: Owned): Hint | null {
   const renamed = renamedStepOf(run, owned);
   if (renamed !== undefined)
     return `To rename it in place, add ${lineToKeep(renamed, owned)} to the step ${renamed.step.address}.`;
-  if (!hasStep(run.prepared, owned)) return null;
+  if (!hasStep(run.prepared, owned)) return wayBackFromNewStep(run, owned);
   const former = run.ownership.catalogueOf(owned.urn)?.labels ? 'folder and logical_id' : 'name and place';
   // Without the key, a short report can fold the elements of a loop.
   return sentence`Step ${withoutKeys(owned.step ?? '')} now means another resource. To keep ${mention(owned.urn)}, give the step its former ${former} again.`;
@@ -86,19 +86,33 @@ function hasStep(prepared: Prepared, { stack, playbook, step }: Owned): boolean 
   return authorsIn(prepared).has(`${stack} ${playbook}/${step}`);
 }
 
-const labelledSteps = onceWeakly(({ declared }: Prepared) =>
+const ensureSteps = onceWeakly(({ declared }: Prepared) =>
   groupBy(
-    [...declared.values()].filter(({ spec, catalogue }) => spec.kind === 'ensure' && catalogue.labels !== null),
+    [...declared.values()].filter(({ spec }) => spec.kind === 'ensure'),
     ({ stack, spec }) => `${stackName(stack)} ${spec.provider} ${spec.resourceType}`,
   ),
 );
 
-/** The only new step of its kind that `logical_id` would tie to `owned`, whose own step is gone. */
-function renamedStepOf({ prepared, ownership }: Run, owned: Owned): PreparedStep | undefined {
+/** The only new step of its kind, if the own step of `owned` is gone. */
+function newStepInPlaceOf({ prepared, ownership }: Run, owned: Owned): PreparedStep | undefined {
   if (hasStep(prepared, owned)) return undefined;
-  const alike = labelledSteps(prepared).get(`${owned.stack} ${owned.provider} ${owned.resourceType}`) ?? [];
+  const alike = ensureSteps(prepared).get(`${owned.stack} ${owned.provider} ${owned.resourceType}`) ?? [];
   const [only, ...others] = alike.filter(({ declaration }) => ownership.entryOf(declaration.urn ?? '') === null);
-  return only !== undefined && others.length === 0 && lineToKeep(only, owned) !== null ? only : undefined;
+  return others.length === 0 ? only : undefined;
+}
+
+/** That step, if `logical_id` would tie it to `owned`. */
+function renamedStepOf(run: Run, owned: Owned): PreparedStep | undefined {
+  const item = run.ownership.catalogueOf(owned.urn)?.labels ? newStepInPlaceOf(run, owned) : undefined;
+  return item !== undefined && lineToKeep(item, owned) !== null ? item : undefined;
+}
+
+/** A database or secret that can't be renamed may have got a new name together with its step. */
+function wayBackFromNewStep(run: Run, owned: Owned): Hint | null {
+  const item = run.ownership.hasTrait(owned, 'isDatabaseOrSecret') ? newStepInPlaceOf(run, owned) : undefined;
+  if (item?.declaration.urn == null) return null;
+  const former = item.catalogue.labels === null ? 'name' : 'name and logical_id';
+  return sentence`The new step ${item.step.address} starts empty. If it is meant for ${mention(owned.urn)}, give it the former ${former}.`;
 }
 
 /** The `logical_id:` line with which a step would rename `owned` in place. Null if no such line would. */

@@ -32,7 +32,7 @@ export async function planWithOffers(
   const eligible = new Set(kept.filter((one) => mayBeListed(context, deletion, one)));
   if (eligible.size === 0) return plan;
 
-  const blocked = planned.filter(({ change }) => change === 'blocked');
+  const blocked = planned.filter(({ kind, change }) => kind === 'ensure' && change === 'blocked');
   const withEntries = (listed: ReadonlySet<Candidate>) => {
     const candidates = deletion.candidates.map((one) => (listed.has(one) ? asListed(deletion, one, blocked) : one));
     return planDeletions({ ...deletion, candidates }, read);

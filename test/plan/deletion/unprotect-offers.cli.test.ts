@@ -160,6 +160,24 @@ describe('the unprotect block', () => {
     expect(await team.apply()).toContain('google:sqladmin:instances:projects/acme-dev/instances/main');
   });
 
+  it("frees a table that blocks its dataset's delete step", async () => {
+    const team = await onGoogle({
+      sales: google('bigquery.datasets', { name: 'sales', location: 'EU' }),
+      table: google('bigquery.datasets.tables', { name: 'projects/acme-dev/datasets/sales/tables/orders' }),
+    });
+    team.remove('sales', 'table');
+    team.edit('gone', { project: 'acme-dev', name: 'sales' }, { action: 'google.bigquery.datasets.delete' });
+    team.pasted = blockIn(await team.read());
+    expect(team.pasted).toContain('tables/orders');
+    expect(await team.apply()).toHaveLength(2);
+  });
+
+  it('comes second for a secret that may be renamed with its step', async () => {
+    const team = await onGoogle({ secret });
+    team.rename('secret', 'token', { name: 'token' });
+    expect(await team.follow()).toMatch(/hint: The new step token starts empty\..*former name.* To delete it, list/);
+  });
+
   it('lets a destroy finish', async () => {
     const team = await onGoogle({ ...WEB, secret });
     await team.follow('', 'destroy --stack dev');
