@@ -97,7 +97,7 @@ export const deriveAccess: DeriveAccess = (given, bootstrap) => {
     proposals: proposals
       .filter((one) => !includesGrant(grantsIn(entries), one))
       .map((one) => ({ ...one, mark: MARKS[one.role] })),
-    warnings: [...sharedFolders(writers), ...withSteps(warnings)],
+    warnings: [...sharedFolders(writers), ...withSteps([...warnings, ...sharedNames(given)])],
   };
 };
 
@@ -199,6 +199,22 @@ function sharedFolders(writers: readonly Writer[]): readonly string[] {
       ([place, own]) =>
         `${own.map(({ name }) => name).join(' and ')} share the folder ${place}, so the roles for one reach the other's resources. Give each environment its own.`,
     );
+}
+
+/** A job plans one environment and can't read another's folder, so only its apply would find that a name is taken. */
+function sharedNames(environments: readonly PipelineEnvironment[]): readonly Warning[] {
+  const named = environments
+    .flatMap(({ steps }) => steps)
+    .flatMap((step) => {
+      const { declaration, mayWrite } = step;
+      const [definition, name] = [kindOfStep(declaration), textAt(declaration.desired, 'name')];
+      if (!(definition?.nameScope && name && mayWrite) || declaration.action.kind === 'delete') return [];
+      const text = `The ${definition.noun} "${name}" is declared in several folders, but its name must be unique in ${definition.nameScope}. Put {{ infra.stack }} into the name.`;
+      return { step, text };
+    });
+  return [...groupBy(named, ({ text }) => text).values()]
+    .filter((same) => new Set(same.map(({ step }) => folderOfStep(step.declaration))).size > 1)
+    .flat();
 }
 
 function withSteps(warnings: readonly Warning[]): readonly string[] {

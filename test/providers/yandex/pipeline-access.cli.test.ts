@@ -124,6 +124,18 @@ test('two environments in one folder get a warning', async () => {
   expect(flat(await succeed('init --access', { cwd }))).toContain(`dev and prod share the folder ${FOLDER}`);
 });
 
+test("two environments with one service account's name get a warning", async () => {
+  const cwd = temporaryFolder();
+  await succeed(`init ${PIPELINE}`, { cwd });
+  edit(cwd, 'envs/dev.yaml', HOME, OTHER_FOLDER);
+  edit(cwd, 'envs/prod.yaml', HOME, FOLDER);
+  expect(await succeed('init --access', { cwd })).not.toContain('unique');
+  edit(cwd, 'playbook.yaml', 'worker-{{ infra.stack }}', 'worker');
+  expect(flat(await succeed('init --access', { cwd }))).toMatch(
+    /service account "worker".*unique in a cloud.*Steps: dev:account, prod:account/,
+  );
+});
+
 test('a plan job whose read is denied says how to get the access', async () => {
   const { cloud } = await openPipeline(NETWORK);
   cloud.fake.addFaults({ match: 'vpc network list', action: { kind: 'fail', failure: 'permission_denied' } });
