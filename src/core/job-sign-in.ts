@@ -1,5 +1,8 @@
 // A pipeline's keyless sign-in: the forge says who the job is, and a cloud trades that for access.
-import type { Hint } from './command-hints.ts';
+import { advice, type Hint, onRealCloud } from './command-hints.ts';
+
+/** For a person, who lacks a job's token for Yandex Object Storage. */
+export const REACHING_THE_LOG = advice`To reach the log, export AWS_PROFILE=infra AWS_REGION=ru-central1 AWS_ENDPOINT_URL_S3=https://storage.yandexcloud.net, and get a key that expires: ${onRealCloud('yc iam access-key issue-ephemeral --session-name infra --aws-profile infra')}`;
 
 /** A job of `infra ci`. Its methods throw DiagnosticError. */
 export interface JobIdentity {

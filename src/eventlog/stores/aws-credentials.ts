@@ -30,7 +30,9 @@ export async function awsCredentials(
     provider().catch(() => {
       // The library's message may quote a credential process's output.
       const detail = "AWS's credential chain gave no keys for the s3:// bucket: no variables, usable profile or role.";
-      throw failure('AUTHENTICATION', detail, 'set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_PROFILE');
+      const hint =
+        'set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_PROFILE; for a key to Yandex Object Storage, see docs/guides/teams.md';
+      throw failure('AUTHENTICATION', detail, hint);
     });
   // Signing in may take longer than a request to the store is allowed to.
   await keys();

@@ -1,9 +1,9 @@
 // Keyless sign-in: `infra ci` trades the job's ID token for a service account's IAM token. The provider never does.
 // That token lasts up to 12 hours, so it is not renewed.
 import { steadyBackoff } from '../../core/backoff.ts';
-import { advice, finished, onRealCloud } from '../../core/command-hints.ts';
+import { advice, finished } from '../../core/command-hints.ts';
 import { type DiagnosticError, failure } from '../../core/diagnostics.ts';
-import type { JobAccess } from '../../core/job-sign-in.ts';
+import { type JobAccess, REACHING_THE_LOG } from '../../core/job-sign-in.ts';
 import { type JsonObject, objectOf, textAt } from '../../core/values/value.ts';
 import type { Answered, Unanswered } from '../../http/client.ts';
 import type { JobSignInRequest } from '../job-sign-in.ts';
@@ -26,7 +26,7 @@ const BACKOFF = { firstMs: 1000, longestMs: 30_000 };
 const SET_ACCOUNT = advice`apply the bootstrap, and set the repository's variable INFRA_ACCOUNTS to the result of ${finished('infra output bootstrap.yaml accounts')}`;
 const STORAGE_ROLES =
   "on the bucket's folder, the job's account needs storage.viewer to read, and storage.uploader to write";
-const REACHING_THE_LOG = advice`To reach a log in Object Storage yourself, as for \`log copy\` and \`recover\`, get a key with \`${onRealCloud('yc iam access-key issue-ephemeral --session-name infra')}\`. See docs/guides/teams.md#yandex-object-storage.`;
+const AFTER_FAILURE = advice`\`log copy\` and \`recover\` need a key of your own (docs/guides/teams.md#yandex-object-storage). ${REACHING_THE_LOG}`;
 
 type Result = Answered<Buffer> | Unanswered;
 
@@ -48,7 +48,7 @@ export async function signInJob(request: JobSignInRequest): Promise<JobAccess> {
   return {
     env: {},
     tokens: { yc: token, s3: { token, origin: OBJECT_STORAGE, accessHint: STORAGE_ROLES } },
-    afterFailure: REACHING_THE_LOG,
+    afterFailure: AFTER_FAILURE,
   };
 }
 

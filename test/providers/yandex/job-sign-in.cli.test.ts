@@ -1,10 +1,12 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { sha256Hex } from '../../../src/core/values/value.ts';
 import { SUBJECT_PREFIX } from '../../support/ci/forge.ts';
 import { ended } from '../../support/ci/pull.ts';
 import { AUDIENCE, LOG, openYandexPull } from '../../support/ci/yandex-job.ts';
 import type { ExchangeFault } from '../../support/ci/yandex-services.ts';
-import { expectExit } from '../../support/program/cli-process.ts';
+import { expectExit, ROOT } from '../../support/program/cli-process.ts';
 
 const CLAIMS = `the subject "${SUBJECT_PREFIX}:environment:infra-plan", the audience "${AUDIENCE}"`;
 const EPHEMERAL = 'yc iam access-key issue-ephemeral';
@@ -97,7 +99,11 @@ test.each([
 test('an expired IAM token fails the job, which says how people reach the log', async () => {
   const { ci, yandex } = await openYandexPull();
   yandex.tokenLifeS = 0;
-  expect(await ci('plan')).toMatchObject(ended(4, EPHEMERAL));
+  const failed = await ci('plan');
+  const guide = readFileSync(join(ROOT, 'docs/guides/teams.md'), 'utf8');
+  const lines = new RegExp(`^${EPHEMERAL}.*\\nexport .*`, 'm').exec(guide)?.[0].split('\n') ?? [];
+  expect(lines).toHaveLength(2);
+  for (const line of lines) expect(failed).toMatchObject(ended(4, line));
   expect(await ci('plan', { INFRA_EVENTLOG: '' })).toMatchObject(ended(4, 'AUTHENTICATION'));
 });
 

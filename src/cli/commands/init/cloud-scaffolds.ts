@@ -1,6 +1,7 @@
 // Each cloud's playbooks, and the next steps that go with them. Its part of the jobs is in its `CloudDefinition`.
 import type { CloudName } from '../../../core/cloud-names.ts';
-import { advice, finished, type Hint, onRealCloud } from '../../../core/command-hints.ts';
+import { advice, finished, type Hint } from '../../../core/command-hints.ts';
+import { REACHING_THE_LOG } from '../../../core/job-sign-in.ts';
 import { ACCESS_FILE } from '../../../playbook/config/pipeline-access.ts';
 import type { Answers } from './answers.ts';
 import { fill, TEMPLATES, type Texts } from './fill-templates.ts';
@@ -72,7 +73,7 @@ const yandex: CloudScaffold = {
   bootstrapSteps: ({ folderId }, bootstrapFile, hasOwnPlaybooks) => [
     advice`${folderId} is for the pipeline alone. ${hasOwnPlaybooks ? 'Give each environment another folder' : "In envs/, replace it with each environment's own folder"}. Then, and after each edit of your playbooks: ${finished('infra init --access')}`,
     advice`Read ${bootstrapFile} and ${ACCESS_FILE}. Apply them as an administrator: ${finished(`infra apply ${bootstrapFile}`)}`,
-    advice`To reach the log, export AWS_PROFILE=infra AWS_REGION=ru-central1 AWS_ENDPOINT_URL_S3=https://storage.yandexcloud.net, and get a key that expires: ${onRealCloud('yc iam access-key issue-ephemeral --session-name infra --aws-profile infra')}`,
+    REACHING_THE_LOG,
   ],
   handover: { output: 'accounts', variable: 'INFRA_ACCOUNTS' },
 };
