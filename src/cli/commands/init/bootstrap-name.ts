@@ -2,6 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { failure } from '../../../core/diagnostics.ts';
+import { decodeText } from '../../../core/text/text-encoding.ts';
 import { ACCESS_FILE } from '../../../playbook/config/pipeline-access.ts';
 
 export const USUAL_BOOTSTRAP = 'bootstrap';
@@ -10,11 +11,17 @@ const NAMES = [USUAL_BOOTSTRAP, 'infra-bootstrap'];
 /** The name of the identity pool or federation, which every release of `init` has written. */
 const MARK = 'infra-{{ workload.repository_id }}';
 
-const textOf = (cwd: string, path: string) => readFile(join(cwd, path), 'utf8').catch(() => null);
+/** A file of the repository, to search in; null if it can't be read. An unknown encoding still shows its ASCII. */
+export async function existingText(cwd: string, path: string): Promise<string | null> {
+  const bytes = await readFile(join(cwd, path)).catch(() => null);
+  if (bytes === null) return null;
+  const decoded = decodeText(bytes);
+  return decoded.kind === 'text' ? decoded.text : bytes.toString();
+}
 
 /** The name of the bootstrap that `init` has written to this folder, if any. */
 export async function writtenBootstrap(cwd: string): Promise<string | null> {
-  for (const name of NAMES.toReversed()) if ((await textOf(cwd, `${name}.yaml`))?.includes(MARK)) return name;
+  for (const name of NAMES.toReversed()) if ((await existingText(cwd, `${name}.yaml`))?.includes(MARK)) return name;
   return null;
 }
 
@@ -22,11 +29,11 @@ export async function writtenBootstrap(cwd: string): Promise<string | null> {
 export async function bootstrapName(cwd: string, stacks: readonly string[], playbooks: readonly string[]) {
   const written = await writtenBootstrap(cwd);
   if (written !== null) return written;
-  const texts = await Promise.all(playbooks.map((path) => textOf(cwd, path)));
+  const texts = await Promise.all(playbooks.map((path) => existingText(cwd, path)));
   for (const name of NAMES) {
     const asStack = new RegExp(`\\bstack"?: *["']?${name}(?![\\w.-])`);
     const isStack = stacks.includes(name) || texts.some((text) => asStack.test(text ?? ''));
-    if (!isStack && (await textOf(cwd, `${name}.yaml`)) === null) return name;
+    if (!isStack && (await existingText(cwd, `${name}.yaml`)) === null) return name;
   }
   const detail = `The pipeline's resources need a stack and a playbook, and ${NAMES.join(' and ')} are both in use.`;
   throw failure('USAGE', detail, 'rename one of them');
@@ -34,7 +41,7 @@ export async function bootstrapName(cwd: string, stacks: readonly string[], play
 
 /** False for the bootstrap of a release that derived no access. */
 export async function readsAccessFile(cwd: string, bootstrap: string): Promise<boolean> {
-  return (await textOf(cwd, `${bootstrap}.yaml`))?.includes(ACCESS_FILE) === true;
+  return (await existingText(cwd, `${bootstrap}.yaml`))?.includes(ACCESS_FILE) === true;
 }
 
 /** The name of the bootstrap that `--access` works for. Throws DiagnosticError. */

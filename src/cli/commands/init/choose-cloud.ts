@@ -1,12 +1,11 @@
 // Chooses the cloud that `init` writes for, and refuses what it can't write for that cloud.
-import { readdir, readFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { readdir } from 'node:fs/promises';
 import { CLOUD_NAMES, type CloudName, VOCABULARIES } from '../../../core/cloud-names.ts';
 import { advice, finished } from '../../../core/command-hints.ts';
 import { failure } from '../../../core/diagnostics.ts';
 import type { Flags } from '../../../library/flags.ts';
 import { pipelineParts } from '../../../library/wiring/catalogues.ts';
-import { writtenBootstrap } from './bootstrap-name.ts';
+import { existingText, writtenBootstrap } from './bootstrap-name.ts';
 
 /** A playbook may not load yet, so its text decides. */
 const TELLING_LINES: Readonly<Record<CloudName, RegExp>> = {
@@ -24,7 +23,7 @@ export async function playbookByCloud(cwd: string, listed: readonly string[]): P
   const bootstrap = await writtenBootstrap(cwd);
   const found: PlaybookByCloud = {};
   for (const path of bootstrap === null ? paths : [...paths, `${bootstrap}.yaml`]) {
-    const text = await readFile(join(cwd, path), 'utf8').catch(() => '');
+    const text = (await existingText(cwd, path)) ?? '';
     if (!WORKFLOW_KEY.test(text)) continue;
     for (const cloud of CLOUD_NAMES) if (TELLING_LINES[cloud].test(text)) found[cloud] ??= path;
   }

@@ -1,6 +1,4 @@
 import { randomUUID } from 'node:crypto';
-import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import type { CloudName } from '../../../core/cloud-names.ts';
 import { advice, finished, type Hint, joinHints } from '../../../core/command-hints.ts';
 import { failure } from '../../../core/diagnostics.ts';
@@ -11,6 +9,7 @@ import { entryOfStack, pipelineStacks, type StackSettings } from '../../../playb
 import { shellQuote } from '../../../views/shell.ts';
 import { type Answers, vendoredPath } from './answers.ts';
 import { type ApplyJob, applyJobs } from './apply-jobs.ts';
+import { existingText } from './bootstrap-name.ts';
 import { SCAFFOLDS } from './cloud-scaffolds.ts';
 import { fill, TEMPLATES, type Texts, type Values } from './fill-templates.ts';
 import { jobGroups, matrixValues } from './job-groups.ts';
@@ -162,11 +161,18 @@ async function withPipeline(request: Request, playbooks: readonly string[]): Pro
       tryOut([bootstrapFile, ...(hasOwnPlaybooks ? [] : playbooks)]),
       settingsStep,
       ...bootstrapSteps(answers, bootstrapFile, hasOwnPlaybooks),
-      advice`Share the log, and then set eventlog: ${logUrl} in infra.yaml: ${finished(`infra log copy ${shellQuote(existing.eventlog)} ${logUrl}`)}`,
+      ...shareSteps(existing.eventlog, logUrl),
       advice`Set ${variable} to the result of: ${finished(`infra output ${bootstrapFile} ${handover.output}`)}`,
       commitStep(answers),
     ],
   };
+}
+
+function shareSteps(present: string, logUrl: string): readonly Hint[] {
+  if (present === logUrl) return [];
+  return [
+    advice`Share the log, and then set eventlog: ${logUrl} in infra.yaml: ${finished(`infra log copy ${shellQuote(present)} ${logUrl}`)}`,
+  ];
 }
 
 function commitStep(answers: Answers): Hint {
@@ -192,9 +198,8 @@ async function applyPart({ cloud, answers }: Request, jobs: readonly ApplyJob[],
 
 /** A new pipeline can't sign in through a bootstrap that was written for other environments. Throws DiagnosticError. */
 async function requireAppliers({ cwd, bootstrap }: Request, pipelineFile: string, jobs: readonly ApplyJob[]) {
-  const textOf = (path: string) => readFile(join(cwd, path), 'utf8').catch(() => null);
-  const written = await textOf(`${bootstrap}.yaml`);
-  if (written === null || (await textOf(pipelineFile)) !== null) return;
+  const written = await existingText(cwd, `${bootstrap}.yaml`);
+  if (written === null || (await existingText(cwd, pipelineFile)) !== null) return;
   const lacking = jobs.find(({ applier }) => !written.includes(` ${applier.identity}:`))?.applier.identity;
   if (lacking === undefined) return;
   const detail = `${bootstrap}.yaml has no identity ${lacking}, which the new pipeline needs, and init never changes a file.`;
@@ -213,7 +218,7 @@ async function previewPart(
     previewSteps: `${TEMPLATES}/preview-steps.yaml`,
     previewJobs: `${TEMPLATES}/gitlab-previews.yml`,
   };
-  const written = await readFile(join(cwd, `${bootstrap}.yaml`), 'utf8').catch(() => null);
+  const written = await existingText(cwd, `${bootstrap}.yaml`);
   if (written !== null && !written.includes('infra-preview-')) {
     const hint = "move it and the pipeline's file away, run this again, and bring your own changes back";
     throw failure('USAGE', `${bootstrap}.yaml has no identity for previews, and init never changes a file.`, hint);
@@ -240,6 +245,6 @@ function requirePlainPath(path: string): void {
 }
 
 async function hasOtherGitlabJobs(cwd: string): Promise<boolean> {
-  const text = await readFile(join(cwd, GITLAB_FILE), 'utf8').catch(() => null);
+  const text = await existingText(cwd, GITLAB_FILE);
   return text !== null && !text.includes('infra ci ');
 }
