@@ -74,8 +74,8 @@ export interface Diagnostic extends Hinted {
   readonly cause?: 'organization_name';
   /** For a value that must be known while the playbook loads: the addresses of the steps that it waits for. */
   readonly awaits?: readonly string[];
-  /** Set for every `BLOCKED`. */
-  readonly reason?: BlockReason;
+  /** Set for every `BLOCKED`. An `OUTCOME_UNKNOWN` has `denied` if the cloud's error was for a missing permission. */
+  readonly reason?: BlockReason | 'denied';
   /** For the reason `dependency`: the address of the step that it waits for. */
   readonly dependency?: string | undefined;
   /** For a policy's finding: the name of the policy. */

@@ -47,8 +47,13 @@ export function uncheckedDeletes(plan: JsonObject): string | null {
 function detailsOf(report: JsonObject, code: Code): readonly string[] {
   return [report, ...listAt(report, 'steps')]
     .flatMap((part) => listAt(objectOf(part), 'diagnostics').map(objectOf))
-    .filter((found) => found['code'] === code)
+    .filter((found) => causeOf(found) === code)
     .map((found) => textAt(found, 'detail'));
+}
+
+/** A denied write is `OUTCOME_UNKNOWN` on a cloud whose errors don't prove that nothing has changed. */
+function causeOf({ code, reason }: JsonObject) {
+  return reason === 'denied' ? 'PERMISSION_DENIED' : code;
 }
 
 async function remedyFor({ host: { cwd } }: JobRequest, report: JsonObject, code: Code, lead: string) {
