@@ -17,6 +17,8 @@ export interface PipelineJobs {
   readonly tools: readonly string[];
   /** False if the cloud sees only a token's subject. Each job then has a GitHub environment, which must guard the branch. */
   readonly checksBranch: boolean;
+  /** False if the cloud can't test a write beforehand, so that `--preflight` would only warn. */
+  readonly hasPreflight: boolean;
   /** The reason for each sort of pipeline that the cloud can't have. */
   readonly refusals: { readonly gitlab?: string; readonly previews?: string };
 }

@@ -56,6 +56,7 @@ export const google: CloudDefinition<GoogleCloud> = {
     }),
     tools: [],
     checksBranch: true,
+    hasPreflight: true,
     refusals: {},
   },
   descriptions: {

@@ -37,6 +37,7 @@ export const yandex: CloudDefinition = {
     }),
     tools: ['yc'],
     checksBranch: false,
+    hasPreflight: false,
     refusals: {
       gitlab:
         "Yandex admits only exact subjects, and a merge request's subject has the name of its branch. So the plan job could not sign in.",

@@ -62,6 +62,7 @@ function definitionOf(pool: MemoryPool): CloudDefinition {
       signIn: (identity, { home }) => ({ 'identity-provider': home, 'service-account': identity }),
       tools: [],
       checksBranch: true,
+      hasPreflight: false,
       refusals: {},
     },
     descriptions: {

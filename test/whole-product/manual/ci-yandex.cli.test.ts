@@ -1,7 +1,7 @@
 // Follows docs/ci.md on Yandex Cloud, and the recipe for Terraform's states. Each job has only its bootstrap's roles.
 import { appendFileSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { FakeForge, SUBJECT_PREFIX } from '../../support/ci/forge.ts';
 import { readable } from '../../support/ci/nights.ts';
 import { edit, succeed } from '../../support/ci/repository.ts';
@@ -20,8 +20,11 @@ import { everythingIn, FOLDER, OTHER_FOLDER, openYcCloudInside } from '../../sup
 import { ROOT } from '../../support/program/cli-process.ts';
 import { stateText } from '../../support/yandex-services/terraform.ts';
 
+vi.setConfig({ testTimeout: 240_000 });
+
 const GUIDE = readFileSync(join(ROOT, 'docs/ci.md'), 'utf8').replace(/^.*### On Yandex Cloud/s, '');
 const HOME = onPage(/--folder-id (\w+)/);
+const FEDERATION = 'iam workload-identity oidc federation';
 const NIGHT = { name: 'schedule' } as const;
 const INCOMPLETE = /warning[[:]|could not|UNCHECKED/i;
 
@@ -78,7 +81,8 @@ async function followGuide() {
   appendFileSync(join(cwd, 'infra.yaml'), `eventlog: ${onPage(/ (s3:\S+)`/)}\n`);
   const pull = forge.open();
   const plans = jobsFor(cwd, forge, { name: 'pull_request', pull }) as [Job, Job];
-  return { ...repository, pull, plans, nightly: [...jobsFor(cwd, forge, NIGHT), orphansJob(cwd, forge)] };
+  const [federationId = ''] = Object.keys(repository.cloud.fake.state().services[FEDERATION] ?? {});
+  return { ...repository, federationId, pull, plans, nightly: [...jobsFor(cwd, forge, NIGHT), orphansJob(cwd, forge)] };
 }
 
 test("init's playbook gets its comments, both applies and a quiet night, without a key or a shown token", async () => {
@@ -92,6 +96,7 @@ test("init's playbook gets its comments, both applies and a quiet night, without
   await pass(jobFor(cwd, forge, { name: 'merge_group', pull }));
   const applied = await runInOrder(jobsFor(cwd, forge, forge.merge(pull)), (job) => pass(job).then(() => 0));
   expect([...applied.keys()].map(({ key }) => key)).toEqual(['apply-dev', 'apply-prod']);
+  expect(outputs.join()).not.toContain('PREFLIGHT_UNKNOWN');
   for (const job of nightly) expect(await pass(job)).not.toMatch(INCOMPLETE);
   expect(forge.issues).toEqual([]);
 
@@ -99,10 +104,16 @@ test("init's playbook gets its comments, both applies and a quiet night, without
   await cloud.yc('iam', 'service-account', 'update', '--name', 'worker-prod', '--new-name', 'renamed');
   for (const job of nightly) await pass(job);
   expect(forge.issues.map(({ body }) => /renamed|stray/.exec(body)?.[0])).toEqual(['renamed', 'stray']);
+  expect(new Set(yandex.requests)).toEqual(new Set(['auth.yandex.cloud', 'storage.yandexcloud.net Bearer']));
+  await asPerson('plan --env dev --detailed-exitcode');
 
   const later = jobFor(cwd, forge, { name: 'pull_request', pull: forge.open() });
+  await pass(later);
+  // The next job gets this token again, and yc echoes it.
+  const echoed = yandex.tokens.at(-1);
+  yandex.exchangeFaults.push(() => ({ status: 200, body: JSON.stringify({ access_token: echoed }) }));
+  cloud.fake.addFaults({ match: 'iam service-account', action: { kind: 'patch', set: { name: `by-${echoed}` } } });
   await pass({ ...later, env: { ...later.env, ARGS: '--stack prod -v --record recording.json --out plan.json' } });
-  expect(new Set(yandex.requests)).toEqual(new Set(['auth.yandex.cloud', 'storage.yandexcloud.net Bearer']));
   expect(cloud.commands.filter((words) => words.endsWith('key create'))).toEqual([]);
   expect(everythingIn(join(cwd, '.github'))).not.toMatch(/secrets\.|AWS_/);
   expect(cloud.readText('recording.json')).toContain('service-account');
@@ -111,8 +122,74 @@ test("init's playbook gets its comments, both applies and a quiet night, without
   const left = [...outputs, ...argvs, ...yandex.objects.values(), posts, everythingIn(cwd)].join('\n');
   expect(yandex.tokens.length).toBeGreaterThan(20);
   expect(yandex.tokens.filter((token) => left.includes(token))).toEqual([]);
-  await asPerson('plan --env dev --detailed-exitcode');
-  await asPerson('drift bootstrap.yaml --stack bootstrap --grants');
+  expect(left).toContain('by-***redacted***');
+});
+
+test("the guide's checks of the pipeline's folder find an added credential, key and role", async () => {
+  const { cloud, yandex, federationId, asPerson } = await followGuide();
+  const lines = onPage(/```sh\n(infra drift bootstrap[^`]*)\n```/).split('\n');
+  const check = async () => {
+    const ended = [];
+    for (const line of lines)
+      ended.push(await cloud.run(line.replace(/ +#.*/, '').split(' ').slice(1), yandex.personEnv));
+    return { codes: ended.map(({ code }) => code), text: ended.map(({ stdout }) => stdout).join() };
+  };
+  expect(await check()).toMatchObject({ codes: [0, 0] });
+
+  const applier = JSON.parse(await asPerson('output bootstrap.yaml accounts'))['apply-prod'];
+  const byHand = (line: string) => cloud.yc(...line.split(' '));
+  await byHand(
+    `iam workload-identity federated-credential create --service-account-id ${applier} --federation-id ${federationId} --external-subject-id stranger`,
+  );
+  await byHand(`iam access-key create --service-account-id ${applier}`);
+  cloud.fake.change(({ grants }) => {
+    grants[HOME] = [...(grants[HOME] ?? []), { role: 'storage.admin', subject: `serviceAccount:${applier}` }];
+  });
+  const { codes, text } = await check();
+  expect(text).toMatch(/federated_credential\S+stranger/);
+  expect(text).toContain('access_key');
+  expect(text).toContain('storage.admin');
+  expect(codes).toEqual([2, 2]);
+});
+
+test('a denied write names the account and the remedy, after which the same job passes', async () => {
+  const { cloud, cwd, forge, pull, plans, asPerson, applyBootstrap, run, pass } = await followGuide();
+  cloud.fake.change(({ grants }) => {
+    grants[FOLDER] = grants[FOLDER]?.filter(({ role }) => role !== 'admin') ?? [];
+  });
+  edit(cwd, 'pipeline-access.yaml', /^ +- admin.*\n/gm, '');
+  const playbook = cloud.readText('playbook.yaml');
+  edit(cwd, 'playbook.yaml', / {2}- step: role.*/s, '');
+  await pass(plans[1]);
+  await pass(jobFor(cwd, forge, forge.merge(pull)));
+
+  cloud.writeText('playbook.yaml', playbook);
+  const withGrant = forge.open();
+  await pass(jobFor(cwd, forge, { name: 'pull_request', pull: withGrant }));
+  const job = jobFor(cwd, forge, forge.merge(withGrant));
+  const { code, output } = await run(job);
+  expect(code, output).toBe(7);
+  expect(output).toContain('error[OUTCOME_UNKNOWN]');
+  expect(output).toMatch(new RegExp(`${job.env['INFRA_SERVICE_ACCOUNT']} lacks access.*infra init --access`));
+  await asPerson('init --access');
+  await applyBootstrap();
+  await pass(job);
+});
+
+test('a write that is uncertain for another cause is not blamed on access', async () => {
+  const { cloud, cwd, forge, pull, plans, run, pass } = await followGuide();
+  await cloud.yc('iam', 'service-account', 'create', '--name', 'worker-dev');
+  await pass(plans[0]);
+  const ended = await run(jobsFor(cwd, forge, forge.merge(pull))[0] as Job);
+  expect(ended).toEqual({ code: 7, output: expect.not.stringContaining('init --access') });
+});
+
+test('applying the bootstrap enables a disabled federation', async () => {
+  const { cloud, federationId, plans, applyBootstrap, run, pass } = await followGuide();
+  await cloud.yc(...FEDERATION.split(' '), 'update', '--id', federationId, '--disable');
+  expect(await run(plans[0])).toMatchObject({ code: 4 });
+  await applyBootstrap();
+  await pass(plans[0]);
 });
 
 test("no job can sign in as another job's account", async () => {

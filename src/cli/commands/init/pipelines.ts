@@ -38,6 +38,7 @@ export interface Pipeline {
   readonly variable: string;
 }
 
+const GITHUB_ISSUER = 'https://token.actions.githubusercontent.com';
 const GITHUB_FILE = '.github/workflows/infra.yml';
 export const GITLAB_FILE = '.gitlab-ci.yml';
 const GITLAB_INCLUDE = '.gitlab/infra.yml';
@@ -75,7 +76,7 @@ export function githubPipeline(
     },
     applyJob: `${TEMPLATES}/github-apply.yml`,
     trust: {
-      issuer: issuer || 'https://token.actions.githubusercontent.com',
+      issuer: issuer || GITHUB_ISSUER,
       idClaim: 'repository_id',
       runClaim: 'run_id',
       // A stranger can start other events, such as pull_request_target and issue_comment.
@@ -92,6 +93,8 @@ export function githubPipeline(
     signIn,
     values: {
       ...guard.values,
+      issuerWithoutSlash: issuer.replace(/\/+$/, '') || GITHUB_ISSUER,
+      applyFlags: cloud.hasPreflight ? '--prune --preflight' : '--prune',
       signInVariables: [...yamlLines(cloud.variables(names)), ...guard.variables],
       installTools: cloud.tools.map((tool) => `- uses: ./.github/actions/${tool}`),
       planSignIn: signIn(PLANNER),

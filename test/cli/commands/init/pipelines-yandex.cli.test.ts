@@ -60,12 +60,19 @@ test('existing stacks choose the cloud, and the environment of each applier is g
     });
 });
 
+test("a slash at the end of --issuer is dropped, as GitHub's tokens have none", async () => {
+  const issuer = 'https://git.example.com/_services/token';
+  const { read } = await initialised(`--issuer ${issuer}/`);
+  expect(read('bootstrap.yaml')).toContain(`issuer: ${issuer}\n      jwks_url: ${issuer}/.well-known/jwks\n`);
+});
+
 const YC = '#!/bin/sh\necho "$@" >> "$HOME/ran"\n';
 const CURL = '#!/bin/sh\nwhile [ "$1" != -o ]; do shift; done\ncp "$HOME/download" "$2"\necho "$3" > "$HOME/url"\n';
 
 test.each([
   ['no checksum', '', 0],
   ['its checksum', sha256Hex(YC), 0],
+  ['its checksum in capitals', sha256Hex(YC).toUpperCase(), 0],
   ['another checksum', sha256Hex('other'), 1],
 ])('the install of yc with %s', async (_title, checksum, code) => {
   const { cwd } = await initialised();
@@ -86,5 +93,5 @@ test.each([
   expect([left('ran'), left('path')]).toEqual(
     code === 0 ? ['config profile create default', join(home, 'yc')] : [null, null],
   );
-  expect(output.join('').includes(sha256Hex(YC))).toBe(checksum !== sha256Hex(YC));
+  expect(output.join('').includes(sha256Hex(YC))).toBe(checksum.toLowerCase() !== sha256Hex(YC));
 });

@@ -18,7 +18,7 @@ runs:
         found=$(sha256sum "$folder/yc" | cut -d ' ' -f 1)
         if [ -z "$SHA256" ]; then
           echo "yc $VERSION is not checked. Record its checksum as SHA256 in .github/actions/yc/action.yml: $found"
-        elif [ "$found" != "$SHA256" ]; then
+        elif [ "$found" != "$(echo "$SHA256" | tr A-F a-f)" ]; then
           echo "yc $VERSION has the checksum $found, but .github/actions/yc/action.yml records $SHA256. It was not run." >&2
           exit 1
         fi

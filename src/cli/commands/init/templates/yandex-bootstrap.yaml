@@ -63,9 +63,10 @@ workflow:
     action: yandex.iam.federation.ensure
     input:
       name: infra-{{ workload.repository_id }}
-      issuer: __issuer__
-      jwks_url: __issuer__/.well-known/jwks
+      issuer: __issuerWithoutSlash__
+      jwks_url: __issuerWithoutSlash__/.well-known/jwks
       audiences: ["yandex:infra-{{ workload.repository_id }}"]
+      disabled: false
 
   - step: accounts
     loop: &identities { in: "{{ workload.identities }}", iterator: identity }
