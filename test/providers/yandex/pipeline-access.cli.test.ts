@@ -144,6 +144,6 @@ test('a plan job whose read is denied says how to get the access', async () => {
   const ofForge = Object.entries(job.env).filter(([name]) => !name.startsWith('INFRA_'));
   const env = { ...Object.fromEntries(ofForge), ...cloud.env() };
   const ended = await infraInside(argumentsOf(job), { cwd: cloud.folder, env });
-  expectExit(ended, 5);
+  expectExit(ended, 4);
   expect(flat(ended.stderr)).toMatch(/lacks access.*infra init --access/);
 });
