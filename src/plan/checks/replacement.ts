@@ -144,9 +144,12 @@ function refusalFor(context: PlanContext, run: StepRun, owned: Owned, reason: Re
   // A reason hides those after it, so its hint names their remedies too.
   const lifting = hasProtect(run) ? ` In that apply, also give ${quoteArgument(address)} protect: false.` : '';
   const flags = `--replace ${quoteArgument(address)}${isMade(owned) ? '' : ' --include-found'}`;
-  const then = ` Only then can ${flags} delete it and create it again.${emptyingHint(ownership, item)}`;
+  const isEdited = hasImmutableEdit(run);
+  const ways = isEdited && isMade(owned) ? `replace: true in ${placeOfKeys(item)}, or ${flags},` : flags;
+  const then = ` Only then can ${ways} delete it and create it again.${emptyingHint(ownership, item)}`;
   if (reason.hint !== undefined) {
-    const hint = joinHints([reason.hint, reason.kind === 'protected' ? then : ''], '');
+    const waiting = isEdited ? ' Leave this edit out of that apply.' : '';
+    const hint = joinHints([reason.hint, reason.kind === 'protected' ? waiting + then : ''], '');
     return diagnostic(codeOf(reason), detail, { hint });
   }
   if (reason.kind === 'shared') {

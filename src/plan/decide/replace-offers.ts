@@ -5,7 +5,13 @@
 import { distinctHints, type Hint, hinted, hintOf, joinHints, quoteArgument } from '../../core/command-hints.ts';
 import { type Diagnostic, detailOf, isError } from '../../core/diagnostics.ts';
 import { KEEP_LIVE_VALUE } from '../checks/live-checks.ts';
-import { insteadOfReplacement, knownRefusals, placeOfKeys, storesWithoutStep } from '../checks/replacement.ts';
+import {
+  anotherName,
+  insteadOfReplacement,
+  knownRefusals,
+  placeOfKeys,
+  storesWithoutStep,
+} from '../checks/replacement.ts';
 import type { PlanContext } from '../context.ts';
 import { adviseBoth, warmUpOf } from '../deletion/successor-warm-up.ts';
 import { isConverging } from '../prepare/prepare.ts';
@@ -24,10 +30,12 @@ export async function offerReplacement(context: PlanContext, run: StepRun): Prom
   if (run.live === null || !isReplaceable(run.item)) return;
   if (run.change === 'update')
     run.withReplaceOffer = async (found) =>
-      asksForOffer(found) ? { ...found, ...hinted(hintWith(await waysPastRefusals(context, run), run, found)) } : found;
+      asksForOffer(found)
+        ? { ...found, ...hinted(hintWith(context, await waysPastRefusals(context, run), run, found)) }
+        : found;
   if (!run.diagnostics.some(asksForOffer) || wantsReplacement(context, run)) return;
   const ways = await waysPastRefusals(context, run);
-  improveHints(run, (found) => (asksForOffer(found) ? hintWith(ways, run, found) : null));
+  improveHints(run, (found) => (asksForOffer(found) ? hintWith(context, ways, run, found) : null));
 }
 
 /** The ways past a replacement's refusals. */
@@ -38,7 +46,7 @@ interface Ways {
   readonly sort: 'complete' | 'bare' | 'instead';
 }
 
-function hintWith({ hints, sort }: Ways, run: StepRun, found: Diagnostic): Hint {
+function hintWith(context: PlanContext, { hints, sort }: Ways, run: StepRun, found: Diagnostic): Hint {
   const own = hintOf(found) ?? '';
   const need = `This change needs a new ${run.item.spec.words?.noun ?? 'resource'}, unless you keep the live value.`;
   const leads =
@@ -48,24 +56,36 @@ function hintWith({ hints, sort }: Ways, run: StepRun, found: Diagnostic): Hint 
   if (hints.length > 0) return joinHints([...leads[sort], ...hints], ' ');
   const warmUp = warmUpOf(run);
   const downtime = warmUp === null ? [] : [warmUp.reason, adviseBoth(warmUp)];
-  return joinHints([...offersAfter(own, run, found), ...downtime], ' ');
+  return joinHints([...offersAfter(context, own, run, found), ...downtime], ' ');
 }
 
 /** A pipeline passes no flag, so the edit comes before it. */
-function offersAfter(own: Hint, run: StepRun, { replaceLead }: Diagnostic): readonly Hint[] {
+function offersAfter(context: PlanContext, own: Hint, run: StepRun, { replaceLead }: Diagnostic): readonly Hint[] {
   const flag = `plan with --replace ${quoteArgument(run.address)}`;
   if (!hasImmutableEdit(run)) {
     const line = replaceOnLine(run);
-    if (line === null) return [own, `${replaceLead} ${flag} to delete the resource and create it again.`];
+    const byFlag = `${replaceLead} ${flag} to delete the resource and create it again.`;
+    const renaming = own === KEEP_LIVE_VALUE ? newNameOffer(context, run) : null;
+    if (line === null) return renaming === null ? [own, byFlag] : [renaming, byFlag, 'Otherwise keep the live value.'];
     const adding = `${replaceLead} add ${line} to the step, to delete the resource and create it again.`;
     return [own, adding, REPLACE_ON_LASTS, `Or ${flag} to do so once.`];
   }
-  const { ownership, item } = run;
-  const hasData = ownership.hasTrait(item.spec, 'losesData') || ownership.hasTrait(item.spec, 'holdsData');
-  const edit = `replace: true to ${placeOfKeys(item)}, to delete the resource and create it again${hasData ? ', without its data' : ''}.`;
+  const edit = `replace: true to ${placeOfKeys(run.item)}, to delete the resource and create it again${lossOf(run)}.`;
   return own === KEEP_LIVE_VALUE
     ? [`Add ${edit}`, `Or ${flag} to do so once. Otherwise keep the live value.`]
     : [own, `${replaceLead} add ${edit}`, `Or ${flag} to do so once.`];
+}
+
+function lossOf({ ownership, item: { spec } }: StepRun): string {
+  return ownership.hasTrait(spec, 'losesData') || ownership.hasTrait(spec, 'holdsData') ? ', without its data' : '';
+}
+
+/** The edit for a difference that the playbook did not cause, which `replace: true` ignores. */
+function newNameOffer({ prepared }: PlanContext, run: StepRun): string | null {
+  const { item, desired } = run;
+  if (item.step.module?.isShipped || desired['name'] === undefined) return null;
+  const pruning = prepared.playbook.prune ? '' : ', and use --prune';
+  return `To get a new one in its place${lossOf(run)}, give it ${anotherName(item)}${pruning}.`;
 }
 
 async function waysPastRefusals(context: PlanContext, run: StepRun): Promise<Ways> {

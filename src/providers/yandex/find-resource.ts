@@ -65,7 +65,14 @@ export class Search {
     const live = (await this.#byId()) ?? (await this.#inList());
     if (live === null || !isInOtherZone(live, desired)) return live;
     const detail = `The ${live.kind} ${live.id} is in ${live.zoneId}, not in ${desired['zone_id']}, and infra moves nothing between zones.`;
-    throw failure('CONFLICT', detail, 'Keep its zone, or delete it explicitly and create it again.');
+    throw failure('CONFLICT', detail, this.#wayToZone(textAt(desired, 'zone_id')));
+  }
+
+  #wayToZone(zone: string): string {
+    const { noun, data } = this.#definition;
+    const unpinning = textAt(this.#wanted.declaration.options, 'resource_id') === '' ? '' : ', and remove resource_id';
+    const loss = data === 'none' ? '' : ', with its data';
+    return `Give another name and logical_id to each step that moves to ${zone}${unpinning}. You get a new ${noun}: no data or IP address moves along, and a prune deletes the old one${loss}. Otherwise keep its zone.`;
   }
 
   /** Finds the result of an interrupted create. All creates of a run share one nonce; ownership tells them apart. */

@@ -144,6 +144,22 @@ const WAYS: readonly (readonly [RegExp, Way])[] = [
     },
   ],
   [
+    /^To get a new .*, give it another name/,
+    (person, { step, hint }) => {
+      person.edit(step, { name: 'second' }, hint.includes('logical_id') ? { logical_id: 'second' } : {});
+      if (hint.includes('--prune')) person.flags.push('--prune');
+    },
+  ],
+  [
+    /another name and logical_id to each step that moves to ([\w-]+)/,
+    (person, { words: [zone] }) => {
+      for (const [name, { input }] of Object.entries(person.steps))
+        if (input?.['zone_id'] === zone && person.applied[name]?.input?.['zone_id'] !== zone)
+          person.edit(name, { name: `${name}-2` }, { logical_id: `${name}-2` });
+      person.flags.push('--prune');
+    },
+  ],
+  [
     /plan with (--(?:replace|take-over) \w+(?: --include-found)?)/,
     (person, { words }) => person.flags.push(...String(words[0]).split(' ')),
   ],
@@ -200,17 +216,18 @@ const WAYS: readonly (readonly [RegExp, Way])[] = [
   ],
   [
     /apply protect: false first|Apply protect: false to|Turn (\w+) off.*protect: false/,
-    async (person, { step, words: [guard] }) => {
+    async (person, { step, hint, words: [guard] }) => {
       const [off, live] = [guard ? { [guard]: false } : {}, person.applied[step]];
       person.edit(step, off, { protect: false });
       await person.deploy({
         ...person.applied,
         [step]: { ...live, protect: false, input: { ...live?.input, ...off } },
       });
+      if (hint.includes('Only then can replace: true')) person.edit(step, {}, { replace: true });
     },
   ],
   [
-    /another "?(?:name|logical_id).*--prune|Give this one a new name/,
+    /another "?(?:name|logical_id).*(?:--|no )prune|Give this one a new name/,
     (person, { step, hint }) => {
       person.edit(
         step,

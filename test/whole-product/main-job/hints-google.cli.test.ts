@@ -35,6 +35,11 @@ const machine = {
   machineType: 'e2-small',
   disks: [{ boot: true, initializeParams: { sourceImage: 'projects/debian-cloud/global/images/debian-12' } }],
 };
+const bootingFrom = (image: string) => ({
+  disks: [
+    { boot: true, autoDelete: true, initializeParams: { sourceImage: `projects/debian-cloud/global/images/${image}` } },
+  ],
+});
 const used = (keys: Keys = {}) => ({
   it: step('compute.instanceTemplates', { name: 'first', properties: machine }, keys),
   group: step('compute.instanceGroupManagers', {
@@ -292,6 +297,34 @@ const scenes: Record<string, Scene<Cloud>> = {
       { disks: [{ boot: true, source: 'two' }] },
     ),
     says: 'For another boot disk',
+    hints: 1,
+    deletes,
+  },
+  'a subscription whose topic was deleted by hand': {
+    provoke: appliedThen(
+      { topic, it: step('pubsub.subscriptions', { name: 'worker', topic: 'news' }, { replace: true }) },
+      byHand('pubsub', 'DELETE', `/v1/${PROJECT}/topics/news`),
+      // Google writes this mark itself, and the emulator does not.
+      byHand('pubsub', 'DELETE', `/v1/${PROJECT}/subscriptions/worker`),
+      byHand('pubsub', 'PUT', `/v1/${PROJECT}/subscriptions/worker`, { topic: '_deleted-topic_' }),
+    ),
+    says: 'give it another name',
+    hints: 1,
+    deletes,
+  },
+  "a new image under the cloud's own protection": {
+    provoke: edited(
+      {
+        it: step('compute.instances', {
+          name: 'web',
+          ...machine,
+          ...bootingFrom('debian-12'),
+          deletionProtection: true,
+        }),
+      },
+      bootingFrom('debian-13'),
+    ),
+    says: 'Leave this edit out of that apply. Only then can replace: true',
     hints: 1,
     deletes,
   },
@@ -608,7 +641,7 @@ const scenes: Record<string, Scene<Cloud>> = {
   },
   'an immutable field of a resource with unmanaged contents': {
     provoke: edited(dataset, { location: 'US' }, unmanaged('table')),
-    says: 'move the contents',
+    says: 'orders. Give the new resource another name, and move the contents to it. Until then',
     move: byHand('bigquery', 'DELETE', `/bigquery/v2/${PROJECT}/datasets/sales/tables/orders`),
     hints: 1,
     deletes,
@@ -643,7 +676,7 @@ const scenes: Record<string, Scene<Cloud>> = {
       },
       { hostname: 'b.example' },
     ),
-    hints: 2,
+    hints: 1,
     deletes: ['it'],
   },
   "another stack's resource": {

@@ -94,6 +94,7 @@ const machine = (boot: string) =>
     boot_disk_dependency: boot,
     secondary_disks: [{ disk_dependency: 'data', device_name: 'data' }],
   });
+const FAR = { zone_id: 'ru-central1-d' };
 const grant = (role: string) =>
   step('iam.grant', { role, folder_id: FOLDER, subject: 'userAccount:ajeanna0000000000000' });
 
@@ -179,6 +180,21 @@ const scenes: Record<string, Scene<YcCloud>> = {
     says: 'Save the data',
     hints: 1,
     deletes,
+  },
+  'a machine and its disks in another zone': {
+    provoke: appliedThen(
+      {
+        ...disks,
+        far: step('vpc.subnet', { name: 'far', network_dependency: 'net', ipv4_cidr: '10.9.0.0/24', ...FAR }),
+        it: machine('boot'),
+      },
+      editing({ ...FAR, subnet_dependency: 'far' }),
+      (person) => person.edit('boot', FAR),
+      (person) => person.edit('data', FAR),
+    ),
+    says: 'with its data',
+    hints: 1,
+    deletes: ['it', 'boot', 'data'],
   },
   'a delete that nothing traces': {
     provoke: appliedThen(

@@ -39,7 +39,7 @@ import { grantOf, grantsIn } from '../services/cloudresourcemanager/binding.ts';
 import { lastId, relativeName } from '../tables/names.ts';
 
 const renaming = (moved: string) =>
-  `Give the new resource another name, move the ${moved} to it, and then use --prune.`;
+  `Give the new resource another name, and move the ${moved} to it. Until then, keep the old one protected or declared, so that no prune deletes it.`;
 
 /** The old resource of a replacement, and the one that will take its place. */
 interface Replacing {
@@ -189,7 +189,7 @@ async function contentsIn(collection: Collection, replacing: Replacing): Promise
       return NO_SUCH_LIST.has(page.status) ? [] : [{ ...page.why, severity: 'error', detail }];
     }
     const names = page.value.filter(isLoss).map((item) => inner.nameOf(item) || textAt(item, 'id'));
-    const hint = `A replacement would lose its contents: delete or move them first. Or: ${renaming('contents')}`;
+    const hint = `${renaming('contents')} To keep the name, delete or move the contents first: a replacement would lose them.`;
     if (names.length > 0) return [refusal(`It has contents: ${shortList(names)}.`, hint)];
   }
   return [];

@@ -54,7 +54,7 @@ const REMEDIES: readonly (readonly [RegExp, (block: BlockedStep) => unknown])[] 
     (block) => keepLiveValues(block, (path) => block.error.detail.includes(path.replace(/\.id$/, ''))),
   ],
   [/declare the live values/, (block) => keepLiveValues(block, () => true)],
-  [/The \w+ (\w+) is in .* or delete it explicitly/, deleteById],
+  [/The \w+ (\w+) is in .* moves nothing between zones/, deleteById],
   [/Choose another name|Give it a name of its own|A new one needs another name/, giveOwnName],
   [/The policy is at/, setting('input.labels.team', 'first')],
   [/Set undelete: true/, setting('input.undelete', true)],

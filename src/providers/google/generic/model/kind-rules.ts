@@ -15,7 +15,7 @@ import type { GrantFields } from '../../iam/grants-in-fields.ts';
 import type { Answer } from '../../read-kit/cached-reads.ts';
 import type { Method } from '../../tables/tables.ts';
 import type { ApiRequest } from '../../transport/client.ts';
-import type { CallsFor, MemberClash, PartCalls } from './calls.ts';
+import type { CallsFor, FieldEdit, MemberClash, PartCalls } from './calls.ts';
 import type { GuardingList } from './guarding-lists.ts';
 import type { DeclaredResource, Hooks, ReadContext } from './hooks.ts';
 import type { IssuedSecret } from './issued-secret.ts';
@@ -164,7 +164,7 @@ interface ChangeRules {
   /** Fields that change in one direction only. The function says whether the declared value can be reached. */
   readonly canUpdateTo?: ByPath<(declared: Json, live: Json | undefined, resource: JsonObject) => boolean>;
   /** The hints for changes that Google can make and this step cannot. A plan advises no replacement for them. */
-  readonly changedElsewhere?: ByPath<Hint>;
+  readonly changedElsewhere?: ByPath<Hint | ((edit: Pick<FieldEdit, 'changes' | 'before'>) => Hint)>;
   /** For those of them that may need a replacement after all: the diagnostic's `replaceLead`. */
   readonly replaceLeads?: ByPath<string>;
   /** Top-level write-only fields that a new `revision` sends again although Google may ignore them, with the warning. */

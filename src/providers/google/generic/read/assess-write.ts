@@ -60,9 +60,10 @@ export async function assessUpdate(
 
 function effectsOf({ rules: { effects } }: Resource, live: PresentObservation): Diagnostic[] {
   if (effects === undefined) return [];
-  const { leaves, before } = live.change;
-  // An update that restarts its machine brings the boot that other edits wait for.
-  const due = effects.filter(({ sort }) => sort !== 'boot' || live.restart === undefined);
+  const { leaves, before, fixed } = live.change;
+  // A restart brings the boot that other edits wait for, and so does the new machine that an immutable field needs.
+  const boots = live.restart !== undefined || fixed.length > 0;
+  const due = effects.filter(({ sort }) => sort !== 'boot' || !boots);
   const sent = leaves.filter(({ changeable }) => changeable !== 'no');
   return effectWarnings(due, sent, { before, after: settableValues(live, 'after') });
 }

@@ -124,8 +124,8 @@ export function findObstacles(resource: Resource, decided: Decided) {
   ];
   const elsewhere = resource.rules.changes.changedElsewhere ?? {};
   const refusals = [
-    ...[...fixed].map((path) => (path in elsewhere ? needsOtherTool(resource, path) : isFixed(path))),
-    ...[...new Set(unwritable)].map((path) => hasNoMethod(resource, path)),
+    ...[...fixed].map((path) => (path in elsewhere ? needsOtherTool(resource, path, decided) : isFixed(path))),
+    ...[...new Set(unwritable)].map((path) => hasNoMethod(resource, path, decided)),
     ...[...new Set(unconfirmable.map(({ path }) => path))].map(cannotBeConfirmed),
     ...ofKind(merged.findings, 'doubtful').map(isDoubtful),
     ...(changes.length > 0 ? refusedUpdate(resource, decided) : []),
@@ -196,18 +196,25 @@ function cannotBeConfirmed(path: string): Diagnostic {
   return diagnostic('UNSUPPORTED', detail, { hint });
 }
 
-function needsOtherTool(resource: Resource, path: string): Diagnostic {
-  return diagnostic('UNSUPPORTED', `infra has no method for this change of ${path}.`, otherWays(resource, path));
+function needsOtherTool(resource: Resource, path: string, decided: Decided): Diagnostic {
+  return diagnostic(
+    'UNSUPPORTED',
+    `infra has no method for this change of ${path}.`,
+    otherWays(resource, path, decided),
+  );
 }
 
-function hasNoMethod(resource: Resource, path: string): Diagnostic {
+function hasNoMethod(resource: Resource, path: string, decided: Decided): Diagnostic {
   const detail = `infra has no method to change ${path}. Google may have one.`;
-  return diagnostic('UNSUPPORTED', detail, otherWays(resource, path.replace(/\..*/, '')));
+  return diagnostic('UNSUPPORTED', detail, otherWays(resource, path.replace(/\..*/, ''), decided));
 }
 
-function otherWays({ rules: { changes } }: Resource, path: string) {
+function otherWays({ rules: { changes } }: Resource, path: string, { merged, input }: Decided) {
   const usual = "Change it with Google's own tools, keep the live value, or list the field under create_only.";
-  return { hint: changes.changedElsewhere?.[path] ?? usual, replaceLead: changes.replaceLeads?.[path] };
+  const way = changes.changedElsewhere?.[path] ?? usual;
+  const hint =
+    typeof way === 'function' ? way({ changes: ofKind(merged.findings, 'changed'), before: input.live }) : way;
+  return { hint, replaceLead: changes.replaceLeads?.[path] };
 }
 
 function isDoubtful({ path, carried }: { readonly path: string; readonly carried: readonly string[] }): Diagnostic {

@@ -3,7 +3,7 @@
 import { withValue } from '../../../../core/value-paths.ts';
 import { type JsonObject, listOf, objectOf, omit, textAt } from '../../../../core/values/value.ts';
 import type { EditEffect } from '../../../kit/edit-effects.ts';
-import { type CallsFor, elementAt, type MethodCall } from '../../generic/model/calls.ts';
+import { type CallsFor, elementAt, type FieldEdit, type MethodCall } from '../../generic/model/calls.ts';
 import type { Completion, Refusal } from '../../generic/model/kind-rules.ts';
 import { lastId, locationIn } from '../../tables/names.ts';
 
@@ -45,12 +45,14 @@ export const withoutInitializeParams: Completion = (request) => {
   return disks.length === 0 ? request : { ...request, body: { ...body, disks } };
 };
 
-const BOOT_SIZE = 'disks.0.initializeParams.diskSizeGb';
+const bootSizeIn = (changes: FieldEdit['changes']) =>
+  changes.find(({ node }) => node.keys.join('.') === 'disks.0.initializeParams.diskSizeGb');
+const isZonal = (disk: JsonObject) => /(^|\/)zones\//.test(textAt(disk, 'source'));
 
 /** Adds the growth of the boot disk, which has a method of its own, to the calls for the other changes of `disks`. */
 export function withBootDiskGrowth(otherCalls: CallsFor): CallsFor {
   return (edit, collection) => {
-    const size = edit.changes.find(({ node }) => node.keys.join('.') === BOOT_SIZE);
+    const size = bootSizeIn(edit.changes);
     if (size === undefined) return otherCalls(edit, collection);
     const growth = growthCalls(elementAt(edit.before, 'disks', 0), Number(size.after));
     const others = otherCalls({ ...edit, changes: edit.changes.filter((change) => change !== size) }, collection);
@@ -62,9 +64,18 @@ export function withBootDiskGrowth(otherCalls: CallsFor): CallsFor {
 function growthCalls(disk: JsonObject, wanted: number): MethodCall[] | null {
   const [source, size] = [textAt(disk, 'source'), Number(disk['diskSizeGb'])];
   if (wanted === size) return [];
-  if (!(wanted > size) || !/(^|\/)zones\//.test(source)) return null;
+  if (!(wanted > size) || !isZonal(disk)) return null;
   const path = `projects/*/zones/*/disks/${lastId(source)}/resize`;
   return [{ method: { verb: 'POST', path, operation: true }, content: () => ({ body: { sizeGb: String(wanted) } }) }];
+}
+
+/** The plan's diff starts from the last applied size, so only this hint shows that of a disk that was grown by hand. */
+export function shrinkHint({ changes, before }: Pick<FieldEdit, 'changes' | 'before'>): string | null {
+  const disk = elementAt(before, 'disks', 0);
+  const size = Number(disk['diskSizeGb']);
+  const shrinks = Number(bootSizeIn(changes)?.after ?? size) < size;
+  if (!shrinks) return null;
+  return `The boot disk already has ${size} GB: write diskSizeGb: ${size}${isZonal(disk) ? ' or more' : ''}. A smaller disk is a new one, without the data.`;
 }
 
 export const BOOT_DISK_GROWTH: EditEffect = {

@@ -34,6 +34,7 @@ import { MACHINE_FIELDS, TEMPLATE_FIELDS } from './fields.ts';
 import { LOGIN_KEYS, withoutLoginItems } from './login-keys.ts';
 import {
   BOOT_DISK_GROWTH,
+  shrinkHint,
   withBootDiskGrowth,
   withMachineDisks,
   withoutInitializeParams,
@@ -263,7 +264,8 @@ const machine = refine('compute.instances', {
     changeable: within('scheduling', ['provisioningModel', 'preemptible']),
     canUpdateTo: { 'scheduling.provisioningModel': isSwitchable },
     changedElsewhere: {
-      disks:
+      disks: (edit) =>
+        shrinkHint(edit) ??
         'No disk shrinks, and only a zonal boot disk grows with its diskSizeGb. Grow any other with gcloud, and keep its diskSizeGb here. A machine attaches data disks by "source", at the end of its list. Before you swap a boot disk, apply autoDelete: false to keep the old one.',
       networkInterfaces: 'Keep the number and order of the interfaces, or change them with gcloud first.',
     },

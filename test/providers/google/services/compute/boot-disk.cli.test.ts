@@ -41,6 +41,28 @@ it('sends nothing for a disk that was grown by hand to that size, and never shri
   expect((await plan(sized(50))).change).toBe('none');
 });
 
+it('first offers the live size for a boot disk that would shrink', async () => {
+  const { cloud, plan } = await open();
+  await cloud.outOfBand('POST', `/compute/v1/${DISK}/resize`, { sizeGb: '100' });
+  const hint = (await plan(sized(50))).diagnostics[0]?.hint ?? '';
+  expect(hint).toMatch(/^The boot disk already has 100 GB/);
+  const withDataDisk = await plan({ disks: [boot(), { initializeParams: { diskSizeGb: 10 } }] });
+  expect(JSON.stringify(withDataDisk.diagnostics)).not.toContain('already has');
+  const printed = sized(Number(/diskSizeGb: (\d+) or more/.exec(hint)?.[1]));
+  await plan(printed);
+  cloud.resetRequests();
+  await cloud.applied();
+  expect(cloud.writes).toEqual([]);
+  expect((await plan(printed)).change).toBe('none');
+});
+
+it('announces no growth of a boot disk that gets a new image', async () => {
+  const { plan } = await open();
+  const { change, diagnostics } = await plan({ disks: [boot('app-2', 50)] });
+  expect(change).toBe('blocked');
+  expect(diagnostics.map(({ code }) => code)).not.toContain('NOT_IN_EFFECT');
+});
+
 it('leaves the size to a step of the boot disk', async () => {
   const { cloud } = await open();
   const machine = google('it', 'compute.instances.ensure', { name: `${PROJECT}/${ZONE}/instances/app`, ...MACHINE });
