@@ -57,11 +57,15 @@ test.each(WITH_PROGRAM)('the program of $release compiles, and prints the same',
   expect(run(cwd, process.execPath, 'program.js')).toEqual({ ...SILENT, stdout: printed });
 });
 
-/** `Keeps` does not compile if a key is gone or has another type. A list of words, such as the outcomes, may grow. */
+/**
+ * `Keeps` does not compile if a key is gone or has another type. A list of words, such as the outcomes, may grow. So may
+ * the actions: `NewCall` has those whose input resembles that of no released action.
+ */
 const KEEPS = `
 import type * as Now from '@stateless-infra/infra';
 import type * as Then from './library.js';
-type Opened<T> = T extends string ? string : T extends object ? { [K in keyof T]: Opened<T[K]> } : T;
+type NewCall = { action: 'yandex.iam.federated_credential.ensure' };
+type Opened<T> = T extends string ? string : T extends NewCall ? never : T extends object ? { [K in keyof T]: Opened<T[K]> } : T;
 type Filled<T> = T extends object ? { [K in keyof T]-?: Filled<T[K]> } : T;
 type Keeps<Given extends Wanted, Wanted> = Given;
 `;
