@@ -71,26 +71,14 @@ export const deriveAccess: DeriveAccess = (given, bootstrap) => {
   const proposals: PipelineGrant[] = [];
   const writers: Writer[] = [];
   for (const { name, applier, needs } of environments) {
-    const [folders, written] = [
-      foldersOf(needs, all),
-      foldersOf(
-        needs.filter(({ step }) => step.mayWrite),
-        all,
-      ),
-    ];
+    const { written, within, beyond } = grantsByReach(needs, all, applier);
     writers.push(...written.map((place) => ({ name, applier, place })));
-    for (const [place, there] of groupBy(needs, (need) => need.place))
-      for (const grant of grantsOn(place, there, applier)) {
-        const { identity, role } = grant;
-        const isWrite = there.some(({ writes }) => writes.includes(role));
-        if (written.includes(place) || (folders.includes(place) && !isWrite))
-          entries.push({ keys: [name, 'grants', place, identity], value: role, mark: MARKS[role] });
-        else if (!includesGrant(bootstrap.additions, grant)) {
-          if (!includesGrant(proposals, grant)) proposals.push(grant);
-          const text = `A grant on ${place} is only printed below, because it reaches beyond the environment's folders.`;
-          warnings.push(...there.map(({ step }) => ({ step, text })));
-        }
-      }
+    for (const { place, identity, role } of within)
+      entries.push({ keys: [name, 'grants', place, identity], value: role, mark: MARKS[role] });
+    for (const grant of beyond.filter((one) => !includesGrant(bootstrap.additions, one))) {
+      if (!includesGrant(proposals, grant)) proposals.push(grant);
+      warnings.push(...onlyPrinted(grant, needs));
+    }
   }
   return {
     entries,
@@ -100,6 +88,23 @@ export const deriveAccess: DeriveAccess = (given, bootstrap) => {
     warnings: [...sharedFolders(writers), ...withSteps([...warnings, ...sharedNames(given)])],
   };
 };
+
+/** An environment may write only in the folders that its steps write in, and read in all its folders. */
+function grantsByReach(own: readonly Need[], all: readonly Need[], applier: string) {
+  const writing = own.filter(({ step }) => step.mayWrite);
+  const [folders, written] = [foldersOf(own, all), foldersOf(writing, all)];
+  const isWrite = ({ place, role }: PipelineGrant) =>
+    own.some((need) => need.place === place && need.writes.includes(role));
+  const isWithin = (grant: PipelineGrant) =>
+    written.includes(grant.place) || (folders.includes(grant.place) && !isWrite(grant));
+  const grants = [...groupBy(own, ({ place }) => place)].flatMap(([place, there]) => grantsOn(place, there, applier));
+  return { written, within: grants.filter(isWithin), beyond: grants.filter((grant) => !isWithin(grant)) };
+}
+
+function onlyPrinted({ place }: PipelineGrant, needs: readonly Need[]): readonly Warning[] {
+  const text = `A grant on ${place} is only printed below, because it reaches beyond the environment's folders.`;
+  return needs.filter((need) => need.place === place).map(({ step }) => ({ step, text }));
+}
 
 const kindOfStep = ({ action }: Declaration) => ACTIONS.get(action.name)?.definition;
 const folderOfStep = ({ options }: Declaration) => textAt(options, 'folder_id');
