@@ -47,12 +47,12 @@ export function uncheckedDeletes(plan: JsonObject): string | null {
 function detailsOf(report: JsonObject, code: Code): readonly string[] {
   return [report, ...listAt(report, 'steps')]
     .flatMap((part) => listAt(objectOf(part), 'diagnostics').map(objectOf))
-    .filter((found) => causeOf(found) === code)
+    .filter((found) => underlyingCode(found) === code)
     .map((found) => textAt(found, 'detail'));
 }
 
 /** A denied write is `OUTCOME_UNKNOWN` on a cloud whose errors don't prove that nothing has changed. */
-function causeOf({ code, reason }: JsonObject) {
+function underlyingCode({ code, reason }: JsonObject) {
   return reason === 'denied' ? 'PERMISSION_DENIED' : code;
 }
 
