@@ -23,6 +23,7 @@ const RELEASES = {
   '0.10.0': 'd030711',
   '0.11.0': '596ae28',
   '0.12.0': '964b62c',
+  '0.13.0': 'f3ff3e2',
 };
 
 function exportsOf(folder) {
