@@ -80,7 +80,12 @@ function runCommand({ host, line, faults }: Omit<Invocation, 'stateFile'>, state
   if (host.env['HOME'] === undefined) throw new FlagFailure('$HOME is not defined');
   const profile = flags.text('profile') ?? 'default';
   if (state.profiles?.includes(profile) === false) throw new FlagFailure(`profile "${profile}" not found`);
-  const request = { words: command.words, isChange: command.isChange === true, isFull: flags.has('full') };
+  const request = {
+    words: command.words,
+    isChange: command.isChange === true,
+    isFull: flags.has('full'),
+    setsVersioning: flags.has('versioning'),
+  };
   const world = new World(state, callerOf(state, host.env['YC_IAM_TOKEN'], request));
 
   let { output, created, seconds = 0 } = command.run({ world, flags, operands, host });

@@ -22,12 +22,14 @@ import { storageBucket } from './kinds/storage-bucket.ts';
 import { folderOfField } from './related-folders.ts';
 
 const [AUDITOR, EDITOR, ADMIN, PAYLOAD_VIEWER] = ['auditor', 'editor', 'admin', 'lockbox.payloadViewer'];
+const STORAGE_ADMIN = 'storage.admin';
 
 /** The kinds of which an auditor sees too little. The basic `viewer` would also read every bucket's objects. */
 const VIEWERS: Readonly<Record<string, readonly string[]>> = {
   'api-gateway.viewer': ['serverless_api_gateway'],
   'dns.viewer': ['dns_zone', 'dns_record_set'],
   'functions.viewer': ['serverless_function'],
+  'iam.serviceAccounts.federatedCredentialViewer': ['federated_credential', 'federation'],
   'managed-postgresql.viewer': ['postgresql_cluster', 'postgresql_database', 'postgresql_user'],
   'serverless-containers.viewer': ['serverless_container'],
 };
@@ -37,6 +39,7 @@ const WATCHER_ROLES = [AUDITOR, 'compute.viewer', ...Object.keys(VIEWERS)];
 
 const MARKS: Readonly<Record<string, string>> = {
   [ADMIN]: 'can grant roles',
+  [STORAGE_ADMIN]: 'can grant access to buckets',
   [PAYLOAD_VIEWER]: "can read secrets' values",
   'managed-postgresql.viewer': "can read clusters' logs",
 };
@@ -114,7 +117,7 @@ function needsOf(step: AccessStep, { steps }: PipelineEnvironment): readonly Nee
   const { declaration, mayWrite } = step;
   const kind = kindOfStep(declaration)?.kind ?? '';
   const reads = [AUDITOR, ...Object.keys(VIEWERS).filter((role) => VIEWERS[role]?.includes(kind))];
-  const writes = mayWrite ? [EDITOR, ...(needsAdmin(declaration) ? [ADMIN] : [])] : [];
+  const writes = mayWrite ? [EDITOR, ...adminRoles(declaration)] : [];
   const payloads = mayWrite ? payloadFolders(declaration, steps) : [];
   return [
     { step, place: folderOfStep(declaration), reads: [AUDITOR], writes: [] },
@@ -138,6 +141,12 @@ function payloadFolders({ secrets }: Declaration, steps: readonly AccessStep[]):
   return steps
     .filter(({ declaration }) => refs.some(({ address }) => address === declaration.address))
     .map(({ declaration }) => folderOfField(declaration, 'lockbox_id'));
+}
+
+function adminRoles(declaration: Declaration): readonly string[] {
+  if (needsAdmin(declaration)) return [ADMIN];
+  const { versioning = 'disabled' } = declaration.desired;
+  return kindOfStep(declaration) === storageBucket && versioning !== 'disabled' ? [STORAGE_ADMIN] : [];
 }
 
 /** An editor assigns no role, deletes no key, and does not decide who may use a bucket. */
@@ -178,7 +187,8 @@ function foldersOf(own: readonly Need[], all: readonly Need[]): readonly string[
 }
 
 function grantsOn(place: string, needs: readonly Need[], applier: string): readonly PipelineGrant[] {
-  const [reads, writes] = [needs.flatMap((need) => need.reads), needs.flatMap((need) => need.writes)];
+  const [reads, needed] = [needs.flatMap((need) => need.reads), needs.flatMap((need) => need.writes)];
+  const writes = needed.includes(ADMIN) ? needed.filter((role) => role !== STORAGE_ADMIN) : needed;
   const roles = {
     [applier]: writes.includes(EDITOR) ? writes : [...reads, ...writes],
     [PLANNER]: reads,

@@ -16,9 +16,14 @@ import { declareServices, EVERYTHING, only, openYcWithKnobs, type Steps } from '
 
 const HOME = 'b1gpipelinefolder001';
 const PIPELINE = `--ci github --provider yandex --folder-id ${HOME} --repository-id 4711 --source ./../infra.tgz`;
-const VIEWERS = ['api-gateway', 'dns', 'functions', 'managed-postgresql', 'serverless-containers'].map(
-  (one) => `${one}.viewer`,
-);
+const VIEWERS = [
+  'api-gateway.viewer',
+  'dns.viewer',
+  'functions.viewer',
+  'iam.serviceAccounts.federatedCredentialViewer',
+  'managed-postgresql.viewer',
+  'serverless-containers.viewer',
+];
 const WATCHER = ['auditor', 'compute.viewer', ...VIEWERS];
 const NETWORK = only(EVERYTHING, 'net');
 
@@ -92,6 +97,8 @@ test.each<[string, Steps, string[]]>([
   ["a key's delete step", { key: ['', {}, { action: 'yandex.kms.key.delete' }] }, ['editor', 'admin']],
   ['a private bucket', { files: ['storage.bucket', { name: 'files' }] }, ['editor']],
   ['a public bucket', { files: ['storage.bucket', { name: 'files', public_read: true }] }, ['editor', 'admin']],
+  ['versioning', { files: ['storage.bucket', { name: 'files', versioning: 'enabled' }] }, ['editor', 'storage.admin']],
+  ['no versioning', { files: ['storage.bucket', { name: 'files', versioning: 'disabled' }] }, ['editor']],
   ['a grant', grantOn(FOLDER), ['editor', 'admin']],
   ['a step that only reports', { net: ['vpc.network', { name: 'net' }, { reconcile: 'report' }] }, ['auditor']],
 ])("the applier's roles for %s", async (_, steps, roles) => {

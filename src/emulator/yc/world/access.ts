@@ -30,6 +30,7 @@ interface Request {
   readonly isChange: boolean;
   /** It has `--full`. */
   readonly isFull: boolean;
+  readonly setsVersioning?: boolean;
 }
 
 /** `token` is YC_IAM_TOKEN, which overrides the profile. */
@@ -58,12 +59,14 @@ export function rolesOn({ folders, grants }: FakeYcState, accountId: string, pla
 function sufficientRoles(request: Request): readonly string[] {
   const { words } = request;
   if (words === 'lockbox payload get') return ['lockbox.payloadViewer', 'lockbox.admin', 'admin'];
+  if (words === 'iam workload-identity federated-credential list')
+    return ['iam.serviceAccounts.federatedCredentialViewer', 'viewer', 'editor', 'admin'];
   const service = Object.entries(SERVICES).find(([start]) => words.startsWith(start))?.[1] ?? words.split(' ')[0];
   return LEVELS.slice(LEVELS.indexOf(levelOf(request))).flatMap((level) => [level, `${service}.${level}`]);
 }
 
-function levelOf({ words, isChange, isFull }: Request): string {
-  if (words.endsWith('-access-binding') || words === 'kms symmetric-key delete') return 'admin';
+function levelOf({ words, isChange, isFull, setsVersioning }: Request): string {
+  if (words.endsWith('-access-binding') || words === 'kms symmetric-key delete' || setsVersioning) return 'admin';
   if (isChange) return 'editor';
   return HIDDEN_FROM_AUDITORS.test(words) || (words === 'compute instance get' && isFull) ? 'viewer' : 'auditor';
 }
