@@ -91,7 +91,9 @@ test.each([
   expect(status).toBe(code);
   expect(left('url')).toMatch(/\/release\/\d+\.\d+\.\d+\/linux\/amd64\/yc$/);
   expect([left('ran'), left('path')]).toEqual(
-    code === 0 ? ['config profile create default', join(home, 'yc')] : [null, null],
+    code === 0
+      ? ['config profile create default\nconfig set endpoint api.cloud.yandex.net:443', join(home, 'yc')]
+      : [null, null],
   );
   expect(output.join('').includes(sha256Hex(YC))).toBe(checksum.toLowerCase() !== sha256Hex(YC));
 });

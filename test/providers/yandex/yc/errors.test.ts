@@ -1,7 +1,7 @@
 import { inspect } from 'node:util';
 import { describe, expect, test } from 'vitest';
 import { CommandResult } from '../../../../src/providers/command-runner.ts';
-import { saysGone } from '../../../../src/providers/yandex/yc/errors.ts';
+import { failureOf, saysGone } from '../../../../src/providers/yandex/yc/errors.ts';
 import {
   type Cloud,
   changes,
@@ -24,6 +24,11 @@ const rpc = (text: string) => `ERROR: rpc error: code = NotFound desc = ${text}$
 function answer(stderr: string, stdout = ''): CommandResult {
   return new CommandResult({ end: 'exited', exitCode: 1, stdout, stderr, elapsedMs: 1 });
 }
+
+test('a profile without an endpoint is told how to get one', () => {
+  const { hint } = failureOf(answer('ERROR: endpoint should be set\n'), ['serverless', 'function', 'list']);
+  expect(hint).toContain('yc config set endpoint api.cloud.yandex.net:443');
+});
 
 describe("a resource's absence", () => {
   const SAID: readonly (readonly [kind: Parameters<typeof saysGone>[1]['kind'], stderr: string])[] = [

@@ -26,3 +26,5 @@ runs:
         echo "$folder" >> "$GITHUB_PATH"
         # A runner of your own may have the profile from an earlier job.
         "$folder/yc" config profile create default || "$folder/yc" config profile activate default
+        # yc init would set this. Without it, yc serverless fails.
+        "$folder/yc" config set endpoint api.cloud.yandex.net:443
