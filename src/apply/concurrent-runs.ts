@@ -89,7 +89,12 @@ export class Races {
     const deletes = ({ state }: ConcurrentWrite) => (state === 'open' ? 'is deleting' : 'has just deleted');
     const same = this.#deletes.find(() => this.#namesOf(fact), states);
     if (same !== undefined) return stale(same, (write) => `${deletes(write)} this resource`);
-    const outer = this.#deletes.find(() => [...this.#referencesTo(fact), ...this.#containersOf(fact)], states);
+    const outer =
+      this.#deletes.find(
+        () => this.#referencesTo(fact),
+        states,
+        (other) => this.#ownership.areOneKind(other, placed(fact)),
+      ) ?? this.#containerIn(this.#deletes, fact, states);
     return stale(
       outer,
       (write) => sentence`${deletes(write)} ${mention(write.urn)}, which this resource can't exist without`,
@@ -123,8 +128,10 @@ export class Races {
 
   #whyNotDeleted(fact: ProviderFact): Diagnostic | null {
     const same = this.#claims.find(() => this.#namesOf(fact));
-    const inner = this.#claimsInside.find(() => this.#referencesTo(fact)) ?? this.#newUserOf(fact);
-    const outer = this.#protections.find(() => this.#containersOf(fact));
+    const mayBeInside = (other: Placed) => this.#ownership.mayContain(placed(fact), other);
+    const inner =
+      this.#claimsInside.find(() => this.#referencesTo(fact), undefined, mayBeInside) ?? this.#newUserOf(fact);
+    const outer = this.#containerIn(this.#protections, fact);
     return (
       stale(same, () => 'has taken ownership of this resource since the plan') ??
       stale(
@@ -138,6 +145,11 @@ export class Races {
           sentence`has taken ownership of or protected ${mention(urn)} since the plan, which contains this resource`,
       )
     );
+  }
+
+  #containerIn(index: WriteIndex, fact: ProviderFact, states?: readonly ConcurrentWrite['state'][]) {
+    const mayContain = (outer: Placed) => this.#ownership.mayContain(outer, placed(fact));
+    return index.find(() => this.#containersOf(fact), states, mayContain);
   }
 
   /** Two new groups with one display name get the same URN, if neither plan has seen the other. */
@@ -196,16 +208,16 @@ export class Races {
 
   #addDelete(fact: ProviderFact, write: ConcurrentWrite): void {
     this.#deletes.add(this.#namesOf(fact), write);
-    this.#deletes.add(this.#referencesTo(fact), write);
+    this.#deletes.add(this.#referencesTo(fact), write, placed(fact));
   }
 
   #addClaim(fact: ProviderFact, write: ConcurrentWrite): void {
     const references = this.#referencesTo(fact);
     this.#claims.add([...this.#namesOf(fact), ...references], write);
-    this.#claimsInside.add(this.#containersOf(fact), write);
+    this.#claimsInside.add(this.#containersOf(fact), write, placed(fact));
     const user = { ...placed(fact), resultsOf: fact.results_of };
     this.#users.push({ write, user, isNewlyProtected: this.#isNewlyProtected(fact) });
-    if (this.#newlyKeepsContents(fact)) this.#protections.add(references, write);
+    if (this.#newlyKeepsContents(fact)) this.#protections.add(references, write, placed(fact));
     const unique = this.#uniqueUrnOf(fact);
     if (unique !== null) append(this.#firstUrns, fact.urn, { write, unique });
   }
@@ -263,7 +275,7 @@ export class Races {
     const ownership = this.#ownership;
     const found = new Set([...ownership.containersOf(placed(fact)), ...this.#settingsOf(fact)]);
     for (const name of found)
-      for (const outer of [...ownership.withId(name), ...ownership.ownedAs(name)])
+      for (const outer of [...ownership.containerWithId(placed(fact), name), ...ownership.ownedAs(name)])
         for (const next of [outer.urn, ...ownership.containersOf(outer)]) found.add(next);
     return [...found];
   }
@@ -283,7 +295,7 @@ export class Races {
  */
 class WriteIndex {
   readonly #ownership: Ownership;
-  readonly #writes = new Map<string, ConcurrentWrite[]>();
+  readonly #writes = new Map<string, { readonly write: ConcurrentWrite; readonly resource: Placed | undefined }[]>();
 
   constructor(ownership: Ownership) {
     this.#ownership = ownership;
@@ -293,19 +305,23 @@ class WriteIndex {
     return this.#writes.size === 0;
   }
 
-  add(names: readonly string[], write: ConcurrentWrite): void {
-    for (const key of this.#keysOf(names, false)) append(this.#writes, key, write);
+  /** Pass the written `resource` if `names` has cloud ids, so that `find` can tell it from its namesakes. */
+  add(names: readonly string[], write: ConcurrentWrite, resource?: Placed): void {
+    for (const key of this.#keysOf(names, false)) append(this.#writes, key, { write, resource });
   }
 
   /** `names` is called only if there is any write of another run, so a run that is alone pays nothing. */
   find(
     names: () => readonly string[],
     states: readonly ConcurrentWrite['state'][] = ['open', 'done'],
+    isMeant: (resource: Placed) => boolean = () => true,
   ): ConcurrentWrite | undefined {
     if (this.isEmpty) return undefined;
     for (const key of this.#keysOf(names(), true)) {
-      const found = this.#writes.get(key)?.find(({ state }) => states.includes(state));
-      if (found !== undefined) return found;
+      const found = this.#writes
+        .get(key)
+        ?.find(({ write, resource }) => states.includes(write.state) && (resource === undefined || isMeant(resource)));
+      if (found !== undefined) return found.write;
     }
     return undefined;
   }

@@ -2,6 +2,7 @@ import { hasPendingWrite } from '../core/documents/plan.ts';
 import { isHeldByCloud } from '../core/steps/blocking-contents.ts';
 import { displayObject } from '../core/values/value.ts';
 import { STATED, useGraph } from '../ownership/use-graph.ts';
+import { hasIdOfOccupant } from '../plan/deletion/blocking-contents.ts';
 import { resourceOfStep } from '../plan/deletion/steps-that-remove.ts';
 import { awaitedSteps } from '../plan/graph/edges.ts';
 import type { StepEnd, StepRun } from '../plan/step-run.ts';
@@ -24,7 +25,9 @@ export function containerToGo({ steps }: Execution, run: StepRun): StepRun | und
   const placed = { ...run.item.spec, urn: run.urn ?? '', lastDesired: displayObject(run.desired) };
   const [container] = run.ownership.containersOf(placed);
   const isToGo = (other: StepRun) => other.change === 'delete' && hasPendingWrite(other) && other.end === null;
-  return [...steps.values()].find((other) => other.liveId === container && isToGo(other));
+  return [...steps.values()].find(
+    (other) => other.liveId === container && run.ownership.mayContain(other.item.spec, placed) && isToGo(other),
+  );
 }
 
 /**
@@ -99,8 +102,8 @@ function uses({ log, prepared }: Execution, user: StepRun, used: StepRun): boole
   return keys.includes(ownership.keyOf(urn ?? ''));
 }
 
-function isOccupiedBy({ assessment }: StepRun, { liveId, urn }: StepRun): boolean {
-  return assessment.occupants?.some((occupant) => occupant.id === liveId || occupant.urn === urn) === true;
+function isOccupiedBy(run: StepRun, other: StepRun): boolean {
+  return run.assessment.occupants?.some((one) => hasIdOfOccupant(other, run, one) || one.urn === other.urn) === true;
 }
 
 function isHeld({ end }: StepRun): boolean {

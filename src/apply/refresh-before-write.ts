@@ -171,7 +171,7 @@ async function observeAgain(execution: Execution, run: StepRun, desired: ValueOb
 /** Assesses the create of a replacement again. The step that deletes the old resource reads that one. */
 async function assessAgain(execution: Execution, run: StepRun, desired: ValueObject): Promise<StepRun> {
   const now = run.withValues(desired);
-  const urnsOf = (id: string) => run.ownership.withId(id).map(({ urn }) => urn);
+  const urnsOf = (id: string) => run.ownership.withBareId(id).map(({ urn }) => urn);
   await assessWrite(now, providerOf(run).openSession(), { ...now.target, urnsOf });
   clearObstacles(now, dependenciesOf(execution, run));
   return now;

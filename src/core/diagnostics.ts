@@ -57,6 +57,8 @@ export interface Diagnostic extends Hinted {
    * For an obstacle to a step: the obstacle's cloud id, because another step may know the obstacle under another URN.
    */
   readonly resourceId?: string | undefined;
+  /** The kind that `resourceId` belongs to, if resources of other kinds can have that id too. */
+  readonly resourceType?: string | undefined;
   /** The resource whose grants could not be read. */
   readonly grantsOn?: string | undefined;
   /** For a delete's warning that released plans lack: no digest covers it, or the dependencies that it adds. */

@@ -2,7 +2,7 @@ import { closureOf, type Edges, groupBy, reversed } from '../core/graph.ts';
 import type { Owned } from '../core/log/fold.ts';
 import type { Identified } from '../core/steps/action-spec.ts';
 import { objectOf, once } from '../core/values/value.ts';
-import type { Ownership, Placed, ResourceKey } from './resource-index.ts';
+import type { Kind, Ownership, Placed, ResourceKey } from './resource-index.ts';
 
 /**
  * The parents of the owned resources of all stacks. A resource's parents are the owned containers and dependencies that
@@ -50,7 +50,7 @@ export class Containment {
   /** The owned resources whose cloud ids `placed` has as those of its containers. */
   containersOf(placed: Placed): readonly ResourceKey[] {
     const ownership = this.#ownership;
-    const containers = ownership.containersOf(placed).flatMap((id) => ofOwnKind(ownership.withId(id), placed));
+    const containers = ownership.containersOf(placed).flatMap((id) => ownership.containerWithId(placed, id));
     return containers.map(({ urn }) => ownership.keyOf(urn));
   }
 
@@ -95,7 +95,7 @@ export class Containment {
   #namedParents(placed: Placed): readonly ResourceKey[] {
     const ownership = this.#ownership;
     const parents = this.#containersAfterUpdate(placed).flatMap((name) => [
-      ...ofOwnKind(ownership.withId(name), placed),
+      ...ownership.containerWithId(placed, name),
       ...ownership.ownedAs(name),
     ]);
     const keys = new Set(parents.map(({ urn }) => ownership.keyOf(urn)));
@@ -103,26 +103,18 @@ export class Containment {
   }
 }
 
-/**
- * Picks the real parents of `inner` among `parents`, because different services share cloud ids such as
- * `projects/p/instances/main`. A child's type begins with its parent's, as `sqladmin.instances.users` begins with
- * `sqladmin.instances`. If no type matches, all `parents` are returned.
- */
-function ofOwnKind(parents: readonly Owned[], inner: Placed): readonly Owned[] {
-  const own = parents.filter(({ resourceType }) => inner.resourceType.startsWith(`${resourceType}.`));
-  return own.length > 0 ? own : parents;
-}
+type Outer = Kind & Pick<Owned, 'urn' | 'resourceId'>;
 
 /** The owned resources inside these, at any depth, that the cloud deletes together with them. */
 export function contentsAtAnyDepth(
   ownership: Ownership,
-  containers: readonly Pick<Owned, 'urn' | 'resourceId'>[],
+  containers: readonly Outer[],
   absent?: ReadonlySet<ResourceKey>,
 ): readonly Owned[] {
-  const inside = ({ urn, resourceId }: Pick<Owned, 'urn' | 'resourceId'>) =>
-    [urn, resourceId ?? '']
-      .flatMap((name) => ownership.deletedWith(name))
-      .filter((inner) => inner.urn !== urn && !absent?.has(ownership.keyOf(inner.urn)));
+  const inside = (outer: Outer) =>
+    [outer.urn, outer.resourceId ?? '']
+      .flatMap((name) => ownership.deletedWith(outer, name))
+      .filter((inner) => inner.urn !== outer.urn && !absent?.has(ownership.keyOf(inner.urn)));
   const all = new Set(containers.flatMap(inside));
   for (const outer of all) for (const inner of inside(outer)) all.add(inner);
   return [...all];
@@ -152,9 +144,17 @@ export function referencesAmong(
  */
 export function enclosing(ownership: Ownership, inner: Placed & Pick<Owned, 'service'>): readonly Owned[] {
   const parentOf = ownership.catalogues.get(inner.provider)?.deletion.parentOf;
-  if (parentOf) return ownership.withId(parentOf(inner));
+  if (parentOf) return ownership.containerWithId(inner, parentOf(inner));
   if (!ownership.hasTrait(inner, 'endsWithContainer')) return [];
   const parents = new Containment(ownership).around(inner).flatMap((key) => ownership.resources.get(key) ?? []);
-  // Different services share cloud ids such as `projects/p/instances/main`.
-  return parents.filter(({ service }) => service === inner.service || ownership.hasTrait(inner, 'isGrant'));
+  return parents.filter((outer) => isPartOf(ownership, inner, outer));
+}
+
+/** Whether `inner`, which lies in `outer`, is a part of it. A table is a part of its dataset, but not of its project. */
+export function isPartOf(
+  ownership: Ownership,
+  inner: Kind & Pick<Owned, 'service'>,
+  outer: Pick<Owned, 'service'>,
+): boolean {
+  return inner.service === outer.service || ownership.hasTrait(inner, 'isGrant');
 }

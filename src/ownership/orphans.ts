@@ -2,16 +2,14 @@ import { compareText } from '../core/graph.ts';
 import type { Owned } from '../core/log/fold.ts';
 import type { Ownership } from './resource-index.ts';
 
-/** The URNs that the playbooks declare, and the cloud ids that reads of the declared resources returned. */
+/** The URNs that the playbooks declare, and those under which the log has the resources that their steps found. */
 export interface Declared {
   readonly urns: Iterable<string>;
-  readonly resourceIds?: Iterable<string>;
 }
 
-/** The owned resources, of all stacks, that no playbook declares under any of their URNs or by id. Sorted by URN. */
-export function detectOrphans(ownership: Ownership, { urns, resourceIds = [] }: Declared): readonly Owned[] {
-  const byId = [...resourceIds].flatMap((id) => ownership.withId(id).map(({ urn }) => urn));
-  const declared = new Set([...urns, ...byId].map((urn) => ownership.keyOf(urn)));
+/** The owned resources, of all stacks, that no playbook declares under any of their URNs. Sorted by URN. */
+export function detectOrphans(ownership: Ownership, { urns }: Declared): readonly Owned[] {
+  const declared = new Set([...urns].map((urn) => ownership.keyOf(urn)));
   return [...ownership.resources].flatMap(([key, entries]) => (declared.has(key) ? [] : entries)).sort(byUrn);
 }
 

@@ -209,9 +209,7 @@ export class Protection {
 
   /** The log's entries for the resource of a delete step, which may name it otherwise than its ensure step did. */
   #loggedAs({ urn, resourceId, resourceType }: Owned): readonly Owned[] {
-    return this.#deletion.ownership
-      .entriesFor(urn, resourceId, null)
-      .filter((one) => one.resourceType === resourceType);
+    return this.#deletion.ownership.entriesFor(resourceType, urn, resourceId, null);
   }
 
   #shields(container: ResourceKey, inner: Owned): boolean {

@@ -28,8 +28,10 @@ export type ResourceKey = string & { readonly brand: 'ResourceKey' };
 /** An owned or merely declared resource, with the fields from which its provider works out its containers. */
 export type Placed = Pick<Owned, 'urn' | 'provider' | 'resourceType' | 'lastDesired'>;
 
+export type Kind = Pick<Owned, 'provider' | 'resourceType'>;
+
 /** A resource's provider and type, with its last applied values if the log has any. */
-type Typed = Pick<Owned, 'provider' | 'resourceType'> & Partial<Pick<Owned, 'lastDesired'>>;
+type Typed = Kind & Partial<Pick<Owned, 'lastDesired'>>;
 
 /** Groups items by their keys; an item may have several. An item's keys must not change between `add` and `remove`. */
 class Index<Key, Item> {
@@ -66,7 +68,7 @@ class Index<Key, Item> {
 
 /**
  * The folded log, indexed by real resource instead of by URN. Two URNs name the same resource if they are aliases
- * (`projects/123` and `projects/acme`), or if their facts have the same cloud id.
+ * (`projects/123` and `projects/acme`), or if their facts have the same kind and cloud id.
  */
 export class Ownership {
   readonly catalogues: Catalogues<OwnershipCatalogue>;
@@ -165,7 +167,7 @@ export class Ownership {
   readonly urnMeantBy = once((word): string => {
     const { owned, tombstones } = this.model;
     const isLogged = owned.has(word) || tombstones.has(word);
-    const isMeant = isLogged ? null : this.catalogueOf(word)?.aliases?.aliasTestOf(word, (id) => this.withId(id));
+    const isMeant = isLogged ? null : this.catalogueOf(word)?.aliases?.aliasTestOf(word, (id) => this.withBareId(id));
     const [meant, other] = isMeant == null ? [] : [...owned.values()].filter(isMeant);
     return meant === undefined || other !== undefined ? word : meant.urn;
   });
@@ -211,13 +213,31 @@ export class Ownership {
     return this.model.owned.get(urn) ?? all.find((item) => item.stack === stack) ?? all[0] ?? null;
   }
 
-  withId(id: string | null | undefined): readonly Owned[] {
+  /** The entries of the resource that has this kind and this cloud id. */
+  withId(kind: Kind, id: string | null | undefined): readonly Owned[] {
+    return this.withBareId(id).filter((one) => this.areOneKind(kind, one));
+  }
+
+  /** The entries of the container that `inner` means by `id`, which is one of its `containersOf`. */
+  containerWithId(inner: Placed, id: string | undefined): readonly Owned[] {
+    return this.withBareId(id).filter((outer) => this.mayContain(outer, inner));
+  }
+
+  /** Only for a reference whose kind is unknown. The entries may be those of several resources that share the id. */
+  withBareId(id: string | null | undefined): readonly Owned[] {
     return id == null ? [] : this.#byId.get(id);
   }
 
-  /** In a cloud with ownership labels, children of two kinds may share an id, as a database and a user of one name do. */
-  withLiveId({ resourceType }: Pick<Owned, 'resourceType'>, id: string | null | undefined): readonly Owned[] {
-    return this.withId(id).filter((one) => one.resourceType === resourceType || !this.catalogueOf(one.urn)?.labels);
+  /** Whether resources of these kinds are one real resource if they have one cloud id. */
+  areOneKind({ provider, resourceType }: Kind, other: Kind): boolean {
+    if (provider !== other.provider) return false;
+    return this.catalogues.get(provider)?.ids.areOneKind(resourceType, other.resourceType) ?? true;
+  }
+
+  /** Whether a cloud id among the containers of `inner` can mean a resource of the kind `outer`. */
+  mayContain(outer: Kind, inner: Placed): boolean {
+    if (outer.provider !== inner.provider) return false;
+    return this.catalogues.get(inner.provider)?.ids.mayContain(outer.resourceType, inner) ?? true;
   }
 
   atPlace(place: string | null): Owned | null {
@@ -230,7 +250,7 @@ export class Ownership {
    * The owned resources that the cloud deletes together with `container`, such as the databases of a Cloud SQL
    * instance. Only the resources for which `containersOf` lists `container` count, whether that is a URN or a cloud id.
    */
-  deletedWith(container: string): readonly Owned[] {
+  deletedWith(kind: Kind, container: string): readonly Owned[] {
     this.#byContainer ??= new Index(this.model.owned.values(), (item) => {
       const parent = this.catalogues.get(item.provider)?.deletion.parentOf?.(item);
       if (parent !== undefined) return [parent];
@@ -238,7 +258,7 @@ export class Ownership {
       // An element always ends with its list, which is in its first container.
       return this.hasTrait(item, 'isElement') ? this.containersOf(item).slice(0, 1) : [];
     });
-    return this.#byContainer.get(this.canonicalUrn(container));
+    return this.#byContainer.get(this.canonicalUrn(container)).filter((inner) => this.mayContain(kind, inner));
   }
 
   /** The URNs or cloud ids of a resource's containers and dependencies. */
@@ -272,15 +292,15 @@ export class Ownership {
   /**
    * All the log's entries for a resource that was just read or written: the entries with its live cloud `id`, the
    * entries under any alias of `urn`, and the entry whose URN is `place` (see `placeOf`) if that entry has no id. The
-   * id that the log has for `urn` is not followed, because it may be out of date.
+   * id that the log has for `urn` is not followed, because it may be out of date. Only entries of this type count.
    */
-  entriesFor(urn: string, id: string | null | undefined, place: string | null): readonly Owned[] {
+  entriesFor(resourceType: string, urn: string, id: string | null | undefined, place: string | null): readonly Owned[] {
     if (this.model.owned.size === 0) return [];
     const placed = place === null ? undefined : this.model.owned.get(place);
     const isSpelling = (item: Owned) => item.urn === urn || this.canonicalUrn(item.urn) === this.canonicalUrn(urn);
     const spelled = this.ownedAs(urn).filter(isSpelling);
-    const found = [...this.withId(id), ...(placed?.resourceId === null ? [placed] : []), ...spelled];
-    return found.filter((entry, at) => found.indexOf(entry) === at);
+    const found = [...this.withBareId(id), ...(placed?.resourceId === null ? [placed] : []), ...spelled];
+    return found.filter((entry, at) => entry.resourceType === resourceType && found.indexOf(entry) === at);
   }
 
   /**
@@ -375,7 +395,7 @@ export class Ownership {
 
   /** The owned resources that the cloud deletes with `resource` although they are not inside it: a machine's disks. */
   takenAlongBy(resource: Typed, live?: Json): readonly Owned[] {
-    return this.idsTakenAlongBy(resource, live).flatMap((id) => this.withId(id));
+    return this.idsTakenAlongBy(resource, live).flatMap((id) => this.withBareId(id));
   }
 
   idsTakenAlongBy(resource: Typed, live?: Json): readonly string[] {

@@ -207,11 +207,11 @@ class DeletionRules {
     const hint = "Delete both in one run, or remove that resource's step. To keep it, first turn its auto-delete off.";
     for (const [key, { owned, isForeign }] of this.#candidates)
       for (const id of isForeign ? [] : ownership.idsTakenAlongBy(owned, this.#liveOf(owned))) {
-        const keys = ownership.withId(id).map(({ urn }) => ownership.keyOf(urn));
+        const keys = ownership.withBareId(id).map(({ urn }) => ownership.keyOf(urn));
         const candidate = keys.find((one) => this.#candidates.has(one));
         const why =
           candidate === undefined ? staying?.declaredAlong?.get(id) : this.retention.reasons.get(candidate)?.why;
-        const name = ownership.withId(id)[0]?.urn ?? id;
+        const name = ownership.withBareId(id)[0]?.urn ?? id;
         if (why !== undefined) this.retention.keep(key, 'holder', phrase('takes_declared_along', name, why), hint);
       }
   }

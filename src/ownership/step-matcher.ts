@@ -191,7 +191,7 @@ export class StepMatcher {
     const as = (basis: Basis, ...all: readonly ({ readonly urn: string | null } | null | undefined)[]) =>
       all.flatMap((one) => (one?.urn == null ? [] : { urn: one.urn, basis }));
     return [
-      ...as('urn', { urn: resources.urnOf(item) }, owned, live, ...this.#ownership.withLiveId(item.spec, live?.id)),
+      ...as('urn', { urn: resources.urnOf(item) }, owned, live, ...this.#ownership.withId(item.spec, live?.id)),
       ...as('resource_id', ...this.#withGivenId(item)),
       ...as('name', live === undefined && owned === null ? this.#meantBy(item) : null),
       ...as('superseded', resources.formerOf(item)),
@@ -206,8 +206,8 @@ export class StepMatcher {
     return name === null ? null : (this.#byUniqueName().get(name) ?? null);
   });
 
-  #withGivenId({ declaration }: LinkedStep): readonly Owned[] {
-    return this.#ownership.withId(textAt(declaration.options, 'resource_id'));
+  #withGivenId({ spec, declaration }: LinkedStep): readonly Owned[] {
+    return this.#ownership.withId(spec, textAt(declaration.options, 'resource_id'));
   }
 
   readonly #byUniqueName = lazily(() => {
@@ -270,9 +270,7 @@ export class StepMatcher {
     const [{ address = '', path } = {}] = parent.refs;
     const source = this.#steps.get(address);
     if (source === undefined || source.spec.kind === 'read' || path !== 'resource.name') return false;
-    const recorded = this.#ownership
-      .withId(textAt(objectOf(claim.lastDesired), 'parent'))
-      .find(({ resourceType }) => resourceType === source.spec.resourceType);
+    const [recorded] = this.#ownership.withId(source.spec, textAt(objectOf(claim.lastDesired), 'parent'));
     if (recorded === undefined) return false;
     const key = this.#ownership.keyOf(recorded.urn);
     if (this.#namesOf(source).some(({ urn }) => this.#ownership.keyOf(urn) === key)) return false;

@@ -317,7 +317,7 @@ export class UseGraph {
     const ownership = this.#ownership;
     const values = withoutProse(this.#withoutOwnNames(user, user.live));
     const asLive = { ...user, lastDesired: { ...objectOf(withoutProse(user.lastDesired)), ...objectOf(values) } };
-    const contents = ownership.ownedAs(user.urn).flatMap(({ resourceId }) => ownership.deletedWith(resourceId ?? ''));
+    const contents = ownership.ownedAs(user.urn).flatMap((one) => ownership.deletedWith(one, one.resourceId ?? ''));
     const ofContents = new Set(contents.flatMap((inner) => this.usedBy(inner, ['reference', 'mention'])));
     const own = ownership.keyOf(user.urn);
     const isOwnUser = (key: ResourceKey) =>
@@ -370,8 +370,9 @@ export class UseGraph {
   #mayNeed(user: User, part: Owned): boolean {
     const ownership = this.#ownership;
     const [parent = ''] = ownership.containersOf(part);
-    const parents = ownership.withId(parent).filter(({ service }) => service === part.service);
-    const sharesParent = parents.length > 0 && ownership.containersOf(user).includes(parent);
+    const parents = ownership.containerWithId(part, parent).filter(({ service }) => service === part.service);
+    const sharesParent =
+      parents.some((one) => ownership.mayContain(one, user)) && ownership.containersOf(user).includes(parent);
     if (sharesParent || [part, ...parents].some((one) => one.resourceType === user.resourceType)) return false;
     if (this.usedBy(part, ['reference']).includes(ownership.keyOf(user.urn))) return false;
     // A mention finds such a resource's address, and does not take a range for it.
@@ -407,7 +408,7 @@ export class UseGraph {
       for (const [key, resource] of this.#candidates) {
         const around = ownership.hasTrait(resource, 'isGrant') ? [] : ownership.containersOf(resource);
         const stores = around
-          .flatMap((id) => ownership.withId(id))
+          .flatMap((id) => ownership.containerWithId(resource, id))
           .filter((one) => ownership.hasTrait(one, 'holdsData'));
         for (const { urn } of [resource, ...stores]) append(index, ownership.keyOf(urn), key);
       }

@@ -112,10 +112,9 @@ class Review {
   async #verdictOnReference(reference: UndeclaredReference): Promise<Verdict> {
     const { ownership } = this.#planning;
     const run = this.#planned.steps.get(reference.address);
-    const isOwned =
-      ownership.entryOf(reference.urn) !== null ||
-      ownership.withId(reference.name).some(({ resourceType }) => resourceType === reference.resourceType);
-    if (run === undefined || isOwned) return null;
+    if (run === undefined) return null;
+    const kind = { provider: run.item.spec.provider, resourceType: reference.resourceType };
+    if (ownership.entryOf(reference.urn) !== null || ownership.withId(kind, reference.name).length > 0) return null;
     if (run.provider === null && reference.isStepName) return reference.warning('unread');
     const answer = await this.#isMissing(run, reference);
     if (answer === 'unknown') return answer;

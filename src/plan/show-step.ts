@@ -140,7 +140,7 @@ function groupOf({
   const names = [
     ...steps.map((one) => catalogue.traitsOf(one.item.spec.resourceType).groupAsMember?.(one.desired)),
     ...ownership
-      .withId(String(group))
+      .withBareId(String(group))
       .map((one) => catalogue.traitsOf(one.resourceType).groupAsMember?.(objectOf(one.lastDesired))),
   ];
   return names.find((name) => name != null) ?? String(display(group));

@@ -69,7 +69,6 @@ export interface FoundOrphans extends Omit<CleanUpRequest, 'catalogues' | 'inclu
 interface Declarations {
   readonly resources: readonly DeclaredResource[];
   readonly urns: Set<string>;
-  readonly resourceIds: Set<string>;
   readonly places: Placed[];
 }
 
@@ -253,7 +252,7 @@ async function declarationsOf(resources: readonly DeclaredResource[]): Promise<D
     if (seen?.kind === 'unreadable' && seen.why.code === 'NOT_FOUND') throw unidentified(resource, seen.why);
     return { item: resource.item, urn, owned };
   });
-  const declared: Declarations = { resources, urns: new Set(), resourceIds: new Set(), places: [] };
+  const declared: Declarations = { resources, urns: new Set(), places: [] };
   for (const { item, urn, owned } of await Promise.all(located)) {
     if (owned !== null) declared.urns.add(owned.urn);
     if (urn === null) continue;
@@ -274,7 +273,8 @@ async function addRenamed(declared: Declarations, ownership: Ownership, stack: s
     .map(async (resource) => {
       const seen = await resource.observe();
       if ('why' in seen) throw unidentified(resource, seen.why);
-      if (seen.kind === 'present' && seen.id !== null) declared.resourceIds.add(seen.id);
+      if (seen.kind === 'present')
+        for (const { urn } of ownership.withId(resource.item.spec, seen.id)) declared.urns.add(urn);
     });
   await Promise.all(reads);
 }

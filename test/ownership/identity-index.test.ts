@@ -40,11 +40,11 @@ const CHANGES: readonly Partial<ProviderFact>[] = [
 const FACTS = RESOURCES.flatMap((fact) => CHANGES.map((change) => ({ ...fact, ...change })));
 
 function answers(ownership: Ownership) {
-  return RESOURCES.map(({ urn, resource_id }) => [
+  return RESOURCES.map(({ urn, resource_type: resourceType, resource_id }) => [
     ownership.keyOf(urn),
     ownership.model.protection.get(urn),
     ownership.atPlace(urn)?.urn,
-    [ownership.ownedAs(urn), ownership.withId(resource_id), ownership.deletedWith(urn)].map((all) =>
+    [ownership.ownedAs(urn), ownership.withBareId(resource_id), ownership.deletedWith({ provider: 'google', resourceType }, urn)].map((all) =>
       all.map((one) => one.urn).sort(),
     ),
   ]);

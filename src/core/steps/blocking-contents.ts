@@ -10,6 +10,8 @@ export interface Occupant {
   /** The occupant's cloud id and URN, by which a plan finds the step that removes it. Null if no step can remove it. */
   readonly id: string | null;
   readonly urn: string | null;
+  /** The kind that `id` belongs to. Default: that of the resource to delete. */
+  readonly resourceType?: string;
   readonly remedy: Hint;
   /** The remedies of the other occupants would destroy it, so they are not shown. */
   readonly mustSurvive?: boolean;

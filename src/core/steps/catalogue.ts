@@ -164,6 +164,7 @@ export interface OwnershipCatalogue extends Pick<DangerCatalogue, 'grantsIn'> {
   traitsOf(resourceType: string): ResourceTraits;
   /** Whether any change of the field can have a danger. `path` has no list positions. */
   mayBeDangerous(resourceType: string, path: string): boolean;
+  readonly ids: IdFacts;
   readonly uses: UseFacts;
   readonly deletion: DeletionFacts;
   readonly access: AccessFacts;
@@ -204,6 +205,19 @@ export interface PlanCatalogue extends DangerCatalogue {
   readonly results: ResultFacts;
   readonly lateValues: LateValues;
   readonly updates: UpdateFacts;
+}
+
+/** Resources of different kinds may share a cloud id, as a Cloud Run job and its schedule of one name do. */
+export interface IdFacts {
+  /** Whether resources of these two types are one real resource if they have one id. */
+  areOneKind(resourceType: string, other: string): boolean;
+  /** Whether an id that `containersOf` lists for `inner` can mean a resource of this type. */
+  mayContain(outerType: string, inner: Placed): boolean;
+  /**
+   * The id of the resource that a field of the resource `id` means by a bare `name`, as a database names its owner. Null
+   * if no field names a resource so.
+   */
+  siblingId(id: string, name: string): string | null;
 }
 
 /** Who uses a resource. A use that is missing here lets a prune delete a resource that is in use. */

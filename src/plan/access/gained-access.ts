@@ -128,7 +128,7 @@ export class Gains {
     const { ownership } = this.#context;
     const step = this.#runs.find(({ kind, liveId }) => kind === 'ensure' && liveId === id);
     if (step !== undefined) return addressOf(traitsOf(step).groupAsMember?.(step.desired));
-    const [owned] = ownership.withId(id);
+    const [owned] = ownership.withBareId(id);
     const traits = owned && ownership.catalogueOf(owned.urn)?.traitsOf(owned.resourceType);
     return addressOf(traits?.groupAsMember?.(objectOf(owned?.lastDesired)));
   });

@@ -15,7 +15,7 @@ import { readAsDeclared } from '../decide/read-without-planning.ts';
 import type { Revision } from '../decide/set-decision.ts';
 import type { DeclaredGrants } from '../declared/allowed-grants.ts';
 import { invalidPlaybook } from '../declared/in-own-stack.ts';
-import { isInEphemeralStack } from '../facts/creation-keys.ts';
+import { isInEphemeralStack, placedOf } from '../facts/creation-keys.ts';
 import { fullStepName, type PreparedStep } from '../prepare/link-steps.ts';
 import type { StepRun } from '../step-run.ts';
 import { type Covering, keptIn, type PolicyReview, reviewPolicies } from './compare-policies.ts';
@@ -128,8 +128,12 @@ function policyHolder({ ownership, item: { catalogue, spec, declaration }, desir
 
 function isOnOwnCreation(run: StepRun, holder = policyHolder(run)): boolean {
   const { ownership, stack, dependencies } = run;
+  const grant = placedOf(run);
   const entry = [...ownership.model.owned.values()].find(
-    (one) => holder !== undefined && [one.urn, one.resourceId, objectOf(one.lastDesired)['name']].includes(holder),
+    (one) =>
+      holder !== undefined &&
+      [one.urn, one.resourceId, objectOf(one.lastDesired)['name']].includes(holder) &&
+      ownership.mayContain(one, grant),
   );
   if (entry?.stack !== stack || ownership.whyNotOwnCreation(entry.urn, stack) !== null) return false;
   return [run, ...dependencies].every((other) => other.urn !== entry.urn || namesakeOf(entry, other.live) === null);

@@ -68,7 +68,7 @@ export function unfreedTakers({ ownership }: PlanContext, runs: readonly StepRun
   for (const taker of runs.filter(hasPendingWrite))
     for (const { holder } of taker.wanted) {
       if (holder === null) continue;
-      const urns = ownership.withId(holder.id).map(({ urn }) => urn);
+      const urns = ownership.withBareId(holder.id).map(({ urn }) => urn);
       const steps = runs.filter(({ liveId, address }) => liveId === holder.id || urns.includes(address));
       if (steps.some(hasPendingWrite)) continue;
       const [why, hint] = whyNotDeleted(steps[0]);
@@ -89,7 +89,7 @@ function whyNotDeleted(step: StepRun | undefined): Refusal {
 /** Null if `--prune` may delete the holder first. `unfreedTakers` checks later that it does. */
 function whyNotPruned({ prepared, ownership }: PlanContext, { taker, holder }: Handover): Refusal | null {
   const declared = new Set([...prepared.declared.values()].map(({ declaration }) => declaration.urn));
-  const owned = ownership.withId(holder.id).find(({ stack, urn }) => stack === taker.stack && !declared.has(urn));
+  const owned = ownership.withBareId(holder.id).find(({ stack, urn }) => stack === taker.stack && !declared.has(urn));
   const noStep = 'this plan has no step for it';
   if (owned === undefined) return [noStep, 'Apply the step that gives it up first, or in the same plan.'];
   if (ownership.isProtectedInLog(owned))

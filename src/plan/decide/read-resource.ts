@@ -226,7 +226,7 @@ export function targetOf(context: TargetContext, run: StepRun, hasMoved: boolean
     checksUndeclared: run.makesBaseline || prepared.options.revert === true,
     interrupted: open === undefined ? null : { ...interruptedWrite(open), wasRestarting: open.intent.restarts },
     deletedId: run.deletedId,
-    urnsOf: (id) => ownership.withId(id).map(({ urn }) => urn),
+    urnsOf: (id) => ownership.withBareId(id).map(({ urn }) => urn),
     stackUrns: () => [...urnsOfStack(ownership.model, run.stack), ...declaredUrns(context, run.stack)],
     storesNewKey: run.storesNewKey,
     dependencies: () => run.plannedDependencies,
@@ -244,7 +244,7 @@ function purposeOf({ prepared }: TargetContext, { kind, item }: DeclaredStep): T
 }
 
 function stepFor({ prepared, ownership }: TargetContext, id: string) {
-  const urns = ownership.withId(id).map(({ urn }) => urn);
+  const urns = ownership.withBareId(id).map(({ urn }) => urn);
   if (urns.length === 0) return undefined;
   const pruned = urns.flatMap((urn) => prepared.declared.get(urn) ?? []);
   return pruned[0] ?? [...prepared.steps.values()].find(({ declaration }) => urns.includes(declaration.urn ?? ''));

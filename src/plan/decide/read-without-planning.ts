@@ -106,7 +106,7 @@ export class LiveSteps {
     if (item.awaitedReads !== undefined) return { kind: 'unreadable', why: unreadIdentity(item) };
     const opened = await openReader(access, run.stack, item.declaration, item.step);
     const target = declaredTarget(item.declaration, this.resources.ownedOf(item)?.resourceId);
-    const urnsOf = (id: string) => ownership.withId(id).map(({ urn }) => urn);
+    const urnsOf = (id: string) => ownership.withBareId(id).map(({ urn }) => urn);
     return await resolveTarget(
       opened,
       { ...target, desired: run.desired, pending, peers, deletedId: run.deletedId, urnsOf },

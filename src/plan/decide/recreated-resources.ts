@@ -8,7 +8,7 @@ import { type CreationMark, isMarkInside, isOtherMark, markInside } from '../../
 import { readOwned } from '../../ownership/live-protection.ts';
 import { hasOtherId, hasOtherMark } from '../../ownership/resource-index.ts';
 import type { PlanContext } from '../context.ts';
-import { markingContainers } from '../facts/creation-keys.ts';
+import { markingContainers, placedOf } from '../facts/creation-keys.ts';
 import { owningStacks } from '../facts/log-entries.ts';
 import type { DecidedStep, StepRun } from '../step-run.ts';
 
@@ -75,7 +75,7 @@ export async function withContainersMark(
   const comparesContainers = run.kind === 'delete' && isMarkInside(run.owned?.creationMark);
   if (seen.creationMark !== undefined && !comparesContainers) return seen;
   const lenders = markingContainers(run).flatMap((id, depth) =>
-    ownership.withId(id).filter((container) => ownership.lendsMark(container, depth === 0)),
+    ownership.containerWithId(placedOf(run), id).filter((container) => ownership.lendsMark(container, depth === 0)),
   );
   const marks: CreationMark[] = [];
   for (const owned of lenders) {

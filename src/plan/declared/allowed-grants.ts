@@ -62,6 +62,6 @@ function policyQuery({ prepared, ownership, now }: GrantsRequest, { steps, holde
     })),
     ...owned.flatMap(claimsOn).filter((claim) => !isOurs(claim) && !ownership.hasTrait(claim, 'isGrant')),
   ];
-  const urnsOf = (id: string) => ownership.withId(id).map(({ urn }) => urn);
+  const urnsOf = (id: string) => ownership.withBareId(id).map(({ urn }) => urn);
   return { now, resources, granted, memberships, urnsOf };
 }

@@ -31,12 +31,12 @@ export async function declaredAlong(
   const isExcluded = (owned: Owned) =>
     prepared.options.excludes.some((word) => isNameOf(ownership, owned, word, prepared.options));
   for (const id of ids.filter((one) => !deleted.has(one))) {
-    const outside = ownership.withId(id).find((owned) => !isOfRun(owned));
+    const outside = ownership.withBareId(id).find((owned) => !isOfRun(owned));
     if (outside !== undefined)
       declared.set(id, phrase('declared_by_stack', outside.stack, outside.step ?? outside.urn));
-    else if (ownership.withId(id).some(isExcluded)) declared.set(id, phrase('excluded'));
+    else if (ownership.withBareId(id).some(isExcluded)) declared.set(id, phrase('excluded'));
   }
-  const hasUnowned = ids.some((id) => ownership.withId(id).length === 0);
+  const hasUnowned = ids.some((id) => ownership.withBareId(id).length === 0);
   const steps = ensures.map(async (item) => {
     const isUnrecorded = hasUnowned && mayBeTakenAlong(ownership, item) && resources.ownedOf(item) === null;
     return { item, id: isUnrecorded ? await liveIdOf(context, item) : resources.ownedOf(item)?.resourceId };

@@ -75,7 +75,8 @@ export async function remarking(context: Planning, run: StepRun): Promise<Prepar
   if (run.kind !== 'ensure' || run.change !== 'blocked' || item.catalogue.labels === null) return null;
   if (seen?.kind !== 'unreadable' || !mayMoveTo(run)) return null;
   const claim =
-    ownership.entryOf(seen.takenBy ?? '') ?? ownership.withId(textAt(item.declaration.options, 'resource_id'))[0];
+    ownership.entryOf(seen.takenBy ?? '') ??
+    ownership.withId(item.spec, textAt(item.declaration.options, 'resource_id'))[0];
   if (claim?.resourceId == null || claim.stack === run.stack) return null;
   if (claim.offeredTo !== run.stack && !(await hasLeftItsStack(context, claim))) return null;
   return { ...item, declaration: { ...item.declaration, movedId: claim.resourceId } };

@@ -2,7 +2,7 @@ import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { addUnlessCycle, groupBy } from '../../core/graph.ts';
 import { type Occupant, occupiedBy } from '../../core/steps/blocking-contents.ts';
 import { displayObject } from '../../core/values/value.ts';
-import type { ResourceKey } from '../../ownership/resource-index.ts';
+import type { Kind, ResourceKey } from '../../ownership/resource-index.ts';
 import { StepResources } from '../../ownership/step-resources.ts';
 import { asWarnings, type Judgement } from '../checks/check-type.ts';
 import type { PlanContext } from '../context.ts';
@@ -37,7 +37,7 @@ export async function judgeOccupants(run: StepRun, context: PlanContext): Promis
  */
 async function removersOf(context: PlanContext, run: StepRun, occupant: Occupant): Promise<readonly string[]> {
   const { byKey, edges } = stepIndex(context);
-  const dependencies = run.dependencies.filter(({ liveId }) => liveId !== null && liveId === occupant.id);
+  const dependencies = run.dependencies.filter((other) => hasIdOfOccupant(other, run, occupant));
   const steps = keysOfOccupant(run, occupant).flatMap((key) => byKey.get(key) ?? []);
   const removers: string[] = [];
   for (const address of new Set([
@@ -58,10 +58,24 @@ async function removersOf(context: PlanContext, run: StepRun, occupant: Occupant
  * the resource rather than lying inside it, its owned parts. For example, a router stops using an address when the
  * router's NAT is deleted.
  */
-export function keysOfOccupant({ ownership }: StepRun, { id, urn, relation }: Occupant): readonly ResourceKey[] {
-  const parts = id !== null && relation === 'user' ? ownership.deletedWith(id) : [];
-  const urns = [...ownership.withId(id), ...parts].map((owned) => owned.urn);
+export function keysOfOccupant(run: StepRun, occupant: Occupant): readonly ResourceKey[] {
+  const { ownership } = run;
+  const { id, urn, relation } = occupant;
+  const kind = kindOfOccupant(run, occupant);
+  const parts = id !== null && relation === 'user' ? ownership.deletedWith(kind, id) : [];
+  const urns = [...ownership.withId(kind, id), ...parts].map((owned) => owned.urn);
   return [...urns, ...(urn === null ? [] : [urn])].map((one) => ownership.keyOf(one));
+}
+
+/** Whether the read of `other` found the resource that is in the way of the delete step `run`. */
+export function hasIdOfOccupant({ item, liveId }: StepRun, run: StepRun, occupant: Occupant): boolean {
+  return (
+    liveId !== null && liveId === occupant.id && run.ownership.areOneKind(item.spec, kindOfOccupant(run, occupant))
+  );
+}
+
+function kindOfOccupant({ item: { spec } }: StepRun, { resourceType = spec.resourceType }: Occupant): Kind {
+  return { provider: spec.provider, resourceType };
 }
 
 function removesOccupant(other: StepRun, run: StepRun, { relation }: Occupant): boolean {

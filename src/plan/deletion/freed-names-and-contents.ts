@@ -1,10 +1,11 @@
 import { mention, sentence } from '../../core/command-hints.ts';
 import { contentsWarning, type Diagnostic, diagnostic, isError, resourceList } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
-import { addUnlessCycle, topologicalOrder } from '../../core/graph.ts';
+import { addUnlessCycle, groupBy, topologicalOrder } from '../../core/graph.ts';
 import type { Owned, OwnershipModel } from '../../core/log/fold.ts';
 import { textsIn } from '../../core/value-paths.ts';
 import { displayObject, textAt } from '../../core/values/value.ts';
+import type { Kind } from '../../ownership/resource-index.ts';
 import type { PlanContext } from '../context.ts';
 import { graphOf } from '../graph/edges.ts';
 import type { PreparedStep } from '../prepare/link-steps.ts';
@@ -61,9 +62,11 @@ export function clearTakenName(run: StepRun, earlier: readonly StepRun[]): void 
 export async function orderAfterFreeingUpdates(context: PlanContext, run: StepRun): Promise<void> {
   const users = run.assessment.obstacles
     .filter(isError)
-    .flatMap(({ urn, resourceId }) => [
-      ...(urn === null ? [] : [urn]),
-      ...run.ownership.withId(resourceId).map((owned) => owned.urn),
+    .flatMap((obstacle) => [
+      ...(obstacle.urn === null ? [] : [obstacle.urn]),
+      ...run.ownership
+        .withBareId(obstacle.resourceId)
+        .flatMap((owned) => (mayBeAbout(obstacle, owned) ? owned.urn : [])),
     ]);
   if (!run.item.isPruned || users.length === 0) return;
   for (const [address, { spec, declaration }] of context.prepared.steps) {
@@ -83,11 +86,15 @@ function endsUse(user: StepRun, { liveId }: StepRun): boolean {
   return hasId('before') ? !hasId('after') : dropsSibling(user, liveId);
 }
 
-/** A field names a resource of the same parent by the last part of its id alone, as a database names its owner. */
-function dropsSibling({ live, liveId, diff }: StepRun, siblingId: string): boolean {
+/** Whether the step changes a field that names the resource `id` by its name alone, as a database names its owner. */
+function dropsSibling({ item, live, liveId, diff }: StepRun, id: string): boolean {
   if (live === null || liveId === null) return false;
-  const parent = liveId.slice(0, liveId.lastIndexOf('/') + 1);
-  return Object.keys(diff).some((field) => parent + textAt(live.actual, field) === siblingId);
+  return Object.keys(diff).some((field) => item.catalogue.ids.siblingId(liveId, textAt(live.actual, field)) === id);
+}
+
+/** Whether the id in an obstacle can be that of a resource of this kind. */
+function mayBeAbout({ resourceType }: Diagnostic, kind: Kind): boolean {
+  return resourceType === undefined || resourceType === kind.resourceType;
 }
 
 /** Drops the obstacles to the step's write that one of the `earlier` steps takes out of the way. */
@@ -102,8 +109,9 @@ export function clearObstacles(run: StepRun, earlier: readonly StepRun[]): void 
  * deletes or renames that folder. If the step merely ran after an obstacle's step, it now depends on that step's success.
  */
 function remainingObstacles(run: StepRun, obstacles: readonly Diagnostic[], earlier: readonly StepRun[]) {
-  const urnsById = new Map(earlier.map(({ liveId, urn }) => [liveId, urn]));
-  const urnOf = ({ urn, resourceId = '' }: Diagnostic) => urnsById.get(resourceId) ?? urn;
+  const byId = groupBy(earlier, ({ liveId }) => liveId);
+  const urnOf = (obstacle: Diagnostic) =>
+    byId.get(obstacle.resourceId ?? '')?.findLast(({ item }) => mayBeAbout(obstacle, item.spec))?.urn ?? obstacle.urn;
   const urns = new Set(obstacles.map(urnOf));
   const inTheWay = earlier.filter((other) => urnsOf(other).some((urn) => urns.has(urn)));
   const cleared = new Set<string | null>(inTheWay.filter((other) => removesObstacle(other, run)).flatMap(urnsOf));
@@ -137,7 +145,7 @@ function dependingOnUsers(item: PreparedStep, inTheWay: readonly StepRun[], doub
  * its parent and name.
  */
 function urnsOf({ item, urn, ownership, live }: StepRun): readonly string[] {
-  return [...(urn === null ? [] : [urn]), ...ownership.withLiveId(item.spec, live?.id).map((owned) => owned.urn)];
+  return [...(urn === null ? [] : [urn]), ...ownership.withId(item.spec, live?.id).map((owned) => owned.urn)];
 }
 
 function removesObstacle(other: StepRun, run: StepRun): boolean {

@@ -93,7 +93,7 @@ function asClaimed({ item: { spec, playbook }, urn, stack, address, liveId }: St
  */
 export function contentsOf(run: StepRun): readonly Owned[] {
   const { urn, live, ownership, item } = run;
-  const inside = [urn ?? '', live?.id ?? ''].flatMap((name) => ownership.deletedWith(name));
+  const inside = [urn ?? '', live?.id ?? ''].flatMap((name) => ownership.deletedWith(item.spec, name));
   const all = new Set([...inside, ...ownership.takenAlongBy(item.spec, live?.resource)]);
   const absent = absentBefore(run);
   return [...all].filter((owned) => !absent.has(ownership.keyOf(owned.urn)));

@@ -84,7 +84,7 @@ function withHolders(write: StepRun, leaving: readonly Leaving[]): readonly Coll
   return write.wanted.flatMap(({ holder }) => {
     if (holder === null) return [];
     const isHolder = ({ urn, deletion }: Leaving) =>
-      deletion?.liveId === holder.id || write.ownership.withId(holder.id).some((owned) => owned.urn === urn);
+      deletion?.liveId === holder.id || write.ownership.withBareId(holder.id).some((owned) => owned.urn === urn);
     return leaving.filter(isHolder).map((old) => ({ write, old, clash: { reason: `${holder.text}.` } }));
   });
 }

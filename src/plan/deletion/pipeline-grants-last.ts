@@ -78,9 +78,12 @@ function widestFirst(ownership: Ownership, own: readonly StepRun[]) {
 /** The deletes under the name of each container that they lie in, at any depth. */
 function deletesByContainer(ownership: Ownership, deletes: readonly StepRun[]): ReadonlyMap<string, StepRun[]> {
   const around = (resource: Placed) => ownership.containersOf(resource).map((name) => ownership.canonicalUrn(name));
-  const outer = { get: (name: string) => [...ownership.withId(name), ...ownership.ownedAs(name)].flatMap(around) };
   const inside = new Map<string, StepRun[]>();
-  for (const run of deletes)
-    for (const name of closureOf(around(resourceOfStep(run)), outer)) append(inside, name, run);
+  for (const run of deletes) {
+    const inner = resourceOfStep(run);
+    const get = (name: string) =>
+      [...ownership.containerWithId(inner, name), ...ownership.ownedAs(name)].flatMap(around);
+    for (const name of closureOf(around(inner), { get })) append(inside, name, run);
+  }
   return inside;
 }

@@ -286,9 +286,9 @@ function holdingDeclaredNames(planned: readonly StepRun[]): Kept[] {
 function readBySteps(ownership: Ownership, planned: readonly StepRun[]): Kept[] {
   return planned
     .filter(({ kind }) => kind === 'read')
-    .flatMap(({ desired, result, address }) =>
+    .flatMap(({ item, desired, result, address }) =>
       [textAt(desired, 'name'), textAt(objectOf(result.data['resource']), 'name')]
-        .flatMap((name) => ownership.withId(name))
+        .flatMap((name) => ownership.withId(item.spec, name))
         .map(({ urn }): Kept => [urn, phrase('read_by', address)]),
     );
 }
@@ -329,7 +329,7 @@ function keepsFormer(stuck: StepRun, former: Owned): boolean {
 function stepsThatMoveOrDelete(ownership: Ownership, planned: readonly StepRun[]): ReadonlyMap<ResourceKey, Leaving> {
   const leaving = planned.filter((run) => hasPendingWrite(run) && ['move', 'delete'].includes(run.change));
   const keyOf = ({ item, liveId, urn }: StepRun) =>
-    ownership.keyOf(ownership.withLiveId(item.spec, liveId)[0]?.urn ?? urn ?? '');
+    ownership.keyOf(ownership.withId(item.spec, liveId)[0]?.urn ?? urn ?? '');
   return new Map(leaving.map((run) => [keyOf(run), { name: run.address, isDelete: run.kind === 'delete' }]));
 }
 

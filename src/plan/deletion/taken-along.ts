@@ -2,6 +2,7 @@
 // are not among them: they block that step until their prunes are planned. See pruned-contents.ts.
 
 import type { Owned } from '../../core/log/fold.ts';
+import { isPartOf } from '../../ownership/containment.ts';
 import type { Leaving } from '../../ownership/deletion-candidates.ts';
 import type { Ownership, ResourceKey } from '../../ownership/resource-index.ts';
 import type { StepRun } from '../step-run.ts';
@@ -15,11 +16,8 @@ export class TakenAlong {
 
   constructor(ownership: Ownership, planned: readonly StepRun[]) {
     this.#ownership = ownership;
-    // Different services share cloud ids such as `projects/p/instances/main`.
     const isInside = (inner: Owned, { item: { spec } }: StepRun) =>
-      inner.service === spec.service ||
-      ownership.hasTrait(inner, 'isGrant') ||
-      ownership.hasTrait(spec, 'takesContents');
+      isPartOf(ownership, inner, spec) || ownership.hasTrait(spec, 'takesContents');
     const contents = (run: StepRun) =>
       contentsOf(run).flatMap((inner) => (isInside(inner, run) ? [[ownership.keyOf(inner.urn), run] as const] : []));
     this.#deleteSteps = new Map(planned.filter(sendsDelete).flatMap(contents));

@@ -69,12 +69,17 @@ function containersMark(run: DecidedStep): CreationMark | undefined {
     const [id, mark] = made ? [made.resource_id, made.creation_mark] : [lender.liveId, lender.live?.creationMark];
     const depth = ids.indexOf(id ?? '');
     const isOwnMark = mark !== undefined && !isMarkInside(mark);
-    return depth >= 0 && isOwnMark && ownership.lendsMark(lender.item.spec, depth === 0) ? mark : [];
+    const isContainer = depth >= 0 && ownership.mayContain(lender.item.spec, placedOf(run));
+    return isContainer && isOwnMark && ownership.lendsMark(lender.item.spec, depth === 0) ? mark : [];
   })[0];
 }
 
-export function markingContainers({ ownership, item, urn, desired }: DecidedStep): readonly string[] {
-  return urn === null ? [] : ownership.markingContainersOf({ ...item.spec, urn, lastDesired: displayObject(desired) });
+export function markingContainers(run: DecidedStep): readonly string[] {
+  return run.urn === null ? [] : run.ownership.markingContainersOf(placedOf(run));
+}
+
+export function placedOf({ item, urn, desired }: DecidedStep) {
+  return { ...item.spec, urn: urn ?? '', lastDesired: displayObject(desired) };
 }
 
 /**

@@ -62,7 +62,7 @@ function entriesOf({ ownership, item }: Author, { urn, desired, resource_id: id 
   const { catalogue, declaration } = item;
   const hasPlace = catalogue !== undefined && isRenamable(declaration) && isMap(desired);
   const place = hasPlace ? placeOf(catalogue, declaration, displayObject(desired)) : null;
-  return ownership.entriesFor(urn, id, place).filter((entry) => entry.resourceType === declaration.action.resourceType);
+  return ownership.entriesFor(declaration.action.resourceType, urn, id, place);
 }
 
 /** The log's entries by which the step's own stack owns the fact's resource under a URN other than the fact's. */

@@ -28,7 +28,9 @@ export function changesOwnRelease(run: DecidedStep): boolean {
 export function releasesFromLock(run: DecidedStep): boolean {
   const { ownership, dependencies } = run;
   return newlyReleasedFrom(run).some((outer) => {
-    const live = dependencies.find(({ liveId }) => liveId === outer.resourceId)?.live;
+    const live = dependencies.find(
+      ({ item, liveId }) => liveId === outer.resourceId && ownership.areOneKind(item.spec, outer),
+    )?.live;
     return ownership.isLocked(outer, live ? liveFields(live) : undefined);
   });
 }

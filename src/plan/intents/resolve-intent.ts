@@ -111,7 +111,7 @@ function withoutFields(fact: ProviderFact, fields: readonly string[]): ProviderF
  * already, are returned unchanged.
  */
 function withLaterClaims({ ownership }: Author, fact: ProviderFact): ProviderFact {
-  const claims = ownership.entriesFor(fact.urn, fact.resource_id, null).flatMap(claimsOn);
+  const claims = ownership.entriesFor(fact.resource_type, fact.urn, fact.resource_id, null).flatMap(claimsOn);
   const isClaimed = claims.some(
     ({ stack, resourceType }) => stack !== fact.stack && resourceType === fact.resource_type,
   );

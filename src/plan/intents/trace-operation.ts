@@ -167,7 +167,7 @@ export async function readEvidence(
     recorded: ownership.model.owned.get(urn)?.lastDesired,
     interrupted: { ...logged.interrupted, ...interruptedWrite(open), ...trace },
     entries: () => ownedEntries(ownership),
-    urnsOf: (id: string) => ownership.withId(id).map((owned) => owned.urn),
+    urnsOf: (id: string) => ownership.withBareId(id).map((owned) => owned.urn),
     deletedId: ownership.model.tombstones.get(urn)?.resource_id,
   };
   const finding = await findByNonce(open, provider, target);

@@ -53,6 +53,7 @@ import { isRollingOut, type Known, needsIndex, withoutUsers } from './link/runti
 import { namesField } from './named-fields.ts';
 import { CHOSEN, projectIdOf, projectUrn, type UrnsOf } from './names.ts';
 import { kind as projectKind } from './services/cloudresourcemanager/project.ts';
+import { ids } from './shared-ids.ts';
 import { withMainName } from './tables/name-forms.ts';
 import type { ApiRequest } from './transport/client.ts';
 
@@ -111,6 +112,7 @@ export const googleCatalogue: ProviderCatalogue = {
   },
   fromForeign,
   lookupOf: () => null,
+  ids,
   uses: {
     usesAmong: (candidates) => asUrns(usageIndex(candidates.map(knownOf))),
     needsAmong: (candidates, all, isDestroy) => {

@@ -75,6 +75,12 @@ export const yandexCatalogue: ProviderCatalogue = {
   lookupOf: lookupCommands,
   removalOf,
   containersOf,
+  // Only children share ids, as a cluster's database and user of one name do, and a child contains nothing.
+  ids: {
+    areOneKind: (resourceType, other) => resourceType === other,
+    mayContain: () => true,
+    siblingId: (id, name) => id.slice(0, id.lastIndexOf('/') + 1) + name,
+  },
   traitsOf,
   checkNames,
   dangersOf: (resourceType, before, after) => fieldDangers(findKind(resourceType)?.dangers ?? {}, before, after),

@@ -113,9 +113,9 @@ async function prunedResources(planning: Planning, undeclared: Undeclared) {
 function describedResources({ prepared, ownership }: Planning): ReadonlyMap<string, Phrase> {
   const reads = [...prepared.declared.values()].filter(({ spec }) => spec.kind === 'read');
   return new Map(
-    reads.flatMap(({ step, declaration }) =>
+    reads.flatMap(({ spec, step, declaration }) =>
       ownership
-        .withId(textAt(displayObject(declaration.desired), 'name'))
+        .withId(spec, textAt(displayObject(declaration.desired), 'name'))
         .map(({ urn }) => [urn, phrase('read_by', step.address)]),
     ),
   );
@@ -213,8 +213,17 @@ function obstacleTest({ ownership, sessionOf, open }: Planning, all: Teardowns) 
     if (one === undefined) return [];
     const deleted = { owned: one.owned, open: () => open(one.item) };
     const { obstacles, occupants = [] } = await assessDeleteOf(ownership, deleted, sessionOf);
-    return [...occupants, ...obstacles.filter(isError).map(({ urn, resourceId = null }) => ({ urn, id: resourceId }))];
+    return [
+      ...occupants,
+      ...obstacles
+        .filter(isError)
+        .map(({ urn, resourceId = null, resourceType }) => ({ urn, id: resourceId, resourceType })),
+    ];
   });
-  return async ({ urn, resourceId }: Owned, key: ResourceKey) =>
-    (await obstaclesTo(key)).some((one) => one.urn === urn || (one.id !== null && one.id === resourceId));
+  return async (owned: Owned, key: ResourceKey) =>
+    (await obstaclesTo(key)).some(
+      ({ urn, id, resourceType = owned.resourceType }) =>
+        urn === owned.urn ||
+        (id !== null && id === owned.resourceId && ownership.areOneKind(owned, { ...owned, resourceType })),
+    );
 }

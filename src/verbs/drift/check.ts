@@ -99,7 +99,8 @@ async function checkSubject(request: CheckRequest, subject: Subject, around: Sur
   const id = live?.id ?? null;
   const undeclared = undeclaredDrift(request, subject, live);
   const unmanaged = await withoutRepeats([...changes, ...undeclared.changes], around);
-  const isOwnedElsewhere = owned === null && around.ownership.withId(id).some((one) => isOfStack(request, one));
+  const entries = subject.declaration ? around.ownership.withId(subject.declaration.action, id) : [];
+  const isOwnedElsewhere = owned === null && entries.some((one) => isOfStack(request, one));
   const ownedLive = owned === null ? null : live;
   const stale = (await around.stale).get(urn) ?? [];
   const words = subject.declaration?.action.words;
@@ -125,7 +126,7 @@ async function checkSubject(request: CheckRequest, subject: Subject, around: Sur
       ...uncomparedSecrets(urn, desired, seen),
     ].map((remark) => shownRemark(remark, filter)),
     omissions: [...undeclared.omitted, ...unsure, ...((await ownedLive?.omitted?.()) ?? [])]
-      .filter(({ of }) => around.ownership.withId(of).length === 0)
+      .filter(({ of }) => around.ownership.withBareId(of).length === 0)
       .map((omission) => ({
         ...omission,
         path: filter.path(shownPath(omission.path, expected.sensitive)),
@@ -167,7 +168,7 @@ async function withoutRepeats(changes: readonly UnmanagedField[], { ownership, e
     entry?.ignored === null ? entry.unmanaged_fields.filter(({ path }) => !(path in entry.ignored_fields)) : [],
   );
   const isRepeat = ({ of, danger }: UnmanagedField) =>
-    ownership.withId(of).length > 0 || reported.some((one) => one.of === of && one.danger === danger);
+    ownership.withBareId(of).length > 0 || reported.some((one) => one.of === of && one.danger === danger);
   return changes.filter((change) => change.of === undefined || !isRepeat(change));
 }
 

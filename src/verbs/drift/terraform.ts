@@ -72,7 +72,7 @@ export class TerraformClaims {
 
   /** `--grants` names a state's project by its id, also where a binding has its number. */
   withProjectId(resource: string): string {
-    const id = textAt(objectOf(this.#ownership.withId(resource)[0]?.lastDesired), 'project_id');
+    const id = textAt(objectOf(this.#ownership.withBareId(resource)[0]?.lastDesired), 'project_id');
     return id === '' ? resource : `projects/${id}`;
   }
 

@@ -14,7 +14,7 @@ import { localAddress } from '../../core/steps/step.ts';
 import { textsIn } from '../../core/value-paths.ts';
 import { displayObject, lazily, objectOf, once } from '../../core/values/value.ts';
 import type { LogState } from '../../eventlog/event-log.ts';
-import { contentsAtAnyDepth } from '../../ownership/containment.ts';
+import { contentsAtAnyDepth, isPartOf } from '../../ownership/containment.ts';
 import { Ownership, type ResourceKey } from '../../ownership/resource-index.ts';
 import type { LinkedStep } from '../../ownership/step-resources.ts';
 import { NOBODY, type UseGraph, type User, useGraph } from '../../ownership/use-graph.ts';
@@ -214,10 +214,8 @@ export class UnmanagedUses {
   /** The resources that its delete takes along: its contents, and others such as a machine's disks. */
   readonly goingWith = once(({ owned, usage }: Unowned): readonly Owned[] => {
     const { ownership } = this;
-    // Different services share cloud ids such as `projects/p/instances/main`.
-    const isInside = (inner: Owned) => inner.service === owned.service || ownership.hasTrait(inner, 'isGrant');
     const along = usage.along.flatMap(({ urn }) => ownership.ownedAs(urn));
-    return [...contentsAtAnyDepth(ownership, [owned]).filter(isInside), ...along];
+    return [...contentsAtAnyDepth(ownership, [owned]).filter((inner) => isPartOf(ownership, inner, owned)), ...along];
   });
 
   /** The users of the resource and of its unowned parts. Those parts are no users themselves. */
@@ -247,7 +245,7 @@ export class UnmanagedUses {
     for (const { user } of holders) this.#holderOf.set(user.key, user);
     for (const { key, usage } of this.unowned.values())
       for (const { urn, id } of usage.listedUsers) {
-        const own = ownership.keyOf(ownership.withId(id)[0]?.urn ?? urn);
+        const own = ownership.keyOf(ownership.withBareId(id)[0]?.urn ?? urn);
         append(this.#users, key, this.#holderOf.get(own) ?? { key: own, urn, stack: null, address: null });
       }
   }

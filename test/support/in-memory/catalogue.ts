@@ -103,6 +103,7 @@ export const memoryCatalogue: ProviderCatalogue = {
   checkNames: () => ({ warnings: [], undeclared: [] }),
   batchLimit: () => Number.POSITIVE_INFINITY,
   lookupOf: () => null,
+  ids: { areOneKind: (one, other) => one === other, mayContain: () => true, siblingId: () => null },
   uses: {
     usesAmong: () => () => [],
     needsAmong: () => ({

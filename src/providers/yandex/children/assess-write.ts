@@ -103,7 +103,11 @@ async function possessionsOf({ kind }: ChildKind, { parent, item }: Child, targe
     for (const { key } of (await reads.items(other, parent)).filter(({ fields }) => fields['owner'] === item.key)) {
       const hint = wayToNewOwner(other, item.key, target);
       blockers.push(
-        diagnostic('CONFLICT', `It owns the ${other.noun} ${key}.`, { resourceId: childId(parent, key), hint }),
+        diagnostic('CONFLICT', `It owns the ${other.noun} ${key}.`, {
+          resourceId: childId(parent, key),
+          resourceType: other.kind,
+          hint,
+        }),
       );
     }
   return blockers;

@@ -75,6 +75,11 @@ export function isForced({ option = '' }: RefusedDelete, options: JsonObject): b
   return options[option] === true || options[option] === 'true';
 }
 
-export function occupantNamed(kind: string, id: string): Pick<Occupant, 'id' | 'urn' | 'name'> {
-  return { id, urn: `google:${kind.replace('.', ':')}:${id}`, name: id.replace(/^projects\/[^/]+\//, '') };
+export function occupantNamed(kind: string, id: string): Pick<Occupant, 'id' | 'resourceType' | 'urn' | 'name'> {
+  return {
+    id,
+    resourceType: kind,
+    urn: `google:${kind.replace('.', ':')}:${id}`,
+    name: id.replace(/^projects\/[^/]+\//, ''),
+  };
 }
