@@ -7,6 +7,7 @@ import { root } from '../build/load-source.mjs';
 import { loadBuild } from './compare/build.mjs';
 import { byHandScenarios, terraformScenarios } from './compare/by-hand.mjs';
 import { differences } from './compare/differences.mjs';
+import { protectionScenarios } from './compare/protection.mjs';
 import { fixtureScenarios, recordingScenarios } from './compare/scenarios.mjs';
 
 const USAGE =
@@ -22,6 +23,7 @@ if (values.recordings !== undefined && !existsSync(given(values.recordings)))
 
 const scenarios = [
   ...fixtureScenarios(),
+  ...protectionScenarios(),
   ...byHandScenarios(),
   ...terraformScenarios(),
   ...recordingScenarios(given(values.recordings) ?? join(root, '../shared')),
