@@ -143,7 +143,7 @@ function googleText({ ACTIONS, CURATED, GENERIC_KINDS, showPattern }) {
   ]);
   return [
     '## Google',
-    '`infra` knows the kinds below [in depth](../concepts.md#how-well-a-kind-is-known). You declare [any other Google resource](google.md#declare-any-google-resource) in the same way.',
+    '`infra` knows the kinds below [in depth](../concepts.md#how-well-a-kind-is-known), unless their section says otherwise. You declare [any other Google resource](google.md#declare-any-google-resource) in the same way.',
     'Write an action in full, as in `action: google.pubsub.topics.ensure`. If the step has `service: pubsub.googleapis.com`, `action: topics.ensure` is enough.',
     `Unless its section says otherwise, a kind's action ends in one of ${quoted(USUAL_VERBS.google)}.`,
     'Inputs in **bold** are required. `storage.buckets.{create,get}` stands for two IAM permissions.',
@@ -206,6 +206,7 @@ function curatedKind(kind, showPattern) {
       'Forms of `name`':
         name.length + key.length === 0 && quoted(api.collections().map(({ pattern }) => showPattern(pattern))),
       'Google chooses its name, so `infra` recognises it by': quoted(key),
+      'Known in depth': !changes.knownInDepth && 'no, so Google may refuse a planned update',
       'Immutable fields': quoted(fixed),
       'If you delete it, you also lose': deletes,
       'If you delete it': deletion.breaks?.replace(/^\w/, (first) => first.toLowerCase()).replace(/\.$/, ''),
