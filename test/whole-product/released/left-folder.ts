@@ -11,7 +11,7 @@ export function leftFolder(fixture: string): string {
   const cwd = temporaryFolder();
   cpSync(join(RELEASED, fixture), cwd, { recursive: true });
   cpSync(join(RELEASED, fixture, 'stored'), join(cwd, '.infra'), { recursive: true });
-  if (/\/(staged|edited|short|watched|zoned|priced)$/.test(fixture)) pointPlansAt(cwd);
+  if (/\/(staged|edited|short|watched|zoned|priced|freed)$/.test(fixture)) pointPlansAt(cwd);
   return cwd;
 }
 
@@ -21,7 +21,10 @@ function pointPlansAt(cwd: string): void {
   for (const path of readdirSync(plans).map((name) => join(plans, name)))
     writeFileSync(
       path,
-      readFileSync(path, 'utf8').replace(/(?<="full_path":")[^"]*\/(staged|edited|short|watched|zoned|priced)/g, cwd),
+      readFileSync(path, 'utf8').replace(
+        /(?<="full_path":")[^"]*\/(staged|edited|short|watched|zoned|priced|freed)/g,
+        cwd,
+      ),
     );
 }
 

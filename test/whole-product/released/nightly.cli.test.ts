@@ -96,12 +96,14 @@ test("a list's element and a violation in the issue of 0.12.0 end in silence onc
   expect(log()).toContain('The drift is gone');
 });
 
-test("the issues of 0.12.0 about a playbook's stack give no false news", async () => {
+// The issue of orphans remembers their users since 0.13.0. That of drift has kept its form.
+test.each(['0.12.0', '0.13.0'])("the issues of %s about a playbook's stack give no false news", async (release) => {
   const forge = await new FakeForge('github').start();
   const env = { ...forge.variables({ name: 'schedule' }), GITHUB_TOKEN: FORGE_TOKEN };
   const cwd = leftFolder(PRICED);
   for (const [check = '', ...flags] of [['drift'], ['orphans', '--unmanaged']]) {
-    forge.post(forge.issues, readFileSync(stored('0.12.0', `${check}-of-priced.md`), 'utf8'));
+    const issue = stored(check === 'drift' ? '0.12.0' : release, `${check}-of-priced.md`);
+    forge.post(forge.issues, readFileSync(issue, 'utf8'));
     const { code } = await infraInside(['ci', check, '--', '--stack', 'app', '--emulator', ...flags], { cwd, env });
     expect([check, code]).toEqual([check, 0]);
   }
