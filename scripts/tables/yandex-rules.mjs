@@ -25,7 +25,8 @@ const REQUESTS = `certificatemanager.v1.RequestNewCertificateRequest
   serverless.functions.v1.CreateFunctionRequest serverless.functions.v1.CreateFunctionVersionRequest
   serverless.triggers.v1.CreateTriggerRequest storage.v1.CreateBucketRequest storage.v1.UpdateBucketRequest
   vpc.v1.CreateAddressRequest vpc.v1.CreateGatewayRequest vpc.v1.CreateNetworkRequest vpc.v1.CreateRouteTableRequest
-  vpc.v1.CreateSecurityGroupRequest vpc.v1.CreateSubnetRequest`.split(/\s+/);
+  vpc.v1.CreateSecurityGroupRequest vpc.v1.CreateSubnetRequest
+  compute.v1.CreateSnapshotScheduleRequest ydb.v1.CreateDatabaseRequest`.split(/\s+/);
 
 /** The settings of the versions that a step may declare. */
 const CONFIG = /^mdb\.postgresql\.v1\.config\.PostgresqlConfig(1[3-9]|[2-9]\d)$/;

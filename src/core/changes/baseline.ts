@@ -453,12 +453,12 @@ function isSame(remembered: Json, mark: Json): boolean {
   return remembered === PRESENT || mark === PRESENT || canonicalJson(remembered) === canonicalJson(mark);
 }
 
-const UNDECLARED_DANGERS: readonly DangerKind[] = ['data-expiry', 'public-access', 'protection-off'];
+const UNDECLARED_DANGERS: readonly DangerKind[] = ['data-loss', 'data-expiry', 'public-access', 'protection-off'];
 
 /**
- * Whether `drift` reports this danger for a field that no step declares. It reports `data-expiry`, `public-access`,
- * `protection-off` and `role-gained`, and no other kind. A `role-gained` that is a grant to a named member is left out
- * too, because `--grants` reports it.
+ * Whether `drift` reports this danger for a field that no step declares. It reports `data-loss`, `data-expiry`,
+ * `public-access`, `protection-off` and `role-gained`, and no other kind. A `role-gained` that is a grant to a named
+ * member is left out too, because `--grants` reports it.
  */
 export function countsIfUndeclared(danger: Danger): boolean {
   const isOfPolicy = 'grant' in danger && danger.grant.isMembership !== true;

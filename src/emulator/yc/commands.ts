@@ -24,8 +24,10 @@ import { postgresqlCommands } from './services/postgresql.ts';
 import { otherCommands } from './services/read-only-kinds.ts';
 import { routingCommands } from './services/routing.ts';
 import { serverlessCommands } from './services/serverless.ts';
+import { snapshotScheduleCommands } from './services/snapshot-schedules.ts';
 import { storageCommands } from './services/storage.ts';
 import { triggerCommands } from './services/triggers.ts';
+import { ydbCommands } from './services/ydb.ts';
 
 export const COMMANDS: readonly Command[] = [
   ...folderCommands,
@@ -50,6 +52,8 @@ export const COMMANDS: readonly Command[] = [
   ...apiGatewayCommands,
   ...kubernetesCommands,
   ...balancerCommands,
+  ...snapshotScheduleCommands,
+  ...ydbCommands,
   ...accountCommands,
   ...otherCommands,
 ];

@@ -111,6 +111,16 @@ export interface ServiceKnobs {
   readonly bareSpec?: boolean;
   /** An update of an API gateway resets the variables, timeout, network and log options that it has no flag for. */
   readonly gatewayUpdateResets?: boolean;
+  /** A snapshot schedule's expression comes back in another form with the same meaning. */
+  readonly rewritesCron?: boolean;
+  /** A schedule's retention of 0 has no effect, where it would clear the retention. */
+  readonly keepsRetention?: boolean;
+  /** A disk in a schedule can't be deleted, where it would leave the schedule. */
+  readonly holdsScheduledDisks?: boolean;
+  /** A new YDB database is throttled at 10 units a second. */
+  readonly throttlesByDefault?: boolean;
+  /** One `--sls-` flag of an update resets a YDB database's other limits. */
+  readonly limitResetsOthers?: boolean;
   /** Whether `iam whoami` prints the account's id alone, or an object with it. */
   readonly whoami?: 'text' | 'object';
   /** A cluster's list of operations lacks those on its users and databases. */

@@ -247,7 +247,7 @@ export function liveOf(
 
 /** Checks that a step names each dependency in one way, and has one key of each `oneOf` group. */
 export function checkChoices(
-  { dependencies, fields, oneOf = [] }: KindDefinition,
+  { dependencies, fields, oneOf = [], atMostOneOf = [] }: KindDefinition,
   values: ValueObject,
 ): readonly InputProblem[] {
   const spellings = (key: string) => [
@@ -260,6 +260,7 @@ export function checkChoices(
       .filter(({ takesId }) => takesId)
       .map(({ field, required }) => ({ keys: spellings(field), required })),
     ...oneOf.map((keys) => ({ keys: keys.flatMap(spellings), required: true })),
+    ...atMostOneOf.map((keys) => ({ keys, required: false })),
   ];
   const problems = groups.flatMap(({ keys, required }) => {
     const [first, second] = keys.filter((key) => key in values);
@@ -272,9 +273,12 @@ export function checkChoices(
 }
 
 /** The fields that exclude this one: those of its `oneOf` groups, and the input for one id or for a list of ids. */
-export function alternativesTo({ fields, oneOf = [] }: KindDefinition, key: string): readonly string[] {
+export function alternativesTo(
+  { fields, oneOf = [], atMostOneOf = [] }: KindDefinition,
+  key: string,
+): readonly string[] {
   const lists = fields.flatMap((field) => (field.isListOf === undefined ? [] : [[fieldKey(field), field.isListOf]]));
-  return [...oneOf, ...lists].filter((keys) => keys.includes(key)).flat();
+  return [...oneOf, ...atMostOneOf, ...lists].filter((keys) => keys.includes(key)).flat();
 }
 
 /** Checks valid inputs against each other. */

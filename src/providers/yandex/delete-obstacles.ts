@@ -219,10 +219,8 @@ export async function heldWarnings(live: Live, target: Target, reads: Reads): Pr
   return reasons.length === 0 ? [] : [diagnostic('STILL_HELD', [...reasons, heldAfter.text].join(' '), { hint })];
 }
 
-const FURTHER_CONTENTS = OTHER_KINDS.filter(({ holdsNothing }) => !holdsNothing);
-
 async function otherContents(yc: Yc): Promise<readonly string[]> {
-  const lists = FURTHER_CONTENTS.map(async (kind) =>
+  const lists = OTHER_KINDS.map(async (kind) =>
     (await listOther(yc, kind)).map(({ id }) => `${kind.command.join(' ')} ${id}`),
   );
   return (await Promise.all(lists)).flat();
@@ -236,7 +234,7 @@ export async function folderContents(yc: Yc, folderId: string): Promise<readonly
         hint: 'Set settings.folder_id to another folder of the cloud.',
       }),
     ];
-  const kinds = LISTED_KINDS.filter(({ scope }) => scope !== 'cloud');
+  const kinds = LISTED_KINDS.filter(({ scope, holdsNothing }) => scope !== 'cloud' && !holdsNothing);
   const inside = inFolder(yc, folderId);
   const reads = openReads(inside);
   const known = (await withCheckedMarks(reads, await listAll(reads, kinds))).filter(({ isBuiltIn }) => !isBuiltIn);
@@ -245,6 +243,6 @@ export async function folderContents(yc: Yc, folderId: string): Promise<readonly
     return [
       diagnostic('CONFLICT', `The folder is not empty: ${shortList(names)}.`, { hint: 'Delete its contents first.' }),
     ];
-  const detail = `The folder has none of the ${kinds.length + FURTHER_CONTENTS.length} kinds that infra lists. Any other resource, such as a queue or a backup, is deleted with it after 24 hours.`;
+  const detail = `The folder has none of the ${kinds.length + OTHER_KINDS.length} kinds that infra lists. Any other resource, such as a queue or a backup, is deleted with it after 24 hours.`;
   return [diagnostic('CONTENTS_GO', detail, { severity: 'warning', hint: 'Check the folder in the console.' })];
 }

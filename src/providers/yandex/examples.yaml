@@ -15,6 +15,8 @@ yandex.compute.instance:
   boot_disk_dependency: compute_disk
   subnet_dependency: vpc_subnet
   ssh_public_keys: [ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIHh4eHh4eHh4eHh4eHh4eHh4eHh4eHh4eHh4eHh4eHh4]
+yandex.compute.snapshot_schedule:
+  { name: nightly, cron_expression: 0 2 ? * *, snapshot_count: 7, disks: [{ disk_dependency: compute_disk }] }
 
 yandex.dns.record_set:
   { dns_zone_dependency: dns_zone, name: www.acme.example, type: A, ttl: 300, data: [203.0.113.10] }
@@ -142,3 +144,5 @@ yandex.vpc.security_group:
     - { direction: ingress, protocol: tcp, port: 443, cidr: 0.0.0.0/0 }
     - { direction: egress, protocol: any, cidr: 0.0.0.0/0 }
 yandex.vpc.subnet: { name: main-a, zone_id: ru-central1-a, ipv4_cidr: 10.0.0.0/24, network_dependency: vpc_network }
+
+yandex.ydb.database: { name: shop, storage_size_gib: 10, throttling_rcu: 50 }

@@ -63,6 +63,14 @@ export class Search {
   async find(): Promise<Live | null> {
     const { desired } = this.#wanted;
     const live = (await this.#byId()) ?? (await this.#inList());
+    if (live?.undeclarable !== undefined) {
+      const detail = `${live.name} (${live.id}) is a ${live.undeclarable.noun}, which no step can manage.`;
+      throw failure(
+        'CONFLICT',
+        detail,
+        'Leave it to yc or the console. For a new resource, choose another name and set no resource_id.',
+      );
+    }
     if (live === null || !isInOtherZone(live, desired)) return live;
     const detail = `The ${live.kind} ${live.id} is in ${live.zoneId}, not in ${desired['zone_id']}, and infra moves nothing between zones.`;
     throw failure('CONFLICT', detail, this.#wayToZone(textAt(desired, 'zone_id')));

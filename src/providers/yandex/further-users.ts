@@ -11,7 +11,7 @@ import { parseChildId } from './children/identity.ts';
 import { allUses, type Live } from './live-resource.ts';
 import { grantKind, policiesOn, policiesOnFolder } from './uncovered-grants.ts';
 import { urnById } from './unmanaged-usage.ts';
-import { registryIdsIn, USES } from './used-ids.ts';
+import { databaseIdsIn, registryIdsIn, USES } from './used-ids.ts';
 import type { Reads } from './yc/reads.ts';
 import { isDeclarable, type Listed } from './yc/undeclarable-reads.ts';
 
@@ -101,10 +101,10 @@ async function grantsOn(resource: string, reads: Reads): Promise<readonly PlainG
   return items.map(({ fields }) => ({ resource, role: textAt(fields, 'role'), member: textAt(fields, 'subject') }));
 }
 
-/** The registry of its image, and its variables, each of which may be an id. */
+/** The registry of its image, and its variables, each of which may be an id or a database's path. */
 function idsInFields({ fields }: Live): readonly string[] {
   const variables = Object.values(mapAt(fields, 'environment')).filter((value) => typeof value === 'string');
-  return [...registryIdsIn(textAt(fields, 'image')), ...variables];
+  return [...registryIdsIn(textAt(fields, 'image')), ...variables, ...variables.flatMap(databaseIdsIn)];
 }
 
 /** The folder's resources as users of those in other folders, as far as its lists show that. */

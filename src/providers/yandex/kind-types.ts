@@ -4,6 +4,7 @@ import type { Omission } from '../../core/changes/ignored-by-drift.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { FieldRule, InputProblem, PresentObservation } from '../../core/steps/action-spec.ts';
 import type { InputFile } from '../../core/steps/local-files.ts';
+import type { Readiness } from '../../core/steps/readiness.ts';
 import type { Succession } from '../../core/steps/replacement-conflicts.ts';
 import type { Step } from '../../core/steps/step.ts';
 import type { Json, JsonObject, ValueObject } from '../../core/values/value.ts';
@@ -161,6 +162,10 @@ export interface KindTraits {
     /** The response is one document, so the command has no `--limit`. */
     readonly isSingle?: true;
   };
+  /** The command that lists the resources that it makes by itself, its flag for the maker, and a row's path to their id. */
+  readonly makes?: { readonly list: string; readonly flag: string; readonly idPath: string };
+  /** A folder's delete does not ask for it. */
+  readonly holdsNothing?: true;
   /** The oldest `yc` that has the commands for these values. */
   readonly needsVersion?: (desired: ValueObject) => string | null;
   /** Its writes take minutes, so they are sent with `--async`, logged, and polled. */
@@ -194,6 +199,8 @@ export interface KindTraits {
   readonly isAccount?: true;
   /** The status in which other resources can use it. */
   readonly readyStatus?: string;
+  /** Why it is not ready, where its status alone says too little. `desired` is a step's or a fact's. */
+  readonly readiness?: (live: Live, desired: ValueObject) => Readiness | undefined;
   /** Its dependants are its contents: protecting it protects them. */
   readonly isContainer?: true;
   /** Even a delete step respects its default protection, because data elsewhere is lost with it. */
@@ -226,6 +233,8 @@ export interface KindTraits {
   readonly hiddenNoun?: string;
   /** Groups of desired keys, of which a step has exactly one. */
   readonly oneOf?: readonly (readonly string[])[];
+  /** Groups of which it may also have none. */
+  readonly atMostOneOf?: readonly (readonly string[])[];
   /** Items of the input `list` may name a step of `kind`, by default this one. `self` replaces a step's own name. */
   readonly peers?: {
     readonly list: string;

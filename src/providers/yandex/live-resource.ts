@@ -71,6 +71,8 @@ export interface Live {
   readonly madeFor?: { readonly kind: string; readonly id: string } | undefined;
   /** The resources that were made for it. If the cloud has made this one, it has made those too. */
   readonly partIds?: readonly string[];
+  /** It is a variant of its kind that no step can declare. `type` is Terraform's. */
+  readonly undeclarable?: { readonly noun: string; readonly type: string };
   /** Comments for its step in an imported playbook. */
   readonly importNotes: readonly string[];
   /** The kind's own members of a step's result. */

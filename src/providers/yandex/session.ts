@@ -153,7 +153,8 @@ async function observe(target: Target, lookup: Lookup): Promise<Observation> {
     creationMark: live.creationMark,
   };
   if (target.purpose === 'delete') return seen;
-  const readiness = readinessOf(live) ?? waitingEdit(live, target.desired);
+  const readiness =
+    definition.readiness?.(live, target.desired) ?? readinessOf(live) ?? waitingEdit(live, target.desired);
   return withReadiness(await withStaleVersions(seen, live, target, lookup.reads), readiness);
 }
 

@@ -15,7 +15,9 @@ const SUMMARIES: Readonly<Record<string, string>> = {
   kubernetes_cluster: 'version {version}',
   kubernetes_node_group: `size {fixed_size}, ${MACHINE}`,
   postgresql_cluster: 'version {version}, {resource_preset_id}, {disk_size_gib} GB {disk_type_id}',
+  snapshot_schedule: '{cron_expression}',
   subnet: '{ipv4_cidr}',
+  ydb_database: 'up to {storage_size_gib} GB, {resource_preset_id}',
 };
 
 /** For all kinds that no step can declare. */

@@ -17,7 +17,7 @@ const usedKinds = lazily(
 );
 
 /** A few fields can name these kinds, but their users are people and programs. "No user found" would mislead. */
-const ENTRY_POINTS = /_cluster$|^serverless_(function|container|api_gateway)$/;
+const ENTRY_POINTS = /_cluster$|^ydb_database$|^serverless_(function|container|api_gateway)$/;
 
 export function urnById({ kind, folderId, id }: Listed): string {
   const { service } = findOtherKind(kind) ?? kindOf(kind);

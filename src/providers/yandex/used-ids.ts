@@ -28,7 +28,7 @@ interface Uses {
 /** Of every kind: the resource itself, and where it lies. */
 const OWN = ['id', 'folder_id', 'cloud_id'];
 /** The entries of the cloud's catalogues, at any depth. A bucket may have the same name. */
-const CATALOGUES = /^(zone|region|platform|(disk_)?type|(min_)?resource_preset|product)_ids?$/;
+const CATALOGUES = /^(zone|region|location|platform|(disk_|storage_)?type|(min_)?resource_preset|product)_ids?$/;
 const DEPLOYED = ['service_account', 'network', 'subnet', 'lockbox_secret', 'lockbox_version', 'storage_bucket'];
 
 /** A kind's paths are those of its own message, and of the rows of its `details`. */
@@ -59,10 +59,13 @@ export const USES: Readonly<Record<string, Uses>> = {
   },
   serverless_function: { noUse: { function_id: 'own' }, further: DEPLOYED },
   serverless_trigger: { further: ['service_account', 'serverless_api_gateway', 'storage_bucket'] },
+  snapshot_schedule: { further: ['disk'], only: ['disk'] },
   storage_bucket: {
     noUse: { resource_id: 'own', 'cors.id': 'part', 'lifecycle_rules.id': 'part', 'acl.grants.grantee_id': 'user' },
     further: ['kms_key'],
   },
+  // Only a dedicated database lies in a network.
+  ydb_database: { further: ['network', 'subnet', 'security_group'] },
 };
 
 const clusters = (...engines: readonly string[]) => engines.map((engine) => `${engine}_cluster`);
@@ -99,6 +102,11 @@ export const FURTHER_USED_KINDS: readonly string[] = [
 /** The id in an address such as `cr.yandex/ID/app:1`. None if the image lies outside Yandex's registries. */
 export function registryIdsIn(image: string): readonly string[] {
   return /^(?:cr\.yandex|(?:cr|registry)\.[\w.]*yandex\w*\.\w+)\/(\w+)\//.exec(image)?.slice(1) ?? [];
+}
+
+/** The id in a YDB database's path or endpoint, which has `/ru-central1/CLOUD/ID`. */
+export function databaseIdsIn(text: string): readonly string[] {
+  return /\/[a-z][\w-]+\/[a-z0-9]{20}\/([a-z0-9]{20})\b/.exec(text)?.slice(1) ?? [];
 }
 
 /** A function's `named_service_accounts` has ids under names that the user chooses. */

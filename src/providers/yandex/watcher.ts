@@ -244,14 +244,15 @@ function foundResource(live: Listed, folder: SearchedFolder): FoundResource {
     billedFields: () => billedFieldsOf(live),
     parts: bootDisks.filter((disk) => disk.id === fields['boot_disk_id']).map((disk) => foundResource(disk, folder)),
     policies: policiesOn(live),
-    isUndeletable: !isDeclarable(live),
+    isUndeletable: !isDeclarable(live) || live.undeclarable !== undefined,
     usage: () => usageOf(live),
   };
 }
 
 function variantOf(live: Listed): FoundResource['variant'] {
-  if (isDeclarable(live)) return live.issuedId === undefined ? undefined : { id: live.issuedId };
-  return live.type === undefined ? undefined : { type: live.type };
+  if (!isDeclarable(live)) return undefined;
+  if (live.undeclarable !== undefined) return { type: live.undeclarable.type };
+  return live.issuedId === undefined ? undefined : { id: live.issuedId };
 }
 
 /** Only its instance group tells a node group's live size. */

@@ -10,7 +10,7 @@ import type { Rows } from './rows.ts';
 
 /** For a reviewer who has not read the manual. */
 const MEANINGS: Readonly<Record<DangerKind, string>> = {
-  'data-loss': 'Deleted with their contents.',
+  'data-loss': 'Their data is deleted.',
   'starts-empty': 'Created in the place of a resource with data.',
   replacement: 'Deleted, then created again.',
   deletion: 'Not known to hold data.',

@@ -13,6 +13,7 @@ import { type DangerRule, type DangerRules, fieldDangers } from '../../../src/pr
 import { ALL_KINDS } from '../../../src/providers/yandex/actions.ts';
 import { yandexCatalogue } from '../../../src/providers/yandex/catalogue.ts';
 import { undeclaredOf } from '../../../src/providers/yandex/compare.ts';
+import { watchedSettingsOf } from '../../../src/providers/yandex/inputs/watched-settings.ts';
 
 /** The kinds without a dangerous field, by reason. */
 const HARMLESS: Readonly<Record<string, string>> = {
@@ -164,7 +165,16 @@ const KINDS: readonly Kind[] = [
     dangers,
     hasGrants: isGrant,
     undeclared: async (live: JsonObject) =>
-      undeclaredOf({ kind, fields: omit(live, ['metadata']), labels: {}, metadata: objectOf(live['metadata']) })({}),
+      undeclaredOf({
+        kind,
+        fields: omit(live, ['metadata']),
+        labels: {},
+        metadata: objectOf(live['metadata']),
+        watchedSettings: omit(
+          live,
+          Object.keys(live).filter((key) => !(key in watchedSettingsOf(kind, {}))),
+        ),
+      })({}),
   })),
 ];
 

@@ -43,6 +43,7 @@ const STEPS: Steps = {
  * set's data, which DNS tells to whoever asks, and an issuer and a subject, which nobody can edit.
  */
 const FREE_TEXTS = {
+  'compute.snapshot_schedule': 'snapshot_description',
   'dns.record_set': 'data',
   'iam.federated_credential': 'external_subject_id',
   'iam.federation': 'issuer jwks_url audiences',

@@ -89,9 +89,9 @@ describe('deletion', () => {
     expect(await destroyProblems(cloud)).toContain('The folder is not empty: storage_bucket theirs');
     cloud.fake.change(({ services }) => {
       delete services['storage bucket'];
-      services['ydb database'] = { etn1: { id: 'etn1', folderId, row: { id: 'etn1' }, parts: {} } };
+      services['compute filesystem'] = { etn1: { id: 'etn1', folderId, row: { id: 'etn1' }, parts: {} } };
     });
-    expect(await destroyProblems(cloud)).toContain('The folder is not empty: ydb database etn1');
+    expect(await destroyProblems(cloud)).toContain('The folder is not empty: compute filesystem etn1');
   });
 
   test('a folder stays while one of its services cannot be listed', async () => {

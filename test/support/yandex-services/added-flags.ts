@@ -23,6 +23,10 @@ const REASONS: Readonly<Record<string, string>> = {
   '--listener --target --host --extensions --permissions --route --rule --add-rule --delete-rule-id':
     'is an element of a declared list',
   '--attach-disk --use-boot-disk': 'attaches a declared disk, and leaves its deletion to its own step',
+  '--sls-storage-size --sls-throttling-rcu --sls-enable-throttling-rcu --sls-provisioned-rcu':
+    'is a declared limit, or keeps the live one',
+  '--serverless': 'is the only mode that the kind has',
+  '--disk-id': 'is a declared disk',
   '--user --database': 'BUILT_IN_PARTS says it',
   '--delete-after': 'CONTENTS_GO says it',
 };

@@ -300,6 +300,8 @@ export const EVERYTHING: Steps = {
     'kubernetes.node_group',
     { name: 'nodes', cluster_dependency: 'k8s', ...HOST, cores: 2, memory_gib: 4, fixed_size: 1, nat: true },
   ],
+  snapshots: ['compute.snapshot_schedule', { name: 'backups', cron_expression: '0 2 ? * *', snapshot_count: 7 }],
+  ydb: ['ydb.database', { name: 'orders', storage_size_gib: 10, throttling_rcu: 50 }, RELEASED],
   targets: ['loadbalancer.target_group', { name: 'web', targets: [{ subnet_dependency: 'sub', address: '10.0.0.5' }] }],
   balancer: [
     'loadbalancer.network_balancer',
@@ -342,6 +344,8 @@ export const EDITS = {
   folder: { description: 'Staging' },
   k8s: { version: '1.32' },
   nodes: { fixed_size: 2, preemptible: true },
+  snapshots: { cron_expression: '@weekly', snapshot_labels: { team: 'shop' } },
+  ydb: { storage_size_gib: 20 },
   targets: { targets: [{ subnet_dependency: 'sub', address: '10.0.0.6' }] },
   balancer: {
     target_groups: [{ target_group_dependency: 'targets', health_check_port: 80, health_check_path: '/healthz' }],

@@ -35,6 +35,22 @@ export function storedServices(cloud: YcCloud): Resources {
   const folder = Object.values(folders).find(({ name }) => name === 'staging');
   const inFolder = {
     vpc_network: { id: network_id, name: 'net' },
+    compute_snapshot_schedule: {
+      ...{ id: id('compute snapshot-schedule'), name: 'backups', status: 'active', disk_ids: [] },
+      ...{ snapshot_count: 7, retention_period: null, snapshot_spec: [{ description: '', labels: {} }] },
+      schedule_policy: [{ expression: '0 2 ? * *', start_at: '1970-01-01T00:00:00Z' }],
+    },
+    ydb_database_serverless: {
+      ...{ id: id('ydb database'), name: 'orders', location_id: 'ru-central1', tls_enabled: true },
+      serverless_database: [
+        {
+          enable_throttling_rcu_limit: true,
+          throttling_rcu_limit: 50,
+          provisioned_rcu_limit: 0,
+          storage_size_limit: 10,
+        },
+      ],
+    },
     vpc_gateway: { id: gateway, name: 'nat', shared_egress_gateway: [{}] },
     vpc_route_table: {
       id: routes,

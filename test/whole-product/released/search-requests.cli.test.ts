@@ -41,7 +41,8 @@ test('a search of Google sends few more requests than in 0.11.0', async () => {
 });
 
 test('a search of Yandex Cloud runs few more commands than in 0.11.0', async () => {
-  const cloud = await openServices(EVERYTHING, { operationPolls: 0 });
+  const { snapshots, ydb, ...measured } = EVERYTHING;
+  const cloud = await openServices(measured, { operationPolls: 0 });
   for (const [at, words] of ['compute snapshot', 'compute image', 'managed-mysql cluster'].entries())
     plant(cloud, words, { id: `fd8manual0000000000${at}` });
   const sentBy = async (line: string) => {

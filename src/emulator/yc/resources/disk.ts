@@ -70,8 +70,19 @@ export const diskCommands = commandsOf({
   },
   beforeDelete(world, disk) {
     if (holders(world, disk.id).length > 0) throw precondition(`The disk ${disk.id} is being used`);
+    leaveSchedules(world, disk.id);
   },
 });
+
+function leaveSchedules({ state, knobs }: World, diskId: string): void {
+  for (const { id, parts } of storedOf(state, 'compute snapshot-schedule')) {
+    const { disks = [] } = parts;
+    const others = disks.filter((disk) => disk['id'] !== diskId);
+    if (others.length < disks.length && knobs.services?.holdsScheduledDisks)
+      throw precondition(`The disk ${diskId} is used by ${id}`);
+    parts['disks'] = others;
+  }
+}
 
 /** Nothing keeps the key from being deleted later. */
 function encryptionKey({ flags, world }: Call): Disk['kmsKey'] {

@@ -194,13 +194,15 @@ function get(service: Service, call: Call): Outcome {
 function read(service: Service, world: World, one: Stored): JsonObject {
   const view = viewOf(service, world, one);
   passTime(world, one);
+  if (one.creatingReads) one.creatingReads -= 1;
   return view;
 }
 
 function viewOf({ statuses, view }: Service, world: World, one: Stored): JsonObject {
   const [ready, creating = ready, updating = ready] = statuses ?? [];
   const isNew = /create$|request$/.test(world.state.operations[one.operation ?? '']?.description ?? '');
-  const status = isBusy(world, one) ? (isNew ? creating : updating) : ready;
+  const ofOperation = isBusy(world, one) ? (isNew ? creating : updating) : ready;
+  const status = one.creatingReads ? creating : ofOperation;
   return message({ status, ...one.row, ...view?.(one), labels: nonEmpty(objectAt(one.row, 'labels') ?? {}) });
 }
 

@@ -23,7 +23,6 @@ const GROUPS = [
   'compute instance-group',
   'compute placement-group',
   'compute snapshot',
-  'compute snapshot-schedule',
   'container registry',
   'dataproc cluster',
   'datatransfer endpoint',
@@ -49,11 +48,10 @@ const GROUPS = [
   'smartcaptcha captcha',
   'smartwebsecurity security-profile',
   'vpc private-endpoint',
-  'ydb database',
 ];
 
 const WITHOUT_OPERATIONS =
-  /^(cdn|container|datatransfer|iam|iot|managed-(gitlab|opensearch|ytsaurus)|smart\w+|ydb) |^application-load-balancer (?!load-balancer)/;
+  /^(cdn|container|datatransfer|iam|iot|managed-(gitlab|opensearch|ytsaurus)|smart\w+) |^application-load-balancer (?!load-balancer)/;
 
 function target(words: string, { world, flags, operands }: Call, flag = 'id'): Stored {
   const noun = words.replace(/.* /, '').replaceAll('-', ' ');
@@ -128,6 +126,5 @@ export const otherCommands: readonly Command[] = [
     operationsCommand(group, (call) => target(group, call).id),
   ),
   partsCommand('compute instance-group', 'instances'),
-  partsCommand('compute snapshot-schedule', 'snapshots'),
   ...['managed-clickhouse', 'managed-mysql'].map(usersCommand),
 ];

@@ -141,6 +141,8 @@ export interface Stored {
   readonly madeFor?: string;
   /** Its latest operation. */
   operation?: string;
+  /** The reads that still show it as being created, although that operation has ended. */
+  creatingReads?: number;
 }
 
 export interface Binding {

@@ -117,16 +117,14 @@ function hasMade({ id, partIds = [] }: Maker, resource: Listed, { markOf, partId
 }
 
 async function readMakers(reads: Reads, others: OtherLists, name: string): Promise<readonly Maker[]> {
-  const kind = findOtherKind(name);
-  if (kind === null) {
-    const definition = kindOf(name);
-    return await (isChild(definition) ? readConnections(reads, definition) : listAll(reads, [definition]));
-  }
-  const withParts = async (maker: OtherResource) => ({
-    ...maker,
-    partIds: [...maker.partIds, ...(await listMade(reads.yc, kind, maker.id))],
+  const kind = findOtherKind(name) ?? kindOf(name);
+  if ('fields' in kind && isChild(kind)) return await readConnections(reads, kind);
+  const makers: readonly Maker[] = await ('fields' in kind ? listAll(reads, [kind]) : others(kind));
+  const withParts = async ({ id, partIds = [] }: Maker) => ({
+    id,
+    partIds: [...partIds, ...(await listMade(reads.yc, kind, id))],
   });
-  return await together((await others(kind)).map(withParts));
+  return await together(makers.map(withParts));
 }
 
 /** A database user's part is its connection. */

@@ -15,7 +15,8 @@ export interface ImportedInput {
 }
 
 /** The input, or the reason why there is none. An optional value that infra would refuse is left out, with a note. */
-export function inputOf(definition: KindDefinition, { fields }: Live): ImportedInput | string {
+export function inputOf(definition: KindDefinition, { fields, undeclarable }: Live): ImportedInput | string {
+  if (undeclarable !== undefined) return `it is a ${undeclarable.noun}.`;
   const obstacle = definition.importObstacle?.(fields) ?? null;
   if (obstacle !== null) return obstacle;
   const inputs = visibleInputs(definition);

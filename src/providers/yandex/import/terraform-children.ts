@@ -30,6 +30,7 @@ const GRANTED: Readonly<Record<string, ChildType['parent']>> = {
   resourcemanager_cloud: ['cloud_id', 'cloud_id'],
   api_gateway: ['api_gateway_id', 'api_gateway_id'],
   iam_service_account: ON_ACCOUNT,
+  ydb_database: ['ydb_database_id', 'database_id'],
 };
 
 const OF_ACCOUNT = ['service_account_id', 'service_account_id'] as const;

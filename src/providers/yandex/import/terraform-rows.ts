@@ -20,6 +20,7 @@ export const USUAL: JsonObject = {
   acl: 'private',
   'managed.0.challenge_type': 'DNS_CNAME',
   'runtime.0.type': 'http',
+  'schedule_policy.0.start_at': '1970-01-01T00:00:00Z',
 };
 
 export const RULE_TYPE = 'yandex_vpc_security_group_rule';

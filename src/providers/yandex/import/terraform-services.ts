@@ -121,6 +121,25 @@ export const SERVICE_TYPES: Readonly<Record<string, TerraformType>> = {
       ...['metadata', 'labels', 'resources.0.gpus', 'network_interface.1'].map((key) => `instance_template.0.${key}`),
     ],
   },
+  yandex_compute_snapshot_schedule: {
+    kind: 'snapshot_schedule',
+    row: (schedule) => ({
+      schedule_policy: blockOf(schedule['schedule_policy']),
+      snapshot_spec: blockOf(schedule['snapshot_spec']),
+      retention_period: inSeconds(schedule['retention_period']),
+    }),
+    details: (schedule) => listOf(schedule['disk_ids']).map((id) => ({ id })),
+    undeclarable: ['schedule_policy.0.start_at'],
+  },
+  yandex_ydb_database_serverless: {
+    kind: 'ydb_database',
+    row: (database) => {
+      const limits = blockOf(database['serverless_database']);
+      return {
+        serverless_database: { ...limits, storage_size_limit: Number(limits['storage_size_limit'] ?? 0) * GIB },
+      };
+    },
+  },
   yandex_lb_target_group: { kind: 'target_group', row: (group) => ({ targets: listOf(group['target']) }) },
   yandex_lb_network_load_balancer: { kind: 'network_balancer', row: balancerRow, undeclarable: ['allow_zonal_shift'] },
 };

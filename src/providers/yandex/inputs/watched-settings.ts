@@ -75,6 +75,7 @@ const WATCHED: Readonly<Record<string, Readonly<Record<string, Read>>>> = {
     allowed_private_endpoints: at('allowed_private_endpoints'),
     disabled_statickey_auth: at('disabled_statickey_auth'),
   },
+  snapshot_schedule: { disabled: (row) => row['status'] === 'INACTIVE' },
   network_balancer: { allow_zonal_shift: at('allow_zonal_shift') },
 };
 

@@ -17,6 +17,7 @@ import { serverlessApiGateway } from './serverless-api-gateway.ts';
 import { serverlessContainer } from './serverless-container.ts';
 import { serverlessFunction } from './serverless-function.ts';
 import { serviceAccount } from './service-account.ts';
+import { ydbDatabase } from './ydb-database.ts';
 
 const roleRule = matches(
   /^[a-z][\w.-]{0,63}$/,
@@ -42,6 +43,7 @@ const TARGETS = [
   reference('target_service_account', serviceAccount, 'replace'),
   reference('log_group', loggingGroup, 'replace'),
   reference('api_gateway', serverlessApiGateway, 'replace'),
+  reference('ydb_database', ydbDatabase, 'replace'),
 ];
 const PARENTS = [...TARGETS.flatMap(({ needs }) => needs?.field ?? []), 'cloud_id'];
 

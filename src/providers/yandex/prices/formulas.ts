@@ -29,6 +29,7 @@ export const BILLING: Readonly<Record<string, Billing>> = {
   postgresql_cluster: postgresqlParts,
   serverless_container: ({ fields }) =>
     part('minimum instances', () => fields.number('min_instances', 0) > 0 && unlisted(fields.number('min_instances'))),
+  ydb_database: ydbParts,
   ...all('not priced', 'dns_zone'),
   ...all('by stored data', 'container_registry lockbox_secret logging_group registry storage_bucket'),
   ...all('by use', 'kms_key lockbox_version serverless_api_gateway serverless_function serverless_trigger'),
@@ -36,7 +37,7 @@ export const BILLING: Readonly<Record<string, Billing>> = {
     'free',
     `access_key alb_backend_group alb_http_router alb_target_group authorized_key certificate dns_record_set
     federated_credential federation grant iam_service_account_api_key network postgresql_database postgresql_user
-    resourcemanager_folder route_table security_group service_account subnet target_group`,
+    resourcemanager_folder route_table security_group service_account snapshot_schedule subnet target_group`,
   ),
 };
 
@@ -168,6 +169,15 @@ function nodeGroupParts({ fields, change }: BilledResource): readonly Part[] {
       ...part('public address', () => fields.isOn('nat') && !isStopped(fields) && { 'network address': 1 }),
     ]);
   });
+}
+
+/** Requests and stored data are billed by use. Only a dedicated database has a `resource_preset_id`. */
+function ydbParts({ fields }: BilledResource): readonly Part[] {
+  const units = () => fields.number('provisioned_rcu', 0);
+  return [
+    ...part('provisioned capacity', () => units() > 0 && unlisted(units())),
+    ...part('hosts', () => fields.has('resource_preset_id') && unlisted()),
+  ];
 }
 
 const CLASS_SIZES = ['micro', 'small', 'medium', 'large', 'xlarge', ...[2, 3, 4, 5, 6, 7, 8].map((n) => `${n}xlarge`)];

@@ -102,6 +102,24 @@ const KINDS: Readonly<Record<string, KindAttributes>> = {
       placement_policy: 'instance_template.0.placement_policy',
     },
   },
+  snapshot_schedule: {
+    converted: {
+      ...named('snapshot_count'),
+      disabled: 'status',
+      retention_period_hours: 'retention_period',
+      snapshot_description: 'snapshot_spec.0.description',
+      snapshot_labels: 'snapshot_spec.0.labels',
+    },
+    unsure: (values) => [lacks(values, 'disk_ids') && 'disks'],
+  },
+  ydb_database: {
+    converted: { disabled_throttling_rcu: 'serverless_database.0.throttling_rcu_limit' },
+    // An older provider stores no limits.
+    unsure: (values) =>
+      hasValue(values, 'serverless_database')
+        ? []
+        : ['storage_size_gib', 'throttling_rcu', 'disabled_throttling_rcu', 'provisioned_rcu'],
+  },
   network_balancer: { converted: named('allow_zonal_shift') },
   postgresql_cluster: {
     converted: {
@@ -217,6 +235,7 @@ const NO_ARGUMENTS: ReadonlySet<string> = new Set([
   ],
   ...['not_after', 'not_before', 'serial', 'subject', 'network_id'],
   ...['audiences', 'jwks_url', 'enabled'],
+  ...['database_path', 'document_api_endpoint', 'tls_enabled', 'ydb_api_endpoint', 'ydb_full_endpoint'],
 ]);
 
 const ARGUMENTS: ReadonlyMap<string, string> = new Map(Object.entries(PROVIDER));

@@ -81,6 +81,7 @@ async function observeListed(definition: KindDefinition, target: Target, reads: 
     definition.hasMetadata ? readMetadata(definition, id, reads) : Promise.resolve(undefined),
   ]);
   if (found === null) return null;
+  if (found.undeclarable !== undefined) return existing(target);
   const there = reads.inFolder(found.folderId);
   const whole = await there.whole(definition, found);
   const isUnread = typeof metadata === 'string';

@@ -26,7 +26,7 @@ import { idRule, isId } from '../inputs/formats.ts';
 import { IN_STATE } from '../session.ts';
 import { grantKind } from '../uncovered-grants.ts';
 import { NO_FOLDER } from '../yc/settings.ts';
-import { findOtherKind, otherKindOfType } from '../yc/undeclarable-kinds.ts';
+import { DEDICATED_YDB, findOtherKind, otherKindOfType } from '../yc/undeclarable-kinds.ts';
 import { attributesOf } from './drift-attributes.ts';
 import { comparedValuesOf, type Surroundings } from './fields.ts';
 import { SHARED_LISTS, ZONE_ORIGIN } from './reads.ts';
@@ -166,6 +166,8 @@ function convert(instance: Instance, context: Context): Converted {
     const version = { kind: 'lockbox_version', id: `lockbox_secret/${textAt(values, 'secret_id')}/${id}`, folderId };
     return { resources: [version], isWhole: false };
   }
+  if (type === DEDICATED_YDB.type)
+    return { resources: isId(id) ? [existence('ydb_database', id, folderId, values)] : [], isWhole: false };
   const other = otherKindOfType(type);
   if (other !== null)
     return { resources: id === '' ? [] : [existence(other.kind, id, folderId, values)], isWhole: false };

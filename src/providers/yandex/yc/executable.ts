@@ -132,9 +132,10 @@ export function runnerWithToken(
 
 /** The commands that the kinds declare as their reads, up to the first flag or operand. */
 const declaredReads = lazily(() => {
-  const listed = LISTED_KINDS.flatMap(({ command, details }) => [
+  const listed = LISTED_KINDS.flatMap(({ command, details, makes }) => [
     ...['list', 'get', 'list-operations'].map((verb) => [...command, verb]),
     ...(details === undefined ? [] : [beforeFlags(details.words(''))]),
+    ...(makes === undefined ? [] : [makes.list.split(' ')]),
   ]);
   const children = CHILD_KINDS.flatMap((kind) =>
     parentsOf(kind).map((parent) => beforeFlags(kind.child.list({ ...parent, id: '' }))),

@@ -208,7 +208,7 @@ async function readDetails(
   return (live) => {
     const more = details.read(rows, live.folderId);
     if (more === null) throw badAnswer({ subject, words }, 'the response is no list of the known shape.');
-    const uses = more.deployments === undefined ? [...live.uses, ...usedIdsIn(kind, rows)] : live.uses;
+    const uses = more.deployments === undefined ? [...live.uses, ...(more.uses ?? usedIdsIn(kind, rows))] : live.uses;
     return { ...live, ...more, uses, fields: { ...live.fields, ...more.fields } };
   };
 }

@@ -1,7 +1,7 @@
 // The kinds that `yc` lists and no step can declare. They can be orphans, be in a state, and fill a folder.
-import type { Words } from '../kind-types.ts';
+import type { KindTraits, Words } from '../kind-types.ts';
 
-export interface OtherKind {
+export interface OtherKind extends Pick<KindTraits, 'makes'> {
   /** The kind's name in URNs, as `service` is its service's. */
   readonly kind: string;
   readonly service: string;
@@ -9,13 +9,9 @@ export interface OtherKind {
   readonly plural: string;
   /** The words before `list`, `get` and `list-operations`. */
   readonly command: Words;
-  /** Its types in Terraform. An `import` block takes the first, unless the resource's variant names another. */
+  /** Its types in Terraform. An `import` block takes the first. */
   readonly types: readonly string[];
   readonly lacksOperations?: true;
-  /** The command that lists the resources that it makes by itself, its flag for the maker, and a row's path to their id. */
-  readonly makes?: { readonly list: string; readonly flag: string; readonly idPath: string };
-  /** A folder's delete does not ask for it. */
-  readonly holdsNothing?: true;
   /** The service's last day has passed. It is still asked, and any refusal means that it has nothing. */
   readonly isClosed?: true;
 }
@@ -41,7 +37,9 @@ function makingConnections(service: string): Traits {
 }
 
 const NO_HISTORY = { lacksOperations: true } as const;
-export const SERVERLESS_YDB = 'yandex_ydb_database_serverless';
+
+/** It has the kind, and so the URN and the list, of the serverless database that a step can declare. */
+export const DEDICATED_YDB = { noun: 'dedicated YDB database', type: 'yandex_ydb_database_dedicated' };
 
 export const OTHER_KINDS: readonly OtherKind[] = [
   other('application-load-balancer backend-group', 'yandex_alb_backend_group', 'backend group', NO_HISTORY),
@@ -56,10 +54,6 @@ export const OTHER_KINDS: readonly OtherKind[] = [
     makes: { list: 'compute instance-group list-instances', flag: '--id', idPath: 'instance_id' },
   }),
   other('compute snapshot', 'yandex_compute_snapshot', 'snapshot'),
-  other('compute snapshot-schedule', 'yandex_compute_snapshot_schedule', 'snapshot schedule', {
-    makes: { list: 'compute snapshot-schedule list-snapshots', flag: '--id', idPath: 'id' },
-    holdsNothing: true,
-  }),
   other('dataproc cluster', 'yandex_dataproc_cluster', 'Data Processing cluster'),
   other('datatransfer endpoint', 'yandex_datatransfer_endpoint', 'transfer endpoint', NO_HISTORY),
   other('datatransfer transfer', 'yandex_datatransfer_transfer', 'transfer', NO_HISTORY),
@@ -85,11 +79,6 @@ export const OTHER_KINDS: readonly OtherKind[] = [
   other('managed-spark cluster', 'yandex_spark_cluster', 'Spark cluster'),
   other('managed-trino cluster', 'yandex_trino_cluster', 'Trino cluster'),
   other('managed-ytsaurus cluster', 'yandex_ytsaurus_cluster', 'YTsaurus cluster', NO_HISTORY),
-  other('ydb database', 'yandex_ydb_database_dedicated', 'YDB database', {
-    ...NO_HISTORY,
-    kind: 'ydb_database',
-    types: ['yandex_ydb_database_dedicated', SERVERLESS_YDB],
-  }),
   other('container registry', 'yandex_container_registry', 'container registry', {
     ...NO_HISTORY,
     plural: 'container registries',

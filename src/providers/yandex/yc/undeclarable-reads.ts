@@ -12,15 +12,13 @@ import { isRefusal, OTHER_NOT_FOUND, YcError } from './errors.ts';
 import { nullIfGone, readDocument, requireFolder, type Yc } from './reads.ts';
 import { creationTimeOf, id, int, lastUseOf, word } from './response-schemas.ts';
 import { API_LIMIT } from './settings.ts';
-import { API_KEYS, type OtherKind, SERVERLESS_YDB } from './undeclarable-kinds.ts';
+import { API_KEYS, type OtherKind } from './undeclarable-kinds.ts';
 
 export interface OtherResource
   extends Pick<
     Live,
     'kind' | 'id' | 'name' | 'folderId' | 'labels' | 'isBuiltIn' | 'status' | 'createdAt' | 'lastUsedAt' | 'uses'
   > {
-  /** Its type in Terraform, where its kind's first type is the wrong one. */
-  readonly type?: string | undefined;
   /** The target groups that an instance group has made. */
   readonly partIds: readonly string[];
   /** The members of `SIZES` that it has. */
@@ -62,7 +60,6 @@ const row = z.object({
   config: detail(z.extend(hosts, { clickhouse: detail(hosts), kafka: detail(hosts) })),
   managed_instances_state: detail(z.object({ target_size: detail(int) })),
   source_disk_id: detail(id),
-  serverless_database: z.optional(z.unknown()),
   load_balancer_state: balancing,
   application_load_balancer_state: balancing,
 });
@@ -86,7 +83,6 @@ function resourceOf({ kind }: OtherKind, response: unknown, { settings }: Yc): O
     lastUsedAt: lastUseOf(response),
     sizes: sizesOf(found),
     groupSize: found.managed_instances_state?.target_size,
-    type: found.serverless_database === undefined ? undefined : SERVERLESS_YDB,
     partIds,
   };
 }
@@ -170,7 +166,11 @@ export async function getOther(yc: Yc, kind: OtherKind, value: string): Promise<
 }
 
 /** The ids of a group's machines, a schedule's snapshots, or a cluster's connections. */
-export async function listMade(yc: Yc, { makes, noun }: OtherKind, maker: string): Promise<readonly string[]> {
+export async function listMade(
+  yc: Yc,
+  { makes, noun }: Pick<OtherKind, 'makes' | 'noun'>,
+  maker: string,
+): Promise<readonly string[]> {
   if (makes === undefined) return [];
   const rows = await readRows(yc, [...makes.list.split(' '), makes.flag, maker], `The parts of the ${noun} ${maker}`);
   return rows.flatMap((one) => (isJsonObject(one) ? textsIn(valueAt(one, makes.idPath)) : []));

@@ -87,6 +87,7 @@ test("a declarable kind has Terraform's type, and a child the id that its import
     [
       "yandex_cloudregistry_registry",
       "yandex_cm_certificate",
+      "yandex_compute_snapshot_schedule",
       "yandex_dns_recordset ZONE/shop.internal./TXT",
       "yandex_dns_recordset ZONE/web.shop.internal./A",
       "yandex_dns_zone ZONE",
@@ -112,6 +113,7 @@ test("a declarable kind has Terraform's type, and a child the id that its import
       "yandex_vpc_network",
       "yandex_vpc_route_table",
       "yandex_vpc_subnet",
+      "yandex_ydb_database_serverless",
     ]
   `);
   expect([...text.matchAll(/No sure type and id: .*\((\w+)\)/g)].map(([, kind]) => kind).sort()).toMatchInlineSnapshot(`

@@ -131,7 +131,7 @@ test('the services come over from Terraform without a change, with and without -
     const { playbook, resources, left_out } = JSON.parse(ended.stdout);
     expect([left_out, resources]).toMatchObject([
       [{ what: ['yandex_lockbox_secret_version.this'] }],
-      { whole: 31, held: 0 },
+      { whole: 33, held: 0 },
     ]);
     expect(playbook).toContain('cluster_dependency');
     cloud.writeText('playbook.yaml', playbook);

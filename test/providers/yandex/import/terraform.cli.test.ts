@@ -40,7 +40,7 @@ async function madeByTerraform(cloud: YcCloud): Promise<string> {
       boot_disk: [{ disk_id: disk, initialize_params: [{ name: '', size: 20, image_id: IMAGE }] }],
       network_interface: [{ subnet_id: subnet, nat: true, nat_ip_address: ip, security_group_ids: [group] }],
     },
-    ydb_database_serverless: { id: 'ydb' },
+    ydb_database_dedicated: { id: 'ydb' },
   }).map(([type, values]) => ({
     mode: 'managed',
     type: `yandex_${type}`,

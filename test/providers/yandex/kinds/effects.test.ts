@@ -46,10 +46,12 @@ const AT_ONCE: Readonly<Record<string, string>> = {
     resource_ids stream_names batch_size batch_cutoff_seconds log_group_id queue_service_account_id function_id
     function_tag container_id container_path service_account_id retry_settings dead_letter_queue`,
   service_account: '',
+  snapshot_schedule: 'cron_expression snapshot_count retention_period_hours disks',
   storage_bucket: `max_size_gib public_read public_list public_config_read acl cors lifecycle_rules
     website_settings policy`,
   subnet: 'route_table_id',
   target_group: 'targets',
+  ydb_database: 'storage_size_gib throttling_rcu provisioned_rcu',
 };
 
 function keysWithEffects({ effects = [] }: KindDefinition): readonly string[] {

@@ -180,6 +180,12 @@ const EDITS: Readonly<Record<string, readonly object[]>> = {
     { ssh_username: 'ann', ssh_public_key: KEY },
     { ssh_username: 'bob' },
   ],
+  snapshots: [
+    ...each({ cron_expression: '@weekly', snapshot_count: 3, disks: [{ disk_dependency: 'data' }] }),
+    ...each({ snapshot_description: 'Weekly', snapshot_labels: { team: 'shop' } }),
+    { snapshot_count: undefined, retention_period_hours: 48 },
+  ],
+  ydb: [...each({ storage_size_gib: 20, throttling_rcu: 5, provisioned_rcu: 2 }), ...PROTECTION],
   targets: [{ targets: [{ subnet_dependency: 'sub', address: '10.0.0.6' }] }],
   balancer: [
     { target_groups: [{ target_group_dependency: 'targets', health_check_port: 80, healthy_threshold: 3 }] },

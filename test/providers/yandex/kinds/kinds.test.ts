@@ -48,5 +48,6 @@ test('the kinds that hold data, and so are protected by default', () => {
     'registry',
     'resourcemanager_folder',
     'storage_bucket',
+    'ydb_database',
   ]);
 });

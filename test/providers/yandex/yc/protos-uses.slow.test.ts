@@ -34,6 +34,7 @@ const TARGETS: readonly (readonly [RegExp, string | null])[] = [
   // The groups of the former logging service, and a trigger's filter of log entries.
   [/^(rule\.cloud_logs\.)?log_group_id$|^rule\.logging\.resource_id$/, null],
   [/kms_key\.version_id$/, null],
+  [/^monitoring_config\.alerts\./, null],
   [/(filesystem|gpu_cluster|placement_group|host_group|host|reserved_instance_pool)_ids?$/, null],
   [/cloudbackup\.(initial_policy_ids|instance_registration_id)$/, null],
   [/^rule\..*\.(queue|workflow|registry|device|broker|billing_account|budget)_id$/, null],
@@ -47,7 +48,9 @@ function idPaths(type: ProtoType, path = ''): readonly string[] {
 
 function idPathsOf({ command, details }: KindDefinition): readonly string[] {
   // A gateway's specification is the user's own document.
-  const lists = details === undefined || details.isSingle ? [] : [beforeFlags(details.words(''))];
+  // A schedule's details are whole disks, whose own uses are not the schedule's.
+  const lists =
+    details === undefined || details.isSingle || details.read([], '')?.uses ? [] : [beforeFlags(details.words(''))];
   return [[...command, 'get'], ...lists].flatMap((words) => idPaths(messageNamed(messageOf(words.join(' ')))));
 }
 
@@ -84,13 +87,16 @@ test('only the table, a place or a catalogue makes an id no use', () => {
       "**.product_id",
       "**.region_id",
       "**.resource_preset_id",
+      "**.storage_type_id",
       "**.zone_id",
       "cloud_id",
       "folder_id",
       "id",
+      "location_id",
       "platform_id",
       "product_ids",
       "region_id",
+      "resource_preset_id",
       "type_id",
       "zone_id",
     ]

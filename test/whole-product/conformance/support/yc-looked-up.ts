@@ -60,6 +60,22 @@ const OF_GATEWAY = [
   ...['no-logging', 'log-group-id', 'log-folder-id', 'min-log-level'],
 ];
 
+const OF_SCHEDULE = [
+  'expression',
+  'start-at',
+  'snapshot-count',
+  'retention-period',
+  'snapshot-description',
+  'snapshot-labels',
+];
+const OF_YDB = [
+  'deletion-protection',
+  'sls-storage-size',
+  'sls-enable-throttling-rcu',
+  'sls-throttling-rcu',
+  'sls-provisioned-rcu',
+];
+
 const BATCH = ['batch-size', 'batch-cutoff'];
 const TRIGGER_SOURCES = {
   timer: ['cron-expression', 'payload'],
@@ -93,6 +109,13 @@ export const LOOKED_UP: Readonly<Record<string, readonly string[]>> = {
   'compute instance attach-disk': [...CHANGE, 'disk-id', 'device-name'],
   'compute instance detach-disk': [...CHANGE, 'disk-id'],
   'compute instance-group list-instances': ['id', 'name', 'limit'],
+  'compute snapshot-schedule create': [...CREATE, ...OF_SCHEDULE],
+  'compute snapshot-schedule update': [...UPDATE, ...OF_SCHEDULE],
+  'compute snapshot-schedule add-disks': [...CHANGE, 'disk-id'],
+  'compute snapshot-schedule remove-disks': [...CHANGE, 'disk-id'],
+  'compute snapshot-schedule enable': CHANGE,
+  'compute snapshot-schedule disable': CHANGE,
+  'compute snapshot-schedule list-disks': ['id', 'name', 'limit'],
   'compute snapshot-schedule list-snapshots': ['id', 'name', 'limit'],
   'compute instance get': ['id', 'name', 'full'],
   'iam access-key delete': ['id'],
@@ -122,6 +145,8 @@ export const LOOKED_UP: Readonly<Record<string, readonly string[]>> = {
   'lockbox payload get': ['id', 'name', 'version-id'],
   'lockbox secret list-versions': ['id', 'name', 'limit'],
   'lockbox secret schedule-version-destruction': [...CHANGE, 'version-id'],
+  'ydb database create': [...CREATE, ...OF_YDB, 'serverless'],
+  'ydb database update': [...UPDATE, ...OF_YDB, 'no-deletion-protection'],
   'logging group create': [...CREATE, 'retention-period', 'data-stream'],
   'logging group update': [...UPDATE, 'retention-period', 'data-stream'],
   'managed-kubernetes cluster update': [

@@ -5,6 +5,7 @@ const GROUPS: Readonly<Record<string, string>> = {
   'compute disk': 'compute/v1/disk.Disk',
   'compute image': 'compute/v1/image.Image',
   'compute instance': 'compute/v1/instance.Instance',
+  'compute snapshot-schedule': 'compute/v1/snapshot_schedule.SnapshotSchedule',
   'dns zone': 'dns/v1/dns_zone.DnsZone',
   'iam access-key': 'iam/v1/awscompatibility/access_key.AccessKey',
   'iam key': 'iam/v1/key.Key',
@@ -39,6 +40,7 @@ const GROUPS: Readonly<Record<string, string>> = {
   'vpc route-table': 'vpc/v1/route_table.RouteTable',
   'vpc security-group': 'vpc/v1/security_group.SecurityGroup',
   'vpc subnet': 'vpc/v1/subnet.Subnet',
+  'ydb database': 'ydb/v1/database.Database',
 };
 
 /** The commands that print another message, by their last words. */
@@ -48,6 +50,8 @@ const OTHERS: Readonly<Record<string, string>> = {
   'list-records': 'dns/v1/dns_zone_service.ListDnsZoneRecordSetsResponse',
   '-records': 'dns/v1/dns_zone_service.RecordSetDiff',
   'update-rule-meta': 'vpc/v1/security_group.SecurityGroupRule',
+  'list-disks': 'compute/v1/disk.Disk',
+  'list-snapshots': 'compute/v1/snapshot.Snapshot',
   'list-versions': 'lockbox/v1/secret.Version',
   'add-version': 'lockbox/v1/secret.Version',
   'schedule-version-destruction': 'lockbox/v1/secret.Version',

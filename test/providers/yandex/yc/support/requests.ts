@@ -36,7 +36,7 @@ const windowIn = (policy: string) => {
 };
 
 const GRANT_TARGETS =
-  'folder lockbox kms_key registry container function dns_zone cluster target_service_account log_group api_gateway cloud';
+  'folder lockbox kms_key registry container function dns_zone cluster target_service_account log_group api_gateway ydb_database cloud';
 
 export const REQUESTS: Readonly<Record<string, Request>> = {
   network: { message: 'vpc/v1/network_service.CreateNetworkRequest' },
@@ -75,6 +75,25 @@ export const REQUESTS: Readonly<Record<string, Request>> = {
       ipv4_address: 'network_interface_specs.primary_v4_address_spec.address',
       preemptible: 'scheduling_policy.preemptible',
       secondary_disks: 'secondary_disk_specs',
+    },
+  },
+  snapshot_schedule: {
+    message: 'compute/v1/snapshot_schedule_service.CreateSnapshotScheduleRequest',
+    paths: {
+      cron_expression: 'schedule_policy.expression',
+      retention_period_hours: 'retention_period',
+      disks: 'disk_ids',
+      'disks.disk_id': 'disk_ids',
+      snapshot_description: 'snapshot_spec.description',
+      snapshot_labels: 'snapshot_spec.labels',
+    },
+  },
+  ydb_database: {
+    message: 'ydb/v1/database_service.CreateDatabaseRequest',
+    paths: {
+      storage_size_gib: 'serverless_database.storage_size_limit',
+      throttling_rcu: 'serverless_database.throttling_rcu_limit',
+      provisioned_rcu: 'serverless_database.provisioned_rcu_limit',
     },
   },
   certificate: {
@@ -300,6 +319,7 @@ export const DELIBERATE: Readonly<Record<string, string>> = {
     *.maintenance_window.start_time:type *.backup_window_start:type *.node_taints:type`,
   'The protos have it since this release of the SDK was made.':
     'service_account.expires_at:unsent registry.registry_kind:more-choices',
+  'An element may name a step in place of an id.': 'snapshot_schedule.disks:type',
   'Versions are compared as numbers.': 'postgresql_cluster.version:type',
   'A specification is compared value by value, and sent as a string.': 'serverless_api_gateway.spec:type',
   "The table of the platforms decides, and is newer than the protos' list.": `instance.cores:more-values
