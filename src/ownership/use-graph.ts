@@ -269,7 +269,9 @@ export class UseGraph {
       case 'reference':
         return this.#references()(withOutlines(user));
       case 'mention':
-        return this.#names().mentionedIn(this.#withoutOwnNames(user, withOutlines(user).lastDesired));
+        return textsIn(this.#withoutOwnNames(user, withOutlines(user).lastDesired)).flatMap((text) =>
+          this.#mentionedIn(text),
+        );
       case 'live':
         return this.#namedLive(user);
       case 'result':
@@ -293,6 +295,15 @@ export class UseGraph {
       default:
         return keysOf(this.#needs(user.provider)?.[sort]?.(user));
     }
+  }
+
+  #mentionedIn(text: string): readonly ResourceKey[] {
+    const { catalogues, resources } = this.#ownership;
+    const mayBeMeant = ({ provider, resourceType }: Owned) =>
+      catalogues.get(provider)?.ids.mayMean(text, resourceType) ?? true;
+    return this.#names()
+      .mentionedIn(text)
+      .filter((key) => resources.get(key)?.some(mayBeMeant) ?? true);
   }
 
   #withoutOwnNames({ provider, resourceType }: User, values: Json): JsonObject {

@@ -213,6 +213,8 @@ export interface IdFacts {
   areOneKind(resourceType: string, other: string): boolean;
   /** Whether an id that `containersOf` lists for `inner` can mean a resource of this type. */
   mayContain(outerType: string, inner: Placed): boolean;
+  /** Whether a text that has the id of a resource of this type can mean it. A URL's host may tell another kind. */
+  mayMean(text: string, resourceType: string): boolean;
   /**
    * The id of the resource that a field of the resource `id` means by a bare `name`, as a database names its owner. Null
    * if no field names a resource so.

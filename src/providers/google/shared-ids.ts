@@ -4,7 +4,7 @@
 import type { Placed } from '../../core/steps/action-spec.ts';
 import type { IdFacts } from '../../core/steps/catalogue.ts';
 import { lazily, objectOf, once, textAt } from '../../core/values/value.ts';
-import { ACTIONS } from './actions.ts';
+import { ACTIONS, GENERIC_KINDS } from './actions.ts';
 import { splitFullName } from './iam/requests.ts';
 import { serviceNames } from './tables/tables.ts';
 
@@ -37,6 +37,9 @@ const INSIDE: Readonly<Record<string, readonly string[]>> = {
   workflowexecutions: ['workflows'],
 };
 
+/** Matches a text that is one full name or URL, and nothing else. */
+const SERVICE_OF_URL = /^(?:(?:https:)?\/\/)?(?:[\w-]+-)?(\w+)\.googleapis\.com\/[\w./-]+(?::\w+)?$/;
+
 const serviceOf = once((resourceType: string): string => {
   const handWritten = [...ACTIONS.values()].find(({ spec }) => spec.resourceType === resourceType);
   return SERVED_FOR[resourceType] ?? handWritten?.spec.service ?? resourceType.replace(/\..*/, '');
@@ -52,6 +55,13 @@ export const ids: IdFacts = {
     const holder = serviceOfHolder(inner);
     // A host that is no API's name, as `bigtable` in a tag binding, rules out no container.
     return holder !== undefined && (holder === outer || !knownServices().includes(holder));
+  },
+  mayMean: (text, resourceType) => {
+    const [named, own] = [SERVICE_OF_URL.exec(text)?.[1], serviceOf(resourceType)];
+    if (named === undefined || named === own || AROUND_ALL.includes(own)) return true;
+    // A service without such a kind acts on another's resource, as `workflowexecutions` does on a workflow.
+    const namesake = GENERIC_KINDS.named(resourceType.replace(/^\w+/, named));
+    return namesake === null || serviceOf(namesake.type) === own;
   },
   siblingId: () => null,
 };

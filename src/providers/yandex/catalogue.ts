@@ -79,6 +79,7 @@ export const yandexCatalogue: ProviderCatalogue = {
   ids: {
     areOneKind: (resourceType, other) => resourceType === other,
     mayContain: () => true,
+    mayMean: () => true,
     siblingId: (id, name) => id.slice(0, id.lastIndexOf('/') + 1) + name,
   },
   traitsOf,

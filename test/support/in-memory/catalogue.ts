@@ -103,7 +103,12 @@ export const memoryCatalogue: ProviderCatalogue = {
   checkNames: () => ({ warnings: [], undeclared: [] }),
   batchLimit: () => Number.POSITIVE_INFINITY,
   lookupOf: () => null,
-  ids: { areOneKind: (one, other) => one === other, mayContain: () => true, siblingId: () => null },
+  ids: {
+    areOneKind: (one, other) => one === other,
+    mayContain: () => true,
+    mayMean: () => true,
+    siblingId: () => null,
+  },
   uses: {
     usesAmong: () => () => [],
     needsAmong: () => ({

@@ -1,7 +1,9 @@
 import { append, groupBy } from '../../../core/graph.ts';
 import { once } from '../../../core/values/value.ts';
 import type { LinkedStep } from '../definition/define-resource.ts';
+import { ids } from '../shared-ids.ts';
 import { nameForms } from '../tables/name-forms.ts';
+import { relativeName } from '../tables/names.ts';
 import type { Draft } from './folder-references.ts';
 
 /** A step, or an owned resource with its cloud id. */
@@ -34,8 +36,8 @@ export function byName<T extends Named>(
     const order = draft.resource?.order;
     const name = order?.name?.(draft.desired) ?? '';
     const short = withShortNames ? name.split('/').slice(-2).join('/') : '';
-    const ids = nameForms(draft.resource?.service ?? '', draft.resourceId ?? '');
-    const names = new Set([name, short, ...ids, ...(order?.aliases?.(draft.desired) ?? [])]);
+    const idForms = nameForms(draft.resource?.service ?? '', draft.resourceId ?? '');
+    const names = new Set([name, short, ...idForms, ...(order?.aliases?.(draft.desired) ?? [])]);
     for (const one of names) if (one !== '') append(index, one, draft);
     for (const key of preparedKeys(draft, withShortNames)) append(index, key, draft);
   }
@@ -58,7 +60,10 @@ export function preparersOf<T>({ resource }: Named, names: readonly string[], in
 
 export function parentOf(draft: Draft, index: Index): Draft | undefined {
   const order = draft.resource?.order;
-  if (order?.parent !== undefined) return index.get(order.parent(draft.desired))?.find((other) => other !== draft);
+  if (order?.parent !== undefined)
+    return meantBy(order.policy?.(draft.desired) ?? '', index.get(order.parent(draft.desired))).find(
+      (other) => other !== draft,
+    );
   const segments = (order?.name?.(draft.desired) ?? '').split('/');
   for (let length = segments.length - 1; length > 1; length -= 1) {
     const named = index.get(segments.slice(0, length).join('/'));
@@ -68,17 +73,24 @@ export function parentOf(draft: Draft, index: Index): Draft | undefined {
   return undefined;
 }
 
-export function usedBy<T>({ resource, desired }: Named, index: Index<T>): readonly T[] {
+export function usedBy<T extends Named>({ resource, desired }: Named, index: Index<T>): readonly T[] {
   const order = resource?.order;
   const api = order?.api === undefined ? [] : [`projects/${order.project?.(desired)}/services/${order.api}`];
   const texts = [...api, ...(order?.references?.(desired) ?? [])];
-  const named = texts.flatMap((text) => index.get(text) ?? index.get(withoutHost(text)) ?? []);
+  const named = texts.flatMap((text) => index.get(text) ?? meantBy(text, index.get(withoutHost(text))));
   return [...named, ...preparersOf({ resource, desired }, texts, index)];
 }
 
 /** The resources that the kind's `uses` names. */
-export function alsoUsedBy<T>({ resource, desired }: Named, index: Index<T>): readonly T[] {
-  return (resource?.order.uses?.(desired) ?? []).flatMap((name) => index.get(name) ?? []);
+export function alsoUsedBy<T extends Named>({ resource, desired }: Named, index: Index<T>): readonly T[] {
+  return (resource?.order.uses?.(desired) ?? []).flatMap(
+    (name) => index.get(name) ?? (name.startsWith('//') ? meantBy(name, index.get(relativeName(name))) : []),
+  );
+}
+
+/** Those of the resources with one relative name that a link or a full name can mean. */
+export function meantBy<T extends Named>(text: string, namesakes: readonly T[] = []): readonly T[] {
+  return namesakes.filter(({ resource }) => resource === null || ids.mayMean(text, resource.type));
 }
 
 /** Takes scheme, host and version off a link or a full resource name. */

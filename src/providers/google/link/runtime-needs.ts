@@ -20,6 +20,7 @@ import { PROJECT_URN } from '../names.ts';
 import { allowsIngress } from '../services/compute/network-access.ts';
 import { CONVENTIONS } from '../tables/conventions.ts';
 import { relativeName } from '../tables/names.ts';
+import { meantBy } from './name-index.ts';
 
 // A running resource needs more than its fields name: the grants of its service account, the version of its secret,
 // the database on its instance.
@@ -57,7 +58,6 @@ export function needsIndex(
   isDestroy: boolean,
 ): Record<Exclude<NeedSort, 'upkeep' | 'ingress' | 'latest' | 'variable'>, FindNeeds> {
   const isGrant = ({ resource }: Known) => resource?.traits?.isGrant === true;
-  const inNamed = (view: Known) => namesIn(view).map((name) => `in ${name}`);
   const asAccounts = (view: Known, user: Known) => [
     ...accountsOf(view).map((email) => `as ${email}`),
     ...(runsAsDefault(user) ? [`as default of ${projectOf(user)}`] : []),
@@ -73,12 +73,12 @@ export function needsIndex(
     access: byKeys(
       candidates.filter((one) => isAccess(one) || one.resource?.traits?.membership),
       accessKeysOf,
-      (view, user) => [...asAccounts(view, user), ...inNamed(view)],
+      asAccounts,
     ),
     parts: byKeys(
       candidates.filter((one) => !isAccess(one)),
       partKeysOf,
-      (view) => [...inNamed(view), ...atAddresses(view)],
+      atAddresses,
     ),
     pinned: (user) => (pinsRevision(user) ? guessable(user).filter((one) => pinnedMayNeed(user, one)) : []),
     revision: (user) =>
@@ -88,6 +88,7 @@ export function needsIndex(
   };
 }
 
+/** A user needs the candidates under the keys of `wantedBy`, and those inside the resources that it names. */
 function byKeys(
   candidates: readonly Known[],
   keysOf: (candidate: Known) => readonly string[],
@@ -98,7 +99,10 @@ function byKeys(
   return (user) => {
     if (index.size === 0 || user.resource?.order.stage !== 'resource') return [];
     const views = user.live === undefined ? [user] : [user, asLive(user)];
-    return views.flatMap((view) => wantedBy(view, user)).flatMap((key) => index.get(key) ?? []);
+    return views.flatMap((view) => [
+      ...wantedBy(view, user).flatMap((key) => index.get(key) ?? []),
+      ...namesIn(view).flatMap((name) => meantBy(name, index.get(`in ${relativeName(name)}`))),
+    ]);
   };
 }
 
@@ -148,9 +152,7 @@ export function asLive(user: Known): Known {
 function namesIn({ resource, desired }: Known): readonly string[] {
   const parent = relativeName(textAt(desired, 'parent'));
   const { references, uses } = resource?.order ?? {};
-  return [...(references?.(desired) ?? []), ...(uses?.(desired) ?? [])]
-    .map(relativeName)
-    .filter((name) => name !== parent);
+  return [...(references?.(desired) ?? []), ...(uses?.(desired) ?? [])].filter((name) => relativeName(name) !== parent);
 }
 
 /** The accounts that a resource acts as. One that an access list names is not among them. */

@@ -54,7 +54,9 @@ export function namesIn(referring: Referring, own: string): readonly string[] {
   // An internal range's link starts with a bare host.
   const name = relativeName(value).replace(/^\w+\.googleapis\.com\//, '');
   if (isPath(name) || name.startsWith('b/')) return [withProject(name, own)];
-  return reference.bareId === 'sent' || reference.takes ? RULE_BOOK.spelledNames.in({ value }, own) : [];
+  return reference.bareId === 'sent' || reference.takes
+    ? RULE_BOOK.spelledNames.in({ value }, own).map(relativeName)
+    : [];
 }
 
 /** Whether a 404 for such a name means that somebody has yet to create the resource. */

@@ -41,7 +41,10 @@ export class SpelledNames {
     this.#inCode = all.flatMap(({ inCode }) => inCode ?? []);
   }
 
-  /** The relative names of the resources that the fields of the resource `name` refer to in another form. */
+  /**
+   * The names of the resources that the fields of the resource `name` refer to in another form. A name is a full one if
+   * its service tells the resource from a namesake, and else a relative one.
+   */
   in(fields: ValueObject, name: string): string[] {
     return this.#namesIn(fields, '', { project: projectOf(name), zone: locationIn(name) });
   }
@@ -71,7 +74,8 @@ export class SpelledNames {
       const found = (pattern.exec(name) ?? (name === text ? null : pattern.exec(text)))?.[0];
       if (found !== undefined) names.push(...templates.map((template) => found.replace(pattern, template)));
     }
-    return names;
+    const host = /^(?:https:)?(\/\/[\w-]+\.googleapis\.com\/)/.exec(text)?.[1] ?? '';
+    return names.map((one) => (one.startsWith('projects/') ? host + one : one));
   }
 }
 

@@ -8,7 +8,12 @@ export const service = describeService('artifactregistry', {
   product: 'Artifact Registry',
   wholeLists: { version: 'v1', page: PAGE_SIZE, kinds: ['repositories'] },
   referredTo: {
-    byText: [[/^([a-z\d-]+)-[a-z]+\.pkg\.dev\/([^/]+)\/([^/]+)/, 'projects/$2/locations/$1/repositories/$3']],
+    byText: [
+      [
+        /^([a-z\d-]+)-[a-z]+\.pkg\.dev\/([^/]+)\/([^/]+)/,
+        '//artifactregistry.googleapis.com/projects/$2/locations/$1/repositories/$3',
+      ],
+    ],
   },
   fields: { 'dockerConfig mavenConfig': { absent: ZERO }, mode: { absent: 'STANDARD_REPOSITORY' } },
 });

@@ -39,7 +39,7 @@ export const service = describeService('sqladmin', {
   referredTo: {
     byText: [
       // A connection name, also inside a socket's path or a database URL.
-      [/(?<![\w-])([a-z][\w-]+):[a-z]+-[a-z]+\d+:([a-z][\w-]*)/, 'projects/$1/instances/$2'],
+      [/(?<![\w-])([a-z][\w-]+):[a-z]+-[a-z]+\d+:([a-z][\w-]*)/, '//sqladmin.googleapis.com/projects/$1/instances/$2'],
     ],
   },
   fields: SQL_FIELDS,
