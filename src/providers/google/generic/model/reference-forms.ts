@@ -74,7 +74,7 @@ export class SpelledNames {
       const found = (pattern.exec(name) ?? (name === text ? null : pattern.exec(text)))?.[0];
       if (found !== undefined) names.push(...templates.map((template) => found.replace(pattern, template)));
     }
-    const host = /^(?:https:)?(\/\/[\w-]+\.googleapis\.com\/)/.exec(text)?.[1] ?? '';
+    const host = /^(?:https:)?(\/\/(?!www\.)[\w-]+\.googleapis\.com\/)/.exec(text)?.[1] ?? '';
     return names.map((one) => (one.startsWith('projects/') ? host + one : one));
   }
 }

@@ -18,14 +18,17 @@ it.each<[JsonObject, string]>([
   [{ view: { query: 'SELECT o.id FROM `other.shop.orders` o' } }, 'projects/other/datasets/shop/tables/orders'],
   [{ view: { query: 'SELECT 1 FROM shop.orders' } }, `${P}/datasets/shop/tables/orders`],
   [{ view: { projectId: 'other', datasetId: 'd', tableId: 't' } }, 'projects/other/datasets/d/tables/t'],
-  [{ env: [{ value: '/cloudsql/acme-logs:europe-west1:main' }] }, `${P}/instances/main`],
+  [{ env: [{ value: '/cloudsql/acme-logs:europe-west1:main' }] }, `//sqladmin.googleapis.com/${P}/instances/main`],
   [{ masterInstanceName: 'other:main' }, 'projects/other/instances/main'],
   [{ cloudRun: { service: 'web' } }, `${REGION}/services/web`],
   [{ cloudRun: { service: 'web', region: 'us-east1' } }, `${P}/locations/us-east1/services/web`],
   [{ secretKeyRef: { secret: 'db' } }, `${P}/secrets/db`],
   [{ uri: `${P}/secrets/db/versions/latest` }, `${P}/secrets/db`],
-  [{ uri: `https://run.googleapis.com/v2/${REGION}/jobs/nightly:run` }, `${REGION}/jobs/nightly`],
-  [{ image: 'europe-west1-docker.pkg.dev/acme-logs/apps/web:1' }, `${REGION}/repositories/apps`],
+  [{ uri: `https://run.googleapis.com/v2/${REGION}/jobs/nightly:run` }, `//run.googleapis.com/${REGION}/jobs/nightly`],
+  [
+    { image: 'europe-west1-docker.pkg.dev/acme-logs/apps/web:1' },
+    `//artifactregistry.googleapis.com/${REGION}/repositories/apps`,
+  ],
   [{ storageSource: { bucket: 'code', object: 'a/b.zip' } }, 'b/code/o/a/b.zip'],
 ])('%j refers to %s', (fields, name) => {
   expect(RULE_BOOK.spelledNames.in(fields, `${REGION}-b/things`)).toContain(name);
