@@ -6,6 +6,7 @@ import { assertsOwnership, claimsOn, endsOwnership, saysGone } from '../core/log
 import type { CreationMark } from '../core/steps/creation-mark.ts';
 import { objectOf } from '../core/values/value.ts';
 import type { IntentBody, LaterRow, OpenIntent } from '../eventlog/event-log.ts';
+import { appliedProtect, isProtected, protectionOf } from '../ownership/protection.ts';
 import type { Ownership, Placed, ResourceKey } from '../ownership/resource-index.ts';
 import { type User, useGraph } from '../ownership/use-graph.ts';
 
@@ -239,8 +240,8 @@ export class Races {
 
   #isNewlyProtected(fact: ProviderFact): boolean {
     const ownership = this.#ownership;
-    const wasProtected = ownership.ownedAs(fact.urn).some((owned) => ownership.isProtected(owned));
-    return !wasProtected && (fact.protect ?? (!fact.ephemeral && ownership.isProtected(placed(fact))));
+    const wasProtected = ownership.ownedAs(fact.urn).some((owned) => isProtected(protectionOf(ownership, owned)));
+    return !wasProtected && (fact.protect ?? (!fact.ephemeral && isProtected(protectionOf(ownership, placed(fact)))));
   }
 
   /**
@@ -253,7 +254,7 @@ export class Races {
     if (!ownership.hasTrait(resource, 'isContainer')) return false;
     const before = ownership.ownedAs(fact.urn).flatMap(claimsOn);
     return (
-      (fact.protect === true && ownership.model.protection.get(fact.urn) !== true) ||
+      (fact.protect === true && appliedProtect(ownership, fact.urn) !== true) ||
       (ownership.guardOf(resource) !== null && before.every((claim) => ownership.guardOf(claim) === null)) ||
       (ownership.holdsData(resource) && before.every(({ stack }) => stack !== fact.stack))
     );

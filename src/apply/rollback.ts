@@ -183,7 +183,7 @@ export async function* undoCreates<T extends Create>(recorder: Recorder, rollbac
   const keysOf = (urns: readonly string[]) => urns.map((urn) => ownership.keyOf(urn));
   const candidates = creates.flatMap(({ address, fact, needs }) => {
     const owned = ownership.entryOf(fact.urn);
-    return owned === null ? [] : { owned, name: address, step: { isProtected: false, needs: keysOf(needs) } };
+    return owned === null ? [] : { owned, name: address, step: { protect: null, needs: keysOf(needs) } };
   });
   const users = uncertain.map(
     ({ address, needs }): Dependant => ({

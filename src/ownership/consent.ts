@@ -1,6 +1,6 @@
 // *Consent* is a word in the playbook that ends a resource's default protection in the very plan that deletes it: an
 // entry of `unprotect` (a prune or a destroy), the step's own `protect: false` (a replacement), or any `protect: false`
-// (a destroy). deletion-waivers.ts has what it waives, and protection.ts applies that.
+// (a destroy). protection.ts has that table.
 //
 // Say a merge removes the steps of a Cloud SQL instance, of its database `orders`, and of a KMS key:
 //
@@ -11,23 +11,22 @@
 //   the key                keeps the key, and says that the entry does not help
 
 import { claimsOn, type Owned } from '../core/log/fold.ts';
-import type { Json } from '../core/values/value.ts';
+import type { Candidate, Deletion } from './deletion-candidates.ts';
+import { type Protection, takesWord, type Word } from './protection.ts';
 import type { Ownership } from './resource-index.ts';
 
-/** A protection that no consent ends: the cloud's own, an applied `protect: true`, or that of the resource's kind. */
-export type LastingProtection = 'cloud' | 'applied' | 'kind';
-
-/** Null if consent counts for the resource. Without `live`, its last applied values tell the cloud's own protection. */
-export function lastingProtectionOf(ownership: Ownership, owned: Owned, live?: Json): LastingProtection | null {
-  if (ownership.guardOf(owned, live) !== null) return 'cloud';
-  if ([owned, ...ownership.ownedAs(owned.urn)].some(({ urn }) => ownership.model.protection.get(urn) === true))
-    return 'applied';
-  return ownership.hasTrait(owned, 'ignoresConsent') || ownership.hasTrait(owned, 'hasFirmProtection') ? 'kind' : null;
+/** Consent also frees a candidate from its containers' default protection, even if it has no protection itself. */
+export function hasConsent({ way, ownership }: Deletion, candidate: Candidate, protection: Protection): boolean {
+  return wordsFor(ownership, candidate).some((word) => takesWord(protection, way, word));
 }
 
-/** Whether the resource has a default protection that consent would end. Another rule, such as a use, may still keep it. */
-export function isFreedByConsent(ownership: Ownership, owned: Owned, live?: Json): boolean {
-  return ownership.isProtectedInLog(owned, live) && lastingProtectionOf(ownership, owned, live) === null;
+function wordsFor(ownership: Ownership, { owned, step, isListed, isForeign }: Candidate): readonly Word[] {
+  if (isForeign) return [];
+  const words: Word[] = isListed ? ['unprotect'] : [];
+  if (step?.protect !== false || !takesProtectFalse(ownership, owned)) return words;
+  words.push('any protect: false');
+  if (step.hasOwnRelease) words.push('own protect: false');
+  return words;
 }
 
 /**

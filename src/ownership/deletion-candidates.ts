@@ -14,8 +14,8 @@ export interface Candidate {
   readonly name: string;
   /** Undefined for a resource that no playbook declares any more. */
   readonly step?: CandidateStep | undefined;
-  /** The playbook consents to this delete: see consent.ts. Protection decides whether that counts. */
-  readonly hasConsent?: boolean | undefined;
+  /** A playbook of its stack lists it under `unprotect`. consent.ts decides whether that counts. */
+  readonly isListed?: boolean | undefined;
   /** The resource's owner is another stack than the step's. */
   readonly isForeign?: boolean;
   /** The step's stack has already given up its claim, and another stack still owns the resource. */
@@ -26,7 +26,7 @@ export interface Candidate {
 
 /** What a candidate's step says, in addition to the candidate's facts. */
 export interface CandidateStep {
-  readonly isProtected: boolean;
+  readonly protect: boolean | null;
   readonly hasOwnRelease?: boolean | undefined;
   /** For a delete step, whose resource the log may lack: the owned resources that it is a part of. */
   readonly enclosing?: readonly Owned[];

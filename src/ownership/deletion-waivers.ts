@@ -1,5 +1,5 @@
 // All the ways of deleting follow the same rules, except for the waivers in this table. docs/reference/deletion.md
-// shows it to users. No way waives `protect: true` or the cloud's own deletion protection, on a resource or inside it.
+// shows it to users. What ends a resource's own protection is in protection.ts.
 
 export type Way = 'destroy' | 'prune' | 'clean-up' | 'named orphan' | 'delete step' | 'replacement' | 'rollback';
 
@@ -7,12 +7,8 @@ export type Way = 'destroy' | 'prune' | 'clean-up' | 'named orphan' | 'delete st
 export type Rule =
   /** A resource stays unless the stack has created or adopted it, and no other stack claims it. */
   | 'claim'
-  /** Projects, folders, groups and data stores are protected unless they have `protect: false`. */
-  | 'defaultProtection'
   /** A protected container, and a data store that is kept, keep their contents. */
   | 'containerProtection'
-  /** So does a container with only its default protection. The next two rules are cases of this one. */
-  | 'defaultOfContainer'
   /** So does a container with only its default protection, if a playbook still declares it. */
   | 'defaultOfDeclaredContainer'
   /** So does a container with only its default protection, if it has left the playbook but is no candidate. */
@@ -32,7 +28,7 @@ export type Rule =
   /** The contents of a project need no request if the project is deleted. */
   | 'contentsGoAlong';
 
-const WAIVERS: Readonly<Record<Way | 'consent', readonly Rule[]>> = {
+const WAIVERS: Readonly<Record<Way, readonly Rule[]>> = {
   destroy: ['needsOfStrangers'],
   prune: ['defaultOfDeclaredContainer', 'upkeepOfDeclared'],
   'clean-up': [
@@ -42,7 +38,7 @@ const WAIVERS: Readonly<Record<Way | 'consent', readonly Rule[]>> = {
     'needsOfStrangers',
     'contentsGoAlong',
   ],
-  'named orphan': ['claim', 'defaultProtection'],
+  'named orphan': ['claim'],
   // Any resource inside it or using it forbids a replacement, which is stricter than `needsOfStrangers`.
   replacement: [
     'everyUse',
@@ -54,19 +50,9 @@ const WAIVERS: Readonly<Record<Way | 'consent', readonly Rule[]>> = {
   ],
   // It has no plan in which to name another stack's user beforehand, so it does not waive `needsOfStrangers`.
   rollback: ['claim', 'containerProtection', 'upkeepOfDeclared', 'otherPlaybooks', 'implicitGrants', 'contentsGoAlong'],
-  'delete step': [
-    'claim',
-    'defaultProtection',
-    'containerProtection',
-    'needs',
-    'everyUse',
-    'implicitGrants',
-    'contentsGoAlong',
-  ],
-  // For one candidate, in addition to the row of its way: see consent.ts.
-  consent: ['defaultProtection', 'defaultOfContainer'],
+  'delete step': ['claim', 'containerProtection', 'needs', 'everyUse', 'implicitGrants', 'contentsGoAlong'],
 };
 
-export function waives(way: Way | 'consent', rule: Rule): boolean {
+export function waives(way: Way, rule: Rule): boolean {
   return WAIVERS[way].includes(rule);
 }

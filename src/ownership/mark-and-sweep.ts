@@ -8,6 +8,7 @@ import { lazily } from '../core/values/value.ts';
 import { contentsAtAnyDepth } from './containment.ts';
 import type { Candidate, Keeper, Related } from './deletion-candidates.ts';
 import { waives } from './deletion-waivers.ts';
+import { appliedProtect, isProtected, protectionOf } from './protection.ts';
 import type { Ownership, ResourceKey } from './resource-index.ts';
 import type { Reason } from './retention-reason.ts';
 import { STATED, type Use, type UseGraph, type User, type UseSort } from './use-graph.ts';
@@ -132,11 +133,11 @@ export class Sweep {
   /** The protected resources of all stacks with their contents, and all that those or the `kept` ones use. */
   #guarded(kept: readonly Keeper[]): ReadonlySet<string> {
     const { ownership, graph } = this.#deletion;
-    const isProtected = (owned: Owned) =>
-      !this.#candidates.has(ownership.keyOf(owned.urn)) && ownership.isProtected(owned);
-    const roots = [...ownership.model.owned.values()].filter(isProtected);
+    const isRoot = (owned: Owned) =>
+      !this.#candidates.has(ownership.keyOf(owned.urn)) && isProtected(protectionOf(ownership, owned));
+    const roots = [...ownership.model.owned.values()].filter(isRoot);
     // A project's default protection does not say that all its contents matter.
-    const shields = roots.filter((one) => ownership.holdsData(one) || ownership.model.protection.get(one.urn));
+    const shields = roots.filter((one) => ownership.holdsData(one) || appliedProtect(ownership, one.urn));
     const users = [...roots, ...contentsAtAnyDepth(ownership, shields), ...kept.map(({ resource }) => resource)];
     const usedBy = (key: string) =>
       ownership.resources.get(key as ResourceKey)?.flatMap((owned) => graph.usedBy(graph.asRead(owned), STATED));

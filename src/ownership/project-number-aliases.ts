@@ -3,6 +3,7 @@ import { groupBy } from '../core/graph.ts';
 import { urnsByResourceId } from '../core/log/fold.ts';
 import type { Declaration, NamedWithin, Observation } from '../core/steps/action-spec.ts';
 import { declaredTarget, type OpenedReader, readSessions, readTarget } from './cloud-readers.ts';
+import { appliedProtect } from './protection.ts';
 import { Ownership } from './resource-index.ts';
 
 // A URN may name its project by number (`projects/123`) or by id (`projects/acme`). Usually a fact in the log shows
@@ -98,7 +99,7 @@ function unlinkedPairs(ownership: Ownership, questions: readonly AliasQuestion[]
   const isUnlinked = lacksOtherName(ownership);
   const shapeOf = ({ before, after }: Name) => `${before} ${after}`;
   const alike = groupBy([...owned, ...asked].filter(isUnlinked), shapeOf);
-  const guarded = owned.filter((name) => isUnlinked(name) && ownership.model.protection.get(name.urn) === true);
+  const guarded = owned.filter((name) => isUnlinked(name) && appliedProtect(ownership, name.urn) === true);
   const pairs = new Map<string, Pair>();
   for (const one of asked.filter(isUnlinked)) {
     const others = [...(alike.get(shapeOf(one)) ?? []), ...(one.isDeleted === true ? guarded : [])];

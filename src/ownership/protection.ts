@@ -1,253 +1,134 @@
-// What `protect`, the default protection and the cloud's own deletion protection keep, and how a user ends that.
+// What protects a resource, as one record, and what ends each level of protection, as one table.
 //
-// A *lock* is a protection that no way of deleting waives, even for the resource's contents: the cloud's own deletion
-// protection, and any protection of an encryption key. Only `protect: false` on a content's own step releases it.
+// Say a Cloud SQL instance was applied with `protect: false`, and somebody has turned on its deletion protection:
+//
+//   { guard: 'settings.deletionProtectionEnabled', applied: false, written: null, hasDefault: true, family: 'data' }
+//
+// Its level is `cloud`, which no word ends. Without the guard it has no level, because the applied word beats the
+// default. Without that word too, its level is `data`, which an entry of `unprotect` ends in a prune.
+// protection-rules.ts extends a level to the resource's contents and containers.
 
-import { type Hint, mention, sentence } from '../core/command-hints.ts';
 import type { Owned } from '../core/log/fold.ts';
-import { outermostUse } from '../core/steps/address.ts';
-import { phrase } from '../core/steps/reason-phrases.ts';
 import type { Json } from '../core/values/value.ts';
-import { lastingProtectionOf } from './consent.ts';
-import { enclosing } from './containment.ts';
-import type { Candidate, Deletion } from './deletion-candidates.ts';
-import { type Rule, waives } from './deletion-waivers.ts';
-import type { ResourceKey } from './resource-index.ts';
-import type { Reason } from './retention-reason.ts';
+import type { Way } from './deletion-waivers.ts';
+import type { Ownership } from './resource-index.ts';
 
-export const PROTECTED = phrase('protected');
-
-const NOT_INHERITED = 'One from defaults or a step with use does not count.';
-
-function guardHint(field: string, owned: Owned): string {
-  return `The cloud's deletion protection is on. Turn ${field} off in its ensure step and apply that first.${guardInput(owned)}`;
+export interface Protection {
+  /** The field of the cloud's own deletion protection, if that is on in the last applied or the live values. */
+  readonly guard: string | null;
+  /** The `protect` that the log has for the resource, of all its stacks together. */
+  readonly applied: boolean | null;
+  /** The log has `protect: true` under one of the resource's URNs, as a folder has several. That outlasts any word. */
+  readonly hasProtectedUrn: boolean;
+  /** The `protect` of the step that deletes the resource. */
+  readonly written: boolean | null;
+  /** Its kind or its data protect the resource, and no ephemeral stack may dispose of it. */
+  readonly hasDefault: boolean;
+  /** The level of the kind's default. `hierarchy` has projects, folders and groups. */
+  readonly family: 'key' | 'hierarchy' | 'data';
 }
 
-function guardInput({ step }: Owned): string {
-  const use = outermostUse(step ?? '');
-  return use === null
-    ? ''
-    : ` A module may take that as an input in ${use}: the shipped ones call it deletion_protection.`;
+export type Level = 'cloud' | 'applied' | 'written' | Protection['family'];
+
+/** What a person says to get a resource deleted. `its name` is the delete itself, if that names this one resource. */
+export type Word = 'its name' | 'unprotect' | 'any protect: false' | 'own protect: false';
+
+/**
+ * The words that end a level in the very plan that deletes. Otherwise it takes an earlier apply: of the field for
+ * `cloud`, and of `protect: false` for the rest. `locked parent` is the protection of the contents of a lock.
+ */
+const ENDED_BY: Readonly<Record<Level | 'locked parent', Partial<Record<Way, readonly Word[]>>>> = {
+  cloud: {},
+  applied: {},
+  written: {},
+  'locked parent': { 'delete step': ['own protect: false'] },
+  key: { 'delete step': ['own protect: false'] },
+  hierarchy: { 'delete step': ['its name'], 'named orphan': ['its name'] },
+  data: {
+    prune: ['unprotect'],
+    destroy: ['unprotect', 'any protect: false'],
+    replacement: ['own protect: false'],
+    'delete step': ['its name'],
+    'named orphan': ['its name'],
+  },
+};
+
+export function isEndedBy(level: keyof typeof ENDED_BY, way: Way, word: Word): boolean {
+  return ENDED_BY[level][way]?.includes(word) === true;
 }
 
-/** The step that last declared `owned`, for a reader who runs `stack`. For a module's step, also the step with `use`. */
-function stepToEdit({ step, urn, stack: own }: Owned, stack: string | null): Hint {
-  const use = outermostUse(step ?? '');
-  const name = step === null || step === urn ? sentence`the step of ${mention(urn)}` : `the step ${step}`;
-  return sentence`${name}${own === stack ? '' : ` of stack ${own}`}${use === null ? '' : ` (or ${use}, which uses its module)`}`;
+type Resource = Pick<Owned, 'urn' | 'provider' | 'resourceType'> & Partial<Pick<Owned, 'lastDesired' | 'resourceId'>>;
+
+/** What a run knows of a resource besides the log. */
+interface Known {
+  readonly live?: Json | undefined;
+  readonly step?: { readonly protect: boolean | null } | undefined;
 }
 
-/** A module's step can't lift a protection alone. */
-function andInUse({ step }: Owned): string {
-  const use = outermostUse(step ?? '');
-  return use === null ? '' : ` and in ${use}, which uses its module`;
+export function protectionOf(ownership: Ownership, resource: Resource, { live, step }: Known = {}): Protection {
+  const isWorthKeeping = ownership.hasTrait(resource, 'protectedByDefault') || ownership.holdsData(resource, live);
+  return {
+    guard: ownership.guardOf(resource, live),
+    applied: appliedProtect(ownership, resource.urn),
+    hasProtectedUrn: hasProtectedUrn(ownership, resource),
+    written: step?.protect ?? null,
+    hasDefault: isWorthKeeping && !ownership.isDisposable(resource.urn),
+    family: familyOf(ownership, resource),
+  };
 }
 
-/** The edit that ends the protection of `owned`. Removing `protect: true` is none: the log keeps the last value. */
-export function liftingEdit(owned: Owned, guard: string | null, stack: string | null): Hint {
-  return sentence`write protect: false ${guard === null ? '' : `and turn ${guard} off `}in ${stepToEdit(owned, stack)}`;
+/** `Protection.applied`, for a caller that has only a URN. It stays in the log after the resource is gone. */
+export function appliedProtect({ model }: Ownership, urn: string): boolean | null {
+  return model.protection.get(urn) ?? null;
 }
 
-/** Each `of…` method returns the reason for which a protection keeps a candidate, with the way's waivers applied. */
-export class Protection {
-  readonly #deletion: Deletion;
-  readonly #candidates: ReadonlyMap<ResourceKey, Candidate>;
+/** Whether the log has a `protect` under any alias of `urn`, which a new resource of that name must not inherit. */
+export function hasAppliedProtect(ownership: Ownership, urn: string): boolean {
+  if (ownership.model.protection.size === 0) return false;
+  return ownership.aliasesOf(urn).some((alias) => appliedProtect(ownership, alias) !== null);
+}
 
-  constructor(deletion: Deletion, candidates: ReadonlyMap<ResourceKey, Candidate>) {
-    this.#deletion = deletion;
-    this.#candidates = candidates;
-  }
+function hasProtectedUrn(ownership: Ownership, resource: Resource): boolean {
+  if (ownership.model.protection.size === 0) return false;
+  const entries = [resource, ...ownership.ownedAs(resource.urn), ...ownership.withId(resource, resource.resourceId)];
+  return entries.some(({ urn }) => appliedProtect(ownership, urn) === true);
+}
 
-  ofItself({ owned, step, isForeign }: Candidate): Reason | undefined {
-    if (isForeign) return undefined;
-    const guard = this.#guardOf(owned);
-    if (guard === null)
-      return step?.isProtected || this.isProtected(owned) ? { kind: 'protected', why: PROTECTED } : undefined;
-    // An unmanaged resource has no ensure step.
-    if (this.#isDeleteStep && this.#loggedAs(owned).length === 0)
-      return {
-        kind: 'protected',
-        why: PROTECTED,
-        hint: `The cloud's deletion protection is on. Turn ${guard} off with the cloud's own tools first.`,
-      };
-    const lifting = step?.isProtected || this.#hasProtect(owned) ? ' In that apply, also write protect: false.' : '';
-    return { kind: 'protected', why: PROTECTED, hint: guardHint(guard, owned) + lifting };
-  }
+function familyOf(ownership: Ownership, resource: Resource): Protection['family'] {
+  if (ownership.hasTrait(resource, 'hasFirmProtection')) return 'key';
+  return ownership.hasTrait(resource, 'ignoresConsent') ? 'hierarchy' : 'data';
+}
 
-  /** Whether `protect` would keep the resource without the cloud's own protection. */
-  #hasProtect(owned: Owned): boolean {
-    const { way, ownership } = this.#deletion;
-    if (waives(way, 'defaultProtection')) return ownership.model.protection.get(owned.urn) === true;
-    return ownership.isProtectedInLog(owned, this.#liveOf(owned));
-  }
+/** Whether the resource stays if no word is said. */
+export function isProtected({ guard, applied, written, hasDefault }: Protection): boolean {
+  return guard !== null || written === true || (applied ?? hasDefault);
+}
 
-  /** `containers` lists the candidate's containers at every depth, nearest first. */
-  ofContainers(inner: Candidate, containers: () => readonly ResourceKey[]): Reason | undefined {
-    if (waives(this.#deletion.way, 'containerProtection') || this.isLifted(inner)) return undefined;
-    const key = containers().find((one) => this.#shields(one, inner.owned));
-    if (key === undefined) return undefined;
-    const candidate = this.#candidates.get(key);
-    const container = candidate?.owned ?? this.#entriesOf(key)[0];
-    const why = phrase('kept_with_protected', candidate?.name ?? container?.urn ?? key);
-    return { kind: 'contained', why, ...(container && { shield: { container, guard: this.#guardOf(container) } }) };
-  }
+/** The strongest protection, which a word would have to end. Null if there is none. */
+export function levelOf(protection: Protection): Level | null {
+  if (protection.guard !== null) return 'cloud';
+  if (protection.hasProtectedUrn) return 'applied';
+  if (protection.written === true) return 'written';
+  return isProtected(protection) ? protection.family : null;
+}
 
-  /** `attached` are the resources outside `owned` that its delete takes along, such as a machine's disks. */
-  ofAttached(owned: Owned, attached: readonly Owned[]): Reason | undefined {
-    const data = attached.find((one) => this.isProtected(one));
-    if (data === undefined) return undefined;
-    const traits = this.#deletion.ownership.catalogueOf(owned.urn)?.traitsOf(owned.resourceType);
-    const isDeclared = this.#deletion.staying?.declaredAlong?.has(data.resourceId ?? '');
-    const removing = isDeclared && this.#asCandidate(data) === undefined ? ' and then remove that step' : '';
-    const hint = sentence`Apply protect: false to ${stepToEdit(data, owned.stack)}${removing}, or ${traits?.howToKeepAttached ?? 'detach its resource'}.`;
-    return { kind: 'needed', why: phrase('takes_protected_along', data.urn), hint };
-  }
+/** Whether the word counts for the resource in that way of deleting. Another rule, such as a use, may still keep it. */
+export function takesWord(protection: Protection, way: Way, word: Word): boolean {
+  return isEndedBy(levelOf(protection) ?? protection.family, way, word);
+}
 
-  /** `contents` are the resources inside `owned` that its delete takes along. Of the defaults, only a key's counts. */
-  ofContents(owned: Owned, contents: readonly Owned[]): Reason | undefined {
-    const takesKeys = this.#deletion.ownership.hasTrait(owned, 'takesContents');
-    const inner =
-      contents.find((one) => this.#isExpresslyProtected(one)) ??
-      contents.find((one) => takesKeys && this.#isProtectedKey(one, enclosing(this.#deletion.ownership, one)));
-    if (inner === undefined) return undefined;
-    const edit = liftingEdit(inner, this.#guardOf(inner), owned.stack);
-    const hint = sentence`It contains ${mention(inner.urn)}, which is protected. First ${edit}, and apply that.`;
-    return { kind: 'needed', why: phrase('takes_protected_along', inner.urn), hint };
-  }
+/** Whether somebody has asked for the protection, in the cloud or by `protect: true`. */
+export function isExplicit(protection: Protection): boolean {
+  const level = levelOf(protection);
+  return level !== null && level !== protection.family;
+}
 
-  /** Keeps a candidate for a lock, where a waiver or an inherited `protect: false` has let it pass the other rules. */
-  ofLocks(candidate: Candidate): Reason | undefined {
-    if (this.#hasOwnRelease(candidate)) return undefined;
-    const { ownership } = this.#deletion;
-    const { owned, step } = candidate;
-    const around = step?.enclosing ?? enclosing(ownership, owned);
-    const container = around.find((outer) => this.#isLocked(outer) && this.#lockCovers(outer, candidate));
-    if (container !== undefined) {
-      const why = phrase('kept_with_protected', this.#asCandidate(container)?.name ?? container.urn);
-      return { kind: 'contained', why, hint: this.#lockHint(container, candidate) };
-    }
-    const hasPassedDefault = waives(this.#deletion.way, 'defaultProtection');
-    if (!hasPassedDefault || !this.#isProtectedKey(this.#loggedAs(owned)[0] ?? owned, around)) return undefined;
-    const hint = `A key and its versions are protected by default, because the data that they encrypted is lost with them. To delete it, write protect: false in this step. ${NOT_INHERITED}`;
-    return { kind: 'protected', why: PROTECTED, hint };
-  }
+/** A *lock* covers the resource's contents in every way of deleting: the cloud's own protection, or any of a key. */
+export function isLock(protection: Protection): boolean {
+  return protection.guard !== null || (protection.family === 'key' && isProtected(protection));
+}
 
-  isProtected(owned: Owned): boolean {
-    const { way, ownership } = this.#deletion;
-    if (waives(way, 'defaultProtection') || this.consentWaives(owned, 'defaultProtection'))
-      return this.#isExpresslyProtected(owned);
-    return ownership.isProtected(owned, this.#liveOf(owned));
-  }
-
-  /** Only a candidate can have consent, so a resource that stays keeps its protection, and all that it uses. */
-  consentWaives(owned: Owned, rule: Rule): boolean {
-    const candidate = this.#asCandidate(owned);
-    if (!candidate?.hasConsent || candidate.isForeign || candidate.step?.isProtected) return false;
-    return (
-      waives('consent', rule) && lastingProtectionOf(this.#deletion.ownership, owned, this.#liveOf(owned)) === null
-    );
-  }
-
-  /** Whether the log has `protect: false` for the candidate, so that it does not follow a container that is kept. */
-  isLifted({ owned }: Candidate): boolean {
-    return this.#deletion.ownership.model.protection.get(owned.urn) === false;
-  }
-
-  get #isDeleteStep(): boolean {
-    return this.#deletion.way === 'delete step';
-  }
-
-  /** An ensure step's `protect: false` counts once that value is applied. A delete step's counts at once. */
-  #hasOwnRelease({ owned, step }: Candidate): boolean {
-    if (step?.hasOwnRelease && this.#isDeleteStep) return true;
-    const { protection } = this.#deletion.ownership.model;
-    const entries = this.#isDeleteStep ? this.#loggedAs(owned) : [owned];
-    return entries.some((one) => protection.get(one.urn) === false && (one.hasOwnRelease || step?.hasOwnRelease));
-  }
-
-  #isLocked(outer: Owned): boolean {
-    const { ownership } = this.#deletion;
-    if (ownership.isLocked(outer, this.#liveOf(outer))) return true;
-    return ownership.hasTrait(outer, 'hasFirmProtection') && this.#asCandidate(outer)?.step?.isProtected === true;
-  }
-
-  #lockCovers(outer: Owned, { owned, step }: Candidate): boolean {
-    const { way, ownership } = this.#deletion;
-    // The provider blocks such a step, unless the same plan turns the protection off.
-    if (this.#isDeleteStep && ownership.hasTrait(owned, 'inheritsGuard')) return false;
-    if (!ownership.hasTrait(owned, 'isGrant')) return true;
-    // Access must stay revocable, so a grant stays only if it was to go for no other reason than its resource's end.
-    const isDestroyedTogether = way === 'destroy' && step !== undefined && this.#asCandidate(outer) !== undefined;
-    return isDestroyedTogether && this.#guardOf(outer) !== null;
-  }
-
-  /** A version has its key's protection. Only if no stack owns the key does the version's own default stand in. */
-  #isProtectedKey(owned: Owned, around: readonly Owned[]): boolean {
-    const { ownership } = this.#deletion;
-    const isFirm = (one: Owned) => ownership.hasTrait(one, 'hasFirmProtection');
-    return isFirm(owned) && !around.some(isFirm) && ownership.isProtected(owned);
-  }
-
-  #lockHint(container: Owned, { owned, step }: Candidate): Hint {
-    const guard = this.#guardOf(container);
-    const where = stepToEdit(container, owned.stack);
-    const forAll =
-      guard === null
-        ? sentence`Its key's protection covers it. To end that, write protect: false in ${where}, and apply that first.`
-        : sentence`The cloud's deletion protection of its container covers it. Turn ${guard} off in ${where}, and apply that first.${guardInput(container)}`;
-    if (this.#deletion.ownership.hasTrait(owned, 'inheritsGuard')) return forAll;
-    const alone =
-      step === undefined
-        ? 'declare it again with protect: false in its own step, apply that, then remove the step'
-        : `write protect: false in its own step${andInUse(owned)}${this.#isDeleteStep ? '' : ', and apply that first'}`;
-    return sentence`${forAll} To delete it alone, ${alone}. ${NOT_INHERITED}`;
-  }
-
-  #asCandidate({ urn }: Owned): Candidate | undefined {
-    return this.#candidates.get(this.#deletion.ownership.keyOf(urn));
-  }
-
-  /** The log's entries for the resource of a delete step, which may name it otherwise than its ensure step did. */
-  #loggedAs({ urn, resourceId, resourceType }: Owned): readonly Owned[] {
-    return this.#deletion.ownership.entriesFor(resourceType, urn, resourceId, null);
-  }
-
-  #shields(container: ResourceKey, inner: Owned): boolean {
-    const candidate = this.#candidates.get(container);
-    const isExpress = () =>
-      candidate?.step?.isProtected || this.#entriesOf(container).some((outer) => this.#isExpresslyProtected(outer));
-    if (this.consentWaives(inner, 'defaultOfContainer') && !isExpress()) return false;
-    if (candidate !== undefined) return this.ofItself(candidate) !== undefined;
-    const { way, ownership, staying: { excluded = [] } = {} } = this.#deletion;
-    const shieldsByDefault = (outer: Owned) =>
-      !waives(way, excluded.includes(outer) ? 'defaultOfExcludedContainer' : 'defaultOfDeclaredContainer');
-    return this.#entriesOf(container).some((outer) => {
-      // The cloud's deletion protection on a container keeps the contents, as `protect: true` does. Grants are the
-      // exception: they must always be revocable.
-      if (this.#guardOf(outer) !== null && !ownership.hasTrait(inner, 'isGrant')) return true;
-      const stated = ownership.model.protection.get(outer.urn);
-      return stated ?? (this.isProtected(outer) && outer.stack === inner.stack && shieldsByDefault(outer));
-    });
-  }
-
-  /** Whether the cloud's own protection is on, or the log has `protect: true` under any of the resource's URNs. */
-  #isExpresslyProtected(owned: Owned): boolean {
-    const { ownership } = this.#deletion;
-    if (this.#guardOf(owned) !== null) return true;
-    return [owned, ...ownership.ownedAs(owned.urn), ...this.#loggedAs(owned)].some(
-      ({ urn }) => ownership.model.protection.get(urn) === true,
-    );
-  }
-
-  #guardOf(owned: Owned): string | null {
-    return this.#deletion.ownership.guardOf(owned, this.#liveOf(owned));
-  }
-
-  #liveOf({ urn }: Owned): Json | undefined {
-    return this.#deletion.live?.get(this.#deletion.ownership.keyOf(urn));
-  }
-
-  #entriesOf(key: ResourceKey): readonly Owned[] {
-    return this.#deletion.ownership.resources.get(key) ?? [];
-  }
+/** The protection that remains once the cloud's own is turned off. */
+export function withoutGuard(protection: Protection): Protection {
+  return { ...protection, guard: null };
 }

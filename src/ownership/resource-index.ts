@@ -8,6 +8,7 @@ import {
   startFold,
   urnsByResourceId,
 } from '../core/log/fold.ts';
+import { copyProtectionToAliases, urnsWithState, withProtectionUnderAliases } from '../core/log/fold-aliases.ts';
 import type {
   DataState,
   Declaration,
@@ -96,7 +97,7 @@ export class Ownership {
     for (const item of owned) this.#keyById(item);
     this.#byKey = new Index(owned, ({ urn }) => [this.keyOf(urn)]);
     this.#byId = new Index(owned, ({ resourceId }) => [resourceId]);
-    this.#model = { ...model, protection: this.#sharedProtection(model) };
+    this.#model = withProtectionUnderAliases(model, this);
   }
 
   /** The folded log. Its `protection` map has each resource's newest `protect` under every alias of its URN. */
@@ -114,7 +115,7 @@ export class Ownership {
     const { add, model } = this.#fold;
     this.#model = model;
     const { urn } = fact;
-    const spellings = this.#addSpelling(urn);
+    const spellings = this.aliasesOf(urn);
     const entries = () => spellings.flatMap((one) => model.owned.get(one) ?? []);
     const recordedId = () => model.owned.get(urn)?.resourceId ?? model.tombstones.get(urn)?.resource_id;
     const [before, formerId] = [entries(), recordedId()];
@@ -128,9 +129,7 @@ export class Ownership {
       this.#urnsById.set(id, id === newId ? [...others, urn] : others);
     }
     this.#reindex(urn, before, entries());
-    const stated = [urn, ...spellings].find((one) => model.protection.has(one));
-    for (const one of spellings.filter((other) => model.owned.has(other) || model.protection.has(other)))
-      if (stated !== undefined) model.protection.set(one, model.protection.get(stated));
+    copyProtectionToAliases(model, urn, spellings);
     return this;
   }
 
@@ -304,36 +303,6 @@ export class Ownership {
   }
 
   /**
-   * Whether the resource is protected from deletion. Always true if the cloud's own deletion protection is on, in the
-   * last applied values or in `live`; that setting decides nothing when it is off. Otherwise the newest `protect` in
-   * the log decides. Without a `protect`, projects, folders and resources that hold data are protected, unless they are
-   * disposable: created by an ephemeral stack, and claimed by no other stack.
-   */
-  isProtected(resource: Typed & Pick<Owned, 'urn'>, live?: Json): boolean {
-    return this.guardOf(resource, live) !== null || this.isProtectedInLog(resource, live);
-  }
-
-  /** Whether the resource has a protection that covers its contents in every way of deleting: see protection.ts. */
-  isLocked(owned: Owned, live?: Json): boolean {
-    return this.hasTrait(owned, 'hasFirmProtection')
-      ? this.isProtected(owned, live)
-      : this.guardOf(owned, live) !== null;
-  }
-
-  /** Like `isProtected`, without the cloud's own deletion protection. */
-  isProtectedInLog(resource: Typed & Pick<Owned, 'urn'>, live?: Json): boolean {
-    const stated = this.model.protection.get(resource.urn);
-    if (stated !== undefined || this.isDisposable(resource.urn)) return stated === true;
-    return this.hasTrait(resource, 'protectedByDefault') || this.holdsData(resource, live);
-  }
-
-  /** Whether the log has a `protect` under any alias of `urn`, also one of a resource that is gone. */
-  hasStatedProtection(urn: string): boolean {
-    const { protection } = this.model;
-    return protection.size > 0 && this.#addSpelling(urn).some((one) => protection.get(one) !== undefined);
-  }
-
-  /**
    * Whether the resource is disposable, and so has no default protection: an ephemeral stack created it, that stack is
    * still ephemeral, and no other stack has claimed the resource since.
    */
@@ -442,11 +411,9 @@ export class Ownership {
    * Adds `urn` to the index that groups the aliases of each URN, such as with the project's id or its number. Returns
    * `urn` and its aliases that have, or once had, an entry in the model's `owned` or `protection`.
    */
-  #addSpelling(urn: string): readonly string[] {
-    const { owned, protection } = this.model;
-    this.#byCanonical ??= new Index(new Set([...owned.keys(), ...protection.keys()]), (one) => [
-      this.canonicalUrn(one),
-    ]);
+  aliasesOf(urn: string): readonly string[] {
+    const { owned } = this.model;
+    this.#byCanonical ??= new Index(urnsWithState(this.model), (one) => [this.canonicalUrn(one)]);
     if (!owned.has(urn)) {
       this.#byCanonical.remove(urn);
       this.#byCanonical.add(urn);
@@ -464,23 +431,6 @@ export class Ownership {
     this.#idKeys.delete(this.canonicalUrn(urn));
     for (const item of after) this.#keyById(item);
     for (const index of indexes) for (const item of after) index?.add(item);
-  }
-
-  #sharedProtection({ owned, tombstones, protection }: OwnershipModel): OwnershipModel['protection'] {
-    // A stack's `protect` under one form of a name does not lift another stack's under the other form.
-    const isProtectedByOther = (urn: string) =>
-      this.underOtherForms(urn).some(
-        (other) => protection.get(other.urn) === true && other.stack !== (owned.get(urn) ?? tombstones.get(urn))?.stack,
-      );
-    const newest = new Map(
-      [...protection].map(([urn, value]) => [this.canonicalUrn(urn), isProtectedByOther(urn) || value]),
-    );
-    const shared = new Map(protection);
-    for (const urn of [...owned.keys(), ...protection.keys()]) {
-      const canonical = this.canonicalUrn(urn);
-      if (newest.has(canonical)) shared.set(urn, newest.get(canonical));
-    }
-    return shared;
   }
 }
 

@@ -3,6 +3,7 @@ import type { Code } from '../core/diagnostics.ts';
 import type { Owned } from '../core/log/fold.ts';
 import type { UnprotectOffer } from '../core/steps/hold-reasons.ts';
 import type { Phrase } from '../core/steps/reason-phrases.ts';
+import type { Protection } from './protection.ts';
 import type { User } from './use-graph.ts';
 
 /** Why a resource is kept from deletion. */
@@ -27,8 +28,10 @@ export interface Reason {
   readonly hint?: Hint;
   /** For `needed`: the resource that uses this one, unless that is a candidate too. */
   readonly user?: User | undefined;
-  /** For `contained`: the protected container, and the field of the cloud's own protection if that is on. */
-  readonly shield?: { readonly container: Owned; readonly guard: string | null };
+  /** For `protected`: the resource's own protection. */
+  readonly protection?: Protection;
+  /** For `contained`: the protected container. */
+  readonly shield?: { readonly container: Owned; readonly protection: Protection };
   /** Reasons that would keep the resource once this one has ended. Only hints name them. */
   readonly further?: readonly Reason[];
   /** For hints: whether `unprotect` would free it by its own entry, by others' entries, or not at all. */

@@ -9,7 +9,7 @@ import type { Candidate, Leftover, Related } from './deletion-candidates.ts';
 import { type Rule, waives } from './deletion-waivers.ts';
 import { Sweep } from './mark-and-sweep.ts';
 import { needsOfOldMachines } from './old-machines-firewall-rules.ts';
-import { PROTECTED, Protection } from './protection.ts';
+import { PROTECTED, ProtectionRules } from './protection-rules.ts';
 import type { Placed, ResourceKey } from './resource-index.ts';
 import type { Reason } from './retention-reason.ts';
 import { revocableTest } from './revocable-access.ts';
@@ -150,7 +150,7 @@ class DeletionRules {
   readonly #deletion: Related;
   readonly #implicitGrants: ReadonlyMap<ResourceKey, unknown>;
   readonly #candidates: ReadonlyMap<ResourceKey, Candidate>;
-  readonly #protection: Protection;
+  readonly #protection: ProtectionRules;
   readonly #isRevocable: (key: ResourceKey) => boolean;
 
   constructor(deletion: Related, implicitGrants: ReadonlyMap<ResourceKey, unknown>) {
@@ -158,7 +158,7 @@ class DeletionRules {
     this.#deletion = deletion;
     this.#implicitGrants = implicitGrants;
     this.#candidates = new Map(candidates.map((candidate) => [ownership.keyOf(candidate.owned.urn), candidate]));
-    this.#protection = new Protection(deletion, this.#candidates);
+    this.#protection = new ProtectionRules(deletion, this.#candidates);
     const names = new Map([...this.#candidates].map(([key, { name }]) => [key, name]));
     this.retention = new Retention(names, (key) => [
       ...this.#stepNeeds(key),
@@ -266,7 +266,7 @@ class DeletionRules {
     for (const owned of [...ownership.model.owned.values()].filter((item) => !ours.has(item))) {
       const key = ownership.keyOf(owned.urn);
       const isFound = !this.#candidates.has(key) && stacks.has(owned.stack) && this.#staysAsFound(owned);
-      if (this.#protection.isProtected(owned))
+      if (this.#protection.keeps(owned))
         this.retention.keepNeedsOf(key, phrase('user_is', this.#nameOf(key), PROTECTED), owned);
       else if (isFound) this.retention.keepNeedsOf(key, phrase('user_was', this.#nameOf(key), FOUND));
       else if (!this.#candidates.has(key) && wasShared(owned, stacks))
@@ -445,7 +445,7 @@ class DeletionRules {
 
   #hasConsent(key: ResourceKey): boolean {
     const candidate = this.#candidates.get(key);
-    return candidate !== undefined && this.#protection.consentWaives(candidate.owned, 'defaultOfContainer');
+    return candidate !== undefined && this.#protection.hasConsent(candidate.owned);
   }
 
   #staysAsFound(owned: Owned): boolean {

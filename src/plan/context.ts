@@ -8,6 +8,7 @@ import type { LogState, OpenIntent } from '../eventlog/event-log.ts';
 import { asSeenBy, type OlderClaims } from '../ownership/claims.ts';
 import { readSessions, type Sessions } from '../ownership/cloud-readers.ts';
 import { type Aliases, resolveAliases } from '../ownership/project-number-aliases.ts';
+import { appliedProtect } from '../ownership/protection.ts';
 import { Ownership } from '../ownership/resource-index.ts';
 import { StepResources } from '../ownership/step-resources.ts';
 import type { OpenedProvider } from '../providers/lifecycle-provider.ts';
@@ -166,7 +167,7 @@ export function blockUnresolved(prepared: Prepared, { ownership, unresolved }: A
   for (const { urns, why } of unresolved) {
     for (const [address, item] of steps) {
       const { urn } = item.declaration;
-      const other = urns.find((name) => name !== urn && ownership.model.protection.get(name) === true);
+      const other = urns.find((name) => name !== urn && appliedProtect(ownership, name) === true);
       if (item.spec.kind !== 'delete' || item.verdict !== null || other === undefined || !urns.includes(urn ?? ''))
         continue;
       const detail = sentence`${mention(other)} is protected, and may be this resource or part of it. The read that would tell failed: ${why.detail}`;

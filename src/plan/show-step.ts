@@ -8,6 +8,7 @@ import type { Catalogues } from '../core/steps/catalogue.ts';
 import { reasonText, type Skip, shownHold } from '../core/steps/hold-reasons.ts';
 import type { Step } from '../core/steps/step.ts';
 import { display, displayObject, isKnown, type JsonObject, objectOf, referencesIn } from '../core/values/value.ts';
+import { isProtected, protectionOf, withoutGuard } from '../ownership/protection.ts';
 import { hasOtherId } from '../ownership/resource-index.ts';
 import { acceptedDriftNote, dangersOfAccepted } from './dangers/accepted-values.ts';
 import { type DangerContext, stepDangers } from './dangers/step-dangers.ts';
@@ -151,7 +152,7 @@ function liftsProtection(run: PlannedStep): boolean {
   const { item, ownership, live } = run;
   if (item.step.protect !== false || run.kind !== 'ensure' || live === null) return false;
   const entry = run.record !== null || hasPendingWrite(run) ? newestEntry(run) : null;
-  return entry !== null && ownership.isProtectedInLog(entry, live.resource);
+  return entry !== null && isProtected(withoutGuard(protectionOf(ownership, entry, { live: live.resource })));
 }
 
 export function showSkipped(step: Step, why: Skip, catalogues: Catalogues): PlanStep {

@@ -6,7 +6,6 @@ import { playbooksIn } from '../core/steps/step.ts';
 import { displayObject, referencesIn } from '../core/values/value.ts';
 import { ownedReader, type ReadOwned } from '../ownership/already-deleted.ts';
 import { readSessions } from '../ownership/cloud-readers.ts';
-import { takesProtectFalse } from '../ownership/consent.ts';
 import { Containment } from '../ownership/containment.ts';
 import type { Candidate, Container, Deletion } from '../ownership/deletion-candidates.ts';
 import { readLiveGuards } from '../ownership/live-protection.ts';
@@ -121,7 +120,7 @@ async function planTeardowns(planning: Planning, all: Teardowns, leftovers: Left
   const isListed = listedInUnprotect(planning);
   const candidates = ownedOnes(all).map((one) => ({
     ...candidateOf(one, all, ownership),
-    hasConsent: isListed(one.owned) || (one.item.step.protect === false && takesProtectFalse(ownership, one.owned)),
+    isListed: isListed(one.owned),
   }));
   const live = await readLiveGuards(ownership, readers, sessionOf);
   const deletion: Deletion = {
@@ -146,7 +145,7 @@ function candidateOf(one: Teardown & { readonly owned: Owned }, all: Teardowns, 
   const candidate = { owned, name: item.step.address, isForeign: isForeign(one), isLeft: isLeft(one), whyUndeletable };
   if (item.isPruned) return candidate;
   const step = {
-    isProtected: declaresProtection(item, owned, ownership),
+    protect: turnsGuardOn(item, owned, ownership) || item.step.protect,
     hasOwnRelease: item.step.hasOwnRelease,
     isAuthoritative: item.declaration.authority !== undefined,
     needs: ownedNeeds(one, all, ownership),
@@ -242,10 +241,11 @@ function underBothNames(planning: Planning, all: Teardowns, read: ReadOwned): Re
   };
 }
 
-function declaresProtection(item: PreparedStep, owned: Owned, ownership: Ownership): boolean {
+/** A step that turns on the cloud's own protection counts as one with `protect: true`. */
+function turnsGuardOn(item: PreparedStep, owned: Owned, ownership: Ownership): boolean {
   if (followsEphemeralStack(item) && ownership.isDisposable(owned.urn)) return false;
-  const { step, spec, declaration } = item;
-  return step.protect === true || ownership.guardOf(spec, displayObject(declaration.desired)) !== null;
+  const { spec, declaration } = item;
+  return ownership.guardOf(spec, displayObject(declaration.desired)) !== null;
 }
 
 /**

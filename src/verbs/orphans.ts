@@ -26,6 +26,7 @@ import { readLiveGuards } from '../ownership/live-protection.ts';
 import { forgetAdvice, managersOf } from '../ownership/managed-by-other-resource.ts';
 import { byUrn, detectAliases, detectOrphans, detectOrphansScoped } from '../ownership/orphans.ts';
 import { resolveAliases } from '../ownership/project-number-aliases.ts';
+import { appliedProtect } from '../ownership/protection.ts';
 import { isRenamable, Ownership, type Placed } from '../ownership/resource-index.ts';
 import { shiftedPosition } from '../ownership/step-resources.ts';
 import { isNameOf, isSelected } from '../ownership/target-selection.ts';
@@ -313,11 +314,11 @@ async function withAliases(request: OrphansRequest, logged: Ownership, declared:
   const asked = [...declared.urns, ...targets, ...excludes, ...suspects];
   const questions = asked.map((urn) => ({ urn, open, isDeleted: suspects.has(urn) }));
   const { ownership, unresolved } = await resolveAliases(logged, questions);
-  const isProtected = (urn: string) => logged.model.protection.get(urn) === true;
+  const hasProtectTrue = (urn: string) => appliedProtect(logged, urn) === true;
   const errors = unresolved.flatMap(({ urns, why }) => {
-    const urn = urns.find((one) => suspects.has(one) && !isProtected(one)) ?? urns.find((one) => suspects.has(one));
+    const urn = urns.find((one) => suspects.has(one) && !hasProtectTrue(one)) ?? urns.find((one) => suspects.has(one));
     const other = urn === urns[0] ? urns[1] : urns[0];
-    if (urn === undefined || (suspects.has(other) && !isProtected(other))) return [];
+    if (urn === undefined || (suspects.has(other) && !hasProtectTrue(other))) return [];
     const detail = sentence`it looks orphaned, but may be or contain ${mention(other)}, which must stay. The read that would tell failed: ${why.detail}`;
     const hint = advice`Use a credential that can read it, or give it up: ${infra('forget', urn)}`;
     return [blockedBy('unreadable_resource', detail, { urn, hint })];

@@ -8,9 +8,10 @@ import { failureOf } from '../../core/steps/readiness.ts';
 import { phraseSentence } from '../../core/steps/reason-phrases.ts';
 import { displayObject, type Json, jsonEquals, objectOf, referencesIn, textAt } from '../../core/values/value.ts';
 import { coOwnersOf } from '../../ownership/claims.ts';
-import { isFreedByConsent, takesProtectFalse } from '../../ownership/consent.ts';
+import { takesProtectFalse } from '../../ownership/consent.ts';
 import { enclosing } from '../../ownership/containment.ts';
 import { type LiveResources, liveFields, readLiveGuards } from '../../ownership/live-protection.ts';
+import { isProtected, takesWord, withoutGuard } from '../../ownership/protection.ts';
 import type { Placed } from '../../ownership/resource-index.ts';
 import { codeOf, type Reason } from '../../ownership/retention-reason.ts';
 import { stepNameOf } from '../../ownership/target-selection.ts';
@@ -25,6 +26,7 @@ import { planDeletions } from '../deletion/deletion-planner.ts';
 import { wayToKeep } from '../deletion/rename-suggestions.ts';
 import { adviseBoth, warmUpOf } from '../deletion/successor-warm-up.ts';
 import { emptyingHint } from '../deletion/undeclared-delete-steps.ts';
+import { protectionOfStep } from '../facts/protection-opt-out.ts';
 import { fullStepName, type PreparedStep } from '../prepare/link-steps.ts';
 import type { StepRun } from '../step-run.ts';
 
@@ -80,11 +82,6 @@ async function whyStays(
   return [...retained.map((found) => ({ ...found, hint: null })), ...needed];
 }
 
-/** Whether `protect` keeps the step's live resource: in the step, in the log, or by default. */
-export function hasProtect({ item, urn, live, ownership }: StepRun): boolean {
-  return item.step.protect === true || ownership.isProtectedInLog({ ...item.spec, urn: urn ?? '' }, live?.resource);
-}
-
 function isGrantOn(item: PreparedStep, run: StepRun): boolean {
   return item.spec.isGrant === true && isAbout(item, run);
 }
@@ -105,10 +102,8 @@ export function isAbout({ declaration }: PreparedStep, { address }: StepRun): bo
 async function whyRetained(context: PlanContext, run: StepRun, owned: Owned, live: LiveResources) {
   const { prepared } = context;
   const { ownership, address, item } = run;
-  const step = { isProtected: item.step.protect === true, hasOwnRelease: item.step.hasOwnRelease };
-  const candidates = [
-    { owned, name: address, step, hasConsent: step.hasOwnRelease && takesProtectFalse(ownership, owned) },
-  ];
+  const { protect, hasOwnRelease } = item.step;
+  const candidates = [{ owned, name: address, step: { protect, hasOwnRelease } }];
   const elsewhere = await declaredElsewhere(context);
   const undeclared = storesWithoutStep(context, owned).filter((store) => elsewhere?.(store) === undefined);
   const { outcomes } = await planDeletions({
@@ -142,7 +137,9 @@ function refusalFor(context: PlanContext, run: StepRun, owned: Owned, reason: Re
   const { ownership, address, item } = run;
   const detail = destroyWouldKeep(reason);
   // A reason hides those after it, so its hint names their remedies too.
-  const lifting = hasProtect(run) ? ` In that apply, also give ${quoteArgument(address)} protect: false.` : '';
+  const lifting = isProtected(withoutGuard(protectionOfStep(run)))
+    ? ` In that apply, also give ${quoteArgument(address)} protect: false.`
+    : '';
   const flags = `--replace ${quoteArgument(address)}${isMade(owned) ? '' : ' --include-found'}`;
   const isEdited = hasImmutableEdit(run);
   const ways = isEdited && isMade(owned) ? `replace: true in ${placeOfKeys(item)}, or ${flags},` : flags;
@@ -165,11 +162,8 @@ function refusalFor(context: PlanContext, run: StepRun, owned: Owned, reason: Re
     return diagnostic('NOT_REPLACEABLE', detail, {
       hint: sentence`It is ${phraseSentence(reason.why)}. ${renameHint(context, run)}`,
     });
-  const isDefault = reason.kind === 'protected' && item.step.protect !== true;
-  const way =
-    isDefault && takesProtectFalse(ownership, owned) && isFreedByConsent(ownership, owned, run.live?.resource)
-      ? wayPastDefault(context, run, owned)
-      : null;
+  const takesConsent = reason.protection && takesWord(reason.protection, 'replacement', 'own protect: false');
+  const way = takesConsent && takesProtectFalse(ownership, owned) ? wayPastDefault(context, run, owned) : null;
   if (way !== null) return diagnostic('PROTECTED', detail, { hint: way, hasCompleteHint: true });
   const undoing = Object.keys(run.live?.change.diff ?? {}).length === 0 ? '' : 'undo this edit and ';
   const hint = `${address} is protected. To replace it, ${undoing}apply protect: false first.${then}`;

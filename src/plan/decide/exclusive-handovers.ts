@@ -5,6 +5,7 @@ import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { append, closureOf, groupBy } from '../../core/graph.ts';
 import { reasonSentence } from '../../core/steps/hold-reasons.ts';
+import { isProtected, protectionOf, withoutGuard } from '../../ownership/protection.ts';
 import type { PlanContext } from '../context.ts';
 import { isPruning } from '../declared/undeclared-resources.ts';
 import { losesData, pruneAlone } from '../deletion/delete-first.ts';
@@ -92,7 +93,7 @@ function whyNotPruned({ prepared, ownership }: PlanContext, { taker, holder }: H
   const owned = ownership.withBareId(holder.id).find(({ stack, urn }) => stack === taker.stack && !declared.has(urn));
   const noStep = 'this plan has no step for it';
   if (owned === undefined) return [noStep, 'Apply the step that gives it up first, or in the same plan.'];
-  if (ownership.isProtectedInLog(owned))
+  if (isProtected(withoutGuard(protectionOf(ownership, owned))))
     return ['is protected', 'Declare its step again, and apply it with protect: false.'];
   if (ownership.hasTrait(owned, 'losesData')) {
     const line = taker.change === 'create' ? lineToKeep(taker.item, owned, taker.desired) : null;

@@ -2,10 +2,12 @@ import { advice, hinted, infra, PLAYBOOK, quoteArgument } from '../../core/comma
 import { type Diagnostic, diagnostic, throwErrors } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { Containment } from '../../ownership/containment.ts';
+import { isProtected, withoutGuard } from '../../ownership/protection.ts';
 import { namesakeOf } from '../../ownership/resource-index.ts';
-import { hasProtect, insteadOfReplacement, isAbout } from '../checks/replacement.ts';
+import { insteadOfReplacement, isAbout } from '../checks/replacement.ts';
 import type { PlanContext } from '../context.ts';
 import { hasMovedHere } from '../declared/moved-between-stacks.ts';
+import { protectionOfStep } from '../facts/protection-opt-out.ts';
 import type { StepGraph } from '../graph/step-graph.ts';
 import { linkSteps, type PreparedStep } from '../prepare/link-steps.ts';
 import { isConverging, type Prepared } from '../prepare/prepare.ts';
@@ -116,7 +118,7 @@ async function notOurs(context: PlanContext, run: StepRun, owned: Owned | null):
     return diagnostic('NOT_OURS', detail, { hint });
   }
   const detail = 'the log does not show that this stack created or adopted it, so it is not replaced.';
-  const lifted = hasProtect(run) ? ', with protect: false in its step' : '';
+  const lifted = isProtected(withoutGuard(protectionOfStep(run))) ? ', with protect: false in its step' : '';
   const hint = advice`Adopt it first${lifted}: ${infra('adopt', PLAYBOOK, '--target', run.address)}`;
   return diagnostic('NOT_OURS', detail, { hint });
 }

@@ -19,8 +19,10 @@ import type { FieldRule, PresentObservation } from '../../core/steps/action-spec
 import { reasonText } from '../../core/steps/hold-reasons.ts';
 import { memberAt } from '../../core/value-paths.ts';
 import { displayObject, jsonEquals } from '../../core/values/value.ts';
+import { appliedProtect } from '../../ownership/protection.ts';
 import { endsDeletedRelease, isCreate } from '../facts/creation-keys.ts';
 import { entriesOfStep, newestEntry } from '../facts/log-entries.ts';
+import { protectionOfStep } from '../facts/protection-opt-out.ts';
 import { withDroppedLabels } from '../facts/step-facts.ts';
 import { positionOf } from '../prepare/references.ts';
 import type { PlannedStep } from '../step-run.ts';
@@ -49,11 +51,11 @@ export function unsentEdits(run: PlannedStep): readonly Diagnostic[] {
   if (claim !== undefined) {
     const isEdited = !jsonEquals(claim.lastDesired, run.declared);
     const ofInput = isEdited ? [...unsentInputs(run, claim), ...keptLabels(run)] : [];
-    return [...ofInput, ...unchangedProtection(run, claim.protect, entry)];
+    return [...ofInput, ...unchangedProtection(run, claim.protect ?? null, entry)];
   }
   // The log keeps a URN's `protect` after its claim ends, and applies it to a resource that a step finds or adopts.
   const isNew = entry === null && run.item.held === null && !endsDeletedRelease(run, entriesOfStep(run));
-  return isNew ? unchangedProtection(run, run.ownership.model.protection.get(run.urn), null) : [];
+  return isNew ? unchangedProtection(run, appliedProtect(run.ownership, run.urn), null) : [];
 }
 
 function unsentInputs(run: PlannedStep, claim: Owned): readonly Diagnostic[] {
@@ -148,9 +150,9 @@ function waysFor({ item }: PlannedStep, { remedy }: Unsent) {
  * log. That happens when the step is held, or when `protect` was removed from the step: deleting the line `protect:
  * true` does not lift the protection.
  */
-function unchangedProtection(run: PlannedStep, applied: boolean | undefined, entry: Owned | null): Diagnostic[] {
+function unchangedProtection(run: PlannedStep, applied: boolean | null, entry: Owned | null): Diagnostic[] {
   const { step, held } = run.item;
-  if (step.protect === (applied ?? null) || (step.protect === null && isCreate(run))) return [];
+  if (step.protect === applied || (step.protect === null && isCreate(run))) return [];
   if (step.protect !== null) {
     if (held === null) return [];
     const detail = `protect: ${step.protect} is not recorded, because the step is held (${reasonText(held)}).`;
@@ -160,16 +162,11 @@ function unchangedProtection(run: PlannedStep, applied: boolean | undefined, ent
   const detail = applied
     ? 'The step has no "protect", but the log has protect: true. The protection holds until protect: false is applied.'
     : 'The step has no "protect", but the log has protect: false. The resource is not protected until protect: true is applied.';
-  const noWayBack = isProtectedByDefault(run) ? ' No setting brings back the default protection.' : '';
+  const noWayBack = protectionOfStep(run).hasDefault ? ' No setting brings back the default protection.' : '';
   const hint = `Write protect: ${applied} to keep that, or apply protect: ${!applied}.${noWayBack}`;
   // If another stack gave up its claim, this stack may have inherited its `protect` without any edit. That is worth
   // only a note.
   const mayBeInherited = (entry?.sharing?.former.length ?? 0) > 0;
-  const severity = !mayBeInherited && (applied || isProtectedByDefault(run)) ? 'warning' : 'note';
+  const severity = !mayBeInherited && (applied || protectionOfStep(run).hasDefault) ? 'warning' : 'note';
   return [diagnostic('PROTECTION_UNCHANGED', detail, { hint, severity })];
-}
-
-function isProtectedByDefault({ ownership, item, urn, live }: PlannedStep): boolean {
-  if (ownership.isDisposable(urn ?? '')) return false;
-  return ownership.hasTrait(item.spec, 'protectedByDefault') || ownership.holdsData(item.spec, live?.resource);
 }

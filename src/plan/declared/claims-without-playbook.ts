@@ -18,6 +18,7 @@ import { withoutKeys } from '../../core/steps/address.ts';
 import { isGeneratedName } from '../../core/steps/generated-names.ts';
 import { localAddress, type Playbook, playbooksIn } from '../../core/steps/step.ts';
 import { byUrn } from '../../ownership/orphans.ts';
+import { isProtected, protectionOf } from '../../ownership/protection.ts';
 import type { Ownership } from '../../ownership/resource-index.ts';
 import { isNameOf, isSelected } from '../../ownership/target-selection.ts';
 import type { VerbOptions } from '../engine-ports.ts';
@@ -164,7 +165,7 @@ function waysOut(ownership: Ownership, claims: readonly Owned[], { stack, file, 
         .some((other) => other.stack !== stack)
     )
       return 'shared';
-    return ownership.isProtected(claim) ? 'protected' : 'deletable';
+    return isProtected(protectionOf(ownership, claim)) ? 'protected' : 'deletable';
   };
   const sorts = groupBy(claims, sortOf);
   const [deletable = [], shared = [], kept = []] = (['deletable', 'shared', 'protected'] as const).map((sort) =>

@@ -6,6 +6,7 @@ import { type Playbook, playbooksIn } from '../../core/steps/step.ts';
 import { coOwnersOf } from '../../ownership/claims.ts';
 import { managersOf } from '../../ownership/managed-by-other-resource.ts';
 import { byUrn } from '../../ownership/orphans.ts';
+import { isProtected, protectionOf } from '../../ownership/protection.ts';
 import type { Ownership } from '../../ownership/resource-index.ts';
 import { isNameOf, isSelected, stepNameOf } from '../../ownership/target-selection.ts';
 import type { VerbOptions } from '../engine-ports.ts';
@@ -79,7 +80,7 @@ export async function findUndeclared(
         step,
         playbook,
         last_desired,
-        protected: ownership.isProtected(owned),
+        protected: isProtected(protectionOf(ownership, owned)),
         ...(wasTakenOver(owned) && { adopted: true as const }),
       };
       const managed_by = managers.get(owned);

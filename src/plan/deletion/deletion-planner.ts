@@ -10,6 +10,7 @@ import { leftToOthersNote, underEachUrn } from '../../ownership/claims.ts';
 import { Containment } from '../../ownership/containment.ts';
 import type { Candidate, Container, Deletion } from '../../ownership/deletion-candidates.ts';
 import { waives } from '../../ownership/deletion-waivers.ts';
+import { appliedProtect } from '../../ownership/protection.ts';
 import type { ResourceKey } from '../../ownership/resource-index.ts';
 import type { Reason } from '../../ownership/retention-reason.ts';
 import type { IntendedVerdict, PreparedStep } from '../prepare/link-steps.ts';
@@ -93,7 +94,7 @@ function outcomeOf(
   const reason = remaining.retained.get(key);
   if (reason?.kind === 'shared')
     return { kind: 'release', why: reason.why, claims: isLeft ? [] : underEachUrn(ownership, owned) };
-  if (reason !== undefined && found === 'release' && !isMade(owned) && !ownership.model.protection.get(owned.urn))
+  if (reason !== undefined && found === 'release' && !isMade(owned) && !appliedProtect(ownership, owned.urn))
     return { kind: 'release', why: FOUND, claims: underEachUrn(ownership, owned) };
   if (reason !== undefined) return { kind: 'keep', reason };
 

@@ -126,5 +126,5 @@ export async function protectionOfDelete(
     if (seen?.kind === 'present') live.set(ownership.keyOf(owned.urn), liveFields(seen));
   }
   const { protect, hasOwnRelease } = item.step;
-  return { step: { isProtected: protect === true, hasOwnRelease, enclosing: around }, live };
+  return { step: { protect, hasOwnRelease, enclosing: around }, live };
 }

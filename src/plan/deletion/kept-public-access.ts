@@ -7,6 +7,7 @@ import type { Catalogues } from '../../core/steps/catalogue.ts';
 import { objectOf } from '../../core/values/value.ts';
 import { enclosing } from '../../ownership/containment.ts';
 import type { Deletion } from '../../ownership/deletion-candidates.ts';
+import { isProtected, protectionOf } from '../../ownership/protection.ts';
 import type { Ownership } from '../../ownership/resource-index.ts';
 import { publicGrantsIn } from '../../ownership/use-graph.ts';
 
@@ -44,7 +45,7 @@ function openByGrant(catalogues: Catalogues, ownership: Ownership, owned: Owned)
     const removal = catalogues.get(provider)?.removalOf(resourceType, urn, lastDesired);
     if (removal == null) return diagnostic('STAYS_PUBLIC', detail, { urn, hint: 'Remove the grant by hand.' });
     const step = JSON.stringify({ step: 'close', action: removal.action, ...removal.tool, input: removal.input });
-    const first = ownership.isProtected(owned) ? 'first apply protect: false to the grant. Then ' : '';
+    const first = isProtected(protectionOf(ownership, owned)) ? 'first apply protect: false to the grant. Then ' : '';
     const hint = `To close it, ${first}apply this step in place of the grant's, in stack ${stack}: ${step}`;
     return diagnostic('STAYS_PUBLIC', detail, { urn, hint });
   });

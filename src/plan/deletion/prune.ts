@@ -68,7 +68,7 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
   const candidates = undeclared.selected.map((owned) => ({
     owned,
     name: owned.urn,
-    hasConsent: isListed(owned),
+    isListed: isListed(owned),
     whyUndeletable: undeletable.get(owned.urn),
   }));
   await enterCandidates({ ownership, graph, candidates }, read);

@@ -11,9 +11,9 @@ import { agreeOnService, leadToDifferentServers } from '../../core/steps/service
 import { localAddress, type Step } from '../../core/steps/step.ts';
 import { jsonEquals, once } from '../../core/values/value.ts';
 import { coOwnersOf } from '../../ownership/claims.ts';
-import { lastingProtectionOf } from '../../ownership/consent.ts';
 import { resolveAliases } from '../../ownership/project-number-aliases.ts';
-import { liftingEdit } from '../../ownership/protection.ts';
+import { appliedProtect, isProtected, protectionOf, takesWord } from '../../ownership/protection.ts';
+import { liftingEdit } from '../../ownership/protection-rules.ts';
 import type { Ownership } from '../../ownership/resource-index.ts';
 import type { Reason } from '../../ownership/retention-reason.ts';
 import { stepNameOf } from '../../ownership/target-selection.ts';
@@ -268,9 +268,10 @@ function wayForFormer(reason: Reason, context: Planning, item: PreparedStep): Hi
 
 function wayToDeleteFormer(reason: Reason, context: Planning, item: PreparedStep, owned: Owned): Hint {
   const { ownership } = context;
-  const guard = ownership.guardOf(owned);
+  const protection = protectionOf(ownership, owned);
+  const { guard } = protection;
   const id = item.catalogue.labels === null ? '' : ' its former folder and logical_id';
-  if (reason.kind !== 'needed' && lastingProtectionOf(ownership, owned) === null && ownership.holdsData(owned))
+  if (reason.kind !== 'needed' && takesWord(protection, 'prune', 'unprotect') && ownership.holdsData(owned))
     return `To move its data, declare it in a further step${id && ` with${id}`}, and remove that step when you are done.`;
   const subject = reason.kind === 'needed' ? 'the protected resource that it would take along' : 'it';
   return sentence`To delete it, declare ${subject} in a new step with${id && `${id}, and`} protect: false${guard === null ? '' : ` and ${guard} off`}, apply that, then remove the new step.${furtherGuards(reason, context, item)}`;
@@ -279,7 +280,7 @@ function wayToDeleteFormer(reason: Reason, context: Planning, item: PreparedStep
 /** A delete step would waive the protection too. */
 function hintToUnpin(ownership: Ownership, { step, stack }: PreparedStep): Hint {
   const owned = ownership.entryOf(step.address, stack);
-  return owned === null || ownership.isProtected(owned) ? UNPIN : advice`${UNPIN} Or use a delete step.`;
+  return owned === null || isProtected(protectionOf(ownership, owned)) ? UNPIN : advice`${UNPIN} Or use a delete step.`;
 }
 
 function hintToDelete(reason: Reason, context: Planning, item: PreparedStep): Hint | undefined {
@@ -312,11 +313,12 @@ function hintToUnprotect({ kind, shield }: Reason, context: Planning, { stack, s
   const { ownership, prepared } = context;
   const owned = ownership.ownedAs(step.address).find((one) => one.stack === stack);
   const use = outermostUse(owned?.step ?? '');
-  const where = use === null ? '' : ` ${shield?.guard ? 'on its own step and ' : ''}on ${use}, which uses its module`;
+  const where =
+    use === null ? '' : ` ${shield?.protection.guard ? 'on its own step and ' : ''}on ${use}, which uses its module`;
   const forAll =
     shield === undefined
       ? ''
-      : sentence` To release all the contents, ${liftingEdit(shield.container, shield.guard, stack)}, and apply that.`;
+      : sentence` To release all the contents, ${liftingEdit(shield.container, shield.protection.guard, stack)}, and apply that.`;
   // A destroy from the log has read no playbook, so the resource's step may still exist. Its hint must not say "declare
   // it again".
   const relist = prepared.playbook.ephemeralStack === undefined ? 'list the stack in infra.yaml again, ' : '';
@@ -333,6 +335,6 @@ function hintToUnprotect({ kind, shield }: Reason, context: Planning, { stack, s
  */
 function whyNotDisposable(ownership: Ownership, { stack, step: { address } }: PreparedStep): string {
   const isEphemeral = stack !== null && ownership.model.isEphemeral?.(stack) === true;
-  const why = isEphemeral && !ownership.model.protection.get(address) ? ownership.whyLasting(address, stack) : null;
+  const why = isEphemeral && !appliedProtect(ownership, address) ? ownership.whyLasting(address, stack) : null;
   return why === null ? '' : ` It is not deleted as ephemeral, because ${why}.`;
 }

@@ -4,8 +4,8 @@ import { mention, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { type Owned, saysGone } from '../../core/log/fold.ts';
 import { playbooksIn, type UnprotectEntry } from '../../core/steps/step.ts';
-import { type LastingProtection, lastingProtectionOf } from '../../ownership/consent.ts';
 import type { Deletion } from '../../ownership/deletion-candidates.ts';
+import { type Level, levelOf, protectionOf } from '../../ownership/protection.ts';
 import type { Planning } from '../context.ts';
 import { stacksOfPlaybooks } from '../declared/in-playbook.ts';
 
@@ -32,10 +32,15 @@ function entryFinder(run: Run): (owned: Owned) => UnprotectEntry | undefined {
   return (owned) => entries.get(nameOf(owned));
 }
 
-const LASTING: Readonly<Record<LastingProtection, string>> = {
+const NEEDS_APPLY = 'A project, folder, group or key is protected until protect: false is applied to its step.';
+
+const WHY_NO_HELP: Readonly<Record<Level, string | null>> = {
   cloud: "The cloud's own deletion protection is on.",
   applied: 'It has an applied protect: true.',
-  kind: 'A project, folder, group or key is protected until protect: false is applied to its step.',
+  written: 'Its step protects it.',
+  key: NEEDS_APPLY,
+  hierarchy: NEEDS_APPLY,
+  data: null,
 };
 
 /** A warning for each listed candidate that has a protection which no entry ends. */
@@ -45,10 +50,9 @@ export function entriesThatDontHelp(run: Run, deletion: Pick<Deletion, 'candidat
   return deletion.candidates.flatMap(({ owned, step }) => {
     const [entry, live] = [entryFor(owned), deletion.live?.get(ownership.keyOf(owned.urn))];
     if (entry === undefined) return [];
-    const lasting = lastingProtectionOf(ownership, owned, live);
-    const isLasting = lasting !== null && (lasting !== 'kind' || ownership.isProtected(owned));
-    if (!isLasting && !step?.isProtected) return [];
-    const why = isLasting ? LASTING[lasting] : 'Its step protects it.';
+    const level = levelOf(protectionOf(ownership, owned, { live, step }));
+    const why = level && WHY_NO_HELP[level];
+    if (why === null) return [];
     const detail = sentence`The entry does not help for ${mention(owned.urn)}. ${why}`;
     return diagnostic('UNPROTECT_IGNORED', detail, { urn: owned.urn, source: entry.source });
   });

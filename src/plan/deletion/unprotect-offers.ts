@@ -5,9 +5,9 @@ import type { UnprotectOffer } from '../../core/steps/hold-reasons.ts';
 import { phrase } from '../../core/steps/reason-phrases.ts';
 import { once } from '../../core/values/value.ts';
 import type { ReadOwned } from '../../ownership/already-deleted.ts';
-import { isFreedByConsent } from '../../ownership/consent.ts';
 import { enclosing } from '../../ownership/containment.ts';
 import type { Candidate, Deletion } from '../../ownership/deletion-candidates.ts';
+import { isProtected, protectionOf, takesWord } from '../../ownership/protection.ts';
 import type { Reason } from '../../ownership/retention-reason.ts';
 import type { Planning } from '../context.ts';
 import { playbookOf } from '../declared/undeclared-resources.ts';
@@ -65,17 +65,18 @@ function asListed({ ownership }: Deletion, candidate: Candidate, blocked: readon
   const stores = enclosing(ownership, candidate.owned).filter((outer) => ownership.hasTrait(outer, 'holdsData'));
   const stuck = blocked.find((run) => stores.some(({ urn }) => urn === run.urn));
   const whyUndeletable = candidate.whyUndeletable ?? (stuck && phrase('successor_blocked', stuck.address));
-  return { ...candidate, hasConsent: true, whyUndeletable };
+  return { ...candidate, isListed: true, whyUndeletable };
 }
 
-function mayBeListed(context: Planning, { ownership, live }: Deletion, candidate: Candidate): boolean {
-  const { owned, step, hasConsent, isForeign } = candidate;
+function mayBeListed(context: Planning, { way, ownership, live }: Deletion, candidate: Candidate): boolean {
+  const { owned, step, isListed, isForeign } = candidate;
   // A destroy from the log reads no playbook.
-  if (hasConsent || isForeign || step?.isProtected || context.prepared.playbook.isFromLog) return false;
+  if (isListed || isForeign || context.prepared.playbook.isFromLog) return false;
   // A mistyped name must not be one pasted block away from the loss of a database.
   const mayBeTypo = step === undefined && mayBeRenamed(context, owned);
   if (mayBeTypo && ownership.hasTrait(owned, 'isDatabaseOrSecret')) return false;
-  return isFreedByConsent(ownership, owned, live?.get(ownership.keyOf(owned.urn)));
+  const protection = protectionOf(ownership, owned, { live: live?.get(ownership.keyOf(owned.urn)), step });
+  return isProtected(protection) && takesWord(protection, way, 'unprotect');
 }
 
 function offerFor({ prepared }: Planning, { owned }: Candidate): UnprotectOffer {

@@ -4,6 +4,7 @@ import type { ProviderFact } from '../../core/log/facts.ts';
 import { claimsOn, type Owned, saysGone } from '../../core/log/fold.ts';
 import { type CreationMark, isMarkInside, markInside } from '../../core/steps/creation-mark.ts';
 import { displayObject } from '../../core/values/value.ts';
+import { appliedProtect, hasAppliedProtect } from '../../ownership/protection.ts';
 import { hasOtherId, namesakeOf, type Ownership } from '../../ownership/resource-index.ts';
 import type { Creation } from '../../providers/write-records.ts';
 import type { DecidedStep } from '../step-run.ts';
@@ -38,7 +39,7 @@ export function creationOf(run: DecidedStep, entries: readonly Owned[], isShared
 function endsEarlierProtection({ item, ownership, urn }: DecidedStep, entries: readonly Owned[]): boolean {
   if (item.step.protect !== null || urn === null) return false;
   const isOfClaim = entries.flatMap(claimsOn).some(({ protect }) => protect !== undefined);
-  return isOfClaim || [{ urn }, ...entries].some((one) => ownership.hasStatedProtection(one.urn));
+  return isOfClaim || [{ urn }, ...entries].some((one) => hasAppliedProtect(ownership, one.urn));
 }
 
 /** Whether the step's first claim leaves behind the `protect: false` of a deleted resource of the same name. */
@@ -47,9 +48,9 @@ export function endsDeletedRelease({ item, ownership, urn }: DecidedStep, entrie
 }
 
 /** A resource that was only given up or renamed still exists, and keeps its `protect`. */
-function isReleaseOfDeleted({ model }: Ownership, urn: string): boolean {
-  const ending = model.tombstones.get(urn);
-  return ending !== undefined && saysGone(ending) && model.protection.get(urn) === false;
+function isReleaseOfDeleted(ownership: Ownership, urn: string): boolean {
+  const ending = ownership.model.tombstones.get(urn);
+  return ending !== undefined && saysGone(ending) && appliedProtect(ownership, urn) === false;
 }
 
 export function isCreate({ change }: DecidedStep): boolean {

@@ -3,9 +3,20 @@
 import type { Owned } from '../../core/log/fold.ts';
 import { enclosing } from '../../ownership/containment.ts';
 import { liveFields } from '../../ownership/live-protection.ts';
+import { isLock, type Protection, protectionOf } from '../../ownership/protection.ts';
 import type { DecidedStep } from '../step-run.ts';
 import { isCreate } from './creation-keys.ts';
 import { ownEntry } from './log-entries.ts';
+
+/** The protection of the step's live resource, before this plan. */
+export function protectionOfStep({
+  ownership,
+  item,
+  urn,
+  live,
+}: Pick<DecidedStep, 'ownership' | 'item' | 'urn' | 'live'>): Protection {
+  return protectionOf(ownership, { ...item.spec, urn: urn ?? '' }, { live: live?.resource, step: item.step });
+}
 
 /** Whether the step's fact has `own_release`. A step without `protect` leaves it as last applied. */
 export function hasOwnRelease(run: DecidedStep): boolean {
@@ -31,7 +42,7 @@ export function releasesFromLock(run: DecidedStep): boolean {
     const live = dependencies.find(
       ({ item, liveId }) => liveId === outer.resourceId && ownership.areOneKind(item.spec, outer),
     )?.live;
-    return ownership.isLocked(outer, live ? liveFields(live) : undefined);
+    return isLock(protectionOf(ownership, outer, { live: live ? liveFields(live) : undefined }));
   });
 }
 

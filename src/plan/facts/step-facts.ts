@@ -26,6 +26,7 @@ import {
   objectOf,
   omit,
 } from '../../core/values/value.ts';
+import { appliedProtect } from '../../ownership/protection.ts';
 import { hasOtherId, namesakeOf } from '../../ownership/resource-index.ts';
 import { edited, inputEdits, withWholeBlocks } from '../../playbook/edit/input-edits.ts';
 import { withoutEmptiedLabels } from '../../playbook/edit/key-labels.ts';
@@ -140,7 +141,7 @@ function madeOrigin(claim: Owned): Origin | null {
 function takenProtection(run: DecidedStep): boolean | undefined {
   const renamed = isCreate(run) ? [] : run.takenClaims.filter(({ urn }) => urn !== run.urn);
   if (renamed.length === 0) return undefined;
-  return jointProtection(renamed.map(({ urn }) => ({ protect: run.ownership.model.protection.get(urn) })));
+  return jointProtection(renamed.map(({ urn }) => ({ protect: appliedProtect(run.ownership, urn) ?? undefined })));
 }
 
 function takenOrigin({ takenClaims, observation }: DecidedStep): Origin | null {
@@ -509,13 +510,13 @@ export function withRename(author: Author, fact: ProviderFact): readonly Provide
   const { model } = author.ownership;
   const own = model.owned.get(fact.urn);
   const protect =
-    fact.protect ?? (own === undefined || fact.default_protection ? undefined : model.protection.get(fact.urn));
+    fact.protect ?? (own === undefined || fact.default_protection ? null : appliedProtect(author.ownership, fact.urn));
   const origin =
     (own?.stack === fact.stack ? originOf(own) : null) ??
     (first.sharing?.wasMade ? madeOrigin(first) : originOf(first));
   const renamed: ProviderFact = {
     ...fact,
-    ...(protect === undefined ? {} : { protect }),
+    ...(protect === null ? {} : { protect }),
     ...(fact.verb === 'adopt' ? {} : { outcome: 'changed', ...(origin === null ? {} : { origin }) }),
     renamed_from: first.urn,
   };

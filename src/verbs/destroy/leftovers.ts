@@ -11,6 +11,7 @@ import { localAddress } from '../../core/steps/step.ts';
 import { displayObject, once, textAt } from '../../core/values/value.ts';
 import type { Staying } from '../../ownership/deletion-candidates.ts';
 import { assessDeleteOf } from '../../ownership/live-protection.ts';
+import { isProtected, protectionOf } from '../../ownership/protection.ts';
 import type { Ownership, ResourceKey } from '../../ownership/resource-index.ts';
 import { isNameOf, isTargeted } from '../../ownership/target-selection.ts';
 import { KEPT_NEEDS, useGraph } from '../../ownership/use-graph.ts';
@@ -65,7 +66,7 @@ export async function findLeftovers(planning: Planning, ensured: Teardowns): Pro
       ...inactive.map((resource) => ({ resource, name: phrase('user_skipped', resource.urn) })),
       ...interrupted.map((resource) => ({ resource, name: phrase('user_interrupted', resource.urn) })),
       ...others
-        .filter((resource) => planning.ownership.isProtected(resource))
+        .filter((resource) => isProtected(protectionOf(planning.ownership, resource)))
         .map((resource) => ({ resource, name: phrase('user_is', resource.urn, phrase('protected')) })),
       ...others.flatMap((resource) => {
         const why = elsewhere?.(resource);

@@ -7,6 +7,7 @@ import { type Owned, type OwnershipModel, stacksOf } from '../../core/log/fold.t
 import type { Catalogues } from '../../core/steps/catalogue.ts';
 import type { LogState } from '../../eventlog/event-log.ts';
 import type { CloudAccess } from '../../ownership/cloud-readers.ts';
+import { isProtected, protectionOf } from '../../ownership/protection.ts';
 import type { Ownership } from '../../ownership/resource-index.ts';
 import type { Selection } from '../../ownership/target-selection.ts';
 import type { EnginePorts, VerbOptions } from '../../plan/engine-ports.ts';
@@ -38,7 +39,7 @@ export function reportEntry(ownership: Ownership, { marks }: LogState, item: Own
     last_desired: item.lastDesired,
     last_execution_id: item.lastExecutionId,
     since: since === null ? null : new Date(since).toISOString(),
-    protected: ownership.isProtected(item),
+    protected: isProtected(protectionOf(ownership, item)),
   };
 }
 

@@ -7,7 +7,6 @@ const WAYS: readonly Way[] = ['destroy', 'prune', 'clean-up', 'delete step', 'na
 /** Each row's rule, and the wider rule of which it is a case. */
 const ROWS: Readonly<Record<string, readonly Rule[]>> = {
   'the stack neither created nor adopted': ['claim'],
-  'is protected by default': ['defaultProtection'],
   'is inside a protected parent': ['containerProtection'],
   'is inside an excluded, undeclared parent with default protection': [
     'defaultOfExcludedContainer',

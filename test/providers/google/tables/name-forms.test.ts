@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { foldFacts } from '../../../../src/core/log/fold.ts';
 import { coOwnersOf } from '../../../../src/ownership/claims.ts';
+import { isProtected, protectionOf } from '../../../../src/ownership/protection.ts';
 import { Ownership } from '../../../../src/ownership/resource-index.ts';
 import { googleCatalogue } from '../../../../src/providers/google/catalogue.ts';
 import { mainName } from '../../../../src/providers/google/tables/name-forms.ts';
@@ -38,7 +39,7 @@ it('two stacks that have logged one form each share the resource, and neither li
     ['stack-1'],
     ['stack-0'],
   ]);
-  expect(entries.map((owned) => ownership.isProtected(owned))).toEqual([true, true]);
+  expect(entries.map((owned) => isProtected(protectionOf(ownership, owned)))).toEqual([true, true]);
 });
 
 it.each([
