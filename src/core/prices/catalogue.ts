@@ -33,7 +33,11 @@ export interface PriceTable {
 export type Billing = Formula | 'free' | 'by use' | 'by stored data' | 'not priced';
 
 /** The parts of a resource that have a fixed price. None if the resource is free, or billed only by use. */
-export type Formula = (resource: BilledResource) => readonly Part[];
+export interface Formula {
+  (resource: BilledResource): readonly Part[];
+  /** A resource without such a part is billed `by stored data`. */
+  readonly storesData?: boolean;
+}
 
 /** `none`: the report prices the resource as it is, and compares it with nothing. */
 export type PricedChange = 'create' | 'update' | 'replace' | 'delete' | 'none';

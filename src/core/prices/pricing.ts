@@ -43,7 +43,10 @@ async function priceOnCloud(catalogue: PriceCatalogue, subjects: readonly PriceS
         continue;
       }
       const sides = typeof billing === 'function' ? countParts(billing, subject, around, catalogue) : UNPRICED;
-      if (sides.before.length + sides.after.length === 0) continue;
+      if (sides.before.length + sides.after.length === 0) {
+        if (typeof billing === 'function' && billing.storesData) priced.push([subject, { isBilledByUse: true }]);
+        continue;
+      }
       if (table === undefined && needsTable(sides)) table = await catalogue.loadTable().catch(() => NO_TABLE);
       priced.push([subject, { price: priceOf(subject, sides, catalogue, table ?? NO_TABLE) }]);
     }

@@ -85,6 +85,7 @@ const HEADERS = {
 
 /** By the words of `yc`: values for dotted paths of a stored resource. */
 const BY_HAND: Readonly<Record<string, Readonly<Record<string, Json>>>> = {
+  'compute snapshot-schedule': { 'row.snapshot_spec': { description: inUrl('snapshot') } },
   'dns zone': { 'parts.records.2.description': inUrl('record'), 'parts.records.3.description': inUrl('record') },
   'iam workload-identity oidc federation': { 'row.jwks_url': inUrl('keys'), 'row.audiences': [inUrl('audience')] },
   'load-balancer network-load-balancer': {

@@ -29,7 +29,7 @@ export const BILLING: Readonly<Record<string, Billing>> = {
   postgresql_cluster: postgresqlParts,
   serverless_container: ({ fields }) =>
     part('minimum instances', () => fields.number('min_instances', 0) > 0 && unlisted(fields.number('min_instances'))),
-  ydb_database: ydbParts,
+  ydb_database: Object.assign(ydbParts, { storesData: true }),
   ...all('not priced', 'dns_zone'),
   ...all('by stored data', 'container_registry lockbox_secret logging_group registry storage_bucket'),
   ...all('by use', 'kms_key lockbox_version serverless_api_gateway serverless_function serverless_trigger'),

@@ -167,7 +167,7 @@ function convert(instance: Instance, context: Context): Converted {
     return { resources: [version], isWhole: false };
   }
   if (type === DEDICATED_YDB.type)
-    return { resources: isId(id) ? [existence('ydb_database', id, folderId, values)] : [], isWhole: false };
+    return { resources: isId(id) ? [dedicatedYdb(id, folderId, values)] : [], isWhole: false };
   const other = otherKindOfType(type);
   if (other !== null)
     return { resources: id === '' ? [] : [existence(other.kind, id, folderId, values)], isWhole: false };
@@ -201,6 +201,12 @@ function withSeparatePolicy(bucket: Instance, parts: readonly Instance[]): Insta
 function existence(kind: string, id: string, folderId: string, values: JsonObject) {
   const name = textAt(values, 'name');
   return { kind, id, folderId, lastDesired: name === '' ? {} : { name } };
+}
+
+/** Its preset keeps it from being priced as a serverless one. */
+function dedicatedYdb(id: string, folderId: string, values: JsonObject) {
+  const found = existence('ydb_database', id, folderId, values);
+  return { ...found, lastDesired: { ...found.lastDesired, resource_preset_id: textAt(values, 'resource_preset_id') } };
 }
 
 function convertStored(

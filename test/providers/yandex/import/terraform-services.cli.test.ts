@@ -155,7 +155,7 @@ test('the services come over from Terraform without a change, with and without -
     JSON.parse(shown.stdout).digest,
   ]);
   expect(JSON.parse(adopted.stdout).steps.map(({ outcome }: { outcome: string }) => outcome)).toEqual(
-    Array(31).fill('adopted'),
+    Array(33).fill('adopted'),
   );
   expect(writesOf(cloud)).toEqual([]);
 });

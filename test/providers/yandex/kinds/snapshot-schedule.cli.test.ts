@@ -19,6 +19,7 @@ import {
   theOne,
   writesOf,
 } from '../../../support/yandex-services/steps.ts';
+import { stateText } from '../../../support/yandex-services/terraform.ts';
 import { ZONE } from '../support/steps.ts';
 
 const WORDS = 'compute snapshot-schedule';
@@ -200,4 +201,39 @@ test("a schedule's snapshots are no orphans, and an import names its disks by th
   expect(stdout.match(/disk_dependency/g)).toHaveLength(2);
   cloud.writeText('playbook.yaml', stdout);
   expect(await changes(cloud)).toEqual({});
+});
+
+test('a disk that is deleted by hand is made and saved again, and a prune deletes it with its schedule', async () => {
+  const cloud = await openServices(STEPS, { deleteOutput: '{}' });
+  await cloud.yc('compute', 'disk', 'delete', '--name', 'data');
+  await settled(cloud);
+  expect(savedDisks(cloud)).toEqual(['data', 'logs']);
+  declareServices(cloud, only(STEPS, 'logs'));
+  await settled(cloud, '--prune');
+  expect(writesOf(cloud).slice(-2)).toEqual([`${WORDS} delete`, 'compute disk delete']);
+});
+
+test('a hand-made schedule keeps the disk of a stack with schedules from being destroyed', async () => {
+  const cloud = await openServices(STEPS);
+  plant(cloud, WORDS, { id: 'fd8schedule000000001', name: 'theirs' }, theOne(cloud, WORDS).parts);
+  expect((await destroy(cloud)).stdout).toContain('theirs (fd8schedule000000001) uses it');
+  expect(census(cloud)['disk']).toBe(2);
+});
+
+test('beside a state, a disabled schedule and a lost disk are drift', async () => {
+  const cloud = await openServices(withInput({ retention_period_hours: 168 }));
+  const { id, parts } = theOne(cloud, WORDS);
+  const disk_ids = parts['disks']?.map((disk) => String(disk['id'])) ?? [];
+  const schedule = {
+    ...{ id, folder_id: FOLDER, name: 'daily', status: 'active', retention_period: '168h0m0s', snapshot_count: 0 },
+    ...{ disk_ids, schedule_policy: [{ expression: '@daily', start_at: '' }], snapshot_spec: [] },
+  };
+  cloud.writeText('tf.json', stateText({ 'yandex_compute_snapshot_schedule.daily': schedule }));
+  const beside = () => cloud.run('drift --from-terraform tf.json --credential yc_profile'.split(' '));
+  expectExit(await beside(), 0);
+  await byHand(cloud, 'disable');
+  expectExit(await beside(), 2);
+  await byHand(cloud, 'enable');
+  await byHand(cloud, 'remove-disks', '--disk-id', disk_ids[0] ?? '');
+  expect((await beside()).stdout).toContain('Protection turned off');
 });

@@ -114,12 +114,12 @@ test('a dedicated database is not imported, and beside a state only its existenc
   const drift = (id: string) => {
     cloud.writeText(
       'tf.json',
-      stateText({ 'yandex_ydb_database_dedicated.db': { id, name: 'old', folder_id: FOLDER } }),
+      stateText({ 'yandex_ydb_database_dedicated.db': { ...DEDICATED, id, name: 'old', folder_id: FOLDER } }),
     );
     return run(cloud, 'drift --from-terraform tf.json --credential yc_profile');
   };
   expectExit(await drift(DEDICATED.id), 0);
-  expectExit(await drift('etndedicated00000002'), 2);
+  expect(await drift('etndedicated00000002')).toMatchObject({ code: 2, stdout: expect.stringContaining('not priced') });
 });
 
 test("a hand-made container's endpoint is a use of a hand-made database", async () => {
@@ -128,4 +128,5 @@ test("a hand-made container's endpoint is a use of a hand-made database", async 
   declareServices(cloud, only(STEPS, 'account'));
   const { stdout } = await run(cloud, `orphans playbook.yaml --unmanaged --eventlog none.jsonl --from ${FOLDER}`);
   expect(stdout).toMatch(/used by.*app/i);
+  expect(stdout).toContain('billed by use');
 });
