@@ -387,5 +387,10 @@ export const YANDEX_KINDS: readonly Kind[] = [
     }),
     { needs: ['targets'] },
   ),
+  yandex('snapshots', 'compute.snapshot_schedule', ({ name }) => ({ name, cron_expression: '@daily' })),
+  yandex('ydb', 'ydb.database', onlyName, {
+    ...DATA,
+    mutableFields: [...COMMON, at('serverless_database.storage_size_limit', mutable('storage_size_gib', 10, 20), gib)],
+  }),
   yandex('yfolder', 'resourcemanager.folder', onlyName, DATA),
 ];

@@ -27,6 +27,8 @@ const TYPES: Readonly<Record<string, string>> = {
   'serverless function': 'serverless.function',
   'serverless trigger': 'serverless.trigger',
   'serverless api-gateway': 'serverless.api_gateway',
+  'compute snapshot-schedule': 'compute.snapshot_schedule',
+  'ydb database': 'ydb.database',
   'logging group': 'logging.group',
   'managed-kubernetes cluster': 'kubernetes.cluster',
   'managed-kubernetes node-group': 'kubernetes.node_group',
