@@ -34,10 +34,17 @@ export interface Reason {
   readonly shield?: { readonly container: Owned; readonly protection: Protection };
   /** Reasons that would keep the resource once this one has ended. Only hints name them. */
   readonly further?: readonly Reason[];
-  /** For hints: whether `unprotect` would free it by its own entry, by others' entries, or not at all. */
+  /** For a database or secret that a mistyped name may have left without a step: where to look. Hints start with it. */
+  readonly nameToCheck?: Hint | undefined;
+  /**
+   * For hints: whether `unprotect` would free it by its own entry, by others' entries, or not at all. The plan prints
+   * no block for a `withheld` entry, because a name may be mistyped.
+   */
   readonly withConsent?:
     | { readonly kind: 'offered'; readonly offer: UnprotectOffer }
+    | { readonly kind: 'withheld'; readonly offer: UnprotectOffer }
     | { readonly kind: 'follows' }
+    | { readonly kind: 'follows_withheld' }
     | { readonly kind: 'stays'; readonly reason: Reason }
     | undefined;
 }

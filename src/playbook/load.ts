@@ -321,9 +321,15 @@ function finish(open: OpenPlaybook, order: Order, tokens: StepTokens): LoadResul
     ...(written.unprotect.length > 0 && { unprotect: written.unprotect }),
     ...(stack !== null && settingsOf(open.settings, stack)?.isEphemeral && { ephemeralStack: stack }),
     ...listedFilesOf(open),
+    ...emptyLoopsOf(open),
     ...(context.variables.hasWrittenSecret && { hasWrittenSecret: true }),
   };
   return { playbook, partial: null, diagnostics, data: open.dataFiles, modules: open.used?.files, scope: context };
+}
+
+function emptyLoopsOf({ context }: OpenPlaybook): Pick<Playbook, 'emptyLoops'> {
+  const emptyLoops = entriesOf(context).flatMap((entry) => (entry.isEmptyLoop ? entry.name : []));
+  return emptyLoops.length === 0 ? {} : { emptyLoops };
 }
 
 function listedFilesOf({ variables, used, context }: OpenPlaybook): Pick<Playbook, 'listedFiles'> {

@@ -296,6 +296,8 @@ export interface Playbook {
   readonly dependants?: readonly Dependant[];
   /** A secret's value is written out in the playbook, one of its data files, `--workload` or `--set`. */
   readonly hasWrittenSecret?: boolean;
+  /** The names of its own looped steps whose lists are empty. `steps` has no trace of them. */
+  readonly emptyLoops?: readonly string[];
   /** Set if it has filesets. */
   readonly listedFiles?: ListedFiles;
   /** The playbook's `defaults.prune`. */

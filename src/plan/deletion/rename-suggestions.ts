@@ -2,7 +2,7 @@
 // `was:`, or `logical_id:`.
 
 import { type Hint, mention, sentence } from '../../core/command-hints.ts';
-import { diagnostic } from '../../core/diagnostics.ts';
+import { diagnostic, shortList } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import { type Owned, stackName } from '../../core/log/fold.ts';
 import { withoutKeys } from '../../core/steps/address.ts';
@@ -21,7 +21,7 @@ import { stepNameOf } from '../../ownership/target-selection.ts';
 import type { Planning } from '../context.ts';
 import { playbookOf } from '../declared/undeclared-resources.ts';
 import { fullStepName, type PreparedStep } from '../prepare/link-steps.ts';
-import type { Prepared } from '../prepare/prepare.ts';
+import { isConverging, type Prepared } from '../prepare/prepare.ts';
 import type { StepRun } from '../step-run.ts';
 
 /**
@@ -71,6 +71,45 @@ export function wayToKeep(run: Run, owned: Owned): Hint | null {
   // Without the key, a short report can fold the elements of a loop.
   return sentence`Step ${withoutKeys(owned.step ?? '')} now means another resource. To keep ${mention(owned.urn)}, give the step its former ${former} again.`;
 }
+
+/**
+ * Asks to check the name of an undeclared database or secret, while its loop remains or the plan creates another of its
+ * kind. Undefined in any other case, and where `mayBeRenamed` knows the step that is meant.
+ */
+export function nameToCheck(run: Run, owned: Owned, planned: readonly StepRun[]): Hint | undefined {
+  const { prepared, ownership } = run;
+  if (!isConverging(prepared) || !ownership.hasTrait(owned, 'isDatabaseOrSecret') || mayBeRenamed(run, owned))
+    return undefined;
+  if (hasLoop(prepared, owned))
+    return `Check the name first: step ${stepNameOf(owned)} remains, but no longer declares it.`;
+  const creators = createsByKind(planned).get(`${owned.provider} ${owned.resourceType}`);
+  if (creators === undefined) return undefined;
+  const isToldByWayBack = wayBackFromNewStep(run, owned) !== null;
+  if (isToldByWayBack) return 'Check the name first.';
+  const steps = shortList(creators.map(({ address }) => address));
+  return `Check the name first: this plan creates another of its kind (${steps}).`;
+}
+
+const loopsIn = onceWeakly((prepared: Prepared) => new Set([...authorsIn(prepared)].map(withoutKeys)));
+
+/** Whether the playbook still has the loop that once declared `owned`, also around a module, or with an empty list. */
+function hasLoop(prepared: Prepared, owned: Owned): boolean {
+  const step = stepNameOf(owned);
+  if (loopsIn(prepared).has(`${owned.stack} ${owned.playbook}/${step}`)) return true;
+  const { name, emptyLoops = [] } = playbookOf(prepared, owned);
+  return name === owned.playbook && emptyLoops.some((loop) => `${step}/`.startsWith(`${loop}/`));
+}
+
+/** A new step that is blocked or unread may create its resource in the very plan that has the pasted block. */
+const createsByKind = onceWeakly((planned: readonly StepRun[]) =>
+  groupBy(
+    planned.filter(
+      ({ kind, change, owned }) =>
+        kind === 'ensure' && (change === 'create' || (!owned && (change === 'blocked' || change === 'unknown'))),
+    ),
+    ({ item: { spec } }) => `${spec.provider} ${spec.resourceType}`,
+  ),
+);
 
 const authorsIn = onceWeakly(
   ({ declared }: Prepared) =>

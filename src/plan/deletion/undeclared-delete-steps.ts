@@ -197,7 +197,9 @@ export function notPruned(context: Planning, item: PreparedStep, reason: Reason,
     null;
   const lasting = kind === 'protected' && release === undefined ? whyNotDisposable(ownership, item) : '';
   const naming = whyUndeletable?.key === 'no_playbook_named' ? `${NAME_PLAYBOOKS} playbooks: [${source.file}]` : null;
-  const hint = way !== null && naming !== null ? advice`${way} ${naming}` : (way ?? naming);
+  const check = isOfProtection(reason) ? reason.nameToCheck : undefined;
+  const parts = [check, way, naming].filter((part) => part != null);
+  const hint = parts.length === 0 ? null : joinHints(parts, ' ');
   const detail = kind === 'found' ? NOT_OURS : sentence`It stays: ${phraseSentence(why)}.${lasting}`;
   return diagnostic('NOT_PRUNED', detail, { address, urn: address, source, hint });
 }
@@ -239,27 +241,42 @@ const LIST_IT = 'list its URN under unprotect';
 
 /** The way past a protection that consent ends. Null for any other reason. */
 export function wayByConsent(reason: Reason, context: Planning, item: PreparedStep): Hint | null {
-  const { kind, further = [], withConsent } = reason;
+  const { kind, further = [], withConsent, nameToCheck } = reason;
   if (withConsent === undefined) return null;
   if (withConsent.kind === 'follows')
     return 'It is deleted too, once you add the unprotect block that this plan prints.';
+  if (withConsent.kind === 'follows_withheld')
+    return 'It is deleted together with the protected resource that keeps it.';
   const guards = furtherGuards(reason, context, item);
+  if (withConsent.kind === 'withheld') {
+    const other = nameToCheck === undefined ? ' The database or secret that keeps it needs an entry too.' : '';
+    return sentence`${wayWithoutBlock(withConsent.offer.urn, withConsent.offer.file)}${other}${guards}`;
+  }
   if (withConsent.kind === 'offered')
     return sentence`To delete it, ${LIST_IT} in ${withConsent.offer.file}, as the end of this plan shows.${guards}`;
   if (kind !== 'protected') return null;
   const { reason: next } = withConsent;
   const isTold = further.some((one) => one.kind === next.kind);
   const rest = isTold ? '' : sentence` That alone is not enough, as it would still stay: ${phraseSentence(next.why)}.`;
-  return sentence`To delete it, ${LIST_IT}.${rest}${guards}`;
+  const { address, source } = item.step;
+  const way = nameToCheck === undefined ? `To delete it, ${LIST_IT}.` : wayWithoutBlock(address, source.file);
+  return sentence`${way}${rest}${guards}`;
+}
+
+/** A report would word a mention as kind and name, and the entry needs the exact URN. */
+function wayWithoutBlock(entry: string, file: string): string {
+  return `Its URN is ${entry} and an entry for it under unprotect in ${file} would delete its data.`;
+}
+
+function isOfProtection({ kind, why }: Reason): boolean {
+  return kind === 'protected' || kind === 'contained' || mentions(why, 'takes_protected_along');
 }
 
 /** If a step may have been meant for the resource, the first remedy is to keep it. Its step must not be unprotected. */
 function wayForFormer(reason: Reason, context: Planning, item: PreparedStep): Hint | null {
-  const { kind, why } = reason;
   const { ownership } = context;
-  const isOfProtection = kind === 'protected' || kind === 'contained' || mentions(why, 'takes_protected_along');
   const owned = ownership.entryOf(item.step.address, item.stack);
-  if (!isOfProtection || owned === null) return null;
+  if (!isOfProtection(reason) || owned === null) return null;
   const keep = wayToKeep(context, owned);
   if (keep === null) return null;
   const remove = wayByConsent(reason, context, item) ?? wayToDeleteFormer(reason, context, item, owned);

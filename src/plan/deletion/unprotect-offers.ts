@@ -13,7 +13,10 @@ import type { Planning } from '../context.ts';
 import { playbookOf } from '../declared/undeclared-resources.ts';
 import type { StepRun } from '../step-run.ts';
 import { type DeletionPlan, type Outcome, planDeletions } from './deletion-planner.ts';
-import { mayBeRenamed } from './rename-suggestions.ts';
+import { mayBeRenamed, nameToCheck } from './rename-suggestions.ts';
+
+/** The deletion as it would be with entries for the `listed` resources. */
+type Trial = DeletionPlan & { readonly listed: ReadonlySet<Candidate> };
 
 /**
  * Like `planDeletions`. The reason of each kept resource also says what `unprotect` would do for it. `planned` has the
@@ -30,32 +33,37 @@ export async function planWithOffers(
   const isKept = ({ name }: Candidate, { outcomes }: DeletionPlan) => outcomes.get(name)?.kind === 'keep';
   const kept = deletion.candidates.filter((one) => isKept(one, plan));
   const eligible = new Set(kept.filter((one) => mayBeListed(context, deletion, one)));
-  if (eligible.size === 0) return plan;
+  const doubts = new Map(kept.map((one) => [one, nameToCheck(context, one.owned, planned)]));
 
   const blocked = planned.filter(({ kind, change }) => kind === 'ensure' && change === 'blocked');
-  const withEntries = (listed: ReadonlySet<Candidate>) => {
+  const withEntries = async (listed: ReadonlySet<Candidate>): Promise<Trial> => {
+    if (listed.size === 0) return { ...plan, listed };
     const candidates = deletion.candidates.map((one) => (listed.has(one) ? asListed(deletion, one, blocked) : one));
-    return planDeletions({ ...deletion, candidates }, read);
+    return { ...(await planDeletions({ ...deletion, candidates }, read)), listed };
+  };
+  // A resource that stays anyway gets no entry. It is then protected again, and may keep further ones.
+  const narrowed = async (trial: Trial, mayList = (_: Candidate) => true): Promise<Trial> => {
+    const useful = new Set([...trial.listed].filter((one) => mayList(one) && !isKept(one, trial)));
+    return useful.size === trial.listed.size ? trial : narrowed(await withEntries(useful));
   };
   const withAll = await withEntries(eligible);
-  let [offered, trial] = [eligible, withAll];
-  // A resource that stays anyway gets no entry. It is then protected again, and may keep further ones.
-  while ([...offered].some((one) => isKept(one, trial))) {
-    offered = new Set([...offered].filter((one) => !isKept(one, trial)));
-    trial = offered.size === 0 ? plan : await withEntries(offered);
-  }
+  const possible = await narrowed(withAll);
+  const printed = await narrowed(possible, (one) => doubts.get(one) === undefined);
 
   const prospectOf = (one: Candidate): Reason['withConsent'] => {
-    if (offered.has(one)) return { kind: 'offered', offer: offerFor(context, one) };
-    if (!isKept(one, trial)) return { kind: 'follows' };
+    if (printed.listed.has(one)) return { kind: 'offered', offer: offerFor(context, one) };
+    if (!isKept(one, printed)) return { kind: 'follows' };
+    if (possible.listed.has(one)) return { kind: 'withheld', offer: offerFor(context, one) };
+    if (!isKept(one, possible)) return { kind: 'follows_withheld' };
     const anyway = eligible.has(one) ? withAll.outcomes.get(one.name) : undefined;
     return anyway?.kind === 'keep' ? { kind: 'stays', reason: anyway.reason } : undefined;
   };
   const outcomes = new Map<string, Outcome>(plan.outcomes);
   for (const one of kept) {
-    const [outcome, withConsent] = [outcomes.get(one.name), prospectOf(one)];
-    if (outcome?.kind === 'keep' && withConsent !== undefined)
-      outcomes.set(one.name, { kind: 'keep', reason: { ...outcome.reason, withConsent } });
+    const outcome = outcomes.get(one.name);
+    if (outcome?.kind !== 'keep') continue;
+    const reason = { ...outcome.reason, withConsent: prospectOf(one), nameToCheck: doubts.get(one) };
+    outcomes.set(one.name, { ...outcome, reason });
   }
   return { ...plan, outcomes };
 }

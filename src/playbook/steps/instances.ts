@@ -138,7 +138,11 @@ export class WorkflowEntry {
 
   /** Its loop may be empty only because the run does without the folder of a fileset. */
   get isUnlisted(): boolean {
-    return this.context.variables.hasUnlistedFileset && this.skip === null && this.iterations()?.length === 0;
+    return this.context.variables.hasUnlistedFileset && this.isEmptyLoop;
+  }
+
+  get isEmptyLoop(): boolean {
+    return this.skip === null && this.iterations()?.length === 0;
   }
 
   /** Iterations share one tool, unless a template chooses the action. */

@@ -172,10 +172,11 @@ describe('the unprotect block', () => {
     expect(await team.apply()).toHaveLength(2);
   });
 
-  it('comes second for a secret that may be renamed with its step', async () => {
+  it('is not printed for a secret that may be renamed with its step', async () => {
     const team = await onGoogle({ secret });
     team.rename('secret', 'token', { name: 'token' });
-    expect(await team.follow()).toMatch(/hint: The new step token starts empty\..*former name.* To delete it, list/);
+    expect(await team.follow()).toMatch(/hint: Check the name first.* The new step token starts empty\..*former name/);
+    expect(team.pasted).toBe('');
   });
 
   it('lets a destroy finish', async () => {
@@ -235,6 +236,61 @@ describe('a step that now means another resource', () => {
     expect(text).toContain('give the step its former name');
     expect(text).not.toContain('unprotect');
   });
+});
+
+describe.each([
+  ['Google', onGoogle, secret, bucket],
+  ['Yandex', onYandex, yandex('lockbox.secret', {}), yandex('storage.bucket', { name: 'acme-{{ infra.stack }}' })],
+])('a name that may be mistyped, on %s', (_, open, kind, files) => {
+  const named = (name: string, step = kind) => ({
+    ...step,
+    input: { ...step.input, name: `${name}-{{ infra.stack }}` },
+  });
+  const loop = (names: readonly string[], step = kind) => ({
+    ...named('{{ iter.name }}', step),
+    loop: { in: names, iterator: 'name' },
+  });
+  const ADVICE = /hint: Check the name first.*? Its URN is (\S+) and an entry .*? would delete its data\./;
+
+  it.each<[string, Steps, Steps]>([
+    ['a loop has another name', { keys: loop(['users', 'orders']) }, { keys: loop(['users', 'ordres']) }],
+    ['a loop lacks it', { keys: loop(['users', 'orders']) }, { keys: loop(['users']) }],
+    ['a loop is empty', { keys: loop(['orders']) }, { keys: loop([]) }],
+    ['other steps are new', { orders: named('orders') }, { one: named('ordres'), two: named('users') }],
+  ])('gets no block while %s, but its URN works', async (_, before, after) => {
+    const team = await open({ ...before, files });
+    team.remove(...Object.keys(before), 'files');
+    Object.assign(team.steps, after);
+    const [, urn] = ADVICE.exec(await team.follow()) ?? [];
+    expect(urn).toContain('orders');
+    expect(team.pasted.match(/ - .*/g)).toEqual([expect.stringContaining(':storage:')]);
+    team.pasted += `  - ${urn}\n`;
+    expect(await team.apply()).toEqual([urn, expect.stringContaining(':storage:')]);
+  });
+
+  it('gets its block once the whole loop is gone, as a bucket does at once', async () => {
+    const team = await open({ keys: loop(['users', 'orders']), files: loop(['acme-a', 'acme-b'], files) });
+    team.remove('keys');
+    team.steps['files'] = loop(['acme-a', 'acme-c'], files);
+    expect(await team.follow()).not.toContain('Check the name');
+    expect(await team.apply()).toHaveLength(3);
+  });
+
+  it('does not stop a destroy', async () => {
+    const team = await open({ keys: loop(['users', 'orders']) });
+    team.steps['keys'] = loop(['users']);
+    await team.follow('', 'destroy --stack dev --prune');
+    expect(team.pasted).toContain('orders');
+  });
+});
+
+it('prints no block for the instance of a database whose name may be mistyped', async () => {
+  const other = { ...SQL.instance, input: { ...SQL.instance.input, name: 'other' } };
+  const team = await onGoogle({ ...SQL, other });
+  team.remove('instance');
+  team.rename('database', 'store', { instance: 'other' });
+  expect(await team.follow()).toContain('The database or secret that keeps it needs an entry too.');
+  expect(team.pasted).toBe('');
 });
 
 describe('an immutable field', () => {
