@@ -54,7 +54,7 @@ export function stdinKind(): StdinKind {
 
 /** The metadata files, with their permissions at the time of the command. */
 export function metadataFiles(argv: readonly string[]): { readonly path: string; readonly mode: string }[] {
-  const at = argv.indexOf('--metadata-from-file');
+  const at = argv.findIndex((word) => word === '--metadata-from-file' || word === '--docker-compose-file');
   if (at === -1) return [];
   return (argv[at + 1] ?? '').split(',').map((item) => {
     const path = item.slice(item.indexOf('=') + 1);

@@ -72,6 +72,12 @@ export interface FakeYcKnobs {
   /** The logins of accounts, by id. Any other account is not found. */
   readonly logins?: Readonly<Record<string, string>>;
   readonly services?: ServiceKnobs;
+  /** `update-network-interface` adds its security groups to the present ones. */
+  readonly addsSecurityGroups?: boolean;
+  /** `update --metadata-options` resets the options that it does not name. */
+  readonly resetsMetadataOptions?: boolean;
+  /** `$NAME` is replaced in a Compose file, as it is in user data. */
+  readonly expandsCompose?: boolean;
   /** Every well-formed image id is an image. */
   readonly anyImage?: boolean;
 }

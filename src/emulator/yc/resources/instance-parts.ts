@@ -80,7 +80,7 @@ export function newMacAddress(): string {
   return `d0:0d:${[...randomBytes(4)].map((byte) => byte.toString(16).padStart(2, '0')).join(':')}`;
 }
 
-function groups(call: Call, ids: readonly string[], subnet: Subnet): readonly string[] {
+export function groups(call: Call, ids: readonly string[], subnet: Subnet): readonly string[] {
   if (ids.length > MAX_GROUPS) throw invalidField('security_group_ids', `Number of elements must be 0-${MAX_GROUPS}`);
   for (const id of ids) {
     const group = byId(call, 'security_group', id);
@@ -130,8 +130,18 @@ export function metadataOf(call: Call): Record<string, string> | undefined {
   for (const [key, path] of Object.entries(files ?? {})) metadata[key] = readValue(call, path);
   const data = metadata['user-data'];
   if (data !== undefined) metadata['user-data'] = expand(data, call.host.env);
+  const compose = metadata['docker-compose'];
+  if (compose !== undefined) metadata['docker-compose'] = composeAsSent(call, compose);
   checkSize(metadata);
   return metadata;
+}
+
+export function composeItem(call: Call): Record<string, string> {
+  return { 'docker-compose': composeAsSent(call, readValue(call, call.flags.text('docker-compose-file') ?? '')) };
+}
+
+function composeAsSent({ world, host }: Call, text: string): string {
+  return world.state.knobs.expandsCompose ? expand(text, host.env) : text;
 }
 
 function readValue(call: Call, path: string): string {
@@ -142,7 +152,7 @@ function readValue(call: Call, path: string): string {
   }
 }
 
-function checkSize(metadata: Readonly<Record<string, string>>): void {
+export function checkSize(metadata: Readonly<Record<string, string>>): void {
   let total = 0;
   for (const [key, value] of Object.entries(metadata)) {
     const size = Buffer.byteLength(value);

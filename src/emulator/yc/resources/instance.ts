@@ -8,8 +8,17 @@ import type { AttachedDisk, Instance, NetworkInterface } from '../world/state.ts
 import type { Call } from './command.ts';
 import { type Base, commandsOf, labelEdits } from './define.ts';
 import { parseBytes } from './disk.ts';
-import { bootDisk, dynamicAddress, metadataOf, networkInterface, usedDisk } from './instance-parts.ts';
-import { targetOf } from './lookup.ts';
+import {
+  bootDisk,
+  checkSize,
+  composeItem,
+  dynamicAddress,
+  groups,
+  metadataOf,
+  networkInterface,
+  usedDisk,
+} from './instance-parts.ts';
+import { byId, targetOf } from './lookup.ts';
 import { checkMachine, type MachineSize } from './platforms.ts';
 
 const MAX_SECONDARY = 3;
@@ -17,13 +26,13 @@ const MAX_SECONDARY = 3;
 const SMALL_CORES: Readonly<Record<string, number>> = { 'standard-v2': 18, 'standard-v3': 32 };
 
 const LACKED: FlagTypes = {
-  ...lacking('create-disk', 'public-ip', 'public-address', 'ssh-key', 'maintenance-policy', 'gpus'),
+  ...lacking('create-disk', 'public-ip', 'public-address', 'ssh-key', 'maintenance-policy'),
   ...lacking('maintenance-grace-period', 'placement-group-id', 'placement-group-name', 'host-id', 'host-group-id'),
   ...lacking('network-settings', 'serial-port-settings', 'service-account-name', 'reserved-instance-pool-id'),
 };
-const SIZES: FlagTypes = { platform: 'string', cores: 'int', memory: 'string', 'core-fraction': 'int' };
+const SIZES: FlagTypes = { platform: 'string', cores: 'int', memory: 'string', 'core-fraction': 'int', gpus: 'int' };
 const METADATA: FlagTypes = { metadata: 'map', 'metadata-from-file': 'map', 'metadata-options': 'string' };
-const METADATA_OPTIONS = ['gce-http-endpoint', 'gce-http-token', 'aws-v1-http-endpoint', 'aws-v1-http-token'];
+const METADATA_OPTIONS = ['gce', 'aws-v1', 'aws-v2'].flatMap((api) => [`${api}-http-endpoint`, `${api}-http-token`]);
 
 export const instanceCommands = commandsOf({
   kind: 'instance',
@@ -40,6 +49,26 @@ export const instanceCommands = commandsOf({
       apply: attachDisk,
     },
     'detach-disk': { flags: { 'disk-id': 'string' }, required: ['disk-id'], apply: detachDisk },
+    'add-metadata': {
+      flags: { metadata: 'map', 'metadata-from-file': 'map' },
+      apply: (call) => addItems(call, metadataOf(call)),
+    },
+    'remove-metadata': { flags: { keys: 'list' }, required: ['keys'], apply: removeItems },
+    'update-container': {
+      flags: { 'docker-compose-file': 'string' },
+      required: ['docker-compose-file'],
+      apply: (call) => addItems(call, composeItem(call)),
+    },
+    'update-network-interface': {
+      flags: {
+        'network-interface-index': 'string',
+        'security-group-id': 'list',
+        'clear-security-groups': 'bool',
+        ...lacking('subnet-id', 'ipv4-address'),
+      },
+      required: ['network-interface-index'],
+      apply: updateInterface,
+    },
   },
   getFlags: { full: 'bool' },
   createFlags: {
@@ -64,6 +93,7 @@ export const instanceCommands = commandsOf({
       memory: int64(instance.memory),
       cores: int64(instance.cores),
       core_fraction: int64(instance.coreFraction),
+      gpus: int64(instance.gpus ?? 0),
     }),
     status: world.status(instance, instance.status),
     metadata: flags.bool('full') ? nonEmpty(instance.metadata) : undefined,
@@ -87,7 +117,10 @@ export const instanceCommands = commandsOf({
   update(call, instance) {
     const metadata = metadataOf(call);
     if (metadata !== undefined) instance.metadata = metadata;
-    Object.assign(instance, withMetadataOptions(call, instance.metadataOptions));
+    Object.assign(
+      instance,
+      withMetadataOptions(call, call.world.state.knobs.resetsMetadataOptions ? {} : instance.metadataOptions),
+    );
     instance.serviceAccountId = call.flags.text('service-account-id') ?? instance.serviceAccountId;
     if (![...Object.keys(SIZES), 'preemptible'].some((flag) => call.flags.has(flag))) return;
     if (instance.status !== 'STOPPED') throw precondition(`Instance ${instance.id} must be stopped`);
@@ -153,6 +186,7 @@ function machineOf({ flags }: Call, before: MachineSize): MachineSize {
     cores: flags.number('cores') ?? before.cores,
     memory: memory === undefined ? before.memory : parseBytes(memory, 'memory'),
     coreFraction: flags.number('core-fraction') ?? before.coreFraction,
+    gpus: flags.number('gpus') ?? before.gpus,
   };
   checkMachine(machine);
   return machine;
@@ -218,5 +252,33 @@ function detachDisk(call: Call): Instance {
   const kept = instance.secondaryDisks.filter(({ diskId }) => diskId !== call.flags.text('disk-id'));
   if (kept.length === instance.secondaryDisks.length) throw precondition('The disk is not attached');
   instance.secondaryDisks = kept;
+  return instance;
+}
+
+function addItems(call: Call, items: Instance['metadata'] | undefined): Instance {
+  if (items === undefined) throw new ClientFailure('no metadata to add');
+  const instance = targetOf(call, 'instance');
+  const metadata = { ...instance.metadata, ...items };
+  checkSize(metadata);
+  instance.metadata = metadata;
+  return instance;
+}
+
+function removeItems(call: Call): Instance {
+  const instance = targetOf(call, 'instance');
+  for (const key of call.flags.list('keys')) delete instance.metadata[key];
+  return instance;
+}
+
+function updateInterface(call: Call): Instance {
+  const { flags, world } = call;
+  const instance = targetOf(call, 'instance');
+  const nic = instance.networkInterfaces[Number(flags.text('network-interface-index'))];
+  if (nic === undefined) throw invalidField('network_interface_index', 'No such network interface');
+  const [given, clears] = [flags.list('security-group-id'), flags.bool('clear-security-groups')];
+  if (clears === given.length > 0)
+    throw new ClientFailure('exactly one of security-group-id and clear-security-groups must be specified');
+  const kept = world.state.knobs.addsSecurityGroups && !clears ? nic.securityGroupIds : [];
+  nic.securityGroupIds = groups(call, [...new Set([...kept, ...given])], byId(call, 'subnet', nic.subnetId));
   return instance;
 }

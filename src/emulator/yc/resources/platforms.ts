@@ -54,10 +54,28 @@ const PLATFORMS: Readonly<Record<string, Platform>> = {
   },
 };
 
-export type MachineSize = Pick<Instance, 'platformId' | 'cores' | 'memory' | 'coreFraction'>;
+/** From the documentation's page on GPUs. Each size is GPUs/cores/GB. */
+const GPU_SIZES: ReadonlyMap<string, string> = new Map([
+  ['gpu-standard-v1', '1/8/96 2/16/192 4/32/384'],
+  ['gpu-standard-v2', '1/8/48 2/16/96 4/32/192 8/64/384'],
+  ['gpu-standard-v3', '1/28/119 2/56/238 4/112/476 8/224/952'],
+  ['gpu-standard-v3i', '1/18/144 2/36/288 4/72/576 8/180/1440'],
+  ['gpu-standard-v4', '1/22/220 2/44/440 4/88/880 8/180/1800'],
+  ['standard-v3-t4', '1/4/16 1/8/32 1/16/64 1/32/128'],
+  ['standard-v3-t4i', '1/4/16 1/8/32 1/16/64 1/32/128'],
+]);
+
+export type MachineSize = Pick<Instance, 'platformId' | 'cores' | 'memory' | 'coreFraction' | 'gpus'>;
 
 /** The wording of these refusals is not verified. */
-export function checkMachine({ platformId, cores, memory, coreFraction }: MachineSize): void {
+export function checkMachine({ platformId, cores, memory, coreFraction, gpus = 0 }: MachineSize): void {
+  const sizes = GPU_SIZES.get(platformId)?.split(' ');
+  if (coreFraction === 100 && sizes?.includes(`${gpus}/${cores}/${memory / 2 ** 30}`)) return;
+  if (sizes !== undefined || gpus > 0)
+    throw invalidField(
+      'resources_spec',
+      `the specified GPU configuration is not available on platform "${platformId}"`,
+    );
   const platform = Object.hasOwn(PLATFORMS, platformId) ? PLATFORMS[platformId] : undefined;
   if (platform === undefined) throw invalidField('platform_id', `Platform "${platformId}" not found`);
   const level = platform[coreFraction];

@@ -93,7 +93,7 @@ export interface NetworkInterface {
   natAddress: string;
   /** Its dynamic address was released when the machine stopped. */
   awaitsAddress?: boolean;
-  readonly securityGroupIds: readonly string[];
+  securityGroupIds: readonly string[];
 }
 
 export interface Instance extends Resource {
@@ -103,6 +103,7 @@ export interface Instance extends Resource {
   /** Bytes. */
   memory: number;
   coreFraction: number;
+  gpus?: number | undefined;
   status: 'RUNNING' | 'STOPPED';
   metadata: Record<string, string>;
   /** Those that a command has set. */
