@@ -114,7 +114,7 @@ export const REFUSALS = {
   UNSAFE_FILE: entry(
     'usage',
     'The file is not safe to send',
-    "A `user_data_file` must be a regular file that you own and that others can't read. It must be below the playbook's folder or an `--allow-path`, with no symbolic link on the way. A bucket object's `file` must not contain the run's access token.",
+    "A `user_data_file` or `docker_compose_file` must be a regular file that you own, and that only you and your group can write. It must be below the playbook's folder or an `--allow-path`, with no symbolic link on the way. A bucket object's `file` must not contain the run's access token.",
   ),
   EMULATOR_NOT_ASKED: note(
     'The emulator is not read',

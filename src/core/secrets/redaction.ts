@@ -1,5 +1,6 @@
 import { REDACTED } from '../values/redaction-marks.ts';
 import { type ExactJson, type Json, once } from '../values/value.ts';
+import { isSecretLeaf } from './secret-keys.ts';
 import { secretWords } from './secret-words.ts';
 
 const SENSITIVE = new RegExp(secretWords('key'));
@@ -47,7 +48,10 @@ export function replaceSecrets(value: ExactJson, replace: Replacements, parentKe
     const item = copy[key] as ExactJson;
     // A null stays visible even under a secret key, because it gives nothing away.
     if (item === null || PUBLIC_SUBTREES.has(key) || namesCredential(copy, key, parentKey)) continue;
-    copy[key] = isSensitiveKey(key) ? replace.secret(item) : replaceSecrets(item, replace, key);
+    copy[key] =
+      isSensitiveKey(key) && !isMachineSetting(item, key, parentKey)
+        ? replace.secret(item)
+        : replaceSecrets(item, replace, key);
   }
   return copy;
 }
@@ -56,4 +60,11 @@ export function replaceSecrets(value: ExactJson, replace: Replacements, parentKe
 function namesCredential(parent: ExactObject, key: string, parentKey: string | undefined): boolean {
   if (key !== 'credential' || typeof parent[key] !== 'string') return false;
   return parentKey === 'auth' || (typeof parent['urn'] === 'string' && typeof parent['verb'] === 'string');
+}
+
+/** A Yandex machine's `gce_http_token: false` and its variable `SECRET_ID` are no secrets, and drift needs their values. */
+function isMachineSetting(value: ExactJson, key: string, parentKey: string | undefined): boolean {
+  if (parentKey === 'metadata_options') return typeof value === 'boolean';
+  if (parentKey !== 'file_variables' || typeof value !== 'string') return false;
+  return !isSecretLeaf(value, { [parentKey]: { [key]: value } }, [parentKey, key]);
 }

@@ -263,6 +263,8 @@ export type Observation =
        * this out, the rules in `Declaration.fields` decide.
        */
       readonly whyUnsent?: (edit: InputEdit) => Unsent | null;
+      /** Without `whyUnsent`: its answers for the top-level fields whose rules would give a wrong one. */
+      readonly unsentFields?: Readonly<Record<string, Unsent | null>>;
       /** The parts that the read has not compared, besides those that `undeclared` reports. It may send requests. */
       readonly omitted?: (() => Promise<readonly Omission[]>) | undefined;
       /** The paths of the declared secrets that were compared with their live values. */
@@ -425,6 +427,8 @@ export interface ResourceTraits {
   readonly canBeGuarded: boolean;
   /** Its delete may take along resources outside it, and only a read shows which: see `DataState.takesAlong`. */
   readonly takesOthersAlong: boolean;
+  /** Whether a replacement with these values loses no data despite `losesData`, as a machine's whose disks stay. */
+  readonly passesDataOn?: ((live: PresentObservation, desired: ValueObject) => boolean) | undefined;
   /** The cloud itself refuses to delete the resource while its container's deletion protection is on. */
   readonly inheritsGuard: boolean;
   /** No way of deleting waives the protection of the resource, for itself or its contents: an encryption key. */

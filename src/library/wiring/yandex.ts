@@ -112,11 +112,14 @@ function yandexCloud(context: CloudContext): OpenedCloud {
     diagnose: async (probe) =>
       (await import('../../providers/yandex/doctor.ts')).diagnoseYandex(probe, requestOf(probe.request)),
     checkLocally: async (declaration) => {
-      const { userDataProblems } = await import('../../providers/yandex/user-data/file.ts');
+      const { machineFileProblems } = await import('../../providers/yandex/user-data/machine-files.ts');
       const { fileProblems } = await import('../../providers/yandex/local-files.ts');
       // An untrusted playbook must not learn which files the caller has.
       const place = call.flags.untrusted ? null : userDataPlace(context);
-      return [...(await userDataProblems(declaration, place)), ...(await fileProblems(declaration, place))];
+      return [
+        ...(await machineFileProblems({ declaration, desired: declaration.desired }, place)),
+        ...(await fileProblems(declaration, place)),
+      ];
     },
     close: async () => (await emulated)?.close(),
   };

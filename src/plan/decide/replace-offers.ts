@@ -76,7 +76,8 @@ function offersAfter(context: PlanContext, own: Hint, run: StepRun, { replaceLea
     : [own, `${replaceLead} add ${edit}`, `Or ${flag} to do so once.`];
 }
 
-function lossOf({ ownership, item: { spec } }: StepRun): string {
+function lossOf({ ownership, live, desired, item: { spec, catalogue } }: StepRun): string {
+  if (live !== null && catalogue.traitsOf(spec.resourceType).passesDataOn?.(live, desired)) return '';
   return ownership.hasTrait(spec, 'losesData') || ownership.hasTrait(spec, 'holdsData') ? ', without its data' : '';
 }
 

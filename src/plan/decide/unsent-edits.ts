@@ -102,12 +102,13 @@ function keptLabels(run: PlannedStep): readonly Diagnostic[] {
  */
 function byFieldRules(
   run: PlannedStep,
-  { change, undeclared }: PresentObservation,
+  { change, undeclared, unsentFields }: PresentObservation,
   claim: Owned,
   edit: InputEdit,
 ): Unsent | null {
   const { declaration, catalogue, spec } = run.item;
   const [field = ''] = edit.keys;
+  if (unsentFields?.[field] !== undefined) return unsentFields[field];
   const rule = declaration.fields[field];
   const isDisplaced =
     !(field in run.desired) &&

@@ -11,6 +11,7 @@ export const PLACEHOLDERS = Object.freeze({
   cloud: '<cloud of the folder>',
   specDigest: '<digest of the spec>',
   userData: '<private copy of the user data>',
+  composeFile: '<private copy of the Compose file>',
   answerFile: '<private file>',
   entryKey: '<its key>',
   leftoverVersions: '<any that a removal has left with this entry>',

@@ -135,9 +135,10 @@ function writeTraits(
   };
 }
 
-/** The log knows a machine's user data only by its checksum. */
+/** The log knows a machine's files only by their digests. */
 function desiredKeyOf(field: Field): string | null {
   if (field.input.key === 'user_data_file') return 'user_data_sha256';
+  if (field.input.key === 'docker_compose_file') return 'docker_compose_sha256';
   return field.change === null ? null : fieldKey(field);
 }
 

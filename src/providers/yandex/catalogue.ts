@@ -234,6 +234,7 @@ function traitsOf(resourceType: string): ResourceTraits {
     ignoresConsent,
     canBeGuarded: isContainer && fields.some(({ input }) => input.key === 'deletion_protection'),
     takesOthersAlong,
+    passesDataOn: findKind(resourceType)?.passesDataOn,
     inheritsGuard: child?.inheritsProtection === true,
     accessIn: findKind(resourceType)?.isGrant ? accessOfGrant : undefined,
     mustBeEmpty,

@@ -3,6 +3,7 @@
 import { type FindUndeclared, isEmptyMark } from '../../core/changes/baseline.ts';
 import type { Diff } from '../../core/changes/change.ts';
 import { droppedKeys } from '../../core/changes/diff.ts';
+import { USED_AT_CREATION } from '../../core/changes/edits-since-apply.ts';
 import type { Omission } from '../../core/changes/ignored-by-drift.ts';
 import { listedLateFields } from '../../core/changes/late-fields.ts';
 import { type Diagnostic, diagnostic, isError } from '../../core/diagnostics.ts';
@@ -31,12 +32,15 @@ import { kindOf } from './actions.ts';
 import { withoutCredentials } from './credentials.ts';
 import { fieldKey, isUsual, usualAt } from './define-kind.ts';
 import { isReservedLabel, unsendableLabels } from './inputs/labels.ts';
+import { declaredItems, METADATA_ITEMS } from './inputs/machine-settings.ts';
 import type { Field } from './kind-types.ts';
 import { type Live, SPEC_LABEL } from './live-resource.ts';
+import { LOGIN_INPUTS, losesKey, REVOKE_KEY } from './machine-logins.ts';
 import { withKeyRing } from './machine-metadata.ts';
 import { managedLabels, NONCE_LABEL } from './ownership-labels.ts';
 import { specDigest, specOf } from './spec.ts';
 import { undoOf } from './undo-drift.ts';
+import { COMPOSE_OFFSETS, VARIABLES } from './user-data/variables.ts';
 
 /** The number of loop positions to try for a digest that was made before the elements had keys. */
 const POSITIONS = 100;
@@ -50,7 +54,10 @@ type Compared = Pick<Target, 'declaration' | 'desired' | 'recorded' | 'interrupt
 export function compare(
   live: Live,
   target: Compared,
-): Pick<PresentObservation, 'actual' | 'change' | 'warnings' | 'restart' | 'undeclared' | 'asRecorded'> {
+): Pick<
+  PresentObservation,
+  'actual' | 'change' | 'warnings' | 'restart' | 'undeclared' | 'asRecorded' | 'unsentFields'
+> {
   const { declaration, desired } = target;
   const { fields, noun, hidden, hiddenNoun } = kindOf(live.kind);
   const unset = fields.filter((field) => field.onlyIfSet && !(fieldKey(field) in desired)).map(fieldKey);
@@ -88,7 +95,7 @@ export function compare(
     },
     warnings: [
       ...warnings.map((detail) => diagnostic('UNSUPPORTED', detail, { severity: 'warning' })),
-      ...(state === 'changed' ? [awaitsReplacement(live)] : []),
+      ...(state === 'changed' ? [awaitsReplacement(live, target)] : []),
       ...live.warnings,
       ...Object.keys(outgrown).map((key) =>
         diagnostic('FIELD_MOVED', `Autoscaling has raised ${key} to ${live.fields[key]}, and infra keeps that.`),
@@ -97,6 +104,7 @@ export function compare(
       ...(restart === 'needed' ? [restartWarning(live, desired)] : []),
     ],
     ...(restart === null ? {} : { restart }),
+    ...(kindOf(live.kind).isMachine && { unsentFields: unsentOfMachine(target) }),
     ...(adopted && { asRecorded: adopted.recorded }),
   };
 }
@@ -111,10 +119,20 @@ function withLiveDigest(applied: JsonObject, { labels }: Live): JsonObject {
 
 const KEEP_OR_REPLACE = { hint: 'Keep the live value.', replaceLead: 'Or' };
 
-function awaitsReplacement({ kind }: Live): Diagnostic {
-  const { noun, hiddenNoun } = kindOf(kind);
+/** A file's version stands for its variables. A replacement alone revokes no key, so none is offered for that. */
+function unsentOfMachine({ recorded, desired }: Compared) {
+  const logins = losesKey(objectOf(recorded), desired) ? LOGIN_INPUTS : [];
+  const kept = logins.map((key) => [key, { ...USED_AT_CREATION, remedy: REVOKE_KEY }] as const);
+  return { [VARIABLES]: null, [COMPOSE_OFFSETS]: null, ...Object.fromEntries(kept) };
+}
+
+function awaitsReplacement({ kind }: Live, { recorded, desired }: Compared): Diagnostic {
+  const { noun, hiddenNoun, isMachine } = kindOf(kind);
   const detail = `This ${noun} was created with another ${hiddenNoun}. The declared one takes effect on a new ${noun} only.`;
-  return diagnostic('ACTION_NEEDED', detail, KEEP_OR_REPLACE);
+  if (!isMachine) return diagnostic('ACTION_NEEDED', detail, KEEP_OR_REPLACE);
+  if (losesKey(objectOf(recorded), desired)) return diagnostic('ACTION_NEEDED', detail, { hint: REVOKE_KEY });
+  // The user data may have lost a key, or an apply may have recorded the loss.
+  return diagnostic('ACTION_NEEDED', `${detail} ${REVOKE_KEY}`, KEEP_OR_REPLACE);
 }
 
 /** The declared sizes that the cloud's autoscaling has left behind. Such a size is only the least one. */
@@ -172,6 +190,7 @@ export function undeclaredOf(
         field.change !== null &&
         field.isListOf === undefined &&
         fieldKey(field) in fields &&
+        !(fieldKey(field) in METADATA_ITEMS) &&
         !listed.includes(fieldKey(field)),
     );
     const values = settable.map((field) => {
@@ -191,8 +210,10 @@ export function undeclaredOf(
     const watchedFields = withoutCredentials({ ...Object.fromEntries(values), ...others });
     const fieldAt = (key?: string) => settable.find((field) => fieldKey(field) === key);
     const defaultAt = ([key = '', ...inner]: Keys) => (key in others ? null : usualAt(fieldAt(key), inner));
+    const items = Object.fromEntries(declaredItems(objectOf(desired)).map((item) => [item, true]));
+    const find = undeclaredAmong(watchedFields, choices, [...keyed, 'metadata'], defaultAt);
     return {
-      ...withKeyRing(undeclaredAmong(watchedFields, choices, keyed, defaultAt)(desired)),
+      ...withKeyRing(find({ ...objectOf(desired), metadata: items })),
       lateFields: Object.keys(watchedFields).filter((key) => late.includes(key)),
       withoutInput: Object.keys(watchedSettings),
       onUnlessSet: settable.filter(({ isOnUnlessSet }) => isOnUnlessSet).map(fieldKey),
@@ -310,7 +331,9 @@ function hiddenState(live: Live, target: Compared): HiddenState {
   if (!definition.hidden.some((key) => key in desired)) {
     // An imported step, and its fact, can't know the digest: they accept any while the fields agree.
     const mayOmit = definition.hidden.length > 0 && ('resource_id' in options || !('dependencies' in options));
-    const agrees = (key: string) => key === 'labels' || jsonEquals(desired[key], live.fields[key]);
+    const fields = { ...live.fields, ...narrowed(live, desired) };
+    const agrees = (key: string) =>
+      key === 'labels' || definition.fieldRules[key] === 'identity' || jsonEquals(desired[key], fields[key]);
     return mayOmit && label !== undefined && Object.keys(desired).every(agrees) ? 'undeclared' : 'same';
   }
   if (label === undefined) return 'assumed';

@@ -150,6 +150,8 @@ export function completeKind(traits: KindTraits, fields: readonly Field[]): Kind
     fieldRules[fieldKey(field)] = CHANGES[field.change].rule;
     if ('refusal' in CHANGES[field.change]) hindrances[fieldKey(field)] = changeText(field, traits);
   }
+  const { derivedKeys = [] } = traits;
+  for (const key of derivedKeys) fieldRules[key] = 'identity';
   const isListedByDefault = traits.order !== undefined;
   const keysOf = (matches: (field: Field) => boolean) => fields.filter(matches).map(fieldKey);
   return {
@@ -176,7 +178,7 @@ export function completeKind(traits: KindTraits, fields: readonly Field[]): Kind
     hidden: keysOf(({ change }) => change === 'create only'),
     unspecified: keysOf(({ change, isUnspecified }) =>
       isListedByDefault ? isUnspecified === true : change !== 'create only',
-    ),
+    ).concat(derivedKeys),
     changedByHand: keysOf(({ change }) => BY_HAND.includes(change)),
     fieldRules,
     hindrances,

@@ -74,7 +74,12 @@ function rowsOf(field: Field, definition: KindDefinition): Explanation['fields']
 
 /** A change that needs only `allow_restart` is made in place. */
 function isImmutable({ change }: Field): boolean {
-  return change !== null && change !== 'restart' && ['fixed', 'identity'].includes(CHANGES[change].rule);
+  return (
+    change !== null &&
+    change !== 'restart' &&
+    change !== 'in files' &&
+    ['fixed', 'identity'].includes(CHANGES[change].rule)
+  );
 }
 
 function inputKeysOf({ input, needs }: Field): string[] {

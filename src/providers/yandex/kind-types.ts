@@ -2,7 +2,7 @@
 
 import type { Omission } from '../../core/changes/ignored-by-drift.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
-import type { FieldRule, InputProblem, PresentObservation } from '../../core/steps/action-spec.ts';
+import type { FieldRule, InputProblem, PresentObservation, ResourceTraits } from '../../core/steps/action-spec.ts';
 import type { InputFile } from '../../core/steps/local-files.ts';
 import type { Readiness } from '../../core/steps/readiness.ts';
 import type { Succession } from '../../core/steps/replacement-conflicts.ts';
@@ -24,6 +24,8 @@ export interface CreateExtras {
   /** The IP address of the dependency that `isUsedByIp`. */
   readonly publicAddress: string;
   readonly userDataPath: string | null;
+  /** Left out in a plan, which shows a placeholder. */
+  readonly composePath?: string | null;
 }
 
 /** One field of a kind: its input, its `yc` flag, and how it changes. */
@@ -227,8 +229,12 @@ export interface KindTraits {
   readonly replacesLabels?: true;
   /** Inputs that are given together or not at all. */
   readonly together?: readonly (readonly [string, string])[];
-  /** A step needs one of these inputs, unless `resource_id` says that the resource exists. */
+  /** A step needs one of these inputs, and not as `false`, unless `resource_id` says that the resource exists. */
   readonly neededToCreate?: readonly string[];
+  /** Desired keys that follow from the inputs, and that are not compared. */
+  readonly derivedKeys?: readonly string[];
+  /** See `ResourceTraits.passesDataOn`. */
+  readonly passesDataOn?: ResourceTraits['passesDataOn'];
   /** Names its `create only` fields in messages. */
   readonly hiddenNoun?: string;
   /** Groups of desired keys, of which a step has exactly one. */

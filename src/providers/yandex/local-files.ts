@@ -1,8 +1,9 @@
 // The caller's files that a step sends: user data, a function's archive, a certificate and its key.
 
-import { constants } from 'node:fs';
+import { constants, type Stats } from 'node:fs';
 import { open, realpath } from 'node:fs/promises';
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
+import { quoteArgument } from '../../core/command-hints.ts';
 import { DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
 import type { Declaration, InputProblem } from '../../core/steps/action-spec.ts';
 import { type AllowedFolder, hiddenNamesIn } from '../../core/steps/local-files.ts';
@@ -37,11 +38,15 @@ interface WantedFile extends Omit<LocalFile, 'flag'> {
   /** The path as the step has it. */
   readonly file: string;
   readonly input: string;
+  /** A machine runs it, so it must be the caller's, and only the caller's group may write it too. */
+  readonly isRunAsRoot?: true;
 }
 
 type FileStep = Pick<Declaration, 'action' | 'desired' | 'options'> & { readonly address: string };
 
 const GROUP_AND_OTHERS = 0o077;
+const OTHERS_WRITE = 0o002;
+const OWN_IT = 'Make it yours with chown, or run infra as its owner.';
 const KIB = 1024;
 
 /** Checks a step's files before a run starts. Without a place, as for an untrusted playbook, none is opened. */
@@ -87,13 +92,20 @@ async function checkedPaths(step: FileStep, place: FilePlace): Promise<ReadonlyM
   return paths;
 }
 
-/** Reads at most one byte more than `maxBytes`. Throws FileError. */
+/** Reads at most one byte more than `maxBytes`. Only a file that `isRunAsRoot` has `problems`. Throws FileError. */
 export async function readLocalFile(wanted: WantedFile, address: string | undefined, place: FilePlace) {
   try {
     const path = await confinedPath(wanted, place.folderOf?.(address) ?? place.folder, place.allowed);
-    return { path, content: await readChecked(path, wanted, place.uid) };
+    return { path, ...(await readChecked(path, wanted, place.uid)) };
   } catch (error) {
-    throw error instanceof FileError ? error : flawOf(wanted, "does not exist or can't be read.", 'FILE_UNREADABLE');
+    throw error instanceof FileError
+      ? error
+      : flawOf(
+          wanted,
+          "does not exist or can't be read.",
+          'FILE_UNREADABLE',
+          "Give its path from the playbook's folder, and check that you may read it.",
+        );
   }
 }
 
@@ -120,7 +132,8 @@ async function confinedPath(wanted: WantedFile, folder: string | null, allowed: 
     const realBase = await realpath(base).catch(() => null);
     if (realBase === null) continue;
     const path = join(realBase, below);
-    if ((await realpath(path)) !== path) throw unsafe(wanted, 'is reached through a symlink.');
+    if ((await realpath(path)) !== path)
+      throw unsafe(wanted, 'is reached through a symlink.', 'Name the file itself, or copy it beside the playbook.');
     return path;
   }
   const hint = `If it is yours, pass --allow-path ${JSON.stringify(dirname(written))}.`;
@@ -128,19 +141,28 @@ async function confinedPath(wanted: WantedFile, folder: string | null, allowed: 
 }
 
 /** Checks and reads through one handle, so the file can't be swapped. Follows no symlink and waits for no pipe. */
-async function readChecked(path: string, wanted: WantedFile, uid: number | null): Promise<Buffer> {
+async function readChecked(path: string, wanted: WantedFile, uid: number | null) {
   const handle = await open(path, constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK);
   try {
     const info = await handle.stat();
-    if (!info.isFile()) throw unsafe(wanted, 'is not a regular file.');
+    if (!info.isFile()) throw unsafe(wanted, 'is not a regular file.', 'Name a file, and not a folder or a pipe.');
     if (wanted.isPrivate && uid !== null) {
-      if (info.uid !== uid) throw unsafe(wanted, 'belongs to another user.');
+      if (info.uid !== uid) throw unsafe(wanted, 'belongs to another user.', OWN_IT);
       if ((info.mode & GROUP_AND_OTHERS) !== 0)
         throw unsafe(wanted, 'may be read or written by others.', `chmod go= ${wanted.file}`);
     }
     const { buffer, bytesRead } = await handle.read(Buffer.alloc(wanted.maxBytes + 1), 0, wanted.maxBytes + 1, 0);
-    return buffer.subarray(0, bytesRead);
+    return { content: buffer.subarray(0, bytesRead), problems: otherWriters(wanted, info, uid) };
   } finally {
     await handle.close();
   }
+}
+
+function otherWriters(wanted: WantedFile, info: Stats, uid: number | null): readonly InputProblem[] {
+  if (!wanted.isRunAsRoot || uid === null) return [];
+  const errors: FileError[] = [];
+  if (info.uid !== uid) errors.push(unsafe(wanted, 'belongs to another user.', OWN_IT));
+  if ((info.mode & OTHERS_WRITE) !== 0)
+    errors.push(unsafe(wanted, 'may be written by others.', `chmod o-w ${quoteArgument(wanted.file)}`));
+  return errors.map((error) => error.problem);
 }

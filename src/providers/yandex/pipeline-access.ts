@@ -1,4 +1,5 @@
 // Decides which roles a pipeline is granted on which folders. docs/guides/pipeline-roles.md has the rules.
+
 import {
   type AccessEntry,
   type AccessStep,
@@ -17,6 +18,7 @@ import { textAt } from '../../core/values/value.ts';
 import { ACTIONS } from './actions.ts';
 import { writtenDependencies } from './define-kind.ts';
 import { isId } from './inputs/formats.ts';
+import { declaredItems } from './inputs/machine-settings.ts';
 import { kmsKey } from './kinds/kms-key.ts';
 import { storageBucket } from './kinds/storage-bucket.ts';
 import { folderOfField } from './related-folders.ts';
@@ -34,8 +36,10 @@ const VIEWERS: Readonly<Record<string, readonly string[]>> = {
   'serverless-containers.viewer': ['serverless_container'],
 };
 
+const METADATA_VIEWER = 'compute.viewer';
+
 /** The nightly jobs also read the kinds that no step declares, and the machines' metadata. */
-const WATCHER_ROLES = [AUDITOR, 'compute.viewer', ...Object.keys(VIEWERS)];
+const WATCHER_ROLES = [AUDITOR, METADATA_VIEWER, ...Object.keys(VIEWERS)];
 
 const MARKS: Readonly<Record<string, string>> = {
   [ADMIN]: 'can grant roles',
@@ -117,6 +121,7 @@ function needsOf(step: AccessStep, { steps }: PipelineEnvironment): readonly Nee
   const { declaration, mayWrite } = step;
   const kind = kindOfStep(declaration)?.kind ?? '';
   const reads = [AUDITOR, ...Object.keys(VIEWERS).filter((role) => VIEWERS[role]?.includes(kind))];
+  if (declaredItems(declaration.desired).length > 0) reads.push(METADATA_VIEWER);
   const writes = mayWrite ? [EDITOR, ...adminRoles(declaration)] : [];
   const payloads = mayWrite ? payloadFolders(declaration, steps) : [];
   return [

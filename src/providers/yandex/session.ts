@@ -30,12 +30,14 @@ import { getUsed, isMissing, readsOfStep } from './related-folders.ts';
 import { withStaleVersions } from './secret-versions.ts';
 import { resourceOf } from './step-results.ts';
 import { usageOf } from './use-graph-facts.ts';
-import { listAll, openReads, type Reads, requireVersion, type Yc } from './yc/reads.ts';
+import type { YcWithFiles } from './user-data/file.ts';
+import { fillErrors, withFileVersions } from './user-data/machine-files.ts';
+import { listAll, openReads, type Reads, requireVersion } from './yc/reads.ts';
 
 /** The option of a declaration that comes from a Terraform state. */
 export const IN_STATE = 'in_state';
 
-export function openSession(yc: Yc, reads = openReads(yc)): ReadSession {
+export function openSession(yc: YcWithFiles, reads = openReads(yc)): ReadSession {
   // `assess` goes on from what `observe` has read for the same target.
   const lookups = new WeakMap<Target, Lookup>();
   const lookUp = (target: Target) => {
@@ -44,7 +46,11 @@ export function openSession(yc: Yc, reads = openReads(yc)): ReadSession {
     return known;
   };
   return {
-    resolve: async (target) => ({ kind: 'resolved', desired: withResets(target) }),
+    resolve: (target) =>
+      withFileVersions(target.declaration, withResets(target), yc.userData).then(
+        (desired) => ({ kind: 'resolved', desired }),
+        (error: unknown) => ({ kind: 'failed', why: about(target.declaration, causeOf(error)) }),
+      ),
     observe: (target) =>
       IN_STATE in target.declaration.options
         ? import('./terraform/reads.ts')
@@ -55,7 +61,7 @@ export function openSession(yc: Yc, reads = openReads(yc)): ReadSession {
             (error: unknown) => unreadable(target, error),
           ),
     assess: (write, target) =>
-      assess(write, target, lookUp(target)).catch((error: unknown) => unreadable(target, error)),
+      assess(write, target, lookUp(target), yc).catch((error: unknown) => unreadable(target, error)),
     insteadOfReplacement: async () => undefined,
     // No grant is authoritative, none is judged for a lockout, and no step moves a folder.
     surveyPolicy: async () => ({ kind: 'absent', grantsCreator: false }),
@@ -158,11 +164,19 @@ async function observe(target: Target, lookup: Lookup): Promise<Observation> {
   return withReadiness(await withStaleVersions(seen, live, target, lookup.reads), readiness);
 }
 
-async function assess(write: Write, target: Target, { reads, live: find }: Lookup): Promise<Assessment> {
+async function assess(
+  write: Write,
+  target: Target,
+  { reads, live: find }: Lookup,
+  { userData }: YcWithFiles,
+): Promise<Assessment> {
   const definition = kindOf(target.declaration.action.resourceType);
   // The cloud has accepted this create, and its resource would count as an obstacle to itself.
   if (isBeingCreated(target)) return NO_OBJECTION;
   if (isChild(definition)) return await assessChild(definition, write, target, reads);
+  // A result may spoil a file, and a replacement must learn that before it deletes the machine.
+  const obstacles = write.kind === 'delete' ? [] : await fillErrors(target, userData);
+  if (obstacles.length > 0) return { obstacles, warnings: [] };
   if (write.kind === 'create') return await assessCreate(write.replaces, target, reads);
   const live = await find();
   if (live === null) throw failure('STALE', `The ${definition.noun} ${write.live.id} is gone.`, 'Plan again.');

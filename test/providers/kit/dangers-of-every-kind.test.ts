@@ -116,6 +116,8 @@ const ONLY_DECLARED = [
   /^compute\.instanceGroupManagers targetSize|nodePools initialNodeCount/,
   // The baseline has the same groups under `security_group_id`.
   /^yandex\.\w+ security_group_ids$/,
+  // The baseline has the same switch under `metadata.serial-port-enable`.
+  /^yandex\.instance serial_port$/,
 ];
 
 interface Kind {

@@ -10,6 +10,7 @@ test("the placeholders keep their words, because the releases' digests cover the
     '<cloud of the folder>',
     '<digest of the spec>',
     '<private copy of the user data>',
+    '<private copy of the Compose file>',
     '<private file>',
     '<its key>',
     '<any that a removal has left with this entry>',

@@ -12,7 +12,15 @@ import { flat } from '../../support/cloud/responses.ts';
 import { FOLDER, OTHER_FOLDER } from '../../support/cloud/yandex.ts';
 import { infraInside } from '../../support/program/cli-host.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
-import { declareServices, EVERYTHING, only, openYcWithKnobs, type Steps } from '../../support/yandex-services/steps.ts';
+import {
+  declareServices,
+  EVERYTHING,
+  edited,
+  MACHINE,
+  only,
+  openYcWithKnobs,
+  type Steps,
+} from '../../support/yandex-services/steps.ts';
 
 const HOME = 'b1gpipelinefolder001';
 const PIPELINE = `--ci github --provider yandex --folder-id ${HOME} --repository-id 4711 --source ./../infra.tgz`;
@@ -49,6 +57,16 @@ async function openPipeline(steps: Steps) {
 test('a network takes an editor and an auditor', async () => {
   const { grants } = await openPipeline(NETWORK);
   expect(grants()).toEqual({ [FOLDER]: { apply: ['editor'], plan: ['auditor'], watch: WATCHER } });
+});
+
+test.each([
+  [{}, false],
+  [{ os_login: true }, true],
+  [{ serial_port: false }, true],
+  [{ docker_compose_file: 'compose.yml', docker_compose_sha256: 'a'.repeat(64) }, true],
+])('the planner of a machine with %j reads its metadata: %s', async (machine, reads) => {
+  const { grants } = await openPipeline(edited(MACHINE, { machine }));
+  expect(grants()[FOLDER].plan.includes('compute.viewer')).toBe(reads);
 });
 
 test("with every kind, no reader gets objects or secrets, and the applier's further roles are marked", async () => {

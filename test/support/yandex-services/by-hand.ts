@@ -1,10 +1,13 @@
 // Takes the changes of a plan for somebody else's, and lists those that drift would miss.
+
 import { baselineOf, changesSince, isAtOrBelow, omissionsOf } from '../../../src/core/changes/baseline.ts';
-import type { Json } from '../../../src/core/values/value.ts';
+import { type Json, mapMembers } from '../../../src/core/values/value.ts';
 import { kindOf } from '../../../src/providers/yandex/actions.ts';
 import { yandexCatalogue } from '../../../src/providers/yandex/catalogue.ts';
 import { undeclaredOf } from '../../../src/providers/yandex/compare.ts';
 import { fieldKey } from '../../../src/providers/yandex/define-kind.ts';
+import { METADATA_ITEMS } from '../../../src/providers/yandex/inputs/machine-settings.ts';
+import { outlineOf } from '../../../src/providers/yandex/machine-metadata.ts';
 import type { YcCloud } from '../cloud/yandex.ts';
 
 export const LOG = '.infra/eventlog.jsonl';
@@ -13,6 +16,7 @@ export const LOG = '.infra/eventlog.jsonl';
 const REPORTED_AS: Readonly<Record<string, string>> = {
   permissions: 'undeclared_permissions',
   target_groups: 'health_checks',
+  ...mapMembers(METADATA_ITEMS, (item) => `metadata.${item}`),
 };
 
 type Plan = Awaited<ReturnType<YcCloud['plan']>>['plan'];
@@ -56,7 +60,10 @@ export function unwatchedIfUndeclared(step: PlannedStep): readonly string[] {
     .filter(({ isListOf, change }) => isListOf === undefined && change !== 'labels')
     .map(fieldKey);
   return keys.flatMap((key) => {
-    const seenAs = (value: unknown) => undeclaredOf({ kind, fields: { [key]: value as Json }, labels: {} })({});
+    const item = METADATA_ITEMS[key];
+    const metadataWith = (value: unknown) => (item === undefined ? undefined : outlineOf({ [item]: String(value) }));
+    const seenAs = (value: unknown) =>
+      undeclaredOf({ kind, fields: { [key]: value as Json }, labels: {}, metadata: metadataWith(value) })({});
     const [baseline, now] = [baselineOf(seenAs(step.diff[key]?.actual)), seenAs(step.diff[key]?.desired)];
     const changes = changesSince(baseline, now, { catalogue: yandexCatalogue, resourceType: kind });
     return changes.length + omissionsOf(baseline, now).length > 0 ? [] : `${kind}.${key}`;

@@ -39,7 +39,7 @@ const SAMPLE_TEXTS: readonly (readonly [names: RegExp, text: string])[] = [
 const UNREAD: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = {
   instance: {
     allow_stopping_for_update: ['allow_restart'],
-    metadata: ['ssh_public_keys', 'user_data_file'],
+    metadata: ['ssh_public_keys', 'user_data_file', 'os_login', 'serial_port', 'docker_compose_file'],
     'network_interface.ip_address': ['ipv4_address'],
     'network_interface.nat_ip_address': ['address_dependency'],
   },

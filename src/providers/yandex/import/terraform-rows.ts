@@ -70,7 +70,6 @@ export const BASIC_TYPES: Readonly<Record<string, TerraformType>> = {
       'network_acceleration_type',
       'gpu_cluster_id',
       'placement_policy.0.host_affinity_rules',
-      'resources.0.gpus',
       'placement_policy.0.placement_group_id',
     ],
   },

@@ -36,6 +36,7 @@ export const CHANGES = {
     refusal:
       "is a change of the machine's network interface, which infra does not make: change it by hand (yc compute instance add-one-to-one-nat, or remove-one-to-one-nat), or keep the live value",
   },
+  'in files': { rule: 'identity', text: 'a changed variable is a change of each file that uses it' },
   // `yc` never shows the value, so only the label infra-spec can tell that it changed.
   'create only': { rule: 'identity', text: 'used only at creation; yc never returns it' },
 } as const;

@@ -1,5 +1,5 @@
 import type { InputProblem } from '../../../core/steps/action-spec.ts';
-import { listAt, textAt, type ValueObject } from '../../../core/values/value.ts';
+import { isKnown, jsonEquals, listAt, textAt, type ValueObject } from '../../../core/values/value.ts';
 import { problem } from '../../kit/inputs.ts';
 
 /** One line of the platform table. Memory is in GiB. */
@@ -62,6 +62,24 @@ const PLATFORMS: Readonly<Record<string, readonly Offer[]>> = {
   ],
 };
 
+type GpuSize = readonly [gpus: number, cores: number, memory: number];
+
+const perGpu = (counts: readonly number[], cores: number, memory: number) =>
+  counts.map((gpus): GpuSize => [gpus, gpus * cores, gpus * memory]);
+const T4_SIZES = [4, 8, 16, 32].map((cores): GpuSize => [1, cores, cores * 4]);
+
+/** A machine with GPUs has one of a few fixed sizes. */
+const GPU_PLATFORMS: Readonly<Record<string, readonly GpuSize[]>> = {
+  'gpu-standard-v1': perGpu([1, 2, 4], 8, 96),
+  'gpu-standard-v2': perGpu([1, 2, 4, 8], 8, 48),
+  'gpu-standard-v3': perGpu([1, 2, 4, 8], 28, 119),
+  'gpu-standard-v3i': [...perGpu([1, 2, 4], 18, 144), [8, 180, 1440]],
+  'gpu-standard-v4': [...perGpu([1, 2, 4], 22, 220), [8, 180, 1800]],
+  'standard-v3-t4': T4_SIZES,
+  'standard-v3-t4i': T4_SIZES,
+};
+
+export const GPU_PLATFORM_IDS = Object.keys(GPU_PLATFORMS);
 export const PLATFORM_IDS = Object.keys(PLATFORMS);
 /** The only platform in Kazakhstan. */
 const ONLY_IN_KZ = 'standard-v3';
@@ -118,6 +136,33 @@ export function checkSize(values: ValueObject): readonly InputProblem[] {
   if (typeof platform === 'string' && typeof fraction === 'number')
     found = platformProblem({ platform, fraction, cores, memory, zone: textAt(values, 'zone_id') || null });
   return found === null ? [] : [problem([found.key], found.detail)];
+}
+
+/** Checks the size of a machine, which may have GPUs. */
+export function checkMachineSize(values: ValueObject): readonly InputProblem[] {
+  const {
+    gpus = 0,
+    cores = 0,
+    memory_gib: memory = 0,
+    core_fraction: fraction = 100,
+    platform_id: platform = '',
+  } = values;
+  if (!isKnown([gpus, platform])) return [];
+  const sizes = GPU_PLATFORMS[String(platform)];
+  const invalid = (key: string, detail: string, hint: string) => [problem([key], detail, 'INVALID_VALUE', hint)];
+  if (sizes === undefined && gpus === 0) return checkSize(values);
+  if (sizes === undefined)
+    return invalid(
+      'gpus',
+      '"gpus" needs a platform that has GPUs.',
+      `Set platform_id to one of ${GPU_PLATFORM_IDS.join(', ')}.`,
+    );
+  if (!isKnown([cores, memory, fraction])) return [];
+  if (fraction !== 100) return invalid('core_fraction', `${platform} has only whole cores.`, 'core_fraction: 100');
+  if (sizes.some((size) => jsonEquals(size, [gpus, cores, memory]))) return [];
+  const detail = `${platform} has no machine with gpus: ${gpus}, cores: ${cores} and memory_gib: ${memory}.`;
+  const hint = `Set gpus/cores/memory_gib to one of ${sizes.map((size) => size.join('/')).join(', ')}.`;
+  return invalid('gpus' in values ? 'gpus' : 'platform_id', detail, hint);
 }
 
 /** From this many cores on, a machine takes 15 further disks instead of 7. Other platforms get the lowest bound. */

@@ -6,6 +6,7 @@ import { type Json, type JsonObject, mapMembers, objectOf } from '../../../core/
 import { sshKeyMarks } from '../../kit/ssh-keys.ts';
 import { objectsAt } from './fields.ts';
 import { sshLoginOf } from './formats.ts';
+import { USUAL_METADATA_OPTIONS } from './machine-settings.ts';
 import { chosenPart } from './undeclared-deploy-settings.ts';
 
 type Read = (row: JsonObject) => unknown;
@@ -16,13 +17,6 @@ const valueAt = (row: JsonObject, path: string) => memberAt(row, path.split('.')
 function at(path: string, usual?: Json): Read {
   return (row) => (valueAt(row, path) === usual ? null : valueAt(row, path));
 }
-
-const USUAL_METADATA_OPTIONS: JsonObject = {
-  gce_http_endpoint: 'ENABLED',
-  gce_http_token: 'ENABLED',
-  aws_v1_http_endpoint: 'ENABLED',
-  aws_v1_http_token: 'DISABLED',
-};
 
 const WATCHED: Readonly<Record<string, Readonly<Record<string, Read>>>> = {
   instance: {

@@ -1,18 +1,39 @@
 import * as z from 'zod/mini';
 import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
 import type { InputProblem } from '../../../core/steps/action-spec.ts';
-import { displayObject, type JsonObject, listAt, omit, textAt, type ValueObject } from '../../../core/values/value.ts';
+import {
+  displayObject,
+  type JsonObject,
+  listAt,
+  objectOf,
+  omit,
+  textAt,
+  type ValueObject,
+} from '../../../core/values/value.ts';
 import { runsAs } from '../../kit/access-widening.ts';
 import { type DangerRule, externalAddress, opensWith, restricts } from '../../kit/dangers.ts';
 import { asStatic, booleanField, choiceField, listField, numberField, problem, textField } from '../../kit/inputs.ts';
+import { PLACEHOLDERS } from '../../kit/placeholders.ts';
 import { added, DESCRIPTION, defineKind, dependency, idList, liveReferences, reference, ZONE } from '../define-kind.ts';
 import type { PlannedUpdate, Update } from '../inputs/change-modes.ts';
 import { itemNaming, objectsAt, setField, sorted, switchField, without } from '../inputs/fields.ts';
 import { bareSshKey, digestRule, ipv4Rule, matches, pathRule, sshKeyRule, usernameRule } from '../inputs/formats.ts';
+import {
+  COMPOSE_FLAG,
+  COMPOSE_ITEM,
+  liveOptions,
+  metadataOptionsField,
+  optionFlags,
+  optionUpdateFlags,
+  switchItems,
+  withoutUsualOptions,
+} from '../inputs/machine-settings.ts';
 import { computeName } from '../inputs/names.ts';
-import { checkDiskCount, checkSize, PLATFORM_IDS } from '../inputs/platforms.ts';
+import { checkDiskCount, checkMachineSize, GPU_PLATFORM_IDS, PLATFORM_IDS } from '../inputs/platforms.ts';
 import type { CreateExtras, Words } from '../kind-types.ts';
 import { AUTO_DELETED } from '../live-resource.ts';
+import { keptLogins, lastLoginLost } from '../machine-logins.ts';
+import { COMPOSE_OFFSETS, VARIABLES, variablesField } from '../user-data/variables.ts';
 import { pairsArgument, properties, repeated } from '../yc/flag-values.ts';
 import { base, bool, GIB, id, int, ipv4, listOf, statusOf, word } from '../yc/response-schemas.ts';
 import { address } from './address.ts';
@@ -84,7 +105,9 @@ const row = z.object({
   platform_id: z._default(word, ''),
   status: z.optional(word),
   fqdn: z._default(z.string().check(z.regex(/^[\w.-]{0,255}$/)), ''),
-  resources: z.object({ memory: int, cores: int, core_fraction: z._default(int, 0) }),
+  resources: z.object({ memory: int, cores: int, core_fraction: z._default(int, 0), gpus: z._default(int, 0) }),
+  metadata_options: z._default(z.record(z.string(), z.unknown()), {}),
+  local_disks: listOf(z.unknown()),
   boot_disk: z.optional(attached),
   secondary_disks: listOf(attached),
   network_interfaces: listOf(nic),
@@ -102,6 +125,7 @@ export const instance = defineKind({
     security_group_id: restricts(),
     security_group_ids: restricts(),
     service_account_id: runsAs,
+    serial_port: opensWith(true),
     'metadata.ssh-keys': gainsSshKey,
     'metadata.serial-port-enable': opensWith(true),
   },
@@ -123,7 +147,11 @@ export const instance = defineKind({
       flag: '--hostname',
       onlyIfSet: true,
     },
-    { input: choiceField('platform_id', PLATFORM_IDS), change: 'restart', flag: '--platform' },
+    {
+      input: choiceField('platform_id', [...PLATFORM_IDS, ...GPU_PLATFORM_IDS]),
+      change: 'restart',
+      flag: '--platform',
+    },
     { input: numberField('core_fraction', { min: 5, max: 100 }), change: 'restart', flag: '--core-fraction' },
     { input: numberField('cores', { required: true, min: 2, max: 288 }), change: 'restart', flag: '--cores' },
     {
@@ -136,8 +164,8 @@ export const instance = defineKind({
       flag: (diskId) => ['--use-boot-disk', properties({ 'disk-id': diskId, 'auto-delete': false })],
     },
     reference('subnet', subnet, 'stop', { required: true }),
-    reference('security_group', securityGroup, 'interface'),
-    added(idList('security_group', 'interface')),
+    reference('security_group', securityGroup, 'in place'),
+    added(idList('security_group', 'in place', 0)),
     dependency('address', address, 'public address', { required: false }),
     { input: booleanField('nat'), change: 'public address', onlyIfSet: true },
     { input: textField('ssh_username', { rule: usernameRule }), change: 'create only' },
@@ -159,26 +187,55 @@ export const instance = defineKind({
         ),
       updateFlag: () => [],
     }),
+    added({ input: numberField('gpus', { min: 0, max: 8 }), change: 'restart', flag: '--gpus', usual: 0 }),
+    added({ input: booleanField('os_login'), change: 'in place' }),
+    added({ input: booleanField('serial_port'), change: 'in place' }),
+    added({
+      input: metadataOptionsField,
+      change: 'in place',
+      comparesDeclaredKeys: true,
+      flag: (_, desired) => optionFlags(objectOf(desired['metadata_options'])),
+      updateFlag: (_, _changed, { desired, otherSettings }) => optionUpdateFlags(desired, otherSettings),
+    }),
+    { input: textField('docker_compose_file', { isStatic: true, rule: pathRule }), change: null },
+    added({ input: textField('docker_compose_sha256', { isStatic: true, rule: digestRule }), change: 'in place' }),
+    added({ input: asStatic(variablesField), change: 'in files' }),
     { input: asStatic(booleanField('allow_restart')), change: null },
   ],
   peers: { list: 'secondary_disks', input: 'disk_dependency', field: 'disk_id', kind: disk },
   updateCommands,
-  updateNotes: detachedWhileRunning,
+  updateNotes: (update) => [...detachedWhileRunning(update), ...strandedGpus(update), ...lastLoginLost(update)],
+  effects: [
+    {
+      sort: 'restart',
+      fields: ['docker_compose_sha256'],
+      consequence: 'recreates the changed containers, and deletes those that the file no longer has',
+    },
+  ],
+  deleteNotes: keptLogins,
+  passesDataOn: ({ actual, resource }, desired) =>
+    actual['boot_disk_id'] === desired['boot_disk_id'] &&
+    ![AUTO_DELETED, 'local_disks'].some((key) => key in objectOf(resource)),
+  derivedKeys: [COMPOSE_OFFSETS],
+  outputs: ['ipv4_address'],
+  stableResults: { ipv4_address: [] },
   together: [
     ['platform_id', 'core_fraction'],
     ['user_data_file', 'user_data_sha256'],
+    ['docker_compose_file', 'docker_compose_sha256'],
   ],
-  neededToCreate: ['ssh_public_key', 'ssh_public_keys', 'user_data_file'],
+  neededToCreate: ['ssh_public_key', 'ssh_public_keys', 'user_data_file', 'os_login'],
   // Recorded, so that a public address that somebody adds later shows as drift.
   defaults: (values) => ('address_dependency' in values || 'nat' in values ? {} : { nat: false }),
   assignedInputs: (desired) => (desired['nat'] === true && !('address_id' in desired) ? ['address_id'] : []),
-  check: (values) => [...contradictions(values), ...checkSize(values), ...checkDiskCount(values)],
+  check: (values) => [...contradictions(values), ...checkMachineSize(values), ...checkDiskCount(values)],
   isInOneNetwork: true,
   claims: (desired) => diskIdsOf(desired).map((diskId) => `the disk ${diskId}`),
   exampleResults: ({ ip, values }) => ({ public_addresses: values['nat'] === false ? [] : [ip] }),
   createFlags: (desired, extras) => [...interfaceFlags(desired, extras), ...metadataFlags(desired, extras)],
   createNotes: unusedUsername,
-  forImport: (input, linked) => omit(input, ['ipv4_address', ...(linked.includes('address_id') ? ['nat'] : [])]),
+  forImport: (input, linked) =>
+    omit(withoutUsualOptions(input), ['ipv4_address', ...(linked.includes('address_id') ? ['nat'] : [])]),
   // A node's account is a setting of its cluster.
   blockingUses: ({ uses, madeFor, fields }) =>
     madeFor?.kind === 'kubernetes_node_group' ? uses.filter((one) => one !== fields['service_account_id']) : uses,
@@ -199,7 +256,11 @@ export const instance = defineKind({
       madeFor: groupId ? { kind: 'kubernetes_node_group', id: groupId } : undefined,
       partIds: found.boot_disk === undefined ? takenAlong : [found.boot_disk.disk_id, ...takenAlong],
       importNotes: importNotes(found),
-      outputs: takenAlong.length === 0 ? {} : { [AUTO_DELETED]: takenAlong },
+      outputs: {
+        ipv4_address: first?.primary_v4_address?.address ?? '',
+        ...(takenAlong.length > 0 && { [AUTO_DELETED]: takenAlong }),
+        ...(found.local_disks.length > 0 && { local_disks: found.local_disks.length }),
+      },
       fields: {
         zone_id: found.zone_id,
         hostname: found.fqdn.endsWith('.auto.internal') ? '' : withoutDomain(found.fqdn),
@@ -207,6 +268,8 @@ export const instance = defineKind({
         core_fraction: found.resources.core_fraction,
         cores: found.resources.cores,
         memory_gib: found.resources.memory / GIB,
+        gpus: found.resources.gpus,
+        metadata_options: liveOptions(found.metadata_options),
         boot_disk_id: found.boot_disk?.disk_id ?? '',
         subnet_id: first?.subnet_id ?? '',
         ...liveReferences('security_group', first?.security_group_ids ?? []),
@@ -247,6 +310,7 @@ function updateCommands({
   const command = (verb: string, ...flags: Words) => ['compute', 'instance', verb, '--id', machineId, ...flags];
   const live = objectsAt(actual, 'secondary_disks');
   const wanted = 'secondary_disks' in changed ? objectsAt(changed, 'secondary_disks') : live;
+  const [items, groups] = [switchItems(changed), groupsIn(changed)];
   const stops = restarts && changes('restart') && status === 'RUNNING';
   return [
     ...(stops ? [command('stop')] : []),
@@ -255,8 +319,28 @@ function updateCommands({
     ...without(wanted, live).map((one) =>
       command('attach-disk', '--disk-id', String(one['disk_id']), '--device-name', String(one['device_name'])),
     ),
+    ...(groups === undefined ? [] : [command('update-network-interface', ...groupFlags(groups))]),
+    ...(items.length === 0 ? [] : [command('add-metadata', '--metadata', pairsArgument(items))]),
+    ...('docker_compose_sha256' in changed ? [command('update-container', ...COMPOSE_FLAG)] : []),
     ...(stops || (restarts && status !== 'RUNNING') ? [command('start')] : []),
   ];
+}
+
+function groupsIn(values: JsonObject): readonly string[] | undefined {
+  const groups = values['security_group_ids'] ?? values['security_group_id'];
+  return groups === undefined ? undefined : [groups].flat().map(String);
+}
+
+function groupFlags(groups: readonly string[]): Words {
+  const flags = groups.length === 0 ? ['--clear-security-groups'] : repeated('--security-group-id', groups, String);
+  return ['--network-interface-index', '0', ...flags];
+}
+
+/** The cloud would refuse this update only after the machine has been stopped. */
+function strandedGpus({ live, desired, changed }: PlannedUpdate): readonly Diagnostic[] {
+  if (!changed.includes('platform_id') || 'gpus' in desired || !live.fields['gpus']) return [];
+  const detail = 'The machine has GPUs, which stay unless the step declares gpus, and the new platform has none.';
+  return [diagnostic('UNSUPPORTED', detail, { hint: 'Add gpus: 0.' })];
 }
 
 function detachedWhileRunning({ live, desired, changed, changes }: PlannedUpdate): readonly Diagnostic[] {
@@ -271,24 +355,32 @@ function detachedWhileRunning({ live, desired, changed, changes }: PlannedUpdate
 
 function interfaceFlags(desired: JsonObject, { publicAddress }: CreateExtras): Words {
   const isReserved = 'address_id' in desired;
-  const groups = desired['security_group_ids'] ?? desired['security_group_id'];
+  const groups = groupsIn(desired) ?? [];
   const settings = properties({
     'subnet-id': desired['subnet_id'],
     'ipv4-address': desired['ipv4_address'],
     'nat-ip-version': isReserved || desired['nat'] === true ? 'ipv4' : undefined,
     'nat-address': isReserved ? publicAddress : undefined,
-    'security-group-ids': groups === undefined ? undefined : [groups].flat(),
+    'security-group-ids': groups.length === 0 ? undefined : groups,
   });
   return ['--network-interface', settings];
 }
 
 /** Public images read only the first key of `ssh-keys`, so `ssh_public_keys` go into the user data as well. */
-function metadataFlags(desired: JsonObject, { userDataPath }: CreateExtras): Words {
+function metadataFlags(
+  desired: JsonObject,
+  { userDataPath, composePath = PLACEHOLDERS.composeFile }: CreateExtras,
+): Words {
   const key = desired['ssh_public_key'] ?? listAt(desired, 'ssh_public_keys')[0];
   const user = desired['ssh_username'] ?? DEFAULT_USER;
+  const items = [...(key === undefined ? [] : [['ssh-keys', `${user}:${key}`] as const]), ...switchItems(desired)];
+  const files = [
+    ...(userDataPath === null ? [] : [['user-data', userDataPath] as const]),
+    ...('docker_compose_sha256' in desired ? [[COMPOSE_ITEM, composePath] as const] : []),
+  ];
   return [
-    ...(key === undefined ? [] : ['--metadata', pairsArgument([['ssh-keys', `${user}:${key}`]])]),
-    ...(userDataPath === null ? [] : ['--metadata-from-file', pairsArgument([['user-data', userDataPath]])]),
+    ...(items.length === 0 ? [] : ['--metadata', pairsArgument(items)]),
+    ...(files.length === 0 ? [] : ['--metadata-from-file', pairsArgument(files)]),
   ];
 }
 
@@ -306,6 +398,18 @@ function contradictions(values: ValueObject): readonly InputProblem[] {
     return conflict('nat', '"nat: false" means no public address, but "address_dependency" names one.');
   if ('ssh_public_key' in values && 'ssh_public_keys' in values)
     return conflict('ssh_public_key', '"ssh_public_key" and "ssh_public_keys" are both given.');
+  if (
+    Object.keys(values[VARIABLES] ?? {}).length > 0 &&
+    !('user_data_file' in values || 'docker_compose_file' in values)
+  )
+    return [
+      problem(
+        [VARIABLES],
+        `"${VARIABLES}" has no file to fill.`,
+        'MISSING_KEY',
+        'Add user_data_file or docker_compose_file.',
+      ),
+    ];
   return [];
 }
 

@@ -99,7 +99,7 @@ function readValues(step: Step, { spec, verb, input, definition }: YandexAction,
   if (problems.length === 0) report('input', ...checkChoices(definition, values));
   if (problems.length === 0) report('input', ...checkValues(definition, values));
   const needed = definition.neededToCreate;
-  if (step.resourceId === null && needed?.every((key) => (step.input[key] ?? '') === '')) {
+  if (step.resourceId === null && needed?.every((key) => (step.input[key] ?? '') === '' || values[key] === false)) {
     const hint = `A new ${definition.noun} needs one of ${needed.join(', ')}.`;
     report('input', problem([], `The input "${needed[0]}" is missing.`, 'MISSING_KEY', hint));
   }

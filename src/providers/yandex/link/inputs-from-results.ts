@@ -1,7 +1,16 @@
 // An input that holds another step's result is read again, by the same field, once that result is known.
 
 import type { Declaration, InputProblem } from '../../../core/steps/action-spec.ts';
-import { isKnown, isMap, isUnknown, listAt, mapAt, omit, type ValueObject } from '../../../core/values/value.ts';
+import {
+  isKnown,
+  isMap,
+  isUnknown,
+  listAt,
+  mapAt,
+  omit,
+  textAt,
+  type ValueObject,
+} from '../../../core/values/value.ts';
 import { type InputField, type InputReading, problem, readInput } from '../../kit/inputs.ts';
 import { actionNamed } from '../actions.ts';
 import { checkValues } from '../define-kind.ts';
@@ -10,6 +19,7 @@ import type { KindDefinition } from '../kind-types.ts';
 import { SPEC_LABEL } from '../live-resource.ts';
 import { ownerOf, ownershipLabels } from '../ownership-labels.ts';
 import { withSpec } from '../spec.ts';
+import { awaitsVariable, VARIABLES } from '../user-data/variables.ts';
 
 function lateFields({ action, desired }: Declaration): readonly InputField[] {
   return actionNamed(action.name).input.filter(({ key }) => !isKnown(desired[key] ?? null));
@@ -67,7 +77,9 @@ export function defer({ action }: Declaration, desired: ValueObject, input: Valu
   const deferred = { ...desired, ...Object.fromEntries(late) };
   // No other field is derived from a single label.
   if (isUnknown(labels)) return { ...deferred, labels };
-  const isSpecKnown = late.every(([key]) => definition?.unspecified.includes(key));
+  const isSpecKnown =
+    late.every(([key]) => definition?.unspecified.includes(key)) &&
+    !awaitsVariable(textAt(desired, 'user_data_sha256'), mapAt(values, VARIABLES));
   return isSpecKnown ? deferred : { ...deferred, labels: omit(mapAt(desired, 'labels'), [SPEC_LABEL]) };
 }
 

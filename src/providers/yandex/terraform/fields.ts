@@ -132,12 +132,14 @@ function hasAttributeFor(field: string, member: string, { resource, fields }: Kn
 }
 
 /** As an import declares them, but without its checks: the cloud has accepted these values. */
-function declaredAmong({ kind, fields, labels }: Live): JsonObject {
+function declaredAmong({ kind, fields, labels, watchedSettings = {} }: Live): JsonObject {
   const definition = kindOf(kind);
   const defaulted = Object.keys(definition.defaults?.({}) ?? {});
   const lists = definition.fields.filter(({ isListOf, input }) => isListOf && listOf(fields[input.key]).length > 1);
   const isDeclared = (field: Field) => {
     const [key, value] = [fieldKey(field), fields[fieldKey(field)]];
+    // Known findings have these in the form of watched settings.
+    if (key in watchedSettings) return false;
     if (field.isListOf !== undefined) return lists.includes(field);
     if (value === undefined || isUsual(field, fields) || lists.some(({ isListOf }) => isListOf === key)) return false;
     // `blank` only says that a disk has neither an image nor a snapshot.

@@ -3,9 +3,9 @@ import { displayObject, mapAt, textAt } from '../../../core/values/value.ts';
 import { together } from '../../kit/reader-support.ts';
 import type { WriteResult } from '../../write-records.ts';
 import { compare, undeclaredOf } from '../compare.ts';
-import { livesThrough, sendsUserData } from '../define-kind.ts';
+import { livesThrough } from '../define-kind.ts';
 import { isInOtherZone, Search } from '../find-resource.ts';
-import type { KindDefinition, Words } from '../kind-types.ts';
+import type { CreateExtras, KindDefinition, Words } from '../kind-types.ts';
 import { type Live, SPEC_LABEL } from '../live-resource.ts';
 import { sentMetadata } from '../machine-metadata.ts';
 import { hasLabels, NONCE_LABEL, ownershipLabels, standingOf } from '../ownership-labels.ts';
@@ -13,34 +13,35 @@ import { readinessOf } from '../readiness.ts';
 import { folderOfField } from '../related-folders.ts';
 import { specOf } from '../spec.ts';
 import { resourceOf } from '../step-results.ts';
-import { privateCopy, type UserDataPlace, userDataOf } from '../user-data/file.ts';
+import { type PrivateCopy, privateCopy, type UserDataPlace } from '../user-data/file.ts';
+import { COMPOSE, contentToSend, type MachineFile, USER_DATA } from '../user-data/machine-files.ts';
 import { createWords } from '../yc/commands.ts';
 import { inFolder, openReads, readOne } from '../yc/reads.ts';
 import { complete, notKept } from './update.ts';
 import type { Write } from './write.ts';
 
-const COPY_REMAINS = 'The private copy of the user data could not be removed.';
-
 /** Re-reads the dependencies and the name, then sends at most one create command. */
 export async function create(write: Write, place: UserDataPlace): Promise<WriteResult> {
-  const { declaration, desired } = write.operation;
-  if (!sendsUserData(desired)) return done(write, await complete(write, await createOnce(write, null)), []);
-
-  const { content } = await userDataOf({ ...declaration, desired }, place);
-  const copy = await privateCopy(content, place);
+  const copies = new Map<MachineFile, PrivateCopy>();
+  const copyOf = async (file: MachineFile) => {
+    if (!file.isSent(write.operation.desired)) return null;
+    const copy = await privateCopy(await contentToSend(file, write.operation, place), place, file.noun);
+    copies.set(file, copy);
+    return copy.path;
+  };
+  const warnings: Diagnostic[] = [];
   let live: Live;
-  let isRemoved: boolean;
   try {
-    live = await createOnce(write, copy.path);
+    live = await createOnce(write, { userDataPath: await copyOf(USER_DATA), composePath: await copyOf(COMPOSE) });
   } finally {
-    // The copy may hold secrets, so a removal that fails is tried once more.
-    isRemoved = (await copy.remove()) || (await copy.remove());
+    // A copy may hold secrets, so a removal that fails is tried once more.
+    for (const [{ noun }, copy] of copies)
+      if (!((await copy.remove()) || (await copy.remove())))
+        warnings.push(
+          diagnostic('UNSAFE_PATH', `The private copy of the ${noun} could not be removed.`, { severity: 'warning' }),
+        );
   }
-  return done(
-    write,
-    await complete(write, live),
-    isRemoved ? [] : [diagnostic('UNSAFE_PATH', COPY_REMAINS, { severity: 'warning' })],
-  );
+  return done(write, await complete(write, live), warnings);
 }
 
 function done({ definition, operation }: Write, live: Live, warnings: readonly Diagnostic[]): WriteResult {
@@ -60,7 +61,7 @@ function done({ definition, operation }: Write, live: Live, warnings: readonly D
   };
 }
 
-async function createOnce(write: Write, userDataPath: string | null): Promise<Live> {
+async function createOnce(write: Write, paths: Pick<CreateExtras, 'userDataPath' | 'composePath'>): Promise<Live> {
   const { definition, owner } = write;
   const { declaration, desired, nonce } = write.operation;
   const publicAddress = await checkDependencies(write);
@@ -75,7 +76,7 @@ async function createOnce(write: Write, userDataPath: string | null): Promise<Li
   if (write.isResumed) throw write.uncertain('its operation has ended, but a read does not show the resource.');
   const labels = { ...ownershipLabels(owner), [SPEC_LABEL]: specOf(desired), [NONCE_LABEL]: nonce };
   const words = [
-    ...createWords(definition, displayObject(desired), { labels, publicAddress, userDataPath }),
+    ...createWords(definition, displayObject(desired), { labels, publicAddress, ...paths }),
     ...(definition.builtInFlags ?? []),
   ];
   const live = definition.answersWithResource

@@ -8,6 +8,7 @@ import { PLACEHOLDERS } from '../../kit/placeholders.ts';
 import { ARCHIVE_FILE } from '../../user-data-copy.ts';
 import { fieldKey } from '../define-kind.ts';
 import { ANSWER_FILE, fileFlag } from '../inputs/fields.ts';
+import { COMPOSE_FLAG } from '../inputs/machine-settings.ts';
 import type { KindDefinition, Words } from '../kind-types.ts';
 import { privateCopy, type UserDataPlace } from '../user-data/file.ts';
 
@@ -15,6 +16,8 @@ interface Sending {
   readonly definition: KindDefinition;
   readonly desired: ValueObject;
   readonly archive: InputFile | undefined;
+  /** Gives a machine's filled Compose file. */
+  readonly compose?: () => Promise<string>;
   readonly place: UserDataPlace;
   /** Runs the command, and gives its stdout. */
   readonly run: (words: Words) => Promise<string>;
@@ -31,7 +34,11 @@ interface PrivateFile {
   readonly content: () => Promise<string | Buffer | null>;
 }
 
-function privateFileOf({ definition, desired, archive }: Sending): PrivateFile {
+function privateFileOf({ definition, desired, archive, compose }: Sending): PrivateFile {
+  if (definition.isMachine && compose !== undefined) {
+    const [flag, placeholder] = COMPOSE_FLAG;
+    return { flag, placeholder, noun: 'Compose file', content: compose };
+  }
   if (definition.archive !== undefined && archive !== undefined) {
     const [flag = '', placeholder = ''] = fileFlag(definition.archive.sentAs);
     const content = () => archive.read().then((parts) => parts && Buffer.concat(parts));

@@ -9,11 +9,12 @@ import { fieldKey } from '../define-kind.ts';
 import { unsendableLabels } from '../inputs/labels.ts';
 import type { KindDefinition, Words } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
-import { rememberedMetadata } from '../machine-metadata.ts';
+import { rememberedMetadata, withDeclaredItems } from '../machine-metadata.ts';
 import { mayManage } from '../ownership-labels.ts';
 import { readinessOf } from '../readiness.ts';
 import { specOf } from '../spec.ts';
 import { resourceOf } from '../step-results.ts';
+import { COMPOSE, contentToSend } from '../user-data/machine-files.ts';
 import { completionWords, setAfterCreate, updateWords } from '../yc/commands.ts';
 import { readWhole, readWritten } from '../yc/reads.ts';
 import { isAboutRule, isSameCommand } from '../yc/rule-commands.ts';
@@ -26,7 +27,9 @@ export async function update(write: Write): Promise<WriteResult> {
   const { yc, definition } = write;
   const { id, declaration, desired, observation: planned } = write.operation;
   if (id === null || planned == null) throw blockedFailure('unknown_value', 'The id of the resource is not known.');
-  const read = () => readWhole(yc, definition, id);
+  // A late variable may spoil the file, and that must show before the first command.
+  if (COMPOSE.digest in planned.change.diff) await contentToSend(COMPOSE, write.operation, yc.userData);
+  const read = async () => withItems(write, await readWhole(yc, definition, id));
   const before = await (definition.isSlow ? write.whenIdle(read) : read());
   if (!mayManage(before, declaration))
     throw failure('NOT_OURS', `The ${definition.kind} ${id} has labels of another owner by now; nothing was changed.`);
@@ -59,12 +62,15 @@ export async function update(write: Write): Promise<WriteResult> {
     }
   });
   const after = definition.answersWithResource
-    ? await write.confirm(readWritten(yc, definition, id), UNREADABLE)
+    ? await write.confirm(
+        readWritten(yc, definition, id).then((live) => withItems(write, live)),
+        UNREADABLE,
+      )
     : answered;
   const differing = Object.keys(seen(after).change.diff);
   const unchanged = differing.filter((field) => isPlanned(planned.change, field));
   if (unchanged.length > 0) throw write.uncertain(`a read does not show the change of ${unchanged.join(', ')} yet.`);
-  // No update changes the metadata.
+  // An update changes only declared items, which no baseline has.
   const metadata =
     definition.hasMetadata && rememberedMetadata(planned.undeclared ? baselineOf(planned.undeclared({})) : {});
   return {
@@ -144,7 +150,7 @@ async function sendAll(
     const sent = refreshed(planned, index === commands.length - 1, commandsFrom(live)) ?? planned;
     const unsendable = setsLabels(sent) ? unsendableLabels(live.labels, write.operation.desired) : [];
     if (unsendable.length > 0) throw new DiagnosticError(unsendable);
-    live = await sendOne(write, sent, before.id);
+    live = await write.confirm(withItems(write, await sendOne(write, sent, before.id)), UNREADABLE);
     const [remaining, later] = [commandsFrom(live), commands.slice(index + 1)];
     const isExpected = (words: Words) => later.some((one) => isSameCommand(one, words));
     if (remaining.length > later.length || remaining.some((words) => repeats(words, sent) && !isExpected(words)))
@@ -160,8 +166,17 @@ function refreshed(planned: Words, isLast: boolean, now: readonly Words[]): Word
   return isLast && setsLabels(planned) ? now.findLast(setsLabels) : undefined;
 }
 
+/** No response to a write has a machine's metadata. A create has sent all of it. */
+async function withItems({ yc, operation: { change, desired, observation } }: Write, live: Live): Promise<Live> {
+  return change === 'create' ? live : await withDeclaredItems(live, desired, observation?.actual ?? {}, yc);
+}
+
+/** The output of these verbs is undocumented, so a read confirms them. */
+const READ_BACK = ['add-metadata', 'update-container', 'update-network-interface'];
+
 async function sendOne(write: Write, words: Words, id: string): Promise<Live> {
-  if (write.definition.answersWithResource && !isAboutRule(words)) {
+  const { answersWithResource, command } = write.definition;
+  if (answersWithResource && !isAboutRule(words) && !READ_BACK.includes(words[command.length] ?? '')) {
     const answer = await write.sendForResource(words, 'an update');
     if (answer.id !== id) throw write.uncertain('the response is about another resource (SCOPE_MISMATCH).');
     return answer;

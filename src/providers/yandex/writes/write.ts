@@ -23,7 +23,8 @@ import { withFiles } from '../local-files.ts';
 import { mayBlock } from '../lost-writes.ts';
 import { type Owner, ownerOf } from '../ownership-labels.ts';
 import { readsOfStep } from '../related-folders.ts';
-import type { UserDataPlace } from '../user-data/file.ts';
+import type { YcWithFiles } from '../user-data/file.ts';
+import { COMPOSE, contentToSend } from '../user-data/machine-files.ts';
 import { asSent, lookupCommands } from '../yc/commands.ts';
 import {
   answerOf,
@@ -35,7 +36,7 @@ import {
   type YcFailure,
 } from '../yc/errors.ts';
 import { operationOf, readOperation } from '../yc/operations.ts';
-import { openReads, type Reads, runYc, withCloud, type Yc } from '../yc/reads.ts';
+import { openReads, type Reads, runYc, withCloud } from '../yc/reads.ts';
 import { type Refusal, refusalOf } from '../yc/refusals.ts';
 import { oneDocument, operationInAnswer } from '../yc/response-schemas.ts';
 import { runWithPrivateFile } from './private-files.ts';
@@ -49,8 +50,6 @@ type Operation = Pick<WriteOperation, 'declaration' | 'change' | 'desired' | 'no
     Pick<WriteOperation, 'observation' | 'assessment' | 'poll' | 'pendingOperation' | 'afterIssue' | 'keepsOldKeys'>
   > &
   Pick<Target, 'stackUrns'>;
-
-type WritingYc = Yc & { readonly userData: UserDataPlace };
 
 /** The means to wait. A rollback has no hooks. */
 export interface Waiting {
@@ -90,7 +89,7 @@ const NEXT_STEP = {
 
 /** One change of one resource. No command is sent twice, and a failure after sending is uncertain. */
 export class Write {
-  readonly yc: WritingYc;
+  readonly yc: YcWithFiles;
   readonly operation: Operation;
   readonly definition: KindDefinition;
   readonly owner: Owner;
@@ -102,7 +101,7 @@ export class Write {
   #elapsedMs = 0;
   #hasSent = false;
 
-  constructor(yc: WritingYc, operation: Operation, { hooks, sleep }: Waiting) {
+  constructor(yc: YcWithFiles, operation: Operation, { hooks, sleep }: Waiting) {
     this.isResumed = operation.pendingOperation != null;
     this.#hooks = hooks;
     this.#pauses = new Pauses(operation.poll ?? ROLLBACK_POLL, hooks, sleep);
@@ -165,6 +164,7 @@ export class Write {
       definition: this.definition,
       desired: this.operation.desired,
       archive: this.operation.declaration.file,
+      compose: () => contentToSend(COMPOSE, this.operation, this.yc.userData),
       place: this.yc.userData,
       run: (words) => this.#dispatch(words, secret),
       warn: (warning) => this.#warnings.push(warning),

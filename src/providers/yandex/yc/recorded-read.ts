@@ -5,6 +5,7 @@ import { mapLeaves } from '../../../core/value-paths.ts';
 import { REDACTED } from '../../../core/values/redaction-marks.ts';
 import type { Json } from '../../../core/values/value.ts';
 import type { TapedRead } from '../../record-replay.ts';
+import { SWITCHES } from '../inputs/machine-settings.ts';
 import type { Words } from '../kind-types.ts';
 import type { YcFailure } from './errors.ts';
 import { isSpecRead } from './gateway-specification.ts';
@@ -21,7 +22,9 @@ export function tapedRead(words: Words, folderId: string, ask: () => Promise<YcA
     hide: (body) =>
       isSpecRead(words)
         ? hideSecretPlaces(body)
-        : (mapLeaves(body, (leaf, keys) => (mayBeSecret(words, keys) ? REDACTED : leaf)) as Json),
+        : (mapLeaves(body, (leaf, keys) =>
+            mayBeSecret(words, keys) && !isSwitch(leaf, keys) ? REDACTED : leaf,
+          ) as Json),
     shape: z.union([
       z.strictObject({ body: z.unknown() }),
       z.strictObject({ failure: z.object({ code: z.enum(Object.keys(CODES)), detail: z.string() }) }),
@@ -35,4 +38,12 @@ function mayBeSecret(words: Words, keys: readonly string[]): boolean {
   // An operation's own metadata only names its subject.
   if (words.includes('list-operations') && !keys.includes('response')) return false;
   return keys.includes('metadata') || ['environment', 'command', 'args'].includes(keys.at(-2) ?? '');
+}
+
+/** A replayed plan compares these items with their inputs. */
+function isSwitch(leaf: unknown, keys: readonly string[]): boolean {
+  return (
+    Object.values(SWITCHES).some(({ item }) => keys.join('.') === `metadata.${item}`) &&
+    /^\s*(0|1|true|false)\s*$/i.test(String(leaf))
+  );
 }

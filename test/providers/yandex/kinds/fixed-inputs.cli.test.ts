@@ -96,7 +96,7 @@ const NOBODY_CHANGES = [
   'storage_bucket.name',
 ];
 
-const IN_METADATA = ['ssh_username', 'ssh_public_key', 'ssh_public_keys', 'user_data_sha256'];
+const IN_METADATA = ['ssh_username', 'ssh_public_key', 'ssh_public_keys', 'user_data_sha256', 'file_variables'];
 
 /** Of the inputs above, these steps have only those that they need. */
 const BARE = edited(

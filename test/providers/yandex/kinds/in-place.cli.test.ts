@@ -2,10 +2,12 @@
 // To the log of the round before, each of those changes is one by hand, which drift must find.
 
 import { expect, test } from 'vitest';
+import { sha256Hex } from '../../../../src/core/values/value.ts';
 import { ALL_KINDS } from '../../../../src/providers/yandex/actions.ts';
 import { fieldKey } from '../../../../src/providers/yandex/define-kind.ts';
 import { expectExit } from '../../../support/cloud/google.ts';
 import { FOLDER, YcCloud } from '../../../support/cloud/yandex.ts';
+import { MACHINE as SMALL_MACHINE } from '../../../support/scenes/yandex.ts';
 import { LOG, unnoticed, unwatchedIfUndeclared } from '../../../support/yandex-services/by-hand.ts';
 import { issue } from '../../../support/yandex-services/certificates.ts';
 import { EVENTS, QUEUE } from '../../../support/yandex-services/events.ts';
@@ -26,6 +28,7 @@ const idOf = (step: string) => `{{ steps.${step}.resource.id }}`;
 const rules = (port: number) => [{ direction: 'ingress', protocol: 'tcp', port, cidr: '10.0.0.0/8' }];
 const ROBOT = { service_account_dependency: 'robot' };
 const VARIABLE = { environment_variable: 'A', id: idOf('spare'), key: 'a' };
+const COMPOSE = 'services: { app: { image: app } }';
 const CERTIFICATES = { '0a01': issue('0a01'), '0a02': issue('0a02') };
 const pemOf = (serial: string) => ({ serial, chain_file: `${serial}.crt`, key_file: `${serial}.key` });
 
@@ -36,6 +39,12 @@ const STEPS: Steps = edited(
     ...ONE_OF_EACH,
     ...only(EVENTS, 'uploads', 'jobs', 'errors'),
     ...only(MACHINE, 'other', 'group', 'address', 'boot', 'data', 'machine'),
+    system: ['compute.disk', { ...MACHINE['boot']?.[1], name: 'system' }],
+    host: [
+      'compute.instance',
+      { ...SMALL_MACHINE, name: 'host', boot_disk_dependency: 'system' },
+      { allow_restart: true },
+    ],
     lan: ['vpc.network', { name: 'lan' }],
     admins: ['vpc.security_group', { name: 'admins', network_dependency: 'net', rules: rules(22) }],
     robot: ['iam.service_account', { name: 'robot' }],
@@ -88,6 +97,12 @@ const EDITS: Readonly<Record<string, readonly object[]>> = {
     ...{ memory_gib: 8, cores: 4, core_fraction: 50, platform_id: 'standard-v2', preemptible: false, ...ROBOT },
     secondary_disks: [{ disk_dependency: 'data', device_name: 'data' }],
   }),
+  host: [
+    ...GROUPS,
+    ...each({ os_login: true, serial_port: true, metadata_options: { gce_http_token: false } }),
+    { docker_compose_file: 'compose.yml', docker_compose_sha256: sha256Hex(COMPOSE) },
+    { platform_id: 'standard-v3-t4', core_fraction: 100, gpus: 1, cores: 4, memory_gib: 16 },
+  ],
   kms: each({ default_algorithm: 'aes-128', rotation_period_hours: 24, deletion_protection: false }),
   secret: PROTECTION,
   entry: [{ data: '{{ env.SECOND }}', revision: 2 }, { key: 'renamed' }],
@@ -227,6 +242,7 @@ test('each field that is planned in place converges, and is watched by drift', {
     cloud.writeText(`${serial}.crt`, chain);
     cloud.writeText(`${serial}.key`, key);
   }
+  cloud.writeText('compose.yml', COMPOSE);
   let steps = STEPS;
   declareServices(cloud, steps);
   expectKept(await cloud.converge());

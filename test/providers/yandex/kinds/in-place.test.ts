@@ -15,7 +15,6 @@ const OTHER = (step: string, action: string, input: string): Edit => [
   `  - step: ${step}\n    tool: { kind: provider, action: yandex.${action}.ensure, input: { ${input} } }\n  - step: instance`,
 ];
 const SUBNET = 'zone_id: ru-central1-a, ipv4_cidr: 10.43.0.0/24, network_dependency: network';
-const RULE = '{ direction: egress, protocol: any, cidr: 0.0.0.0/0 }';
 
 /** Both, because a machine's subnet and group are of one network. */
 const MOVED: readonly Edit[] = [
@@ -90,13 +89,10 @@ const HELD: readonly [what: string, edits: readonly Edit[], address: string, tol
     `boot_disk_id ${another('machine')}`,
   ],
   [
-    "a machine's security group",
-    [
-      OTHER('other', 'vpc.security_group', `name: other, network_dependency: network, rules: [${RULE}]`),
-      ['security_group_dependency: firewall', 'security_group_dependency: other'],
-    ],
+    "a machine's internal address",
+    [['security_group_dependency: firewall', 'security_group_dependency: firewall\n        ipv4_address: 10.42.0.99']],
     'instance',
-    `security_group_id ${INTERFACE}`,
+    `ipv4_address ${INTERFACE}`,
   ],
   [
     "a machine's address",

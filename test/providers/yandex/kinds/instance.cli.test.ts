@@ -51,7 +51,7 @@ describe('a machine', () => {
     expect(resources.filter(({ drift }: { drift: string }) => drift !== 'in_sync')).toMatchObject([
       { drift: 'modified', diff: { security_group_ids: {} }, unmanaged_fields: [] },
     ]);
-    expect(stepAt((await cloud.plan()).plan, 'vm').diagnostics[0]?.detail).toContain('update-network-interface');
+    expect(stepAt((await cloud.plan()).plan, 'vm').change).toBe('update');
     attach(cloud, 'web', 'admin');
     expect(await reimport(cloud, 6)).toContain('security_group_ids:');
     await destroyAll(cloud);

@@ -1,4 +1,5 @@
 // A state of each kind that a step can declare is quiet, and a change of each input is found.
+
 import { expect, test } from 'vitest';
 import { isAtOrBelow } from '../../../../src/core/changes/baseline.ts';
 import { eachLeaf, memberAt, withValue } from '../../../../src/core/value-paths.ts';
@@ -9,6 +10,7 @@ import { ALL_KINDS, kindOf } from '../../../../src/providers/yandex/actions.ts';
 import { fieldKey } from '../../../../src/providers/yandex/define-kind.ts';
 import ARGUMENTS from '../../../../src/providers/yandex/import/terraform-arguments.json' with { type: 'json' };
 import { kindOfType, storedIn } from '../../../../src/providers/yandex/import/terraform-state.ts';
+import { METADATA_ITEMS } from '../../../../src/providers/yandex/inputs/machine-settings.ts';
 import { FOLDER, type YcCloud } from '../../../support/cloud/yandex.ts';
 import { EVERYTHING, MACHINE, only, openServices, theOne, writesOf } from '../../../support/yandex-services/steps.ts';
 import { type Resources, stateText, storedServices } from '../../../support/yandex-services/terraform.ts';
@@ -125,6 +127,10 @@ const EDITS: readonly (readonly [inputs: RegExp, edit: Edit])[] = [
   [/^kubernetes_cluster\.master_locations$/, inBlock('master', { zonal: [{ zone: ZONE, subnet_id: 'e9b1' }] })],
   [/^kubernetes_cluster\.maintenance_policy$/, inBlock('master', { maintenance_policy: [{ auto_upgrade: false }] })],
   [/^kubernetes_node_group\.version$/, () => ({ version_info: [{ current_version: '1.20' }] })],
+  [
+    /^instance\.(os_login|serial_port|docker_)/,
+    () => ({ metadata: { 'enable-oslogin': 'true', 'serial-port-enable': '1', 'docker-compose': 'canary' } }),
+  ],
   [/^kubernetes_node_group\.ssh_/, inBlock('instance_template', { metadata: { 'ssh-keys': `ubuntu:${KEY}` } })],
   [
     /^network_balancer\.target_groups$/,
@@ -182,14 +188,19 @@ function editsOf(address: string, values: JsonObject, zone: JsonObject) {
     .filter((one) => one['id'] === values['id'] && one['folder_id'] === values['folder_id'])
     .map((one) => ({ values: one, fields: fieldsOf(address, one, zone) }));
   const inputs = fields
-    .filter(({ change, isListOf }) => ![null, 'unreadable', 'create only'].includes(change) && isListOf === undefined)
+    .filter(
+      ({ change, isListOf }) =>
+        ![null, 'unreadable', 'create only', 'in files'].includes(change) && isListOf === undefined,
+    )
     .map(fieldKey)
     .filter((input) => !child?.parents.includes(input) && !NOT_COMPARED.test(`${kind}.${input}`));
   return (before ? inputs : []).map((input) => {
     const name = `${kind}.${input}`;
     const edit = EDITS.find(([names]) => names.test(name))?.[1];
     const variant = variants.find((one) => one.fields && !jsonEquals(one.fields[input], before?.[input]));
-    return { address, input, name, values: edit ? { ...values, ...edit(values) } : (variant?.values ?? values) };
+    // A state has these inputs as items of the metadata.
+    const path = input in METADATA_ITEMS ? `metadata.${METADATA_ITEMS[input]}` : input;
+    return { address, input: path, name, values: edit ? { ...values, ...edit(values) } : (variant?.values ?? values) };
   });
 }
 

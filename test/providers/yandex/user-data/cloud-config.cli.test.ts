@@ -39,6 +39,15 @@ describe('user data', () => {
     expect(parse(sent).users).toMatchObject([{ name: 'ops' }, { name: 'ann', ssh_authorized_keys: KEYS }]);
   });
 
+  it("merges its ssh_authorized_keys with the step's, which no other user gains", async () => {
+    const own = ['ssh-rsa AAAA', KEYS[0]];
+    const text = `ssh_authorized_keys: &keys ${JSON.stringify(own)}\nusers: [{ name: ops, ssh_authorized_keys: *keys }]`;
+    expect(parse((await created(text, withKeys)).sent)).toEqual({
+      ssh_authorized_keys: [...own, KEYS[1]],
+      users: [{ name: 'ops', ssh_authorized_keys: own }, 'default'],
+    });
+  });
+
   it('is written for ssh_public_keys alone', async () => {
     const cloud = await openConverged(machine(withKeys));
     expect(parse(machineOf(cloud)?.metadata['user-data'] ?? '')).toEqual({

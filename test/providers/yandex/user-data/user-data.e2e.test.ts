@@ -27,10 +27,10 @@ describe('user data', () => {
       },
     ],
     [
-      'a file that others may read',
+      'a file that others may write',
       (cloud) => {
         cloud.writeText('data.json', GOOD);
-        chmodSync(join(cloud.folder, 'data.json'), 0o644);
+        chmodSync(join(cloud.folder, 'data.json'), 0o666);
       },
     ],
     ['another digest', (cloud) => cloud.writeText('data.json', `{"packages":["${SPOILER}-2"]}`)],

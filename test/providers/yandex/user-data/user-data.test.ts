@@ -3,8 +3,8 @@ import { chmod, mkdir, readdir, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it, test } from 'vitest';
 import { sha256Hex } from '../../../../src/core/values/value.ts';
-import type { UserDataError } from '../../../../src/providers/yandex/user-data/cloud-config.ts';
-import { type UserDataPlace, userDataOf, userDataProblems } from '../../../../src/providers/yandex/user-data/file.ts';
+import type { UserDataPlace } from '../../../../src/providers/yandex/user-data/file.ts';
+import { machineFileProblems } from '../../../../src/providers/yandex/user-data/machine-files.ts';
 import { type Cloud, cloudOf, HOOKS, mutations, operationOf, results, run } from '../support/cloud.ts';
 import { gateway, instance } from '../support/steps.ts';
 
@@ -22,11 +22,13 @@ function place(cloud: Cloud, more: Partial<UserDataPlace> = {}): UserDataPlace {
   return { folder: cloud.folder, allowed: [], uid: process.getuid?.() ?? null, tempFolder: cloud.folder, ...more };
 }
 
-function readUserData(file: string, sha256: string, where: UserDataPlace) {
-  return userDataOf({ desired: { user_data_sha256: sha256 }, options: { user_data_file: file } }, where).then(
-    () => 'ok',
-    ({ problem }: UserDataError) => `${problem.code} ${problem.detail} ${problem.hint ?? ''}`.trimEnd(),
+async function readUserData(file: string, sha256: string, where: UserDataPlace) {
+  const desired = { user_data_sha256: sha256 };
+  const problems = await machineFileProblems(
+    { declaration: { desired, options: { user_data_file: file } }, desired },
+    where,
   );
+  return problems.map(({ code, detail, hint }) => `${code} ${detail} ${hint}`).join('\n') || 'ok';
 }
 
 function withData(sha256: string, file = 'user-data.json') {
@@ -110,8 +112,21 @@ const CONTENTS: readonly [what: string, content: string | Buffer, word: string |
   ['nothing', '', 'JSON object'],
   ['two documents', '{}{}', 'JSON object'],
   ['another header', '#!/bin/sh\n{}', 'script'],
-  ['a field that is not known', '{"bootcmd": []}', 'not accepted'],
-  ['its line', '#cloud-config\npackages: []\ntimezone: UTC', 'line 3'],
+  ['a field that is not known', '{"boot_cmd": []}', 'not accepted'],
+  ['its line', '#cloud-config\npackages: []\ntime_zone: UTC', 'line 3'],
+  ['ordinary keys', 'groups: [acme]\nswap: { size: 1G }\ntimezone: UTC\nchpasswd: { expire: false }', null],
+  ['a default user', 'user: { name: ops, lock_passwd: true, sudo: "ALL=(ALL) NOPASSWD:ALL" }', null],
+  ['a public key', 'apt: { sources: { docker: { keyid: 9DC8, key: public } } }', null],
+  ['a token that the machine fetches', 'bootcmd: ["TOKEN=$$(cat /run/token)"]', null],
+  ['a random password', 'chpasswd: { list: ["ops:RANDOM"] }', null],
+  ['a password under a key that was always accepted', 'users: [{ name: ops, plain_text_passwd: abcd }]', null],
+  ['a password', 'chpasswd: { users: [{ name: ops, password: abcd }] }', 'Lockbox'],
+  ['a list of passwords', 'chpasswd: { list: ["ops:abcd"] }', 'Lockbox'],
+  ["a default user's password", 'system_info: { default_user: { hashed_passwd: abcd } }', 'Lockbox'],
+  ['a token', 'ubuntu_pro: { token: abcd }', 'Lockbox'],
+  ["a host's key", 'ssh_keys: { rsa_private: abcd }', 'Lockbox'],
+  ["a tunnel's key", 'wireguard: { interfaces: [{ content: "PrivateKey = abcd" }] }', 'Lockbox'],
+  ["a proxy's password", 'apt: { proxy: "http://ops:abcd@proxy" }', 'Lockbox'],
   ['bytes that are no text', Buffer.from([0x7b, 0xff, 0x7d]), 'UTF-8'],
   ['256 KiB', `{"runcmd": ["${'x'.repeat(256 * 1024 - 30)}"]}`, null],
   ['more', `{"runcmd": ["${'x'.repeat(256 * 1024)}"]}`, '256 KiB'],
@@ -156,7 +171,13 @@ describe('a file of user data', () => {
     for (const file of ['link', 'way/u']) expect(await refusal(cloud, file)).toMatch(/^UNSAFE_FILE.*symlink/);
   });
 
-  it.each([0o640, 0o604, 0o660, 0o601])('may not have the mode %o', async (mode) => {
+  it.each([0o644, 0o664, 0o755])('may have the mode %o, which git gives it', async (mode) => {
+    const cloud = await cloudOf();
+    await fileIn(cloud, DATA, 'u', mode);
+    expect(await refusal(cloud, 'u')).toBe('ok');
+  });
+
+  it.each([0o666, 0o602])('may not have the mode %o', async (mode) => {
     const cloud = await cloudOf();
     await fileIn(cloud, DATA, 'u', mode);
     expect(await refusal(cloud, 'u')).toMatch(/^UNSAFE_FILE.*others/);
@@ -186,9 +207,10 @@ test.each(['/t,mp', '/t=x', '/t"x', "/t'x", '/t[x]', '/t{x}', '/t$HOME', '/t\nx'
     const cloud = await cloudOf();
     const { sha256 } = await fileIn(cloud);
     const declaration = { desired: { user_data_sha256: sha256 }, options: { user_data_file: 'user-data.json' } };
-    const [problem] = await userDataProblems(declaration, place(cloud, { tempFolder }));
+    const machine = { declaration, desired: declaration.desired };
+    const [problem] = await machineFileProblems(machine, place(cloud, { tempFolder }));
     expect(problem).toMatchObject({ code: 'UNSAFE_FILE', hint: 'TMPDIR=/tmp' });
-    expect(await userDataProblems(declaration, place(cloud, { tempFolder: '/private/var/T-1_a b.é@~+' }))).toEqual([]);
+    expect(await machineFileProblems(machine, place(cloud, { tempFolder: '/private/var/T-1_a b.é@~+' }))).toEqual([]);
     const provider = cloud.open({ userData: place(cloud, { tempFolder }) });
     const turns = await run(cloud, withData(sha256), { provider });
     expect(results(turns)['instance']).toBe('failed');

@@ -67,7 +67,7 @@ export const REQUESTS: Readonly<Record<string, Request>> = {
   instance: {
     message: 'compute/v1/instance_service.CreateInstanceRequest',
     paths: {
-      ...under('resources_spec.', 'cores core_fraction'),
+      ...under('resources_spec.', 'cores core_fraction gpus'),
       memory_gib: 'resources_spec.memory',
       subnet_id: 'network_interface_specs.subnet_id',
       security_group_id: 'network_interface_specs.security_group_ids',
@@ -308,10 +308,12 @@ export const DELIBERATE: Readonly<Record<string, string>> = {
   'infra adds seven labels of its own.': '*.labels:fewer-elements',
   'infra or yc uses it, and no request has it.': `*.revision:unsent *.allow_restart:unsent *.*_file:unsent
     *.*_entry:unsent access_key.lockbox_id:unsent authorized_key.lockbox_id:unsent lockbox_version.*generate:unsent
-    instance.user_data_sha256:unsent certificate.serial:unsent serverless_function.source_path:unsent
+    instance.*_sha256:unsent certificate.serial:unsent serverless_function.source_path:unsent
     serverless_function.archive:unsent
     disk.image_family:unsent disk.image_folder_id:unsent`,
-  'It becomes part of the metadata.': 'instance.ssh_*:unsent kubernetes_node_group.ssh_*:unsent',
+  'It becomes part of the metadata.': `instance.ssh_*:unsent kubernetes_node_group.ssh_*:unsent
+    instance.os_login:unsent instance.serial_port:unsent instance.file_variables:unsent`,
+  'A boolean stands for ENABLED or DISABLED.': 'instance.metadata_options.*:type',
   'It says which members the request has.': `*.nat:unsent disk.blank:unsent dns_zone.visibility:unsent
     kubernetes_cluster.public_ip:unsent kubernetes_cluster.network_policy_provider:unsent
     serverless_trigger.type:unsent`,
@@ -323,6 +325,7 @@ export const DELIBERATE: Readonly<Record<string, string>> = {
   'Versions are compared as numbers.': 'postgresql_cluster.version:type',
   'A specification is compared value by value, and sent as a string.': 'serverless_api_gateway.spec:type',
   "The table of the platforms decides, and is newer than the protos' list.": `instance.cores:more-values
+    instance.gpus:more-values
     instance.core_fraction:*-values instance.memory_gib:*-values kubernetes_node_group.cores:fewer-values
     kubernetes_node_group.core_fraction:fewer-values kubernetes_node_group.memory_gib:fewer-values`,
   "Yandex's manual allows a host name with dots.": 'instance.hostname:more-characters',

@@ -1,0 +1,52 @@
+// The top-level keys that cloud-init documents, and the secrets that they can hold.
+import { isPublicText, isSecretLeaf } from '../../../core/secrets/secret-keys.ts';
+import { eachLeaf } from '../../../core/value-paths.ts';
+import type { Json } from '../../../core/values/value.ts';
+
+/** Released versions accept these with any content, so they are not searched for secrets. */
+const UNSEARCHED =
+  'ssh_pwauth disable_root users package_update package_upgrade packages write_files runcmd final_message'.split(' ');
+
+const SEARCHED = `
+  allow_public_ssh_keys ansible apk_repos apt apt_pipelining apt_reboot_if_required apt_update apt_upgrade
+  authkey_hash autoinstall bootcmd byobu_by_default ca-certs ca_certs chef chpasswd cloud_config_modules
+  cloud_final_modules cloud_init_modules create_hostname_file datasource datasource_list def_log_file
+  device_aliases disable_ec2_metadata disable_root_opts disk_setup drivers fan fqdn fs_setup groups growpart
+  grub-dpkg grub_dpkg hostname keyboard landscape launch-index locale locale_configfile lxd manage_etc_hosts
+  manage_resolv_conf manual_cache_clean mcollective merge_how merge_type migrate mount_default_fields mounts
+  network no_ssh_fingerprints ntp output package_reboot_if_required password phone_home power_state
+  prefer_fqdn_over_hostname preserve_hostname puppet random_seed reporting resize_rootfs resolv_conf
+  rh_subscription rpi rsyslog salt_minion snap spacewalk ssh ssh_authorized_keys ssh_deletekeys
+  ssh_fp_console_blacklist ssh_genkeytypes ssh_import_id ssh_key_console_blacklist ssh_keys ssh_publish_hostkeys
+  ssh_quiet_keygen swap syslog_fix_perms system_info timezone ubuntu_advantage ubuntu_pro unverified_modules
+  updates user vendor_data vendor_data2 version wireguard yum_repo_dir yum_repos zypper`
+  .trim()
+  .split(/\s+/);
+
+export const CLOUD_INIT_KEYS = [...UNSEARCHED, ...SEARCHED];
+
+const SECRET_KEY =
+  /(^|[-_.])(password|passwd|passphrase|token|secret|private|(private|validation)[-_]cert|(private|activation|registration|token|secret|api)[-_]key)$|^chpasswd\.list$/i;
+/** Ansible and Chef take a file's path under these keys. */
+const PATH_KEY = /\.(private_key|encrypted_data_bag_secret)$/;
+/** With these values the machine makes or has the secret itself. */
+const MADE_BY_MACHINE = /^([\w.-]+:)?(R|RANDOM)$|^system$/;
+/** A literal inside a command, a URL or an embedded configuration. A variable, a substitution or a path is none. */
+const INLINE_SECRET =
+  /((password|token|p(rivate|reshared)key)( ?= ?|: )["']?|Bearer |\/\S+ password )[\w+][^\s"']{3}|PrivateKey ?= ?\//i;
+
+/** Whether the value of a top-level key has a password, a token or a private key. */
+export function holdsSecret(key: string, value: Json): boolean {
+  if (!SEARCHED.includes(key)) return false;
+  let isFound = false;
+  eachLeaf({ [key]: value }, (leaf, keys) => {
+    isFound ||= isSecret(String(leaf ?? ''), keys.filter((one) => !/^\d+$/.test(one)).join('.'));
+  });
+  return isFound;
+}
+
+function isSecret(text: string, path: string): boolean {
+  if (isSecretLeaf(text, text, []) || INLINE_SECRET.test(text)) return true;
+  if (!SECRET_KEY.test(path) || (PATH_KEY.test(path) && /^[~.]?\//.test(text))) return false;
+  return !text.split('\n').every((line) => isPublicText(line) || MADE_BY_MACHINE.test(line));
+}
