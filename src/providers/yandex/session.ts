@@ -99,12 +99,14 @@ function withLeaves(seen: Observation, { declaration }: Target): Observation {
   return { ...seen, change: { ...change, leaves: leavesIn(change.diff), since } };
 }
 
-/** Just before a write, a shared list may be older than this run's writes to a parent or its contents. */
-function needsOwnReads({ readsAlone, declaration }: Target): boolean {
-  return (
-    readsAlone === true &&
-    (!kindOf(declaration.action.resourceType).isListedByDefault || 'declared_kinds' in declaration.options)
-  );
+/**
+ * Just before a write, a shared list may be older than this run's writes to a parent or its contents. Before a delete,
+ * it may still show a user that this run has deleted.
+ */
+function needsOwnReads({ readsAlone, purpose, declaration }: Target): boolean {
+  if (readsAlone !== true) return false;
+  if (purpose === 'delete') return true;
+  return !kindOf(declaration.action.resourceType).isListedByDefault || 'declared_kinds' in declaration.options;
 }
 
 function unreadable({ declaration }: Target, error: unknown): Unreadable {

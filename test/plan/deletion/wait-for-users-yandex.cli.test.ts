@@ -6,6 +6,7 @@ import {
   declareServices,
   EVERYTHING,
   edited,
+  intercepted,
   MACHINE,
   only,
   openServices,
@@ -87,4 +88,26 @@ test('a machine in the subnet neither keeps the old route table, nor is warned o
   const { plan, stdout } = await cloud.plan('--prune');
   expect(plan.summary).toMatchObject({ update: 1, delete: 1, held: 0 });
   expect(stdout).not.toContain('"warning"');
+});
+
+test('the old boot disk goes in the apply that replaces its machine, although the new disk is slow', async () => {
+  const booting = (name: string) =>
+    ({
+      ...MACHINE,
+      boot: ['compute.disk', { ...MACHINE['boot']?.[1], name }, { logical_id: name }],
+      machine: ['compute.instance', { ...MACHINE['machine']?.[1] }, { replace: true }],
+    }) as const;
+  let now = 0;
+  const cloud = intercepted(
+    await openServices(booting('boot')),
+    (run) =>
+      (command, ...rest) => {
+        if (command.join(' ').includes('disk create')) now += 6000;
+        return run(command, ...rest);
+      },
+    { now: () => now, sleep: async () => undefined, random: () => 0 },
+  );
+  declareServices(cloud, booting('boot2'));
+  await cloud.applied('--prune');
+  expect(cloud.writes.at(-1)).toBe('compute disk delete');
 });
