@@ -75,6 +75,16 @@ it("removes a leaver's grant without waiting", async () => {
   expect(written(cloud).at(-1)).toBe('networks');
 });
 
+it("removes a leaver's grant although a failed delete stops the run", async () => {
+  const cloud = await openNetworkWith(onProject(LEAVER));
+  const body = { error: { code: 400, status: 'INVALID_ARGUMENT', message: 'no' } };
+  cloud.emulator.addFault({ method: 'DELETE', path: '/subnetworks/', action: { kind: 'respond', status: 400, body } });
+  cloud.write({ steps: [{ step: 'end' }], defaults: { stack: 'prod', poll: { interval_ms: 1 } } });
+  const { plan } = await cloud.plan('--prune');
+  expectExit(await cloud.apply(plan.digest, '--prune', '--fail-fast'), 7);
+  expect(cloud.membersOf(PROJECT, 'roles/compute.admin')).toEqual([]);
+});
+
 it('leaves the old role to a pipeline whose new role is refused', async () => {
   const cloud = await openNetworkWith(onProject(PIPELINE));
   const viewer = grant('admin', { project_id: 'acme-logs', role: 'roles/compute.viewer', member: PIPELINE });
