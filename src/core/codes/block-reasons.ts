@@ -38,6 +38,10 @@ export const BLOCK_REASONS = {
       'The resource that you are deleting, such as a folder, contains a resource that the stack does not own.',
     remedy: 'Move or delete the inner resource, or adopt it.',
   },
+  declared_contents: {
+    explanation: 'A delete step would take along data that an ensure step declares, such as a table of its dataset.',
+    remedy: 'Remove the delete step. Removing the ensure step instead deletes its data.',
+  },
   unreadable_resource: {
     explanation: 'infra must read a resource to plan this step, and the read failed or was not made.',
     remedy: 'Use a credential that can read it, and plan without `--offline`.',

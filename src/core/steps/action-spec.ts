@@ -421,6 +421,8 @@ export interface ResourceTraits {
   readonly isDatabaseOrSecret?: boolean;
   /** A plan shows the resource's deletion as the danger `data-loss`. Unlike `holdsData`, this gives no protection. */
   readonly losesData: boolean;
+  /** It is a piece of a data store's data, as a secret's version is, and has no protection of its own. */
+  readonly isStoredData?: boolean;
   /** A delete only schedules the destruction of its data. Until then, a read warns with `DESTRUCTION_SCHEDULED`. */
   readonly isDestroyedLater: boolean;
   /** The cloud has its own deletion protection setting for such a resource. */
@@ -517,6 +519,8 @@ export interface DataState {
   readonly holdsData: boolean;
   /** Deleting this resource loses no data, although its type usually holds data. An example is a view among tables. */
   readonly storesNothing?: true;
+  /** An option makes its delete take the contents along, although its type must usually be empty. */
+  readonly deletesContents?: true;
   /** The cloud ids of other resources that are deleted with it without being inside it, such as a machine's disks. */
   readonly takesAlong: readonly string[];
 }

@@ -8,6 +8,7 @@ import { judgeOldKeys } from '../decide/key-users.ts';
 import { changedEarlyRead } from '../decide/unknown-results.ts';
 import { judgeByOtherPlaybooks } from '../declared/takeover-guard.ts';
 import { judgeOccupants } from '../deletion/blocking-contents.ts';
+import { whyTakesDeclaredData } from '../deletion/declared-contents.ts';
 import { whyTakesLogAlong } from '../deletion/held-deletes.ts';
 import { refusedByLogGap } from '../deletion/incomplete-log.ts';
 import { whyTouchesOtherStack } from '../ephemeral.ts';
@@ -102,6 +103,14 @@ export const CHECKS: Readonly<Record<string, AnyCheck>> = {
     on: ['delete'],
     waived: { beforeWrite: 'The log does not move during a run.' },
     judge: (run, { ports }) => whyTakesLogAlong(run, ports.log),
+  }),
+  declaredData: check({
+    on: ['delete'],
+    waived: {
+      ...BY_THE_PLAN,
+      exec: 'Its steps run in order, so a script may delete what it has made, or make it anew.',
+    },
+    judge: whyTakesDeclaredData,
   }),
   occupants: check({
     on: ['delete'],

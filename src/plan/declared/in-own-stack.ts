@@ -10,6 +10,7 @@ import { lazily } from '../../core/values/value.ts';
 import type { Staying } from '../../ownership/deletion-candidates.ts';
 import type { Ownership } from '../../ownership/resource-index.ts';
 import type { Resolved } from '../../ownership/step-matcher.ts';
+import type { LinkedStep } from '../../ownership/step-resources.ts';
 import type { EnginePorts } from '../engine-ports.ts';
 import type { Prepared } from '../prepare/prepare.ts';
 import { Declarations, type Declarer, type Linking, linkedSteps, stacksOfPlaybooks } from './in-playbook.ts';
@@ -64,22 +65,25 @@ export class StackDeclarations {
     );
   }
 
-  /** The declarations and names of the other playbooks, and the errors of those that do not load. */
+  /** The declarations, steps and names of the other playbooks, and the errors of those that do not load. */
   readonly others = lazily(async () => {
     const loaded = (await this.#ports.otherPlaybooks?.load()) ?? { playbooks: [], errors: [] };
     const errors = [...loaded.errors];
     const declarations = new Declarations(this.#ownership, this.#ports);
+    const steps: LinkedStep[] = [];
     for (const { playbook, stack, others } of loaded.playbooks) {
       try {
         const linking = { playbooks: [playbook], options: { ...this.#run.options, stack } };
-        declarations.add(others, linkedSteps(this.#ports, this.#ownership, linking));
+        const linked = linkedSteps(this.#ports, this.#ownership, linking);
+        declarations.add(others, linked);
+        for (const item of linked.values()) if (others.some(({ name }) => name === item.playbook)) steps.push(item);
       } catch (error) {
         if (!(error instanceof DiagnosticError)) throw error;
         errors.push(...error.diagnostics.filter(isError));
       }
     }
     const names = new Set(loaded.playbooks.flatMap(({ others }) => others.map(({ name }) => name)));
-    return { declarations, names, errors };
+    return { declarations, steps, names, errors };
   });
 
   /** Loads the other playbooks only if the given ones leave a claim undeclared. */

@@ -38,7 +38,7 @@ export async function whyTakesLogAlong(run: StepRun, log: EventLog): Promise<rea
 export async function whyDeleteIsHeld(context: PlanContext, run: StepRun): Promise<HeldDelete | null> {
   const { ownership, address, item } = run;
   const owned = asClaimed(run);
-  const isWritten = !item.isPruned && context.prepared.verb !== 'destroy' && item.declaration.replacedBy === undefined;
+  const isWritten = isWrittenDelete(context, run);
   const { step, live } = await protectionOfDelete(context, run, isWritten);
   const candidates = [{ owned, name: address, step }];
   const { outcomes } = await planDeletions({
@@ -71,6 +71,11 @@ export async function whyDeleteIsHeld(context: PlanContext, run: StepRun): Promi
       : 'The log has protect: true for the resource. Set protect: false on its ensure step and apply that first.';
   const warning = diagnostic('PROTECTED', hint ?? stated, { severity: 'warning' });
   return { held: { reason: 'protected' }, warning };
+}
+
+/** Whether a playbook has this delete as a step. The others come from a prune, a destroy or a replacement. */
+export function isWrittenDelete({ prepared }: PlanContext, { item }: StepRun): boolean {
+  return !item.isPruned && prepared.verb !== 'destroy' && item.declaration.replacedBy === undefined;
 }
 
 interface HeldDelete {

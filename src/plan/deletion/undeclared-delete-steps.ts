@@ -9,7 +9,7 @@ import { outermostUse } from '../../core/steps/address.ts';
 import { mentions, type Phrase, phrase, phraseSentence } from '../../core/steps/reason-phrases.ts';
 import { agreeOnService, leadToDifferentServers } from '../../core/steps/service-short-names.ts';
 import { localAddress, type Step } from '../../core/steps/step.ts';
-import { jsonEquals, once } from '../../core/values/value.ts';
+import { displayObject, jsonEquals, objectOf, once } from '../../core/values/value.ts';
 import { coOwnersOf } from '../../ownership/claims.ts';
 import { resolveAliases } from '../../ownership/project-number-aliases.ts';
 import { appliedProtect, isProtected, protectionOf, takesWord } from '../../ownership/protection.ts';
@@ -219,10 +219,14 @@ export function furtherGuards({ further = [] }: Reason, { ownership }: Planning,
   );
 }
 
-/** Starts with a blank. Empty if the resource's contents can't stop its delete. */
-export function emptyingHint(ownership: Ownership, { spec, declaration }: PreparedStep): string {
-  const mustBeEmptied = ownership.hasTrait(spec, 'mustBeEmpty') && !ownership.isDisposable(declaration.urn ?? '');
-  return mustBeEmptied ? ' The cloud deletes it only if it is empty.' : '';
+/** Starts with a blank. Empty for a kind whose contents never stop its delete. */
+export function emptyingHint(ownership: Ownership, { spec, declaration, catalogue }: PreparedStep): string {
+  const urn = declaration.urn ?? '';
+  if (!ownership.hasTrait(spec, 'mustBeEmpty') || ownership.isDisposable(urn)) return '';
+  const states = [displayObject(declaration.desired), objectOf(ownership.entryOf(urn)?.lastDesired)];
+  return states.some((fields) => catalogue.deletion.dataStateOf(spec.resourceType, fields).deletesContents)
+    ? ' With its options, the delete also removes all its contents, even those that no step declares.'
+    : ' The cloud deletes it only if it is empty.';
 }
 
 function ownHint(reason: Reason, context: Planning, item: PreparedStep): Hint | undefined {

@@ -246,6 +246,20 @@ const CASES: readonly Case[] = [
     },
   },
   {
+    row: 'declaredData',
+    at: ['plan'],
+    says: /stopped: it would also delete data that is still declared by inner/,
+    steps: () => {
+      const { traitsOf, containersOf } = memoryCatalogue;
+      Object.assign(memoryCatalogue, {
+        traitsOf: (type: string) => ({ ...traitsOf(type), endsWithContainer: true, isStoredData: true }),
+        containersOf: (_type: string, urn: string) => (urn === boxUrn('inner') ? [boxUrn('it')] : []),
+      });
+      onTestFinished(() => void Object.assign(memoryCatalogue, { traitsOf, containersOf }));
+      return [DELETE, box('inner')];
+    },
+  },
+  {
     row: 'occupants',
     at: WHEN_PLANNED,
     says: /stopped: .* while it contains a letter/,

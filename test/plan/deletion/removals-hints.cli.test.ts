@@ -79,3 +79,15 @@ test.each([
   cloud.declare([topic()], defaults);
   expect((await cloud.converge('--stack', stack, '--prune')).report.summary.deleted).toBe(deleted);
 });
+
+test('the hint for a dataset with deleteContents says that its contents go too', async () => {
+  const input = { name: `${PROJECT}/datasets/sales`, location: 'EU' };
+  const dataset = google('sales', 'bigquery.datasets.ensure', input, { options: { deleteContents: true } });
+  const cloud = await openProjectWith([topic(), dataset]);
+  const ofDestroy = saidIn(await cloud.json('destroy playbook.yaml'));
+  cloud.declare([topic()]);
+  for (const said of [ofDestroy, saidIn(await cloud.json('plan --prune'))]) {
+    expect(said).toContain('also removes all its contents');
+    expect(said).not.toContain('only if it is empty');
+  }
+});

@@ -1,8 +1,15 @@
 import type { DataState } from '../../../../core/steps/action-spec.ts';
 import { valueAt, withValue } from '../../../../core/value-paths.ts';
-import { displayObject, type Json, type JsonObject, type ValueObject } from '../../../../core/values/value.ts';
+import {
+  displayObject,
+  type Json,
+  type JsonObject,
+  objectOf,
+  type ValueObject,
+} from '../../../../core/values/value.ts';
 import { relativeName } from '../../tables/names.ts';
 import type { Rules } from '../model/kind-rules.ts';
+import { isForced } from '../model/refused-delete.ts';
 
 /** The values which mean that a kind's deletion protection (`deletion.guard`) is on. */
 export const GUARD_IS_ON: readonly Json[] = [true, 'true', 'DELETE_PROTECTION_ENABLED'];
@@ -22,7 +29,10 @@ export function namesSource(value: Json): boolean {
 }
 
 /** Works on declared, recorded and live fields alike. */
-export function dataStateOf({ deletion: { guard, takesAlong, storesNothing } }: Rules, fields: JsonObject): DataState {
+export function dataStateOf(
+  { deletion: { guard, takesAlong, storesNothing, refused } }: Rules,
+  fields: JsonObject,
+): DataState {
   const value = guard === undefined ? undefined : valueAt(fields, guard);
   const links = takesAlong?.linksIn(fields) ?? [];
   return {
@@ -30,6 +40,7 @@ export function dataStateOf({ deletion: { guard, takesAlong, storesNothing } }: 
     holdsData: links.length > 0,
     takesAlong: links.map(relativeName).filter((name) => name !== ''),
     ...(storesNothing?.(fields) ? { storesNothing: true } : {}),
+    ...(refused && isForced(refused, objectOf(fields['@options'])) ? { deletesContents: true } : {}),
   };
 }
 

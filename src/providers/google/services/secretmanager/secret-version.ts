@@ -123,6 +123,7 @@ export const kind: ResourceDefinition = {
   removal: (desired) => ({ input: { secret: secretOf(desired) } }),
   observe,
   missesVersion,
+  traits: { isStoredData: true },
   requests: (context) => [context.change === 'delete' ? disabling(context) : addition(context.desired, REDACTED)],
   write: async (operation, writing) => {
     const { withOpenSecrets } = await import('../../write-kit/unwrap-secrets.ts');

@@ -12,6 +12,7 @@ export const refinement = refine('storage.buckets.objects', {
   input: { normalize: withFullName, extraKeys: ['bucket'] },
   dangers: { '@options.predefinedAcl': PUBLIC_ACL },
   grants: { lists: ['acl'], member: ['entity', 'domain'] },
+  traits: { isStoredData: true },
   replacement: { needs: ['content'] },
   extend: withContent,
   fields: {
