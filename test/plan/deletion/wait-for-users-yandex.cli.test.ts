@@ -1,5 +1,5 @@
 // A prune of a resource that an update of the same plan stops using.
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import {
   census,
   changes,
@@ -97,16 +97,12 @@ test('the old boot disk goes in the apply that replaces its machine, although th
       boot: ['compute.disk', { ...MACHINE['boot']?.[1], name }, { logical_id: name }],
       machine: ['compute.instance', { ...MACHINE['machine']?.[1] }, { replace: true }],
     }) as const;
-  let now = 0;
-  const cloud = intercepted(
-    await openServices(booting('boot')),
-    (run) =>
-      (command, ...rest) => {
-        if (command.join(' ').includes('disk create')) now += 6000;
-        return run(command, ...rest);
-      },
-    { now: () => now, sleep: async () => undefined, random: () => 0 },
-  );
+  vi.useFakeTimers({ toFake: ['Date'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const cloud = intercepted(await openServices(booting('boot')), (run) => (command, ...rest) => {
+    if (command.join(' ').includes('disk create')) vi.setSystemTime(Date.now() + 6000);
+    return run(command, ...rest);
+  });
   declareServices(cloud, booting('boot2'));
   await cloud.applied('--prune');
   expect(cloud.writes.at(-1)).toBe('compute disk delete');
