@@ -241,7 +241,9 @@ export class Races {
   #isNewlyProtected(fact: ProviderFact): boolean {
     const ownership = this.#ownership;
     const wasProtected = ownership.ownedAs(fact.urn).some((owned) => isProtected(protectionOf(ownership, owned)));
-    return !wasProtected && (fact.protect ?? (!fact.ephemeral && isProtected(protectionOf(ownership, placed(fact)))));
+    const logged = protectionOf(ownership, placed(fact));
+    const after = fact.default_protection ? { ...logged, applied: null } : logged;
+    return !wasProtected && (fact.protect ?? (!fact.ephemeral && isProtected(after)));
   }
 
   /**

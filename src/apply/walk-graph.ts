@@ -3,6 +3,7 @@ import { blockedBy, causeOf, type Diagnostic, diagnostic } from '../core/diagnos
 import { type ChangeKind, hasPendingWrite, type Outcome } from '../core/documents/plan.ts';
 import { closureOf, type Edges, isJunction, reversed } from '../core/graph.ts';
 import { stillListed } from '../plan/access/unsent-revocations.ts';
+import { onlyEndsOptOut } from '../plan/facts/protection-opt-out.ts';
 import { ownFact, stepFact } from '../plan/facts/step-facts.ts';
 import { awaitedSteps, graphOf } from '../plan/graph/edges.ts';
 import { isByAuthority } from '../plan/prepare/link-steps.ts';
@@ -144,7 +145,7 @@ class Walker {
     if (failed !== undefined) {
       if (hasWork(run)) return blockedEnd(this.#execution, run, run.locate(dependencyFailure(failed)));
       this.#failedBehind.set(run, failed);
-      if (run.held === null && run.change === 'none') return unchangedEnd(run);
+      if (run.held === null && run.change === 'none') return onlyEndsOptOut(run) ? null : unchangedEnd(run);
     }
     if (run.held !== null) return ended('held');
     if (run.change === 'read' && run.result.complete)

@@ -34,7 +34,9 @@ const DONE: ReadonlySet<Outcome> = new Set(['changed', 'deleted', 'adopted']);
 export function exitOfPlan(plan: Plan, detailed: boolean, signal: SignalName | null = null): ExitCode {
   const unplanned = plan.steps.flatMap((step) => step.diagnostics.filter((item) => isPlanningFailure(step, item)));
   const failed = exitOfDiagnostics([...plan.diagnostics, ...unplanned], signal);
-  return strongest([failed, detailed && hasChanges(plan) ? EXIT.pending : EXIT.done]);
+  // Released scripts expect 0 once a `protect: false` is removed and nothing else has changed.
+  const steps = plan.steps.filter(({ endsOptOut, record }) => !(endsOptOut && record === 'protect'));
+  return strongest([failed, detailed && hasChanges({ ...plan, steps }) ? EXIT.pending : EXIT.done]);
 }
 
 /**

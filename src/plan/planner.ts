@@ -31,7 +31,7 @@ import { warnOfScheduledDestructions } from './passes/scheduled-destructions.ts'
 import { nameResourcesOfSkipped } from './passes/skipped-steps.ts';
 import {
   findUndeclaredResources,
-  noteSpentEntries,
+  nameLeftoverEntries,
   planEmptiedContainers,
   planPrunes,
   planRevocations,
@@ -96,7 +96,7 @@ const PASSES: readonly Pass[] = [
   warnOfManagers,
   warnOfMissedVersions,
   nameResourcesOfSkipped,
-  noteSpentEntries,
+  nameLeftoverEntries,
   warnOfEarlierEnvironments,
   announceReviewedSteps,
 ];

@@ -16,7 +16,7 @@ import { formerResourceNote, startsEmpty } from './decide/former-resource.ts';
 import { ownDigest } from './digest/digest-input.ts';
 import { changesToAccept } from './facts/baselines.ts';
 import { newestEntry, ownEntry } from './facts/log-entries.ts';
-import { releasesFromLock } from './facts/protection-opt-out.ts';
+import { endsOptOut, onlyEndsOptOut, releasesFromLock } from './facts/protection-opt-out.ts';
 import { ownFact } from './facts/step-facts.ts';
 import { reachedStacks } from './stack-isolation.ts';
 import type { PlannedStep } from './step-run.ts';
@@ -43,7 +43,7 @@ export function showStep(run: PlannedStep): PlanStep {
     reconcile: item.reconcile,
     change: run.change,
     present: run.present,
-    record: run.record,
+    record: onlyEndsOptOut(run) ? 'protect' : run.record,
     depends_on: item.dependsOn,
     input: item.spec.traits?.findsSecretsByPlace
       ? displayObject(step.input)
@@ -81,8 +81,10 @@ export function showStep(run: PlannedStep): PlanStep {
   if (change?.followed && run.change === 'update') shown.followed = change.followed.map(({ path }) => path);
   if (item.revert !== undefined) shown.reverted = Object.keys(item.revert.fields);
   if (run.change === 'create' && run.former?.resourceType === item.spec.resourceType) shown.formerUrn = run.former.urn;
-  if (run.record !== null) {
-    shown.recordsProtection = recordsProtection(run);
+  if (endsOptOut(run) && (run.facts.length > 0 || hasPendingWrite(run)) && newestEntry(run) !== null)
+    shown.endsOptOut = true;
+  if (shown.record !== null) {
+    shown.recordsProtection = shown.endsOptOut || recordsProtection(run);
     shown.isRoutineRecord = !shown.recordsProtection && keepsOwner(run, shown);
   }
   shown.dangers = stepDangers(shown, dangerContextOf(run));

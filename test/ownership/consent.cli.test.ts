@@ -120,7 +120,25 @@ describe('unprotect', () => {
     const cloud = await stores();
     const { plan } = await cloud.plan('--prune');
     list(cloud, await urnsOf(cloud, 'files', 'secret', 'main', 'orders'));
-    expect((await cloud.plan('--prune')).plan).toMatchObject({ digest: plan.digest, diagnostics: [] });
+    expect((await cloud.plan('--prune')).plan).toMatchObject({
+      digest: plan.digest,
+      diagnostics: Array(4).fill({ code: 'UNPROTECT_DECLARED', severity: 'warning' }),
+    });
+  });
+
+  it('lets a script destroy and rebuild its stack twice with standing entries, and warns only outside destroy', async () => {
+    const cloud = await openProjectWith([bucket(), secret()]);
+    list(cloud, await urnsOf(cloud, 'files', 'secret'));
+    for (const _round of [1, 2]) {
+      const { sent, said } = await confirmRemoval(cloud, 'destroy', 'playbook.yaml');
+      expect(sent.sort()).toEqual(['acme-files', 'key']);
+      expect(said).not.toContain('UNPROTECT');
+      expect((await cloud.plan()).plan.diagnostics.map(({ code }) => code)).toEqual(
+        Array(2).fill('UNPROTECT_DECLARED'),
+      );
+      await cloud.applied();
+      expectExit(await cloud.plan('--detailed-exitcode'), 0);
+    }
   });
 
   it('keeps a resource that is in use', async () => {
@@ -227,6 +245,20 @@ describe('unprotect with several stacks', () => {
     expect((await confirmRemoval(stacks.cloud, 'apply', ...scope.split(' '), '--prune')).sent).toEqual(['acme-dev']);
     expect(JSON.stringify(await stacks.cloud.json('plan --stack prod'))).not.toContain('UNPROTECT');
     expect(JSON.stringify(await stacks.cloud.json('plan --stack dev'))).toContain('UNPROTECT_DONE');
+  });
+
+  it('warns of a declared resource only in its own stack, also if another playbook has the step', async () => {
+    const stacks = await both();
+    stacks.cloud.writeText(
+      'infra.yaml',
+      stacks.cloud.readText('infra.yaml').replace('app.yaml', 'app.yaml, more.yaml'),
+    );
+    stacks.writeWorkflow([topic('more', { step: 'more' })], { unprotect: [urn('dev')] }, 'more.yaml');
+    const warns = async (scope: string) =>
+      (await stacks.runFlat(`plan ${scope}`)).output.includes('UNPROTECT_DECLARED');
+    expect(await warns('--stack dev')).toBe(true);
+    expect(await warns('more.yaml --stack dev')).toBe(true);
+    expect(await warns('--stack prod')).toBe(false);
   });
 
   it("counts from any playbook of the stack, and from no other stack's", async () => {

@@ -43,11 +43,15 @@ export const PLANS = {
   ),
   PROTECTION_UNCHANGED: warn(
     'The protection stays as last applied',
-    'A resource keeps the value of `protect` that you last applied. Removing the line from the playbook does not change it. Nor does editing it in a step that `apply` does not carry out, such as one with `dry_run`.',
+    'An applied `protect: true` stays if you remove the line from the playbook. No edit of `protect` counts in a step that `apply` does not carry out, such as one with `dry_run`.',
   ),
   UNPROTECT_IGNORED: warn(
     'An entry of unprotect does not help',
     "`unprotect` ends only the default protection, and not that of a project, folder, group or key. It does not end `protect: true`, or the cloud's own deletion protection. See docs/reference/deletion.md.",
+  ),
+  UNPROTECT_DECLARED: warn(
+    'An entry of unprotect names a resource that a step declares',
+    'The entry has no effect on this plan. But if the step is lost or its name is mistyped, the next prune deletes the resource and its data.',
   ),
   UNPROTECT_DONE: note(
     'An entry of unprotect can go',

@@ -293,6 +293,7 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   EDIT_NOT_SENT: "The warning's hint says how to get your edit applied. Follow it, or undo the edit.",
   PROTECTION_UNCHANGED: 'Write `protect: true` or `protect: false` in the step, and apply it.',
   UNPROTECT_IGNORED: "Remove the entry. To delete the resource, first apply its step with `protect: false`, and with the cloud's own protection off.",
+  UNPROTECT_DECLARED: 'Remove the entry from `unprotect`, unless you are about to destroy the stack.',
   UNPROTECT_DONE: 'Remove the entry from `unprotect`.',
   DELETES_FIRST: 'Apply at a time when the gap does no harm, or change the new resource so that both can exist.',
   SUCCESSOR_NOT_READY: 'Keep both the old and the new resource in your playbook and in use, and remove the old resource once the new one works.',

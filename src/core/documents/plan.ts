@@ -72,6 +72,8 @@ export interface PlanStep extends Omit<Printed<typeof plannedStep>, DerivedStepK
   readonly isRoutineRecord?: boolean;
   /** The `record` changes the protection, whatever its kind. Not part of the JSON. */
   readonly recordsProtection?: boolean;
+  /** The apply ends an applied `protect: false`, which the step no longer has. Not part of the JSON. */
+  readonly endsOptOut?: true;
   /** For a create: the resource of the same kind that the step meant at its last apply. Not part of the JSON. */
   readonly formerUrn?: string;
   /** The log's entry is about an earlier resource of this name, which had another id. Not part of the JSON. */

@@ -39,7 +39,7 @@ export interface ProviderFact {
   readonly own_release?: boolean;
   /**
    * Set on the fact of a create without `protect`, if the log has the `protect` of an earlier resource under this URN.
-   * That value ends here. Also set on the first claim after the delete of a resource with `protect: false`.
+   * That value ends here. Also set if the log has `protect: false`, and the step has no `protect`.
    * Releases up to 0.5.0 did not write this key.
    */
   readonly default_protection?: boolean;

@@ -218,7 +218,7 @@ export interface OwnershipModel {
   readonly tombstones: ReadonlyMap<string, Tombstone>;
   /**
    * The last applied `protect` of each URN, newest last. It stays after the step is removed or the ownership ends. A
-   * create with `default_protection` sets it to undefined, which overrides the URN's aliases and older logs too.
+   * fact with `default_protection` sets it to undefined, which overrides the URN's aliases and older logs too.
    */
   readonly protection: ReadonlyMap<string, boolean | undefined>;
   /** The URNs for each cloud id, as reads of the cloud showed them in this run. They override the ids in the facts. */
@@ -294,7 +294,7 @@ export function foldFact(model: MutableModel, fact: ProviderFact): void {
   if (protect !== undefined || isReset) protection.set(fact.urn, protect);
 }
 
-/** Whether the fact ends the `protect` of an earlier resource under its URN. */
+/** Whether the fact ends the `protect` under its URN: an earlier resource's, or a `false` that its step has lost. */
 export function resetsProtection(fact: ProviderFact): boolean {
   return fact.default_protection === true && assertsOwnership(fact);
 }

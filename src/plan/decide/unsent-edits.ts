@@ -13,16 +13,15 @@ import {
 import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
 import type { ChangeKind } from '../../core/documents/plan.ts';
 import { groupBy } from '../../core/graph.ts';
-import { claimsOn, type Owned, withOwnProtection } from '../../core/log/fold.ts';
+import { claimsOn, type Owned } from '../../core/log/fold.ts';
 import { hideLike } from '../../core/secrets/secret-keys.ts';
 import type { FieldRule, PresentObservation } from '../../core/steps/action-spec.ts';
 import { reasonText } from '../../core/steps/hold-reasons.ts';
 import { memberAt } from '../../core/value-paths.ts';
 import { displayObject, jsonEquals } from '../../core/values/value.ts';
-import { appliedProtect } from '../../ownership/protection.ts';
-import { endsDeletedRelease, isCreate } from '../facts/creation-keys.ts';
-import { entriesOfStep, newestEntry } from '../facts/log-entries.ts';
-import { protectionOfStep } from '../facts/protection-opt-out.ts';
+import { isCreate } from '../facts/creation-keys.ts';
+import { newestEntry } from '../facts/log-entries.ts';
+import { lastAppliedProtect, protectionOfStep } from '../facts/protection-opt-out.ts';
 import { withDroppedLabels } from '../facts/step-facts.ts';
 import { positionOf } from '../prepare/references.ts';
 import type { PlannedStep } from '../step-run.ts';
@@ -32,6 +31,8 @@ import type { PlannedStep } from '../step-run.ts';
  * or has its own diagnostic that says why it sends nothing.
  */
 const COMPARING: readonly ChangeKind[] = ['none', 'update', 'move', 'undelete'];
+
+const APPLY_HELD = 'Apply the step with reconcile: enforce, and without dry_run.';
 
 const WITHOUT_REQUEST: Unsent = {
   reason: 'The update has no request to send for it.',
@@ -46,16 +47,16 @@ const WITHOUT_REQUEST: Unsent = {
 export function unsentEdits(run: PlannedStep): readonly Diagnostic[] {
   if (run.kind !== 'ensure' || run.urn === null || run.observation === null) return [];
   const entry = newestEntry(run);
-  const claims = claimsOn(entry === null ? undefined : withOwnProtection(entry, run.ownership.model));
+  const claims = claimsOn(entry ?? undefined);
   const claim = claims.find(({ stack }) => stack === run.stack);
   if (claim !== undefined) {
     const isEdited = !jsonEquals(claim.lastDesired, run.declared);
     const ofInput = isEdited ? [...unsentInputs(run, claim), ...keptLabels(run)] : [];
-    return [...ofInput, ...unchangedProtection(run, claim.protect ?? null, entry)];
+    return [...ofInput, ...unchangedProtection(run, entry)];
   }
   // The log keeps a URN's `protect` after its claim ends, and applies it to a resource that a step finds or adopts.
-  const isNew = entry === null && run.item.held === null && !endsDeletedRelease(run, entriesOfStep(run));
-  return isNew ? unchangedProtection(run, appliedProtect(run.ownership, run.urn), null) : [];
+  const isNew = entry === null && run.item.held === null;
+  return isNew ? unchangedProtection(run, null) : [];
 }
 
 function unsentInputs(run: PlannedStep, claim: Owned): readonly Diagnostic[] {
@@ -147,27 +148,31 @@ function waysFor({ item }: PlannedStep, { remedy }: Unsent) {
 }
 
 /**
- * Warns if the step's `protect` differs from `applied`, the stack's value in the log, and this plan won't change the
+ * Warns if the step's `protect` differs from the stack's value in the log, and this plan won't change the
  * log. That happens when the step is held, or when `protect` was removed from the step: deleting the line `protect:
  * true` does not lift the protection.
  */
-function unchangedProtection(run: PlannedStep, applied: boolean | null, entry: Owned | null): Diagnostic[] {
+function unchangedProtection(run: PlannedStep, entry: Owned | null): Diagnostic[] {
   const { step, held } = run.item;
+  const applied = lastAppliedProtect(run);
   if (step.protect === applied || (step.protect === null && isCreate(run))) return [];
   if (step.protect !== null) {
     if (held === null) return [];
     const detail = `protect: ${step.protect} is not recorded, because the step is held (${reasonText(held)}).`;
-    const hint = 'Apply the step with reconcile: enforce, and without dry_run.';
-    return [diagnostic('PROTECTION_UNCHANGED', detail, { hint, source: positionOf(step, 'protect') })];
+    return [diagnostic('PROTECTION_UNCHANGED', detail, { hint: APPLY_HELD, source: positionOf(step, 'protect') })];
   }
-  const detail = applied
-    ? 'The step has no "protect", but the log has protect: true. The protection holds until protect: false is applied.'
-    : 'The step has no "protect", but the log has protect: false. The resource is not protected until protect: true is applied.';
-  const noWayBack = protectionOfStep(run).hasDefault ? ' No setting brings back the default protection.' : '';
-  const hint = `Write protect: ${applied} to keep that, or apply protect: ${!applied}.${noWayBack}`;
+  if (!applied) return held === null ? [] : [lastingOptOut(run)];
+  const detail =
+    'The step has no "protect", but the log has protect: true. The protection holds until protect: false is applied.';
+  const hint = 'Write protect: true to keep that, or apply protect: false.';
   // If another stack gave up its claim, this stack may have inherited its `protect` without any edit. That is worth
   // only a note.
   const mayBeInherited = (entry?.sharing?.former.length ?? 0) > 0;
-  const severity = !mayBeInherited && (applied || protectionOfStep(run).hasDefault) ? 'warning' : 'note';
-  return [diagnostic('PROTECTION_UNCHANGED', detail, { hint, severity })];
+  return [diagnostic('PROTECTION_UNCHANGED', detail, { hint, severity: mayBeInherited ? 'note' : 'warning' })];
+}
+
+function lastingOptOut(run: PlannedStep): Diagnostic {
+  const detail = 'The step has no "protect", but the log has protect: false. That lasts while the step is held.';
+  const severity = protectionOfStep(run).hasDefault ? 'warning' : 'note';
+  return diagnostic('PROTECTION_UNCHANGED', detail, { hint: APPLY_HELD, severity });
 }

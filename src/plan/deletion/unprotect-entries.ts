@@ -2,12 +2,14 @@
 
 import { mention, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
-import { type Owned, saysGone } from '../../core/log/fold.ts';
+import { type Owned, saysGone, stackName } from '../../core/log/fold.ts';
 import { playbooksIn, type UnprotectEntry } from '../../core/steps/step.ts';
 import type { Deletion } from '../../ownership/deletion-candidates.ts';
 import { type Level, levelOf, protectionOf } from '../../ownership/protection.ts';
 import type { Planning } from '../context.ts';
+import { stackOf } from '../declared/in-own-stack.ts';
 import { stacksOfPlaybooks } from '../declared/in-playbook.ts';
+import type { StepRun } from '../step-run.ts';
 
 type Run = Pick<Planning, 'prepared' | 'ownership'>;
 
@@ -26,10 +28,13 @@ export function listedInUnprotect(run: Run): (owned: Owned) => boolean {
   return (owned) => entryFor(owned) !== undefined;
 }
 
+function nameOf({ ownership }: Run, { stack, urn }: Pick<Owned, 'stack' | 'urn'>): string {
+  return `${stack} ${ownership.keyOf(urn)}`;
+}
+
 function entryFinder(run: Run): (owned: Owned) => UnprotectEntry | undefined {
-  const nameOf = ({ stack, urn }: Pick<Owned, 'stack' | 'urn'>) => `${stack} ${run.ownership.keyOf(urn)}`;
-  const entries = new Map(entriesOf(run).map((entry) => [nameOf(entry), entry]));
-  return (owned) => entries.get(nameOf(owned));
+  const entries = new Map(entriesOf(run).map((entry) => [nameOf(run, entry), entry]));
+  return (owned) => entries.get(nameOf(run, owned));
 }
 
 const NEEDS_APPLY = 'A project, folder, group or key is protected until protect: false is applied to its step.';
@@ -58,14 +63,46 @@ export function entriesThatDontHelp(run: Run, deletion: Pick<Deletion, 'candidat
   });
 }
 
-/** A note for each entry whose resource its stack has deleted. Left in place, it would free a later one of that name. */
-export function spentEntries(run: Run): readonly Diagnostic[] {
-  const { ownership } = run;
-  const { tombstones } = ownership.model;
-  return entriesOf(run).flatMap(({ urn, stack, source }) => {
-    const ending = tombstones.get(urn) ?? tombstones.get(ownership.canonicalUrn(urn));
-    if (ending?.stack !== stack || !saysGone(ending) || ownership.ownedAs(urn).length > 0) return [];
-    const detail = sentence`${mention(urn)} is deleted, so its entry can go.`;
-    return diagnostic('UNPROTECT_DONE', detail, { urn, source, hint: 'Remove the entry from unprotect.' });
+/**
+ * An entry that is left in place frees a later resource of its name. So it gets a warning while a step of its stack
+ * ensures that resource, and otherwise a note once the stack has deleted it.
+ */
+export async function leftoverEntries(run: Planning, planned: readonly StepRun[]): Promise<readonly Diagnostic[]> {
+  const entries = entriesOf(run);
+  if (entries.length === 0) return [];
+  const ensurerOf = run.prepared.verb === 'destroy' ? null : await ensurerFinder(run, planned);
+  return entries.flatMap((entry) => {
+    const { urn, source } = entry;
+    const address = ensurerOf?.(entry);
+    const more = { urn, source, hint: 'Remove the entry from unprotect.' };
+    if (address === undefined)
+      return isSpent(run, entry)
+        ? diagnostic('UNPROTECT_DONE', sentence`${mention(urn)} is deleted, so its entry can go.`, more)
+        : [];
+    const detail = sentence`The step ${address} declares ${mention(urn)}. If that step is lost or mistyped, this entry may let a prune delete the resource.`;
+    return diagnostic('UNPROTECT_DECLARED', detail, more);
   });
+}
+
+/** Returns a function that gives the address of the step by which a stack ensures a resource, in any of its playbooks. */
+async function ensurerFinder(run: Planning, planned: readonly StepRun[]) {
+  const { declared } = run.prepared;
+  // Only a read gives some steps their URN.
+  const urns = new Map(planned.map(({ address, urn }) => [address, urn]));
+  const named = [...declared.values()].flatMap(({ step: { address }, spec, stack, declaration }) => {
+    const urn = urns.get(address) ?? declaration.urn;
+    return spec.kind === 'ensure' && urn !== null
+      ? [[nameOf(run, { stack: stackName(stack), urn }), address] as const]
+      : [];
+  });
+  const [given, elsewhere] = [new Map(named), await stackOf(run).ensurers()];
+  return ({ urn, stack }: Pick<Owned, 'stack' | 'urn'>) =>
+    given.get(nameOf(run, { urn, stack })) ??
+    elsewhere(urn).find(({ item, step }) => step.skip === null && (item?.stack ?? stack) === stack)?.step.address;
+}
+
+function isSpent({ ownership }: Run, { urn, stack }: Pick<Owned, 'stack' | 'urn'>): boolean {
+  const { tombstones } = ownership.model;
+  const ending = tombstones.get(urn) ?? tombstones.get(ownership.canonicalUrn(urn));
+  return ending?.stack === stack && saysGone(ending) && ownership.ownedAs(urn).length === 0;
 }

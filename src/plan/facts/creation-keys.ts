@@ -1,7 +1,7 @@
 // Sets the keys of a fact that tell how its resource was created: the UID, and whether an ephemeral stack made it.
 import { CHANGE_TRAITS } from '../../core/documents/plan.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
-import { claimsOn, type Owned, saysGone } from '../../core/log/fold.ts';
+import { claimsOn, type Owned } from '../../core/log/fold.ts';
 import { type CreationMark, isMarkInside, markInside } from '../../core/steps/creation-mark.ts';
 import { displayObject } from '../../core/values/value.ts';
 import { appliedProtect, hasAppliedProtect } from '../../ownership/protection.ts';
@@ -18,15 +18,13 @@ type Making = Pick<ProviderFact, 'creation_mark' | 'ephemeral' | 'remade' | 'def
  *   the mark of `entries`, the log's entries for the resource, or records the live mark if they have none.
  * - `ephemeral` says that an ephemeral stack created the resource, and is still ephemeral.
  * - `remade` is set for a create of a resource that other stacks claim or once claimed (`isShared`).
- * - `default_protection` keeps a new resource from inheriting the `protect` of an earlier one. A resource that the
- *   step finds or adopts gets it too, if it would inherit `protect: false` from one that was deleted.
+ * - `default_protection` keeps a new resource from inheriting the `protect` of an earlier one.
  */
 export function creationOf(run: DecidedStep, entries: readonly Owned[], isShared: boolean): Making {
   if (!isCreate(run)) {
     const [logged, live] = [repeatedFromLog(run, entries), run.live?.creationMark];
-    const reset = endsDeletedRelease(run, entries) && { default_protection: true };
-    if (run.change === 'adopt') return { ...logged, ...marked(live), ...reset };
-    return { ...marked(logged.creation_mark ?? live ?? markInside(containersMark(run))), ...logged, ...reset };
+    if (run.change === 'adopt') return { ...logged, ...marked(live) };
+    return { ...marked(logged.creation_mark ?? live ?? markInside(containersMark(run))), ...logged };
   }
   return {
     ...marked(markInside(containersMark(run))),
@@ -40,17 +38,6 @@ function endsEarlierProtection({ item, ownership, urn }: DecidedStep, entries: r
   if (item.step.protect !== null || urn === null) return false;
   const isOfClaim = entries.flatMap(claimsOn).some(({ protect }) => protect !== undefined);
   return isOfClaim || [{ urn }, ...entries].some((one) => hasAppliedProtect(ownership, one.urn));
-}
-
-/** Whether the step's first claim leaves behind the `protect: false` of a deleted resource of the same name. */
-export function endsDeletedRelease({ item, ownership, urn }: DecidedStep, entries: readonly Owned[]): boolean {
-  return item.step.protect === null && entries.length === 0 && isReleaseOfDeleted(ownership, urn ?? '');
-}
-
-/** A resource that was only given up or renamed still exists, and keeps its `protect`. */
-function isReleaseOfDeleted(ownership: Ownership, urn: string): boolean {
-  const ending = ownership.model.tombstones.get(urn);
-  return ending !== undefined && saysGone(ending) && appliedProtect(ownership, urn) === false;
 }
 
 export function isCreate({ change }: DecidedStep): boolean {
@@ -127,7 +114,7 @@ export function asNotCreated(
   live?: CreationMark,
 ): ProviderFact {
   const { ephemeral: _ephemeral, remade: _remade, default_protection: isReset, ...found } = fact;
-  const reset = isReset && isReleaseOfDeleted(ownership, fact.urn) && { default_protection: true };
+  const reset = isReset && appliedProtect(ownership, fact.urn) === false && { default_protection: true };
   return { ...found, ...reset, ...marked(entries.flatMap((one) => one.creationMark ?? [])[0] ?? live) };
 }
 

@@ -1,12 +1,13 @@
-// Only `protect: false` on a resource's own step releases it from a locked container: see ownership/protection.ts. The
-// step may be gone when that matters, so its fact has `own_release`.
-import type { Owned } from '../../core/log/fold.ts';
+// What a step's fact says of `protect: false`. Only the word on a resource's own step releases it from a locked container,
+// and the step may be gone when that matters, so its fact has `own_release`. A step that is applied without the word
+// ends it, by `default_protection`.
+import { claimsOn, type Owned, withOwnProtection } from '../../core/log/fold.ts';
 import { enclosing } from '../../ownership/containment.ts';
 import { liveFields } from '../../ownership/live-protection.ts';
-import { isLock, type Protection, protectionOf } from '../../ownership/protection.ts';
-import type { DecidedStep } from '../step-run.ts';
+import { appliedProtect, isLock, type Protection, protectionOf } from '../../ownership/protection.ts';
+import type { DecidedStep, PlannedStep } from '../step-run.ts';
 import { isCreate } from './creation-keys.ts';
-import { ownEntry } from './log-entries.ts';
+import { newestEntry, ownEntry } from './log-entries.ts';
 
 /** The protection of the step's live resource, before this plan. */
 export function protectionOfStep({
@@ -18,18 +19,30 @@ export function protectionOfStep({
   return protectionOf(ownership, { ...item.spec, urn: urn ?? '' }, { live: live?.resource, step: item.step });
 }
 
-/** Whether the step's fact has `own_release`. A step without `protect` leaves it as last applied. */
-export function hasOwnRelease(run: DecidedStep): boolean {
-  const { step } = run.item;
-  if (step.protect !== null) return step.hasOwnRelease === true;
-  return !isCreate(run) && ownEntry(run)?.hasOwnRelease === true;
+/** The `protect` that the step's stack has applied. Without a claim, it is the one that the stack would inherit. */
+export function lastAppliedProtect(run: DecidedStep): boolean | null {
+  const { ownership, urn } = run;
+  const entry = newestEntry(run);
+  const claims = entry === null ? [] : claimsOn(withOwnProtection(entry, ownership.model));
+  const own = claims.find(({ stack }) => stack === run.stack);
+  return own === undefined ? appliedProtect(ownership, entry?.urn ?? urn ?? '') : (own.protect ?? null);
+}
+
+/** Whether the step has lost the `protect: false` that the log has for its live resource. */
+export function endsOptOut(run: DecidedStep): boolean {
+  return run.kind === 'ensure' && run.item.step.protect === null && !isCreate(run) && lastAppliedProtect(run) === false;
+}
+
+/** Whether that is all that an apply records. The plan shows it, but no digest or exit code counts it. */
+export function onlyEndsOptOut(run: DecidedStep & Pick<PlannedStep, 'facts' | 'record'>): boolean {
+  return run.record === null && run.change === 'none' && run.facts.some((fact) => fact.default_protection);
 }
 
 /** Whether an unchanged step needs a fact for its `own_release`. A new one is worth that only where a lock can exist. */
 export function changesOwnRelease(run: DecidedStep): boolean {
   const { ownership, item } = run;
   if (item.step.protect !== false) return false;
-  if (!hasOwnRelease(run)) return ownEntry(run)?.hasOwnRelease === true;
+  if (!item.step.hasOwnRelease) return ownEntry(run)?.hasOwnRelease === true;
   return newlyReleasedFrom(run).some(
     (outer) => ownership.hasTrait(outer, 'canBeGuarded') || ownership.hasTrait(outer, 'hasFirmProtection'),
   );

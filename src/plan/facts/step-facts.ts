@@ -3,15 +3,7 @@ import { managedFields, withDroppedKeys } from '../../core/changes/diff.ts';
 import { withoutReverted } from '../../core/changes/reverts.ts';
 import { CHANGE_TRAITS, type RecordKind } from '../../core/documents/plan.ts';
 import type { FactOutcome, Origin, ProviderFact } from '../../core/log/facts.ts';
-import {
-  altersFold,
-  claimsOn,
-  jointProtection,
-  type Owned,
-  originOf,
-  recordedProtection,
-  stackName,
-} from '../../core/log/fold.ts';
+import { altersFold, claimsOn, type Owned, originOf, recordedProtection, stackName } from '../../core/log/fold.ts';
 import { hideLike } from '../../core/secrets/secret-keys.ts';
 import type { Declaration } from '../../core/steps/action-spec.ts';
 import type { LabelOwnership } from '../../core/steps/catalogue.ts';
@@ -52,7 +44,7 @@ import {
 import { type Author, entriesOfStep, formerEntries, newestEntry, ownEntry } from './log-entries.ts';
 import { offerFact } from './offered-claim.ts';
 import { withPendingRemovals } from './pending-label-removals.ts';
-import { changesOwnRelease, hasOwnRelease, releasesFromLock } from './protection-opt-out.ts';
+import { changesOwnRelease, endsOptOut, releasesFromLock } from './protection-opt-out.ts';
 import { recordedDependencies } from './recorded-dependencies.ts';
 import {
   resultSources,
@@ -109,7 +101,8 @@ function claimKeys(run: DecidedStep): Partial<ProviderFact> {
     ...(sources.length > 0 && { results_of: sources }),
     ...(playbookStack && { playbook_stack: playbookStack }),
     ...(shared && { shared }),
-    ...(hasOwnRelease(run) && { own_release: true }),
+    ...(run.item.step.hasOwnRelease && { own_release: true }),
+    ...(endsOptOut(run) && { default_protection: true }),
     ...creationOf(run, entries, shared),
     ...(authority && { authoritative: authority.role === null ? 'policy' : 'roles' }),
   };
@@ -137,11 +130,10 @@ function madeOrigin(claim: Owned): Origin | null {
   return claim.origin === 'adopted' ? 'adopted' : 'created';
 }
 
-/** The log keeps protection by URN, so a claim that is taken under another URN must bring its own. */
-function takenProtection(run: DecidedStep): boolean | undefined {
+/** The log keeps protection by URN, so a claim that is taken under another URN must bring its `protect: true`. */
+function takenProtection(run: DecidedStep): true | undefined {
   const renamed = isCreate(run) ? [] : run.takenClaims.filter(({ urn }) => urn !== run.urn);
-  if (renamed.length === 0) return undefined;
-  return jointProtection(renamed.map(({ urn }) => ({ protect: appliedProtect(run.ownership, urn) ?? undefined })));
+  return renamed.some(({ urn }) => appliedProtect(run.ownership, urn)) || undefined;
 }
 
 function takenOrigin({ takenClaims, observation }: DecidedStep): Origin | null {
@@ -274,7 +266,7 @@ export function factsWithoutWrite(run: DecidedStep): readonly ProviderFact[] {
     return claims.map((claim) => (offeredTo === undefined ? releaseFact(run, claim) : offerFact(claim, offeredTo)));
   }
   if (run.kind === 'delete') return tombstoneFacts(run);
-  if (item.reconcile === 'adopt') return newProtection(run);
+  if (item.reconcile === 'adopt') return refreshedAdoption(run);
   const desired = run.live?.asRecorded ?? run.declared;
   const unchanged = stepFact(run, 'noop', {
     desired,
@@ -294,11 +286,25 @@ function firstOrigin(run: DecidedStep): Origin {
 
 /**
  * Whether the fact changes a key of the claim that no digest covers: the resource stops being disposable, or its step
- * has gained or lost `authoritative` or its own `protect: false`. A confirmed run records such a fact.
+ * was renamed, or has gained or lost `authoritative` or a `protect: false`. A confirmed run records such a fact.
  */
 function refreshesClaim(run: DecidedStep, fact: ProviderFact): boolean {
   const endsDisposability = !isInEphemeralStack(run) && wasMadeWhileEphemeral(run, entriesOfStep(run));
-  return endsDisposability || fact.authoritative !== run.owned?.authoritative || changesOwnRelease(run);
+  return (
+    endsDisposability ||
+    fact.authoritative !== run.owned?.authoritative ||
+    changesOwnRelease(run) ||
+    hasOutdatedStep(run)
+  );
+}
+
+/** Whether the log has the step's former name, or its removed `protect: false`. */
+function hasOutdatedStep(run: DecidedStep): boolean {
+  const { step, spec } = run.item;
+  // An account's key is left alone, because its newest fact tells its age.
+  if (spec.secrets?.issued !== undefined) return false;
+  const logged = ownEntry(run)?.step;
+  return (logged != null && logged !== localAddress(step)) || endsOptOut(run);
 }
 
 /** Like `refreshesClaim`, for what it uses. An account's key is left alone, because its newest fact tells its age. */
@@ -409,16 +415,17 @@ function endOfClaim(run: DecidedStep, { urn, stack, resourceId, lastDesired }: O
   return { ...fact, stack, forgotten: true, ...(isShared && { shared: true }) };
 }
 
-/**
- * The fact that records a changed `protect` for a resource that is already adopted. Empty if the step does not state
- * `protect`, or states the value that the log has.
- */
-function newProtection(run: DecidedStep): readonly ProviderFact[] {
+/** For a resource that is already adopted: the fact that records a changed `protect`, or its step's new name. */
+function refreshedAdoption(run: DecidedStep): readonly ProviderFact[] {
   const { owned, ownership } = run;
   const { protect } = run.item.step;
-  if (owned === undefined || protect === null) return [];
-  if (recordedProtection(ownership.model, owned.urn) === protect && !changesOwnRelease(run)) return [];
-  return [withRemainingDrift(run, adoptedAgain(run, owned), owned)];
+  if (owned === undefined) return [];
+  const again = () => withRemainingDrift(run, adoptedAgain(run, owned), owned);
+  const isNewWord = protect !== null && recordedProtection(ownership.model, owned.urn) !== protect;
+  if (isNewWord || changesOwnRelease(run)) return [again()];
+  if (run.live === null || !hasOutdatedStep(run)) return [];
+  // Neither of these may change the digest.
+  return [again()].filter((fact) => !addsToLog(run, fact));
 }
 
 /**

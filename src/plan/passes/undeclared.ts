@@ -10,7 +10,7 @@ import { findUndeclared, isPruning, withNewStacks } from '../declared/undeclared
 import { advisePrune, isBlockedByContents, stepsFreedByPrunes } from '../deletion/pruned-contents.ts';
 import { neededDeletes } from '../deletion/remaining-users.ts';
 import { askAboutRenamedSteps, askAboutRenames } from '../deletion/rename-suggestions.ts';
-import { spentEntries } from '../deletion/unprotect-entries.ts';
+import { leftoverEntries } from '../deletion/unprotect-entries.ts';
 import type { PlanDraft } from '../plan-draft.ts';
 import { isConverging } from '../prepare/prepare.ts';
 import type { StepRun } from '../step-run.ts';
@@ -56,8 +56,8 @@ export function suggestRenames({ context, own, undeclared }: PlanDraft): void {
   askAboutRenamedSteps(context, own, undeclared.all);
 }
 
-export function noteSpentEntries({ context, diagnostics }: PlanDraft): void {
-  diagnostics.push(...spentEntries(context));
+export async function nameLeftoverEntries({ context, own, diagnostics }: PlanDraft): Promise<void> {
+  diagnostics.push(...(await leftoverEntries(context, own)));
 }
 
 /** Adds a delete step for each grant that an authoritative step removes. */

@@ -41,6 +41,8 @@ const RECORDS: Readonly<Record<RecordKind, string>> = {
   offer: 'offer its ownership to another stack',
 };
 
+const ENDS_OPT_OUT = 'record its changed protection: the default applies again';
+
 const VERDICTS: Readonly<Record<Verdict, EntryDetail | null>> = {
   in_sync: null,
   missing: fieldDetail('drift', 'owned, but gone'),
@@ -181,7 +183,8 @@ function unchangedWords(step: PlanStep): string {
   return `${isDelete || present === false ? 'already gone' : (doubtAbout(step) ?? 'already as declared')}${recording}`;
 }
 
-function recordWords({ isOwned, recordsProtection, diagnostics }: PlanStep, record: RecordKind): string {
+function recordWords({ isOwned, recordsProtection, endsOptOut, diagnostics }: PlanStep, record: RecordKind): string {
+  if (endsOptOut && record === 'protect') return ENDS_OPT_OUT;
   if (record === 'own' && diagnostics.some(({ code }) => code === 'DRIFT_ACCEPTED'))
     return "record the live values as this stack's";
   const words = isOwned ? 'record the edited step' : RECORDS[record];
@@ -189,6 +192,7 @@ function recordWords({ isOwned, recordsProtection, diagnostics }: PlanStep, reco
 }
 
 function recordRemark(step: PlanStep, { verbose }: Detail): EntryDetail | null {
+  if (step.endsOptOut && step.record === null) return fieldDetail('the log', ENDS_OPT_OUT);
   if (step.change === 'none' || step.record === null || (step.isRoutineRecord && !verbose)) return null;
   return fieldDetail('the log', recordWords(step, step.record));
 }

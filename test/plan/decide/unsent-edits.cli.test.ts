@@ -41,10 +41,15 @@ describe('protection', () => {
   it.each([
     ['warning', 'a project', data],
     ['note', 'a topic', topic],
-  ])('stays off after protect: false is removed, which is a %s for %s', async (severity, _kind, step) => {
-    const cloud = await edited([step({}, { protect: false })], [step()]);
-    expect(await named(cloud)).toMatchObject([{ severity, detail: expect.stringContaining('is not protected') }]);
-  });
+  ])(
+    'stays off while a step that has lost protect: false is held, which is a %s for %s',
+    async (severity, _kind, step) => {
+      const cloud = await edited([step({}, { protect: false })], [step({}, { reconcile: 'report' })]);
+      expect(await named(cloud)).toMatchObject([
+        { severity, detail: expect.stringContaining('while the step is held') },
+      ]);
+    },
+  );
 
   it('is not recorded by a held step, and the plan says so', async () => {
     const cloud = await edited([topic()], [topic({}, { protect: true, reconcile: 'report' })]);

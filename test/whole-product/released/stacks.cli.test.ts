@@ -43,9 +43,15 @@ const CLEARED_RETENTION = [
 ];
 /** An object's delete now names the generation that was read. No digest covers that. */
 const ONE_GENERATION = expect.stringMatching(/url: "(\S+)" became "\1\?ifGenerationMatch=\d+"$/);
+/** The apply now ends a `protect: false` that the step has lost. No digest covers that. */
+const endedOptOut = (step: number) => `steps[${step}].diagnostics: no PROTECTION_UNCHANGED`;
 const CORRECTIONS_BY_FIXTURE: Readonly<Record<string, typeof CORRECTIONS>> = {
   [STAGED]: { 'plan-environments': [ONE_GENERATION, ONE_GENERATION], 'plan-files': [ONE_GENERATION] },
   '0.8.0/edited': { 'plan-cleared': CLEARED_RETENTION, 'plan-replaced': CLEARED_RETENTION },
+  '0.13.0/freed': {
+    'plan-lapsed-create': [0, 1].flatMap((step) => [`steps[${step}].record: null became "protect"`, endedOptOut(step)]),
+    'plan-lapsed-prune': [endedOptOut(0)],
+  },
   '0.12.0/priced': { 'orphans-app': searchedMetadata(0) },
 };
 
