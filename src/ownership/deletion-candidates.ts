@@ -16,6 +16,8 @@ export interface Candidate {
   readonly step?: CandidateStep | undefined;
   /** A playbook of its stack lists it under `unprotect`. consent.ts decides whether that counts. */
   readonly isListed?: boolean | undefined;
+  /** For a database or table: its parent, if the stack still declares that and only the cloud's own protection is on. */
+  readonly guardedParent?: Owned | undefined;
   /** The resource's owner is another stack than the step's. */
   readonly isForeign?: boolean;
   /** The step's stack has already given up its claim, and another stack still owns the resource. */

@@ -88,7 +88,7 @@ export class ProtectionRules {
   /** `containers` lists the candidate's containers at every depth, nearest first. */
   ofContainers(inner: Candidate, containers: () => readonly ResourceKey[]): Reason | undefined {
     if (waives(this.#deletion.way, 'containerProtection') || this.isLifted(inner)) return undefined;
-    const key = containers().find((one) => this.#shields(one, inner.owned));
+    const key = containers().find((one) => this.#shields(one, inner.owned) && !this.#entryFrees(inner, one));
     if (key === undefined) return undefined;
     const candidate = this.#candidates.get(key);
     const container = candidate?.owned ?? this.#entriesOf(key)[0];
@@ -130,7 +130,7 @@ export class ProtectionRules {
     const around = step?.enclosing ?? enclosing(ownership, owned);
     const container = around
       .filter((outer) => isLock(this.#protectionOf(outer, this.#asCandidate(outer)?.step)))
-      .find((outer) => this.#lockCovers(outer, candidate));
+      .find((outer) => this.#lockCovers(outer, candidate) && !this.#entryFrees(candidate, ownership.keyOf(outer.urn)));
     if (container !== undefined && !this.#isReleasedFrom('locked parent', candidate)) {
       const why = phrase('kept_with_protected', this.#asCandidate(container)?.name ?? container.urn);
       return { kind: 'contained', why, hint: this.#lockHint(container, candidate) };
@@ -174,6 +174,12 @@ export class ProtectionRules {
     return entries.some(
       (one) => appliedProtect(ownership, one.urn) === false && (one.hasOwnRelease || step?.hasOwnRelease),
     );
+  }
+
+  #entryFrees({ owned, guardedParent }: Candidate, container: ResourceKey): boolean {
+    const { way, ownership } = this.#deletion;
+    if (guardedParent === undefined || ownership.keyOf(guardedParent.urn) !== container) return false;
+    return isEndedBy('guarded parent', way, 'unprotect') && this.hasConsent(owned);
   }
 
   #lockCovers(outer: Owned, { owned, step }: Candidate): boolean {

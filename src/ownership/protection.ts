@@ -35,13 +35,15 @@ export type Word = 'its name' | 'unprotect' | 'any protect: false' | 'own protec
 
 /**
  * The words that end a level in the very plan that deletes. Otherwise it takes an earlier apply: of the field for
- * `cloud`, and of `protect: false` for the rest. `locked parent` is the protection of the contents of a lock.
+ * `cloud`, and of `protect: false` for the rest. `locked parent` is the protection of the contents of a lock, and
+ * `guarded parent` its case for a database or table that has a `Candidate.guardedParent`.
  */
-const ENDED_BY: Readonly<Record<Level | 'locked parent', Partial<Record<Way, readonly Word[]>>>> = {
+const ENDED_BY: Readonly<Record<Level | 'locked parent' | 'guarded parent', Partial<Record<Way, readonly Word[]>>>> = {
   cloud: {},
   applied: {},
   written: {},
   'locked parent': { 'delete step': ['own protect: false'] },
+  'guarded parent': { prune: ['unprotect'] },
   key: { 'delete step': ['own protect: false'] },
   hierarchy: { 'delete step': ['its name'], 'named orphan': ['its name'] },
   data: {

@@ -81,6 +81,16 @@ describe('unprotect', () => {
     expect(plan.diagnostics.map(({ code }) => code)).toEqual(DATA.map(() => 'UNPROTECT_DONE'));
   });
 
+  it("holds a database that inherits its cluster's own protection, since the cloud would refuse the delete", async () => {
+    const cloud = await applied();
+    const guarded: Steps = { ...STEPS, cluster: ['postgresql.cluster', { ...CLUSTER, deletion_protection: true }] };
+    declareServices(cloud, guarded);
+    await cloud.applied();
+    const { database: _database, ...rest } = guarded;
+    await declareWithEntries(cloud, rest, ['database']);
+    expect((await cloud.plan('--prune')).plan.summary).toMatchObject({ delete: 0, blocked: 0, held: 1 });
+  });
+
   it.each(LASTING)('does not help for %s', async (address) => {
     const cloud = await applied();
     await declareWithEntries(cloud, only(STEPS, ...Object.keys(STEPS).filter((one) => one !== address)), [address]);

@@ -419,6 +419,8 @@ export interface ResourceTraits {
   readonly holdsData: boolean;
   /** Any data store but one of files or images, such as a disk or a bucket. Only hints tell the two apart. */
   readonly isDatabaseOrSecret?: boolean;
+  /** One of the databases or tables of a server, unlike its backups or users. */
+  readonly isDatabaseOrTable?: boolean;
   /** A plan shows the resource's deletion as the danger `data-loss`. Unlike `holdsData`, this gives no protection. */
   readonly losesData: boolean;
   /** It is a piece of a data store's data, as a secret's version is, and has no protection of its own. */

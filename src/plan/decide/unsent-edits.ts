@@ -164,7 +164,8 @@ function unchangedProtection(run: PlannedStep, entry: Owned | null): Diagnostic[
   if (!applied) return held === null ? [] : [lastingOptOut(run)];
   const detail =
     'The step has no "protect", but the log has protect: true. The protection holds until protect: false is applied.';
-  const hint = 'Write protect: true to keep that, or apply protect: false.';
+  const wayBack = protectionOfStep(run).hasDefault ? ' A further apply without it brings back the default.' : '';
+  const hint = `Write protect: true to keep that, or apply protect: false.${wayBack}`;
   // If another stack gave up its claim, this stack may have inherited its `protect` without any edit. That is worth
   // only a note.
   const mayBeInherited = (entry?.sharing?.former.length ?? 0) > 0;

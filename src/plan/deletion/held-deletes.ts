@@ -123,7 +123,7 @@ export async function protectionOfDelete(
   const declared = { ...item.spec, urn: run.urn ?? run.address, lastDesired: displayObject(run.desired) };
   // No container keeps a step from revoking a grant. A prune has judged already whether a workload needs a login.
   const isRevocation = item.spec.isGrant || (item.isPruned && soleAccessOf(ownership, run.owned ?? declared));
-  const forms = isRevocation ? [] : [declared, ...entriesOfStep(run)];
+  const forms = isRevocation || item.leavesGuardedParent ? [] : [declared, ...entriesOfStep(run)];
   const around = [...new Set(forms.flatMap((one) => enclosing(ownership, one)))];
   const live = new Map(run.live === null ? [] : [[ownership.keyOf(declared.urn), run.live.resource]]);
   for (const owned of around.filter((one) => isWritten && ownership.hasTrait(one, 'canBeGuarded'))) {

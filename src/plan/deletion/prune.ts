@@ -32,6 +32,7 @@ import { declaredUsers } from './declared-users.ts';
 import { pruneAlone } from './delete-first.ts';
 import { enterCandidates, type Outcome, verdictOf } from './deletion-planner.ts';
 import { uniqueName } from './freed-names-and-contents.ts';
+import { guardedParentsOf } from './guarded-parents.ts';
 import { mayEndUse } from './remaining-users.ts';
 import { TakenAlong } from './taken-along.ts';
 import { AFTER_DEFERRAL, notPruned, removalsOf } from './undeclared-delete-steps.ts';
@@ -64,15 +65,17 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
   const read = ownedReader(ownership, readers, context.sessionOf, context.openIntents);
   const within = { ...context, ownership };
   const graph = useGraph(within);
+  const live = await readLiveGuards(ownership, readers, context.sessionOf);
+  const guardedParents = await guardedParentsOf(within, isApply ? readers : [], { planned, live });
   const isListed = listedInUnprotect(within);
   const candidates = undeclared.selected.map((owned) => ({
     owned,
     name: owned.urn,
     isListed: isListed(owned),
+    guardedParent: guardedParents.get(owned),
     whyUndeletable: undeletable.get(owned.urn),
   }));
   await enterCandidates({ ownership, graph, candidates }, read);
-  const live = await readLiveGuards(ownership, readers, context.sessionOf);
   const along = new TakenAlong(ownership, planned);
   const { outcomes, gone, order, staysPublic } = await planWithOffers(
     within,
@@ -109,7 +112,7 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
     if (offer !== null) staying.push({ ...item, verdict: offer });
     else if (outcome.kind === 'keep') staying.push(await keptWithRemedy(owned, item, outcome.reason));
     else if (outcome.kind === 'release') staying.push({ ...item, verdict: verdictOf(outcome) });
-    else going.push({ ...item, gone, verdict: verdictOf(outcome) });
+    else going.push({ ...item, gone, leavesGuardedParent: guardedParents.has(owned), verdict: verdictOf(outcome) });
   }
   const ordered = order(withStatedOrder(going, planned));
   const byAddress = new Map(ordered.map((item) => [item.step.address, item]));

@@ -82,8 +82,8 @@ export function nameToCheck(run: Run, owned: Owned, planned: readonly StepRun[])
     return undefined;
   if (hasLoop(prepared, owned))
     return `Check the name first: step ${stepNameOf(owned)} remains, but no longer declares it.`;
-  const creators = createsByKind(planned).get(`${owned.provider} ${owned.resourceType}`);
-  if (creators === undefined) return undefined;
+  const creators = createsOfKind(planned, owned);
+  if (creators.length === 0) return undefined;
   const isToldByWayBack = wayBackFromNewStep(run, owned) !== null;
   if (isToldByWayBack) return 'Check the name first.';
   const steps = shortList(creators.map(({ address }) => address));
@@ -98,6 +98,10 @@ function hasLoop(prepared: Prepared, owned: Owned): boolean {
   if (loopsIn(prepared).has(`${owned.stack} ${owned.playbook}/${step}`)) return true;
   const { name, emptyLoops = [] } = playbookOf(prepared, owned);
   return name === owned.playbook && emptyLoops.some((loop) => `${step}/`.startsWith(`${loop}/`));
+}
+
+export function createsOfKind(planned: readonly StepRun[], { provider, resourceType }: Owned): readonly StepRun[] {
+  return createsByKind(planned).get(`${provider} ${resourceType}`) ?? [];
 }
 
 /** A new step that is blocked or unread may create its resource in the very plan that has the pasted block. */

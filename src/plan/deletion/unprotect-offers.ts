@@ -84,7 +84,7 @@ function mayBeListed(context: Planning, { way, ownership, live }: Deletion, cand
   const mayBeTypo = step === undefined && mayBeRenamed(context, owned);
   if (mayBeTypo && ownership.hasTrait(owned, 'isDatabaseOrSecret')) return false;
   const protection = protectionOf(ownership, owned, { live: live?.get(ownership.keyOf(owned.urn)), step });
-  return isProtected(protection) && takesWord(protection, way, 'unprotect');
+  return (isProtected(protection) || candidate.guardedParent !== undefined) && takesWord(protection, way, 'unprotect');
 }
 
 function offerFor({ prepared }: Planning, { owned }: Candidate): UnprotectOffer {

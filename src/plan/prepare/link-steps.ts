@@ -44,6 +44,8 @@ export interface PreparedStep extends LinkedStep, StepNode {
    * resource.
    */
   readonly isPruned?: true;
+  /** The prune has freed the resource from its parent's own protection: see guarded-parents.ts. */
+  readonly leavesGuardedParent?: boolean;
   /** Set if `--revert` has added values to the declaration. */
   readonly revert?: Revert;
 }

@@ -235,6 +235,7 @@ function traitsOf(resourceType: string): ResourceTraits {
     canBeGuarded: isContainer && fields.some(({ input }) => input.key === 'deletion_protection'),
     takesOthersAlong,
     passesDataOn: findKind(resourceType)?.passesDataOn,
+    isDatabaseOrTable: data === 'protected' && child?.inheritsProtection === true,
     inheritsGuard: child?.inheritsProtection === true,
     accessIn: findKind(resourceType)?.isGrant ? accessOfGrant : undefined,
     mustBeEmpty,

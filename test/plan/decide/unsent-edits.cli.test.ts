@@ -76,8 +76,8 @@ describe('a container that once had protect: true', () => {
       .join();
   };
 
-  it('has no way back to its default, and the plan says so', async () => {
-    expect(await hints(await formerly())).toContain('No setting brings back the default protection');
+  it('is told the way back to its default', async () => {
+    expect(await hints(await formerly())).toContain('A further apply without it brings back the default');
   });
 
   it('lets a prune delete a resource inside it in the way of the hint', async () => {

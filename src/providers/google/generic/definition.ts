@@ -104,6 +104,7 @@ function define(api: ApiKind, book: RuleBook): GenericDefinition {
       protectedByDefault: rules.deletion.holdsData === true,
       holdsData: rules.deletion.holdsData === true,
       isDatabaseOrSecret: rules.deletion.holdsData === true && rules.deletion.storesFiles !== true,
+      isDatabaseOrTable: word === 'databases' || word === 'tables',
       canBeGuarded: rules.deletion.guard !== undefined,
       takesOthersAlong: rules.deletion.takesAlong !== undefined,
       hasUnlistedUsers: rules.deletion.refused?.unlistedUsers !== undefined,

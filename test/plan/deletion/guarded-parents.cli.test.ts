@@ -1,0 +1,54 @@
+import { expect, it } from 'vitest';
+import type { Cloud } from '../../support/cloud/google.ts';
+import { google, type Step } from '../../support/cloud/playbooks.ts';
+import { applySteps, openProjectWith } from '../../support/cloud/resources.ts';
+import { rewinding } from '../../support/cloud/shared-set-up.ts';
+import { database, guard, instance, SQL } from '../../support/scenes/locked-database.ts';
+import { confirmRemoval, declareOrNothing } from '../../support/scenes/removing.ts';
+
+const ORDERS = `google:sqladmin:instances.databases:${SQL}/databases/orders`;
+const other = (name: string) =>
+  google(name, 'sqladmin.instances.databases.ensure', { name: `${SQL}/databases/${name}` });
+const kept = google('main', 'sqladmin.instances.ensure', { name: SQL, ...guard(true) }, { protect: true });
+const applied = rewinding(() => openProjectWith([instance(), database(), other('reports')]));
+
+async function sentWithEntry(
+  cloud: Cloud,
+  steps: readonly Step[],
+  verb: 'apply' | 'destroy' = 'apply',
+  ...flags: string[]
+) {
+  declareOrNothing(cloud, steps);
+  cloud.writeText('playbook.yaml', `${cloud.readText('playbook.yaml')}unprotect: ["${ORDERS}"]\n`);
+  return (await confirmRemoval(cloud, verb, 'playbook.yaml', '--prune', ...flags)).sent;
+}
+
+it("frees the listed database alone from its instance's own protection", async () => {
+  expect(await sentWithEntry(await applied(), [instance()])).toEqual(['orders']);
+});
+
+it('offers that entry', async () => {
+  const cloud = await applied();
+  cloud.declare([instance(), other('reports')]);
+  expect((await cloud.run(['plan', 'playbook.yaml', '--prune'])).stdout).toContain(`- ${ORDERS}`);
+});
+
+it.each([
+  ["the instance's step is gone", [], []],
+  ["the instance's step has protect: true", [], [kept]],
+  ['the instance has an applied protect: true', [kept], [instance()]],
+  ['it has an applied protect: true itself', [instance(), database({ protect: true })], [instance()]],
+  ['the plan creates another database', [], [instance(), other('ordres')]],
+])('keeps the database if %s', async (_case, before, after) => {
+  const cloud = await applied();
+  if (before.length > 0) await applySteps(cloud, before);
+  expect(await sentWithEntry(cloud, after)).not.toContain('orders');
+});
+
+it("keeps it if the instance's step is gone, and --target leaves the instance out", async () => {
+  expect(await sentWithEntry(await applied(), [], 'apply', '--target', ORDERS)).toEqual([]);
+});
+
+it('keeps it in destroy', async () => {
+  expect(await sentWithEntry(await applied(), [instance()], 'destroy')).toEqual([]);
+});
