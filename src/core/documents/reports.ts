@@ -275,9 +275,10 @@ export function unreadPolicies(diagnostics: readonly Diagnostic[] = []): readonl
 export function driftGaps({ gaps = [], summary, diagnostics }: DriftReport): readonly Gap[] {
   const withCode = (wanted: Code) => diagnostics.filter(({ code }) => code === wanted);
   const unread_metadata = withCode('METADATA_UNCHECKED').length;
+  const unread_variables = withCode('VARIABLES_UNCHECKED').length;
   const all = [
     ...gaps,
-    ...gapsOf({ no_baseline: summary.no_baseline, unread: summary.unchecked, unread_metadata }),
+    ...gapsOf({ no_baseline: summary.no_baseline, unread: summary.unchecked, unread_metadata, unread_variables }),
     ...unreadPolicies(withCode('GRANTS_UNCHECKED')),
   ];
   // Sort the gap `grants` last: nearly every run has it, and it must not distract from rarer gaps.

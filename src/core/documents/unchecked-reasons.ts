@@ -8,6 +8,7 @@ export const GAP_REASONS = [
   'no_baseline',
   'unread',
   'unread_metadata',
+  'unread_variables',
   'unread_results',
   'unread_members',
   'unread_policies',

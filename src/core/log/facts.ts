@@ -132,6 +132,8 @@ export type FieldMemory = {
   readonly chosen?: readonly string[];
   /** The derived fields whose live value may come from a secret. Releases up to 0.8.0 lack it. */
   readonly hidden?: readonly string[];
+  /** The immutable version that has the fact's variables, with a fingerprint of each. Releases up to 0.13.0 lack it. */
+  readonly deployed?: { readonly version: string; readonly marks: readonly string[] };
 };
 
 /** A declared empty value that the cloud has, and whether its responses show it. */

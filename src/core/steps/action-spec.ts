@@ -301,6 +301,8 @@ export type Observation =
        * The last applied values, if they still satisfy the step. The log then keeps them instead of the step's values.
        */
       readonly asRecorded?: JsonObject;
+      /** The fields whose live values no digest covers, because the cloud hides them from some who plan. */
+      readonly undigested?: readonly string[];
       /** Set if the update makes a new key: the step's existing keys, which the write's intent records. */
       readonly issuing?: KeyMemory;
       /** Set if the update deletes older keys of the step. `makesKey`: it first makes a new key. */

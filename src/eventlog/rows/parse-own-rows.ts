@@ -205,6 +205,8 @@ function isFieldMemory(value: LosslessJson | undefined): value is LosslessObject
   const copies = value['copies'] ?? [];
   if (!Array.isArray(copies) || !copies.every(isLosslessObject)) return false;
   if (value['keys'] !== undefined && !isKeyMemory(value['keys'])) return false;
+  const { deployed } = value;
+  if (deployed !== undefined && !(isLosslessObject(deployed) && isListOfTexts(deployed['marks']))) return false;
   if (['revisions', 'chosen', 'hidden'].some((key) => value[key] !== undefined && !isListOfTexts(value[key])))
     return false;
   return ['dropped', 'spellings', 'open_changes', 'empty_values'].every((key) => isListOfFields(value[key]));

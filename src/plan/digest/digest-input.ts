@@ -7,7 +7,7 @@ import type { DigestEntry, DigestInput } from '../../core/documents/plan.ts';
 import { compareText } from '../../core/graph.ts';
 import { reasonPhrase } from '../../core/steps/hold-reasons.ts';
 import { phrase } from '../../core/steps/reason-phrases.ts';
-import { digestOf, displayObject, type JsonObject } from '../../core/values/value.ts';
+import { digestOf, displayObject, type JsonObject, omit } from '../../core/values/value.ts';
 import { formerStacks } from '../declared/moved-between-stacks.ts';
 import { storedTakeOver, type VerbOptions } from '../engine-ports.ts';
 import { onlyRefreshesClaim } from '../facts/step-facts.ts';
@@ -135,7 +135,11 @@ function digestedResource(run: PlannedStep): JsonObject {
     live === null
       ? null
       : redactForDigest(
-          managedFields(withCleared(desired, live.change), live.change.normalized, item.declaration.fields),
+          managedFields(
+            omit(withCleared(desired, live.change), live.undigested ?? []),
+            live.change.normalized,
+            item.declaration.fields,
+          ),
         );
   if (change === 'none') return { urn, present, fields: live?.asRecorded ? redactForDigest(live.asRecorded) : actual };
   return {

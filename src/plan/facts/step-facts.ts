@@ -86,9 +86,14 @@ export function stepFact(run: DecidedStep, outcome: FactOutcome, overrides: Fact
     step: localAddress(step),
     ...(step.auth?.credential == null ? {} : { credential: step.auth.credential }),
     ...(playbook === '' ? {} : { playbook }),
-    ...(spec.traits?.keepsFieldMemory && run.kind !== 'delete' ? { memory: run.live?.change.memory ?? {} } : {}),
+    ...memoryKey(run),
     ...(dependsOn.length === 0 ? {} : { depends_on: dependsOn }),
   };
+}
+
+function memoryKey({ item, kind, live }: DecidedStep): Pick<ProviderFact, 'memory'> {
+  const memory = live?.change.memory ?? {};
+  return kind !== 'delete' && (item.spec.traits?.keepsFieldMemory || memory.deployed) ? { memory } : {};
 }
 
 function claimKeys(run: DecidedStep): Partial<ProviderFact> {
@@ -307,9 +312,12 @@ function hasOutdatedStep(run: DecidedStep): boolean {
   return (logged != null && logged !== localAddress(step)) || endsOptOut(run);
 }
 
-/** Like `refreshesClaim`, for what it uses. An account's key is left alone, because its newest fact tells its age. */
+/** Like `refreshesClaim`, for what it uses and runs. An account's key is left alone, because its newest fact tells its age. */
 function refreshesSources(run: DecidedStep, { results_of: sources = [], memory }: ProviderFact): boolean {
-  if (jsonEquals(sources, run.owned?.resultsOf ?? []) && memory?.serving === run.owned?.memory?.serving) return false;
+  const logged = run.owned?.memory;
+  const runsNewVersion = memory?.deployed !== undefined && memory.deployed.version !== logged?.deployed?.version;
+  if (jsonEquals(sources, run.owned?.resultsOf ?? []) && memory?.serving === logged?.serving && !runsNewVersion)
+    return false;
   return ownEntry(run) !== null && run.item.spec.secrets?.issued === undefined;
 }
 
@@ -386,7 +394,8 @@ function adoptedAgain(run: DecidedStep, owned: Owned): ProviderFact {
   // An older fact may have a value in clear that the step now marks as a secret. Hide it before repeating it.
   const desired = hideLike(lastDesired, [displayObject(run.desired)]);
   const fact = stepFact(run, 'adopted', { verb: 'adopt', desired, resourceId, origin: originOf(owned) });
-  return withFormerSources(memory === undefined ? fact : { ...fact, memory }, owned);
+  const deployed = fact.memory?.deployed;
+  return withFormerSources(memory ? { ...fact, memory: { ...memory, ...(deployed && { deployed }) } } : fact, owned);
 }
 
 /**

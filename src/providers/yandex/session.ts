@@ -21,6 +21,7 @@ import { addressIdOf } from './delete-obstacles.ts';
 import { waitingEdit } from './edit-effects.ts';
 import { NameTaken, Search } from './find-resource.ts';
 import { checkGuard } from './guard.ts';
+import { withLoggedVariables, withVersion } from './hidden-variables.ts';
 import { isId } from './inputs/formats.ts';
 import type { Live } from './live-resource.ts';
 import { withMetadata } from './machine-metadata.ts';
@@ -132,7 +133,7 @@ async function findLive(target: Target, reads: Reads): Promise<Live | null> {
   if (found.status === 'DELETING' && target.purpose !== 'delete' && !found.isDeleted)
     throw failure('CONFLICT', `The ${definition.noun} ${found.id} is being deleted.`, 'Plan again when it is gone.');
   const whole = await withAddressId(await reads.whole(definition, found), target.desired, reads);
-  return definition.hasMetadata ? await withMetadata(whole, target, reads.yc) : whole;
+  return definition.hasMetadata ? await withMetadata(whole, target, reads.yc) : withLoggedVariables(whole, target);
 }
 
 function isBeingCreated(target: Target): boolean {
@@ -147,7 +148,7 @@ async function observe(target: Target, lookup: Lookup): Promise<Observation> {
   const live = await lookup.live();
   if (live === null) return { kind: 'absent' };
   const compared = compare(live, target);
-  const seen: PresentObservation = {
+  const found: PresentObservation = {
     kind: 'present',
     id: live.id,
     ...compared,
@@ -160,6 +161,7 @@ async function observe(target: Target, lookup: Lookup): Promise<Observation> {
     byName: true,
     creationMark: live.creationMark,
   };
+  const seen = withVersion(found, live, target);
   if (target.purpose === 'delete') return seen;
   const readiness =
     definition.readiness?.(live, target.desired) ?? readinessOf(live) ?? waitingEdit(live, target.desired);

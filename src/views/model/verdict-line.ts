@@ -16,6 +16,7 @@ const WORDS: Readonly<Record<GapReason, (number: number, names: readonly string[
     `the undeclared fields of ${count(number, 'resource')} without a baseline (adopt --baseline records one)`,
   unread: (number) => `${count(number, 'resource')} that could not be read`,
   unread_metadata: (number) => `the metadata of ${count(number, 'machine')}, which could not be read`,
+  unread_variables: (number) => `the variables of ${count(number, 'function')}, which only an editor sees`,
   unread_results: (number) =>
     `the results of other steps in ${count(number, 'resource or output', 'resources or outputs')}`,
   unread_members: (number) => `${count(number, 'list')} of members that no step declares, such as a group's machines`,

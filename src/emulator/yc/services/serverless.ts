@@ -4,6 +4,7 @@ import { message } from '../cli/output.ts';
 import type { Call, Command } from '../resources/command.ts';
 import { parseBytes } from '../resources/disk.ts';
 import { byId } from '../resources/lookup.ts';
+import { PERSON, rolesOn } from '../world/access.ts';
 import { newId } from '../world/ids.ts';
 import { partOf, storedOf } from '../world/services.ts';
 import type { Row, Stored } from '../world/state.ts';
@@ -190,12 +191,21 @@ function removeTag({ flags, world }: Call) {
   throw notFound(`Version ${id} not found`);
 }
 
+function seesVariables({ world: { caller, state } }: Call, { folderId }: Stored): boolean {
+  return (
+    caller === PERSON || rolesOn(state, caller.id, folderId).some((role) => /^(functions\.)?(editor|admin)$/.test(role))
+  );
+}
+
 /** Newest first. While a deployment runs, its predecessor still serves. */
-function listed({ words, verb }: Deployments, call: Call, owner: Stored): readonly JsonObject[] {
+function listed({ service, words, verb }: Deployments, call: Call, owner: Stored): readonly JsonObject[] {
   const { world } = call;
   const isRunning =
     isBusy(world, owner) && world.state.operations[owner.operation ?? '']?.description === `${words} ${verb}`;
-  const rows = partOf(owner, 'deployments').toReversed();
+  const hidden = service === FUNCTION && !seesVariables(call, owner) && { environment: undefined };
+  const rows = partOf(owner, 'deployments')
+    .map((row) => ({ ...row, ...hidden }))
+    .reverse();
   return limited(call, rows).map((row, index) =>
     message(isRunning && index < 2 ? { ...row, status: ['CREATING', 'ACTIVE'][index] } : row),
   );

@@ -190,6 +190,7 @@ function latestVersion(rows: unknown, folderId: string): Partial<Live> | null {
     ...deployed,
     fields,
     codeId: latest.id,
+    version: { id: latest.id, showsVariables: data.some(({ environment }) => Object.keys(environment).length > 0) },
     otherSettings: { ...otherSettingsOf(latest, folderId), ...foreign },
   };
 }

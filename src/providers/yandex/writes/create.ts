@@ -6,6 +6,7 @@ import { compare, undeclaredOf } from '../compare.ts';
 import { livesThrough } from '../define-kind.ts';
 import { isInOtherZone, Search } from '../find-resource.ts';
 import type { CreateExtras, KindDefinition, Words } from '../kind-types.ts';
+import { versionMemory } from '../hidden-variables.ts';
 import { type Live, SPEC_LABEL } from '../live-resource.ts';
 import { sentMetadata } from '../machine-metadata.ts';
 import { hasLabels, NONCE_LABEL, ownershipLabels, standingOf } from '../ownership-labels.ts';
@@ -57,6 +58,7 @@ function done({ definition, operation }: Write, live: Live, warnings: readonly D
     readiness: readinessOf(live),
     warnings: [...warnings, ...notKept(misread)],
     undeclared,
+    memory: versionMemory(live, desired),
     creationMark: live.creationMark,
   };
 }

@@ -6,6 +6,7 @@ import { displayObject, type JsonObject, omit } from '../../../core/values/value
 import type { WriteResult } from '../../write-records.ts';
 import { compare, spelledAsDeclared, undeclaredOf } from '../compare.ts';
 import { fieldKey } from '../define-kind.ts';
+import { versionMemory } from '../hidden-variables.ts';
 import { unsendableLabels } from '../inputs/labels.ts';
 import type { KindDefinition, Words } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
@@ -77,6 +78,7 @@ export async function update(write: Write): Promise<WriteResult> {
     kind: 'done',
     id,
     resource: resourceOf(after),
+    memory: versionMemory(after, desired),
     readiness: readinessOf(after),
     warnings: notKept(differing.filter((field) => resentWith(definition, planned.change).includes(field))),
     undeclared: undeclaredOf({ ...after, metadata }),
