@@ -13,6 +13,7 @@ import type { InputField } from '../kit/inputs.ts';
 import { ALL_KINDS, kindName, kindOf } from './actions.ts';
 import { fieldKey } from './define-kind.ts';
 import { allowsEverybody } from './inputs/bucket-policy.ts';
+import { objectsAt } from './inputs/fields.ts';
 import type { KindDefinition } from './kind-types.ts';
 
 const KINDS = new Map(ALL_KINDS.map((definition) => [kindName(definition), definition]));
@@ -48,7 +49,7 @@ export const yandexPolicies: PolicyCatalogue = {
       defaultOf: NO_DEFAULTS,
       place: () => ({
         project: textAt(declaration.options, 'folder_id'),
-        location: textAt({ ...before, ...after }, 'zone_id'),
+        location: zonesOf({ ...before, ...after }),
       }),
       before: before && withKeptSecrets(before),
       after: withKeptSecrets(hasKnownLabels ? after : { ...after, labels: shown['labels'] ?? null }, {
@@ -59,6 +60,14 @@ export const yandexPolicies: PolicyCatalogue = {
   },
   functions: { allowsEverybody },
 };
+
+/** Several zones are joined by commas, as a live node group's `zone_id` has them. */
+function zonesOf(values: JsonObject): string {
+  const zones = objectsAt(values, 'locations')
+    .map((one) => textAt(one, 'zone_id'))
+    .filter(Boolean);
+  return zones.sort().join(',') || textAt(values, 'zone_id');
+}
 
 const shapeOfKind = once(({ fields, peers }: KindDefinition) => {
   const specs = fields

@@ -112,6 +112,7 @@ const ycSeed = z.strictObject({
           replaceSetsTtl: flag,
           bareTxt: flag,
           deployInherits: flag,
+          pairsLocations: flag,
           privateImages: flag,
           holdsNetworks: flag,
           strictGrants: flag,

@@ -1,10 +1,11 @@
-import { type JsonObject, nonEmpty, objectAt } from '../../json.ts';
+import { type JsonObject, nonEmpty, objectAt, objectsAt, stringsAt } from '../../json.ts';
 import { ClientFailure, invalid } from '../cli/failures.ts';
 import { message } from '../cli/output.ts';
 import type { Call, Command } from '../resources/command.ts';
 import { checkDiskStep } from '../resources/disk.ts';
 import { checkMachine } from '../resources/platforms.ts';
 import { isPrivate, overlap, parseCidr } from '../world/cidr.ts';
+import type { Row } from '../world/state.ts';
 import { edit, type Service, serviceCommands, stored } from './define.ts';
 import { bytes, choice, each, existing, idOf, idsOf } from './flag-values.ts';
 import { checkRole } from './grants.ts';
@@ -126,6 +127,21 @@ function taintOf(text: string): JsonObject {
   return message({ key, value, effect: effect.replace(/(?<=[a-z])(?=[A-Z])/g, '_').toUpperCase() });
 }
 
+function placeInZones({ world }: Call, row: Row): void {
+  const given = objectsAt(objectAt(row, 'allocation_policy') ?? {}, 'locations');
+  if (given.length > 1 && objectAt(row, 'scale_policy')?.['auto_scale'])
+    throw invalid('An autoscaled node group must have one location');
+  const [nic = {}] = objectsAt(objectAt(row, 'node_template') ?? {}, 'network_interface_specs');
+  const subnets = world.all('subnet').filter(({ id }) => stringsAt(nic, 'subnet_ids').includes(id));
+  if (subnets.length === 0) return;
+  const paired = given.map(({ zone_id }) => {
+    const [subnet, second] = subnets.filter(({ zoneId }) => zoneId === zone_id);
+    if (subnet === undefined || second !== undefined) throw invalid(`The zone ${zone_id} needs exactly one subnet`);
+    return { zone_id, subnet_id: subnet.id };
+  });
+  if (world.knobs.services?.pairsLocations) row['allocation_policy'] = { locations: paired };
+}
+
 const NODE_GROUP: Service = {
   words: 'managed-kubernetes node-group',
   noun: 'Node group',
@@ -174,8 +190,10 @@ const NODE_GROUP: Service = {
     if (from !== undefined && from !== to) throw invalid('The type of the scale policy cannot be changed');
     checkTemplate(objectAt(row, 'node_template') ?? {});
   },
-  afterSettings: ({ world }, group) =>
-    replaceNodes(world, group, stored(CLUSTER, world, String(group.row['cluster_id']))),
+  afterSettings(call, group) {
+    placeInZones(call, group.row);
+    replaceNodes(call.world, group, stored(CLUSTER, call.world, String(group.row['cluster_id'])));
+  },
   beforeDelete: removeMadeFor,
   defaults: {
     // It has a cluster instead.

@@ -37,6 +37,8 @@ interface Drafting {
   readonly nameOf: (live: Live) => string;
   readonly liveIds: ReadonlySet<string>;
   readonly addresses: readonly Live[];
+  /** All resources that were read, also those that get no step. */
+  readonly known: readonly Live[];
   /** The logical ids of the drafted resources, by resource id. */
   readonly drafted: Map<string, string>;
   /** The resources without a step, by reason. */
@@ -57,7 +59,7 @@ export async function draftFolder(yc: Yc, request: DraftRequest) {
   // A resource of Terraform's has no step in any playbook, so its users get its id.
   const open = survey.lives.filter(({ id }) => !unmanaged?.names?.has(id));
   const lives = await wholeLives(reads, open);
-  const drafted = draftLives(lives.map(withoutSecrets), yc.settings.folderId, given, nameOf);
+  const drafted = draftLives(lives.map(withoutSecrets), yc.settings.folderId, given, nameOf, survey.lives);
   const found = unmanaged === undefined ? drafted : onlyUnmanaged(drafted, survey.lives, unmanaged);
   const remarks = found.remarks.toSpliced(UNREAD.length, 0, MORE_KINDS);
   return { found: { ...found, remarks }, notSearched: survey.notSearched };
@@ -90,12 +92,13 @@ export function draftLives(
   folderId: string,
   given: Partial<Claim>,
   nameOf: Drafting['nameOf'],
+  known: readonly Live[] = resources,
 ): DraftedScope {
   const lives = inPlaybookOrder(resources);
   const owner = ownerOfFolder(lives, folderId, given);
   const liveIds = new Set(lives.map(({ id }) => id));
   const addresses = lives.filter(({ kind, isBuiltIn }) => kindOf(kind).isUsedByIp && !isBuiltIn);
-  const drafting: Drafting = { owner, nameOf, liveIds, addresses, drafted: new Map(), leftOut: new Map() };
+  const drafting: Drafting = { owner, nameOf, liveIds, addresses, known, drafted: new Map(), leftOut: new Map() };
 
   const candidates = lives.flatMap((live) => candidateOf(drafting, live));
   const logicalIdOf = logicalIdsAmong(candidates.map(({ live }) => live));
@@ -144,14 +147,15 @@ function candidateOf(drafting: Drafting, listed: Live): Candidate | [] {
   if (live.status === 'DELETING') return skip('resources that are being deleted');
   if (standing === 'foreign')
     return skip('resources whose labels name another owner', ` (${describeOwner(live.labels)})`);
-  const found = inputOf(kindOf(live.kind), live);
+  const fields = kindOf(live.kind).importedFields?.(live, drafting.known) ?? live.fields;
+  const found = typeof fields === 'string' ? fields : inputOf(kindOf(live.kind), { ...live, fields });
   if (typeof found === 'string') return skip('resources that a playbook cannot declare', `: ${found}`);
   return { live, isOurs: standing === 'ours' || kindOf(live.kind).child !== undefined, ...found };
 }
 
 function draftStep(drafting: Drafting, { live, isOurs, input, notes }: Candidate, logicalId: string): StepDraft | [] {
   const definition = kindOf(live.kind);
-  const needs = linkDependencies(drafting, live);
+  const needs = linkDependencies(drafting, live, input);
   if (typeof needs === 'string')
     return leaveOut(drafting, live, 'resources with a dependency that is not imported', `: ${needs}`);
   const specified = isOurs ? asSpecified(live, input, needs.logicalIds) : undefined;
@@ -182,14 +186,17 @@ function declaredLabels(live: Live): JsonObject {
 }
 
 /** Links a resource to the steps of its dependencies, or says why one of them has no step. */
-function linkDependencies(drafting: Drafting, live: Live) {
+function linkDependencies(drafting: Drafting, live: Live, given: JsonObject) {
+  const listed = kindOf(live.kind)
+    .fields.filter(({ input }) => input.key in given)
+    .map(({ isListOf }) => isListOf);
   const within: Record<string, DraftLink> = {};
   const logicalIds: Record<string, string> = {};
   const ids: Record<string, string> = {};
   for (const dependency of kindOf(live.kind).dependencies) {
     const { kind, field, input } = dependency;
     const id = kind.isUsedByIp ? addressIdOf(live, drafting.addresses) : textAt(live.fields, field);
-    if (needsNoInput(dependency, id)) continue;
+    if (listed.includes(field) || needsNoInput(dependency, id)) continue;
     const obstacle = whyNotNameable(drafting, dependency, id);
     if (obstacle !== null) return obstacle;
     const logicalId = drafting.drafted.get(id);

@@ -61,7 +61,8 @@ export async function liveTranslator(request: LiveImport, yc: Yc): Promise<Trans
     const items = await reads.items(definition, parent);
     lives.push(...items.map((item) => asLive(definition, item, { parent, name, folderId })));
   }
-  return yandexTranslator(request, lives);
+  // A subnet outside the state still tells a node group's zones.
+  return yandexTranslator(request, [...lives, ...listed.filter(({ kind, id }) => !keys.has(`${kind}/${id}`))]);
 }
 
 /** Without the folder's `listed` resources, the values are the state's. */
@@ -86,7 +87,7 @@ export function yandexTranslator(request: LiveImport, listed: readonly Live[] | 
     });
     const nameOf = ({ kind, id }: Live) => keys.get(`${kind}/${id}`) ?? id;
     const folders = [...groupBy(lives, ({ folderId }) => folderId)].map(([id, own]) =>
-      draftLives(own, id, givenOwner(request), nameOf),
+      draftLives(own, id, givenOwner(request), nameOf, listed ?? lives),
     );
     const steps = folders.flatMap((folder, index) =>
       folder.steps.flatMap((draft) => stepOf(draft, index === 0 ? {} : settingsOf(folder))),

@@ -30,6 +30,13 @@ import {
   nodeMaintenanceRow,
 } from '../inputs/kubernetes.ts';
 import { liveNodes, NODE_FIELDS, nodeCommands, nodesRow, nodeTemplateRow } from '../inputs/kubernetes-nodes.ts';
+import {
+  checkLocations,
+  LOCATIONS,
+  liveLocations,
+  subnetsOf,
+  withImportedLocations,
+} from '../inputs/node-locations.ts';
 import { checkDiskStep, checkSize, PLATFORM_IDS, STEPPED_TYPES } from '../inputs/platforms.ts';
 import { settingsLost } from '../inputs/undeclared-deploy-settings.ts';
 import type { KindDefinition, LinkedStep, Words } from '../kind-types.ts';
@@ -118,7 +125,7 @@ const row = z.object({
   node_version: z._default(word, ''),
   instance_group_id: z.optional(id),
   version_info: z.optional(z.object({ current_version: z.optional(word) })),
-  allocation_policy: z.object({ locations: listOf(z.object({ zone_id: word })) }),
+  allocation_policy: z.object({ locations: listOf(z.object({ zone_id: word, subnet_id: z._default(id, '') })) }),
   scale_policy: z.object({
     fixed_scale: z.optional(z.object({ size })),
     auto_scale: z.optional(z.object({ min_size: size, max_size: size, initial_size: size })),
@@ -143,7 +150,7 @@ const row = z.object({
   }),
 });
 
-/** The nodes of one zone. A change of their template makes the cloud recreate them one by one. */
+/** A change of the nodes' template makes the cloud recreate them one by one. */
 export const kubernetesNodeGroup = defineKind({
   kind: 'kubernetes_node_group',
   service: 'kubernetes',
@@ -160,11 +167,12 @@ export const kubernetesNodeGroup = defineKind({
     DESCRIPTION,
     reference('cluster', kubernetesCluster, 'replace', { required: true, flag: '--cluster-id' }),
     {
-      input: textField('zone_id', { required: true, rule: zoneRule }),
+      input: textField('zone_id', { rule: zoneRule }),
       change: 'replace',
       flag: (zone) => ['--location', `zone=${zone}`],
     },
     reference('subnet', subnet, 'replace', { required: true }),
+    LOCATIONS,
     {
       ...reference('security_group', securityGroup, 'in place'),
       updateFlag: (_id, _changed, step) => newInterface(step),
@@ -206,8 +214,14 @@ export const kubernetesNodeGroup = defineKind({
   updateNotes: lostWithInterface,
   checkLinks: (groups) => groups.flatMap(farFromDeclaredMaster),
   obstacle: farFromLiveMaster,
-  oneOf: [['fixed_size', 'auto_scale']],
+  oneOf: [
+    ['zone_id', 'locations'],
+    ['fixed_size', 'auto_scale'],
+  ],
+  peers: { list: 'locations', input: 'subnet_dependency', field: 'subnet_id', kind: subnet },
+  importedFields: withImportedLocations,
   check: (values) => [
+    ...checkLocations(values),
     ...checkSize(values),
     ...checkDiskStep('disk_type_id', values['disk_type_id'], values['disk_size_gib']),
   ],
@@ -229,6 +243,7 @@ export const kubernetesNodeGroup = defineKind({
         cluster_id: found.cluster_id,
         zone_id: sorted(found.allocation_policy.locations.map((one) => one.zone_id)).join(','),
         subnet_id: sorted(subnets).join(','),
+        locations: liveLocations(found.allocation_policy.locations, subnets),
         security_group_id: sorted(groups).join(','),
         nat: nic?.primary_v4_address_spec?.one_to_one_nat_spec !== undefined,
         platform_id: template.platform_id,
@@ -250,16 +265,12 @@ export const kubernetesNodeGroup = defineKind({
   },
 });
 
-function interfaceFlags({
-  subnet_id: subnetId,
-  security_group_id: groupId,
-  nat,
-  ipv6_address: ipv6,
-}: JsonObject): Words {
+function interfaceFlags(values: JsonObject): Words {
+  const { security_group_id: groupId, nat, ipv6_address: ipv6 } = values;
   return [
     '--network-interface',
     properties({
-      subnets: [subnetId],
+      subnets: subnetsOf(values),
       'ipv4-address': nat === true ? 'nat' : 'auto',
       'ipv6-address': ipv6 ?? undefined,
       'security-group-ids': groupId && [groupId],
