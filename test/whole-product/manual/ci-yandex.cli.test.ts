@@ -1,4 +1,5 @@
 // Follows docs/ci.md on Yandex Cloud, and the recipe for Terraform's states. Each job has only its bootstrap's roles.
+import { execFileSync } from 'node:child_process';
 import { appendFileSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
@@ -16,8 +17,11 @@ import {
 } from '../../support/ci/runner.ts';
 import { startYandexServices } from '../../support/ci/yandex-services.ts';
 import { WATCH_ADDITIONS, WATCH_WORKFLOW } from '../../support/ci/yandex-workflow.ts';
-import { everythingIn, FOLDER, OTHER_FOLDER, openYcCloudInside } from '../../support/cloud/yandex.ts';
+import { everythingIn, FOLDER, OTHER_FOLDER, openYcCloudInside, YcCloud } from '../../support/cloud/yandex.ts';
 import { ROOT } from '../../support/program/cli-process.ts';
+import { RECIPES } from '../../support/scenes/recipes.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { census, writesOf } from '../../support/yandex-services/steps.ts';
 import { stateText } from '../../support/yandex-services/terraform.ts';
 
 vi.setConfig({ testTimeout: 240_000 });
@@ -50,15 +54,15 @@ async function openRepository() {
     setVariable(forge, onPage(/gh variable set (\w+)/), await asPerson(onPage(/`infra (output .*?) \|/)));
   };
   const outputs: string[] = [];
-  const run = async (job: Job) => {
+  const run = async (job: Job, checkout = cloud) => {
     forge.mayReadActions = job.permissions['actions'] === 'read';
     const env = { ...job.env, ...yandex.env, ...(job.tools.length === 0 && { INFRA_YC: '/nonexistent' }) };
-    const { code, stdout, stderr } = await cloud.run(argumentsOf(job), env);
+    const { code, stdout, stderr } = await checkout.run(argumentsOf(job), env);
     outputs.push(stdout, stderr);
     return { code, output: (stdout + stderr).replace(/\s+/g, ' ') };
   };
-  const pass = async (job: Job) => {
-    const { code, output } = await run(job);
+  const pass = async (job: Job, checkout = cloud) => {
+    const { code, output } = await run(job, checkout);
     expect(code, output).toBe(0);
     return output;
   };
@@ -67,13 +71,14 @@ async function openRepository() {
   return { cloud, cwd, forge, yandex, outputs, remove, asPerson, applyBootstrap, run, pass };
 }
 
-async function followGuide() {
+async function followGuide(writePlaybooks?: (cloud: YcCloud) => void) {
   const repository = await openRepository();
   const { cwd, forge, asPerson } = repository;
   for (const [name] of onPage(/create the environments (.*?)\./).matchAll(/infra[\w-]+/g))
     forge.environments.set(name, ['main']);
   edit(cwd, 'envs/dev.yaml', HOME, OTHER_FOLDER);
   edit(cwd, 'envs/prod.yaml', HOME, FOLDER);
+  writePlaybooks?.(repository.cloud);
   expect(await asPerson(onPage(/`infra (init --access)`/))).not.toMatch(INCOMPLETE);
   await repository.applyBootstrap();
   await asPerson(onPage(/`infra (log copy .*?)`/));
@@ -123,6 +128,89 @@ test("init's playbook gets its comments, both applies and a quiet night, without
   expect(yandex.tokens.length).toBeGreaterThan(20);
   expect(yandex.tokens.filter((token) => left.includes(token))).toEqual([]);
   expect(left).toContain('by-***redacted***');
+});
+
+/** Both environments run both recipes, in place of init's playbook. */
+function writeRecipes(cloud: YcCloud): void {
+  rmSync(join(cloud.folder, 'playbook.yaml'));
+  for (const name of ['yc-compose', 'yc-orders']) {
+    const { text = '', files = [] } = RECIPES.find((one) => one.text.includes(`stack: ${name}\n`)) ?? {};
+    cloud.writeText(`${name}.yaml`, text.replace(`  stack: ${name}\n`, ''));
+    for (const file of files) cloud.writeText(file.name, file.text);
+  }
+  edit(cloud.folder, 'infra.yaml', /playbook\.yaml/g, 'yc-compose.yaml, yc-orders.yaml');
+  for (const name of ['dev', 'prod']) edit(cloud.folder, `envs/${name}.yaml`, 'folder_id:', 'folder:');
+}
+
+/** Commits the folder, and clones it as a runner does whose umask lets the group write. */
+function checkOut({ folder, tools, executable, fake, runs }: YcCloud): YcCloud {
+  const clone = temporaryFolder();
+  const commit = 'git -c user.name=Ada -c user.email=ada@example.com commit -q --allow-empty -m Edit';
+  execFileSync('sh', ['-ec', `git init -q; git add -A; ${commit}; umask 002; git clone -q . "$0"`, clone], {
+    cwd: folder,
+    env: { PATH: process.env['PATH'], GIT_CONFIG_NOSYSTEM: '1' },
+    stdio: 'pipe',
+  });
+  return new YcCloud(clone, tools, executable, fake, runs);
+}
+
+test('clones of the Compose and YDB recipes are planned, applied, edited, watched and destroyed', async () => {
+  const { cloud, cwd, forge, yandex, outputs, nightly, asPerson, pass } = await followGuide(writeRecipes);
+  const ofBootstrap = census(cloud);
+  const merge = async () => {
+    const pull = forge.open();
+    cloud.resetRequests();
+    for (const job of jobsFor(cwd, forge, { name: 'pull_request', pull }))
+      expect(await pass(job, checkOut(cloud))).not.toMatch(/could not|UNCHECKED|Not checked/);
+    await runInOrder(jobsFor(cwd, forge, forge.merge(pull)), (job) => pass(job, checkOut(cloud)).then(() => 0));
+    outputs.push(...cloud.fake.commands().flatMap(({ argv }) => argv));
+    return writesOf(cloud).filter((words) => !words.endsWith('-labels'));
+  };
+  const expectQuietNight = async () => {
+    for (const job of nightly) expect(await pass(job, checkOut(cloud))).not.toMatch(INCOMPLETE);
+    expect(forge.issues).toEqual([]);
+  };
+  const metadata = () => Object.values(cloud.fake.state().resources.instance).map((one) => one.metadata);
+  const running = (image: string) => ({
+    'docker-compose': expect.stringContaining(image),
+    'user-data': expect.stringContaining('/swap.img'),
+  });
+
+  await merge();
+  expect(census(cloud)).toMatchObject({ 'ydb database': 2, 'compute snapshot-schedule': 2, 'serverless function': 2 });
+  expect(metadata()).toMatchObject([running('nginx:1.28'), running('nginx:1.28')]);
+  await expectQuietNight();
+
+  edit(cwd, 'yc-compose.yaml', 'nginx:1.28', 'nginx:1.29');
+  edit(cwd, 'yc-compose.yaml', 'snapshot_count: 7', 'snapshot_count: 14');
+  edit(cwd, 'yc-orders.yaml', 'throttling_rcu: 50', 'throttling_rcu: 80');
+  appendFileSync(join(cwd, 'orders/index.py'), '# Edited\n');
+  const edits = [
+    'compute instance update-container',
+    'compute snapshot-schedule update',
+    'serverless function version create',
+    'ydb database update',
+  ];
+  expect((await merge()).sort()).toEqual(edits.flatMap((words) => [words, words]));
+  expect(metadata()).toMatchObject([running('nginx:1.29'), running('nginx:1.29')]);
+  await expectQuietNight();
+  expect(await merge()).toEqual([]);
+
+  const destroy = async (stack: string) => {
+    const run = (flags: string) => cloud.run(`destroy --stack ${stack} ${flags}`.split(' '), yandex.personEnv);
+    await run(`--confirm ${JSON.parse((await run('--format json')).stdout).digest}`);
+  };
+  await destroy('dev');
+  expect(census(cloud)).toMatchObject({ instance: 1, disk: 3, 'ydb database': 2 });
+  edit(cwd, 'yc-compose.yaml', 'protect: true', 'protect: false');
+  edit(cwd, 'yc-orders.yaml', '- step: database\n', '- step: database\n    protect: false\n');
+  await merge();
+  await destroy('dev');
+  await asPerson('plan --stack prod --detailed-exitcode');
+  await destroy('prod');
+  expect(census(cloud)).toEqual(ofBootstrap);
+  const traces = [...outputs, ...yandex.objects.values(), JSON.stringify(forge.pulls)].join();
+  expect(traces).not.toMatch(/swap\.img|x-yc-disks|\/mnt\/data/);
 });
 
 test("the guide's checks of the pipeline's folder find an added credential, key and role", async () => {

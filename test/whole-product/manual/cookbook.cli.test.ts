@@ -50,7 +50,7 @@ test.each(RECIPES)('$page: $task: applies, plans clean and is destroyed', SLOW, 
     expect(printed.stdout).not.toMatch(/null|unknown/);
   }
 
-  folder.write(yamlText(withDefaults(text, { protect: false })));
+  folder.write(yamlText(withDefaults(text.replaceAll('protect: true', 'protect: false'), { protect: false })));
   await folder.apply();
   await expectPricesToAgree(folder, first);
   await folder.destroy();
