@@ -19,6 +19,15 @@ export interface Deployment {
   readonly uses: readonly string[];
 }
 
+/** A function's latest version. See hidden-variables.ts. */
+interface FunctionVersion {
+  readonly id: string;
+  /** This or an older version came with variables, so the caller may see them. */
+  readonly showsVariables: boolean;
+  /** The resource's `environment` is only presumed. */
+  readonly isUnchecked?: boolean;
+}
+
 /** A live resource. All other output of `yc` is discarded. */
 export interface Live {
   readonly kind: string;
@@ -64,6 +73,7 @@ export interface Live {
   readonly deployments?: readonly Deployment[];
   /** Changes with the code that runs: a function's version, or the digest of a container's image. */
   readonly codeId?: string;
+  readonly version?: FunctionVersion | undefined;
   readonly rules: readonly LiveRule[];
   /** The cloud creates and deletes it together with another resource. */
   readonly isBuiltIn: boolean;

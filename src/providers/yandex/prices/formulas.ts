@@ -49,7 +49,7 @@ export const folderOf = (path: string) => path.replace(/\/.*/, '');
 
 /** A gateway or a snapshot has no zone, but its folder lies in one region. */
 export function placeOf({ name, fields, linked }: BilledResource): string {
-  const [placed = fields] = [...fields.list('hosts'), ...fields.list('master_locations')];
+  const [placed = fields] = ['hosts', 'master_locations', 'locations'].flatMap((key) => fields.list(key));
   const zoneOfAny = (kind: string) => linked(kind, folderOf(name))?.fields.link('zone_id');
   // The ids of folders start with b1g in Russia, and with ao7 in Kazakhstan.
   const region = name.startsWith('b1g') ? 'ru-central1' : '';

@@ -101,6 +101,8 @@ const KINDS: Readonly<Record<string, KindAttributes>> = {
       machine_labels: 'instance_template.0.labels',
       placement_policy: 'instance_template.0.placement_policy',
     },
+    // Its zones and its subnets are compared apart, as both the state and the cloud have them.
+    fields: () => ({ locations: [] }),
   },
   snapshot_schedule: {
     converted: {

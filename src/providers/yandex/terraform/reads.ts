@@ -15,6 +15,7 @@ import { parseChildId } from '../children/identity.ts';
 import { describeChild } from '../children/observe.ts';
 import { readParent } from '../children/parents.ts';
 import { compare } from '../compare.ts';
+import { withStoredVariables } from '../hidden-variables.ts';
 import type { KindDefinition } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
 import { fullView } from '../machine-metadata.ts';
@@ -105,8 +106,9 @@ async function observeListed(definition: KindDefinition, target: Target, reads: 
 }
 
 /** A changed input makes a new deployment, but that may have other code too. So the code counts whatever else differs. */
-function compareWithCode(live: Live, target: Target) {
-  const field = attributesOf(live.kind).code?.field;
+function compareWithCode(read: Live, target: Target) {
+  const field = attributesOf(read.kind).code?.field;
+  const live = withStoredVariables(read, target.desired, textAt(target.desired, field ?? ''));
   if (field === undefined || !(field in target.desired)) return compare(live, target);
   const id = live.codeId || textAt(target.desired, field);
   const compared = compare({ ...live, fields: { ...live.fields, [field]: id } }, target);

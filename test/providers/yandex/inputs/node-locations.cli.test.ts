@@ -32,7 +32,7 @@ const STEPS: Steps = {
   ...NETWORK,
   ...only(EVERYTHING, 'account', 'editor', 'k8s'),
   ...{ a: subnet('a', 11), b: subnet('b', 12), d: subnet('d', 13) },
-  nodes: ['kubernetes.node_group', { ...GROUP, locations: at('b', 'a') }, { zone: zoneOf('d') }],
+  nodes: ['kubernetes.node_group', { ...GROUP, locations: at('b', 'a') }],
 };
 const WORDS = 'managed-kubernetes node-group';
 
@@ -122,6 +122,13 @@ test('one location is the same as zone_id with its subnet', async () => {
   declareServices(cloud, edited(STEPS, { nodes: { locations: at('a') } }));
   expect(await changes(cloud)).toEqual({});
   await settled(cloud);
+});
+
+test('the default zone is not added to locations', async () => {
+  const cloud = await openYcWithKnobs(FAST);
+  declareServices(cloud, STEPS);
+  cloud.writeText('playbook.yaml', cloud.readText('playbook.yaml').replace('"stack"', '"zone": "ru-central1-d", $&'));
+  expect(await changes(cloud)).toMatchObject({ nodes: 'create' });
 });
 
 test('fixed_size counts the nodes of all zones in the price', async () => {
