@@ -29,6 +29,8 @@ export function unusable(code: Code, detail: string, hint: string | null = null)
   return { kind: 'unusable', why: diagnostic(code, detail, { hint, retryable: false }) };
 }
 
+/** Where Yandex's installer puts it. */
+const BELOW_HOME = join(sep, 'yandex-cloud', 'bin', 'yc');
 const OTHERS_WRITE = 0o002;
 const STICKY = 0o1000;
 
@@ -42,9 +44,13 @@ export async function resolveExecutable(request: ExecutableRequest): Promise<Res
     const hint = 'Install the Yandex Cloud CLI, or name it with --yc PATH (INFRA_YC).';
     return { ...unusable('UNAVAILABLE', detail, hint), isStated: given !== null };
   }
-  const why = (await insideUntrusted(request, found.path, found.real)) ?? (await writableByOthers(found.real));
+  const inside = await insideUntrusted(request, found.path, found.real);
+  const why = inside ?? (await writableByOthers(found.real));
   if (why === null) return { kind: 'found', path: found.real };
-  const hint = 'Install yc elsewhere, or name another one with --yc PATH (INFRA_YC).';
+  const hint =
+    inside !== null && found.real.endsWith(BELOW_HOME)
+      ? 'Start infra in another folder, and keep your playbooks there. If you did not install this yc, name another one with --yc PATH (INFRA_YC).'
+      : 'Install yc elsewhere, or name another one with --yc PATH (INFRA_YC).';
   return unusable('UNSAFE_PATH', `The yc at ${JSON.stringify(found.path)} is not run: ${why}.`, hint);
 }
 

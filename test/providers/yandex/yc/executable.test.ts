@@ -66,6 +66,17 @@ describe('yc', () => {
     expect(await refusal(request({ given: 'node_modules/.bin/yc' }))).toMatch(/^UNSAFE_PATH/);
   });
 
+  it('where its installer puts it is refused in the home folder, and runs from the advised one', async () => {
+    const { root: home, put, request } = await places();
+    const path = join(home, 'yandex-cloud', 'bin');
+    await mkdir(path, { recursive: true, mode: 0o755 });
+    await put(path);
+    expect(await resolveExecutable(request({ path, cwd: home }))).toMatchObject({
+      why: { code: 'UNSAFE_PATH', hint: expect.stringContaining('Start infra in another folder') },
+    });
+    expect(await refusal(request({ path }))).toMatch(/^found/);
+  });
+
   it('that a relative or empty entry of PATH leads to is refused', async () => {
     const { bin, work, put, request } = await places();
     await put(bin);
