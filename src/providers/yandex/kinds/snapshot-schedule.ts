@@ -87,7 +87,7 @@ export const snapshotSchedule: KindDefinition = defineKind({
   effects: [{ sort: 'default', fields: ['snapshot_description', 'snapshot_labels'] }],
   readiness: whyIdle,
   updateCommands: updateWithDisks,
-  makes: { list: 'compute snapshot-schedule list-snapshots', flag: '--id', idPath: 'id' },
+  makes: { list: 'compute snapshot-schedule list-snapshots', flag: '--id', idPaths: ['id'] },
   details: {
     words: (scheduleId) => [...COMMAND, 'list-disks', '--id', scheduleId],
     read: (rows) => {

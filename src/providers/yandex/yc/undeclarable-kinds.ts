@@ -33,7 +33,9 @@ function withV2(words: string, type: string, noun: string, traits: Traits = {}):
 
 /** A cluster makes a connection of Connection Manager for each of its users. */
 function makingConnections(service: string): Traits {
-  return { makes: { list: `${service} user list`, flag: '--cluster-id', idPath: 'connection_manager.connection_id' } };
+  // yc 1.37.0 renamed MySQL's member.
+  const idPaths = ['user_connection_manager.connection_id', 'connection_manager.connection_id'];
+  return { makes: { list: `${service} user list`, flag: '--cluster-id', idPaths } };
 }
 
 const NO_HISTORY = { lacksOperations: true } as const;
@@ -51,7 +53,7 @@ export const OTHER_KINDS: readonly OtherKind[] = [
   other('compute filesystem', 'yandex_compute_filesystem', 'file system'),
   other('compute image', 'yandex_compute_image', 'image'),
   other('compute instance-group', 'yandex_compute_instance_group', 'instance group', {
-    makes: { list: 'compute instance-group list-instances', flag: '--id', idPath: 'instance_id' },
+    makes: { list: 'compute instance-group list-instances', flag: '--id', idPaths: ['instance_id'] },
   }),
   other('compute snapshot', 'yandex_compute_snapshot', 'snapshot'),
   other('dataproc cluster', 'yandex_dataproc_cluster', 'Data Processing cluster'),

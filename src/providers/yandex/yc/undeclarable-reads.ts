@@ -173,5 +173,5 @@ export async function listMade(
 ): Promise<readonly string[]> {
   if (makes === undefined) return [];
   const rows = await readRows(yc, [...makes.list.split(' '), makes.flag, maker], `The parts of the ${noun} ${maker}`);
-  return rows.flatMap((one) => (isJsonObject(one) ? textsIn(valueAt(one, makes.idPath)) : []));
+  return rows.flatMap((one) => (isJsonObject(one) ? makes.idPaths.flatMap((path) => textsIn(valueAt(one, path))) : []));
 }

@@ -133,10 +133,14 @@ test.each(['connection_manager', 'user_connection_manager'])(
   },
 );
 
-test.each(['mysql', 'clickhouse'])("a %s cluster accounts only for its own users' secrets", async (engine) => {
+test.each([
+  ['mysql', 'connection_manager'],
+  ['mysql', 'user_connection_manager'],
+  ['clickhouse', 'connection_manager'],
+])("a %s cluster accounts only for its own users' secrets, by %s", async (engine, member) => {
   const cloud = await openServices(only(EVERYTHING, 'net'), { operationPolls: 0 });
   const [live, former] = ['a59live0000000000001', 'a59gone0000000000001'];
-  const user = [{ name: 'app', connection_manager: { connection_id: live } }, { name: 'plain' }];
+  const user = [{ name: 'app', [member]: { connection_id: live } }, { name: 'plain' }];
   plant(cloud, `managed-${engine} cluster`, { id: 'c9qblog0000000000001', name: 'blog' }, { user });
   for (const id of [live, former]) await made(cloud, `lockbox secret create --name connection-${id}`);
   expect(await orphanNames(cloud)).toEqual(['blog', `connection-${former}`]);
