@@ -120,6 +120,8 @@ export interface RecordedValues
     Pick<RecordedStep, 'address' | 'isCompared' | 'unconverted' | 'lists'> {
   /** The `parent` of its `ListPart`s. */
   readonly name: string;
+  /** Its URNs in older releases, by which `ignore` still names it. */
+  readonly formerUrns?: readonly string[];
   readonly isOfParent?: boolean;
   /** Null if only its existence is checked. */
   readonly stored: StoredFields | null;

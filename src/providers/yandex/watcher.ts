@@ -21,6 +21,7 @@ import {
 import { findKind } from './actions.ts';
 import { isChild } from './children/child.ts';
 import { parseChildId } from './children/identity.ts';
+import { formerUrns } from './former-urns.ts';
 import { furtherUsers, usersOfOtherFolders } from './further-users.ts';
 import { isIdleVolume } from './import/auto-created.ts';
 import { surveyAll } from './import/survey-folder.ts';
@@ -314,7 +315,8 @@ export function sortByOwner<Resource extends Listed>(
     const isInState = names !== undefined && idsInStates(live, byId).some((id) => names.has(id));
     if (ownedIds.has(live.id) || isInState || vacant.has(urnOf(live))) return 'managed';
     if (live.isBuiltIn) return whyBuiltIn(live);
-    return isIgnored(urnOf(live)) ? IGNORED : 'unmanaged';
+    const former = formerUrns(live.kind, live.folderId, (isDeclarable(live) && live.issuedId) || live.id);
+    return [urnOf(live), ...former].some((urn) => isIgnored(urn)) ? IGNORED : 'unmanaged';
   });
   const leftOut = [...MADE_BY_CLOUD, IGNORED].flatMap((why): LeftOut | [] => {
     const what = groups.get(why)?.map(leftOutName);

@@ -83,7 +83,7 @@ export async function driftFromTerraform(call: Call) {
       keepsLive: call.known !== undefined,
       hidesFreeText: true,
       ...ignores,
-      addressesOf: (urn) => claims.addressesOf(urn),
+      addressesOf: (urn) => [...claims.addressesOf(urn), ...claims.formerUrnsOf(urn)],
       shown: {
         name: (name) => hide()(name),
         path: (urn, path) => hide()(shownPath(path, claims.sensitivePathsOf(urn))),

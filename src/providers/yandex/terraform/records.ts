@@ -16,6 +16,7 @@ import { actionName, actionNamed, findKind, kindOf } from '../actions.ts';
 import { yandexCatalogue } from '../catalogue.ts';
 import { isChild, isIssued } from '../children/child.ts';
 import { parentsOf } from '../children/identity.ts';
+import { formerUrns } from '../former-urns.ts';
 import { isEverybody } from '../grants.ts';
 import { CHILD_TYPES } from '../import/terraform-children.ts';
 import { folderNamedBy } from '../import/terraform-claims.ts';
@@ -115,7 +116,10 @@ function recordsOf({ instances, deposed, secrets }: TerraformDocument, context: 
     const isCompared = instance.isTainted !== true && !deposed.includes(instance);
     const converted = convert(instance, context);
     const found = converted.resources?.filter(({ folderId }) => isId(folderId)) ?? [];
-    const resources = found.map((one) => recordOf(one, { address: instance.address, isCompared }, context));
+    const resources = found.map((one) => ({
+      ...recordOf(one, { address: instance.address, isCompared }, context),
+      formerUrns: formerUrns(one.kind, one.folderId, textAt(instance.values, 'id')),
+    }));
     const parts = converted.parts?.map((part) => ({ ...part, isCheckedInParent: isCompared })) ?? [];
     const isWhole = converted.isWhole && found.length === (converted.resources?.length ?? 0);
     return { instance, isCompared, isWhole, resources, parts, secrets: converted.secrets ?? [] };

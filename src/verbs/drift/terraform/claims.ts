@@ -24,6 +24,7 @@ export interface Claim {
   readonly owned: Owned;
   /** The name by which its parts know it, if that is not its desired `name`. */
   readonly name?: string;
+  readonly formerUrns?: readonly string[];
   readonly place: TerraformPlace;
   readonly isCompared: boolean;
   /** The state has only a part or setting of the resource, so it does not own it. */
@@ -175,11 +176,11 @@ export function joinClaims(one: StateClaims, other: StateClaims): StateClaims {
 }
 
 function claimOfValues(state: string, resource: RecordedValues, catalogue: ProviderCatalogue): Claim | [] {
-  const { address, urn, name, isCompared, isOfParent = false, stored, lists } = resource;
+  const { address, urn, name, formerUrns = [], isCompared, isOfParent = false, stored, lists } = resource;
   const declaration = catalogue.declarationOf(resource.resourceType, urn, resource.lastDesired);
   if (declaration === null) return [];
   const owned = ownedOf(urn, declaration, resource);
-  return { owned, name, place: { state, address }, isCompared, isOfParent, stored, lists, written: [] };
+  return { owned, name, formerUrns, place: { state, address }, isCompared, isOfParent, stored, lists, written: [] };
 }
 
 function claimsOfExistence(
