@@ -72,14 +72,15 @@ describe.each([false, true])('if a location names its subnet: %s', (pairsLocatio
     expect(ended.stdout).toMatch(/locations.*ru-central1-d/s);
     const { d: _pruned, ...others } = STEPS;
     declareServices(cloud, others);
-    expect(Object.values(await changes(cloud, '--prune'))).not.toContain('delete');
+    await cloud.converge('--prune');
+    expect(cloud.commands).not.toContain('vpc subnet delete');
   });
 
   test('an import gives each zone its subnet', async () => {
     const cloud = await applied();
     await moveByHand(cloud);
     const { stdout } = await cloud.run(
-      `import --provider yandex --folder-id ${FOLDER} --credential sandbox --kind all`.split(' '),
+      `import --provider yandex --folder ${FOLDER} --credential sandbox --kind all`.split(' '),
     );
     expect(flat(stdout)).toMatch(/zone_id: ru-central1-d,? subnet_dependency: d/);
     cloud.writeText('playbook.yaml', stdout);
@@ -103,7 +104,7 @@ describe.each([false, true])('if a location names its subnet: %s', (pairsLocatio
     };
     cloud.writeText('a.tfstate', stateText({ 'yandex_kubernetes_node_group.nodes': group }));
     const run = (line: string) => cloud.run(`${line} --from-terraform a.tfstate`.split(' '));
-    for (const line of ['import', `import --folder-id ${FOLDER} --credential sandbox`]) {
+    for (const line of ['import', `import --provider yandex --folder ${FOLDER} --credential sandbox`]) {
       const { stdout, stderr } = await run(line);
       expect(flat(stdout), stderr).toMatch(
         new RegExp(`locations:.*ru-central1-b,? subnet_id: ${subnetId(cloud, 'b')}`),
