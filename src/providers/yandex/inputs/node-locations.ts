@@ -74,9 +74,7 @@ function paired(entries: Json, pairs: readonly JsonObject[]): Json {
 /** An imported group in several zones has `locations` in place of `zone_id`. The subnets tell their own zones. */
 export function withImportedLocations({ fields }: Live, others: readonly Live[]): JsonObject | string {
   if (!textAt(fields, 'zone_id').includes(',')) return { ...fields, locations: [] };
-  const pairs = others
-    .filter(({ kind }) => kind === 'subnet')
-    .map(({ id, zoneId }) => ({ zone_id: zoneId, subnet_id: id }));
+  const pairs = others.map(({ id, zoneId }) => ({ zone_id: zoneId, subnet_id: id }));
   const locations = paired(fields['locations'] ?? [], pairs);
   const lone = listOf(locations)
     .map(objectOf)

@@ -27,7 +27,7 @@ interface Cause {
   readonly look?: (write: RefusedWrite) => Words | null;
 }
 
-const ZONES = ['zone_id', 'hosts', 'master_locations'];
+const ZONES = ['zone_id', 'hosts', 'master_locations', 'locations'];
 const SIZE = 'Choose a size that the platform offers.';
 const HIGHER_QUOTA = 'Lower that, delete unused resources, or ask for a higher quota in the console.';
 

@@ -104,7 +104,7 @@ describe.each([false, true])('if a location names its subnet: %s', (pairsLocatio
     };
     cloud.writeText('a.tfstate', stateText({ 'yandex_kubernetes_node_group.nodes': group }));
     const run = (line: string) => cloud.run(`${line} --from-terraform a.tfstate`.split(' '));
-    for (const line of ['import', `import --provider yandex --folder ${FOLDER} --credential sandbox`]) {
+    for (const line of ['import', `import --live --provider yandex --folder ${FOLDER} --credential sandbox`]) {
       const { stdout, stderr } = await run(line);
       expect(flat(stdout), stderr).toMatch(
         new RegExp(`locations:.*ru-central1-b,? subnet_id: ${subnetId(cloud, 'b')}`),
@@ -137,7 +137,7 @@ test('fixed_size counts the nodes of all zones in the price', async () => {
   const priceOf = async (steps: Steps) => {
     declareServices(cloud, steps);
     const plan = JSON.parse((await cloud.run(['plan', 'playbook.yaml', '--format', 'json'])).stdout);
-    return plan.steps.find(({ address }: { address: string }) => address === 'nodes').cost;
+    return plan.steps.find(({ address }: { address: string }) => address === 'nodes').price;
   };
   const price = await priceOf(STEPS);
   expect(JSON.stringify(price)).toMatch(/[1-9]/);

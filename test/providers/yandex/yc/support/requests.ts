@@ -164,6 +164,7 @@ export const REQUESTS: Readonly<Record<string, Request>> = {
       ...under('node_template.resources_spec.', 'cores core_fraction'),
       ...windowIn('maintenance_policy'),
       zone_id: 'allocation_policy.locations.zone_id',
+      locations: 'allocation_policy.locations',
       subnet_id: 'node_template.network_interface_specs.subnet_ids',
       security_group_id: 'node_template.network_interface_specs.security_group_ids',
       platform_id: 'node_template.platform_id',
