@@ -97,6 +97,8 @@ export interface ServiceKnobs {
   readonly bareTxt?: boolean;
   /** A deployment keeps the variables and secrets that it leaves out. */
   readonly deployInherits?: boolean;
+  /** Each location of a node group shows the subnet that its interface has in that zone. */
+  readonly pairsLocations?: boolean;
   /** No registry is public, so a revision needs an account that may pull in the container's folder or the registry. */
   readonly privateImages?: boolean;
   /** A network that a container or function has used can't be deleted yet. */

@@ -65,7 +65,8 @@ function rowsOf(field: Field, definition: KindDefinition): Explanation['fields']
   if (needs === undefined) return [rowOf(input, traits)];
   const step = `names the step of ${withArticle(needs.kind)}`;
   if (needs.byId === undefined) return [rowOf(input, [step, ...traits])];
-  const either = needs.isRequired ? [`required unless ${needs.field} is set`] : [];
+  const lists = definition.fields.filter(({ isListOf }) => isListOf === needs.field).map(fieldKey);
+  const either = needs.isRequired ? [`required unless ${[needs.field, ...lists].join(' or ')} is set`] : [];
   return [
     rowOf(input, [...either, step, ...traits]),
     rowOf(needs.byId, [`the id of ${withArticle(needs.kind)}, instead of ${input.key}`]),

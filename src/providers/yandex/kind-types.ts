@@ -68,7 +68,7 @@ export interface Field {
   readonly takesAnyText?: true;
   /** Each update sends it again, as each deployment does with its own fields. */
   readonly isResent?: true;
-  /** The input is a list of ids, instead of the one id in that field. */
+  /** The input is a list of ids, or of `peers`, instead of the one id in that field. */
   readonly isListOf?: string;
   /** Of this map, only the keys that the step declares are compared. */
   readonly comparesDeclaredKeys?: true;
@@ -165,7 +165,7 @@ export interface KindTraits {
     readonly isSingle?: true;
   };
   /** The command that lists the resources that it makes by itself, its flag for the maker, and a row's path to their id. */
-  readonly makes?: { readonly list: string; readonly flag: string; readonly idPath: string };
+  readonly makes?: { readonly list: string; readonly flag: string; readonly idPaths: readonly string[] };
   /** A folder's delete does not ask for it. */
   readonly holdsNothing?: true;
   /** The oldest `yc` that has the commands for these values. */
@@ -312,6 +312,8 @@ export interface KindTraits {
   readonly updateCommands?: (update: Update) => readonly Words[];
   /** Why no step can declare a resource with these live fields, or null. */
   readonly importObstacle?: (fields: JsonObject) => string | null;
+  /** The live fields as a step has them, where that takes the `others` that an import has read. Or why no step can. */
+  readonly importedFields?: (live: Live, others: readonly Live[]) => JsonObject | string;
   /** Adjusts an imported input. `linked` are the dependency fields that lead to steps. */
   readonly forImport?: (input: JsonObject, linked: readonly string[]) => JsonObject;
   /** In the order of their flags, which is part of a plan's digest. A kind with labels has `name` and `labels` as well. */

@@ -77,10 +77,11 @@ export function draftOf(step: Step, stack: string | null): DraftResult<Draft | R
   };
 }
 
-/** The key `zone` gives the `zone_id` that an input lacks. */
+/** The key `zone` gives the `zone_id` that an input lacks, unless it has `locations`. */
 export function placeKeysUsedBy({ name }: ActionSpec, { input, commonKeys }: WrittenInput): UsedKeys {
   const takesZone =
-    ACTIONS.get(name)?.input.some(({ key }) => key === 'zone_id') && (input['zone_id'] ?? null) === null;
+    ACTIONS.get(name)?.input.some(({ key }) => key === 'zone_id') &&
+    (input['zone_id'] ?? input['locations'] ?? null) === null;
   return new Map(takesZone && commonKeys?.zone !== undefined ? [['zone', 'zone_id']] : []);
 }
 

@@ -12,9 +12,20 @@ import ARGUMENTS from '../../../../src/providers/yandex/import/terraform-argumen
 import { kindOfType, storedIn } from '../../../../src/providers/yandex/import/terraform-state.ts';
 import { METADATA_ITEMS } from '../../../../src/providers/yandex/inputs/machine-settings.ts';
 import { FOLDER, type YcCloud } from '../../../support/cloud/yandex.ts';
-import { EVERYTHING, MACHINE, only, openServices, theOne, writesOf } from '../../../support/yandex-services/steps.ts';
+import {
+  EVERYTHING,
+  edited,
+  MACHINE,
+  only,
+  openServices,
+  theOne,
+  writesOf,
+} from '../../../support/yandex-services/steps.ts';
 import { type Resources, stateText, storedServices } from '../../../support/yandex-services/terraform.ts';
 import { IMAGE, KEY, ZONE } from '../support/steps.ts';
+
+/** A function that shows no variable may be hiding them. */
+const WITH_VARIABLE = { environment: { MODE: 'live' } };
 
 /** With the attributes that the provider's read adds, and with the kinds that `EVERYTHING` lacks. */
 function resourcesOf(cloud: YcCloud): Record<string, JsonObject> {
@@ -35,6 +46,7 @@ function resourcesOf(cloud: YcCloud): Record<string, JsonObject> {
   return JSON.parse(
     JSON.stringify({
       ...services,
+      ...completed('yandex_function.this', WITH_VARIABLE),
       ...completed('yandex_lockbox_secret_version.this', { id: String(secret.parts['versions']?.at(-1)?.['id']) }),
       ...completed('yandex_lb_network_load_balancer.this', {
         listener: [{ name: 'http', port: 80, protocol: 'tcp', external_address_spec }],
@@ -205,7 +217,10 @@ function editsOf(address: string, values: JsonObject, zone: JsonObject) {
 }
 
 test('a state of each kind is quiet, and a change of each input is found', { timeout: 120_000 }, async () => {
-  const cloud = await openServices({ ...EVERYTHING, ...only(MACHINE, 'group', 'address', 'boot', 'data', 'machine') });
+  const cloud = await openServices({
+    ...edited(EVERYTHING, { function: WITH_VARIABLE }),
+    ...only(MACHINE, 'group', 'address', 'boot', 'data', 'machine'),
+  });
   const resources = resourcesOf(cloud);
   const kindAt = (address: string) => kindOfType(address.replace(/\..*/, ''));
   expect(new Set(Object.keys(resources).map(kindAt))).toEqual(new Set(ALL_KINDS.map(({ kind }) => kind)));
