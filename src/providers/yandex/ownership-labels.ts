@@ -1,8 +1,9 @@
 import type { Declaration } from '../../core/steps/action-spec.ts';
 import { localAddress, type Step } from '../../core/steps/step.ts';
-import { type JsonObject, listAt, mapAt, textAt, type ValueObject } from '../../core/values/value.ts';
+import { type JsonObject, listAt, mapAt, sha256Hex, textAt, type ValueObject } from '../../core/values/value.ts';
 import type { Target } from '../read-records.ts';
 import { kindOf } from './actions.ts';
+import { LABEL_LENGTH } from './inputs/formats.ts';
 import type { KindDefinition } from './kind-types.ts';
 import { type Labels, type Live, MANAGER_LABEL, OWNER_LABELS, RESOURCE_LABEL, SPEC_LABEL } from './live-resource.ts';
 
@@ -124,10 +125,14 @@ export function ownerOptions({ folderId, project, stack, owner, logicalId }: Own
   return { folder_id: folderId, project, stack, owner, logical_id: logicalId };
 }
 
-/** The logical id of a step that sets none. */
-export function derivedLogicalId(step: Step): string {
+const HASH_DIGITS = 12;
+
+/** The logical id of a step that sets none. A grant's address may have a long role as a loop's key, so it is shortened. */
+export function derivedLogicalId(step: Step, { isGrant }: KindDefinition): string {
   const { module, address } = step;
-  return slugOf(module?.logicalId ? module.logicalId + address.slice(module.address.length) : localAddress(step));
+  const id = slugOf(module?.logicalId ? module.logicalId + address.slice(module.address.length) : localAddress(step));
+  if (!isGrant || id.length <= LABEL_LENGTH) return id;
+  return id.slice(0, LABEL_LENGTH - HASH_DIGITS) + sha256Hex(id).slice(0, HASH_DIGITS);
 }
 
 /** A module may be someone else's, so its caller can set the id too. */

@@ -142,6 +142,15 @@ test('a role on another folder is only printed, until the additions have it', as
   expect(await init('--access')).not.toContain(OTHER_FOLDER);
 });
 
+test('the bootstrap takes long roles that differ only at their ends', async () => {
+  const cwd = temporaryFolder();
+  await succeed(`init ${PIPELINE.replace(HOME, FOLDER)}`, { cwd });
+  const roles = ['Viewer', 'Editor'].map((end) => `iam.serviceAccounts.federatedCredential${end}`);
+  edit(cwd, 'bootstrap.yaml', 'additions: {}', `additions: { ${OTHER_FOLDER}: { apply-prod: [${roles}] } }`);
+  const printed = await succeed('plan bootstrap.yaml --emulator', { cwd });
+  for (const role of roles) expect(printed).toContain(role);
+});
+
 test('two environments in one folder get a warning', async () => {
   const cwd = temporaryFolder();
   await succeed(`init ${PIPELINE}`, { cwd });

@@ -113,7 +113,7 @@ function readOwner({ step, folderId, action }: Draft, stack: string | null, repo
   const { values, problems } = readInput(IDENTITY, step.identity ?? {}, 'identity key');
   for (const found of problems) report('identity', { hint: 'identity: { project: <name>, owner: <name> }', ...found });
   report('stack', ...stackProblems(stack));
-  const logicalId = step.logicalId ?? derivedLogicalId(step);
+  const logicalId = step.logicalId ?? derivedLogicalId(step, kindOf(action.spec.resourceType));
   report('logical_id', ...logicalIdProblems(step, logicalId));
   const { child, noun, nameAsId = idRule } = kindOf(action.spec.resourceType);
   if (step.resourceId !== null && child !== undefined && !child.isAdoptable)
