@@ -306,7 +306,7 @@ function containersOf(resourceType: string, _urn: string, desired: Json): readon
   if (definition === null || !isJsonObject(desired)) return [];
   const ids = definition.dependencies.map(({ field }) => textAt(desired, field));
   const lists = definition.fields.filter(({ isListOf }) => isListOf !== undefined);
-  const listed = lists.flatMap(({ input }) => listAt(desired, input.key).map(String));
+  const listed = lists.flatMap(({ input }) => listAt(desired, input.key).filter((id) => typeof id === 'string'));
   return [...ids, ...listed, ...peerIds(definition, desired)].filter((found) => found !== '');
 }
 
