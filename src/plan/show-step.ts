@@ -11,6 +11,7 @@ import { display, displayObject, isKnown, type JsonObject, objectOf, referencesI
 import { isProtected, protectionOf, withoutGuard } from '../ownership/protection.ts';
 import { hasOtherId } from '../ownership/resource-index.ts';
 import { acceptedDriftNote, dangersOfAccepted } from './dangers/accepted-values.ts';
+import { dangersOfLostData } from './dangers/lost-data.ts';
 import { type DangerContext, stepDangers } from './dangers/step-dangers.ts';
 import { formerResourceNote, startsEmpty } from './decide/former-resource.ts';
 import { ownDigest } from './digest/digest-input.ts';
@@ -118,6 +119,7 @@ export function dangerContextOf(run: PlannedStep): DangerContext {
       (kind === 'ensure' && catalogue.traitsOf(spec.resourceType).dangersOfDefaults?.(run.desired)) || [],
     ofAccepted: dangersOfAccepted(run),
     startsEmpty: startsEmpty(run),
+    ofLostData: dangersOfLostData(run),
     followsReplacement: dependencies.some((other) => other.change === 'replace'),
     gainsNothing: observation?.kind === 'absent' && observation.gainsNothing === true,
     changedUndeclared: () => changesToAccept(run, newestEntry(run)).filter(({ isOfPresence }) => !isOfPresence),

@@ -42,6 +42,8 @@ export interface DescribedDanger extends DangerWords {
   readonly isRelative?: true;
   /** The step's diff says all of it, so a report for people does not repeat it. */
   readonly isInDiff?: true;
+  /** Scripts and policies rely on it, but its heading would mislead people, who get a graver danger instead. */
+  readonly isOnlyInJson?: true;
   /** For `other-stack`: the stacks that own the resource or its contents. */
   readonly stacks?: readonly string[];
 }

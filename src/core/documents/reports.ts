@@ -42,6 +42,8 @@ export interface DriftEntry
   readonly isEnforced?: boolean | undefined;
   /** A field or an output was written with another step's result, which has changed since. Not part of the JSON. */
   readonly hasStaleResult?: boolean;
+  /** It is a missing data store or secret that the cloud can't undelete. Not part of the JSON. */
+  readonly hasLostData?: boolean;
   /** `--revert` would put back a value that the report leaves out, such as an autoscaler's. Not part of the JSON. */
   readonly hasUnlistedChange?: boolean | undefined;
   /** The `unmanaged_fields` that `--revert` can't put back. Not part of the JSON. */
@@ -98,7 +100,9 @@ export interface TerraformRemedies {
 }
 
 /** The numbers of findings that the command which undoes a report's changes leaves as they are. */
-export type NotUndone = Readonly<Record<'grants' | 'unenforced' | 'fields' | 'others' | 'violations', number>> & {
+export type NotUndone = Readonly<
+  Record<'data' | 'grants' | 'unenforced' | 'fields' | 'others' | 'violations', number>
+> & {
   readonly providersOfGrants: readonly string[];
 };
 

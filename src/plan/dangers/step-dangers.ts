@@ -30,6 +30,8 @@ export interface DangerContext extends OutsideContext {
   readonly ofAccepted?: readonly DescribedDanger[];
   /** The step's former resource holds data, which the new one does not get. */
   readonly startsEmpty?: boolean;
+  /** For the create of a data store that was deleted outside: the dangers in place of a plain outside change. */
+  readonly ofLostData?: readonly Danger[] | null;
   /** The step adds a grant, but the live policy already gives the member that access. */
   readonly gainsNothing?: boolean;
   /** For a membership: its group, by its address if the playbook or the log has that. */
@@ -86,7 +88,7 @@ export function stepDangers(step: Step, context: DangerContext): readonly Danger
     ...valueDangers(step, context).map((danger) => inGroup(danger, context)),
     ...(step.change === 'move' ? [moveDanger(step)] : []),
     ...restorationDangers(step, context),
-    ...(isRemade || isUnfinished ? [] : outsideChanges(step, context)),
+    ...(context.ofLostData ?? (isRemade || isUnfinished ? [] : outsideChanges(step, context))),
     ...droppedFields(step),
   ]);
 }

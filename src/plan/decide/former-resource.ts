@@ -5,9 +5,10 @@ import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import { claimsOn, type Owned } from '../../core/log/fold.ts';
 import { localAddress } from '../../core/steps/step.ts';
-import { displayObject, objectOf, onceWeakly } from '../../core/values/value.ts';
+import { displayObject, onceWeakly } from '../../core/values/value.ts';
 import { isRenamable, type Ownership } from '../../ownership/resource-index.ts';
 import type { PlanContext } from '../context.ts';
+import { storesData } from '../dangers/lost-data.ts';
 import { entriesOfStep } from '../facts/log-entries.ts';
 import { fullStepName } from '../prepare/link-steps.ts';
 import { isConverging, type Prepared } from '../prepare/prepare.ts';
@@ -60,9 +61,5 @@ function meansAnother(run: StepRun, last: Owned): boolean {
 /** Whether the step's former resource holds data, and the step creates the new one without a source. */
 export function startsEmpty({ former, change, item, desired, ownership }: PlannedStep): boolean {
   if (former === null || change !== 'create') return false;
-  const old = ownership
-    .catalogueOf(former.urn)
-    ?.deletion.dataStateOf(former.resourceType, objectOf(former.lastDesired));
-  const hasData = (ownership.holdsData(former) || ownership.hasTrait(former, 'losesData')) && !old?.storesNothing;
-  return hasData && !item.catalogue.deletion.namesSource(displayObject(desired));
+  return storesData(ownership, former) && !item.catalogue.deletion.namesSource(displayObject(desired));
 }

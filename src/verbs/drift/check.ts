@@ -16,6 +16,7 @@ import { REDACTED } from '../../core/values/redaction-marks.ts';
 import { type Json, listOf, objectOf } from '../../core/values/value.ts';
 import type { Ownership } from '../../ownership/resource-index.ts';
 import type { Resolved } from '../../ownership/step-matcher.ts';
+import { hasLostData } from '../../plan/dangers/lost-data.ts';
 import { droppedFields, unmanagedDangers } from '../../plan/dangers/step-dangers.ts';
 import { ignoredOf, ignoresOf } from '../../plan/ignore-entries.ts';
 import { disabledApiWarning } from '../watching/disabled-apis.ts';
@@ -104,6 +105,7 @@ async function checkSubject(request: CheckRequest, subject: Subject, around: Sur
   const ownedLive = owned === null ? null : live;
   const stale = (await around.stale).get(urn) ?? [];
   const words = subject.declaration?.action.words;
+  const isSecretVersion = subject.declaration?.action.secrets?.hasPayload;
   const filter = filterOf(request, subject, live);
   return {
     violations: isOwnedElsewhere ? [] : await violationsOf(request, subject, seen),
@@ -114,6 +116,7 @@ async function checkSubject(request: CheckRequest, subject: Subject, around: Sur
           source: declaredBy?.source,
           step: declaredBy && { address: declaredBy.address, action: declaredBy.action, words },
           isEnforced,
+          hasLostData: owned !== null && !isSecretVersion && hasLostData(around.ownership, owned, seen),
           irreversible: undeclared.irreversible.map((one) => ({ ...one, paths: one.paths.map(filter.path) })),
           hasUnlistedChange: undeclared.hasUnlistedChange,
         },

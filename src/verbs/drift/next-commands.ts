@@ -352,6 +352,7 @@ function notUndone(
   const removed = new Set(removals.map(({ urn }) => urn));
   const staying = grants.filter(({ urn }) => !removed.has(urn));
   return {
+    data: open.filter(({ hasLostData }) => hasLostData).length,
     grants: staying.length,
     providersOfGrants: [...new Set(staying.map(({ urn }) => urn.slice(0, urn.indexOf(':'))))],
     unenforced: planned.filter(({ urn }) => !undone.has(urn)).length,

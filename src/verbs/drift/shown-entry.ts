@@ -200,6 +200,7 @@ const DANGER = record<DescribedDanger>({
   path: orNull(path),
   isRelative: plain,
   isInDiff: plain,
+  isOnlyInJson: plain,
   stacks: list(name),
 });
 
@@ -260,6 +261,7 @@ const ENTRY = record<DriftEntry>({
   known: plain,
   isEnforced: plain,
   hasStaleResult: plain,
+  hasLostData: plain,
   hasUnlistedChange: plain,
   omittedChanges: plain,
   isBilledByUse: plain,

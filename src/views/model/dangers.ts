@@ -31,7 +31,7 @@ export function stepDangerLines<Step extends PlanStep>(
   const lost = lostNames(steps);
   const lines = steps.flatMap((step) =>
     step.dangers
-      .filter((danger) => !('isInDiff' in danger))
+      .filter((danger) => !('isInDiff' in danger || 'isOnlyInJson' in danger))
       .map((danger) => {
         const quotes = step.diagnostics.filter((item) => isQuotedBy(danger, item));
         const naming = { names, places: quotes.length === 0 ? places : undefined };

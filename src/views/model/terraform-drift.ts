@@ -58,6 +58,7 @@ export function terraformClosing(report: DriftReport, verbose = false): readonly
   const entries = changed.some(({ remedies }) => remedies?.hasStranger)
     ? ['Terraform leaves an entry of a list alone that none of its resources has. Remove it, or add a resource for it.']
     : [];
+  const lost = changed.filter(({ hasLostData }) => hasLostData).length;
   const parts = changed.flatMap(({ remedies }) => remedies?.parts ?? []);
   const byState = [...groupBy([...places, ...parts], ({ state }) => state)];
   return [
@@ -67,6 +68,7 @@ export function terraformClosing(report: DriftReport, verbose = false): readonly
       ? ['First look at the states that were not read: one may have the grant.']
       : []),
     ...entries,
+    ...(lost === 0 ? [] : [`The undo below does not cover the lost data of ${count(lost, 'missing resource')}.`]),
     ...byState.flatMap(([state, own]) => commandLines(state, own, report)),
     ...ignoreLines(report, verbose),
   ];

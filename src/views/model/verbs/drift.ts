@@ -168,8 +168,9 @@ const REVOKING: Readonly<Record<string, string>> = {
 } satisfies Record<CloudName, string>;
 
 function notUndoneLines(notUndone: NotUndone, hasUndo: boolean): readonly string[] {
-  const { grants, providersOfGrants, unenforced, fields, others, violations } = notUndone;
+  const { data, grants, providersOfGrants, unenforced, fields, others, violations } = notUndone;
   const parts = [
+    data > 0 && `the lost data of ${count(data, 'missing resource')}`,
     grants > 0 &&
       `${count(grants, 'unrecorded grant')} (${providersOfGrants.map((provider) => REVOKING[provider]).join('; ')})`,
     unenforced > 0 && `${count(unenforced, 'resource')} that no step enforces`,
@@ -250,6 +251,8 @@ function labelBesideState({ mayBeInCopy, wasSet }: DriftEntry['unmanaged_fields'
   return wasSet ? 'differs from the state' : 'not in the state';
 }
 
+const RESTORE_FIRST = 'A new one would not have its data. If there is a backup, restore it first.';
+
 function resourceEntry(
   item: DriftEntry,
   report: DriftReport,
@@ -284,6 +287,7 @@ function resourceEntry(
       ...(item.why === null ? [] : [item.why]),
       ...newsRemarks(item),
       ...restorable,
+      ...(item.hasLostData && item.ignored === null ? [RESTORE_FIRST] : []),
       ...deployed,
       ...irreversibleTexts(item),
       ...ignoredTexts(item),

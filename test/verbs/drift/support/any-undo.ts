@@ -117,7 +117,10 @@ async function undo(cloud: AnyCloud, drift: string, { urn }: Change): Promise<st
   const { text, undo: commands } = await printed(cloud, `${drift} --out before.json`);
   const before = newsIn(JSON.parse(cloud.readText('before.json')));
   if (!before.includes(urn)) return 'the report does not list it';
-  let why = /No command undoes|The undo below does not cover/.exec(text)?.[0];
+  // Lost data is no excuse for a resource that stays missing.
+  let why = /(No command undoes|The undo below does not cover)(?! the lost data of \d+ missing resources?\.)/.exec(
+    text,
+  )?.[0];
   for (const command of commands) {
     const plan: Outcome & { digest?: string | null } = await cloud.json(command);
     why ??= objectionTo(urn, plan);
