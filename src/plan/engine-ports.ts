@@ -80,6 +80,7 @@ export interface EnginePorts {
   readonly isExclusive?: boolean;
   /** Whether infra.yaml marks a stack as ephemeral. */
   readonly isEphemeral?: (stack: string) => boolean;
+  readonly hasEphemeralStacks?: boolean;
   /** The stacks of the environments that `after` puts before this stack's. One environment's stacks share the array. */
   readonly earlierStacks?: (stack: string) => readonly string[];
   readonly environmentOf?: (stack: string) => string | null;

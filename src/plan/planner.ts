@@ -4,6 +4,7 @@ import { refuseLockouts, revokeAfterGains } from './passes/access.ts';
 import { warnOfEarlierEnvironments } from './passes/earlier-environments.ts';
 import { warnOfManagers } from './passes/managed-claims.ts';
 import { warnOfMissedVersions } from './passes/missed-versions.ts';
+import { warnOfMissingLog } from './passes/missing-log.ts';
 import {
   awaitDeletedUsers,
   awaitUpdatedUsers,
@@ -93,6 +94,7 @@ const PASSES: readonly Pass[] = [
 
   // No decision and no order changes any more.
   nameRemainingUsers,
+  warnOfMissingLog,
   warnOfManagers,
   warnOfMissedVersions,
   nameResourcesOfSkipped,

@@ -56,6 +56,10 @@ export const LOG = {
     'The event log is local in CI',
     "The event log is a file in the CI job's folder, which is thrown away when the job ends. The next job would not know what the stack owns.",
   ),
+  STACK_NOT_IN_LOG: warn(
+    'The event log may be missing or wrong',
+    "The log has nothing of the stack, but resources of its steps exist already. You may be in a fresh clone, or have named another log. Without the stack's log, infra can't rotate a secret or key, and can't revoke or delete what you removed from the playbook.",
+  ),
   LOG_INCOMPLETE: warn(
     'The event log may be incomplete',
     'Some rows could not be read, so their resources look unowned and unprotected.',

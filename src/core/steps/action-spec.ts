@@ -427,6 +427,8 @@ export interface ResourceTraits {
   readonly losesData: boolean;
   /** It is a piece of a data store's data, as a secret's version is, and has no protection of its own. */
   readonly isStoredData?: boolean;
+  /** For a kind without default protection: whether a resource with these fields is made to hold data. */
+  readonly deservesProtection?: ((desired: ValueObject) => boolean) | undefined;
   /** A delete only schedules the destruction of its data. Until then, a read warns with `DESTRUCTION_SCHEDULED`. */
   readonly isDestroyedLater: boolean;
   /** The cloud has its own deletion protection setting for such a resource. */
@@ -495,6 +497,8 @@ export interface ResourceTraits {
    * A project has one such resource, and everything that runs in the project needs it. An example is an enabled API.
    */
   readonly isProjectWide: boolean;
+  /** Such a resource often exists before its stack's first run. */
+  readonly isProjectOrFolder?: boolean;
   /** The resource looks after a container, so it stays if that is kept: a project's billing link, API or budget. */
   readonly isUpkeep: boolean;
   /** The resource is one setting of its container. So its first step edits that setting, and undoes nobody's change. */

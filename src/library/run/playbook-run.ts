@@ -114,6 +114,7 @@ export async function withPlaybookRun<T>(
         environmentOf: (stack: string) => settingsOfStack(opened.config, stack)?.environment ?? null,
         ignores: opened.config.ignore,
         isEphemeral: isEphemeralIn(opened.config),
+        hasEphemeralStacks: [...(opened.config.project?.stacks.values() ?? [])].some((one) => one.isEphemeral),
       };
       return await body({ ...run, sharedPlans, ports: { ...ports, ...rules, ...others, emit } });
     } catch (error) {

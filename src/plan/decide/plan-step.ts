@@ -8,6 +8,7 @@ import { plannedSteps } from './dependencies.ts';
 import { observeStep } from './read-resource.ts';
 import { secretNotes } from './secret-notes.ts';
 import { planWork } from './set-decision.ts';
+import { unprotectedDataNotes } from './unprotected-data.ts';
 import { unsentEdits } from './unsent-edits.ts';
 
 /**
@@ -32,4 +33,5 @@ export async function planStep(context: PlanContext, run: StepRun, planReplaceme
   run.lastFactAt = context.marks?.get(newestEntry(run)?.urn ?? '')?.decidedAt ?? null;
   planWork(run, context.prepared.options);
   if (run.deletion === null) for (const found of unsentEdits(run)) run.note(found);
+  for (const note of unprotectedDataNotes(run, context.ports)) run.note(note);
 }

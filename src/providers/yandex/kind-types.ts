@@ -209,6 +209,9 @@ export interface KindTraits {
   readonly hasFirmProtection?: true;
   /** See `ResourceTraits.ignoresConsent`. */
   readonly ignoresConsent?: true;
+  readonly isProjectOrFolder?: true;
+  /** See `ResourceTraits.deservesProtection`. */
+  readonly deservesProtection?: (desired: ValueObject) => boolean;
   /** Its result may have `AUTO_DELETED`. */
   readonly takesOthersAlong?: true;
   /** How a disposable resource is emptied before its delete. `obstacle` is the remedy for contents that stay. */

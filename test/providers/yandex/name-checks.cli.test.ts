@@ -48,6 +48,9 @@ test('a plan says that a disk in another folder starts empty, and that a skipped
     ann: ['iam.grant', grant, { when: false }],
   });
   const { steps, diagnostics } = await cloud.json('plan playbook.yaml');
-  expect(steps[0]).toMatchObject({ dangers: ['starts-empty'], diagnostics: [{ code: 'OTHER_RESOURCE' }] });
+  expect(steps[0]).toMatchObject({
+    dangers: ['starts-empty'],
+    diagnostics: [{ code: 'UNPROTECTED_DATA' }, { code: 'OTHER_RESOURCE' }],
+  });
   expect(diagnostics).toContainEqual(expect.objectContaining({ code: 'SKIPPED_BUT_OWNED', severity: 'warning' }));
 });

@@ -30,7 +30,9 @@ export const disk = defineKind({
   service: 'compute',
   noun: 'disk',
   plural: 'disks',
+  // Released scripts prune disks, so they get no default protection.
   data: 'lost',
+  deservesProtection: ({ blank, snapshot_id: snapshot }) => blank === true || Boolean(snapshot),
   nameRule: computeName,
   hasWideLabels: true,
   order: { inventory: 2, import: 5, delete: 2 },

@@ -11,6 +11,7 @@ export const folder = defineKind({
   plural: 'folders',
   data: 'protected',
   ignoresConsent: true,
+  isProjectOrFolder: true,
   scope: 'cloud',
   mustBeEmpty: true,
   replacesLabels: true,

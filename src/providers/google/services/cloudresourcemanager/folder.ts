@@ -117,7 +117,13 @@ export const kind: ResourceDefinition = {
   lateFormats: { parent: parentFormat },
   normalize: ({ parent }) => (typeof parent === 'string' ? { parent: parentReference(parent) } : {}),
   order: { stage: 'hierarchy' },
-  traits: { protectedByDefault: true, ignoresConsent: true, isContainer: true, endsWithContainer: false },
+  traits: {
+    protectedByDefault: true,
+    ignoresConsent: true,
+    isProjectOrFolder: true,
+    isContainer: true,
+    endsWithContainer: false,
+  },
   retention: CONTAINER_RETENTION,
   coversMethods: { move: 'parent', undelete: 'undelete' },
   permissions: {

@@ -154,6 +154,7 @@ export const kind: ResourceDefinition = {
   traits: {
     protectedByDefault: true,
     ignoresConsent: true,
+    isProjectOrFolder: true,
     takesContents: true,
     isContainer: true,
     endsWithContainer: false,
