@@ -111,10 +111,11 @@ export function dangerContextOf(run: PlannedStep): DangerContext {
   const traits = kind === 'delete' || change === 'replace' ? catalogue.traitsOf(spec.resourceType) : null;
   const holdsData =
     traits?.holdsData && !catalogue.deletion.dataStateOf(spec.resourceType, objectOf(live?.resource)).storesNothing;
+  const keepsData = change === 'replace' && live !== null && traits?.passesDataOn?.(live, run.desired) === true;
   return {
     catalogue,
     change: live?.change ?? null,
-    hasData: traits !== null && (holdsData || traits.losesData || traits.takesContents),
+    hasData: traits !== null && !keepsData && (holdsData || traits.losesData || traits.takesContents),
     ofDefaults: () =>
       (kind === 'ensure' && catalogue.traitsOf(spec.resourceType).dangersOfDefaults?.(run.desired)) || [],
     ofAccepted: dangersOfAccepted(run),

@@ -142,6 +142,7 @@ test('a replacement on the same boot disk loses no data, and revokes no key', as
   expect(advice).not.toContain('--replace');
   const replacement = await planned(cloud, fewer, '--replace', 'vm');
   expect(replacement).toContain('the old users and SSH keys stay on it');
+  expect(replacement).not.toContain('Data lost');
   cloud.fake.addFaults({ match: 'compute instance', action: { kind: 'patch', set: { local_disks: [{ size: '1' }] } } });
   expect(await planned(cloud, fewer, '--replace', 'vm')).toContain('Data lost');
 });
