@@ -183,8 +183,12 @@ export const PROVIDERS = {
     'The value stays readable',
     'You are deleting an entry of a Yandex Lockbox secret. Each new version of a secret copies the entries of the one before, so the value can still be read from versions that others added.',
   ),
+  TEMPLATE_NOT_FILLED: warn(
+    'A template in a file is not filled',
+    "infra evaluates no `{{ }}` in a Yandex machine's user data or Compose file, so the machine gets the template's text.",
+  ),
   SSH_LOGIN: warn(
     'The SSH login may not work as declared',
-    "Yandex Cloud's public images give `ssh_public_key` to their default user, and ignore `ssh_username`. If your cloud-init file has a `users` list, the default user is not created unless that list has the entry `default`.",
+    "Yandex Cloud's public images give `ssh_public_key` to their default user, and ignore `ssh_username`. If your cloud-init file has a `users` list, the default user is not created unless that list has the entry `default`. Users and keys stay on a boot disk, also under a new machine. Turning OS Login off locks you out of a machine without a key.",
   ),
 } as const satisfies Record<string, CodeEntry>;

@@ -179,7 +179,8 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   OUT_OF_SERVICE: 'If the resource should run, start or enable it with the cloud\'s own tools.',
   DESTRUCTION_SCHEDULED: 'If you still need the version, restore it before that time, and then enable it.',
   VALUE_REMAINS: 'Change or revoke the password or token itself, so that the remaining copies are useless. To avoid such copies, give each entry a Lockbox secret of its own.',
-  SSH_LOGIN: 'Declare the keys in `ssh_public_keys` in place of `ssh_public_key`.',
+  TEMPLATE_NOT_FILLED: 'Put the template into `file_variables`, and name that variable in the file.',
+  SSH_LOGIN: 'Declare the keys in `ssh_public_keys` in place of `ssh_public_key`. To add or revoke a key later, edit `authorized_keys` inside the machine.',
 
   // Google
   REQUEST_REFUSED: "Correct the field that Google's message names, and plan again.",

@@ -161,7 +161,7 @@ function unfilledResults(text: string): readonly Flaw[] {
   const lines = linesWith(text, /\{\{-?\s*steps[.[]/);
   const detail = `has a template for a step's result${inLines(lines)}, which reaches the machine unfilled: only file_variables are filled.`;
   const hint = `Write \${NAME} there, and give NAME that template in file_variables.`;
-  return lines.length === 0 ? [] : [{ detail, hint, code: 'FOREIGN_TEMPLATE' }];
+  return lines.length === 0 ? [] : [{ detail, hint, code: 'TEMPLATE_NOT_FILLED' }];
 }
 
 function subjectOf({ noun, input }: MachineFile, { declaration: { options } }: Machine): string {

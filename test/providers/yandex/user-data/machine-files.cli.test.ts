@@ -169,7 +169,7 @@ test('one run tells all problems of both files', async () => {
 test("a step's template in a file gets a warning, and other braces get none", async () => {
   const cloud = await openYcCloudInside();
   withFiles(cloud, {}, { init: 'runcmd: ["{{ .Names }}"]', compose: 'name: "{{steps.net.resource.id}}"' });
-  expect((await cloud.plan()).plan.diagnostics).toMatchObject([
-    { code: 'FOREIGN_TEMPLATE', detail: expect.stringContaining('compose.yml') },
+  expect((await cloud.plan()).plan.diagnostics.filter(({ severity }) => severity === 'warning')).toMatchObject([
+    { code: 'TEMPLATE_NOT_FILLED', detail: expect.stringContaining('compose.yml') },
   ]);
 });
