@@ -1,5 +1,6 @@
 // The events of a simulated run, as its seed draws them.
 import { Dice } from './dice.ts';
+import { CONSENT_EDITS } from './people/consent-edits.ts';
 import type { ACTS } from './people/console.ts';
 import { EDITS } from './people/editor.ts';
 import { OUTPUT_EDITS, READER_EDITS } from './people/needs-edits.ts';
@@ -7,7 +8,7 @@ import type { COMMANDS } from './people/operator.ts';
 import { RELEASE_EDITS } from './people/release-edits.ts';
 import { BASE, PREVIEW, STACKS, type Stack } from './playbooks.ts';
 
-export const ALL_EDITS = { ...EDITS, ...OUTPUT_EDITS, ...READER_EDITS, ...RELEASE_EDITS };
+export const ALL_EDITS = { ...EDITS, ...OUTPUT_EDITS, ...READER_EDITS, ...RELEASE_EDITS, ...CONSENT_EDITS };
 
 type EventName = keyof typeof ALL_EDITS | keyof typeof ACTS | keyof typeof COMMANDS | 'get on';
 type Planned = readonly [EventName, Stack];
@@ -87,6 +88,13 @@ const RELEASE_WEIGHTS: Weights = {
   'break disk': 2,
   rename: 8,
 };
+const CONSENT_WEIGHTS: Weights = {
+  'add store': 3,
+  'list declared': 5,
+  'remove with entries': 8,
+  'replace by words': 8,
+  'drop words': 5,
+};
 /** The events that often follow an event in the same stack, because the two can collide. */
 const SEQUELS: Readonly<Partial<Record<EventName, readonly EventName[]>>> = {
   'edit outputs': ['apply', 'apply all'],
@@ -100,6 +108,11 @@ const SEQUELS: Readonly<Partial<Record<EventName, readonly EventName[]>>> = {
   'edit timeout': ['new version', 'rename'],
   'close gates': ['edit field', 'rename', 'remove'],
   'break disk': ['edit field', 'rename'],
+  'add store': ['apply'],
+  'list declared': ['destroy', 'destroy', 'rename', 'replace', 'prune'],
+  'remove with entries': ['prune'],
+  'replace by words': ['apply'],
+  'drop words': ['apply', 'apply', 'prune'],
   add: ['apply'],
   'add shared': ['apply'],
   share: ['apply', 'adopt'],
@@ -165,18 +178,27 @@ const RETRIES: readonly (readonly EventName[])[] = [
   ['add pair', 'apply', 'stall removal', 'prune'],
   ['rename', 'add until', 'prune', 'prune'],
 ];
+/** With consent, it may end by taking back the `protect: false` that each store has by then. */
+const SECOND_THOUGHTS: readonly (readonly EventName[])[] = [
+  ['drop words', 'apply', 'drift', 'destroy'],
+  ['drop words', 'apply', 'list declared', 'destroy'],
+  ['drop words', 'apply', 'remove with entries', 'prune'],
+  ['drop words', 'apply', 'replace by words', 'apply'],
+];
 
-/** Each is drawn by itself, so a run may have both. */
+/** Each is drawn by itself, so a run may have several. */
 export interface Features {
   /** The other stacks need `BASE`, and read its outputs. */
   readonly hasNeeds: boolean;
   /** Resources are slow, fail, or wait for an `until`. */
   readonly hasReleases: boolean;
+  /** The team deletes and replaces data by `unprotect`, `protect: false` and `replace: true`. */
+  readonly hasConsent: boolean;
 }
 
 export function featuresOf(seed: number): Features {
   const dice = new Dice(seed ^ 0xfea7);
-  return { hasNeeds: dice.chance(0.4), hasReleases: dice.chance(0.45) };
+  return { hasNeeds: dice.chance(0.4), hasReleases: dice.chance(0.45), hasConsent: dice.chance(0.4) };
 }
 
 /** A run starts with an apply in each stack. It ends with a drift check of each, the faults stopping, and a finale. */
@@ -196,16 +218,22 @@ export function eventsOf(seed: number): RunEvent[] {
   return [...opening, ...rest].map((event, index) => ({ ...event, index, seed: dice.seed() }));
 }
 
-function openingOf(dice: Dice, { hasNeeds, hasReleases }: Features, stack: Stack): EventName[] {
+function openingOf(dice: Dice, { hasNeeds, hasReleases, hasConsent }: Features, stack: Stack): EventName[] {
   const names: EventName[] = ['add', dice.pick(['add', 'share'])];
   if (hasNeeds) names.push(stack === BASE ? 'edit outputs' : dice.pick(['add spoke', 'add spoke', 'read output']));
   if (hasReleases && dice.chance(0.7)) names.push(dice.pick(['add release', 'add until']));
+  if (hasConsent && stack !== PREVIEW) names.push('add store');
   return [...names, 'apply'];
 }
 
 /** Each run leaves out some sorts of event. */
-function middleOf(dice: Dice, { hasNeeds, hasReleases }: Features, length: number): Planned[] {
-  const all = { ...WEIGHTS, ...(hasNeeds && NEEDS_WEIGHTS), ...(hasReleases && RELEASE_WEIGHTS) };
+function middleOf(dice: Dice, { hasNeeds, hasReleases, hasConsent }: Features, length: number): Planned[] {
+  const all = {
+    ...WEIGHTS,
+    ...(hasNeeds && NEEDS_WEIGHTS),
+    ...(hasReleases && RELEASE_WEIGHTS),
+    ...(hasConsent && CONSENT_WEIGHTS),
+  };
   const weights = Object.fromEntries(
     Object.entries(all).map(([name, weight]) => [name, name !== 'apply' && dice.chance(0.2) ? 0 : weight]),
   );
@@ -224,10 +252,11 @@ function middleOf(dice: Dice, { hasNeeds, hasReleases }: Features, length: numbe
   return planned;
 }
 
-function endOf(dice: Dice, { hasNeeds, hasReleases }: Features): Planned[] {
+function endOf(dice: Dice, { hasNeeds, hasReleases, hasConsent }: Features): Planned[] {
   const isRetry = hasReleases && dice.chance(0.5);
   const isTeardown = !isRetry && hasNeeds && dice.chance(0.6);
   const last = isTeardown ? 'dev' : dice.pick(isRetry ? [BASE] : [PREVIEW, ...STACKS]);
+  const finales = hasConsent && last !== PREVIEW ? SECOND_THOUGHTS : FINALES;
   return [
     [last === PREVIEW ? 'edit field' : 'release all', last],
     ...STACKS.flatMap((stack): Planned[] => [
@@ -237,6 +266,6 @@ function endOf(dice: Dice, { hasNeeds, hasReleases }: Features): Planned[] {
     ['drift', dice.pick(STACKS)],
     ...(isTeardown
       ? dice.pick(TEARDOWNS)
-      : dice.pick(isRetry ? RETRIES : FINALES).map((name): Planned => [name, last])),
+      : dice.pick(isRetry ? RETRIES : finales).map((name): Planned => [name, last])),
   ];
 }

@@ -72,6 +72,7 @@ export class Playbook {
   deletions: Resource[] = [];
   /** The steps that were taken out. */
   readonly removed: Resource[] = [];
+  readonly unprotect = new Set<string>();
   /** Only the first playbook of a needed stack has it. */
   publishing: Publishing | undefined;
   readonly file: string;
@@ -99,6 +100,7 @@ export class Playbook {
     const outputs = this.outputs().map(({ name, template }) => [name, template]);
     const own = textOf(this.file.replace('.yaml', ''), {
       defaults: { reconcile: 'enforce' },
+      ...(this.unprotect.size > 0 && { unprotect: [...this.unprotect] }),
       workflow,
       ...(outputs.length > 0 && { outputs: Object.fromEntries(outputs) }),
     });
@@ -137,7 +139,11 @@ export class Playbook {
 
   declaredIn(stack: Stack): Declared[] {
     return this.resources.map((resource) =>
-      this.#read(resource, stack, { ...stepOf(resource, stack), ...this.#dependsOn(resource) }),
+      this.#read(resource, stack, {
+        ...(resource.form === 'module' && resource.besideUse),
+        ...stepOf(resource, stack),
+        ...this.#dependsOn(resource),
+      }),
     );
   }
 
@@ -146,16 +152,13 @@ export class Playbook {
   }
 
   #read(resource: Resource, stack: Stack, step: Fields): Declared {
-    const thingName = (one: Resource) => nameOf(one.needs[one.kind.namedAfter ?? ''] ?? one, stack);
     return {
       address: addressOf(resource),
       file: this.file,
       kind: resource.kind,
-      name: thingName(resource),
+      name: thingName(resource, stack),
       // A label's value is no use of the resource that it came from.
-      needs: Object.values(resource.kind.lateResult ? {} : resource.needs).map((one) =>
-        labelOf({ type: one.kind.type ?? '', name: thingName(one) }),
-      ),
+      needs: Object.values(resource.kind.lateResult ? {} : resource.needs).map((one) => labelIn(one, stack)),
       step,
     };
   }
@@ -231,6 +234,14 @@ function deleteStepOf(resource: Resource, stack: string): Fields {
   const head = { step, action: kind.action.replace(/ensure$/, 'delete'), ...accessOf(resource) };
   if (isYandex(kind)) return { ...head, logical_id: edits['logical_id'] ?? step };
   return { ...head, input: { name: valueAt(stepOf(resource, stack), 'input.name') } };
+}
+
+export function labelIn(resource: Resource, stack: Stack): string {
+  return labelOf({ type: resource.kind.type ?? '', name: thingName(resource, stack) });
+}
+
+function thingName(resource: Resource, stack: Stack): string {
+  return nameOf(resource.needs[resource.kind.namedAfter ?? ''] ?? resource, stack);
 }
 
 function nameOf({ name, isShared }: Resource, stack: string): string {

@@ -11,7 +11,7 @@ import { duringRelease, type Others, RandomFaults, withEarlyColleague } from './
 import { COMMANDS } from './people/operator.ts';
 import { getOn } from './people/remedies.ts';
 import { Terminal } from './people/terminal.ts';
-import { BASE, configuration, Playbook, PREVIEW, type Resource, STACKS, type Stack } from './playbooks.ts';
+import { BASE, configuration, labelIn, Playbook, PREVIEW, type Resource, STACKS, type Stack } from './playbooks.ts';
 import { Story } from './story.ts';
 import { Machine } from './world/machine.ts';
 import { letRequestsLeave } from './world/network.ts';
@@ -242,6 +242,8 @@ class SimulatedRun {
       playbooks: this.#playbooks,
       cast: this.#cast,
       sibling,
+      urnsOf: (resource) =>
+        playbook.stacks.flatMap((stack) => this.terminal.oracle.ledger.urnsOf(labelIn(resource, stack))),
       nextNumber: this.#nextNumber,
     });
     if (done === null) return;

@@ -22,7 +22,7 @@ test('a seed tells the same story each time', { timeout: 180_000 }, async () => 
 });
 
 test('a simulated run draws only the kinds that were asked for', { timeout: 180_000 }, async () => {
-  const { output } = await simulate('--lives', '1', '--seed', '3', '--kinds', 'sub', '--events', '0,1,2,3,4,5');
+  const { output } = await simulate('--lives', '1', '--seed', '14', '--kinds', 'sub', '--events', '0,1,2,3,4,5');
   expect(output.match(/(?<=the team adds )[a-z]+/g)).toEqual(expect.arrayContaining(['sub']));
   expect(output).not.toMatch(/the team adds (?!sub\d)/);
   expect(output).toContain('Kinds written: 1 of 1');

@@ -5,6 +5,7 @@ import type { Kind } from '../kinds/kind.ts';
 import { PREVIEW } from '../playbooks.ts';
 import { valueAt } from '../values.ts';
 import { hasCreationTime, hasUid, isAccess, isBucket, labelOf, type Thing } from '../world/things.ts';
+import { consentTo } from './consent.ts';
 import { isKey, judgeKeyDelete } from './keys.ts';
 import { type Command, declaredLabel, isByAuthority } from './seen.ts';
 import { breach, isDeclaredElsewhere, isUnseenEdit, stepFor, type Write } from './writes.ts';
@@ -139,7 +140,10 @@ function judgePlanned(write: Write, thing: Thing, step: PlannedStep): void {
   const isReleased = [...ledger.labelsOf(step.urn), label].some((one) => ledger.released.has(one));
   const isDisposable =
     run.stack === PREVIEW && (biography.mayBeDisposable || (kind.lacksMark && biography.predecessor !== undefined));
-  const needsRelease = kind.holdsData && !isDisposable && !isDeleteStep;
+  const hasDefault = kind.holdsData && !isDisposable && !isDeleteStep;
+  const consent = consentTo(run, step, kind);
+  const needsRelease = hasDefault && consent === null;
+  if (hasDefault && consent !== null && !biography.wasReleased) ledger.tally.count(`stores freed by ${consent}`);
   if (biography.isCertainlyProtected || (needsRelease && !isReleased))
     throw breach(write, 2, 'a protected resource was deleted', thing);
   if (needsRelease && !biography.wasReleased) ledger.tally.excuse('deletes', 'a protection that may have been lifted');

@@ -100,7 +100,7 @@ const SKEW_MS = 60_000;
 export class Ledger {
   /** By stack and label. */
   readonly applied = new Map<string, Applied>();
-  /** By label, the URN for which `protect: false` was confirmed, until a report says that the resource is gone. */
+  /** By label, the URN for which `protect: false` was confirmed, until the resource is gone or applied without it. */
   readonly released = new Map<string, string | null>();
   readonly tally = new Tally();
   /** By label: when a create was sent that got no answer, until a report settles it. */
@@ -166,6 +166,10 @@ export class Ledger {
   /** A URN of Yandex has several labels once its resource was renamed. */
   labelsOf(urn: string | null): Set<string> {
     return this.#labels.get(urn ?? '') ?? new Set();
+  }
+
+  urnsOf(label: string): string[] {
+    return [...this.#labels].filter(([, labels]) => labels.has(label)).map(([urn]) => urn);
   }
 
   isStepOf(thing: Thing, { address, urn }: PlannedStep, declared: readonly Declared[]): boolean {
@@ -278,7 +282,7 @@ export class Ledger {
       const isOnlyConsent = argv[0] === 'destroy' || step.change === 'replace';
       const isRecorded = step.change !== 'none' || step.record !== null;
       for (const label of labels) {
-        if (isReleased) this.released.set(label, step.urn);
+        if (isReleased && argv[0] !== 'destroy') this.released.set(label, step.urn);
         // A tombstone ends the claims of all stacks, and a take-over may. That includes claims on an earlier thing.
         const endsAll = step.record === 'tombstone' || argv.includes('--take-over');
         for (const each of endsAll ? STACKS : isRecorded ? [stack] : []) this.applied.delete(`${each} ${label}`);
@@ -329,6 +333,19 @@ export class Ledger {
     biography.wasLasting ||= stack !== PREVIEW;
     if (declared.step['protect'] === true) biography.isCertainlyProtected = true;
     this.applied.set(`${stack} ${labelOf(thing)}`, { ...declared, stack, urn: step.urn, thing, biography });
+  }
+
+  /** Applying a step without `protect` ends the stack's `protect: false`. That of another stack or playbook may last. */
+  endRelease(run: Confirmed, thing: Thing): void {
+    const biography = this.biographyOf(thing);
+    const steps = [...run.shown.declared, ...run.declared, ...run.elsewhere].filter(
+      (one) => declaredLabel(one) === labelOf(thing),
+    );
+    const lacksWord = ({ step: keys }: Declared) => keys['protect'] === undefined && keys['reconcile'] !== 'report';
+    const isOnlyStack = !thing.name.endsWith('all') && biography.claims.has(run.stack);
+    if (run.argv[0] !== 'apply' || !isOnlyStack || steps.length === 0 || !steps.every(lacksWord)) return;
+    biography.wasReleased = false;
+    this.released.delete(labelOf(thing));
   }
 
   /** A report says that the step's resource is gone, so a later one of its name is no namesake. */

@@ -5,6 +5,7 @@ import { BASE, STACKS, type Stack } from '../playbooks.ts';
 import type { Fields } from '../values.ts';
 import { type Exchange, labelOf, type Things } from '../world/things.ts';
 import { judgeAdopted, judgeWritten } from './adoptions.ts';
+import { judgeWarningsOfLoss } from './consent.ts';
 import { judgeDelete, judgeRollback } from './deletes.ts';
 import { judgeDrift } from './drift.ts';
 import { hasOnlyKeptKeys, judgeOwnedKeys, judgeStoredKeys, settledKeys } from './keys.ts';
@@ -234,6 +235,7 @@ export class Oracle {
   /** For a plan of a whole stack that met no trouble. */
   judgePlan(plan: Command<Plan>): void {
     judgeEdits(this.ledger, plan);
+    judgeWarningsOfLoss(this.ledger, plan);
   }
 
   judgeDrift(drift: Command<DriftReport>): void {

@@ -2,7 +2,7 @@
 import type { Plan, PlannedStep } from '@stateless-infra/infra';
 import { liveForm, livePath } from '../kinds/kind.ts';
 import { isSpoke } from '../kinds/roles.ts';
-import type { Declared } from '../playbooks.ts';
+import type { Declared, Stack } from '../playbooks.ts';
 import { isSame, valueAt } from '../values.ts';
 import type { Thing } from '../world/things.ts';
 import type { Applied, Ledger } from './ledger.ts';
@@ -34,8 +34,9 @@ export function judgeEdits(
   { argv, document, declared, deleteSteps, things, stack }: Command<Plan>,
 ): void {
   if (!document?.steps) return;
+  const replacing = declared.filter((one) => asksForReplacement(ledger, stack, one)).map(({ address }) => address);
   const isAskedFor = ({ change, address }: PlannedStep) =>
-    (change !== 'replace' || argv.includes('--replace')) &&
+    (change !== 'replace' || argv.includes('--replace') || replacing.includes(address)) &&
     (change !== 'delete' || argv.includes('--prune') || deleteSteps.some((one) => one.address === address));
   const unasked = document.steps.find((step) => !isAskedFor(step) && !isByAuthority(step, declared));
   if (unasked !== undefined) throw new Breach(2, 'a plan deletes or replaces unasked', unasked.address);
@@ -43,6 +44,7 @@ export function judgeEdits(
   for (const one of declared) {
     const step = document.steps.find(({ address }) => address === one.address);
     if (step === undefined) throw new Breach(4, 'a step is missing from the plan', one.address);
+    if (step.change === 'replace' && !argv.includes('--replace')) ledger.tally.count('replacements by replace: true');
     const labelled = thingsLabelled(things, declaredLabel(one));
     const thing = things.get(step.resource_id ?? '') ?? labelled[0];
     if (one.kind.type === null || !['none', 'update'].includes(step.change)) continue;
@@ -70,6 +72,15 @@ export function judgeEdits(
   }
 }
 
+/** `replace: true` needs an edit: a change in the cloud replaces nothing. */
+function asksForReplacement(ledger: Ledger, stack: Stack, declared: Declared): boolean {
+  const applied = ledger.applied.get(`${stack} ${declaredLabel(declared)}`);
+  const isUnedited =
+    applied !== undefined &&
+    JSON.stringify([applied.step['input'], applied.needs]) === JSON.stringify([declared.step['input'], declared.needs]);
+  return declared.step['replace'] === true && !isUnedited;
+}
+
 /** No read shows these edits, so the playbook that was applied is the only witness. */
 function judgeUnseenEdits(declared: Declared, applied: Applied, step: PlannedStep, thing: Thing): void {
   const isEdited = (path: string) => valueAt(declared.step, path) !== valueAt(applied.step, path);
@@ -91,6 +102,14 @@ function judgeUnseenEdits(declared: Declared, applied: Applied, step: PlannedSte
   const wasLifted = applied.step['protect'] === true && isEdited('protect') && !hasOtherStack;
   if (wasLifted && step.change === 'none' && step.record === null && !hasCode(step, 'PROTECTION_UNCHANGED'))
     throw new Breach(4, 'an edit of the protection is neither recorded nor named', declared.address);
+  if (hasLostRelease(declared, applied) && step.change === 'none' && step.record === null)
+    throw new Breach(4, 'the plan does not record the end of a protect: false', declared.address);
+}
+
+/** A module's own `protect: false` lifts nothing, and another stack's `protect` may outrank this one's. */
+function hasLostRelease({ step, kind, name }: Declared, applied: Applied): boolean {
+  const wasReleased = applied.step['protect'] === false && !applied.address.includes('/') && !name.endsWith('all');
+  return kind.holdsData === true && wasReleased && step['protect'] === undefined && step['reconcile'] !== 'report';
 }
 
 /** Rule 7, for two plans of one stack around a command of another. Only an output changes what it declares. */

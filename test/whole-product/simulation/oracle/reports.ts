@@ -41,7 +41,9 @@ export function judgeReport(ledger: Ledger, run: Confirmed, things: Things, hist
     const named = present.filter(({ name }) => name === declared?.name);
     // All versions of a secret have its name, and a step stands for the newest.
     const thing = present.find(({ key }) => key === step.resource_id) ?? named.at(declared?.kind.rotates ? -1 : 0);
-    if (thing !== undefined && ['changed', 'noop', 'adopted'].includes(step.outcome)) ledger.settle(run, step, thing);
+    if (thing === undefined || !['changed', 'noop', 'adopted'].includes(step.outcome)) continue;
+    ledger.settle(run, step, thing);
+    ledger.endRelease(run, thing);
   }
   if (
     run.exitCode === 0 &&

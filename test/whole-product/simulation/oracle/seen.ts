@@ -18,6 +18,7 @@ export interface Command<Document = unknown> extends Scope, Ran {
   /** The steps of its playbooks when it was typed. */
   readonly declared: readonly Declared[];
   readonly deleteSteps: readonly Declared[];
+  readonly unprotect: readonly string[];
   /** The steps of the stack's other playbooks. */
   readonly elsewhere: readonly Declared[];
   readonly document: Document | null;

@@ -16,6 +16,8 @@ export interface Editing {
   /** Another playbook of the same stack, if it has one. */
   readonly sibling: Playbook | undefined;
   nextNumber(): number;
+  /** The URNs that plans have shown for the resource, in any stack of the playbook. */
+  urnsOf(resource: Resource): string[];
 }
 
 export const MOST_STEPS = 12;
@@ -112,7 +114,7 @@ export function takeOut(playbook: Playbook, target: Resource): string {
 }
 
 /** A playbook needs a step. */
-function removable({ resources }: Playbook): Resource[] {
+export function removable({ resources }: Playbook): Resource[] {
   return resources.filter((target) => resources.some((one) => !withNeeds(one).includes(target)));
 }
 

@@ -121,6 +121,16 @@ export async function followHint(block: Block, followed: Set<string>): Promise<v
     terminal.save(playbook);
     return;
   }
+  if (resource.edits['replace'] === true && code !== 'BLOCKED')
+    withdrawReplacement({ ...block, playbook, resource, step, words: [], followed });
+}
+
+/** A refused `replace: true` is like a refused `--replace`: the team goes on without it, by the hints of the edit. */
+function withdrawReplacement({ terminal, story, playbook, resource, followed }: BlockedStep): void {
+  resource.edits['replace'] = undefined;
+  followed.add(`${playbook.file} ${resource.step} replace: true`);
+  story.tell(`the team takes replace: true out of ${resource.step}`);
+  terminal.save(playbook);
 }
 
 /** The plan with the flag may be blocked for another reason, which has a remedy of its own. */

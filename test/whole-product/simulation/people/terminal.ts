@@ -162,7 +162,12 @@ export class Terminal implements Witness {
     const parts = LASTING.map((each) => ({ ...start, ...this.#stepsOf({ stack: each, files }, values) }));
     const prefixed = (steps: 'declared' | 'deleteSteps') =>
       parts.flatMap((part) => part[steps].map((one) => ({ ...one, address: `${part.stack}:${one.address}` })));
-    const steps = { declared: prefixed('declared'), deleteSteps: prefixed('deleteSteps'), elsewhere: [] };
+    const steps = {
+      declared: prefixed('declared'),
+      deleteSteps: prefixed('deleteSteps'),
+      elsewhere: [],
+      unprotect: parts.flatMap((part) => part.unprotect),
+    };
     return { ...start, ...steps, stack, outputs: undefined, parts };
   }
 
@@ -175,6 +180,7 @@ export class Terminal implements Witness {
       stack,
       declared: this.hasNeeds ? declared.map((one) => withValues(one, values)) : declared,
       deleteSteps: given.flatMap((one) => one.deleteStepsIn(stack)),
+      unprotect: given.flatMap((one) => [...one.unprotect]),
       elsewhere: all.filter((one) => !given.includes(one)).flatMap((one) => one.declaredIn(stack)),
       outputs: given.find(({ publishing }) => publishing !== undefined)?.outputs(),
     };
