@@ -1,26 +1,37 @@
 import { parseArgs } from 'node:util';
+import GUARDS from '../simulation/guards.json' with { type: 'json' };
 import { ACCESS_CHOICES, accessWorlds } from './access/table.ts';
+import { CONSENT_CHOICES, consentWorlds } from './consent/table.ts';
 import { play } from './play.ts';
 import { allWorlds, CHOICES, coverOfPairs, nameOf, type World, withoutRepeats } from './table.ts';
 import type { SetUps } from './team.ts';
 
-const DIMENSIONS = { ...CHOICES, ...ACCESS_CHOICES };
+const DIMENSIONS = [CHOICES, ACCESS_CHOICES, CONSENT_CHOICES].flatMap((table) =>
+  Object.entries<readonly string[]>(table),
+);
 
-const USAGE = `npm run worlds -- [FILTER...] [--pairs | --distinct] [--list] [--brief | --story]
+const USAGE = `npm run worlds -- [FILTER...] [--pairs | --distinct] [--list] [--brief | --story] [--without GUARD]
   FILTER      choices with / between them, such as prune/email/failing,unready; a comma means "or"
   --pairs     only a few worlds, which have every pair of choices
   --distinct  leave out the worlds that differ little from another
   --list      print the names, and play nothing
   --brief     print no story; by default, the first failure of each sort gets one
   --story     print the story of every world
+  --without   take a guard of test/whole-product/simulation/guards.json out of infra, to see a world notice it
 
-${Object.entries(DIMENSIONS)
-  .map(([dimension, choices]) => `${dimension}: ${choices.join(', ')}`)
-  .join('\n')}
+${DIMENSIONS.map(([dimension, choices]) => `${dimension}: ${choices.join(', ')}`).join('\n')}
 `;
 
 const FLAG = { type: 'boolean', default: false } as const;
-const OPTIONS = { pairs: FLAG, distinct: FLAG, list: FLAG, brief: FLAG, story: FLAG, help: FLAG };
+const OPTIONS = {
+  pairs: FLAG,
+  distinct: FLAG,
+  list: FLAG,
+  brief: FLAG,
+  story: FLAG,
+  help: FLAG,
+  without: { type: 'string' },
+} as const;
 
 const print = (text: string) => process.stdout.write(`${text}\n`);
 
@@ -28,12 +39,15 @@ const print = (text: string) => process.stdout.write(`${text}\n`);
 function parse(args: string[]) {
   try {
     const { values, positionals: filters } = parseArgs({ args, options: OPTIONS, allowPositionals: true });
-    const known: readonly string[] = Object.values(DIMENSIONS).flat();
+    const known = DIMENSIONS.flatMap(([, choices]) => choices);
     const unknown = filters.flatMap((filter) => filter.split(/[/,]/)).find((word) => !known.includes(word));
     if (unknown !== undefined) return `"${unknown}" is no choice.`;
+    if (values.without !== undefined && !Object.hasOwn(GUARDS, values.without))
+      return `--without takes: ${Object.keys(GUARDS).join(', ')}.`;
     const all = allWorlds();
     const ofRemoval = values.pairs ? coverOfPairs(all) : values.distinct ? withoutRepeats(all) : all;
-    const table = [...ofRemoval, ...(values.pairs ? coverOfPairs(accessWorlds()) : accessWorlds())];
+    const families: World[][] = [accessWorlds(), consentWorlds()];
+    const table = [...ofRemoval, ...families.flatMap((family) => (values.pairs ? coverOfPairs(family) : family))];
     const worlds = table.filter((world) => filters.length === 0 || filters.some((filter) => matches(world, filter)));
     return worlds.length === 0 ? 'No world has these choices.' : { ...values, worlds };
   } catch (error) {

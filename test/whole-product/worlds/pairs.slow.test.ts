@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { ROOT } from '../../support/program/cli-process.ts';
 import { FRUGAL_COLLECTOR } from '../../support/runner/node-flags.ts';
 import { accessWorlds } from './access/table.ts';
+import { consentWorlds } from './consent/table.ts';
 import { allWorlds, coverOfPairs, nameOf } from './table.ts';
 
 /** In a process of its own: a world replaces `Date`, and the bundle the network. */
@@ -15,7 +16,9 @@ function worlds(...args: string[]) {
 }
 
 test('pairs of choices pass in small worlds', { timeout: 900_000 }, async () => {
-  const names = [...coverOfPairs(allWorlds()), ...coverOfPairs(accessWorlds())].map(nameOf);
+  const names = [...coverOfPairs(allWorlds()), ...coverOfPairs(accessWorlds()), ...coverOfPairs(consentWorlds())].map(
+    nameOf,
+  );
   const { exitCode, all } = await worlds('--pairs', '--brief', ...names);
   expect(all).toContain(`${names.length} worlds, 0 failed`);
   expect(exitCode).toBe(0);

@@ -1,4 +1,5 @@
 import { AccessPlay } from './access/play.ts';
+import { playConsent } from './consent/play.ts';
 import { expectationOf, failsPhaseOne } from './expectation.ts';
 import { hintsOf, printedCommands, reasonOf } from './printed.ts';
 import { has, isBroken, isLeftOut, isUnedited, type SmallWorld, seedOf, type World } from './table.ts';
@@ -17,8 +18,10 @@ export interface Outcome {
 export async function play(world: World, setUps?: SetUps): Promise<Outcome> {
   const terminal = new Terminal(seedOf(world), setUps === undefined);
   try {
-    if ('family' in world) await new AccessPlay(world, terminal, setUps ?? new Map()).run();
-    else await new Play(world, terminal, new Team(world, terminal, setUps ?? new Map())).run();
+    const made = setUps ?? new Map();
+    if (!('family' in world)) await new Play(world, terminal, new Team(world, terminal, made)).run();
+    else if (world.family === 'access') await new AccessPlay(world, terminal, made).run();
+    else await playConsent(world, terminal, made);
   } catch (error) {
     terminal.fail('the world cannot be played', String(error));
   } finally {

@@ -7,7 +7,7 @@ import { type Colour, deleteStepOf, GRANT, ROLE, type Step, topic, USER, yandex 
 export const BREAKER = 'breaker';
 
 export const GOOGLE = { auth: { type: 'bearer', token_env: 'INFRA_SIMULATED_TOKEN' } };
-const YANDEX = {
+export const YANDEX = {
   auth: { type: 'yc_profile' },
   settings: { folder_id: FOLDER_ID },
   identity: { project: 'acme', owner: 'team' },

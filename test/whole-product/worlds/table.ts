@@ -1,6 +1,7 @@
 // Every combination of five choices, less those that can't exist.
 import { createHash } from 'node:crypto';
 import type { AccessWorld } from './access/table.ts';
+import type { ConsentWorld } from './consent/table.ts';
 import { type Trait, USES, type Use } from './uses.ts';
 
 export const CHOICES = {
@@ -13,7 +14,7 @@ export const CHOICES = {
 
 export type SmallWorld = { readonly [Dimension in keyof typeof CHOICES]: (typeof CHOICES)[Dimension][number] };
 
-export type World = SmallWorld | AccessWorld;
+export type World = SmallWorld | AccessWorld | ConsentWorld;
 
 export const nameOf = (world: World) => Object.values(world).join('/');
 export const seedOf = (world: World) => createHash('sha256').update(nameOf(world)).digest().readInt32BE();

@@ -57,7 +57,7 @@ export const RUN_API = 'run.googleapis.com';
 export const ROLE = 'roles/cloudsql.client';
 export const GRANT = 'google.cloudresourcemanager.projects.iam.ensure_binding';
 
-function google(step: string, kind: string, parent: string, fields: object = {}): Step {
+export function google(step: string, kind: string, parent: string, fields: object = {}): Step {
   const name = `${parent}/${kind.split('.').at(-1)}/${step}`;
   return { step, action: `google.${kind}.ensure`, input: { name, ...fields } };
 }
