@@ -43,7 +43,7 @@ describe('user data', () => {
   });
 
   it.each([
-    ['a foreign field', `{"bootcmd":["${SPOILER}"]}`],
+    ['a foreign field', `{"boot_cmd":["${SPOILER}"]}`],
     ['an unescaped $', `{"runcmd":["${SPOILER} $HOME"]}`],
   ])('%s is refused before yc runs', async (_what, content) => {
     const cloud = await openYcCloudInside();
