@@ -301,8 +301,8 @@ export type Observation =
        * The last applied values, if they still satisfy the step. The log then keeps them instead of the step's values.
        */
       readonly asRecorded?: JsonObject;
-      /** The fields whose live values no digest covers, because the cloud hides them from some who plan. */
-      readonly undigested?: readonly string[];
+      /** The fields whose live values the cloud hides from some callers, and which the log can't tell. */
+      readonly restrictedFields?: readonly string[];
       /** Set if the update makes a new key: the step's existing keys, which the write's intent records. */
       readonly issuing?: KeyMemory;
       /** Set if the update deletes older keys of the step. `makesKey`: it first makes a new key. */

@@ -131,12 +131,13 @@ function digestedResource(run: PlannedStep): JsonObject {
   const { item, kind, urn, change, present, desired, live, requests } = run;
   const logical = requests.map((request) => request.logical);
   if (kind === 'read') return { requests: logical };
+  // A planner and an applier must get one digest, so it has no value that only one of them can read.
   const actual =
     live === null
       ? null
       : redactForDigest(
           managedFields(
-            omit(withCleared(desired, live.change), live.undigested ?? []),
+            omit(withCleared(desired, live.change), live.restrictedFields ?? []),
             live.change.normalized,
             item.declaration.fields,
           ),

@@ -106,7 +106,7 @@ export function withVersion(seen: PresentObservation, live: Live, target: Target
   if (!isAnotherVersion(live, target) || purpose === 'adopt') return { ...seen, change };
   const showsDifference = live.version.showsVariables && VARIABLES in change.diff;
   const isInDoubt = plansWrite(target) && !showsDifference;
-  return { ...seen, change: isInDoubt ? withDeployment(change, desired) : change, undigested: [VARIABLES] };
+  return { ...seen, change: isInDoubt ? withDeployment(change, desired) : change, restrictedFields: [VARIABLES] };
 }
 
 function withDeployment(change: Change, desired: ValueObject): Change {

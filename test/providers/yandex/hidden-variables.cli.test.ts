@@ -20,7 +20,7 @@ import { FAST } from './support/services.ts';
 const CODE = { runtime: 'nodejs22', entrypoint: 'index.handler' };
 const PACKAGE = { package_bucket_name: 'code', package_object_name: 'job.zip', package_sha256: 'a'.repeat(64) };
 const VARIABLES = { MODE: 'live', REGION: 'north' };
-const UNCHECKED = /Not checked:.*the variables of 1 function/;
+const UNCHECKED = /VARIABLES_UNCHECKED.*Not checked:.*the variables of 1 function/;
 const DEPLOY = 'serverless function version create';
 
 const job = (input: object = {}): Steps => ({
@@ -144,9 +144,9 @@ test('a Terraform state has the variables of its own version, and of no other', 
   const ids = { id: theOne(cloud, 'serverless function').id, folder_id: FOLDER, version: latest(cloud)['id'] };
   const values = { ...ids, ...CODE, name: 'job', memory: 128, execution_timeout: '3', environment: VARIABLES };
   cloud.writeText('a.tfstate', stateText({ 'yandex_function.job': values }));
-  const drift = async () =>
+  const besideState = async () =>
     flat((await asViewer(cloud).run('drift --from-terraform a.tfstate --credential yc_profile'.split(' '))).stdout);
-  expect(await drift()).not.toMatch(/environment|variables/);
+  expect(await besideState()).not.toMatch(/environment|variables/);
   deployByHand(cloud, {});
-  expect(await drift()).toMatch(UNCHECKED);
+  expect(await besideState()).toMatch(UNCHECKED);
 });
