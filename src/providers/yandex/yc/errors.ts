@@ -152,8 +152,8 @@ const MARKERS: readonly Marker[] = [
     statuses: [null],
     pattern: /endpoint should be set/,
     code: 'COMMAND_FAILED',
-    detail: 'the profile of yc has no endpoint, and this command needs one.',
-    hint: 'Run `yc config set endpoint api.cloud.yandex.net:443` for that profile. In a pipeline, add that command to the end of .github/actions/yc/action.yml, with "$folder/yc" for yc.',
+    detail: 'the profile of yc has no endpoint. Run `yc config set endpoint api.cloud.yandex.net:443`.',
+    hint: 'In a pipeline, add that command to the end of .github/actions/yc/action.yml, with "$folder/yc" for yc.',
   },
   { statuses: [null], pattern: /context deadline exceeded/i, ...DEADLINE },
 ];

@@ -47,11 +47,13 @@ export async function resolveExecutable(request: ExecutableRequest): Promise<Res
   const inside = await insideUntrusted(request, found.path, found.real);
   const why = inside ?? (await writableByOthers(found.real));
   if (why === null) return { kind: 'found', path: found.real };
-  const hint =
-    inside !== null && found.real.endsWith(BELOW_HOME)
-      ? 'Start infra in another folder, and keep your playbooks there. If you did not install this yc, name another one with --yc PATH (INFRA_YC).'
-      : 'Install yc elsewhere, or name another one with --yc PATH (INFRA_YC).';
-  return unusable('UNSAFE_PATH', `The yc at ${JSON.stringify(found.path)} is not run: ${why}.`, hint);
+  const detail = `The yc at ${JSON.stringify(found.path)} is not run: ${why}.`;
+  const nameAnother = 'name another one with --yc PATH (INFRA_YC).';
+  if (inside === null || !found.real.endsWith(BELOW_HOME))
+    return unusable('UNSAFE_PATH', detail, `Install yc elsewhere, or ${nameAnother}`);
+  // An entry of a drift report has no hint, so the remedy is in the detail.
+  const remedy = 'Start infra in another folder, and keep your playbooks there.';
+  return unusable('UNSAFE_PATH', `${remedy} ${detail}`, `If you did not install this yc, ${nameAnother}`);
 }
 
 async function firstExecutable({ given, path: folders = '', cwd }: ExecutableRequest) {

@@ -26,8 +26,8 @@ function answer(stderr: string, stdout = ''): CommandResult {
 }
 
 test('a profile without an endpoint is told how to get one', () => {
-  const { hint } = failureOf(answer('ERROR: endpoint should be set\n'), ['serverless', 'function', 'list']);
-  expect(hint).toContain('yc config set endpoint api.cloud.yandex.net:443');
+  const { detail } = failureOf(answer('ERROR: endpoint should be set\n'), ['serverless', 'function', 'list']);
+  expect(detail).toContain('yc config set endpoint api.cloud.yandex.net:443');
 });
 
 describe("a resource's absence", () => {

@@ -72,7 +72,7 @@ describe('yc', () => {
     await mkdir(path, { recursive: true, mode: 0o755 });
     await put(path);
     expect(await resolveExecutable(request({ path, cwd: home }))).toMatchObject({
-      why: { code: 'UNSAFE_PATH', hint: expect.stringContaining('Start infra in another folder') },
+      why: { code: 'UNSAFE_PATH', detail: expect.stringContaining('Start infra in another folder') },
     });
     expect(await refusal(request({ path }))).toMatch(/^found/);
   });
