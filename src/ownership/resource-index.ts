@@ -230,13 +230,13 @@ export class Ownership {
   /** Whether resources of these kinds are one real resource if they have one cloud id. */
   areOneKind({ provider, resourceType }: Kind, other: Kind): boolean {
     if (provider !== other.provider) return false;
-    return this.catalogues.get(provider)?.ids.areOneKind(resourceType, other.resourceType) ?? true;
+    return this.catalogues.get(provider)?.sharedIds.areOneKind(resourceType, other.resourceType) ?? true;
   }
 
   /** Whether a cloud id among the containers of `inner` can mean a resource of the kind `outer`. */
   mayContain(outer: Kind, inner: Placed): boolean {
     if (outer.provider !== inner.provider) return false;
-    return this.catalogues.get(inner.provider)?.ids.mayContain(outer.resourceType, inner) ?? true;
+    return this.catalogues.get(inner.provider)?.sharedIds.mayContain(outer.resourceType, inner) ?? true;
   }
 
   atPlace(place: string | null): Owned | null {

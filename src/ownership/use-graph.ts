@@ -300,7 +300,7 @@ export class UseGraph {
   #mentionedIn(text: string): readonly ResourceKey[] {
     const { catalogues, resources } = this.#ownership;
     const mayBeMeant = ({ provider, resourceType }: Owned) =>
-      catalogues.get(provider)?.ids.mayMean(text, resourceType) ?? true;
+      catalogues.get(provider)?.sharedIds.mayMean(text, resourceType) ?? true;
     return this.#names()
       .mentionedIn(text)
       .filter((key) => resources.get(key)?.some(mayBeMeant) ?? true);

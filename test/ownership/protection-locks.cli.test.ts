@@ -16,10 +16,10 @@ describe("Google's deletion protection", () => {
     expect((await remove(cloud, way)).sent).toEqual(['orders']);
   });
 
-  it('ends when its field is turned off, as the hint says', async () => {
+  it('ends when its field is turned off, though the hint asks only for an entry', async () => {
     const cloud = await openProjectWith([instance(), database()], FREE);
     const held = await remove(cloud, 'prune', [instance()]);
-    expect(held).toEqual({ sent: [], said: expect.stringContaining('Enabled off in the step main') });
+    expect(held).toEqual({ sent: [], said: expect.stringContaining('under unprotect') });
     await applySteps(cloud, [instance(false)]);
     expect((await remove(cloud, 'prune', [instance(false)])).sent).toEqual(['orders']);
   });

@@ -164,7 +164,7 @@ export interface OwnershipCatalogue extends Pick<DangerCatalogue, 'grantsIn'> {
   traitsOf(resourceType: string): ResourceTraits;
   /** Whether any change of the field can have a danger. `path` has no list positions. */
   mayBeDangerous(resourceType: string, path: string): boolean;
-  readonly ids: IdFacts;
+  readonly sharedIds: IdFacts;
   readonly uses: UseFacts;
   readonly deletion: DeletionFacts;
   readonly access: AccessFacts;

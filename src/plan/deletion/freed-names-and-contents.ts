@@ -89,7 +89,9 @@ function endsUse(user: StepRun, { liveId }: StepRun): boolean {
 /** Whether the step changes a field that names the resource `id` by its name alone, as a database names its owner. */
 function dropsSibling({ item, live, liveId, diff }: StepRun, id: string): boolean {
   if (live === null || liveId === null) return false;
-  return Object.keys(diff).some((field) => item.catalogue.ids.siblingId(liveId, textAt(live.actual, field)) === id);
+  return Object.keys(diff).some(
+    (field) => item.catalogue.sharedIds.siblingId(liveId, textAt(live.actual, field)) === id,
+  );
 }
 
 /** Whether the id in an obstacle can be that of a resource of this kind. */

@@ -50,10 +50,10 @@ import { memberMayWait } from './link/members-from-results.ts';
 import { usageIndex } from './link/name-index.ts';
 import { overlapOfUpdate } from './link/read-overlap.ts';
 import { isRollingOut, type Known, needsIndex, withoutUsers } from './link/runtime-needs.ts';
+import { sharedIds } from './link/shared-ids.ts';
 import { namesField } from './named-fields.ts';
 import { CHOSEN, projectIdOf, projectUrn, type UrnsOf } from './names.ts';
 import { kind as projectKind } from './services/cloudresourcemanager/project.ts';
-import { ids } from './shared-ids.ts';
 import { withMainName } from './tables/name-forms.ts';
 import type { ApiRequest } from './transport/client.ts';
 
@@ -112,7 +112,7 @@ export const googleCatalogue: ProviderCatalogue = {
   },
   fromForeign,
   lookupOf: () => null,
-  ids,
+  sharedIds,
   uses: {
     usesAmong: (candidates) => asUrns(usageIndex(candidates.map(knownOf))),
     needsAmong: (candidates, all, isDestroy) => {

@@ -76,7 +76,7 @@ export const yandexCatalogue: ProviderCatalogue = {
   removalOf,
   containersOf,
   // Only children share ids, as a cluster's database and user of one name do, and a child contains nothing.
-  ids: {
+  sharedIds: {
     areOneKind: (resourceType, other) => resourceType === other,
     mayContain: () => true,
     mayMean: () => true,

@@ -42,14 +42,14 @@ test('an update has no note, a replacement has one, and a prune still deletes th
 test("a preview gets no note, and the advised line protects only prod's disk", async () => {
   const cloud = await openYcCloudInside();
   cloud.writeText('infra.yaml', 'playbooks: [playbook.yaml]\nstacks: { prod: {}, "pr-*": { ephemeral: true } }');
-  const declare = (keys = {}) => {
+  const declareDisk = (keys = {}) => {
     declareServices(cloud, { data: disk('{{ infra.stack }}-data', { blank: true }, keys) });
     cloud.writeText('playbook.yaml', cloud.readText('playbook.yaml').replace('"stack": "shop",', ''));
   };
-  declare();
+  declareDisk();
   expect(await notesOf(cloud, '--stack', 'pr-1')).toEqual([]);
   const [note] = await notesOf(cloud, '--stack', 'prod');
-  declare({ protect: /protect: "(.*)"/.exec(note?.hint ?? '')?.[1] });
+  declareDisk({ protect: /protect: "(.*)"/.exec(note?.hint ?? '')?.[1] });
   expect(await notesOf(cloud, '--stack', 'prod')).toEqual([]);
   for (const stack of ['prod', 'pr-1']) await cloud.applied('--stack', stack);
   await cloud.confirm('destroy --stack pr-1');

@@ -72,7 +72,7 @@ test('a destroy keeps resources whose steps have moved to another stack, until t
 test.each([
   ['one plan', ['plan --all --prune']],
   ['two jobs', ['plan --stack old --prune', 'plan --stack new']],
-])('steps move in %s: their resources get the new labels, and keep their protection', async (_, lines) => {
+])('steps move in %s: their resources get the new labels, and keep a protect: true, but no false', async (_, lines) => {
   const [vpc, ...others] = named('shop');
   const { cloud, apply } = await afterMoving([{ ...vpc, protect: true }, ...others]);
   cloud.writeText('new.yaml', cloud.readText('new.yaml').replace(/^ *protect: \w+\n/gm, ''));
@@ -85,7 +85,10 @@ test.each([
   expect((await cloud.json('log owned --stack new')).owned).toHaveLength(4);
   expectExit(await cloud.run(['plan', '--all', '--prune', '--detailed-exitcode']), 0);
   const { steps } = await cloud.json('destroy --stack new');
-  expect(steps.filter(({ held }: { held: string | null }) => held !== null)).toMatchObject([{ step: 'vpc' }]);
+  expect(steps.filter(({ held }: { held: string | null }) => held !== null)).toMatchObject([
+    { step: 'files' },
+    { step: 'vpc' },
+  ]);
 });
 
 test('the same steps with other names keep nothing, whether or not they are applied', async () => {

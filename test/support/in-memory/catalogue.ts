@@ -103,7 +103,7 @@ export const memoryCatalogue: ProviderCatalogue = {
   checkNames: () => ({ warnings: [], undeclared: [] }),
   batchLimit: () => Number.POSITIVE_INFINITY,
   lookupOf: () => null,
-  ids: {
+  sharedIds: {
     areOneKind: (one, other) => one === other,
     mayContain: () => true,
     mayMean: () => true,

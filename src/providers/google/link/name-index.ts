@@ -1,10 +1,10 @@
 import { append, groupBy } from '../../../core/graph.ts';
 import { once } from '../../../core/values/value.ts';
 import type { LinkedStep } from '../definition/define-resource.ts';
-import { ids } from '../shared-ids.ts';
 import { nameForms } from '../tables/name-forms.ts';
 import { relativeName } from '../tables/names.ts';
 import type { Draft } from './folder-references.ts';
+import { sharedIds } from './shared-ids.ts';
 
 /** A step, or an owned resource with its cloud id. */
 type Named = LinkedStep & { readonly resourceId?: string | null };
@@ -90,7 +90,7 @@ export function alsoUsedBy<T extends Named>({ resource, desired }: Named, index:
 
 /** Those of the resources with one relative name that a link or a full name can mean. */
 export function meantBy<T extends Named>(text: string, namesakes: readonly T[] = []): readonly T[] {
-  return namesakes.filter(({ resource }) => resource === null || ids.mayMean(text, resource.type));
+  return namesakes.filter(({ resource }) => resource === null || sharedIds.mayMean(text, resource.type));
 }
 
 /** Takes scheme, host and version off a link or a full resource name. */

@@ -36,7 +36,7 @@ const savedDisks = (cloud: YcCloud) =>
   (theOne(cloud, WORDS).parts['disks'] ?? [])
     .map(({ id }) => cloud.fake.state().resources.disk[String(id)]?.name)
     .sort();
-const drift = (cloud: YcCloud) => cloud.run(['drift', 'playbook.yaml']);
+const driftText = (cloud: YcCloud) => cloud.run(['drift', 'playbook.yaml']);
 const planText = async (cloud: YcCloud, ...flags: readonly string[]) => {
   const { stdout, stderr } = await cloud.run(['plan', 'playbook.yaml', ...flags]);
   return (stdout + stderr).replace(/\s+/g, ' ');
@@ -146,25 +146,25 @@ test.each([false, true])(
 test('a disk that is taken out by hand, a first retention and a disabled schedule are drift', async () => {
   const cloud = await openServices(STEPS);
   await byHand(cloud, 'remove-disks', '--disk-id', String(theOne(cloud, WORDS).parts['disks']?.[0]?.['id']));
-  expectExit(await drift(cloud), 2);
+  expectExit(await driftText(cloud), 2);
   await settled(cloud);
   await byHand(cloud, 'disable');
   expect(await planText(cloud)).toContain(`yc ${WORDS} enable --id`);
-  expectExit(await drift(cloud), 2);
+  expectExit(await driftText(cloud), 2);
   declareServices(cloud, withInput({ description: 'Daily' }));
   await cloud.applied();
-  expectExit(await drift(cloud), 2);
+  expectExit(await driftText(cloud), 2);
   await byHand(cloud, 'enable');
-  expectExit(await drift(cloud), 0);
+  expectExit(await driftText(cloud), 0);
   await byHand(cloud, 'update', '--snapshot-count', '1');
-  const { code, stdout } = await drift(cloud);
+  const { code, stdout } = await driftText(cloud);
   expect([code, stdout]).toEqual([2, expect.stringContaining('dangerous: data-loss')]);
 });
 
 test('a schedule whose disks cannot be read is not as declared', async () => {
   const cloud = await openServices(STEPS);
   cloud.fake.addFaults({ match: `${WORDS} list-disks`, action: { kind: 'exit' } });
-  expect((await drift(cloud)).code).not.toBe(0);
+  expect((await driftText(cloud)).code).not.toBe(0);
   expect(await changes(cloud)).toHaveProperty('daily');
 });
 

@@ -111,15 +111,18 @@ test('a dedicated database is not imported, and beside a state only its existenc
   plant(cloud, WORDS, DEDICATED);
   const imported = await run(cloud, `import --provider yandex --folder ${FOLDER} --credential sandbox --kind all`);
   expect(imported.stdout).not.toContain('ydb.database.ensure');
-  const drift = (id: string) => {
+  const driftBesideState = (id: string) => {
     cloud.writeText(
       'tf.json',
       stateText({ 'yandex_ydb_database_dedicated.db': { ...DEDICATED, id, name: 'old', folder_id: FOLDER } }),
     );
     return run(cloud, 'drift --from-terraform tf.json --credential yc_profile');
   };
-  expectExit(await drift(DEDICATED.id), 0);
-  expect(await drift('etndedicated00000002')).toMatchObject({ code: 2, stdout: expect.stringContaining('not priced') });
+  expectExit(await driftBesideState(DEDICATED.id), 0);
+  expect(await driftBesideState('etndedicated00000002')).toMatchObject({
+    code: 2,
+    stdout: expect.stringContaining('not priced'),
+  });
 });
 
 test("a hand-made container's endpoint is a use of a hand-made database", async () => {

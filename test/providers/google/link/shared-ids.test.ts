@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { groupBy } from '../../../src/core/graph.ts';
-import { startFold } from '../../../src/core/log/fold.ts';
-import { Ownership } from '../../../src/ownership/resource-index.ts';
-import { googleCatalogue } from '../../../src/providers/google/catalogue.ts';
-import { ids } from '../../../src/providers/google/shared-ids.ts';
-import { kindsOfPath } from '../../../src/providers/google/tables/names.ts';
-import { serviceNames, tableOf, versionsOf } from '../../../src/providers/google/tables/tables.ts';
-import { factOf } from '../../eventlog/support/facts.ts';
+import { groupBy } from '../../../../src/core/graph.ts';
+import { startFold } from '../../../../src/core/log/fold.ts';
+import { Ownership } from '../../../../src/ownership/resource-index.ts';
+import { googleCatalogue } from '../../../../src/providers/google/catalogue.ts';
+import { sharedIds } from '../../../../src/providers/google/link/shared-ids.ts';
+import { kindsOfPath } from '../../../../src/providers/google/tables/names.ts';
+import { serviceNames, tableOf, versionsOf } from '../../../../src/providers/google/tables/tables.ts';
+import { factOf } from '../../../eventlog/support/facts.ts';
 
 const COLLECTIONS = serviceNames().flatMap((service) =>
   versionsOf(service)
@@ -49,9 +49,9 @@ it("lets neither a resource's contents, its grants nor its URL lead to a namesak
   for (const { id, kind, other } of pairs) {
     const resource = `//${kind.split('.')[0]}.googleapis.com/${id}`;
     const leadsTo = (outer: string) => [
-      ids.mayContain(outer, { urn: '', resourceType: `${kind}.parts`, lastDesired: {} }),
-      ids.mayContain(outer, { urn: '', resourceType: 'binding', lastDesired: { resource } }),
-      ids.mayMean(resource, outer),
+      sharedIds.mayContain(outer, { urn: '', resourceType: `${kind}.parts`, lastDesired: {} }),
+      sharedIds.mayContain(outer, { urn: '', resourceType: 'binding', lastDesired: { resource } }),
+      sharedIds.mayMean(resource, outer),
     ];
     expect(leadsTo(kind), kind).not.toContain(false);
     expect(leadsTo(other), `${kind} beside ${other}`).not.toContain(true);
@@ -69,5 +69,5 @@ it.each([
     { parent: '//bigtable.googleapis.com/projects/p/instances/main' },
   ],
 ])('%s may contain %s of another service', (outer, resourceType, lastDesired) => {
-  expect(ids.mayContain(outer, { urn: '', resourceType, lastDesired })).toBe(true);
+  expect(sharedIds.mayContain(outer, { urn: '', resourceType, lastDesired })).toBe(true);
 });

@@ -1,41 +1,13 @@
 // A cloud id is a relative name, so it is unique only within its service. `projects/p/instances/main` may be an instance
 // of Cloud SQL, one of Spanner and one of Bigtable.
 
-import type { Placed } from '../../core/steps/action-spec.ts';
-import type { IdFacts } from '../../core/steps/catalogue.ts';
-import { lazily, objectOf, once, textAt } from '../../core/values/value.ts';
-import { ACTIONS, GENERIC_KINDS } from './actions.ts';
-import { splitFullName } from './iam/requests.ts';
-import { serviceNames } from './tables/tables.ts';
-
-/** The kinds that are a second name for the resources of another service. */
-const SERVED_FOR: Readonly<Record<string, string>> = {
-  'admin.groups': 'cloudidentity',
-  'adsensehost.accounts.adclients.adunits': 'adsense',
-  'androidenterprise.enterprises.webApps': 'androidmanagement',
-  'css.accounts.labels': 'content',
-  'curationpartners.curators.curatedPackages': 'authorizedbuyersmarketplace',
-  'curationpartners.curators.dataSegments': 'authorizedbuyersmarketplace',
-  'firebase.projects': 'cloudresourcemanager',
-  'reseller.customers': 'admin',
-};
-
-/** The services of projects, folders, billing accounts and users, in which any service may keep resources. */
-const AROUND_ALL: readonly string[] = ['cloudresourcemanager', 'cloudbilling', 'admin'];
-
-/** The services that keep resources inside those of other services. */
-const INSIDE: Readonly<Record<string, readonly string[]>> = {
-  adexchangebuyer2: ['adexchangebuyer'],
-  admin: ['cloudidentity'],
-  analyticsdata: ['analyticsadmin'],
-  androidenterprise: ['androidmanagement'],
-  content: ['merchantapi'],
-  mybusinessnotifications: ['mybusinessaccountmanagement'],
-  securitycenter: ['container'],
-  serviceconsumermanagement: ['servicemanagement'],
-  servicenetworking: ['compute', 'servicemanagement'],
-  workflowexecutions: ['workflows'],
-};
+import type { Placed } from '../../../core/steps/action-spec.ts';
+import type { IdFacts } from '../../../core/steps/catalogue.ts';
+import { lazily, objectOf, once, textAt } from '../../../core/values/value.ts';
+import { ACTIONS, GENERIC_KINDS } from '../actions.ts';
+import { splitFullName } from '../iam/requests.ts';
+import { AROUND_ALL, INSIDE, SERVED_FOR } from '../services/related-services.ts';
+import { serviceNames } from '../tables/tables.ts';
 
 /** Matches a text that is one full name or URL, and nothing else. */
 const SERVICE_OF_URL = /^(?:(?:https:)?\/\/)?(?:[\w-]+-)?(\w+)\.googleapis\.com\/[\w./-]+(?::\w+)?$/;
@@ -47,7 +19,7 @@ const serviceOf = once((resourceType: string): string => {
 
 const knownServices = lazily(serviceNames);
 
-export const ids: IdFacts = {
+export const sharedIds: IdFacts = {
   areOneKind: (resourceType, other) => serviceOf(resourceType) === serviceOf(other),
   mayContain: (outerType, inner) => {
     const [outer, own] = [serviceOf(outerType), serviceOf(inner.resourceType)];
