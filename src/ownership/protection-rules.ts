@@ -1,9 +1,7 @@
 // The rules by which a protection keeps a candidate: its own, that of a container, or that of a resource which its
 // delete would take along. protection.ts says what protects one resource.
 
-import { type Hint, mention, sentence } from '../core/command-hints.ts';
 import type { Owned } from '../core/log/fold.ts';
-import { outermostUse } from '../core/steps/address.ts';
 import { phrase } from '../core/steps/reason-phrases.ts';
 import { hasConsent } from './consent.ts';
 import { enclosing } from './containment.ts';
@@ -24,37 +22,6 @@ import type { Reason } from './retention-reason.ts';
 
 export const PROTECTED = phrase('protected');
 
-const NOT_INHERITED = 'One from defaults or a step with use does not count.';
-
-function guardHint(field: string, owned: Owned): string {
-  return `The cloud's deletion protection is on. Turn ${field} off in its ensure step and apply that first.${guardInput(owned)}`;
-}
-
-function guardInput({ step }: Owned): string {
-  const use = outermostUse(step ?? '');
-  return use === null
-    ? ''
-    : ` A module may take that as an input in ${use}: the shipped ones call it deletion_protection.`;
-}
-
-/** The step that last declared `owned`, for a reader who runs `stack`. For a module's step, also the step with `use`. */
-function stepToEdit({ step, urn, stack: own }: Owned, stack: string | null): Hint {
-  const use = outermostUse(step ?? '');
-  const name = step === null || step === urn ? sentence`the step of ${mention(urn)}` : `the step ${step}`;
-  return sentence`${name}${own === stack ? '' : ` of stack ${own}`}${use === null ? '' : ` (or ${use}, which uses its module)`}`;
-}
-
-/** A module's step can't lift a protection alone. */
-function andInUse({ step }: Owned): string {
-  const use = outermostUse(step ?? '');
-  return use === null ? '' : ` and in ${use}, which uses its module`;
-}
-
-/** The edit that ends the protection of `owned`. Removing `protect: true` is none: the log keeps the last value. */
-export function liftingEdit(owned: Owned, guard: string | null, stack: string | null): Hint {
-  return sentence`write protect: false ${guard === null ? '' : `and turn ${guard} off `}in ${stepToEdit(owned, stack)}`;
-}
-
 /** Each `of…` method returns the reason for which a protection keeps a candidate, with the way's waivers applied. */
 export class ProtectionRules {
   readonly #deletion: Deletion;
@@ -71,18 +38,10 @@ export class ProtectionRules {
     const reason = { kind: 'protected', why: PROTECTED, protection } as const;
     const { guard } = protection;
     if (guard === null) return reason;
-    // An unmanaged resource has no ensure step.
-    if (this.#isDeleteStep && this.#loggedAs(owned).length === 0)
-      return {
-        ...reason,
-        hint: `The cloud's deletion protection is on. Turn ${guard} off with the cloud's own tools first.`,
-      };
+    const isManaged = !this.#isDeleteStep || this.#loggedAs(owned).length > 0;
     const rest = withoutGuard(protection);
-    const isStillKept = this.#namesItsResource ? isExplicit(rest) : isProtected(rest);
-    return {
-      ...reason,
-      hint: guardHint(guard, owned) + (isStillKept ? ' In that apply, also write protect: false.' : ''),
-    };
+    const needsRelease = this.#namesItsResource ? isExplicit(rest) : isProtected(rest);
+    return { ...reason, obstacle: { sort: 'guard', kept: owned, guard, isManaged, needsRelease } };
   }
 
   /** `containers` lists the candidate's containers at every depth, nearest first. */
@@ -104,11 +63,10 @@ export class ProtectionRules {
   ofAttached(owned: Owned, attached: readonly Owned[]): Reason | undefined {
     const data = attached.find((one) => this.keeps(one));
     if (data === undefined) return undefined;
-    const traits = this.#deletion.ownership.catalogueOf(owned.urn)?.traitsOf(owned.resourceType);
     const isDeclared = this.#deletion.staying?.declaredAlong?.has(data.resourceId ?? '');
-    const removing = isDeclared && this.#asCandidate(data) === undefined ? ' and then remove that step' : '';
-    const hint = sentence`Apply protect: false to ${stepToEdit(data, owned.stack)}${removing}, or ${traits?.howToKeepAttached ?? 'detach its resource'}.`;
-    return { kind: 'needed', why: phrase('takes_protected_along', data.urn), hint };
+    const staysDeclared = isDeclared === true && this.#asCandidate(data) === undefined;
+    const obstacle = { sort: 'attached', kept: owned, other: data, staysDeclared } as const;
+    return { kind: 'needed', why: phrase('takes_protected_along', data.urn), obstacle };
   }
 
   /** `contents` are the resources inside `owned` that its delete takes along. Of the defaults, only a key's counts. */
@@ -118,9 +76,8 @@ export class ProtectionRules {
       contents.find((one) => isExplicit(this.#protectionOf(one))) ??
       contents.find((one) => takesKeys && this.#isProtectedKey(one, enclosing(this.#deletion.ownership, one)));
     if (inner === undefined) return undefined;
-    const edit = liftingEdit(inner, this.#protectionOf(inner).guard, owned.stack);
-    const hint = sentence`It contains ${mention(inner.urn)}, which is protected. First ${edit}, and apply that.`;
-    return { kind: 'needed', why: phrase('takes_protected_along', inner.urn), hint };
+    const obstacle = { sort: 'content', kept: owned, other: inner, guard: this.#protectionOf(inner).guard } as const;
+    return { kind: 'needed', why: phrase('takes_protected_along', inner.urn), obstacle };
   }
 
   /** Keeps a candidate for a lock, where a waiver or an inherited `protect: false` has let it pass the other rules. */
@@ -133,13 +90,18 @@ export class ProtectionRules {
       .find((outer) => this.#lockCovers(outer, candidate) && !this.#entryFrees(candidate, ownership.keyOf(outer.urn)));
     if (container !== undefined && !this.#isReleasedFrom('locked parent', candidate)) {
       const why = phrase('kept_with_protected', this.#asCandidate(container)?.name ?? container.urn);
-      return { kind: 'contained', why, hint: this.#lockHint(container, candidate) };
+      const { guard } = this.#protectionOf(container);
+      return { kind: 'contained', why, obstacle: { sort: 'lock', kept: owned, other: container, guard } };
     }
     if (!this.#namesItsResource || this.#isReleasedFrom('key', candidate)) return undefined;
     const logged = this.#loggedAs(owned)[0] ?? owned;
     if (!this.#isProtectedKey(logged, around)) return undefined;
-    const hint = `A key and its versions are protected by default, because the data that they encrypted is lost with them. To delete it, write protect: false in this step. ${NOT_INHERITED}`;
-    return { kind: 'protected', why: PROTECTED, protection: this.#protectionOf(logged), hint };
+    return {
+      kind: 'protected',
+      why: PROTECTED,
+      protection: this.#protectionOf(logged),
+      obstacle: { sort: 'key', kept: owned },
+    };
   }
 
   /** Whether the resource's own protection holds in this deletion. `ofLocks` catches a key that is merely named. */
@@ -197,21 +159,6 @@ export class ProtectionRules {
     const { ownership } = this.#deletion;
     const isFirm = (one: Owned) => ownership.hasTrait(one, 'hasFirmProtection');
     return isFirm(owned) && !around.some(isFirm) && isProtected(protectionOf(ownership, owned));
-  }
-
-  #lockHint(container: Owned, { owned, step }: Candidate): Hint {
-    const guard = this.#protectionOf(container).guard;
-    const where = stepToEdit(container, owned.stack);
-    const forAll =
-      guard === null
-        ? sentence`Its key's protection covers it. To end that, write protect: false in ${where}, and apply that first.`
-        : sentence`The cloud's deletion protection of its container covers it. Turn ${guard} off in ${where}, and apply that first.${guardInput(container)}`;
-    if (this.#deletion.ownership.hasTrait(owned, 'inheritsGuard')) return forAll;
-    const alone =
-      step === undefined
-        ? 'declare it again with protect: false in its own step, apply that, then remove the step'
-        : `write protect: false in its own step${andInUse(owned)}${this.#isDeleteStep ? '' : ', and apply that first'}`;
-    return sentence`${forAll} To delete it alone, ${alone}. ${NOT_INHERITED}`;
   }
 
   #asCandidate({ urn }: Owned): Candidate | undefined {

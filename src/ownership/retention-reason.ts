@@ -6,6 +6,20 @@ import type { Phrase } from '../core/steps/reason-phrases.ts';
 import type { Protection } from './protection.ts';
 import type { User } from './use-graph.ts';
 
+/** The protection that keeps `kept`, beyond its own `protect`. */
+export type ProtectionObstacle = { readonly kept: Owned } & (
+  | { readonly sort: 'guard'; readonly guard: string; readonly isManaged: boolean; readonly needsRelease: boolean }
+  /** The delete would take `other` along. */
+  | { readonly sort: 'attached'; readonly other: Owned; readonly staysDeclared: boolean }
+  | { readonly sort: 'content'; readonly other: Owned; readonly guard: string | null }
+  /** `other` contains it. */
+  | { readonly sort: 'lock'; readonly other: Owned; readonly guard: string | null }
+  | { readonly sort: 'key' }
+);
+
+export type PlainObstacle = 'auto-delete' | 'mutual use' | 'other playbook' | 'contents in other playbook';
+type Obstacle = ProtectionObstacle | PlainObstacle;
+
 /** Why a resource is kept from deletion. */
 export interface Reason {
   /**
@@ -24,8 +38,8 @@ export interface Reason {
     | 'holder';
   /** The reason as data. The plan shows it as the step's `held`, and the plan's digest covers it. */
   readonly why: Phrase;
-  /** Tells the user how to get the resource deleted, in cases where applying `protect: false` to it would not do. */
-  readonly hint?: Hint;
+  /** Set if applying `protect: false` to the resource would not get it deleted. plan/advice has the way past it. */
+  readonly obstacle?: Obstacle;
   /** For `needed`: the resource that uses this one, unless that is a candidate too. */
   readonly user?: User | undefined;
   /** For `protected`: the resource's own protection. */

@@ -11,7 +11,7 @@ import { Sweep } from './mark-and-sweep.ts';
 import { needsOfOldMachines } from './old-machines-firewall-rules.ts';
 import { PROTECTED, ProtectionRules } from './protection-rules.ts';
 import type { Placed, ResourceKey } from './resource-index.ts';
-import type { Reason } from './retention-reason.ts';
+import type { PlainObstacle, Reason } from './retention-reason.ts';
 import { revocableTest } from './revocable-access.ts';
 import { KEPT_NEEDS, RUNS_ON, type User } from './use-graph.ts';
 
@@ -34,8 +34,8 @@ class Retention<Key> {
   }
 
   /** Keeps the resource for this reason. If it is kept already, its earlier reason stays. */
-  keep(key: Key, kind: Reason['kind'], why: Phrase, hint?: string): void {
-    this.keepFor(key, { kind, why, ...(hint && { hint }) });
+  keep(key: Key, kind: Reason['kind'], why: Phrase, obstacle?: PlainObstacle): void {
+    this.keepFor(key, { kind, why, ...(obstacle && { obstacle }) });
   }
 
   keepFor(key: Key, reason: Reason | undefined): void {
@@ -204,7 +204,6 @@ class DeletionRules {
   /** Keeps a machine whose delete would take along a disk that is kept, or whose step stays. */
   keepHoldersOfStaying(): void {
     const { ownership, staying } = this.#deletion;
-    const hint = "Delete both in one run, or remove that resource's step. To keep it, first turn its auto-delete off.";
     for (const [key, { owned, isForeign }] of this.#candidates)
       for (const id of isForeign ? [] : ownership.idsTakenAlongBy(owned, this.#liveOf(owned))) {
         const keys = ownership.withBareId(id).map(({ urn }) => ownership.keyOf(urn));
@@ -212,7 +211,8 @@ class DeletionRules {
         const why =
           candidate === undefined ? staying?.declaredAlong?.get(id) : this.retention.reasons.get(candidate)?.why;
         const name = ownership.withBareId(id)[0]?.urn ?? id;
-        if (why !== undefined) this.retention.keep(key, 'holder', phrase('takes_declared_along', name, why), hint);
+        if (why !== undefined)
+          this.retention.keep(key, 'holder', phrase('takes_declared_along', name, why), 'auto-delete');
       }
   }
 
@@ -240,13 +240,12 @@ class DeletionRules {
   keepMutualUsers(): void {
     const { way, containment } = this.#deletion;
     if (way !== 'prune') return;
-    const hint = 'They use each other. Declare them again, apply one of them without that use, and then prune.';
     const parentsOf = (key: string) =>
       containment.parentsOf(key as ResourceKey).filter((one) => this.#candidates.has(one));
     for (const [user, { name }] of this.#candidates)
       for (const key of parentsOf(user))
         if (closureOf([key], { get: parentsOf }).has(user))
-          this.retention.keep(key, 'needed', phrase('needed_by', phrase('user_stays', name)), hint);
+          this.retention.keep(key, 'needed', phrase('needed_by', phrase('user_stays', name)), 'mutual use');
   }
 
   keepNeedsOfKept(): void {
@@ -367,15 +366,19 @@ class DeletionRules {
   keepDeclaredElsewhere(): void {
     const { elsewhere } = this.#deletion.staying ?? {};
     if (elsewhere === undefined) return;
-    const hint = 'Destroy that playbook first, or remove the step from it.';
     for (const [key, { owned, isForeign }] of this.#candidates) {
       if (isForeign || this.retention.reasons.has(key)) continue;
       const why = elsewhere(owned);
-      if (why !== undefined) this.retention.keep(key, 'declared', why, 'Remove its step from that playbook first.');
+      if (why !== undefined) this.retention.keep(key, 'declared', why, 'other playbook');
       for (const inner of why === undefined ? [...this.#contentsOf(owned), ...this.#takenAlongBy(owned)] : []) {
         const declared = elsewhere(inner);
         if (declared !== undefined)
-          this.retention.keep(key, 'declared', phrase('takes_declared_along', inner.urn, declared), hint);
+          this.retention.keep(
+            key,
+            'declared',
+            phrase('takes_declared_along', inner.urn, declared),
+            'contents in other playbook',
+          );
       }
     }
   }

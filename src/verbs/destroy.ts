@@ -13,13 +13,14 @@ import type { Ownership, ResourceKey } from '../ownership/resource-index.ts';
 import { codeOf, type Reason } from '../ownership/retention-reason.ts';
 import { isRecordOf, shiftedPosition } from '../ownership/step-resources.ts';
 import { useGraph } from '../ownership/use-graph.ts';
+import { furtherGuards, notPruned, wayByConsent } from '../plan/advice/not-pruned.ts';
+import { wayPastObstacle } from '../plan/advice/past-protection.ts';
 import type { Planning } from '../plan/context.ts';
 import { liveStepsOf, readAsDeclared } from '../plan/decide/read-without-planning.ts';
 import { declaredAlong } from '../plan/declared/in-cascading-deletes.ts';
 import { type DeletionPlan, verdictOf } from '../plan/deletion/deletion-planner.ts';
 import { resolveInterruptedCreates } from '../plan/deletion/interrupted-creates.ts';
 import { endOfUse } from '../plan/deletion/remaining-users.ts';
-import { furtherGuards, notPruned, wayByConsent } from '../plan/deletion/undeclared-delete-steps.ts';
 import { entriesThatDontHelp, listedInUnprotect } from '../plan/deletion/unprotect-entries.ts';
 import { offerIn, planWithOffers } from '../plan/deletion/unprotect-offers.ts';
 import { followsEphemeralStack } from '../plan/ephemeral.ts';
@@ -208,6 +209,7 @@ function remarkOn(planning: Planning, one: Teardown, kept: Reason): Diagnostic |
       retryable: null,
     });
   }
+  const hint = wayPastObstacle(planning, kept, item.isPruned ? 'prune' : 'destroy');
   const further = kept.kind === 'protected' ? furtherGuards(kept, planning, item) : '';
   const byConsent = wayByConsent(kept, planning, item);
   // The report's end says how to lift a plain protection.
@@ -216,15 +218,15 @@ function remarkOn(planning: Planning, one: Teardown, kept: Reason): Diagnostic |
       ? undefined
       : diagnostic('PROTECTED', byConsent, { severity: 'warning' });
   if (further !== '') {
-    const way = kept.hint ?? 'To delete it, first apply protect: false to its step.';
+    const way = hint ?? 'To delete it, first apply protect: false to its step.';
     return diagnostic('PROTECTED', sentence`${way}${further}`, { severity: 'warning' });
   }
-  if (kept.hint === undefined) return undefined;
+  if (hint === undefined) return undefined;
   const code = codeOf(kept);
-  if (code === 'PROTECTED') return diagnostic(code, kept.hint, { severity: 'warning' });
+  if (code === 'PROTECTED') return diagnostic(code, hint, { severity: 'warning' });
   return diagnostic(code, sentence`It stays: ${phraseSentence(kept.why)}.`, {
     severity: 'warning',
-    hint: kept.hint,
+    hint,
   });
 }
 

@@ -23,7 +23,7 @@ import { liveFields } from '../../ownership/live-protection.ts';
 import { hasOtherMark } from '../../ownership/resource-index.ts';
 import type { OpenedProvider, ReadSession } from '../../providers/lifecycle-provider.ts';
 import type { Target } from '../../providers/read-records.ts';
-import { anotherName } from '../checks/replacement.ts';
+import { anotherName } from '../advice/past-refused-replacement.ts';
 import { judge } from '../checks/run-checks.ts';
 import type { PlanContext } from '../context.ts';
 import { awaitedOffer, claimsToTake } from '../declared/moved-between-stacks.ts';

@@ -4,14 +4,9 @@
 
 import { distinctHints, type Hint, hinted, hintOf, joinHints, quoteArgument } from '../../core/command-hints.ts';
 import { type Diagnostic, detailOf, isError } from '../../core/diagnostics.ts';
+import { anotherName, placeOfKeys } from '../advice/past-refused-replacement.ts';
 import { KEEP_LIVE_VALUE } from '../checks/live-checks.ts';
-import {
-  anotherName,
-  insteadOfReplacement,
-  knownRefusals,
-  placeOfKeys,
-  storesWithoutStep,
-} from '../checks/replacement.ts';
+import { insteadOfReplacement, knownRefusals, storesWithoutStep } from '../checks/replacement.ts';
 import type { PlanContext } from '../context.ts';
 import { adviseBoth, warmUpOf } from '../deletion/successor-warm-up.ts';
 import { isConverging } from '../prepare/prepare.ts';

@@ -12,6 +12,7 @@ import type { ResourceKey } from '../../ownership/resource-index.ts';
 import { codeOf } from '../../ownership/retention-reason.ts';
 import { soleAccessOf } from '../../ownership/revocable-access.ts';
 import { useGraph } from '../../ownership/use-graph.ts';
+import { wayPastObstacle } from '../advice/past-protection.ts';
 import type { PlanContext } from '../context.ts';
 import { declaredAlong } from '../declared/in-cascading-deletes.ts';
 import { declaredElsewhere } from '../declared/in-own-stack.ts';
@@ -57,7 +58,8 @@ export async function whyDeleteIsHeld(context: PlanContext, run: StepRun): Promi
   });
   const outcome = outcomes.get(address);
   if (outcome?.kind !== 'keep') return null;
-  const { kind, why, hint = null } = outcome.reason;
+  const { kind, why } = outcome.reason;
+  const hint = wayPastObstacle(context, outcome.reason, 'delete step') ?? null;
   if (kind === 'declared' || kind === 'holder') {
     const warning = diagnostic(codeOf(outcome.reason), sentence`It stays: ${phraseSentence(why)}.`, {
       severity: 'warning',

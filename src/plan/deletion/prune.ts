@@ -18,6 +18,8 @@ import { stepNameOf } from '../../ownership/target-selection.ts';
 import { useGraph } from '../../ownership/use-graph.ts';
 import { answersFor, type Heir, hasMovedToList, heirsOfPruned, wayToKnow, whyStays } from '../access/moved-grants.ts';
 import { gainedBy } from '../access/step-access.ts';
+import { AFTER_DEFERRAL, notPruned } from '../advice/not-pruned.ts';
+import type { AdvisedReason } from '../advice/past-protection.ts';
 import type { Planning } from '../context.ts';
 import { declaredAlong } from '../declared/in-cascading-deletes.ts';
 import { hasLeftListedStack, offerVerdict } from '../declared/in-other-stacks.ts';
@@ -35,7 +37,7 @@ import { uniqueName } from './freed-names-and-contents.ts';
 import { guardedParentsOf } from './guarded-parents.ts';
 import { mayEndUse } from './remaining-users.ts';
 import { TakenAlong } from './taken-along.ts';
-import { AFTER_DEFERRAL, notPruned, removalsOf } from './undeclared-delete-steps.ts';
+import { removalsOf } from './undeclared-delete-steps.ts';
 import { entriesThatDontHelp, listedInUnprotect } from './unprotect-entries.ts';
 import { offerIn, planWithOffers } from './unprotect-offers.ts';
 
@@ -147,7 +149,12 @@ function offerOf({ prepared, ownership }: Planning, owned: Owned, { held }: Prep
   return mayOffer && why !== undefined ? offerVerdict(owned, why) : null;
 }
 
-function withWayToKnow({ prepared }: Planning, reason: Reason, owned: Owned, heir: Heir | undefined): Reason {
+function withWayToKnow(
+  { prepared }: Planning,
+  reason: AdvisedReason,
+  owned: Owned,
+  heir: Heir | undefined,
+): AdvisedReason {
   if (heir === undefined || !mentions(reason.why, 'may_be_declared_by')) return reason;
   return { ...reason, hint: wayToKnow(prepared, owned.stack, heir.step) };
 }
@@ -160,7 +167,7 @@ function releaseTo(heir: Heir | undefined, context: Planning, { owned, item }: P
 }
 
 /** If the user has left another stack's playbooks too, the two may keep each other. One plan can prune both. */
-async function withJointPrune(context: Planning, reason: Reason): Promise<Reason> {
+async function withJointPrune(context: Planning, reason: AdvisedReason): Promise<AdvisedReason> {
   const { prepared, ownership } = context;
   const user = reason.user && ownership.entryOf(reason.user.urn);
   if (user == null || !isConverging(prepared) || !(await hasLeftListedStack(context, user))) return reason;
@@ -180,9 +187,9 @@ async function withJointPrune(context: Planning, reason: Reason): Promise<Reason
 }
 
 /** The user may be pointed elsewhere already, by an edit that is blocked. No earlier apply is needed then. */
-function withBlockedUser(reason: Reason, owned: Owned, planned: readonly StepRun[]): Reason {
-  const { kind, user, hint } = reason;
-  if (kind !== 'needed' || user === undefined || hint !== undefined) return reason;
+function withBlockedUser(reason: AdvisedReason, owned: Owned, planned: readonly StepRun[]): AdvisedReason {
+  const { kind, user, hint, obstacle } = reason;
+  if (kind !== 'needed' || user === undefined || (hint ?? obstacle) !== undefined) return reason;
   const run = planned.find(({ urn, change }) => urn === user.urn && change === 'blocked');
   if (run === undefined || !mayEndUse(run, owned)) return reason;
   return {
@@ -192,7 +199,12 @@ function withBlockedUser(reason: Reason, owned: Owned, planned: readonly StepRun
 }
 
 /** Adds the hint for a resource that stays because the step which declared it, its `successor`, is blocked or held. */
-function withWayPast({ options }: Prepared, { step, held }: PreparedStep, reason: Reason, successor?: StepRun): Reason {
+function withWayPast(
+  { options }: Prepared,
+  { step, held }: PreparedStep,
+  reason: AdvisedReason,
+  successor?: StepRun,
+): AdvisedReason {
   if (reason.kind !== 'undeletable' || successor === undefined) return reason;
   // A prune that is held itself would not be sent under `--target` either.
   if (held !== null && successor.change !== 'blocked') return reason;

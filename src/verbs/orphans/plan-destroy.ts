@@ -12,6 +12,7 @@ import type { Keeper } from '../../ownership/deletion-candidates.ts';
 import type { LiveResources } from '../../ownership/live-protection.ts';
 import type { Ownership, Placed } from '../../ownership/resource-index.ts';
 import type { UseGraph } from '../../ownership/use-graph.ts';
+import { wayPastObstacle } from '../../plan/advice/past-protection.ts';
 import { type Outcome, planDeletions } from '../../plan/deletion/deletion-planner.ts';
 import { refusedByLogGap } from '../../plan/deletion/incomplete-log.ts';
 import { planElsewhere } from '../../plan/deletion/remaining-users.ts';
@@ -88,7 +89,7 @@ export async function planCleanUp(request: CleanUpRequest): Promise<CleanUp> {
     steps: namedInOrder(going, graphOf(order(going.map(({ item }) => item)))),
     kept: [...kept].map(([urn, why]) => ({ urn, why })),
     diagnostics: [
-      ...[...outcomes].flatMap(([urn, outcome]) => howToRelease(urn, outcome, orphans[0]?.stack)),
+      ...[...outcomes].flatMap(([urn, outcome]) => howToRelease(request, urn, outcome)),
       ...staysPublic(catalogues),
     ],
   };
@@ -135,9 +136,10 @@ export async function withNamedOrphans(
 }
 
 /** The way to end a hold whose reason alone shows none. */
-function howToRelease(urn: string, outcome: Outcome, stack: string | undefined): readonly Diagnostic[] {
+function howToRelease(request: CleanUpRequest, urn: string, outcome: Outcome): readonly Diagnostic[] {
   if (outcome.kind !== 'keep') return [];
-  const { kind, why, hint, user } = outcome.reason;
+  const { kind, why, user } = outcome.reason;
+  const stack = request.orphans[0]?.stack;
   if (user !== undefined) {
     const plan = user.stack === undefined || user.stack === stack ? infra('plan', PLAYBOOK) : planElsewhere(user.stack);
     const way = advice`Point ${mention(user.urn)} elsewhere or remove it, and apply that: \`${plan}\`. To keep this resource unmanaged: ${infra('forget', urn)}`;
@@ -150,6 +152,7 @@ function howToRelease(urn: string, outcome: Outcome, stack: string | undefined):
       }),
     ];
   }
+  const hint = wayPastObstacle(request, outcome.reason, 'clean-up');
   if (kind !== 'contained' || hint === undefined) return [];
   return [diagnostic('PROTECTED', sentence`It stays: ${phraseSentence(why)}.`, { severity: 'warning', urn, hint })];
 }

@@ -1,0 +1,213 @@
+// Says why an undeclared resource stays, and how to get it deleted.
+
+import { advice, type Hint, infra, joinHints, PLAYBOOK, sentence } from '../../core/command-hints.ts';
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import type { Owned } from '../../core/log/fold.ts';
+import { outermostUse } from '../../core/steps/address.ts';
+import { mentions, type Phrase, phraseSentence } from '../../core/steps/reason-phrases.ts';
+import { displayObject, objectOf } from '../../core/values/value.ts';
+import { appliedProtect, isProtected, protectionOf, takesWord } from '../../ownership/protection.ts';
+import type { Ownership } from '../../ownership/resource-index.ts';
+import type { Reason } from '../../ownership/retention-reason.ts';
+import type { Planning } from '../context.ts';
+import { handOverHint } from '../declared/in-other-stacks.ts';
+import { endOfRollout, endOfUse } from '../deletion/remaining-users.ts';
+import { wayToKeep } from '../deletion/rename-suggestions.ts';
+import type { PreparedStep } from '../prepare/link-steps.ts';
+import { type AdvisedReason, liftingEdit, wayPastObstacle } from './past-protection.ts';
+
+export const NAME_SERVER = 'Delete it with a delete step that has the endpoint of its former step.';
+
+const UNPIN = advice`Send all traffic to the latest revision and drop the tags of earlier ones, apply that, then prune again: \`${infra('plan', PLAYBOOK, '--prune')}\`.`;
+export const AFTER_DEFERRAL = advice`Apply this plan, and then the next one, which has that stack: ${infra('plan', PLAYBOOK, '--prune')}`;
+const AFTER_UPDATE = advice`Apply that update first, or in the same plan: ${infra('plan', PLAYBOOK, '--prune')}`;
+const NOT_OURS = 'Not deleted: it existed before this stack.';
+const CLEAR_FIELD = 'If you have only left the field out, declare it with an empty value, such as "".';
+const NAME_PLAYBOOKS = 'List every playbook of the stack in infra.yaml, such as';
+
+/**
+ * The `NOT_PRUNED` diagnostic, which says why an undeclared resource stays and what the user can do to get it deleted.
+ */
+export function notPruned(
+  context: Planning,
+  item: PreparedStep,
+  reason: AdvisedReason,
+  whyUndeletable?: Phrase,
+): Diagnostic {
+  const { ownership } = context;
+  const { kind, why } = reason;
+  const { address, source } = item.step;
+  const byConsent = wayByConsent(reason, context, item);
+  const release =
+    handOverHint(ownership, address, whyUndeletable) ??
+    (byConsent === null ? ownHint(reason, context, item) : undefined);
+  const way =
+    wayForFormer(reason, context, item) ??
+    release ??
+    (byConsent && advice`${byConsent} To keep it unmanaged: ${infra('forget', address)}`) ??
+    (mentions(why, 'user_pinned') ? hintToUnpin(ownership, item) : hintToDelete(reason, context, item)) ??
+    null;
+  const lasting = kind === 'protected' && release === undefined ? whyNotDisposable(ownership, item) : '';
+  const naming = whyUndeletable?.key === 'no_playbook_named' ? `${NAME_PLAYBOOKS} playbooks: [${source.file}]` : null;
+  const check = isOfProtection(reason) ? reason.nameToCheck : undefined;
+  const parts = [check, way, naming].filter((part) => part != null);
+  const hint = parts.length === 0 ? null : joinHints(parts, ' ');
+  const detail = kind === 'found' ? NOT_OURS : sentence`It stays: ${phraseSentence(why)}.${lasting}`;
+  return diagnostic('NOT_PRUNED', detail, { address, urn: address, source, hint });
+}
+
+/** A sentence for each guard that would stop the delete once `reason` has ended. Each starts with a blank. */
+export function furtherGuards({ further = [] }: Reason, { ownership }: Planning, item: PreparedStep): Hint {
+  const { held } = item;
+  const ofReasons = further.map(({ kind, why }) =>
+    kind === 'found'
+      ? ' It existed before this stack, so also pass --include-found.'
+      : sentence` It is also ${phraseSentence(why)}.`,
+  );
+  const isNotEnforced = held?.reason === 'report' || held?.reason === 'adopt';
+  return joinHints(
+    [...ofReasons, emptyingHint(ownership, item), isNotEnforced ? ' A delete also needs reconcile: enforce.' : ''],
+    '',
+  );
+}
+
+/** Starts with a blank. Empty for a kind whose contents never stop its delete. */
+export function emptyingHint(ownership: Ownership, { spec, declaration, catalogue }: PreparedStep): string {
+  const urn = declaration.urn ?? '';
+  if (!ownership.hasTrait(spec, 'mustBeEmpty') || ownership.isDisposable(urn)) return '';
+  const states = [displayObject(declaration.desired), objectOf(ownership.entryOf(urn)?.lastDesired)];
+  return states.some((fields) => catalogue.deletion.dataStateOf(spec.resourceType, fields).deletesContents)
+    ? ' With its options, the delete also removes all its contents, even those that no step declares.'
+    : ' The cloud deletes it only if it is empty.';
+}
+
+function ownHint(reason: AdvisedReason, context: Planning, item: PreparedStep): Hint | undefined {
+  const { kind, hint = wayPastObstacle(context, reason, 'prune') } = reason;
+  return hint !== undefined && (kind === 'protected' || kind === 'contained')
+    ? advice`${hint}${afterProtection(reason, context, item)}`
+    : hint;
+}
+
+/** Follows the advice on how to end a protection. */
+function afterProtection(reason: Reason, context: Planning, item: PreparedStep): Hint {
+  return advice`${furtherGuards(reason, context, item)} To keep it unmanaged: ${infra('forget', item.step.address)}`;
+}
+
+const LIST_IT = 'list its URN under unprotect';
+
+/** The way past a protection that consent ends. Null for any other reason. */
+export function wayByConsent(reason: Reason, context: Planning, item: PreparedStep): Hint | null {
+  const { kind, further = [], withConsent, nameToCheck } = reason;
+  if (withConsent === undefined) return null;
+  if (withConsent.kind === 'follows')
+    return 'It is deleted too, once you add the unprotect block that this plan prints.';
+  if (withConsent.kind === 'follows_withheld')
+    return 'It is deleted together with the protected resource that keeps it.';
+  const guards = furtherGuards(reason, context, item);
+  if (withConsent.kind === 'withheld') {
+    const other = nameToCheck === undefined ? ' The database or secret that keeps it needs an entry too.' : '';
+    return sentence`${wayWithoutBlock(withConsent.offer.urn, withConsent.offer.file)}${other}${guards}`;
+  }
+  if (withConsent.kind === 'offered')
+    return sentence`To delete it, ${LIST_IT} in ${withConsent.offer.file}, as the end of this plan shows.${guards}`;
+  if (kind !== 'protected') return null;
+  const { reason: next } = withConsent;
+  const isTold = further.some((one) => one.kind === next.kind);
+  const rest = isTold ? '' : sentence` That alone is not enough, as it would still stay: ${phraseSentence(next.why)}.`;
+  const { address, source } = item.step;
+  const way = nameToCheck === undefined ? `To delete it, ${LIST_IT}.` : wayWithoutBlock(address, source.file);
+  return sentence`${way}${rest}${guards}`;
+}
+
+/** A report would word a mention as kind and name, and the entry needs the exact URN. */
+function wayWithoutBlock(entry: string, file: string): string {
+  return `Its URN is ${entry} and an entry for it under unprotect in ${file} would delete its data.`;
+}
+
+function isOfProtection({ kind, why }: Reason): boolean {
+  return kind === 'protected' || kind === 'contained' || mentions(why, 'takes_protected_along');
+}
+
+/** If a step may have been meant for the resource, the first remedy is to keep it. Its step must not be unprotected. */
+function wayForFormer(reason: Reason, context: Planning, item: PreparedStep): Hint | null {
+  const { ownership } = context;
+  const owned = ownership.entryOf(item.step.address, item.stack);
+  if (!isOfProtection(reason) || owned === null) return null;
+  const keep = wayToKeep(context, owned);
+  if (keep === null) return null;
+  const remove = wayByConsent(reason, context, item) ?? wayToDeleteFormer(reason, context, item, owned);
+  return advice`${keep} ${remove} To keep it unmanaged: ${infra('forget', owned.urn)}`;
+}
+
+function wayToDeleteFormer(reason: Reason, context: Planning, item: PreparedStep, owned: Owned): Hint {
+  const { ownership } = context;
+  const protection = protectionOf(ownership, owned);
+  const { guard } = protection;
+  const id = item.catalogue.labels === null ? '' : ' its former folder and logical_id';
+  if (reason.kind !== 'needed' && takesWord(protection, 'prune', 'unprotect') && ownership.holdsData(owned))
+    return `To move its data, declare it in a further step${id && ` with${id}`}, and remove that step when you are done.`;
+  const subject = reason.kind === 'needed' ? 'the protected resource that it would take along' : 'it';
+  return sentence`To delete it, declare ${subject} in a new step with${id && `${id}, and`} protect: false${guard === null ? '' : ` and ${guard} off`}, apply that, then remove the new step.${furtherGuards(reason, context, item)}`;
+}
+
+/** A delete step would waive the protection too. */
+function hintToUnpin(ownership: Ownership, { step, stack }: PreparedStep): Hint {
+  const owned = ownership.entryOf(step.address, stack);
+  return owned === null || isProtected(protectionOf(ownership, owned)) ? UNPIN : advice`${UNPIN} Or use a delete step.`;
+}
+
+function hintToDelete(reason: Reason, context: Planning, item: PreparedStep): Hint | undefined {
+  const { kind, why } = reason;
+  const { step, catalogue, declaration } = item;
+  if (why.key === 'several_servers') return NAME_SERVER;
+  if (mentions(why, 'user_deferred')) return AFTER_DEFERRAL;
+  const rollout = endOfRollout(why);
+  if (rollout !== null) return `${rollout} Then prune again.`;
+  if (mentions(why, 'user_until_update')) return AFTER_UPDATE;
+  if (kind === 'needed') return hintToEndNeed(reason, context, item);
+  if (why.key === 'built_in_part' || (kind === 'found' && catalogue.deletion.lacksDelete(declaration)))
+    return advice`The cloud has no way to delete it. To keep it unmanaged: ${infra('forget', step.address)}`;
+  if (kind === 'protected' || kind === 'contained')
+    return advice`${hintToUnprotect(reason, context, item)}${afterProtection(reason, context, item)}`;
+  if (kind === 'found')
+    return advice`To leave it in the cloud, give it up: \`${infra('forget', step.address)}\`. Pass --include-found to delete it.${furtherGuards(reason, context, item)}`;
+  return kind === 'part' ? 'It is deleted with its container, once no other resource needs that.' : undefined;
+}
+
+function hintToEndNeed({ why, user }: Reason, context: Planning, { step }: PreparedStep): Hint {
+  const way = user ? endOfUse(context, user) : 'Change or prune the resource that needs it; with --target, name both.';
+  const together = user && mentions(why, 'user_not_pruned') ? ' With --target, name both.' : '';
+  const clearing = mentions(why, 'user_by_live_value') ? ` ${CLEAR_FIELD}` : '';
+  const lasting = user && context.ownership.catalogues.get(user.provider)?.traitsOf(user.resourceType).lastingUses;
+  return advice`${way}${together}${clearing}${clearing && lasting ? ` ${lasting}` : ''} To keep this resource unmanaged: ${infra('forget', step.address)}`;
+}
+
+function hintToUnprotect({ kind, shield }: Reason, context: Planning, { stack, step }: PreparedStep): Hint {
+  const { ownership, prepared } = context;
+  const owned = ownership.ownedAs(step.address).find((one) => one.stack === stack);
+  const use = outermostUse(owned?.step ?? '');
+  const where =
+    use === null ? '' : ` ${shield?.protection.guard ? 'on its own step and ' : ''}on ${use}, which uses its module`;
+  const forAll =
+    shield === undefined
+      ? ''
+      : sentence` To release all the contents, ${liftingEdit(shield.container, shield.protection.guard, stack)}, and apply that.`;
+  // A destroy from the log has read no playbook, so the resource's step may still exist. Its hint must not say "declare
+  // it again".
+  const relist = prepared.playbook.ephemeralStack === undefined ? 'list the stack in infra.yaml again, ' : '';
+  if (prepared.playbook.isFromLog)
+    return advice`To delete it, ${relist}give ${use === null ? 'its step' : 'it'} protect: false${where}, apply that in stack ${stack ?? ''}, and destroy again.${forAll}`;
+  const again = `it again with protect: false${where}, apply that, then remove the step.`;
+  return kind === 'protected' ? `Declare ${again}` : sentence`To delete it alone, declare ${again}${forAll}`;
+}
+
+/**
+ * A sentence that says why a resource of an ephemeral stack has its default protection after all, such as "the stack
+ * adopted it", since users expect such a stack to delete its data. Empty for any other stack, and if the log has
+ * `protect: true` for the resource.
+ */
+function whyNotDisposable(ownership: Ownership, { stack, step: { address } }: PreparedStep): string {
+  const isEphemeral = stack !== null && ownership.model.isEphemeral?.(stack) === true;
+  const why = isEphemeral && !appliedProtect(ownership, address) ? ownership.whyLasting(address, stack) : null;
+  return why === null ? '' : ` It is not deleted as ephemeral, because ${why}.`;
+}
