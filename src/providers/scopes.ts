@@ -1,4 +1,5 @@
 import { failure } from '../core/diagnostics.ts';
+import type { Owned } from '../core/log/fold.ts';
 import type { GuardSpec, Step } from '../core/steps/step.ts';
 import type { JsonObject } from '../core/values/value.ts';
 
@@ -14,6 +15,8 @@ export interface Scopes {
   settingsFor(scope: string, settings: JsonObject | null): JsonObject | null;
   /** Where `import` looks for the one resource that the user has named. */
   locate(resource: string): { readonly name: string; readonly scope: string | null; readonly kinds: readonly string[] };
+  /** The project or folder that an owned resource is in. Undefined if its fact does not tell. */
+  homeOf(owned: Owned): string | undefined;
   /** An import of a scope has steps for its grants. */
   readonly importsGrants: boolean;
 }

@@ -167,7 +167,7 @@ async function listOrphans(
       const joined = stacks ? joinOrphans(stacks.toSorted(), found.report, rest) : found.report;
       const unlisted = flags.all ? unlistedStacks(state.model, stacks ?? []) : [];
       const checked = {
-        ...withImportCommands(run, joined),
+        ...(await withImportCommands(run, joined, state.model, [...byStack.keys()])),
         orphans: await pricedOrphans({ prices: priceCatalogues, state }, joined.orphans, found.cloudSearches),
         commands: orphanCommands({ ...call, loaded: namingAll(loaded, playbooks) }, joined, byStack, state.model),
         ...(terraform && { states: terraform.states, hasLockedState: terraform.isLocked }),

@@ -1,5 +1,6 @@
 import { ALL_KINDS } from '../../core/documents/inventory.ts';
 import { missingScope, type Scopes, twoScopes } from '../scopes.ts';
+import { ownerOfUrn } from './ownership-labels.ts';
 
 /** A scope is a folder, by its id. */
 export const yandexScopes: Scopes = {
@@ -17,5 +18,6 @@ export const yandexScopes: Scopes = {
   },
   settingsFor: (scope, settings) => ({ ...settings, folder_id: scope }),
   locate: (name) => ({ name, scope: null, kinds: [ALL_KINDS] }),
+  homeOf: ({ urn }) => ownerOfUrn(urn, {})?.folderId,
   importsGrants: false,
 };

@@ -7,6 +7,7 @@ import { type FoundGrants, type OrphansReport, unreadPolicies } from '../../../c
 import { gapsOf, namedGap } from '../../../core/documents/unchecked-reasons.ts';
 import { stacksOf } from '../../../core/log/fold.ts';
 import { markKnownOrphans } from '../../../core/news/known-findings.ts';
+import { isPattern } from '../../../playbook/config/stacks.ts';
 import { EXACT_URN } from '../../../verbs/orphans.ts';
 import { withOrphanAuthors } from '../../../verbs/watching/authors.ts';
 import { withOneEnableCommand } from '../../../verbs/watching/disabled-apis.ts';
@@ -27,6 +28,7 @@ import { priceCatalogues } from '../../wiring/catalogues.ts';
 import { withLogs } from '../../wiring/logs.ts';
 import { withReaders } from '../../wiring/providers.ts';
 import { noAuth, signsIn, stackOf } from '../../workspace/built-in-credentials.ts';
+import { stackNames } from '../../workspace/configuration.ts';
 import { openWorkspace } from '../../workspace/workspace.ts';
 import { HISTORY_MS } from '../drift/terraform.ts';
 import { bucketsInUse } from './buckets-in-use.ts';
@@ -126,7 +128,8 @@ export async function searchOnly(call: Call, from: UnmanagedRequest['from']) {
     };
     const marked = call.known ? markKnownOrphans(found, call.known, withoutSecrets(found, secrets)) : found;
     const authored = flags.who ? await withOrphanAuthors(request, marked, inquiries, listener.awaitAuthors) : marked;
-    const report = withoutSecrets(withImportCommands(call, authored), secrets);
+    const stacks = stackNames(workspace.config).filter((name) => !isPattern(name));
+    const report = withoutSecrets(await withImportCommands(call, authored, state.model, stacks), secrets);
     if (file === null) return { report, removal: null };
     const named = uses && { uses, targets: flags.targets, isLogLocked, ignores: request.ignores, now: request.now };
     const { written, diagnostics: notes } = await writeRemoval(call, {

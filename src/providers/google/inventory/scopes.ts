@@ -1,4 +1,5 @@
 import { missingScope, type Scopes, twoScopes } from '../../scopes.ts';
+import { subjectOfFact } from '../watching/audit-subjects.ts';
 import { locateResource } from './locate-resource.ts';
 import { parseScope } from './survey-scope.ts';
 
@@ -20,5 +21,6 @@ export const googleScopes: Scopes = {
   },
   settingsFor: (_scope, settings) => settings,
   locate: locateResource,
+  homeOf: (owned) => subjectOfFact(owned)?.home || undefined,
   importsGrants: true,
 };
