@@ -1,5 +1,7 @@
-// The entries of infra.yaml's `ignore` that a report offers, as one block to paste.
+// The entries of infra.yaml's `ignore` that a report offers, as one block to paste. A grant's entry follows the way
+// to revoke it.
 
+import type { CloudName } from '../../core/cloud-names.ts';
 import type { Removal, TerraformRemedies, UncoveredGrant } from '../../core/documents/reports.ts';
 import { isHiddenExtraMember } from '../../core/news/findings.ts';
 import { escapeText } from '../text.ts';
@@ -21,6 +23,29 @@ export function grantIgnores(grants: readonly UncoveredGrant[], unallowed: reado
 
 export function ignoreBlock(lead: string, lines: readonly string[]): readonly Line[] {
   return lines.length === 0 ? [] : [lead, { snippet: ['ignore:', ...lines].join('\n') }];
+}
+
+const REVOKING: Readonly<Record<CloudName, string>> = {
+  google: "remove it in the console or with gcloud's remove-iam-policy-binding",
+  yandex: "remove it in the console or with yc's remove-access-binding",
+};
+
+/** The report's undo already revokes the `unallowed` grants, and the extra members of Terraform's bindings. */
+export function revokeGrantsLines(
+  grants: readonly UncoveredGrant[],
+  unallowed: readonly Removal[] = [],
+): readonly string[] {
+  const removed = new Set(unallowed.map(({ urn }) => urn));
+  const staying = grants.filter(({ urn, isExtraMember }) => !removed.has(urn) && !isExtraMember);
+  const roles = staying.filter(({ membership }) => membership === undefined);
+  return [
+    ...Object.entries(REVOKING)
+      .filter(([cloud]) => roles.some(({ urn }) => urn.startsWith(`${cloud}:`)))
+      .map(([, way]) => `To revoke a grant, ${way}.`),
+    ...(roles.length < staying.length
+      ? ["To revoke a group's access from a member, remove the member from the group."]
+      : []),
+  ];
 }
 
 export function acceptGrantsLines(grants: readonly UncoveredGrant[], unallowed?: readonly Removal[]): readonly Line[] {

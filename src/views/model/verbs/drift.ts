@@ -23,7 +23,7 @@ import { notQuotedBy } from '../danger-kinds.ts';
 import { driftDangerLines } from '../dangers.ts';
 import { diffDetails, spellingCount, spellingDetails, unmanagedDetails } from '../diff.ts';
 import { dangerousGrantLines, grantsSection } from '../grants.ts';
-import { acceptGrantsLines } from '../ignore-entries.ts';
+import { acceptGrantsLines, revokeGrantsLines } from '../ignore-entries.ts';
 import { priceDetails, priceLines } from '../prices.ts';
 import { namedEntry, namedText } from '../resource-names.ts';
 import { urnResource } from '../resources.ts';
@@ -100,6 +100,7 @@ export function driftView(report: DriftReport, detail: Detail, now = 0): View {
       ...priceLines(report.resources),
       ...spellingCount(report.resources),
       ...violationLines(report.violations ?? [], report.resources.length, detail),
+      ...revokeGrantsLines(report.grants ?? [], report.unallowed),
       ...(states ? terraformClosing(report, verbose) : acceptGrantsLines(report.grants ?? [], report.unallowed)),
     ],
   });

@@ -15,7 +15,7 @@ import { shellCommand } from '../../shell.ts';
 import { count, escapeHint, escapeText } from '../../text.ts';
 import { authorTexts, briefAuthor } from '../authors.ts';
 import { dangerousGrantLines, grantsSection } from '../grants.ts';
-import { acceptGrantsLines } from '../ignore-entries.ts';
+import { acceptGrantsLines, revokeGrantsLines } from '../ignore-entries.ts';
 import { agedCells, pricedCells } from '../orphan-cells.ts';
 import { priceLines } from '../prices.ts';
 import { namedEntry, namedText, nameOf } from '../resource-names.ts';
@@ -100,7 +100,9 @@ export function orphansView(
       ...(unmanaged === undefined ? [] : leftOutOfSearch(unmanaged, verbose)),
       ...noStateLines(report),
       ...(unmanaged?.resources.length ? [UNSEEN_USERS] : []),
-      ...(removal === null ? [...waysOut(report), ...acceptGrantsLines(grants)] : removalLines(report, removal, steps)),
+      ...(removal === null
+        ? [...revokeGrantsLines(grants), ...waysOut(report), ...acceptGrantsLines(grants)]
+        : removalLines(report, removal, steps)),
     ],
   });
 }
