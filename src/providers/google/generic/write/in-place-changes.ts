@@ -104,10 +104,13 @@ export function findObstacles(resource: Resource, decided: Decided) {
   const { desired } = resource;
   // An unknown value may turn out to equal the live one. The write checks again.
   const changes = ofKind(merged.findings, 'changed').filter((change) => isKnownAt(desired, keysToKnow(change)));
-  const fixed = new Set([
-    ...changes.flatMap((change) => fixedPath(resource, change) ?? []),
-    ...unrevisable(resource, decided),
-  ]);
+  const unrevised = unrevisable(resource, decided);
+  const stuck = changes.filter((change) => changeability(resource, change, changes) === 'no');
+  const [tags, ...further] = new Set(stuck.map((change) => resourceTagsPath(resource, change)));
+  // A replacement that another field needs sets the tags too.
+  if (tags !== undefined && further.length + unrevised.length === 0)
+    return { fixed: [], refusals: [needsTagBinding(tags)] };
+  const fixed = new Set([...changes.flatMap((change) => fixedPath(resource, change) ?? []), ...unrevised]);
   const unrouted = changes
     .filter((change) => fixedPath(resource, change) === null && methodOf(resource, change) === null)
     .map(pathOfChange);
@@ -131,6 +134,22 @@ export function findObstacles(resource: Resource, decided: Decided) {
     ...(changes.length > 0 ? refusedUpdate(resource, decided) : []),
   ];
   return { fixed: [...fixed].filter((path) => !(path in elsewhere)), refusals };
+}
+
+/** Where a create takes Resource Manager's tags. Other fields of these names are lists, or are returned. */
+const RESOURCE_TAGS = ['tags', 'params.resourceManagerTags'];
+
+/** Undefined unless the change is one of Resource Manager's tags. */
+function resourceTagsPath({ schema }: Resource, { node }: Changed): string | undefined {
+  const along = fieldsAlong(schema, node.keys);
+  const tags = along.find(({ path, type }) => type === 'map' && RESOURCE_TAGS.includes(path));
+  return along.some(({ isWriteOnly }) => isWriteOnly) ? tags?.path : undefined;
+}
+
+function needsTagBinding(path: string): Diagnostic {
+  const detail = `Google takes ${path} only at creation. After that, each tag is a tag binding.`;
+  const hint = `Undo the edit of ${path}. To add a tag, add a step google.cloudresourcemanager.tagBindings.ensure. To remove one, delete its binding.`;
+  return diagnostic('UNSUPPORTED', detail, { hint });
 }
 
 function refusedUpdate({ rules, name }: Resource, { input: { live }, merged }: Decided): Diagnostic[] {
