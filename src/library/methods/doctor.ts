@@ -1,7 +1,7 @@
 import { access, constants, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { CLOUD_NAMES } from '../../core/cloud-names.ts';
-import { infra } from '../../core/command-hints.ts';
+import { type Hint, infra, joinHints } from '../../core/command-hints.ts';
 import { causeOf, diagnostic } from '../../core/diagnostics.ts';
 import { FORMAT_VERSION } from '../../core/documents/enums.ts';
 import type { DoctorReport } from '../../core/documents/reports.ts';
@@ -26,7 +26,7 @@ export async function doctor(call: Call, { nodeVersion }: { readonly nodeVersion
   const workspace = await openWorkspace(call);
   // Throws for a mistyped --endpoint or --credential, which is a usage error and no finding.
   authorityOf(call, workspace);
-  const findings = [checkNode(nodeVersion), ...(await checkLog(call, workspace))];
+  const findings = [checkNode(nodeVersion), ...staleLocksFirst(await checkLog(call, workspace))];
   const isLogReadable = findings.some(({ name, status }) => name === 'log readable' && status !== 'fail');
   const applied = isLogReadable ? await lastAppliedLender(call, workspace) : null;
   const asked = call.flags.credential === null || call.flags.emulator ? call : await withProviderOfCredential(call);
@@ -62,6 +62,18 @@ function checkLog(call: Call, workspace: Workspace): Promise<readonly Finding[]>
   // Signing in to a store can fail before any check runs.
   if (workspace.eventlog.kind !== 'shared') return checks;
   return checks.catch((error: unknown) => [failed('log readable', causeOf(error))]);
+}
+
+/** People follow the hints from the top, and `recover` needs the locks. */
+function staleLocksFirst(findings: readonly Finding[]): readonly Finding[] {
+  const stale = findings.filter(({ why }) => why?.code === 'LOCK_STALE' || why?.code === 'LEASE_EXPIRED');
+  const advisesRecover = findings.some(({ why }) => why?.code === 'OUTCOME_UNKNOWN');
+  return advisesRecover ? [...new Set([...stale, ...findings])] : findings;
+}
+
+function unlockAll(holders: readonly { readonly id: string }[]): Hint {
+  const commands = [...new Set(holders.map(({ id }) => id))].map((id) => infra('unlock', id));
+  return joinHints(commands, ', then ');
 }
 
 function logName({ eventlog }: Workspace): string {
@@ -102,12 +114,12 @@ async function checkLocks({ host }: Call, { eventlog }: Workspace): Promise<Find
   if (eventlog.kind !== 'file') return skipped('locks', 'A read-only log has no locks.');
   const locks = await listLocks(dirname(eventlog.path), host.hostname);
   if (locks.length === 0) return ok('locks', 'Nothing is locked.');
-  const dead = locks.find(({ liveness }) => liveness === 'dead');
+  const dead = locks.filter(({ liveness }) => liveness === 'dead');
   const text = locks
     .map(({ holder, liveness }) => `${holder.locks}: ${describeHolder(holder)}, ${liveness}`)
     .join('; ');
-  if (dead === undefined) return warned('locks', diagnostic('LOCK_HELD', `${text}.`));
-  const hint = infra('unlock', dead.holder.id);
+  if (dead.length === 0) return warned('locks', diagnostic('LOCK_HELD', `${text}.`));
+  const hint = unlockAll(dead.map(({ holder }) => holder));
   return failed('locks', diagnostic('LOCK_STALE', `${text}.`, { hint }));
 }
 
@@ -128,7 +140,7 @@ async function checkLeases(log: SharedLog): Promise<Finding> {
   const text = leases
     .map((lease) => `The ${describeLease(lease)} ${lease.hasExpired ? 'has expired' : 'is live'}.`)
     .join(' ');
-  const expired = leases.find(({ hasExpired }) => hasExpired);
-  if (expired === undefined) return warned('locks', diagnostic('LOCK_HELD', text));
-  return warned('locks', diagnostic('LEASE_EXPIRED', text, { hint: infra('unlock', expired.id) }));
+  const expired = leases.filter(({ hasExpired }) => hasExpired);
+  if (expired.length === 0) return warned('locks', diagnostic('LOCK_HELD', text));
+  return warned('locks', diagnostic('LEASE_EXPIRED', text, { hint: unlockAll(expired) }));
 }

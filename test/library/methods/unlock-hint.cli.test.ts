@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
 import { sha256Hex } from '../../../src/core/values/value.ts';
@@ -17,12 +17,12 @@ beforeEach(() => {
 const ID = '0123456789ab';
 
 /** The lock of a process that has ended. */
-function leaveLock(folder: string, more: Partial<LockHolder> = {}): void {
+function leaveLock(folder: string, more: Partial<LockHolder> = {}, stack = '<unscoped>'): void {
   const { pid } = spawnSync('true');
-  const path = join(folder, 'locks', `stack-${sha256Hex('<unscoped>').slice(0, 32)}.lock`);
+  const path = join(folder, 'locks', `stack-${sha256Hex(stack).slice(0, 32)}.lock`);
   mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
   const actor = { user: 'tester', host: 'test-host' };
-  const holder = { ...thisProcess('stack <unscoped>', actor), id: ID, pid: pid ?? 1, started: '1', ...more };
+  const holder = { ...thisProcess(`stack ${stack}`, actor), id: ID, pid: pid ?? 1, started: '1', ...more };
   writeFileSync(path, JSON.stringify(holder), { mode: 0o600 });
 }
 
@@ -77,4 +77,21 @@ it('names the configuration file when it is beside a playbook in another folder'
     { cwd },
   );
   expect(stdout).toContain(`infra unlock ${ID} --emulator --config ${join(cwd, 'sub/infra.yaml')}`);
+});
+
+it('after a kill, doctor advises every unlock, and then recover', async () => {
+  await runInfra(['apply', 'p.yaml', '--emulator', '--confirm', await digestOf()], { cwd });
+  const folder = join(cwd, '.infra/emulator');
+  const log = join(folder, 'eventlog.jsonl');
+  writeFileSync(log, readFileSync(log, 'utf8').replace(/("operation":"create".*\n)[\s\S]*/, '$1'));
+  leaveLock(folder);
+  leaveLock(folder, { id: 'ba9876543210' }, 'prod');
+  const advised = async () => {
+    const { stdout } = await runInfra(['doctor', '--emulator'], { cwd });
+    return [...stdout.matchAll(/(?<=infra )(unlock \w+|recover) --emulator/g)].map(([line]) => line.split(' '));
+  };
+  const commands = await advised();
+  expect(commands.map(([verb]) => verb)).toEqual(['unlock', 'unlock', 'recover']);
+  for (const argv of commands) expect(await runInfra(argv, { cwd })).toMatchObject({ code: 0 });
+  expect(await advised()).toEqual([]);
 });
