@@ -56,11 +56,20 @@ function underlyingCode({ code, reason }: JsonObject) {
   return reason === 'denied' ? 'PERMISSION_DENIED' : code;
 }
 
+function hasHalfCreated(report: JsonObject): boolean {
+  const steps = listAt(report, 'steps').map(objectOf);
+  const creates = steps.filter(({ change }) => change === 'create' || change === 'replace');
+  return detailsOf({ steps: creates }, 'PARTLY_DONE').length > 0;
+}
+
 async function remedyFor({ host: { cwd } }: JobRequest, report: JsonObject, code: Code, lead: string) {
   const details = detailsOf(report, code);
   if (details.length === 0 || !existsSync(join(cwd, ACCESS_FILE))) return null;
   const bootstrap = await writtenBootstrap(cwd);
   if (bootstrap === null || !(await readsAccessFile(cwd, bootstrap))) return null;
-  const hint = `For missing access, run \`infra init --access\`, add any grants that it leaves to you, have an administrator apply ${bootstrap}.yaml, and run this job again.`;
+  const rerun = hasHalfCreated(report)
+    ? 'start a new run of the whole pipeline: a half-created resource needs a new plan'
+    : 'run this job again';
+  const hint = `For missing access, run \`infra init --access\`, add any grants that it leaves to you, have an administrator apply ${bootstrap}.yaml, and ${rerun}.`;
   return diagnostic(code, [lead, ...new Set(details)].join(' '), { severity: 'error', hint });
 }

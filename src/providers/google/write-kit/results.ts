@@ -56,7 +56,12 @@ export function partlyDone(
   const requests = succeeded.map(({ method, path }) => `${method} ${path}`).join(', ');
   const kept = 'Google kept the resource with the new values, although its operation failed. The log records that.';
   const detail = succeeded.length === 0 ? kept : `These requests succeeded before the failure: ${requests}.`;
-  const partly = diagnostic('PARTLY_DONE', detail, { address: result.why.address, urn: result.why.urn, hint });
+  const partly = diagnostic('PARTLY_DONE', detail, {
+    address: result.why.address,
+    urn: result.why.urn,
+    hint,
+    ...(succeeded.length > 0 && { cause: 'between_requests' }),
+  });
   const stopped = result.kind === 'stale' ? { kind: 'failed' as const, why: result.why } : result;
   return { ...stopped, partly, ...(reached === null ? {} : { reached }) };
 }

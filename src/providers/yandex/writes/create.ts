@@ -42,6 +42,7 @@ export async function create(write: Write, place: UserDataPlace): Promise<WriteR
           diagnostic('UNSAFE_PATH', `The private copy of the ${noun} could not be removed.`, { severity: 'warning' }),
         );
   }
+  write.hasCreated = true;
   return done(write, await complete(write, live), warnings);
 }
 

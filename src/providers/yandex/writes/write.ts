@@ -67,6 +67,11 @@ const PARTLY_UPDATED = diagnostic('PARTLY_DONE', 'The first commands of the upda
   hint: 'Plan again: the plan shows what is left.',
 });
 
+const PARTLY_CREATED = diagnostic('PARTLY_DONE', 'The resource was created, but may lack some of its settings.', {
+  hint: 'Plan again: the plan shows what is left.',
+  cause: 'between_requests',
+});
+
 /** Thrown if the wait ends while the operation is still running. */
 class StillRunning extends Error {
   readonly operation: string;
@@ -95,6 +100,8 @@ export class Write {
   readonly owner: Owner;
   /** An earlier run has started this write, so its first command must not be sent. */
   readonly isResumed: boolean;
+  /** Set once a create's resource exists. Further commands may have to complete it. */
+  hasCreated = false;
   readonly #hooks: Waiting['hooks'];
   readonly #pauses: Pauses;
   readonly #warnings: Diagnostic[] = [];
@@ -133,7 +140,11 @@ export class Write {
         retryable: false,
       };
       if (why.code === 'STALE') return { kind: 'stale', why };
-      return { kind: why.code === 'OUTCOME_UNKNOWN' ? 'uncertain' : 'failed', why };
+      return {
+        kind: why.code === 'OUTCOME_UNKNOWN' ? 'uncertain' : 'failed',
+        why,
+        ...(this.hasCreated && { partly: PARTLY_CREATED }),
+      };
     }
   }
 

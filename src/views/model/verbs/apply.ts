@@ -305,11 +305,26 @@ function outcomeCounts(report: ApplyReport): string {
 /** Confirming the same digest again retries these. Other outcomes need a new plan. */
 const RESUMABLE: ReadonlySet<Outcome> = new Set<Outcome>(['failed', 'rolled_back', 'pending', 'uncertain']);
 
+/** The rest of such a create is an update, which the confirmed digest does not cover. */
+function isHalfCreated({ change, outcome, diagnostics }: AppliedStep): boolean {
+  const stays = (change === 'create' || change === 'replace') && outcome !== 'rolled_back';
+  return stays && diagnostics.some(({ cause }) => cause === 'between_requests');
+}
+
 function continuation({ steps, summary, digest }: ApplyReport, options: ApplyOptions): readonly Line[] {
   if (steps.some((step) => RESUMABLE.has(step.outcome) || isNotStarted(step))) {
     const recovery = `The next run first reads the cloud to learn how the uncertain requests ended; \`${options.recoverCommand}\` does only that.`;
     const uncertain = summary.uncertain > 0 ? [recovery] : [];
     if (digest === null) return uncertain;
+    if (steps.some(isHalfCreated)) {
+      const plan = options.planCommand === undefined ? [] : [{ command: options.planCommand }];
+      return [
+        '',
+        ...uncertain,
+        'A create stopped halfway. Fix the cause, plan again, and confirm the new digest.',
+        ...plan,
+      ];
+    }
     const command = `${options.applyCommand} --confirm ${digest}`;
     return ['', ...uncertain, 'To go on with the remaining steps, if nothing else has changed:', { command }];
   }
