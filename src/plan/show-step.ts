@@ -18,7 +18,7 @@ import { ownDigest } from './digest/digest-input.ts';
 import { changesToAccept } from './facts/baselines.ts';
 import { newestEntry, ownEntry } from './facts/log-entries.ts';
 import { endsOptOut, onlyEndsOptOut, releasesFromLock } from './facts/protection-opt-out.ts';
-import { ownFact } from './facts/step-facts.ts';
+import { onlyRecordsName, ownFact } from './facts/step-facts.ts';
 import { reachedStacks } from './stack-isolation.ts';
 import type { PlannedStep } from './step-run.ts';
 
@@ -84,6 +84,7 @@ export function showStep(run: PlannedStep): PlanStep {
   if (run.change === 'create' && run.former?.resourceType === item.spec.resourceType) shown.formerUrn = run.former.urn;
   if (endsOptOut(run) && (run.facts.length > 0 || hasPendingWrite(run)) && newestEntry(run) !== null)
     shown.endsOptOut = true;
+  if (onlyRecordsName(run)) shown.recordsName = true;
   if (shown.record !== null) {
     shown.recordsProtection = shown.endsOptOut || recordsProtection(run);
     shown.isRoutineRecord = !shown.recordsProtection && keepsOwner(run, shown);

@@ -70,6 +70,8 @@ export interface PlanStep extends Omit<Printed<typeof plannedStep>, DerivedStepK
   readonly isOwned?: boolean;
   /** The `record` changes neither an existing resource's owner nor its protection. Not part of the JSON. */
   readonly isRoutineRecord?: boolean;
+  /** An apply records the step's new name, although it has no `record`. Not part of the JSON. */
+  readonly recordsName?: true;
   /** The `record` changes the protection, whatever its kind. Not part of the JSON. */
   readonly recordsProtection?: boolean;
   /** The apply ends an applied `protect: false`, which the step no longer has. Not part of the JSON. */

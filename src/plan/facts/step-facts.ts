@@ -337,6 +337,12 @@ export function onlyRefreshesClaim(run: DecidedStep & Pick<PlannedStep, 'facts'>
   return fact !== null && run.change === 'none' && !addsToLog(run, fact);
 }
 
+/** Whether such a fact has a new name for the step that this playbook has recorded. */
+export function onlyRecordsName(run: DecidedStep & Pick<PlannedStep, 'facts'>): boolean {
+  const claim = run.held === null && onlyRefreshesClaim(run) ? ownEntry(run) : null;
+  return claim?.step != null && claim.playbook === run.item.playbook && claim.step !== localAddress(run.item.step);
+}
+
 export function recordKind(run: DecidedStep & Pick<PlannedStep, 'facts'>): RecordKind | null {
   const fact = ownFact(run.facts);
   if (fact === null) return null;

@@ -223,7 +223,7 @@ function nextStepLines(plan: Plan, options: PlanOptions): readonly Line[] {
   const forbidden = new Set(policyErrorsOf(plan.steps).map(({ address }) => address)).size;
   if (forbidden > 0)
     return [{ warning: `Policies forbid ${count(forbidden, 'step')}, so this plan can't be applied.` }];
-  if (!hasChanges(plan)) return [verdictLine(idleVerdict(plan), plan.gaps, options)];
+  if (!hasChanges(plan)) return [...newNameLines(plan, options), verdictLine(idleVerdict(plan), plan.gaps, options)];
   if (plan.digest === null) return noDigestLines(plan);
   const digest = options.isBeforePrompt ? [] : [`Digest: ${plan.digest}`];
   if (!hasWork(plan)) return [...digest, ...idleLines(plan, options)];
@@ -239,6 +239,21 @@ function nextStepLines(plan: Plan, options: PlanOptions): readonly Line[] {
   return [...digest, ...blocked, ...deferred, '', ...offer];
 }
 
+/** The log names only one of the steps that share a resource, so the others are not renamed. */
+function renamedSteps({ command, steps }: Plan): readonly PlanStep[] {
+  const named = new Set(steps.filter((step) => step.change === 'none' && !step.recordsName).map(({ urn }) => urn));
+  return command === 'plan' ? steps.filter(({ recordsName, urn }) => recordsName && !named.has(urn)) : [];
+}
+
+function newNameLines(plan: Plan, { applyCommand, isBeforePrompt }: PlanOptions): readonly Line[] {
+  const renamed = renamedSteps(plan).map(({ address }) => address);
+  if (renamed.length === 0 || plan.digest === null) return [];
+  const effect = escapeText(
+    `An apply records ${count(renamed.length, 'renamed step')} in the log (${shortList(renamed)})`,
+  );
+  return isBeforePrompt ? [`${effect}.`] : [`${effect}:`, { command: `${applyCommand} --confirm ${plan.digest}` }];
+}
+
 /** The verdict on a plan without changes. */
 function idleVerdict(plan: Plan): Verdict | string {
   if (plan.undeclared.length > 0 && plan.command !== 'destroy')
@@ -252,7 +267,14 @@ function idleVerdict(plan: Plan): Verdict | string {
   )
     return `No step needs a change, but an earlier run left a request unfinished. See above.${leftAlone}`;
   const { nothing, partly } = verbWording(plan);
-  const allClear = { whole: nothing(escapeText(playbookPaths(plan))), partial: partly };
+  const paths = escapeText(playbookPaths(plan));
+  const allClear =
+    renamedSteps(plan).length > 0
+      ? {
+          whole: `Nothing to do in the cloud: everything is as ${paths} declares.`,
+          partial: 'Nothing to do in the cloud, in what was checked.',
+        }
+      : { whole: nothing(paths), partial: partly };
   return heldDestroyLine(plan) ?? leftoverLine(plan) ?? (leftAlone === '' ? allClear : `Nothing to do.${leftAlone}`);
 }
 
