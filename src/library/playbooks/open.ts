@@ -1,5 +1,5 @@
 import { dirname, resolve } from 'node:path';
-import { type Diagnostic, diagnostic, failure, throwErrors } from '../../core/diagnostics.ts';
+import { type Diagnostic, DiagnosticError, diagnostic, failure, throwErrors } from '../../core/diagnostics.ts';
 import type { Plan } from '../../core/documents/plan.ts';
 import { type GuardSpec, NO_GUARD } from '../../core/steps/step.ts';
 import type { VerbOptions } from '../../plan/engine-ports.ts';
@@ -26,6 +26,7 @@ import { type LoadedPlaybook, localLogWarning, workspaceOf } from '../workspace/
 import { checkCredentialNames, knownTokens } from './credential-names.ts';
 import { loadPlaybook, type PlaybookInputs } from './load-playbook.ts';
 import { withForgottenStack } from './missing-stack-hint.ts';
+import { withMovedSteps } from './moved-step-hint.ts';
 import { overruledByPlaybook, overruledByStoredPlan } from './overridden-flags.ts';
 import { ownStackOf, refuseOtherStacks, stackWorkloads } from './resolve-stack-flag.ts';
 import { asDamagedPlan, planToApply } from './stored-plan.ts';
@@ -131,9 +132,14 @@ export async function openSource(call: Call, inputs: PlaybookInputs, storedDiges
   const mustWrite = command === 'apply' || (WRITES_WHEN_CONFIRMED.has(command) && flags.confirm !== null);
   const workspace = workspaceOf(host, { ...flags, emulator: options.emulator }, config, mustWrite);
   const tokenOf = await knownTokens(call, config.credentials);
-  const { playbook, diagnostics, scope, source } = await loadPlaybook(call, inputs, tokenOf).catch((error: unknown) => {
-    throw storedDigest === undefined ? error : asDamagedPlan(error, storedDigest);
-  });
+  const { playbook, diagnostics, scope, source } = await loadPlaybook(call, inputs, tokenOf).catch(
+    async (error: unknown) => {
+      if (storedDigest !== undefined) throw asDamagedPlan(error, storedDigest);
+      if (!(error instanceof DiagnosticError)) throw error;
+      const found = await withMovedSteps(error.diagnostics, host.cwd, config, inputs.source.files);
+      throw found === error.diagnostics ? error : new DiagnosticError(found);
+    },
+  );
   const notices = [...config.notices, ...diagnostics];
   if (RUNS_STEPS.has(command)) {
     const usesNoCredential = options.emulator || command === 'validate';

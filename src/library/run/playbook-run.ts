@@ -15,6 +15,7 @@ import { MethodFailure } from '../caller.ts';
 import type { SignalName } from '../exit-codes.ts';
 import { applyCommandFor, completeEvent, completeHints, completeReport } from '../hints/next-command.ts';
 import { pruneCommandFor } from '../hints/prune-command.ts';
+import { withMovedSteps } from '../playbooks/moved-step-hint.ts';
 import { keepPlan, keepSharedPlan, reviewedPlan } from '../playbooks/stored-plan.ts';
 import { priceCatalogues } from '../wiring/catalogues.ts';
 import { noteIgnoredVariables } from '../wiring/emulator-variables.ts';
@@ -122,7 +123,8 @@ export async function withPlaybookRun<T>(
       const run = { ...call, loaded };
       // A look-alike character is often the cause of the error.
       const causes = loaded.notices.filter(({ code }) => code === 'LOOK_ALIKE');
-      throw new DiagnosticError(completeHints(run, [...withResetHints(run, diagnosticsOf(error)), ...causes]));
+      const found = await withMovedSteps(diagnosticsOf(error), call.host.cwd, loaded.config, loaded.fullSource.files);
+      throw new DiagnosticError(completeHints(run, [...withResetHints(run, found), ...causes]));
     } finally {
       ahead.drop();
     }

@@ -1,4 +1,4 @@
-import { objectOf } from '../../core/values/value.ts';
+import { listOf, objectOf, textAt } from '../../core/values/value.ts';
 import { Findings } from '../yaml/diagnostic-collector.ts';
 import { literalValue } from '../yaml/parse-with-schema.ts';
 import { readYaml } from '../yaml/read.ts';
@@ -26,4 +26,10 @@ export function outputNamesIn(text: string) {
   const outputs = filled(tree, 'outputs');
   if (tree?.kind !== 'map' || (outputs !== null && outputs.kind !== 'map')) return null;
   return { name: String(name), outputs: [...(outputs?.entries.keys() ?? [])].map((key) => ({ name: key })) };
+}
+
+/** The names of a playbook's steps, without rendering it. */
+export function stepNamesIn(text: string): readonly string[] {
+  const workflow = filled(readYaml(text, '', new Findings()), 'workflow');
+  return listOf(workflow && literalValue(workflow)).map((step) => textAt(objectOf(step), 'step'));
 }
