@@ -1,3 +1,4 @@
+import type { Listing } from '../core/advised-listings.ts';
 import type { Diagnostic } from '../core/diagnostics.ts';
 import type { Difference, EngineEvent } from '../core/documents/events.ts';
 import type { ApplyReport, DigestInput, Plan, PlanVerb } from '../core/documents/plan.ts';
@@ -70,6 +71,8 @@ export interface EnginePorts {
   emit(event: EngineEvent): void;
   /** Undefined if infra.yaml lists no playbook for the run's stacks. */
   readonly otherPlaybooks?: OtherPlaybooks;
+  /** For the advice to list a playbook in infra.yaml. `fileOf` looks for a playbook by its name. */
+  readonly listings?: { of(stack: string | null): Listing; fileOf(playbook: string | null): Promise<string | null> };
   /** Loads the stacks of infra.yaml. Undefined if it has no `stacks`. */
   readonly listedStacks?: (query: ListedStacksQuery) => Promise<readonly ListedStack[]>;
   /** The policies that each write must satisfy. Undefined if the run has no policies. */

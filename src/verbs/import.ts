@@ -1,3 +1,4 @@
+import { type Listing, listingWords } from '../core/advised-listings.ts';
 import { advice, type Hint, hintText, infra } from '../core/command-hints.ts';
 import { type Diagnostic, DiagnosticError, diagnostic, failure } from '../core/diagnostics.ts';
 import {
@@ -27,6 +28,7 @@ export interface ImportRequest extends InventoryRequest {
   readonly resource?: string | undefined;
   /** Null: the playbook names no stack. */
   readonly stack: string | null;
+  readonly listing?: Listing;
   /** `identity` of the project's configuration; null or left out: it has none. */
   readonly identity?: Json;
   /** Written under `defaults`: `{ type: gcp_adc, credential: ... }`; null: none. */
@@ -145,6 +147,7 @@ function header(drafted: DraftedScope, request: ImportRequest, sections: Section
     MAY_HOLD_SECRETS,
     '',
     ...(drafted.unmarked === 0 ? recordedLines(drafted, adopt) : markedLines(drafted, adopt)),
+    ...listingLines(request),
     ...(drafted.remarks.length === 0 ? [] : ['', ...drafted.remarks]),
     ...(counts.length === 0 ? [] : ['', ...counts]),
     ...drafted.leftOut.flatMap((one) => (counted.includes(one) ? [] : leftOutLines(one, NAMED))),
@@ -164,6 +167,12 @@ function adoptLines({ resource, unmanaged }: ImportRequest, sections: Sections):
   const command = infra('adopt', THIS_FILE, ...named.flatMap(({ step }) => ['--target', step]));
   const adopt = advice`  ${command}, review it, then run it again with --confirm <digest>`;
   return resource === undefined && unmanaged === undefined ? [adopt] : [adopt, BEFORE_MOVING];
+}
+
+/** A stack's commands read only its listed playbooks, if it has any. */
+function listingLines({ stack, listing }: ImportRequest): readonly Hint[] {
+  if (stack === null || !listing?.playbooks.length) return [];
+  return ['If the steps stay in this file, list it:', advice`  ${listingWords(listing, THIS_FILE)}`];
 }
 
 function recordedLines({ steps }: DraftedScope, adopt: readonly Hint[]): readonly Hint[] {

@@ -116,7 +116,7 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   OTHER_RESOURCE: 'To stay with the old resource, give the step its former name and place.',
   SKIPPED_BUT_OWNED: 'To have the resource pruned, write the condition under `enabled` in place of `when`. To keep it without owning it, run `infra forget <urn>`.',
   STALE_AFTER_EARLIER: 'Plan again after the earlier environment is applied, or give each environment a project of its own.',
-  NO_PLAYBOOK: "If they are another repository's, give each repository stacks of its own. If one of your playbooks declares them, list it under `playbooks` in infra.yaml.",
+  NO_PLAYBOOK: "If they are another repository's, give each repository stacks of its own. If one of your playbooks declares them, list it under that stack's `playbooks` in infra.yaml.",
   NOT_PRUNED: 'To delete the resource, follow the hint. To keep the resource without owning it, run `infra forget <urn>`.',
   STAYS_PUBLIC: 'Remove the grant with the delete step in the hint, or change the field that makes the resource public, and apply.',
   MAYBE_RENAMED: "To rename the old resource instead, copy the warning's last line into the step: `was:` into its `input`, or `logical_id:` beside it.",

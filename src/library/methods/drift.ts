@@ -34,7 +34,7 @@ import { inStack } from '../playbooks/resolve-stack-flag.ts';
 import type { Call } from '../run/call.ts';
 import { authorityAt } from '../run/log-target.ts';
 import { type OwnedResources, ownedResources } from '../run/owned-resources.ts';
-import { listedStacksPort, otherPlaybooksPort } from '../run/playbook-run.ts';
+import { listedStacksPort, listingsPort, otherPlaybooksPort } from '../run/playbook-run.ts';
 import { openPolicies } from '../run/policies.ts';
 import type { DeclaredStep } from '../run/step-names.ts';
 import { withoutEffect } from '../unused-flags.ts';
@@ -120,6 +120,7 @@ async function checkStacks(given: Call) {
     const authority = await authorityAt(call, workspace, loaded, log);
     const checks = [...each].map(async ([stack, own]) => ({
       ...otherPlaybooksPort(call, own),
+      ...listingsPort(own),
       ...(own && listedStacksPort(call, own)),
       stack,
       playbook: own?.playbook ?? null,

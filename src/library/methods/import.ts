@@ -53,22 +53,25 @@ async function fromCloud(call: Call, resource: string | null): Promise<ImportRep
 }
 
 async function fromScope(call: Call, resource?: string): Promise<ImportReport> {
-  return withScope(call, async ({ reader, kinds, stack, inherited, identity, auth, endpoint, unmanaged, ofStates }) =>
-    runImport({
-      reader,
-      resource,
-      kinds,
-      stack,
-      identity,
-      unmanaged,
-      ofStates,
-      short: call.flags.short
-        ? { shorten: await shortener(), ...inherited, catalogues: await call.catalogues.loadAll() }
-        : undefined,
-      completeCommands: (line) => completeCommands(call, line),
-      auth: auth === null ? null : authText(auth),
-      endpoint: endpoint === null ? null : endpointText(endpoint),
-      leaveOut: leftOutMembers(call.flags),
-    }),
+  return withScope(
+    call,
+    async ({ reader, kinds, stack, listing, inherited, identity, auth, endpoint, unmanaged, ofStates }) =>
+      runImport({
+        reader,
+        resource,
+        kinds,
+        stack,
+        listing,
+        identity,
+        unmanaged,
+        ofStates,
+        short: call.flags.short
+          ? { shorten: await shortener(), ...inherited, catalogues: await call.catalogues.loadAll() }
+          : undefined,
+        completeCommands: (line) => completeCommands(call, line),
+        auth: auth === null ? null : authText(auth),
+        endpoint: endpoint === null ? null : endpointText(endpoint),
+        leaveOut: leftOutMembers(call.flags),
+      }),
   );
 }

@@ -1,7 +1,8 @@
 // A stack of infra.yaml stands for its playbooks and workload, and a run stays inside it.
 import { existsSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
-import { advice, infra } from '../../core/command-hints.ts';
+import { ITS_FILE, listingWords, relistingWords } from '../../core/advised-listings.ts';
+import { advice, type Hint, infra } from '../../core/command-hints.ts';
 import { diagnostic, failure, shortList, throwErrors } from '../../core/diagnostics.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';
 import { claimsOn, type OwnershipModel } from '../../core/log/fold.ts';
@@ -20,6 +21,7 @@ import {
   settingsOfStack,
   stackNames,
 } from '../workspace/configuration.ts';
+import { listedPath, listingOf } from '../workspace/listings.ts';
 import { warnOfUnusedConfigs } from '../workspace/unused-configs.ts';
 import { hasLogOnStdin, type LoadedPlaybook, workspaceOf } from '../workspace/workspace.ts';
 
@@ -47,7 +49,7 @@ export async function inStack<Given extends Call>(call: Given): Promise<Given> {
   if (listed.playbooks.length === 0 && command !== 'drift') {
     const retire = advice`${OF_OTHERS} If it is yours, and has left infra.yaml: ${infra('destroy', '--stack', stack, '--retired')}`;
     const unlisted = command === 'destroy' ? retire : `${OF_OTHERS} If it is yours, add it to infra.yaml.`;
-    const hint = config.selected === null ? unlisted : 'add playbooks: [app.yaml]';
+    const hint = config.selected === null ? unlisted : listingWords(listingOf(config, stack), ITS_FILE);
     throw failure('CONFIG_INVALID', `infra.yaml has no playbook for the stack ${stack}.`, hint);
   }
   return listed;
@@ -149,7 +151,7 @@ export async function stackWorkloads(cwd: string, { file, selected }: Configurat
   return paths;
 }
 
-type Loaded = Pick<LoadedPlaybook, 'playbook' | 'options' | 'config'>;
+type Loaded = Pick<LoadedPlaybook, 'playbook' | 'options' | 'config' | 'fullSource'>;
 
 /** The steps that run, and the `defaults`, whose stack a prune works in. */
 function stackedSteps(playbook: Playbook): readonly Step[] {
@@ -168,7 +170,9 @@ export function ownStackOf({ playbook, options, config }: Loaded): string | null
  * Where infra.yaml has `stacks`, `--stack` admits no step of another one. Without the flag, only steps that would run
  * with another stack's settings are refused. Throws DiagnosticError.
  */
-export function refuseOtherStacks({ flags, command }: Call, { playbook, options, config }: Loaded): void {
+export function refuseOtherStacks(call: Call, loaded: Loaded): void {
+  const { flags, command } = call;
+  const { playbook, options, config } = loaded;
   // A clean-up of named resources may be for a stack that the playbook has left.
   const isCleanUp = command === 'orphans' && flags.planDestroy !== null && flags.targets.length > 0;
   if (stackNames(config).length === 0 || isCleanUp) return;
@@ -182,8 +186,26 @@ export function refuseOtherStacks({ flags, command }: Call, { playbook, options,
       .filter(([stack]) => isMisplaced(stack))
       .map(([stack, { address, source, positions }]) => {
         const detail = `${address} is in the stack ${stack}, but this run is for ${options.stack}. Nothing was sent.`;
-        const hint = `remove stack: from the playbook, or run it with --stack ${stack}`;
+        const hint = strayHint(call, loaded, stack);
         return diagnostic('STEP_IN_OTHER_STACK', detail, { address, source: positions.get('stack') ?? source, hint });
       }),
   );
+}
+
+/** Without its `stack:`, a playbook that was written for that stack, as by an import, would give its resources to this one. */
+function strayHint(
+  { flags, hasStackPlaybooks }: Call,
+  { playbook, options, config, fullSource }: Loaded,
+  stack: string,
+): Hint {
+  const rerun = `run it with --stack ${stack}`;
+  const parts = playbooksIn(playbook);
+  const whole = parts.find((part) => part.steps.length > 0 && part.steps.every((step) => step.stack === stack));
+  const file = fullSource.files.find(({ path }) => path === whole?.path);
+  const isListed = hasStackPlaybooks || hasSeveralStacks(flags);
+  if (file === undefined || settingsOfStack(config, stack) === null || (isListed && parts.length === 1))
+    return `remove stack: from the playbook, or ${rerun}`;
+  return isListed
+    ? relistingWords(listedPath(config, file), options.stack ?? UNSCOPED, listingOf(config, stack))
+    : rerun;
 }

@@ -1,4 +1,6 @@
 // The files of the stacks that `--all`, `--stacks` and `--env` select.
+
+import { ITS_FILE, listingWords } from '../../core/advised-listings.ts';
 import { failure } from '../../core/diagnostics.ts';
 import type { PlanSource } from '../../playbook/files/playbook-files.ts';
 import type { Call } from '../run/call.ts';
@@ -8,6 +10,7 @@ import {
   refuseMissedPlaybooks,
   selectStack,
 } from '../workspace/configuration.ts';
+import { listingOf } from '../workspace/listings.ts';
 import { selectedNames } from '../workspace/selected-stack-names.ts';
 import { warnOfUnusedConfigs } from '../workspace/unused-configs.ts';
 import { readStackSource } from './load-one-stack.ts';
@@ -38,7 +41,11 @@ async function readStack(call: Call, unselected: Configuration, stack: string): 
   await refuseMissedPlaybooks(config);
   const { files, workloads } = await readStackSource(call, config);
   if (files.length === 0)
-    throw failure('CONFIG_INVALID', `infra.yaml has no playbook for the stack ${stack}.`, 'add playbooks: [app.yaml]');
+    throw failure(
+      'CONFIG_INVALID',
+      `infra.yaml has no playbook for the stack ${stack}.`,
+      listingWords(listingOf(config, stack), ITS_FILE),
+    );
   const ofStack = <File>(file: File) => ({ ...file, stack });
   return { files: files.map(ofStack), sets: [], workloads: workloads.map(ofStack) };
 }

@@ -1,3 +1,4 @@
+import type { Listing } from '../../core/advised-listings.ts';
 import { DEFAULT_CLOUD } from '../../core/cloud-names.ts';
 import { type Diagnostic, DiagnosticError, diagnostic, throwErrors } from '../../core/diagnostics.ts';
 import type { ForeignClaims, UnmanagedQuery } from '../../core/documents/inventory.ts';
@@ -17,6 +18,7 @@ import { CLOUDS } from '../wiring/registry.ts';
 import { noAuth } from '../workspace/built-in-credentials.ts';
 import { literalDefault } from '../workspace/configuration.ts';
 import { inheritedFrom } from '../workspace/inherited-settings.ts';
+import { listingOf } from '../workspace/listings.ts';
 import { type LoadedPlaybook, openWorkspace, type Workspace } from '../workspace/workspace.ts';
 import type { Call } from './call.ts';
 
@@ -25,6 +27,7 @@ interface OpenedScope extends OwnAuthority {
   readonly reader: InventoryProvider;
   readonly kinds: readonly string[] | undefined;
   readonly stack: string | null;
+  readonly listing: Listing;
   readonly inherited: Inherited;
   /** `defaults.identity` of infra.yaml, if it is a literal. */
   readonly identity: Json;
@@ -60,11 +63,13 @@ export async function withScope<T>(call: Call, body: (scope: OpenedScope) => Pro
     const opened = await readers.openOn(scope, { ...own, provider, settings });
     if (opened.kind === 'unusable') throw new DiagnosticError([{ ...opened.why, severity: 'error' }]);
     const identity = literalDefault(workspace.config, 'identity');
+    const stack = flags.stack ?? workspace.config.stack;
     return body({
       ...own,
       reader: opened.provider,
       kinds,
-      stack: flags.stack ?? workspace.config.stack,
+      stack,
+      listing: listingOf(workspace.config, stack),
       inherited: await inheritedFrom(workspace.config),
       identity,
       unmanaged: model && unmanagedQuery(model, provider, owners),

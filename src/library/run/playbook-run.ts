@@ -27,6 +27,7 @@ import {
   settingsOfStack,
   stackNames,
 } from '../workspace/configuration.ts';
+import { findPlaybook, listingOf } from '../workspace/listings.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
 import { type Call, keepingResult, runSettings, type VerbName } from './call.ts';
 import { openPolicies } from './policies.ts';
@@ -105,7 +106,11 @@ export async function withPlaybookRun<T>(
         // Progress lines show no hints.
         listener.emit(listener.isStreaming ? completeEvent(run, event) : event);
       };
-      const others = { ...otherPlaybooksPort(call, loaded), ...listedStacksPort(call, loaded) };
+      const others = {
+        ...otherPlaybooksPort(call, loaded),
+        ...listedStacksPort(call, loaded),
+        ...listingsPort(loaded),
+      };
       const earlierStacks = (stack: string) => settingsOfStack(opened.config, stack)?.earlier ?? [];
       const rules = {
         policies,
@@ -157,6 +162,17 @@ export function otherPlaybooksPort(call: Call, loaded: LoadedPlaybook | null): P
   const list = lazily(async () => (await reader()).listOtherPlaybooks(call, loaded, configs));
   const load = lazily(async () => (await reader()).loadOtherPlaybooks(call, loaded, configs));
   return { otherPlaybooks: { list, load, listsStack } };
+}
+
+export function listingsPort(loaded: LoadedPlaybook | null): Pick<EnginePorts, 'listings'> {
+  if (loaded === null) return {};
+  const { config, fullSource } = loaded;
+  return {
+    listings: {
+      of: (stack) => listingOf(config, stack, fullSource.files),
+      fileOf: (name) => findPlaybook(config, name),
+    },
+  };
 }
 
 export function listedStacksPort(call: Call, loaded: LoadedPlaybook): Pick<EnginePorts, 'listedStacks'> {

@@ -1,6 +1,7 @@
 // Lists the claims that no playbook covers. No `--prune` deletes them, because a playbook that infra.yaml does not
 // list may still declare them.
 
+import { ITS_FILE, listingWords, NO_LISTING } from '../../core/advised-listings.ts';
 import {
   advice,
   type Hint,
@@ -30,8 +31,8 @@ import { recordedBy } from './undeclared-resources.ts';
 /** The most URNs that one message spells out. */
 const MAX_NAMED = 20;
 
-const UNLISTED =
-  "If another repository has that playbook, leave them alone, and give this repository's stacks other names. If it is in use here, list it under playbooks: in infra.yaml.";
+const OF_OTHER_REPOSITORY =
+  "If another repository has that playbook, leave them alone, and give this repository's stacks other names.";
 const RETIRED = 'If you have retired it, see "Resources that no playbook covers" in docs/reference/stacks.md of infra.';
 
 /**
@@ -62,7 +63,7 @@ export async function unansweredClaims(
   const declarations = new StackDeclarations(ports, ownership, run);
   const { undeclared, errors } = await declarations.partition(suspects);
   const groups = groupBy(undeclared.toSorted(byUrn), ({ stack, playbook }) => `${stack} ${playbook}`);
-  const found = [...groups.values()].map((group, index) => {
+  const pending = [...groups.values()].map(async (group, index) => {
     const [{ stack, playbook }] = group as [Owned];
     const isOfGiven = !stacks.has(stack);
     const why = isOfGiven ? 'which has no step in that stack any more' : 'which infra.yaml does not list';
@@ -74,7 +75,7 @@ export async function unansweredClaims(
     const file = index === 0 ? 'clean-up.yaml' : `clean-up-${index + 1}.yaml`;
     const hint = joinHints(
       [
-        ...(isOfGiven ? [] : [UNLISTED]),
+        ...(isOfGiven ? [] : [OF_OTHER_REPOSITORY, await hintToList(ports, stack, playbook)]),
         ...(isOurs ? waysOut(ownership, group, { stack, file, paths: listed.map(({ path }) => path) }) : [RETIRED]),
       ],
       ' ',
@@ -83,7 +84,13 @@ export async function unansweredClaims(
     const severity = isOfGiven || ports.otherPlaybooks !== undefined ? 'warning' : 'note';
     return diagnostic('NO_PLAYBOOK', detail, { severity, hint, ...(urns.length === 1 && { urn: urns[0] ?? null }) });
   });
+  const found = await Promise.all(pending);
   return found.length === 0 ? [] : [...errors.slice(0, 1).map(invalidPlaybook), ...found];
+}
+
+async function hintToList({ listings }: StackPorts, stack: string, playbook: string | null): Promise<Hint> {
+  const file = (await listings?.fileOf(playbook)) ?? ITS_FILE;
+  return advice`If it is in use here, list it: ${listingWords(listings?.of(stack) ?? NO_LISTING, file)}.`;
 }
 
 /**

@@ -1,6 +1,7 @@
 // A run knows its whole stack: the playbooks that it was given, and the others that infra.yaml lists. Those others are
 // loaded only when a question can't be answered without them. They declare, and send nothing.
 
+import { FIX_OR_UNLIST } from '../../core/advised-listings.ts';
 import { type Diagnostic, DiagnosticError, diagnostic, isError } from '../../core/diagnostics.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';
 import { claimsOn, type Owned } from '../../core/log/fold.ts';
@@ -15,7 +16,7 @@ import type { EnginePorts } from '../engine-ports.ts';
 import type { Prepared } from '../prepare/prepare.ts';
 import { Declarations, type Declarer, type Linking, linkedSteps, stacksOfPlaybooks } from './in-playbook.ts';
 
-export type StackPorts = Pick<EnginePorts, 'catalogues' | 'otherPlaybooks' | 'listedStacks'>;
+export type StackPorts = Pick<EnginePorts, 'catalogues' | 'otherPlaybooks' | 'listedStacks' | 'listings'>;
 
 export interface GivenPlaybooks extends Linking {
   /** The steps that the run plans, by address. If missing, those are all that no condition skips. */
@@ -163,6 +164,6 @@ export async function declaredElsewhere(run: StackRun): Promise<Staying['elsewhe
 
 export function invalidPlaybook(error: Diagnostic): Diagnostic {
   const detail = `It may declare resources that are listed as no longer declared. Its first error: ${error.detail}`;
-  const hint = 'Fix that playbook, or remove it from playbooks: in infra.yaml.';
+  const hint = FIX_OR_UNLIST;
   return diagnostic('OTHER_PLAYBOOK_INVALID', detail, { source: error.source, hint });
 }

@@ -1,5 +1,6 @@
 // Keeps a step from renaming or taking over a resource that another playbook of its stack declares.
 
+import { FIX_OR_UNLIST, listingWords, NO_LISTING } from '../../core/advised-listings.ts';
 import { type Hint, mention, quoteArgument, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
@@ -79,7 +80,7 @@ async function judgeRename(context: StackRun, run: DecidedStep, renamed: Renamed
   const [error] = errors;
   if (!isKnown && error !== undefined) {
     const detail = sentence`${applied}, and may still declare it. A playbook of infra.yaml does not load: ${error.detail}`;
-    return [refusal(detail, 'Fix that playbook, or remove it from playbooks: in infra.yaml.')];
+    return [refusal(detail, FIX_OR_UNLIST)];
   }
   if (!renamed.isByAddress) return [];
   const detail = sentence`${applied}, with a step of the same logical id. This step would make another resource of it.`;
@@ -89,9 +90,9 @@ async function judgeRename(context: StackRun, run: DecidedStep, renamed: Renamed
       : `infra.yaml does not list that playbook. If it is still in use, ${OWN_ID}.`;
     return [{ ...refusal(detail, hint), severity: 'warning' }];
   }
-  const moved =
-    "If the step has moved here, or its playbook was renamed, list the stack's playbooks under playbooks: in infra.yaml.";
-  return [refusal(detail, `For a resource of its own, ${OWN_ID}. ${moved}`)];
+  const listing = listingWords(context.ports.listings?.of(run.stack) ?? NO_LISTING);
+  const moved = sentence`If the step has moved here, or its playbook was renamed, list all of the stack's playbooks: ${listing}, and add any others.`;
+  return [refusal(detail, sentence`For a resource of its own, ${OWN_ID}. ${moved}`)];
 }
 
 /** Whether two steps that share a resource ask for the same name and parent. */
@@ -146,6 +147,6 @@ function stepWords({ playbook, step }: Declarer): string {
   return `The step ${quoteArgument(localAddress(step))} of ${playbook.path}`;
 }
 
-function refusal(detail: Hint, hint: string): Diagnostic {
+function refusal(detail: Hint, hint: Hint): Diagnostic {
   return diagnostic('OTHER_PLAYBOOK', detail, { hint });
 }

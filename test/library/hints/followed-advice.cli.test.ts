@@ -64,7 +64,7 @@ async function onYandex() {
     sameResource: { logical_id: 'main' },
     user: {
       action: 'yandex.vpc.subnet.ensure',
-      input: { name: 'user', network_dependency: 'main', zone_id: 'ru-central1-a', cidr: '10.0.0.0/24' },
+      input: { name: 'user', network_dependency: 'main', zone_id: 'ru-central1-a', ipv4_cidr: '10.0.0.0/24' },
     },
   };
 }
@@ -76,7 +76,9 @@ describe.each([
   test('a printed import names the only stack that owns resources in its scope', async () => {
     const { cloud, step, printed, makeByHand, scope, write } = await open();
     const stackFor = async (flags: string) =>
-      new RegExp(`--from ${scope} --provider \\w+ --stack (\\S+)`).exec(await printed(`orphans --unmanaged ${flags}`))?.[1];
+      new RegExp(`--from ${scope} --provider \\w+ --stack (\\S+)`).exec(
+        await printed(`orphans --unmanaged ${flags}`),
+      )?.[1];
     await makeByHand(step('partner'));
     expect(await stackFor(`--all --from ${scope}`)).toBe('<stack>');
     expect(await stackFor(`--stack prod --from ${scope}`)).toBe('prod');
@@ -107,6 +109,29 @@ describe.each([
     expect(await cloud.report('plan --stack prod --detailed-exitcode')).toMatchObject({ code: 0 });
     await printed(/1 renamed step in the log \(core\): infra (.*?--confirm \w+)/.exec(text)?.[1] ?? '');
     expect(await printed('plan --stack prod')).toContain('No apply is needed');
+  });
+
+  test('an import into prod is listed for prod alone', async () => {
+    const { cloud, step, printed, write, makeByHand, scope } = await open();
+    await cloud.confirm('apply --all');
+    await makeByHand(step('partner'));
+    const command = new RegExp(`import --unmanaged --from ${scope} --provider \\w+ --stack prod`);
+    const [line = ''] = command.exec(await printed('orphans --unmanaged --all')) ?? [];
+    expect(await printed(line)).toContain('`playbooks: [app.yaml, <this file>]` under stacks.prod');
+
+    write('found', [step('partner')], { stack: 'prod' });
+    await cloud.confirm('adopt found.yaml --stack prod');
+    const key = 'playbooks: [app.yaml, found.yaml]';
+    for (const asked of ['plan --stack prod', 'plan --all', 'drift --stack prod'])
+      expect(await printed(asked)).toContain(`\`${key}\` under stacks.prod`);
+
+    cloud.writeText('infra.yaml', CONFIG.replace('playbooks: [app.yaml]', key));
+    for (const asked of ['plan --stack dev', 'plan --all'])
+      expect(await printed(asked)).toContain(`that dev reads, and set \`${key}\` under stacks.prod`);
+    expect(await printed('plan found.yaml --stack dev')).not.toContain('remove stack:');
+
+    cloud.writeText('infra.yaml', CONFIG.replace('prod: {', `prod: { ${key},`));
+    expect(await cloud.report('plan --all --detailed-exitcode')).toMatchObject({ code: 0, diagnostics: [] });
   });
 
   test('a step that has moved to another listed playbook is found there', async () => {

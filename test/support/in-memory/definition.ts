@@ -50,6 +50,7 @@ function definitionOf(pool: MemoryPool): CloudDefinition {
       toDiagnose: () => null,
       settingsFor: (_scope, settings) => settings,
       locate: unsupported,
+      homeOf: () => undefined,
       importsGrants: false,
     }),
     policies: unsupported,
