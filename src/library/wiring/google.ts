@@ -30,7 +30,7 @@ export const google: CloudDefinition<GoogleCloud> = {
   open: googleCloud,
   pipelineSignIn: async (request) =>
     (await import('../../providers/google/transport/job-sign-in.ts')).signInJob(request),
-  scopes: async () => (await import('../../providers/google/inventory/scopes.ts')).googleScopes,
+  scopes: async () => (await import('../../providers/google/provider/scopes.ts')).googleScopes,
   policies: async () => (await import('../../providers/google/policies/catalogue.ts')).googlePolicies,
   hierarchy: async () => locateGoogle,
   prices: async () => (await import('../../providers/google/prices/catalogue.ts')).googlePrices,

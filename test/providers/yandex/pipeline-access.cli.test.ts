@@ -2,6 +2,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
+import type { JobRequest } from '../../../src/cli/commands/ci/job-flags.ts';
+import { explainMissingWrites } from '../../../src/cli/commands/ci/missing-access.ts';
 import { findCommand } from '../../../src/emulator/yc/commands.ts';
 import { callerOf } from '../../../src/emulator/yc/world/access.ts';
 import { FakeForge } from '../../support/ci/forge.ts';
@@ -180,4 +182,19 @@ test('a plan job whose read is denied says how to get the access', async () => {
   const ended = await infraInside(argumentsOf(job), { cwd: cloud.folder, env });
   expectExit(ended, 4);
   expect(flat(ended.stderr)).toMatch(/lacks access.*infra init --access/);
+});
+
+test('a denied apply job asks for a new plan only after a create that stopped halfway', async () => {
+  const cwd = temporaryFolder();
+  await succeed(`init ${PIPELINE}`, { cwd });
+  const adviceAfter = async (change: string, ...codes: readonly string[]) => {
+    const said: string[] = [];
+    const job = { host: { cwd, env: {} }, runner: { say: (line: string) => said.push(line) } } as unknown as JobRequest;
+    const diagnostics = ['PERMISSION_DENIED', ...codes].map((code) => ({ code }));
+    await explainMissingWrites(job, { steps: [{ change, diagnostics }] });
+    return said.join();
+  };
+  expect(await adviceAfter('create', 'PARTLY_DONE')).toContain('open a new pull request');
+  expect(await adviceAfter('create')).toContain('run this job again');
+  expect(await adviceAfter('replace', 'PARTLY_DONE')).toContain('run this job again');
 });

@@ -56,10 +56,14 @@ function underlyingCode({ code, reason }: JsonObject) {
   return reason === 'denied' ? 'PERMISSION_DENIED' : code;
 }
 
+/** A replacement has one `PARTLY_DONE` for its delete alone, after which the same digest still works. */
 function hasHalfCreated(report: JsonObject): boolean {
-  const steps = listAt(report, 'steps').map(objectOf);
-  const creates = steps.filter(({ change }) => change === 'create' || change === 'replace');
-  return detailsOf({ steps: creates }, 'PARTLY_DONE').length > 0;
+  return listAt(report, 'steps')
+    .map(objectOf)
+    .some((step) => {
+      const { length } = detailsOf(step, 'PARTLY_DONE');
+      return (step['change'] === 'create' && length > 0) || (step['change'] === 'replace' && length > 1);
+    });
 }
 
 async function remedyFor({ host: { cwd } }: JobRequest, report: JsonObject, code: Code, lead: string) {
@@ -68,7 +72,7 @@ async function remedyFor({ host: { cwd } }: JobRequest, report: JsonObject, code
   const bootstrap = await writtenBootstrap(cwd);
   if (bootstrap === null || !(await readsAccessFile(cwd, bootstrap))) return null;
   const rerun = hasHalfCreated(report)
-    ? 'start a new run of the whole pipeline: a half-created resource needs a new plan'
+    ? 'open a new pull request: a half-created resource needs a new plan'
     : 'run this job again';
   const hint = `For missing access, run \`infra init --access\`, add any grants that it leaves to you, have an administrator apply ${bootstrap}.yaml, and ${rerun}.`;
   return diagnostic(code, [lead, ...new Set(details)].join(' '), { severity: 'error', hint });

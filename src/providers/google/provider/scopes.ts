@@ -1,7 +1,7 @@
 import { missingScope, type Scopes, twoScopes } from '../../scopes.ts';
+import { locateResource } from '../inventory/locate-resource.ts';
+import { parseScope } from '../inventory/survey-scope.ts';
 import { subjectOfFact } from '../watching/audit-subjects.ts';
-import { locateResource } from './locate-resource.ts';
-import { parseScope } from './survey-scope.ts';
 
 /** A scope is an organisation, a folder or a project, by its resource name. */
 export const googleScopes: Scopes = {
