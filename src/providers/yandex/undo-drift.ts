@@ -12,6 +12,7 @@ import { withValue } from '../../core/value-paths.ts';
 import { holdsHidden } from '../../core/values/redaction-marks.ts';
 import { isJsonObject, type Json, type JsonObject, mapMembers } from '../../core/values/value.ts';
 import { DESCRIPTION, fieldKey } from './define-kind.ts';
+import { SWITCHES } from './inputs/machine-settings.ts';
 import type { Field } from './kind-types.ts';
 
 /** `live` has the undeclared fields. An update sends a field whole. */
@@ -20,7 +21,8 @@ export function undoOf(fields: readonly Field[], live: JsonObject): Undo {
     const others = formers.filter((former) => labelRemoval(former) === null);
     const byField = [...groupBy(others, ({ keys: [key = ''] }) => key)].map(([key, own]) => {
       const field = fields.find((one) => fieldKey(one) === key && one.change !== null);
-      if (field === undefined) return { paths: pathsOf(own), why: 'infra has no input for this setting.' };
+      if (field === undefined)
+        return [...groupBy(own, whyNotUndone)].map(([why, same]) => ({ paths: pathsOf(same), why }));
       if (field.comparesDeclaredKeys) return own.map(byKey);
       return asWhole(
         field,
@@ -91,4 +93,9 @@ function accepts(field: Field, value: Json): boolean {
   const input = field.needs?.byId ?? field.input;
   if (value === '') return input.mayBeEmpty === true || input === DESCRIPTION.input;
   return input.read(value, []).problems.length === 0;
+}
+
+function whyNotUndone({ keys }: FormerValue): string {
+  const [input] = Object.entries(SWITCHES).find(([, { item }]) => keys.join('.') === `metadata.${item}`) ?? [];
+  return input === undefined ? 'infra has no input for this setting.' : `Declare ${input} in the step, and apply.`;
 }

@@ -38,6 +38,14 @@ test('a machine gains and drops the switches without drift', async () => {
   expect(Object.keys(machineOf(cloud)?.metadata ?? {})).toHaveLength(3);
 });
 
+test('drift names the input that closes a serial port which no step declares', async () => {
+  const cloud = await openConverged(machine());
+  await byHand(cloud, 'add-metadata', '--metadata', 'serial-port-enable=1');
+  expect(flat((await cloud.run(['drift'])).stdout)).toContain('Declare serial_port');
+  await openConverged(machine({ serial_port: false }), cloud);
+  expect(machineOf(cloud)?.metadata['serial-port-enable']).toBe('0');
+});
+
 test('metadata that cannot be read is not as declared', async () => {
   const cloud = await openConverged(machine({ serial_port: false }));
   cloud.fake.addFaults({ match: 'compute instance get', action: DENIED });
