@@ -2,6 +2,7 @@
 // text, because a file with an error may not parse.
 import { nearest } from '../text/did-you-mean.ts';
 import { isCredentialText } from './credential-texts.ts';
+import { hasLiteralSecret } from './literal-secrets.ts';
 import { secretWords } from './secret-words.ts';
 
 /**
@@ -9,7 +10,7 @@ import { secretWords } from './secret-words.ts';
  * secret.
  */
 const SIGN_OF_SECRETS = new RegExp(
-  String.raw`${secretWords('key', 'word ending', 'sign')}|(\b|_)${secretWords('last word', 'whole name')}(\b|_)|-----BEGIN|\buse["']?:(?! *["']?infra/)`,
+  String.raw`${secretWords('key', 'word ending', 'sign')}|(\b|_)${secretWords('last word', 'whole name', 'file variable')}(\b|_)|-----BEGIN|\buse["']?:(?! *["']?infra/)`,
   'i',
 );
 /** Fields such as `authToken` suggest a secret. The key `auth` alone does not: only its contents can. */
@@ -31,7 +32,7 @@ function hasSign(text: string): boolean {
   const plain = text.replace(PRODUCT_NAME, '');
   const words = plain.replace(/([a-z\d])([A-Z])/g, '$1 $2');
   if (SIGN_OF_SECRETS.test(plain) || SIGN_OF_SECRETS.test(words) || AUTH_FIELD.test(plain)) return true;
-  return hasMisspeltKey(words) || [...new Set(text.split(/\s+/))].some(isCredentialText);
+  return hasMisspeltKey(words) || hasLiteralSecret(text) || [...new Set(text.split(/\s+/))].some(isCredentialText);
 }
 
 /**

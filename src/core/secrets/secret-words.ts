@@ -14,6 +14,8 @@ type WordPosition =
   /** As the last word of a name that has several words: `DB_PASS`. */
   | 'last word'
   | 'whole name'
+  /** As the last or only word of a variable that fills a machine's file: `PGPASS`. */
+  | 'file variable'
   /** At the end of a parameter's name in a URL: `?api_key=`. */
   | 'query'
   /** As a key of a connection string: `Server=db;Pwd=x`. */
@@ -50,6 +52,7 @@ const SECRET_WORDS: Readonly<Record<string, readonly WordPosition[]>> = {
   passwd: ['key', 'word ending'],
   passphrase: ['word ending', 'kept in a secret'],
   pass: ['last word'],
+  '(?:pg|db|ssh|smtp|admin|root)?(?:pass|pw)': ['file variable'],
   pwd: ['last word', 'query', 'connection string'],
   pw: ['last word'],
   secret: ['key', 'word ending', 'query', 'issued', 'mostly a name'],

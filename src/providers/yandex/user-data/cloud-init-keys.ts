@@ -1,7 +1,8 @@
 // The top-level keys that cloud-init documents, and the secrets that they can hold.
+import { hasLiteralSecret } from '../../../core/secrets/literal-secrets.ts';
 import { isPublicText, isSecretLeaf } from '../../../core/secrets/secret-keys.ts';
 import { eachLeaf } from '../../../core/value-paths.ts';
-import type { Json } from '../../../core/values/value.ts';
+import { type Json, listOf } from '../../../core/values/value.ts';
 
 /** Released versions accept these with any content, so they are not searched for secrets. */
 const UNSEARCHED =
@@ -31,14 +32,12 @@ const SECRET_KEY =
 const PATH_KEY = /\.(private_key|encrypted_data_bag_secret)$/;
 /** With these values the machine makes or has the secret itself. */
 const MADE_BY_MACHINE = /^([\w.-]+:)?(R|RANDOM)$|^system$/;
-/** A literal inside a command, a URL or an embedded configuration. A variable, a substitution or a path is none. */
-const INLINE_SECRET =
-  /((password|token|p(rivate|reshared)key)( ?= ?|: )["']?|Bearer |\/\S+ password )[\w+][^\s"']{3}|PrivateKey ?= ?\//i;
 
 /** Whether the value of a top-level key has a password, a token or a private key. */
 export function holdsSecret(key: string, value: Json): boolean {
   if (!SEARCHED.includes(key)) return false;
-  let isFound = false;
+  // A command may be a list of arguments.
+  let isFound = listOf(value).some((command) => hasLiteralSecret(listOf(command).join(' ')));
   eachLeaf({ [key]: value }, (leaf, keys) => {
     isFound ||= isSecret(String(leaf ?? ''), keys.filter((one) => !/^\d+$/.test(one)).join('.'));
   });
@@ -46,7 +45,7 @@ export function holdsSecret(key: string, value: Json): boolean {
 }
 
 function isSecret(text: string, path: string): boolean {
-  if (isSecretLeaf(text, text, []) || INLINE_SECRET.test(text)) return true;
+  if (isSecretLeaf(text, text, []) || hasLiteralSecret(text)) return true;
   if (!SECRET_KEY.test(path) || (PATH_KEY.test(path) && /^[~.]?\//.test(text))) return false;
   return !text.split('\n').every((line) => isPublicText(line) || MADE_BY_MACHINE.test(line));
 }

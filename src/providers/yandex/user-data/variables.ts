@@ -1,5 +1,8 @@
 // `file_variables`, which fill `${NAME}` in a machine's files.
 import { isHeldBack } from '../../../core/secrets/credential-texts.ts';
+import { hasLiteralSecret } from '../../../core/secrets/literal-secrets.ts';
+import { isPublicText } from '../../../core/secrets/secret-keys.ts';
+import { secretWords } from '../../../core/secrets/secret-words.ts';
 import {
   isUnknown,
   joined,
@@ -26,6 +29,9 @@ const PLACEHOLDER = /\$\$|\$\{(\w+)\}/g;
 /** Stands for an unknown value while a file is checked. */
 const SAMPLE = 'unknown';
 const DIGEST_LENGTH = 64;
+const PASSWORD_NAME = new RegExp(`(^|_)${secretWords('file variable')}$`, 'i');
+/** With these schemes, a lone word before the `@` is a user's name. With others it may be a token. */
+const URL_USER = /(?<=\b(postgres(ql)?|mysql|mongodb|ssh):\/\/)[\w.-]+@/g;
 
 export const variablesField = mapField(VARIABLES, (variables, path) => ({
   value: mapMembers(variables, (value) => scalar(value) ?? value),
@@ -40,19 +46,27 @@ function variableProblem(name: string, value: Value, path: InputPath) {
     ? (value.parts?.map((part) => (typeof part === 'string' ? part : SAMPLE)).join('') ?? SAMPLE)
     : scalar(value);
   if (text === null) return invalid('must be a string, a number or a boolean.', 'Give it one value, or "" for none.');
-  if (isHeldBack(text, { [VARIABLES]: { [name]: text } }, [VARIABLES, name])) {
+  if (looksSecret(name, text)) {
     const detail = `The variable "${name}" looks like a secret, and both the plan and the machine's metadata would show it.`;
     return problem(
       path,
       detail,
       'SECRET_MISPLACED',
-      "Pass a Lockbox secret's id as SECRET_ID, and let the machine read it.",
+      "Pass a Lockbox secret's id as SECRET_ID, and let the machine read it. If it is no secret, rename the variable, or write the value into the file.",
     );
   }
   if (!/["'`$\p{Cc}\p{Cs}\p{Zl}\p{Zp}]/u.test(text)) return null;
   return invalid(
     'has a line break, another control character, a quote or a "$".',
     'Write such text into the file itself.',
+  );
+}
+
+function looksSecret(name: string, text: string): boolean {
+  if (hasLiteralSecret(text) || (PASSWORD_NAME.test(name) && !isPublicText(text))) return true;
+  const value = text.replace(URL_USER, '');
+  return [name, name.toUpperCase()].some((key) =>
+    isHeldBack(value, { [VARIABLES]: { [key]: value } }, [VARIABLES, key]),
   );
 }
 

@@ -1,6 +1,7 @@
 import { chmodSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { parse, stringify } from 'yaml';
 import { sha256Hex } from '../../../../src/core/values/value.ts';
 import { expectExit } from '../../../support/cloud/google.ts';
 import { flat } from '../../../support/cloud/responses.ts';
@@ -152,6 +153,40 @@ test.each([
   });
   expect((stdout + stderr).match(/error\[\w+/g), stderr).toEqual([`error[${code}`]);
   expect(stdout + stderr).not.toContain(CANARY);
+});
+
+const noise = (length: number) => 'Zq9'.repeat(length).slice(0, length);
+
+test.each([
+  ['PASS', noise(8)],
+  ['pgpass', noise(8)],
+  ['stripe_key', noise(8)],
+  ['IAM', `t1.${noise(90)}.${noise(86)}`],
+  ['YANDEX', `y0_${noise(55)}`],
+  ['SPEECH', `AQVN${noise(36)}`],
+  ['SECRET_ID', `YC${noise(38)}`],
+  ['GITHUB', `ghp_${noise(36)}`],
+  ['RUNNER', `glrt-${noise(20)}`],
+  ['JWT', `eyJ${noise(20)}.eyJ${noise(20)}.${noise(43)}`],
+  ['ARGS', `--password=${noise(8)}`],
+  ['HEADER', `Bearer ${noise(20)}`],
+])('the secret in the variable %s is refused, and the quoted line hides it', async (name, value) => {
+  const cloud = await openYcCloudInside();
+  withFiles(cloud, { [name]: value });
+  cloud.writeText('playbook.yaml', stringify(parse(cloud.readText('playbook.yaml')), { aliasDuplicateObjects: false }));
+  const { stdout, stderr } = await cloud.run(['plan', 'playbook.yaml']);
+  expect(stderr.match(/error\[\w+/g)).toEqual(['error[SECRET_MISPLACED']);
+  expect(stderr).toContain(`${name}: …`);
+  expect(stdout + stderr).not.toContain(noise(6));
+});
+
+test('values that only resemble a secret are filled, and change in place', async () => {
+  const cloud = await openYcCloudInside();
+  const others = { BYPASS: 'cdn', ssh_key: 'ssh-ed25519 AAAA', ARGS: '--password-file /run/db --token /run/ci' };
+  for (const TAG of ['postgres://app@10.0.0.3:6432/shop', 'postgres://app@10.0.0.4:6432/shop']) {
+    await openConverged(withFiles(cloud, { ...others, TAG }), cloud);
+    expect(composeOf(cloud)).toContain(TAG);
+  }
 });
 
 test('one run tells all problems of both files', async () => {
