@@ -10,7 +10,7 @@ import type { Dependant } from '../ownership/deletion-candidates.ts';
 import type { Ownership } from '../ownership/resource-index.ts';
 import type { Reason } from '../ownership/retention-reason.ts';
 import { type UseGraph, useGraph, userName } from '../ownership/use-graph.ts';
-import { wayPastObstacle } from '../plan/advice/past-protection.ts';
+import { wayPast } from '../plan/advice/past-protection.ts';
 import { planDeletions } from '../plan/deletion/deletion-planner.ts';
 import { lossWarning } from '../plan/deletion/remaining-users.ts';
 import { hasEdge } from '../plan/graph/edges.ts';
@@ -216,7 +216,9 @@ export async function* undoCreates<T extends Create>(recorder: Recorder, rollbac
   for (const create of creates) {
     const outcome = outcomes.get(create.address);
     const undone =
-      outcome?.kind === 'keep' ? retained(ownership, outcome.reason) : await undoCreate(recorder, create, ownership);
+      outcome?.kind === 'keep'
+        ? retained(ownership, create, outcome.reason)
+        : await undoCreate(recorder, create, ownership);
     if (undone.kind === 'failed' || undone.kind === 'uncertain') {
       users.push({ name: phrase('user_kept', create.address), needs: keysOf(create.needs) });
       ({ outcomes } = await judge());
@@ -236,9 +238,10 @@ async function addLiveNames(graph: UseGraph, { ownership, creates }: Rollback<Cr
   }
 }
 
-function retained(ownership: Ownership, reason: Reason): Undone {
+function retained(ownership: Ownership, { fact }: Create, reason: Reason): Undone {
   const { kind, why } = reason;
-  const hint = wayPastObstacle({ ownership }, reason, 'rollback');
+  const owned = ownership.entryOf(fact.urn);
+  const hint = owned && reason.obstacle && wayPast({ ownership }, reason, { way: 'rollback', owned })?.hint;
   const isProtected = kind === 'protected';
   const detail = isProtected ? 'it is protected (protect: true).' : sentence`it is ${phraseSentence(why)}.`;
   return { kind: 'retained', why: diagnostic(isProtected ? 'PROTECTED' : 'CONFLICT', detail, { hint: hint ?? null }) };

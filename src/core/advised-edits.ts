@@ -1,14 +1,201 @@
 // Edits that a hint advises. Like a command of command-hints.ts, an edit is data, and only this file words it.
+// plan/advice/place-edits.ts finds an edit's place, and the other stacks that read it:
+//
+//   To delete it, write protect: false in the step db, and apply that first; you lose its data. Keep protect: false until
+//   the step is removed or destroyed. Stack dev reads that step too. For prod alone, write this in the step db of app.yaml:
+//     protect: "{{ false if infra.stack == 'prod' else omit }}"
 
-/** A key, and the value that it should get. */
-export interface PlainEdit {
-  readonly key: string;
-  readonly value: string | number | boolean;
+import { type Advice, advice, type Hint, joinHints, lineToPaste, type PlainEdit, sentence } from './command-hints.ts';
+import { shortList } from './diagnostics.ts';
+import { groupBy } from './graph.ts';
+
+export type EditValue = NonNullable<PlainEdit['value']>;
+
+export interface AdvisedEdit extends PlainEdit {
+  readonly stack: string;
+  /** Null if the run has not read that playbook. */
+  readonly file: string | null;
+  /** The step's name in that file. */
+  readonly step: string;
+  /** The key holds for other resources too. */
+  readonly reach?: 'module' | 'loop' | undefined;
+  /** The other stacks of infra.yaml that read the step. */
+  readonly otherStacks: readonly string[];
+  /** The form in which it changes `stack` alone. */
+  readonly alone?: OwnVariable | Choice | undefined;
 }
 
-export const RELEASE: PlainEdit = { key: 'protect', value: false };
-export const REPLACE: PlainEdit = { key: 'replace', value: true };
+interface OwnVariable {
+  readonly file: string;
+  readonly variable: string;
+}
 
-export function editWords({ key, value }: PlainEdit): string {
-  return `${key}: ${value}`;
+/** Both are expressions of a template. */
+interface Choice {
+  /** The present value. Null if the edit is a condition itself. */
+  readonly otherwise: string | null;
+  /** Picks one of the step's resources. */
+  readonly only?: string | undefined;
+}
+
+/** One sentence of advice: `lead`, the edits, `sequel` and the loss. */
+export interface Remedy {
+  readonly lead: Hint;
+  /** `with` follows words such as "declare it again". */
+  readonly verb: 'write' | 'add' | 'with';
+  readonly edits: readonly AdvisedEdit[];
+  readonly sequel?: Hint | undefined;
+  readonly loses?: string | undefined;
+  readonly afterwards?: 'keep' | 'restore' | undefined;
+}
+
+export const RELEASE: PlainEdit = { key: 'protect', value: false, isForOneStack: true };
+export const PROTECT: PlainEdit = { key: 'protect', value: true };
+export const PROTECT_LASTING: PlainEdit = { key: 'protect', value: '"{{ omit if infra.ephemeral else true }}"' };
+export const REPLACE: PlainEdit = { key: 'replace', value: true };
+export const ALLOW_RESTART: PlainEdit = { key: 'allow_restart', value: true };
+export const NEW_NAME: PlainEdit = { under: ['input'], key: 'name', value: null, isForOneStack: true };
+export const NEW_LOGICAL_ID: PlainEdit = { key: 'logical_id', value: null, isForOneStack: true };
+
+export const TO_DELETE = 'To delete it, ';
+export const RESTORE_LINES = 'Restore the former lines afterwards.';
+export const PUT_STEP_BACK = 'If you did not mean to remove its step, put it back.';
+export const PUT_STEPS_BACK = 'If you did not mean to remove the steps of protected resources, put them back.';
+
+/** `path` has dots. */
+export function inputEdit(path: string, value: EditValue): PlainEdit {
+  const keys = ['input', ...path.split('.')];
+  return { under: keys.slice(0, -1), key: keys.at(-1) ?? '', value, isForOneStack: true };
+}
+
+export function replaceOnFields(paths: readonly string[]): PlainEdit {
+  return { key: 'replace_on', value: `[${paths.join(', ')}]` };
+}
+
+export function logicalIdEdit(value: string): PlainEdit {
+  return { key: 'logical_id', value };
+}
+
+/** `protect: false and replace: true`, or `another name and logical_id`. */
+export function editWords(...edits: readonly PlainEdit[]): string {
+  const words = edits.map((edit) => {
+    if (edit.value === null) return edit.key;
+    if (edit.turnsOff) return `${pathOf(edit)} off`;
+    return `${pathOf(edit)}: ${edit.value}${edit.under?.[0] === 'with' ? ' under with' : ''}`;
+  });
+  return `${edits[0]?.value === null ? 'another ' : ''}${words.join(' and ')}`;
+}
+
+function pathOf({ under = [], key }: PlainEdit): string {
+  return [...under.slice(1), key].join('.');
+}
+
+/** Edits of the diagnostic's own step, inside a hint. The plan places them, so a provider need not know the playbook. */
+export function stepEdit(...edits: readonly PlainEdit[]): Advice {
+  return [{ words: editWords(...edits), edits }];
+}
+
+/** Words that ask to undo an edit of the step at `address`, or to make one that the hint spells out. */
+export function editOfStep(address: string, words: string, edit = logicalIdEdit('')): Advice {
+  return [{ words, edits: [edit], address }];
+}
+
+export const ANOTHER_NAME = stepEdit(NEW_NAME);
+export const UNIQUE_LOGICAL_ID: Advice = [
+  { words: 'a logical_id that no other step of the stack has', edits: [NEW_LOGICAL_ID] },
+];
+
+/** The hint for values that can only rise, such as a disk's size, by their paths. */
+export function keepRisenValues(live: readonly (readonly [path: string, value: EditValue])[]) {
+  const edits = live.map(([path, value]) => inputEdit(path, value));
+  return { hint: advice`Keep the live value: write ${stepEdit(...edits)}.`, replaceLead: 'Or', isLowered: true };
+}
+
+export function wordRemedy({ lead, verb, edits, sequel = '', loses, afterwards }: Remedy): Hint {
+  const loss = loses === undefined ? '' : `; you lose ${loses}`;
+  const isKept = afterwards === 'keep' && edits.some(({ key }) => key === RELEASE.key);
+  const keeping = isKept ? ` Keep ${editWords(RELEASE)} until the step is removed or destroyed.` : '';
+  const lasting = afterwards === 'restore' ? ` ${RESTORE_LINES}` : keeping;
+  return sentence`${lead}${clausesOf(verb, edits)}${sequel}${loss}.${lasting}${wordSharing(edits)}`;
+}
+
+const REACH = { module: ' (for all the steps of its module)', loop: ' (for all the elements of its loop)' };
+
+function clausesOf(verb: Remedy['verb'], all: readonly AdvisedEdit[]): string {
+  const edits = all.filter((edit) => !isCondition(edit));
+  const clauses = [...groupBy(edits, ({ file, step }) => `${file} ${step}`).values()].map((own) => {
+    const reach = own.find((edit) => edit.reach !== undefined)?.reach;
+    const distinct = [...new Map(own.map((edit) => [editWords(edit), edit])).values()];
+    return { own, action: actionOf(verb, distinct), reach: reach === undefined ? '' : REACH[reach] };
+  });
+  const alike = [...groupBy(clauses, ({ action, reach }) => action + reach).values()].map((group) => {
+    const { action = '', reach = '' } = group[0] ?? {};
+    if (verb === 'with' && reach === '' && clauses.length === 1) return action;
+    return `${action} ${verb === 'add' ? 'to' : 'in'} ${stepWords(group.flatMap(({ own }) => own))}${reach}`;
+  });
+  return alike.join(', and ');
+}
+
+function isCondition({ alone }: AdvisedEdit): boolean {
+  return alone !== undefined && 'otherwise' in alone && alone.otherwise === null;
+}
+
+function actionOf(verb: Remedy['verb'], edits: readonly PlainEdit[]): string {
+  const byVerb = groupBy(edits, ({ turnsOff }) => (turnsOff && verb !== 'with' ? 'turn' : verb));
+  return [...byVerb].map(([word, own]) => `${word} ${editWords(...own)}`).join(' and ');
+}
+
+function stepWords(edits: readonly AdvisedEdit[]): string {
+  const steps = [...new Set(edits.map(({ step }) => step))];
+  return `the ${steps.length === 1 ? 'step' : 'steps'} ${steps.join(', ')}`;
+}
+
+/** Names the other stacks that read the edited steps, and gives the lines that spare them. Starts with a blank. */
+export function wordSharing(edits: readonly AdvisedEdit[]): Hint {
+  const shared = edits.filter(({ otherStacks }) => otherStacks.length > 0);
+  const stacks = [...new Set(shared.flatMap(({ otherStacks }) => otherStacks))];
+  if (stacks.length === 0) return '';
+  const [who, them] =
+    stacks.length === 1 ? [`Stack ${stacks[0]} reads`, 'it'] : [`Stacks ${shortList(stacks)} read`, 'them'];
+  const readers = ` ${who} ${new Set(shared.map(({ step }) => step)).size === 1 ? 'that step' : 'those steps'} too`;
+  const sparing = shared.filter(({ alone }) => alone !== undefined);
+  if (sparing[0] === undefined) return `${readers}, so the edit changes ${them} as well.`;
+  const blocks = [
+    ...groupBy(
+      sparing,
+      ({ file, step, under, alone }) => `${file} ${step} ${under} ${alone && 'file' in alone}`,
+    ).values(),
+  ];
+  const linesOf = (own: readonly AdvisedEdit[]) => [...new Set(own.map(lineOf))];
+  const alike = [...groupBy(blocks, (own) => `${own[0]?.file} ${own[0]?.under} ${linesOf(own)}`).values()];
+  const places = alike
+    .map((group) => group.flat())
+    .map((own) => sentence`${placeOfLines(own)}: ${joinHints(linesOf(own).map(lineToPaste), ' ')}`);
+  return sentence`${readers}. For ${sparing[0].stack} alone, write this ${joinHints(places, ' And this ')}`;
+}
+
+function placeOfLines(edits: readonly AdvisedEdit[]): string {
+  const { alone, file, under = [] } = edits[0] ?? {};
+  if (alone !== undefined && 'file' in alone) return `in ${alone.file}`;
+  const place = `${under.length === 0 ? '' : `under ${under.join('.')} `}in ${stepWords(edits)}`;
+  return file === null ? `${place}, with its present value, if any, in place of omit` : `${place} of ${file}`;
+}
+
+function lineOf({ key, value, stack, alone = { otherwise: 'omit' } }: AdvisedEdit): string {
+  if ('variable' in alone)
+    return `${alone.variable}: ${/^[a-z][\w./-]*$/i.test(String(value)) ? value : JSON.stringify(value)}`;
+  const condition = `infra.stack == ${templateLiteral(stack)}${alone.only === undefined ? '' : ` and ${alone.only}`}`;
+  const choice =
+    alone.otherwise === null ? condition : `${templateLiteral(value)} if ${condition} else ${alone.otherwise}`;
+  return `${key}: ${JSON.stringify(`{{ ${choice} }}`)}`;
+}
+
+export function templateLiteral(value: EditValue | null): string {
+  return typeof value === 'string' ? `'${value.replace(/['\\]/g, '\\$&')}'` : String(value ?? 'none');
+}
+
+/** The words for edits that were meant for a step of a shipped module, once they are placed at its use. */
+export function wordsAtUse(edits: readonly AdvisedEdit[], isNewName: boolean): string {
+  const words = `${editWords(...edits)} in ${stepWords(edits)}`;
+  return isNewName ? `another name (${words}, for each resource that its module names after that)` : words;
 }

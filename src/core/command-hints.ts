@@ -40,6 +40,8 @@ interface FinishedCommand {
   /** Of an `infra` command that has the run's flags: its words, so that a report can put a step in place of a URN. */
   readonly command?: Command;
   readonly enabling?: Enabling;
+  /** It is no command, but this line for a file, which a terminal shows alone. */
+  readonly line?: string;
 }
 
 /** A command that enables APIs, in parts, so that a report can join those for one project. */
@@ -64,7 +66,29 @@ export interface Mention {
   readonly step?: string;
 }
 
-export type Advice = readonly (string | Command | FinishedCommand | Mention)[];
+/** A key of a step, and the value that it should get. advised-edits.ts words it. */
+export interface PlainEdit {
+  /** The keys that lead to it, such as `input`. */
+  readonly under?: readonly string[];
+  readonly key: string;
+  /** Null stands for any new value. */
+  readonly value: string | number | boolean | null;
+  /** The key is the cloud's own deletion protection. */
+  readonly turnsOff?: boolean;
+  /** It could harm another stack that reads the step. */
+  readonly isForOneStack?: boolean;
+  readonly sparesEphemeral?: boolean;
+}
+
+/** Edits in a sentence, whose place the plan has yet to find. */
+export interface UnplacedEdits {
+  readonly words: string;
+  readonly edits: readonly PlainEdit[];
+  /** Default: the diagnostic's step. */
+  readonly address?: string;
+}
+
+export type Advice = readonly (string | Command | FinishedCommand | Mention | UnplacedEdits)[];
 
 /** A suggestion or any other sentence: a plain text, or a list of strings, commands and resources. */
 export type Hint = (string & { readonly passOnWithHintOf?: never }) | Advice;
@@ -113,6 +137,25 @@ export function finished(text: string): Advice {
   return [{ text, isHarmless: true }];
 }
 
+export function lineToPaste(line: string): Advice {
+  return [{ text: `\`${line}\``, isHarmless: true, line }];
+}
+
+/** The hint's prose, and between it the lines to paste. */
+export function splitAtLines(hint: Hint): readonly ({ readonly prose: Hint } | { readonly line: string })[] {
+  if (typeof hint === 'string') return [{ prose: hint }];
+  for (const [at, part] of hint.entries()) {
+    if (typeof part === 'string' || !('line' in part)) continue;
+    const pieces = [{ prose: hint.slice(0, at) }, { line: part.line }, ...splitAtLines(hint.slice(at + 1))];
+    return pieces.filter((piece) => 'line' in piece || hintText(piece.prose).trim() !== '');
+  }
+  return [{ prose: hint }];
+}
+
+export function isUnplaced(part: Advice[number]): part is UnplacedEdits {
+  return typeof part !== 'string' && 'edits' in part;
+}
+
 /** A template tag that builds a hint from text and commands: advice`Then run ${infra('recover')}.` */
 export function advice(texts: TemplateStringsArray, ...inserted: readonly Hint[]): Advice {
   return texts.flatMap((text, index) => [text, inserted[index] ?? []].flat());
@@ -147,6 +190,7 @@ export function hintText(hint: Hint): string {
 
 function partText(part: Advice[number]): string {
   if (typeof part === 'string') return part;
+  if (isUnplaced(part)) return part.words;
   if (!isMention(part)) return 'verb' in part ? commandText(part) : part.text;
   const noted = part.note === undefined ? part.urn : `${part.urn} (${part.note})`;
   return part.step === undefined ? noted : `${part.step} (${noted})`;
@@ -182,7 +226,8 @@ export function reword(hint: Hint, change: (text: string) => string): Hint {
 }
 
 /** Undefined for a command that is only a text. */
-export function commandIn(part: Command | FinishedCommand): Command | undefined {
+export function commandIn(part: Command | FinishedCommand | UnplacedEdits): Command | undefined {
+  if (isUnplaced(part)) return undefined;
   return 'verb' in part ? part : part.command;
 }
 

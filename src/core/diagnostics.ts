@@ -106,6 +106,8 @@ export interface Diagnostic extends Hinted {
    * hint must stand alone, because the planner adds that offer only where it works.
    */
   readonly replaceLead?: string | undefined;
+  /** For a refused update: the step lowers a value that can only rise, and the hint has the live one. */
+  readonly isLowered?: boolean;
   /** For a refused replacement: the hint has the reason too, so another diagnostic can take it without a lead. */
   readonly hasCompleteHint?: boolean;
   /** For an offer to another stack: its step there, and the detail without it, which several offers may share. */

@@ -41,7 +41,7 @@ export class ProtectionRules {
     const isManaged = !this.#isDeleteStep || this.#loggedAs(owned).length > 0;
     const rest = withoutGuard(protection);
     const needsRelease = this.#namesItsResource ? isExplicit(rest) : isProtected(rest);
-    return { ...reason, obstacle: { sort: 'guard', kept: owned, guard, isManaged, needsRelease } };
+    return { ...reason, obstacle: { sort: 'guard', guard, isManaged, needsRelease } };
   }
 
   /** `containers` lists the candidate's containers at every depth, nearest first. */
@@ -59,13 +59,13 @@ export class ProtectionRules {
     };
   }
 
-  /** `attached` are the resources outside `owned` that its delete takes along, such as a machine's disks. */
-  ofAttached(owned: Owned, attached: readonly Owned[]): Reason | undefined {
+  /** `attached` are the resources outside a candidate that its delete takes along, such as a machine's disks. */
+  ofAttached(attached: readonly Owned[]): Reason | undefined {
     const data = attached.find((one) => this.keeps(one));
     if (data === undefined) return undefined;
     const isDeclared = this.#deletion.staying?.declaredAlong?.has(data.resourceId ?? '');
     const staysDeclared = isDeclared === true && this.#asCandidate(data) === undefined;
-    const obstacle = { sort: 'attached', kept: owned, other: data, staysDeclared } as const;
+    const obstacle = { sort: 'attached', other: data, staysDeclared } as const;
     return { kind: 'needed', why: phrase('takes_protected_along', data.urn), obstacle };
   }
 
@@ -76,7 +76,7 @@ export class ProtectionRules {
       contents.find((one) => isExplicit(this.#protectionOf(one))) ??
       contents.find((one) => takesKeys && this.#isProtectedKey(one, enclosing(this.#deletion.ownership, one)));
     if (inner === undefined) return undefined;
-    const obstacle = { sort: 'content', kept: owned, other: inner, guard: this.#protectionOf(inner).guard } as const;
+    const obstacle = { sort: 'content', other: inner, protection: this.#protectionOf(inner) } as const;
     return { kind: 'needed', why: phrase('takes_protected_along', inner.urn), obstacle };
   }
 
@@ -90,8 +90,8 @@ export class ProtectionRules {
       .find((outer) => this.#lockCovers(outer, candidate) && !this.#entryFrees(candidate, ownership.keyOf(outer.urn)));
     if (container !== undefined && !this.#isReleasedFrom('locked parent', candidate)) {
       const why = phrase('kept_with_protected', this.#asCandidate(container)?.name ?? container.urn);
-      const { guard } = this.#protectionOf(container);
-      return { kind: 'contained', why, obstacle: { sort: 'lock', kept: owned, other: container, guard } };
+      const protection = this.#protectionOf(container);
+      return { kind: 'contained', why, obstacle: { sort: 'lock', other: container, protection } };
     }
     if (!this.#namesItsResource || this.#isReleasedFrom('key', candidate)) return undefined;
     const logged = this.#loggedAs(owned)[0] ?? owned;
@@ -100,7 +100,7 @@ export class ProtectionRules {
       kind: 'protected',
       why: PROTECTED,
       protection: this.#protectionOf(logged),
-      obstacle: { sort: 'key', kept: owned },
+      obstacle: { sort: 'key' },
     };
   }
 

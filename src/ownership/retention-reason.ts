@@ -6,16 +6,15 @@ import type { Phrase } from '../core/steps/reason-phrases.ts';
 import type { Protection } from './protection.ts';
 import type { User } from './use-graph.ts';
 
-/** The protection that keeps `kept`, beyond its own `protect`. */
-export type ProtectionObstacle = { readonly kept: Owned } & (
+/** The protection that keeps a resource, beyond its own `protect`. */
+export type ProtectionObstacle =
   | { readonly sort: 'guard'; readonly guard: string; readonly isManaged: boolean; readonly needsRelease: boolean }
   /** The delete would take `other` along. */
   | { readonly sort: 'attached'; readonly other: Owned; readonly staysDeclared: boolean }
-  | { readonly sort: 'content'; readonly other: Owned; readonly guard: string | null }
+  | { readonly sort: 'content'; readonly other: Owned; readonly protection: Protection }
   /** `other` contains it. */
-  | { readonly sort: 'lock'; readonly other: Owned; readonly guard: string | null }
-  | { readonly sort: 'key' }
-);
+  | { readonly sort: 'lock'; readonly other: Owned; readonly protection: Protection }
+  | { readonly sort: 'key' };
 
 export type PlainObstacle = 'auto-delete' | 'mutual use' | 'other playbook' | 'contents in other playbook';
 type Obstacle = ProtectionObstacle | PlainObstacle;

@@ -198,7 +198,7 @@ class DeletionRules {
 
   keepHoldersOfProtected(): void {
     for (const [key, { owned }] of this.#candidates)
-      this.retention.keepFor(key, this.#protection.ofAttached(owned, this.#takenAlongBy(owned)));
+      this.retention.keepFor(key, this.#protection.ofAttached(this.#takenAlongBy(owned)));
   }
 
   /** Keeps a machine whose delete would take along a disk that is kept, or whose step stays. */

@@ -47,6 +47,20 @@ export interface ListedStack {
   readonly errors: readonly Diagnostic[];
 }
 
+/** Says whom an advised edit would reach. It reads files only when it is asked. */
+export interface FileReaders {
+  /**
+   * The names and patterns of the other stacks that read the last of `files`: a playbook, and then the modules that lead
+   * to a step. Without files, those that read any playbook of `stack`.
+   */
+  otherStacks(
+    stack: string,
+    files: readonly string[],
+  ): readonly { readonly name: string; readonly isEphemeral: boolean }[];
+  /** The stack's own file, if a value there would count, and only one template reads the variable. */
+  ownFileFor(stack: string, variable: string): string | undefined;
+}
+
 export interface ListedStacksQuery {
   readonly except: ReadonlySet<string>;
   /** The stacks that own something. A pattern of lasting stacks stands for those that it matches. */
@@ -83,7 +97,8 @@ export interface EnginePorts {
   readonly isExclusive?: boolean;
   /** Whether infra.yaml marks a stack as ephemeral. */
   readonly isEphemeral?: (stack: string) => boolean;
-  readonly hasEphemeralStacks?: boolean;
+  /** Undefined if infra.yaml has no `stacks`. */
+  readonly fileReaders?: FileReaders | undefined;
   /** The stacks of the environments that `after` puts before this stack's. One environment's stacks share the array. */
   readonly earlierStacks?: (stack: string) => readonly string[];
   readonly environmentOf?: (stack: string) => string | null;

@@ -4,10 +4,12 @@ import type { PlanStep } from '../core/documents/plan.ts';
 import { closureOf, reversed } from '../core/graph.ts';
 import { lazily, once } from '../core/values/value.ts';
 import { mayEndAccess } from './access-review.ts';
+import { hasUnplacedEdits, withPlacedEdits } from './advice/place-edits.ts';
 import type { Authorities } from './authority/authoritative-steps.ts';
 import type { PlanContext, Planning } from './context.ts';
 import { blockersOf } from './decide/blocked-dependants.ts';
 import { planResource } from './decide/plan-resource.ts';
+import { rewordDiagnostics } from './decide/set-decision.ts';
 import { type LeavingClaims, seenByStack } from './declared/shared-between-stacks.ts';
 import type { Undeclared } from './declared/undeclared-resources.ts';
 import type { Leaving } from './deletion/name-collisions.ts';
@@ -147,6 +149,8 @@ export class PlanDraft {
 
   /** Sets what the plan shows of the step. A pass that changes a step's `dependsOn` calls this again. */
   show(run: StepRun): PlanStep {
+    if (run.diagnostics.some(hasUnplacedEdits))
+      rewordDiagnostics(run, (found) => withPlacedEdits(this.context, run.item, found));
     const step = this.context.ports.replay ? { ...showStep(run), plan_digest: null } : showStep(run);
     this.shown.set(run, step);
     return step;

@@ -309,6 +309,9 @@ function finish(open: OpenPlaybook, order: Order, tokens: StepTokens): LoadResul
   if (hasErrors(diagnostics)) return { playbook: null, partial: partialOf(built, open, tokens), diagnostics };
   const { stack = null } = open.settings;
   const outputsRead = open.variables.needs?.outputsRead ?? [];
+  const idle = entriesOf(context).filter(
+    (entry) => entry.skip?.kind === 'disabled' || (entry.skip === null && entry.isEmptyLoop),
+  );
   const playbook = {
     path,
     name: written.name,
@@ -322,6 +325,7 @@ function finish(open: OpenPlaybook, order: Order, tokens: StepTokens): LoadResul
     ...(stack !== null && settingsOf(open.settings, stack)?.isEphemeral && { ephemeralStack: stack }),
     ...listedFilesOf(open),
     ...emptyLoopsOf(open),
+    ...(idle.length > 0 && { idleSteps: () => idle.map((entry) => builder.skipped(entry, 0)) }),
     ...(context.variables.hasWrittenSecret && { hasWrittenSecret: true }),
   };
   return { playbook, partial: null, diagnostics, data: open.dataFiles, modules: open.used?.files, scope: context };

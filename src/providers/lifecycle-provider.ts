@@ -106,7 +106,7 @@ export interface ReadSession {
     declaration: Declaration,
     desired: ValueObject,
     live: PresentObservation,
-  ): Promise<string | undefined>;
+  ): Promise<Hint | undefined>;
   read(declaration: Declaration, desired: ValueObject): Promise<ReadResult>;
   /** True only if the cloud says that the resource does not exist, and `unknown` if the one read fails. */
   isMissing?(reference: UndeclaredReference): Promise<boolean | 'unknown'>;

@@ -14,7 +14,7 @@ import { codeOf, type Reason } from '../ownership/retention-reason.ts';
 import { isRecordOf, shiftedPosition } from '../ownership/step-resources.ts';
 import { useGraph } from '../ownership/use-graph.ts';
 import { furtherGuards, notPruned, wayByConsent } from '../plan/advice/not-pruned.ts';
-import { wayPastObstacle } from '../plan/advice/past-protection.ts';
+import { wayPast } from '../plan/advice/past-protection.ts';
 import type { Planning } from '../plan/context.ts';
 import { liveStepsOf, readAsDeclared } from '../plan/decide/read-without-planning.ts';
 import { declaredAlong } from '../plan/declared/in-cascading-deletes.ts';
@@ -185,8 +185,15 @@ function judge(planning: Planning, one: Teardown, findings: Findings): Pick<Tear
   if (settled?.verdict === 'unresolved' || settled?.verdict === 'pending') return { verdict: unowned(one) };
   if (outcome?.kind === 'keep') {
     const { why, kind } = outcome.reason;
-    const remark = remarkOn(planning, one, outcome.reason);
-    const held = { reason: 'retained', why, isProtected: kind === 'protected', ...offerIn(outcome.reason) } as const;
+    const { item, owned } = one;
+    const past =
+      owned === null
+        ? undefined
+        : wayPast(planning, outcome.reason, { way: item.isPruned ? 'prune' : 'destroy', owned, item });
+    const remark = remarkOn(planning, one, outcome.reason, past?.hint);
+    const isProtected = kind === 'protected';
+    const remedy = isProtected && outcome.reason.withConsent === undefined ? past?.remedy : undefined;
+    const held = { reason: 'retained', why, isProtected, remedy, ...offerIn(outcome.reason, planning, item) } as const;
     return { held, verdict: { kind: 'kept', ...(remark && { why: remark }) } };
   }
   if (one.verdict !== null) return { verdict: one.verdict };
@@ -198,7 +205,7 @@ function judge(planning: Planning, one: Teardown, findings: Findings): Pick<Tear
   return { verdict: isRemoved && blocked !== undefined ? blocked : verdictOf(outcome) };
 }
 
-function remarkOn(planning: Planning, one: Teardown, kept: Reason): Diagnostic | undefined {
+function remarkOn(planning: Planning, one: Teardown, kept: Reason, hint: Hint = ''): Diagnostic | undefined {
   const { item, owned, whyUndeletable, isUnlisted } = one;
   if (item.isPruned && !isUnlisted) return notPruned(planning, item, kept, whyUndeletable);
   if (kept.user !== undefined) {
@@ -209,7 +216,6 @@ function remarkOn(planning: Planning, one: Teardown, kept: Reason): Diagnostic |
       retryable: null,
     });
   }
-  const hint = wayPastObstacle(planning, kept, item.isPruned ? 'prune' : 'destroy');
   const further = kept.kind === 'protected' ? furtherGuards(kept, planning, item) : '';
   const byConsent = wayByConsent(kept, planning, item);
   // The report's end says how to lift a plain protection.
@@ -217,11 +223,8 @@ function remarkOn(planning: Planning, one: Teardown, kept: Reason): Diagnostic |
     return further === '' && kept.withConsent?.kind !== 'stays'
       ? undefined
       : diagnostic('PROTECTED', byConsent, { severity: 'warning' });
-  if (further !== '') {
-    const way = hint ?? 'To delete it, first apply protect: false to its step.';
-    return diagnostic('PROTECTED', sentence`${way}${further}`, { severity: 'warning' });
-  }
-  if (hint === undefined) return undefined;
+  if (further !== '') return diagnostic('PROTECTED', sentence`${hint}${further}`, { severity: 'warning' });
+  if (kept.obstacle === undefined) return undefined;
   const code = codeOf(kept);
   if (code === 'PROTECTED') return diagnostic(code, hint, { severity: 'warning' });
   return diagnostic(code, sentence`It stays: ${phraseSentence(kept.why)}.`, {

@@ -387,7 +387,7 @@ function notUndone({ fact }: Create, why: Diagnostic, unresolved: readonly Inten
   const retry = waiting === '' ? null : advice`${infra('recover', '--rollback')} goes on when ${waiting} is settled.`;
   const hint =
     why.code === 'PROTECTED'
-      ? advice`The stack still owns it. Apply protect: false, then ${infra('destroy')} removes it.`
+      ? advice`The stack still owns it. ${infra('destroy')} says how to end its protection.`
       : retry;
   return { kind: 'retained', why: { ...why, detail: `Not undone: ${why.detail}`, urn: fact.urn, ...hinted(hint) } };
 }

@@ -12,7 +12,7 @@ it.each(BOTH)('%s respects deletion protection that was turned on by hand', asyn
   await byHand(cloud, 'PATCH', SQL, GUARDED);
   const { stdout, ...end } = await remove(cloud, how);
   expect(end).toEqual({ code: 2, deleted: [] });
-  expect(stdout).toContain('Turn settings.deletionProtectionEnabled off');
+  expect(stdout).toMatch(/turn settings.deletionProtectionEnabled off|Enabled off and protect: false, apply/);
 });
 
 it('leaves a guarded store and its contents out of a clean-up', async () => {

@@ -46,7 +46,7 @@ describe('a filled bucket stays', () => {
     const [{ detail, hint }] = (await stacks.cloud.json('destroy --stack pr-1')).steps[0].diagnostics;
     expect(detail).toContain('It is not deleted as ephemeral, because ');
     expect(detail).toContain(why);
-    expect(hint).toContain('give its step protect: false, apply that in stack pr-1');
+    expect(hint).toContain('write protect: false in the step bucket, and apply that in stack pr-1');
   });
 
   test('once the stack is no longer ephemeral', async () => {

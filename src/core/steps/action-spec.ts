@@ -153,7 +153,7 @@ export interface Declaration {
   readonly file?: InputFile | undefined;
   readonly fields: Readonly<Record<string, FieldRule>>;
   /** By field, why it can't be changed in place. Each text continues a sentence that starts with the field's name. */
-  readonly hindrances?: Readonly<Record<string, string>>;
+  readonly hindrances?: Readonly<Record<string, Hint>>;
   /**
    * The immutable fields that the cloud can change in place, though `infra` can't. The user changes them by hand, so a
    * difference in such a field never calls for a replacement.

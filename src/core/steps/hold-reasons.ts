@@ -1,9 +1,14 @@
 // Why a step is held or skipped. Code tests the `reason`; the words for each reason are only for output.
 
+import type { Remedy } from '../advised-edits.ts';
 import { type Hint, hintText } from '../command-hints.ts';
 import { keeperIn, mentions, type Phrase, phrase, phraseSentence } from './reason-phrases.ts';
 
-type PlainHold = { readonly reason: 'dry_run' | 'report' | 'adopt' | 'excluded' | 'no_auth' | 'protected' };
+type PlainHold = {
+  readonly reason: 'dry_run' | 'report' | 'adopt' | 'excluded' | 'no_auth' | 'protected';
+  /** The edit that ends a protection, which the report's closing lines repeat. */
+  readonly remedy?: Remedy | undefined;
+};
 
 /** An entry of `unprotect` that would end a hold, together with the plan's other offers. No digest covers it. */
 export interface UnprotectOffer {
@@ -12,6 +17,8 @@ export interface UnprotectOffer {
   readonly file: string;
   /** That playbook has the key already. */
   readonly hasKey: boolean;
+  /** The cloud deletes the resource only if it is empty. */
+  readonly mustBeEmpty?: boolean;
 }
 
 /** Why a step's change is shown but not made, although the step is not blocked. */
@@ -22,7 +29,8 @@ export type Hold =
       readonly reason: 'retained';
       readonly why: Phrase;
       readonly isProtected?: boolean;
-      readonly endsByConsent?: boolean;
+      readonly remedy?: Remedy | undefined;
+      readonly hasLostStep?: boolean;
       readonly unprotect?: UnprotectOffer;
     };
 
@@ -33,8 +41,8 @@ export type ShownHold =
       readonly reason: 'retained';
       readonly text: Hint;
       readonly isProtected?: boolean;
-      /** An entry of `unprotect` ends its protection, so nobody needs to apply `protect: false`. */
-      readonly endsByConsent?: boolean;
+      readonly remedy?: Remedy | undefined;
+      readonly hasLostStep?: boolean;
       readonly unprotect?: UnprotectOffer;
       /** The address or URN of the resource that stays, and that contains or needs this one. */
       readonly keeper?: string | undefined;

@@ -298,6 +298,8 @@ export interface Playbook {
   readonly hasWrittenSecret?: boolean;
   /** The names of its own looped steps whose lists are empty. `steps` has no trace of them. */
   readonly emptyLoops?: readonly string[];
+  /** For advice: its disabled steps and empty loops, which may declare resources in another stack. */
+  readonly idleSteps?: () => readonly Step[];
   /** Set if it has filesets. */
   readonly listedFiles?: ListedFiles;
   /** The playbook's `defaults.prune`. */

@@ -15,6 +15,7 @@ import { MethodFailure } from '../caller.ts';
 import type { SignalName } from '../exit-codes.ts';
 import { applyCommandFor, completeEvent, completeHints, completeReport } from '../hints/next-command.ts';
 import { pruneCommandFor } from '../hints/prune-command.ts';
+import { fileReadersOf } from '../playbooks/file-readers.ts';
 import { withMovedSteps } from '../playbooks/moved-step-hint.ts';
 import { keepPlan, keepSharedPlan, reviewedPlan } from '../playbooks/stored-plan.ts';
 import { priceCatalogues } from '../wiring/catalogues.ts';
@@ -120,7 +121,7 @@ export async function withPlaybookRun<T>(
         environmentOf: (stack: string) => settingsOfStack(opened.config, stack)?.environment ?? null,
         ignores: opened.config.ignore,
         isEphemeral: isEphemeralIn(opened.config),
-        hasEphemeralStacks: [...(opened.config.project?.stacks.values() ?? [])].some((one) => one.isEphemeral),
+        fileReaders: fileReadersOf(call, loaded),
       };
       return await body({ ...run, sharedPlans, ports: { ...ports, ...rules, ...others, emit } });
     } catch (error) {

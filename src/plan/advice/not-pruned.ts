@@ -1,11 +1,10 @@
 // Says why an undeclared resource stays, and how to get it deleted.
 
+import { PUT_STEP_BACK } from '../../core/advised-edits.ts';
 import { advice, type Hint, infra, joinHints, PLAYBOOK, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
-import { outermostUse } from '../../core/steps/address.ts';
 import { mentions, type Phrase, phraseSentence } from '../../core/steps/reason-phrases.ts';
-import { displayObject, objectOf } from '../../core/values/value.ts';
 import { appliedProtect, isProtected, protectionOf, takesWord } from '../../ownership/protection.ts';
 import type { Ownership } from '../../ownership/resource-index.ts';
 import type { Reason } from '../../ownership/retention-reason.ts';
@@ -14,7 +13,9 @@ import { handOverHint } from '../declared/in-other-stacks.ts';
 import { endOfRollout, endOfUse } from '../deletion/remaining-users.ts';
 import { wayToKeep } from '../deletion/rename-suggestions.ts';
 import type { PreparedStep } from '../prepare/link-steps.ts';
-import { type AdvisedReason, liftingEdit, wayPastObstacle } from './past-protection.ts';
+import { isConverging } from '../prepare/prepare.ts';
+import { type AdvisedReason, goesOnlyIfEmpty, lift, wayPast } from './past-protection.ts';
+import { furtherStep, stepOfOwned } from './place-edits.ts';
 
 export const NAME_SERVER = 'Delete it with a delete step that has the endpoint of its former step.';
 
@@ -37,7 +38,7 @@ export function notPruned(
   const { ownership } = context;
   const { kind, why } = reason;
   const { address, source } = item.step;
-  const byConsent = wayByConsent(reason, context, item);
+  const byConsent = wayAfterCreate(reason, item) ?? wayByConsent(reason, context, item);
   const release =
     handOverHint(ownership, address, whyUndeletable) ??
     (byConsent === null ? ownHint(reason, context, item) : undefined);
@@ -50,10 +51,26 @@ export function notPruned(
   const lasting = kind === 'protected' && release === undefined ? whyNotDisposable(ownership, item) : '';
   const naming = whyUndeletable?.key === 'no_playbook_named' ? `${NAME_PLAYBOOKS} playbooks: [${source.file}]` : null;
   const check = isOfProtection(reason) ? reason.nameToCheck : undefined;
-  const parts = [check, way, naming].filter((part) => part != null);
+  const parts = [check, hasLostStep(reason, context, item) ? PUT_STEP_BACK : null, way, naming].filter(
+    (part) => part != null,
+  );
   const hint = parts.length === 0 ? null : joinHints(parts, ' ');
   const detail = kind === 'found' ? NOT_OURS : sentence`It stays: ${phraseSentence(why)}.${lasting}`;
   return diagnostic('NOT_PRUNED', detail, { address, urn: address, source, hint });
+}
+
+/** Whether a protected resource's step has left the playbook, and no other step may be meant for the resource. */
+export function hasLostStep(reason: Reason, context: Planning, { step, stack }: PreparedStep): boolean {
+  const owned = context.ownership.entryOf(step.address, stack);
+  if (owned === null || !isOfProtection(reason) || !isConverging(context.prepared)) return false;
+  return isProtected(reason.protection ?? protectionOf(context.ownership, owned)) && wayToKeep(context, owned) === null;
+}
+
+function wayAfterCreate({ awaitsCreate }: AdvisedReason, { step }: PreparedStep): string | null {
+  if (awaitsCreate === undefined) return null;
+  return awaitsCreate === 'listed'
+    ? 'Its entry under unprotect waits only for that create, so the next plan deletes it, with its data. To keep it, remove the entry.'
+    : `${wayWithoutBlock(step.address, step.source.file)} That takes a plan which creates no other of its kind.`;
 }
 
 /** A sentence for each guard that would stop the delete once `reason` has ended. Each starts with a blank. */
@@ -72,17 +89,17 @@ export function furtherGuards({ further = [] }: Reason, { ownership }: Planning,
 }
 
 /** Starts with a blank. Empty for a kind whose contents never stop its delete. */
-export function emptyingHint(ownership: Ownership, { spec, declaration, catalogue }: PreparedStep): string {
+export function emptyingHint(ownership: Ownership, item: PreparedStep): string {
+  const { spec, declaration } = item;
   const urn = declaration.urn ?? '';
   if (!ownership.hasTrait(spec, 'mustBeEmpty') || ownership.isDisposable(urn)) return '';
-  const states = [displayObject(declaration.desired), objectOf(ownership.entryOf(urn)?.lastDesired)];
-  return states.some((fields) => catalogue.deletion.dataStateOf(spec.resourceType, fields).deletesContents)
-    ? ' With its options, the delete also removes all its contents, even those that no step declares.'
-    : ' The cloud deletes it only if it is empty.';
+  return goesOnlyIfEmpty(ownership, item)
+    ? ' The cloud deletes it only if it is empty.'
+    : ' With its options, the delete also removes all its contents, even those that no step declares.';
 }
 
 function ownHint(reason: AdvisedReason, context: Planning, item: PreparedStep): Hint | undefined {
-  const { kind, hint = wayPastObstacle(context, reason, 'prune') } = reason;
+  const { kind, hint = reason.obstacle && hintToUnprotect(reason, context, item) } = reason;
   return hint !== undefined && (kind === 'protected' || kind === 'contained')
     ? advice`${hint}${afterProtection(reason, context, item)}`
     : hint;
@@ -104,18 +121,19 @@ export function wayByConsent(reason: Reason, context: Planning, item: PreparedSt
   if (withConsent.kind === 'follows_withheld')
     return 'It is deleted together with the protected resource that keeps it.';
   const guards = furtherGuards(reason, context, item);
+  const loss = goesOnlyIfEmpty(context.ownership, item) ? '' : `; you lose ${item.spec.words?.loss ?? 'its data'}`;
   if (withConsent.kind === 'withheld') {
     const other = nameToCheck === undefined ? ' The database or secret that keeps it needs an entry too.' : '';
     return sentence`${wayWithoutBlock(withConsent.offer.urn, withConsent.offer.file)}${other}${guards}`;
   }
   if (withConsent.kind === 'offered')
-    return sentence`To delete it, ${LIST_IT} in ${withConsent.offer.file}, as the end of this plan shows.${guards}`;
+    return sentence`To delete it, ${LIST_IT} in ${withConsent.offer.file}, as the end of this plan shows${loss}.${guards}`;
   if (kind !== 'protected') return null;
   const { reason: next } = withConsent;
   const isTold = further.some((one) => one.kind === next.kind);
   const rest = isTold ? '' : sentence` That alone is not enough, as it would still stay: ${phraseSentence(next.why)}.`;
   const { address, source } = item.step;
-  const way = nameToCheck === undefined ? `To delete it, ${LIST_IT}.` : wayWithoutBlock(address, source.file);
+  const way = nameToCheck === undefined ? `To delete it, ${LIST_IT}${loss}.` : wayWithoutBlock(address, source.file);
   return sentence`${way}${rest}${guards}`;
 }
 
@@ -129,13 +147,16 @@ function isOfProtection({ kind, why }: Reason): boolean {
 }
 
 /** If a step may have been meant for the resource, the first remedy is to keep it. Its step must not be unprotected. */
-function wayForFormer(reason: Reason, context: Planning, item: PreparedStep): Hint | null {
+function wayForFormer(reason: AdvisedReason, context: Planning, item: PreparedStep): Hint | null {
   const { ownership } = context;
   const owned = ownership.entryOf(item.step.address, item.stack);
   if (!isOfProtection(reason) || owned === null) return null;
   const keep = wayToKeep(context, owned);
   if (keep === null) return null;
-  const remove = wayByConsent(reason, context, item) ?? wayToDeleteFormer(reason, context, item, owned);
+  const remove =
+    (reason.awaitsCreate === 'listed' ? wayAfterCreate(reason, item) : null) ??
+    wayByConsent(reason, context, item) ??
+    wayToDeleteFormer(reason, context, item, owned);
   return advice`${keep} ${remove} To keep it unmanaged: ${infra('forget', owned.urn)}`;
 }
 
@@ -146,8 +167,15 @@ function wayToDeleteFormer(reason: Reason, context: Planning, item: PreparedStep
   const id = item.catalogue.labels === null ? '' : ' its former folder and logical_id';
   if (reason.kind !== 'needed' && takesWord(protection, 'prune', 'unprotect') && ownership.holdsData(owned))
     return `To move its data, declare it in a further step${id && ` with${id}`}, and remove that step when you are done.`;
-  const subject = reason.kind === 'needed' ? 'the protected resource that it would take along' : 'it';
-  return sentence`To delete it, declare ${subject} in a new step with${id && `${id}, and`} protect: false${guard === null ? '' : ` and ${guard} off`}, apply that, then remove the new step.${furtherGuards(reason, context, item)}`;
+  if (reason.kind === 'needed')
+    return sentence`${hintToUnprotect(reason, context, item)}${furtherGuards(reason, context, item)}`;
+  const { hint } = lift(
+    context,
+    { way: 'prune', owned, item },
+    { owned, guard, release: true },
+    furtherStep(stepOfOwned(context, owned)),
+  );
+  return sentence`${hint}${id && ` That step needs${id}.`}${furtherGuards(reason, context, item)}`;
 }
 
 /** A delete step would waive the protection too. */
@@ -182,23 +210,12 @@ function hintToEndNeed({ why, user }: Reason, context: Planning, { step }: Prepa
   return advice`${way}${together}${clearing}${clearing && lasting ? ` ${lasting}` : ''} To keep this resource unmanaged: ${infra('forget', step.address)}`;
 }
 
-function hintToUnprotect({ kind, shield }: Reason, context: Planning, { stack, step }: PreparedStep): Hint {
-  const { ownership, prepared } = context;
-  const owned = ownership.ownedAs(step.address).find((one) => one.stack === stack);
-  const use = outermostUse(owned?.step ?? '');
-  const where =
-    use === null ? '' : ` ${shield?.protection.guard ? 'on its own step and ' : ''}on ${use}, which uses its module`;
-  const forAll =
-    shield === undefined
-      ? ''
-      : sentence` To release all the contents, ${liftingEdit(shield.container, shield.protection.guard, stack)}, and apply that.`;
-  // A destroy from the log has read no playbook, so the resource's step may still exist. Its hint must not say "declare
-  // it again".
-  const relist = prepared.playbook.ephemeralStack === undefined ? 'list the stack in infra.yaml again, ' : '';
-  if (prepared.playbook.isFromLog)
-    return advice`To delete it, ${relist}give ${use === null ? 'its step' : 'it'} protect: false${where}, apply that in stack ${stack ?? ''}, and destroy again.${forAll}`;
-  const again = `it again with protect: false${where}, apply that, then remove the step.`;
-  return kind === 'protected' ? `Declare ${again}` : sentence`To delete it alone, declare ${again}${forAll}`;
+function hintToUnprotect(reason: Reason, context: Planning, item: PreparedStep): Hint {
+  const { isFromLog, ephemeralStack } = context.prepared.playbook;
+  const owned = context.ownership.entryOf(item.step.address, item.stack);
+  const relisting = isFromLog &&
+    ephemeralStack === undefined && { lead: 'To delete it, list the stack in infra.yaml again, ' };
+  return (owned && wayPast(context, reason, { way: 'prune', owned, item, ...relisting })?.hint) ?? '';
 }
 
 /**

@@ -1,15 +1,48 @@
 // The way past each reason for which a resource is kept.
 
-import { editWords, RELEASE } from '../../core/advised-edits.ts';
-import { type Hint, mention, sentence } from '../../core/command-hints.ts';
+import {
+  type AdvisedEdit,
+  editWords,
+  inputEdit,
+  PROTECT,
+  type Remedy,
+  TO_DELETE,
+  wordRemedy,
+} from '../../core/advised-edits.ts';
+import { type Hint, joinHints, mention, sentence } from '../../core/command-hints.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { outermostUse } from '../../core/steps/address.ts';
+import { displayObject, type Json, objectOf } from '../../core/values/value.ts';
 import type { Way } from '../../ownership/deletion-waivers.ts';
-import type { PlainObstacle, Reason } from '../../ownership/retention-reason.ts';
-import type { Planning } from '../context.ts';
+import {
+  appliedProtect,
+  isExplicit,
+  isLock,
+  levelOf,
+  type Protection,
+  protectionOf,
+  withoutGuard,
+} from '../../ownership/protection.ts';
+import type { Ownership } from '../../ownership/resource-index.ts';
+import type { PlainObstacle, ProtectionObstacle, Reason } from '../../ownership/retention-reason.ts';
+import type { PreparedStep } from '../prepare/link-steps.ts';
+import {
+  type Advising,
+  type EditedStep,
+  editedStep,
+  isEditable,
+  placeEdit,
+  placeRelease,
+  placeReturn,
+  stepOfOwned,
+} from './place-edits.ts';
 
 /** A reason for which the planner knows a better hint than that of its obstacle. */
-export type AdvisedReason = Reason & { readonly hint?: Hint };
+export type AdvisedReason = Reason & {
+  readonly hint?: Hint;
+  /** An entry of `unprotect` would free it, if the plan did not create another of its kind. */
+  readonly awaitsCreate?: 'listed' | 'unlisted';
+};
 
 const PLAIN_WAYS: Readonly<Record<PlainObstacle, string>> = {
   'auto-delete': "Delete both in one run, or remove that resource's step. To keep it, first turn its auto-delete off.",
@@ -18,77 +51,221 @@ const PLAIN_WAYS: Readonly<Record<PlainObstacle, string>> = {
   'contents in other playbook': 'Destroy that playbook first, or remove the step from it.',
 };
 
-export function wayPastObstacle(
-  context: Pick<Planning, 'ownership'>,
-  { obstacle }: Reason,
-  way: Way,
-): Hint | undefined {
-  if (typeof obstacle !== 'object') return obstacle && PLAIN_WAYS[obstacle];
-  const { kept } = obstacle;
+const NOT_INHERITED = 'One from defaults or a step with use does not count.';
+const GUARD_IS_ON = "The cloud's deletion protection is on.";
+
+/** A resource that a way of deleting keeps. `item` is the step that would delete or replace it. */
+interface Kept {
+  readonly way: Way;
+  readonly owned: Owned;
+  readonly item?: PreparedStep;
+  /** Comes before the edits. Default: "To delete it, ". */
+  readonly lead?: string;
+}
+
+/** The way past a reason. `remedy` is the hint's first, for a report's closing lines. */
+interface WayPast {
+  readonly hint: Hint;
+  readonly remedy?: Remedy;
+}
+
+/** The protections of one resource that must end. `own`: an inherited `protect: false` won't do. */
+interface Lifting {
+  readonly owned: Owned;
+  readonly guard?: string | null;
+  readonly release: boolean | 'own';
+  /** It has data, and is deleted with the kept resource. */
+  readonly goesAlong?: boolean;
+}
+
+/** Undefined unless a protection or another obstacle keeps the resource. */
+export function wayPast(context: Advising, reason: Reason, kept: Kept): WayPast | undefined {
+  const { obstacle, kind, shield, protection } = reason;
+  if (typeof obstacle === 'string') return { hint: PLAIN_WAYS[obstacle] };
+  if (obstacle !== undefined) return wayPastProtection(context, obstacle, kept);
+  if (shield !== undefined) return wayPastContainer(context, kept, shield.container, shield.protection);
+  if (kind !== 'protected' && kind !== 'contained') return undefined;
+  if (kept.way !== 'delete step') return lift(context, kept, { owned: kept.owned, release: true });
+  return protection?.written
+    ? after(`This step has ${editWords(PROTECT)}.`, releaseDeleteStep(context, kept, false))
+    : after(
+        `The log has ${editWords(PROTECT)} for the resource.`,
+        lift(context, kept, { owned: kept.owned, release: true }),
+      );
+}
+
+function wayPastProtection(context: Advising, obstacle: ProtectionObstacle, kept: Kept): WayPast {
+  const { owned } = kept;
   switch (obstacle.sort) {
-    case 'guard':
-      return obstacle.isManaged
-        ? guardHint(obstacle.guard, kept) +
-            (obstacle.needsRelease ? ` In that apply, also write ${editWords(RELEASE)}.` : '')
-        : `The cloud's deletion protection is on. Turn ${obstacle.guard} off with the cloud's own tools first.`;
-    case 'attached': {
-      const traits = context.ownership.catalogueOf(kept.urn)?.traitsOf(kept.resourceType);
-      const removing = obstacle.staysDeclared ? ' and then remove that step' : '';
-      return sentence`Apply ${editWords(RELEASE)} to ${stepToEdit(obstacle.other, kept.stack)}${removing}, or ${traits?.howToKeepAttached ?? 'detach its resource'}.`;
+    case 'guard': {
+      const { guard, isManaged, needsRelease } = obstacle;
+      if (!isManaged) return { hint: `${GUARD_IS_ON} Turn ${guard} off with the cloud's own tools first.` };
+      return after(GUARD_IS_ON, lift(context, kept, { owned, guard, release: needsRelease }));
     }
-    case 'content':
-      return sentence`It contains ${mention(obstacle.other.urn)}, which is protected. First ${liftingEdit(obstacle.other, obstacle.guard, kept.stack)}, and apply that.`;
+    case 'attached': {
+      const { other, staysDeclared } = obstacle;
+      const keeping =
+        context.ownership.catalogueOf(owned.urn)?.traitsOf(owned.resourceType).howToKeepAttached ??
+        'detach its resource';
+      const lead = 'To delete both, ';
+      const way = lift(context, { ...kept, lead }, { owned: other, release: true, goesAlong: true });
+      return { ...way, hint: sentence`${way.hint}${staysDeclared ? ' Then remove that step.' : ''} Or ${keeping}.` };
+    }
+    case 'content': {
+      const way = lift(context, { ...kept, lead: 'To delete both, ' }, liftingOf(obstacle.other, obstacle.protection));
+      return after(sentence`It contains ${mention(obstacle.other.urn)}, which is protected.`, way);
+    }
     case 'lock':
-      return lockHint(context, obstacle, way);
+      return wayPastContainer(context, kept, obstacle.other, obstacle.protection);
     case 'key':
-      return `A key and its versions are protected by default, because the data that they encrypted is lost with them. To delete it, write ${editWords(RELEASE)} in this step. ${NOT_INHERITED}`;
+      return after(
+        'A key and its versions are protected by default, because the data that they encrypted is lost with them.',
+        releaseDeleteStep(context, kept, true),
+      );
   }
 }
 
-const NOT_INHERITED = 'One from defaults or a step with use does not count.';
-
-function guardHint(field: string, owned: Owned): string {
-  return `The cloud's deletion protection is on. Turn ${field} off in its ensure step and apply that first.${guardInput(owned)}`;
+function after(cause: Hint, way: WayPast): WayPast {
+  return { ...way, hint: sentence`${cause} ${way.hint}` };
 }
 
-function guardInput({ step }: Owned): string {
-  const use = outermostUse(step ?? '');
-  return use === null
-    ? ''
-    : ` A module may take that as an input in ${use}: the shipped ones call it deletion_protection.`;
+function liftingOf(owned: Owned, protection: Protection): Lifting {
+  const { guard } = protection;
+  return { owned, guard, release: guard === null || isExplicit(withoutGuard(protection)) };
 }
 
-/** The step that last declared `owned`, for a reader who runs `stack`. For a module's step, also the step with `use`. */
-function stepToEdit({ step, urn, stack: own }: Owned, stack: string | null): Hint {
-  const use = outermostUse(step ?? '');
-  const name = step === null || step === urn ? sentence`the step of ${mention(urn)}` : `the step ${step}`;
-  return sentence`${name}${own === stack ? '' : ` of stack ${own}`}${use === null ? '' : ` (or ${use}, which uses its module)`}`;
+/** The resource's own release comes first, where it works, because the container's frees all the contents. */
+function wayPastContainer(context: Advising, kept: Kept, container: Owned, protection: Protection): WayPast {
+  const { ownership } = context;
+  const { owned, way } = kept;
+  const forAll = lift(context, { ...kept, lead: 'To release all the contents, ' }, liftingOf(container, protection));
+  const isLocked = isLock(protection);
+  const cause =
+    protection.guard === null
+      ? "Its key's protection covers it."
+      : "The cloud's deletion protection of its container covers it.";
+  const isInherited = protection.guard !== null && ownership.hasTrait(owned, 'inheritsGuard');
+  const step = way === 'delete step' && kept.item ? editedStep(kept.item) : stepOf(context, kept, owned);
+  if (isLocked && (isInherited || way === 'destroy' || !isEditable(step))) {
+    const needsEntry = way === 'prune' && levelOf(protectionOf(ownership, owned)) === 'data';
+    const rest = needsEntry ? ' An entry under unprotect then deletes it, with its data.' : '';
+    return { ...forAll, hint: sentence`${cause} ${forAll.hint}${rest}` };
+  }
+  const one = { lead: 'To delete it alone, ', ...kept };
+  const alone =
+    way === 'delete step'
+      ? releaseDeleteStep(context, one, true)
+      : lift(context, one, { owned, release: isLocked ? 'own' : true });
+  // Two sets of lines to paste could be taken for one.
+  const hasSecond =
+    way !== 'replacement' &&
+    forAll.remedy?.verb === 'write' &&
+    forAll.remedy.edits.every(({ otherStacks }) => otherStacks.length === 0);
+  const second =
+    hasSecond && forAll.remedy ? sentence` ${wordRemedy({ ...forAll.remedy, afterwards: undefined })}` : '';
+  const both = { ...alone, hint: joinHints([alone.hint, second], '') };
+  return isLocked ? after(cause, both) : both;
 }
 
-/** A module's step can't lift a protection alone. */
-function andInUse({ step }: Owned): string {
-  const use = outermostUse(step ?? '');
-  return use === null ? '' : ` and in ${use}, which uses its module`;
+/** A delete step's own word counts in the same plan. */
+function releaseDeleteStep(context: Advising, { item, owned, lead = TO_DELETE }: Kept, isOwn: boolean): WayPast {
+  const edits = placeRelease(context, item ? editedStep(item) : stepOfOwned(context, owned), isOwn);
+  const remedy: Remedy = { lead, verb: 'write', edits, loses: lossOf(context, owned, item) };
+  return { remedy, hint: sentence`${wordRemedy(remedy)}${isOwn ? ` ${NOT_INHERITED}` : ''}` };
 }
 
-/** The edit that ends the protection of `owned`. Removing `protect: true` is none: the log keeps the last value. */
-export function liftingEdit(owned: Owned, guard: string | null, stack: string | null): Hint {
-  return sentence`write protect: false ${guard === null ? '' : `and turn ${guard} off `}in ${stepToEdit(owned, stack)}`;
+function stepOf(context: Advising, { way, item, owned: own }: Kept, owned: Owned): EditedStep {
+  if (owned === own && way === 'clean-up') return { ...stepOfOwned(context, owned), state: 'dropped' };
+  if (owned !== own || way === 'prune' || item === undefined) return stepOfOwned(context, owned, own.stack);
+  if (way !== 'delete step') return editedStep(item);
+  const [logged = owned] = context.ownership.entriesFor(owned.resourceType, owned.urn, owned.resourceId, null);
+  const step = stepOfOwned(context, logged, own.stack);
+  return step.rendered?.address === item.step.address ? { ...step, state: 'dropped', rendered: undefined } : step;
 }
 
-function lockHint(
-  { ownership }: Pick<Planning, 'ownership'>,
-  { kept: owned, other: container, guard }: { kept: Owned; other: Owned; guard: string | null },
-  way: Way,
-): Hint {
-  const where = stepToEdit(container, owned.stack);
-  const forAll =
-    guard === null
-      ? sentence`Its key's protection covers it. To end that, write protect: false in ${where}, and apply that first.`
-      : sentence`The cloud's deletion protection of its container covers it. Turn ${guard} off in ${where}, and apply that first.${guardInput(container)}`;
-  if (ownership.hasTrait(owned, 'inheritsGuard')) return forAll;
-  const alone = ['prune', 'clean-up', 'rollback'].includes(way)
-    ? 'declare it again with protect: false in its own step, apply that, then remove the step'
-    : `write protect: false in its own step${andInUse(owned)}${way === 'delete step' ? '' : ', and apply that first'}`;
-  return sentence`${forAll} To delete it alone, ${alone}. ${NOT_INHERITED}`;
+/** The way that takes an earlier apply. It leaves out each edit that the step has already. */
+export function lift(
+  context: Advising,
+  kept: Kept,
+  lifting: Lifting,
+  step = stepOf(context, kept, lifting.owned),
+): WayPast {
+  const { way, item, lead = TO_DELETE } = kept;
+  const { owned, guard = null } = lifting;
+  // An apply without `protect: false` would end the applied one.
+  const release = lifting.release || (owned === kept.owned && appliedProtect(context.ownership, owned.urn) === false);
+  const { rendered, state, address } = step;
+  const isReleased = release === 'own' ? rendered?.hasOwnRelease : rendered?.protect === false;
+  const edits = [
+    ...(guard === null ? [] : guardOff(context, step, owned, guard)),
+    ...(release && !isReleased ? placeRelease(context, step, release === 'own') : []),
+  ];
+  const isItself = owned === kept.owned;
+  const loses = lifting.goesAlong ? 'their data' : lossOf(context, kept.owned, item);
+  const inStack = step.stack === kept.owned.stack && state !== 'unread' ? '' : ` in stack ${step.stack}`;
+  const isGone = state === 'removed' || state === 'dropped';
+  const isOwnStep = isGone && release === 'own' && edits.every(({ reach }) => reach === undefined);
+  const replacing = isItself && way === 'delete step' ? ' in place of this step' : '';
+  const ending = replacing === '' ? 'remove the step' : 'put this step back';
+  const afterwards = way === 'replacement' || (!isItself && guard !== null && way === 'prune') ? 'restore' : 'keep';
+  const remedy: Remedy = isGone
+    ? {
+        lead: sentence`${lead}declare ${isItself ? 'it' : mention(owned.urn)} ${step.isFurther ? 'in a new step' : 'again'}${replacing} `,
+        verb: 'with',
+        edits: [...edits, ...placeReturn(context, step)],
+        sequel: `${isOwnStep ? ' in its own step' : ''}, apply that${inStack}, then ${state === 'dropped' && replacing === '' ? 'take it out again' : ending}`,
+        loses,
+        afterwards: 'keep',
+      }
+    : {
+        lead,
+        verb: 'write',
+        edits,
+        sequel:
+          edits.length === 0
+            ? `apply the step ${address}${inStack} first, which has the edit already`
+            : `, and apply that${inStack} first`,
+        loses,
+        afterwards,
+      };
+  const inherited = release === 'own' && !isReleased && !isOwnStep ? ` ${NOT_INHERITED}` : '';
+  return { remedy, hint: sentence`${wordRemedy(remedy)}${inherited}${inputOfUnreadModule(context, step, lifting)}` };
+}
+
+function guardOff(context: Advising, step: EditedStep, owned: Owned, guard: string): readonly AdvisedEdit[] {
+  const valueIn = (fields: Json) => guard.split('.').reduce<Json>((value, key) => objectOf(value)[key] ?? null, fields);
+  const declared = step.rendered && valueIn(displayObject(step.rendered.input));
+  const on = declared ?? valueIn(owned.lastDesired);
+  const off = typeof on === 'string' ? on.replace('ENABLED', 'DISABLED') : false;
+  return declared === off ? [] : placeEdit(context, step, { ...inputEdit(guard, off), turnsOff: true });
+}
+
+/** The log has a module's steps, but not the module. Starts with a blank. */
+function inputOfUnreadModule(
+  { ownership }: Advising,
+  { address, chain }: EditedStep,
+  { owned, guard }: Lifting,
+): string {
+  const use = outermostUse(address);
+  if (use === null || chain.length > 1) return '';
+  const isDisk = appliedProtect(ownership, owned.urn) && address.endsWith('/disk');
+  if (!guard && !isDisk) return '';
+  const edit = { under: ['with'], key: guard ? 'deletion_protection' : 'protect_disk', value: false };
+  return ` A shipped module takes that as an input: write ${editWords(edit)} in the step ${use}.`;
+}
+
+/** Undefined if the resource's delete loses no data. */
+function lossOf({ ownership }: Advising, owned: Owned, item?: PreparedStep): string | undefined {
+  if (ownership.hasTrait(owned, 'hasFirmProtection')) return 'the data that it encrypted';
+  if (ownership.hasTrait(owned, 'takesContents')) return 'its contents and their data';
+  if (item !== undefined && goesOnlyIfEmpty(ownership, item)) return undefined;
+  const hasData = ownership.holdsData(owned) || ownership.hasTrait(owned, 'losesData');
+  return item?.spec.words?.loss ?? (hasData ? 'its data' : undefined);
+}
+
+export function goesOnlyIfEmpty(ownership: Ownership, { spec, declaration, catalogue }: PreparedStep): boolean {
+  const urn = declaration.urn ?? '';
+  if (!ownership.hasTrait(spec, 'mustBeEmpty') || ownership.isDisposable(urn)) return false;
+  const states = [displayObject(declaration.desired), objectOf(ownership.entryOf(urn)?.lastDesired)];
+  return !states.some((fields) => catalogue.deletion.dataStateOf(spec.resourceType, fields).deletesContents);
 }

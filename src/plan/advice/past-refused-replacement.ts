@@ -1,8 +1,20 @@
 // The way past each refusal of checks/replacement.ts.
 
-import { editWords, REPLACE } from '../../core/advised-edits.ts';
-import { type Hint, joinHints, mention, quoteArgument, sentence } from '../../core/command-hints.ts';
+import {
+  ANOTHER_NAME,
+  editOfStep,
+  editWords,
+  inputEdit,
+  NEW_LOGICAL_ID,
+  NEW_NAME,
+  REPLACE,
+  replaceOnFields,
+  stepEdit,
+  wordRemedy,
+} from '../../core/advised-edits.ts';
+import { advice, type Hint, mention, type PlainEdit, quoteArgument, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, resourceList, shortList } from '../../core/diagnostics.ts';
+import { groupBy } from '../../core/graph.ts';
 import { isMade, type Owned } from '../../core/log/fold.ts';
 import { outermostUse } from '../../core/steps/address.ts';
 import { phraseSentence } from '../../core/steps/reason-phrases.ts';
@@ -13,14 +25,18 @@ import { isProtected, takesWord, withoutGuard } from '../../ownership/protection
 import { codeOf, type Reason } from '../../ownership/retention-reason.ts';
 import type { PlanContext } from '../context.ts';
 import { hasImmutableEdit } from '../decide/immutable-edit.ts';
-import { REPLACE_ON_LASTS, replaceOnLine } from '../decide/replace-on.ts';
+import { replaceOnEdit } from '../decide/replace-on.ts';
 import { wayToKeep } from '../deletion/rename-suggestions.ts';
 import { adviseBoth, warmUpOf } from '../deletion/successor-warm-up.ts';
 import { protectionOfStep } from '../facts/protection-opt-out.ts';
 import type { PreparedStep } from '../prepare/link-steps.ts';
 import type { StepRun } from '../step-run.ts';
 import { emptyingHint } from './not-pruned.ts';
-import { wayPastObstacle } from './past-protection.ts';
+import { wayPast } from './past-protection.ts';
+import { editedStep, placeEdit, placeRelease } from './place-edits.ts';
+
+export const GIVE_KEYS = 'Give every element a key, and plan without --replace.';
+export const UNPIN_ID = 'Remove resource_id from the step.';
 
 function destroyWouldKeep({ why }: Reason): Hint {
   return sentence`A replacement deletes the resource, but destroy would keep it: ${phraseSentence(why)}.`;
@@ -32,21 +48,23 @@ export function refusalFor(context: PlanContext, run: StepRun, owned: Owned, rea
   const detail = destroyWouldKeep(reason);
   // A reason hides those after it, so its hint names their remedies too.
   const lifting = isProtected(withoutGuard(protectionOfStep(run)))
-    ? ` In that apply, also give ${quoteArgument(address)} protect: false.`
+    ? sentence` ${wordRemedy({ lead: 'In that apply, also ', verb: 'write', edits: placeRelease(context, editedStep(item)), afterwards: 'restore' })}`
     : '';
   const flags = `--replace ${quoteArgument(address)}${isMade(owned) ? '' : ' --include-found'}`;
   const isEdited = hasImmutableEdit(run);
-  const ways = isEdited && isMade(owned) ? `replace: true in ${placeOfKeys(item)}, or ${flags},` : flags;
-  const then = ` Only then can ${ways} delete it and create it again.${emptyingHint(ownership, item)}`;
-  const past = wayPastObstacle(context, reason, 'replacement');
-  if (past !== undefined) {
-    const waiting = isEdited ? ' Leave this edit out of that apply.' : '';
-    const hint = joinHints([past, reason.kind === 'protected' ? waiting + then : ''], '');
+  const ways = isEdited && isMade(owned) ? `${editWords(REPLACE)} in ${placeOfKeys(item)}, or ${flags},` : flags;
+  const then = ` Only then can ${ways} delete it and create it again${withoutData(run)}.${emptyingHint(ownership, item)}`;
+  const undoing = Object.keys(run.live?.change.diff ?? {}).length === 0 ? '' : 'undo this edit, ';
+  const past =
+    wayPast(context, reason, { way: 'replacement', owned, item, lead: `To replace it, ${undoing}` })?.hint ?? '';
+  const keeping = oldNameHint(run, owned);
+  if (reason.obstacle !== undefined) {
+    const hint = reason.kind === 'protected' ? (keeping ?? sentence`${past}${then}`) : past;
     return diagnostic(codeOf(reason), detail, { hint });
   }
   if (reason.kind === 'shared') {
     const takeOvers = coOwnersOf(ownership, owned).map(({ stack }) => `--take-over ${quoteArgument(stack)}`);
-    const hint = `Apply with ${takeOvers.join(' ')} --target ${quoteArgument(address)} first, with the step's fields as they are live.${lifting}${then}`;
+    const hint = sentence`Apply with ${takeOvers.join(' ')} --target ${quoteArgument(address)} first, with the step's fields as they are live.${lifting}${then}`;
     return diagnostic('NOT_OURS', detail, { hint });
   }
   if (reason.kind === 'found') {
@@ -60,13 +78,11 @@ export function refusalFor(context: PlanContext, run: StepRun, owned: Owned, rea
   const takesConsent = reason.protection && takesWord(reason.protection, 'replacement', 'own protect: false');
   const way = takesConsent && takesProtectFalse(ownership, owned) ? wayPastDefault(context, run, owned) : null;
   if (way !== null) return diagnostic('PROTECTED', detail, { hint: way, hasCompleteHint: true });
-  const undoing = Object.keys(run.live?.change.diff ?? {}).length === 0 ? '' : 'undo this edit and ';
-  const hint = `${address} is protected. To replace it, ${undoing}apply protect: false first.${then}`;
-  const container = ' Its container needs no change, and stays protected.';
-  return diagnostic('PROTECTED', detail, {
-    hint: reason.kind === 'contained' ? hint + container : hint,
-    hasCompleteHint: true,
-  });
+  const isAlone =
+    reason.kind === 'contained' && reason.shield?.protection.guard == null && item.step.module === undefined;
+  const container = isAlone ? ' Its container needs no change, and stays protected.' : '';
+  const hint = sentence`${address} is protected. ${keeping ?? sentence`${past}${then}${container}`}`;
+  return diagnostic('PROTECTED', detail, { hint, hasCompleteHint: true });
 }
 
 /**
@@ -80,25 +96,26 @@ function wayPastDefault(context: PlanContext, run: StepRun, owned: Owned): Hint 
   if (item.step.module?.isShipped) return null;
   const isAsked = deletion !== null;
   const isImmutable = hasImmutableEdit(run);
-  const edit = isImmutable ? editWords(REPLACE) : replaceOnLine(run);
+  const edit = isImmutable ? REPLACE : replaceOnEdit(run);
   const isByEdit = !isAsked && edit !== null;
-  const use = outermostUse(address);
-  const keys = `${isByEdit ? `${edit} and ` : ''}protect: false to the step`;
-  const inUse = use === null ? '' : `, and protect: false to ${use}, which uses its module`;
+  const step = editedStep(item);
+  const edits = [...(isByEdit ? placeEdit(context, step, edit) : []), ...placeRelease(context, step, true)];
   const flags = [
     ...(isAsked || isByEdit ? [] : [`--replace ${quoteArgument(address)}`]),
     ...(isMade(owned) || context.prepared.options.includeFound ? [] : ['--include-found']),
   ];
   const planning = flags.length === 0 ? '' : `, and plan with ${flags.join(' ')}`;
-  const lasting = isByEdit && !isImmutable ? ` ${REPLACE_ON_LASTS}` : '';
-  return `${address} is protected. To replace it, add ${keys}${inUse}${planning}. You lose ${item.spec.words?.loss ?? 'its data'}.${lasting}`;
+  const [lead, loses] = [`${address} is protected. To replace it, `, item.spec.words?.loss ?? 'its data'];
+  return wordRemedy({ lead, verb: 'add', edits, sequel: planning, loses, afterwards: 'restore' });
 }
 
 /** Where the logical id ties a step to its resource, an edited name that can't change may be a typo. */
 function oldNameHint({ item, live }: StepRun, { lastDesired }: Owned): Hint | null {
   if (item.catalogue.labels === null || !live?.change.fixed.includes('name')) return null;
   const name = textAt(objectOf(lastDesired), 'name');
-  return `To keep it, go back to name: ${name}. To create an empty one with the new name, give the step another logical_id.`;
+  // Lines to paste would be taken for the first remedy.
+  const newId = stepEdit({ ...NEW_LOGICAL_ID, isForOneStack: false });
+  return advice`To keep it, go back to ${stepEdit(inputEdit('name', name))}. To create an empty one with the new name, give the step ${newId}.`;
 }
 
 /** Where a user writes a key for the step. A shipped module is no file of theirs. */
@@ -107,31 +124,61 @@ export function placeOfKeys({ step }: PreparedStep): string {
 }
 
 /** Where the logical id ties a step to its resource, another name alone would rename the old resource. */
-export function anotherName({ catalogue }: PreparedStep): string {
-  return catalogue.labels === null ? 'another name' : 'another name and logical_id';
+export function anotherName({ catalogue }: PreparedStep): Hint {
+  return catalogue.labels === null ? ANOTHER_NAME : stepEdit(NEW_NAME, NEW_LOGICAL_ID);
 }
 
-function renameHint({ prepared }: PlanContext, run: StepRun): string {
+/** Ends a sentence that advises a new resource in place of the step's. */
+export function withoutData({ ownership, live, desired, item: { spec, catalogue } }: StepRun): string {
+  if (live !== null && catalogue.traitsOf(spec.resourceType).passesDataOn?.(live, desired)) return '';
+  return ownership.hasTrait(spec, 'losesData') || ownership.holdsData(spec, live?.resource) ? ', without its data' : '';
+}
+
+function renameHint({ prepared }: PlanContext, run: StepRun): Hint {
   const warmUp = warmUpOf(run);
   const another = anotherName(run.item);
-  if (warmUp !== null) return `Give the new resource ${another}. ${warmUp.reason} ${adviseBoth(warmUp)}`;
+  if (warmUp !== null) return advice`Give the new resource ${another}. ${warmUp.reason} ${adviseBoth(warmUp)}`;
   // Replacing a secret's version or a database's part would delete it from the old store, which is meant to stay.
   const others = run.ownership.hasTrait(run.item.spec, 'isDatabaseOrSecret') ? [] : [...prepared.declared.values()];
-  const tied = others.filter((item) => isTiedTo(item, run)).map(({ step }) => step.address);
-  const replacing = tied.length === 0 ? '' : `, and add replace: true to ${shortList(tied)}`;
+  const tied = others.flatMap((item) => wayToFollow(item, run) ?? []);
+  const replacing = [...groupBy(tied, ({ way }) => way)]
+    .map(([way, own]) => `, and ${way} ${shortList([...new Set(own.map(({ step }) => step))])}`)
+    .join('');
   const pruning = prepared.playbook.prune ? '' : ', and use --prune';
-  return `To create the new resource first, give it ${another}${replacing}${pruning}.`;
+  const fate = isProtected(protectionOfStep(run))
+    ? '; it starts without the data'
+    : '; a prune deletes the old one with its data';
+  const keys = [...new Set(tied.flatMap(({ key }) => key ?? []))];
+  const restoring = keys.length === 0 ? '' : ` Take ${keys.join(' and ')} out again afterwards.`;
+  return advice`To create the new resource first, give it ${another}${replacing}${pruning}${withoutData(run) && fate}.${restoring}`;
 }
 
-/** Whether the step takes a result of `run` in an immutable field, so that only a replacement follows a successor. */
-function isTiedTo({ step, spec, declaration, catalogue }: PreparedStep, run: StepRun): boolean {
+/** Null unless the step takes a result of `run` in an immutable field, so that only a replacement follows a successor. */
+function wayToFollow(
+  item: PreparedStep,
+  run: StepRun,
+): { readonly way: string; readonly step: string; readonly key?: string } | null {
+  const { step, spec, declaration, catalogue } = item;
   const traits = catalogue.traitsOf(spec.resourceType);
   // `replace: true` does nothing for a grant, and a data store's protection would block it.
-  if (spec.kind !== 'ensure' || step.replace === true || traits.isGrant || traits.holdsData) return false;
-  return Object.entries(declaration.desired).some(
-    ([field, value]) =>
-      declaration.fields[field] === 'fixed' && referencesIn(value).some(({ address }) => address === run.address),
+  if (spec.kind !== 'ensure' || traits.isGrant || traits.holdsData) return null;
+  const fields = Object.entries(declaration.desired).flatMap(([field, value]) =>
+    declaration.fields[field] === 'fixed' && referencesIn(value).some(({ address }) => address === run.address)
+      ? field
+      : [],
   );
+  const [field] = fields;
+  if (field === undefined || step.replaceOn?.includes(field)) return null;
+  const adding = (edit: PlainEdit) => ({
+    way: `add ${editWords(edit)} to`,
+    step: step.module?.isShipped ? placeOfKeys(item) : step.address,
+    key: edit.key,
+  });
+  // `replace: true` ignores a field that a person can change in place.
+  if (fields.some((one) => !declaration.changedByHand?.includes(one))) return step.replace ? null : adding(REPLACE);
+  return step.module?.isShipped || !spec.inputKeys.includes(field)
+    ? { way: `plan with --replace ${quoteArgument(step.address)} for a new`, step: spec.words?.noun ?? 'resource' }
+    : adding(replaceOnFields([...(step.replaceOn ?? []), field]));
 }
 
 export function refusalForLostStore(context: PlanContext, store: Owned, reason: Reason): Diagnostic {
@@ -150,6 +197,6 @@ export function wayPastUsers(context: PlanContext, run: StepRun, users: readonly
   const moving = users.every(follows)
     ? sentence`${names} ${users.length === 1 ? 'moves' : 'move'} to it`
     : sentence`point ${names} at it`;
-  const hint = sentence`Templates can't be edited. Give this one a new name, and ${moving}.`;
+  const hint = sentence`Templates can't be edited. Give this one ${editOfStep(run.address, 'a new name', NEW_NAME)}, and ${moving}.`;
   return { hint, hasCompleteHint: true };
 }

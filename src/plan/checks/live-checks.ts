@@ -1,5 +1,7 @@
 // The checks that rest on the cloud's answers: the read of the resource, and the assessment of the write.
 
+import { NEW_LOGICAL_ID, stepEdit } from '../../core/advised-edits.ts';
+import { advice, hinted } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, hasErrors, isError } from '../../core/diagnostics.ts';
 import { failureOf, readinessErrors } from '../../core/steps/readiness.ts';
 import type { StepRun } from '../step-run.ts';
@@ -16,8 +18,8 @@ export function judgeUpdate(run: StepRun): readonly Diagnostic[] {
   const { assessment, live } = run;
   const errors = [...assessment.obstacles, ...(live?.change.refusals ?? [])].filter(isError);
   if (live === null || errors.length === 0) return [...whyTiedToFormer(run), ...assessment.warnings];
-  const hinted = live.change.fixed.length > 0 ? offeringReplacement(run, errors) : errors;
-  return [...hinted, ...live.warnings, ...assessment.warnings];
+  const advised = live.change.fixed.length > 0 ? offeringReplacement(run, errors) : errors;
+  return [...advised, ...live.warnings, ...assessment.warnings];
 }
 
 export function judgeDelete({ assessment, live }: StepRun): readonly Diagnostic[] {
@@ -31,10 +33,10 @@ export function judgeDelete({ assessment, live }: StepRun): readonly Diagnostic[
  */
 function offeringReplacement(run: StepRun, errors: readonly Diagnostic[]): readonly Diagnostic[] {
   const hint = run.ownership.hasTrait(run.item.spec, 'isGrant')
-    ? 'Give the step another logical_id, and plan with --prune: the new role then comes first.'
+    ? advice`Give the step ${stepEdit(NEW_LOGICAL_ID)}, and plan with --prune: the new role then comes first.`
     : KEEP_LIVE_VALUE;
   return errors.map((found) =>
-    found.code === 'UNSUPPORTED' && found.hint === null ? { ...found, hint, replaceLead: 'Or' } : found,
+    found.code === 'UNSUPPORTED' && found.hint === null ? { ...found, ...hinted(hint), replaceLead: 'Or' } : found,
   );
 }
 

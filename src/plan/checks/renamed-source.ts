@@ -1,7 +1,9 @@
 // A new resource's name is unknown until the apply, but it is certain to differ from that of an older one.
 
+import { ANOTHER_NAME } from '../../core/advised-edits.ts';
 import { isRelated } from '../../core/changes/baseline.ts';
 import { type Difference, differencesOf } from '../../core/changes/differences.ts';
+import { advice } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { nameInUrn } from '../../core/steps/address.ts';
 import { eachLeaf, withoutPositions } from '../../core/value-paths.ts';
@@ -15,7 +17,10 @@ export function whyTiedToFormer(run: StepRun): readonly Diagnostic[] {
       source.former === null
         ? `${path} can't be changed in place, and it would name the new resource of ${source.address}.`
         : `${path} can't be changed in place, and it names the resource of ${source.address}, which gets a new name.`;
-    return diagnostic('UNSUPPORTED', detail, { hint: 'Give this resource another name too.', replaceLead: 'Or' });
+    return diagnostic('UNSUPPORTED', detail, {
+      hint: advice`Give this resource ${ANOTHER_NAME} too.`,
+      replaceLead: 'Or',
+    });
   });
 }
 

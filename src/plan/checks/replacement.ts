@@ -1,6 +1,6 @@
 // What only a replacement can get wrong. Its delete and its create also pass the checks of any other.
 
-import { sentence } from '../../core/command-hints.ts';
+import { type Hint, hinted, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, isError, resourceList } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { failureOf } from '../../core/steps/readiness.ts';
@@ -11,7 +11,13 @@ import type { Placed } from '../../ownership/resource-index.ts';
 import type { Reason } from '../../ownership/retention-reason.ts';
 import { stepNameOf } from '../../ownership/target-selection.ts';
 import { useGraph } from '../../ownership/use-graph.ts';
-import { refusalFor, refusalForLostStore, wayPastUsers } from '../advice/past-refused-replacement.ts';
+import {
+  GIVE_KEYS,
+  refusalFor,
+  refusalForLostStore,
+  UNPIN_ID,
+  wayPastUsers,
+} from '../advice/past-refused-replacement.ts';
 import type { PlanContext } from '../context.ts';
 import { readAsDeclared } from '../decide/read-without-planning.ts';
 import { declaredAlong } from '../declared/in-cascading-deletes.ts';
@@ -30,7 +36,7 @@ export async function whyNotReplaced(run: StepRun, context: PlanContext): Promis
   // The usual hint of an impossible delete is to give the resource up, but this step stays.
   const ofDelete = deletion.diagnostics
     .filter(isError)
-    .map((found) => (found.code === 'UNSUPPORTED' && instead ? { ...found, hint: instead } : found));
+    .map((found) => (found.code === 'UNSUPPORTED' && instead ? { ...found, ...hinted(instead) } : found));
   const errors = [
     ...(await whyStays(context, run, owned, { live, dependants: await liveDependants(context, run) })),
     ...(await whyOnlyMoved(context, run, owned)),
@@ -54,7 +60,7 @@ type Dependant = Placed & Pick<Owned, 'step'>;
 export async function insteadOfReplacement(
   { sessionOf }: PlanContext,
   { provider, item, desired, live }: StepRun,
-): Promise<string | undefined> {
+): Promise<Hint | undefined> {
   if (provider === null || live === null) return undefined;
   return await sessionOf(provider).insteadOfReplacement(item.declaration, desired, live);
 }
@@ -198,8 +204,7 @@ async function whyOnlyMoved(context: PlanContext, run: StepRun, owned: Owned): P
     recorded.some(({ lastDesired }) => isSame(lastDesired, displayObject(run.desired)));
   if (!hasMoved) return [];
   const detail = 'This loop element has no key, so its position identifies it, and the elements have changed places.';
-  const hint = 'Give every element a key, and plan without --replace.';
-  return [diagnostic('NOT_REPLACEABLE', detail, { hint })];
+  return [diagnostic('NOT_REPLACEABLE', detail, { hint: GIVE_KEYS })];
 }
 
 /**
@@ -215,5 +220,5 @@ function whyNotCreatable({ live }: StepRun): readonly Diagnostic[] {
 function whyTiedToId({ item }: StepRun): readonly Diagnostic[] {
   if (item.step.resourceId === null) return [];
   const detail = 'The step names the old resource by resource_id, and the new one gets another id.';
-  return [diagnostic('NOT_REPLACEABLE', detail, { hint: 'Remove resource_id from the step.' })];
+  return [diagnostic('NOT_REPLACEABLE', detail, { hint: UNPIN_ID })];
 }

@@ -1,15 +1,19 @@
 // A domain, a queue or a disk has one holder at a time. A step that wants one runs after the step that gives it up. If
 // this plan does not free it first, the step is blocked.
+
+import { editOfStep, PUT_STEP_BACK } from '../../core/advised-edits.ts';
 import { advice, type Hint, hintOf, mention, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { append, closureOf, groupBy } from '../../core/graph.ts';
 import { reasonSentence } from '../../core/steps/hold-reasons.ts';
-import { isProtected, protectionOf, withoutGuard } from '../../ownership/protection.ts';
+import { isProtected, protectionOf, takesWord, withoutGuard } from '../../ownership/protection.ts';
+import { lift } from '../advice/past-protection.ts';
 import type { PlanContext } from '../context.ts';
 import { isPruning } from '../declared/undeclared-resources.ts';
 import { losesData, pruneAlone } from '../deletion/delete-first.ts';
-import { lineToKeep } from '../deletion/rename-suggestions.ts';
+import { lineToKeep, wayToKeep } from '../deletion/rename-suggestions.ts';
+import { listedInUnprotect } from '../deletion/unprotect-entries.ts';
 import { graphOf } from '../graph/edges.ts';
 import type { StepGraph } from '../graph/step-graph.ts';
 import type { StepRun } from '../step-run.ts';
@@ -88,16 +92,30 @@ function whyNotDeleted(step: StepRun | undefined): Refusal {
 }
 
 /** Null if `--prune` may delete the holder first. `unfreedTakers` checks later that it does. */
-function whyNotPruned({ prepared, ownership }: PlanContext, { taker, holder }: Handover): Refusal | null {
+function whyNotPruned(context: PlanContext, { taker, holder }: Handover): Refusal | null {
+  const { prepared, ownership } = context;
   const declared = new Set([...prepared.declared.values()].map(({ declaration }) => declaration.urn));
   const owned = ownership.withBareId(holder.id).find(({ stack, urn }) => stack === taker.stack && !declared.has(urn));
   const noStep = 'this plan has no step for it';
   if (owned === undefined) return [noStep, 'Apply the step that gives it up first, or in the same plan.'];
-  if (isProtected(withoutGuard(protectionOf(ownership, owned))))
-    return ['is protected', 'Declare its step again, and apply it with protect: false.'];
+  const protection = protectionOf(ownership, owned);
+  if (isProtected(withoutGuard(protection))) {
+    const first = advice`delete it first: ${pruneAlone([owned.urn], prepared.options)}`;
+    const byEntry = listedInUnprotect(context)(owned)
+      ? advice`To lose it with its data, ${first}`
+      : advice`To lose it with its data, list its URN under unprotect, and ${first}`;
+    const way = takesWord(protection, 'prune', 'unprotect')
+      ? byEntry
+      : lift(context, { way: 'prune', owned, item: taker.item }, { owned, guard: protection.guard, release: true })
+          .hint;
+    return ['is protected', sentence`${wayToKeep(context, owned) ?? PUT_STEP_BACK} ${way}`];
+  }
   if (ownership.hasTrait(owned, 'losesData')) {
     const line = taker.change === 'create' ? lineToKeep(taker.item, owned, taker.desired) : null;
-    const save = line === null ? 'Save' : `To rename it in place, add ${line} to this step. Otherwise save`;
+    const save =
+      line === null
+        ? 'Save'
+        : advice`To rename it in place, add ${editOfStep(taker.address, line)} to this step. Otherwise save`;
     return [LOSES_DATA, advice`${save} the data, and delete it first: ${pruneAlone([owned.urn], prepared.options)}`];
   }
   return isPruning(prepared, owned)

@@ -2,9 +2,19 @@
 // only marks a diagnostic with `replaceLead`. Where the replacement would be refused, the hint gets the way past that
 // refusal instead.
 
-import { distinctHints, type Hint, hinted, hintOf, joinHints, quoteArgument } from '../../core/command-hints.ts';
+import { REPLACE, RESTORE_LINES, stepEdit } from '../../core/advised-edits.ts';
+import {
+  advice,
+  distinctHints,
+  type Hint,
+  hinted,
+  hintOf,
+  joinHints,
+  quoteArgument,
+} from '../../core/command-hints.ts';
 import { type Diagnostic, detailOf, isError } from '../../core/diagnostics.ts';
-import { anotherName, placeOfKeys } from '../advice/past-refused-replacement.ts';
+import { anotherName, placeOfKeys, withoutData } from '../advice/past-refused-replacement.ts';
+import { withPlacedEdits } from '../advice/place-edits.ts';
 import { KEEP_LIVE_VALUE } from '../checks/live-checks.ts';
 import { insteadOfReplacement, knownRefusals, storesWithoutStep } from '../checks/replacement.ts';
 import type { PlanContext } from '../context.ts';
@@ -13,7 +23,7 @@ import { isConverging } from '../prepare/prepare.ts';
 import { StepRun } from '../step-run.ts';
 import { hasImmutableEdit } from './immutable-edit.ts';
 import { planStep } from './plan-step.ts';
-import { REPLACE_ON_LASTS, replaceOnLine } from './replace-on.ts';
+import { replaceOnEdit } from './replace-on.ts';
 import { isReplaceable, ownedToReplace, planDeleteOfOld, wantsReplacement } from './replacement.ts';
 import { improveHints } from './set-decision.ts';
 
@@ -26,7 +36,10 @@ export async function offerReplacement(context: PlanContext, run: StepRun): Prom
   if (run.change === 'update')
     run.withReplaceOffer = async (found) =>
       asksForOffer(found)
-        ? { ...found, ...hinted(hintWith(context, await waysPastRefusals(context, run), run, found)) }
+        ? withPlacedEdits(context, run.item, {
+            ...found,
+            ...hinted(hintWith(context, await waysPastRefusals(context, run), run, found)),
+          })
         : found;
   if (!run.diagnostics.some(asksForOffer) || wantsReplacement(context, run)) return;
   const ways = await waysPastRefusals(context, run);
@@ -43,7 +56,11 @@ interface Ways {
 
 function hintWith(context: PlanContext, { hints, sort }: Ways, run: StepRun, found: Diagnostic): Hint {
   const own = hintOf(found) ?? '';
-  const need = `This change needs a new ${run.item.spec.words?.noun ?? 'resource'}, unless you keep the live value.`;
+  const noun = run.item.spec.words?.noun ?? 'resource';
+  // A reverted commit lowers a value far more often than a wish to start again.
+  if (found.isLowered && hints.length > 0 && withoutData(run) !== '')
+    return advice`${own} A lower value needs a new ${noun}, without its data: declare that in a further step.`;
+  const need = `This change needs a new ${noun}, unless you keep the live value.`;
   const leads =
     own === KEEP_LIVE_VALUE
       ? { complete: [], bare: [need], instead: [own] }
@@ -55,33 +72,33 @@ function hintWith(context: PlanContext, { hints, sort }: Ways, run: StepRun, fou
 }
 
 /** A pipeline passes no flag, so the edit comes before it. */
-function offersAfter(context: PlanContext, own: Hint, run: StepRun, { replaceLead }: Diagnostic): readonly Hint[] {
+function offersAfter(
+  context: PlanContext,
+  own: Hint,
+  run: StepRun,
+  { replaceLead = 'Or' }: Diagnostic,
+): readonly Hint[] {
   const flag = `plan with --replace ${quoteArgument(run.address)}`;
   if (!hasImmutableEdit(run)) {
-    const line = replaceOnLine(run);
-    const byFlag = `${replaceLead} ${flag} to delete the resource and create it again.`;
+    const line = replaceOnEdit(run);
+    const byFlag = `${replaceLead} ${flag} to delete the resource and create it again${withoutData(run)}.`;
     const renaming = own === KEEP_LIVE_VALUE ? newNameOffer(context, run) : null;
     if (line === null) return renaming === null ? [own, byFlag] : [renaming, byFlag, 'Otherwise keep the live value.'];
-    const adding = `${replaceLead} add ${line} to the step, to delete the resource and create it again.`;
-    return [own, adding, REPLACE_ON_LASTS, `Or ${flag} to do so once.`];
+    const adding = advice`${replaceLead} add ${stepEdit(line)} to the step, to delete the resource and create it again${withoutData(run)}.`;
+    return [own, adding, RESTORE_LINES, `Or ${flag} to do so once.`];
   }
-  const edit = `replace: true to ${placeOfKeys(run.item)}, to delete the resource and create it again${lossOf(run)}.`;
+  const edit = advice`${stepEdit(REPLACE)} to ${placeOfKeys(run.item)}, to delete the resource and create it again${withoutData(run)}.`;
   return own === KEEP_LIVE_VALUE
-    ? [`Add ${edit}`, `Or ${flag} to do so once. Otherwise keep the live value.`]
-    : [own, `${replaceLead} add ${edit}`, `Or ${flag} to do so once.`];
-}
-
-function lossOf({ ownership, live, desired, item: { spec, catalogue } }: StepRun): string {
-  if (live !== null && catalogue.traitsOf(spec.resourceType).passesDataOn?.(live, desired)) return '';
-  return ownership.hasTrait(spec, 'losesData') || ownership.hasTrait(spec, 'holdsData') ? ', without its data' : '';
+    ? [advice`Add ${edit}`, RESTORE_LINES, `Or ${flag} to do so once. Otherwise keep the live value.`]
+    : [own, advice`${replaceLead} add ${edit}`, RESTORE_LINES, `Or ${flag} to do so once.`];
 }
 
 /** The edit for a difference that the playbook did not cause, which `replace: true` ignores. */
-function newNameOffer({ prepared }: PlanContext, run: StepRun): string | null {
+function newNameOffer({ prepared }: PlanContext, run: StepRun): Hint | null {
   const { item, desired } = run;
   if (item.step.module?.isShipped || desired['name'] === undefined) return null;
   const pruning = prepared.playbook.prune ? '' : ', and use --prune';
-  return `To get a new one in its place${lossOf(run)}, give it ${anotherName(item)}${pruning}.`;
+  return advice`To get a new one in its place${withoutData(run)}, give it ${anotherName(item)}${pruning}.`;
 }
 
 async function waysPastRefusals(context: PlanContext, run: StepRun): Promise<Ways> {

@@ -1,7 +1,9 @@
 // Whether a step's `replace_on` asks for a replacement. Only the playbook can: the live resource can merely spare it.
 
+import { replaceOnFields } from '../../core/advised-edits.ts';
 import { differencesOf, isModifier } from '../../core/changes/differences.ts';
 import { editsBetween, type InputEdit, touches } from '../../core/changes/edits-since-apply.ts';
+import type { PlainEdit } from '../../core/command-hints.ts';
 import { originOf } from '../../core/log/fold.ts';
 import type { PresentObservation } from '../../core/steps/action-spec.ts';
 import { elementName } from '../../core/value-paths.ts';
@@ -17,15 +19,12 @@ export function editedReplacingFields(run: StepRun, live: PresentObservation): r
 }
 
 /** The `replace_on` line that would turn the step's blocked edit into a replacement, or null. */
-export function replaceOnLine(run: StepRun): string | null {
+export function replaceOnEdit(run: StepRun): PlainEdit | null {
   const { live, change, item } = run;
   if (live === null || change !== 'blocked' || item.step.module?.isShipped) return null;
   const edited = editedAmong(item.catalogue.traitsOf(item.spec.resourceType).partlyFixedFields ?? [], run, live);
-  return edited.length === 0 ? null : `replace_on: [${[...(item.step.replaceOn ?? []), ...edited].join(', ')}]`;
+  return edited.length === 0 ? null : replaceOnFields([...(item.step.replaceOn ?? []), ...edited]);
 }
-
-export const REPLACE_ON_LASTS =
-  'Take replace_on out again afterwards, or each later edit of that field replaces it too.';
 
 function editedAmong(paths: readonly string[], run: StepRun, live: PresentObservation): readonly string[] {
   const applied = lastPlaybookValues(run);

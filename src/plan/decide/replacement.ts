@@ -1,9 +1,11 @@
+import { RELEASE, stepEdit } from '../../core/advised-edits.ts';
 import { advice, hinted, infra, PLAYBOOK, quoteArgument } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, throwErrors } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { Containment } from '../../ownership/containment.ts';
 import { isProtected, withoutGuard } from '../../ownership/protection.ts';
 import { namesakeOf } from '../../ownership/resource-index.ts';
+import { placeOfKeys } from '../advice/past-refused-replacement.ts';
 import { insteadOfReplacement, isAbout } from '../checks/replacement.ts';
 import type { PlanContext } from '../context.ts';
 import { hasMovedHere } from '../declared/moved-between-stacks.ts';
@@ -118,7 +120,9 @@ async function notOurs(context: PlanContext, run: StepRun, owned: Owned | null):
     return diagnostic('NOT_OURS', detail, { hint });
   }
   const detail = 'the log does not show that this stack created or adopted it, so it is not replaced.';
-  const lifted = isProtected(withoutGuard(protectionOfStep(run))) ? ', with protect: false in its step' : '';
+  const lifted = isProtected(withoutGuard(protectionOfStep(run)))
+    ? advice`, with ${stepEdit(RELEASE)} in ${placeOfKeys(run.item)}`
+    : '';
   const hint = advice`Adopt it first${lifted}: ${infra('adopt', PLAYBOOK, '--target', run.address)}`;
   return diagnostic('NOT_OURS', detail, { hint });
 }

@@ -38,10 +38,15 @@ export function block(run: Deciding, ...why: readonly Diagnostic[]): void {
 
 /** Gives the step's diagnostics the hints that `hintFor` has for them. */
 export function improveHints(run: Deciding, hintFor: (found: Diagnostic) => Hint | null): void {
-  const improved = onceWeakly((found: Diagnostic) => {
+  rewordDiagnostics(run, (found) => {
     const hint = hintFor(found);
     return hint === null ? found : { ...found, ...hinted(hint) };
   });
+}
+
+/** `reword` must keep each code and severity. */
+export function rewordDiagnostics(run: Deciding, reword: (found: Diagnostic) => Diagnostic): void {
+  const improved = onceWeakly(reword);
   const { decision } = run;
   run.diagnostics = run.diagnostics.map(improved);
   if (decision.change !== 'blocked') run.decision = { ...decision, remarks: decision.remarks.map(improved) };

@@ -1,6 +1,7 @@
 // Warns of edits to a step that its plan will not send to the cloud, such as a new value for a field that only a create
 // uses.
 
+import { PROTECT, RELEASE, stepEdit } from '../../core/advised-edits.ts';
 import { differencesOf, isModifier } from '../../core/changes/differences.ts';
 import {
   editsBetween,
@@ -10,6 +11,7 @@ import {
   type Unsent,
   USED_AT_CREATION,
 } from '../../core/changes/edits-since-apply.ts';
+import { advice } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
 import type { ChangeKind } from '../../core/documents/plan.ts';
 import { groupBy } from '../../core/graph.ts';
@@ -165,7 +167,7 @@ function unchangedProtection(run: PlannedStep, entry: Owned | null): Diagnostic[
   const detail =
     'The step has no "protect", but the log has protect: true. The protection holds until protect: false is applied.';
   const wayBack = protectionOfStep(run).hasDefault ? ' A further apply without it brings back the default.' : '';
-  const hint = `Write protect: true to keep that, or apply protect: false.${wayBack}`;
+  const hint = advice`Write ${stepEdit(PROTECT)} to keep that, or apply ${stepEdit(RELEASE)}.${wayBack}`;
   // If another stack gave up its claim, this stack may have inherited its `protect` without any edit. That is worth
   // only a note.
   const mayBeInherited = (entry?.sharing?.former.length ?? 0) > 0;

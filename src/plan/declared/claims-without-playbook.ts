@@ -193,7 +193,7 @@ function waysOut(ownership: Ownership, claims: readonly Owned[], { stack, file, 
   }
   if (kept[0] !== undefined)
     hints.push(
-      sentence`Protection keeps ${firstOf(kept)}. To delete such a resource, declare it in that stack with protect: false, apply that, and destroy it.`,
+      sentence`Protection keeps ${firstOf(kept)}. To delete such a resource, declare it in that stack, and follow what its destroy advises.`,
     );
   if (shared.length > 0)
     hints.push(

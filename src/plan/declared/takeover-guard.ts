@@ -1,7 +1,8 @@
 // Keeps a step from renaming or taking over a resource that another playbook of its stack declares.
 
+import { UNIQUE_LOGICAL_ID } from '../../core/advised-edits.ts';
 import { FIX_OR_UNLIST, listingWords, NO_LISTING } from '../../core/advised-listings.ts';
-import { type Hint, mention, quoteArgument, sentence } from '../../core/command-hints.ts';
+import { advice, type Hint, hintText, mention, quoteArgument, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { localAddress, playbooksIn } from '../../core/steps/step.ts';
@@ -86,8 +87,8 @@ async function judgeRename(context: StackRun, run: DecidedStep, renamed: Renamed
   const detail = sentence`${applied}, with a step of the same logical id. This step would make another resource of it.`;
   if (isKnown || context.ports.otherPlaybooks !== undefined) {
     const hint = isKnown
-      ? `That playbook no longer declares it. Unless the step has moved here, ${OWN_ID}.`
-      : `infra.yaml does not list that playbook. If it is still in use, ${OWN_ID}.`;
+      ? advice`That playbook no longer declares it. Unless the step has moved here, ${OWN_ID}.`
+      : advice`infra.yaml does not list that playbook. If it is still in use, ${OWN_ID}.`;
     return [{ ...refusal(detail, hint), severity: 'warning' }];
   }
   const listing = listingWords(context.ports.listings?.of(run.stack) ?? NO_LISTING);
@@ -124,15 +125,15 @@ async function judgeTakeOver(context: StackRun, run: DecidedStep): Promise<reado
   });
 }
 
-const OWN_ID = 'give this step a logical_id that no other step of the stack has';
+const OWN_ID = advice`give this step ${UNIQUE_LOGICAL_ID}`;
 
 function sameAddress(run: DecidedStep, other: Declarer, { urn, claim }: Renamed): Diagnostic {
   const detail = sentence`${stepWords(other)} has the same logical id, so both steps mean ${mention(urn)}. They declare different resources.`;
   const remedy =
     claim?.playbook === run.item.playbook
-      ? `This playbook applied it last. Give the step in ${other.playbook.path} a logical_id that no other step of the stack has.`
-      : `For a resource of its own, ${OWN_ID}.`;
-  return refusal(detail, `${remedy} To share one resource, declare it alike in both.`);
+      ? `This playbook applied it last. Give the step in ${other.playbook.path} ${hintText(UNIQUE_LOGICAL_ID)}.`
+      : advice`For a resource of its own, ${OWN_ID}.`;
+  return refusal(detail, sentence`${remedy} To share one resource, declare it alike in both.`);
 }
 
 function declaredBy(other: Declarer, urn: string): Diagnostic {

@@ -179,7 +179,7 @@ function contentsWarnings(context: PlanContext, run: StepRun): readonly Diagnost
   const warnings: Diagnostic[] = [];
   if (theirs.length > 0) {
     const detail = sentence`Deleting it also deletes resources that other stacks own: ${listed(theirs)}.`;
-    const hint = 'Ask their owners first. If they apply protect: true to one of them, destroy keeps its container.';
+    const hint = 'Ask their owners first. If one of them has an applied protect: true, destroy keeps its container.';
     warnings.push(diagnostic('NOT_OURS', detail, { severity: 'warning', urn, hint }));
   }
   if (ours.length > 0) {

@@ -9,24 +9,16 @@ import { isExplicit, protectionOf, withoutGuard } from '../../ownership/protecti
 import type { Planning } from '../context.ts';
 import { stackOf } from '../declared/in-own-stack.ts';
 import { mayBeOf } from '../declared/in-playbook.ts';
-import type { StepRun } from '../step-run.ts';
-import { createsOfKind } from './rename-suggestions.ts';
-
-interface Prune {
-  readonly planned: readonly StepRun[];
-  readonly live: LiveResources;
-}
 
 /** For each of the `pruned` resources, the parent from whose guard an entry would free it. */
 export async function guardedParentsOf(
   context: Planning,
   pruned: readonly Deleted[],
-  prune: Prune,
+  live: LiveResources,
 ): Promise<ReadonlyMap<Owned, Owned>> {
   const parents = new Map<Owned, Owned>();
   for (const one of pruned.filter(({ owned }) => context.ownership.hasTrait(owned, 'isDatabaseOrTable'))) {
-    const mayBeMistyped = createsOfKind(prune.planned, one.owned).length > 0;
-    const parent = mayBeMistyped ? undefined : await declaredParentWithGuard(context, one.owned, prune.live);
+    const parent = await declaredParentWithGuard(context, one.owned, live);
     if (parent !== undefined && (await cloudAllowsDelete(context, one))) parents.set(one.owned, parent);
   }
   return parents;

@@ -12,7 +12,7 @@ import type { ResourceKey } from '../../ownership/resource-index.ts';
 import { codeOf } from '../../ownership/retention-reason.ts';
 import { soleAccessOf } from '../../ownership/revocable-access.ts';
 import { useGraph } from '../../ownership/use-graph.ts';
-import { wayPastObstacle } from '../advice/past-protection.ts';
+import { wayPast } from '../advice/past-protection.ts';
 import type { PlanContext } from '../context.ts';
 import { declaredAlong } from '../declared/in-cascading-deletes.ts';
 import { declaredElsewhere } from '../declared/in-own-stack.ts';
@@ -59,7 +59,7 @@ export async function whyDeleteIsHeld(context: PlanContext, run: StepRun): Promi
   const outcome = outcomes.get(address);
   if (outcome?.kind !== 'keep') return null;
   const { kind, why } = outcome.reason;
-  const hint = wayPastObstacle(context, outcome.reason, 'delete step') ?? null;
+  const { hint = null, remedy } = wayPast(context, outcome.reason, { way: 'delete step', owned, item }) ?? {};
   if (kind === 'declared' || kind === 'holder') {
     const warning = diagnostic(codeOf(outcome.reason), sentence`It stays: ${phraseSentence(why)}.`, {
       severity: 'warning',
@@ -67,12 +67,8 @@ export async function whyDeleteIsHeld(context: PlanContext, run: StepRun): Promi
     });
     return { held: { reason: 'retained', why }, warning };
   }
-  const stated =
-    item.step.protect === true
-      ? 'This step has protect: true. To delete the resource, write protect: false in it.'
-      : 'The log has protect: true for the resource. Set protect: false on its ensure step and apply that first.';
-  const warning = diagnostic('PROTECTED', hint ?? stated, { severity: 'warning' });
-  return { held: { reason: 'protected' }, warning };
+  const warning = diagnostic('PROTECTED', hint ?? sentence`It stays: ${phraseSentence(why)}.`, { severity: 'warning' });
+  return { held: { reason: 'protected', remedy }, warning };
 }
 
 /** Whether a playbook has this delete as a step. The others come from a prune, a destroy or a replacement. */

@@ -1,5 +1,6 @@
 // Whoever removes a public site expects it to go offline. A protection keeps it, together with what opens it.
 
+import { editWords, RELEASE } from '../../core/advised-edits.ts';
 import { mention, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
@@ -45,7 +46,9 @@ function openByGrant(catalogues: Catalogues, ownership: Ownership, owned: Owned)
     const removal = catalogues.get(provider)?.removalOf(resourceType, urn, lastDesired);
     if (removal == null) return diagnostic('STAYS_PUBLIC', detail, { urn, hint: 'Remove the grant by hand.' });
     const step = JSON.stringify({ step: 'close', action: removal.action, ...removal.tool, input: removal.input });
-    const first = isProtected(protectionOf(ownership, owned)) ? 'first apply protect: false to the grant. Then ' : '';
+    const first = isProtected(protectionOf(ownership, owned))
+      ? `first apply ${editWords(RELEASE)} to the grant. Then `
+      : '';
     const hint = `To close it, ${first}apply this step in place of the grant's, in stack ${stack}: ${step}`;
     return diagnostic('STAYS_PUBLIC', detail, { urn, hint });
   });

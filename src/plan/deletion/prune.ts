@@ -11,6 +11,7 @@ import { ownedReader, type ReadOwned } from '../../ownership/already-deleted.ts'
 import { underEachUrn } from '../../ownership/claims.ts';
 import type { Deletion, Leaving, Staying } from '../../ownership/deletion-candidates.ts';
 import { readLiveGuards } from '../../ownership/live-protection.ts';
+import { protectionOf, takesWord } from '../../ownership/protection.ts';
 import type { Ownership, Placed, ResourceKey } from '../../ownership/resource-index.ts';
 import type { Reason } from '../../ownership/retention-reason.ts';
 import { soleAccessOf } from '../../ownership/revocable-access.ts';
@@ -18,7 +19,7 @@ import { stepNameOf } from '../../ownership/target-selection.ts';
 import { useGraph } from '../../ownership/use-graph.ts';
 import { answersFor, type Heir, hasMovedToList, heirsOfPruned, wayToKnow, whyStays } from '../access/moved-grants.ts';
 import { gainedBy } from '../access/step-access.ts';
-import { AFTER_DEFERRAL, notPruned } from '../advice/not-pruned.ts';
+import { AFTER_DEFERRAL, hasLostStep, notPruned } from '../advice/not-pruned.ts';
 import type { AdvisedReason } from '../advice/past-protection.ts';
 import type { Planning } from '../context.ts';
 import { declaredAlong } from '../declared/in-cascading-deletes.ts';
@@ -36,6 +37,7 @@ import { enterCandidates, type Outcome, verdictOf } from './deletion-planner.ts'
 import { uniqueName } from './freed-names-and-contents.ts';
 import { guardedParentsOf } from './guarded-parents.ts';
 import { mayEndUse } from './remaining-users.ts';
+import { createsOfKind } from './rename-suggestions.ts';
 import { TakenAlong } from './taken-along.ts';
 import { removalsOf } from './undeclared-delete-steps.ts';
 import { entriesThatDontHelp, listedInUnprotect } from './unprotect-entries.ts';
@@ -68,7 +70,9 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
   const within = { ...context, ownership };
   const graph = useGraph(within);
   const live = await readLiveGuards(ownership, readers, context.sessionOf);
-  const guardedParents = await guardedParentsOf(within, isApply ? readers : [], { planned, live });
+  const freeable = await guardedParentsOf(within, isApply ? readers : [], live);
+  // A create of the same kind may have a mistyped name.
+  const guardedParents = new Map([...freeable].filter(([owned]) => createsOfKind(planned, owned).length === 0));
   const isListed = listedInUnprotect(within);
   const candidates = undeclared.selected.map((owned) => ({
     owned,
@@ -102,7 +106,20 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
   async function keptWithRemedy(owned: Owned, item: PreparedStep, kept: Reason): Promise<PreparedStep> {
     const reason = await withJointPrune(context, withWayToKnow(context, kept, owned, heirs.get(owned.urn)));
     const advised = withWayPast(context.prepared, item, withBlockedUser(reason, owned, planned), stuck.get(owned.urn));
-    return keptStep(item, reason, notPruned(within, item, advised, undeletable.get(owned.urn)));
+    const takesEntry = takesWord(
+      protectionOf(ownership, owned, { live: live.get(ownership.keyOf(owned.urn)) }),
+      'prune',
+      'unprotect',
+    );
+    const isWaiting =
+      takesEntry && ['protected', 'contained'].includes(kept.kind) && freeable.has(owned) && !guardedParents.has(owned);
+    const waiting = isWaiting && ({ awaitsCreate: isListed(owned) ? 'listed' : 'unlisted' } as const);
+    return keptStep(
+      within,
+      item,
+      reason,
+      notPruned(within, item, { ...advised, ...waiting }, undeletable.get(owned.urn)),
+    );
   }
 
   const going: PreparedStep[] = [];
@@ -121,7 +138,11 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
   const deletions = orderOf(ordered).flatMap((address) => byAddress.get(address) ?? []);
   const isDeclared = ({ urn }: Diagnostic) => urn !== null && isApply && (moved.has(urn) || heirs.has(urn));
   diagnostics.push(...staysPublic(context.ports.catalogues).filter((warning) => !isDeclared(warning)));
-  diagnostics.push(...entriesThatDontHelp(within, { candidates, live }));
+  const isGuarded = (owned: Owned) => {
+    const outcome = outcomes.get(owned.urn);
+    return outcome?.kind === 'keep' && outcome.reason.shield?.protection.guard != null && !freeable.has(owned);
+  };
+  diagnostics.push(...entriesThatDontHelp(within, { candidates, live }, isGuarded));
   return { steps: [...afterNewKeys(deletions, planned), ...staying], diagnostics };
 }
 
@@ -359,8 +380,17 @@ function placeAfterApply({ item: { spec, declaration }, urn, address, desired }:
   return [{ ...spec, urn: urn ?? address, lastDesired: displayObject(desired) }];
 }
 
-function keptStep(item: PreparedStep, reason: Reason, why: Diagnostic): PreparedStep {
-  return { ...item, held: { reason: 'retained', why: reason.why, ...offerIn(reason) }, verdict: { kind: 'kept', why } };
+function keptStep(context: Planning, item: PreparedStep, reason: Reason, why: Diagnostic): PreparedStep {
+  return {
+    ...item,
+    held: {
+      reason: 'retained',
+      why: reason.why,
+      hasLostStep: hasLostStep(reason, context, item),
+      ...offerIn(reason, context, item),
+    },
+    verdict: { kind: 'kept', why },
+  };
 }
 
 /**

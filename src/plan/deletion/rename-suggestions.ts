@@ -1,6 +1,7 @@
 // Notices when a step's new resource may be its old resource under another name, and suggests the line that keeps it:
 // `was:`, or `logical_id:`.
 
+import { editOfStep, editWords, logicalIdEdit } from '../../core/advised-edits.ts';
 import { type Hint, mention, sentence } from '../../core/command-hints.ts';
 import { diagnostic, shortList } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
@@ -65,11 +66,12 @@ export function mayBeRenamed(run: Run, owned: Owned): boolean {
 export function wayToKeep(run: Run, owned: Owned): Hint | null {
   const renamed = renamedStepOf(run, owned);
   if (renamed !== undefined)
-    return `To rename it in place, add ${lineToKeep(renamed, owned)} to the step ${renamed.step.address}.`;
-  if (!hasStep(run.prepared, owned)) return wayBackFromNewStep(run, owned);
+    return sentence`To rename it in place, add ${editOfStep(renamed.step.address, lineToKeep(renamed, owned) ?? '')} to the step ${renamed.step.address}.`;
+  const address = formerStepOf(run.prepared, owned);
+  if (address === undefined) return wayBackFromNewStep(run, owned);
   const former = run.ownership.catalogueOf(owned.urn)?.labels ? 'folder and logical_id' : 'name and place';
   // Without the key, a short report can fold the elements of a loop.
-  return sentence`Step ${withoutKeys(owned.step ?? '')} now means another resource. To keep ${mention(owned.urn)}, give the step its former ${former} again.`;
+  return sentence`Step ${withoutKeys(owned.step ?? '')} now means another resource. To keep ${mention(owned.urn)}, give the step its former ${editOfStep(address, former)} again.`;
 }
 
 /**
@@ -90,7 +92,7 @@ export function nameToCheck(run: Run, owned: Owned, planned: readonly StepRun[])
   return `Check the name first: this plan creates another of its kind (${steps}).`;
 }
 
-const loopsIn = onceWeakly((prepared: Prepared) => new Set([...authorsIn(prepared)].map(withoutKeys)));
+const loopsIn = onceWeakly((prepared: Prepared) => new Set([...authorsIn(prepared).keys()].map(withoutKeys)));
 
 /** Whether the playbook still has the loop that once declared `owned`, also around a module, or with an empty list. */
 function hasLoop(prepared: Prepared, owned: Owned): boolean {
@@ -117,16 +119,20 @@ const createsByKind = onceWeakly((planned: readonly StepRun[]) =>
 
 const authorsIn = onceWeakly(
   ({ declared }: Prepared) =>
-    new Set(
+    new Map(
       [...declared.values()]
         .filter(({ spec }) => spec.kind !== 'read')
-        .map(({ stack, playbook, step }) => `${stackName(stack)} ${playbook}/${localAddress(step)}`),
+        .map(({ stack, playbook, step }) => [`${stackName(stack)} ${playbook}/${localAddress(step)}`, step.address]),
     ),
 );
 
 /** Whether the playbook still has the step that once declared `owned`. */
-function hasStep(prepared: Prepared, { stack, playbook, step }: Owned): boolean {
-  return authorsIn(prepared).has(`${stack} ${playbook}/${step}`);
+function hasStep(prepared: Prepared, owned: Owned): boolean {
+  return formerStepOf(prepared, owned) !== undefined;
+}
+
+function formerStepOf(prepared: Prepared, { stack, playbook, step }: Owned): string | undefined {
+  return authorsIn(prepared).get(`${stack} ${playbook}/${step}`);
 }
 
 const ensureSteps = onceWeakly(({ declared }: Prepared) =>
@@ -155,7 +161,7 @@ function wayBackFromNewStep(run: Run, owned: Owned): Hint | null {
   const item = run.ownership.hasTrait(owned, 'isDatabaseOrSecret') ? newStepInPlaceOf(run, owned) : undefined;
   if (item?.declaration.urn == null) return null;
   const former = item.catalogue.labels === null ? 'name' : 'name and logical_id';
-  return sentence`The new step ${item.step.address} starts empty. If it is meant for ${mention(owned.urn)}, give it the former ${former}.`;
+  return sentence`The new step ${item.step.address} starts empty. If it is meant for ${mention(owned.urn)}, give it the former ${editOfStep(item.step.address, former)}.`;
 }
 
 /** The `logical_id:` line with which a step would rename `owned` in place. Null if no such line would. */
@@ -172,7 +178,7 @@ export function lineToKeep(item: PreparedStep, owned: Owned, desired = item.decl
   if (catalogue.labels === null || catalogue.labels.areApart(declaration.urn ?? '', owned.urn)) return null;
   const { tool = {} } = catalogue.removalOf(owned.resourceType, owned.urn, owned.lastDesired) ?? {};
   const id = textAt(tool, 'logical_id');
-  return id === '' ? null : `logical_id: ${yamlText(id)}`;
+  return id === '' ? null : editWords(logicalIdEdit(yamlText(id)));
 }
 
 /** Where a step's address identifies its resource, renaming both step and resource would delete the old data. */
@@ -181,7 +187,7 @@ export function askAboutRenamedSteps(context: Run, planned: readonly StepRun[], 
   for (const [item, [owned, ...others]] of groupBy(withData, (one) => renamedStepOf(context, one))) {
     const run = item && planned.find(({ address, change }) => address === item.step.address && change === 'create');
     if (run === undefined || owned === undefined || others.length > 0) continue;
-    const detail = sentence`No step declares ${mention(owned.urn)} any more. If this step is meant to rename it, say so; otherwise a new, empty ${run.item.spec.words?.noun ?? owned.resourceType} is created.`;
+    const detail = sentence`No step declares ${mention(owned.urn)} any more. If this step is meant to rename it, ${editOfStep(run.address, 'say so')}; otherwise a new, empty ${run.item.spec.words?.noun ?? owned.resourceType} is created.`;
     const hint = `To keep it, add this line to the step, beside input:\n${lineToKeep(run.item, owned)}`;
     run.note(diagnostic('MAYBE_RENAMED', detail, { hint }));
   }

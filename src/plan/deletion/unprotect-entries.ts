@@ -39,6 +39,8 @@ function entryFinder(run: Run): (owned: Owned) => UnprotectEntry | undefined {
 
 const NEEDS_APPLY = 'A project, folder, group or key is protected until protect: false is applied to its step.';
 
+const GUARDED_CONTAINER = "The cloud's own deletion protection of its container is on.";
+
 const WHY_NO_HELP: Readonly<Record<Level, string | null>> = {
   cloud: "The cloud's own deletion protection is on.",
   applied: 'It has an applied protect: true.',
@@ -49,14 +51,18 @@ const WHY_NO_HELP: Readonly<Record<Level, string | null>> = {
 };
 
 /** A warning for each listed candidate that has a protection which no entry ends. */
-export function entriesThatDontHelp(run: Run, deletion: Pick<Deletion, 'candidates' | 'live'>): readonly Diagnostic[] {
+export function entriesThatDontHelp(
+  run: Run,
+  deletion: Pick<Deletion, 'candidates' | 'live'>,
+  hasGuardedContainer = (_: Owned) => false,
+): readonly Diagnostic[] {
   const { ownership } = run;
   const entryFor = entryFinder(run);
   return deletion.candidates.flatMap(({ owned, step }) => {
     const [entry, live] = [entryFor(owned), deletion.live?.get(ownership.keyOf(owned.urn))];
     if (entry === undefined) return [];
     const level = levelOf(protectionOf(ownership, owned, { live, step }));
-    const why = level && WHY_NO_HELP[level];
+    const why = (level && WHY_NO_HELP[level]) ?? (hasGuardedContainer(owned) ? GUARDED_CONTAINER : null);
     if (why === null) return [];
     const detail = sentence`The entry does not help for ${mention(owned.urn)}. ${why}`;
     return diagnostic('UNPROTECT_IGNORED', detail, { urn: owned.urn, source: entry.source });

@@ -9,8 +9,10 @@ import { enclosing } from '../../ownership/containment.ts';
 import type { Candidate, Deletion } from '../../ownership/deletion-candidates.ts';
 import { isProtected, protectionOf, takesWord } from '../../ownership/protection.ts';
 import type { Reason } from '../../ownership/retention-reason.ts';
+import { goesOnlyIfEmpty } from '../advice/past-protection.ts';
 import type { Planning } from '../context.ts';
 import { playbookOf } from '../declared/undeclared-resources.ts';
+import type { PreparedStep } from '../prepare/link-steps.ts';
 import type { StepRun } from '../step-run.ts';
 import { type DeletionPlan, type Outcome, planDeletions } from './deletion-planner.ts';
 import { mayBeRenamed, nameToCheck } from './rename-suggestions.ts';
@@ -93,7 +95,7 @@ function offerFor({ prepared }: Planning, { owned }: Candidate): UnprotectOffer 
 }
 
 /** For the hold of a kept resource. */
-export function offerIn({ withConsent }: Reason) {
-  if (withConsent === undefined) return {};
-  return { endsByConsent: true, ...(withConsent.kind === 'offered' && { unprotect: withConsent.offer }) };
+export function offerIn({ withConsent }: Reason, { ownership }: Planning, item: PreparedStep) {
+  if (withConsent?.kind !== 'offered') return {};
+  return { unprotect: { ...withConsent.offer, mustBeEmpty: goesOnlyIfEmpty(ownership, item) } };
 }

@@ -6,7 +6,7 @@ import { groupBy } from '../../core/graph.ts';
 import { claimsOn, type Owned } from '../../core/log/fold.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { byUrn } from '../../ownership/orphans.ts';
-import { isProtected, protectionOf } from '../../ownership/protection.ts';
+import { isProtected, protectionOf, takesWord } from '../../ownership/protection.ts';
 import type { Ownership } from '../../ownership/resource-index.ts';
 import { isNameOf, isSelected } from '../../ownership/target-selection.ts';
 import { mayBeOf } from '../declared/in-playbook.ts';
@@ -42,9 +42,14 @@ function stillOwned(ownership: Ownership, step: Step, claims: readonly Owned[]):
     const urns = group.map(({ urn }) => urn);
     const [urn = null, it] = urns.length === 1 ? [urns[0], 'it'] : [null, 'them'];
     const effect = grant === null ? '' : ', which stays in effect';
-    const unless = group.some((claim) => isProtected(protectionOf(ownership, claim)))
-      ? ', once you have applied protect: false'
+    const protections = group.map((claim) => protectionOf(ownership, claim)).filter(isProtected);
+    const way = protections.every((one) => takesWord(one, 'prune', 'unprotect'))
+      ? `list ${it} under unprotect`
+      : 'have ended the protection, as that plan explains';
+    const loss = group.some((claim) => ownership.holdsData(claim) || ownership.hasTrait(claim, 'losesData'))
+      ? ' with any data'
       : '';
+    const unless = protections.length === 0 ? loss : `${loss}, once you ${way}`;
     const detail = sentence`The stack still owns ${joinHints(
       urns.map((one) => mention(one)),
       ', ',

@@ -17,6 +17,16 @@ export async function expandGlobs(folder: string, globs: readonly string[], foll
   return walk.found.sort();
 }
 
+/** The files of `expandGlobs` with `folder` before them, for a caller that can't wait. It follows no link. */
+export function filesMatching(folder: string, patterns: Patterns): readonly string[] {
+  if (!mayMatchInside(patterns)) return [];
+  return entriesOf(folder, { followLink: undefined }).flatMap((entry) => {
+    const [path, remaining] = [join(folder, entry.name), after(patterns, entry.name)];
+    if (entry.isDirectory()) return filesMatching(path, remaining);
+    return entry.isFile() && matchesFile(remaining) ? path : [];
+  });
+}
+
 interface Walk {
   readonly followLink: ((path: string) => Promise<Stats>) | undefined;
   readonly found: string[];
@@ -46,7 +56,7 @@ async function expand(folder: string, at: string, patterns: Patterns, walk: Walk
 }
 
 /** Synchronous, because a trip through the thread pool takes longer than listing a folder. */
-function entriesOf(folder: string, walk: Walk): readonly Dirent[] {
+function entriesOf(folder: string, walk: Pick<Walk, 'followLink'>): readonly Dirent[] {
   try {
     return readdirSync(folder, { withFileTypes: true });
   } catch (error) {

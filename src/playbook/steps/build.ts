@@ -33,6 +33,16 @@ interface RenderedInstance extends RenderedTool, Pick<Iteration, 'iter'> {
 /** The positions of a built step. With its entry and iterators, `adopt --write` can follow its templates. */
 export class InstancePositions extends Positions<RenderedInstance> {}
 
+/** A skipped step has no rendered values, but advice may edit its keys. */
+export class SkippedPositions extends Map<string, never> {
+  readonly entry: WorkflowEntry;
+
+  constructor(entry: WorkflowEntry) {
+    super();
+    this.entry = entry;
+  }
+}
+
 /** Renders the workflow entries of one playbook into steps. `Order` adds `depends_on` and `next` afterwards. */
 export class StepBuilder {
   /** The names of the entries that have an error. */
@@ -114,6 +124,7 @@ export class StepBuilder {
       index,
       desc,
       skip,
+      positions: new SkippedPositions(entry),
     };
     const declares = this.#declaredBySkipped(entry);
     return declares.length === 0 ? step : { ...step, declares };

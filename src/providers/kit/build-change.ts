@@ -1,3 +1,4 @@
+import { keepRisenValues } from '../../core/advised-edits.ts';
 import {
   asSet,
   type ChangedField,
@@ -10,6 +11,7 @@ import { type DangerCatalogue, dangersBetween } from '../../core/changes/dangers
 import { comparableSides, diffFields, withDiff } from '../../core/changes/diff.ts';
 import type { ValueChange } from '../../core/changes/drift-verdict.ts';
 import { labelRemoval, type Undo } from '../../core/changes/reverts.ts';
+import { joinHints, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import type {
@@ -47,7 +49,7 @@ export function withRefusals(seen: PresentObservation, ...refusals: readonly Dia
 
 /** Computes the change of a kind whose declaration has a rule for each top-level field. */
 export function changeOfFields({ declaration, desired }: Declared, actual: JsonObject, normalized = actual): Change {
-  const { fields, hindrances, changedByHand = [] } = declaration;
+  const { fields, changedByHand = [] } = declaration;
   const diff = diffFields(desired, normalized, fields);
   const unreachable = Object.entries(diff).flatMap(([field, sides]) => (isFixed(fields[field], sides) ? field : []));
   return {
@@ -58,7 +60,7 @@ export function changeOfFields({ declaration, desired }: Declared, actual: JsonO
     leaves: [],
     dropped: [],
     fixed: unreachable.filter((field) => !changedByHand.includes(field)),
-    refusals: unreachable.length === 0 ? [] : [immutableFields(unreachable, hindrances)],
+    refusals: unreachable.length === 0 ? [] : [immutableFields(unreachable, declaration, diff)],
     dangers: [],
     normalized,
     memory: {},
@@ -139,7 +141,18 @@ function isFixed(rule: FieldRule | undefined, { desired, actual }: FieldDiff): b
 
 const NEVER_REPLACED = "can't be changed in place, and infra never replaces a resource as a side effect";
 
-function immutableFields(fields: readonly string[], reasons: Declaration['hindrances']): Diagnostic {
-  const byReason = [...groupBy(fields, (field) => reasons?.[field] ?? NEVER_REPLACED)];
-  return diagnostic('UNSUPPORTED', byReason.map(([reason, names]) => `${names.join(', ')} ${reason}.`).join(' '));
+function immutableFields(
+  keys: readonly string[],
+  { fields, hindrances }: Pick<Declaration, 'fields' | 'hindrances'>,
+  diff: Diff,
+): Diagnostic {
+  const byReason = [...groupBy(keys, (key) => hindrances?.[key] ?? NEVER_REPLACED)];
+  const detail = joinHints(
+    byReason.map(([reason, names]) => sentence`${names.join(', ')} ${reason}.`),
+    ' ',
+  );
+  const risen = keys
+    .filter((key) => fields[key] === 'growOnly')
+    .map((key) => [key, Number(diff[key]?.actual)] as const);
+  return diagnostic('UNSUPPORTED', detail, risen.length === 0 ? {} : keepRisenValues(risen));
 }

@@ -1,4 +1,5 @@
-import { advice, type Hint, infra, joinHints, PLAYBOOK, SOME_URN } from '../../core/command-hints.ts';
+import { ANOTHER_NAME, logicalIdEdit, NEW_LOGICAL_ID, NEW_NAME, stepEdit } from '../../core/advised-edits.ts';
+import { advice, type Hint, hinted, infra, joinHints, PLAYBOOK, SOME_URN } from '../../core/command-hints.ts';
 import { type Diagnostic, DiagnosticError, diagnostic, failure } from '../../core/diagnostics.ts';
 import { withoutKeys } from '../../core/steps/address.ts';
 import { displayObject, isJsonObject, objectOf, textAt, type ValueObject } from '../../core/values/value.ts';
@@ -68,7 +69,7 @@ export class Search {
       throw failure(
         'CONFLICT',
         detail,
-        'Leave it to yc or the console. For a new resource, choose another name and set no resource_id.',
+        advice`Leave it to yc or the console. For a new resource, choose ${ANOTHER_NAME} and set no resource_id.`,
       );
     }
     if (live === null || !isInOtherZone(live, desired)) return live;
@@ -76,11 +77,11 @@ export class Search {
     throw failure('CONFLICT', detail, this.#wayToZone(textAt(desired, 'zone_id')));
   }
 
-  #wayToZone(zone: string): string {
+  #wayToZone(zone: string): Hint {
     const { noun, data } = this.#definition;
     const unpinning = textAt(this.#wanted.declaration.options, 'resource_id') === '' ? '' : ', and remove resource_id';
     const loss = data === 'none' ? '' : ', with its data';
-    return `Give another name and logical_id to each step that moves to ${zone}${unpinning}. You get a new ${noun}: no data or IP address moves along, and a prune deletes the old one${loss}. Otherwise keep its zone.`;
+    return advice`Give ${stepEdit(NEW_NAME, NEW_LOGICAL_ID)} to each step that moves to ${zone}${unpinning}. You get a new ${noun}: no data or IP address moves along, and a prune deletes the old one${loss}. Otherwise keep its zone.`;
   }
 
   /** Finds the result of an interrupted create. All creates of a run share one nonce; ownership tells them apart. */
@@ -141,7 +142,7 @@ export class Search {
     const prune =
       urn &&
       advice` If no step declares it any more, this deletes it: ${infra('plan', PLAYBOOK, '--prune', '--target', urn)}`;
-    const hint = advice`Choose another name, or give this step settings: { folder_id: ${folderId} }.${prune ?? ''}`;
+    const hint = advice`Choose ${ANOTHER_NAME}, or give this step settings: { folder_id: ${folderId} }.${prune ?? ''}`;
     return diagnostic('CONFLICT', detail, { hint });
   }
 
@@ -277,8 +278,8 @@ export class Search {
     const ofLoop = this.#wanted.declaration.address.endsWith(']')
       ? ' In a loop, write a template that gives each element its own, or give this element its former key.'
       : '';
-    const hint = `If so, set logical_id: ${live.labels[RESOURCE_LABEL]} beside input.${ofLoop}${ofUse}`;
-    throw new NameTaken(live, { ...why, detail: `${why.detail} ${guess}`, hint });
+    const hint = advice`If so, set ${stepEdit(logicalIdEdit(String(live.labels[RESOURCE_LABEL])))} beside input.${ofLoop}${ofUse}`;
+    throw new NameTaken(live, { ...why, detail: `${why.detail} ${guess}`, ...hinted(hint) });
   }
 
   #ours(list: readonly Live[]): readonly Live[] {
@@ -316,7 +317,7 @@ function nameConflict({ name, id, labels }: Live, owner: Owner): Diagnostic {
     sibling: `${id}, which is ${labels[RESOURCE_LABEL]} of this stack`,
   };
   const detail = `The name ${name} belongs to ${holders[standingOf(labels, owner)] ?? id}.`;
-  return diagnostic('CONFLICT', detail, { hint: 'Choose another name, or rename the other resource.' });
+  return diagnostic('CONFLICT', detail, { hint: advice`Choose ${ANOTHER_NAME}, or rename the other resource.` });
 }
 
 export function isInOtherZone({ zoneId }: Live, desired: ValueObject): boolean {

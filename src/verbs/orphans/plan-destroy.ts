@@ -12,7 +12,8 @@ import type { Keeper } from '../../ownership/deletion-candidates.ts';
 import type { LiveResources } from '../../ownership/live-protection.ts';
 import type { Ownership, Placed } from '../../ownership/resource-index.ts';
 import type { UseGraph } from '../../ownership/use-graph.ts';
-import { wayPastObstacle } from '../../plan/advice/past-protection.ts';
+import { wayPast } from '../../plan/advice/past-protection.ts';
+import type { Advising } from '../../plan/advice/place-edits.ts';
 import { type Outcome, planDeletions } from '../../plan/deletion/deletion-planner.ts';
 import { refusedByLogGap } from '../../plan/deletion/incomplete-log.ts';
 import { planElsewhere } from '../../plan/deletion/remaining-users.ts';
@@ -23,7 +24,7 @@ import type { LinkRequest } from '../../plan/prepare/link-steps.ts';
 import { nameSteps } from '../import/names.ts';
 import { type Kept, type NamedDelete, type NamedRequest, type OwnOrphans, planNamedDeletes } from './named-deletes.ts';
 
-export interface CleanUpRequest {
+export interface CleanUpRequest extends Pick<Advising, 'ports'> {
   readonly catalogues: Catalogues;
   readonly ownership: Ownership;
   readonly orphans: readonly Owned[];
@@ -152,7 +153,8 @@ function howToRelease(request: CleanUpRequest, urn: string, outcome: Outcome): r
       }),
     ];
   }
-  const hint = wayPastObstacle(request, outcome.reason, 'clean-up');
+  const owned = request.orphans.find((one) => one.urn === urn);
+  const hint = owned && outcome.reason.obstacle && wayPast(request, outcome.reason, { way: 'clean-up', owned })?.hint;
   if (kind !== 'contained' || hint === undefined) return [];
   return [diagnostic('PROTECTED', sentence`It stays: ${phraseSentence(why)}.`, { severity: 'warning', urn, hint })];
 }

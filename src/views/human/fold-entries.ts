@@ -174,7 +174,10 @@ function isHeld({ rule }: Entry): boolean {
 
 /** It is held because another resource stays, and has no further problem. */
 function isOnlyHeld(item: Entry): boolean {
-  return item.keptBy !== undefined && problemsOf(item).every(({ code }) => code === 'NOT_PRUNED');
+  return (
+    item.keptBy !== undefined &&
+    problemsOf(item).every(({ code }) => code === (item.isInBlock ? 'PROTECTED' : 'NOT_PRUNED'))
+  );
 }
 
 /** The entries that follow from another, by the entry at which their chain of causes ends. */
@@ -242,6 +245,7 @@ function holdFolds(entries: readonly Entry[], labelOf: Label, names: Detail['nam
   const many = withOneCause(entries, (item) => (isOnlyHeld(item) ? hintText(item.keptBy ?? '') : undefined));
   const ofMany = new Set(many.flat());
   const keyOf = (item: Entry) => {
+    if (item.isInBlock && !ofMany.has(item)) return undefined;
     const problems = sharedProblems(item).map((one) => (ofMany.has(item) ? withoutOwnUrn(one, item) : one));
     return isOnlyHeld(item) ? [hintText(item.keptBy ?? ''), ...problems.map(diagnosticKey)].join('\n') : undefined;
   };

@@ -1,4 +1,5 @@
 import type { Hint } from '../../core/command-hints.ts';
+import { splitAtLines } from '../../core/command-hints.ts';
 import { displayWidth, escapeHint, hanging } from '../text.ts';
 import type { Style } from './style.ts';
 
@@ -27,8 +28,12 @@ export type Room = Pick<Style, 'width' | 'hasWindow'>;
 
 /** Wraps and indents a sentence that is already escaped. A command that is too long gets lines of its own. */
 export function sentenceLines(sentence: Hint, indent: string, room: Room): readonly string[] {
-  const lines = hanging(sentence, indent, room.width);
-  return typeof sentence === 'string' ? lines : lines.flatMap((line) => commandLines(line, room));
+  if (typeof sentence === 'string') return hanging(sentence, indent, room.width);
+  return splitAtLines(sentence).flatMap((piece) =>
+    'line' in piece
+      ? `${indent}  ${piece.line}`
+      : hanging(piece.prose, indent, room.width).flatMap((line) => commandLines(line, room)),
+  );
 }
 
 /** Escapes, wraps and indents. Line breaks are escaped too, so that foreign text can't forge a line of output. */

@@ -111,9 +111,12 @@ export function holdDetails(step: PlanStep, places: PlaceNames): readonly EntryD
   return step.held === null ? [] : [{ kind: 'hold', why: titledProse(holdSentence(step), places, valuesOf(step)) }];
 }
 
-export function keeping(step: PlanStep): Pick<Entry, 'keptBy' | 'keeper' | 'keptKind'> {
+export function keeping(step: PlanStep): Pick<Entry, 'keptBy' | 'keeper' | 'keptKind' | 'isInBlock'> {
   const { hold, held } = step;
-  if (held === null || hold?.reason !== 'retained' || hold.isProtected === true) return {};
+  if (held === null || hold?.reason !== 'retained') return {};
+  // The block of `unprotect` names each of its resources, so their entries may be folded.
+  if (hold.isProtected)
+    return hold.unprotect === undefined ? {} : { keptBy: holdSentence({ hold, held }), isInBlock: true };
   return {
     keptBy: holdSentence({ hold, held }),
     keeper: hold.keeper && escapeText(hold.keeper),

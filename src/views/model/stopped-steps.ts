@@ -1,6 +1,7 @@
 // A terminal shows the end of a long report, so the steps that can't go on are named there.
 
-import { type Hint, mentionAll, sentence } from '../../core/command-hints.ts';
+import { editWords, PUT_STEPS_BACK, type Remedy, TO_DELETE, wordRemedy } from '../../core/advised-edits.ts';
+import { type Hint, hintText, mentionAll, sentence, splitAtLines } from '../../core/command-hints.ts';
 import { type Diagnostic, isError } from '../../core/diagnostics.ts';
 import { isHeldChange, type PlanStep } from '../../core/documents/plan.ts';
 import { groupBy } from '../../core/graph.ts';
@@ -130,7 +131,8 @@ export function holdRemedies(steps: readonly PlanStep[]): readonly Line[] {
   const reasons = new Set(held.flatMap(({ hold }) => hold?.reason ?? []));
   return [
     ...[...reasons].flatMap((reason) => HOLD_REMEDIES[reason] ?? []),
-    ...protectionRemedy(ofSteps),
+    ...(held.some(({ hold }) => hold?.reason === 'retained' && hold.hasLostStep) ? [PUT_STEPS_BACK] : []),
+    ...protectionRemedies(ofSteps),
     ...foundRemedy(ofSteps),
     ...unprotectBlocks(held),
   ];
@@ -141,17 +143,28 @@ function foundRemedy(held: readonly PlanStep[]): readonly string[] {
   return hasFound ? ['To delete a resource that is older than this stack, pass --include-found.'] : [];
 }
 
-function protectionRemedy(held: readonly PlanStep[]): readonly string[] {
-  // A resource that the log lacks has no step to apply, and its own warning has the way.
-  const kept = held.filter(({ hold, recorded }) =>
-    hold?.reason === 'retained'
-      ? hold.isProtected && !hold.endsByConsent
-      : hold?.reason === 'protected' && recorded !== null,
+/** The steps' own remedies. Those that differ only in their steps are said once. */
+function protectionRemedies(held: readonly PlanStep[]): readonly Line[] {
+  const remedies = held.flatMap(({ address, hold, words }) =>
+    hold?.remedy === undefined ? [] : { address, noun: words?.noun, ...hold.remedy },
   );
-  const orUse = kept.some(({ address }) => outermostUse(address) !== null)
-    ? ', or to the step that uses its module'
-    : '';
-  return kept.length === 0 ? [] : [`To delete a protected resource, first apply protect: false to its step${orUse}.`];
+  const formOf = (one: Remedy) =>
+    `${one.edits[0]?.stack} ${editWords(...one.edits)} ${hintText(wordRemedy({ ...one, edits: [] }))}`;
+  return [...groupBy(remedies, formOf).values()].flatMap((alike) => {
+    const [first, second] = alike;
+    if (first === undefined) return [];
+    const what =
+      second === undefined ? `the protected ${first.noun ?? 'resource'}` : `${alike.length} protected resources`;
+    const lead =
+      first.lead === TO_DELETE
+        ? `To delete ${what}, `
+        : sentence`${addressList(alike.map(({ address }) => address))}: ${first.lead}`;
+    const loses = second === undefined ? first.loses : first.loses && 'their data';
+    return splitAtLines(wordRemedy({ ...first, lead, loses, edits: alike.flatMap(({ edits }) => edits) })).map(
+      (piece) =>
+        'line' in piece ? { snippet: `  ${escapeText(piece.line)}` } : escapeText(hintText(piece.prose).trim()),
+    );
+  });
 }
 
 /** The live resources that break a policy, in a report about `listed` resources. */

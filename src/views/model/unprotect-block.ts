@@ -11,10 +11,9 @@ export function unprotectBlocks(steps: readonly PlanStep[]): readonly Line[] {
   );
   return [...groupBy(offers, ({ file }) => file)].flatMap(([file, own]) => {
     const hasKey = own.some((offer) => offer.hasKey);
-    const entries = [...groupBy(own, ({ words }) => lossOf(words))].flatMap(([loss, alike]) => [
-      `  # ${escapeText(loss)}`,
-      ...new Set(alike.map(({ urn }) => `  - ${yamlScalar(urn)}`)),
-    ]);
+    const entries = [...groupBy(own, ({ words, mustBeEmpty }) => lossOf(words, mustBeEmpty))].flatMap(
+      ([loss, alike]) => [`  # ${escapeText(loss)}`, ...new Set(alike.map(({ urn }) => `  - ${yamlScalar(urn)}`))],
+    );
     const what = own.length === 1 ? 'the protected resource' : 'the protected resources';
     const where = `${hasKey ? 'the list unprotect in ' : ''}${escapeText(file)}`;
     const snippet = [...(hasKey ? [] : ['unprotect:']), ...entries].join('\n');
@@ -22,8 +21,9 @@ export function unprotectBlocks(steps: readonly PlanStep[]): readonly Line[] {
   });
 }
 
-function lossOf(words: PlanStep['words']): string {
-  return `Deletes the ${words?.title ?? words?.noun ?? 'resource'}, and ${words?.loss ?? 'its data'}.`;
+function lossOf(words: PlanStep['words'], mustBeEmpty = false): string {
+  const loss = mustBeEmpty ? 'if it is empty' : `and ${words?.loss ?? 'its data'}`;
+  return `Deletes the ${words?.title ?? words?.noun ?? 'resource'}, ${loss}.`;
 }
 
 function yamlScalar(urn: string): string {

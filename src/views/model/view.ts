@@ -93,6 +93,8 @@ export interface Entry {
   readonly tally?: string | undefined;
   /** The words of its hold, if it is held only because another resource stays. */
   readonly keptBy?: Hint | undefined;
+  /** The report's block of `unprotect` has its resource. */
+  readonly isInBlock?: true;
   /** The name of that resource. */
   readonly keeper?: string | undefined;
   /** Its own kind, for the sentence in which the keeper's entry names it. */

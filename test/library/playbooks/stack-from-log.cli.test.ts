@@ -35,7 +35,7 @@ describe('destroy --retired', () => {
     const stacks = await afterRetiring([JOBS, topicNamed('mail', 'mail'), bucket()]);
     stacks.writeWorkflow([topicNamed('rest', 'rest'), JOBS], {}, 'rest.yaml');
     const output = await stacks.confirmFlat('destroy --stack old --retired', 2);
-    expect(output).toContain('list the stack in infra.yaml again, give its step protect: false');
+    expect(output).toContain('list the stack in infra.yaml again, write protect: false in the step');
     expect(output).toContain('declared by stack "rest"');
     expect(await ownedBy(stacks, 'old')).toBe(2);
   });

@@ -52,3 +52,14 @@ it("keeps it if the instance's step is gone, and --target leaves the instance ou
 it('keeps it in destroy', async () => {
   expect(await sentWithEntry(await applied(), [instance()], 'destroy')).toEqual([]);
 });
+
+it('says that the standing entry deletes it in the plan after a create', async () => {
+  const [cloud, steps] = [await applied(), [instance(), other('reports'), other('audit')]];
+  declareOrNothing(cloud, steps);
+  cloud.writeText('playbook.yaml', `${cloud.readText('playbook.yaml')}unprotect: ["${ORDERS}"]\n`);
+  const { stdout } = await cloud.plan('--prune');
+  expect(stdout).toContain('so the next plan deletes it, with its data');
+  expect(stdout).not.toMatch(/UNPROTECT_IGNORED|protect: false/);
+  expect(await sentWithEntry(cloud, steps)).not.toContain('orders');
+  expect(await sentWithEntry(cloud, steps)).toEqual(['orders']);
+});

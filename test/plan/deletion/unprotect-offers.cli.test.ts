@@ -313,7 +313,7 @@ describe('an immutable field', () => {
   it.each([{}, { replace: true }])('of a machine also takes protect: false, from %o', async (keys) => {
     const team = await onGoogle(WEB);
     team.edit('machine', { disks: disks('debian-13') }, keys);
-    expect(await team.follow('machine')).toContain('You lose the data on its disks');
+    expect(await team.follow('machine')).toContain('; you lose the data on its disks');
     expect(await team.apply()).toEqual([machineIn('dev')]);
   });
 

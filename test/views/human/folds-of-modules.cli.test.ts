@@ -100,7 +100,9 @@ test('a held destroy', async () => {
   const cloud = await openTeam(team('red'), team('blue', { protect: false }));
   const { plan } = await reports(cloud, 'destroy');
   expect(plan).toContain('7 resources stay too: red (7 steps)');
-  expect(plan).toContain('protect: false to its step, or to the step that uses its module.');
+  expect(plan).toContain(
+    'the protected project, write protect: false in the step red (for all the steps of its module)',
+  );
 });
 
 test('the prune of the contents of a protected project gives its reason once, and says what to write', async () => {
@@ -112,7 +114,7 @@ test('the prune of the contents of a protected project gives its reason once, an
   write(cloud, red, project);
   const plan = (await reports(cloud, 'plan', '--prune')).plan.replace(/\s+/g, ' ');
   expect(plan).toContain('To delete it alone, declare it again with protect: false');
-  expect(plan).toContain('write protect: false in the step red/home (or red, which uses its module), and apply');
+  expect(plan).toContain('write protect: false in the step red (for all the steps of its module), and apply');
 });
 
 test('the counts of a fold, the summary and the result agree, and progress has the former addresses', async () => {

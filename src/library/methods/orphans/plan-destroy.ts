@@ -21,6 +21,7 @@ import type { WrittenRemoval } from '../../../views/model/verbs/orphans.ts';
 import { shellCommand } from '../../../views/shell.ts';
 import { escapeText } from '../../../views/text.ts';
 import { contextWords, type HintContext, pathWord } from '../../hints/next-command.ts';
+import { fileReadersOf } from '../../playbooks/file-readers.ts';
 import type { Call } from '../../run/call.ts';
 import { listedStacksPort } from '../../run/playbook-run.ts';
 import { writeNew } from '../../system/output-files.ts';
@@ -61,7 +62,8 @@ export async function sparingDeclared(
     const hint = way ?? advice`To leave it to that step: ${infra('forget', urn)}`;
     return diagnostic('NOT_PRUNED', sentence`It stays: ${phraseSentence(why)}.`, { urn, hint });
   });
-  return { own: { ...request, declaredByOthers: kept }, diagnostics: [...warnings, ...diagnostics] };
+  const advising = { ports: { fileReaders: fileReadersOf(call, call.loaded) } };
+  return { own: { ...request, ...advising, declaredByOthers: kept }, diagnostics: [...warnings, ...diagnostics] };
 }
 
 /** Whether an apply is running, which may own a resource that the log does not have yet. */

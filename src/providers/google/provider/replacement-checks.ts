@@ -1,4 +1,6 @@
+import { ANOTHER_NAME } from '../../../core/advised-edits.ts';
 import type { Hint } from '../../../core/command-hints.ts';
+import { advice, hintOf, sentence } from '../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
 import type { Declaration, PresentObservation, Replacement } from '../../../core/steps/action-spec.ts';
 import { phrase } from '../../../core/steps/reason-phrases.ts';
@@ -39,7 +41,7 @@ import { grantOf, grantsIn } from '../services/cloudresourcemanager/binding.ts';
 import { lastId, relativeName } from '../tables/names.ts';
 
 const renaming = (moved: string) =>
-  `Give the new resource another name, and move the ${moved} to it. Until then, keep the old one protected or declared, so that no prune deletes it.`;
+  advice`Give the new resource ${ANOTHER_NAME}, and move the ${moved} to it. Until then, keep the old one protected or declared, so that no prune deletes it.`;
 
 /** The old resource of a replacement, and the one that will take its place. */
 interface Replacing {
@@ -80,15 +82,15 @@ export function insteadOfReplacement(
   declaration: Declaration,
   desired: ValueObject,
   seen: PresentObservation,
-): string | undefined {
+): Hint | undefined {
   const next = successorOf(declaration, desired);
-  if (!(next instanceof Resource)) return `It can't be replaced. ${next.hint}`;
+  if (!(next instanceof Resource)) return sentence`It can't be replaced. ${hintOf(next) ?? ''}`;
   if (next.rules.secrets.issued !== undefined && next.name === '') return CHANGE_REVISION;
   if (!hasDelete(next))
-    return `Google can't delete this resource, so it can't be replaced.${next.isSingleton ? '' : ' A new one needs another name.'}`;
+    return sentence`Google can't delete this resource, so it can't be replaced.${next.isSingleton ? '' : advice` A new one needs ${ANOTHER_NAME}.`}`;
   const known = { next, live: objectOf(seen.resource) };
   const [why] = [...kindsOwnRefusal(known, seen.change.leaves), ...liveUsers(known)];
-  return why && `${why.detail} ${why.hint}`;
+  return why && sentence`${why.detail} ${hintOf(why) ?? ''}`;
 }
 
 /** The resource that a replacement would create, or the error if its kind allows none. */
@@ -114,7 +116,7 @@ function refusal(detail: string, hint: Hint): Diagnostic {
 
 function reservedName(noun: string, howLong: string): Diagnostic {
   const detail = `Google keeps a deleted ${noun} under its name ${howLong}, so a new one can't take its place.`;
-  return refusal(detail, 'The name stays reserved. A new one needs another name.');
+  return refusal(detail, advice`The name stays reserved. A new one needs ${ANOTHER_NAME}.`);
 }
 
 function whyNotCreatable({ next, rules, name, live }: Replacing): readonly Diagnostic[] {

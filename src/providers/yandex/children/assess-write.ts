@@ -1,5 +1,7 @@
 // What a write to a resource without labels would meet.
 
+import { NEW_LOGICAL_ID, NEW_NAME, stepEdit } from '../../../core/advised-edits.ts';
+import { advice, type Hint } from '../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, failure } from '../../../core/diagnostics.ts';
 import { outermostUse, withoutKeys } from '../../../core/steps/address.ts';
 import { phrase } from '../../../core/steps/reason-phrases.ts';
@@ -114,15 +116,15 @@ async function possessionsOf({ kind }: ChildKind, { parent, item }: Child, targe
 }
 
 /** A replacement deletes first, so only a user with another logical id can take over in the same plan. */
-function wayToNewOwner({ noun }: ChildKind, owner: string, { declaration }: Target): string {
+function wayToNewOwner({ noun }: ChildKind, owner: string, { declaration }: Target): Hint {
   const { replacedBy, address, urn } = declaration;
   if (replacedBy === undefined) {
     const order = address === urn ? '' : ` A delete step must also have the ${noun}'s step in its depends_on.`;
     return `Give the ${noun} another owner, or delete it.${order}`;
   }
-  const naming = replacedBy.desired['name'] === owner ? 'another name and ' : '';
+  const naming = replacedBy.desired['name'] === owner ? [NEW_NAME] : [];
   // One fixed id can't serve all the elements of a loop, or all the uses of a module.
   const isSingle = urn !== null && outermostUse(address) === null && withoutKeys(address) === address;
-  const id = isSingle ? `logical_id: ${urn.split('/').at(-1)}-2` : 'another logical_id';
-  return `To create the new user first, give this step ${naming}${id}, and make that user the ${noun}'s owner. With pruning on, the same plan deletes the old user.`;
+  const id = isSingle ? { ...NEW_LOGICAL_ID, value: `${urn.split('/').at(-1)}-2` } : NEW_LOGICAL_ID;
+  return advice`To create the new user first, give this step ${stepEdit(...naming, id)}, and make that user the ${noun}'s owner. With pruning on, the same plan deletes the old user.`;
 }

@@ -1,5 +1,9 @@
+import { ALLOW_RESTART, stepEdit } from '../../../core/advised-edits.ts';
+import { advice, hintText } from '../../../core/command-hints.ts';
 import type { JsonObject, ValueObject } from '../../../core/values/value.ts';
 import type { Live, LiveRule } from '../live-resource.ts';
+
+export const NEEDS_RESTART = advice`can only be changed while the machine is stopped: set ${stepEdit(ALLOW_RESTART)} beside input, or keep the live value`;
 
 /** The ways in which a field changes. A refusal continues a sentence that starts with the field's name. */
 export const CHANGES = {
@@ -16,8 +20,7 @@ export const CHANGES = {
   },
   restart: {
     rule: 'fixed',
-    refusal:
-      'can only be changed while the machine is stopped: set allow_restart: true beside input, or keep the live value',
+    refusal: hintText(NEEDS_RESTART),
   },
   'by hand': { rule: 'fixed', refusal: 'is not changed by infra: change it with yc, or keep the live value' },
   deploy: { rule: 'mutable', text: 'changed by a new deployment' },

@@ -17,6 +17,7 @@ import { problem } from '../../kit/inputs.ts';
 import { draftAll, stepDiagnostic } from '../../kit/linking.ts';
 import { isChild } from '../children/child.ts';
 import { fieldKey, idOfStep } from '../define-kind.ts';
+import { CHANGES, NEEDS_RESTART } from '../inputs/change-modes.ts';
 import {
   ownerOptions,
   ownershipLabels,
@@ -74,7 +75,7 @@ export function link(steps: readonly Step[], stackOf: (step: Step) => string | n
       address: step.address,
       action: action.spec,
       fields: action.definition?.fieldRules ?? {},
-      hindrances: action.definition?.hindrances ?? {},
+      hindrances: action.definition ? hindrancesOf(action.definition, step) : {},
       changedByHand: action.definition?.changedByHand ?? [],
       dependsOn: earlier.filter((address) => !step.dependsOn.includes(address)),
       ...(!hasResource(draft) && { softDependsOn: readSources(draft, resources) }),
@@ -116,6 +117,16 @@ function declareResource(draft: ResourceDraft, declaredIds: readonly string[], d
     file: step.file,
     ...(step.secrets === undefined ? {} : { secrets: step.secrets }),
   };
+}
+
+/** Nobody can give `allow_restart` to a step of a shipped module. */
+function hindrancesOf({ fields, hindrances, isMachine }: ResourceDraft['definition'], { module }: Step) {
+  if (!isMachine) return hindrances;
+  const refusal = module?.isShipped ? CHANGES['by hand'].refusal : NEEDS_RESTART;
+  const stopped = fields
+    .filter(({ change }) => change === 'restart')
+    .map((field) => [fieldKey(field), refusal] as const);
+  return { ...hindrances, ...Object.fromEntries(stopped) };
 }
 
 /** Under `allow_restart`, the fields that need a stopped machine change in place. */

@@ -44,7 +44,7 @@ interface BlockedStep extends Block {
 const REMEDIES: readonly (readonly [RegExp, (block: BlockedStep) => unknown])[] = [
   [/with (--replace) '?([^\s'.]+)/, applyWith],
   [/(--take-over) (dev|prod|pr1)/, applyWith],
-  [/apply protect: false first|To replace it, add|so it is protected|This status is final/, releaseAndReplace],
+  [/is protected\. To replace it, |so it is protected|This status is final/, releaseAndReplace],
   [/Replace it in stack (\w+)/, replaceThere],
   [/--replace \S+ --include-found/, (block) => replace(block, '--include-found')],
   [/protect: false/, setting('protect', false)],

@@ -1,7 +1,9 @@
 // Compares a key with its step, and says whether the step has to make a new key.
 
+import { ANOTHER_NAME } from '../../../../core/advised-edits.ts';
 import type { Diff } from '../../../../core/changes/change.ts';
 import { withDiff } from '../../../../core/changes/diff.ts';
+import { advice } from '../../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { KeyMemory } from '../../../../core/log/facts.ts';
 import type { Observation, PresentObservation } from '../../../../core/steps/action-spec.ts';
@@ -198,8 +200,7 @@ async function observeNamed(resource: Resource, target: Target, reads: Reads): P
     ? 'A new revision needs a new key'
     : "The key's secret may not be stored, so a new key is needed";
   const detail = `${reason}, and two keys of one name can't exist together.`;
-  const hint =
-    'Give the key another "name", and apply with --prune: the old key then goes after the new one is stored.';
+  const hint = advice`Give the key ${ANOTHER_NAME}, and apply with --prune: the old key then goes after the new one is stored.`;
   return refusedOnlyFor(
     shown,
     diagnostic('UNSUPPORTED', detail, { hint, replaceLead: 'If the old key may go first,' }),

@@ -2,8 +2,10 @@
 // content they got, so the log remembers its checksum.
 
 import { createHash } from 'node:crypto';
+import { ANOTHER_NAME } from '../../../../core/advised-edits.ts';
 import type { Diff } from '../../../../core/changes/change.ts';
 import { SOURCE_CONTENT } from '../../../../core/changes/differences.ts';
+import { advice } from '../../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { Copy } from '../../../../core/log/facts.ts';
 import type { Keys } from '../../../../core/value-paths.ts';
@@ -194,7 +196,7 @@ function olderSource({ rules }: Resource, { object }: Source): Diagnostic {
   const isFinal = rules.copies.isFinal === true;
   const detail = `It ${isFinal ? 'has older content' : 'runs older code'}: it was deployed before ${object} got its new content.`;
   const ways = isFinal
-    ? { hint: 'No update deploys it again. Give it another name.', replaceLead: 'Or' }
+    ? { hint: advice`No update deploys it again. Give it ${ANOTHER_NAME}.`, replaceLead: 'Or' }
     : { hint: 'To deploy the new content, change "revision" beside "input".' };
   return diagnostic('OLDER_SOURCE', detail, ways);
 }

@@ -1,3 +1,5 @@
+import { ANOTHER_NAME } from '../../../../core/advised-edits.ts';
+import { advice, sentence } from '../../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import { inlineValue } from '../../../../core/text/inline-value.ts';
 import { hasPath, valueAt, withoutPositions } from '../../../../core/value-paths.ts';
@@ -167,6 +169,6 @@ function unknownValueWarning(resource: Resource, decided: Decided): Diagnostic[]
   const paths = [...new Set(fixedButUnknown(resource, decided))];
   if (paths.length === 0) return [];
   const detail = `infra can't change ${paths.join(', ')} in place. Expect this step to fail, unless the value turns out to be the live one.`;
-  const hint = `If it will differ, ${resource.isSingleton || resource.name === '' ? 'keep the live value' : 'give this resource another name too'}.`;
+  const hint = sentence`If it will differ, ${resource.isSingleton || resource.name === '' ? 'keep the live value' : advice`give this resource ${ANOTHER_NAME} too`}.`;
   return [diagnostic('FIXED_FIELD_UNKNOWN', detail, { hint, replaceLead: 'Or' })];
 }

@@ -1,3 +1,4 @@
+import { ANOTHER_NAME } from '../../../../core/advised-edits.ts';
 import { droppedKeys } from '../../../../core/changes/diff.ts';
 import { advice, infra, SOME_URN } from '../../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
@@ -328,7 +329,7 @@ export async function inOtherProject(
   const live = String(body[rules.naming.context?.project ?? ''] ?? '');
   if (live === '' || project === '' || live === ((await projectNumber(project, reads)) ?? live)) return null;
   const detail = `${name} belongs to projects/${live}, not to ${project}, and its project can't be changed in place.`;
-  return diagnostic('ALREADY_EXISTS', detail, { hint: 'Choose another name, or correct "project".' });
+  return diagnostic('ALREADY_EXISTS', detail, { hint: advice`Choose ${ANOTHER_NAME}, or correct "project".` });
 }
 
 /** Null if the operation can't be read. */

@@ -1,3 +1,4 @@
+import { keepRisenValues } from '../../../../core/advised-edits.ts';
 import type { Leaf } from '../../../../core/changes/change.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../../../core/diagnostics.ts';
 import { valueAt } from '../../../../core/value-paths.ts';
@@ -127,7 +128,9 @@ export function findObstacles(resource: Resource, decided: Decided) {
   ];
   const elsewhere = resource.rules.changes.changedElsewhere ?? {};
   const refusals = [
-    ...[...fixed].map((path) => (path in elsewhere ? needsOtherTool(resource, path, decided) : isFixed(path))),
+    ...[...fixed].map((path) =>
+      path in elsewhere ? needsOtherTool(resource, path, decided) : isFixed(path, risenValue(resource, path, decided)),
+    ),
     ...[...new Set(unwritable)].map((path) => hasNoMethod(resource, path, decided)),
     ...[...new Set(unconfirmable.map(({ path }) => path))].map(cannotBeConfirmed),
     ...ofKind(merged.findings, 'doubtful').map(isDoubtful),
@@ -202,10 +205,23 @@ function isKnownAt(value: Value | undefined, [key, ...rest]: readonly string[]):
   return isKnownAt((value as ValueObject)[key], rest);
 }
 
-function isFixed(path: string): Diagnostic {
+/** The live size or version, if an update could lead there from the declared one. */
+function risenValue({ rules }: Resource, path: string, { merged, input }: Decided): string | number | undefined {
+  const { before, after } = ofKind(merged.findings, 'changed').find(({ node }) => node.field.path === path) ?? {};
+  if (!after || (typeof before !== 'string' && typeof before !== 'number') || !/\d/.test(String(before)))
+    return undefined;
+  if (!rules.changes.canUpdateTo?.[path]?.(before, after, input.live)) return undefined;
+  return /^\d+$/.test(String(before)) ? Number(before) : before;
+}
+
+function isFixed(path: string, risen: string | number | undefined): Diagnostic {
   if (path === REVISION)
     return diagnostic('UNSUPPORTED', 'A new revision has nothing to send, because Google has no update for this kind.');
-  return diagnostic('UNSUPPORTED', `${path} can't be changed in place, and infra never replaces a resource by itself.`);
+  return diagnostic(
+    'UNSUPPORTED',
+    `${path} can't be changed in place, and infra never replaces a resource by itself.`,
+    risen === undefined ? {} : keepRisenValues([[path, risen]]),
+  );
 }
 
 /** Only one source doubts the update. That is no reason to delete a resource, so `replace: true` ignores this path. */

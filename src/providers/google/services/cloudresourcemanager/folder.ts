@@ -1,3 +1,4 @@
+import { ANOTHER_NAME } from '../../../../core/advised-edits.ts';
 import { advice, hinted, infra, PLAYBOOK } from '../../../../core/command-hints.ts';
 import { type Diagnostic, type DiagnosticFields, diagnostic } from '../../../../core/diagnostics.ts';
 import { groupBy } from '../../../../core/graph.ts';
@@ -260,7 +261,7 @@ async function namesake(parent: string, name: string, ownId: string | null, read
 
 function nameTaken(holder: string, parent: string, name: string): Diagnostic {
   const detail = `Names are unique under a parent, and ${holder} in ${parent} has the display name "${name}".`;
-  const hint = 'Choose another name, or rename that folder first. If the step means that folder, remove `was`.';
+  const hint = advice`Choose ${ANOTHER_NAME}, or rename that folder first. If the step means that folder, remove \`was\`.`;
   return diagnostic('FOLDER_NAME_TAKEN', detail, { hint });
 }
 
@@ -282,7 +283,9 @@ async function orderRenameAndMove(seen: PresentObservation, target: Target, read
   const change: FolderChange = { ...seen.change, movesFirst: true };
   if (atEnd === undefined) return { ...seen, change };
   const detail = `The folder can't be renamed first: ${atStart['name']} in ${oldParent} is named "${name}". It can't be moved first either: ${atEnd['name']} in ${parent} is named "${oldName}".`;
-  const why = diagnostic('FOLDER_NAME_TAKEN', detail, { hint: 'Rename one of the two first, or choose another name.' });
+  const why = diagnostic('FOLDER_NAME_TAKEN', detail, {
+    hint: advice`Rename one of the two first, or choose ${ANOTHER_NAME}.`,
+  });
   return withRefusals(seen, about(target.declaration, why));
 }
 

@@ -1,3 +1,5 @@
+import { ANOTHER_NAME } from '../../../../core/advised-edits.ts';
+import { advice } from '../../../../core/command-hints.ts';
 import type { Json, JsonObject } from '../../../../core/values/value.ts';
 import { PICKED, pinned, VARIES } from '../../definition/field-facts.ts';
 import { isSameAddress } from '../../generic/merge/equivalent-strings.ts';
@@ -67,7 +69,7 @@ function whyAccessStays(next: JsonObject, live: JsonObject): Refusal | null {
   if (live['loadBalancingScheme'] !== 'INTERNAL_MANAGED' || isGlobal(next) === isGlobal(live)) return null;
   return {
     detail: "allowGlobalAccess can't be changed in place in a rule with the scheme INTERNAL_MANAGED.",
-    hint: 'Declare a new rule with another name, and prune this one.',
+    hint: advice`Declare a new rule with ${ANOTHER_NAME}, and prune this one.`,
   };
 }
 

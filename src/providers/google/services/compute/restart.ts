@@ -1,3 +1,4 @@
+import { ALLOW_RESTART, stepEdit } from '../../../../core/advised-edits.ts';
 import { type Advice, advice, type Hint, hinted, onRealCloud } from '../../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { PresentObservation } from '../../../../core/steps/action-spec.ts';
@@ -84,7 +85,7 @@ export function noteRestart(
     const detail = `\`apply\` stops the machine to change ${causes}, and starts it again. An ephemeral external address changes.`;
     return { ...warned(diagnostic('RESTARTS', detail)), restart: 'needed' };
   }
-  const hint = 'Write allow_restart: true beside "input" to have it stopped and started again, or stop it yourself.';
+  const hint = advice`Write ${stepEdit(ALLOW_RESTART)} beside "input" to have it stopped and started again, or stop it yourself.`;
   return blocked(needs, hint);
 }
 

@@ -234,7 +234,7 @@ describe('a credential that has a name', () => {
     const cloud = await openProject();
     await applySteps(cloud, steps('first', 1));
     cloud.declare(steps('first', 2));
-    expect((await refusalOf(cloud, 'key'))?.hint).toContain('another "name"');
+    expect((await refusalOf(cloud, 'key'))?.hint).toContain('another name');
     const { writes } = await applySteps(cloud, steps('second', 2), { prune: true });
     expect(writes.map(({ method }) => method)).toEqual(['POST', 'POST', 'DELETE']);
     expect(new Set(payloads(cloud)).size).toBe(2);

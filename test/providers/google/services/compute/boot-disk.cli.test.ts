@@ -87,7 +87,7 @@ it.each([
   await cloud.applied();
   expect(await cloud.outOfBand('GET', `/compute/v1/${DISK}`)).toMatchObject({ sizeGb: 20 });
   expect((await plan(withDisk(20), edited)).change).toBe('none');
-  expect(text).toContain('Take replace_on out again');
+  expect(text).toContain('Restore the former lines afterwards');
 });
 
 it('advises another name for a smaller boot disk if the old one outlasts the machine', async () => {

@@ -1,0 +1,223 @@
+// Finds where an advised edit is written, which other stacks read that place, and the form that spares them.
+
+import {
+  type AdvisedEdit,
+  NEW_LOGICAL_ID,
+  NEW_NAME,
+  RELEASE,
+  templateLiteral,
+  wordSharing,
+  wordsAtUse,
+} from '../../core/advised-edits.ts';
+import {
+  type Hint,
+  hinted,
+  hintOf,
+  isUnplaced,
+  joinHints,
+  type PlainEdit,
+  type UnplacedEdits,
+} from '../../core/command-hints.ts';
+import { type Diagnostic, detailed, detailOf } from '../../core/diagnostics.ts';
+import { type Owned, stackName } from '../../core/log/fold.ts';
+import { outermostUse, withoutKeys } from '../../core/steps/address.ts';
+import { localAddress, type Playbook, type Step } from '../../core/steps/step.ts';
+import { onceWeakly } from '../../core/values/value.ts';
+import { StepInFile } from '../../playbook/edit/written-steps.ts';
+import type { Planning } from '../context.ts';
+import { playbookOf } from '../declared/undeclared-resources.ts';
+import type { PreparedStep } from '../prepare/link-steps.ts';
+
+/** A rollback and a clean-up plan no playbook. */
+export interface Advising extends Pick<Planning, 'ownership'>, Partial<Pick<Planning, 'prepared'>> {
+  readonly ports?: Pick<Planning['ports'], 'fileReaders'>;
+}
+
+/** The step that an edit is for. */
+export interface EditedStep {
+  readonly stack: string;
+  /** Within its stack. */
+  readonly address: string;
+  /** `dropped`: the file has the step, its loop or its use, but that no longer declares the resource. */
+  readonly state: 'declared' | 'dropped' | 'removed' | 'unread';
+  /** The playbook. Null if the run has not read it. */
+  readonly file: string | null;
+  /** What the files still have of the step and the uses around it. */
+  readonly chain: readonly StepInFile[];
+  readonly isFurther?: true;
+  /** As its own stack renders it. */
+  readonly rendered?: Step | undefined;
+}
+
+export function editedStep({ step, stack }: PreparedStep): EditedStep {
+  const chain = StepInFile.chainOf(step);
+  return {
+    stack: stackName(stack),
+    address: localAddress(step),
+    state: 'declared',
+    file: chain[0]?.file ?? null,
+    chain,
+    rendered: step,
+  };
+}
+
+/** By address and by name. The name of a use leads to one of its module's steps. */
+const stepsIn = onceWeakly(
+  ({ steps, idleSteps }: Playbook) =>
+    new Map(
+      [...(idleSteps?.() ?? []), ...steps].flatMap((step) =>
+        [outermostUse(step.name), step.name, localAddress(step)].map((key) => [key, step] as const),
+      ),
+    ),
+);
+
+/** The step that last declared the resource, for a reader who plans the stack `from`. */
+export function stepOfOwned({ prepared, ownership }: Advising, owned: Owned, from = owned.stack): EditedStep {
+  const playbook = prepared && playbookOf(prepared, owned);
+  const known = { stack: owned.stack, address: owned.step ?? owned.urn, file: playbook?.path ?? null };
+  if (!playbook || playbook.isFromLog || (owned.playbook ?? playbook.name) !== playbook.name)
+    return { ...known, state: 'unread', file: null, chain: [] };
+  const [steps, name] = [stepsIn(playbook), withoutKeys(known.address)];
+  const step = steps.get(known.address) ?? steps.get(name) ?? steps.get(outermostUse(name) ?? name);
+  if (step === undefined) return { ...known, state: 'removed', chain: [] };
+  const chain = StepInFile.chainOf(step).slice(0, step.name === name ? undefined : 1);
+  if (owned.stack !== from) return { ...known, state: 'declared', chain };
+  if (step.skip !== null || localAddress(step) !== known.address) return { ...known, state: 'dropped', chain };
+  const urn = prepared?.declared.get(step.address)?.declaration.urn ?? owned.urn;
+  const meansAnother = ownership.keyOf(urn) !== ownership.keyOf(owned.urn);
+  return meansAnother ? furtherStep(known) : { ...known, state: 'declared', chain, rendered: step };
+}
+
+/** A step that has yet to be written, because the former one now means another resource. */
+export function furtherStep({ stack, address, file }: Pick<EditedStep, 'stack' | 'address' | 'file'>): EditedStep {
+  return {
+    stack,
+    address: `old_${withoutKeys(address).replace(/\W/g, '_')}`,
+    file,
+    state: 'removed',
+    chain: [],
+    isFurther: true,
+  };
+}
+
+/** Whether the user can write a key on the step itself. The log does not say whether a removed module was shipped. */
+export function isEditable({ address, chain }: EditedStep): boolean {
+  const own = chain.at(-1);
+  return own === undefined || own.isUse ? outermostUse(address) === null : !own.isInShippedModule;
+}
+
+/** A module can't lift a protection alone, and its caller can't lift the module's. `isOwn`: an inherited word won't do. */
+export function placeRelease(context: Advising, step: EditedStep, isOwn = false): readonly AdvisedEdit[] {
+  const { chain } = step;
+  const inner = chain.flatMap((one, depth) => {
+    const written = one.expressionAt([RELEASE.key]);
+    const isNeeded = written === 'omit' ? isOwn && !one.isUse && !one.isInShippedModule : written !== 'false';
+    return depth > 0 && isNeeded ? placeEdit(context, step, RELEASE, depth) : [];
+  });
+  const hasOuter =
+    inner.length > 0 && (step.rendered?.protect === false || chain[0]?.expressionAt([RELEASE.key]) === 'false');
+  return hasOuter ? inner : [...inner, ...placeEdit(context, step, RELEASE, 0)];
+}
+
+/** A removed step that comes back would come back in each stack of its playbook. */
+export function placeReturn(context: Advising, step: EditedStep): readonly AdvisedEdit[] {
+  const edits = step.state === 'removed' ? placeEdit(context, step, { key: 'enabled', value: true }) : [];
+  return edits.map((edit) => ({ ...edit, alone: { otherwise: null } }));
+}
+
+/** Empty if the key is inside a shipped module, and no input sets it. */
+export function placeEdit(
+  context: Advising,
+  step: EditedStep,
+  edit: PlainEdit,
+  depth = step.chain.length - 1,
+): readonly AdvisedEdit[] {
+  const { stack, chain, address } = step;
+  const written = chain[depth];
+  if (written?.isInShippedModule) {
+    const input = written.inputFor(keysOf(edit), edit.value);
+    if (input === undefined) return edit.under === undefined ? placeEdit(context, step, edit, depth - 1) : [];
+    const value = input.value ?? successorOf(String(input.present));
+    return placeEdit(context, step, { ...edit, under: ['with'], key: input.key, value, turnsOff: false }, depth - 1);
+  }
+  const file = written?.file ?? step.file;
+  const files = written === undefined ? [file ?? []].flat() : chain.slice(0, depth + 1).map((one) => one.file);
+  const readers = context.ports?.fileReaders?.otherStacks(stack, files) ?? [];
+  const otherStacks = readers.flatMap(({ name, isEphemeral }) => (isEphemeral && edit.sparesEphemeral ? [] : name));
+  const isUse = written?.isUse ?? outermostUse(address) !== null;
+  const hasLoop = written?.hasLoop ?? address.endsWith(']');
+  const reach = isUse && edit.under === undefined ? 'module' : hasLoop ? 'loop' : undefined;
+  const name = written?.name ?? withoutKeys(outermostUse(address) ?? address);
+  const value = edit.value ?? newValueOf(step, edit);
+  const hasLine = value !== null && !(isUse && edit.under?.[0] === 'input');
+  const alone =
+    edit.isForOneStack && hasLine && otherStacks.length > 0 ? sparingForm(context, step, edit, depth) : undefined;
+  return [{ ...edit, value, stack, file, step: name, reach, otherStacks, alone }];
+}
+
+function keysOf({ under = [], key }: PlainEdit): readonly string[] {
+  return [...under, key];
+}
+
+function sparingForm({ ports }: Advising, step: EditedStep, edit: PlainEdit, depth: number): AdvisedEdit['alone'] {
+  const written = step.chain[depth];
+  if (written === undefined) return { otherwise: 'omit' };
+  const variable = depth === 0 ? written.variableAt(keysOf(edit)) : undefined;
+  const file = variable && ports?.fileReaders?.ownFileFor(step.stack, variable);
+  if (variable && file) return { file, variable };
+  const otherwise = written.expressionAt(keysOf(edit));
+  // A loop's other elements, and a module's other uses, must not get the same name or size.
+  const isOneOfMany = (written.hasLoop || depth > 0) && typeof edit.value !== 'boolean' && !written.isUse;
+  const [name, naming] = [nameOf(step), written.expressionAt(keysOf(NEW_NAME))];
+  const only = isOneOfMany && name !== null && naming !== null ? `(${naming}) == ${templateLiteral(name)}` : undefined;
+  return otherwise === null ? undefined : { otherwise, only };
+}
+
+function nameOf({ rendered }: EditedStep): string | null {
+  const name = rendered?.input[NEW_NAME.key];
+  return typeof name === 'string' ? name : null;
+}
+
+function newValueOf(step: EditedStep, { key }: PlainEdit): string | null {
+  const name = nameOf(step);
+  if (key !== NEW_LOGICAL_ID.key) return name && successorOf(name);
+  return `${step.rendered?.logicalId ?? step.address.toLowerCase().match(/\w+/g)?.join('-')}-2`;
+}
+
+/** Some kinds allow no hyphen. */
+function successorOf(name: string): string {
+  return /-[^/]*$/.test(name) ? `${name}-2` : `${name}2`;
+}
+
+export function hasUnplacedEdits({ advice = [], detailParts = [] }: Diagnostic): boolean {
+  return advice.some(isUnplaced) || detailParts.some(isUnplaced);
+}
+
+/** Places the edits of `stepEdit` in a diagnostic of `item`. Only its first remedy gets lines to paste. */
+export function withPlacedEdits(context: Advising, item: PreparedStep, found: Diagnostic): Diagnostic {
+  if (!hasUnplacedEdits(found)) return found;
+  const remedies: (readonly AdvisedEdit[])[] = [];
+  const wordsOf = ({ words, edits, address }: UnplacedEdits) => {
+    const step = editedStep(context.prepared?.declared.get(address ?? '') ?? item);
+    const placed = edits.flatMap((edit) =>
+      edit === RELEASE ? placeRelease(context, step) : placeEdit(context, step, edit),
+    );
+    remedies.push(placed);
+    if (placed.length < edits.length) return `${words} (through the inputs of the step ${step.chain[0]?.name})`;
+    return placed.some(({ under }) => under?.[0] === 'with') ? wordsAtUse(placed, edits[0]?.value === null) : words;
+  };
+  const worded = (text: Hint) =>
+    joinHints(
+      [text].flat().map((part) => (isUnplaced(part) ? wordsOf(part) : [part])),
+      '',
+    );
+  const given = hintOf(found);
+  const hint = given && worded(given);
+  const isInHint = hint !== null && remedies.length > 0;
+  const detail = worded(detailOf(found));
+  const sharing = wordSharing(remedies.find((edits) => edits.some(({ alone }) => alone)) ?? remedies.flat());
+  const rest = { ...found, advice: undefined, detailParts: undefined };
+  return isInHint
+    ? { ...rest, ...detailed(detail), ...hinted(joinHints([hint, sharing], '')) }
+    : { ...rest, ...detailed(joinHints([detail, sharing], '')), ...hinted(hint) };
+}

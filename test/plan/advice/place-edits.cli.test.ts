@@ -1,0 +1,208 @@
+// prod and dev read one playbook. Each test pastes the lines that prod's plan prints.
+import { expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { openYcCloudInside } from '../../support/cloud/yandex.ts';
+
+type Keys = Record<string, unknown>;
+
+const DEFAULTS = {
+  provider: 'yandex',
+  reconcile: 'enforce',
+  prune: true,
+  auth: { type: 'yc_profile' },
+  settings: { folder_id: 'b1gexamplefolder0001' },
+  identity: { project: 'acme', owner: 'platform' },
+};
+const ZONE = { zone_id: 'ru-central1-a' };
+const SSH = ['ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIHh4eHh4eHh4eHh4eHh4eHh4eHh4eHh4eHh4eHh4eHh4'];
+
+const ensure = (step: string, kind: string, input: Keys = {}, keys: Keys = {}): Keys => ({
+  step,
+  action: `yandex.${kind}.ensure`,
+  input: { name: `${step}-{{ infra.stack }}`, ...input },
+  ...keys,
+});
+const disk = (keys: Keys, input: Keys = {}) =>
+  ensure('store', 'compute.disk', { ...ZONE, size_gib: 20, blank: true, ...input }, keys);
+
+async function openRepository(workflow: Keys[], workload: Keys = {}, stacks = ['dev', 'prod']) {
+  const cloud = await openYcCloudInside();
+  const entries = stacks.map((stack) => `${stack}: { workload: [${stack}.yaml] }`);
+  cloud.writeText('infra.yaml', `playbooks: [playbook.yaml]\nstacks: { ${entries.join(', ')} }`);
+  const unprotect: string[] = [];
+  const save = () =>
+    cloud.writeText(
+      'playbook.yaml',
+      JSON.stringify(
+        { apiVersion: 'infra/v1', metadata: { name: 'shop' }, workload, defaults: DEFAULTS, unprotect, workflow },
+        null,
+        1,
+      ),
+    );
+  save();
+  for (const stack of stacks) cloud.writeText(`${stack}.yaml`, '{}');
+  for (const stack of stacks) await cloud.applied('--stack', stack);
+  const printed = async (verb: string) => {
+    save();
+    return (await cloud.run([verb, '--stack', 'prod'])).stdout;
+  };
+  const changes = async (verb: string, stack: string) => {
+    const { steps } = await cloud.json(`${verb} --stack ${stack}`);
+    return steps.flatMap(({ change, held, record }: Keys) =>
+      held !== null ? 'held' : change === 'none' ? (record ?? []) : change,
+    );
+  };
+  function paste(text: string): void {
+    const blocks = /this\s+(?:under\s+(\w+)\s+)?in\s+the\s+step\s+(\w+)\s+of\s+playbook.yaml:\n((?: +\w+: ".*\n)+)/g;
+    for (const [, under, name, lines = ''] of text.matchAll(blocks)) {
+      const step = workflow.find((one) => one['step'] === name) ?? {};
+      Object.assign(under === undefined ? step : Object(step[under]), parse(lines));
+    }
+    save();
+  }
+  return { cloud, printed, changes, paste, unprotect };
+}
+
+const prose = (text: string) => text.replace(/\s+/g, ' ');
+
+test("the line for protect keeps dev's value, and is not advised twice", async () => {
+  const { cloud, printed, changes, paste } = await openRepository([disk({ protect: true })]);
+  const text = await printed('destroy');
+  expect(text).toContain('you lose its data. Keep protect: false until the step is removed or destroyed. Stack dev');
+  expect(text).toContain(`\n  protect: "{{ false if infra.stack == 'prod' else true }}"\n`);
+  paste(text);
+  expect(await printed('destroy')).toContain('apply the step store first, which has the edit already');
+  await cloud.applied('--stack', 'prod');
+  expect([await changes('destroy', 'prod'), await changes('plan', 'dev')]).toEqual([['delete'], []]);
+});
+
+test('a repository with one stack gets no word about others', async () => {
+  const text = await (await openRepository([disk({ protect: true })], {}, ['prod'])).printed('destroy');
+  expect(text).toContain('write protect: false in the step store');
+  expect(text).not.toMatch(/alone|infra\.stack|step too/);
+});
+
+test("a variable is set in the stack's own file, unless another step reads it", async () => {
+  const protect = '{{ workload.keep }}';
+  const steps = [disk({ protect })];
+  const { printed } = await openRepository(steps, { keep: true });
+  expect(await printed('destroy')).toContain('write this in prod.yaml:\n  keep: false\n');
+  steps.push(ensure('net', 'vpc.network', {}, { protect }));
+  expect(await printed('destroy')).toContain(`"{{ false if infra.stack == 'prod' else workload.keep }}"`);
+});
+
+test('a lost step is first to be put back, and comes back for its delete in prod alone', async () => {
+  const steps = [ensure('net', 'vpc.network'), disk({ protect: true })];
+  const { printed, changes, paste } = await openRepository(steps);
+  steps.pop();
+  const text = await printed('plan');
+  expect(prose(text)).toContain('hint: If you did not mean to remove its step, put it back.');
+  steps.push(disk({}));
+  paste(text);
+  expect([await changes('plan', 'prod'), await changes('plan', 'dev')]).toEqual([['protect'], ['held']]);
+});
+
+test('a step that only prod has disabled is not advised to be disabled for dev', async () => {
+  const step = disk({ protect: true });
+  const { printed } = await openRepository([ensure('net', 'vpc.network'), step]);
+  step['enabled'] = "{{ infra.stack == 'dev' }}";
+  const text = await printed('plan');
+  expect(text).toContain(`protect: "{{ false if infra.stack == 'prod' else true }}"`);
+  expect(text).not.toContain('enabled:');
+});
+
+test("a used subnet's successor unblocks prod, and leaves dev alone", async () => {
+  const { cloud, printed, changes, paste } = await openRepository(steps(), { cidr: '10.0.0.0/24' });
+  function steps() {
+    return [
+      ensure('net', 'vpc.network'),
+      ensure('sub', 'vpc.subnet', { ...ZONE, ipv4_cidr: '{{ workload.cidr }}', network_dependency: 'net' }),
+      ensure('boot', 'compute.disk', { ...ZONE, size_gib: 20, image_family: 'ubuntu-2404-lts' }),
+      ensure('vm', 'compute.instance', {
+        ...ZONE,
+        cores: 2,
+        memory_gib: 2,
+        boot_disk_dependency: 'boot',
+        subnet_dependency: 'sub',
+        ssh_public_keys: SSH,
+      }),
+    ];
+  }
+  cloud.writeText('prod.yaml', 'cidr: 10.8.0.0/24');
+  const text = await printed('plan');
+  expect(prose(text)).toContain('add replace_on: [subnet_id] to vm');
+  paste(text);
+  cloud.writeText(
+    'playbook.yaml',
+    cloud.readText('playbook.yaml').replace('"step": "vm",', '$& "replace_on": ["subnet_id"],'),
+  );
+  await cloud.applied('--stack', 'prod');
+  expect([await changes('plan', 'prod'), await changes('plan', 'dev')]).toEqual([[], []]);
+});
+
+test("a shipped module's resource is advised its inputs", async () => {
+  const given = { name: 'web-{{ infra.stack }}', ssh_public_keys: SSH, disk_gib: '{{ workload.size }}' };
+  const { cloud, printed, changes, paste } = await openRepository(
+    [{ step: 'vm', use: 'infra/yandex-machine', with: given }],
+    { size: 30 },
+  );
+  cloud.writeText('prod.yaml', 'size: 20');
+  expect(prose(await printed('plan'))).toMatch(
+    /hint: Keep the live value: write disk_gib: 30 under with in the step vm\..* in prod.yaml: size: 30/,
+  );
+  cloud.writeText('prod.yaml', '{}');
+  const text = await printed('destroy');
+  expect(text).toContain(
+    'protect_disk: false under with and protect: false in the step vm (for all the steps of its module)',
+  );
+  paste(text);
+  await cloud.applied('--stack', 'prod');
+  expect(await changes('destroy', 'prod')).not.toContain('held');
+  expect(await changes('plan', 'dev')).toEqual([]);
+});
+
+test("a database that inherits its cluster's protection is advised only to turn that off", async () => {
+  const hosts = [{ ...ZONE, subnet_dependency: 'sub' }];
+  const steps = [
+    ensure('net', 'vpc.network'),
+    ensure('sub', 'vpc.subnet', { ...ZONE, ipv4_cidr: '10.0.0.0/24', network_dependency: 'net' }),
+    ensure('pg', 'postgresql.cluster', {
+      version: 17,
+      resource_preset_id: 's3-c2-m8',
+      disk_size_gib: 10,
+      network_dependency: 'net',
+      hosts,
+      deletion_protection: true,
+    }),
+    ensure('secret', 'lockbox.secret'),
+    ensure('password', 'lockbox.version', {
+      name: undefined,
+      lockbox_dependency: 'secret',
+      key: 'password',
+      generate: { length: 32 },
+    }),
+    ensure('user', 'postgresql.user', {
+      cluster_dependency: 'pg',
+      name: 'app',
+      password: '{{ steps.password.value }}',
+    }),
+    ensure('orders', 'postgresql.database', {
+      cluster_dependency: 'pg',
+      name: 'orders',
+      owner: '{{ steps.user.resource.name }}',
+    }),
+  ];
+  const { cloud, printed, changes, paste, unprotect } = await openRepository(steps);
+  steps.pop();
+  await printed('plan');
+  unprotect.push((await cloud.json('plan --stack prod')).undeclared[0].urn);
+  const text = await printed('plan');
+  expect(prose(text)).toContain('turn deletion_protection off in the step pg');
+  expect(text).not.toContain('protect: false');
+  expect((await cloud.json('plan --stack prod')).diagnostics).toContainEqual(
+    expect.objectContaining({ code: 'UNPROTECT_IGNORED' }),
+  );
+  paste(text);
+  await cloud.converge('--stack', 'prod');
+  expect([await changes('plan', 'prod'), await changes('plan', 'dev')]).toEqual([['delete'], ['held']]);
+});
