@@ -59,7 +59,7 @@ function hintWith(context: PlanContext, { hints, sort }: Ways, run: StepRun, fou
   const noun = run.item.spec.words?.noun ?? 'resource';
   // A reverted commit lowers a value far more often than a wish to start again.
   if (found.isLowered && hints.length > 0 && withoutData(run) !== '')
-    return advice`${own} A lower value needs a new ${noun}, without its data: declare that in a further step.`;
+    return advice`${own} A lower value needs a second ${noun}, without its data.`;
   const need = `This change needs a new ${noun}, unless you keep the live value.`;
   const leads =
     own === KEEP_LIVE_VALUE

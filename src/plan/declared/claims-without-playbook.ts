@@ -1,6 +1,7 @@
 // Lists the claims that no playbook covers. No `--prune` deletes them, because a playbook that infra.yaml does not
 // list may still declare them.
 
+import { editWords, RELEASE } from '../../core/advised-edits.ts';
 import { ITS_FILE, listingWords, NO_LISTING } from '../../core/advised-listings.ts';
 import {
   advice,
@@ -193,7 +194,7 @@ function waysOut(ownership: Ownership, claims: readonly Owned[], { stack, file, 
   }
   if (kept[0] !== undefined)
     hints.push(
-      sentence`Protection keeps ${firstOf(kept)}. To delete such a resource, declare it in that stack, and follow what its destroy advises.`,
+      sentence`Protection keeps ${firstOf(kept)}. To delete such a resource, declare it with ${editWords(RELEASE)} in a playbook of only that stack, apply that, and destroy it with its data.`,
     );
   if (shared.length > 0)
     hints.push(

@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest';
+import { google } from '../../support/cloud/playbooks.ts';
+import { openProjectWith } from '../../support/cloud/resources.ts';
+
+const bucket = (name: string, keys = {}) =>
+  google(name, 'storage.buckets.ensure', { name: `acme-${name}`, location: 'EU' }, { project: 'acme-logs', ...keys });
+
+test('a held destroy names each of 20 buckets once, and does not say that they go with their data', async () => {
+  const cloud = await openProjectWith(Array.from({ length: 20 }, (_, index) => bucket(`store${index}`)));
+  const { stdout } = await cloud.run(['destroy', 'playbook.yaml']);
+  expect(stdout.match(/acme-store\d+/g)).toHaveLength(20);
+  expect(stdout.split('\n').length).toBeLessThan(45);
+  expect(stdout).toContain('# Deletes the Cloud Storage bucket, if it is empty.');
+  expect(stdout).not.toContain('its data');
+});
+
+test("a skipped step's bucket is advised an entry, and no earlier apply", async () => {
+  const cloud = await openProjectWith([bucket('logs'), bucket('media')]);
+  cloud.declare([bucket('logs'), { ...bucket('media'), when: false }]);
+  expect((await cloud.plan()).stdout).toContain('once you list it under unprotect');
+});
+
+test('infra/postgres is advised its live version, and only the edit that is still missing', async () => {
+  const place = { project: 'acme-logs', region: 'europe-west1' };
+  const steps = (version: number) => [
+    { step: 'network', use: 'infra/network', with: place },
+    { step: 'db', use: 'infra/postgres', protect: false, with: { ...place, version } },
+  ];
+  const cloud = await openProjectWith(steps(17));
+  const { stdout } = await cloud.run(['destroy', 'playbook.yaml']);
+  expect(stdout.split('\nPlan:')[1]).toContain('write deletion_protection: false under with in the step db');
+  expect(stdout).not.toContain('protect: false');
+  cloud.declare(steps(16));
+  expect((await cloud.plan()).stdout).toContain('"Keep the live value: write version: 17 under with in the step db.');
+});
