@@ -1,10 +1,13 @@
+import type { PlannedStep } from '@stateless-infra/infra';
 import { expect, test } from 'vitest';
 import { type Exchange, labelOf, type Thing } from '../world/things.ts';
 import { type Applied, Ledger } from './ledger.ts';
 import type { Command } from './seen.ts';
 
+const ID = 'projects/acme-main/uptimeCheckConfigs/1';
+
 const check = (displayName: string, timeout = '10s'): Thing => ({
-  key: 'projects/acme-main/uptimeCheckConfigs/1',
+  key: `//monitoring/${ID}`,
   type: 'monitoring.uptimeCheckConfigs',
   name: displayName,
   fields: { displayName, timeout },
@@ -26,4 +29,15 @@ test("only a stack's own rename ends its record under the old name", () => {
   expect(ownedAfter('infra', check('new'))).toEqual([]);
   expect(ownedAfter('infra', check('old', '20s'))).toEqual(['old']);
   expect(ownedAfter('console', check('new'))).toEqual(['old']);
+});
+
+test("a step with another URN is a thing's only if it shows both its id and its name", () => {
+  const thing = check('old');
+  const isStep = (id: string, displayName: string) => {
+    const step: Partial<PlannedStep> = { urn: 'google:new', resource_id: id, input: { displayName } };
+    return new Ledger().isStepOf(thing, step as PlannedStep, []);
+  };
+  expect(isStep(ID, 'old')).toBe(true);
+  expect(isStep(ID, 'new')).toBe(false);
+  expect(isStep(`${ID}0`, 'old')).toBe(false);
 });

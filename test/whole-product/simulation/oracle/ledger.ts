@@ -172,7 +172,9 @@ export class Ledger {
     return [...this.#labels].filter(([, labels]) => labels.has(label)).map(([urn]) => urn);
   }
 
-  isStepOf(thing: Thing, { address, urn }: PlannedStep, declared: readonly Declared[]): boolean {
+  isStepOf(thing: Thing, { address, urn, resource_id, input }: PlannedStep, declared: readonly Declared[]): boolean {
+    // Before a rename is applied, a destroy has the new name's URN, and shows the live id and name.
+    if (thing.key.endsWith(`/${resource_id}`) && valueAt(input, 'displayName') === thing.name) return true;
     const label = labelOf(thing);
     const namesIt = (one: Declared) => declaredLabel(one) === label || one.step['resource_id'] === thing.key;
     return this.mayName(urn, label) || declared.some((one) => one.address === address && namesIt(one));
