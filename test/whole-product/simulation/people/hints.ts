@@ -4,7 +4,15 @@ import type { Dice } from '../dice.ts';
 import { isYandex, KINDS } from '../kinds/catalogue.ts';
 import type { Kind } from '../kinds/kind.ts';
 import { isSpoke } from '../kinds/roles.ts';
-import { type Command, declaredLabel, errorsOf, type Scope, stepsOf, thingsLabelled } from '../oracle/seen.ts';
+import {
+  type Command,
+  declaredLabel,
+  diagnosticsOf,
+  errorsOf,
+  type Scope,
+  stepsOf,
+  thingsLabelled,
+} from '../oracle/seen.ts';
 import { addressOf, type Playbook, type Resource, STACKS, type Stack } from '../playbooks.ts';
 import type { Story } from '../story.ts';
 import type { FaultInjection } from '../world/scheduler.ts';
@@ -56,6 +64,7 @@ const REMEDIES: readonly (readonly [RegExp, (block: BlockedStep) => unknown])[] 
   [/declare the live values/, (block) => keepLiveValues(block, () => true)],
   [/The \w+ (\w+) is in .* moves nothing between zones/, deleteById],
   [/Choose another name|Give it a name of its own|A new one needs another name/, giveOwnName],
+  [/Give the entry another name/, giveOwnName],
   [/The policy is at/, setting('input.labels.team', 'first')],
   [/Set undelete: true/, setting('input.undelete', true)],
   [/plan again once it is purged/, ({ world }) => world.byHand('waits a day', () => world.yandex.purgeFolders())],
@@ -196,8 +205,16 @@ async function pruneThere({ terminal, words, calm }: BlockedStep): Promise<void>
   const stack = STACKS.find((one) => one === words[0]);
   if (stack === undefined) return;
   for (const playbook of terminal.playbooksOf(stack)) {
-    const plan = await terminal.plan(terminal.scopeOf(stack, playbook, false), '--prune');
+    const scope = terminal.scopeOf(stack, playbook, false);
+    const plan = await terminal.plan(scope, '--prune');
     if (plan.document?.digest) await terminal.confirm(plan, calm);
+    // A broken step of that stack holds its removals.
+    for (const { hint } of diagnosticsOf(plan.document)) {
+      const [, target] = /plan this removal alone: .*--target '?([^\s'`]+)/.exec(hint ?? '') ?? [];
+      if (target === undefined) continue;
+      const alone = await terminal.plan(scope, '--prune', '--target', target);
+      if (alone.document?.digest) await terminal.confirm(alone, calm);
+    }
   }
 }
 
