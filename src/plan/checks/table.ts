@@ -6,6 +6,7 @@ import { whyAfterFailedExecution, whyStopped } from '../decide/dependencies.ts';
 import { whyKeyIsUnsafe } from '../decide/issued-keys.ts';
 import { judgeOldKeys } from '../decide/key-users.ts';
 import { changedEarlyRead } from '../decide/unknown-results.ts';
+import { whyBeforeMove } from '../declared/moved-between-stacks.ts';
 import { judgeByOtherPlaybooks } from '../declared/takeover-guard.ts';
 import { judgeOccupants } from '../deletion/blocking-contents.ts';
 import { whyTakesDeclaredData } from '../deletion/declared-contents.ts';
@@ -87,6 +88,11 @@ export const CHECKS: Readonly<Record<string, AnyCheck>> = {
       beforeWrite: 'The walker starts no step whose dependency has failed.',
     },
     judge: whyAfterFailedExecution,
+  }),
+  unmovedDependency: check({
+    on: ['create'],
+    waived: { ...BY_THE_PLAN, exec: "It shows no plan, and the provider's writer refuses the create." },
+    judge: whyBeforeMove,
   }),
   newKey: check({
     on: ['create', 'update'],

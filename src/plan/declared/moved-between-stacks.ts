@@ -1,8 +1,8 @@
 // A step that moves to another stack takes its resource's claim along. One plan that prunes both stacks moves the claim
 // at once. Otherwise the old stack's prune offers the claim, and the new stack's next plan takes it.
 
-import { advice, infra, quoteArgument } from '../../core/command-hints.ts';
-import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import { advice, infra, mention, quoteArgument, sentence } from '../../core/command-hints.ts';
+import { blockedBy, type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { claimsOn, type Owned } from '../../core/log/fold.ts';
 import type { Hold } from '../../core/steps/hold-reasons.ts';
 import { phrase } from '../../core/steps/reason-phrases.ts';
@@ -105,6 +105,18 @@ export async function awaitedOffer(context: Planning, run: DecidedStep): Promise
 interface AwaitedOffer {
   readonly hold: Hold;
   readonly warning: Diagnostic;
+}
+
+/** A provider that marks resources with their stack creates nothing in one that still has the old stack's marks. */
+export function whyBeforeMove({ held, item, dependencies }: StepRun): readonly Diagnostic[] {
+  if (held !== null) return [];
+  return dependencies.flatMap((other) => {
+    const { address } = other;
+    const isUnmoved = other.held !== null && other.item.declaration.movedId !== undefined;
+    if (!isUnmoved || !item.declaration.markedNeeds?.includes(address)) return [];
+    const detail = sentence`it needs ${mention(address)}, which still has the labels of ${stackWords(otherClaims(other))}.`;
+    return blockedBy('held_dependency', detail, { hint: sentence`See ${mention(address)} first.` });
+  });
 }
 
 /**

@@ -193,6 +193,21 @@ const CASES: readonly Case[] = [
     },
   },
   {
+    row: 'unmovedDependency',
+    at: ['plan'],
+    says: /it needs theirs, which still has the labels of stack "other"/,
+    steps: (scene) => {
+      claimOfTheirs(scene);
+      scene.catalogue.link = (...given) => {
+        const linked = memoryCatalogue.link(...given);
+        for (const one of linked.declarations.values())
+          Object.assign(one, one.address === 'theirs' ? { movedId: 'theirs' } : { markedNeeds: ['theirs'] });
+        return linked;
+      };
+      return [box('theirs', { title: 'new' }, { reconcile: 'report' }), box('new', {}, { dependsOn: ['theirs'] })];
+    },
+  },
+  {
     row: 'newKey',
     at: WHEN_PLANNED,
     says: /stopped: .* no step stores it/,

@@ -1,5 +1,6 @@
+import type { Plan } from '@stateless-infra/infra';
 import { expect, test } from 'vitest';
-import { expectExit } from '../../support/cloud/google.ts';
+import { expectExit, stepAt } from '../../support/cloud/google.ts';
 import { yamlText } from '../../support/cloud/playbooks.ts';
 import { FOLDER } from '../../support/cloud/yandex.ts';
 import { openYcWithKnobs } from '../../support/yandex-services/steps.ts';
@@ -38,7 +39,7 @@ async function afterMoving(steps: readonly object[]) {
   await apply('plan --stack old');
   write('old', [REST]);
   write('new', steps);
-  return { cloud, apply };
+  return { cloud, apply, write };
 }
 
 test('a destroy keeps resources whose steps have moved to another stack, until the hints hand them over', async () => {
@@ -128,4 +129,17 @@ test('a name with an unpublished output keeps the resources that fit it', async 
   expectExit(await cloud.run(['apply', '--confirm', plan.digest]), 0);
   const { steps } = await cloud.json('plan --stack old --prune');
   expect(steps).toContainEqual(expect.objectContaining({ held: 'perhaps declared by stack "new" (step a)' }));
+});
+
+test('a create in a resource that has yet to move is blocked in the plan, until the hint has moved that', async () => {
+  const vpc = step('vpc', 'vpc.network', { name: 'shop' });
+  const { cloud, apply, write } = await afterMoving([vpc]);
+  const input = { name: 'shop', network_dependency: 'vpc', zone_id: 'ru-central1-a', ipv4_cidr: '10.1.0.0/24' };
+  const later = { ...step('sa', 'iam.service_account', { name: 'shop' }), depends_on: ['vpc'] };
+  write('new', [vpc, step('subnet', 'vpc.subnet', input), later]);
+  const plan: Plan = await cloud.json('plan --stack new');
+  expect(stepAt(plan, 'subnet')).toMatchObject({ change: 'blocked', diagnostics: [{ hint: 'See vpc first.' }] });
+  expect(stepAt(plan, 'sa').change).toBe('create');
+  const line = stepAt(plan, 'vpc').diagnostics[0]?.hint?.split(': infra ')[1] ?? '';
+  expect((await apply(line)).summary).toMatchObject({ create: 2, delete: 0, blocked: 0 });
 });
