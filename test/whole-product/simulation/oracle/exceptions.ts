@@ -17,7 +17,7 @@ export const EXCEPTIONS = {
     'Nothing can withdraw a request, and nothing tells it from one that was dropped.',
   'a read that lags behind an interrupted delete': 'Nothing tells it from a delete that had no effect.',
   'a delete that succeeds without effect':
-    'Once its run has broken off, nothing tells a Yandex database or user that stayed from one that was made again.',
+    'In a later run, nothing tells a Yandex database or user that stayed from one that was made again.',
   'a take-over that a crash cuts in two': 'Older readers of the log need the fact that gives the resource up first.',
   'a container that is recreated during an apply':
     'Its contents borrow the UID that the run has read, which is that of the former container.',

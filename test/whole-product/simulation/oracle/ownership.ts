@@ -59,7 +59,8 @@ export function judgeUnlisted(ledger: Ledger, things: readonly Thing[], rows: Ro
 
 function whyUnowned(biography: Biography): Excuse | undefined {
   const { meetsUnansweredCreate, wasLetGo, landedAfterRepeat, hollowlyDeletedBy } = biography;
-  if (hollowlyDeletedBy?.exitCode === null) return 'a delete that succeeds without effect';
+  const leftDeleteOpen = hollowlyDeletedBy?.exitCode === null || hollowlyDeletedBy?.exitCode === 7;
+  if (leftDeleteOpen) return 'a delete that succeeds without effect';
   if (meetsUnansweredCreate && wasLetGo === 'by the preview') return 'a resource that differs from its step';
   if (wasLetGo === 'by a cut take-over') return 'a take-over that a crash cuts in two';
   if (wasLetGo === 'with its container') return 'a container that is recreated during an apply';
