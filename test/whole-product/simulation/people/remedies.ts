@@ -14,7 +14,20 @@ const PRINTED =
 function printedCommands(command: Command): string[][] {
   const { unresolved = [] } = (command.document ?? {}) as { unresolved?: { hint: string | null }[] };
   const keptKeys = diagnosticsOf(command.document as Plan | null).filter(({ code }) => code === 'KEY_STAYS');
-  return [...errorsOf(command), ...keptKeys, ...unresolved]
+  return commandsIn([...errorsOf(command), ...keptKeys, ...unresolved]);
+}
+
+/** The warnings on the users of an old key that a prune keeps. */
+function keptKeyUsers({ document }: Command<Plan>): Diagnostic[] {
+  const all = diagnosticsOf(document);
+  const keptKeys = all.filter(({ code }) => code === 'KEY_STAYS');
+  return all.filter(
+    ({ code, address }) => code === 'NOT_PRUNED' && keptKeys.some(({ detail }) => detail.includes(`${address} (`)),
+  );
+}
+
+function commandsIn(hinted: readonly { readonly hint: string | null }[]): string[][] {
+  return hinted
     .flatMap(({ hint }) => [...(hint ?? '').matchAll(PRINTED)])
     .map(([, line = '']) =>
       (line.replace(/[.:]$/, '').match(/'[^']*'|\S+/g) ?? []).map((word) => word.replaceAll("'", '')),
@@ -45,7 +58,10 @@ async function obey(team: Team, words: readonly string[]): Promise<Command> {
       'a printed command does not run as printed',
       `infra ${words.join(' ')}: ${JSON.stringify(diagnosticsOf(command.document)[0])}`,
     );
-  return command.document?.digest ? await terminal.confirm(command, calm) : command;
+  const latest = command.document?.digest ? await terminal.confirm(command, calm) : command;
+  for (const next of commandsIn(keptKeyUsers(command)))
+    if (next[0] === 'forget') await obey({ ...team, stack: named ?? stack }, next);
+  return latest;
 }
 
 /** A step that only reports keeps its dependants from ever being made, so the team first enforces all again. */
