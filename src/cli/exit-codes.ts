@@ -48,7 +48,7 @@ function isPlanningFailure(step: PlanStep, item: Diagnostic): boolean {
   if (fault === 'refused') return step.change === 'unknown' || isPolicyError(item);
   if (item.code === 'OUTCOME_UNKNOWN') return false;
   // A missing, ambiguous or foreign resource blocks the step. Only `apply` fails on it.
-  if (item.code === 'NOT_FOUND' || item.code === 'CONFLICT') return step.change !== 'blocked';
+  if (['NOT_FOUND', 'CONFLICT', 'NAMESAKE'].includes(item.code)) return step.change !== 'blocked';
   return !(fault === 'provider' && step.change === 'blocked' && step.present !== 'unknown');
 }
 

@@ -38,6 +38,8 @@ describe('a service that somebody made again under its name', () => {
     stacks.writeWorkflow([{ step: 'web', action: 'google.run.services.delete', input: { name: web().input.name } }]);
     const { steps } = await stacks.cloud.json('plan --stack dev');
     expect(steps).toMatchObject([{ change: 'blocked', diagnostics: [{ code: 'NAMESAKE' }] }]);
+    expect((await stacks.runFlat('plan --stack dev')).code).toBe(0);
+    await stacks.confirmFlat('apply --stack dev', 5);
   });
 
   test('is deleted if the fact has no mark, for which no plan records one', async () => {
