@@ -21,7 +21,7 @@ import { targetsOfStep } from '../prepare/prepare.ts';
 import { declarersIn, linkedSteps, stacksOfPlaybooks } from './in-playbook.ts';
 
 export interface PruningRun {
-  readonly ports: Pick<EnginePorts, 'catalogues' | 'listedStacks'>;
+  readonly ports: Pick<EnginePorts, 'catalogues' | 'listedStacks' | 'isEphemeral'>;
   readonly ownership: Ownership;
   readonly stackRows: LogState['stackRows'];
   /** Where the run sends its requests. A step with another endpoint declares nothing there. */
@@ -64,7 +64,10 @@ export async function declaredByListedStacks(
       ...selected.declaring(claim).filter(isCertain),
       ...others.flatMap(({ parts }) => parts.flatMap(({ matcher }) => matcher.declaring(claim))),
     ].filter(({ item }) => item.stack !== claim.stack);
-    const match = matches.find(isCertain) ?? matches[0];
+    const certain = matches.filter(isCertain);
+    // The prune offers the claim to this step's stack, and an ephemeral stack takes no offer.
+    const lasting = certain.find(({ item }) => ports.isEphemeral?.(stackName(item.stack)) !== true);
+    const match = lasting ?? certain[0] ?? matches[0];
     if (match !== undefined) kept.set(claim.urn, declaredBy(match));
   }
   const loops = others.flatMap(({ unlistedLoops }) => unlistedLoops);
@@ -89,11 +92,23 @@ function movedToLoops(uploads: readonly Owned[], loops: readonly string[], decla
 
 /** Whether infra.yaml lists the claim's stack beside the run's, and that stack certainly no longer declares the resource. */
 export async function hasLeftListedStack(context: Planning, claim: Owned): Promise<boolean> {
-  const { playbook, options, target } = context.prepared;
-  const others = await othersOf({ ...context, target, stacks: stacksOfPlaybooks([playbook], options) });
-  const stack = others.find(({ name }) => name === claim.stack);
+  const stack = await listedStackOf(context, claim);
   if (stack?.unlisted && context.ownership.declarationOf(claim)?.action.fileInputs !== undefined) return false;
   return stack?.warning === null && stack.parts.every(({ matcher }) => matcher.declaring(claim).length === 0);
+}
+
+/** The address of a delete step for the resource in the claim's stack, if infra.yaml lists that beside the run's. */
+export async function listedDeleteStep(context: Planning, claim: Owned): Promise<string | undefined> {
+  const { parts = [] } = (await listedStackOf(context, claim)) ?? {};
+  const inOwnRun = ({ spec }: LinkedStep) => (spec.kind === 'delete' ? 'planned' : null);
+  const [match] = parts.flatMap(({ steps }) => new StepMatcher(context.ownership, steps, inOwnRun).declaring(claim));
+  return match && localAddress(match.item.step);
+}
+
+async function listedStackOf(context: Planning, claim: Owned) {
+  const { playbook, options, target } = context.prepared;
+  const others = await othersOf({ ...context, target, stacks: stacksOfPlaybooks([playbook], options) });
+  return others.find(({ name }) => name === claim.stack);
 }
 
 /** The ensure steps of the listed stacks beside the run's, and a warning for each stack that is not fully known. */

@@ -18,7 +18,7 @@ import type { PreparedStep } from '../prepare/link-steps.ts';
 import { isConverging, prunesUndeclared } from '../prepare/prepare.ts';
 import { isShareable } from '../stack-isolation.ts';
 import type { DecidedStep, StepRun } from '../step-run.ts';
-import { declaredByListedStacks, hasLeftListedStack } from './in-other-stacks.ts';
+import { declaredByListedStacks, hasLeftListedStack, listedDeleteStep } from './in-other-stacks.ts';
 import { stackOf } from './in-own-stack.ts';
 import { stacksOfPlaybooks } from './in-playbook.ts';
 import { isPruning, recordedBy } from './undeclared-resources.ts';
@@ -95,7 +95,12 @@ export async function awaitedOffer(context: Planning, run: DecidedStep): Promise
   for (const claim of claims) if (!(await hasLeftItsStack(context, claim))) return null;
   const both = infra('plan', '--stacks', `${first.stack},${run.stack}`, '--prune');
   const detail = `It still belongs to ${stackWords(claims)}, which no longer declares it.`;
-  const hint = advice`Apply ${quoteArgument(first.stack)} with --prune, which offers it to this stack, and plan again. Or move it in one plan: ${both}`;
+  const deleteStep = await listedDeleteStep(context, first);
+  const lead =
+    deleteStep === undefined
+      ? 'Apply'
+      : `First remove the delete step ${deleteStep} from stack ${first.stack}, or its apply may delete the resource and its data. Then apply`;
+  const hint = advice`${lead} ${quoteArgument(first.stack)} with --prune, which offers it to this stack, and plan again. Or move it in one plan: ${both}`;
   return {
     hold: { reason: 'retained', why: phrase('awaits_offer', first.stack) },
     warning: diagnostic('STEP_MOVED', detail, { hint, severity: 'warning' }),

@@ -143,3 +143,14 @@ test('a create in a resource that has yet to move is blocked in the plan, until 
   const line = stepAt(plan, 'vpc').diagnostics[0]?.hint?.split(': infra ')[1] ?? '';
   expect((await apply(line)).summary).toMatchObject({ create: 2, delete: 0, blocked: 0 });
 });
+
+test("the hint of a move first removes the old stack's delete step, which its apply would run", async () => {
+  const vpc = step('vpc', 'vpc.network', { name: 'shop' });
+  const { cloud, write } = await afterMoving([vpc]);
+  const hint = async () => stepAt((await cloud.json('plan --stack new')) as Plan, 'vpc').diagnostics[0]?.hint;
+  write('old', [REST, { step: 'vpc', action: 'yandex.vpc.network.delete' }]);
+  expectExit(await cloud.run(['plan', '--stack', 'old']), 0);
+  expect(await hint()).toMatch(/^First remove the delete step vpc from stack old, or its apply may delete/);
+  write('old', [REST, { step: 'other', action: 'yandex.vpc.network.delete' }]);
+  expect(await hint()).toMatch(/^Apply old with --prune/);
+});

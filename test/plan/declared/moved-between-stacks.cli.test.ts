@@ -272,3 +272,20 @@ test('a step that moves with an edit under replace_on is replaced by following t
   await stacks.confirmFlat('apply --stack new');
   await expectSettled(stacks);
 });
+
+test("the hint of a move first removes the old stack's delete step", async () => {
+  const stacks = await afterMoving();
+  const drop = { step: 'drop', action: 'google.pubsub.topics.delete', input: { name: JOBS.input.name } };
+  stacks.writeWorkflow([REST, drop], {}, 'old.yaml');
+  expect((await stacks.runFlat('plan --stack new')).output).toContain(
+    'First remove the delete step drop from stack old',
+  );
+});
+
+test('a resource is offered to the lasting stack that declares it, and not to a preview', async () => {
+  const stacks = await afterMoving();
+  list(stacks, 'demo: { playbooks: [new.yaml], ephemeral: true }\n  new: { playbooks: [new.yaml] }');
+  await stacks.confirmFlat('apply --stack old --prune');
+  await stacks.confirmFlat('apply --stack new');
+  expect((await stacks.cloud.json('log owned --stack new')).owned).toHaveLength(1);
+});
