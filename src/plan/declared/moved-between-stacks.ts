@@ -118,7 +118,7 @@ export function whyBeforeMove({ held, item, dependencies }: StepRun): readonly D
   return dependencies.flatMap((other) => {
     const { address } = other;
     const isUnmoved = other.held !== null && other.item.declaration.movedId !== undefined;
-    if (!isUnmoved || !item.declaration.markedNeeds?.includes(address)) return [];
+    if (!isUnmoved || !item.catalogue.labels?.markedNeedsOf?.(item.declaration).includes(address)) return [];
     const detail = sentence`it needs ${mention(address)}, which still has the labels of ${stackWords(otherClaims(other))}.`;
     return blockedBy('held_dependency', detail, { hint: sentence`See ${mention(address)} first.` });
   });

@@ -20,6 +20,7 @@ import {
   mapAt,
   objectOf,
   omit,
+  referencesIn,
   textAt,
   type ValueObject,
 } from '../../core/values/value.ts';
@@ -162,6 +163,10 @@ export const yandexCatalogue: ProviderCatalogue = {
         child.keyOf?.(desired),
       ]);
     },
+    markedNeedsOf: ({ options, desired }) =>
+      Object.keys(mapAt(options, 'dependencies'))
+        .flatMap((field) => referencesIn(desired[field] ?? null))
+        .map(({ address }) => address),
     areApart,
     settingsOf: ({ options }) => ({ folder_id: textAt(options, 'folder_id') }),
     unmarkingOf: unlabelCommand,

@@ -198,10 +198,20 @@ const CASES: readonly Case[] = [
     says: /it needs theirs, which still has the labels of stack "other"/,
     steps: (scene) => {
       claimOfTheirs(scene);
+      scene.catalogue = {
+        labels: {
+          marks: {},
+          identityOf: (_type, values) => JSON.stringify(values),
+          markedNeedsOf: () => ['theirs'],
+          areApart: () => true,
+          settingsOf: () => ({}),
+          unmarkingOf: () => null,
+        },
+      };
       scene.catalogue.link = (...given) => {
         const linked = memoryCatalogue.link(...given);
         for (const one of linked.declarations.values())
-          Object.assign(one, one.address === 'theirs' ? { movedId: 'theirs' } : { markedNeeds: ['theirs'] });
+          if (one.address === 'theirs') Object.assign(one, { movedId: 'theirs' });
         return linked;
       };
       return [box('theirs', { title: 'new' }, { reconcile: 'report' }), box('new', {}, { dependsOn: ['theirs'] })];

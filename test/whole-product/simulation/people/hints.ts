@@ -99,6 +99,7 @@ const REMEDIES: readonly (readonly [RegExp, (block: BlockedStep) => unknown])[] 
       world.byHand('enables a version', () => world.google.enableVersions(nameIn(error.detail) ?? '')),
   ],
   [/--stack (\w+).* If its step is gone, add --prune/, pruneThere],
+  [/which still has the labels of stack "(\w+)"/, moveHere],
   [/Point (\S+) elsewhere or remove it.*--stack (\w+)/, removeThere],
   [/--replace|it can't be replaced|This change needs a new|Templates can't be edited/, renameIfAdvised],
   [/Give the resource another name (?:and logical_id )?and apply that/, declareSuccessor],
@@ -216,6 +217,19 @@ async function pruneThere({ terminal, words, calm }: BlockedStep): Promise<void>
       if (alone.document?.digest) await terminal.confirm(alone, calm);
     }
   }
+}
+
+/** Follows the hint of the held step that the blocked one needs. */
+async function moveHere(block: BlockedStep): Promise<void> {
+  const { terminal, plan } = block;
+  for (const { hint } of diagnosticsOf(plan.document)) {
+    const [, address, name] = /First remove the delete step (\S+) from stack (\w+)/.exec(hint ?? '') ?? [];
+    for (const playbook of STACKS.flatMap((stack) => (stack === name ? terminal.playbooksOf(stack) : []))) {
+      playbook.deletions = playbook.deletions.filter((one) => addressOf(one) !== address);
+      terminal.save(playbook);
+    }
+  }
+  await pruneThere(block);
 }
 
 /** Another stack still declares the resource that is in the way. */
