@@ -1,9 +1,11 @@
 // The deeds that lead a person to a refusal, and the scenes that both clouds share.
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { AnyCloud } from '../cloud/any-cloud.ts';
-import { CLEAN_UP, type Keys, type Person, type Scene, type Steps } from './following-hints.ts';
+import { infraInside } from '../program/cli-host.ts';
+import { CLEAN_UP, type Scene } from './following-hints.ts';
+import { confirmationIn, type Keys, type Person, type Steps } from './person-in-prod.ts';
 
-/** Applies the steps, and then edits the one named `it`. */
+/** Applies the steps, and then edits the one named `it`, for prod alone. */
 export function edited<On extends AnyCloud>(
   steps: Steps,
   input: Keys,
@@ -12,7 +14,7 @@ export function edited<On extends AnyCloud>(
   return async (person) => {
     await person.start(steps);
     await between?.(person);
-    person.edit('it', input);
+    person.vary('it', input);
   };
 }
 
@@ -27,21 +29,35 @@ export function appliedThen<On extends AnyCloud>(
   };
 }
 
+/** The same, but blog applies the steps in prod's stead. The deeds begin in blog. */
+export function appliedByBlog<On extends AnyCloud>(
+  steps: Steps,
+  ...deeds: ((person: Person<On>) => unknown)[]
+): Scene<On>['provoke'] {
+  return async (person) => {
+    await person.start(steps, 'dev');
+    for (const deed of [asBlog, applying, ...deeds]) await deed(person);
+  };
+}
+
 export const editing =
   (input: Keys, keys: Keys = {}) =>
   (person: Person) =>
-    person.edit('it', input, keys);
+    person.vary('it', input, keys);
 export const passing =
   (...flags: string[]) =>
   (person: Person) =>
     person.flags.push(...flags);
 export const written = (steps: Steps) => async (person: Person) => Object.assign(person, { steps });
 export const applying = (person: Person) => person.deploy();
-export const asBlog = (person: Person) => Object.assign(person.defaults, { stack: 'blog' });
-export const asShop = (person: Person) => Object.assign(person.defaults, { stack: 'shop' });
+export const asBlog = (person: Person) => Object.assign(person, { stack: 'blog' });
+export const asProd = (person: Person) => Object.assign(person, { stack: 'prod' });
+export const sharing = (person: Person) => Object.assign(person.settings, { exclusive: false });
+export const withoutPrune = (person: Person) => Object.assign(person.defaults, { prune: false });
+export const removing = (person: Person) => person.remove('it');
 export const running = (line: string) => (person: Person) => Object.assign(person, { line });
-export const destroying = running('destroy playbook.yaml');
-export const cleaningUp = running(`orphans playbook.yaml --stack shop --plan-destroy ${CLEAN_UP}`);
+export const destroying = running('destroy --stack prod');
+export const cleaningUp = running(`orphans --stack prod --plan-destroy ${CLEAN_UP}`);
 
 /** Leaves the log as a run would that is killed during its last create. */
 function killedInCreate({ cloud }: Person): void {
@@ -50,23 +66,38 @@ function killedInCreate({ cloud }: Person): void {
   writeFileSync(cloud.logFile, rows.slice(0, intent + 1).join(''));
 }
 
+/** No system gives a process this number. */
+const NO_PROCESS = 2 ** 22 + 1;
+
+/** Applies, and leaves that log together with the run's locks. */
+async function killedApply(person: Person): Promise<void> {
+  const { cloud } = person;
+  const locks = new Map<string, Keys>();
+  const now = () => {
+    for (const name of cloud.locks) locks.set(name, JSON.parse(cloud.readText(`.infra/locks/${name}`)));
+    return Date.now();
+  };
+  await infraInside(confirmationIn(await person.plan()) ?? [], { cwd: cloud.folder, env: cloud.env(), now });
+  killedInCreate(person);
+  for (const [name, holder] of locks)
+    cloud.writeText(`.infra/locks/${name}`, JSON.stringify({ ...holder, pid: NO_PROCESS }));
+}
+
 export function pruning(person: Person): void {
   person.remove('it');
   person.flags.push('--prune');
 }
 
-/** Lists both stacks in infra.yaml. The person's present stack keeps `steps`, and the person goes on in the other. */
+/** Blog keeps `steps`, and stays in infra.yaml. The person goes on in prod. */
 export const leaving =
   (steps: Steps, exclusive = false) =>
   (person: Person) => {
-    const [left, own] = person.defaults['stack'] === 'shop' ? ['shop', 'blog'] : ['blog', 'shop'];
-    person.write(steps, 'left.yaml');
-    const stacks = { [left]: { playbooks: ['left.yaml'] }, [own]: { playbooks: ['playbook.yaml'] } };
-    person.cloud.writeText('infra.yaml', JSON.stringify({ exclusive, stacks }));
-    person.defaults['stack'] = own;
+    person.write(steps);
+    person.settings['exclusive'] = exclusive;
+    Object.assign(person, { listsBlog: true, stack: 'prod' });
   };
 
-export const forget = (person: Person) => person.paste('infra forget it');
+export const forget = (person: Person) => person.paste('infra forget it --stack prod');
 export const onlyFind = (person: Person) => forget(person).then(() => person.deploy());
 export const replacing = (person: Person) => person.flags.push('--replace', 'it');
 
@@ -74,15 +105,28 @@ export const replacing = (person: Person) => person.flags.push('--replace', 'it'
 export function onBothClouds(plain: [Steps, Keys], store: [Steps, Keys], renaming: Keys): Record<string, Scene> {
   const deletes = ['it'];
   const other = { other: { ...store[0]['it'], protect: false } };
+  const locked = { it: { ...plain[0]['it'], protect: true } };
+  const bystander = { bystander: { ...plain[0]['it'] } };
   return {
-    'an immutable field': { provoke: edited(...plain), hints: 1, deletes },
-    'an immutable field of a store': { provoke: edited(...store), hints: 2, deletes },
-    'an immutable field of an unowned store': { provoke: edited(...store, forget), hints: 2, deletes },
-    'an immutable field of a found resource': { provoke: edited(...plain, onlyFind), hints: 1, deletes },
-    'an immutable field of a found store': { provoke: edited(...store, onlyFind), hints: 2, deletes },
+    'an immutable field': { provoke: edited(...plain), deletes },
+    'an immutable field of a store': {
+      provoke: edited(...store),
+      announces: 'The old one stays until you delete it',
+      deletes,
+    },
+    'an immutable field of an unowned store': {
+      provoke: edited(...store, forget),
+      announces: 'the next plan offers to replace it',
+      deletes,
+    },
+    'an immutable field of a found resource': { provoke: edited(...plain, onlyFind), deletes },
+    'an immutable field of a found store': {
+      provoke: edited(...store, onlyFind),
+      announces: 'The old one stays until you delete it',
+      deletes,
+    },
     'the replacement of an unowned resource': {
       provoke: edited(...plain, (person) => forget(person).then(() => replacing(person))),
-      hints: 1,
       deletes,
     },
     'the prune of a found resource': {
@@ -91,22 +135,22 @@ export function onBothClouds(plain: [Steps, Keys], store: [Steps, Keys], renamin
         await onlyFind(person);
         Object.assign(person, { steps: { other: store[0]['it'] }, flags: ['--prune'] });
       },
-      hints: 1,
     },
     'a step that has moved here': {
-      provoke: appliedThen(plain[0], leaving(other, true)),
+      provoke: appliedByBlog(plain[0], leaving(other, true)),
       says: 'offers it to this stack',
-      hints: 1,
     },
     'the destroy of a resource that another stack declares': {
       provoke: appliedThen(plain[0], asBlog, leaving(plain[0]), written(other), destroying, passing('--prune')),
-      says: '--take-over shop',
-      hints: 1,
+      says: '--take-over prod',
     },
     'the destroy of a skipped step': {
-      provoke: appliedThen({ ...plain[0], ...other }, editing({}, { when: false }), destroying),
+      provoke: appliedThen(
+        { it: { ...plain[0]['it'], when: true }, ...other },
+        editing({}, { when: false }),
+        destroying,
+      ),
       says: 'infra forget',
-      hints: 1,
       deletes: ['other'],
     },
     'a destroy after an interrupted create': {
@@ -119,20 +163,40 @@ export function onBothClouds(plain: [Steps, Keys], store: [Steps, Keys], renamin
         destroying,
       ),
       says: 'infra recover',
-      hints: 1,
       deletes: ['it', 'other'],
     },
     'the clean-up of a resource that another stack declares': {
       provoke: appliedThen(plain[0], asBlog, leaving(plain[0]), written(other), cleaningUp),
-      says: '--take-over shop',
-      hints: 1,
+      says: '--take-over prod',
+    },
+    'the destroy of a store': { provoke: appliedThen(store[0], destroying), deletes },
+    'the destroy of a resource with protect: true': {
+      provoke: appliedThen(locked, destroying),
+      says: 'Keep protect: false until',
+      deletes,
+    },
+    'the prune of a store': { provoke: appliedThen({ ...store[0], ...bystander }, removing), deletes },
+    'the prune of a resource with protect: true': { provoke: appliedThen({ ...locked, ...other }, removing), deletes },
+    'an immutable field under protect: true': {
+      provoke: edited(locked, plain[1]),
+      says: 'Restore the former lines',
+      deletes,
+    },
+    'the lost step of a store': { provoke: appliedThen({ ...store[0], ...bystander }), mistake: removing },
+    'the lost step of a store with protect: true': {
+      provoke: appliedThen({ it: { ...store[0]['it'], protect: true }, ...bystander }),
+      mistake: removing,
+    },
+    'a killed apply': {
+      provoke: appliedThen(other, written({ ...other, ...plain[0] }), killedApply, running('doctor --stack prod')),
+      reports: /infra (unlock|recover)/,
+      says: 'infra unlock',
     },
     'the former store of a step': {
       provoke: edited(store[0], { name: 'acme-second' }, (person) => {
-        person.edit('it', {}, renaming);
+        person.vary('it', {}, renaming);
         person.flags.push('--prune');
       }),
-      hints: 1,
       deletes,
     },
   };

@@ -1,16 +1,18 @@
-// Provokes a refusal, and does what its hint says. Two hints must lead to a plan that applies, and that deletes only
-// what they named.
+// Provokes a finding in prod, beside dev, and does what its advice says. `follow` has the conditions.
 import { expect, it } from 'vitest';
 import type { FaultAction } from '../../../src/emulator/google/options.ts';
-import { type Cloud, ORG, stepAt } from '../../support/cloud/google.ts';
+import { type Cloud, expectExit, ORG, openCloudInside, stepAt } from '../../support/cloud/google.ts';
 import { type Row, rowOf } from '../../support/cloud/numbered.ts';
-import { openProject, PROJECT } from '../../support/cloud/resources.ts';
-import { follow, type Keys, Person, type Scene } from '../../support/scenes/following-hints.ts';
+import { PROJECT } from '../../support/cloud/resources.ts';
+import { rewinding } from '../../support/cloud/shared-set-up.ts';
+import { follow, type Scene } from '../../support/scenes/following-hints.ts';
+import { type Keys, Person } from '../../support/scenes/person-in-prod.ts';
 import {
+  appliedByBlog,
   appliedThen,
   applying,
   asBlog,
-  asShop,
+  asProd,
   cleaningUp,
   destroying,
   edited,
@@ -21,16 +23,20 @@ import {
   onlyFind,
   passing,
   pruning,
+  removing,
   replacing,
   running,
+  sharing,
+  withoutPrune,
   written,
 } from '../../support/scenes/provoking-refusals.ts';
+import { adviceOn } from '../../support/scenes/reading-advice.ts';
 import { refuseOnce } from '../../support/scenes/running-service.ts';
 
 const step = (kind: string, input: Keys, keys: Keys = {}) => ({ action: `google.${kind}.ensure`, input, ...keys });
 const address = { it: step('compute.addresses', { name: 'front', networkTier: 'PREMIUM' }) };
 const tier = { networkTier: 'STANDARD' };
-const bucket = { it: step('storage.buckets', { name: 'acme-files', location: 'EU' }) };
+const bucket = { it: step('storage.buckets', { name: 'acme-logs-files', location: 'EU' }) };
 const machine = {
   machineType: 'e2-small',
   disks: [{ boot: true, initializeParams: { sourceImage: 'projects/debian-cloud/global/images/debian-12' } }],
@@ -79,15 +85,26 @@ const kms = (keys: Keys = {}) => ({
   it: step('cloudkms.keyRings.cryptoKeys', { parent: RING, name: 'audit', purpose: 'ENCRYPT_DECRYPT' }, keys),
 });
 const PERIMETERS = 'accesscontextmanager.accessPolicies.servicePerimeters';
+/** An organisation has one policy, so only prod has these steps. */
+const IN_PROD = { enabled: "{{ infra.stack == 'prod' }}" };
 const perimeter = {
-  policy: step('accesscontextmanager.accessPolicies', { parent: ORG, title: 'default' }),
-  wall: step(PERIMETERS, {
-    policy: '{{ steps.policy.resource.name }}',
-    name: 'prod',
-    title: 'Prod',
-    status: { resources: ['projects/555'] },
-  }),
-  it: step(`${PERIMETERS}.resources`, { perimeter: '{{ steps.wall.resource.name }}', resource: 'projects/555' }),
+  topic,
+  policy: step('accesscontextmanager.accessPolicies', { parent: ORG, title: 'default' }, IN_PROD),
+  wall: step(
+    PERIMETERS,
+    {
+      policy: '{{ steps.policy.resource.name }}',
+      name: 'prod',
+      title: 'Prod',
+      status: { resources: ['projects/555'] },
+    },
+    IN_PROD,
+  ),
+  it: step(
+    `${PERIMETERS}.resources`,
+    { perimeter: '{{ steps.wall.resource.name }}', resource: 'projects/555' },
+    IN_PROD,
+  ),
 };
 const net = step('compute.networks', { name: 'net', autoCreateSubnetworks: false });
 const subnet = step('compute.subnetworks', { name: 'first', network: 'net', ipCidrRange: '10.0.0.0/24' });
@@ -127,12 +144,13 @@ const quota = step('cloudquotas.quotaPreferences', {
 const logging =
   (...rows: Row[]) =>
   ({ cloud }: Person) =>
-    cloud.writeText('.infra/eventlog.jsonl', rows.map((row) => rowOf({ ...row, stack: 'shop' })).join(''));
+    cloud.writeText('.infra/eventlog.jsonl', rows.map((row) => rowOf({ ...row, stack: 'prod' })).join(''));
 const dnsApi = { project_id: 'acme-logs', service: 'dns.googleapis.com' };
 /** The log has an API of some project's number, and no project can be read. */
 const besideUnreadAlias = (verb: string, protect: boolean) => async (person: Person<Cloud>) => {
   const urn = 'google:serviceusage:service:555/dns.googleapis.com';
   logging({ urn, desired: { ...dnsApi, project_id: '555' }, protect })(person);
+  await person.start({ topic }, 'dev');
   for (const name of ['555', 'acme-logs']) person.cloud.deny(`/v3/projects/${name}`);
   person.steps = { it: { action: `google.serviceusage.services.${verb}`, input: dnsApi } };
 };
@@ -158,7 +176,7 @@ const lookUp = { action: 'google.pubsub.topics.describe', input: { name: `${PROJ
 const READ_ANN = '{{ steps.lookUp.resource.labels.name }}@acme.example';
 const topics = Object.fromEntries(['one', 'two', 'three'].map((name) => [name, step('pubsub.topics', { name })]));
 const unmanaged = (name: string) => (person: Person) =>
-  person.paste(`infra forget ${name}`).then(() => person.remove(name));
+  person.paste(`infra forget ${name} --stack prod`).then(() => person.remove(name));
 const dataset = {
   it: step('bigquery.datasets', { name: 'sales', location: 'EU' }, FREE),
   table: step('bigquery.datasets.tables', { name: `${PROJECT}/datasets/sales/tables/orders` }),
@@ -169,68 +187,80 @@ async function attach({ cloud }: Person<Cloud>): Promise<void> {
   const zone = `${PROJECT}/zones/europe-west1-b`;
   const live = await cloud.outOfBand('GET', `/compute/v1/${zone}/disks/data`, undefined, 'compute');
   const body = { ...Object(live), users: [`${zone}/instances/web`] };
-  cloud.emulator.addFault({ method: 'GET', path: '/disks/data$', action: { kind: 'respond', status: 200, body } });
+  cloud.emulator.addFault({
+    method: 'GET',
+    path: `${zone}/disks/data$`,
+    action: { kind: 'respond', status: 200, body },
+  });
 }
+
+const withLogin = (input: string) => ({
+  login: secret,
+  app: { use: 'infra/run-service', with: { image: 'acme/app', [input]: { DB_PASSWORD: 'login' } } },
+});
+const describedBy = (result: string) => ({
+  web: step('run.services', { name: 'web', template: { containers: [{ image: 'acme/app' }] } }),
+  it: step('compute.addresses', { name: 'front', description: `{{ steps.web.${result} }}` }),
+});
+const postgres = { network: { use: 'infra/network' }, it: { use: 'infra/postgres', with: { version: 16 } } };
+const settingPolicy = (...bindings: Keys[]) =>
+  byHand('cloudresourcemanager', 'POST', `/v3/${PROJECT}:setIamPolicy`, { policy: { bindings } });
 
 const deletes = ['it'];
 const scenes: Record<string, Scene<Cloud>> = {
   'an immutable field of an account key': {
     provoke: edited(accountKey, { keyAlgorithm: 'KEY_ALG_RSA_1024' }),
     says: 'revision',
-    hints: 1,
   },
-  'the replacement of an account key': { provoke: appliedThen(accountKey, replacing), says: 'revision', hints: 1 },
-  "the rotation of another stack's key": { provoke: appliedThen(namedKey, asBlog, rotating), hints: 1 },
+  'the replacement of an account key': { provoke: appliedThen(accountKey, replacing), says: 'revision' },
+  "the rotation of another stack's key": { provoke: appliedByBlog(namedKey, asProd, sharing, rotating) },
   'the rotation of a named key': {
     provoke: appliedThen(namedKey, rotating),
     says: '--replace it',
-    hints: 1,
     deletes,
   },
   'the rotation of a named key in use': {
     provoke: appliedThen({ ...namedKey, ...keyUser }, rotating),
     says: "can't be replaced",
-    hints: 1,
     deletes,
   },
   'the replacement of a named key in use': {
     provoke: appliedThen({ ...namedKey, ...keyUser }, replacing),
     says: 'another name',
-    hints: 1,
     deletes,
   },
   "the rotation of another stack's account key": {
-    provoke: appliedThen(accountKey, asBlog, rotating),
-    says: '--take-over shop',
-    hints: 1,
+    provoke: appliedByBlog(accountKey, asProd, sharing, rotating),
+    says: '--take-over blog',
   },
   'the rotation of a found account key': {
     provoke: appliedThen(
       accountKey,
       forget,
+      withoutPrune,
       (person) => person.remove('stored'),
-      editing({ keyAlgorithm: 'KEY_ALG_RSA_2048' }),
+      (person) => person.edit('it', { keyAlgorithm: 'KEY_ALG_RSA_2048' }),
       applying,
       written(accountKey),
       rotating,
     ),
     says: 'Give the old key up',
-    hints: 1,
   },
   'an immutable field of a KMS key': {
     provoke: edited(kms(), { destroyScheduledDuration: '86400s' }),
     says: 'another name',
-    hints: 1,
+    announces: 'unless it is protected',
+    deletes: ['old_it'],
   },
   'the replacement of a protected KMS key': {
     provoke: appliedThen(kms(), replacing),
     says: 'stays reserved',
-    hints: 1,
+    announces: 'unless it is protected',
+    deletes: ['old_it'],
   },
   'the replacement of an unowned KMS key': {
     provoke: appliedThen(kms(), forget, replacing),
     says: 'stays reserved',
-    hints: 1,
   },
   'the prune of an imported KMS key': {
     provoke: appliedThen(
@@ -241,38 +271,33 @@ const scenes: Record<string, Scene<Cloud>> = {
       pruning,
     ),
     says: 'To destroy its material',
-    hints: 1,
   },
   "the prune of a member that its perimeter's step lists": {
     provoke: appliedThen(perimeter, pruning, passing('--include-found')),
     says: 'give it up here',
-    hints: 1,
   },
   'the replacement of a grant': {
     provoke: appliedThen({ topic, it: viewer('user:ann@acme.example') }, replacing),
     says: 'take the step out',
-    hints: 1,
     deletes,
   },
   'an immutable field of an undeletable kind': {
     provoke: edited({ it: quota }, { dimensions: { region: 'us-west1' } }),
+    announces: 'give the old one up',
     says: "can't delete",
-    hints: 1,
   },
   'the replacement of an undeletable kind': {
     provoke: appliedThen({ it: quota }, replacing),
+    announces: 'give the old one up',
     says: "can't delete",
-    hints: 1,
   },
   'the prune of an undeletable kind': {
     provoke: appliedThen({ topic, it: quota }, pruning),
     says: 'infra forget',
-    hints: 1,
   },
   'the prune of a found resource of an undeletable kind': {
     provoke: appliedThen({ topic, it: quota }, onlyFind, pruning),
     says: 'no way to delete',
-    hints: 1,
   },
   "the delete of a resource with another stack's contents": {
     provoke: appliedThen(
@@ -284,7 +309,6 @@ const scenes: Record<string, Scene<Cloud>> = {
       written({ it: { action: 'google.secretmanager.secrets.delete', input: { name: `${PROJECT}/secrets/login` } } }),
     ),
     says: '--take-over blog',
-    hints: 1,
     deletes,
   },
   "a machine's boot disk": {
@@ -297,7 +321,6 @@ const scenes: Record<string, Scene<Cloud>> = {
       { disks: [{ boot: true, source: 'two' }] },
     ),
     says: 'For another boot disk',
-    hints: 1,
     deletes,
   },
   'a subscription whose topic was deleted by hand': {
@@ -309,7 +332,6 @@ const scenes: Record<string, Scene<Cloud>> = {
       byHand('pubsub', 'PUT', `/v1/${PROJECT}/subscriptions/worker`, { topic: '_deleted-topic_' }),
     ),
     says: 'give it another name',
-    hints: 1,
     deletes,
   },
   "a new image under the cloud's own protection": {
@@ -324,8 +346,7 @@ const scenes: Record<string, Scene<Cloud>> = {
       },
       bootingFrom('debian-13'),
     ),
-    says: 'Leave this edit out of that apply. Only then can replace: true',
-    hints: 1,
+    says: 'undo this edit, turn deletionProtection off',
     deletes,
   },
   'a successor with the range of a store': {
@@ -338,9 +359,9 @@ const scenes: Record<string, Scene<Cloud>> = {
         ),
       },
       { name: 'second' },
+      withoutPrune,
     ),
     says: 'save the data',
-    hints: 1,
     deletes,
   },
   'a successor that Google refuses': {
@@ -349,7 +370,6 @@ const scenes: Record<string, Scene<Cloud>> = {
       return person.failToApply('PREDECESSOR_STAYS');
     }),
     says: '--prune --target',
-    hints: 1,
     deletes,
   },
   'the prune of a BI reservation': {
@@ -362,7 +382,6 @@ const scenes: Record<string, Scene<Cloud>> = {
       passing('--include-found'),
     ),
     says: 'size: 0',
-    hints: 1,
   },
   "the prune of a zone's own record": {
     provoke: appliedThen(
@@ -378,7 +397,6 @@ const scenes: Record<string, Scene<Cloud>> = {
       passing('--include-found'),
     ),
     says: 'infra forget',
-    hints: 1,
   },
   "a secret's disabled version": {
     provoke: appliedThen(
@@ -387,24 +405,21 @@ const scenes: Record<string, Scene<Cloud>> = {
       byHand('secretmanager', 'POST', `/v1/${PROJECT}/secrets/login/versions/1:disable`, {}),
     ),
     says: 'To take over the newest',
-    hints: 1,
   },
   "the delete of another stack's resource": {
-    provoke: appliedThen(address, asBlog, byDeleteStep),
-    says: '--take-over shop',
-    hints: 1,
+    provoke: appliedByBlog(address, asProd, sharing, byDeleteStep),
+    says: '--take-over blog',
     deletes,
   },
   'the delete of a namesake': {
     provoke: appliedThen(address, ...remaking, byDeleteStep),
     says: 'give up the old one',
-    hints: 1,
     deletes,
   },
   'an immutable field of a namesake': {
     provoke: appliedThen(address, ...remaking, editing(tier)),
     says: 'infra adopt',
-    hints: 2,
+    announces: 'the next plan offers to replace it',
     deletes,
   },
   'an immutable field of a network with a subnet': {
@@ -413,34 +428,31 @@ const scenes: Record<string, Scene<Cloud>> = {
       { description: 'Shop' },
     ),
     says: 'needed by subnet',
-    hints: 2,
+    announces: 'how subnet can follow',
     deletes: ['subnet', 'it'],
   },
   'a successor with the same range': {
-    provoke: edited({ net, it: subnet }, { name: 'second' }),
+    provoke: edited({ net, it: subnet }, { name: 'second' }, withoutPrune),
     says: 'With --prune',
-    hints: 1,
     deletes,
   },
   'the prune of a resource in use': {
     provoke: appliedThen({ it: net, subnet }, pruning),
     says: 'elsewhere',
-    hints: 1,
   },
   "the destroy of a key in another stack's use": {
     provoke: appliedThen(
       kms(FREE),
-      (person) => person.paste('infra forget ring'),
+      (person) => person.paste('infra forget ring --stack prod'),
       asBlog,
       written(bucket),
-      editing({ encryption: { defaultKmsKeyName: `${RING}/cryptoKeys/audit` } }),
+      (person) => person.edit('it', { encryption: { defaultKmsKeyName: `${RING}/cryptoKeys/audit` } }),
       applying,
-      asShop,
+      asProd,
       written({ topic, it: kms(FREE).it }),
       destroying,
     ),
     says: 'elsewhere',
-    hints: 1,
   },
   'a prune without the update that frees it': {
     provoke: appliedThen(
@@ -449,19 +461,22 @@ const scenes: Record<string, Scene<Cloud>> = {
       passing('--prune', '--exclude', 'app'),
     ),
     says: 'that update',
-    hints: 1,
     deletes,
   },
   'a prune under a pinned revision': {
-    provoke: appliedThen(serving, written({ app: app('app-2', asOther, pinned) }), pruning),
+    provoke: appliedThen(
+      serving,
+      written({ app: app('app-2', asOther) }),
+      (person) => person.vary('app', pinned),
+      pruning,
+    ),
     says: 'all traffic',
-    hints: 1,
     deletes,
   },
   'an immutable field of a moved step': {
-    provoke: appliedThen(address, leaving({ topic }), editing(tier)),
+    provoke: appliedByBlog(address, leaving({ topic }), editing(tier)),
     says: 'Move the step first',
-    hints: 2,
+    announces: 'then edit or replace it here',
     deletes,
   },
   'a prune of a resource that another stack has dropped a user of': {
@@ -475,31 +490,27 @@ const scenes: Record<string, Scene<Cloud>> = {
       pruning,
     ),
     says: 'Prune both',
-    hints: 1,
     deletes: ['subnet', 'it'],
   },
   'a delete beside a protected resource that may be the same': {
     provoke: besideUnreadAlias('disable', true),
     says: 'a credential that can read it',
-    hints: 1,
   },
   'an orphan that may be a declared resource': {
     provoke: (person) => besideUnreadAlias('enable', false)(person).then(() => cleaningUp(person)),
     says: 'a credential that can read it',
-    hints: 1,
   },
   'the prune of a kind that this version does not know': {
     provoke: async (person) => {
       logging({ urn: 'google:future:thing:one', desired: {} })(person);
-      person.cloud.writeText('infra.yaml', 'playbooks: [playbook.yaml]');
-      Object.assign(person, { steps: { topic }, flags: ['--prune'] });
+      await person.start({ topic }, 'dev');
     },
     says: 'Delete it by hand',
-    hints: 1,
   },
   "a folder's name that is taken during the apply": {
     provoke: async (person) => {
-      await person.cloud.outOfBand('POST', '/v3/folders', { parent: ORG, displayName: 'shared' });
+      await person.start({ topic });
+      await person.cloud.outOfBand('POST', '/v3/folders', { parent: ORG, displayName: 'shared-prod' });
       const hasSentCreate = () => person.cloud.writes.length > 0;
       person.cloud.emulator.addFault({
         method: 'GET',
@@ -508,11 +519,13 @@ const scenes: Record<string, Scene<Cloud>> = {
           return hasSentCreate() ? { kind: 'delay', delayMs: 0 } : { kind: 'respond', status: 200, body: {} };
         },
       });
-      person.steps = { it: step('cloudresourcemanager.folders', { parent: ORG, display_name: 'shared' }) };
+      person.steps = {
+        topic,
+        it: step('cloudresourcemanager.folders', { parent: ORG, display_name: 'shared-{{ infra.stack }}' }),
+      };
       await person.failToApply('FOLDER_NAME_TAKEN');
     },
     says: 'infra adopt',
-    hints: 1,
   },
   "the rotation of a key whose user's step is gone": {
     provoke: appliedThen(
@@ -525,22 +538,19 @@ const scenes: Record<string, Scene<Cloud>> = {
       },
       written(accountKey),
       rotating,
+      withoutPrune,
     ),
     says: 'prune it in its stack',
-    hints: 1,
     deletes: ['user'],
   },
   'a protected resource in a destroy from the log': {
     provoke: async (person) => {
-      person.cloud.writeText('infra.yaml', 'playbooks: [playbook.yaml]\nstacks: { "pr-*": { ephemeral: true } }');
-      person.defaults['stack'] = undefined;
-      person.flags = ['--stack', 'pr-1'];
-      person.steps = { account, it: { ...topic, protect: true } };
-      await person.deploy(person.steps, ...person.flags);
-      person.line = 'destroy';
+      person.settings.stacks['pr-*'] = { ephemeral: true, workload: ['envs/prod.yaml'] };
+      await person.start({ account, it: { ...topic, protect: true } }, 'dev');
+      await person.paste('infra plan --stack pr-1');
+      person.line = 'destroy --stack pr-1';
     },
-    says: 'destroy again',
-    hints: 1,
+    says: 'apply that in stack pr-1 first',
     deletes: [`google:iam:serviceAccounts:${PROJECT}/serviceAccounts/partner@acme-logs.iam.gserviceaccount.com`],
   },
   'the prune of a resource that a deferred stack has used': {
@@ -550,17 +560,15 @@ const scenes: Record<string, Scene<Cloud>> = {
       written({ subnet }),
       applying,
       (person) => {
-        leaving({ late: step('pubsub.topics', { name: 't{{ needs.shop.outputs.id }}' }) })(person);
-        const stacks = { shop: { playbooks: ['playbook.yaml'] }, blog: { playbooks: ['left.yaml'], needs: ['shop'] } };
-        person.cloud.writeText('infra.yaml', JSON.stringify({ stacks }));
-        person.topKeys = { outputs: { id: '{{ steps.account.resource.uniqueId }}' } };
+        leaving({ late: step('pubsub.topics', { name: 't{{ needs.prod.outputs.id }}' }) })(person);
+        person.settings.stacks['blog'] = { playbooks: ['blog.yaml'], workload: ['envs/prod.yaml'], needs: ['prod'] };
+        person.topKeys['outputs'] = { id: '{{ steps.account.resource.uniqueId }}' };
       },
       written({ account }),
-      running('apply --all'),
+      running('apply --stacks prod,blog'),
       passing('--prune'),
     ),
     says: 'and then the next one',
-    hints: 1,
     deletes: ['subnet', 'it'],
   },
   'the prune of a grant that another stack may declare': {
@@ -572,7 +580,6 @@ const scenes: Record<string, Scene<Cloud>> = {
       (person) => person.deploy(person.steps, '--prune'),
     ),
     says: 'Only the plan of stack blog',
-    hints: 1,
   },
   "a list's entry that another stack may declare": {
     provoke: appliedThen(
@@ -582,7 +589,6 @@ const scenes: Record<string, Scene<Cloud>> = {
       written({ contact, it: sales() }),
     ),
     says: 'only its own plan can read',
-    hints: 1,
   },
   "the prune of a grant that another stack's list may have": {
     provoke: appliedThen(
@@ -596,7 +602,6 @@ const scenes: Record<string, Scene<Cloud>> = {
       pruning,
     ),
     says: 'only its own plan can read',
-    hints: 1,
   },
   'the clean-up of a grant that a list has': {
     provoke: appliedThen(
@@ -605,64 +610,58 @@ const scenes: Record<string, Scene<Cloud>> = {
       cleaningUp,
     ),
     says: 'To leave it to that step',
-    hints: 1,
   },
   'the clean-up of a resource in use': {
     provoke: appliedThen({ it: net, subnet }, written({ subnet }), cleaningUp),
     says: 'elsewhere',
-    hints: 1,
   },
   'the shared resources of a renamed playbook': {
     provoke: appliedThen(
       { ann: viewer(`user:${ANN}`), ...topics },
+      sharing,
       asBlog,
       written(topics),
       applying,
-      asShop,
+      asProd,
       written({ ann: viewer(`user:${ANN}`) }),
-      (person) => {
-        person.cloud.writeText('infra.yaml', 'playbooks: [playbook.yaml]');
-        person.topKeys = { metadata: { name: 'store' } };
-      },
+      (person) => Object.assign(person.topKeys, { metadata: { name: 'store' } }),
     ),
     says: "give up this stack's ownership",
-    hints: 1,
   },
   'a resource that another one manages': {
     provoke: appliedThen(
       { topic, it: step('compute.disks', { name: 'node', sizeGb: 10, labels: { 'goog-gke-node': '' } }) },
       forget,
-      (person) => person.paste('infra adopt playbook.yaml'),
+      (person) => person.paste('infra adopt --stack prod'),
       written({ topic }),
       cleaningUp,
     ),
     says: 'This deletes nothing',
-    hints: 1,
   },
   'an immutable field of a resource with unmanaged contents': {
     provoke: edited(dataset, { location: 'US' }, unmanaged('table')),
     says: 'orders. Give the new resource another name, and move the contents to it. Until then',
-    move: byHand('bigquery', 'DELETE', `/bigquery/v2/${PROJECT}/datasets/sales/tables/orders`),
-    hints: 1,
+    byHand: (person) =>
+      person
+        .deploy(person.steps, '--no-prune')
+        .then(() => byHand('bigquery', 'DELETE', `/bigquery/v2/${PROJECT}/datasets/sales/tables/orders`)(person)),
     deletes,
   },
   'an immutable field of a resource with an unmanaged user': {
-    provoke: edited(disk, { sizeGb: 10 }, attach),
+    provoke: edited(disk, { physicalBlockSizeBytes: 16384 }, attach),
     says: 'move the users',
-    move: ({ cloud }) => cloud.emulator.clearFaults(),
-    hints: 1,
+    byHand: (person) => person.deploy(person.steps, '--no-prune').then(() => person.cloud.emulator.clearFaults()),
     deletes,
   },
   ...onBothClouds([address, tier], [bucket, { location: 'US' }], {}),
-  'an immutable field of a resource in use': { provoke: edited(used(), larger), hints: 1, deletes: ['it'] },
+  'an immutable field of a resource in use': { provoke: edited(used(), larger), deletes: ['it'] },
   'the replacement of a protected resource in use': {
     provoke: edited(used({ protect: true }), larger, replacing),
-    hints: 2,
-    deletes: ['old'],
+    announces: 'The old one stays until you delete it',
+    deletes: ['old_it'],
   },
   'an immutable field of a shared resource': {
-    provoke: edited(address, tier, (person) => asBlog(person) && person.deploy()),
-    hints: 2,
+    provoke: appliedByBlog(address, asProd, sharing, applying, editing(tier)),
     deletes: ['it'],
   },
   "an immutable field under the cloud's own protection": {
@@ -676,63 +675,96 @@ const scenes: Record<string, Scene<Cloud>> = {
       },
       { hostname: 'b.example' },
     ),
-    hints: 1,
     deletes: ['it'],
   },
   "another stack's resource": {
-    provoke: edited(
-      bucket,
-      { labels: { team: 'blog' } },
-      (person) => asBlog(person) && person.cloud.writeText('infra.yaml', 'exclusive: true'),
-    ),
-    hints: 1,
+    provoke: appliedByBlog(bucket, asProd, editing({ labels: { team: 'shop' } })),
   },
   'a Spot machine that becomes standard': {
     provoke: edited(
       { it: step('compute.instances', { name: 'web', ...machine, scheduling: { provisioningModel: 'SPOT' } }) },
       { scheduling: { provisioningModel: 'STANDARD' } },
     ),
-    hints: 1,
   },
   'a variable that is named like a password': {
-    provoke: written({
-      login: step('secretmanager.secrets', { name: 'login', replication: { automatic: {} } }),
-      app: { use: 'infra/run-service', with: { image: 'acme/app', env_from: { DB_PASSWORD: 'login' } } },
-    }),
-    hints: 1,
+    provoke: appliedThen(withLogin('secret_env_from')),
+    mistake: written(withLogin('env_from')),
   },
   "a field outside a result's resource": {
-    provoke: written({
-      web: step('run.services', { name: 'web', template: { containers: [{ image: 'acme/app' }] } }),
-      it: step('compute.addresses', { name: 'front', description: '{{ steps.web.uri }}' }),
-    }),
-    hints: 1,
+    provoke: appliedThen(describedBy('resource.uri')),
+    mistake: written(describedBy('uri')),
+  },
+  "a typo in a bucket's name": { provoke: appliedThen(bucket), mistake: editing({ name: 'acme-flies' }) },
+  "a typo in a secret's name": { provoke: appliedThen({ it: secret }), mistake: editing({ name: 'logni' }) },
+  "a disk's reverted growth": {
+    provoke: appliedThen(disk, editing({ sizeGb: 50 }), applying),
+    mistake: editing({ sizeGb: 20 }),
+  },
+  "a shipped module's reverted version": {
+    provoke: appliedThen(postgres, editing({ version: 17 }), applying),
+    mistake: editing({ version: 16 }),
+  },
+  'the lost step of a shipped module': { provoke: appliedThen(postgres), mistake: removing },
+  'the destroy of a shipped module': {
+    provoke: appliedThen(postgres, destroying),
+    says: 'deletion_protection: false',
+    deletes: [
+      ...['databases[app]', 'instance', 'password', 'secret', 'user'].map((name) => `it/${name}`),
+      ...['network', 'services_connection[main]', 'services_range[main]', 'subnet'].map((name) => `network/${name}`),
+    ],
+  },
+  'a hand-made topic in the report of all stacks': {
+    provoke: appliedThen(
+      { topic },
+      byHand('pubsub', 'PUT', `/v1/${PROJECT}/topics/partner`, {}),
+      running('orphans --all --unmanaged'),
+    ),
+    reports: /topics\/partner/,
+    says: 'infra import',
+  },
+  'a hand-made grant': {
+    provoke: appliedThen(
+      { topic },
+      settingPolicy({ role: 'roles/editor', members: [`user:${ANN}`] }),
+      running('drift --stack prod --grants'),
+    ),
+    reports: /ann@acme/,
+    says: 'remove-iam-policy-binding',
+    byHand: settingPolicy(),
   },
 };
 
+const PLACES = { variable: 'project', dev: 'acme-dev', prod: 'acme-logs' };
+const openRepository = rewinding(async () => {
+  const projects = [PLACES.dev, PLACES.prod].map((projectId) => ({ projectId, parent: ORG }));
+  const cloud = await openCloudInside({ seed: { projects } });
+  expectExit(await cloud.run(['init', '--project', PLACES.dev, '--yes']), 0);
+  return cloud;
+});
+
 async function openPerson() {
-  const cloud = await openProject();
-  const place = { project: 'acme-logs', region: 'europe-west1', zone: 'europe-west1-b' };
-  return new Person(cloud, { ...cloud.defaults, ...place, poll: { interval_ms: 1 } });
+  const cloud = await openRepository();
+  const place = { region: 'europe-west1', zone: 'europe-west1-b' };
+  return new Person(cloud, PLACES, { ...cloud.defaults, ...place, poll: { interval_ms: 1 } });
 }
 
 it.each(Object.entries(scenes))('%s', async (_, scene) => follow(await openPerson(), scene));
 
 it.each([
   ['It has contents', edited(dataset, { location: 'US' }, unmanaged('table'))],
-  ['instances/web', edited(disk, { sizeGb: 10 }, attach)],
+  ['instances/web', edited(disk, { physicalBlockSizeBytes: 16384 }, attach)],
   ['Add machineType', appliedThen(named, editing({ machineType: undefined, hostname: 'b.example' }))],
 ])('offers no replacement that only the cloud speaks against: %s', async (words, provoke) => {
   const person = await openPerson();
   await provoke(person);
-  const hint = (await person.refusal())?.hint;
+  const hint = adviceOn(await person.plan())?.hint;
   expect(hint).toContain(words);
   expect(hint).not.toContain('--replace');
 });
 
 it.each([
   [false, 'Or plan with --replace it'],
-  [true, 'apply protect: false first'],
+  [true, 'write protect: false in the step it, and apply that first'],
 ])('advises on an update that Google refuses, under protect: %s', async (protect, words) => {
   const person = await openPerson();
   await edited(
@@ -741,20 +773,26 @@ it.each([
   )(person);
   person.write(person.steps);
   refuseOnce(person.cloud, 'PATCH', '/meshes/main');
-  expect((await person.cloud.converge()).stdout).toContain(words);
+  expect((await person.cloud.converge('--stack', 'prod')).stdout).toContain(words);
 });
 
 /** An immutable field gets a value that is unknown until the apply. */
 const LATE = '{{ steps.account.resource.uniqueId }}';
 const addingAccount = (person: Person) => person.edit('account', account.input, account);
 it.each([
-  ['It has contents', appliedThen(dataset, unmanaged('table'), addingAccount, editing({ location: LATE }))],
-  ['Add machineType', appliedThen(named, addingAccount, editing({ machineType: undefined, hostname: LATE }))],
+  [
+    'It has contents',
+    appliedThen(dataset, unmanaged('table'), addingAccount, (person) => person.edit('it', { location: LATE })),
+  ],
+  [
+    'Add machineType',
+    appliedThen(named, addingAccount, (person) => person.edit('it', { machineType: undefined, hostname: LATE })),
+  ],
 ])("checks a warning's offer of a replacement: %s", async (words, provoke) => {
   const person = await openPerson();
   await provoke(person);
   person.write(person.steps);
-  const { change, diagnostics } = stepAt((await person.cloud.plan()).plan, 'it');
+  const { change, diagnostics } = stepAt((await person.cloud.plan('--stack', 'prod')).plan, 'it');
   const hints = diagnostics.map(({ hint }) => hint).join();
   expect(hints).toContain(words);
   expect(hints).not.toContain('--replace');
@@ -780,7 +818,7 @@ it('offers no replacement after a refused update, if that would lose contents', 
   )(person);
   refuseOnce(person.cloud, 'PATCH', '/lakes/main');
   person.write(person.steps);
-  const hints = stepAt((await person.cloud.converge()).report, 'it')
+  const hints = stepAt((await person.cloud.converge('--stack', 'prod')).report, 'it')
     .diagnostics.map(({ hint }) => hint)
     .join();
   expect(hints).toContain('It has contents');

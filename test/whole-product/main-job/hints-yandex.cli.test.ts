@@ -1,20 +1,29 @@
-// Provokes a refusal, and does what its hint says. Two hints must lead to a plan that applies, and that deletes only
-// what they named.
+// Provokes a finding in prod, beside dev, and does what its advice says. `follow` has the conditions.
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
 import { it } from 'vitest';
 import type { FakeYcFaultTime } from '../../../src/emulator/yc/options.ts';
 import { KEY } from '../../providers/yandex/support/steps.ts';
+import { copying } from '../../support/cloud/shared-set-up.ts';
 import { FOLDER, IMAGE, OTHER_FOLDER, openYcCloudInside, type YcCloud } from '../../support/cloud/yandex.ts';
 import { expectExit } from '../../support/program/cli-process.ts';
-import { follow, type Keys, Person, type Scene } from '../../support/scenes/following-hints.ts';
+import { follow, type Scene } from '../../support/scenes/following-hints.ts';
+import { type Keys, Person } from '../../support/scenes/person-in-prod.ts';
 import {
+  appliedByBlog,
   appliedThen,
-  asBlog,
+  applying,
+  asProd,
+  destroying,
   edited,
   editing,
   onBothClouds,
   passing,
   pruning,
+  removing,
   replacing,
+  running,
+  withoutPrune,
   written,
 } from '../../support/scenes/provoking-refusals.ts';
 import { EVERYTHING, SUBNET, stored } from '../../support/yandex-services/steps.ts';
@@ -38,13 +47,17 @@ const nodes = {
   it: stock('nodes', { security_group_dependency: 'a' }),
 };
 
+const ofProd = (cloud: YcCloud, words: string) => stored(cloud, words).filter(({ folderId }) => folderId === FOLDER);
+
 /** A restore makes a second cluster, with the users and databases of the first. */
 async function restore(person: Person<YcCloud>): Promise<void> {
   const { cloud } = person;
   await person.start({ ...network, ...stocks('pg', 'db'), owner: stock('owner', { password: undefined }) });
-  const creates = cloud.fake.commands().filter(({ argv }) => argv[0] === 'managed-postgresql' && argv[2] === 'create');
+  const creates = cloud.fake
+    .commands()
+    .filter(({ argv }) => argv[0] === 'managed-postgresql' && argv[2] === 'create' && argv.includes(FOLDER));
   const idOf = (name: string) =>
-    stored(cloud, 'managed-postgresql cluster').find(({ row }) => row['name'] === name)?.id ?? '';
+    ofProd(cloud, 'managed-postgresql cluster').find(({ row }) => row['name'] === name)?.id ?? '';
   for (const { argv } of creates) {
     const line = argv
       .join(' ')
@@ -52,21 +65,22 @@ async function restore(person: Person<YcCloud>): Promise<void> {
       .replace('--name pg', '--name restored');
     await cloud.yc(...line.replace(idOf('pg'), idOf('restored')).split(' '));
   }
-  person.edit('pg', { name: 'restored' }, { resource_id: idOf('restored') });
+  person.vary('pg', { name: 'restored' }, { resource_id: idOf('restored') });
 }
 
 const changing =
   (words: string, fields: Keys) =>
   ({ cloud }: Person<YcCloud>) =>
     cloud.fake.change(({ services }) => {
-      for (const { row } of Object.values(services[words] ?? {})) Object.assign(row, fields);
+      for (const { row, folderId } of Object.values(services[words] ?? {}))
+        if (folderId === FOLDER) Object.assign(row, fields);
     });
 const CERTIFICATES = 'certificate-manager certificate';
 const trigger = (name: string) =>
   step('serverless.trigger', {
     name,
     type: 'message_queue',
-    queue_id: 'yrn:yc:ymq:ru-central1:b1g:jobs',
+    queue_id: `yrn:yc:ymq:ru-central1:${FOLDER}:jobs`,
     queue_service_account_dependency: 'account',
     service_account_dependency: 'account',
     container_dependency: 'app',
@@ -102,21 +116,25 @@ const grant = (role: string) =>
 const dying = (when: FakeYcFaultTime, match: string) => async (person: Person<YcCloud>) => {
   person.write(person.steps);
   person.cloud.fake.addFaults({ match, action: { kind: 'exit', when } });
-  expectExit(await person.cloud.converge(...person.flags), 7);
+  expectExit(await person.cloud.converge('--stack', 'prod', ...person.flags), 7);
   person.cloud.fake.clearFaults();
 };
+const shipped = { it: { use: 'infra/yandex-machine', with: { name: 'web', ssh_public_keys: [KEY], disk_gib: 20 } } };
+const byHand =
+  (line: string) =>
+  ({ cloud }: Person<YcCloud>) =>
+    cloud.yc(...line.split(' '));
+const STRANGER = `--id ${FOLDER} --role editor --subject userAccount:ajeanna0000000000000 --async`;
 const deletes = ['it'];
 const scenes: Record<string, Scene<YcCloud>> = {
   'a failed resource': {
     provoke: appliedThen({ it: stock('tls') }, changing(CERTIFICATES, { status: 'INVALID' })),
     says: '--replace it',
-    hints: 1,
     deletes,
   },
   'an update of a failed resource': {
     provoke: edited({ it: stock('tls') }, { description: 'Shop' }, changing(CERTIFICATES, { status: 'INVALID' })),
     says: 'Then plan',
-    hints: 1,
     deletes,
   },
   "a failed resource under the cloud's own protection": {
@@ -125,7 +143,6 @@ const scenes: Record<string, Scene<YcCloud>> = {
       changing(CERTIFICATES, { status: 'INVALID' }),
     ),
     says: 'infra forget',
-    hints: 1,
   },
   'an immutable field of a resource in use': {
     provoke: edited(
@@ -133,13 +150,15 @@ const scenes: Record<string, Scene<YcCloud>> = {
       { zone: 'internal' },
     ),
     says: 'needed by web',
-    hints: 2,
     deletes: ['web', 'it'],
   },
   'a name that the old folder still has': {
-    provoke: appliedThen({ it: stock('account') }, editing({}, { settings: { folder_id: OTHER_FOLDER } })),
+    provoke: appliedThen(
+      { it: { ...stock('account'), settings: { folder_id: FOLDER } } },
+      withoutPrune,
+      editing({}, { settings: { folder_id: OTHER_FOLDER } }),
+    ),
     says: '--prune --target',
-    hints: 1,
     deletes,
   },
   'the replacement of a network with a subnet': {
@@ -148,22 +167,19 @@ const scenes: Record<string, Scene<YcCloud>> = {
       replacing,
     ),
     says: 'needed by sub',
-    hints: 2,
     deletes: ['sub', 'it'],
   },
   "another stack's record": {
-    provoke: appliedThen(stocks('net', 'zone', 'web'), asBlog, (person: Person<YcCloud>) => {
-      const zone = { dns_zone_dependency: undefined, dns_zone_id: stored(person.cloud, 'dns zone')[0]?.id };
-      person.steps = { it: stock('web', { ...zone, data: ['10.0.0.9'] }) };
-      person.cloud.writeText('infra.yaml', 'exclusive: true');
+    provoke: appliedByBlog(stocks('net', 'zone', 'web'), asProd, (person: Person<YcCloud>) => {
+      const zone = { dns_zone_dependency: undefined, dns_zone_id: ofProd(person.cloud, 'dns zone')[0]?.id };
+      const inProd = { enabled: "{{ infra.stack == 'prod' }}" };
+      person.steps = { it: { ...stock('web', { ...zone, data: ['10.0.0.9'] }), ...inProd } };
     }),
-    says: '--take-over shop',
-    hints: 1,
+    says: '--take-over blog',
   },
   'a queue that a removed step still has': {
-    provoke: appliedThen({ ...app, it: trigger('first') }, written({ ...app, next: trigger('second') })),
+    provoke: appliedThen({ ...app, it: trigger('first') }, withoutPrune, written({ ...app, next: trigger('second') })),
     says: 'deletes it first',
-    hints: 1,
     deletes,
   },
   'the prune of a resource that another owner has labelled': {
@@ -173,12 +189,14 @@ const scenes: Record<string, Scene<YcCloud>> = {
       pruning,
     ),
     says: "no longer this stack's",
-    hints: 1,
   },
   'a disk that a removed machine still has': {
-    provoke: appliedThen({ ...disks, it: machine('boot') }, written({ ...disks, next: machine('spare') })),
+    provoke: appliedThen(
+      { ...disks, it: machine('boot') },
+      withoutPrune,
+      written({ ...disks, next: machine('spare') }),
+    ),
     says: 'Save the data',
-    hints: 1,
     deletes,
   },
   'a machine and its disks in another zone': {
@@ -189,11 +207,10 @@ const scenes: Record<string, Scene<YcCloud>> = {
         it: machine('boot'),
       },
       editing({ ...FAR, subnet_dependency: 'far' }),
-      (person) => person.edit('boot', FAR),
-      (person) => person.edit('data', FAR),
+      (person) => person.vary('boot', FAR),
+      (person) => person.vary('data', FAR),
     ),
     says: 'with its data',
-    hints: 1,
     deletes: ['it', 'boot', 'data'],
   },
   'a delete that nothing traces': {
@@ -204,19 +221,17 @@ const scenes: Record<string, Scene<YcCloud>> = {
       dying('before', 'managed-postgresql user delete'),
     ),
     says: 'the next plan deletes it',
-    hints: 1,
     deletes,
   },
   'the rollback of a role whose predecessor is revoked': {
     provoke: appliedThen(
-      { old: grant('editor') },
-      written({ it: grant('viewer') }),
+      { it: grant('editor') },
+      editing({ role: 'viewer' }, { logical_id: 'viewer' }),
       passing('--prune'),
       dying('after', 'resource-manager folder remove-access-binding'),
-      (person) => person.meet('CONFLICT', 'recover --rollback'),
+      (person) => person.meet('CONFLICT', ['recover', '--rollback', '--stack', 'prod']),
     ),
     says: 'declare the old grant',
-    hints: 1,
     deletes,
   },
   ...onBothClouds(
@@ -226,35 +241,78 @@ const scenes: Record<string, Scene<YcCloud>> = {
   ),
   "a grant's role": {
     provoke: edited({ account: stock('account'), it: stock('editor') }, { role: 'viewer' }),
-    hints: 1,
     deletes: ['it'],
   },
-  "a node group's security group": { provoke: edited(nodes, { security_group_dependency: 'b' }), hints: 0 },
+  "a node group's security group": { provoke: edited(nodes, { security_group_dependency: 'b' }), says: null },
   "a node group's type of scaling": {
     provoke: edited(nodes, { fixed_size: undefined, auto_scale: { min: 1, max: 2, initial: 1 } }),
-    hints: 1,
     deletes: ['it'],
   },
-  'a restored cluster': { provoke: restore, hints: 1 },
+  'a restored cluster': { provoke: (person) => restore(person).then(() => withoutPrune(person)) },
   'a restored cluster under --prune': {
     provoke: (person) => restore(person).then(() => person.flags.push('--prune')),
-    hints: 1,
   },
   "a node group's first security group": {
     provoke: edited({ ...nodes, it: stock('nodes') }, { security_group_dependency: 'b' }),
-    hints: 0,
+    says: null,
   },
   'a restored cluster, once the old one is forgotten': {
-    provoke: (person) => restore(person).then(() => person.paste('infra forget pg')),
-    hints: 1,
+    provoke: (person) => restore(person).then(() => person.paste('infra forget pg --stack prod')),
+  },
+  "a typo in a bucket's name": {
+    provoke: appliedThen({ it: step('storage.bucket', { name: `files-${FOLDER}` }) }),
+    mistake: editing({ name: 'flies' }),
+  },
+  "a disk's reverted growth": {
+    provoke: appliedThen({ it: disks.data }, editing({ size_gib: 50 }), applying),
+    mistake: editing({ size_gib: 20 }),
+  },
+  "a cluster's reverted version": {
+    provoke: appliedThen({ ...network, it: stock('pg') }, editing({ version: 17 }), applying),
+    mistake: editing({ version: 16 }),
+  },
+  "a shipped module's reverted growth": {
+    provoke: appliedThen(shipped, editing({ disk_gib: 50 }), applying),
+    mistake: editing({ disk_gib: 20 }),
+  },
+  'the lost step of a shipped module': {
+    provoke: appliedThen({ ...shipped, ...stocks('account') }),
+    mistake: removing,
+  },
+  'the destroy of a shipped module': {
+    provoke: appliedThen(shipped, destroying),
+    says: 'protect_disk: false',
+    deletes: ['it/disk', 'it/firewall', 'it/machine', 'it/network', 'it/subnet'],
+  },
+  'a hand-made account in the report of all stacks': {
+    provoke: appliedThen(
+      stocks('account'),
+      byHand('iam service-account create --name partner'),
+      running('orphans --all --unmanaged'),
+    ),
+    reports: /partner/,
+    says: 'infra import',
+  },
+  'a hand-made grant': {
+    provoke: appliedThen(
+      stocks('account'),
+      byHand(`resource-manager folder add-access-binding ${STRANGER}`),
+      running('drift --stack prod --grants'),
+    ),
+    reports: /ajeanna/,
+    says: 'remove-access-binding',
+    byHand: byHand(`resource-manager folder remove-access-binding ${STRANGER}`),
   },
 };
 
-it.each(Object.entries(scenes))('%s', async (_, scene) => {
-  const access = {
-    auth: { type: 'yc_profile' },
-    settings: { folder_id: FOLDER },
-    identity: { project: 'acme', owner: 'platform' },
-  };
-  await follow(new Person(await openYcCloudInside(), { provider: 'yandex', ...access }), scene);
+const PLACES = { variable: 'folder_id', dev: 'b1gexamplefolder0dev', prod: FOLDER };
+const openRepository = copying(async () => {
+  // An account's name is unique in its cloud.
+  const folders = [{ id: FOLDER }, { id: OTHER_FOLDER }, { id: PLACES.dev, cloudId: 'b1gexamplecloud00dev' }];
+  const cloud = await openYcCloudInside({ folders });
+  rmSync(join(cloud.folder, 'playbook.yaml'));
+  expectExit(await cloud.run(['init', '--provider', 'yandex', '--folder-id', PLACES.dev, '--yes']), 0);
+  return cloud;
 });
+
+it.each(Object.entries(scenes))('%s', async (_, scene) => follow(new Person(await openRepository(), PLACES), scene));

@@ -1,0 +1,63 @@
+// The advice on a person's screen. JSON only tells which diagnostic stops the run: all words come from the text.
+import { parse } from 'yaml';
+import type { Screen } from './person-in-prod.ts';
+
+export interface Advice {
+  /** The address that it stands under. */
+  readonly step: string;
+  readonly urn: string | null;
+  readonly detail: string;
+  /** Without a diagnostic, these are the closing lines. */
+  readonly hint: string;
+  /** The remedies that the report ends with. */
+  readonly closing: string;
+}
+
+const FOREBODING = ['CONFLICT', 'STILL_OWNED', 'NOT_PRUNED', 'FIXED_FIELD_UNKNOWN', 'KEY_STAYS', 'NO_PLAYBOOK'];
+const DIAGNOSTIC = /^( *)(?:error|warning|note)\[(\w+)\].*\n((?:\1 .*\n)*)/gm;
+const CLOSING_REMEDY = /^(?:To (?!\w+ exactly)|If |Stacks? \w+ .*reads? |And this ).*\n(?:\n?(?: +|unprotect:).*\n)*/gm;
+
+/** The advice for a step that is blocked or held, a plan that fails, or a write that won't happen. */
+export function adviceOn(screen: Screen, wantedCode?: string): Advice | undefined {
+  const { steps, diagnostics, stdout, stderr } = screen;
+  const stopped = steps.filter(({ change, held }) => change === 'blocked' || held !== null);
+  const all = [...steps.flatMap((step) => step.diagnostics), ...diagnostics];
+  const warned = all.filter(({ code }) => FOREBODING.includes(code));
+  const stopping = steps.length === 0 ? diagnostics : [...stopped.flatMap((step) => step.diagnostics), ...warned];
+  const found =
+    wantedCode === undefined
+      ? stopping.find(({ code, severity, hint }) => severity !== 'note' && code !== 'ACTION_NEEDED' && hint !== null)
+      : all.find(({ code }) => code === wantedCode);
+  const closing = stdout.match(CLOSING_REMEDY)?.join('') ?? '';
+  if (found === undefined && stdout !== '') {
+    const [held] = stopped;
+    return held && { step: held.address, urn: held.urn, detail: '', hint: closing, closing };
+  }
+  const printed = [...`${stdout}${stderr}`.matchAll(DIAGNOSTIC)].find(
+    ([, , code, body]) => code === (found?.code ?? code) && body?.includes('hint: '),
+  );
+  const [detail = '', hint] = printed?.[3]?.split('hint: ') ?? [];
+  if (hint === undefined) throw new Error(`The text has no hint of ${found?.code}:\n${stdout}${stderr}`);
+  return { step: found?.address ?? '', urn: found?.urn ?? null, detail, hint, closing };
+}
+
+/** A report that advises in its own lines. */
+export const wholeText = (text: string): Advice => ({ step: '', urn: null, detail: '', hint: text, closing: '' });
+
+export const textOf = ({ detail, hint, closing }: Advice) => detail + hint + (closing === hint ? '' : closing);
+
+export function commandsIn(text: string): readonly string[] {
+  const commands =
+    /\b(?:infra (?:forget|adopt|plan|import|unlock|recover)|yc [a-z](?=.* --folder-id)).*?(?=[`)]|, [a-z]+ | and then |$)/gm;
+  return text.match(commands) ?? [];
+}
+
+/** The value of the line that the advice gives to paste for a step's key, in the playbook or in prod's file. */
+export function valueToPaste({ hint }: Advice, step: string, key: string): unknown {
+  const places = /this (?:under \S+ )?in (?:the steps? (.+?) of playbook|envs\/prod)\.yaml:\n((?: *\w+: .*\n)+)/g;
+  for (const [, steps, lines = ''] of hint.matchAll(places)) {
+    const value = parse(lines)[steps === undefined ? `${step}_${key}` : key];
+    if (value !== undefined && (steps?.split(', ').includes(step) ?? true)) return value;
+  }
+  return undefined;
+}
