@@ -100,6 +100,17 @@ export function editOfStep(address: string, words: string, edit = logicalIdEdit(
   return [{ words, edits: [edit], address }];
 }
 
+/** Any other edit of the diagnostic's own step, such as its removal. The plan names the stacks that it reaches. */
+export function editInWords(words: string): Advice {
+  return editOfStep('', words);
+}
+
+/** The same edits for each step that makes the same change of `field` as the diagnostic's own. */
+export function editsOfMovingSteps(field: string, ...edits: readonly PlainEdit[]): Advice {
+  return [{ words: editWords(...edits), edits, movedField: field }];
+}
+
+export const NEW_REVISION = editInWords('"revision"');
 export const ANOTHER_NAME = stepEdit(NEW_NAME);
 export const UNIQUE_LOGICAL_ID: Advice = [
   { words: 'a logical_id that no other step of the stack has', edits: [NEW_LOGICAL_ID] },

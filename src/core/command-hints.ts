@@ -86,6 +86,8 @@ export interface UnplacedEdits {
   readonly edits: readonly PlainEdit[];
   /** Default: the diagnostic's step. */
   readonly address?: string;
+  /** They are also for the stack's other steps that change this field to the same value. */
+  readonly movedField?: string;
 }
 
 export type Advice = readonly (string | Command | FinishedCommand | Mention | UnplacedEdits)[];

@@ -29,6 +29,8 @@ export interface OtherPlaybooks {
   load(): Promise<{ readonly playbooks: readonly OtherPlaybook[]; readonly errors: readonly Diagnostic[] }>;
   /** Whether infra.yaml names this stack with playbooks of its own. Its own plans then check its claims. */
   listsStack(stack: string): boolean;
+  /** Whether infra.yaml has this stack's playbooks, its own or the shared ones, so that a command needs no path. */
+  knowsPlaybooksOf(stack: string): boolean;
 }
 
 export interface OtherPlaybook {

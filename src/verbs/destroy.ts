@@ -1,3 +1,4 @@
+import { editInWords } from '../core/advised-edits.ts';
 import { advice, type Hint, infra, mention, SOME_URN, sentence } from '../core/command-hints.ts';
 import { blockedBy, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { type Owned, stackName } from '../core/log/fold.ts';
@@ -209,7 +210,7 @@ function remarkOn(planning: Planning, one: Teardown, kept: Reason, hint: Hint = 
   const { item, owned, whyUndeletable, isUnlisted } = one;
   if (item.isPruned && !isUnlisted) return notPruned(planning, item, kept, whyUndeletable);
   if (kept.user !== undefined) {
-    const hint = advice`${endOfUse(planning, kept.user)} To keep this resource unmanaged, remove its step and run: ${infra('forget', owned?.urn ?? SOME_URN)}`;
+    const hint = advice`${endOfUse(planning, kept.user)} To keep this resource unmanaged, ${editInWords('remove its step')} and run: ${infra('forget', owned?.urn ?? SOME_URN)}`;
     return diagnostic('IN_USE', sentence`It stays: ${phraseSentence(kept.why)}.`, {
       severity: 'warning',
       hint,

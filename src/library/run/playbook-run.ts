@@ -149,20 +149,24 @@ export function withResetHints(
 
 const reader = () => import('../playbooks/other-playbooks.ts');
 
-const NO_OTHER_PLAYBOOKS: Omit<OtherPlaybooks, 'listsStack'> = {
+const NO_OTHER_PLAYBOOKS: Pick<OtherPlaybooks, 'list' | 'load'> = {
   list: async () => [],
   load: async () => ({ playbooks: [], errors: [] }),
 };
 
 export function otherPlaybooksPort(call: Call, loaded: LoadedPlaybook | null): Pick<EnginePorts, 'otherPlaybooks'> {
-  const listsStack = (stack: string) => loaded?.config.project?.stacks.get(stack)?.playbooks != null;
+  const project = loaded?.config.project;
+  const listsStack = (stack: string) => project?.stacks.get(stack)?.playbooks != null;
+  const knowsPlaybooksOf = (stack: string) =>
+    listsStack(stack) || (project?.stacks.has(stack) === true && Boolean(project.playbooks?.length));
   // Each selected stack is loaded with all its playbooks.
-  if (loaded?.options.stacks !== undefined) return { otherPlaybooks: { ...NO_OTHER_PLAYBOOKS, listsStack } };
+  if (loaded?.options.stacks !== undefined)
+    return { otherPlaybooks: { ...NO_OTHER_PLAYBOOKS, listsStack, knowsPlaybooksOf } };
   const configs = loaded === null ? [] : listingsOf(loaded);
   if (loaded === null || configs.length === 0) return {};
   const list = lazily(async () => (await reader()).listOtherPlaybooks(call, loaded, configs));
   const load = lazily(async () => (await reader()).loadOtherPlaybooks(call, loaded, configs));
-  return { otherPlaybooks: { list, load, listsStack } };
+  return { otherPlaybooks: { list, load, listsStack, knowsPlaybooksOf } };
 }
 
 export function listingsPort(loaded: LoadedPlaybook | null): Pick<EnginePorts, 'listings'> {

@@ -169,11 +169,12 @@ function wayToDeleteFormer(reason: Reason, context: Planning, item: PreparedStep
     return `To move its data, declare it in a further step${id && ` with${id}`}, and remove that step when you are done.`;
   if (reason.kind === 'needed')
     return sentence`${hintToUnprotect(reason, context, item)}${furtherGuards(reason, context, item)}`;
+  const step = stepOfOwned(context, owned);
   const { hint } = lift(
     context,
     { way: 'prune', owned, item },
     { owned, guard, release: true },
-    furtherStep(stepOfOwned(context, owned)),
+    step.isFurther ? step : furtherStep(step),
   );
   return sentence`${hint}${id && ` That step needs${id}.`}${furtherGuards(reason, context, item)}`;
 }

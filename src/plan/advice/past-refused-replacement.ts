@@ -36,6 +36,7 @@ import { wayPast } from './past-protection.ts';
 import { editedStep, placeEdit, placeRelease } from './place-edits.ts';
 
 export const GIVE_KEYS = 'Give every element a key, and plan without --replace.';
+const OLD_ONE_STAYS = 'The old one stays until you delete it.';
 export const UNPIN_ID = 'Remove resource_id from the step.';
 
 function destroyWouldKeep({ why }: Reason): Hint {
@@ -92,7 +93,7 @@ export function refusalFor(context: PlanContext, run: StepRun, owned: Owned, rea
 function wayPastDefault(context: PlanContext, run: StepRun, owned: Owned): Hint | null {
   const { address, item, ownership, deletion } = run;
   if (!ownership.hasTrait(owned, 'takesOthersAlong'))
-    return sentence`${address} holds data, so it is protected. ${oldNameHint(run, owned) ?? renameHint(context, run)} The old one stays until you delete it.`;
+    return sentence`${address} holds data, so it is protected. ${oldNameHint(run, owned) ?? renameHint(context, run)} ${OLD_ONE_STAYS}`;
   if (item.step.module?.isShipped) return null;
   const isAsked = deletion !== null;
   const isImmutable = hasImmutableEdit(run);
@@ -131,7 +132,10 @@ export function anotherName({ catalogue }: PreparedStep): Hint {
 /** Ends a sentence that advises a new resource in place of the step's. */
 export function withoutData({ ownership, live, desired, item: { spec, catalogue } }: StepRun): string {
   if (live !== null && catalogue.traitsOf(spec.resourceType).passesDataOn?.(live, desired)) return '';
-  return ownership.hasTrait(spec, 'losesData') || ownership.holdsData(spec, live?.resource) ? ', without its data' : '';
+  if (ownership.hasTrait(spec, 'losesData') || ownership.holdsData(spec, live?.resource)) return ', without its data';
+  // A subscription is no data store, but its messages go with it.
+  const loss = ownership.hasTrait(spec, 'takesOthersAlong') ? undefined : spec.words?.loss;
+  return loss === undefined ? '' : `, without ${loss}`;
 }
 
 function renameHint({ prepared }: PlanContext, run: StepRun): Hint {
@@ -150,7 +154,17 @@ function renameHint({ prepared }: PlanContext, run: StepRun): Hint {
     : '; a prune deletes the old one with its data';
   const keys = [...new Set(tied.flatMap(({ key }) => key ?? []))];
   const restoring = keys.length === 0 ? '' : ` Take ${keys.join(' and ')} out again afterwards.`;
-  return advice`To create the new resource first, give it ${another}${replacing}${pruning}${withoutData(run) && fate}.${restoring}`;
+  const blocked = others.filter((item) => isBlockedBySuccessor(item, run)).map(({ step }) => step.address);
+  const following = blocked.length === 0 ? '' : ` The next plan says how ${shortList(blocked)} can follow.`;
+  return advice`To create the new resource first, give it ${another}${replacing}${pruning}${withoutData(run) && fate}.${restoring}${following}`;
+}
+
+/** For a kind without field rules, only the step's own plan can tell whether a replacement is possible. */
+function isBlockedBySuccessor({ spec, declaration }: PreparedStep, run: StepRun): boolean {
+  return Object.entries(spec.kind === 'ensure' ? declaration.desired : {}).some(
+    ([field, value]) =>
+      referencesIn(value).some(({ address }) => address === run.address) && spec.fieldMarks?.isFixed?.([field]),
+  );
 }
 
 /** Null unless the step takes a result of `run` in an immutable field, so that only a replacement follows a successor. */
@@ -197,6 +211,7 @@ export function wayPastUsers(context: PlanContext, run: StepRun, users: readonly
   const moving = users.every(follows)
     ? sentence`${names} ${users.length === 1 ? 'moves' : 'move'} to it`
     : sentence`point ${names} at it`;
-  const hint = sentence`Templates can't be edited. Give this one ${editOfStep(run.address, 'a new name', NEW_NAME)}, and ${moving}.`;
+  const staying = isProtected(protectionOfStep(run)) ? ` ${OLD_ONE_STAYS}` : '';
+  const hint = sentence`Templates can't be edited. Give this one ${editOfStep(run.address, 'a new name', NEW_NAME)}, and ${moving}.${staying}`;
   return { hint, hasCompleteHint: true };
 }

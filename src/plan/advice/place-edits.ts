@@ -10,19 +10,21 @@ import {
   wordsAtUse,
 } from '../../core/advised-edits.ts';
 import {
+  advice,
   type Hint,
   hinted,
   hintOf,
   isUnplaced,
   joinHints,
   type PlainEdit,
+  splitAtLines,
   type UnplacedEdits,
 } from '../../core/command-hints.ts';
 import { type Diagnostic, detailed, detailOf } from '../../core/diagnostics.ts';
 import { type Owned, stackName } from '../../core/log/fold.ts';
 import { outermostUse, withoutKeys } from '../../core/steps/address.ts';
 import { localAddress, type Playbook, type Step } from '../../core/steps/step.ts';
-import { onceWeakly } from '../../core/values/value.ts';
+import { objectOf, onceWeakly } from '../../core/values/value.ts';
 import { StepInFile } from '../../playbook/edit/written-steps.ts';
 import type { Planning } from '../context.ts';
 import { playbookOf } from '../declared/undeclared-resources.ts';
@@ -189,20 +191,38 @@ function successorOf(name: string): string {
   return /-[^/]*$/.test(name) ? `${name}-2` : `${name}2`;
 }
 
-export function hasUnplacedEdits({ advice = [], detailParts = [] }: Diagnostic): boolean {
-  return advice.some(isUnplaced) || detailParts.some(isUnplaced);
+function stepsMovingWith({ prepared, ownership }: Advising, item: PreparedStep, field: string): readonly EditedStep[] {
+  const value = item.declaration.desired[field];
+  const moves = ({ declaration: { urn, desired }, stack }: PreparedStep) => {
+    const owned = stack === item.stack && desired[field] === value ? ownership.entryOf(urn ?? '', stack) : null;
+    return owned !== null && objectOf(owned.lastDesired)[field] !== value;
+  };
+  return [...(prepared?.declared.values() ?? [])].filter(moves).map(editedStep);
+}
+
+/** Words after a bare command would be pasted with it. */
+function followedBy(hint: Hint, words: Hint): Hint {
+  const parts = [hint].flat().filter((part) => part !== '');
+  const last = parts.at(-1);
+  if (words === '' || typeof last !== 'object' || !('verb' in last)) return joinHints([hint, words], '');
+  return advice`${parts.slice(0, -1)}\`${[last]}\`.${words}`;
+}
+
+export function hasUnplacedEdits({ advice: parts = [], detailParts = [] }: Diagnostic): boolean {
+  return parts.some(isUnplaced) || detailParts.some(isUnplaced);
 }
 
 /** Places the edits of `stepEdit` in a diagnostic of `item`. Only its first remedy gets lines to paste. */
 export function withPlacedEdits(context: Advising, item: PreparedStep, found: Diagnostic): Diagnostic {
   if (!hasUnplacedEdits(found)) return found;
   const remedies: (readonly AdvisedEdit[])[] = [];
-  const wordsOf = ({ words, edits, address }: UnplacedEdits) => {
+  const wordsOf = ({ words, edits, address, movedField }: UnplacedEdits) => {
     const step = editedStep(context.prepared?.declared.get(address ?? '') ?? item);
     const placed = edits.flatMap((edit) =>
       edit === RELEASE ? placeRelease(context, step) : placeEdit(context, step, edit),
     );
-    remedies.push(placed);
+    const along = movedField === undefined ? [] : stepsMovingWith(context, item, movedField);
+    remedies.push([...placed, ...along.flatMap((other) => edits.flatMap((edit) => placeEdit(context, other, edit)))]);
     if (placed.length < edits.length) return `${words} (through the inputs of the step ${step.chain[0]?.name})`;
     return placed.some(({ under }) => under?.[0] === 'with') ? wordsAtUse(placed, edits[0]?.value === null) : words;
   };
@@ -215,9 +235,13 @@ export function withPlacedEdits(context: Advising, item: PreparedStep, found: Di
   const hint = given && worded(given);
   const isInHint = hint !== null && remedies.length > 0;
   const detail = worded(detailOf(found));
-  const sharing = wordSharing(remedies.find((edits) => edits.some(({ alone }) => alone)) ?? remedies.flat());
+  // After another remedy's lines, which name the other stacks, a warning would seem to be about those lines.
+  const hasLines = splitAtLines(hint ?? '').some((piece) => 'line' in piece);
+  const sharing = wordSharing(
+    remedies.find((edits) => edits.some(({ alone }) => alone)) ?? (hasLines ? [] : remedies.flat()),
+  );
   const rest = { ...found, advice: undefined, detailParts: undefined };
   return isInHint
-    ? { ...rest, ...detailed(detail), ...hinted(joinHints([hint, sharing], '')) }
+    ? { ...rest, ...detailed(detail), ...hinted(followedBy(hint, sharing)) }
     : { ...rest, ...detailed(joinHints([detail, sharing], '')), ...hinted(hint) };
 }

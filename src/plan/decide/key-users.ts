@@ -1,6 +1,6 @@
 // An old key works for its users until their own updates give them the new key. So it is deleted only after them.
 
-import { ANOTHER_NAME } from '../../core/advised-edits.ts';
+import { ANOTHER_NAME, NEW_REVISION } from '../../core/advised-edits.ts';
 import { advice, type Hint, infra, PLAYBOOK, sentence } from '../../core/command-hints.ts';
 import { blockedBy, type Diagnostic, diagnostic, resourceList, shortList } from '../../core/diagnostics.ts';
 import { type Owned, stackName } from '../../core/log/fold.ts';
@@ -60,7 +60,7 @@ function whyNotReplaced({ prepared, ownership }: PlanContext, { address, item }:
   const isNamed = item.declaration.replacedBy?.desired['name'] !== undefined;
   const hint = isNamed
     ? advice`Give the key ${ANOTHER_NAME}, and apply with --prune.`
-    : 'Change the step\'s "revision" instead.';
+    : advice`Change the step's ${NEW_REVISION} instead.`;
   return [diagnostic('NOT_REPLACEABLE', detail, { hint })];
 }
 

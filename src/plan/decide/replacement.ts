@@ -5,7 +5,7 @@ import type { Owned } from '../../core/log/fold.ts';
 import { Containment } from '../../ownership/containment.ts';
 import { isProtected, withoutGuard } from '../../ownership/protection.ts';
 import { namesakeOf } from '../../ownership/resource-index.ts';
-import { placeOfKeys } from '../advice/past-refused-replacement.ts';
+import { placeOfKeys, withoutData } from '../advice/past-refused-replacement.ts';
 import { insteadOfReplacement, isAbout } from '../checks/replacement.ts';
 import type { PlanContext } from '../context.ts';
 import { hasMovedHere } from '../declared/moved-between-stacks.ts';
@@ -123,7 +123,8 @@ async function notOurs(context: PlanContext, run: StepRun, owned: Owned | null):
   const lifted = isProtected(withoutGuard(protectionOfStep(run)))
     ? advice`, with ${stepEdit(RELEASE)} in ${placeOfKeys(run.item)}`
     : '';
-  const hint = advice`Adopt it first${lifted}: ${infra('adopt', PLAYBOOK, '--target', run.address)}`;
+  const next = wantsReplacement(context, run) ? '' : `, so that the next plan offers to replace it${withoutData(run)}`;
+  const hint = advice`Adopt it first${lifted}${next}: ${infra('adopt', PLAYBOOK, '--target', run.address)}`;
   return diagnostic('NOT_OURS', detail, { hint });
 }
 

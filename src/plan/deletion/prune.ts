@@ -193,7 +193,7 @@ async function withJointPrune(context: Planning, reason: AdvisedReason): Promise
   const user = reason.user && ownership.entryOf(reason.user.urn);
   if (user == null || !isConverging(prepared) || !(await hasLeftListedStack(context, user))) return reason;
   const stacks = [...stacksOfPlaybooks([prepared.playbook], prepared.options), user.stack].sort();
-  if (!stacks.every((stack) => context.ports.otherPlaybooks?.listsStack(stack))) return reason;
+  if (!stacks.every((stack) => context.ports.otherPlaybooks?.knowsPlaybooksOf(stack))) return reason;
   const why = mentions(reason.why, 'user_declared')
     ? phrase('needed_by', phrase('user_dropped', user.urn))
     : reason.why;

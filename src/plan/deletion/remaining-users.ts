@@ -181,7 +181,7 @@ export function endOfUse({ ports, prepared, ownership, openIntents }: Planning, 
     return advice`${edit}: \`${infra('plan', PLAYBOOK)}\`. ${WITH_PRUNE}`;
   }
   const refresh = author.resultsOf === undefined ? '' : ' Apply it even if the plan has no changes.';
-  const isListed = ports.otherPlaybooks?.listsStack(author.stack);
+  const isListed = ports.otherPlaybooks?.knowsPlaybooksOf(author.stack);
   const plan = isListed ? infra('plan', '--stack', author.stack) : planElsewhere(author.stack);
   return advice`${edit}: \`${plan}\`.${refresh} ${WITH_PRUNE}`;
 }

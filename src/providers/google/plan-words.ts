@@ -22,7 +22,7 @@ export function planWordsFor(kind: ReadDefinition, action: ActionDefinition, boo
     placeKeys: PLACE_KEYS,
     title: action.generic === undefined ? undefined : titleOf(kind, book),
     hasNoData: (alsoDeletes ?? breaks) !== undefined && !holdsData,
-    loss: holdsData ? alsoDeletes : takesAlong?.words,
+    loss: holdsData || kind.words?.hasNoData === false ? alsoDeletes : takesAlong?.words,
     ...(action.words ?? { noun: kind.noun, ...(action.kind === 'read' ? {} : kind.words) }),
   };
 }

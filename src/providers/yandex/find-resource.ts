@@ -1,4 +1,11 @@
-import { ANOTHER_NAME, logicalIdEdit, NEW_LOGICAL_ID, NEW_NAME, stepEdit } from '../../core/advised-edits.ts';
+import {
+  ANOTHER_NAME,
+  editsOfMovingSteps,
+  logicalIdEdit,
+  NEW_LOGICAL_ID,
+  NEW_NAME,
+  stepEdit,
+} from '../../core/advised-edits.ts';
 import { advice, type Hint, hinted, infra, joinHints, PLAYBOOK, SOME_URN } from '../../core/command-hints.ts';
 import { type Diagnostic, DiagnosticError, diagnostic, failure } from '../../core/diagnostics.ts';
 import { withoutKeys } from '../../core/steps/address.ts';
@@ -81,7 +88,7 @@ export class Search {
     const { noun, data } = this.#definition;
     const unpinning = textAt(this.#wanted.declaration.options, 'resource_id') === '' ? '' : ', and remove resource_id';
     const loss = data === 'none' ? '' : ', with its data';
-    return advice`Give ${stepEdit(NEW_NAME, NEW_LOGICAL_ID)} to each step that moves to ${zone}${unpinning}. You get a new ${noun}: no data or IP address moves along, and a prune deletes the old one${loss}. Otherwise keep its zone.`;
+    return advice`Give ${editsOfMovingSteps('zone_id', NEW_NAME, NEW_LOGICAL_ID)} to each step that moves to ${zone}${unpinning}. You get a new ${noun}: no data or IP address moves along, and a prune deletes the old one${loss}. Otherwise keep its zone.`;
   }
 
   /** Finds the result of an interrupted create. All creates of a run share one nonce; ownership tells them apart. */

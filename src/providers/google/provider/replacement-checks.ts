@@ -1,4 +1,4 @@
-import { ANOTHER_NAME } from '../../../core/advised-edits.ts';
+import { ANOTHER_NAME, editInWords } from '../../../core/advised-edits.ts';
 import type { Hint } from '../../../core/command-hints.ts';
 import { advice, hintOf, sentence } from '../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
@@ -87,7 +87,7 @@ export function insteadOfReplacement(
   if (!(next instanceof Resource)) return sentence`It can't be replaced. ${hintOf(next) ?? ''}`;
   if (next.rules.secrets.issued !== undefined && next.name === '') return CHANGE_REVISION;
   if (!hasDelete(next))
-    return sentence`Google can't delete this resource, so it can't be replaced.${next.isSingleton ? '' : advice` A new one needs ${ANOTHER_NAME}.`}`;
+    return sentence`Google can't delete this resource, so it can't be replaced.${next.isSingleton ? '' : advice` A new one needs ${ANOTHER_NAME}. A prune then asks you to give the old one up.`}`;
   const known = { next, live: objectOf(seen.resource) };
   const [why] = [...kindsOwnRefusal(known, seen.change.leaves), ...liveUsers(known)];
   return why && sentence`${why.detail} ${hintOf(why) ?? ''}`;
@@ -100,7 +100,7 @@ function successorOf(declaration: Declaration, desired: ValueObject): Resource |
   const generic = GENERIC_KINDS.named(kind.type);
   const next = generic === kind ? Resource.find(generic.api, desired) : null;
   if (next !== null) return reservesName(next) ? reservedName(kind.noun, 'afterwards') : next;
-  const hint = 'Edit the step instead. To remove it, take the step out and use --prune.';
+  const hint = advice`Edit the step instead. To remove it, ${editInWords('take the step out')} and use --prune.`;
   return refusal(`infra does not replace resources of this kind (${kind.noun}).`, hint);
 }
 
@@ -116,7 +116,10 @@ function refusal(detail: string, hint: Hint): Diagnostic {
 
 function reservedName(noun: string, howLong: string): Diagnostic {
   const detail = `Google keeps a deleted ${noun} under its name ${howLong}, so a new one can't take its place.`;
-  return refusal(detail, advice`The name stays reserved. A new one needs ${ANOTHER_NAME}.`);
+  return refusal(
+    detail,
+    advice`The name stays reserved. A new one needs ${ANOTHER_NAME}; a prune then deletes the old one and any data in it, unless it is protected.`,
+  );
 }
 
 function whyNotCreatable({ next, rules, name, live }: Replacing): readonly Diagnostic[] {
@@ -160,7 +163,7 @@ function liveUsers({ next, live }: Pick<Replacing, 'next' | 'live'>): readonly D
   const users = shortList(links.map((link) => relativeName(String(link))));
   return users === ''
     ? []
-    : [refusal(`Google says that it is used by ${users}.`, `It is in use. ${renaming('users')}`)];
+    : [refusal(`Google says that it is used by ${users}.`, advice`It is in use. ${renaming('users')}`)];
 }
 
 /** Contents that the step declares as a field, such as a cluster's `nodePools`, come back with the create. */
@@ -191,7 +194,7 @@ async function contentsIn(collection: Collection, replacing: Replacing): Promise
       return NO_SUCH_LIST.has(page.status) ? [] : [{ ...page.why, severity: 'error', detail }];
     }
     const names = page.value.filter(isLoss).map((item) => inner.nameOf(item) || textAt(item, 'id'));
-    const hint = `${renaming('contents')} To keep the name, delete or move the contents first: a replacement would lose them.`;
+    const hint = advice`${renaming('contents')} To keep the name, delete or move the contents first: a replacement would lose them.`;
     if (names.length > 0) return [refusal(`It has contents: ${shortList(names)}.`, hint)];
   }
   return [];

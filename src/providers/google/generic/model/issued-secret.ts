@@ -1,3 +1,5 @@
+import { NEW_REVISION } from '../../../../core/advised-edits.ts';
+import { advice } from '../../../../core/command-hints.ts';
 import type { JsonObject } from '../../../../core/values/value.ts';
 
 /** The rules of a key: a resource whose secret only the create returns. */
@@ -28,7 +30,7 @@ export interface IssuedSecret {
   readonly beforeDelete?: JsonObject;
 }
 
-export const CHANGE_REVISION = 'To make a new key, change the step\'s "revision".';
+export const CHANGE_REVISION = advice`To make a new key, change the step's ${NEW_REVISION}.`;
 
 /**
  * The replacement rules of a key that Google names. A new key can exist beside the old one, so the working key is never
@@ -37,6 +39,6 @@ export const CHANGE_REVISION = 'To make a new key, change the step\'s "revision"
 export const NO_REPLACEMENT = {
   refusal: () => ({
     detail: 'A replacement would delete the working key before its successor is stored.',
-    hint: 'Change the step\'s "revision" instead.',
+    hint: advice`Change the step's ${NEW_REVISION} instead.`,
   }),
 };

@@ -2,7 +2,7 @@
 // content they got, so the log remembers its checksum.
 
 import { createHash } from 'node:crypto';
-import { ANOTHER_NAME } from '../../../../core/advised-edits.ts';
+import { ANOTHER_NAME, NEW_REVISION } from '../../../../core/advised-edits.ts';
 import type { Diff } from '../../../../core/changes/change.ts';
 import { SOURCE_CONTENT } from '../../../../core/changes/differences.ts';
 import { advice } from '../../../../core/command-hints.ts';
@@ -197,6 +197,6 @@ function olderSource({ rules }: Resource, { object }: Source): Diagnostic {
   const detail = `It ${isFinal ? 'has older content' : 'runs older code'}: it was deployed before ${object} got its new content.`;
   const ways = isFinal
     ? { hint: advice`No update deploys it again. Give it ${ANOTHER_NAME}.`, replaceLead: 'Or' }
-    : { hint: 'To deploy the new content, change "revision" beside "input".' };
+    : { hint: advice`To deploy the new content, change ${NEW_REVISION} beside "input".` };
   return diagnostic('OLDER_SOURCE', detail, ways);
 }

@@ -1,3 +1,4 @@
+import { editInWords } from '../../../../core/advised-edits.ts';
 import { advice, infra, SOME_URN } from '../../../../core/command-hints.ts';
 import { synonyms } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/kind-rules.ts';
@@ -22,7 +23,7 @@ const biEngine = refine('bigqueryreservation.biReservation', {
         ? null
         : {
             detail: 'Google has no way to delete a BI reservation, and bills it while it has a size.',
-            hint: advice`Apply its step with size: 0. Then remove the step, and give the reservation up: ${infra('forget', urn ?? SOME_URN)}`,
+            hint: advice`Apply its step with ${editInWords('size: 0')}. Then remove the step, and give the reservation up: ${infra('forget', urn ?? SOME_URN)}`,
           },
   },
 });

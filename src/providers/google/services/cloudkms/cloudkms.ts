@@ -1,3 +1,5 @@
+import { NEW_REVISION } from '../../../../core/advised-edits.ts';
+import { advice } from '../../../../core/command-hints.ts';
 import { protects } from '../../../kit/dangers.ts';
 import { PICKED, ZERO } from '../../definition/field-facts.ts';
 import { ROTATION } from '../../generic/model/common-rules.ts';
@@ -70,7 +72,7 @@ const version = refine('cloudkms.keyRings.cryptoKeys.cryptoKeyVersions', {
   replacement: {
     refusal: () => ({
       detail: 'A replacement would destroy the version, and with it access to the data that it encrypted.',
-      hint: 'Change the step\'s "revision" instead.',
+      hint: advice`Change the step's ${NEW_REVISION} instead.`,
     }),
   },
   extend: (built) => ({

@@ -1,4 +1,5 @@
 import { randomInt } from 'node:crypto';
+import { NEW_REVISION } from '../../../../core/advised-edits.ts';
 import type { InputEdit, Unsent } from '../../../../core/changes/edits-since-apply.ts';
 import { type Advice, advice, infra, onRealCloud, SOME_URN } from '../../../../core/command-hints.ts';
 import { blockedBy, type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
@@ -294,7 +295,7 @@ function superseded(own: Version, newest: Version, target: Target): Diagnostic {
 }
 
 function waysOn({ desired }: Target): Advice {
-  return advice`Change "revision" to add a version. To take over the newest enabled one: ${infra('forget', kind.urn(desired) ?? SOME_URN)}`;
+  return advice`Change ${NEW_REVISION} to add a version. To take over the newest enabled one: ${infra('forget', kind.urn(desired) ?? SOME_URN)}`;
 }
 
 function payloadOf(desired: ValueObject): string {
