@@ -139,6 +139,14 @@ export const PLAYBOOK = {
     'A key is accepted and ignored',
     'The key has no effect. infra accepts it so that playbooks written for the workflow tool NoETL still load.',
   ),
+  INPUT_UNCHECKED: warn(
+    'Some input is sent unchecked',
+    "Under `unchecked`, the step has a field or value that infra's tables lack. The plan can't tell whether it opens access or loses data.",
+  ),
+  UNCHECKED_UNUSED: note(
+    'An entry of unchecked is not needed',
+    "infra's tables have everything that the step declares at this path, so the usual checks apply.",
+  ),
   CREDENTIAL_NAME_UNUSED: note(
     'A credential name is not configured',
     '`auth` names a credential, but your config.yaml defines no credentials at all. infra ignores the name, and signs in as `auth.type` says.',

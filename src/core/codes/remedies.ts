@@ -65,6 +65,8 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   SECRET_NOT_COMPARED: 'To compare the secret, give `infra drift` the playbook, and set the secret\'s environment variable.',
   STEP_SKIPPED: 'If the step should run, check its `when`, `next`, `--target` and `--exclude`.',
   KEY_IGNORED: 'Remove the key, unless NoETL runs the playbook too.',
+  INPUT_UNCHECKED: "Check those values against the cloud's documentation. A later release of infra may know them.",
+  UNCHECKED_UNUSED: 'Remove the entry from `unchecked`.',
   CREDENTIAL_NAME_UNUSED: 'Add the credential to your config.yaml, or remove its name from `auth`.',
   MODULE_OVERRULED: "If you want the module's setting, write it on the step that includes the module, or in your `defaults`.",
   FOREIGN_TEMPLATE: 'Write a template, such as `{{ workload.name }}`. If you mean the text, write its dollar sign as `{{ "$" }}`.',

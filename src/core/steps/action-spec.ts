@@ -100,6 +100,8 @@ export interface FieldMarks {
   isWriteOnly(path: Keys): boolean;
   isSecret?(path: Keys): boolean;
   refusesLiteral?(path: Keys): boolean;
+  /** Whether the tables lack the field, and it looks like a secret by its name or by this value. */
+  isNewerSecret?(path: Keys, value: string | number): boolean;
   /** Whether no update can change the field. */
   isFixed?(path: Keys): boolean;
   /** The fields inside the one at `path`, which has no list positions. Null if it takes any key, as a map does. */

@@ -69,6 +69,7 @@ export const MODIFIER_KEYS: readonly string[] = [
   'version',
   'create_only',
   'shared_lists',
+  'unchecked',
   'revision',
   'allow_restart',
 ];

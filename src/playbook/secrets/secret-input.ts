@@ -71,7 +71,7 @@ export class SecretInput {
 
   /** Null if the value is public, or is a literal that the kind will refuse. */
   #secretByPlace(leaf: Value, keys: Keys): Secret | null {
-    const { traits, fileInputs } = this.#of.action;
+    const { traits, fileInputs, fieldMarks } = this.#of.action;
     // The keys of an archive are the names of files, and its values their paths.
     if (keys[0] === 'archive' && fileInputs?.includes('archive')) return null;
     if (isUnknown(leaf)) return this.#resultByPlace(leaf, keys);
@@ -85,6 +85,7 @@ export class SecretInput {
       leaf === ''
         ? this.#isSecretPlace(this.#input, keys)
         : this.#isMarked(keys) ||
+          fieldMarks?.isNewerSecret?.(keys, leaf) ||
           (traits?.findsSecretsByPlace && isSecretLeaf(leaf, this.#input, keys)) ||
           this.#isVariableInWriteOnlyField(String(leaf), keys);
     if (!isSecret) return null;

@@ -250,6 +250,10 @@ export const TOOL_KEYS = {
     TEXTS,
     'For most Google kinds: lists that others add to, such as `[access]`. The step adds and removes only its own elements.',
   ),
+  unchecked: optional(
+    TEXTS,
+    "Paths of `input` where a field or value that is newer than infra's tables is sent as written, such as `[template.scaling.warmPoolRatio]`. On Yandex: only a platform or a disk's type.",
+  ),
   revision: optional(
     TEXT,
     'Any string or number. A new value makes `apply` resend the write-only fields, such as a password, or make a new secret version or key.',

@@ -124,6 +124,7 @@ function writeTraits(
   input: readonly InputField[],
 ): Partial<ActionSpec> {
   const modifiers = ['revision', 'allow_restart'].filter((key) => input.some((field) => field.key === key));
+  if (fields.some((field) => field.knownIds && input.includes(field.input))) modifiers.push('unchecked');
   const secrets = fields.flatMap(secretPathsOf);
   // As on Google, only a secret's own payload may be a literal.
   const refuseLiteral = hasPayload ? [] : secrets;

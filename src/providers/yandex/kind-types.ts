@@ -45,6 +45,8 @@ export interface Field {
     /** An input that gives the id instead, for a resource of another module, stack or tool. */
     readonly byId?: InputField;
   };
+  /** The ids that the input takes. The cloud adds others, which the step key `unchecked` lets through. */
+  readonly knownIds?: readonly string[];
   /** The live value is reported only to steps that set the field. A new field needs this to keep older digests. */
   readonly onlyIfSet?: true;
   /** See `FoundFields.onUnlessSet`. */

@@ -156,8 +156,8 @@ function inputDefinitions(actions: readonly ActionSchema[]): Schemas {
       );
   const byService = prefixes.map((prefix) => when(usesService(prefix), ref(`input.${prefix}`)));
   return {
-    // Another API version has other fields.
-    input: when({ not: has('version') }, { allOf: byService }),
+    // Another API version has other fields, and so has a step that is newer than the tables.
+    input: when({ not: { anyOf: [has('version'), has('unchecked')] } }, { allOf: byService }),
     ...Object.fromEntries(prefixes.map((prefix) => [`input.${prefix}`, { allOf: inputsOf(prefix) }])),
   };
 }

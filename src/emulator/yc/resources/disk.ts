@@ -15,7 +15,8 @@ const GIB = 2 ** 30;
 const SMALLEST = 4_194_304;
 const LARGEST = 28_587_302_322_176;
 const UNITS: Readonly<Record<string, number>> = { K: 2 ** 10, M: 2 ** 20, G: GIB, T: 2 ** 40 };
-const TYPES = ['network-hdd', 'network-ssd', 'network-ssd-nonreplicated', 'network-ssd-io-m3'];
+/** The cloud adds types. One that is named like the others is taken, so that it can be rehearsed. */
+const TYPE = /^network(-[a-z\d]+)+$/;
 const STEPPED_TYPES = ['network-ssd-nonreplicated', 'network-ssd-io-m3'];
 
 export const diskCommands = commandsOf({
@@ -125,7 +126,7 @@ export function checkDiskStep(typeId: string, size: number): void {
 }
 
 function checkDisk(typeId: string, size: number, image: Image | undefined): void {
-  if (!TYPES.includes(typeId)) throw invalidField('type_id', `Disk type ${typeId} is not found`);
+  if (!TYPE.test(typeId)) throw invalidField('type_id', `Disk type ${typeId} is not found`);
   if (size < SMALLEST || size > LARGEST)
     throw invalidField('size', `Value must be in the range ${SMALLEST}-${LARGEST}`);
   checkDiskStep(typeId, size);

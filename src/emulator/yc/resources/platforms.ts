@@ -65,11 +65,15 @@ const GPU_SIZES: ReadonlyMap<string, string> = new Map([
   ['standard-v3-t4i', '1/4/16 1/8/32 1/16/64 1/32/128'],
 ]);
 
+/** The cloud adds platforms. One that is named like the others is taken with any size, so that it can be rehearsed. */
+const NEWER_PLATFORM = /^[a-z][a-z-]*-v\d[a-z\d-]*$/;
+
 export type MachineSize = Pick<Instance, 'platformId' | 'cores' | 'memory' | 'coreFraction' | 'gpus'>;
 
 /** The wording of these refusals is not verified. */
 export function checkMachine({ platformId, cores, memory, coreFraction, gpus = 0 }: MachineSize): void {
   const sizes = GPU_SIZES.get(platformId)?.split(' ');
+  if (sizes === undefined && !Object.hasOwn(PLATFORMS, platformId) && NEWER_PLATFORM.test(platformId)) return;
   if (coreFraction === 100 && sizes?.includes(`${gpus}/${cores}/${memory / 2 ** 30}`)) return;
   if (sizes !== undefined || gpus > 0)
     throw invalidField(

@@ -23,6 +23,7 @@ import { REVISION, Resource } from './model/resource.ts';
 import { resourceOf } from './model/step-resource.ts';
 import { listResources, lookUp } from './read/observe.ts';
 import { fieldsAlong, withoutSecrets } from './secrets/live-secrets.ts';
+import { isNewerSecret, literalNewerSecrets } from './secrets/newer-secrets.ts';
 
 interface VerbRule extends Required<Pick<ActionDefinition, 'kind' | 'converge'>> {
   readonly fits: (collection: Collection) => unknown;
@@ -58,7 +59,8 @@ export function actionsOf(api: ApiKind): ActionDefinition[] {
       const { desired, problems, shortNames = [] } = parseStep(api, verb, withPaths(api, verb, step));
       const isValid = problems.every(({ isFormat }) => isFormat);
       const fields = isValid ? fieldRules(resourceOf(api, desired)) : {};
-      return { desired, problems, fields, options: {}, shortNames };
+      const literals = isValid && verb === 'ensure' ? literalNewerSecrets(resourceOf(api, desired), step) : [];
+      return { desired, problems: [...problems, ...literals], fields, options: {}, shortNames };
     },
     complete: (step) => completeInput(api, verb, step).completion,
     reparse: (desired) => parseStep(api, verb, writtenAs(desired)),
@@ -99,12 +101,23 @@ function marksOf(api: ApiKind): NonNullable<ActionDefinition['generic']> {
     const isMarkedAt = once((path) => fieldsAt(path).some(isMarked));
     return (keys: readonly string[]) => isMarkedAt(keys.join('\n'));
   };
+  const newerFieldAt = once((path) => {
+    const keys = path.split('\n');
+    // The inputs that make a name, such as a version's `secret`, are no fields.
+    if (['name', 'parent', ...namingOf(api).inputs].includes(path)) return null;
+    const fields = schemasOf(api).map((schema) => schema.atKeys(keys));
+    return fields.every(({ isNewer }) => isNewer) ? (fields[0] ?? null) : null;
+  });
   const [isFixed, isOutputOnly] = [has((field) => field.isFixed), has((field) => field.isOutputOnly)];
   return {
     labelTest: api.rules.shortForm.labelTest,
     isWriteOnly: has((field) => field.isWriteOnly),
     isSecret: has((field) => field.isSecret),
     refusesLiteral: has((field) => field.refusesLiteral),
+    isNewerSecret: (keys, value) => {
+      const field = newerFieldAt(keys.join('\n'));
+      return field !== null && isNewerSecret(value, field);
+    },
     // The cloud may change an output-only member of an immutable object.
     isFixed: (keys) => isFixed(keys) && !isOutputOnly(keys),
     keysAt: (keys) => {

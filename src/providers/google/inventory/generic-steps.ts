@@ -24,10 +24,11 @@ import {
   UNDECLARABLE,
 } from '../definition/listing.ts';
 import type { GenericDefinition } from '../generic/definition.ts';
+import { mayBeNewer } from '../generic/input/newer-names.ts';
 import { parseStep, writtenAs } from '../generic/input/parse.ts';
 import { mayOmitName } from '../generic/model/collections.ts';
 import type { Field } from '../generic/model/field.ts';
-import { BOOKKEEPING, profileOf, TOP_IDS, TOP_TIMES } from '../generic/model/profile.ts';
+import { profileOf, TOP_IDS, TOP_TIMES } from '../generic/model/profile.ts';
 import { filtered } from '../generic/model/requests.ts';
 import { isMadeByRevision, Resource } from '../generic/model/resource.ts';
 import { reportedFailure } from '../generic/read/readiness.ts';
@@ -39,6 +40,7 @@ import { lastId } from '../tables/names.ts';
 import { creatable, withoutReported, withoutRollouts } from './creatable-fields.ts';
 import { leftToPipeline } from './deploy-pipelines.ts';
 import type { Found, GenericFinder } from './generic-finder.ts';
+import { isBookkeeping, leaveOutNewer, withUnchecked } from './newer-members.ts';
 import { leaveOutSecrets, mayBeSecret } from './without-secrets.ts';
 
 /** A name that Google gives, such as `tagKeys/1`. Steps refer to it by its step. */
@@ -103,14 +105,23 @@ export function importedFields(
   list: Resource,
   meansFalse: FieldTest = () => false,
 ): JsonObject {
-  const parts = GENERIC_KINDS.refinements.flatMap(({ naming: { part } }) => (part?.of === type ? part.list : []));
   const { schema, rules, options } = list;
+  const { fields } = leaveOutNewer(settableFields(type, body, list), schema);
+  const areOptionsInline = Object.keys(options).length === 0 || rules.naming.context !== undefined;
+  const known = objectOf(meantPart(withoutReported(fields, list.collection), schema, meansFalse));
+  return { ...creatable(known, rules), ...(areOptionsInline ? options : { '@options': options }) };
+}
+
+/** Names what `importedFields` leaves out because the API table lacks it. */
+export function notesOnNewer(type: string, body: JsonObject, list: Resource): readonly string[] {
+  return leaveOutNewer(settableFields(type, body, list), list.schema).notes;
+}
+
+function settableFields(type: string, body: JsonObject, { schema, rules }: Resource): JsonObject {
+  const parts = GENERIC_KINDS.refinements.flatMap(({ naming: { part } }) => (part?.of === type ? part.list : []));
   const current = mapMembers(body, (value, key) => body[rules.compare.currentIn?.[key] ?? key] ?? value);
   const own = omit(current, ['name', ...TOP_IDS, ...TOP_TIMES, ...parts]);
-  const fields = filtered(own, schema, (value, field) => value !== null && isSettable(field) && isReadable(field));
-  const areOptionsInline = Object.keys(options).length === 0 || rules.naming.context !== undefined;
-  const known = objectOf(knownPart(withoutReported(fields, list.collection), schema, meansFalse));
-  return { ...creatable(known, rules), ...(areOptionsInline ? options : { '@options': options }) };
+  return filtered(own, schema, (value, field) => value !== null && isSettable(field) && isReadable(field));
 }
 
 function isSettable({ isOutputOnly, isDeclarable, path, rules }: Field): boolean {
@@ -127,19 +138,20 @@ function keepsFalse(field: Field): boolean {
   return field.hasPresence || alwaysWritten || created?.value === true;
 }
 
-/** Drops default values, bookkeeping, and fields that are newer than the API table. The entries of maps all stay. */
-function knownPart(value: Json, field: Field, meansFalse: FieldTest): Json {
-  if (Array.isArray(value)) return value.map((item) => knownPart(item, field.item, meansFalse));
+/** Drops default values and bookkeeping. The entries of maps all stay. */
+function meantPart(value: Json, field: Field, meansFalse: FieldTest): Json {
+  if (Array.isArray(value)) return value.map((item) => meantPart(item, field.item, meansFalse));
   if (!isJsonObject(value)) return value;
   const kept = Object.entries(value).filter(([key, member]) => {
     if (field.type !== 'object') return true;
-    if (!field.has(key) || BOOKKEEPING.test(key) || (key === 'kind' && String(member).includes('#'))) return false;
+    if (isBookkeeping(key, member)) return false;
+    if (!field.has(key)) return mayBeNewer(key, field.keys);
     const isDefault = member === false || member === '' || jsonEquals(member, []);
     const inner = field.at(key);
     const isMeant = inner.isIn('keepFalse') || (member === false && (keepsFalse(inner) || meansFalse(inner)));
     return !isDefault || isMeant || key in (field.rules.requests.defaults ?? {});
   });
-  return Object.fromEntries(kept.map(([key, member]) => [key, knownPart(member, field.at(key), meansFalse)]));
+  return Object.fromEntries(kept.map(([key, member]) => [key, meantPart(member, field.at(key), meansFalse)]));
 }
 
 /** If Google gives the name, the step has the natural key, so that it could create the resource again. */
@@ -165,13 +177,15 @@ function stepOf(
   secretPlaces: readonly string[],
 ): ListedStep | Omission {
   const problemsOf = (values: JsonObject) =>
-    parseStep(api, 'ensure', writtenAs(values)).problems.filter(({ isDoubt }) => isDoubt !== true);
+    parseStep(api, 'ensure', writtenAs(withUnchecked(values, list.schema))).problems.filter(
+      ({ isDoubt }) => isDoubt !== true,
+    );
   const problems = problemsOf(desired);
   const invalidKeys = problems.flatMap(({ path }) => path.slice(0, 1));
   const kept = omit(desired, invalidKeys);
   if (problems.length > 0 && problemsOf(kept).length > 0)
     return { why: UNDECLARABLE, what: `${name}: ${problems[0]?.detail}` };
-  const { input, modifiers } = writtenAs(kept);
+  const { input, modifiers } = writtenAs(withUnchecked(kept, list.schema));
   const references = Object.entries(input).filter(
     ([field, value]) => field !== 'name' && typeof value === 'string' && NUMBERED.test(value),
   );
@@ -192,6 +206,7 @@ function stepOf(
     notes: [
       ...(failure === null ? [] : [failure]),
       ...problems.map(({ detail }) => `Left as it is: ${detail}`),
+      ...notesOnNewer(type, body, list),
       ...secretPlaces.map((place) => `Left as it is: ${place} is secret. To manage it, take it from env.`),
     ],
   };

@@ -50,6 +50,7 @@ export function withoutDefaults(tool: ValueObject, reserved: ReadonlyMap<string,
     const holder = displayObject(members);
     const isLeftOut = (value: Value, inner: Field) =>
       isKnown(value) &&
+      !inner.isNewer &&
       !identifying.includes(inner.path.replace(/\..*/, '')) &&
       (isPicked?.(value, inner) || goesWithoutSaying(value, inner, { holder, resource: shown }));
     const kept = Object.entries(members).flatMap(([key, member]) => {

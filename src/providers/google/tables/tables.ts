@@ -88,6 +88,9 @@ export interface ApiTable {
   readonly types: ByName<ByName<string>>;
 }
 
+/** The month of the discovery documents behind the tables. */
+export const TABLES_DATE = '2026-11';
+
 const LINKS_FILE = 'documentation-links.json';
 const documentationLinks = lazily(
   () => new Map(Object.entries<string>(JSON.parse(readFileSync(join(folder(), LINKS_FILE), 'utf8')))),

@@ -79,8 +79,11 @@ const GPU_PLATFORMS: Readonly<Record<string, readonly GpuSize[]>> = {
   'standard-v3-t4i': T4_SIZES,
 };
 
-export const GPU_PLATFORM_IDS = Object.keys(GPU_PLATFORMS);
+const GPU_PLATFORM_IDS = Object.keys(GPU_PLATFORMS);
 export const PLATFORM_IDS = Object.keys(PLATFORMS);
+export const MACHINE_PLATFORM_IDS = [...PLATFORM_IDS, ...GPU_PLATFORM_IDS];
+/** The month of the lists of platforms and disk types. */
+export const TABLES_DATE = '2026-12';
 /** The only platform in Kazakhstan. */
 const ONLY_IN_KZ = 'standard-v3';
 
@@ -133,7 +136,7 @@ export function checkSize(values: ValueObject): readonly InputProblem[] {
   const { cores, memory_gib: memory, core_fraction: fraction, platform_id: platform } = values;
   if (typeof cores !== 'number' || typeof memory !== 'number') return [];
   let found = platform === undefined && fraction === undefined ? genericProblem(cores, memory) : null;
-  if (typeof platform === 'string' && typeof fraction === 'number')
+  if (typeof platform === 'string' && PLATFORM_IDS.includes(platform) && typeof fraction === 'number')
     found = platformProblem({ platform, fraction, cores, memory, zone: textAt(values, 'zone_id') || null });
   return found === null ? [] : [problem([found.key], found.detail)];
 }
@@ -147,7 +150,8 @@ export function checkMachineSize(values: ValueObject): readonly InputProblem[] {
     core_fraction: fraction = 100,
     platform_id: platform = '',
   } = values;
-  if (!isKnown([gpus, platform])) return [];
+  const isUnchecked = platform !== '' && !MACHINE_PLATFORM_IDS.includes(String(platform));
+  if (!isKnown([gpus, platform]) || isUnchecked) return [];
   const sizes = GPU_PLATFORMS[String(platform)];
   const invalid = (key: string, detail: string, hint: string) => [problem([key], detail, 'INVALID_VALUE', hint)];
   if (sizes === undefined && gpus === 0) return checkSize(values);

@@ -10,6 +10,7 @@ import { base, GIB, id, int, listOf, statusOf, word } from '../yc/response-schem
 
 const PUBLIC_IMAGES = 'standard-images';
 const ATTACHED = { detail: 'It is attached to a machine: delete the machine first.', isUse: true };
+const TYPES = ['network-ssd', 'network-hdd', ...STEPPED_TYPES];
 const STATUSES = ['CREATING', 'READY', 'ERROR', 'DELETING'];
 const USUAL_BLOCK = 4;
 
@@ -40,7 +41,7 @@ export const disk = defineKind({
   hiddenNoun: 'image family',
   fields: [
     ZONE,
-    { input: choiceField('type', ['network-ssd', 'network-hdd', ...STEPPED_TYPES]), change: 'replace', flag: '--type' },
+    { input: choiceField('type', TYPES), knownIds: TYPES, change: 'replace', flag: '--type' },
     {
       input: numberField('size_gib', { required: true, min: 1, max: 8192 }),
       change: 'grow',

@@ -29,7 +29,7 @@ import {
   withoutUsualOptions,
 } from '../inputs/machine-settings.ts';
 import { computeName } from '../inputs/names.ts';
-import { checkDiskCount, checkMachineSize, GPU_PLATFORM_IDS, PLATFORM_IDS } from '../inputs/platforms.ts';
+import { checkDiskCount, checkMachineSize, MACHINE_PLATFORM_IDS } from '../inputs/platforms.ts';
 import type { CreateExtras, Words } from '../kind-types.ts';
 import { AUTO_DELETED } from '../live-resource.ts';
 import { keptLogins, lastLoginLost } from '../machine-logins.ts';
@@ -148,7 +148,8 @@ export const instance = defineKind({
       onlyIfSet: true,
     },
     {
-      input: choiceField('platform_id', [...PLATFORM_IDS, ...GPU_PLATFORM_IDS]),
+      input: choiceField('platform_id', MACHINE_PLATFORM_IDS),
+      knownIds: MACHINE_PLATFORM_IDS,
       change: 'restart',
       flag: '--platform',
     },

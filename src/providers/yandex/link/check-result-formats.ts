@@ -1,4 +1,5 @@
 // Checks an input that waits for another step's result, by putting examples of that result in its place.
+
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import type { InputProblem } from '../../../core/steps/action-spec.ts';
 import { memberAt, pathKeys } from '../../../core/value-paths.ts';
@@ -20,7 +21,7 @@ import {
   unknownsIn,
   type ValueObject,
 } from '../../../core/values/value.ts';
-import { problem, readInput } from '../../kit/inputs.ts';
+import { problem } from '../../kit/inputs.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
 import { isChild } from '../children/child.ts';
 import { childId, parentsOf } from '../children/identity.ts';
@@ -28,6 +29,7 @@ import { checkValues } from '../define-kind.ts';
 import type { Example, KindDefinition } from '../kind-types.ts';
 import { misfitsOf, type StepFinder } from './cross-step-checks.ts';
 import { type Draft, defaultZoneInput, type ResourceDraft } from './drafts.ts';
+import { readWithUnchecked } from './unchecked.ts';
 
 /** A problem counts only if both examples have it, so that none depends on a detail of one example. */
 const EXAMPLES: readonly ((digits: string) => Omit<Example, 'values'>)[] = [
@@ -122,13 +124,13 @@ function inputWith({ step, action }: Draft, lookup: ReferenceLookup, evaluates: 
       return undefined;
     }
   };
-  const written = { ...step.input, ...defaultZoneInput(action.spec, step), ...step.modifiers };
+  const written = { ...step.input, ...defaultZoneInput(action.spec, step) };
   return resolveValue(written, lookup, evaluate) as ValueObject;
 }
 
 function problemsOf(draft: ResourceDraft, input: ValueObject, find: StepFinder): readonly InputProblem[] {
   const { action, definition } = draft;
-  const { values, problems } = readInput(action.input, input);
+  const { values, problems } = readWithUnchecked(action, input, draft.step.modifiers);
   if (problems.length > 0) return problems;
   const isNew = (found: InputProblem) =>
     !misfitsOf(draft, draft.values, find).some(({ detail }) => detail === found.detail);

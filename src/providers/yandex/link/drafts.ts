@@ -1,4 +1,4 @@
-import type { Diagnostic } from '../../../core/diagnostics.ts';
+import { type Diagnostic, isError } from '../../../core/diagnostics.ts';
 import type { ActionSpec, InputProblem } from '../../../core/steps/action-spec.ts';
 import type { UsedKeys, WrittenInput } from '../../../core/steps/common-keys.ts';
 import type { Step } from '../../../core/steps/step.ts';
@@ -12,6 +12,7 @@ import { idRule, LABEL_LENGTH, labelRule, logicalIdRule } from '../inputs/format
 import type { KindDefinition } from '../kind-types.ts';
 import { derivedLogicalId, type Owner, placeOfLogicalId } from '../ownership-labels.ts';
 import { readSettings } from '../yc/settings.ts';
+import { readWithUnchecked } from './unchecked.ts';
 
 /** A step whose own keys are valid. */
 export interface Draft {
@@ -57,7 +58,7 @@ export function draftOf(step: Step, stack: string | null): DraftResult<Draft | R
   const draft = { step, action, folderId: settings.folderId, values: readValues(step, action, report) };
   const owner = action.spec.kind === 'read' ? null : readOwner(draft, stack, report);
   // An input may only wait for a read. The step's dependants still need its draft.
-  if (diagnostics.some(({ code }) => code !== 'STATIC_REQUIRED')) return { draft: null, diagnostics };
+  if (diagnostics.some((one) => isError(one) && one.code !== 'STATIC_REQUIRED')) return { draft: null, diagnostics };
 
   if (step.endpoint !== null)
     report('endpoint', problem([], 'A step of Yandex Cloud has no endpoint: yc has its own.', 'KEY_IGNORED'));
@@ -89,12 +90,14 @@ export function defaultZoneInput(spec: ActionSpec, step: WrittenInput): ValueObj
   return placeKeysUsedBy(spec, step).has('zone') ? { zone_id: step.commonKeys?.zone ?? null } : {};
 }
 
-function readValues(step: Step, { spec, verb, input, definition }: YandexAction, report: Report): ValueObject {
+function readValues(step: Step, action: YandexAction, report: Report): ValueObject {
+  const { spec, verb, input, definition } = action;
   const ofLabels: LinkProblem[] = [];
   const takesLabels = verb === 'ensure' && input.some(({ key }) => key === 'labels');
   const labelled = takesLabels ? withCommonLabels(step.input, ['labels'], step.commonKeys, ofLabels) : step.input;
-  const written = { ...labelled, ...defaultZoneInput(spec, step), ...(verb === 'ensure' ? step.modifiers : {}) };
-  const { values, problems } = readInput(input, written);
+  const written = { ...labelled, ...defaultZoneInput(spec, step) };
+  const { values, problems, remarks } = readWithUnchecked(action, written, verb === 'ensure' ? step.modifiers : {});
+  report('unchecked', ...remarks);
   report('input', ...ofLabels, ...problems);
   if (verb !== 'ensure' || definition === null) return values;
   if (problems.length === 0) report('input', ...checkChoices(definition, values));

@@ -18,6 +18,9 @@ const UNSURE: readonly Omission['reason'][] = [
   'unrecorded_fields',
 ];
 
+/** Such a member may change what its element means, so the list was not compared in full. */
+const isNewerInList = ({ reason, path }: Omission) => reason === 'unknown_fields' && path.includes('[');
+
 /** Compares the undeclared fields with what a state says of them. */
 export function changesSinceState(stored: StoredFields, now: UndeclaredFields, judge: Judge) {
   const states = new Map(now.settings.map((setting) => [setting.path, stored.stateOf(setting, now)]));
@@ -34,7 +37,8 @@ export function changesSinceState(stored: StoredFields, now: UndeclaredFields, j
   const unsure = open.filter(({ path }) => !compared.some((one) => one.path === path));
   const omitted = [
     ...omissionsOf(baseline, now).map(
-      (one): Omission => (UNSURE.includes(one.reason) ? { ...one, reason: 'unsure_fields' } : one),
+      (one): Omission =>
+        UNSURE.includes(one.reason) || isNewerInList(one) ? { ...one, reason: 'unsure_fields' } : one,
     ),
     ...unsure.map(({ path }): Omission => ({ reason: 'unsure_fields', path })),
   ];

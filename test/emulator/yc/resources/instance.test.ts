@@ -121,7 +121,7 @@ test('A disk is deleted with its machine on request, or if it was created with i
 test.each([
   [['--zone', 'ru-central1-b'], 'is in zone ru-central1-a'],
   [['--zone', 'nowhere-a'], "unknown zone id 'nowhere-a'"],
-  [['--platform', 'standard-v9'], 'Platform "standard-v9" not found'],
+  [['--platform', 'abacus'], 'Platform "abacus" not found'],
   [['--core-fraction', '5'], 'core fraction is not available on platform "standard-v3"; allowed: 20, 50, 100'],
   [['--cores', '3'], 'number of cores is not available'],
   [['--memory', '33'], 'amount of memory is not available'],

@@ -1,9 +1,11 @@
+import { isAtOrBelow } from '../../../../core/changes/baseline.ts';
 import type { Code } from '../../../../core/diagnostics.ts';
 import type { WrittenInput } from '../../../../core/steps/common-keys.ts';
 import { didYouMean } from '../../../../core/text/did-you-mean.ts';
 import { valueAt, withoutPositions } from '../../../../core/value-paths.ts';
 import { display, isKnown, isMap, once, type Value, type ValueObject } from '../../../../core/values/value.ts';
 import { formatProblem, type LinkProblem, scalar } from '../../../kit/inputs.ts';
+import { uncheckedRemarks } from '../../../kit/unchecked.ts';
 import type { ParsedInput } from '../../definition/define-resource.ts';
 import { bareProject } from '../../names.ts';
 import { lastId, relativeName, showPattern } from '../../tables/names.ts';
@@ -34,7 +36,9 @@ export function parseStep(
   if (located === null) return { desired: {}, problems: [...completion.problems, ...validator.problems] };
   const resource = verb === 'ensure' ? withLabels(located, step, completion) : located;
   const { shortNames } = completion;
-  const desired = { ...resource.desired, ...readFields(resource, verb, validator) };
+  const ofFields = new Validator(kind.name, resource.unchecked);
+  const desired = { ...resource.desired, ...readFields(resource, verb, ofFields) };
+  validator.problems.push(...ofFields.problems);
   checkOptions(resource, verb, validator);
   if (verb !== 'ensure') return { desired, problems: validator.problems, shortNames };
   checkCreateOnly(resource, validator);
@@ -48,6 +52,7 @@ export function parseStep(
       ...validator.problems,
       ...refusedId(resource),
       ...idleRestart(resource),
+      ...remarksOnUnchecked(resource, ofFields),
       ...(resource.rules.input.check?.(desired) ?? []),
     ],
   };
@@ -75,6 +80,16 @@ function idleRestart({ rules, desired }: Resource): LinkProblem[] {
   ];
 }
 
+function remarksOnUnchecked({ unchecked }: Resource, { newer, problems }: Validator): LinkProblem[] {
+  if (problems.some(({ isDoubt }) => isDoubt !== true)) return [];
+  return uncheckedRemarks(unchecked, [...newer]).map((remark) => ({
+    ...remark,
+    path: ['..', 'unchecked', ...remark.path.map(String)],
+    isFormat: true,
+    isDoubt: true,
+  }));
+}
+
 /** The inverse of `parseStep`: the step that gives this desired value. */
 export function writtenAs<T extends Value>(desired: Readonly<Record<string, T>>) {
   const entries = Object.entries(desired);
@@ -94,6 +109,7 @@ function readModifiers(kind: ApiKind, modifiers: ValueObject, validator: Validat
     version,
     create_only: createOnly,
     shared_lists: sharedLists,
+    unchecked,
     revision,
     allow_restart: allowRestart,
   } = modifiers;
@@ -104,6 +120,8 @@ function readModifiers(kind: ApiKind, modifiers: ValueObject, validator: Validat
   if (revision != null && scalar(revision) === null) refuse('revision', 'a number or a string');
   if (createOnly != null && !isPaths(createOnly))
     refuse('create_only', 'a list of field paths, such as [settings.tier]');
+  if (unchecked != null && (!isPaths(unchecked) || String(unchecked).includes('[')))
+    refuse('unchecked', 'a list of field paths without positions, such as [template.containers.image]');
   if (sharedLists != null && !isPaths(sharedLists)) refuse('shared_lists', 'a list of fields, such as [access]');
   if (version != null && (typeof version !== 'string' || kind.collections(version).length === 0))
     refuse(
@@ -235,7 +253,7 @@ function readFields(resource: Resource, verb: Verb, validator: Validator): Value
   // others only order the steps.
   const checked = Object.entries(fields).filter(([key]) => resource.key.includes(key) || !schema.has(key));
   return {
-    ...new Validator('').members(fields, schema, []),
+    ...new Validator('', resource.unchecked).members(fields, schema, []),
     ...validator.members(Object.fromEntries(checked), schema, []),
   };
 }
@@ -271,8 +289,9 @@ function checkOptions({ collection, desired, fields, name, rules }: Resource, ve
   }
 }
 
-function checkCreateOnly({ createOnly, schema }: Resource, validator: Validator): void {
+function checkCreateOnly({ createOnly, schema, unchecked }: Resource, validator: Validator): void {
   for (const [index, path] of createOnly.entries()) {
+    if (unchecked.some((entry) => isAtOrBelow(path, entry))) continue;
     let field = schema;
     for (const key of path.split('.')) {
       if (field.type === 'list') field = field.item;

@@ -1,11 +1,16 @@
-import { advice, finished, type Hint } from '../../../../core/command-hints.ts';
+import { isAtOrBelow } from '../../../../core/changes/baseline.ts';
+import { advice, finished, type Hint, hintText, joinHints } from '../../../../core/command-hints.ts';
 import type { Code } from '../../../../core/diagnostics.ts';
 import { MODIFIER_KEYS } from '../../../../core/steps/step.ts';
 import { didYouMean } from '../../../../core/text/did-you-mean.ts';
 import { isHidden } from '../../../../core/values/redaction-marks.ts';
 import { isMap, isUnknown, type Value, type ValueObject } from '../../../../core/values/value.ts';
 import type { LinkProblem } from '../../../kit/inputs.ts';
+import { uncheckedHint } from '../../../kit/unchecked.ts';
+import { TABLES_DATE } from '../../tables/tables.ts';
 import type { Field, FieldType } from '../model/field.ts';
+import { FROM_ENVIRONMENT } from '../secrets/newer-secrets.ts';
+import { isLaterVersion, mayBeNewer } from './newer-names.ts';
 
 type Path = readonly string[];
 
@@ -27,9 +32,16 @@ export const SCALARS: Partial<Record<FieldType, { readonly form: RegExp; readonl
 /** Checks declared values against their fields, gives them the fields' JSON types, and collects the problems. */
 export class Validator {
   readonly problems: LinkProblem[] = [];
+  /** The paths of the fields and values that the table lacks, and that `unchecked` lets through or could. */
+  readonly newer = new Set<string>();
+  /** The paths of the values that pass without `unchecked`, as later versions of known ones. */
+  readonly laterVersions = new Set<string>();
   readonly #kind: string;
+  readonly #unchecked: readonly string[] | null;
 
-  constructor(kind: string) {
+  /** `unchecked` is null for values to which that key does not apply. */
+  constructor(kind: string, unchecked: readonly string[] | null = null) {
+    this.#unchecked = unchecked;
     this.#kind = kind;
   }
 
@@ -42,7 +54,7 @@ export class Validator {
     const read = (key: string, value: Value) =>
       field.has(key) && field.at(key).isDeclarable
         ? this.value(value, field.at(key), [...path, key])
-        : this.#refuseKey(key, field, path);
+        : this.#undeclarable(key, value, field, path);
     return Object.fromEntries(Object.entries(values).map(([key, value]) => [key, read(key, value)]));
   }
 
@@ -50,8 +62,7 @@ export class Validator {
     if (value === null || isHidden(value)) return value;
     if (field.refusesLiteral && value !== '') {
       const detail = `${quote(path)} is a secret, so its value must come from the environment or from a secret version.`;
-      const hint = 'write "{{ env.NAME }}", and list NAME under expose_env in your config.yaml';
-      return this.report('INVALID_VALUE', path, detail, hint);
+      return this.report('INVALID_VALUE', path, detail, FROM_ENVIRONMENT);
     }
     if (isUnknown(value)) return value;
     switch (field.type) {
@@ -80,19 +91,43 @@ export class Validator {
     return type === 'integer' || type === 'number' ? Number(text) : text;
   }
 
-  #choice(value: Value, { values }: Field, path: Path): Value {
+  #choice(value: Value, field: Field, path: Path): Value {
+    const { values } = field;
     if (typeof value === 'string' && (value === '' || values.includes(value.replace(/^\w+_UNSPECIFIED$/, ''))))
       return value;
     const named = values.filter((one) => one !== '');
     const given = typeof value === 'object' ? '' : `, not ${JSON.stringify(value)}`;
-    return this.#expect(path, `one of ${named.join(', ')}${given}`, didYouMean(String(value), named));
+    const [expected, near] = [`one of ${named.join(', ')}${given}`, didYouMean(String(value), named)];
+    // Where each value has a method of its own, no request could set another one.
+    const hasMethodPerValue = typeof field.rules.update.methods?.[field.path] === 'object';
+    if (typeof value !== 'string' || hasMethodPerValue || !mayBeNewer(value, named))
+      return this.#expect(path, expected, near);
+    if (!this.#isUnchecked(field) && isLaterVersion(value, named)) {
+      const detail = `infra's tables lack the value ${JSON.stringify(value)} of ${quote(path)}. It looks like a later version, so it is sent as written.`;
+      const hint = "check it against Google's documentation";
+      this.problems.push({ code: 'DOUBTFUL_VALUE', path, detail, hint, isFormat: true, isDoubt: true });
+      this.laterVersions.add(field.path);
+      return value;
+    }
+    this.newer.add(field.path);
+    return this.#isUnchecked(field) ? value : this.#expect(path, expected, this.#offeringUnchecked(near, field));
   }
 
-  #expect(path: Path, expected: string, hint: string | null = null): null {
+  #isUnchecked({ path }: Field): boolean {
+    return this.#unchecked?.some((entry) => entry !== '' && isAtOrBelow(path, entry)) === true;
+  }
+
+  #offeringUnchecked(first: Hint | null, { path }: Field): Hint | null {
+    if (this.#unchecked === null) return first;
+    const offer = uncheckedHint(TABLES_DATE, [...this.#unchecked, path]);
+    return first === null ? offer : joinHints([first, offer], hintText(first).endsWith('?') ? ' ' : '. ');
+  }
+
+  #expect(path: Path, expected: string, hint: Hint | null = null): null {
     return this.report('INVALID_VALUE', path, `${quote(path)} must be ${expected}.`, hint);
   }
 
-  #refuseKey(key: string, field: Field, parent: Path): null {
+  #undeclarable(key: string, value: Value, field: Field, parent: Path): Value {
     const path = [...parent, key];
     if (field.has(key)) {
       const kind = field.rules.input.declaredAs?.[path.join('.')];
@@ -102,12 +137,16 @@ export class Validator {
           : `declare each in a google.${kind}.ensure step`;
       return this.report('UNKNOWN_KEY', path, `${quote(path)} is output only: Google sets it.`, hint);
     }
+    const isNewer = mayBeNewer(key, field.keys);
+    if (isNewer) this.newer.add(field.at(key).path);
+    if (isNewer && this.#isUnchecked(field.at(key))) return value;
     const isModifier = parent.length === 0 && MODIFIER_KEYS.includes(key);
     const explain = finished(`infra explain google.${[this.#kind, field.path].filter(Boolean).join('.')}`);
     const hint = isModifier
       ? `write "${key}" beside "input", not inside it`
       : (didYouMean(key, field.writableKeys) ?? advice`\`${explain}\` lists the fields`);
-    return this.report('UNKNOWN_KEY', path, `google.${this.#kind} has no field ${quote(path)}.`, hint);
+    const whole = isNewer && !isModifier ? this.#offeringUnchecked(hint, field.at(key)) : hint;
+    return this.report('UNKNOWN_KEY', path, `google.${this.#kind} has no field ${quote(path)}.`, whole);
   }
 }
 

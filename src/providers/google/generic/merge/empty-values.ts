@@ -25,7 +25,8 @@ export function lackedEmpty(input: MergeInput, node: FieldNode, declared: Json):
 
 /** Remembers that Google returns an empty object, so that its absence will mean that somebody has removed it. */
 export function returnedEmpty({ emptyValues }: MergeInput, { field, path, isAssumed }: FieldNode): Finding[] {
-  const isSwitch = field.type === 'object' && !field.hasPresence && path !== '' && isAssumed !== true;
+  const isSwitch =
+    (field.type === 'object' || field.isNewer) && !field.hasPresence && path !== '' && isAssumed !== true;
   return isSwitch && emptyValues !== null ? [{ kind: 'empty', value: { path, is_returned: true } }] : [];
 }
 
@@ -34,7 +35,7 @@ export function isAppliedSwitch(
   { emptyValues, history }: MergeInput,
   { field, path, live, applied }: FieldNode,
 ): boolean {
-  if (emptyValues === null || field.type !== 'object' || !isJsonObject(live)) return false;
+  if (emptyValues === null || (field.type !== 'object' && !field.isNewer) || !isJsonObject(live)) return false;
   const wasEmpty = isJsonObject(applied) && Object.keys(applied).length === 0;
   return wasEmpty || history?.memory?.dropped?.some((one) => one.path === path) === true;
 }

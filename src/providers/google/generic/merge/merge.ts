@@ -180,6 +180,7 @@ function isSameScalar(input: MergeInput, node: FieldNode, declared: Json): boole
   if (live === undefined) return isAbsent(declared, field);
   if (typeof live === 'object') return false;
   const [ours, theirs] = [String(declared), String(live)];
+  if (field.isNewer) return ours === theirs;
   return sameScalar(ours, theirs, field, input.numberOf) || input.resolvesTo(ours, theirs, field);
 }
 
@@ -233,7 +234,7 @@ function mergeObject(merger: Merger, node: FieldNode, declared: JsonObject): Mer
   if (isJsonObject(live))
     return isEmpty ? { ...merged, findings: [...merged.findings, ...returnedEmpty(input, node)] } : merged;
   // Many objects turn a feature on with its defaults, although no table says so.
-  if (isEmpty && (field.type === 'object' || field.hasPresence))
+  if (isEmpty && (field.type === 'object' || field.isNewer || field.hasPresence))
     return { ...merged, seen: undefined, normalized: undefined, findings: lackedEmpty(input, node, declared) };
   const { hasPresence } = field;
   const appears = hasPresence && !isChanged(merged);
@@ -253,6 +254,7 @@ function isDisplaced(input: MergeInput, object: FieldNode, member: FieldNode, de
   const { field } = object;
   const key = member.keys.at(-1) ?? '';
   if (isGuard(member.field) || isLetGo(input, member)) return false;
+  if (member.field.isNewer && !wasApplied(input, member)) return false;
   const { excludes: excluded, ruledOut } = field.rules.choices;
   const excludes = (other: string) =>
     excluded?.[`${field.path}.${other}`]?.includes(key) && !isAbsent(declared[other], field.at(other));

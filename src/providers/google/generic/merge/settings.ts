@@ -209,6 +209,7 @@ class SettingsWalk {
           others.map((their) => live[their] ?? null),
         );
     }
+    if (!isSharedHolder && this.#holdsNames(node)) this.#omitNewerMembers(node, live, declared);
     if (!isSharedHolder && (this.#holdsNames(node) || !declared.some(isJsonObject))) return;
     const fits = fitsIn(this.#input);
     const pairs = pairRest(field, declared, live, pairSurely(field, declared, live, fits), fits);
@@ -230,6 +231,13 @@ class SettingsWalk {
       this.declaredKeys.set(element.path, [...ourKeys, String(our)]);
       this.visit(element, declared[our]);
     }
+  }
+
+  /** The walk does not enter the elements of a list of variables. */
+  #omitNewerMembers({ field, path }: Node, live: readonly Json[], declared: readonly Json[]): void {
+    const declaredMembers = Object.fromEntries(declared.flatMap((element) => Object.entries(objectOf(element))));
+    for (const [position, element] of live.entries())
+      this.#knownMembers({ field: field.item, path: `${path}[${position}]` }, objectOf(element), declaredMembers);
   }
 
   /** The declaration may have the elements around the node in another order than the live resource. */

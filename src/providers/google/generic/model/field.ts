@@ -51,6 +51,9 @@ const SEQUENCE = /(^|\.)(args|commands?|steps|stages)$|^fields$/;
 /** The flag of a map's entry. No table has it. */
 const ENTRY = 'e';
 
+/** The flag of a member that the table lacks. */
+const NEWER = 'n';
+
 /** Parts of a create request that infra fills in. */
 const REQUEST_PLUMBING = ['parent', 'requestId', 'validateOnly'];
 
@@ -116,6 +119,21 @@ export class Field {
     return !this.isOutputOnly || this.collection.facts.input?.includes(this.names.shape) === true;
   }
 
+  /** Whether the table lacks this member of an object, or one around it. */
+  get isNewer(): boolean {
+    return this.#flags === NEWER;
+  }
+
+  /** The last keys of the path, from the first one that the table lacks. */
+  get newerKeys(): readonly string[] {
+    return this.isNewer ? this.names.member.split('.').slice(1) : [];
+  }
+
+  /** The notation of a member or an element that the table does not describe. */
+  get #undescribed(): string {
+    return this.type === 'object' || this.isNewer ? `?~${NEWER}` : '?';
+  }
+
   get isRequired(): boolean {
     return this.#flags.includes('*');
   }
@@ -155,7 +173,7 @@ export class Field {
   }
 
   get isOrdered(): boolean {
-    return this.#flags.includes('>') || this.isIn('ordered') || SEQUENCE.test(this.path);
+    return this.#flags.includes('>') || this.isIn('ordered') || this.isNewer || SEQUENCE.test(this.path);
   }
 
   /** Whether a step may name the field under `shared_lists`. An update puts other people's elements last. */
@@ -286,7 +304,12 @@ export class Field {
 
   /** The field that describes a list's elements. */
   get item(): Field {
-    this.#item ??= new Field(this.collection, this.type === 'list' ? this.#detail : '?', this.path, this.names);
+    this.#item ??= new Field(
+      this.collection,
+      this.type === 'list' ? this.#detail : this.#undescribed,
+      this.path,
+      this.names,
+    );
     return this.#item;
   }
 
@@ -296,7 +319,7 @@ export class Field {
     if (known !== undefined) return known;
     const path = this.path === '' ? key : `${this.path}.${key}`;
     const isKnown = Object.hasOwn(this.#notations, key);
-    const notation = (isKnown ? this.#notations[key] : this.type === 'map' && this.#entry) || '?';
+    const notation = (isKnown ? this.#notations[key] : this.type === 'map' && this.#entry) || this.#undescribed;
     const member = new Field(this.collection, notation, path, this.#namesOf(key));
     this.#memberFields ??= new Map();
     if (isKnown || this.#memberFields.size < MOST_MEMBERS) this.#memberFields.set(key, member);

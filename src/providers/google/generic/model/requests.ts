@@ -144,7 +144,7 @@ export function setAfterCreate({ collection, fields, schema, rules }: Resource):
   const taken = api.types[create?.wrapper === undefined ? (create?.request ?? type) : type] ?? {};
   // The create accepts some declared fields although they are marked as output only.
   const isTaken = (key: string) =>
-    (taken[key] ?? '-') !== '-' || schema.at(key).isBeside || schema.at(key).isOutputOnly;
+    (taken[key] ?? '-') !== '-' || schema.at(key).isBeside || schema.at(key).isOutputOnly || schema.at(key).isNewer;
   const refused = rules.create.setsLater?.(fields).filter((path) => valueAt(fields, path) != null) ?? [];
   return [...Object.keys(fields).filter((key) => !isTaken(key)), ...refused];
 }

@@ -49,6 +49,7 @@ export class Resource {
   readonly options: JsonObject;
   readonly createOnly: readonly string[];
   readonly sharedLists: readonly string[];
+  readonly unchecked: readonly string[];
 
   /** Null if the name or parent fits no collection of the kind. */
   static find(kind: ApiKind, desired: ValueObject, mayWait = true): Resource | null {
@@ -73,6 +74,7 @@ export class Resource {
     this.options = objectOf(shown['@options']);
     this.createOnly = Array.isArray(createOnly) ? createOnly.map(String) : [];
     this.sharedLists = listOf(shown['@shared_lists']).map(String);
+    this.unchecked = listOf(shown['@unchecked']).map(String);
     this.collectionName = this.#collectionName(textAt(shown, 'parent'));
     const { parentPattern } = collection;
     const isInParent = this.name === '' && (parentPattern.includes('*') || shown['parent'] === parentPattern);

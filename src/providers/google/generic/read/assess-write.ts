@@ -6,12 +6,14 @@ import type { PresentObservation } from '../../../../core/steps/action-spec.ts';
 import { type Assessment, obstructed } from '../../../../core/steps/write-assessment.ts';
 import { type JsonObject, objectOf } from '../../../../core/values/value.ts';
 import { effectWarnings } from '../../../kit/edit-effects.ts';
+import { uncheckedLine } from '../../../kit/unchecked.ts';
 import type { Target } from '../../../read-records.ts';
 import type { Reads } from '../../read-kit/cached-reads.ts';
 import { type Deleted, findOccupants } from '../deletion/blocking-contents.ts';
 import { whyBuiltIn } from '../deletion/built-in-parts.ts';
 import { dataLoss } from '../deletion/data-loss.ts';
 import { unbindingWarnings } from '../deletion/unbind-policies.ts';
+import { Validator } from '../input/validate.ts';
 import { mergeBehind, settableValues } from '../merge/comparison.ts';
 import type { Resource } from '../model/resource.ts';
 import { hasDelete } from '../write/in-place-changes.ts';
@@ -22,11 +24,25 @@ export function assessCreate(resource: Resource, replaces: PresentObservation | 
   const { name, rules, fields } = resource;
   const refusal = rules.create.refusal?.(fields, name);
   if (refusal != null) return obstructed(diagnostic('INVALID_VALUE', refusal.detail, { hint: refusal.hint }));
-  const obstacle = whyNameIsGiven(resource, replaces !== null) ?? earlyLinkOfCreate(resource);
+  const obstacle =
+    whyNameIsGiven(resource, replaces !== null) ??
+    earlyLinkOfCreate(resource) ??
+    (replaces && unconfirmedVersion(resource));
   if (obstacle !== null) return obstructed(obstacle);
   const doubt = rules.create.doubt?.(fields);
   const doubts = doubt == null ? [] : [diagnostic('DOUBTFUL_VALUE', doubt.detail, { hint: doubt.hint })];
   return { obstacles: [], warnings: [...doubts, ...writeOnlyNotes(resource)] };
+}
+
+/** If the value is a typo, Google refuses the create only after the delete. */
+function unconfirmedVersion({ fields, schema, unchecked }: Resource): Diagnostic | null {
+  const validator = new Validator('', unchecked);
+  validator.members(fields, schema, []);
+  const paths = [...validator.laterVersions];
+  if (paths.length === 0) return null;
+  const detail = `infra's tables lack the value of ${paths.join(', ')}. If Google refuses it, a replacement deletes the resource and creates none.`;
+  const hint = `If Google has that value, write beside "input": ${uncheckedLine([...unchecked, ...paths])}`;
+  return diagnostic('NOT_REPLACEABLE', detail, { hint });
 }
 
 function whyNameIsGiven(

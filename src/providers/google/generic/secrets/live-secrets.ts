@@ -14,6 +14,7 @@ import {
   onceWeakly,
 } from '../../../../core/values/value.ts';
 import type { Field } from '../model/field.ts';
+import { isNewerSecret } from './newer-secrets.ts';
 
 /** Output-only fields that hold a credential. */
 const ISSUED_SECRET = new RegExp(String.raw`(^|\.)(${secretWords('issued')}|\w+${secretWords('issued ending')})$`, 'i');
@@ -108,7 +109,7 @@ function isInside({ path }: Field, outer: readonly string[]): boolean {
 
 function isMarked(value: Json, field: Field): boolean {
   const secrecy = secrecyOf(field);
-  return secrecy === 'sent' || (secrecy === 'issued' && typeof value !== 'boolean');
+  return secrecy === 'sent' || (secrecy === 'issued' && typeof value !== 'boolean') || isNewerSecret(value, field);
 }
 
 const secrecyOf = onceWeakly((field: Field) => {

@@ -22,7 +22,8 @@ import { writtenAs } from '../../generic/input/parse.ts';
 import { Resource } from '../../generic/model/resource.ts';
 import { memberFields, withMembers } from '../../generic/read/listed-members.ts';
 import { lookUp } from '../../generic/read/observe.ts';
-import { importedFields } from '../../inventory/generic-steps.ts';
+import { importedFields, notesOnNewer } from '../../inventory/generic-steps.ts';
+import { withUnchecked } from '../../inventory/newer-members.ts';
 import type { Reads } from '../../read-kit/cached-reads.ts';
 import { IAM_TYPE } from '../../services/iam/terraform-grants.ts';
 import { relativeName } from '../../tables/names.ts';
@@ -101,7 +102,7 @@ class LiveReader {
       mayBeUnasked,
     );
     const { input: desired, ...given } = identified(located, { name, fields }, stored);
-    const { input, modifiers } = writtenAs(withStoredParent(desired, type, stored));
+    const { input, modifiers } = writtenAs(withUnchecked(withStoredParent(desired, type, stored), asked.schema));
     const options = {
       ...omit(objectOf(offline.tool?.['options']), Object.keys(input)),
       ...objectOf(modifiers['options']),
@@ -117,6 +118,7 @@ class LiveReader {
       createOnly: [...chosenPaths(collection, { live: fields, reserved }), ...unshown],
       lacks: [
         ...(offline.lacks ?? []),
+        ...notesOnNewer(api.name, body, asked),
         ...missing.map((path) => `Left out: ${path}, which the state has and Google does not show.`),
         ...unconverted(type, stored, { ...own, ...fields }).map(
           (path) => `Left as it is: Terraform's ${path}, which has no counterpart.`,

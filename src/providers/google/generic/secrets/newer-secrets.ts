@@ -1,0 +1,40 @@
+// No table says whether a newer member is a secret, so its name and its value decide.
+
+import { isCredentialText } from '../../../../core/secrets/credential-texts.ts';
+import { hasLiteralSecret } from '../../../../core/secrets/literal-secrets.ts';
+import { WRITTEN } from '../../../../core/secrets/secret.ts';
+import { isNamedLikeSecret, isPublicText, isSecretField } from '../../../../core/secrets/secret-keys.ts';
+import type { Step } from '../../../../core/steps/step.ts';
+import { eachLeaf, placeText } from '../../../../core/value-paths.ts';
+import { isHidden } from '../../../../core/values/redaction-marks.ts';
+import { type LinkProblem, problem } from '../../../kit/inputs.ts';
+import type { Field } from '../model/field.ts';
+import type { Resource } from '../model/resource.ts';
+
+export const FROM_ENVIRONMENT = 'write "{{ env.NAME }}", and list NAME under expose_env in your config.yaml';
+
+const HOLDS_SECRETS = /(secret|credential|password)s?$/i;
+
+export function isNewerSecret(leaf: unknown, field: Field): boolean {
+  if (!field.isNewer || (typeof leaf !== 'string' && typeof leaf !== 'number')) return false;
+  if (isPublicText(String(leaf))) return false;
+  const names = field.newerKeys.filter((key) => !/^\d+$/.test(key));
+  if (names.some((name) => isSecretField(name) || HOLDS_SECRETS.test(name))) return true;
+  if (typeof leaf === 'number') return false;
+  return isNamedLikeSecret(names.at(-1) ?? '') || isCredentialText(leaf) || hasLiteralSecret(leaf);
+}
+
+export function literalNewerSecrets({ schema, unchecked, fields }: Resource, { input, secrets }: Step): LinkProblem[] {
+  const problems: LinkProblem[] = [];
+  if (unchecked.length === 0) return problems;
+  eachLeaf(input, (leaf, keys) => {
+    const field = schema.atKeys(keys);
+    const isLiteral = isHidden(leaf)
+      ? field.isNewer && secrets?.get(keys.join('.'))?.sources.includes(WRITTEN)
+      : isNewerSecret(leaf, field);
+    if (!isLiteral || !Object.hasOwn(fields, keys[0] ?? '')) return;
+    const detail = `"${placeText(input, keys)}" looks like a secret, so its value must come from the environment or from a secret version.`;
+    problems.push(problem(keys, detail, 'INVALID_VALUE', FROM_ENVIRONMENT));
+  });
+  return problems;
+}

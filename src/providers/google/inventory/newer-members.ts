@@ -1,0 +1,51 @@
+// What an import does with the live members that the API tables lack.
+
+import { isHeldBack } from '../../../core/secrets/credential-texts.ts';
+import { eachLeaf } from '../../../core/value-paths.ts';
+import { isHidden } from '../../../core/values/redaction-marks.ts';
+import { isJsonObject, type Json, type JsonObject } from '../../../core/values/value.ts';
+import { Validator } from '../generic/input/validate.ts';
+import type { Field } from '../generic/model/field.ts';
+import { BOOKKEEPING } from '../generic/model/profile.ts';
+import { isNewerSecret } from '../generic/secrets/newer-secrets.ts';
+
+export function isBookkeeping(key: string, value: Json): boolean {
+  return BOOKKEEPING.test(key) || (key === 'kind' && String(value).includes('#'));
+}
+
+/**
+ * Leaves the newer members out, and names them in `notes`. One inside a list stays, because its element means something
+ * else without it, as a delete rule does without a condition.
+ */
+export function leaveOutNewer(live: JsonObject, schema: Field): { fields: JsonObject; notes: readonly string[] } {
+  const notes: string[] = [];
+  const keptPart = (object: JsonObject, holder: Field): JsonObject => {
+    const members = Object.entries(object).flatMap(([key, value]) => {
+      const field = holder.at(key);
+      const why = whyLeftOut(value, field);
+      if (why === null) return [[key, isJsonObject(value) ? keptPart(value, field) : value]];
+      if (!isBookkeeping(key, value)) notes.push(`Left as it is: ${field.path} ${why}.`);
+      return [];
+    });
+    return Object.fromEntries(members);
+  };
+  return { fields: keptPart(live, schema), notes };
+}
+
+function whyLeftOut(value: Json, field: Field): string | null {
+  if (field.isNewer) return "is newer than infra's tables";
+  if (!Array.isArray(value)) return null;
+  let hasSecret = false;
+  eachLeaf(value, (leaf, keys) => {
+    const inner = field.atKeys(keys);
+    hasSecret ||= inner.isNewer && (isHidden(leaf) || isNewerSecret(leaf, inner) || isHeldBack(leaf, value, keys));
+  });
+  return hasSecret ? "has a member that is newer than infra's tables, and looks like a secret" : null;
+}
+
+/** Adds the `unchecked` that the imported fields need. An import has no newer member at the top. */
+export function withUnchecked(desired: JsonObject, schema: Field): JsonObject {
+  const validator = new Validator('', []);
+  for (const [key, value] of Object.entries(desired)) validator.value(value, schema.at(key), [key]);
+  return validator.newer.size === 0 ? desired : { ...desired, '@unchecked': [...validator.newer] };
+}
