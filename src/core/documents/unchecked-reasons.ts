@@ -45,6 +45,7 @@ export const GAP_REASONS = [
   'known_dangers',
   'unread_dangers',
   'unsure_fields',
+  'newer_members',
   'unconverted_fields',
   'unconverted_resources',
   'other_providers',

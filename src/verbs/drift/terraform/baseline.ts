@@ -18,8 +18,11 @@ const UNSURE: readonly Omission['reason'][] = [
   'unrecorded_fields',
 ];
 
-/** Such a member may change what its element means, so the list was not compared in full. */
-const isNewerInList = ({ reason, path }: Omission) => reason === 'unknown_fields' && path.includes('[');
+function besideState(one: Omission): Omission {
+  // Such a member may change what its element means, so the list was not compared in full.
+  if (one.reason === 'unknown_fields' && one.path.includes('[')) return { ...one, reason: 'newer_members' };
+  return UNSURE.includes(one.reason) ? { ...one, reason: 'unsure_fields' } : one;
+}
 
 /** Compares the undeclared fields with what a state says of them. */
 export function changesSinceState(stored: StoredFields, now: UndeclaredFields, judge: Judge) {
@@ -36,10 +39,7 @@ export function changesSinceState(stored: StoredFields, now: UndeclaredFields, j
   );
   const unsure = open.filter(({ path }) => !compared.some((one) => one.path === path));
   const omitted = [
-    ...omissionsOf(baseline, now).map(
-      (one): Omission =>
-        UNSURE.includes(one.reason) || isNewerInList(one) ? { ...one, reason: 'unsure_fields' } : one,
-    ),
+    ...omissionsOf(baseline, now).map(besideState),
     ...unsure.map(({ path }): Omission => ({ reason: 'unsure_fields', path })),
   ];
   return {
