@@ -3,6 +3,7 @@ import { isLaterVersion } from '../../../../../src/providers/google/generic/inpu
 import { codesOf, expectExit } from '../../../../support/cloud/google.ts';
 import { google } from '../../../../support/cloud/playbooks.ts';
 import { applySteps, destroyAll, openProject, openProjectWith, PROJECT } from '../../../../support/cloud/resources.ts';
+import { policy, setPolicies } from '../../../../support/scenes/policies.ts';
 import { beside, stateOf, stored } from '../../../../support/scenes/terraform-states.ts';
 
 const TOPIC = `${PROJECT}/topics/audit`;
@@ -62,6 +63,27 @@ test('a known field keeps its danger', async () => {
   const cloud = await openProjectWith([rule('10.0.0.0/8')]);
   cloud.declare([rule('0.0.0.0/0')]);
   expect((await cloud.json('plan playbook.yaml')).steps[0].dangers).not.toHaveLength(0);
+});
+
+test('a short import writes a newer condition, and its plan changes nothing', async () => {
+  const cloud = await withLiveBucket(deleting({ age: 30, isUnread: false }));
+  expectExit(await beside(cloud, `${IMPORT} --short`), 0);
+  expect(cloud.readText('shop.yaml')).toMatch(/unchecked:.*lifecycle\.rule\.condition\.isUnread.*isUnread: false/s);
+  expect((await cloud.planOf('shop.yaml')).plan.steps).toMatchObject([{ change: 'none' }]);
+});
+
+test('a policy is judged as without the key', async () => {
+  const cloud = await openProject();
+  setPolicies(cloud, [policy('custom.team', 'pubsub.googleapis.com/Topic', "resource.labels.team == 'none'")]);
+  const verdictOn = async (fields: object, unchecked?: string[]) => {
+    cloud.declare([topic({ labels: { team: 'none' }, ...fields }, unchecked)]);
+    const { code, stdout } = await cloud.plan();
+    return { code, namesPolicy: stdout.includes('About custom.team.') };
+  };
+  const usual = await verdictOn({});
+  expect(usual.namesPolicy).toBe(true);
+  expect(usual.code).not.toBe(0);
+  expect(await verdictOn({ warmth: 1 }, ['warmth', 'labels'])).toEqual(usual);
 });
 
 const SECRET = 'swordfish'.repeat(4);
