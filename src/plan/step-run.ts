@@ -114,6 +114,8 @@ export interface KeyUsers {
   readonly awaited: readonly string[];
   /** The users that lack the new key, and that this run does not write. */
   readonly lagging: readonly Hint[];
+  /** The commands that prune those of them that only the log shows, each in its own stack. */
+  readonly prunes: readonly Hint[];
 }
 
 export interface StepEnd {

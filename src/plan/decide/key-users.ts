@@ -1,7 +1,7 @@
 // An old key works for its users until their own updates give them the new key. So it is deleted only after them.
 
 import { ANOTHER_NAME, NEW_REVISION } from '../../core/advised-edits.ts';
-import { advice, type Hint, infra, PLAYBOOK, sentence } from '../../core/command-hints.ts';
+import { advice, distinctHints, type Hint, infra, joinHints, PLAYBOOK, sentence } from '../../core/command-hints.ts';
 import { blockedBy, type Diagnostic, diagnostic, resourceList, shortList } from '../../core/diagnostics.ts';
 import { type Owned, stackName } from '../../core/log/fold.ts';
 import { isKnown } from '../../core/values/value.ts';
@@ -11,6 +11,8 @@ import type { Judgement } from '../checks/check-type.ts';
 import type { PlanContext } from '../context.ts';
 import { stackOf } from '../declared/in-own-stack.ts';
 import type { LinkedDeclarer } from '../declared/in-playbook.ts';
+import { recordedBy } from '../declared/undeclared-resources.ts';
+import { planOfStack } from '../deletion/remaining-users.ts';
 import { fullStepName, type PreparedStep } from '../prepare/link-steps.ts';
 import { isConverging } from '../prepare/prepare.ts';
 import type { KeyUsers, StepRun } from '../step-run.ts';
@@ -26,8 +28,8 @@ export async function judgeOldKeys(run: StepRun, context: PlanContext): Promise<
   if (run.held !== null || !run.ownership.hasTrait(item.spec, 'isKey')) return { findings: [] };
   if (change === 'update' && live?.rotation !== undefined) {
     run.keyUsers = await findUsers(context, [item], live.rotation.makesKey);
-    const { lagging } = run.keyUsers;
-    return { findings: lagging.length === 0 ? [] : [oldKeysStay(live.rotation.oldKeys, notUpdated(lagging))] };
+    const { lagging, prunes } = run.keyUsers;
+    return { findings: lagging.length === 0 ? [] : [oldKeysStay(live.rotation.oldKeys, notUpdated(lagging), prunes)] };
   }
   if (change !== 'delete' || !isConverging(context.prepared)) return { findings: [] };
   if (item.declaration.replacedBy !== undefined) return { findings: whyNotReplaced(context, run) };
@@ -46,8 +48,14 @@ export function notUpdated(users: readonly Hint[]): Hint {
   return sentence`${resourceList(users)} may still use it, and this run does not give ${users.length === 1 ? 'that user' : 'those users'} the new key`;
 }
 
-export function oldKeysStay(keys: readonly string[], reason: Hint): Diagnostic {
-  const hint = advice`Apply the key's users, in whichever stack they are, and this step again. That deletes the old key once they have the new one. If you have removed a user's step, prune it in its stack: \`${infra('plan', PLAYBOOK, '--prune')}\``;
+export function oldKeysStay(keys: readonly string[], reason: Hint, prunes: readonly Hint[] = []): Diagnostic {
+  const commands = joinHints(
+    prunes.map((prune) => advice`\`${prune}\``),
+    ', or ',
+  );
+  const ifRemoved =
+    prunes.length === 0 ? '' : advice` If you have removed a user's step, prune it in its stack: ${commands}`;
+  const hint = advice`Apply the key's users, in whichever stack they are, and this step again. That deletes the old key once they have the new one.${ifRemoved}`;
   return diagnostic('KEY_STAYS', sentence`The old key ${shortList(keys)} stays, because ${reason}.`, { hint });
 }
 
@@ -131,7 +139,13 @@ async function findUsers(context: PlanContext, keys: readonly PreparedStep[], is
       ...skipped.values(),
       ...unwritten.map(({ user }) => userName(user)),
     ],
+    prunes: distinctHints(unwritten.filter(({ item }) => item === undefined).map(({ user }) => pruneOf(context, user))),
   };
+}
+
+function pruneOf({ ports, prepared: { playbook, options } }: PlanContext, user: Owned): Hint {
+  const isOfThisRun = recordedBy([playbook], options)(user);
+  return isOfThisRun ? infra('plan', PLAYBOOK, '--prune') : planOfStack(ports, user.stack, '--prune');
 }
 
 /**

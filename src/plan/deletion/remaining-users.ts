@@ -181,16 +181,22 @@ export function endOfUse({ ports, prepared, ownership, openIntents }: Planning, 
     return advice`${edit}: \`${infra('plan', PLAYBOOK)}\`. ${WITH_PRUNE}`;
   }
   const refresh = author.resultsOf === undefined ? '' : ' Apply it even if the plan has no changes.';
-  const isListed = ports.otherPlaybooks?.knowsPlaybooksOf(author.stack);
-  const plan = isListed ? infra('plan', '--stack', author.stack) : planElsewhere(author.stack);
+  const plan = planOfStack(ports, author.stack);
   return advice`${edit}: \`${plan}\`.${refresh} ${WITH_PRUNE}`;
 }
 
 const WITH_PRUNE = 'If its step is gone, add --prune.';
 
+/** The command that plans a stack, whichever playbooks the run was given. */
+export function planOfStack({ otherPlaybooks }: Planning['ports'], stack: string, ...flags: readonly string[]): Hint {
+  return otherPlaybooks?.knowsPlaybooksOf(stack)
+    ? infra('plan', '--stack', stack, ...flags)
+    : planElsewhere(stack, ...flags);
+}
+
 /** The command that plans a stack whose playbooks the run does not know. */
-export function planElsewhere(stack: string): Hint {
-  return infra('plan', { placeholder: '<its playbook>' }, '--stack', stack);
+export function planElsewhere(stack: string, ...flags: readonly string[]): Hint {
+  return infra('plan', { placeholder: '<its playbook>' }, '--stack', stack, ...flags);
 }
 
 const LOSSES = {

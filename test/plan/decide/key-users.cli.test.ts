@@ -150,10 +150,7 @@ describe("Google's old key", () => {
     await expectSettled(cloud);
   });
 
-  it.each([
-    ['each stack alone', ['apply --stack app', 'apply --stack base']],
-    ['both stacks together', ['apply --all']],
-  ])("stays for another stack's user until that has the new key: %s", async (_, lines) => {
+  async function beforeRotationInBase() {
     const stacks = new Stacks(await openProject());
     const { cloud } = stacks;
     const listed = 'base: { playbooks: [base.yaml] }, app: { playbooks: [app.yaml], needs: [base] }';
@@ -164,6 +161,26 @@ describe("Google's old key", () => {
     stacks.writeWorkflow(storedKey(1), { outputs }, 'base.yaml');
     for (const stack of ['base', 'app']) await stacks.confirmFlat(`apply --stack ${stack}`);
     stacks.writeWorkflow(storedKey(2), { outputs }, 'base.yaml');
+    return stacks;
+  }
+
+  it("goes after the hint's prune in the stack of a user whose step is gone", async () => {
+    const stacks = await beforeRotationInBase();
+    stacks.writeWorkflow([google('other', 'pubsub.topics.ensure', { name: `${PROJECT}/topics/other` })]);
+    const report = await stacks.confirmFlat('apply --stack base');
+    const [, flags] = /prune it in its stack: `?infra plan (.*?--prune)/.exec(report) ?? [];
+    expect(flags).toBe('--stack app --prune');
+    await stacks.confirmFlat(`apply ${flags}`);
+    await stacks.confirmFlat('apply --stack base');
+    expect(liveKeys(stacks.cloud)).toEqual([keyInSecret(stacks.cloud)]);
+  });
+
+  it.each([
+    ['each stack alone', ['apply --stack app', 'apply --stack base']],
+    ['both stacks together', ['apply --all']],
+  ])("stays for another stack's user until that has the new key: %s", async (_, lines) => {
+    const stacks = await beforeRotationInBase();
+    const { cloud } = stacks;
     for (const _ of [1, 2]) {
       expect((await stacks.runFlat('plan --stack base')).output).toMatch(
         /KEY_STAYS.*topics\/user" \(from step user, stack app\)/,
