@@ -16,7 +16,6 @@ export function shellCommand(words: readonly string[]): string {
 function ansiC(character: string): string {
   if (character === "'" || character === '\\') return `\\${character}`;
   if (character !== '#' && !isUnsafe(character)) return character;
-  const code = character.codePointAt(0) ?? 0;
-  if (code < 0x80) return `\\x${code.toString(16).padStart(2, '0')}`;
-  return code < 0x10000 ? `\\u${code.toString(16).padStart(4, '0')}` : `\\U${code.toString(16).padStart(8, '0')}`;
+  // The bash 3.2 of macOS lacks `\u`, and later ones need a UTF-8 locale for it.
+  return [...new TextEncoder().encode(character)].map((byte) => `\\x${byte.toString(16).padStart(2, '0')}`).join('');
 }
