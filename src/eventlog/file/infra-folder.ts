@@ -67,10 +67,14 @@ function isWorldWritable(mode: number): boolean {
 
 async function isTracked(path: string): Promise<boolean> {
   const parent = dirname(resolve(path));
-  const repository = repositoryOf(parent);
+  return (await askGit(parent, ['ls-files', '-z', '--', `:(literal)${relative(parent, resolve(path))}`])) !== '';
+}
+
+/** The output of a git command that only reads. Empty outside a repository, and without git. Throws after a timeout. */
+export async function askGit(cwd: string, args: readonly string[]): Promise<string> {
+  const repository = repositoryOf(cwd);
   const git = repository === null ? null : await findGit(repository);
-  if (git === null) return false;
-  return (await runGit(git, parent, ['ls-files', '-z', '--', `:(literal)${relative(parent, resolve(path))}`])) !== '';
+  return git === null ? '' : await runGit(git, cwd, args);
 }
 
 function repositoryOf(start: string): string | null {

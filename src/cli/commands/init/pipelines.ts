@@ -211,7 +211,7 @@ export function gitlabPipeline(
       'Then set the masked, protected variable GITLAB_SETTINGS_TOKEN, for the environment infra-settings alone, to an access token (Maintainer, read_api). GitLab shows that setting to no lower role.',
       'Turn ci_allow_fork_pipelines_to_run_in_parent_project off.',
     ],
-    settingsStep: `${hasOtherJobs ? INCLUDE_STEP : ''}On GitLab, make the settings that the top of ${file} lists. Above all, set "Minimum role to use pipeline variables" to "No one allowed".`,
+    settingsStep: `${hasOtherJobs ? INCLUDE_STEP : ''}On GitLab, protect the branch ${branch}, and make the settings that the top of ${file} lists. Above all, set "Minimum role to use pipeline variables" to "No one allowed".`,
     variable: `the variable ${variable}, with "Protect variable" off,`,
   };
 }

@@ -7,6 +7,7 @@ import { flagWords } from '../../../library/flags.ts';
 import { packageRoot } from '../../../library/system/package-root.ts';
 import type { System } from '../../../library/system/system.ts';
 import { type Configuration, configuredPaths, readConfiguration } from '../../../library/workspace/configuration.ts';
+import { lacksBranch } from '../../../library/workspace/git-branch.ts';
 import { eventlogSource } from '../../../library/workspace/workspace.ts';
 import { ACCESS_FILE } from '../../../playbook/config/pipeline-access.ts';
 import type { Invocation } from '../../command.ts';
@@ -91,6 +92,7 @@ export async function init(request: Pick<Invocation, 'host' | 'flags'>, ask: Ask
   const written = access?.isWritten ? [...created, ACCESS_FILE] : created;
   const filled: Readonly<Record<string, string | undefined>> = { ...scaffold, [ACCESS_FILE]: access?.text };
   const kept = Object.keys(files).filter((path) => !written.includes(path));
+  const withBranch = written.filter((path) => namesBranch(filled[path] ?? '', answers.branch));
   const placeholders = collected.placeholders
     .map((one) => ({ ...one, paths: written.filter((path) => filled[path]?.includes(one.text)) }))
     .filter(({ paths }) => paths.length > 0);
@@ -98,10 +100,22 @@ export async function init(request: Pick<Invocation, 'host' | 'flags'>, ask: Ask
     written,
     kept,
     placeholders,
-    warnings: answerWarnings(answers),
+    warnings: [...answerWarnings(answers), ...(await branchWarnings(host.cwd, answers.branch, withBranch))],
     access: written.length > 0 || flags.access ? access : null,
     nextSteps,
   };
+}
+
+function namesBranch(text: string, branch: string): boolean {
+  return branch !== '' && (text.includes(`"${branch}"`) || text.includes(`refs/heads/${branch}`));
+}
+
+/** `paths` are the new files that name the branch. */
+async function branchWarnings(cwd: string, branch: string, paths: readonly string[]): Promise<readonly string[]> {
+  if (paths.length === 0 || !(await lacksBranch(cwd, branch))) return [];
+  return [
+    `This repository has no branch ${branch}, from which the pipeline applies. Create it, or delete ${paths.join(', ')} and run this command again with --branch.`,
+  ];
 }
 
 /** Null if the person gave up. Throws DiagnosticError for answers that don't fit each other or the folder. */

@@ -381,3 +381,23 @@ test.each([
   await planAndApply('--env dev --env prod --emulator', { cwd });
   await succeed('plan --all --emulator --detailed-exitcode', { cwd });
 });
+
+test.each([
+  ['master', 'main', [expect.stringMatching(/no branch main.*--branch/)]],
+  ['master', 'master', []],
+  ['topic/main', 'main', [expect.stringContaining('no branch main')]],
+])('on the branch %s, a pipeline for %s says so, and warns if that is missing', async (current, branch, expected) => {
+  execFileSync('git', ['init', '--quiet', '--initial-branch', current], { cwd });
+  const line = `init --ci gitlab --branch ${branch} --source https://acme.example/infra.tgz --format json`;
+  const { warnings = [], next_steps } = JSON.parse(await succeed(line, { cwd }));
+  expect(warnings.filter((warning: string) => warning.includes('branch'))).toEqual(expected);
+  expect(next_steps.join()).toContain(`branch ${branch}`);
+});
+
+test('a workflow names the actions of others by their commits', async () => {
+  await succeed('init --ci github --previews --source https://acme.example/infra.tgz', { cwd });
+  const text = readdirSync(join(cwd, '.github/workflows'))
+    .map((file) => read(`.github/workflows/${file}`))
+    .join('');
+  expect([...new Set(text.match(/(?<=uses: )\w\S+/g))]).toEqual([expect.stringMatching(/@[0-9a-f]{40}$/)]);
+});
