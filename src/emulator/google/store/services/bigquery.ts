@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { type JsonObject, objectAt, objectsAt, ownEntry, stringAt } from '../../../json.ts';
 import { primaryAddress } from '../../iam/identities.ts';
 import type { EmulatorKnobs } from '../../options.ts';
@@ -39,7 +40,18 @@ function storedEntry(entry: JsonObject, knobs: EmulatorKnobs): JsonObject {
 const isOwner = ({ role }: JsonObject) => role === 'OWNER';
 const hasEntry = (dataset: JsonObject, fits: (entry: JsonObject) => boolean) => objectsAt(dataset, 'access').some(fits);
 
+/** Below version 3, a conditional entry has a suffix on its role in place of its condition. */
+function withHiddenCondition({ condition, ...entry }: JsonObject): JsonObject {
+  if (condition === undefined) return entry;
+  const suffix = createHash('sha256').update(JSON.stringify(condition)).digest('hex').slice(0, 20);
+  return { ...entry, role: `${entry['role']}_withcond_${suffix}` };
+}
+
 const DATASETS: Habits = {
+  shown: (dataset, _, request) =>
+    isStrict(request) && request.query['accessPolicyVersion'] !== '3'
+      ? { ...dataset, access: objectsAt(dataset, 'access').map(withHiddenCondition) }
+      : dataset,
   fixed: ['location'],
   defaults: (_, request) => ({
     id: `${idOf(request, 'projects')}:${request.id}`,

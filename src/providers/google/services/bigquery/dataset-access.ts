@@ -120,14 +120,15 @@ export function grantedEntries(name: string, steps: readonly JsonObject[], live:
 }
 
 /**
- * BigQuery takes the etag only in a header. A step that declares `access` also reads and writes the conditions in it.
+ * BigQuery takes the etag only in a header. A get needs the version to show conditions, and a list does not take it.
  * BigQuery refuses to update a dataset that has a condition without the version, also if the update removes the last.
  */
-export function guardingAccess(request: ApiRequest, dataset: JsonObject): ApiRequest {
+export function guardingAccess(request: ApiRequest): ApiRequest {
   const { access, etag } = objectOf(request.body);
   const editsLiveDataset = typeof etag === 'string';
   const hasConditions = listOf(access).some((entry) => conditionOf(objectOf(entry)) !== null);
-  const needsVersion = request.method === 'GET' ? 'access' in dataset : hasConditions || editsLiveDataset;
+  const needsVersion =
+    request.method === 'GET' ? /\/datasets\/[^/]+$/.test(request.path) : hasConditions || editsLiveDataset;
   return {
     ...request,
     ...(needsVersion && { query: { ...WITH_CONDITIONS, ...request.query } }),

@@ -4,6 +4,7 @@ import { confirmedWrites, deviations, expectGuarded, planSteps } from '../../../
 import { google } from '../../../../support/cloud/playbooks.ts';
 import { applySteps, FOREIGN_PROJECT, openProject, PROJECT } from '../../../../support/cloud/resources.ts';
 import { heldClock, until } from '../../../../support/time-limits.ts';
+import { openStrict } from '../support/one-step.ts';
 
 const NAME = `${PROJECT}/datasets/sales`;
 const PATH = `/bigquery/v2/${NAME}`;
@@ -110,4 +111,16 @@ it('is named as lost when its dataset is replaced and no step declares it', asyn
   await cloud.outOfBand('PATCH', PATH, { access: [ANN] });
   const { plan } = await cloud.plan('--replace', 'dataset');
   expect(plan.steps[0]?.diagnostics.find(({ code }) => code === 'GRANTS_LOST')?.detail).toContain(ANN.userByEmail);
+});
+
+it("finds no drift in the stack's own conditional grant", async () => {
+  const cloud = await openStrict();
+  const conditional = google('ann', 'iam.bindings.ensure', {
+    resource: `//bigquery.googleapis.com/${NAME}`,
+    role: 'roles/bigquery.dataViewer',
+    members: ['user:ann@acme.example'],
+    condition: { title: 'until', expression: "request.time < timestamp('2040-01-01T00:00:00Z')" },
+  });
+  await applySteps(cloud, [dataset(), conditional]);
+  expectExit(await cloud.drift(), 0);
 });
