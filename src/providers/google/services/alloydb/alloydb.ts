@@ -1,4 +1,4 @@
-import { displayObject, type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
+import { displayObject, type JsonObject, objectOf, textAt, type ValueObject } from '../../../../core/values/value.ts';
 import { allowsEach } from '../../../kit/access-widening.ts';
 import { keepsFor, opensToInternet, opensWith, protects, stopsAt } from '../../../kit/dangers.ts';
 import { ALWAYS, given, pinned, VARIES } from '../../definition/field-facts.ts';
@@ -6,6 +6,7 @@ import { withFields } from '../../generic/model/common-rules.ts';
 import { type Completion, type Derivation, refine } from '../../generic/model/kind-rules.ts';
 import { describeService, hostLabel } from '../../generic/model/service-rules.ts';
 import { loginAccess } from '../../iam/member-access.ts';
+import { parentNameOf } from '../../tables/names.ts';
 
 export const service = describeService('alloydb', {
   product: 'AlloyDB',
@@ -78,6 +79,14 @@ const MACHINE_SIZE: Readonly<Record<string, Derivation>> = {
   },
 };
 
+/** No field of a read pool names the instance that it needs. So instances of these types get a name for it from their cluster. */
+function mainInstanceFor(...types: readonly string[]) {
+  return (desired: ValueObject) => {
+    const cluster = parentNameOf(textAt(desired, 'name'));
+    return cluster !== '' && types.includes(textAt(desired, 'instanceType')) ? [`main instance of ${cluster}`] : [];
+  };
+}
+
 const instance = refine('alloydb.clusters.instances', {
   coversMethods: { createsecondary: 'google.alloydb.clusters.instances' },
   requests: { complete: { create: secondaryIf(isSecondaryInstance) } },
@@ -100,6 +109,7 @@ const instance = refine('alloydb.clusters.instances', {
   },
   deletion: { holdsData: true, refusal: (live) => (isSecondaryInstance(live) ? GOES_WITH_CLUSTER : null) },
   lock: { per: 'clusters' },
+  order: { aliases: mainInstanceFor('PRIMARY', 'SECONDARY'), uses: mainInstanceFor('READ_POOL') },
   fields: {
     // Only the beta API shows whether a read pool has an autoscaler.
     'readPoolConfig.nodeCount': { moved: { by: 'autoscaler', onlyIn: ALWAYS } },

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { stepAt } from '../../../../support/cloud/google.ts';
 import { google } from '../../../../support/cloud/playbooks.ts';
-import { applySteps, openProject, PROJECT } from '../../../../support/cloud/resources.ts';
+import { applySteps, destroyAll, openProject, PROJECT } from '../../../../support/cloud/resources.ts';
 import { openWorkload } from '../../../../support/cloud/workloads.ts';
 import { ensureNamed } from '../support/one-step.ts';
 
@@ -31,4 +31,24 @@ it('creates a secondary cluster of AlloyDB by its own method, and refuses to del
   ]);
   cloud.declare([google('it', 'alloydb.clusters.instances.delete', { name: `${name}/instances/a` })]);
   expect(stepAt((await cloud.plan()).plan, 'it').change).toBe('blocked');
+});
+
+it.each(['analytics', 'reports'])('creates the read pool %s after its primary, and deletes it first', async (pool) => {
+  const name = `${REGION}/clusters/orders`;
+  const instance = (id: string, instanceType: string) =>
+    google(id, 'alloydb.clusters.instances.ensure', { name: `${name}/instances/${id}`, instanceType });
+  const steps = [
+    google('orders', 'alloydb.clusters.ensure', { name }),
+    instance(pool, 'READ_POOL'),
+    instance('primary', 'PRIMARY'),
+  ];
+  const cloud = await openProject();
+  const { writes } = await applySteps(cloud, steps, { protect: false });
+  expect(writes.slice(1).map(({ body }) => body)).toMatchObject([
+    { instanceType: 'PRIMARY' },
+    { instanceType: 'READ_POOL' },
+  ]);
+  cloud.resetRequests();
+  await destroyAll(cloud);
+  expect(cloud.writes.map((write) => write.replace(/.*\//, ''))).toEqual([pool, 'primary', 'orders']);
 });
