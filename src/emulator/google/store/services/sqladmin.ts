@@ -15,6 +15,7 @@ import {
   ownerNumber,
   type StoreRequest,
   stored,
+  storedBelow,
   storeKey,
 } from '../request.ts';
 import { create, read, remove, saveNew, update } from '../resources.ts';
@@ -22,6 +23,7 @@ import { CLIENT_CERTIFICATES, INSTANCE_READS } from './sqladmin-certificates.ts'
 import { listFlags } from './sqladmin-flags.ts';
 
 const PRIVATE_NETWORK = 'settings.ipConfiguration.privateNetwork';
+const WITH_REPLICAS = 'includeReplicasForMajorVersionUpgrade';
 const DR_REPLICA = 'replicationCluster.failoverDrReplicaName';
 
 function isPostgres(instance: JsonObject | undefined): boolean {
@@ -114,9 +116,21 @@ function clone(request: StoreRequest): Json {
   return create({ ...request, name: request.name.replace(/\/[^/]+$/, ''), id: undefined, body });
 }
 
+/** The request that upgrades a primary may ask to upgrade its replicas too. */
+function patchInstance(request: StoreRequest): Json {
+  const answer = update(request);
+  const { databaseVersion } = request.body;
+  if (request.body[WITH_REPLICAS] !== true || databaseVersion === undefined) return answer;
+  const project = idOf(request, 'projects');
+  for (const [name, other] of storedBelow(request, `projects/${project}/instances/`))
+    if (other['masterInstanceName'] === `${project}:${request.id}`)
+      request.world.put('resources', storeKey(request, name), { ...other, databaseVersion });
+  return answer;
+}
+
 /** A PUT replaces each top-level field that it has. Terraform's has only `settings`, without the collation. */
 function updateInstance(request: StoreRequest): Json {
-  if (request.method !== 'PUT') return update(request);
+  if (request.method !== 'PUT') return patchInstance(request);
   const live = read(request);
   const instance = { ...live, ...request.body };
   const settings = { collation: valueAt(live, 'settings.collation'), ...objectAt(instance, 'settings') };
@@ -161,6 +175,7 @@ const INSTANCES: Habits = {
   }),
   rewrites: (instance, request) => ({
     rootPassword: null,
+    [WITH_REPLICAS]: null,
     ...(mysqlMinorOf(instance['databaseVersion']) > 0 && { databaseInstalledVersion: instance['databaseVersion'] }),
     masterInstanceName: stringAt(instance, 'masterInstanceName')?.replace(/^[^:]+$/, `${idOf(request, 'projects')}:$&`),
     ipAddresses: ipAddresses(instance, request),

@@ -174,6 +174,10 @@ export function changed(node: FieldNode, before: Json | undefined, after: Json |
 
 export function childNode(object: FieldNode, key: string): Required<FieldNode> {
   const field = object.field.at(key);
+  const live = memberOf(object.live, key) ?? undefined;
+  // An API that fills in every switch returns `false` for a write-only one, whatever was sent.
+  const isFiller =
+    live === false && field.isWriteOnly && field.hasPresence && field.rules.service.hidesPresence && !object.isAssumed;
   return {
     field,
     list: object.list,
@@ -181,7 +185,7 @@ export function childNode(object: FieldNode, key: string): Required<FieldNode> {
     appliedPath: object.appliedPath === '' ? key : `${object.appliedPath}.${key}`,
     keys: [...object.keys, key],
     applied: object.applied === undefined ? undefined : (memberOf(object.applied, key) ?? null),
-    live: memberOf(object.live, key) ?? undefined,
+    live: isFiller ? undefined : live,
     isElement: false,
     isInputOnly: object.isInputOnly || field.isWriteOnly || field.isIn('notReturned'),
     isAssumed: object.isAssumed === true,

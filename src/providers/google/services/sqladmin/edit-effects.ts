@@ -1,6 +1,7 @@
 import { valueAt } from '../../../../core/value-paths.ts';
 import type { EditEffect, EditedValue, UpdateSides } from '../../../kit/edit-effects.ts';
 import { within } from '../../generic/model/common-rules.ts';
+import { WITH_REPLICAS } from './instance-updates.ts';
 import { isPrimary } from './promotion.ts';
 
 /** Common flags that the server takes while it runs. Only a further request would tell of the others. */
@@ -18,7 +19,7 @@ export const INSTANCE_EFFECTS: readonly EditEffect[] = [
     sort: 'irreversible',
     fields: ['databaseVersion'],
     consequence: "is an upgrade, which can't be undone",
-    hint: 'Try it on a clone first. The only way back is to restore a backup into a new instance.',
+    hint: `Try it on a clone first. The only way back is to restore a backup into a new instance. For a major version, a primary with older replicas needs ${WITH_REPLICAS}: true.`,
   },
   { sort: 'irreversible', fields: ['settings.autoUpgradeEnabled'], holdsFor: ({ desired }) => desired === true },
   {

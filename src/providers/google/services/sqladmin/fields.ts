@@ -81,7 +81,9 @@ export const INSTANCE_FIELDS: FieldTable = {
   nodeCount: { moved: POOL_AUTOSCALER },
   'replicationCluster settings.dataCacheConfig settings.enableDataplexIntegration': { absent: ZERO },
   'settings.retainBackupsOnDelete settings.deletionProtectionEnabled': { absent: ZERO },
-  'settings.storageAutoResizeLimit settings.maintenanceWindow.day': { absent: ZERO },
+  'settings.storageAutoResizeLimit': { absent: ZERO },
+  // Google returns 0 for any day, although Terraform's provider refuses it.
+  'settings.maintenanceWindow.day': { absent: ZERO, limits: { min: 0, max: 7 } },
   'settings.activationPolicy': { absent: 'ALWAYS' },
   'settings.availabilityType': { absent: 'ZONAL' },
   'settings.dataDiskType': { absent: 'PD_SSD' },

@@ -5,13 +5,14 @@ import { type JsonObject, objectOf, omit } from '../../../../core/values/value.t
 import type { Completion, Refusal } from '../../generic/model/kind-rules.ts';
 
 const ACTIVATION = 'settings.activationPolicy';
+export const WITH_REPLICAS = 'includeReplicasForMajorVersionUpgrade';
 
 const isStopped = (instance: JsonObject) => valueAt(instance, ACTIVATION) === 'NEVER';
 
 /** In this order: a stopped instance takes no other change before its start. */
 export const OWN_UPDATES = [
   [ACTIVATION],
-  ['databaseVersion'],
+  ['databaseVersion', WITH_REPLICAS],
   ['maintenanceVersion'],
   ['settings.edition', 'settings.tier', 'settings.dataCacheConfig'],
   ['settings.entraidConfig'],
@@ -32,8 +33,18 @@ export function whyStoppedIsRefused(next: JsonObject, live: JsonObject): Refusal
 }
 
 /** An update repeats all declared settings, and Google refuses the collation even if it is the live one. */
-export const withoutCollation: Completion = (request) => {
+const withoutCollation: Completion = (request) => {
   const body = objectOf(request.body);
   if (valueAt(body, 'settings.collation') === undefined) return request;
   return { ...request, body: { ...body, settings: omit(objectOf(body['settings']), ['collation']) } };
 };
+
+/** Google does not store the switch, so each upgrade needs it again. */
+const withReplicas: Completion = (request, desired) => {
+  const body = objectOf(request.body);
+  if (!('databaseVersion' in body) || desired[WITH_REPLICAS] !== true) return request;
+  return { ...request, body: { ...body, [WITH_REPLICAS]: true } };
+};
+
+export const asInstanceUpdate: Completion = (request, desired) =>
+  withReplicas(withoutCollation(request, desired), desired);

@@ -13,7 +13,13 @@ import { lastId } from '../../tables/names.ts';
 import { DR_PART, drReplica, instanceNamed, NAMED_DR_REPLICA } from './dr-replica.ts';
 import { INSTANCE_EFFECTS } from './edit-effects.ts';
 import { INSTANCE_FIELDS, SQL_FIELDS } from './fields.ts';
-import { OWN_UPDATES, stopComesLast, whyStoppedIsRefused, withoutCollation } from './instance-updates.ts';
+import {
+  asInstanceUpdate,
+  OWN_UPDATES,
+  stopComesLast,
+  WITH_REPLICAS,
+  whyStoppedIsRefused,
+} from './instance-updates.ts';
 import { doubtOfInstance, setAfterReplicaCreate, withoutBinaryLog } from './new-instance.ts';
 import {
   ENDS_REPLICATION,
@@ -78,8 +84,11 @@ const instance = refine('sqladmin.instances', {
     setsLater: (fields) => ['maintenanceVersion', ...setAfterReplicaCreate(fields)],
   },
   requests: {
-    additions: { 'settings.backupConfiguration.binaryLogEnabled': null },
-    complete: { create: withoutBinaryLog, update: withoutCollation },
+    additions: {
+      'settings.backupConfiguration.binaryLogEnabled': null,
+      [WITH_REPLICAS]: 'which upgrades its replicas too',
+    },
+    complete: { create: withoutBinaryLog, update: asInstanceUpdate },
   },
   changes: {
     knownInDepth: true,

@@ -4,6 +4,7 @@ import { google } from '../../../../support/cloud/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../../../support/cloud/resources.ts';
 import { openWorkload } from '../../../../support/cloud/workloads.ts';
 import { blockedBy } from '../../support/edits.ts';
+import { applied, merging } from '../../support/merging.ts';
 
 it("gives Cloud SQL's version and edition a PATCH each", async () => {
   const sql = await openWorkload('sqladmin.instances', 'instances/main', {
@@ -78,4 +79,42 @@ describe('a Cloud SQL instance', () => {
     await applySteps(cloud, [...version(2), instance({ create_only: ['rootPassword'] })]);
     expect(cloud.writes.filter((write) => write.startsWith('PATCH'))).toEqual([]);
   });
+});
+
+describe('the switch that upgrades replicas too', () => {
+  const together = { includeReplicasForMajorVersionUpgrade: true };
+  const instance = (id: string, fields: object) =>
+    google(id, 'sqladmin.instances.ensure', { name: `${PROJECT}/instances/${id}`, ...fields });
+  const pair = (databaseVersion: string, more = {}) => [
+    instance('main', { databaseVersion, ...more }),
+    instance('copy', { databaseVersion, masterInstanceName: 'main' }),
+  ];
+
+  it('is named by the plan, and is sent with each new version', async () => {
+    const cloud = await openProject();
+    await applySteps(cloud, pair('POSTGRES_15'));
+    cloud.declare(pair('POSTGRES_16'));
+    const { diagnostics } = stepAt((await cloud.plan()).plan, 'main');
+    expect(JSON.stringify(diagnostics)).toContain('includeReplicasForMajorVersionUpgrade: true');
+    for (const databaseVersion of ['POSTGRES_16', 'POSTGRES_17']) {
+      const { writes } = await applySteps(cloud, pair(databaseVersion, together));
+      expect(writes.filter(({ path }) => path.endsWith('/main'))).toMatchObject([
+        { body: { databaseVersion, ...together } },
+      ]);
+    }
+  });
+
+  it('is no change where Google returns false for it', async () => {
+    const live = { includeReplicasForMajorVersionUpgrade: false };
+    expect((await merging('sqladmin.instances', together, live, applied(together))).changes).toEqual({});
+  });
+});
+
+it('takes the maintenance day 0, which Google returns for any day', async () => {
+  const { plan } = await openWorkload('sqladmin.instances', 'instances/main', {
+    settings: { maintenanceWindow: { day: 1 } },
+  });
+  const saidOf = async (day: number) => JSON.stringify(await plan({ settings: { maintenanceWindow: { day } } }));
+  expect(await saidOf(8)).toContain('DOUBTFUL_VALUE');
+  expect(await saidOf(0)).not.toContain('DOUBTFUL_VALUE');
 });
