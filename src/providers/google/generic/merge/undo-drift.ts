@@ -13,7 +13,7 @@ import { groupBy } from '../../../../core/graph.ts';
 import { isInArguments } from '../../../../core/secrets/env-and-header-values.ts';
 import { eachLeaf, type Keys, memberAt, withoutPositions } from '../../../../core/value-paths.ts';
 import { isJsonObject, type Json, listOf, memberOf } from '../../../../core/values/value.ts';
-import { displacedDefault } from '../model/defaults.ts';
+import { displacedDefault, isDefault } from '../model/defaults.ts';
 import type { Field } from '../model/field.ts';
 import type { MergeInput } from './field-node.ts';
 import { isAbsent } from './scalars.ts';
@@ -103,10 +103,12 @@ class Undoing {
     return { paths, within: added.path, sets: { keys: added.declared, value: null } };
   }
 
-  /** Whether the field turns its object's feature on, and is the object's only changed member. */
-  #isOnlySwitch({ path, field }: FieldPlace): boolean {
-    const [, object] = /^(.+)\.enabled?$/.exec(path) ?? [];
+  /** Whether the field turns its object's feature on or off, and is the object's only changed member. */
+  #isOnlySwitch({ path, field, live }: FieldPlace): boolean {
+    const [, object, name] = /^(.+)\.(enabled?|disabled)$/.exec(path) ?? [];
     if (object === undefined || field.type !== 'boolean' || field.hasPresence) return false;
+    // `disabled: false` would turn on a feature that is off while its object is unset.
+    if (name === 'disabled' && !isDefault({}, this.#input.schema.atKeys(live.slice(0, -1)))) return false;
     return this.#fields.filter((one) => isAtOrBelow(one.path, object)).length === 1;
   }
 

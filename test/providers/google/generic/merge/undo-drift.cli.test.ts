@@ -13,6 +13,7 @@ import {
   setMetadata,
   unmanagedPaths,
 } from '../../../../support/scenes/watching.ts';
+import { merging } from '../../support/merging.ts';
 
 test('added labels, variables and metadata items go, and the other elements keep their values', async () => {
   const service = `${SHOP}/locations/us-east1/services/app`;
@@ -46,4 +47,31 @@ test('added labels, variables and metadata items go, and the other elements keep
     },
   });
   expect((await cloud.report('plan playbook.yaml --detailed-exitcode')).code).toBe(0);
+});
+
+test.each(['httpLoadBalancing', 'horizontalPodAutoscaling'])(
+  'the unset add-on %s is turned on again',
+  async (addon) => {
+    const name = `${SHOP}/locations/us-east1/clusters/main`;
+    const cloud = await openShop([
+      ...STEPS.slice(0, 1),
+      google('gke', 'container.clusters.ensure', { name, initialNodeCount: 1 }),
+    ]);
+    await byHand(cloud, 'ann', `POST container v1/${name}:setAddons`, {
+      addonsConfig: { [addon]: { disabled: true } },
+    });
+    expect(await unmanagedPaths(cloud)).toEqual([`addonsConfig.${addon}.disabled`]);
+    await revert(cloud);
+    expect(await unmanagedPaths(cloud)).toEqual([]);
+  },
+);
+
+test('a revert does not turn on an add-on that is off while it is unset', async () => {
+  const live = { addonsConfig: { cloudRunConfig: { disabled: true } } };
+  const { seen } = await merging('container.clusters', {}, live);
+  const path = 'addonsConfig.cloudRunConfig.disabled';
+  const undone = seen
+    .undeclared?.({})
+    .undo?.([{ path, keys: path.split('.'), value: null }], { staying: [], remembered: [] });
+  expect(undone).toMatchObject([{ sets: { value: null } }]);
 });
