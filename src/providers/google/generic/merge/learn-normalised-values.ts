@@ -154,6 +154,6 @@ function learnedWarning({ path, sent, answered }: Spelling): Diagnostic {
 }
 
 function defaultWarning(path: string): Diagnostic {
-  const detail = `${path} was cleared, and Google still returns the same value, probably its default. infra no longer manages the field.`;
-  return diagnostic('VALUE_NOT_KEPT', detail, { severity: 'warning' });
+  const detail = `${path} was cleared, but Google still returns the same value. That value stays, and infra no longer manages the field.`;
+  return diagnostic('VALUE_NOT_KEPT', detail, { severity: 'warning', hint: 'To change it, declare another value.' });
 }

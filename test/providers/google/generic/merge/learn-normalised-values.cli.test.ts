@@ -37,7 +37,10 @@ it('accepts a pruned string that was the default, and warns', async () => {
   expectExit(pruned, 0);
   expect(cloud.writes).toHaveLength(1);
   expect(stepAt(pruned.report, 'it').diagnostics).toContainEqual(
-    expect.objectContaining({ code: 'VALUE_NOT_KEPT', detail: expect.stringContaining('limits.memory was cleared') }),
+    expect.objectContaining({
+      code: 'VALUE_NOT_KEPT',
+      detail: expect.stringMatching(/limits\.memory was cleared.*That value stays/),
+    }),
   );
   expectExit(await runPlan(cloud, '--prune', '--detailed-exitcode'), 0);
 });
