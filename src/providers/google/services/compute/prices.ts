@@ -108,7 +108,10 @@ function attachedDiskParts(holder: BilledResource, machine: Fields, disk: Fields
     if (holder.change === 'delete' && !disk.isOn('autoDelete')) assume(null, `that you also delete its ${name}`);
     const usual = () => defaultDiskType(machine.id('machineType'), 'pd-standard');
     const type = settings.id('diskType') || usual();
-    const gib = disk.number('diskSizeGb', 0) || sizeOf(settings, 'diskSizeGb', assume);
+    const liveGib = disk.number('diskSizeGb', 0);
+    // After an update that grows the disk, only its parameters have the new size.
+    const grownGib = holder.change === 'update' ? disk.at('initializeParams').number('diskSizeGb', 0) : 0;
+    const gib = Math.max(liveGib, grownGib) || sizeOf(settings, 'diskSizeGb', assume);
     return diskParts(name, { type, gib, settings, isRegional: settings.list('replicaZones').length > 0 });
   });
 }
