@@ -69,10 +69,11 @@ export function withCarriedBaseline(
   const unaccepted = [...changed, ...dangerous].filter(({ path }) => !settled.includes(path));
   const pending = [...unaccepted.map(({ path }) => path), ...unrecorded];
   const read = written === undefined ? now : seen(fact.desired);
+  const fields = [...Object.keys(run.diff), ...(run.live?.change.followed ?? []).map(({ path }) => path)];
   const carried =
     written === undefined
       ? withoutAccepting(pending, baseline, now)
-      : baselineAfter({ before: read, after: now, fields: Object.keys(run.diff) }, baseline, pending, judge);
+      : baselineAfter({ before: read, after: now, fields }, baseline, pending, judge);
   return withOpenChanges(
     run,
     withBaseline(fact, carried),

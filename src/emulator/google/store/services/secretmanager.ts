@@ -1,4 +1,4 @@
-import { type Json, objectAt, stringAt } from '../../../json.ts';
+import { type Json, type JsonObject, objectAt, stringAt } from '../../../json.ts';
 import { invalidArgument, precondition } from '../../wire/errors.ts';
 import { page } from '../../wire/paging.ts';
 import { type Host, type StoreRequest, stored, storedBelow, storeKey } from '../request.ts';
@@ -60,12 +60,22 @@ function setState(request: StoreRequest, state: string): Json {
   return save(request, { ...live, state });
 }
 
+/** A `ttl` is stored as the time at which it ends. A mask that names it without a value ends the expiry. */
+function expiry(secret: JsonObject, { world, query, body }: StoreRequest): JsonObject {
+  const ttl = stringAt(secret, 'ttl');
+  if (ttl === undefined)
+    return query['updateMask']?.split(',').includes('ttl') ? { expireTime: body['expireTime'] } : {};
+  const end = new Date(Date.parse(world.now()) + Number.parseFloat(ttl) * 1000);
+  if (Number.isNaN(end.getTime())) throw invalidArgument('The ttl is not a duration.');
+  return { ttl: null, expireTime: end.toISOString() };
+}
+
 export const SECRET_MANAGER: Host = {
   keepsZeros: [],
   names: 'number',
   guard: 'etag',
   collections: {
-    secrets: { rewrites: () => ({ ttl: null }), methods: { addVersion } },
+    secrets: { rewrites: expiry, methods: { addVersion } },
     versions: {
       methods: {
         list: listVersions,

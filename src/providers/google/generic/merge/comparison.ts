@@ -141,7 +141,10 @@ export async function compareLive(
   const before = objectOf(hideAt(concealed, payloads));
   const ofFields = diffOf(resource, merged, actual);
   const diff = { ...ofFields, ...unsent?.diff };
-  const followed = ofKind(merged.findings, 'derived').map(({ path, after }) => ({ path, desired: after }));
+  const followed = [
+    ...ofKind(merged.findings, 'derived').map(({ path, after }) => ({ path, desired: after })),
+    ...movedBySources(resource, diff, decided.isRevised),
+  ];
   const change: MergedChange = {
     kind: Object.keys(diff).length === 0 ? 'none' : 'update',
     before,
@@ -424,4 +427,14 @@ function memoryOf(findings: readonly Finding[], copies: readonly Copy[] = []): F
     ...(empty.length > 0 && { empty_values: empty }),
     ...(copies.length > 0 && { copies }),
   };
+}
+
+/** The fields of `storedAs` that an update moves by sending their sources. Only Google knows their new values. */
+function movedBySources(resource: Resource, diff: Diff, isRevised: boolean): NonNullable<Change['followed']> {
+  const { rules, fields, createOnly } = resource;
+  return Object.entries(rules.compare.storedAs ?? {}).flatMap(([source, path]) => {
+    const desired = fields[source];
+    const isSent = source in diff || (isRevised && !createOnly.includes(source));
+    return desired != null && isSent ? { path, desired } : [];
+  });
 }

@@ -29,7 +29,19 @@ const SAFEGUARD =
 /** Labels outside the top-level `labels`. Elsewhere that name may select something, as in a monitored resource. */
 const OTHER_LABELS = /(^|\.)((user|resource)Labels|(template|metadata)\.labels)(\.|$)/;
 
+/** A field that stores a write-only one, as `expireTime` does a `ttl`, is cleared or dropped with that source. */
 export function mergeUndeclared(merger: Merger, node: FieldNode): Merged {
+  const { declared, applied, createOnly, letGo } = merger.input;
+  const { storedAs } = node.field.rules.compare;
+  const source = storedAs && Object.keys(storedAs).find((key) => storedAs[key] === node.path);
+  if (source === undefined || createOnly.includes(source) || createOnly.includes(node.path))
+    return carriedOrDropped(merger, node);
+  if (declared[source] === null) return cleared(merger.input, node);
+  const isSourceDropped = !(source in declared) && applied?.[source] != null && !letGo.includes(source);
+  return carriedOrDropped(merger, isSourceDropped ? { ...node, applied: node.live } : node);
+}
+
+function carriedOrDropped(merger: Merger, node: FieldNode): Merged {
   const { input } = merger;
   const { field, keys, live } = node;
   const [top, label = ''] = keys;

@@ -49,7 +49,9 @@ export function whyUnsent(resource: Resource, decided: Decided, change: Change, 
   // To stop managing a field, a step removes it and lists it in `create_only`.
   if (isAmong(resource.createOnly))
     return after !== null ? CREATE_ONLY : isAmong(listOf(applied?.['@create_only'])) ? LEFT_AS_IT_IS : null;
-  if (touches(edit, [...change.leaves, ...change.dropped])) return null;
+  const reported = [...change.leaves, ...change.dropped];
+  const stored = resource.rules.compare.storedAs?.[field];
+  if (touches(edit, reported) || reported.some(({ path }) => path === stored)) return null;
 
   const fields = fieldsAlong(resource.schema, keys, resource.fields);
   if (after !== null && fields.some((one) => isGuard(one) || isUnspecified(after, one))) return ANY_VALUE;

@@ -196,6 +196,8 @@ interface CompareRules {
   readonly ofParts?: ByPath<string>;
   /** Google never returns these fields, so they are compared with the last applied value. */
   readonly notReturned?: Paths;
+  /** Top-level write-only fields, each with the field in which Google stores its effect: a `ttl` as an `expireTime`. */
+  readonly storedAs?: ByPath<string>;
   /** Google returns its own rewritten copy of these fields, so they are compared with the last applied value. */
   readonly serverRewritten?: Paths;
   /** Fields whose `false`, `0` or `{}` differs from no value. */
@@ -429,8 +431,8 @@ interface UpdateRules {
   readonly slotPrefixes?: ByPath<string>;
   /** Top-level fields whose calls depend on what changes in them. */
   readonly calls?: ByPath<CallsFor>;
-  /** Puts a field's `calls` before or after all other requests, given the declared fields. */
-  readonly turns?: ByPath<(fields: JsonObject) => 'first' | 'last'>;
+  /** Puts a field's `calls` or own method before or after all other requests, given the declared fields. */
+  readonly turns?: ByPath<(fields: JsonObject) => 'first' | 'last' | undefined>;
   /** Limits a field's `calls` to the steps with such declared fields. Other steps send it in the usual update. */
   readonly callsWhere?: ByPath<(fields: JsonObject) => boolean>;
   /** Top-level lists whose named elements are resources of another kind. An element is edited by that kind's methods. */
@@ -454,6 +456,8 @@ interface UpdateRules {
   readonly notSentBack?: Paths;
   /** Top-level fields that Google wants in every update, outside the mask. They keep their live values. */
   readonly repeats?: Paths;
+  /** Like `repeats`, but inside the mask. `changed` has the new value of each changed top-level field, or null. */
+  readonly alsoMasked?: (changed: JsonObject) => Paths;
   /**
    * Top-level fields that every update sends as declared while the live value is a different one that `compare.same`
    * accepts.

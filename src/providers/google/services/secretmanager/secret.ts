@@ -12,7 +12,7 @@ export const refinement = refine('secretmanager.secrets', {
   example: { project: 'acme-ci', name: 'deploy-key', replication: { automatic: {} } },
   create: { refusesDuplicate: true, answersAsRead: true },
   changes: { knownInDepth: true, fixed: ['replication'] },
-  compare: { keepFalse: ['replication.automatic'] },
+  compare: { keepFalse: ['replication.automatic'], storedAs: { ttl: 'expireTime' } },
   deletion: { alsoDeletes: 'all its versions, at once and for good', holdsData: true },
   import: {
     // Regional secrets have a host for each region, and no list across them.
@@ -27,6 +27,7 @@ export const refinement = refine('secretmanager.secrets', {
   ],
   dangers: {
     expireTime: expiresAfter,
+    ttl: expiresAfter,
     versionDestroyTtl: protects(),
     'replication.automatic.customerManagedEncryption.kmsKeyName': protects(),
     'customerManagedEncryption.kmsKeyName': protects(),

@@ -27,6 +27,7 @@ it('finds every path of every refinement in its API table', () => {
       rules.lists.sets,
       rules.lists.ordered,
       rules.compare.notReturned,
+      Object.entries(rules.compare.storedAs ?? {}).flat(),
       rules.compare.serverRewritten,
       rules.update.notSentBack,
       rules.update.sentAlong,
