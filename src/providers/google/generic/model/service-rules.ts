@@ -85,6 +85,8 @@ export interface ServiceRules {
   readonly hasSortedEnums?: boolean;
   /** Its responses have `false` and `0` also in fields that its API table does not mark as having presence. */
   readonly hidesPresence?: true;
+  /** Its PATCH is documented as a JSON merge patch, so an object keeps the members that a request leaves out. */
+  readonly mergesPatches?: true;
   /** `aggregated/<collection>` lists all regions and zones. */
   readonly hasAggregatedLists?: boolean;
   /** The list of a project's locations, if the API version of the resources has none. */

@@ -61,11 +61,12 @@ function routeOf(resource: Resource, keys: Keys): Route | null {
   const [key = ''] = keys;
   // A cluster's control plane has to be upgraded before its pools.
   if (rules.update.children?.[key]) return { id: key, calls: (edit) => childCalls(resource, key, edit), turn: 'last' };
+  const turn = rules.update.turns?.[key]?.(resource.fields);
   const calls = rules.update.calls?.[key] ?? (collection.lists?.[key] && listCalls);
   // Fields with the same function are written together.
   const [id = key] = Object.entries(rules.update.calls ?? {}).find(([, other]) => other === calls) ?? [];
   if (calls !== undefined && rules.update.callsWhere?.[key]?.(resource.fields) !== false)
-    return { id, calls, turn: rules.update.turns?.[key]?.(resource.fields) ?? 'before' };
+    return { id, calls, turn: turn ?? 'before' };
   const named = rules.update.setters?.find(({ slots }) => Object.keys(slots).some((path) => isWithin(keys, path)));
   const setter = named ?? setterByName(resource, keys);
   if (setter !== undefined)
@@ -75,7 +76,7 @@ function routeOf(resource: Resource, keys: Keys): Route | null {
       turn: setter.isLast?.(resource.fields) ? 'last' : 'after',
     };
   const call = ownCall(resource, key);
-  return call === null ? null : { id: key, calls: () => [call], turn: 'after' };
+  return call === null ? null : { id: key, calls: () => [call], turn: turn ?? 'after' };
 }
 
 /** The declared element of a list of children, as a resource of its own. */

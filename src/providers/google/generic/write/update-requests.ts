@@ -1,5 +1,6 @@
 import { valueAt, withValue } from '../../../../core/value-paths.ts';
-import { type Json, type JsonObject, listOf, objectOf, omit } from '../../../../core/values/value.ts';
+import { isJsonObject, type Json, type JsonObject, listOf, objectOf, omit } from '../../../../core/values/value.ts';
+import { sentBack } from '../merge/field-node.ts';
 import { elementChanges, namingCleared, type Slots } from '../model/calls.ts';
 import type { Field } from '../model/field.ts';
 import { guardsOf, type Live, ownWrite, partWrite, pathOf, standardRequest, type Write } from '../model/requests.ts';
@@ -92,12 +93,13 @@ function updateWrite(resource: Resource, edit: Edit, masked?: readonly string[])
     return { ...partWrite(resource, 'update', element), fields: keys };
   }
   const build = ({ name, body: live }: Live) => {
-    const values = mask !== undefined || replaces ? edit.after(live) : edit.patch(live);
+    const values = mask !== undefined || replaces ? edit.after(live) : patchToSend(resource, edit, live);
+    const along = maskedAlong(resource, keys, values, live);
     // A masked field is replaced, so it carries the live values that the step does not manage.
     const sent = Object.entries(values).filter(([key]) => mask === undefined || keys.includes(key));
     const repeated = Object.entries(omit(live, keys)).filter(([key]) => rules.update.repeats?.includes(key));
-    const fields = { ...Object.fromEntries([...repeated, ...sent]), ...guardsOf(live) };
-    const paths = masked ?? maskPaths(edit.paths, live, schema);
+    const fields = { ...Object.fromEntries([...repeated, ...sent]), ...along, ...guardsOf(live) };
+    const paths = [...(masked ?? maskPaths(edit.paths, live, schema)), ...Object.keys(along)];
     const deploysAgain = edit.redeploys === true || repairFields(resource, live).length > 0;
     const repairOptions = (deploysAgain && rules.health.repair?.options) || {};
     const slots: Slots = [
@@ -117,6 +119,32 @@ function updateWrite(resource: Resource, edit: Edit, masked?: readonly string[])
     });
   };
   return { method, build, fields: keys };
+}
+
+/** The unchanged live fields that Google wants in the mask of an update of `keys`. */
+function maskedAlong(
+  { rules, schema }: Resource,
+  keys: readonly string[],
+  values: JsonObject,
+  live: JsonObject,
+): JsonObject {
+  const wanted = rules.update.alsoMasked?.(Object.fromEntries(keys.map((key) => [key, values[key] ?? null])));
+  const fields = Object.entries(omit(live, keys)).filter(([key]) => wanted?.includes(key));
+  return Object.fromEntries(fields.map(([key, value]) => [key, sentBack(value, schema.at(key))]));
+}
+
+/** Google may refuse an immutable member even with its live value. But an API that replaces objects would lose it. */
+function patchToSend({ rules, schema }: Resource, edit: Edit, live: JsonObject): JsonObject {
+  const isEdited = ({ path }: Field) =>
+    edit.paths.some((keys) => isWithin(keys, path) || isWithin([path], keys.join('.')));
+  const isNeedless = (field: Field) => field.isFixed && valueAt(live, field.path) !== undefined && !isEdited(field);
+  const trimmed = (patch: JsonObject, object: Field): JsonObject =>
+    Object.fromEntries(
+      Object.entries(patch)
+        .filter(([key]) => !isNeedless(object.at(key)))
+        .map(([key, value]) => [key, isJsonObject(value) ? trimmed(value, object.at(key)) : value]),
+    );
+  return rules.service.mergesPatches ? trimmed(edit.patch(live), schema) : edit.patch(live);
 }
 
 /**

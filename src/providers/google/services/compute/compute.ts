@@ -10,6 +10,7 @@ import { copiesObjectsOnce } from '../storage/object-sources.ts';
 import { liveUsers, usersAmong } from './resource-users.ts';
 
 export const service = describeService('compute', {
+  mergesPatches: true,
   hidesPresence: true,
   product: 'Compute Engine',
   valueForms: { 'vmStartSchedule.schedule': CRON, 'vmStopSchedule.schedule': CRON, timeZone: TIME_ZONE },

@@ -42,7 +42,15 @@ export const refinement = refine('compute.disks', {
     canUpdateTo: { sizeGb: isNoSmaller },
   },
   compare: { keptByPrune: { sizeGb: true, resourcePolicies: true }, same: { sourceImage: ofFamily } },
-  update: { repeats: ['name'], clashingMembers: { resourcePolicies: ONE_AT_A_TIME } },
+  update: {
+    repeats: ['name'],
+    clashingMembers: { resourcePolicies: ONE_AT_A_TIME },
+    // The size limits the performance, and never shrinks.
+    turns: {
+      sizeGb: ({ provisionedIops, provisionedThroughput }) =>
+        provisionedIops || provisionedThroughput ? 'first' : undefined,
+    },
+  },
   lists: {
     // The disk's image adds features and licences of its own.
     shared: { guestOsFeatures: true, licenses: true },

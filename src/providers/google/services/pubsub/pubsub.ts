@@ -37,6 +37,8 @@ const subscription = refine('pubsub.subscriptions', {
   },
   choices: { alternatives: [['pushConfig', 'bigqueryConfig', 'bigtableConfig', 'cloudStorageConfig']] },
   update: {
+    // Otherwise Pub/Sub checks the table as its own agent, and not as the subscription's service account.
+    alsoMasked: () => ['bigqueryConfig'],
     derived: {
       'pushConfig.oidcToken.audience': { from: 'pushConfig.pushEndpoint', value: (url) => url, isNeverStored: true },
     },

@@ -48,6 +48,9 @@ const instance = refine('spanner.instances', {
   update: {
     // Google returns the capacity in both units, but accepts only one.
     notSentBack: ['nodeCount', 'processingUnits'],
+    // The update that ends autoscaling has to name a capacity.
+    alsoMasked: ({ autoscalingConfig, nodeCount }) =>
+      autoscalingConfig === null && !nodeCount ? ['processingUnits'] : [],
   },
   deletion: {
     holdsData: true,

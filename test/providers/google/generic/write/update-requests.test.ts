@@ -39,3 +39,39 @@ it("makes a bucket's update depend on the metageneration that was read", async (
   const { sent } = await merging('storage.buckets', { labels: { team: 'shop' } }, { metageneration: '7' });
   expect(sent).toMatchObject([{ query: { ifMetagenerationMatch: '7' } }]);
 });
+
+it('leaves unchanged immutable members out of a patch, unless the API may replace their object', async () => {
+  const group = (targetShape: string) => ({ distributionPolicy: { targetShape, zones: [{ zone: 'zones/a' }] } });
+  const { sent, shown } = await merging('compute.instanceGroupManagers', group('BALANCED'), group('EVEN'));
+  expect(sent.map(({ body }) => body)).toEqual([{ distributionPolicy: { targetShape: 'BALANCED' } }]);
+  expect(shown).toEqual(sent);
+  const table = (expirationMs: string) => ({ timePartitioning: { type: 'DAY', field: 'at', expirationMs } });
+  expect((await merging('bigquery.datasets.tables', table('2'), table('1'))).sent).toMatchObject([
+    { body: table('2') },
+  ]);
+});
+
+it("masks a subscription's unchanged BigQuery settings, and does not bring cleared ones back", async () => {
+  const bigqueryConfig = { table: 'p.sales.orders', serviceAccountEmail: 'writer@p.iam.gserviceaccount.com' };
+  const live = { bigqueryConfig: { ...bigqueryConfig, state: 'ACTIVE' } };
+  const edit = { ackDeadlineSeconds: 30 };
+  const bodyOf = async (declared = {}, before = {}) =>
+    (await merging('pubsub.subscriptions', declared, before)).sent[0]?.body;
+  expect(await bodyOf(edit, live)).toEqual({
+    subscription: { ...edit, bigqueryConfig },
+    updateMask: 'ackDeadlineSeconds,bigqueryConfig',
+  });
+  expect(await bodyOf(edit)).toEqual({ subscription: edit, updateMask: 'ackDeadlineSeconds' });
+  expect(await bodyOf({ bigqueryConfig: null }, live)).toEqual({ subscription: {}, updateMask: 'bigqueryConfig' });
+});
+
+it.each([
+  [{}, { processingUnits: 2000 }],
+  [{ nodeCount: 3 }, { nodeCount: 3 }],
+])("masks one capacity when Spanner's autoscaling ends with %j", async (declared, capacity) => {
+  const live = { nodeCount: 2, processingUnits: 2000, autoscalingConfig: { autoscalingLimits: { maxNodes: 4 } } };
+  const { sent } = await merging('spanner.instances', { autoscalingConfig: null, ...declared }, live);
+  expect(sent).toMatchObject([
+    { body: { instance: capacity, fieldMask: `autoscalingConfig,${Object.keys(capacity)}` } },
+  ]);
+});
