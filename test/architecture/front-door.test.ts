@@ -26,6 +26,8 @@ const SURFACE = [
   'workspace/configuration.ts',
   'workspace/selected-stack-names.ts',
   'workspace/workspace.ts',
+  // The repository's branches, for `init`.
+  'workspace/git-branch.ts',
   // The providers' offline knowledge, for `explain`, `schema`, `completion`, `init` and the pictures.
   'wiring/catalogues.ts',
   // Google's descriptions of fields, for `--docs`.
