@@ -36,6 +36,12 @@ test('an advised edit is worded by core/advised-edits.ts', () => {
   );
 });
 
+test('an edit of playbooks is worded by core/advised-listings.ts', () => {
+  expect(pathsWith(/playbooks: \[\$\{|under playbooks/, /^(apply|core(?!\/codes)|library|plan|verbs|views)\//)).toEqual(
+    ['core/advised-listings.ts'],
+  );
+});
+
 test('the rules that keep a resource hold no advice', () => {
   expect(pathsWith(/advised-edits|\/advice\//, /^ownership\//)).toEqual([]);
   expect(pathsWith(/\bhint\b/, /^ownership\/(retention|protection|consent)/)).toEqual([]);

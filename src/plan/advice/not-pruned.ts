@@ -1,6 +1,7 @@
 // Says why an undeclared resource stays, and how to get it deleted.
 
 import { PUT_STEP_BACK } from '../../core/advised-edits.ts';
+import { listingWords, NO_LISTING } from '../../core/advised-listings.ts';
 import { advice, type Hint, infra, joinHints, PLAYBOOK, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
@@ -24,7 +25,6 @@ export const AFTER_DEFERRAL = advice`Apply this plan, and then the next one, whi
 const AFTER_UPDATE = advice`Apply that update first, or in the same plan: ${infra('plan', PLAYBOOK, '--prune')}`;
 const NOT_OURS = 'Not deleted: it existed before this stack.';
 const CLEAR_FIELD = 'If you have only left the field out, declare it with an empty value, such as "".';
-const NAME_PLAYBOOKS = 'List every playbook of the stack in infra.yaml, such as';
 
 /**
  * The `NOT_PRUNED` diagnostic, which says why an undeclared resource stays and what the user can do to get it deleted.
@@ -49,7 +49,10 @@ export function notPruned(
     (mentions(why, 'user_pinned') ? hintToUnpin(ownership, item) : hintToDelete(reason, context, item)) ??
     null;
   const lasting = kind === 'protected' && release === undefined ? whyNotDisposable(ownership, item) : '';
-  const naming = whyUndeletable?.key === 'no_playbook_named' ? `${NAME_PLAYBOOKS} playbooks: [${source.file}]` : null;
+  const naming =
+    whyUndeletable?.key === 'no_playbook_named'
+      ? advice`List every playbook of the stack: ${listingWords(context.ports.listings?.of(item.stack) ?? NO_LISTING, source.file)}.`
+      : null;
   const check = isOfProtection(reason) ? reason.nameToCheck : undefined;
   const parts = [check, hasLostStep(reason, context, item) ? PUT_STEP_BACK : null, way, naming].filter(
     (part) => part != null,
