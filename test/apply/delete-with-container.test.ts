@@ -22,7 +22,7 @@ function deleteOf(address: string, { end, traits = {}, dependsOn = [], occupants
   const run = {
     ...{ address, urn: address, liveId: address, change: 'delete', held: null, desired: {}, end: end ?? null },
     item: { spec: {}, dependsOn, catalogue: { traitsOf: () => traits } },
-    ownership: { containersOf: () => ['instance'] },
+    ownership: { containersOf: () => ['instance'], mayContain: () => true, areOneKind: () => true },
     assessment: { occupants: occupants?.map((id) => ({ id })) },
     endedAs: (...outcomes: readonly unknown[]): boolean => outcomes.includes(run.end?.outcome),
   };

@@ -67,7 +67,7 @@ function asReturned(): Project {
 type Step = { readonly input: { readonly name?: string } };
 
 describe.each(['--short', ''])('import --kind all %s', (flag) => {
-  test('writes each setting in one form, and gets no warning', async () => {
+  test('writes each setting in one form, and is only warned that nothing is adopted yet', async () => {
     const cloud = await openOn(asReturned());
     const { playbook } = await importWith(cloud, `--kind all ${flag}`.trim());
     const inputs = parse(playbook).workflow.map((step: Step & { tool?: Step }) => (step.tool ?? step).input);
@@ -84,7 +84,7 @@ describe.each(['--short', ''])('import --kind all %s', (flag) => {
     const { plan } = await cloud.plan();
     expect(plan.steps.filter(({ change }) => change !== 'none')).toEqual([]);
     const diagnostics = [...plan.diagnostics, ...plan.steps.flatMap((step) => step.diagnostics)];
-    expect(diagnostics.filter(({ severity }) => severity !== 'note')).toEqual([]);
+    expect(diagnostics.filter(({ severity }) => severity !== 'note')).toMatchObject([{ code: 'STACK_NOT_IN_LOG' }]);
   });
 });
 
