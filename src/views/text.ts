@@ -122,7 +122,7 @@ export function wrap(sentence: Hint, width: number): readonly string[] {
       line = joined;
     }
   }
-  return [...lines, line];
+  return line === '' && lines.length > 0 ? lines : [...lines, line];
 }
 
 /** Wraps a string that is already escaped, each line indented. */

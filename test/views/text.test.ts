@@ -84,6 +84,7 @@ describe('width', () => {
 describe('paragraph', () => {
   test('wraps at blanks, keeps lines, never cuts a word', () => {
     expect(wrap('one two three', 7)).toEqual(['one two', 'three']);
+    expect(wrap('one two ', 7)).toEqual(['one two']);
     expect(paragraph(`one ${'y'.repeat(40)} z`, '  ', { width: 30 })).toEqual(['  one', `  ${'y'.repeat(40)}`, '  z']);
     expect(paragraph('one\nerror[FAKE]: two', '  ', { width: 60 })).toEqual(['  one\\nerror[FAKE]: two']);
   });
