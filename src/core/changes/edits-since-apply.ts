@@ -30,6 +30,8 @@ export interface Unsent {
   readonly reason: string;
   /** How the user can get the edit into the cloud. If left out, the remedy is to replace the resource. */
   readonly remedy?: string;
+  /** The remedy edits the step itself, which the user of a shipped module can't do. */
+  readonly editsStep?: true;
 }
 
 export const USED_AT_CREATION: Unsent = { reason: 'The new value is used only when the resource is created.' };

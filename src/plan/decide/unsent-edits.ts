@@ -143,9 +143,10 @@ function keyInStep({ keys, field }: InputEdit): string {
   return isModifier(field) ? keys.join('.').slice(1) : `input.${keys.join('.')}`;
 }
 
-function waysFor({ item }: PlannedStep, { remedy }: Unsent) {
+function waysFor({ item }: PlannedStep, { remedy, editsStep }: Unsent) {
   const apply = item.held === null ? 'An apply' : 'Once the step is not held, an apply';
   const hint = `${apply} records the edit, which ends this warning.`;
+  if (editsStep && item.step.module?.isShipped) return { hint };
   return remedy === undefined ? { hint, replaceLead: 'If the edit must take effect,' } : { hint: `${remedy} ${hint}` };
 }
 

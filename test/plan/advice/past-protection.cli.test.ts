@@ -33,3 +33,16 @@ test('infra/postgres is advised its live version, and only the edit that is stil
   cloud.declare(steps(16));
   expect((await cloud.plan()).stdout).toContain('"Keep the live value: write version: 17 under with in the step db.');
 });
+
+test("an edit without effect is not advised to change a shipped module's create_only", async () => {
+  const place = { project: 'acme-logs', region: 'europe-west1' };
+  const steps = (region: string) => [
+    { step: 'network', use: 'infra/network', with: place },
+    { step: 'db', use: 'infra/postgres', with: { ...place, region } },
+  ];
+  const cloud = await openProjectWith(steps(place.region));
+  cloud.declare(steps('europe-west4'));
+  const { stdout } = await cloud.plan();
+  expect(stdout).toContain('EDIT_NOT_SENT');
+  expect(stdout).not.toContain('out of create_only');
+});

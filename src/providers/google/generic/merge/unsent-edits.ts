@@ -14,6 +14,7 @@ import { isGuard, isUnspecified } from './scalars.ts';
 const CREATE_ONLY: Unsent = {
   reason: 'A field under create_only is sent only when the resource is created.',
   remedy: 'To send it, take it out of create_only.',
+  editsStep: true,
 };
 const OPTION: Unsent = {
   reason: 'An option is sent only along with a request that takes it, and this plan has none.',
@@ -26,10 +27,12 @@ const IDLE_REVISION: Unsent = {
 const ANY_VALUE: Unsent = {
   reason: 'An etag, a fingerprint or an UNSPECIFIED value stands for whatever is live.',
   remedy: 'To clear a field, declare it as null.',
+  editsStep: true,
 };
 const UNANSWERED: Unsent = {
   reason: 'Google does not return the value, so the plan sees no difference to send.',
   remedy: 'To send it, change "revision" beside "input".',
+  editsStep: true,
 };
 
 /**
