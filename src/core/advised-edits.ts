@@ -58,6 +58,7 @@ export const NEW_NAME: PlainEdit = { under: ['input'], key: 'name', value: null,
 export const NEW_LOGICAL_ID: PlainEdit = { key: 'logical_id', value: null, isForOneStack: true };
 
 export const TO_DELETE = 'To delete it, ';
+export const TO_KEEP_LIVE = 'Keep the live value: ';
 export const RESTORE_LINES = 'Restore the former lines afterwards.';
 export const PUT_STEP_BACK = 'If you did not mean to remove its step, put it back.';
 export const PUT_STEPS_BACK = 'If you did not mean to remove the steps of protected resources, put them back.';
@@ -119,7 +120,7 @@ export const UNIQUE_LOGICAL_ID: Advice = [
 /** The hint for values that can only rise, such as a disk's size, by their paths. */
 export function keepRisenValues(live: readonly (readonly [path: string, value: EditValue])[]) {
   const edits = live.map(([path, value]) => inputEdit(path, value));
-  return { hint: advice`Keep the live value: write ${stepEdit(...edits)}.`, replaceLead: 'Or', isLowered: true };
+  return { hint: advice`${TO_KEEP_LIVE}write ${stepEdit(...edits)}.`, replaceLead: 'Or', isLowered: true };
 }
 
 export function wordRemedy({ lead, verb, edits, sequel = '', loses, afterwards }: Remedy): Hint {

@@ -10,6 +10,7 @@ import {
   REPLACE,
   replaceOnFields,
   stepEdit,
+  TO_KEEP_LIVE,
   wordRemedy,
 } from '../../core/advised-edits.ts';
 import { advice, type Hint, mention, type PlainEdit, quoteArgument, sentence } from '../../core/command-hints.ts';
@@ -18,6 +19,7 @@ import { groupBy } from '../../core/graph.ts';
 import { isMade, type Owned } from '../../core/log/fold.ts';
 import { outermostUse } from '../../core/steps/address.ts';
 import { phraseSentence } from '../../core/steps/reason-phrases.ts';
+import { isHidden } from '../../core/values/redaction-marks.ts';
 import { objectOf, referencesIn, textAt } from '../../core/values/value.ts';
 import { coOwnersOf } from '../../ownership/claims.ts';
 import { takesProtectFalse } from '../../ownership/consent.ts';
@@ -117,6 +119,21 @@ function oldNameHint({ item, live }: StepRun, { lastDesired }: Owned): Hint | nu
   // Lines to paste would be taken for the first remedy.
   const newId = stepEdit({ ...NEW_LOGICAL_ID, isForOneStack: false });
   return advice`To keep it, go back to ${stepEdit(inputEdit('name', name))}. To create an empty one with the new name, give the step ${newId}.`;
+}
+
+/** A new step that differs from an existing store has more likely described it wrongly than asked for an empty one. */
+export function wayToMatchStore(context: PlanContext, run: StepRun): Hint | null {
+  const { item, live, ownership, urn, stack } = run;
+  if (live === null || ownership.entryOf(urn ?? '', stack) !== null || withoutData(run) === '') return null;
+  const { fixed, diff } = live.change;
+  const edits = fixed.flatMap((field) => {
+    const actual = diff[field]?.actual ?? null;
+    const isWritable =
+      typeof actual !== 'object' && !isHidden(actual) && typeof item.step.input[field] === typeof actual;
+    return isWritable ? placeEdit(context, editedStep(item), inputEdit(field, actual)) : [];
+  });
+  const isComplete = edits.length > 0 && edits.length === fixed.length;
+  return isComplete ? wordRemedy({ lead: TO_KEEP_LIVE, verb: 'write', edits }) : null;
 }
 
 /** Where a user writes a key for the step. A shipped module is no file of theirs. */

@@ -13,7 +13,7 @@ import {
   quoteArgument,
 } from '../../core/command-hints.ts';
 import { type Diagnostic, detailOf, isError } from '../../core/diagnostics.ts';
-import { anotherName, placeOfKeys, withoutData } from '../advice/past-refused-replacement.ts';
+import { anotherName, placeOfKeys, wayToMatchStore, withoutData } from '../advice/past-refused-replacement.ts';
 import { withPlacedEdits } from '../advice/place-edits.ts';
 import { KEEP_LIVE_VALUE } from '../checks/live-checks.ts';
 import { insteadOfReplacement, knownRefusals, storesWithoutStep } from '../checks/replacement.ts';
@@ -60,6 +60,8 @@ function hintWith(context: PlanContext, { hints, sort }: Ways, run: StepRun, fou
   // A reverted commit lowers a value far more often than a wish to start again.
   if (found.isLowered && hints.length > 0 && withoutData(run) !== '')
     return advice`${own} A lower value needs a second ${noun}, without its data.`;
+  const matching = own === KEEP_LIVE_VALUE && sort === 'bare' ? wayToMatchStore(context, run) : null;
+  if (matching !== null) return joinHints([matching, `Otherwise this change needs a new ${noun}.`, ...hints], ' ');
   const need = `This change needs a new ${noun}, unless you keep the live value.`;
   const leads =
     own === KEEP_LIVE_VALUE

@@ -119,6 +119,11 @@ export function onBothClouds(plain: [Steps, Keys], store: [Steps, Keys], renamin
       announces: 'the next plan offers to replace it',
       deletes,
     },
+    'a wrong value in the step of an unowned store': {
+      provoke: appliedThen(store[0], forget),
+      mistake: editing(store[1]),
+      says: 'Keep the live value',
+    },
     'an immutable field of a found resource': { provoke: edited(...plain, onlyFind), deletes },
     'an immutable field of a found store': {
       provoke: edited(...store, onlyFind),
