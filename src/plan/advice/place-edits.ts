@@ -187,7 +187,7 @@ function newValueOf(step: EditedStep, { key }: PlainEdit): string | null {
 }
 
 /** Some kinds allow no hyphen. */
-function successorOf(name: string): string {
+export function successorOf(name: string): string {
   return /-[^/]*$/.test(name) ? `${name}-2` : `${name}2`;
 }
 

@@ -1,7 +1,7 @@
 // Notices when a step's new resource may be its old resource under another name, and suggests the line that keeps it:
 // `was:`, or `logical_id:`.
 
-import { editOfStep, editWords, logicalIdEdit } from '../../core/advised-edits.ts';
+import { editOfStep, editWords, inputEdit, logicalIdEdit, wordSharing } from '../../core/advised-edits.ts';
 import { type Hint, mention, sentence } from '../../core/command-hints.ts';
 import { diagnostic, shortList } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
@@ -19,6 +19,7 @@ import {
   textAt,
 } from '../../core/values/value.ts';
 import { stepNameOf } from '../../ownership/target-selection.ts';
+import { type Advising, editedStep, placeEdit, successorOf } from '../advice/place-edits.ts';
 import type { Planning } from '../context.ts';
 import { playbookOf } from '../declared/undeclared-resources.ts';
 import { fullStepName, type PreparedStep } from '../prepare/link-steps.ts';
@@ -63,15 +64,30 @@ export function mayBeRenamed(run: Run, owned: Owned): boolean {
 }
 
 /** The edit with which that step declares `owned` again. Null if no step may have been meant for it. */
-export function wayToKeep(run: Run, owned: Owned): Hint | null {
+export function wayToKeep(run: Run & Advising, owned: Owned): Hint | null {
   const renamed = renamedStepOf(run, owned);
   if (renamed !== undefined)
     return sentence`To rename it in place, add ${editOfStep(renamed.step.address, lineToKeep(renamed, owned) ?? '')} to the step ${renamed.step.address}.`;
   const address = formerStepOf(run.prepared, owned);
   if (address === undefined) return wayBackFromNewStep(run, owned);
   const former = run.ownership.catalogueOf(owned.urn)?.labels ? 'folder and logical_id' : 'name and place';
+  const edits = placeFormerName(run, run.prepared.declared.get(address), owned);
+  const words = edits.length === 0 ? editOfStep(address, former) : former;
   // Without the key, a short report can fold the elements of a loop.
-  return sentence`Step ${withoutKeys(owned.step ?? '')} now means another resource. To keep ${mention(owned.urn)}, give the step its former ${editOfStep(address, former)} again.`;
+  return sentence`Step ${withoutKeys(owned.step ?? '')} now means another resource. To keep ${mention(owned.urn)}, give the step its former ${words} again.${wordSharing(edits)}`;
+}
+
+/** Empty unless the step's own `name` is all that differs. A shipped module derives its names from an input. */
+function placeFormerName(run: Advising, item: PreparedStep | undefined, owned: Owned) {
+  if (item === undefined || item.catalogue.labels !== null || item.step.module?.isShipped) return [];
+  const { name } = item.step.input;
+  const urn = item.declaration.urn ?? '';
+  if (typeof name !== 'string' || !urn.endsWith(name)) return [];
+  const place = urn.slice(0, -name.length);
+  if (!owned.urn.startsWith(place)) return [];
+  const former = owned.urn.slice(place.length);
+  // A name that a hint has advised is no typo, and the line would undo that advice.
+  return name === successorOf(former) ? [] : placeEdit(run, editedStep(item), inputEdit('name', former));
 }
 
 /**

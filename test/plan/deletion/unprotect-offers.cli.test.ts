@@ -221,7 +221,10 @@ describe('a step that now means another resource', () => {
     async (edit) => {
       const team = await onGoogle(WEB);
       team.edit('machine', 'name' in edit ? edit : {}, 'zone' in edit ? edit : {});
-      expect(await team.follow()).toMatch(/give the step its former name and place again\. To delete it, list its URN/);
+      const between = /its former name and place again\. (.*?)To delete it, list its URN/.exec(
+        await team.follow(),
+      )?.[1];
+      expect(between).toMatch('name' in edit ? /name: "\{\{ 'web' if infra.stack == 'dev' else 'shop' \}\}" $/ : /^$/);
       expect(await team.apply()).toEqual([machineIn('dev')]);
     },
   );

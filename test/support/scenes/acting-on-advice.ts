@@ -68,6 +68,10 @@ const WAYS_BACK: readonly (readonly [RegExp, Way])[] = [
     (person, advice, key, value) => write(person, advice, advice.step.replace(/\W.*/, ''), { [key]: parse(value) }),
   ],
   [/go back to name: ([\w-]+)/, (person, advice, name) => write(person, advice, advice.step, { name })],
+  [
+    /"(?:[^"]*\/)?([^"]+)" \(from step (\w+)\), give the step its former name/,
+    (person, advice, name, step) => write(person, advice, step, { name }),
+  ],
   [/put (?:it|them) back|give the step its former|[Cc]heck the name/, putBack],
 ];
 

@@ -93,7 +93,7 @@ async function watchDev(person: Person, followed: readonly Advice[]): Promise<()
     expect(now.owned, "dev's ownership").toEqual(before.owned);
     const text = followed.map(textOf).join('');
     const isSaid = /Stack dev reads .* changes it as well/.test(text);
-    const isOfProtectOrName = /protect: false|(another|new) (name|logical_id)/.test(text);
+    const isOfProtectOrName = /protect: false|(another|new|former) (name|logical_id)/.test(text);
     if (!isSaid || isOfProtectOrName) expect(now, "dev's plans").toEqual(before);
   };
 }

@@ -694,7 +694,11 @@ const scenes: Record<string, Scene<Cloud>> = {
     provoke: appliedThen(describedBy('resource.uri')),
     mistake: written(describedBy('uri')),
   },
-  "a typo in a bucket's name": { provoke: appliedThen(bucket), mistake: editing({ name: 'acme-flies' }) },
+  "a typo in a bucket's name": {
+    provoke: appliedThen(bucket),
+    mistake: editing({ name: 'acme-flies' }),
+    says: 'For prod alone, write this in envs/prod.yaml',
+  },
   "a typo in a secret's name": { provoke: appliedThen({ it: secret }), mistake: editing({ name: 'logni' }) },
   "a disk's reverted growth": {
     provoke: appliedThen(disk, editing({ sizeGb: 50 }), applying),
