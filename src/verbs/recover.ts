@@ -1,6 +1,7 @@
 import { Journal, requireWritable } from '../apply/journal.ts';
 import { type Create, type Undone, undoCreates } from '../apply/rollback.ts';
 import { revokedSince, whyGainStays } from '../apply/rollback-keeps-grants.ts';
+import { editWords, RELEASE } from '../core/advised-edits.ts';
 import { advice, type Hint, hinted, hintOf, infra, joinHints, mentionAll } from '../core/command-hints.ts';
 import { type Diagnostic, DiagnosticError, diagnostic } from '../core/diagnostics.ts';
 import { FORMAT_VERSION } from '../core/documents/enums.ts';
@@ -387,7 +388,7 @@ function notUndone({ fact }: Create, why: Diagnostic, unresolved: readonly Inten
   const retry = waiting === '' ? null : advice`${infra('recover', '--rollback')} goes on when ${waiting} is settled.`;
   const hint =
     why.code === 'PROTECTED'
-      ? advice`The stack still owns it. ${infra('destroy')} says how to end its protection.`
+      ? advice`The stack still owns it. ${infra('destroy')} says where ${editWords(RELEASE)} would end its protection.`
       : retry;
   return { kind: 'retained', why: { ...why, detail: `Not undone: ${why.detail}`, urn: fact.urn, ...hinted(hint) } };
 }

@@ -87,7 +87,7 @@ export class Search {
   #wayToZone(zone: string): Hint {
     const { noun, data } = this.#definition;
     const unpinning = textAt(this.#wanted.declaration.options, 'resource_id') === '' ? '' : ', and remove resource_id';
-    const loss = data === 'none' ? '' : ', with its data';
+    const loss = data === 'none' ? '' : ', with its data, unless it is protected';
     return advice`Give ${editsOfMovingSteps('zone_id', NEW_NAME, NEW_LOGICAL_ID)} to each step that moves to ${zone}${unpinning}. You get a new ${noun}: no data or IP address moves along, and a prune deletes the old one${loss}. Otherwise keep its zone.`;
   }
 

@@ -162,7 +162,7 @@ test('Only profiles that exist can be used, and a home is needed', async () => {
 
 test('The fake reports an unsupported feature with an exit code that yc never uses', async () => {
   const { quick, here } = await fakeYc();
-  expect(await quick('compute instance create --gpus 1')).toMatchObject({ exitCode: 70, stdout: '' });
+  expect(await quick('compute instance create --host-id one')).toMatchObject({ exitCode: 70, stdout: '' });
   expect((await here(['vpc'])).stderr).toBe('fake yc: help is not emulated\n');
   expect((await quick('vpc network get one two')).exitCode).toBe(70);
   expect((await quick('vpc network list --jq .id')).exitCode).toBe(70);

@@ -81,7 +81,7 @@ describe('a replacement is blocked', () => {
     const { cloud } = await openScriptedMachine();
     const replacing = async () => stepAt((await cloud.plan('--replace', 'it')).plan, 'it');
     await applySteps(cloud, [...steps, disk()]);
-    expect((await replacing()).diagnostics[0]?.hint).toContain('to the step boot and then remove that step');
+    expect((await replacing()).diagnostics[0]?.hint).toMatch(/protect: false in the step boot.* Then remove that step/);
     await applySteps(cloud, [...steps, disk({ protect: false })]);
     cloud.declare(steps);
     expect((await replacing()).change).toBe('replace');
