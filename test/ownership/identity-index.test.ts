@@ -44,9 +44,11 @@ function answers(ownership: Ownership) {
     ownership.keyOf(urn),
     ownership.model.protection.get(urn),
     ownership.atPlace(urn)?.urn,
-    [ownership.ownedAs(urn), ownership.withBareId(resource_id), ownership.deletedWith({ provider: 'google', resourceType }, urn)].map((all) =>
-      all.map((one) => one.urn).sort(),
-    ),
+    [
+      ownership.ownedAs(urn),
+      ownership.withBareId(resource_id),
+      ownership.deletedWith({ provider: 'google', resourceType }, urn),
+    ].map((all) => all.map((one) => one.urn).sort()),
   ]);
 }
 

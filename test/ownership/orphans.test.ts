@@ -38,7 +38,9 @@ test("another stack's resources are never orphans of this one", () => {
 
 test('a resource declared by its id is not an orphan', () => {
   const ownership = ownershipOf([fact('a', { resource_id: 'projects/1' })]);
-  const byId = (id: string) => ({ urns: urnsOf(ownership.withId({ ...fact('a'), resourceType: fact('a').resource_type }, id)) });
+  const byId = (id: string) => ({
+    urns: urnsOf(ownership.withId({ ...fact('a'), resourceType: fact('a').resource_type }, id)),
+  });
   expect(detectOrphans(ownership, byId('projects/1'))).toEqual([]);
   expect(detectOrphans(ownership, byId('projects/2'))).toHaveLength(1);
 });
