@@ -59,7 +59,7 @@ export async function intendDestroy(planning: Planning): Promise<Planning> {
     ...formerResources(base, all, ownership),
     ...leftovers.diagnostics,
     ...warnings,
-    ...plan.staysPublic(planning.ports.catalogues),
+    ...plan.staysPublic(planning.ports.catalogues, within),
   ];
   const prepared = asDeleteSteps({ ...base, diagnostics }, taking, plan.order);
   return { ...planning, ownership, settledBefore: settled, undeclared: leftovers.undeclared, prepared };

@@ -13,6 +13,7 @@ import { waives } from '../../ownership/deletion-waivers.ts';
 import { appliedProtect } from '../../ownership/protection.ts';
 import type { ResourceKey } from '../../ownership/resource-index.ts';
 import type { Reason } from '../../ownership/retention-reason.ts';
+import type { Advising } from '../advice/place-edits.ts';
 import type { IntendedVerdict, PreparedStep } from '../prepare/link-steps.ts';
 import { whatStaysPublic } from './kept-public-access.ts';
 import { orderDeletes } from './order.ts';
@@ -38,7 +39,7 @@ export interface DeletionPlan {
   ): string | undefined;
   /** Gives the candidates' delete steps, whose addresses are their names, the order that the log asks for. */
   order(steps: readonly PreparedStep[]): readonly PreparedStep[];
-  staysPublic(catalogues: Catalogues): readonly Diagnostic[];
+  staysPublic(catalogues: Catalogues, context: Advising): readonly Diagnostic[];
 }
 
 /** `read` is asked for the candidates that would be kept, because a resource that is gone keeps nothing. */
@@ -61,7 +62,7 @@ export async function planDeletions(deletion: Deletion, read?: ReadOwned): Promi
     gone: remaining.gone,
     cascadingDeleteAmong: (containers, type) => cascades.among(containers, type),
     order: (steps) => orderDeletes(steps, related),
-    staysPublic: (catalogues) => whatStaysPublic(catalogues, deletion, outcomes),
+    staysPublic: (catalogues, context) => whatStaysPublic(catalogues, context, deletion, outcomes),
   };
 }
 

@@ -1,6 +1,6 @@
 // Whoever removes a public site expects it to go offline. A protection keeps it, together with what opens it.
 
-import { editWords, RELEASE } from '../../core/advised-edits.ts';
+import { editWords, RELEASE, wordSharing } from '../../core/advised-edits.ts';
 import { mention, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
@@ -9,8 +9,8 @@ import { objectOf } from '../../core/values/value.ts';
 import { enclosing } from '../../ownership/containment.ts';
 import type { Deletion } from '../../ownership/deletion-candidates.ts';
 import { isProtected, protectionOf } from '../../ownership/protection.ts';
-import type { Ownership } from '../../ownership/resource-index.ts';
 import { publicGrantsIn } from '../../ownership/use-graph.ts';
+import { type Advising, placeRelease, stepOfOwned } from '../advice/place-edits.ts';
 
 /**
  * Warns of each grant or field that leaves a kept resource open to everybody, by the last applied values. `outcomes`
@@ -18,6 +18,7 @@ import { publicGrantsIn } from '../../ownership/use-graph.ts';
  */
 export function whatStaysPublic(
   catalogues: Catalogues,
+  context: Advising,
   { ownership, candidates, leaving }: Deletion,
   outcomes: ReadonlyMap<string, { readonly kind: string }>,
 ): readonly Diagnostic[] {
@@ -34,22 +35,22 @@ export function whatStaysPublic(
     .filter((owned) => isGrant(owned) && isLeftAlone(owned) && publicGrantsIn(catalogues, owned).length > 0)
     .filter((grant) => enclosing(ownership, grant).slice(0, 1).some(isKept));
   return [...kept, ...grantsOnKept].flatMap((owned) =>
-    isGrant(owned) ? openByGrant(catalogues, ownership, owned) : openByFields(catalogues, owned),
+    isGrant(owned) ? openByGrant(catalogues, context, owned) : openByFields(catalogues, owned),
   );
 }
 
 /** It advises a delete step, because that removes a grant for whatever reason the other ways keep it. */
-function openByGrant(catalogues: Catalogues, ownership: Ownership, owned: Owned): readonly Diagnostic[] {
+function openByGrant(catalogues: Catalogues, context: Advising, owned: Owned): readonly Diagnostic[] {
   const { provider, resourceType, urn, lastDesired, stack } = owned;
   return publicGrantsIn(catalogues, owned).map(({ member, role, resource }) => {
     const detail = sentence`${resource ?? mention(urn)} stays public: ${member} keeps ${role}.`;
     const removal = catalogues.get(provider)?.removalOf(resourceType, urn, lastDesired);
     if (removal == null) return diagnostic('STAYS_PUBLIC', detail, { urn, hint: 'Remove the grant by hand.' });
     const step = JSON.stringify({ step: 'close', action: removal.action, ...removal.tool, input: removal.input });
-    const first = isProtected(protectionOf(ownership, owned))
-      ? `first apply ${editWords(RELEASE)} to the grant. Then `
+    const first = isProtected(protectionOf(context.ownership, owned))
+      ? sentence`first apply ${editWords(RELEASE)} to the grant.${wordSharing(placeRelease(context, stepOfOwned(context, owned)))} Then `
       : '';
-    const hint = `To close it, ${first}apply this step in place of the grant's, in stack ${stack}: ${step}`;
+    const hint = sentence`To close it, ${first}apply this step in place of the grant's, in stack ${stack}: ${step}`;
     return diagnostic('STAYS_PUBLIC', detail, { urn, hint });
   });
 }

@@ -137,7 +137,7 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
   const byAddress = new Map(ordered.map((item) => [item.step.address, item]));
   const deletions = orderOf(ordered).flatMap((address) => byAddress.get(address) ?? []);
   const isDeclared = ({ urn }: Diagnostic) => urn !== null && isApply && (moved.has(urn) || heirs.has(urn));
-  diagnostics.push(...staysPublic(context.ports.catalogues).filter((warning) => !isDeclared(warning)));
+  diagnostics.push(...staysPublic(context.ports.catalogues, within).filter((warning) => !isDeclared(warning)));
   const isGuarded = (owned: Owned) => {
     const outcome = outcomes.get(owned.urn);
     return outcome?.kind === 'keep' && outcome.reason.shield?.protection.guard != null && !freeable.has(owned);

@@ -91,7 +91,7 @@ export async function planCleanUp(request: CleanUpRequest): Promise<CleanUp> {
     kept: [...kept].map(([urn, why]) => ({ urn, why })),
     diagnostics: [
       ...[...outcomes].flatMap(([urn, outcome]) => howToRelease(request, urn, outcome)),
-      ...staysPublic(catalogues),
+      ...staysPublic(catalogues, { ...request, ownership }),
     ],
   };
 }

@@ -206,3 +206,34 @@ test("a database that inherits its cluster's protection is advised only to turn 
   await cloud.converge('--stack', 'prod');
   expect([await changes('plan', 'prod'), await changes('plan', 'dev')]).toEqual([['delete'], ['held']]);
 });
+
+test("a database's delete step is advised to turn its cluster's protection off in prod alone", async () => {
+  const inCluster = { cluster_dependency: 'cluster' };
+  const steps = [
+    ensure('net', 'vpc.network'),
+    ensure('subnet', 'vpc.subnet', { ...ZONE, ipv4_cidr: '10.1.0.0/24', network_dependency: 'net' }),
+    ensure('cluster', 'postgresql.cluster', {
+      ...{ network_dependency: 'net', hosts: [{ ...ZONE, subnet_dependency: 'subnet' }], deletion_protection: true },
+      ...{ version: '16', resource_preset_id: 's3-c2-m8', disk_type_id: 'network-ssd', disk_size_gib: 20 },
+    }),
+    ensure('user', 'postgresql.user', { ...inCluster, name: 'app' }),
+    ensure('db', 'postgresql.database', { ...inCluster, name: 'orders', owner: 'app' }, { depends_on: ['user'] }),
+  ];
+  const { cloud, printed, changes, paste } = await openRepository(steps);
+  steps[4] = { step: 'db', action: 'yandex.postgresql.database.delete' };
+  paste(await printed('plan'));
+  expect([await changes('plan', 'prod'), await changes('plan', 'dev')]).toEqual([['delete', 'update'], ['blocked']]);
+  await cloud.applied('--stack', 'prod');
+  expect(await changes('plan', 'prod')).toEqual([]);
+});
+
+test('the advice to close a protected public grant unprotects it in prod alone', async () => {
+  const input = { role: 'serverless.containers.invoker', container_dependency: 'app', subject: 'system:allUsers' };
+  const { cloud } = await openRepository([
+    ensure('app', 'serverless.container', { image: 'cr.yandex/x/app:1' }),
+    { step: 'public', action: 'yandex.iam.grant.ensure', input, protect: true },
+  ]);
+  expect((await cloud.json('destroy --stack prod')).diagnostics).toMatchObject([
+    { code: 'STAYS_PUBLIC', hint: expect.stringMatching(/Stack dev reads.*false if infra.stack == 'prod' else true/) },
+  ]);
+});

@@ -1,4 +1,7 @@
 // The reasons why a cluster, or the plan's other steps, forbid a change of a user or a database.
+
+import { editOfStep, editWords, inputEdit } from '../../../core/advised-edits.ts';
+import { sentence } from '../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
 import type { Declaration } from '../../../core/steps/action-spec.ts';
 import { listAt, objectOf, textAt } from '../../../core/values/value.ts';
@@ -35,7 +38,10 @@ export async function protectionOf(
     desired['name'] === fields['name'] && desired['deletion_protection'] === false;
   if (fields['deletion_protection'] !== true || ensuresOf(parent.kind, peers).some(turnsOff)) return [];
   const detail = `The ${noun} ${item.key} inherits the deletion protection of the ${parent.kind.noun} ${fields['name']}.`;
-  const hint = `Set deletion_protection: false on the ${parent.kind.noun} and apply that first.`;
+  const step = ensuresOf(parent.kind, peers).find(({ desired }) => desired['name'] === fields['name']);
+  const edit = inputEdit('deletion_protection', false);
+  const words = step === undefined ? editWords(edit) : editOfStep(step.address, editWords(edit), edit);
+  const hint = sentence`Set ${words} on the ${parent.kind.noun} and apply that first.`;
   return [diagnostic('CONFLICT', detail, { hint })];
 }
 
