@@ -160,7 +160,7 @@ function gapsOfPlan({ prepared, logGap, ownership, ports }: Planning, { steps, e
     ...secretsGap(isConverging(prepared) ? runs.flatMap(unsentSecrets) : []),
     ...gapsOf({
       unread: runs.filter(isUnread).length + uncheckedIn(prepared.playbook),
-      unread_variables: runs.filter(({ live }) => live?.warnings.some(({ code }) => code === 'VARIABLES_UNCHECKED'))
+      unread_variables: runs.filter(({ live }) => live?.warnings.some(({ code }) => code === 'DEPLOYMENT_UNCHECKED'))
         .length,
       unread_log: Number(logGap !== null),
     }),

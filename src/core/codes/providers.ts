@@ -77,7 +77,7 @@ export const PROVIDERS = {
     "A machine's metadata is unchecked",
     '`yc compute instance get --full` failed, so infra would not notice an added SSH key or an opened serial console.',
   ),
-  VARIABLES_UNCHECKED: warn(
+  DEPLOYMENT_UNCHECKED: warn(
     "A function's variables are unchecked",
     "Yandex Cloud shows them only to an editor, and neither the log nor a state has the function's live version.",
   ),

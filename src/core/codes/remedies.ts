@@ -155,7 +155,7 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   ORPHAN_USERS_UNCHECKED:
     'Ask for `roles/viewer` and `roles/iam.securityReviewer` (on Yandex: `auditor`, and the viewer role of the refused service), and run the command again. For a pipeline, run `infra init --access` instead.',
   METADATA_UNCHECKED: 'Ask for `compute.viewer` on the folder, and run the command again.',
-  VARIABLES_UNCHECKED: 'Apply, or run the command as an editor. Never give a planner `functions.editor`, which deploys code.',
+  DEPLOYMENT_UNCHECKED: 'Apply, or run the command as an editor. Never give a planner `functions.editor`, which deploys code.',
   SCOPE_MISMATCH: 'Check the folder or project of the step, the credential and the `yc` profile.',
   UNAVAILABLE: "Check your network, your proxy and the cloud's status page, and run the command again.",
   UNSUPPORTED: 'For an immutable field, follow the hint, which may offer `replace: true`. Otherwise remove the field or flag that the message names, or make the change by hand.',

@@ -279,7 +279,7 @@ export function unreadPolicies(diagnostics: readonly Diagnostic[] = []): readonl
 export function driftGaps({ gaps = [], summary, diagnostics }: DriftReport): readonly Gap[] {
   const withCode = (wanted: Code) => diagnostics.filter(({ code }) => code === wanted);
   const unread_metadata = withCode('METADATA_UNCHECKED').length;
-  const unread_variables = withCode('VARIABLES_UNCHECKED').length;
+  const unread_variables = withCode('DEPLOYMENT_UNCHECKED').length;
   const all = [
     ...gaps,
     ...gapsOf({ no_baseline: summary.no_baseline, unread: summary.unchecked, unread_metadata, unread_variables }),

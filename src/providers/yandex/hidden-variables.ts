@@ -89,7 +89,7 @@ function presuming(live: Live, variables: JsonObject): Live {
 function withWarning(live: Live): Live {
   const detail = `yc shows no variables for the version ${live.version?.id}, and no apply has recorded that version. Only an editor sees a function's variables.`;
   const hint = 'The next apply compares them. To see them now, run this command as an editor.';
-  return { ...live, warnings: [...live.warnings, diagnostic('VARIABLES_UNCHECKED', detail, { hint })] };
+  return { ...live, warnings: [...live.warnings, diagnostic('DEPLOYMENT_UNCHECKED', detail, { hint })] };
 }
 
 /**

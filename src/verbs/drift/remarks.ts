@@ -21,7 +21,7 @@ const REMARKS: readonly string[] = [
   'FIELD_DROPPED',
   'ADDRESS_LOST',
   'METADATA_UNCHECKED',
-  'VARIABLES_UNCHECKED',
+  'DEPLOYMENT_UNCHECKED',
 ] satisfies Code[];
 
 /** These advise an edit of a step, or speak of the next apply. */

@@ -94,7 +94,8 @@ test('S3: without keys, AWS_PROFILE signs in, also through a role', async () => 
     '[role]\nsource_profile=base\nrole_arn=arn:aws:iam::123456789012:role/log',
   ];
   for (const [AWS_PROFILE, code] of Object.entries({ base: 0, role: 0, missing: 4 })) {
-    const laptop = fresh({ ...log, AWS_PROFILE });
+    // This log is new, so the other tests' topic would get a warning.
+    const laptop = machine(cloud, { ...log, AWS_PROFILE }, [topic('unapplied')]);
     mkdirSync(join(laptop.cwd, '.aws'));
     writeFileSync(join(laptop.cwd, '.aws/credentials'), profiles.join('\n'));
     expect(await laptop.start('plan', 'p.yaml').ended, AWS_PROFILE).toMatchObject({

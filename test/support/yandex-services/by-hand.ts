@@ -46,7 +46,7 @@ export async function unnoticed(cloud: YcCloud, { steps }: Plan, log: string): P
     const paths = [...Object.keys(diff ?? {}), ...undeclared.map(({ path }) => path)];
     // A version without variables looks like one whose variables are hidden, so drift names it under "Not checked".
     const hadNoVariables = JSON.stringify(step.diff['environment']?.actual) === '{}';
-    if (hadNoVariables && stdout.includes('VARIABLES_UNCHECKED')) paths.push('environment');
+    if (hadNoVariables && stdout.includes('DEPLOYMENT_UNCHECKED')) paths.push('environment');
     const isFound = (key = '') => paths.some((path) => isAtOrBelow(path, key));
     const missed = editedFields(step).filter(
       (field) => !isFound(fieldKey(field)) && !isFound(field.isListOf ?? REPORTED_AS[fieldKey(field)]),
