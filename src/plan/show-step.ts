@@ -82,8 +82,7 @@ export function showStep(run: PlannedStep): PlanStep {
   if (change?.followed && run.change === 'update') shown.followed = change.followed.map(({ path }) => path);
   if (item.revert !== undefined) shown.reverted = Object.keys(item.revert.fields);
   if (run.change === 'create' && run.former?.resourceType === item.spec.resourceType) shown.formerUrn = run.former.urn;
-  if (endsOptOut(run) && (run.facts.length > 0 || hasPendingWrite(run)) && newestEntry(run) !== null)
-    shown.endsOptOut = true;
+  if (recordsEndOfOptOut(run)) shown.endsOptOut = true;
   if (onlyRecordsName(run)) shown.recordsName = true;
   if (shown.record !== null) {
     shown.recordsProtection = shown.endsOptOut || recordsProtection(run);
@@ -91,6 +90,11 @@ export function showStep(run: PlannedStep): PlanStep {
   }
   shown.dangers = stepDangers(shown, dangerContextOf(run));
   return shown;
+}
+
+function recordsEndOfOptOut(run: PlannedStep): boolean {
+  const writesFact = run.facts.length > 0 || hasPendingWrite(run);
+  return writesFact && endsOptOut(run) && newestEntry(run) !== null;
 }
 
 function recordsProtection(run: PlannedStep): boolean {
