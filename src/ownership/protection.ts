@@ -1,4 +1,4 @@
-// What protects a resource, as one record, and what ends each level of protection, as one table.
+// A resource's protection, as one record, and the words that end each level, as one table.
 //
 // Say a Cloud SQL instance was applied with `protect: false`, and somebody has turned on its deletion protection:
 //
@@ -30,7 +30,7 @@ export interface Protection {
 
 export type Level = 'cloud' | 'applied' | 'written' | Protection['family'];
 
-/** What a person says to get a resource deleted. `its name` is the delete itself, if that names this one resource. */
+/** A person's request for a delete. `its name` is the delete itself, if that names this one resource. */
 export type Word = 'its name' | 'unprotect' | 'any protect: false' | 'own protect: false';
 
 /**
@@ -61,7 +61,7 @@ export function isEndedBy(level: keyof typeof ENDED_BY, way: Way, word: Word): b
 
 type Resource = Pick<Owned, 'urn' | 'provider' | 'resourceType'> & Partial<Pick<Owned, 'lastDesired' | 'resourceId'>>;
 
-/** What a run knows of a resource besides the log. */
+/** The live values and the step, which the log lacks. */
 interface Known {
   readonly live?: Json | undefined;
   readonly step?: { readonly protect: boolean | null } | undefined;

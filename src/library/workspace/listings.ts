@@ -1,4 +1,4 @@
-// What a hint must know to advise an edit of `playbooks` in infra.yaml.
+// The listings from which a hint advises an edit of `playbooks` in infra.yaml.
 import { dirname, join, relative } from 'node:path';
 import type { Listing } from '../../core/advised-listings.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';

@@ -44,7 +44,7 @@ export interface EditedStep {
   readonly state: 'declared' | 'dropped' | 'removed' | 'unread';
   /** The playbook. Null if the run has not read it. */
   readonly file: string | null;
-  /** What the files still have of the step and the uses around it. */
+  /** The step and the uses around it, as far as the files still have them. */
   readonly chain: readonly StepInFile[];
   readonly isFurther?: true;
   /** As its own stack renders it. */

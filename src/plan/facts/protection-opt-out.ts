@@ -1,4 +1,4 @@
-// What a step's fact says of `protect: false`. Only the word on a resource's own step releases it from a locked container,
+// The keys of a fact for `protect: false`. Only the word on a resource's own step releases it from a locked container,
 // and the step may be gone when that matters, so its fact has `own_release`. A step that is applied without the word
 // ends it, by `default_protection`.
 import { claimsOn, type Owned, withOwnProtection } from '../../core/log/fold.ts';

@@ -1,4 +1,4 @@
-// What an import does with the live members that the API tables lack.
+// An import's handling of the live members that the API tables lack.
 
 import { isHeldBack } from '../../../core/secrets/credential-texts.ts';
 import { eachLeaf } from '../../../core/value-paths.ts';

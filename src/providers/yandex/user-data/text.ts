@@ -1,4 +1,4 @@
-// What the checks of user data and of a Compose file share. No message quotes a file, so they give line numbers.
+// The checks that user data and a Compose file share. No message quotes a file, so they give line numbers.
 import { type Document, parseDocument } from 'yaml';
 import { type Code, shortList } from '../../../core/diagnostics.ts';
 import { isJsonObject, type JsonObject } from '../../../core/values/value.ts';
