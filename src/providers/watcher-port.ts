@@ -67,6 +67,7 @@ export interface Usage {
   /** It is a project, folder or organisation. */
   readonly isHome: boolean;
   readonly canBeUsed: boolean;
+  readonly cloudKnowsUsers: boolean;
   /** It has a user, or may have one, that the search's lists don't show. */
   readonly hasUnseenUsers: boolean;
   /** The label that Terraform's provider puts on its resources, if this one has it. */

@@ -74,6 +74,8 @@ export interface UnmanagedEntry
   readonly access?: OrphanAccess | undefined;
   /** Other resources can use one of its kind. Not part of the JSON. */
   readonly canBeUsed?: boolean | undefined;
+  /** Only other resources can use it, so finding no user means something. Not part of the JSON. */
+  readonly cloudKnowsUsers?: boolean | undefined;
   /** Its cloud allows a delete only once a stack has imported it. Not part of the JSON. */
   readonly needsImport?: boolean;
   /** No clean-up deletes it, even after an import. Not part of the JSON. */

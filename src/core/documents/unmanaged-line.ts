@@ -20,11 +20,11 @@ export function unmanagedLine(resource: UnmanagedEntry): string {
 export const NO_USER = 'no user found';
 export const MOST_USERS = 3;
 
-export function usersText({ used_by, hasUncheckedUsers, canBeUsed, access }: UnmanagedEntry): string {
+export function usersText({ used_by, hasUncheckedUsers, canBeUsed, cloudKnowsUsers, access }: UnmanagedEntry): string {
   const users = used_by ?? [];
   const ofAccess = canBeUsed && access ? accessTexts(access) : [];
   if (users.length === 0 && hasUncheckedUsers) return [...ofAccess, 'users not checked'].join('; ');
-  if (users.length === 0) return ofAccess.join('; ') || (canBeUsed ? NO_USER : '');
+  if (users.length === 0) return ofAccess.join('; ') || (cloudKnowsUsers ? NO_USER : '');
   const unchecked = hasUncheckedUsers ? '; other users not checked' : '';
   return `used by ${firstOf(users.map(userText))}${unchecked}`;
 }

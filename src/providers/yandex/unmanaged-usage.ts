@@ -16,8 +16,11 @@ const usedKinds = lazily(
     ]),
 );
 
-/** A few fields can name these kinds, but their users are people and programs. "No user found" would mislead. */
+/** A few fields can name these kinds, but their users are people and programs. */
 const ENTRY_POINTS = /_cluster$|^ydb_database$|^serverless_(function|container|api_gateway)$/;
+
+/** Only other resources can use these. A program can use any other kind, and no list shows that. */
+const WITH_KNOWN_USERS = ['disk', 'address', 'network', 'subnet', 'target_group'];
 
 export function urnById({ kind, folderId, id }: Listed): string {
   const { service } = findOtherKind(kind) ?? kindOf(kind);
@@ -53,6 +56,7 @@ export function usageAmong(lives: readonly Listed[]): (live: Listed) => Usage {
       listedUsers: listed.map((user) => ({ id: user.id, urn: urnById(user) })),
       isHome: findKind(kind)?.scope === 'cloud',
       canBeUsed: !findKind(kind)?.isMachine && !ENTRY_POINTS.test(kind) && usedKinds().has(kind),
+      cloudKnowsUsers: WITH_KNOWN_USERS.includes(kind),
       hasUnseenUsers: own?.deletionObstacle?.isUse === true && listed.length === 0,
       terraformLabel: null,
     };

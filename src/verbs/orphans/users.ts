@@ -177,6 +177,7 @@ export class UnmanagedUses {
       hasUncheckedUsers,
       access: { roles: [], grants: [], ...grants, keys: keys.length },
       canBeUsed: one?.usage.canBeUsed,
+      cloudKnowsUsers: one?.usage.cloudKnowsUsers,
       needsImport: Boolean(this.ownership.catalogueOf(found.urn ?? '')?.labels),
     };
   }

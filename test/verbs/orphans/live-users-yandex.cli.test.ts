@@ -55,7 +55,8 @@ test("a function's version, a federated credential and a grant are users, which 
   expect(text).toMatch(/\(runner\) [^:]*used by serverless_function\/hook/);
   expect(text).toMatch(/\(token\) [^:]*used by serverless_function\/hook/);
   expect(text).toMatch(/\(reader\) [^:]*has 1 role/);
-  expect(text).toMatch(/\(idle\) [^:]*no user found/);
+  expect(text).toContain('(idle)');
+  expect(text).not.toMatch(/\(idle\) [^:]*(no user found|users not checked)/);
   expect(text).not.toMatch(/\(hook\) [^:]*no user found/);
 
   cloud.fake.addFaults({

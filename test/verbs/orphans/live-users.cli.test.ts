@@ -217,7 +217,10 @@ test('without the asset search a clean-up takes nothing, and a closed region is 
   respond(cloud, '/locations/-/queues', 400, { error: { code: 400, message: 'Name a location.' } });
   respond(cloud, '/locations$', 200, { locations });
   respond(cloud, '/me-central2/', 403, { error: { code: 403, message: 'Permission denied.', details } });
-  expect(await textOf(cloud)).toMatch(/topics\/spare [^:]*no user found/);
+  expect((await cloud.report(ORPHANS))['unmanaged']).toContainEqual(
+    expect.objectContaining({ urn: spare, used_by: [] }),
+  );
+  expect(await textOf(cloud)).not.toMatch(/topics\/spare [^:]*(no user found|users not checked)/);
   const { file, reasons } = await cleanUp(cloud, [spare]);
   expect(file).toBeNull();
   expect(reasons).toContain('gcloud services enable cloudasset.googleapis.com --project=acme-shop');

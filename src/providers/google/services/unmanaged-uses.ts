@@ -10,7 +10,7 @@ export function familyNameOf(kind: string, live: JsonObject): string | undefined
   return family !== '' && state === 'ACTIVE' ? `family/${family}` : undefined;
 }
 
-/** A few fields can name these kinds, but their users are people and programs. "No user found" would mislead. */
+/** A few fields can name these kinds, but their users are people and programs. */
 const ENTRY_POINTS = /^compute\.(instances|forwardingRules)$|\.(clusters|nodePools|services|functions|environments)$/;
 
 const referredKinds = lazily(
@@ -19,6 +19,14 @@ const referredKinds = lazily(
 
 export function isUsedByResources(kind: string, holdsData: boolean): boolean {
   return (holdsData || referredKinds().has(kind)) && !ENTRY_POINTS.test(kind);
+}
+
+const PARTS_OF_BALANCERS =
+  /^compute\.(backend(Services|Buckets)|urlMaps|target(\w+Proxies|Pools|Instances)|(h|https?H)ealthChecks|ssl(Certificates|Policies)|networkEndpointGroups)$/;
+
+/** Only other resources can use these. A program can use any other kind, and no list shows that. */
+export function cloudKnowsUsers(kind: string): boolean {
+  return /^compute\.(disks|addresses|networks|subnetworks)$/.test(kind) || PARTS_OF_BALANCERS.test(kind);
 }
 
 /** Programs take these by their bare ids, and their clients add the project. */

@@ -11,7 +11,7 @@ import type { Found } from '../inventory/generic-finder.ts';
 import { importedFields } from '../inventory/generic-steps.ts';
 import { resourceNamed } from '../inventory/neighbouring-resources.ts';
 import { withoutUsers } from '../link/runtime-needs.ts';
-import { familyNameOf, isUsedByResources } from '../services/unmanaged-uses.ts';
+import { cloudKnowsUsers, familyNameOf, isUsedByResources } from '../services/unmanaged-uses.ts';
 import { projectOf, relativeName } from '../tables/names.ts';
 import { auditNamesOf } from './audit-name-index.ts';
 import type { Unmanaged } from './unmanaged.ts';
@@ -38,6 +38,7 @@ export function usageOf({ urn, name, kind, live, asset, input = {} }: Unmanaged,
     listedUsers: live === undefined ? [] : listedUsers(live),
     isHome,
     canBeUsed: isUsable && !isHome,
+    cloudKnowsUsers: cloudKnowsUsers(kind),
     hasUnseenUsers: false,
     terraformLabel: TERRAFORM_LABEL in { ...asset.labels, ...labels } ? TERRAFORM_LABEL : null,
   };
