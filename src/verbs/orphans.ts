@@ -1,7 +1,7 @@
 import { advice, infra, mention, sentence } from '../core/command-hints.ts';
 import { blockedBy, type Diagnostic, DiagnosticError, diagnostic, throwErrors } from '../core/diagnostics.ts';
 import { FORMAT_VERSION } from '../core/documents/enums.ts';
-import { type FoundGrants, type OrphansReport, unreadPolicies } from '../core/documents/reports.ts';
+import { type FoundGrants, grantGaps, type OrphansReport, unreadPolicies } from '../core/documents/reports.ts';
 import { gapsOf } from '../core/documents/unchecked-reasons.ts';
 import {
   detectStackConflicts,
@@ -129,7 +129,7 @@ export async function findOrphans(request: OrphansRequest): Promise<FoundOrphans
       ...gapsOf({ unselected_resources: all.length - orphans.length }),
       ...logGaps(state),
       ...unreadPolicies(found?.diagnostics),
-      ...gapsOf({ unsearched_grants: found?.unsearched ?? 0 }),
+      ...grantGaps(found ? [found] : []),
     ],
     diagnostics: [
       ...state.diagnostics,

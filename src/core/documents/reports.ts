@@ -228,6 +228,10 @@ export interface FoundGrants extends Sighted {
   }[];
   /** The number of owned resources whose grants were not searched. */
   readonly unsearched?: number;
+  /** The service agents whose grants are left out, each with the number of its own project. */
+  readonly agents?: readonly { readonly member: string; readonly project: string }[];
+  /** The numbers of the projects that the run knows. */
+  readonly knownProjects?: readonly string[];
   /** The unowned grants that are deliberately not reported, such as the grants of the cloud's service agents. */
   readonly leftOut?: readonly LeftOut[];
   readonly grants: readonly UncoveredGrant[];
@@ -274,6 +278,15 @@ export function hasOrphans({ orphans, grants, unmanaged }: OrphansReport): boole
 export function unreadPolicies(diagnostics: readonly Diagnostic[] = []): readonly Gap[] {
   const names = [...new Set(diagnostics.flatMap(({ grantsOn }) => grantsOn ?? []))];
   return gapsOf({ unread_policies: diagnostics.length }).map((gap) => (names.length === 0 ? gap : { ...gap, names }));
+}
+
+/** The limits of searches for grants. One reader may know the project of an agent that another has found. */
+export function grantGaps(found: readonly FoundGrants[]): readonly Gap[] {
+  const unsearched_grants = found.reduce((sum, { unsearched = 0 }) => sum + unsearched, 0);
+  const known = new Set(found.flatMap(({ knownProjects = [] }) => knownProjects));
+  const agents = found.flatMap((one) => one.agents ?? []).filter(({ project }) => !known.has(project));
+  const members = [...new Set(agents.map(({ member }) => member))].sort();
+  return [...gapsOf({ unsearched_grants }), ...namedGap('unknown_agents', members)];
 }
 
 export function driftGaps({ gaps = [], summary, diagnostics }: DriftReport): readonly Gap[] {

@@ -15,6 +15,7 @@ export const GAP_REASONS = [
   'unread_references',
   'unread_catalogues',
   'unsearched_grants',
+  'unknown_agents',
   'unread_assets',
   'unidentified_types',
   'unchecked_orphans',

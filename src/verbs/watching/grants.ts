@@ -1,7 +1,7 @@
 // `--grants`: the live grants that no stack or state has. A run searches once, for all its stacks.
 import { hintOf } from '../../core/command-hints.ts';
 import { type Diagnostic, DiagnosticError, diagnostic, diagnosticsOf, isError } from '../../core/diagnostics.ts';
-import type { DriftReport, FoundGrants } from '../../core/documents/reports.ts';
+import { type DriftReport, type FoundGrants, grantGaps } from '../../core/documents/reports.ts';
 import { gapsOf } from '../../core/documents/unchecked-reasons.ts';
 import { groupBy } from '../../core/graph.ts';
 import type { Owned, OwnershipModel } from '../../core/log/fold.ts';
@@ -72,6 +72,8 @@ export async function findGrants(shares: readonly Share[], query: RunQuery): Pro
     leftOut: found.flatMap(({ leftOut = [] }) => leftOut),
     diagnostics: [...new Map(diagnostics.map((one) => [`${one.severity} ${one.detail}`, one])).values()],
     unsearched: found.reduce((sum, { unsearched = 0 }) => sum + unsearched, ofUnknownKinds),
+    agents: found.flatMap(({ agents = [] }) => agents),
+    knownProjects: found.flatMap(({ knownProjects = [] }) => knownProjects),
   };
 }
 
@@ -181,7 +183,6 @@ export async function findOrphanedGrants(
 export function withFoundGrants(request: Ignores, report: DriftReport, found: readonly FoundGrants[]): DriftReport {
   const all = [...(report.grants ?? []), ...found.flatMap((one) => one.grants)];
   const grants = new Map(all.map((grant) => [grant.urn, grant]));
-  const unsearched = found.reduce((sum, one) => sum + (one.unsearched ?? 0), 0);
   const sorted = withoutIgnored(request, [...grants.values()]);
   const findings = new Set(sorted.grants.map(({ urn }) => urn));
   const leftOut = joinLeftOut([
@@ -197,7 +198,7 @@ export function withFoundGrants(request: Ignores, report: DriftReport, found: re
     grants: sorted.grants,
     sighted: [report, ...found].flatMap(({ sighted = [] }) => sighted),
     leftOut,
-    gaps: [...(report.gaps ?? []), ...gapsOf({ unsearched_grants: unsearched })],
+    gaps: [...(report.gaps ?? []), ...grantGaps(found)],
     diagnostics: [
       ...report.diagnostics,
       ...found.flatMap((one) => one.diagnostics).filter(({ detail }) => !told.has(detail)),

@@ -27,6 +27,7 @@ const WORDS: Readonly<Record<GapReason, (number: number, names: readonly string[
   unread_catalogues: (number, names) =>
     `${count(number, 'value')} whose catalogue could not be read (${shortList(names)})`,
   unsearched_grants: (number) => `the grants on ${count(number, 'Yandex resource')} that no iam.grant step can name`,
+  unknown_agents: (number, names) => unknownAgentWords(number, names.join(', ')),
   unread_assets: () => 'the resources that the search could not read',
   unidentified_types: (number, names) =>
     `${count(number, 'resource')} of Terraform's that infra can't identify, and may take for unmanaged (${names.join(', ')})`,
@@ -80,6 +81,10 @@ const WORDS: Readonly<Record<GapReason, (number: number, names: readonly string[
   grants: () => 'grants that others made (--grants reads them)',
 };
 
+function unknownAgentWords(number: number, list: string): string {
+  return `the grants of ${count(number, 'service agent')} whose project this run does not know (${list})`;
+}
+
 function otherCloudWords({ otherCloud }: Gap): readonly string[] {
   return otherCloud === undefined ? [] : [`for those of ${otherCloud.title}, run: ${escapeText(otherCloud.command)}`];
 }
@@ -102,6 +107,7 @@ function secretWords(number: number, supplied: readonly string[], unset: readonl
 const FEW_WORDS: Partial<typeof WORDS> = {
   unread_members: (number) => `${count(number, 'list')} of members`,
   unsearched_grants: (number) => `the grants on ${count(number, 'Yandex resource')}`,
+  unknown_agents: (number, _, { names = [] }) => unknownAgentWords(number, escapeText(shortList(names))),
   assigned_values: (number) => count(number, 'assigned address or password', 'assigned addresses or passwords'),
   unrecorded_code: (number) => `the code of ${count(number, 'function')}`,
   default_pools: (number) => count(number, 'default-pool'),

@@ -3,8 +3,8 @@
 import { CLOUD_NAMES, DEFAULT_CLOUD } from '../../../core/cloud-names.ts';
 import { type Diagnostic, DiagnosticError, diagnostic, throwErrors } from '../../../core/diagnostics.ts';
 import { FORMAT_VERSION } from '../../../core/documents/enums.ts';
-import { type FoundGrants, type OrphansReport, unreadPolicies } from '../../../core/documents/reports.ts';
-import { gapsOf, namedGap } from '../../../core/documents/unchecked-reasons.ts';
+import { type FoundGrants, grantGaps, type OrphansReport, unreadPolicies } from '../../../core/documents/reports.ts';
+import { namedGap } from '../../../core/documents/unchecked-reasons.ts';
 import { stacksOf } from '../../../core/log/fold.ts';
 import { markKnownOrphans } from '../../../core/news/known-findings.ts';
 import { isPattern } from '../../../playbook/config/stacks.ts';
@@ -113,7 +113,7 @@ export async function searchOnly(call: Call, from: UnmanagedRequest['from']) {
         ...claims.gaps,
         ...gaps,
         ...unreadPolicies(others.diagnostics),
-        ...gapsOf({ unsearched_grants: others.unsearched ?? 0 }),
+        ...grantGaps([others]),
         ...namedGap('unchecked_orphans', stacksOf(state.model)),
         ...logGaps(state).filter(({ reason }) => !hasStates || reason !== 'no_log'),
       ],
