@@ -96,7 +96,7 @@ export class FindingsIssue {
 
     const memory = this.#memoryAfter(check, lives, isTold);
     const keepsOpen = (one: FailedRead) => one.counts || (this.known.length === 0 && hasFailedBefore(one));
-    const open = memory.findings.length + memory.waiting.length + repeated.length;
+    const open = findingsIn(lives, 'new', 'lasting', 'unchecked', 'waiting').length + repeated.length;
     if (open === 0 && !check.failures.some(keepsOpen)) return this.#close(issue, memory);
     const body = this.#body(check, lives, memory);
     if (issue.body !== body)
@@ -130,7 +130,7 @@ export class FindingsIssue {
       await this.#remember(last, this.#memoryAfter(check, lives, hasFailedBefore));
       return this.#noIssue + waitingSentence(lives);
     } catch (error) {
-      if (check.findings.length === 0) throw error;
+      if (waitMarks(lives).length === 0) throw error;
       return this.#openIssue(check, livesOf([], check), hasFailedBefore);
     }
   }
@@ -148,7 +148,7 @@ export class FindingsIssue {
       // A wait ends with its lock, but a failed read that no run remembers would never be told.
       const isUsable = failures.length === 0 || (await label.isReadable());
       const isKept = isUsable && (await label.write(marks.length > MARKS_IN_LABEL ? MANY_MARKS : marks.join(' ')));
-      const mustTell = check.findings.length > 0 || (!check.failsJob && failures.some(({ counts }) => counts));
+      const mustTell = waitMarks(lives).length > 0 || (!check.failsJob && failures.some(({ counts }) => counts));
       if (isKept || !mustTell) return this.#noIssue + waitingSentence(lives);
       lives = livesOf([], check);
     }
@@ -176,7 +176,7 @@ export class FindingsIssue {
   #memoryAfter({ failures }: Check, lives: readonly Life[], isTold: IsTold): Memory {
     const told = failures.filter(({ why }) => why !== null);
     return {
-      findings: findingsIn(lives, 'new', 'lasting', 'unchecked'),
+      findings: findingsIn(lives, 'new', 'lasting', 'unchecked').filter((one) => !one.isOfDeletedMember),
       failures: Object.fromEntries(told.map((one) => [shortHash(one.read), isTold(one)])),
       waiting: waitMarks(lives),
       hasOtherEnds: endsToTell(lives).length > 0 || this.#memory?.hasOtherEnds === true,

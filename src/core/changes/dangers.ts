@@ -1,4 +1,5 @@
 import type { JsonObject } from '../values/value.ts';
+import { isDeletedMember } from './deleted-members.ts';
 import type { DangerWords, FieldDanger, FieldGrant } from './field-dangers.ts';
 
 /**
@@ -106,8 +107,12 @@ export function dangersBetween(catalogue: DangerCatalogue, resourceType: string,
 /** The dangers of a change that somebody has made already. A role that is lost is none. */
 export function dangersOfPastChange(catalogue: DangerCatalogue, resourceType: string, sides: Sides): DescribedDanger[] {
   return dangersBetween(catalogue, resourceType, sides)
-    .filter(({ kind }) => kind !== 'role-lost')
+    .filter((danger) => danger.kind !== 'role-lost' && !isOfDeletedMember(danger))
     .map(described);
+}
+
+export function isOfDeletedMember(danger: Danger): boolean {
+  return 'grant' in danger && isDeletedMember(danger.grant.member);
 }
 
 /** Gives a danger its text, such as "user:ann gains roles/owner", for reporting a change that has already happened. */

@@ -1,4 +1,6 @@
 // The life of a finding, from the last report to tonight's. `--known` and the nightly jobs of `infra ci` both go by it.
+
+import { namesDeletedMember } from '../changes/deleted-members.ts';
 import type { Author, OrphanDanger, ResourceUser } from '../documents/authors-and-unmanaged.ts';
 import { groupBy } from '../graph.ts';
 import type { ExecutionId } from '../log/facts.ts';
@@ -46,6 +48,10 @@ export interface FoundTonight extends TrackedFinding {
   readonly isRewritten?: boolean | undefined;
   /** A state is locked, and Terraform itself has made the last write, or has created the orphan. */
   readonly isOfRunningApply?: boolean | undefined;
+  /** It is listed, but neither its start nor its end is news. */
+  readonly isOfDeletedMember?: boolean | undefined;
+  /** Of a deleted member's grant: its hash while the member existed. */
+  readonly formerHash?: string | undefined;
 }
 
 export interface FailedRead {
@@ -88,7 +94,7 @@ export type State = 'new' | 'lasting' | 'waiting' | 'unchecked' | End;
 
 export interface Life {
   readonly state: State;
-  readonly finding: TrackedFinding;
+  readonly finding: FoundTonight;
   /** The same finding in the last report. A `new` one has it too, if only the rest of its resource has changed. */
   readonly earlier?: TrackedFinding | undefined;
 }
@@ -104,16 +110,17 @@ export function livesOf(
 ): readonly Life[] {
   const byHash = new Map(known.map((one) => [one.hash, one]));
   const earlierOf = (one: FoundTonight) => (one.isRewritten ? undefined : byHash.get(one.hash));
-  const found = new Set(night.findings.map(({ hash }) => hash));
+  const found = new Set(night.findings.flatMap(({ hash, formerHash }) => [hash, formerHash]));
   const failed = new Set(night.failures.map(({ read }) => read));
   const isHidden = ({ reads }: TrackedFinding) => reads?.some((read) => failed.has(read)) ?? failed.size > 0;
   const absent = known
     .filter(({ hash }) => !found.has(hash))
     .map((one) => ({ ...one, name: one.name ?? night.nameOf(one) }))
+    .filter((one) => isOfResource(one) || !namesDeletedMember(one.name ?? ''))
     .map((finding): Life => ({ finding, state: isHidden(finding) ? 'unchecked' : night.endOf(finding) }));
   const ended = absent.filter(({ state }) => state !== 'unchecked' && state !== 'uncounted');
 
-  const begun = night.findings.filter((one) => addsTo(earlierOf(one), one));
+  const begun = night.findings.filter((one) => !one.isOfDeletedMember && addsTo(earlierOf(one), one));
   const changed = unitsOf([...begun, ...ended.map(({ finding }) => finding)]);
   const running = unitsOf(night.findings.filter(({ isOfRunningApply }) => isOfRunningApply));
   const told = groupBy(known, unitOf);
@@ -183,6 +190,6 @@ function unitsOf(findings: readonly TrackedFinding[]): ReadonlySet<string> {
   return new Set(findings.map(unitOf));
 }
 
-export function findingsIn(lives: readonly Life[], ...states: readonly State[]): readonly TrackedFinding[] {
+export function findingsIn(lives: readonly Life[], ...states: readonly State[]): readonly FoundTonight[] {
   return lives.filter(({ state }) => states.includes(state)).map(({ finding }) => finding);
 }

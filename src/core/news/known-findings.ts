@@ -81,10 +81,11 @@ class Marker {
     nameOf: (item: Item) => string,
   ): readonly Item[] {
     const earlierOf = ({ hash }: Finding) => this.#lives.get(hash)?.earlier;
+    const isLasting = ({ hash }: Finding) => this.#lives.get(hash)?.state === 'lasting';
     return items.map((item, at) => {
       const printed = shown?.[at] ?? item;
       const findings = findingsOf(printed);
-      const old = findings.filter(earlierOf);
+      const old = findings.filter((one) => earlierOf(one) || isLasting(one));
       if (old.length === 0) return item;
       for (const { path } of old.filter(({ isHidden }) => isHidden))
         this.#hidden.push(path === undefined ? nameOf(printed) : `${path} of ${nameOf(printed)}`);
@@ -94,7 +95,7 @@ class Marker {
       const changed_by = newestAuthors(...old.map((one) => earlierOf(one)?.authors ?? []));
       return {
         ...item,
-        ...(findings.every(({ hash }) => this.#lives.get(hash)?.state === 'lasting') && { known: true }),
+        ...(findings.every(isLasting) && { known: true }),
         ...(knownPaths.length > 0 && { knownPaths }),
         ...(changed_by.length > 0 && { changed_by }),
       };

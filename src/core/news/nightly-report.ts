@@ -1,6 +1,7 @@
 // A report as the nightly job tracks it: its findings, the reads that each depends on, and the reads that failed.
 
 import { isRelated } from '../changes/baseline.ts';
+import { isDeletedMember, memberBeforeDeletion } from '../changes/deleted-members.ts';
 import { type Diagnostic, isError } from '../diagnostics.ts';
 import type { Authored, FailedList, UnmanagedEntry } from '../documents/authors-and-unmanaged.ts';
 import { lastingUsers } from '../documents/authors-and-unmanaged.ts';
@@ -55,6 +56,7 @@ export function nightOfDrift(report: DriftReport, isStrict: boolean): Night {
       sort: 'violation',
       subject: urn,
       ...marks,
+      ...(grant && isDeletedMember(grant.member) && { isOfDeletedMember: true }),
     });
   });
   // Any state may be about to get a grant.
@@ -156,7 +158,12 @@ function foundInGrant(grant: UncoveredGrant, isLocked: boolean): readonly FoundT
     place: sightMark(grant.resource),
     authors: authorsOf(grant),
     isOfRunningApply: isLocked && grant.changed_by?.[0]?.tool === 'Terraform',
+    ...(isDeletedMember(grant.member) && { isOfDeletedMember: true, formerHash: hashBeforeDeletion(grant) }),
   });
+}
+
+function hashBeforeDeletion(grant: UncoveredGrant): string | undefined {
+  return findingsOfGrant({ ...grant, member: memberBeforeDeletion(grant.member) })[0]?.hash;
 }
 
 function foundInUnmanaged(entry: UnmanagedEntry, isLocked: boolean): readonly FoundTonight[] {

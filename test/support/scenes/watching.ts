@@ -51,6 +51,12 @@ export async function byHand(cloud: Cloud, person: string, call: string, body: o
   expect(answer.status, await answer.text()).toBe(200);
 }
 
+/** Replaces the project's whole policy. */
+export function setOwners(cloud: Cloud, ...members: readonly string[]): Promise<void> {
+  const policy = { bindings: [{ role: 'roles/owner', members }] };
+  return byHand(cloud, 'ann', `POST cloudresourcemanager v3/${SHOP}:setIamPolicy`, { policy });
+}
+
 export const MACHINE = `${SHOP}/zones/us-east1-b/instances/vm`;
 
 export function machine(more: object = {}): Step {

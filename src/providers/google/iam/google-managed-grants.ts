@@ -1,9 +1,10 @@
 // The grants that Google manages. An authoritative step keeps them, and `--grants` and `import` leave them out.
+
+import { isDeletedMember } from '../../../core/changes/deleted-members.ts';
 import { textAt } from '../../../core/values/value.ts';
 import { isProject, type Reads } from '../read-kit/cached-reads.ts';
 import { CONVENTIONS } from '../tables/conventions.ts';
 import { projectOf } from '../tables/names.ts';
-import { isDeletedMember } from './members.ts';
 import { administersAccess, type PlacedGrant } from './policy.ts';
 import { splitFullName } from './requests.ts';
 import { isExportAccount, isServiceAgent } from './service-agents.ts';

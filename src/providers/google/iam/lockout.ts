@@ -1,10 +1,11 @@
 // Finds the losses of access that would leave nobody, or not the caller, able to set a policy. The plan and the writer
 // both use this file.
 
+import { isDeletedMember } from '../../../core/changes/deleted-members.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { JsonObject } from '../../../core/values/value.ts';
 import type { Reads } from '../read-kit/cached-reads.ts';
-import { isDeletedMember, sameMember } from './members.ts';
+import { sameMember } from './members.ts';
 import type { Grant } from './policy.ts';
 import { grantsInField, isContainer } from './requests.ts';
 import type { SetsPolicy } from './roles.ts';

@@ -1,3 +1,4 @@
+import { isDeletedMember, memberBeforeDeletion } from '../../../core/changes/deleted-members.ts';
 import { advice, type Hint, harmless } from '../../../core/command-hints.ts';
 import type { FormatProblem } from '../../kit/inputs.ts';
 import { hasWildcard } from '../names.ts';
@@ -40,13 +41,8 @@ export function sameMember(a: string, b: string): boolean {
   return a === b || (a.toLowerCase() === b.toLowerCase() && normalizeMember(a) === normalizeMember(b));
 }
 
-export function isDeletedMember(member: string): boolean {
-  return member.startsWith('deleted:');
-}
-
-/** Google keeps the grants of a deleted member as `deleted:<member>?uid=<number>`, and an undelete restores them. */
 export function isDeletedFormOf(listed: string, member: string): boolean {
-  return isDeletedMember(listed) && sameMember(listed.replace(/^deleted:|\?uid=\w+$/g, ''), member);
+  return isDeletedMember(listed) && sameMember(memberBeforeDeletion(listed), member);
 }
 
 /** Checks the member of a new grant. Only Google creates `deleted:` members, so they are refused. */

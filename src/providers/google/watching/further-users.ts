@@ -1,4 +1,6 @@
 // The further lists of the searched projects: their other live resources, and the live grants that bear on the findings.
+
+import { isDeletedMember } from '../../../core/changes/deleted-members.ts';
 import type { PlainGrant } from '../../../core/documents/authors-and-unmanaged.ts';
 import { compareText, groupBy } from '../../../core/graph.ts';
 import type { Identified } from '../../../core/steps/action-spec.ts';
@@ -11,7 +13,6 @@ import {
 } from '../../watcher-port.ts';
 import { mapSome } from '../definition/listing.ts';
 import { KEPT, whyKept } from '../iam/google-managed-grants.ts';
-import { isDeletedMember } from '../iam/members.ts';
 import { listedGrantsOf, type PlacedGrant } from '../iam/policy.ts';
 import { policyResource, readPolicy, takesGrants } from '../iam/requests.ts';
 import { isServiceAgent } from '../iam/service-agents.ts';

@@ -1,5 +1,6 @@
 // The entries of a live policy, as authoritative steps and `--grants` judge them.
 
+import { isDeletedMember } from '../../../core/changes/deleted-members.ts';
 import { groupBy } from '../../../core/graph.ts';
 import type { Identified, Placed } from '../../../core/steps/action-spec.ts';
 import type { LiveGrant, PolicyQuery, PolicySurvey } from '../../../core/steps/authoritative-grants.ts';
@@ -85,7 +86,7 @@ export async function liveGrantsIn(
       aliases: [...ofNames, ...ofMember],
       desired,
       isPublic: EVERYBODY.includes(member),
-      administers: administersAccess(role),
+      administers: administersAccess(role) && !isDeletedMember(member),
       kept,
       isFinding: kept === KEPT.authorized,
       isLikeAgent: kept === null && isNamedLikeAgent(member),

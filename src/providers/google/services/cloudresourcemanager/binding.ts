@@ -1,3 +1,4 @@
+import { isDeletedMember } from '../../../../core/changes/deleted-members.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import { byId } from '../../../../core/documents/inventory.ts';
 import type { AccessWrite } from '../../../../core/steps/access-review.ts';
@@ -45,13 +46,7 @@ import { given, type Listed, type ListedStep, type Listing, mapSome, type Survey
 import { policyEntry, policyProject } from '../../definition/policy-entry.ts';
 import type { AccessEffect } from '../../iam/access-effect.ts';
 import { holderOfMember } from '../../iam/member-access.ts';
-import {
-  isDeletedMember,
-  normalizeMember,
-  type PolicyLimits,
-  removableMemberProblem,
-  sameMember,
-} from '../../iam/members.ts';
+import { normalizeMember, type PolicyLimits, removableMemberProblem, sameMember } from '../../iam/members.ts';
 import {
   addGrant,
   bindingsOfRole,
