@@ -190,46 +190,60 @@ export function lift(
   lifting: Lifting,
   step = stepOf(context, kept, lifting.owned),
 ): WayPast {
-  const { way, item, lead = TO_DELETE } = kept;
   const { owned, guard = null } = lifting;
   // An apply without `protect: false` would end the applied one.
   const release = lifting.release || (owned === kept.owned && appliedProtect(context.ownership, owned.urn) === false);
-  const { rendered, state, address } = step;
+  const { rendered, state } = step;
   const isReleased = release === 'own' ? rendered?.hasOwnRelease : rendered?.protect === false;
   const edits = [
     ...(guard === null ? [] : guardOff(context, step, owned, guard)),
     ...(release && !isReleased ? placeRelease(context, step, release === 'own') : []),
   ];
-  const isItself = owned === kept.owned;
-  const loses = lifting.goesAlong ? 'their data' : lossOf(context, kept.owned, item);
-  const inStack = step.stack === kept.owned.stack && state !== 'unread' ? '' : ` in stack ${step.stack}`;
+  const loses = lifting.goesAlong ? 'their data' : lossOf(context, kept.owned, kept.item);
   const isGone = state === 'removed' || state === 'dropped';
   const isOwnStep = isGone && release === 'own' && edits.every(({ reach }) => reach === undefined);
-  const replacing = isItself && way === 'delete step' ? ' in place of this step' : '';
-  const ending = replacing === '' ? 'remove the step' : 'put this step back';
-  const afterwards = way === 'replacement' || (!isItself && guard !== null && way === 'prune') ? 'restore' : 'keep';
   const remedy: Remedy = isGone
-    ? {
-        lead: sentence`${lead}declare ${isItself ? 'it' : mention(owned.urn)} ${step.isFurther ? 'in a new step' : 'again'}${replacing} `,
-        verb: 'with',
-        edits: [...edits, ...placeReturn(context, step)],
-        sequel: `${isOwnStep ? ' in its own step' : ''}, apply that${inStack}, then ${state === 'dropped' && replacing === '' ? 'take it out again' : ending}`,
-        loses,
-        afterwards: 'keep',
-      }
-    : {
-        lead,
-        verb: 'write',
-        edits,
-        sequel:
-          edits.length === 0
-            ? `apply the step ${address}${inStack} first, which has the edit already`
-            : `, and apply that${inStack} first`,
-        loses,
-        afterwards,
-      };
+    ? { ...declareAgain(kept, owned, step, isOwnStep), edits: [...edits, ...placeReturn(context, step)], loses }
+    : { ...editPresentStep(kept, lifting, step, edits), loses };
   const inherited = release === 'own' && !isReleased && !isOwnStep ? ` ${NOT_INHERITED}` : '';
   return { remedy, hint: sentence`${wordRemedy(remedy)}${inherited}${inputOfUnreadModule(context, step, lifting)}` };
+}
+
+function editPresentStep(kept: Kept, lifting: Lifting, step: EditedStep, edits: readonly AdvisedEdit[]): Remedy {
+  const { way, lead = TO_DELETE } = kept;
+  const stack = inOtherStack(kept, step);
+  const sequel =
+    edits.length === 0
+      ? `apply the step ${step.address}${stack} first, which has the edit already`
+      : `, and apply that${stack} first`;
+  const unguardsSurvivor = way === 'prune' && lifting.owned !== kept.owned && Boolean(lifting.guard);
+  return {
+    lead,
+    verb: 'write',
+    edits,
+    sequel,
+    afterwards: way === 'replacement' || unguardsSurvivor ? 'restore' : 'keep',
+  };
+}
+
+/** The step of `owned` is gone, and must come back for one apply. */
+function declareAgain(kept: Kept, owned: Owned, step: EditedStep, isOwnStep: boolean): Omit<Remedy, 'edits'> {
+  const { way, lead = TO_DELETE } = kept;
+  const isItself = owned === kept.owned;
+  const removal = step.state === 'dropped' ? 'take it out again' : 'remove the step';
+  const [place, ending] =
+    isItself && way === 'delete step' ? [' in place of this step', 'put this step back'] : ['', removal];
+  return {
+    lead: sentence`${lead}declare ${isItself ? 'it' : mention(owned.urn)} ${step.isFurther ? 'in a new step' : 'again'}${place} `,
+    verb: 'with',
+    sequel: `${isOwnStep ? ' in its own step' : ''}, apply that${inOtherStack(kept, step)}, then ${ending}`,
+    afterwards: 'keep',
+  };
+}
+
+/** Empty for a step that this run has read in the kept resource's stack. Else it starts with a blank. */
+function inOtherStack({ owned }: Kept, { stack, state }: EditedStep): string {
+  return stack === owned.stack && state !== 'unread' ? '' : ` in stack ${stack}`;
 }
 
 function guardOff(context: Advising, step: EditedStep, owned: Owned, guard: string): readonly AdvisedEdit[] {
