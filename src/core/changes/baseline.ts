@@ -322,12 +322,16 @@ export function omissionsOf(baseline: Baseline, now: UndeclaredFields): readonly
  * is left out.
  */
 export function dangerousValues(now: UndeclaredFields, judge: Judge): readonly UnmanagedField[] {
-  const counts = (danger: Danger) => countsIfUndeclared(danger) && !described(danger).isRelative;
   // A value is no less dangerous for being a default.
   const values = { ...now, lateFields: [], valueChangesOf: () => [{}] };
-  return differencesSince({}, values, judge, counts).filter(
+  return differencesSince({}, values, judge, isStandingDanger).filter(
     ({ danger, isOfPresence }) => danger !== null && !isOfPresence,
   );
+}
+
+/** Whether the danger lies in a live value itself, whoever set it and whatever it was before. */
+export function isStandingDanger(danger: Danger): boolean {
+  return countsIfUndeclared(danger) && !described(danger).isRelative;
 }
 
 /**

@@ -1,7 +1,7 @@
 // An adoption changes nothing in the cloud, but afterwards `drift` takes the live values for right. So its plan says
 // which drift it accepts, and what is dangerous about those values. Nothing here is part of the digest.
-import { dangerousValues } from '../../core/changes/baseline.ts';
-import { type DescribedDanger, dangersOfPastChange } from '../../core/changes/dangers.ts';
+import { dangerousValues, isStandingDanger } from '../../core/changes/baseline.ts';
+import { type DescribedDanger, dangersBetween, dangersOfPastChange, described } from '../../core/changes/dangers.ts';
 import { comparableSides, driftFrom } from '../../core/changes/diff.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
 import { changesToAccept, judgeOf } from '../facts/baselines.ts';
@@ -32,16 +32,20 @@ export function acceptedDriftNote(run: PlannedStep): readonly Diagnostic[] {
 }
 
 /**
- * The dangers of the live values that an adoption records although its step does not say so: the declared fields that
- * differ, and the undeclared ones of a resource that is new to the log. Those that have changed since a baseline are the
- * step's `unmanaged_fields`.
+ * The dangers of the live values that an adoption records: the declared fields that differ, and all fields of a resource
+ * that is new to the log, since an import declares whatever it finds. Undeclared fields that have changed since a baseline
+ * are the step's `unmanaged_fields`.
  */
 export function dangersOfAccepted(run: PlannedStep): readonly DescribedDanger[] {
-  const { live, item } = run;
+  const { live, item, diff } = run;
   if (!isAdopting(run) || live === null) return [];
-  const undeclared = newestEntry(run) === null ? live.undeclared?.(run.declared) : undefined;
+  const { catalogue, spec } = item;
+  const [now, declared] = comparableSides({ ...live.change, diff });
+  const differs = recordsDeclared(run) && Object.keys(diff).length > 0;
+  const ofDiffering = differs ? dangersOfPastChange(catalogue, spec.resourceType, [declared, now]) : [];
+  if (newestEntry(run) !== null) return ofDiffering;
+  const ofDeclared = dangersBetween(catalogue, spec.resourceType, [{}, now]).filter(isStandingDanger).map(described);
+  const undeclared = live.undeclared?.(run.declared);
   const ofUndeclared = undeclared ? unmanagedDangers(dangerousValues(undeclared, judgeOf(run))) : [];
-  if (!recordsDeclared(run) || Object.keys(run.diff).length === 0) return ofUndeclared;
-  const [now, declared] = comparableSides({ ...live.change, diff: run.diff });
-  return [...dangersOfPastChange(item.catalogue, item.spec.resourceType, [declared, now]), ...ofUndeclared];
+  return [...ofDiffering, ...ofDeclared, ...ofUndeclared];
 }

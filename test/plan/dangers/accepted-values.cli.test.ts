@@ -51,7 +51,7 @@ test('harmless drift of an undeclared field is told, and an edit that waits for 
   expect(await adoption(cloud)).toEqual({ ssh: ['DRIFT_ACCEPTED'] });
 });
 
-test('a first adoption lists the dangers of the live values that its step lacks or contradicts', async () => {
+test('a first adoption lists the dangers of the live values, declared or not', async () => {
   const cloud = await shop();
   const name = `${SHOP}/global/firewalls/web`;
   const { allowed } = RULE;
@@ -63,7 +63,7 @@ test('a first adoption lists the dangers of the live values that its step lacks 
   };
   expect(await adopting({})).toEqual({ web: ['public-access'] });
   expect(await adopting({ sourceRanges: ['10.0.0.0/8'] })).toEqual({ web: ['public-access'] });
-  expect(await adopting({ sourceRanges: ['0.0.0.0/0'] })).toEqual({ web: [] });
+  expect(await adopting({ sourceRanges: ['0.0.0.0/0'] })).toEqual({ web: ['public-access'] });
 });
 
 test("the command of one resource's import leaves other drift alone, also in a playbook that has more", async () => {
@@ -84,4 +84,19 @@ test('on Yandex Cloud, an adoption says that it accepts a lifted protection', as
   const cloud = await openConverged([NET, address]);
   await cloud.yc(...'vpc address update --name ip --deletion-protection=false'.split(' '));
   expect(await adoption(cloud)).toEqual({ ip: ['protection-off', 'DRIFT_ACCEPTED'] });
+});
+
+test('the first adoption of an import lists its public bucket, and no other grant', async () => {
+  const cloud = await shop();
+  await byHand(cloud, 'ann', 'POST storage storage/v1/b?project=acme-shop', { name: 'acme-open', location: 'EU' });
+  await byHand(cloud, 'ann', 'PUT storage storage/v1/b/acme-open/iam', {
+    bindings: [
+      { role: 'roles/storage.objectViewer', members: ['allUsers'] },
+      { role: 'roles/storage.objectCreator', members: ['user:bob@acme.example'] },
+    ],
+  });
+  cloud.writeText('playbook.yaml', (await beside(cloud, `import --short --from ${SHOP} --stack prod`)).stdout);
+  expect(Object.values(await adoption(cloud)).flat()).toEqual(['public-access']);
+  const { stdout } = await cloud.run(['adopt', 'playbook.yaml']);
+  expect(stdout).toMatch(/Public access \(1\).*acme-open/s);
 });
