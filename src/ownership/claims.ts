@@ -41,13 +41,17 @@ export async function overtakenClaims(
  */
 const SHARED_GRANT = 'The grant stays until each stack has given it up.';
 
+/** Each stack in a project declares the APIs and service identities that it needs, so several claims are no conflict. */
+export function isSharedByDesign(ownership: Ownership, urn: string): boolean {
+  return ownership.ownedAs(urn).some((owned) => ownership.hasTrait(owned, 'isProjectWide'));
+}
+
 export function contestedWarning(state: LogState, ownership: Ownership, urn: string): readonly Diagnostic[] {
   const stacks = claimantsOf(state, urn);
   if (stacks.length < 2) return [];
-  const entries = ownership.ownedAs(urn);
-  if (entries.some((owned) => ownership.hasTrait(owned, 'isProjectWide')))
+  if (isSharedByDesign(ownership, urn))
     return [sharingNote(sentence`The stacks ${stacks.join(' and ')} each own ${mention(urn)}.`, urn)];
-  const isGrant = entries.some((owned) => ownership.hasTrait(owned, 'isGrant'));
+  const isGrant = ownership.ownedAs(urn).some((owned) => ownership.hasTrait(owned, 'isGrant'));
   const effect = isGrant ? SHARED_GRANT : "They will undo each other's changes.";
   const detail = sentence`The stacks ${stacks.join(' and ')} each own ${mention(urn)}. ${effect}`;
   const hint = advice`Remove it from one stack's playbook. Then plan the other with --take-over <stack>, or give it up: ${infra('forget', urn, '--stack', { placeholder: '<stack>' })}`;

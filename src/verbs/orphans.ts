@@ -20,6 +20,7 @@ import { type Playbook, playbooksIn } from '../core/steps/step.ts';
 import { displayObject, isKnown } from '../core/values/value.ts';
 import type { Marks } from '../eventlog/event-log.ts';
 import { isGone, ownedReader, type ReadOwned } from '../ownership/already-deleted.ts';
+import { isSharedByDesign } from '../ownership/claims.ts';
 import { openReader, readSessions } from '../ownership/cloud-readers.ts';
 import type { Keeper } from '../ownership/deletion-candidates.ts';
 import { readLiveGuards } from '../ownership/live-protection.ts';
@@ -121,7 +122,9 @@ export async function findOrphans(request: OrphansRequest): Promise<FoundOrphans
     target: request.target,
     stack,
     orphans: orphans.map((item) => reportEntry(ownership, state, item)),
-    conflicts: conflictsOf(state.marks ?? new Map(), aliases, stack),
+    conflicts: conflictsOf(state.marks ?? new Map(), aliases, stack).filter(
+      ({ urn }) => !isSharedByDesign(ownership, urn),
+    ),
     aliases: aliases.map((group) => aliasEntry(ownership, group)),
     grants: found?.grants ?? [],
     sighted: [...(found?.sighted ?? []), ...(request.followsFindings ? existingUrns(model) : [])],

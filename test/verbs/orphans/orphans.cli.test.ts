@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { eventSchema } from '../../support/cloud/contract.ts';
 import { codesOf, expectExit, linesOf, ORG, openCloudInside } from '../../support/cloud/google.ts';
 import { orphans } from '../../support/cloud/ownership.ts';
-import { folder, google, grant, project } from '../../support/cloud/playbooks.ts';
+import { enable, folder, google, grant, project } from '../../support/cloud/playbooks.ts';
 import { rewinding } from '../../support/cloud/shared-set-up.ts';
 import { changesBetween, treeOf } from '../../support/safety/tree.ts';
 
@@ -225,4 +225,14 @@ it('fails when a step needs an unknown id, instead of ignoring that step', async
   const failed = await cloud.fail(['orphans', 'playbook.yaml']);
   expectExit(failed, 5);
   expect(codesOf(failed.failure.diagnostics)).toEqual(['BLOCKED']);
+});
+
+it('an API that two stacks enable is no conflict', async () => {
+  const cloud = await threePlaybooks();
+  for (const stack of ['dev', 'test']) {
+    const api = enable('api', { project_id: 'prod-a1', service_name: 'pubsub.googleapis.com' });
+    cloud.write({ defaults: { stack }, steps: [api] }, 'api.yaml');
+    await cloud.confirm('apply', 'api.yaml');
+  }
+  expect((await orphans(cloud, 'api.yaml')).document).toMatchObject({ orphans: [], conflicts: [] });
 });
