@@ -82,7 +82,11 @@ export function namedGap(reason: GapReason, names: readonly string[]): readonly 
   return names.length === 0 ? [] : [{ reason, count: names.length, names }];
 }
 
+/** Names under `managed_resources`. These copies come and go by a schedule, and `drift` watches the schedule. */
+export const SCHEDULED_COPIES = { backups: 'automatic backups', snapshots: 'scheduled snapshots' };
+
 /** The gap is the same in each run and needs nothing from the user, so only JSON has it. */
 export function isRoutineGap({ reason, names = [], unset = [] }: Gap): boolean {
+  if (reason === 'managed_resources') return names.every((name) => Object.values(SCHEDULED_COPIES).includes(name));
   return reason === 'secrets' && names.length + unset.length === 0;
 }

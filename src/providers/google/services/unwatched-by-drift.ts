@@ -1,5 +1,7 @@
 // The managed resources that an import leaves out, and that `drift` can't see through their manager. `drift` lists
 // nothing, so it infers them from the adopted resources, and names them under "Not checked".
+
+import { SCHEDULED_COPIES } from '../../../core/documents/unchecked-reasons.ts';
 import type { Mark } from '../definition/creator-marks.ts';
 import { DEFAULT_ACCOUNT, FIREBASE_ACCOUNT } from './creator-marks.ts';
 
@@ -25,16 +27,16 @@ export const UNWATCHED: Readonly<Record<string, readonly Sign[]>> = {
   "App Engine's versions and buckets": [api('appengine')],
   "groups' machines": [{ kind: 'compute.instanceGroupManagers' }],
   'automatic subnets': [{ kind: 'compute.networks', field: ['autoCreateSubnetworks', /true/] }],
-  'scheduled snapshots': [
+  "replicas' databases and users": [{ kind: 'sqladmin.instances', field: ['masterInstanceName', /./] }],
+  [SCHEDULED_COPIES.snapshots]: [
     { kind: 'compute.resourcePolicies', field: ['snapshotSchedulePolicy', /./] },
     { kind: 'compute.disks', field: ['resourcePolicies', /\w/] },
   ],
-  'automatic backups': [
+  [SCHEDULED_COPIES.backups]: [
     { kind: 'sqladmin.instances', field: ['settings.backupConfiguration.enabled', /true/] },
     { kind: 'firestore.databases' },
   ],
   "log sinks' tables": [{ kind: 'logging.sinks', field: ['destination', /^bigquery\./] }],
-  "replicas' databases and users": [{ kind: 'sqladmin.instances', field: ['masterInstanceName', /./] }],
   "services' peerings and addresses": [
     { kind: 'servicenetworking.services.connections' },
     { kind: 'redis.instances' },

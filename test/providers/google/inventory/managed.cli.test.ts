@@ -3,7 +3,7 @@ import { omit } from '../../../../src/core/values/value.ts';
 import { codesOf } from '../../../support/cloud/google.ts';
 import { google } from '../../../support/cloud/playbooks.ts';
 import { disable } from '../../../support/cloud/responses.ts';
-import { adopt, rewriteMemory } from '../../../support/scenes/watching.ts';
+import { adopt, openShop, rewriteMemory, SHOP } from '../../../support/scenes/watching.ts';
 import { become, discover, findings, firstRun, importWith, openOn } from './support/lived-in/first-run.ts';
 import { addCluster } from './support/lived-in/kubernetes.ts';
 import { ID, LOCATION, NETWORK, NUMBER, PROJECT, Project, REGION, ZONE } from './support/lived-in/project.ts';
@@ -188,4 +188,15 @@ test("one command has the APIs of all unread resources, if the caller's own proj
     .replaceAll('.googleapis.com', '')
     .match(/gcloud services enable [^"]+/g);
   expect(commands).toEqual(['gcloud services enable iam cloudtasks workflows --project=990011223344']);
+});
+
+test('the automatic backups of an adopted instance leave a clean drift whole', async () => {
+  const settings = { tier: 'db-custom-1-3840', backupConfiguration: { enabled: true } };
+  const instance = { name: `${SHOP}/instances/main`, region: REGION, databaseVersion: 'POSTGRES_15', settings };
+  const cloud = await openShop([google('db', 'sqladmin.instances.ensure', instance)]);
+  cloud.writeText('.infra/eventlog.jsonl', '');
+  await adopt(cloud);
+  const { not_checked } = await cloud.report('drift playbook.yaml --grants');
+  expect(not_checked).toMatchObject([{ text: expect.stringContaining('automatic backups'), routine: true }]);
+  expect((await cloud.run(['drift', 'playbook.yaml', '--grants'])).stdout).toContain('No drift: 1 in sync.');
 });
