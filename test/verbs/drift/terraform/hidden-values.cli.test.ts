@@ -404,3 +404,23 @@ test('on Yandex, a marked map names its variable and hides no other field, and a
     /10\.\d\.\d|60s/,
   );
 });
+
+test("a dataset's new member is shown, although a stored one is sensitive", async () => {
+  const cloud = await shop();
+  const access = [{ role: 'OWNER', userByEmail: 'canary@acme.example' }];
+  const datasets = `bigquery bigquery/v2/${SHOP}/datasets`;
+  await byHand(cloud, 'ann', `POST ${datasets}`, {
+    datasetReference: { projectId: 'acme-shop', datasetId: 'sales' },
+    access: [...access, { role: 'READER', userByEmail: 'eve@acme.example' }],
+  });
+  const values = {
+    id: `${SHOP}/datasets/sales`,
+    project: 'acme-shop',
+    dataset_id: 'sales',
+    access: [{ role: 'OWNER', user_by_email: 'canary@acme.example' }],
+  };
+  cloud.writeText('tf.json', stateOf([stored('bigquery_dataset.sales', values, markAt('access'))]));
+  const report = JSON.stringify(await reportBeside(cloud, `${DRIFT} --grants`));
+  expect(report).toContain('eve@');
+  expect(report).not.toContain('canary');
+});
