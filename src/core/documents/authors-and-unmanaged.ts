@@ -80,6 +80,8 @@ export interface UnmanagedEntry
   readonly needsImport?: boolean;
   /** No clean-up deletes it, even after an import. Not part of the JSON. */
   readonly isUndeletable?: boolean;
+  /** No import writes a step for it. Not part of the JSON. */
+  readonly isUnimportable?: boolean;
   /** Its project or folder. Not part of the JSON. */
   readonly home?: string;
   /** The cloud's own id of it, which `name` may not be. Not part of the JSON. */

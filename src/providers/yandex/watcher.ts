@@ -230,6 +230,7 @@ function foundResource(live: Listed, folder: SearchedFolder): FoundResource {
   const { scope, bootDisks, usageOf, billedFieldsOf } = folder;
   const { kind, id, labels } = live;
   const fields = isDeclarable(live) ? live.fields : live.sizes;
+  const hasNoStep = !isDeclarable(live) || live.undeclarable !== undefined;
   return {
     urn: urnOf(live),
     name: live.name || id,
@@ -245,7 +246,8 @@ function foundResource(live: Listed, folder: SearchedFolder): FoundResource {
     billedFields: () => billedFieldsOf(live),
     parts: bootDisks.filter((disk) => disk.id === fields['boot_disk_id']).map((disk) => foundResource(disk, folder)),
     policies: policiesOn(live),
-    isUndeletable: !isDeclarable(live) || live.undeclarable !== undefined,
+    isUndeletable: hasNoStep,
+    isUnimportable: hasNoStep,
     usage: () => usageOf(live),
   };
 }

@@ -23,7 +23,9 @@ export async function withImportCommands(
   const { flags } = run;
   const importCommands: string[] = [];
   for (const provider of CLOUD_NAMES) {
-    const found = unmanaged.resources.filter(({ urn }) => urn?.startsWith(`${provider}:`));
+    const found = unmanaged.resources.filter(
+      ({ urn, isUnimportable }) => !isUnimportable && urn?.startsWith(`${provider}:`),
+    );
     if (found.length === 0) continue;
     const { homeOf } = await CLOUDS[provider].scopes();
     const owned = [...model.owned.values()].filter((one) => one.provider === provider);

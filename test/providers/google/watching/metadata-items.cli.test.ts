@@ -13,7 +13,7 @@ import {
 } from '../../../support/scenes/project-defaults.ts';
 import { beside, reportBeside, stateOf, stored } from '../../../support/scenes/terraform-states.ts';
 import { names } from '../../../support/scenes/unmanaged.ts';
-import { openShop, SHOP } from '../../../support/scenes/watching.ts';
+import { byHand, openShop, SHOP } from '../../../support/scenes/watching.ts';
 
 const shop = rewinding(async () => {
   const cloud = await openShop([PROJECT, ORDERS]);
@@ -133,4 +133,13 @@ test('a further key is news, a failed read ends nothing, and an undo ends in sil
   await set({ 'ssh-keys': null, 'enable-oslogin': 'TRUE' });
   expect([await night('orphans'), forge.issues[0]?.isOpen]).toEqual([QUIET, false]);
   expect(JSON.stringify([forge.issues, forge.issueComments])).not.toMatch(HIDDEN);
+});
+
+test('the report prints an import only if that would write a step', async () => {
+  const { cloud, set } = await shop();
+  const text = async () => (await cloud.run(ORPHANS.split(' '))).stdout.replace(/\s+/g, ' ');
+  await set({ 'ssh-keys': ANN.line });
+  expect(await text()).not.toContain('infra import');
+  await byHand(cloud, 'ann', `PUT pubsub v1/${SHOP}/topics/legacy`);
+  expect(await text()).toContain('infra import');
 });
