@@ -33,7 +33,19 @@ export type Authored = Printed<typeof AUTHORED>;
 /** A finding that an earlier report may have had. */
 export type Known = Printed<typeof KNOWN>;
 
-export type OrphanDanger = Pick<DescribedDanger, 'kind' | 'text'>;
+export interface OrphanDanger extends Pick<DescribedDanger, 'kind' | 'text'> {
+  /** Set for a grant of a policy that this run has read. `isOrdinary`: `drift` would not call it dangerous. */
+  readonly grant?: { readonly member: string; readonly role: string; readonly isOrdinary: boolean };
+  /** Its kind is `public-access`, but it lets in only the key's holder. */
+  readonly isSshKey?: true;
+  /** The resource is known, and the last report lacked this danger. */
+  readonly isNew?: true;
+}
+
+/** The keys that JSON and the nightly issue's memory have. */
+export function storedDanger({ kind, text }: OrphanDanger): OrphanDanger {
+  return { kind, text };
+}
 
 export type ResourceUser = NonNullable<Printed<typeof unmanaged>['used_by']>[number] & {
   /** An unmanaged user's name, which its URN may lack. Not part of the JSON. */

@@ -274,6 +274,10 @@ export function hasOrphans({ orphans, grants, unmanaged }: OrphansReport): boole
   return [orphans, grants, unmanaged?.resources ?? []].some(({ length }) => length > 0);
 }
 
+export function isDangerousGrant({ isPublic, administers = false }: UncoveredGrant): boolean {
+  return isPublic || administers;
+}
+
 /** The gap for the `diagnostics` of a search for grants. */
 export function unreadPolicies(diagnostics: readonly Diagnostic[] = []): readonly Gap[] {
   const names = [...new Set(diagnostics.flatMap(({ grantsOn }) => grantsOn ?? []))];

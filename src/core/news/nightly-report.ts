@@ -4,7 +4,7 @@ import { isRelated } from '../changes/baseline.ts';
 import { isDeletedMember, memberBeforeDeletion } from '../changes/deleted-members.ts';
 import { type Diagnostic, isError } from '../diagnostics.ts';
 import type { Authored, FailedList, UnmanagedEntry } from '../documents/authors-and-unmanaged.ts';
-import { lastingUsers } from '../documents/authors-and-unmanaged.ts';
+import { lastingUsers, storedDanger } from '../documents/authors-and-unmanaged.ts';
 import type { DriftEntry, DriftReport, OrphansReport, UncoveredGrant } from '../documents/reports.ts';
 import type { Gap } from '../documents/unchecked-reasons.ts';
 import { objectOf, textAt } from '../values/value.ts';
@@ -167,7 +167,8 @@ function hashBeforeDeletion(grant: UncoveredGrant): string | undefined {
 }
 
 function foundInUnmanaged(entry: UnmanagedEntry, isLocked: boolean): readonly FoundTonight[] {
-  const { urn, name, cloudId = name, home = '', dangers, hasUnreadDangers, changed_by } = entry;
+  const { urn, name, cloudId = name, home = '', hasUnreadDangers, changed_by } = entry;
+  const dangers = entry.dangers?.map(storedDanger);
   return tracked(findingsOfUnmanaged(entry), urn ?? name, readsOfUnmanaged(entry), {
     sort: 'unowned',
     subject: sightMark(cloudId),

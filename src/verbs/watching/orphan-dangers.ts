@@ -4,7 +4,7 @@ import type { FieldGrant } from '../../core/changes/field-dangers.ts';
 import { hintOf } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { OrphanDanger, UnmanagedEntry } from '../../core/documents/authors-and-unmanaged.ts';
-import type { UncoveredGrant } from '../../core/documents/reports.ts';
+import { isDangerousGrant, type UncoveredGrant } from '../../core/documents/reports.ts';
 import { type Gap, gapsOf, namedGap } from '../../core/documents/unchecked-reasons.ts';
 import { groupBy } from '../../core/graph.ts';
 import type { OwnershipModel } from '../../core/log/fold.ts';
@@ -57,16 +57,13 @@ export async function withDangers(
       policies.some((name) => !isPublic || ownedPublic.some((own) => own.resource === name && own.member === member));
     const ofGrants = policies.flatMap((policy) => grants.get(policy) ?? []).map(dangerOfGrant);
     const ofSearch = resource.dangers?.map((danger) => ({ ...danger, path: null })) ?? [];
-    const seen = [
-      ...ofSearch,
-      ...ofFields.filter((danger) => !('grant' in danger && isOfPolicy(danger.grant))),
-      ...ofGrants,
-    ];
+    const seen = [...ofSearch, ...ofFields.filter((danger) => !('grant' in danger && isOfPolicy(danger.grant)))];
     const hasUnreadDangers = fields === null || policies.some((one) => unread.has(one));
     const [earlier] = findingsOfUnmanaged(resource).map(({ hash }) => known.get(hash));
     const last = earlier && dangersOf(earlier);
     const dangers = distinct([
       ...shownDangers(seen, fields, reportFilter(catalogue, kind)),
+      ...ofGrants,
       ...(hasUnreadDangers ? (last ?? []) : []),
     ]);
     return { ...resource, dangers, hasUnreadDangers, lacksLastDangers: earlier !== undefined && last === undefined };
@@ -83,7 +80,7 @@ export async function withDangers(
 export function withoutListedGrants(entry: UnmanagedEntry, grants: readonly UncoveredGrant[]): UnmanagedEntry {
   const { policies = [], dangers }: UnmanagedEntry & Partial<FoundResource> = entry;
   const listed = grants.filter(({ resource, isPublic }) => !isPublic && policies.includes(resource));
-  const texts = new Set(listed.map((grant) => described(dangerOfGrant(grant)).text));
+  const texts = new Set(listed.map((grant) => dangerOfGrant(grant).text));
   return texts.size === 0 ? entry : { ...entry, dangers: dangers?.filter(({ text }) => !texts.has(text)) };
 }
 
@@ -93,15 +90,15 @@ function shownDangers(dangers: readonly Danger[], fields: Json, filter: ReportFi
   return dangers.map((one) => ('text' in one ? { ...one, text: filter.sentence(one.text) } : described(one)));
 }
 
-function dangerOfGrant({ member, role, condition, isPublic }: UncoveredGrant): Danger {
-  return {
-    kind: isPublic ? 'public-access' : 'role-gained',
-    grant: { member, role, condition, isPublic, resource: null },
-  };
+function dangerOfGrant(found: UncoveredGrant): OrphanDanger {
+  const { member, role, condition, isPublic } = found;
+  const kind = isPublic ? 'public-access' : 'role-gained';
+  const { text } = described({ kind, grant: { member, role, condition, isPublic, resource: null } });
+  return { kind, text, grant: { member, role, isOrdinary: !isDangerousGrant(found) } };
 }
 
 function distinct(dangers: readonly OrphanDanger[]): readonly OrphanDanger[] {
-  return [...new Map(ranked(dangers).map(({ kind, text }) => [text, { kind, text }])).values()];
+  return [...groupBy(ranked(dangers), ({ text }) => text).values()].flatMap((alike) => alike.slice(0, 1));
 }
 
 export function dangerousFirst<Resource extends Judged>(resources: readonly Resource[]): readonly Resource[] {

@@ -3,6 +3,7 @@ import { hintText } from '../../core/command-hints.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { AccessReport } from '../../core/documents/access-report.ts';
 import type { Authored, Known, SearchCoverage, UnmanagedEntry } from '../../core/documents/authors-and-unmanaged.ts';
+import { storedDanger } from '../../core/documents/authors-and-unmanaged.ts';
 import type { Inventory, LeftOut, ProviderResource } from '../../core/documents/inventory.ts';
 import {
   type DoctorReport,
@@ -106,7 +107,7 @@ export function grantDocument(found: UncoveredGrant): Printed<typeof grant> {
 export function unmanagedDocument(entry: UnmanagedEntry): Printed<typeof unmanaged> {
   const { urn, name, kind, created_at = null, summary = null, labels = {}, dangers = [] } = entry;
   const used_by = entry.used_by?.map(({ urn, stack, address }) => ({ urn, stack, address })) ?? null;
-  const ofDangers = dangers.length > 0 && { dangers: dangerNames(dangers), danger_details: dangers };
+  const ofDangers = dangers.length > 0 && { dangers: dangerNames(dangers), danger_details: dangers.map(storedDanger) };
   return {
     urn,
     name,

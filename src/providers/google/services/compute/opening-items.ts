@@ -52,6 +52,6 @@ function openingOfKeys(lines: readonly string[]): Opening | null {
   if (names.length === 0) return null;
   return {
     summary: `${names.length} lasting SSH ${names.length === 1 ? 'key' : 'keys'}`,
-    dangers: names.map((name) => ({ kind: 'public-access', text: `SSH key ${name}` })),
+    dangers: names.map((name) => ({ kind: 'public-access', text: `SSH key ${name}`, isSshKey: true })),
   };
 }
