@@ -107,6 +107,8 @@ test('a comment is a short list with each author and the next steps, and the iss
 
     <pre>terraform apply -refresh-only -target=google_storage_bucket.files</pre>
 
+    An ignore entry in infra.yaml hides later changes too, and one for a whole resource even hides public access.
+
     To ignore a change, such as one under ignore_changes, paste its entry into infra.yaml:
 
     <pre>ignore:

@@ -50,7 +50,7 @@ async function show(
   await output.result(report, { view, terraform, json: () => orphansDocument(report) });
   const markdown = (part: OrphansReport) =>
     output.viewIn('markdown', {
-      view: (detail) => orphansView(part, removal, { ...detail, now }),
+      view: (detail) => orphansView(part, removal, { ...detail, now, isWatched: true }),
       diagnostics: part.diagnostics,
     });
   watch?.take({

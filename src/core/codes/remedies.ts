@@ -285,7 +285,7 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
 
   // Plans
   CONTENTS_GO: 'Back up the data that you still need before you confirm, or set `protect: true` on the step.',
-  DANGEROUS_DRIFT: 'Undo the change with `infra plan --revert`, accept it with `infra adopt`, or name the field under `ignore` in infra.yaml.',
+  DANGEROUS_DRIFT: 'Undo the change with `infra plan --revert`, accept it with `infra adopt`, or name the field under `ignore` in infra.yaml, which hides its later changes too, public access among them.',
   DRIFT_ACCEPTED: 'To keep the drift in view, leave its step out with `--exclude`.',
   NOT_REVERTED: "Declare the field with its former value and apply, or change it with the cloud's own tools.",
   DANGEROUS_VALUE: 'Declare the field with a safe value and apply, or accept the live value with `infra adopt --baseline`.',

@@ -175,6 +175,8 @@ export interface DriftReport
   readonly playbookSteps?: readonly PlaybookStep[];
   /** Beside Terraform's states. It keeps the resources that a part of the report hides. */
   readonly changedPlaces?: readonly ChangedPlace[];
+  /** The number of entries under `ignore`, if infra.yaml has that key. Not part of the JSON. */
+  readonly ignoreLength?: number | undefined;
   /** As in a plan. Not part of the JSON. */
   readonly place_names?: Readonly<Record<string, string>>;
 }
@@ -259,6 +261,8 @@ export interface OrphansReport
   readonly commands?: { readonly prune: string | null; readonly forget: string } | undefined;
   /** For a search without a playbook or a state: its scope. Not part of the JSON. */
   readonly byLogAlone?: { readonly scope: string } | undefined;
+  /** The number of entries under `ignore`, if infra.yaml has that key. Not part of the JSON. */
+  readonly ignoreLength?: number | undefined;
   /** Terraform may be running. Not part of the JSON. */
   readonly hasLockedState?: boolean | undefined;
   /**

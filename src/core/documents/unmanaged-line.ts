@@ -4,15 +4,20 @@ import type { OrphanAccess, PlainGrant, ResourceUser, UnmanagedEntry } from './a
 
 export const UNSEEN_USERS = 'Applications, other projects and changes by hand may use a resource unseen.';
 
+interface Wording {
+  /** Of several members with grants, only the service accounts are named: they tell which programs use it. */
+  readonly countsPeople?: boolean;
+}
+
 /** `2000 GB pd-ssd; made 2023-11-02; owner=bob; no user found`. Empty if nothing is known. It is not escaped. */
-export function unmanagedLine(resource: UnmanagedEntry): string {
+export function unmanagedLine(resource: UnmanagedEntry, wording: Wording = {}): string {
   const { summary, created_at, labels = {} } = resource;
   const parts = [
     orphanPriceText(resource),
     summary,
     created_at && `made ${created_at.slice(0, 10)}`,
     labelsText(labels),
-    usersText(resource),
+    usersText(resource, wording),
   ];
   return parts.filter(Boolean).join('; ');
 }
@@ -20,31 +25,40 @@ export function unmanagedLine(resource: UnmanagedEntry): string {
 export const NO_USER = 'no user found';
 export const MOST_USERS = 3;
 
-export function usersText({ used_by, hasUncheckedUsers, canBeUsed, cloudKnowsUsers, access }: UnmanagedEntry): string {
+export function usersText(resource: UnmanagedEntry, wording: Wording): string {
+  const { used_by, hasUncheckedUsers, canBeUsed, cloudKnowsUsers, access } = resource;
   const users = used_by ?? [];
-  const ofAccess = canBeUsed && access ? accessTexts(access) : [];
+  const ofAccess = canBeUsed && access ? accessTexts(access, wording) : [];
   if (users.length === 0 && hasUncheckedUsers) return [...ofAccess, 'users not checked'].join('; ');
   if (users.length === 0) return ofAccess.join('; ') || (cloudKnowsUsers ? NO_USER : '');
   const unchecked = hasUncheckedUsers ? '; other users not checked' : '';
   return `used by ${firstOf(users.map(userText))}${unchecked}`;
 }
 
-function firstOf(names: readonly string[]): string {
-  const more = names.length > MOST_USERS ? ` and ${names.length - MOST_USERS} more` : '';
-  return names.slice(0, MOST_USERS).join(', ') + more;
+function firstOf(names: readonly string[], total = names.length): string {
+  const named = names.slice(0, MOST_USERS);
+  return named.join(', ') + (total > named.length ? ` and ${total - named.length} more` : '');
 }
 
 /** `has 2 roles, 1 key` and `granted to checkout`. */
-function accessTexts({ roles, keys, grants }: OrphanAccess): readonly string[] {
+function accessTexts({ roles, keys, grants }: OrphanAccess, wording: Wording): readonly string[] {
   const counted = (count: number, noun: string) => (count === 0 ? [] : `${count} ${noun}${count === 1 ? '' : 's'}`);
   const own = [counted(roles.length, 'role'), counted(keys, 'key')].flat();
-  const members = new Set(
-    grants.map(({ member }) => member.replace(/^serviceAccount:([^@]+).*|^(?:user|group):/, '$1')),
-  );
   return [
     ...(own.length === 0 ? [] : [`has ${own.join(', ')}`]),
-    ...(members.size === 0 ? [] : [`granted to ${firstOf([...members])}`]),
+    ...(grants.length === 0 ? [] : [`granted to ${membersText(grants, wording)}`]),
   ];
+}
+
+function membersText(grants: readonly PlainGrant[], { countsPeople }: Wording): string {
+  const members = memberNames(grants);
+  if (!countsPeople || members.length === 1) return firstOf(members);
+  const accounts = memberNames(grants.filter(({ member }) => member.startsWith('serviceAccount:')));
+  return accounts.length === 0 ? `${members.length} members` : firstOf(accounts, members.length);
+}
+
+function memberNames(grants: readonly PlainGrant[]): readonly string[] {
+  return [...new Set(grants.map(({ member }) => member.replace(/^serviceAccount:([^@]+).*|^(?:user|group):/, '$1')))];
 }
 
 /** Each grant of the resource, for the header of a clean-up. The lines are not escaped. */

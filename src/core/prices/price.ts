@@ -52,3 +52,11 @@ export function sumPrices(all: readonly Price[]): readonly PriceSum[] {
 export function roundedSum(amounts: readonly number[]): number {
   return Math.round(amounts.reduce((sum, amount) => sum + amount, 0) * 100) / 100;
 }
+
+/** Currencies are never converted, so each has its own run. Resources without a figure keep their order, at the end. */
+export function dearestFirst<Found extends Priced>(resources: readonly Found[]): readonly Found[] {
+  const currencyOf = ({ price }: Found) => (price?.monthly ? price.currency : '');
+  return resources.toSorted(
+    (a, b) => compareText(currencyOf(b), currencyOf(a)) || (b.price?.monthly ?? 0) - (a.price?.monthly ?? 0),
+  );
+}

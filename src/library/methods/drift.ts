@@ -75,7 +75,7 @@ export async function drift(given: Call): Promise<DriftResult> {
     const next = nextCommands(listed, run);
     return next && { ...next, undo: typed(next.undo), accept: typed(next.accept), recheck: typed(next.recheck) };
   };
-  return { report, owned, waysOut, hasFindings };
+  return { report: { ...report, ignoreLength: workspace.config.project?.ignoreLength }, owned, waysOut, hasFindings };
 }
 
 /** JSON has no commands. The nightly job, which sets `known`, puts them into its issue. */

@@ -169,6 +169,7 @@ async function listOrphans(
       const checked = {
         ...(await withImportCommands(run, joined, state.model, [...byStack.keys()])),
         orphans: await pricedOrphans({ prices: priceCatalogues, state }, joined.orphans, found.cloudSearches),
+        ignoreLength: loaded.config.project?.ignoreLength,
         commands: orphanCommands({ ...call, loaded: namingAll(loaded, playbooks) }, joined, byStack, state.model),
         ...(terraform && { states: terraform.states, hasLockedState: terraform.isLocked }),
         gaps: [

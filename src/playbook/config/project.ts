@@ -48,6 +48,8 @@ export interface ProjectConfig extends StackLayout {
   readonly defaults: MapNode | null;
   readonly guard: GuardLevel | null;
   readonly ignore: readonly DriftIgnore[];
+  /** Undefined if the file lacks the key. */
+  readonly ignoreLength: number | undefined;
   /** Patterns of files, and `infra/baseline`. */
   readonly policies: readonly string[];
   readonly exempt: readonly Exemption[];
@@ -151,6 +153,7 @@ export async function parseProjectConfig(
   if (refusal.length > 0) return { config: null, diagnostics: refusal };
   const [stack, layout] = [file.setting('stack'), readLayout(file, readStacks(file))];
   if (stack !== null) warnOfUnlistedStack(file, stack, layout);
+  const ignore = readIgnores(file);
   return file.result({
     path,
     folder: dirname(path),
@@ -159,7 +162,8 @@ export async function parseProjectConfig(
     ...layout,
     isExclusive: file.setting('exclusive') ?? false,
     defaults: readDefaults(file),
-    ignore: readIgnores(file),
+    ignore,
+    ignoreLength: child(file.root, 'ignore') === null ? undefined : ignore.length,
     policies: file.setting('policies') ?? [],
     exempt: (file.setting('exempt') ?? []).map(({ until = null, ...exemption }) => ({ ...exemption, until })),
     guard: readGuard(file.root, CONFIG_NAME, file.findings),

@@ -17,7 +17,10 @@ export function refuseKey(key: string, place: SourceLocation, findings: Findings
 }
 
 export function refuseRepeatedKey(key: string, place: SourceLocation, findings: Findings): null {
-  return findings.add('DUPLICATE_KEY', `The key ${JSON.stringify(key)} appears here for the second time.`, place);
+  const detail = `The key ${JSON.stringify(key)} appears here for the second time.`;
+  return findings.add('DUPLICATE_KEY', detail, place, {
+    hint: 'keep one of the two keys, and put all entries under it',
+  });
 }
 
 /** `0123`, `0x10` and the integers above 2^53 are strings: they are far more often ids than amounts. */

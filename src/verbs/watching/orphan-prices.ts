@@ -2,8 +2,6 @@
 
 import type { ForeignClaims } from '../../core/documents/inventory.ts';
 import type { OrphanEntry } from '../../core/documents/reports.ts';
-import { compareText } from '../../core/graph.ts';
-import type { Priced } from '../../core/prices/price.ts';
 import { priceSubjects } from '../../core/prices/pricing.ts';
 import { asLastApplied, type PriceSubject } from '../../core/prices/subjects.ts';
 import { REDACTED } from '../../core/values/redaction-marks.ts';
@@ -73,12 +71,4 @@ function subjectOf(provider: string, found: FoundResource, change: PriceSubject[
   // All fields of a resource that could not be read are unknown.
   const sides = () => ({ before: null, after: billedFields() ?? REDACTED });
   return { provider, kind: kind ?? '', urn, id: cloudId ?? null, change, sides };
-}
-
-/** Currencies are never converted, so each has its own run. Resources without a figure keep their order, at the end. */
-export function dearestFirst<Found extends Priced>(resources: readonly Found[]): readonly Found[] {
-  const currencyOf = ({ price }: Found) => (price?.monthly ? price.currency : '');
-  return resources.toSorted(
-    (a, b) => compareText(currencyOf(b), currencyOf(a)) || (b.price?.monthly ?? 0) - (a.price?.monthly ?? 0),
-  );
 }

@@ -6,6 +6,7 @@ import type { Gap } from '../../core/documents/unchecked-reasons.ts';
 import { groupBy } from '../../core/graph.ts';
 import { forStack, type OwnershipModel } from '../../core/log/fold.ts';
 import type { KnownFindings } from '../../core/news/finding-lifecycle.ts';
+import { dearestFirst } from '../../core/prices/price.ts';
 import { type JsonObject, jsonEquals } from '../../core/values/value.ts';
 import type { OpenedReader } from '../../ownership/cloud-readers.ts';
 import { type Ignores, ignoredOf } from '../../plan/ignore-entries.ts';
@@ -20,7 +21,7 @@ import { type Owners, UnmanagedUses } from '../orphans/users.ts';
 import type { Inquiry } from './authors.ts';
 import { byReader, joinModels } from './grants.ts';
 import { dangerGaps, dangerousFirst, withDangers, withoutListedGrants } from './orphan-dangers.ts';
-import { type CloudSearch, dearestFirst, pricedAlone, pricedUnmanaged } from './orphan-prices.ts';
+import { type CloudSearch, pricedAlone, pricedUnmanaged } from './orphan-prices.ts';
 import type { ClaimsRequest } from './owned-report-parts.ts';
 
 export interface UnmanagedRequest extends ClaimsRequest, Ignores {

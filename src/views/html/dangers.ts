@@ -1,7 +1,6 @@
-import type { DangerKind } from '../../core/changes/dangers.ts';
 import { compareText, groupBy } from '../../core/graph.ts';
 import { kindNames } from '../graph/drawing.ts';
-import { DANGERS, type DangerLine } from '../model/danger-kinds.ts';
+import { DANGERS, type DangerHeading, type DangerLine, headingOf } from '../model/danger-kinds.ts';
 import type { View } from '../model/view.ts';
 import { plural } from '../model/words.ts';
 import { count } from '../text.ts';
@@ -9,7 +8,7 @@ import { type Content, html, type Markup } from './markup.ts';
 import type { Rows } from './rows.ts';
 
 /** For a reviewer who has not read the manual. */
-const MEANINGS: Readonly<Record<DangerKind, string>> = {
+const MEANINGS: Readonly<Record<DangerHeading, string>> = {
   'data-loss': 'Their data is deleted.',
   'starts-empty': 'Created in the place of a resource with data.',
   replacement: 'Deleted, then created again.',
@@ -20,7 +19,8 @@ const MEANINGS: Readonly<Record<DangerKind, string>> = {
   'data-expiry': 'The cloud deletes data later.',
   irreversible: 'A revert does not undo them.',
   'stopped-workload': 'May stop or restart.',
-  'public-access': 'Open to the whole internet.',
+  'public-access': 'Can be reached from outside.',
+  'ssh-keys': 'Their holders can log in to machines.',
   'protection-off': 'A safeguard no longer applies.',
   move: 'Other grants and policies apply.',
   'role-gained': 'Somebody gets new access.',
@@ -28,10 +28,10 @@ const MEANINGS: Readonly<Record<DangerKind, string>> = {
   'dropped-field': 'Still live, but not declared.',
   'outside-change': 'Edits by others are overwritten.',
 };
-const GRAVE: readonly DangerKind[] = ['data-loss', 'replacement', 'deletion', 'other-stack', 'public-access'];
-export const dangerTone = (kind: DangerKind) => (GRAVE.includes(kind) ? 'remove' : 'warning');
+const GRAVE: readonly DangerHeading[] = ['data-loss', 'replacement', 'deletion', 'other-stack', 'public-access'];
+export const dangerTone = (kind: DangerHeading) => (GRAVE.includes(kind) ? 'remove' : 'warning');
 
-export function dangerFlag(kind: DangerKind): Markup {
+export function dangerFlag(kind: DangerHeading): Markup {
   return html`<span class="flag ${dangerTone(kind)}">${DANGERS[kind].title}</span> `;
 }
 
@@ -46,7 +46,7 @@ export function dangersSection({ dangers, sections }: View, rows: Rows, id = 'da
     const text = 'No dangers found: no deletion, replacement, move, change of roles or known kind of public access.';
     return hasChanges && html`<p class="no-dangers add">${text}</p>`;
   }
-  const kinds = [...groupBy(dangers, ({ kind }) => kind)];
+  const kinds = [...groupBy(dangers, headingOf)];
   const tiles = kinds.map(
     ([kind, { length }]) =>
       html`<li><a class="tile ${dangerTone(kind)}" href="#${kind}"><b>${length}</b> ${DANGERS[kind].title}</a></li>`,
@@ -82,6 +82,7 @@ function dangerItems(dangers: readonly DangerLine[], rows: Rows): readonly Marku
   if (dangers.length <= LISTED) return dangers.map(item);
   const kindName = kindNames(rows.members);
   const likenessOf = (danger: DangerLine) => {
+    if (danger.shortName !== undefined) return danger.text;
     const member = rows.named(danger)?.member;
     return roleOf(danger) ?? (member ? kindName(member) : undefined);
   };
@@ -101,6 +102,8 @@ function roleOf({ parts }: DangerLine): string | undefined {
 }
 
 function foldWords(likeness: string, members: readonly DangerLine[], rows: Rows): Markup {
+  if (members.every(({ shortName }) => shortName !== undefined))
+    return html`<b>${members.length} resources</b>: ${likeness}`;
   if (members.every((danger) => roleOf(danger) === undefined)) {
     const places = members.map((danger) => rows.named(danger)?.path.at(-1)?.name ?? '');
     const where = places.includes('') ? '' : ` in ${named(places, 'place')}`;

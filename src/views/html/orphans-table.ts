@@ -1,15 +1,17 @@
 // The orphans as one table. The page's script sorts it by the ranks that its cells have.
-import type { DangerKind } from '../../core/changes/dangers.ts';
+
 import { MOST_USERS } from '../../core/documents/unmanaged-line.ts';
 import { compareText } from '../../core/graph.ts';
+import type { DangerHeading } from '../model/danger-kinds.ts';
 import type { OrphanCells } from '../model/orphan-cells.ts';
+import { count } from '../text.ts';
 import { dangerFlag } from './dangers.ts';
 import { detailElements, filterAttributes } from './entries.ts';
 import { type Content, html, type Markup } from './markup.ts';
 import type { Row, Rows } from './rows.ts';
 
 /** The dangers that rank a resource above the dearest. */
-export const OPEN: readonly DangerKind[] = ['public-access', 'protection-off'];
+export const OPEN: readonly DangerHeading[] = ['public-access', 'ssh-keys', 'protection-off'];
 
 type Orphan = OrphanCells & { readonly row: Row };
 
@@ -98,8 +100,14 @@ function ranksBy({ hasValue, compare }: Column, orphans: readonly Orphan[]): Rea
 }
 
 /** The last part of a long name tells it from its neighbours. */
-function resourceCell({ row: { entry, dangers }, about }: Orphan): Markup {
-  const { name, text } = entry;
+function resourceCell({ row: { entry, dangers }, about, aside = entry.text, grants = [] }: Orphan): Markup {
+  const { name } = entry;
   const end = name.lastIndexOf('/') + 1;
-  return html`<code><span>${name.slice(0, end)}</span><b>${name.slice(end)}</b></code> <span class="text">${text}</span> ${dangers.map(dangerFlag)}${about.map(detailElements)}`;
+  return html`<code><span>${name.slice(0, end)}</span><b>${name.slice(end)}</b></code> <span class="text">${aside}</span> ${dangers.map(dangerFlag)}${about.map(detailElements)}${grantsFold(grants, dangers.length > 0)}`;
+}
+
+function grantsFold(grants: readonly string[], hasDangers: boolean): Content {
+  const summary = count(grants.length, hasDangers ? 'other grant' : 'grant');
+  const items = grants.map((grant) => html`<li>${grant}</li> `);
+  return grants.length > 0 && html`<details><summary>${summary}</summary><ul>${items}</ul></details>`;
 }

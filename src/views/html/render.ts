@@ -22,6 +22,8 @@ import { treeSection } from './tree.ts';
 
 const STYLE = [PAGE_STYLE, LIST_STYLE, ORPHANS_STYLE, DRAWING_STYLE, MEDIA_STYLE].join('\n');
 
+/** Only the dangers of access stand above the table of orphans. */
+const ABOVE_TABLE = [...OPEN, 'role-gained'];
 const OTHER_DANGERS = 'Further dangers';
 
 /** A browser hashes the text after it has normalised its line ends, which a checkout on Windows may have changed. */
@@ -43,10 +45,9 @@ export function renderHtml(view: View, { command, version }: Pick<RunContext, 'c
   const remarks = view.diagnostics.filter((item) => !isError(item));
   const opening = view.opening ?? [];
   const closing = view.closing.filter((line) => line !== '' && !opening.map(lineText).includes(lineText(line)));
-  // Only an open resource ranks above the table of orphans.
   const hasTable = rows.all.some(({ entry }) => entry.orphan);
-  const first = view.dangers.filter(({ kind }) => !hasTable || OPEN.includes(kind));
-  const later = view.dangers.filter(({ kind }) => hasTable && !OPEN.includes(kind));
+  const first = view.dangers.filter(({ kind }) => !hasTable || ABOVE_TABLE.includes(kind));
+  const later = view.dangers.filter(({ kind }) => hasTable && !ABOVE_TABLE.includes(kind));
   const parts: readonly (readonly [id: string, title: string, content: Content])[] = [
     ['dangers', 'Dangers', first.length > 0 && dangersSection({ ...view, dangers: first }, rows)],
     titled('errors', 'Errors', diagnosticList(errors, rows)),
@@ -77,7 +78,7 @@ export function renderHtml(view: View, { command, version }: Pick<RunContext, 'c
     <div class="top"><code class="verb">${verb}</code>${links.length > 1 && html`<nav aria-label="Sections">${links}</nav>`}</div>
     ${opening.length > 0 && html`<div class="opening">${opening.map(closingLine)}</div>`}
     <h1>${main}${rest !== '' && html`<span class="rest">${rest}</span>`}</h1>
-    ${view.title !== null && view.title !== verdict && html`<p class="subtitle">${view.title}</p>`}${!hasTable && shares(rows)}
+    ${view.worst !== undefined && html`<p class="worst">${view.worst}</p>`}${view.title !== null && view.title !== verdict && html`<p class="subtitle">${view.title}</p>`}${!hasTable && shares(rows)}
     </header>
     <main>${view.dangers.length === 0 && dangersSection(view, rows)}${present.map(([, , content]) => content)}</main>
     <script>${new Markup(SCRIPT)}</script>

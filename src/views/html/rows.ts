@@ -3,7 +3,7 @@
 import type { HierarchyNode } from '../../core/documents/hierarchy.ts';
 import { append, groupBy } from '../../core/graph.ts';
 import { type Member, membersOf, type Tone, toneOf } from '../graph/drawing.ts';
-import type { DangerLine } from '../model/danger-kinds.ts';
+import { type DangerHeading, type DangerLine, headingOf } from '../model/danger-kinds.ts';
 import type { Entry, Section, StepEntry, View } from '../model/view.ts';
 
 export interface Row {
@@ -14,7 +14,7 @@ export interface Row {
   readonly tone: Tone;
   /** Null if it is about no resource, or a later row is about the same one. */
   readonly member: Member | null;
-  readonly dangers: Member['dangers'];
+  readonly dangers: readonly DangerHeading[];
   readonly path: readonly HierarchyNode[];
   /** Nothing is the matter with it, so it is hidden until a search or a filter asks for it. */
   readonly isQuiet: boolean;
@@ -52,7 +52,7 @@ export class Rows {
           section,
           tone: toneOf(entry, section),
           member,
-          dangers: member?.dangers ?? ownDangers?.map(({ kind }) => kind) ?? [],
+          dangers: member?.dangers ?? ownDangers?.map(headingOf) ?? [],
           path: member?.resource.path ?? [],
           isQuiet: isQuiet(entry, section) && entry.status !== 'changes' && !member?.dangers.length,
         };

@@ -1,6 +1,7 @@
 import { joinHints } from '../../core/command-hints.ts';
 import { type DangerLine, dangerGroups } from '../model/danger-kinds.ts';
 import { withStepNames } from '../model/resource-names.ts';
+import { withAbsentAuthorsOnce, withSharedDangersOnce, withSharedLinesOnce } from '../model/shared-sentences.ts';
 import { type Line, lineText, type StepEntry, type View } from '../model/view.ts';
 import { kindOf } from '../model/words.ts';
 import { block, escapeText } from '../text.ts';
@@ -11,6 +12,8 @@ import { withSharedDoubtsOnce, withSharedNotesOnce } from './group-by-cause.ts';
 import { sectionLines } from './sections.ts';
 import { type HumanOptions, paint } from './style.ts';
 import { commandLines, fitted, type Room, sentenceLines } from './wrap-lines.ts';
+
+const SCREEN_LINES = 24;
 
 /** A terminal shows the end of a long output, so the dangers stand next to the summary. */
 export function renderText(whole: View, options: HumanOptions): string {
@@ -33,14 +36,24 @@ export function renderText(whole: View, options: HumanOptions): string {
   const filled = paragraphs.filter((text) => text !== '');
   // A plan with nothing to list is three lines: its title, its counts and its verdict.
   const isBare = view.sections.length === 0 && filled.length === 2 && ending.length === 2 && view.title !== null;
+  if (view.worst !== undefined) return withWorst(filled, view.worst, options);
   return fitted(filled.join(isBare ? '' : '\n'), options);
+}
+
+/** The worst is the last line. A text that needs scrolling also has it below its title. */
+function withWorst([title = '', ...rest]: readonly string[], worst: string, options: HumanOptions): string {
+  const line = block([paint(options, 'warning', worst)]);
+  const textBelow = (head: string) => fitted([head, ...rest, line].join('\n'), options);
+  const text = textBelow(title);
+  return text.trimEnd().split('\n').length > SCREEN_LINES ? textBelow(title + line) : text;
 }
 
 function shortened(whole: View, options: HumanOptions): View {
   if (options.brief) return briefPlan(whole, options.names);
-  return options.verbose
-    ? whole
-    : folded(withSharedNotesOnce(withSharedDoubtsOnce(withGrantsOnce(whole))), options.names);
+  if (options.verbose) return whole;
+  const once = withSharedNotesOnce(withSharedDoubtsOnce(withGrantsOnce(withAbsentAuthorsOnce(whole))));
+  const short = withSharedLinesOnce(folded(once, options.names));
+  return { ...short, dangers: withSharedDangersOnce(short.dangers) };
 }
 
 const PLAIN_DANGERS_LISTED = 10;

@@ -14,6 +14,7 @@ import {
   type ValueLine,
   valueLineText,
 } from '../model/details.ts';
+import { withSharedDangersOnce, withSharedLinesOnce } from '../model/shared-sentences.ts';
 import {
   type Entry,
   type EntrySection,
@@ -47,7 +48,7 @@ export function renderMarkdown(
   report: View,
   { command, room }: { readonly command: string; readonly room?: number },
 ): string {
-  const view = withSharedNotesOnce(withSharedDoubtsOnce(report));
+  const view = withSharedLinesOnce(withSharedNotesOnce(withSharedDoubtsOnce(report)));
   const stepErrors = view.sections.flatMap(({ entries }) =>
     entries.flatMap((item) => item.diagnostics.filter(isError)),
   );
@@ -68,12 +69,13 @@ function prose(name: string, priority: number, linesOf: (clip: Clip) => readonly
   return { name, priority, lines: linesOf(whole), shorter: () => [linesOf(clipped)], frame: joined };
 }
 
-function headLines({ headline, title, summary }: View, command: string, clip: Clip): readonly string[] {
+function headLines({ headline, title, summary, worst }: View, command: string, clip: Clip): readonly string[] {
   const spans = headline ?? [title ?? { code: `infra ${command}` }];
   const heading = spans.map((span) => (typeof span === 'string' ? plain(clip(span)) : code(clip(span.code))));
   return [
     `### ${heading.join('')}`,
     ...(headline === null || title === null ? [] : ['', plain(clip(title))]),
+    ...(worst === undefined ? [] : ['', `**${plain(clip(worst))}**`]),
     ...(summary === null ? [] : ['', plain(clip(summary).trim())]),
   ];
 }
@@ -101,7 +103,7 @@ function closingPart(lines: readonly Line[]): Part {
 /** A list. Only the forms that must save room are preformatted. */
 function dangerParts(dangers: readonly DangerLine[]): readonly Part[] {
   return dangerGroups(dangers).map(({ title, isKept, members }) => {
-    const items = members.map(({ name, text }) => `- ${code(name)}: ${plain(text)}`);
+    const items = withSharedDangersOnce(members).map(({ name, text }) => `- ${code(name)}: ${plain(text)}`);
     const body = (lines: readonly string[]) =>
       lines[0] === items[0] ? joined(lines) : `<pre>\n${joined(lines)}\n</pre>`;
     return {

@@ -18,6 +18,23 @@ const SINCE = {
   ever: '',
 };
 
+const UNREAD = fieldDetail('by whom is unknown', "the cloud's log can't be read");
+const unlogged = (since: string) => `the cloud's log has no change of it${since}`;
+
+/** The details of a finding without an author, each with the sentence for many such findings. */
+export const ABSENT_AUTHORS = [
+  {
+    cause: 'unread',
+    detail: UNREAD,
+    ofMany: (total: number) => `The authors of ${total} findings are unknown: the cloud's log can't be read.`,
+  },
+  ...Object.values(SINCE).map((since) => ({
+    cause: 'unlogged',
+    detail: unlogged(since),
+    ofMany: (total: number) => `For each of ${total} findings without an author, ${unlogged(since)}.`,
+  })),
+];
+
 const UNITS = [
   ['day', 86_400_000],
   ['hour', 3_600_000],
@@ -36,8 +53,8 @@ export function authorTexts(
   places?: PlaceNames,
 ): readonly EntryDetail[] {
   if (changed_by === undefined) return [];
-  if (changed_by === null) return [fieldDetail('by whom is unknown', "the cloud's log can't be read")];
-  if (changed_by.length === 0) return [`the cloud's log has no change of it${SINCE[since]}`];
+  if (changed_by === null) return [UNREAD];
+  if (changed_by.length === 0) return [unlogged(SINCE[since])];
   // Terraform's last write tells how old the state is. Its earlier ones explain no finding.
   const [last, ...earlier] = changed_by.filter(({ tool }) => since === 'month' && tool === 'Terraform');
   const shown = changed_by.filter((author) => !earlier.includes(author));

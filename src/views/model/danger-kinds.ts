@@ -3,6 +3,9 @@ import type { Hint } from '../../core/command-hints.ts';
 import type { Diagnostic, SourcePosition } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 
+/** A key is `public-access` for programs, but people would take that for access by everybody. */
+export type DangerHeading = DangerKind | 'ssh-keys';
+
 /**
  * `isKept`: it names deletions or grants, so a shortened report cuts it last. `isPlain`: the step's own
  * line says as much, so a terminal need not repeat a long list.
@@ -18,6 +21,7 @@ export const DANGERS = {
   irreversible: { title: "Changes that can't be undone", isKept: true, isPlain: false },
   'stopped-workload': { title: 'Stopped services and machines', isKept: false, isPlain: true },
   'public-access': { title: 'Public access', isKept: true, isPlain: false },
+  'ssh-keys': { title: 'Access by SSH keys', isKept: true, isPlain: false },
   'protection-off': { title: 'Protection turned off', isKept: true, isPlain: false },
   'new-code': { title: 'Code deployed outside infra', isKept: true, isPlain: false },
   move: { title: 'Moves', isKept: false, isPlain: true },
@@ -25,13 +29,17 @@ export const DANGERS = {
   'role-lost': { title: 'Roles lost', isKept: true, isPlain: true },
   'dropped-field': { title: 'Dropped fields', isKept: false, isPlain: true },
   'outside-change': { title: 'Outside changes undone', isKept: false, isPlain: false },
-} as const satisfies Record<DangerKind, unknown>;
+} as const satisfies Record<DangerHeading, unknown>;
 
 /** A danger in words, escaped. */
 export interface DangerLine {
   readonly kind: DangerKind;
+  /** Default: its kind. */
+  readonly heading?: DangerHeading;
   /** The step's address, or the resource's URN. */
   readonly name: string;
+  /** Of an unmanaged resource: its name in a list of those with the same danger. */
+  readonly shortName?: string;
   /** As in its entry, where several resources may have one name: a step's present one and a former one. */
   readonly resource?: string;
   readonly text: string;
@@ -57,8 +65,10 @@ export interface DangerLine {
   readonly quotes?: readonly Diagnostic[];
 }
 
+export const headingOf = ({ kind, heading = kind }: DangerLine): DangerHeading => heading;
+
 export function dangerGroups(dangers: readonly DangerLine[]) {
-  return [...groupBy(dangers, ({ kind }) => kind)].map(([kind, members]) => ({ ...DANGERS[kind], members }));
+  return [...groupBy(dangers, headingOf)].map(([heading, members]) => ({ ...DANGERS[heading], members }));
 }
 
 /** The diagnostics that none of the dangers prints. */

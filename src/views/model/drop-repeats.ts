@@ -1,4 +1,5 @@
 import { type EntryDetail, isHold } from './details.ts';
+import { withAbsentAuthorsOnce } from './shared-sentences.ts';
 import type { Entry, Section, View } from './view.ts';
 
 /**
@@ -15,11 +16,11 @@ export function saidOnce(shown: View): View {
     section.layout === 'steps'
       ? { ...section, entries: told(section.entries) }
       : { ...section, entries: told(section.entries) };
-  return {
+  return withAbsentAuthorsOnce({
     ...shown,
     sections: shown.sections.map(inSection).filter(({ entries }) => entries.length > 0),
     dangers: shown.dangers.map((danger) => ({ ...danger, name: labelOf(danger.name) })),
-  };
+  });
 }
 
 /** The warning `NOT_PRUNED` has the reason of the hold. */

@@ -1,4 +1,4 @@
-import type { UncoveredGrant } from '../../core/documents/reports.ts';
+import { isDangerousGrant, type UncoveredGrant } from '../../core/documents/reports.ts';
 import { escapeText } from '../text.ts';
 import { authorTexts, briefAuthor, lastAuthorText } from './authors.ts';
 import type { DangerLine } from './danger-kinds.ts';
@@ -15,7 +15,9 @@ export function grantsSection(
   names?: ResourceNames,
   places?: PlaceNames,
 ): EntrySection {
-  const entries = grants.map((grant) => {
+  const gravity = (grant: UncoveredGrant) => Number(grant.isPublic) + Number(isDangerousGrant(grant));
+  const sorted = grants.toSorted((a, b) => gravity(b) - gravity(a));
+  const entries = sorted.map((grant) => {
     const { resource, role, member, condition, terraform } = grant;
     const since = grant.holder === null ? 'ever' : 'owned';
     const place = terraform === undefined ? [] : [`${grant.isExtraMember ? 'not in' : 'on'} ${placeWords(terraform)}`];
@@ -47,24 +49,22 @@ export function dangerousGrantLines(
   names?: ResourceNames,
   places?: PlaceNames,
 ): readonly DangerLine[] {
-  return grants
-    .filter(({ isPublic, administers }) => isPublic || administers)
-    .map((grant) => {
-      const [member, role] = [escapeText(grant.member), escapeText(grant.role)];
-      const { name, text: words } = holderEntry(grant, grant.resource, names);
-      const author = names?.showsUrns === false ? '' : lastAuthorText(grant, now, places);
-      const holder = grant.holder === null ? undefined : names?.of(grant.holder, grant.stack);
-      const text = `${member} has ${role}${holder ? ` on ${holder.titledWords(places)}` : ''}${author}`;
-      const grantedOn = words || name;
-      const kind = grant.isPublic ? 'public-access' : 'role-gained';
-      return {
-        kind,
-        isSubtle: !grant.isPublic,
-        name,
-        text,
-        grantedOn,
-        parts: [member, role, `on ${grantedOn}`],
-        source: null,
-      };
-    });
+  return grants.filter(isDangerousGrant).map((grant) => {
+    const [member, role] = [escapeText(grant.member), escapeText(grant.role)];
+    const { name, text: words } = holderEntry(grant, grant.resource, names);
+    const author = names?.showsUrns === false ? '' : lastAuthorText(grant, now, places);
+    const holder = grant.holder === null ? undefined : names?.of(grant.holder, grant.stack);
+    const text = `${member} has ${role}${holder ? ` on ${holder.titledWords(places)}` : ''}${author}`;
+    const grantedOn = words || name;
+    const kind = grant.isPublic ? 'public-access' : 'role-gained';
+    return {
+      kind,
+      isSubtle: !grant.isPublic,
+      name,
+      text,
+      grantedOn,
+      parts: [member, role, `on ${grantedOn}`],
+      source: null,
+    };
+  });
 }

@@ -2,7 +2,7 @@
 // to revoke it.
 
 import type { CloudName } from '../../core/cloud-names.ts';
-import type { Removal, TerraformRemedies, UncoveredGrant } from '../../core/documents/reports.ts';
+import type { DriftReport, Removal, TerraformRemedies, UncoveredGrant } from '../../core/documents/reports.ts';
 import { isHiddenExtraMember } from '../../core/news/findings.ts';
 import { escapeText } from '../text.ts';
 import type { Line } from './view.ts';
@@ -21,8 +21,11 @@ export function grantIgnores(grants: readonly UncoveredGrant[], unallowed: reado
   return grants.filter((one) => !one.isPublic && !isHiddenExtraMember(one) && !removed.has(one.urn)).map(ignoreLine);
 }
 
-export function ignoreBlock(lead: string, lines: readonly string[]): readonly Line[] {
-  return lines.length === 0 ? [] : [lead, { snippet: ['ignore:', ...lines].join('\n') }];
+/** YAML refuses a second key `ignore`, so the block fits the list that infra.yaml has. */
+export function ignoreBlock(lead: string, lines: readonly string[], ignoreLength: number | undefined): readonly Line[] {
+  if (ignoreLength) return [`${lead} into the ignore list of infra.yaml:`, { snippet: lines.join('\n') }];
+  const place = ignoreLength === 0 ? 'infra.yaml, in place of its empty list' : 'infra.yaml';
+  return [`${lead} into ${place}:`, { snippet: ['ignore:', ...lines].join('\n') }];
 }
 
 const REVOKING: Readonly<Record<CloudName, string>> = {
@@ -48,9 +51,11 @@ export function revokeGrantsLines(
   ];
 }
 
-export function acceptGrantsLines(grants: readonly UncoveredGrant[], unallowed?: readonly Removal[]): readonly Line[] {
-  return ignoreBlock(
-    'To accept the grants that you expect, paste their entries into infra.yaml:',
-    grantIgnores(grants, unallowed),
-  );
+export const IGNORE_HIDES =
+  'An ignore entry in infra.yaml hides later changes too, and one for a whole resource even hides public access.';
+
+export function acceptGrantsLines(report: Pick<DriftReport, 'grants' | 'unallowed' | 'ignoreLength'>): readonly Line[] {
+  const lines = grantIgnores(report.grants ?? [], report.unallowed);
+  const lead = 'To accept the grants that you expect, paste their entries';
+  return lines.length === 0 ? [] : [IGNORE_HIDES, ...ignoreBlock(lead, lines, report.ignoreLength)];
 }

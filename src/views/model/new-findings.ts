@@ -46,7 +46,7 @@ export function foldedOrphansView(
   const known = knownWords(countKnown(report.orphans, report.grants, report.unmanaged?.resources));
   const gaps = detail.verbose ? orphansGaps(report) : shortGaps(report);
   return {
-    ...orphansView({ ...rest, stacks: stacksWith(rest, orphans) }, removal, { ...detail, now }),
+    ...orphansView({ ...rest, stacks: stacksWith(rest, orphans) }, removal, { ...detail, now, isWatched: true }),
     title: orphansView(rest, null).title,
     headline: [verdict],
     summary: verdictLine(`${verdict}${hasOrphans(rest) ? ',' : ':'} ${known}.`, gaps, detail),

@@ -8,6 +8,10 @@ import { authorTexts } from './authors.ts';
 import type { EntryDetail } from './details.ts';
 
 export interface OrphanCells {
+  /** Follows the name in place of the entry's text, whose mark the row has as a flag. */
+  readonly aside?: string;
+  /** The grants that are no dangers. */
+  readonly grants?: readonly string[];
   readonly about: readonly EntryDetail[];
   /** Without a figure, `monthly` is null, and the remark says why. */
   readonly price: {
@@ -23,7 +27,7 @@ export interface OrphanCells {
 
 export function unmanagedCells(resource: UnmanagedEntry, now: number): OrphanCells {
   const { summary, labels = {}, created_at, used_by } = resource;
-  const text = usersText(resource);
+  const text = usersText(resource, { countsPeople: true });
   const line = escapeText([summary, labelsText(labels)].filter(Boolean).join('; '));
   return {
     ...pricedCells(resource),

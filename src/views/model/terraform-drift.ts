@@ -7,7 +7,7 @@ import { addressBeforeHiddenKey } from '../../core/secrets/instance-keys.ts';
 import { withoutPositions } from '../../core/value-paths.ts';
 import { shellCommand, shellQuote } from '../shell.ts';
 import { count, escapeText } from '../text.ts';
-import { acceptGrantsLines, grantIgnores, ignoreBlock, ignoreLine } from './ignore-entries.ts';
+import { acceptGrantsLines, grantIgnores, IGNORE_HIDES, ignoreBlock, ignoreLine } from './ignore-entries.ts';
 import type { Line } from './view.ts';
 
 const MOST_TARGETS = 3;
@@ -119,10 +119,11 @@ function workspaceOf(state: string): string | null {
 }
 
 /** The entries of grants are never cut: an old project has many, and the nightly issue has no `-v`. */
-function ignoreLines({ resources, grants = [] }: DriftReport, verbose: boolean): readonly Line[] {
+function ignoreLines({ resources, grants = [], ignoreLength }: DriftReport, verbose: boolean): readonly Line[] {
   const all = resources.flatMap(({ remedies }) => remedies?.ignores ?? []).map(ignoreLine);
+  if (all.length === 0) return acceptGrantsLines({ grants, ignoreLength });
   const shown = verbose ? all : all.slice(0, MOST_IGNORES);
   const more = shown.length < all.length ? [`  # -v prints ${all.length - shown.length} more`] : [];
-  const lead = 'To ignore a change, such as one under ignore_changes, paste its entry into infra.yaml:';
-  return all.length === 0 ? acceptGrantsLines(grants) : ignoreBlock(lead, [...shown, ...grantIgnores(grants), ...more]);
+  const lead = 'To ignore a change, such as one under ignore_changes, paste its entry';
+  return [IGNORE_HIDES, ...ignoreBlock(lead, [...shown, ...grantIgnores(grants), ...more], ignoreLength)];
 }

@@ -1,51 +1,45 @@
 import type { UnmanagedEntry, UnmanagedReport } from '../../core/documents/authors-and-unmanaged.ts';
 import type { LeftOut } from '../../core/documents/inventory.ts';
 import { unmanagedLine } from '../../core/documents/unmanaged-line.ts';
-import { groupBy } from '../../core/graph.ts';
 import { count, escapeText } from '../text.ts';
 import { authorTexts, briefAuthor } from './authors.ts';
-import type { DangerLine } from './danger-kinds.ts';
+import { IGNORE_HIDES } from './ignore-entries.ts';
 import { unmanagedCells } from './orphan-cells.ts';
 import { sumText } from './prices.ts';
+import { isPublicResource, ordinaryGrantTexts, worstFirst } from './unmanaged-dangers.ts';
 import { type Entry, type EntrySection, entry, type Line, list } from './view.ts';
 
-/** The findings, and under `-v` the resources that were left out. */
-export function unmanagedSections(
-  { resources, leftOut }: UnmanagedReport,
-  { verbose, now, hasStates }: { readonly verbose: boolean; readonly now: number; readonly hasStates: boolean },
-): readonly EntrySection[] {
+/** With `isShort`, the ordinary grants are only counted. */
+export function unmanagedSection(
+  resources: readonly UnmanagedEntry[],
+  { isShort, now, hasStates }: { readonly isShort: boolean; readonly now: number; readonly hasStates: boolean },
+): EntrySection {
   const title = hasStates ? 'Live, and in no state or stack' : 'Live, and owned by no stack';
-  const entries = resources.map((resource) => unmanagedEntry(resource, now));
-  return [list(title, 'bold', entries), ...leftOutSections(leftOut, verbose)];
+  const entries = worstFirst(resources).map((resource) => unmanagedEntry(resource, now, isShort));
+  return list(title, 'bold', entries);
 }
 
-export function unmanagedEntry(resource: UnmanagedEntry, now: number): Entry {
+export function unmanagedEntry(resource: UnmanagedEntry, now: number, isShort = false): Entry {
   const { urn, name } = resource;
-  const text = urn === null ? '(infra has no kind for it)' : urn.endsWith(name) ? '' : `(${escapeText(name)})`;
+  const aside = urn === null ? '(infra has no kind for it)' : urn.endsWith(name) ? '' : `(${escapeText(name)})`;
+  const line = escapeText(unmanagedLine(resource, { countsPeople: isShort }));
+  const grants = ordinaryGrantTexts(resource);
   return entry(escapeText(urn ?? name), {
     status: 'deviates',
     rule: 'unmanaged',
     author: briefAuthor(resource),
-    text,
-    details: [escapeText(unmanagedLine(resource)), ...authorTexts(resource, now, 'ever')].filter(Boolean),
-    orphan: unmanagedCells(resource, now),
+    text: isPublicResource(resource) ? `${aside} is public`.trimStart() : aside,
+    details: [line, ...(isShort ? [] : grants), ...authorTexts(resource, now, 'ever')].filter(Boolean),
+    orphan: { ...unmanagedCells(resource, now), aside, grants },
   });
-}
-
-/** One line for each kind of danger that a resource has. */
-export function unmanagedDangerLines({ resources }: UnmanagedReport): readonly DangerLine[] {
-  return resources.flatMap(({ urn, name: id, dangers = [] }) =>
-    [...groupBy(dangers, ({ kind }) => kind)].map(([kind, alike]) => {
-      const [name, text] = [escapeText(urn ?? id), escapeText(alike.map((one) => one.text).join('; '))];
-      return { kind, name, text, parts: [name, text], source: null, isSubtle: true };
-    }),
-  );
 }
 
 const MOST_IMPORTS = 3;
 
-/** The ways to deal with the unmanaged resources. */
-export function unmanagedWaysOut(report: UnmanagedReport, hasStates: boolean): readonly Line[] {
+const KEEP_WATCHING = 'To keep them and go on watching, add --out known.json now, and --known known.json from then on.';
+
+/** The ways to deal with the unmanaged resources. `isWatched`: the run compares them with an earlier report. */
+export function unmanagedWaysOut(report: UnmanagedReport, hasStates: boolean, isWatched = false): readonly Line[] {
   const { resources, importCommands = [] } = report;
   if (resources.length === 0) return [];
   const hasImports = importCommands.length > 0 && (!hasStates || resources.some(({ needsImport }) => needsImport));
@@ -57,7 +51,8 @@ export function unmanagedWaysOut(report: UnmanagedReport, hasStates: boolean): r
   ];
   return [
     ...new Set(resources.filter(({ isUndeletable }) => !isUndeletable).map(wayToDelete)),
-    'To keep one as it is, list its URN under ignore in infra.yaml.',
+    ...(isWatched ? [] : [KEEP_WATCHING]),
+    IGNORE_HIDES,
     ...(hasStates ? ['To import them into Terraform, add --out imports.tf, which writes the import blocks.'] : []),
     ...(hasImports ? imports : []),
   ];

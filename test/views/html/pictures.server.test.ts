@@ -188,7 +188,7 @@ describe('the page of 200 orphans', () => {
     expect([all.length, ...all.slice(0, 3)]).toEqual([200, 'acme-public', 'disk-150', 'disk-149']);
     expect((await page.locator('#orphans tbody tr').nth(1).boundingBox())?.y).toBeLessThan(720);
     expect(await page.locator('#dangers').textContent()).not.toContain('acme-shared');
-    expect(await page.locator('#other-dangers').textContent()).toContain('acme-shared');
+    expect(await page.locator('#orphans tr', { hasText: 'acme-shared' }).textContent()).toContain('1 grant');
     expect((await page.locator('#orphans thead').allInnerTexts()).join().replace(/\s+/g, ' ').trim()).toBe(
       'Resource Price Age Users',
     );

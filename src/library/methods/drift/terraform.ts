@@ -107,6 +107,7 @@ export async function driftFromTerraform(call: Call) {
       {
         ...found,
         ...failed,
+        ignoreLength: workspace.config.project?.ignoreLength,
         gaps: [...gaps, ...(found.gaps ?? []).map((gap) => withOtherCloud(gap, 'drift', call, excludes))],
         diagnostics,
       },

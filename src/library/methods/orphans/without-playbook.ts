@@ -108,6 +108,7 @@ export async function searchOnly(call: Call, from: UnmanagedRequest['from']) {
       grants: others.grants,
       unmanaged,
       sighted: [...sighted, ...(others.sighted ?? [])],
+      ignoreLength: workspace.config.project?.ignoreLength,
       hasLockedState: claims.isLocked,
       gaps: [
         ...claims.gaps,

@@ -36,6 +36,7 @@ import { toldGaps, verdictLine } from '../verdict-line.ts';
 import { type Detail, type Entry, entry, type Ink, list, type Status, type View, view, withClosing } from '../view.ts';
 import { exemptSection, violationsSection } from '../violations.ts';
 import { targetWords } from '../words.ts';
+import { worstLine } from '../worst-findings.ts';
 
 type Group = Verdict | 'ignored' | 'dangerous' | 'deploy' | 'unsure' | 'unmanaged_fields';
 
@@ -61,9 +62,12 @@ const BESIDE_TERRAFORM: Partial<Readonly<Record<Group, string>>> = {
   unmanaged_fields: 'Set, but empty in the state: this counts only with --strict',
 };
 
+/** The entries of `ignore` for more grants push the dangers off the last screen. */
+const FEW_GRANTS = 10;
+
 export function driftView(report: DriftReport, detail: Detail, now = 0): View {
   const { verbose, names } = detail;
-  const { states } = report;
+  const { states, grants = [] } = report;
   const groups = groupBy(report.resources, groupOf);
   const [dangerous, ...lists] = GROUPS.filter(([group]) => verbose || group !== 'in_sync').map(([group, title, ink]) =>
     list(
@@ -76,17 +80,19 @@ export function driftView(report: DriftReport, detail: Detail, now = 0): View {
   const verdict = verdictOf(report);
   const dangers = ranked([
     ...driftDangerLines(report, now, names),
-    ...dangerousGrantLines(report.grants ?? [], now, names, report.place_names),
+    ...dangerousGrantLines(grants, now, names, report.place_names),
   ]);
   const ofStacks = stacks === null ? '' : ` of ${stacks.noun} ${stacks.names}`;
   return view({
     title: `Drift${states ? ` from ${statesWords(states)}` : ofStacks} on ${targetWords(report.target)}`,
     headline: stacks === null ? [verdict] : [`${verdict} in ${stacks.noun} `, { code: stacks.names }],
     dangers,
+    worst:
+      grants.length > FEW_GRANTS ? worstLine({ grants, modified: groups.get('dangerous')?.length ?? 0 }) : undefined,
     sections: [
       ...(dangerous ? [dangerous] : []),
       violationsSection(report.violations ?? [], names),
-      grantsSection(report.grants ?? [], now, states !== undefined, names, report.place_names),
+      grantsSection(grants, now, states !== undefined, names, report.place_names),
       ...lists,
       undeclaredSection(report, detail),
       exemptSection(report.violations ?? [], names),
@@ -100,8 +106,8 @@ export function driftView(report: DriftReport, detail: Detail, now = 0): View {
       ...priceLines(report.resources),
       ...spellingCount(report.resources),
       ...violationLines(report.violations ?? [], report.resources.length, detail),
-      ...revokeGrantsLines(report.grants ?? [], report.unallowed),
-      ...(states ? terraformClosing(report, verbose) : acceptGrantsLines(report.grants ?? [], report.unallowed)),
+      ...revokeGrantsLines(grants, report.unallowed),
+      ...(states ? terraformClosing(report, verbose) : acceptGrantsLines(report)),
     ],
   });
 }

@@ -23,15 +23,27 @@ import { urnResource } from '../resources.ts';
 import { stackLine, stacksOf } from '../stacks.ts';
 import {
   leftOutOfSearch,
+  leftOutSections,
   managedText,
-  unmanagedDangerLines,
   unmanagedEntry,
-  unmanagedSections,
+  unmanagedSection,
   unmanagedWaysOut,
 } from '../unmanaged.ts';
+import { isPublicResource, ordinaryGrantsLines, unmanagedDangerLines } from '../unmanaged-dangers.ts';
 import { gapText, verdictLine } from '../verdict-line.ts';
-import { type Detail, type Entry, entry, type Line, list, type ResourceNames, type View, view } from '../view.ts';
+import {
+  type Detail,
+  type Entry,
+  type EntrySection,
+  entry,
+  type Line,
+  list,
+  type ResourceNames,
+  type View,
+  view,
+} from '../view.ts';
 import { targetWords } from '../words.ts';
+import { worstLine } from '../worst-findings.ts';
 
 /** The playbook that `--plan-destroy` wrote. */
 export interface WrittenRemoval {
@@ -43,12 +55,18 @@ export interface WrittenRemoval {
   readonly named?: readonly string[];
 }
 
+interface OrphansDetail extends Partial<Detail> {
+  readonly now?: number;
+  /** The run has `--known`, or is a nightly job. */
+  readonly isWatched?: boolean;
+}
+
 export function orphansView(
   report: OrphansReport,
   removal: WrittenRemoval | null,
-  { verbose = false, now = 0, names: steps }: Partial<Detail> & { readonly now?: number } = {},
+  { verbose = false, now = 0, names: steps, isWatched = false }: OrphansDetail = {},
 ): View {
-  const { orphans, conflicts, aliases, grants, unmanaged, diagnostics } = report;
+  const { orphans, grants, unmanaged, diagnostics } = report;
   const { noun, names } = stacksOf(report) ?? { noun: 'stack', names: '' };
   const orphansOf = (name: string) => count(orphans.filter(({ stack }) => stack === name).length, 'orphan');
   // Unmanaged resources belong to no stack, and each stack's "0 orphans" would read as an all-clear.
@@ -56,39 +74,25 @@ export function orphansView(
   const states = count(report.states?.length ?? 0, 'Terraform state');
   const place = report.byLogAlone ? `in ${escapeText(report.byLogAlone.scope)}` : `beside ${states}`;
   const subject = hasNoStack(report) ? `Unmanaged resources ${place}` : `Orphans of ${noun} ${names}`;
-  const total = priceLines([...orphans, ...(unmanaged?.resources ?? [])]);
+  const found = unmanaged?.resources ?? [];
+  const total = priceLines([...orphans, ...found]);
+  const isShort = steps?.showsUrns === false;
+  const ofStacks = ownedSections(report, now, steps);
+  const doubts = list('Warning: Terraform may own some of the findings below', 'warning', doubtsOf(report));
+  const ofGrants = grantsSection(grants, now, hasNoStack(report) && !report.byLogAlone, steps);
+  const ofSearch = unmanagedSection(found, { isShort, now, hasStates: 'states' in report });
   return view({
     title: `${subject} on ${targetWords(report.target)}`,
     headline: hasNoStack(report)
       ? [headlineOf(report), ` ${place}`]
       : [headlineOf(report), ` in ${noun} `, { code: names }],
-    dangers: ranked([
-      ...dangerousGrantLines(grants, now, steps),
-      ...(unmanaged ? unmanagedDangerLines(unmanaged) : []),
-    ]),
+    dangers: ranked([...dangerousGrantLines(grants, now, steps), ...unmanagedDangerLines(found, steps === undefined)]),
+    worst: worstLine({ grants, unmanaged: found }),
     sections: [
-      list(
-        'Owned, and declared by no playbook',
-        'bold',
-        orphans.map((orphan) =>
-          namedEntry(steps, orphan, {
-            ...orphanEntry(orphan, now, steps?.showsUrns ?? true),
-            text: report.stacks ? `(stack ${escapeText(orphan.stack)})` : '',
-          }),
-        ),
-      ),
-      {
-        ...list(
-          'Owned by several stacks',
-          'bold',
-          conflicts.map((one) => conflictEntry(one, steps)),
-        ),
-        separator: ': ',
-      },
-      list('One resource under several names', 'bold', aliases.map(aliasEntry)),
-      list('Warning: Terraform may own some of the findings below', 'warning', doubtsOf(report)),
-      grantsSection(grants, now, hasNoStack(report) && !report.byLogAlone, steps),
-      ...(unmanaged === undefined ? [] : unmanagedSections(unmanaged, { verbose, now, hasStates: 'states' in report })),
+      ...(found.some(isPublicResource)
+        ? [doubts, ofSearch, ofGrants, ...ofStacks]
+        : [...ofStacks, doubts, ofGrants, ofSearch]),
+      ...leftOutSections(unmanaged?.leftOut ?? [], verbose),
     ],
     resources: () => orphans.map(({ urn, last_desired }) => urnResource(urn, last_desired)),
     diagnostics: diagnostics.filter((one) => !isInClosingLines(one)),
@@ -98,13 +102,39 @@ export function orphansView(
       ...(isOnlyUnmanaged ? [] : (report.stacks ?? [])).map((stack) => stackLine(stack, orphansOf(stack))),
       ...total,
       ...(unmanaged === undefined ? [] : leftOutOfSearch(unmanaged, verbose)),
+      ...(isShort && !verbose ? ordinaryGrantsLines(found) : []),
       ...noStateLines(report),
       ...(unmanaged?.resources.length ? [UNSEEN_USERS] : []),
       ...(removal === null
-        ? [...revokeGrantsLines(grants), ...waysOut(report), ...acceptGrantsLines(grants)]
+        ? new Set([...revokeGrantsLines(grants), ...waysOut(report, isWatched), ...acceptGrantsLines(report)])
         : removalLines(report, removal, steps)),
     ],
   });
+}
+
+function ownedSections(report: OrphansReport, now: number, steps: ResourceNames | undefined): readonly EntrySection[] {
+  const { orphans, conflicts, aliases } = report;
+  return [
+    list(
+      'Owned, and declared by no playbook',
+      'bold',
+      orphans.map((orphan) =>
+        namedEntry(steps, orphan, {
+          ...orphanEntry(orphan, now, steps?.showsUrns ?? true),
+          text: report.stacks ? `(stack ${escapeText(orphan.stack)})` : '',
+        }),
+      ),
+    ),
+    {
+      ...list(
+        'Owned by several stacks',
+        'bold',
+        conflicts.map((one) => conflictEntry(one, steps)),
+      ),
+      separator: ': ',
+    },
+    list('One resource under several names', 'bold', aliases.map(aliasEntry)),
+  ];
 }
 
 /** The answer to `--plan-destroy` with named resources: what goes, what stays, and why. The rest of the search is left out. */
@@ -154,13 +184,16 @@ function isInClosingLines({ code, severity }: Diagnostic): boolean {
   return code === 'NO_STATE_READ' || (code === 'NOT_PRUNED' && severity === 'note');
 }
 
-function waysOut({ orphans, commands, unmanaged, states, diagnostics }: OrphansReport): readonly Line[] {
+function waysOut(
+  { orphans, commands, unmanaged, states, diagnostics }: OrphansReport,
+  isWatched: boolean,
+): readonly Line[] {
   const mayBeOthers = diagnostics.some(({ code }) => code === 'NO_PLAYBOOK');
   return [
     ...(orphans.length === 0 || mayBeOthers || !commands
       ? []
       : commandLines(commands, Boolean(unmanaged?.resources.length))),
-    ...(unmanaged === undefined ? [] : unmanagedWaysOut(unmanaged, states !== undefined)),
+    ...(unmanaged === undefined ? [] : unmanagedWaysOut(unmanaged, states !== undefined, isWatched)),
   ];
 }
 

@@ -82,6 +82,7 @@ describe('fields', () => {
       After an apply, plan again until the plan is empty: one apply may leave a part of the change.
       To accept them, edit the configuration to match, and run:
         terraform apply -refresh-only -target=google_compute_firewall.ssh -target=google_pubsub_topic.gone
+      An ignore entry in infra.yaml hides later changes too, and one for a whole resource even hides public access.
       To ignore a change, such as one under ignore_changes, paste its entry into infra.yaml:
       ignore:
         - { urn: 'google_pubsub_topic.gone', reason: expected }
