@@ -139,6 +139,14 @@ const EDITS: Readonly<Record<string, readonly Edit[]>> = {
     ['invokerIamDisabled', false, true, PUBLIC],
     ['ingress', 'INGRESS_TRAFFIC_INTERNAL_ONLY', 'INGRESS_TRAFFIC_INTERNAL_LOAD_BALANCER', PUBLIC],
   ],
+  'iam.workloadIdentityPools': [
+    [
+      'inlineTrustConfig.additionalTrustBundles',
+      { a: { trustAnchors: [{ pemCertificate: 'one' }] } },
+      { a: { trustAnchors: [{ pemCertificate: 'one' }, { pemCertificate: 'two' }] } },
+      GAINED,
+    ],
+  ],
   'cloudscheduler.jobs': [['httpTarget.oidcToken.serviceAccountEmail', null, 'admin', GAINED]],
   'sqladmin.instances.users': [['databaseRoles', ['a'], ['a', 'b'], GAINED]],
   'container.clusters.nodePools': [['config.workloadMetadataConfig.mode', 'GKE_METADATA', 'GCE_METADATA', OFF]],

@@ -1,5 +1,6 @@
 import { ofField } from '../../../../core/changes/field-dangers.ts';
 import { inlineValue } from '../../../../core/text/inline-value.ts';
+import { textsIn } from '../../../../core/value-paths.ts';
 import { objectOf } from '../../../../core/values/value.ts';
 import {
   admitsIf,
@@ -17,6 +18,12 @@ import { refine, usualPermissions } from '../../generic/model/kind-rules.ts';
 
 const retention = { days: 30, undelete: true };
 
+const NEW_CERTIFICATE = widening((path, had, has) =>
+  textsIn(has).every((certificate) => textsIn(had).includes(certificate))
+    ? []
+    : [ofField(path, 'trusts something new')],
+);
+
 const pool = refine('iam.workloadIdentityPools', {
   example: { project: 'acme-ci', name: 'github', displayName: 'GitHub Actions' },
   changes: { knownInDepth: true, fixed: ['mode'] },
@@ -25,7 +32,7 @@ const pool = refine('iam.workloadIdentityPools', {
   deletion: { retention },
   import: { locations: ['global'] },
   permissions: usualPermissions('iam.googleapis.com/workloadIdentityPools'),
-  dangers: { disabled: protects() },
+  dangers: { disabled: protects(), 'inlineTrustConfig.additionalTrustBundles': NEW_CERTIFICATE },
 });
 
 /** Grants name identities by these attributes, so a new mapping lets others have them. */
