@@ -22,6 +22,7 @@ export const PENDING = [
   { fixture: '0.10.0/watched', plans: ['updates', 'disk'] },
   { fixture: '0.11.0/zoned', plans: ['updates'] },
   { fixture: PRICED, plans: ['clean-up', 'disk'] },
+  { fixture: '0.13.0/embedded', plans: ['updates'] },
   { fixture: '0.13.0/freed', plans: ['unprotect', 'unprotect-yc', 'replacement', 'lapsed-create', 'lapsed-prune'] },
 ];
 
