@@ -93,16 +93,20 @@ export const admitsIf = widening((path, [had], [has]) =>
     : [ofField(path, `changes, and may let more in: ${inlineValue(has)}`)],
 );
 
-const newAccounts: Compare = (_, had, has) =>
-  has.filter((account) => !had.includes(account)).map((account) => `it acts as ${inlineValue(account)}`);
+function newAccounts(lead: string, had: readonly Json[], has: readonly Json[]) {
+  return has.filter((account) => !had.includes(account)).map((account) => `${lead} ${inlineValue(account)}`);
+}
 
 /** Whoever controls the workload acts with the roles of this account. */
-export const runsAs = widening(newAccounts);
+export const runsAs = widening((_, had, has) => newAccounts('it acts as', had, has));
+
+/** The same for a template, which runs nothing itself. */
+export const machinesRunAs = widening((_, had, has) => newAccounts('its machines act as', had, has));
 
 /** The same for a workload that gets the cloud's default account if it names none. */
 export const runsAsOrDefault = (isDefault: (account: Json) => boolean) =>
-  widening((path, had, has) =>
+  widening((_, had, has) =>
     has.length === 0 && !had.every(isDefault)
       ? ['it acts as the default service account']
-      : newAccounts(path, had, has),
+      : newAccounts('it acts as', had, has),
   );

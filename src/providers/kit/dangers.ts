@@ -4,7 +4,15 @@ import { type DangerWords, type FieldDanger, type FieldDangerKind, ofField } fro
 import { inlineValue } from '../../core/text/inline-value.ts';
 import { valueAt } from '../../core/value-paths.ts';
 import { parseCidr } from '../../core/values/cidr.ts';
-import { isJsonObject, type Json, type JsonObject, jsonEquals, objectOf, omit } from '../../core/values/value.ts';
+import {
+  isJsonObject,
+  type Json,
+  type JsonObject,
+  jsonEquals,
+  listOf,
+  objectOf,
+  omit,
+} from '../../core/values/value.ts';
 import { amountOf, containsPorts, containsRange, type Ports, selectsNoMore } from './access-narrowing.ts';
 
 // The rules from which a kind says which of its values and changes are dangerous.
@@ -80,6 +88,23 @@ function occurrences(value: Json, keys: readonly string[], holders: readonly Jso
 }
 
 /**
+ * Judges each element of a top-level list by itself, so that one which stays safe hides no other's danger. An element
+ * that comes or goes is not updated. A rule that also judges creates still reads the whole list.
+ */
+export function inEachElement(list: string, key: string, rule: DangerRule): DangerRule {
+  if (!rule.needsBothSides) return rule;
+  const find: DangerRule['find'] = (path, _, __, sides) => {
+    const keys = path.split('.').slice(1);
+    const [before = [], after = []] = sides.map((fields) => listOf(fields[list]).map(objectOf));
+    return before.flatMap((had) => {
+      const has = after.find((element) => String(element[key]) === String(had[key]));
+      return has === undefined ? [] : rule.find(path, occurrences(had, keys), occurrences(has, keys), [had, has]);
+    });
+  };
+  return { ...rule, find };
+}
+
+/**
  * A value is dangerous while `describe` returns a description. Only a new description is reported, and not if
  * `isWithin` finds that the earlier dangerous values already let in as much.
  */
@@ -146,8 +171,12 @@ export function opensToInternet(rule: AddressRule = {}): DangerRule {
   return { ...opens, judgesResource: ports.length > 0 || rule.letsNothingIn !== undefined };
 }
 
-/** Any value of the field gives a machine a public address. */
-export const externalAddress: DangerRule = opening((_, { value }) => (value ? 'it has an external address' : null));
+/** Any value of the field lets the public in, as `text` says. */
+export function opensIfSet(text: string): DangerRule {
+  return opening((_, { value }) => (value ? text : null));
+}
+
+export const externalAddress = opensIfSet('it has an external address');
 
 /** With these values nothing runs. */
 export function stopsAt(...stopped: readonly Json[]): DangerRule {

@@ -27,7 +27,7 @@ const HARMLESS: Readonly<Record<string, string>> = {
     yandex.authorized_key`,
   'It directs traffic, and firewalls, proxies and backends decide who gets in.': `compute.forwardingRules
     compute.urlMaps compute.targetHttpProxies compute.targetTcpProxies compute.networks compute.networks.peerings
-    compute.routers compute.routers.interfaces dns.managedZones.rrsets servicenetworking.services.connections
+    compute.routers.interfaces dns.managedZones.rrsets servicenetworking.services.connections
     compute.instanceGroups compute.networkEndpointGroups
     yandex.subnet yandex.route_table yandex.target_group yandex.dns_record_set`,
   'Its fields say how large it is.': 'compute.autoscalers vpcaccess.connectors yandex.disk',
@@ -110,6 +110,10 @@ const ONLY_DECLARED = [
   /^compute\.firewallPolicies (rules|packetMirroringRules)\./,
   // A pool that the cluster's step does not list has a step of its own.
   /^container\.clusters nodePools\./,
+  // So has a NAT or a peer that the router's step does not list.
+  /^compute\.routers (nats|bgpPeers)\./,
+  // It is a copy of the first pool's settings.
+  /^container\.clusters nodeConfig\./,
   // Drift names a stopped machine by its state (OUT_OF_SERVICE).
   /^compute\.instances status$/,
   // An autoscaler moves it.

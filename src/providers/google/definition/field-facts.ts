@@ -39,6 +39,8 @@ export interface Mover {
    * fields that the update sets.
    */
   readonly explains?: (declared: Json, live: Json | undefined, resource: JsonObject, next?: JsonObject) => boolean;
+  /** Set by `inherit`: finds the element that `explains` takes for the resource, by a path like `nodePools[a].version`. */
+  readonly elementIn?: (resource: JsonObject, path: string) => JsonObject | undefined;
   /** For a version: the hint for a step that declares an older one than the one that runs. */
   readonly downgradeHint?: string;
   /**

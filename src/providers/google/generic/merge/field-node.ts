@@ -12,8 +12,8 @@ export interface MergeInput {
   readonly applied: JsonObject | undefined;
   readonly declared: JsonObject;
   readonly live: JsonObject;
-  /** The live resource after the update, once a first pass has found it. */
-  readonly updated?: JsonObject;
+  /** The values that the update sets or clears, once a first pass has found them. */
+  readonly patch?: JsonObject;
   readonly createOnly: readonly string[];
   /** Null if the fact is another stack's, so that nothing counts as dropped. */
   readonly history: FieldHistory | null;

@@ -9,6 +9,7 @@ import {
   memberOf,
   objectOf,
 } from '../../../../core/values/value.ts';
+import type { Mover } from '../../definition/field-facts.ts';
 import { mergePatch } from '../../tables/tables.ts';
 import { isDefault } from '../model/defaults.ts';
 import type { Field } from '../model/field.ts';
@@ -51,8 +52,7 @@ export function merge(input: MergeInput): Merged {
   const merged = mergeObject(mergerOf(input), root, input.declared);
   if (ofKind(merged.findings, 'yielded').every(({ cause }) => cause === null)) return merged;
   // The same update may turn off the autoscaler, or whatever else lets Google move a field.
-  const updated = objectOf(mergePatch(input.live, objectOf(merged.managed)));
-  return mergeObject(mergerOf({ ...input, updated }), root, input.declared);
+  return mergeObject(mergerOf({ ...input, patch: objectOf(merged.managed) }), root, input.declared);
 }
 
 export function fitsIn(input: MergeInput): Merger['fits'] {
@@ -98,11 +98,18 @@ function mergeValue(merger: Merger, node: FieldNode, declared: Json): Merged {
   // A list's elements have its path, and the remaining rules are about the list.
   if (node.isElement) return merged;
   const { moved } = profileOf(field);
-  const isMovedIn = (resource: JsonObject) =>
-    moved?.explains?.(declared, live, resource, input.updated ?? input.declared);
-  if (moved && isMovedIn(input.live) && isMovedIn(input.updated ?? input.live))
-    return yielded(input, node, declared, moved.by);
+  if (moved && isMovedBy(moved, input, node, declared)) return yielded(input, node, declared, moved.by);
   return markFixed(input, markUnset(merged, node), node, declared);
+}
+
+/** Whether the mover explains the live value, both now and after the update. */
+function isMovedBy({ explains, elementIn }: Mover, input: MergeInput, node: FieldNode, declared: Json): boolean {
+  const [live, step, patch] = [input.live, input.declared, input.patch].map((resource) =>
+    resource && elementIn ? elementIn(resource, node.path) : resource,
+  );
+  if (explains === undefined || live === undefined) return false;
+  const updated = patch && objectOf(mergePatch(live, patch));
+  return [live, updated ?? live].every((resource) => explains(declared, node.live, resource, updated ?? step));
 }
 
 function mergeByShape(merger: Merger, node: FieldNode, declared: Json): Merged {

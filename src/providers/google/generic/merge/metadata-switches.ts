@@ -1,4 +1,4 @@
-import type { FoundFields, Setting } from '../../../../core/changes/baseline.ts';
+import { type FoundFields, isAtOrBelow, type Setting } from '../../../../core/changes/baseline.ts';
 import { memberAt, withValue } from '../../../../core/value-paths.ts';
 import { type Json, listOf, once } from '../../../../core/values/value.ts';
 import type { DangerRules } from '../../../kit/dangers.ts';
@@ -13,10 +13,12 @@ const switchesOf = once((dangers: DangerRules | undefined) =>
 
 /** A metadata item is remembered by its name alone, unless a danger depends on whether it is on. */
 export function withSwitches(fields: FoundFields, { schema, live }: MergeInput): FoundFields {
-  return switchesOf(schema.rules.dangers).reduce(
-    (known, { list, name }) => withSwitch(known, live, list, name),
-    fields,
-  );
+  // Nobody can turn a switch in an immutable object, so a baseline that skips the object needs none.
+  const isFixedAndSkipped = (list: string) =>
+    schema.at(list.replace(/\..*/, '')).isFixed && [...fields.skipped].some((outer) => isAtOrBelow(list, outer));
+  return switchesOf(schema.rules.dangers)
+    .filter(({ list }) => !isFixedAndSkipped(list))
+    .reduce((known, { list, name }) => withSwitch(known, live, list, name), fields);
 }
 
 /** The item is added once more with its state, also if it is not set, so that its removal can be judged. */

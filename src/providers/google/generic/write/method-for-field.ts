@@ -6,7 +6,6 @@ import { type CallsFor, elementAt, type FieldEdit, listCalls, type MethodCall } 
 import { ApiKind } from '../model/collections.ts';
 import { Field, type FieldType } from '../model/field.ts';
 import type { Setter } from '../model/kind-rules.ts';
-import { profileOf } from '../model/profile.ts';
 import { guardsOf, methodNamed } from '../model/requests.ts';
 import { Resource } from '../model/resource.ts';
 import { fieldsAlong } from '../secrets/live-secrets.ts';
@@ -87,13 +86,10 @@ function childAt({ rules, name, fields }: Resource, list: string, position: numb
   return Resource.find(new ApiKind(kind.kind, () => kind), { ...element, name: `${name}/${list}/${element['name']}` });
 }
 
-/** Null for a field that may be immutable, and for one that Google moves: only the child's own step can judge those. */
+/** Null for a field that may be immutable: only the child's own step can judge that. */
 function routeInChild(child: Resource, keys: Keys): Route | null {
-  const { schema, fields } = child;
-  const path = keys.join('.');
-  const mayBeFixed = fieldsAlong(schema, keys).some((field) => field.isIn('fixed') || field.mayBeFixed);
-  const isMoved = profileOf(schema.atPath(path)).moved?.explains?.(valueAt(fields, path) ?? null, undefined, fields);
-  return mayBeFixed || isMoved ? null : routeOf(child, keys);
+  const mayBeFixed = fieldsAlong(child.schema, keys).some((field) => field.isIn('fixed') || field.mayBeFixed);
+  return mayBeFixed ? null : routeOf(child, keys);
 }
 
 function childCalls(resource: Resource, list: string, edit: FieldEdit): MethodCall[] | null {

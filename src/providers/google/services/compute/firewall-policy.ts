@@ -1,6 +1,7 @@
 import { type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
 import { protects } from '../../../kit/dangers.ts';
 import { withOmitted } from '../../generic/model/hooks.ts';
+import { inherit } from '../../generic/model/inherit.ts';
 import { refine } from '../../generic/model/kind-rules.ts';
 import { sameProtocol } from './firewall-rule.ts';
 import { rulesOfOthers } from './overrides.ts';
@@ -25,11 +26,7 @@ const policy = refine('compute.firewallPolicies', {
     guarding: { rules: RULES, packetMirroringRules: { ...RULES, weakens: () => null } },
   },
   import: { listedIn: ['organizations/*', 'folders/*'] },
-  dangers: {
-    'rules.match.srcIpRanges': OPEN_SOURCES,
-    'packetMirroringRules.match.srcIpRanges': OPEN_SOURCES,
-    'rules.action': DENIES_BY_PRIORITY,
-  },
+  dangers: { 'rules.action': DENIES_BY_PRIORITY },
   deletion: {
     refused: {
       listsUsers: {
@@ -40,7 +37,6 @@ const policy = refine('compute.firewallPolicies', {
       },
     },
   },
-  fields: { 'rules.direction': { absent: 'INGRESS', alwaysWritten: true } },
 });
 
 const rule = refine('compute.firewallPolicies.rules', {
@@ -81,4 +77,12 @@ const association = refine('compute.firewallPolicies.associations', {
   permissions,
 });
 
-export const refinement = [policy, rule, association];
+export const refinement = [
+  inherit(
+    policy,
+    { from: rule, list: 'rules', key: 'priority' },
+    { from: rule, list: 'packetMirroringRules', key: 'priority', except: ['action'] },
+  ),
+  rule,
+  association,
+];

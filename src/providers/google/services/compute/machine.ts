@@ -13,8 +13,8 @@ import {
   type Value,
   type ValueObject,
 } from '../../../../core/values/value.ts';
-import { allowsEach, runsAs } from '../../../kit/access-widening.ts';
-import { externalAddress, protects, stopsAt } from '../../../kit/dangers.ts';
+import { allowsEach, machinesRunAs, runsAs } from '../../../kit/access-widening.ts';
+import { externalAddress, opensIfSet, protects, stopsAt } from '../../../kit/dangers.ts';
 import { formatProblem, type LinkProblem, problem } from '../../../kit/inputs.ts';
 import { admitsKeys, opensIfOn, protectsIfOn } from '../../../kit/metadata-switches.ts';
 import { DEFAULT_ACCOUNT } from '../../definition/field-facts.ts';
@@ -29,6 +29,7 @@ import {
 } from '../../generic/model/calls.ts';
 import { anyCpuPlatform, within } from '../../generic/model/common-rules.ts';
 import { type AfterRead, withOmitted } from '../../generic/model/hooks.ts';
+import { inherit } from '../../generic/model/inherit.ts';
 import { refine, type Same } from '../../generic/model/kind-rules.ts';
 import { lastId, relativeName } from '../../tables/names.ts';
 import { BOOT_SCRIPTS } from './boot-scripts.ts';
@@ -202,9 +203,7 @@ const statusCalls: CallsFor = (edit) => {
   return wanted === 'RUNNING' ? calls(...toRunning) : null;
 };
 
-const SETS = ['tags.items', 'serviceAccounts.scopes', 'resourcePolicies'];
 const LOGIN_GUARDS = ['enable-oslogin', 'enable-oslogin-2fa', 'block-project-ssh-keys'];
-const ORDERED = ['disks', 'networkInterfaces'];
 
 export const METADATA_DANGERS = [
   opensIfOn('serial-port-enable'),
@@ -285,8 +284,8 @@ const machine = refine('compute.instances', {
     keyed: { 'metadata.items': 'key', disks: 'source' },
     // The console and gcloud add `ssh-keys`.
     shared: { 'metadata.items': true },
-    ordered: ORDERED,
-    sets: SETS,
+    ordered: ['disks', 'networkInterfaces'],
+    sets: ['tags.items', 'serviceAccounts.scopes', 'resourcePolicies'],
   },
   requests: {
     additions: { disks: null },
@@ -338,28 +337,40 @@ const sizeInOtherField: Same = (declared, live, resource) =>
     (disk) => String(valueAt(disk, 'diskSizeGb') ?? valueAt(disk, 'initializeParams.diskSizeGb')) === String(declared),
   );
 
+const addressOfMachines = opensIfSet('each of its machines has an external address');
+
 const template = refine('compute.instanceTemplates', {
   traits: { isTemplate: true },
   changes: { knownInDepth: true, fixed: ['properties', 'description', 'sourceInstance', 'sourceInstanceParams'] },
   compare: {
     same: {
-      'properties.serviceAccounts.email': defaultAccount,
-      'properties.minCpuPlatform': anyCpuPlatform,
       'properties.disks.diskSizeGb': sizeInOtherField,
       'properties.disks.initializeParams.diskSizeGb': sizeInOtherField,
     },
   },
-  lists: { ordered: within('properties', ORDERED), sets: within('properties', SETS) },
   requests: {
     additions: { 'properties.disks': null },
     complete: { create: withTemplateDisks },
   },
-  dangers: { 'properties.networkInterfaces.accessConfigs': externalAddress },
+  dangers: {
+    // A machine's own words would be untrue here.
+    'properties.networkInterfaces.accessConfigs': addressOfMachines,
+    'properties.networkInterfaces.ipv6AccessConfigs': addressOfMachines,
+    'properties.serviceAccounts.email': machinesRunAs,
+  },
   deletion: { refused: { users: usersAmong(['instanceGroupManagers']) } },
   fields: TEMPLATE_FIELDS,
 });
 
-export const refinement = [machine, template];
+export const refinement = [
+  machine,
+  inherit(template, {
+    // Nobody adds an item to a template, or attaches a disk to it.
+    from: { ...machine, lists: { ...machine.lists, shared: {}, keyed: {} } },
+    at: { '': 'properties' },
+    except: ['status'],
+  }),
+];
 
 function autoDeletedDisks(machine: JsonObject): readonly string[] {
   const disks = listOf(machine['disks']).map(objectOf);

@@ -3,6 +3,7 @@ import { type JsonObject, listOf, objectOf } from '../../../../core/values/value
 import { stopsAt } from '../../../kit/dangers.ts';
 import { ZERO } from '../../definition/field-facts.ts';
 import type { CallsFor } from '../../generic/model/calls.ts';
+import { inherit } from '../../generic/model/inherit.ts';
 import { refine } from '../../generic/model/kind-rules.ts';
 import { ROLLED_OUT, ROLLING_UPDATE, unfinishedRollout } from './group-rollout.ts';
 import { usersAmong } from './resource-users.ts';
@@ -71,4 +72,10 @@ const autoscaler = refine('compute.autoscalers', {
   },
 });
 
-export const refinement = [manager, autoscaler];
+export const refinement = [
+  manager,
+  inherit(autoscaler, {
+    from: manager,
+    at: { 'updatePolicy.maxSurge': 'autoscalingPolicy.scaleInControl.maxScaledInReplicas' },
+  }),
+];

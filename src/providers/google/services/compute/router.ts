@@ -10,6 +10,7 @@ import {
 import { protects } from '../../../kit/dangers.ts';
 import { VARIES, ZERO } from '../../definition/field-facts.ts';
 import { unless } from '../../generic/model/common-rules.ts';
+import { inherit } from '../../generic/model/inherit.ts';
 import { type KindRules, refine } from '../../generic/model/kind-rules.ts';
 import { usersAmong } from './resource-users.ts';
 import { LINKED_INTERFACES, withOwnLists } from './router-lists.ts';
@@ -24,6 +25,8 @@ const router = refine('compute.routers', {
     changeable: ['bgpPeers', 'interfaces', 'nats'],
     fixed: ['network', 'encryptedInterconnectRouter'],
   },
+  // A NAT's own step has this from the provider's facts, which `inherit` does not read.
+  compare: { notReturned: ['nats.autoNetworkTier'] },
   lists: {
     // A PATCH replaces these lists, and other steps and tools add to them.
     shared: { nats: true, interfaces: true, bgpPeers: true },
@@ -35,7 +38,7 @@ const router = refine('compute.routers', {
   replacement: { needs: ['network'] },
   create: { backLink: LINKED_INTERFACES },
   extend: withOwnLists,
-  fields: { '**.advertiseMode': { absent: 'DEFAULT' } },
+  fields: { 'bgp.advertiseMode': { absent: 'DEFAULT' } },
 });
 
 const WITH_ROUTER = { per: 'routers', with: 'routers' };
@@ -158,4 +161,14 @@ function whyRuleLacksRanges({ type, rules }: JsonObject) {
   return { detail: 'Google refuses a rule of a private NAT that has no ranges.', hint };
 }
 
-export const refinement = [router, nat, routerInterface, peer];
+export const refinement = [
+  inherit(
+    router,
+    { from: nat, list: 'nats', key: 'name' },
+    { from: routerInterface, list: 'interfaces', key: 'name' },
+    { from: peer, list: 'bgpPeers', key: 'name' },
+  ),
+  nat,
+  routerInterface,
+  peer,
+];

@@ -20,6 +20,7 @@ import {
 } from '../../../kit/dangers.ts';
 import { formatProblem, type LinkProblem } from '../../../kit/inputs.ts';
 import { anyCpuPlatform, synonyms, within } from '../../generic/model/common-rules.ts';
+import { inherit } from '../../generic/model/inherit.ts';
 import { ignoreCase, refine, type Same } from '../../generic/model/kind-rules.ts';
 import { describeService, hostLabel } from '../../generic/model/service-rules.ts';
 import {
@@ -59,16 +60,6 @@ const sameRecurrence = synonyms((rule) => rule.replace(/^FREQ=WEEKLY;BYDAY=MO,TU
 const encryptsSecrets: Same = (declared, live) => declared === 'ENCRYPTED' && live === 'ALL_OBJECTS_ENCRYPTION_ENABLED';
 
 const AUTO_POOLS = 'autoscaling.autoprovisioningNodePoolDefaults';
-
-/** `configs` are the paths of objects that describe nodes. */
-function sameNodes(...configs: readonly string[]): Record<string, Same> {
-  return Object.fromEntries(
-    configs.flatMap((config) => [
-      [`${config}.imageType`, ignoreCase],
-      [`${config}.minCpuPlatform`, anyCpuPlatform],
-    ]),
-  );
-}
 
 /** GKE taints nodes with accelerators, Arm processors, Windows or a sandbox. */
 function isOwnTaint(taint: Json): boolean {
@@ -132,7 +123,7 @@ const pool = refine('container.clusters.nodePools', {
     ],
   },
   compare: {
-    same: { version: meansVersion, ...sameNodes('config') },
+    same: { version: meansVersion, 'config.imageType': ignoreCase, 'config.minCpuPlatform': anyCpuPlatform },
     // Clearing the count would remove every node, and the others have no empty value.
     keptByPrune: Object.fromEntries(
       [
@@ -187,11 +178,6 @@ const pool = refine('container.clusters.nodePools', {
   fields: POOL_FIELDS,
 });
 
-/** A pool's rule for the pools that a cluster declares itself. */
-function inPools<T>(byPath: Readonly<Record<string, T>> = {}): Record<string, T> {
-  return Object.fromEntries(Object.entries(byPath).map(([path, rule]) => [`nodePools.${path}`, rule]));
-}
-
 function workloadPoolOf(cluster: ValueObject): string {
   return (
     textAt(mapAt(cluster, 'workloadIdentityConfig'), 'workloadPool') || defaultWorkloadPool(displayObject(cluster))
@@ -243,13 +229,10 @@ const cluster = refine('container.clusters', {
     currentIn: { initialClusterVersion: 'currentMasterVersion' },
     same: {
       initialClusterVersion: meansVersion,
-      'nodePools.version': meansVersion,
-      ...sameNodes('nodePools.config', 'nodeConfig', AUTO_POOLS),
       'maintenancePolicy.window.recurringWindow.recurrence': sameRecurrence,
       'databaseEncryption.state': encryptsSecrets,
     },
     keptByPrune: {
-      ...inPools(pool.compare.keptByPrune),
       initialClusterVersion: true,
       locations: true,
       masterAuthorizedNetworksConfig: true,
@@ -259,17 +242,12 @@ const cluster = refine('container.clusters', {
     shared: {
       // Other steps and node auto-provisioning add pools.
       nodePools: true,
-      'nodePools.config.taints': isOwnTaint,
-      'nodeConfig.taints': isOwnTaint,
       [`${AUTO_POOLS}.oauthScopes`]: (scope) => scope === 'https://www.googleapis.com/auth/monitoring.write',
     },
-    sets: ['locations', ...within('nodePools', pool.lists.sets ?? [])],
+    sets: ['locations'],
   },
   choices: {
-    alternatives: [
-      within('maintenancePolicy.window', ['dailyMaintenanceWindow', 'recurringWindow']),
-      ...(pool.choices.alternatives ?? []).map((group) => within('nodePools', group)),
-    ],
+    alternatives: [within('maintenancePolicy.window', ['dailyMaintenanceWindow', 'recurringWindow'])],
   },
   update: {
     refusal: (next, live, name) => whyOwnZoneIsMissing(next, name) ?? whyDnsScopeStays(next, live),
@@ -301,7 +279,6 @@ const cluster = refine('container.clusters', {
     ],
   },
   dangers: {
-    ...inPools(pool.dangers),
     initialNodeCount: stopsAt(0),
     'masterAuthorizedNetworksConfig.enabled': restricts(),
     'masterAuthorizedNetworksConfig.cidrBlocks.cidrBlock': opensToInternet(),
@@ -338,4 +315,17 @@ const cluster = refine('container.clusters', {
   fields: CLUSTER_FIELDS,
 });
 
-export const refinement = [cluster, pool];
+export const refinement = [
+  inherit(
+    cluster,
+    { from: pool, list: 'nodePools', key: 'name' },
+    { from: pool, at: { config: 'nodeConfig' } },
+    {
+      // These are only the defaults of future pools, so a prune may clear them.
+      from: { ...pool, compare: { ...pool.compare, keptByPrune: {} } },
+      at: { config: AUTO_POOLS },
+      except: within('config', ['tags', 'taints', 'workloadMetadataConfig']),
+    },
+  ),
+  pool,
+];

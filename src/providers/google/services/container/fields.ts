@@ -146,6 +146,7 @@ export const CLUSTER_FIELDS: FieldTable = {
     created: FOLLOWED,
     moved: { ...UPGRADE, downgradeHint: 'Declare the version that the control plane runs.' },
   },
+  // Unlike a pool's own step, the cluster's never downgrades nodes.
   'nodePools.version': {
     created: FOLLOWED,
     moved: {

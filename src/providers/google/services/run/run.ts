@@ -3,7 +3,8 @@ import { type Json, type JsonObject, listOf, objectOf } from '../../../../core/v
 import { allowsEach, loosens, runsAs } from '../../../kit/access-widening.ts';
 import { opensWith, protects, restricts, stopsAt } from '../../../kit/dangers.ts';
 import { sameQuantity, within } from '../../generic/model/common-rules.ts';
-import { type Rules, refine, type Same } from '../../generic/model/kind-rules.ts';
+import { inherit } from '../../generic/model/inherit.ts';
+import { refine, type Same } from '../../generic/model/kind-rules.ts';
 import { describeService, hostLabel, PAGE_SIZE } from '../../generic/model/service-rules.ts';
 import { MEMORY, PROCESSORS } from '../../generic/model/value-forms.ts';
 import { copiesObjects, copiesObjectsOnce } from '../storage/object-sources.ts';
@@ -36,37 +37,12 @@ const allowsStage: Same = (declared, live = 'GA') =>
   STAGES.includes(declared) && STAGES.indexOf(live) >= STAGES.indexOf(declared);
 
 /** Google mounts a Cloud SQL volume even if no container asks for it. The mount has to go when its volume does. */
-function isMountedByGoogle(mount: Json, declaredVolumes: Json | undefined): boolean {
+function isMountedByGoogle(mount: Json, declared: JsonObject): boolean {
+  const declaredVolumes = valueAt(declared, 'template.volumes');
   const { name, mountPath } = objectOf(mount);
   const keepsVolume =
     declaredVolumes === undefined || listOf(declaredVolumes).some((volume) => objectOf(volume)['name'] === name);
   return mountPath === '/cloudsql' && keepsVolume;
-}
-
-/** `template` is the path of the object that has the containers. */
-function containerRules(template: string) {
-  const containers = `${template}.containers`;
-  return {
-    changes: { knownInDepth: true },
-    deploys: { code: [`${containers}.image`] },
-    compare: {
-      same: {
-        launchStage: allowsStage,
-        [`${containers}.resources.limits.cpu`]: sameQuantity,
-        [`${containers}.resources.limits.memory`]: sameQuantity,
-      },
-    },
-    lists: {
-      sets: [`${containers}.env`, `${template}.volumes.cloudSqlInstance.instances`],
-      shared: {
-        [`${containers}.volumeMounts`]: (mount: Json, declared: JsonObject) =>
-          isMountedByGoogle(mount, valueAt(declared, `${template}.volumes`)),
-      },
-    },
-    choices: { alternatives: [within(`${template}.vpcAccess`, ['connector', 'networkInterfaces'])] },
-    // Google checks each update's features against the stage in the request.
-    update: { sentAlong: ['launchStage'] },
-  } satisfies Partial<Rules>;
 }
 
 /** An unchanged template makes no new revision by itself. */
@@ -76,23 +52,38 @@ const FORCED_REVISION = { forceNewRevision: 'which deploys a revision even if th
 
 const SOURCE_CODE = 'containers.sourceCode.cloudStorageSource';
 
-const serviceRules = containerRules('template');
+const CODE = within('template.containers', ['image', 'sourceCode']);
 
 const CLOSED = ['INGRESS_TRAFFIC_NONE', 'INGRESS_TRAFFIC_INTERNAL_ONLY', 'INGRESS_TRAFFIC_INTERNAL_LOAD_BALANCER'];
 const INGRESS = [restricts(...CLOSED), loosens('public-access', CLOSED)];
 
 const runService = refine('run.services', {
-  ...serviceRules,
+  changes: { knownInDepth: true },
+  compare: {
+    same: {
+      launchStage: allowsStage,
+      'template.containers.resources.limits.cpu': sameQuantity,
+      'template.containers.resources.limits.memory': sameQuantity,
+    },
+  },
+  lists: {
+    sets: [
+      'template.containers.env',
+      'template.sandboxes.templates.env',
+      'template.volumes.cloudSqlInstance.instances',
+    ],
+    shared: { 'template.containers.volumeMounts': isMountedByGoogle },
+  },
   deploys: {
-    code: [...serviceRules.deploys.code, 'template.containers.sourceCode', 'buildConfig'],
+    code: [...CODE, 'buildConfig'],
     routing: ['traffic'],
     beside: within('template.containers', ['name', 'baseImageUri']),
   },
   copies: copiesObjects(`template.${SOURCE_CODE}`),
   choices: {
-    // Version 1 of the API does not mark these fields as mutually exclusive.
     alternatives: [
-      ...serviceRules.choices.alternatives,
+      within('template.vpcAccess', ['connector', 'networkInterfaces']),
+      // Version 1 of the API does not mark these fields as mutually exclusive.
       within('spec.template.spec.containers.env', ['value', 'valueFrom']),
     ],
     ruledOut: { 'traffic.revision': ({ type }) => type === 'TRAFFIC_TARGET_ALLOCATION_TYPE_LATEST' },
@@ -101,7 +92,8 @@ const runService = refine('run.services', {
   requests: { additions: FORCED_REVISION },
   effects: [{ sort: 'revision', fields: ['template'] }],
   update: {
-    ...serviceRules.update,
+    // Google checks each update's features against the stage in the request.
+    sentAlong: ['launchStage'],
     derived: DERIVED,
     // Google refuses a changed template under the name of an existing revision.
     // It also refuses a pinned revision beside the type that means the latest one.
@@ -121,37 +113,40 @@ const runService = refine('run.services', {
   fields: SERVICE_FIELDS,
 });
 
-const jobRules = containerRules('template.template');
 const hasRun = (job: JsonObject) => Number(job['executionCount'] ?? 0) > 0 || 'latestCreatedExecution' in job;
 
 const job = refine('run.jobs', {
-  ...jobRules,
+  changes: { knownInDepth: true },
+  deploys: { code: ['template.template.containers.image'] },
   input: { check: refuseLongTokens },
-  compare: { ...jobRules.compare, commands: { startExecutionToken: hasRun, runExecutionToken: hasRun } },
+  compare: { commands: { startExecutionToken: hasRun, runExecutionToken: hasRun } },
   health: { repair: { fields: ['template'] }, execution: readExecution },
-  dangers: {
-    'binaryAuthorization.useDefault': protects(),
-    'template.template.encryptionKey': protects(),
-    'template.template.serviceAccount': runsAs,
-  },
   fields: JOB_FIELDS,
 });
 
 const workerPool = refine('run.workerPools', {
-  deploys: { code: [...serviceRules.deploys.code, 'template.containers.sourceCode'], routing: ['instanceSplits'] },
+  deploys: { code: CODE, routing: ['instanceSplits'] },
   copies: copiesObjects(`template.${SOURCE_CODE}`),
   health: { repair: NEW_REVISION, waiting: starvedRevision },
   requests: { additions: FORCED_REVISION },
-  dangers: { 'scaling.manualInstanceCount': stopsAt(0), 'template.serviceAccount': runsAs },
+  choices: { ruledOut: { 'instanceSplits.revision': ({ type }) => type === 'INSTANCE_SPLIT_ALLOCATION_TYPE_LATEST' } },
   order: { revisions: PINNABLE_REVISIONS },
 });
 
+const instance = refine('run.instances', { input: { staysUntyped: true }, copies: copiesObjectsOnce(SOURCE_CODE) });
+
+// The fields that only services have, those of kinds that take requests, and those of kinds with revisions.
+const OF_SERVICES = ['spec', 'traffic', 'customAudiences'];
+const OF_REQUESTS = ['ingress', 'invokerIamDisabled', 'iapEnabled'];
+const OF_REVISIONS = ['scaling', 'template.revision'];
+
 export const refinement = [
   runService,
-  job,
-  workerPool,
-  refine('run.instances', {
-    copies: copiesObjectsOnce(SOURCE_CODE),
-    dangers: { invokerIamDisabled: opensWith(true), ingress: INGRESS, serviceAccount: runsAs },
+  inherit(job, {
+    from: runService,
+    at: { template: 'template.template', '': '' },
+    except: [...OF_SERVICES, ...OF_REQUESTS, ...OF_REVISIONS],
   }),
+  inherit(workerPool, { from: runService, at: { '': '' }, except: [...OF_SERVICES, ...OF_REQUESTS] }),
+  inherit(instance, { from: runService, at: { template: '', '': '' }, except: [...OF_SERVICES, ...OF_REVISIONS] }),
 ];

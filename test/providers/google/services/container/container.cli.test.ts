@@ -60,13 +60,17 @@ describe('a pool that its cluster declares', () => {
     ]);
   });
 
-  it('is never added, removed, replaced or resized against its autoscaler, and a prune leaves its nodes', async () => {
+  it('is not resized against its autoscaler', async () => {
+    const edit = pools({ initialNodeCount: 3, autoscaling: { enabled: true, maxNodeCount: 9 } });
+    expect((await (await open()).apply(edit)).calls).toEqual(['setAutoscaling']);
+  });
+
+  it('is never added, removed or replaced, and a prune leaves its nodes', async () => {
     const { plan } = await open();
     for (const edit of [
       { nodePools: [work] },
       pools({ name: 'other' }),
       pools({ config: { ...work.config, serviceAccount: 'other' } }),
-      pools({ initialNodeCount: 3, autoscaling: { enabled: true, maxNodeCount: 9 } }),
     ]) {
       const { change, diagnostics } = await plan(edit);
       expect([change, diagnostics[0]?.hint]).toEqual(['blocked', expect.stringMatching(/^Declare the pool/)]);
