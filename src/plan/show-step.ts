@@ -121,6 +121,7 @@ export function dangerContextOf(run: PlannedStep): DangerContext {
     catalogue,
     change: live?.change ?? null,
     hasData: traits !== null && !keepsData && (holdsData || traits.losesData || traits.takesContents),
+    isTemplate: traits?.isTemplate === true,
     ofDefaults: () =>
       (kind === 'ensure' && catalogue.traitsOf(spec.resourceType).dangersOfDefaults?.(run.desired)) || [],
     ofAccepted: dangersOfAccepted(run),

@@ -7,6 +7,7 @@ import {
   type DangerKind,
   type DescribedDanger,
   dangersBetween,
+  described,
   ranked,
 } from '../../core/changes/dangers.ts';
 import type { Code } from '../../core/diagnostics.ts';
@@ -24,6 +25,8 @@ export interface DangerContext extends OutsideContext {
   readonly change: Pick<Change, 'dangers' | 'normalized' | 'since'> | null;
   /** The step deletes or replaces a resource that holds data, or whose deletion also deletes its contents. */
   readonly hasData: boolean;
+  /** The resource is a template. Only a replacement changes it, so that has the dangers of an update too. */
+  readonly isTemplate?: boolean;
   /** The dangers of the values that the cloud gives to the fields which the step's create omits. */
   readonly ofDefaults?: (() => readonly Danger[]) | undefined;
   /** For an adoption: the dangers of the live values that it accepts, beside its `unmanaged_fields`. */
@@ -161,7 +164,8 @@ function warningDangers({ diagnostics }: Step): readonly Danger[] {
  * setting them all. A replacement also takes the roles that only the old resource gave. A new grant has none if its
  * member has that access already (`gainsNothing`).
  */
-function valueDangers(step: Step, { catalogue, change, gainsNothing, ofDefaults }: DangerContext): readonly Danger[] {
+function valueDangers(step: Step, context: DangerContext): readonly Danger[] {
+  const { catalogue, change, gainsNothing, ofDefaults, isTemplate } = context;
   if (step.change === 'create' && gainsNothing) return [];
   if (step.change === 'update' || step.change === 'move') return change?.dangers ?? [];
   const desired = step.desired ?? {};
@@ -169,10 +173,12 @@ function valueDangers(step: Step, { catalogue, change, gainsNothing, ofDefaults 
   const ofOld =
     step.change === 'replace' ? dangersBetween(catalogue, step.kind ?? '', [change?.normalized ?? {}, desired]) : [];
   const mayCreate = ['create', 'replace', 'unknown'].includes(step.change);
+  const ofValues = dangersBetween(catalogue, step.kind ?? '', sides);
+  const isListed = (danger: Danger) => ofValues.some((other) => described(other).text === described(danger).text);
   return [
-    ...dangersBetween(catalogue, step.kind ?? '', sides),
+    ...ofValues,
     ...((mayCreate && ofDefaults?.()) || []),
-    ...ofOld.filter(({ kind }) => kind === 'role-lost'),
+    ...ofOld.filter((danger) => danger.kind === 'role-lost' || (isTemplate && !isListed(danger))),
   ];
 }
 
