@@ -46,7 +46,7 @@ test('dangerous orphans come first, then the dearest, and each disk counts once'
   expect(prices).toEqual([{ currency: 'USD', as_of: '2026-04-30', monthly: 408.02, priced: 4, not_priced: 0 }]);
   const { stdout } = await cloud.run(['orphans', 'playbook.yaml', '--unmanaged']);
   expect(stdout).toMatch(
-    /\$17 a month \(assumes.*\$340 a month; 2000 GB pd-ssd.*billed by use.*List price: \$408 a month/s,
+    /\$340 a month; 2000 GB pd-ssd.*billed by use.*\$17 a month \(assumes.*List price: \$408 a month/s,
   );
 });
 

@@ -117,7 +117,7 @@ test('the report advises a clean-up only if that can delete some finding', async
   const printed = async () => (await cloud.run(ORPHANS.split(' '))).stdout;
   await edit.sink({ disabled: true });
   await edit.logBucket({ retentionDays: 1 });
-  expect((await printed()).match(/To (delete some|keep one)/g)).toEqual(['To keep one']);
+  expect((await printed()).match(/To (delete some|keep them)/g)).toEqual(['To keep them']);
   await edit.metadata({ 'enable-oslogin': 'FALSE' });
   expect(await printed()).toContain('To delete some');
 });
