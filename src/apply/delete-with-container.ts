@@ -1,3 +1,5 @@
+import { mention, sentence } from '../core/command-hints.ts';
+import { blockedBy } from '../core/diagnostics.ts';
 import { hasPendingWrite } from '../core/documents/plan.ts';
 import { isHeldByCloud } from '../core/steps/blocking-contents.ts';
 import { displayObject } from '../core/values/value.ts';
@@ -6,10 +8,10 @@ import { hasIdOfOccupant } from '../plan/deletion/blocking-contents.ts';
 import { resourceOfStep } from '../plan/deletion/steps-that-remove.ts';
 import { awaitedSteps } from '../plan/graph/edges.ts';
 import type { StepEnd, StepRun } from '../plan/step-run.ts';
-import { dependenciesOf, type Execution, finish, hasFailed } from './execution-state.ts';
+import { dependenciesOf, type Execution, ended, finish, hasFailed } from './execution-state.ts';
 
 // When the cloud refuses a delete because the resource is in use, the deletes that wait for it are normally blocked.
-// This module has the exceptions.
+// This module has the exceptions, and the deletes that wait for a final backup.
 
 function traitsOf({ item }: StepRun) {
   return item.catalogue.traitsOf(item.spec.resourceType);
@@ -43,6 +45,21 @@ export function leaveToContainer(execution: Execution, run: StepRun, refusal: St
   execution.postponed.set(run, { container, refusal });
   const message = `still in use, so it goes with ${container.address}`;
   execution.ports.emit({ type: 'step_progress', address: run.address, message });
+  return true;
+}
+
+/**
+ * Postpones a delete whose container's delete asks for a final backup, which would otherwise lack the resource.
+ * Returns whether the step was postponed.
+ */
+export function leaveForFinalBackup(execution: Execution, run: StepRun): boolean {
+  const container = hasPendingWrite(run) ? containerToGo(execution, run) : undefined;
+  if (container === undefined || !traitsOf(container).finalBackup?.isAskedBy(displayObject(container.desired)))
+    return false;
+  const detail = sentence`it stays for the final backup of ${mention(container.address)}, which was not deleted.`;
+  const hint = sentence`See ${mention(container.address)} first, then apply again.`;
+  const refusal = ended('blocked', run.locate(blockedBy('still_needed', detail, { hint })));
+  execution.postponed.set(run, { container, refusal });
   return true;
 }
 

@@ -9,7 +9,7 @@ import { awaitedSteps, graphOf } from '../plan/graph/edges.ts';
 import { isByAuthority } from '../plan/prepare/link-steps.ts';
 import type { StepEnd, StepRun } from '../plan/step-run.ts';
 import type { Lane } from '../providers/write-records.ts';
-import { mayOvertake, resumePostponed, stillNeeds } from './delete-with-container.ts';
+import { leaveForFinalBackup, mayOvertake, resumePostponed, stillNeeds } from './delete-with-container.ts';
 import {
   conclude,
   dependenciesOf,
@@ -129,6 +129,7 @@ class Walker {
         (this.#failedBehind.has(run) ? conclude : finish)(this.#execution, run, end);
         this.#release([run]);
       } else if (run.change === 'read') this.#startRead(run);
+      else if (leaveForFinalBackup(this.#execution, run)) this.#release([run]);
       else if (hasPendingWrite(run)) this.#queue.add(run);
       else unwritten.push(run);
     }

@@ -8,6 +8,7 @@ import type {
   UnmanagedEntry,
   UnmanagedReport,
 } from '../core/documents/authors-and-unmanaged.ts';
+import type { Reach } from '../core/documents/clean-up-cautions.ts';
 import type { UnmanagedQuery } from '../core/documents/inventory.ts';
 import type { FoundGrants, Sighted, UncoveredGrant } from '../core/documents/reports.ts';
 import { groupBy } from '../core/graph.ts';
@@ -169,6 +170,8 @@ export interface Watcher {
   trySearch?(around: readonly Identified[]): Promise<readonly Diagnostic[]>;
   /** An unreadable policy is reported, and the others are still checked. */
   findGrants(query: GrantsQuery): Promise<FoundGrants>;
+  /** For a clean-up. `home` is the resource's project or folder, if a search has told it. */
+  findReach(resource: Identified, home: string | undefined): Promise<Reach>;
 }
 
 /** A user may lie in any project or folder of the finding's cloud. */

@@ -189,7 +189,7 @@ async function listOrphans(
         now: call.host.now(),
       };
       const request = { file, authority, stack: found.report.stack, report: checked, own: cleanUp.own, named, secrets };
-      return { checked, cleanUp, removal: await writeRemoval(run, request) };
+      return { checked, cleanUp, removal: await writeRemoval(run, { ...request, readers }) };
     });
     const remarks = completeHints(
       run,

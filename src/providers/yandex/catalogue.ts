@@ -205,6 +205,7 @@ function traitsOf(resourceType: string): ResourceTraits {
     data = 'none',
     isContainer = false,
     isGrant = false,
+    isAccount = false,
     hasFirmProtection = false,
     ignoresConsent = false,
     isProjectOrFolder = false,
@@ -235,6 +236,7 @@ function traitsOf(resourceType: string): ResourceTraits {
     // Buckets and registries are the ones that must be empty.
     isDatabaseOrSecret: data === 'protected' && !mustBeEmpty,
     losesData: data !== 'none',
+    mayBeUsedUnseen: isAccount || (data === 'protected' && !isProjectOrFolder),
     isContainer,
     isGrant,
     hasFirmProtection,

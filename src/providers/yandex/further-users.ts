@@ -23,7 +23,7 @@ interface Folder {
 }
 
 /** Of the roles on a service account, these let their subject act as it. */
-const ACTS_AS = /^(iam\.)?(admin|editor)$|^iam\.serviceAccounts\.(user|tokenCreator|admin)$/;
+export const ACTS_AS = /^(iam\.)?(admin|editor)$|^iam\.serviceAccounts\.(user|tokenCreator|admin)$/;
 
 const PROVIDER = 'yandex';
 
@@ -93,9 +93,9 @@ export async function furtherUsers(reads: Reads, folder: Folder, due: readonly F
   };
 }
 
-const subjectOf = (id: string) => `serviceAccount:${id}`;
+export const subjectOf = (id: string) => `serviceAccount:${id}`;
 
-async function grantsOn(resource: string, reads: Reads): Promise<readonly PlainGrant[]> {
+export async function grantsOn(resource: string, reads: Reads): Promise<readonly PlainGrant[]> {
   const parent = parseChildId(grantKind(), resource)?.parent;
   const items = parent === undefined ? [] : await reads.items(grantKind(), parent);
   return items.map(({ fields }) => ({ resource, role: textAt(fields, 'role'), member: textAt(fields, 'subject') }));

@@ -30,6 +30,7 @@ import { plainName } from './inputs/names.ts';
 import type { KindDefinition, OperationMetadata, Words } from './kind-types.ts';
 import { AUTO_DELETED } from './live-resource.ts';
 import { urnOfLive } from './ownership-labels.ts';
+import { findReach } from './reach.ts';
 import { summaryOfListed } from './summaries.ts';
 import { findUncoveredGrants, grantKind, policiesOn } from './uncovered-grants.ts';
 import { urnById, usageAmong } from './unmanaged-usage.ts';
@@ -51,6 +52,7 @@ export function yandexWatcher(yc: Yc, latest: () => Reads): Watcher {
     // The provider is opened on one folder, whichever way the place is given.
     findUnmanaged: (_place, query) => findUnmanaged(yc, query, latest),
     findGrants: (query) => findUncoveredGrants(latest(), query),
+    findReach: (resource) => findReach(resource, latest()),
   };
 }
 

@@ -6,7 +6,7 @@ import { append, type Edges, groupBy } from '../../core/graph.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { phraseSentence } from '../../core/steps/reason-phrases.ts';
 import { localAddress } from '../../core/steps/step.ts';
-import { isKnown, jsonEquals, objectOf } from '../../core/values/value.ts';
+import { isKnown, type JsonObject, jsonEquals, objectOf } from '../../core/values/value.ts';
 import type { ResourceKey } from '../../ownership/resource-index.ts';
 import { StepMatcher } from '../../ownership/step-matcher.ts';
 import type { LinkedStep } from '../../ownership/step-resources.ts';
@@ -27,6 +27,9 @@ export interface NamedDelete {
   readonly urn: string;
   /** Its values are only those that identify it. */
   readonly owned: Owned;
+  /** Its project or folder. */
+  readonly home: string | undefined;
+  readonly live: JsonObject;
   readonly losesData: boolean;
   readonly mustBeEmpty: boolean;
   /** The names of the resources that go with it, and what else it loses. */
@@ -333,6 +336,8 @@ function namedDelete(uses: UnmanagedUses, one: Unowned): NamedDelete {
   return {
     urn: urnOf(one),
     owned: identified(one),
+    home: one.found.home,
+    live: one.usage.live,
     losesData,
     mustBeEmpty: ownership.hasTrait(one.owned, 'mustBeEmpty'),
     along: losesData ? parts : parts.concat(one.usage.alsoDeletes ?? []),

@@ -56,6 +56,8 @@ export interface CleanUp {
   readonly steps: readonly CleanUpStep[];
   readonly kept: readonly Kept[];
   readonly diagnostics: readonly Diagnostic[];
+  /** The orphans that have no step, because they go with their container. */
+  readonly contents?: readonly Owned[] | undefined;
   /** Those of the deleted resources that nobody owns. */
   readonly named?: readonly NamedDelete[];
 }
@@ -88,6 +90,7 @@ export async function planCleanUp(request: CleanUpRequest): Promise<CleanUp> {
   const going = removals.filter(({ owned }) => !kept.has(owned.urn));
   return {
     steps: namedInOrder(going, graphOf(order(going.map(({ item }) => item)))),
+    contents: orphans.filter(({ urn }) => outcomes.get(urn)?.kind === 'within'),
     kept: [...kept].map(([urn, why]) => ({ urn, why })),
     diagnostics: [
       ...[...outcomes].flatMap(([urn, outcome]) => howToRelease(request, urn, outcome)),
@@ -132,6 +135,7 @@ export async function withNamedOrphans(
     steps: namedInOrder(removals, edges, new Set(deletes.map(({ owned }) => owned.urn))),
     kept: [...own.kept, ...kept],
     diagnostics: [...own.diagnostics, ...notes],
+    contents: own.contents,
     named: deletes,
   };
 }

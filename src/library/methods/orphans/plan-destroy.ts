@@ -1,6 +1,7 @@
 import { dirname, resolve, sep } from 'node:path';
 import { advice, hintText, infra, sentence } from '../../../core/command-hints.ts';
 import { diagnostic } from '../../../core/diagnostics.ts';
+import { finalBackupLines, unseenUseLines } from '../../../core/documents/clean-up-cautions.ts';
 import type { OrphansReport } from '../../../core/documents/reports.ts';
 import { accessLines, UNSEEN_USERS, unmanagedLine } from '../../../core/documents/unmanaged-line.ts';
 import { UNSCOPED } from '../../../core/log/facts.ts';
@@ -8,13 +9,16 @@ import type { Owned } from '../../../core/log/fold.ts';
 import { phrase, phraseSentence } from '../../../core/steps/reason-phrases.ts';
 import type { JsonObject } from '../../../core/values/value.ts';
 import type { EventLog, LogState } from '../../../eventlog/event-log.ts';
+import type { ReaderPool } from '../../../ownership/cloud-readers.ts';
 import { heirsOfOrphans, whyStays } from '../../../plan/access/moved-grants.ts';
 import { NAME_SERVER } from '../../../plan/advice/not-pruned.ts';
 import { declaredByListedStacks, handOverHint } from '../../../plan/declared/in-other-stacks.ts';
 import { atUncertainServer } from '../../../plan/deletion/undeclared-delete-steps.ts';
 import { type StepText, writePlaybook } from '../../../playbook/syntax/write-playbook.ts';
+import { withFinalBackups } from '../../../verbs/orphans/final-backups.ts';
 import type { NamedDelete, NamedRequest } from '../../../verbs/orphans/named-deletes.ts';
 import { type CleanUp, type CleanUpStep, planCleanUp, withNamedOrphans } from '../../../verbs/orphans/plan-destroy.ts';
+import { findUnseenUses } from '../../../verbs/orphans/unseen-uses.ts';
 import type { FoundOrphans } from '../../../verbs/orphans.ts';
 import { withoutSecrets } from '../../../verbs/watching/state-secrets.ts';
 import type { WrittenRemoval } from '../../../views/model/verbs/orphans.ts';
@@ -32,6 +36,7 @@ interface RemovalToWrite {
   /** The path given with `--plan-destroy`. */
   readonly file: string;
   readonly authority: Pick<Authority, 'authOf'>;
+  readonly readers: ReaderPool;
   readonly stack: string;
   readonly report: OrphansReport;
   /** The stack's own orphans. Null in a run without a playbook. */
@@ -97,8 +102,11 @@ export async function writeRemoval(
   call: Call & HintContext,
   request: RemovalToWrite,
 ): Promise<{ readonly written: WrittenRemoval } & Pick<CleanUp, 'diagnostics'>> {
-  const { file, stack, secrets } = request;
+  const { file, stack, secrets, authority, readers } = request;
   const planned = await cleanUpOf(call, request);
+  const { steps, backedUp } = withFinalBackups(planned, call.catalogues, request.own);
+  const uses = await findUnseenUses({ ...authority, catalogues: call.catalogues, readers }, stack, planned);
+  const cautions = withoutSecrets([...unseenUseLines(uses), ...finalBackupLines(backedUp)], secrets);
   const removal = { ...planned, kept: withoutSecrets(planned.kept, secrets) };
   // The new file may lie outside the folder of infra.yaml.
   const config = call.flags.config ?? call.loaded?.config.file ?? null;
@@ -112,6 +120,7 @@ export async function writeRemoval(
     command: `infra plan ${words}`,
     steps: removal.steps.length,
     kept: removal.kept,
+    cautions,
     ...(removal.named && {
       named: withoutSecrets(
         removal.named.map(({ urn }) => urn),
@@ -122,10 +131,10 @@ export async function writeRemoval(
   const result = { written, diagnostics: removal.diagnostics };
   if (removal.steps.length === 0) return result;
   const text = writePlaybook({
-    comment: [...commentOf(request, removal, words), ...credentialLines(removal)],
+    comment: [...commentOf(request, removal, words), ...cautions, ...credentialLines(removal)],
     name: `remove-orphans-of-${stack.replaceAll(/[^A-Za-z0-9]+/g, '-').replaceAll(/^-|-$/g, '')}`,
     defaults: defaultsOf(request, removal),
-    sections: [{ comment: [], steps: removal.steps.map(stepText) }],
+    sections: [{ comment: [], steps: steps.map(stepText) }],
   });
   await writeNew(call.host.cwd, file, '--plan-destroy', text);
   return result;

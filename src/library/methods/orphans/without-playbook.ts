@@ -136,6 +136,7 @@ export async function searchOnly(call: Call, from: UnmanagedRequest['from']) {
     const { written, diagnostics: notes } = await writeRemoval(call, {
       file,
       authority: { authOf },
+      readers,
       stack,
       report,
       own: null,

@@ -103,6 +103,7 @@ function define(api: ApiKind, book: RuleBook): GenericDefinition {
     traits: {
       protectedByDefault: rules.deletion.holdsData === true,
       holdsData: rules.deletion.holdsData === true,
+      mayBeUsedUnseen: rules.deletion.holdsData === true,
       isDatabaseOrSecret: rules.deletion.holdsData === true && rules.deletion.storesFiles !== true,
       isDatabaseOrTable: word === 'databases' || word === 'tables',
       canBeGuarded: rules.deletion.guard !== undefined,

@@ -37,6 +37,12 @@ function readRole(role: string, reads: Reads): Promise<Answer<JsonObject>> {
   return reads.get(request);
 }
 
+/** Null if the role can't be read. */
+export async function customPermissions(role: string, reads: Reads): Promise<readonly string[] | null> {
+  const answer = await readRole(role, reads);
+  return answer.kind === 'ok' ? listOf(answer.value['includedPermissions']).map(String) : null;
+}
+
 /** The service and collection as permissions have them. An API's host may be longer, as `bigtableadmin` is. */
 function permissionOn(resource: string): string {
   if (resource.startsWith('billingAccounts/')) return 'billing.accounts';

@@ -219,6 +219,8 @@ const MANAGERS: readonly Origin[] = [
       { name: /\/backups\/[^/]+$/, field: ['type', /^(AUTOMATED|CONTINUOUS|SCHEDULED)$/] },
       { name: /\/backups\/[^/]+$/, field: ['backupType', /^(AUTOMATED|CONTINUOUS|SCHEDULED)$/] },
       { name: /\/backups\/[^/]+$/, field: ['backupSchedules', /\w/] },
+      // It expires by itself, and a finding would invite deleting the last copy.
+      { name: /\/backups\/[^/]+$/, field: ['description', /^Final backup of an infra clean-up$/] },
       // Only a schedule can make one of Firestore's.
       { name: named('firestore', `backups/${ID}`) },
     ],

@@ -71,10 +71,12 @@ const IS_FEDERATED = /^principal(Set)?:\/\/iam\.googleapis\.com\/|^serviceAccoun
 const ACTS_AS =
   /^roles\/(owner|editor|iam\.(workloadIdentityUser|serviceAccount(User|(OpenId)?TokenCreator)))$|^(projects|organizations)\//;
 
+export const isProgram = (member: string) => IS_PROGRAM.test(member);
+
 /** An identity of a pool, or a Kubernetes account. */
 export const isFederated = (member: string) => IS_FEDERATED.test(member);
 
 /** Whether this grant on a service account, or on its project, lets a federated identity or an account act as it. */
 export function letsProgramActAs({ role, member }: { readonly role: string; readonly member: string }): boolean {
-  return IS_PROGRAM.test(member) && ACTS_AS.test(role);
+  return isProgram(member) && ACTS_AS.test(role);
 }

@@ -3,8 +3,8 @@ import type { Reads } from '../read-kit/cached-reads.ts';
 import { LOG_READER_ROLE } from '../services/logging/activity-log.ts';
 
 /**
- * Its code is loaded only under `--who`, `--unmanaged` and `--grants`. The searches for grants go on with the `latest`
- * reads, so that a run reads each policy once.
+ * Its code is loaded only under `--who`, `--unmanaged`, `--grants` and `--plan-destroy`. The searches for grants go on
+ * with the `latest` reads, so that a run reads each policy once.
  */
 export function googleWatcher(open: () => Reads, latest: () => Reads): Watcher {
   return {
@@ -13,5 +13,6 @@ export function googleWatcher(open: () => Reads, latest: () => Reads): Watcher {
     findUnmanaged: async (place, query) => (await import('./search-scopes.ts')).findUnmanaged(place, query, open()),
     trySearch: async (around) => (await import('./search-scopes.ts')).trySearch(around, open()),
     findGrants: async (query) => (await import('./uncovered-grants.ts')).findUncoveredGrants(query, latest()),
+    findReach: async (resource, home) => (await import('./reach.ts')).findReach(resource, home, latest()),
   };
 }

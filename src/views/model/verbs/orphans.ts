@@ -51,6 +51,8 @@ export interface WrittenRemoval {
   readonly command: string;
   readonly steps: number;
   readonly kept: readonly { readonly urn: string; readonly why: Hint; readonly couldGoToo?: readonly string[] }[];
+  /** The warnings that the file has too. They are not escaped. */
+  readonly cautions?: readonly string[];
   /** Set if `--target` names an unmanaged resource: the URNs of those that have a step. */
   readonly named?: readonly string[];
 }
@@ -160,6 +162,7 @@ export function namedRemovalView(report: OrphansReport, removal: WrittenRemoval,
       ...priceLines([...resources, ...orphans], 'List price of these'),
       ...noStateLines(report),
       ...(steps === 0 ? [] : [UNSEEN_USERS]),
+      ...cautionLines(removal),
       ...keptLines(removal, detail.names),
       '',
       ...(steps === 0
@@ -308,8 +311,15 @@ function removalLines(
         ...unmanagedWaysOut(unmanaged, states !== undefined),
       ]
     : [`There is nothing to delete, ${unwritten}`];
-  return [...keptLines(removal, names), '', ...(steps === 0 ? without : reviewLines(removal))];
+  return [
+    ...cautionLines(removal),
+    ...keptLines(removal, names),
+    '',
+    ...(steps === 0 ? without : reviewLines(removal)),
+  ];
 }
+
+const cautionLines = ({ cautions = [] }: WrittenRemoval): readonly Line[] => cautions.map(escapeText);
 
 function keptLines({ kept }: WrittenRemoval, names: ResourceNames | undefined): readonly Line[] {
   const lines = kept.flatMap(({ urn, why, couldGoToo = [] }): readonly Line[] => {

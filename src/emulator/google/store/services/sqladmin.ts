@@ -88,6 +88,23 @@ function firstBackup(request: StoreRequest): StoreRequest {
   return about(request, name, {});
 }
 
+/** A final backup outlasts its instance, by default for 30 days. A replica can have no backup. */
+function takeFinalBackup(instance: JsonObject, request: StoreRequest): void {
+  const { world, query, id } = request;
+  if (instance['masterInstanceName']) throw refusal('Invalid request: a replica cannot have a final backup.');
+  const end = Date.parse(world.now()) + Number(query['finalBackupTtlDays'] ?? 30) * 86_400_000;
+  if (Number.isNaN(end)) throw refusal('Invalid request: finalBackupTtlDays is not a number.');
+  const expiryTime = query['finalBackupExpiryTime'] ?? new Date(end).toISOString();
+  const name = `projects/${idOf(request, 'projects')}/backups/${id}-final-${world.nextNumber()}`;
+  saveNew(about(request, name, {}), {
+    instance: id,
+    type: 'FINAL',
+    state: 'SUCCESSFUL',
+    expiryTime,
+    description: query['finalBackupDescription'],
+  });
+}
+
 /** Each tier belongs to one edition. Without a tier, Enterprise Plus is the default from PostgreSQL 16 and MySQL 8.4 on. */
 function editionOf(instance: JsonObject): string {
   const tier = valueAt(instance, 'settings.tier');
@@ -212,6 +229,7 @@ const INSTANCES: Habits = {
   beforeDelete: (live, request) => {
     if (valueAt(live, 'settings.deletionProtectionEnabled') === true)
       throw refusal('The instance is protected against deletion.', 'protectedByDeletionProtection');
+    if (request.query['enableFinalBackup'] === 'true') takeFinalBackup(live, request);
     const [{ world }, network] = [request, networkOf(live)];
     if (network !== undefined) startLag(world, LAG.held(network), world.knobs.connectionHoldSeconds);
     if (stored(firstBackup(request)) !== undefined) world.remove('resources', storeKey(firstBackup(request)));

@@ -64,6 +64,8 @@ export const refinement = refine('compute.disks', {
     },
   ],
   dangers: { resourcePolicies: protectsEach },
+  // Compute names a disk's users.
+  traits: { mayBeUsedUnseen: false },
   deletion: {
     alsoDeletes: 'its data',
     holdsData: true,

@@ -14,6 +14,7 @@ const emailOf = (desired: ValueObject) => lastId(textAt(desired, 'name'));
 
 export const refinement = refine('iam.serviceAccounts', {
   example: { project: 'acme-ci', account_id: 'deployer', displayName: 'Deploys from CI' },
+  traits: { mayBeUsedUnseen: true },
   naming: {
     aliases: { name: ['account_id', 'accountId'], project: ['project', 'project_id'] },
     fromName: { name: (name) => name, email: (name) => emailOf({ name }) },

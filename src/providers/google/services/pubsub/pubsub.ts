@@ -26,6 +26,7 @@ const topic = refine('pubsub.topics', {
 });
 
 const subscription = refine('pubsub.subscriptions', {
+  traits: { mayBeUsedUnseen: true },
   coversMethods: { modifyPushConfig: 'pushConfig' },
   example: { project: 'acme-logs', name: 'siem', topic: 'projects/acme-logs/topics/audit', expirationPolicy: {} },
   changes: { knownInDepth: true, fixed: ['topic', 'filter', 'enableMessageOrdering'] },

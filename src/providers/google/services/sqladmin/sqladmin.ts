@@ -75,6 +75,20 @@ function flagsOfPrimary(live: JsonObject): SharedLists | undefined {
   return { 'settings.databaseFlags': (flag) => COPIED_FLAG.test(textAt(objectOf(flag), 'name')) };
 }
 
+/** A replica has no backups. Google keeps a final one for 30 days, unless the instance or its step asks for another time. */
+function finalBackupOptions(fields: JsonObject, given: JsonObject): JsonObject | null {
+  if (fields['masterInstanceName'] || fields['instanceType'] === 'ON_PREMISES_INSTANCE') return null;
+  const days = objectOf(objectOf(fields['settings'])['finalBackupConfig'])['retentionDays'];
+  const lifetime = days && !('finalBackupExpiryTime' in given) ? { finalBackupTtlDays: String(days) } : {};
+  // ../creator-marks.ts knows the backup by this description.
+  return {
+    finalBackupDescription: 'Final backup of an infra clean-up',
+    ...lifetime,
+    ...given,
+    enableFinalBackup: true,
+  };
+}
+
 const instance = refine('sqladmin.instances', {
   coversMethods: { promoteReplica: 'instanceType' },
   input: { check: refusePrimaryWithMaster },
@@ -170,6 +184,12 @@ const instance = refine('sqladmin.instances', {
         nameOf: (replica, primary) => instanceNamed(String(replica), primary),
         remedy: 'Delete or promote its replicas first.',
       },
+    },
+  },
+  traits: {
+    finalBackup: {
+      optionsFor: finalBackupOptions,
+      isAskedBy: (desired) => objectOf(desired['@options'])['enableFinalBackup'] === true,
     },
   },
   lock: { per: 'instances' },
