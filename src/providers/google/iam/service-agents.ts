@@ -32,6 +32,12 @@ export function isServiceAgent(member: string): boolean {
   return !name.includes('#') && DOMAINS.get(name.replace(/\d+/, '#'))?.includes(domain) === true;
 }
 
+/** The number of the project that a service agent acts for. Undefined for a folder's agent, and any other member. */
+export function projectOfAgent(member: string): string | undefined {
+  const number = /^serviceAccount:(?:service-p?|project-|bq-)?(\d+)@/.exec(normalizeMember(member))?.[1];
+  return isServiceAgent(member) ? number : undefined;
+}
+
 /** Such an account may be a stranger's, or an agent that is newer than the list. */
 export function isNamedLikeAgent(member: string): boolean {
   const [, name = '', domain = ''] = ACCOUNT.exec(normalizeMember(member)) ?? [];

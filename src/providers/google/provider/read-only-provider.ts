@@ -21,8 +21,10 @@ const READING_POST = /^[^?#]+[:/](?:getIamPolicy|testIamPermissions|list[A-Z]\w+
 export function createGoogleReader(client: GoogleClient, options: GoogleReaderOptions = {}): InventoryProvider {
   const readOnly = readOnlyClient(client);
   const seenPlaces = new Map<string, string>();
+  const projectNumbers = new Map<string, string>();
   const callersProject = options.quotaProject ?? projectOfAccount(options.account);
-  const open = () => new Reads(readOnly, { looksAtProjects: true, signal: options.signal, seenPlaces, callersProject });
+  const open = () =>
+    new Reads(readOnly, { looksAtProjects: true, signal: options.signal, seenPlaces, projectNumbers, callersProject });
   const { identity, checkAvailability, checkAuthentication, close } = createGoogleProvider(readOnly, options);
   let latest: Reads | undefined;
   return {

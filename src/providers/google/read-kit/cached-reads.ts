@@ -43,6 +43,8 @@ interface ReadOptions {
   readonly callersProject?: string | null;
   /** Gets the name of each folder and project that a response has, by its id. */
   readonly seenPlaces?: Map<string, string>;
+  /** Gets the numbers of the projects that responses have shown: under `projects/ID`, or for a bucket under `b/NAME`. */
+  readonly projectNumbers?: Map<string, string>;
 }
 
 /**
@@ -71,6 +73,10 @@ export class Reads {
   /** The quota project, or else the calling service account's. Null if the credential does not tell. */
   get callersProject(): string | null {
     return this.#options.callersProject ?? null;
+  }
+
+  get projectNumbers(): ReadonlyMap<string, string> {
+    return this.#options.projectNumbers ?? new Map();
   }
 
   /** Runs `read` once for a key. Start the key with a word that no other caller uses. */
@@ -211,9 +217,22 @@ export class Reads {
     }
   }
 
+  /** Many APIs answer with the project's number where the request has its id. */
+  #noteProjectNumbers({ path }: ReadRequest, body: JsonObject): void {
+    const { projectNumbers } = this.#options;
+    if (projectNumbers === undefined) return;
+    const asked = /(?<=^|\/)(?:projects|b)\/[^/:]+/.exec(path)?.[0];
+    for (const one of [body, body['projects'], body['services']].flat().map(objectOf)) {
+      const number = /^projects\/(\d+)(?:\/|$)/.exec(textAt(one, 'name'))?.[1] ?? one['projectNumber'];
+      const name = one['projectId'] ? `projects/${one['projectId']}` : asked;
+      if (number && name) projectNumbers.set(name, String(number));
+    }
+  }
+
   async #send(request: ReadRequest): Promise<Answer<JsonObject>> {
     const result = await this.#client.call({ repeatability: 'read', signal: this.#options.signal, ...request });
     if (result.kind === 'ok' && request.service === 'crm') this.#notePlaces(result.body);
+    if (result.kind === 'ok') this.#noteProjectNumbers(request, result.body);
     if (result.kind === 'ok') return { kind: 'ok', value: result.body };
     if (result.kind === 'lost' && result.isErrorPage)
       return { kind: 'failed', status: null, why: result.diagnostic, isErrorPage: true };

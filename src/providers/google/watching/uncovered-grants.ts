@@ -19,6 +19,7 @@ import { isSameProject, KEPT } from '../iam/google-managed-grants.ts';
 import { memberMatcher } from '../iam/members.ts';
 import { grantKey } from '../iam/policy.ts';
 import { grantsInField, policyResource, readPolicy, takesGrants } from '../iam/requests.ts';
+import { projectOfAgent } from '../iam/service-agents.ts';
 import { idOf, projectIdOf } from '../names.ts';
 import { type Reads, valueOr } from '../read-kit/cached-reads.ts';
 import { grantOf } from '../services/cloudresourcemanager/binding.ts';
@@ -26,6 +27,7 @@ import { isNumber } from '../transport/failure-details.ts';
 import { exemptionFinder } from './audit-exemptions.ts';
 import { auditNamesOf, isContents } from './audit-name-index.ts';
 import { subjectOfFact } from './audit-subjects.ts';
+import { knownProjects } from './known-projects.ts';
 import { liveGrantsIn } from './live-grants.ts';
 import { groupOfOwned, liveMembers } from './live-members.ts';
 
@@ -94,8 +96,12 @@ export async function findUncoveredGrants(request: GrantsQuery, reads: Reads): P
         .map((grant) => [uncoveredGrant(grant, stack, holder?.urn ?? null), whyLeftOut(grant)] as const),
     ),
   );
+  const ofProjects = ofPolicies.filter(({ policy }) => PROJECT.test(policy.resource));
+  const byProject = new Map(ofProjects.map(({ policy, grants }) => [idOf(policy.resource), grants]));
   return {
     ...leftOutGrants([...reasons.keys()], (grant) => reasons.get(grant) ?? null),
+    agents: [...reasons].flatMap(([{ member }, why]) => (why === KEPT.agents ? asAgent(member) : [])),
+    knownProjects: knownProjects(owned, byProject, reads),
     exemptions: ofPolicies.flatMap(({ policy: { resource, stack }, live = {} }) =>
       exemptionsIn(resource, live).map((one) => ({ ...one, stack })),
     ),
@@ -103,6 +109,11 @@ export async function findUncoveredGrants(request: GrantsQuery, reads: Reads): P
     searched: results.flatMap(({ searched }) => searched ?? []),
     diagnostics: [...results, homes].flatMap(({ diagnostics }) => diagnostics),
   };
+}
+
+function asAgent(member: string): NonNullable<FoundGrants['agents']> {
+  const project = projectOfAgent(member);
+  return project === undefined ? [] : [{ member: member.replace('serviceAccount:', ''), project }];
 }
 
 interface Policy {
