@@ -16,6 +16,7 @@ export const GAP_REASONS = [
   'unread_catalogues',
   'unsearched_grants',
   'unknown_agents',
+  'authoritative_steps',
   'unread_assets',
   'unidentified_types',
   'unchecked_orphans',

@@ -15,7 +15,7 @@ import { withPipelineIgnores } from '../../playbook/config/pipeline-access.ts';
 import { nextCommands, stacksToUndo } from '../../verbs/drift/next-commands.ts';
 import { withGrantViolations } from '../../verbs/drift/policy-violations.ts';
 import type { DriftRequest } from '../../verbs/drift/request.ts';
-import { withUnallowedGrants } from '../../verbs/drift/unallowed-grants.ts';
+import { withUnallowedGrants, withUnreadAuthority } from '../../verbs/drift/unallowed-grants.ts';
 import { findDrift } from '../../verbs/drift.ts';
 import { withDriftAuthors } from '../../verbs/watching/authors.ts';
 import { withOneEnableCommand } from '../../verbs/watching/disabled-apis.ts';
@@ -262,7 +262,10 @@ async function withGrantsOfRun({ flags, host }: Call, compared: readonly StackCh
   const leaveOut = leftOutMembers(flags);
   const checks = flags.grants
     ? withGrants(compared, await findDriftGrants(compared, { all, leaveOut, now: host.now() }))
-    : compared.map(({ request, report }) => ({ request, report: withoutGrants(request, report) }));
+    : compared.map(({ request, report }) => ({
+        request,
+        report: withoutGrants(request, withUnreadAuthority(request, report)),
+      }));
   return Promise.all(
     checks.map(async ({ request, report }) => ({ request, report: await withGrantViolations(request, report) })),
   );

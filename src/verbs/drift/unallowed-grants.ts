@@ -1,6 +1,7 @@
 // The grants that `drift` finds without `--grants`: those that an authoritative step of the playbook does not allow.
 
 import type { DriftReport, FoundGrants, Removal } from '../../core/documents/reports.ts';
+import { namedGap } from '../../core/documents/unchecked-reasons.ts';
 import { stackName } from '../../core/log/fold.ts';
 import { isAuthoritative, type LiveGrant, namesNobody } from '../../core/steps/authoritative-grants.ts';
 import type { Playbook } from '../../core/steps/step.ts';
@@ -29,6 +30,15 @@ export async function withUnallowedGrants(request: DriftRequest, report: DriftRe
     report.diagnostics.every((one) => one.detail !== detail),
   );
   return { ...withFoundGrants(request, report, [{ ...found, diagnostics }]), unallowed };
+}
+
+/** The log tells that a step was authoritative, but only its playbook tells whom it allows. */
+export function withUnreadAuthority({ state }: DriftRequest, report: DriftReport): DriftReport {
+  const removed = new Set(report.undeclared.map(({ urn }) => urn));
+  const stacks = report.resources
+    .filter(({ urn, step }) => step === undefined && !removed.has(urn))
+    .flatMap(({ urn, stack }) => (state.model.owned.get(urn)?.authoritative ? stack : []));
+  return { ...report, gaps: [...(report.gaps ?? []), ...namedGap('authoritative_steps', [...new Set(stacks)])] };
 }
 
 async function findUnallowedGrants(

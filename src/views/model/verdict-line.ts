@@ -28,6 +28,8 @@ const WORDS: Readonly<Record<GapReason, (number: number, names: readonly string[
     `${count(number, 'value')} whose catalogue could not be read (${shortList(names)})`,
   unsearched_grants: (number) => `the grants on ${count(number, 'Yandex resource')} that no iam.grant step can name`,
   unknown_agents: (number, names) => unknownAgentWords(number, names.join(', ')),
+  authoritative_steps: (number, names) =>
+    `the grants that authoritative steps of ${number === 1 ? 'stack' : 'stacks'} ${shortList(names)} would remove (give drift the playbooks)`,
   unread_assets: () => 'the resources that the search could not read',
   unidentified_types: (number, names) =>
     `${count(number, 'resource')} of Terraform's that infra can't identify, and may take for unmanaged (${names.join(', ')})`,
