@@ -10,7 +10,6 @@ import { hasDelete } from '../generic/write/in-place-changes.ts';
 import { isContainer, policyResource, takesGrants } from '../iam/requests.ts';
 import { shownLabels } from '../inventory/generic-steps.ts';
 import { creationTimeIn } from '../read-kit/creation-time.ts';
-import { METADATA_KIND } from '../services/compute/project-metadata.ts';
 import { STATE, SUMMARIES } from '../services/summaries.ts';
 import { policyHoldersOf } from './list-unmanaged.ts';
 import type { Unmanaged } from './unmanaged.ts';
@@ -46,7 +45,7 @@ export function foundResource(found: Unmanaged): FoundResource {
     dangers,
     isUnread,
     isUndeletable: isUndeletable(found),
-    isUnimportable: kind === METADATA_KIND,
+    isUnimportable: found.isUnimportable === true,
     usage: () => usageOf(found, labels),
   };
 }

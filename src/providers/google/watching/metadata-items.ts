@@ -14,7 +14,11 @@ export async function openingItems(survey: Survey) {
   const found = await mapSome(projects, async ({ name: home }) => {
     const answer = await read(idOf(home), survey.reads);
     const items = (await finder.isUnused(service, home, answer)) ? null : finder.accept(answer, kind, home);
-    return (items ?? []).map((item) => ({ ...item, asset: plainAsset(service, item.name, home, {}) }));
+    return (items ?? []).map((item) => ({
+      ...item,
+      asset: plainAsset(service, item.name, home, {}),
+      isUnimportable: true,
+    }));
   });
   // An item's value is kept from the graph of uses, so even a read item is no user.
   const refused = finder.refused.map((list) => ({ ...list, usedKinds: [] }));
