@@ -5,10 +5,15 @@ import { applySteps, PROJECT } from './resources.ts';
 
 type Fields = Record<string, unknown>;
 
-/** One applied resource, on an emulator that refuses what Google refuses. Each edit lies over its first input. */
-export async function openWorkload(kind: string, name: string, first: Fields, others: readonly Step[] = []) {
+/** A project on an emulator that refuses what Google refuses. */
+export function openStrictProject(): Promise<Cloud> {
   const seed = { projects: [{ projectId: 'acme-logs', parent: ORG }] };
-  const cloud: Cloud = await openCloudInside({ seed, knobs: { strictWorkloads: true } });
+  return openCloudInside({ seed, knobs: { strictWorkloads: true } });
+}
+
+/** One applied resource in such a project. Each edit lies over its first input. */
+export async function openWorkload(kind: string, name: string, first: Fields, others: readonly Step[] = []) {
+  const cloud = await openStrictProject();
   const steps = (fields: Fields, tool: Fields) => [
     ...others,
     google('it', `${kind}.ensure`, { name: `${PROJECT}/${name}`, ...first, ...fields }, tool),

@@ -3,7 +3,7 @@ import { markDeleted } from '../iam/identities.ts';
 import { DEFAULT_ACCOUNT, type Habits, type Host, idOf, ownerNumber, type StoreRequest } from './request.ts';
 import { create, read } from './resources.ts';
 import { PERIMETERS } from './services/accesscontextmanager.ts';
-import { inBothForms } from './services/alloydb.ts';
+import { inBothForms, READ_POOL_ORDER } from './services/alloydb.ts';
 import { BIGQUERY, connectionAccounts } from './services/bigquery.ts';
 import { BIGTABLE } from './services/bigtable.ts';
 import { predefinedRole } from './services/catalogues.ts';
@@ -24,6 +24,7 @@ import { VALKEY } from './services/memorystore.ts';
 import { MONITORING } from './services/monitoring.ts';
 import { OS_POLICY_ASSIGNMENTS } from './services/osconfig.ts';
 import { AUTHORITIES } from './services/privateca.ts';
+import { SUBSCRIPTIONS } from './services/pubsub.ts';
 import { REDIS } from './services/redis.ts';
 import { CLOUD_RUN } from './services/run.ts';
 import { SECRET_MANAGER } from './services/secretmanager.ts';
@@ -164,11 +165,7 @@ export const HOSTS: Readonly<Record<string, Host>> = {
     intercept: (request) => (request.method === 'PUT' ? create(request) : undefined),
     collections: {
       topics: {},
-      subscriptions: {
-        defaults: () => ({ ackDeadlineSeconds: 10, state: 'ACTIVE' }),
-        // An empty policy means that the subscription never expires.
-        rewrites: ({ expirationPolicy }) => ({ expirationPolicy: expirationPolicy ?? { ttl: '2678400s' } }),
-      },
+      subscriptions: SUBSCRIPTIONS,
       schemas: { lacksPatch: true, setters: { commit: (_, { body }) => objectAt(body, 'schema') ?? {} } },
     },
   },
@@ -186,6 +183,7 @@ export const HOSTS: Readonly<Record<string, Host>> = {
   },
   alloydb: {
     ...LONG,
+    ...READ_POOL_ORDER,
     methods: { createsecondary: create },
     rewrites: (resource) => ({ machineConfig: inBothForms(objectAt(resource, 'machineConfig')) }),
     collections: {

@@ -1,7 +1,8 @@
-import type { Json, JsonObject } from '../../json.ts';
+import { type Json, type JsonObject, stringAt } from '../../json.ts';
 import type { RpcStatus } from '../options.ts';
 import { ApiError } from '../wire/errors.ts';
 import type { Media } from '../wire/http.ts';
+import { camelCase } from '../wire/request-decoder.ts';
 import { type Call, decodeSegment } from '../wire/route.ts';
 import type { World } from '../world/world.ts';
 
@@ -159,6 +160,16 @@ export function kindOf({ service, collection }: StoreRequest): string {
 
 export function isStrict({ world }: StoreRequest): boolean {
   return world.knobs.strictWorkloads === true;
+}
+
+/** The paths of an update's mask, as they were sent. */
+export function maskOf({ query, body }: StoreRequest): readonly string[] {
+  const mask = query['updateMask'] ?? stringAt(body, 'updateMask') ?? stringAt(body, 'fieldMask') ?? '';
+  return mask === '' || mask === '*' ? [] : mask.split(',');
+}
+
+export function isMasked(request: StoreRequest, field: string): boolean {
+  return maskOf(request).some((path) => camelCase(path).split('.')[0] === field);
 }
 
 /** See `Habits.lacksPatch`. */

@@ -12,6 +12,7 @@ import {
   escapeId,
   isStrict,
   LONE_WORD,
+  maskOf,
   notEmulated,
   ownerNumber,
   playsGoogle,
@@ -129,12 +130,9 @@ export function updateSettings(request: StoreRequest): Json {
 
 /** PATCH writes the fields of its mask, or merges if it has none. PUT replaces all but the server's fields. */
 function updated(request: StoreRequest, live: JsonObject, sent: JsonObject): JsonObject {
-  const { habits, query, body } = request;
-  const mask = query['updateMask'] ?? stringAt(body, 'updateMask') ?? stringAt(body, 'fieldMask') ?? '';
-  if (mask !== '' && mask !== '*') {
-    const paths = mask.split(',').map((path) => path.split('.').filter((key, at) => at > 0 || key !== habits.wrapper));
-    return paths.reduce((resource, path) => copyPath(resource, sent, path), live);
-  }
+  const { habits } = request;
+  const paths = maskOf(request).map((path) => path.split('.').filter((key, at) => at > 0 || key !== habits.wrapper));
+  if (paths.length > 0) return paths.reduce((resource, path) => copyPath(resource, sent, path), live);
   if (request.method === 'PATCH' && !habits.patchReplaces) return merge(live, sent);
   const kept = Object.keys(habits.defaults?.(live, request) ?? {}).map((key) => [key, live[key]]);
   return { ...Object.fromEntries(kept), ...sent };

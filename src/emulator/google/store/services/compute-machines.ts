@@ -71,6 +71,14 @@ const resize: Setter = (live, request) => {
   return request.body;
 };
 
+const IOPS_PER_GB = 500;
+
+function checkIops({ type, sizeGb, provisionedIops }: JsonObject): void {
+  const most = IOPS_PER_GB * Number(sizeGb);
+  if (String(type).endsWith('hyperdisk-balanced') && Number(provisionedIops) > most)
+    throw refusal(`A balanced Hyperdisk of ${sizeGb} GB takes at most ${most} IOPS.`);
+}
+
 const DISKS: Habits = {
   ...PLAIN,
   validId: NAME,
@@ -82,7 +90,10 @@ const DISKS: Habits = {
   },
   fixed: ['type', 'sourceImage', 'sourceSnapshot', 'architecture'],
   defaults: () => ({ status: 'READY' }),
-  check: (disk, live) => checkDiskGrows('sizeGb', disk, live),
+  check: (disk, live, request) => {
+    checkDiskGrows('sizeGb', disk, live);
+    if (isStrict(request)) checkIops(disk);
+  },
   setters: { ...RESOURCE_POLICIES, setLabels, resize },
   methods: { createSnapshot },
   shown: diskWithUsers,
@@ -337,6 +348,10 @@ export const GROUP_MANAGERS: Habits = {
   ...PLAIN,
   guard: 'fingerprint',
   fixed: ['baseInstanceName'],
+  check: (_group, _live, request) => {
+    if (isStrict(request) && request.method === 'PATCH' && objectAt(request.body, 'distributionPolicy')?.['zones'])
+      throw refusal("Invalid value for field 'resource.distributionPolicy.zones': only a create can have zones.");
+  },
   methods: { ...INSTANCE_CONFIGS, get: readGroup },
   deploy: rollOut,
   defaults: ({ statefulPolicy }, request) => ({

@@ -194,6 +194,37 @@ function networkDefaults(cluster: JsonObject, request: StoreRequest): JsonObject
   return { network, subnetwork, networkConfig: { network, subnetwork } };
 }
 
+/** A new cluster gets each of these that its create leaves out. An empty object in a create turns the feature off. */
+const UNASKED: JsonObject = {
+  'addonsConfig.kubernetesDashboard': { disabled: true },
+  'addonsConfig.networkPolicyConfig': { disabled: true },
+  [DISK_DRIVER]: { enabled: true },
+  'autoscaling.autoscalingProfile': 'BALANCED',
+  databaseEncryption: { state: 'DECRYPTED' },
+  'nodePoolDefaults.nodeConfigDefaults.loggingConfig': { variantConfig: { variant: 'DEFAULT' } },
+  'securityPostureConfig.mode': 'BASIC',
+  shieldedNodes: { enabled: true },
+};
+
+/** Each setting has two forms, so a cluster gets these only if its create has none of them. */
+const TELEMETRY: JsonObject = {
+  loggingService: 'logging.googleapis.com/kubernetes',
+  loggingConfig: { componentConfig: { enableComponents: ['SYSTEM_COMPONENTS', 'WORKLOADS'] } },
+  monitoringService: 'monitoring.googleapis.com/kubernetes',
+  monitoringConfig: {
+    componentConfig: { enableComponents: ['SYSTEM_COMPONENTS'] },
+    managedPrometheusConfig: { enabled: true },
+  },
+};
+
+function unaskedSettings(cluster: JsonObject): JsonObject {
+  const isLeftOut = (path: string) => valueAt(cluster, path) == null;
+  const telemetry = Object.keys(TELEMETRY).every(isLeftOut) ? TELEMETRY : {};
+  return Object.keys(UNASKED)
+    .filter(isLeftOut)
+    .reduce((settings, path) => withValue(settings, path, UNASKED[path]), telemetry);
+}
+
 /** If the operation fails, the cluster has the new settings, while its Secrets are as they were. */
 function rewriteSecrets(_cluster: JsonObject, _before: JsonObject | undefined, request: StoreRequest): Deployment {
   const wanted = valueAt(request.body, 'update.desiredDatabaseEncryption');
@@ -203,10 +234,10 @@ function rewriteSecrets(_cluster: JsonObject, _before: JsonObject | undefined, r
 }
 
 /** GKE returns both forms of these settings, and takes only one. */
-function checkCreate(cluster: JsonObject, live: JsonObject | undefined, request: StoreRequest): void {
+function checkCreate(_cluster: JsonObject, live: JsonObject | undefined, request: StoreRequest): void {
   if (live !== undefined || !isStrict(request) || playsGoogle(request)) return;
   const has = (...paths: string[]) =>
-    paths.some((path) => valueAt(objectAt(request.body, 'cluster') ?? cluster, path) != null);
+    paths.some((path) => valueAt(objectAt(request.body, 'cluster') ?? request.body, path) != null);
   if (has('loggingConfig', 'monitoringConfig') && has('loggingService', 'monitoringService'))
     throw refusal(
       'Cannot specify logging_config or monitoring_config together with logging_service or monitoring_service.',
@@ -224,6 +255,7 @@ const CLUSTERS: Habits = {
     legacyAbac: {},
     releaseChannel: { channel: 'REGULAR' },
     ...networkDefaults(cluster, request),
+    ...unaskedSettings(cluster),
     endpoint: freeAddress(request, 'external'),
     currentMasterVersion: cluster['initialClusterVersion'],
     labelFingerprint: request.world.nextEtag(),

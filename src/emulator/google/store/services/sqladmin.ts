@@ -133,15 +133,32 @@ function clone(request: StoreRequest): Json {
   return create({ ...request, name: request.name.replace(/\/[^/]+$/, ''), id: undefined, body });
 }
 
+function replicasOf(request: StoreRequest) {
+  const project = idOf(request, 'projects');
+  return storedBelow(request, `projects/${project}/instances/`).filter(
+    ([, other]) => other['masterInstanceName'] === `${project}:${request.id}`,
+  );
+}
+
+/** 8.4 for `MYSQL_8_4`; NaN for another engine. */
+function mysqlMajorOf({ databaseVersion }: JsonObject = {}): number {
+  return Number(/^MYSQL_(\d+_\d+)/.exec(String(databaseVersion))?.[1]?.replace('_', '.'));
+}
+
+function checkReplicasUpgraded(instance: JsonObject, live: JsonObject | undefined, request: StoreRequest): void {
+  const isOlder = (other: JsonObject | undefined) => mysqlMajorOf(other) < mysqlMajorOf(instance);
+  if (!isOlder(live) || request.body[WITH_REPLICAS] === true) return;
+  if (replicasOf(request).some(([, replica]) => isOlder(replica)))
+    throw refusal('Invalid request: the replicas must be upgraded before their primary instance, or together with it.');
+}
+
 /** The request that upgrades a primary may ask to upgrade its replicas too. */
 function patchInstance(request: StoreRequest): Json {
   const answer = update(request);
   const { databaseVersion } = request.body;
   if (request.body[WITH_REPLICAS] !== true || databaseVersion === undefined) return answer;
-  const project = idOf(request, 'projects');
-  for (const [name, other] of storedBelow(request, `projects/${project}/instances/`))
-    if (other['masterInstanceName'] === `${project}:${request.id}`)
-      request.world.put('resources', storeKey(request, name), { ...other, databaseVersion });
+  for (const [name, replica] of replicasOf(request))
+    request.world.put('resources', storeKey(request, name), { ...replica, databaseVersion });
   return answer;
 }
 
@@ -213,6 +230,7 @@ const INSTANCES: Habits = {
     if (!isStrict(request)) return;
     if (majorOf(instance) < majorOf(live)) throw refusal('The database version cannot be downgraded.');
     checkMinorVersion(instance, live);
+    checkReplicasUpgraded(instance, live, request);
     checkPeered(instance, request);
     checkDrReplica(instance, live, request);
     const version = valueAt(request.body, 'settings.settingsVersion');

@@ -9,3 +9,13 @@ test('a protected table keeps its instance, and a list shows that only with a vi
   expect((await bigtable('GET instances/i/tables?view=FULL')).tables).toMatchObject([{ deletionProtection: true }]);
   expect(await bigtable('DELETE instances/i')).toEqual(refused('tables/t has deletion protection'));
 });
+
+test("an app profile's new routing ends the former one, which the mask may not name", async () => {
+  const bigtable = (await openAny())('bigtableadmin', `v2/${P}/instances/a`);
+  await bigtable('POST appProfiles?appProfileId=web', { singleClusterRouting: { clusterId: 'one' } });
+  const route = (mask: string) =>
+    bigtable(`PATCH appProfiles/web?updateMask=${mask}`, { multiClusterRoutingUseAny: {} });
+  expect(await route('multiClusterRoutingUseAny,singleClusterRouting')).toEqual(refused('singleClusterRouting'));
+  await route('multiClusterRoutingUseAny');
+  expect(await bigtable('GET appProfiles/web')).not.toHaveProperty('singleClusterRouting');
+});

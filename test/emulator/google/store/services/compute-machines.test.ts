@@ -93,3 +93,19 @@ test("a disk's createSnapshot makes a global snapshot, once", async () => {
   });
   expect(await snapshot()).toEqual(status(409));
 });
+
+test("a balanced Hyperdisk's size limits its IOPS", async () => {
+  const { compute } = await open(STRICT);
+  const zone = 'zones/europe-west1-b';
+  await compute(`POST ${zone}/disks`, { name: 'data', type: `${zone}/diskTypes/hyperdisk-balanced`, sizeGb: 20 });
+  expect(await compute(`PATCH ${zone}/disks/data`, { provisionedIops: 10_001 })).toEqual(refused('10000 IOPS'));
+  expect(await compute(`PATCH ${zone}/disks/data`, { provisionedIops: 10_000 })).not.toHaveProperty('error');
+});
+
+test("a group's patch may not repeat its zones", async () => {
+  const { compute } = await open(STRICT);
+  const groups = 'regions/europe-west1/instanceGroupManagers';
+  const distributionPolicy = { zones: [{ zone: 'zones/europe-west1-b' }] };
+  await compute(`POST ${groups}`, { name: 'web', distributionPolicy });
+  expect(await compute(`PATCH ${groups}/web`, { distributionPolicy })).toEqual(refused('zones'));
+});

@@ -93,3 +93,13 @@ test("a PUT of an instance's settings replaces them, and keeps the version, the 
   });
   expect(instance.settings).not.toHaveProperty('userLabels');
 });
+
+test('MySQL gets a major version only after its replicas', async () => {
+  const { sql } = await open(STRICT);
+  await sql('POST instances', { name: 'main', databaseVersion: 'MYSQL_8_0' });
+  await sql('POST instances', { name: 'copy', databaseVersion: 'MYSQL_8_0', masterInstanceName: 'main' });
+  const upgrade = (id: string) => sql(`PATCH instances/${id}`, { databaseVersion: 'MYSQL_8_4' });
+  expect(await upgrade('main')).toEqual(refused('replicas'));
+  await upgrade('copy');
+  expect(await upgrade('main')).not.toHaveProperty('error');
+});

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { stepAt } from '../../../../support/cloud/google.ts';
 import { google } from '../../../../support/cloud/playbooks.ts';
 import { applySteps, destroyAll, openProject, PROJECT } from '../../../../support/cloud/resources.ts';
-import { openWorkload } from '../../../../support/cloud/workloads.ts';
+import { openStrictProject, openWorkload } from '../../../../support/cloud/workloads.ts';
 import { ensureNamed } from '../support/one-step.ts';
 
 const HERE = 'locations/us-east1';
@@ -42,13 +42,13 @@ it.each(['analytics', 'reports'])('creates the read pool %s after its primary, a
     instance(pool, 'READ_POOL'),
     instance('primary', 'PRIMARY'),
   ];
-  const cloud = await openProject();
+  const cloud = await openStrictProject();
   const { writes } = await applySteps(cloud, steps, { protect: false });
   expect(writes.slice(1).map(({ body }) => body)).toMatchObject([
     { instanceType: 'PRIMARY' },
     { instanceType: 'READ_POOL' },
   ]);
   cloud.resetRequests();
-  await destroyAll(cloud);
+  expect((await destroyAll(cloud)).code).toBe(0);
   expect(cloud.writes.map((write) => write.replace(/.*\//, ''))).toEqual([pool, 'primary', 'orders']);
 });

@@ -7,7 +7,7 @@ it("says that a grown disk's file system keeps its size", async () => {
 });
 
 it('grows a disk before it raises its IOPS', async () => {
-  const first = { sizeGb: 20, provisionedIops: 3000 };
+  const first = { type: 'zones/europe-west1-b/diskTypes/hyperdisk-balanced', sizeGb: 20, provisionedIops: 3000 };
   const { apply } = await openWorkload('compute.disks', 'zones/europe-west1-b/disks/data', first);
   expect((await apply({ sizeGb: 100, provisionedIops: 20_000 })).calls).toEqual(['resize', 'PATCH']);
 });

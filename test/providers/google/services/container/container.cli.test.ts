@@ -24,7 +24,7 @@ describe('a GKE cluster', () => {
     expect(bodies).toEqual([
       { update: { desiredMasterVersion: '1.34' } },
       { update: { desiredReleaseChannel: { channel: 'STABLE' } } },
-      { update: { desiredClusterAutoscaling: { enableNodeAutoprovisioning: true } } },
+      { update: { desiredClusterAutoscaling: { autoscalingProfile: 'BALANCED', enableNodeAutoprovisioning: true } } },
       { update: { desiredGatewayApiConfig: { channel: 'CHANNEL_STANDARD' } } },
       { resourceLabels: { team: 'shop' }, labelFingerprint: expect.any(String) },
       { enabled: true },

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { stepAt } from '../../../../support/cloud/google.ts';
 import { google } from '../../../../support/cloud/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../../../support/cloud/resources.ts';
-import { openWorkload } from '../../../../support/cloud/workloads.ts';
+import { openStrictProject, openWorkload } from '../../../../support/cloud/workloads.ts';
 import { blockedBy } from '../../support/edits.ts';
 import { applied, merging } from '../../support/merging.ts';
 
@@ -91,12 +91,12 @@ describe('the switch that upgrades replicas too', () => {
   ];
 
   it('is named by the plan, and is sent with each new version', async () => {
-    const cloud = await openProject();
-    await applySteps(cloud, pair('POSTGRES_15'));
-    cloud.declare(pair('POSTGRES_16'));
+    const cloud = await openStrictProject();
+    await applySteps(cloud, pair('MYSQL_5_7'));
+    cloud.declare(pair('MYSQL_8_0'));
     const { diagnostics } = stepAt((await cloud.plan()).plan, 'main');
     expect(JSON.stringify(diagnostics)).toContain('includeReplicasForMajorVersionUpgrade: true');
-    for (const databaseVersion of ['POSTGRES_16', 'POSTGRES_17']) {
+    for (const databaseVersion of ['MYSQL_8_0', 'MYSQL_8_4']) {
       const { writes } = await applySteps(cloud, pair(databaseVersion, together));
       expect(writes.filter(({ path }) => path.endsWith('/main'))).toMatchObject([
         { body: { databaseVersion, ...together } },
