@@ -1,4 +1,4 @@
-import { valueAt } from '../../../../core/value-paths.ts';
+import { eachLeaf, valueAt } from '../../../../core/value-paths.ts';
 import { isJsonObject, type Json, type JsonObject, jsonEquals, objectOf } from '../../../../core/values/value.ts';
 import type { Mover } from '../../definition/field-facts.ts';
 import type { ApiRequest } from '../../transport/client.ts';
@@ -98,6 +98,17 @@ export function withFields(implied: (body: JsonObject, desired: JsonObject) => J
 export function withMask(request: ApiRequest, edit: (paths: readonly string[]) => readonly string[]): ApiRequest {
   const updateMask = [...new Set(edit(String(request.query?.['updateMask']).split(',')))].join(',');
   return { ...request, query: { ...request.query, updateMask } };
+}
+
+/** For an object that a mask may name only by its innermost members. The live ones are named too, to clear them. */
+export function maskingMembersOf(object: string): Completion {
+  return (request, _desired, update) => {
+    const members: string[] = [];
+    for (const fields of [objectOf(request.body), update?.live ?? {}])
+      eachLeaf(valueAt(fields, object) ?? {}, (_, keys) => members.push([object, ...keys].join('.')));
+    if (members.length === 0) return request;
+    return withMask(request, (paths) => paths.flatMap((path) => (path === object ? members.sort() : path)));
+  };
 }
 
 /** Without the members at these dotted paths, and without the objects that had no other member. */

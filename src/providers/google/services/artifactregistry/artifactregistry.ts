@@ -1,5 +1,6 @@
 import { protects } from '../../../kit/dangers.ts';
 import { ZERO } from '../../definition/field-facts.ts';
+import { maskingMembersOf } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/kind-rules.ts';
 import { describeService, PAGE_SIZE } from '../../generic/model/service-rules.ts';
 import { CLEANUP_DANGERS } from './cleanup.ts';
@@ -20,13 +21,17 @@ export const service = describeService('artifactregistry', {
 
 const UPSTREAMS = ['apt', 'common', 'docker', 'maven', 'npm', 'python', 'yum'];
 
+const CREDENTIALS = 'remoteRepositoryConfig.upstreamCredentials';
+
 export const refinement = [
   refine('artifactregistry.repositories', {
     noun: 'artifact repository',
     example: { project: 'acme-ci', location: 'europe', name: 'images', format: 'DOCKER' },
+    requests: { complete: { update: maskingMembersOf(CREDENTIALS) } },
     changes: {
       knownInDepth: true,
       // Of a remote repository's upstream only the credentials can change.
+      changeable: [CREDENTIALS],
       fixed: [
         'format',
         'mode',

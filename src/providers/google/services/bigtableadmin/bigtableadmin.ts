@@ -1,4 +1,6 @@
-import { refine } from '../../generic/model/kind-rules.ts';
+import { objectOf } from '../../../../core/values/value.ts';
+import { withMask } from '../../generic/model/common-rules.ts';
+import { type Completion, refine } from '../../generic/model/kind-rules.ts';
 import type { Contents } from '../../generic/model/refused-delete.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 
@@ -10,6 +12,18 @@ const protectedIn = (kind: string, what: string): Contents => ({
   isInTheWay: ({ deletionProtection }) => deletionProtection === true,
   remedy: `Turn deletionProtection off for those ${what} first.`,
 });
+
+const PROFILE_CHOICES = [
+  ['multiClusterRoutingUseAny', 'singleClusterRouting'],
+  ['priority', 'standardIsolation', 'dataBoostIsolationReadOnly'],
+];
+
+/** Bigtable refuses a mask that names the former choice beside the new one. */
+const withoutFormerChoices: Completion = (request) => {
+  const isSent = (field: string) => field in objectOf(request.body);
+  const decided = PROFILE_CHOICES.filter((group) => group.some(isSent)).flat();
+  return withMask(request, (paths) => paths.filter((path) => isSent(path) || !decided.includes(path)));
+};
 
 // The update method's description names column families only to say that it refuses them.
 export const refinement = [
@@ -40,6 +54,7 @@ export const refinement = [
       },
     },
   }),
+  refine('bigtableadmin.instances.appProfiles', { requests: { complete: { update: withoutFormerChoices } } }),
   refine('bigtableadmin.instances.clusters', {
     deletion: { holdsData: true, refused: { contents: ['backups'] } },
     fields: {

@@ -2,7 +2,7 @@ import { NEW_REVISION } from '../../../../core/advised-edits.ts';
 import { advice } from '../../../../core/command-hints.ts';
 import { protects } from '../../../kit/dangers.ts';
 import { PICKED, ZERO } from '../../definition/field-facts.ts';
-import { ROTATION } from '../../generic/model/common-rules.ts';
+import { maskingMembersOf, ROTATION } from '../../generic/model/common-rules.ts';
 import { refine, usualPermissions } from '../../generic/model/kind-rules.ts';
 import { REVISION } from '../../generic/model/resource.ts';
 import { describeService, lettersAnd, PAGE_SIZE } from '../../generic/model/service-rules.ts';
@@ -67,6 +67,7 @@ const version = refine('cloudkms.keyRings.cryptoKeys.cryptoKeyVersions', {
   noun: 'key version',
   naming: { uniqueBy: [REVISION] },
   order: { uses: previousVersion },
+  requests: { complete: { update: maskingMembersOf('externalProtectionLevelOptions') } },
   deletion: { holdsData: true },
   traits: { yieldsToContainer: true, hasFirmProtection: true },
   replacement: {

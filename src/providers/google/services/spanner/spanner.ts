@@ -31,6 +31,10 @@ const withOneNode: Completion = (request) => {
 const hasNoCapacity = (fields: JsonObject) =>
   'autoscalingConfig' in fields || fields['instanceType'] === 'FREE_INSTANCE';
 
+/** The update that ends autoscaling has to name a capacity. */
+const capacityAfterAutoscaling = ({ autoscalingConfig, nodeCount }: JsonObject) =>
+  autoscalingConfig === null && !nodeCount ? ['processingUnits'] : [];
+
 const instance = refine('spanner.instances', {
   create: { refusal: whyCapacityIsRefused },
   requests: {
@@ -48,9 +52,7 @@ const instance = refine('spanner.instances', {
   update: {
     // Google returns the capacity in both units, but accepts only one.
     notSentBack: ['nodeCount', 'processingUnits'],
-    // The update that ends autoscaling has to name a capacity.
-    alsoMasked: ({ autoscalingConfig, nodeCount }) =>
-      autoscalingConfig === null && !nodeCount ? ['processingUnits'] : [],
+    alsoMasked: capacityAfterAutoscaling,
   },
   deletion: {
     holdsData: true,
@@ -130,6 +132,7 @@ const database = refine('spanner.instances.databases', {
 export const refinement = [
   instance,
   database,
+  refine('spanner.instances.instancePartitions', { update: { alsoMasked: capacityAfterAutoscaling } }),
   refine('spanner.instances.databases.backupSchedules', {
     requests: {
       complete: {

@@ -32,6 +32,7 @@ import {
 import { asUserUpdate, OF_CHANGED_FIELDS } from './user-update.ts';
 
 export const service = describeService('sqladmin', {
+  mergesPatches: true,
   hidesPresence: true,
   product: 'Cloud SQL',
   idForms: {

@@ -71,7 +71,45 @@ it.each([
 ])("masks one capacity when Spanner's autoscaling ends with %j", async (declared, capacity) => {
   const live = { nodeCount: 2, processingUnits: 2000, autoscalingConfig: { autoscalingLimits: { maxNodes: 4 } } };
   const { sent } = await merging('spanner.instances', { autoscalingConfig: null, ...declared }, live);
-  expect(sent).toMatchObject([
-    { body: { instance: capacity, fieldMask: `autoscalingConfig,${Object.keys(capacity)}` } },
-  ]);
+  const fieldMask = `autoscalingConfig,${Object.keys(capacity)}`;
+  expect(sent).toMatchObject([{ body: { instance: capacity, fieldMask } }]);
+  const partition = await merging(
+    'spanner.instances.instancePartitions',
+    { autoscalingConfig: null, ...declared },
+    live,
+  );
+  expect(partition.sent).toMatchObject([{ body: { instancePartition: capacity, fieldMask } }]);
+});
+
+it("masks an external key version's options by member", async () => {
+  const version = (externalKeyUri: string) => ({ externalProtectionLevelOptions: { externalKeyUri } });
+  const { sent } = await merging('cloudkms.keyRings.cryptoKeys.cryptoKeyVersions', version('b'), version('a'));
+  expect(sent).toMatchObject([{ query: { updateMask: 'externalProtectionLevelOptions.externalKeyUri' } }]);
+});
+
+it.each([
+  ['changed', 'ann', 'bob'],
+  ['new', null, 'bob'],
+  ['cleared', 'ann', null],
+])("masks a remote repository's %s credentials by member, without a warning", async (_, before, after) => {
+  const passwordSecretVersion = 'projects/p/secrets/hub/versions/1';
+  const remote = (username: string | null) => ({
+    remoteRepositoryConfig: {
+      dockerRepository: { publicRepository: 'DOCKER_HUB' },
+      upstreamCredentials: username && { usernamePasswordCredentials: { passwordSecretVersion, username } },
+    },
+  });
+  const { sent, shown, codes } = await merging('artifactregistry.repositories', remote(after), remote(before));
+  const members = ['passwordSecretVersion', 'username'];
+  const paths = members.map((one) => `remoteRepositoryConfig.upstreamCredentials.usernamePasswordCredentials.${one}`);
+  expect([...sent, ...shown].map(({ query }) => query?.['updateMask'])).toEqual([paths.join(), paths.join()]);
+  expect(codes).toEqual([]);
+});
+
+it("leaves a replica's unchanged immutable member out of Cloud SQL's patch", async () => {
+  const replica = (cascadableReplica: boolean) => ({
+    replicaConfiguration: { failoverTarget: true, cascadableReplica },
+  });
+  const { sent } = await merging('sqladmin.instances', replica(true), replica(false));
+  expect(sent.map(({ body }) => body)).toEqual([{ replicaConfiguration: { cascadableReplica: true } }]);
 });
