@@ -76,6 +76,8 @@ export interface FieldFacts {
   readonly notImported?: (resource: JsonObject, value: Json) => boolean;
   /** The meaning of an empty object, where that is not the default. Imports spell it out. */
   readonly whenEmpty?: JsonObject;
+  /** An update leaves this object's omitted members as they are. So a revert clears only the values inside them. */
+  readonly keepsOmitted?: true;
   /** A word that asks Google to pick the value. A policy can't tell what it stands for. */
   readonly pickedBy?: string;
   readonly moved?: Mover;

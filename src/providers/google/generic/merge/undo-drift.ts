@@ -15,6 +15,7 @@ import { eachLeaf, type Keys, memberAt, withoutPositions } from '../../../../cor
 import { isJsonObject, type Json, listOf, memberOf } from '../../../../core/values/value.ts';
 import { displacedDefault, isDefault } from '../model/defaults.ts';
 import type { Field } from '../model/field.ts';
+import { profileOf } from '../model/profile.ts';
 import type { MergeInput } from './field-node.ts';
 import { isAbsent } from './scalars.ts';
 
@@ -46,6 +47,7 @@ const isElement = ({ path }: FormerValue) => path.endsWith(']');
 const listPathOf = ({ path }: FormerValue) => path.slice(0, path.lastIndexOf('['));
 const nameOf = ({ path }: FormerValue) => path.slice(path.lastIndexOf('[') + 1, -1);
 const pathsOf = (fields: readonly FormerValue[]) => fields.map(({ path }) => path);
+const covers = (outer: Reversal, inner: Reversal) => inner.paths.every((path) => outer.paths.includes(path));
 
 class Undoing {
   readonly #input: MergeInput;
@@ -66,8 +68,10 @@ class Undoing {
     const byList = groupBy(this.#fields.filter(isElement), listPathOf);
     const values = this.#fields.filter((one) => !isElement(one)).map((one) => this.#value(one));
     // The members of an added object are cleared together.
-    const once = new Map(values.map((one) => [one.paths.join(), one]));
-    return [...once.values(), ...[...byList].map(([list, elements]) => this.#elements(list, elements))];
+    const once = [...new Map(values.map((one) => [one.paths.join(), one])).values()];
+    // A switch inside a cleared object would bring that object back.
+    const outermost = once.filter((one) => !once.some((other) => other !== one && covers(other, one)));
+    return [...outermost, ...[...byList].map(([list, elements]) => this.#elements(list, elements))];
   }
 
   #value(former: FormerValue): Reversal | Irreversible {
@@ -92,7 +96,11 @@ class Undoing {
     const liveAt = ({ live }: FieldPlace) => memberAt(this.#input.live, live) ?? null;
     // Several APIs take an object with `enabled: false`, but leave the feature on if the object is cleared.
     if (this.#isOnlySwitch(own) && liveAt(own) !== false) return setTo(false);
-    const added = objects.find((object) => this.#isAddedWhole(object));
+    const allAdded = objects.filter((object) => this.#isAddedWhole(object));
+    const added = allAdded.find((object) => this.#canBeCleared(object));
+    const stuck = allAdded.find((object) => !this.#canBeCleared(object) && turnsOnWhenEmpty(object.field));
+    if (stuck !== undefined)
+      return { paths: [own.path], why: `No update unsets ${stuck.path}. Declare it with disabled: true.` };
     // No update clears a `false` or `0`, or an object of them, so the default is written out.
     const usual = displacedDefault(liveAt(own), own.field);
     const cleared = added ?? own;
@@ -108,8 +116,13 @@ class Undoing {
     const [, object, name] = /^(.+)\.(enabled?|disabled)$/.exec(path) ?? [];
     if (object === undefined || field.type !== 'boolean' || field.hasPresence) return false;
     // `disabled: false` would turn on a feature that is off while its object is unset.
-    if (name === 'disabled' && !isDefault({}, this.#input.schema.atKeys(live.slice(0, -1)))) return false;
+    if (name === 'disabled' && turnsOnWhenEmpty(this.#input.schema.atKeys(live.slice(0, -1)))) return false;
     return this.#fields.filter((one) => isAtOrBelow(one.path, object)).length === 1;
+  }
+
+  #canBeCleared({ field, live }: FieldPlace): boolean {
+    const holder = this.#input.schema.atKeys(live.slice(0, -1));
+    return !isWrittenByMember(field) && ![field, holder].some((one) => profileOf(one).keepsOmitted);
   }
 
   #wouldBePartial({ path, live }: FieldPlace): boolean {
@@ -184,6 +197,17 @@ class Undoing {
     }
     return places;
   }
+}
+
+/** Whether members of the object have requests of their own, which a clear of the object would not send. */
+function isWrittenByMember({ path, rules }: Field): boolean {
+  const { setters = [], slotPrefixes = {} } = rules.update;
+  const members = setters.flatMap(({ slots }) => Object.keys(slots)).filter((member) => member !== path);
+  return [...members, ...Object.keys(slotPrefixes)].some((one) => isAtOrBelow(one, path));
+}
+
+function turnsOnWhenEmpty(object: Field): boolean {
+  return object.has('disabled') && !isDefault({}, object);
 }
 
 /** Whether a declared `null` matches this live object. One with a state, such as `ttlConfig`, is cleared. */

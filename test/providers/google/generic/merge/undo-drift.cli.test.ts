@@ -13,7 +13,6 @@ import {
   setMetadata,
   unmanagedPaths,
 } from '../../../../support/scenes/watching.ts';
-import { merging } from '../../support/merging.ts';
 
 test('added labels, variables and metadata items go, and the other elements keep their values', async () => {
   const service = `${SHOP}/locations/us-east1/services/app`;
@@ -49,29 +48,42 @@ test('added labels, variables and metadata items go, and the other elements keep
   expect((await cloud.report('plan playbook.yaml --detailed-exitcode')).code).toBe(0);
 });
 
-test.each(['httpLoadBalancing', 'horizontalPodAutoscaling'])(
-  'the unset add-on %s is turned on again',
-  async (addon) => {
-    const name = `${SHOP}/locations/us-east1/clusters/main`;
-    const cloud = await openShop([
-      ...STEPS.slice(0, 1),
-      google('gke', 'container.clusters.ensure', { name, initialNodeCount: 1 }),
-    ]);
-    await byHand(cloud, 'ann', `POST container v1/${name}:setAddons`, {
-      addonsConfig: { [addon]: { disabled: true } },
-    });
-    expect(await unmanagedPaths(cloud)).toEqual([`addonsConfig.${addon}.disabled`]);
-    await revert(cloud);
-    expect(await unmanagedPaths(cloud)).toEqual([]);
+const ON = { enabled: true };
+
+/** A plain cluster, after somebody has sent it this update. */
+async function openClusterAfter(update: object) {
+  const name = `${SHOP}/locations/us-east1/clusters/main`;
+  const cluster = google('gke', 'container.clusters.ensure', { name, initialNodeCount: 1 });
+  const cloud = await openShop([...STEPS.slice(0, 1), cluster]);
+  await byHand(cloud, 'ann', `PUT container v1/${name}`, { update });
+  expect(await unmanagedPaths(cloud)).not.toEqual([]);
+  return cloud;
+}
+
+test.each([
+  { desiredAddonsConfig: { httpLoadBalancing: { disabled: true } } },
+  { desiredAddonsConfig: { horizontalPodAutoscaling: { disabled: true } } },
+  { desiredAddonsConfig: { networkPolicyConfig: {}, gcePersistentDiskCsiDriverConfig: {} } },
+  { desiredAddonsConfig: { rayOperatorConfig: { ...ON, rayClusterLoggingConfig: ON } } },
+  { desiredAddonsConfig: { lustreCsiDriverConfig: { ...ON, enableLegacyLustrePort: true } } },
+  { desiredShieldedNodes: {} },
+  { desiredGatewayApiConfig: { channel: 'CHANNEL_STANDARD' } },
+  { desiredIntraNodeVisibilityConfig: ON },
+  { desiredEnablePrivateEndpoint: true },
+  { desiredResourceUsageExportConfig: { bigqueryDestination: { datasetId: 'usage' }, consumptionMeteringConfig: ON } },
+  { desiredSecretManagerConfig: { ...ON, rotationConfig: ON } },
+])("a cluster's update %j is reverted", async (update) => {
+  const cloud = await openClusterAfter(update);
+  await revert(cloud);
+  expect(await unmanagedPaths(cloud)).toEqual([]);
+});
+
+test.each([{ disabled: true }, { loadBalancerType: 'LOAD_BALANCER_TYPE_EXTERNAL' }])(
+  'a revert leaves %j in an add-on that would be on without it',
+  async (cloudRunConfig) => {
+    const cloud = await openClusterAfter({ desiredAddonsConfig: { cloudRunConfig } });
+    cloud.resetRequests();
+    expect(JSON.stringify(await revert(cloud))).toContain('No update unsets addonsConfig.cloudRunConfig.');
+    expect(cloud.writes).toEqual([]);
   },
 );
-
-test('a revert does not turn on an add-on that is off while it is unset', async () => {
-  const live = { addonsConfig: { cloudRunConfig: { disabled: true } } };
-  const { seen } = await merging('container.clusters', {}, live);
-  const path = 'addonsConfig.cloudRunConfig.disabled';
-  const undone = seen
-    .undeclared?.({})
-    .undo?.([{ path, keys: path.split('.'), value: null }], { staying: [], remembered: [] });
-  expect(undone).toMatchObject([{ sets: { value: null } }]);
-});
