@@ -6,10 +6,13 @@ import {
   type Life,
   livesOf,
   type Night,
+  type Untold,
   waitMark,
 } from '../core/news/finding-lifecycle.ts';
 import { shortHash } from '../core/news/findings.ts';
-import { jsonEquals } from '../core/values/value.ts';
+import { sightMark } from '../core/news/how-findings-end.ts';
+import type { SpentIgnores } from '../core/news/nightly-report.ts';
+import { jsonEquals, lazily } from '../core/values/value.ts';
 import type { Forge, Post } from './forge.ts';
 import { type Memory, memoryIn, memoryText, NO_MEMORY, withoutMemory } from './issue-memory.ts';
 
@@ -36,6 +39,8 @@ const [MARKS_IN_LABEL, HASH_IN_LABEL] = [16, 5];
 const MANY_MARKS = 'many';
 /** An issue has no room to remember that more findings have waited. */
 const MOST_WAITING = 500;
+/** Nor that people have heard of more entries of `ignore`. */
+const MOST_IGNORES = 500;
 
 /** Stands for the findings of an issue whose memory is missing or damaged. Nothing can prove their undo. */
 const FORGOTTEN: Life = {
@@ -45,10 +50,10 @@ const FORGOTTEN: Life = {
 
 interface Check extends Night {
   readonly failsJob: boolean;
+  readonly spentIgnores: SpentIgnores;
   /** The whole report in at most `room` bytes. */
   body(lives: readonly Life[], room: number): string;
-  /** The news, and these failed reads. */
-  comment(lives: readonly Life[], failures: readonly FailedRead[]): string;
+  comment(lives: readonly Life[], untold: Untold): string;
 }
 
 type IsTold = (failure: FailedRead) => boolean;
@@ -90,11 +95,12 @@ export class FindingsIssue {
     const hasFailedBefore = ({ read }: FailedRead) => shortHash(read) in before.failures;
     const isTold = (one: FailedRead) => hasFailedBefore(one) || (!this.#memory && !one.counts);
     const repeated = check.failures.filter((one) => isSecondFailure(one, before));
-    const hasNews = repeated.length + findingsIn(lives, 'new').length + endsToTell(lives).length > 0;
+    const ignores = untoldIgnores(check, before);
+    const hasNews = [repeated, ignores, findingsIn(lives, 'new'), endsToTell(lives)].some(({ length }) => length > 0);
     // The comment comes first: if it fails, its findings are still news in the next run.
-    if (hasNews) await this.#forge.commentOnIssue(issue.id, check.comment(lives, repeated));
+    if (hasNews) await this.#forge.commentOnIssue(issue.id, check.comment(lives, { failures: repeated, ignores }));
 
-    const memory = this.#memoryAfter(check, lives, isTold);
+    const memory = this.#memoryAfter(check, lives, isTold, before);
     const keepsOpen = (one: FailedRead) => one.counts || (this.known.length === 0 && hasFailedBefore(one));
     const open = findingsIn(lives, 'new', 'lasting', 'unchecked', 'waiting').length + repeated.length;
     if (open === 0 && !check.failures.some(keepsOpen)) return this.#close(issue, memory);
@@ -102,7 +108,10 @@ export class FindingsIssue {
     if (issue.body !== body)
       await this.#forge.editIssue(issue.id, body).catch(async (error: unknown) => {
         if (memory.waiting.length > 0)
-          await this.#forge.commentOnIssue(issue.id, check.comment(livesOf(this.known, check), []));
+          await this.#forge.commentOnIssue(
+            issue.id,
+            check.comment(livesOf(this.known, check), { failures: [], ignores: [] }),
+          );
         throw error;
       });
     const done = `${this.#subject.findingsAre} in issue ${issue.id}. ${hasNews ? 'A comment has the news.' : 'Nothing new.'}`;
@@ -124,14 +133,15 @@ export class FindingsIssue {
     const before = memoryIn(last.body) ?? NO_MEMORY;
     const lives = this.#livesIn(check, (mark) => before.waiting.includes(mark));
     const hasFailedBefore = ({ read }: FailedRead) => shortHash(read) in before.failures;
-    if (findingsIn(lives, 'new').length > 0 || check.failures.some((one) => isSecondFailure(one, before)))
-      return this.#openIssue(check, lives, hasFailedBefore);
+    const hasNews = findingsIn(lives, 'new').length + untoldIgnores(check, before).length > 0;
+    if (hasNews || check.failures.some((one) => isSecondFailure(one, before)))
+      return this.#openIssue(check, lives, hasFailedBefore, before);
     try {
-      await this.#remember(last, this.#memoryAfter(check, lives, hasFailedBefore));
+      await this.#remember(last, this.#memoryAfter(check, lives, hasFailedBefore, before));
       return this.#noIssue + waitingSentence(lives);
     } catch (error) {
       if (waitMarks(lives).length === 0) throw error;
-      return this.#openIssue(check, livesOf([], check), hasFailedBefore);
+      return this.#openIssue(check, livesOf([], check), hasFailedBefore, before);
     }
   }
 
@@ -142,7 +152,8 @@ export class FindingsIssue {
     const hasFailedBefore = ({ read }: FailedRead) => isInLabel(shortHash(read));
     const failures = check.failures.filter(({ why }) => why !== null);
     let lives = this.#livesIn(check, isInLabel);
-    if (findingsIn(lives, 'new').length === 0 && !failures.some(hasFailedBefore)) {
+    const hasNews = findingsIn(lives, 'new').length + check.spentIgnores.urns.length > 0;
+    if (!hasNews && !failures.some(hasFailedBefore)) {
       const hashes = [...failures.map(({ read }) => shortHash(read)), ...waitMarks(lives)];
       const marks = hashes.map((hash) => hash.slice(0, HASH_IN_LABEL));
       // A wait ends with its lock, but a failed read that no run remembers would never be told.
@@ -161,11 +172,13 @@ export class FindingsIssue {
     return `No ${this.#subject.command} issue is open.`;
   }
 
-  async #openIssue(check: Check, lives: readonly Life[], hasFailedBefore: IsTold): Promise<string> {
+  async #openIssue(check: Check, lives: readonly Life[], hasFailedBefore: IsTold, before = NO_MEMORY): Promise<string> {
     const hasFindings = findingsIn(lives, 'new').length > 0;
-    const isTold = (one: FailedRead) => !hasFindings || !one.counts || hasFailedBefore(one);
-    await this.#forge.openIssue(this.#title, this.#body(check, lives, this.#memoryAfter(check, lives, isTold)));
-    return `${hasFindings ? this.#subject.findingsAre : 'The failed reads are'} in a new issue.${waitingSentence(lives)}`;
+    const hasNews = hasFindings || untoldIgnores(check, before).length > 0;
+    const isTold = (one: FailedRead) => !hasNews || !one.counts || hasFailedBefore(one);
+    await this.#forge.openIssue(this.#title, this.#body(check, lives, this.#memoryAfter(check, lives, isTold, before)));
+    const othersAre = hasNews ? 'The entries of ignore that can go are' : 'The failed reads are';
+    return `${hasFindings ? this.#subject.findingsAre : othersAre} in a new issue.${waitingSentence(lives)}`;
   }
 
   #livesIn(check: Check, hasWaited: (mark: string) => boolean): readonly Life[] {
@@ -173,13 +186,15 @@ export class FindingsIssue {
     return waitMarks(lives).length > MOST_WAITING ? livesOf(this.known, check) : lives;
   }
 
-  #memoryAfter({ failures }: Check, lives: readonly Life[], isTold: IsTold): Memory {
-    const told = failures.filter(({ why }) => why !== null);
+  #memoryAfter(check: Check, lives: readonly Life[], isTold: IsTold, before: Memory): Memory {
+    const toldIgnores = toldIgnoresAfter(check, before);
+    const told = check.failures.filter(({ why }) => why !== null);
     return {
       findings: findingsIn(lives, 'new', 'lasting', 'unchecked').filter((one) => !one.isOfDeletedMember),
       failures: Object.fromEntries(told.map((one) => [shortHash(one.read), isTold(one)])),
       waiting: waitMarks(lives),
       hasOtherEnds: endsToTell(lives).length > 0 || this.#memory?.hasOtherEnds === true,
+      ...(toldIgnores.length > 0 && { toldIgnores }),
     };
   }
 
@@ -201,6 +216,17 @@ export class FindingsIssue {
 
 function isSecondFailure({ read, why }: FailedRead, { failures }: Memory): boolean {
   return why !== null && failures[shortHash(read)] === false;
+}
+
+function untoldIgnores({ spentIgnores }: Check, { toldIgnores = [] }: Memory): readonly string[] {
+  return spentIgnores.urns.slice(0, MOST_IGNORES).filter((urn) => !toldIgnores.includes(sightMark(urn)));
+}
+
+/** A mark stays until its grant is back, so that a night with an unread policy repeats nothing. */
+function toldIgnoresAfter({ spentIgnores }: Check, { toldIgnores = [] }: Memory): readonly string[] {
+  const live = lazily(() => new Set(spentIgnores.sighted.map(sightMark)));
+  const earlier = toldIgnores.filter((mark) => !live().has(mark));
+  return [...new Set([...spentIgnores.urns.map(sightMark), ...earlier])].slice(0, MOST_IGNORES);
 }
 
 function waitMarks(lives: readonly Life[]): readonly string[] {

@@ -16,6 +16,8 @@ export interface Memory {
   readonly waiting: readonly string[];
   /** A finding of this issue has ended, and is not known to be undone. */
   readonly hasOtherEnds: boolean;
+  /** The marks of the entries of `ignore` of which people have heard that they can go. Unset if there is none. */
+  readonly toldIgnores?: readonly string[] | undefined;
 }
 
 export const NO_MEMORY: Memory = { findings: [], failures: {}, waiting: [], hasOtherEnds: false };
@@ -59,6 +61,7 @@ const stored = z.object({
   failures: z.record(word, z.boolean()),
   waiting: z._default(z.array(word), []),
   hasOtherEnds: z._default(z.boolean(), false),
+  toldIgnores: z.optional(z.array(word)),
 });
 
 const LINE = /\s*<!-- infra findings: ([\w+/=]*) -->/;

@@ -1,6 +1,6 @@
 import type { DriftReport } from '../../core/documents/reports.ts';
 import { driftToTell, driftWithoutKnown, onlyNewDrift } from '../../core/news/known-findings.ts';
-import { nightOfDrift } from '../../core/news/nightly-report.ts';
+import { nightOfDrift, spentIgnoresOf } from '../../core/news/nightly-report.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics, strongest } from '../../library/exit-codes.ts';
 import { METHOD_FLAGS } from '../../library/flags.ts';
 import type { ResultOf } from '../../library/methods.ts';
@@ -55,6 +55,7 @@ async function show(
     });
   watch?.take({
     night: nightOfDrift(report, flags.strict),
+    spentIgnores: spentIgnoresOf(report),
     whole: (waiting) => markdown(driftToTell(report, flags.strict, waiting)),
     news: (waiting) => markdown(onlyNewDrift(driftToTell(report, flags.strict, waiting), flags.strict)),
   });

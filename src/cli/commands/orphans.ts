@@ -1,6 +1,6 @@
 import { hasOrphans, type OrphansReport } from '../../core/documents/reports.ts';
 import { onlyNewOrphans, orphansToTell, orphansWithoutKnown } from '../../core/news/known-findings.ts';
-import { nightOfOrphans } from '../../core/news/nightly-report.ts';
+import { nightOfOrphans, spentIgnoresOf } from '../../core/news/nightly-report.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics, strongest } from '../../library/exit-codes.ts';
 import { METHOD_FLAGS } from '../../library/flags.ts';
 import type { ResultOf } from '../../library/methods.ts';
@@ -55,6 +55,7 @@ async function show(
     });
   watch?.take({
     night: nightOfOrphans(report),
+    spentIgnores: spentIgnoresOf(report),
     whole: (waiting) => markdown(orphansToTell(report, waiting)),
     news: (waiting) => markdown(onlyNewOrphans(orphansToTell(report, waiting))),
   });

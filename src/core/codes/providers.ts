@@ -64,6 +64,10 @@ export const PROVIDERS = {
     "The authors can't be read",
     "`--who` can't say who made a change, because it could not read Google's Admin Activity log or a Yandex resource's operations. In JSON, `changed_by` is null.",
   ),
+  IGNORE_DONE: note(
+    'An entry of ignore can go',
+    'The entry accepts a grant that the live policy does not have. If the entry stays and somebody grants the role again, no report tells you.',
+  ),
   GRANTS_UNCHECKED: warn("A resource's grants are unchecked", "`--grants` could not read the resource's IAM policy."),
   DANGERS_UNCHECKED: warn(
     "An unmanaged resource's grants are unchecked",

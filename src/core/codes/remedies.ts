@@ -150,6 +150,7 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   STATES_DENIED: 'Ask for roles/storage.objectViewer on the bucket, or pipe `terraform state pull` into `--from-terraform -`.',
   STATES_UNAVAILABLE: 'Check the URL against the `backend` block, or pipe `terraform state pull` into `--from-terraform -`.',
   AUTHORS_UNREAD: 'Ask for `roles/logging.viewer` (on Yandex: `auditor`), or leave `--who` out.',
+  IGNORE_DONE: 'Remove the entry from `ignore` in infra.yaml.',
   GRANTS_UNCHECKED: 'Ask for `roles/iam.securityReviewer` (on Yandex: `auditor`), and run the command again. For a pipeline, run `infra init --access` instead.',
   DANGERS_UNCHECKED: 'Ask for `roles/iam.securityReviewer` (on Yandex: `auditor`), and run the command again. For a pipeline, run `infra init --access` instead.',
   ORPHAN_USERS_UNCHECKED:

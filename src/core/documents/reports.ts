@@ -227,6 +227,8 @@ export interface FoundGrants extends Sighted {
     readonly group?: string | null;
     /** For a group: the live member of each membership, by the URN that the log has for it, if any. */
     readonly members?: ReadonlyMap<string, string>;
+    /** Whether the URN names a grant on this resource that is neither live nor owned. */
+    isGone(urn: string): boolean;
   }[];
   /** The number of owned resources whose grants were not searched. */
   readonly unsearched?: number;
@@ -282,8 +284,12 @@ export function isDangerousGrant({ isPublic, administers = false }: UncoveredGra
   return isPublic || administers;
 }
 
-/** The gap for the `diagnostics` of a search for grants. */
-export function unreadPolicies(diagnostics: readonly Diagnostic[] = []): readonly Gap[] {
+/** The note that an entry of `ignore` can go. */
+export const isSpentIgnore = ({ code }: Diagnostic) => code === 'IGNORE_DONE';
+
+/** The gap for the diagnostics of a search for grants. */
+export function unreadPolicies(all: readonly Diagnostic[] = []): readonly Gap[] {
+  const diagnostics = all.filter((one) => !isSpentIgnore(one));
   const names = [...new Set(diagnostics.flatMap(({ grantsOn }) => grantsOn ?? []))];
   return gapsOf({ unread_policies: diagnostics.length }).map((gap) => (names.length === 0 ? gap : { ...gap, names }));
 }

@@ -63,6 +63,13 @@ export interface FailedRead {
   readonly counts: boolean;
 }
 
+/** The parts of a comment that are no findings. People hear of each once. */
+export interface Untold {
+  readonly failures: readonly FailedRead[];
+  /** The URNs of the entries of `ignore` that can go. */
+  readonly ignores: readonly string[];
+}
+
 /**
  * How an earlier finding has ended.
  * - `undone`: the live value is back.

@@ -5,7 +5,13 @@ import { isDeletedMember, memberBeforeDeletion } from '../changes/deleted-member
 import { type Diagnostic, isError } from '../diagnostics.ts';
 import type { Authored, FailedList, UnmanagedEntry } from '../documents/authors-and-unmanaged.ts';
 import { lastingUsers, storedDanger } from '../documents/authors-and-unmanaged.ts';
-import type { DriftEntry, DriftReport, OrphansReport, UncoveredGrant } from '../documents/reports.ts';
+import {
+  type DriftEntry,
+  type DriftReport,
+  isSpentIgnore,
+  type OrphansReport,
+  type UncoveredGrant,
+} from '../documents/reports.ts';
 import type { Gap } from '../documents/unchecked-reasons.ts';
 import { objectOf, textAt } from '../values/value.ts';
 import type { FailedRead, FoundTonight, Night, TrackedFinding } from './finding-lifecycle.ts';
@@ -95,6 +101,17 @@ export function nightOfOrphans(report: OrphansReport): Night {
     ...diagnostics.flatMap((one) => failuresOfDiagnostic(one, hasFailedSearch)),
   ];
   return { ...withFailures(findings, failures), ...endsOfSearch(report.sighted) };
+}
+
+/** The entries of `ignore` that can go. */
+export interface SpentIgnores {
+  readonly urns: readonly string[];
+  /** The grants among these are live, so their entries may be spent once more. */
+  readonly sighted: readonly string[];
+}
+
+export function spentIgnoresOf({ diagnostics, sighted = [] }: DriftReport | OrphansReport): SpentIgnores {
+  return { urns: diagnostics.filter(isSpentIgnore).flatMap(({ urn }) => urn ?? []), sighted };
 }
 
 /** A finding that was seen although a read failed does not depend on that read. */

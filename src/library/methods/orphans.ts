@@ -17,6 +17,7 @@ import { findOrphanedGrants } from '../../verbs/watching/grants.ts';
 import { joinOrphans } from '../../verbs/watching/join-reports.ts';
 import { pricedOrphans } from '../../verbs/watching/orphan-prices.ts';
 import { refuseUnknown, unlistedStacks } from '../../verbs/watching/owned-report-parts.ts';
+import { withSpentIgnoresOnce } from '../../verbs/watching/spent-ignores.ts';
 import { shownNames, withoutSecrets } from '../../verbs/watching/state-secrets.ts';
 import {
   besideGrants,
@@ -253,7 +254,7 @@ async function checkOrphans(
     followsFindings: known !== undefined,
     grants: flags.grants ? grants : null,
   });
-  const diagnostics = [...found.report.diagnostics, ...(search?.diagnostics ?? [])];
+  const diagnostics = withSpentIgnoresOnce([...found.report.diagnostics, ...(search?.diagnostics ?? [])]);
   const gaps = [...(found.report.gaps ?? []), ...(search?.gaps ?? [])];
   const sighted = [found.report, search].flatMap((part) => part?.sighted ?? []);
   const { unmanaged, inquiries = new Map() } = search ? besideGrants(search, found.report.grants) : {};

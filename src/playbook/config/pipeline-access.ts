@@ -66,7 +66,7 @@ export async function withPipelineIgnores(
   // An older pipeline may have a playbook of that name. Without these entries, a report only has more findings.
   const file = config.file === null ? null : await readAccessFile(dirname(config.file)).catch(() => null);
   const listed = (key: string) => file?.entries.filter(({ keys }) => keys[1] === key).map(({ value }) => value) ?? [];
-  const ignore = (urn: string, reason: string) => ({ urn, field: null, until: null, reason });
+  const ignore = (urn: string, reason: string) => ({ urn, field: null, until: null, reason, isImplied: true });
   const projects = verb === 'orphans' ? listed('projects') : [];
   return [
     ...config.ignore,

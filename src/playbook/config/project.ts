@@ -28,6 +28,8 @@ export interface DriftIgnore {
   readonly reason: string;
   /** A date, or null for no end. */
   readonly until: string | null;
+  /** It follows from the pipeline's access, and infra.yaml does not have it. */
+  readonly isImplied?: boolean;
 }
 
 /** Lets the resources that match `urn` break one policy. */
@@ -108,7 +110,10 @@ const exception = () => {
   const date = textThat((text) => readTime(text) !== null, 'must be a date such as 2030-12-31 that the calendar has');
   return { urn: someText(), reason: someText(), until: z.optional(date) };
 };
-const IGNORES = valueType('a list', () => z.array(z.strictObject({ ...exception(), field: z.optional(someText()) })));
+/** The key is null once a person has removed its last entry. */
+const IGNORES = valueType('a list', () =>
+  z.nullable(z.array(z.strictObject({ ...exception(), field: z.optional(someText()) }))),
+);
 const EXEMPTIONS = valueType('a list', () => z.array(z.strictObject({ policy: someText(), ...exception() })));
 const isPlainFolder = (path: string) => !/^$|^~|(^|\/)[./]|[\\*?:]/.test(path.replace(/^\.\//, ''));
 const FOLDERS = valueType('a list of folders', () =>

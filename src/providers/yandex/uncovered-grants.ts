@@ -18,6 +18,7 @@ import type { KindDefinition, Parent } from './kind-types.ts';
 import type { Reads } from './yc/reads.ts';
 import { NO_FOLDER } from './yc/settings.ts';
 
+const URN = 'yandex:iam:grant:';
 const ADMINISTRATOR = /^((iam|resource-manager|organization-manager)\.)?admin$|\.owner$/;
 
 interface Policy {
@@ -122,11 +123,12 @@ async function liveGrants(policy: Policy, reads: Reads, covered: ReadonlySet<str
   const resource = nameOf(parent);
   // `drift` reports a resource that is gone.
   const read = await discovery(async () =>
-    (await readParent(parent, reads)) === null ? [] : await reads.items(grantKind(), parent),
+    (await readParent(parent, reads)) === null ? null : await reads.items(grantKind(), parent),
   );
   if (read.kind === 'failed') return uncheckedGrants(resource, holder, read.why, isRequired);
-  const urnOf = (key: string) => `yandex:iam:grant:${childId(parent, key)}`;
-  const grants = read.found
+  const live = read.found ?? [];
+  const urnOf = (key: string) => URN + childId(parent, key);
+  const grants = live
     .filter(({ key }) => !covered.has(childId(parent, key)))
     .sort((a, b) => compareText(a.key, b.key))
     .map(({ key, fields }): UncoveredGrant => {
@@ -136,6 +138,8 @@ async function liveGrants(policy: Policy, reads: Reads, covered: ReadonlySet<str
       const reach = { isPublic: isEverybody(member), administers: ADMINISTRATOR.test(role) };
       return { resource, role, member, condition: null, urn, stack, holder, settings, ...reach };
     });
-  const sighted = read.found.map(({ key }) => urnOf(key));
-  return { grants, sighted, searched: [{ name: resource, isHome }], diagnostics: [] };
+  const sighted = live.map(({ key }) => urnOf(key));
+  const isKnown = (urn: string) => sighted.includes(urn) || covered.has(urn.slice(URN.length));
+  const isGone = (urn: string) => read.found !== null && urn.startsWith(urnOf('')) && !isKnown(urn);
+  return { grants, sighted, searched: [{ name: resource, isHome, isGone }], diagnostics: [] };
 }

@@ -15,6 +15,7 @@ import { Ownership } from '../../ownership/resource-index.ts';
 import { isNameOf, isSelected, isTargeted } from '../../ownership/target-selection.ts';
 import { type Ignores, ignoredOf } from '../../plan/ignore-entries.ts';
 import { withFoundGrants } from '../watching/grants.ts';
+import { spentIgnores } from '../watching/spent-ignores.ts';
 import { secretHider, withoutSecrets } from '../watching/state-secrets.ts';
 import { checkSubjects } from './check.ts';
 import { reviewManaged } from './managed-by-other-resource.ts';
@@ -250,7 +251,8 @@ async function extraMembersOf(exclusives: readonly Exclusive[], request: CheckRe
     const { place } = exclusive;
     return { ...grant, stack: UNSCOPED, isExtraMember: true, terraform: { ...place, ...claims.lockOf([place]) } };
   });
-  return { grants, diagnostics: found?.diagnostics ?? (opened.kind === 'unusable' ? [opened.why] : []) };
+  const failures = found?.diagnostics ?? (opened.kind === 'unusable' ? [opened.why] : []);
+  return { grants, diagnostics: [...failures, ...spentIgnores(request, found)] };
 }
 
 /** Terraform has a binding for each condition of a role. */

@@ -1,7 +1,7 @@
 // `--grants`: the live grants that no stack or state has. A run searches once, for all its stacks.
 import { hintOf } from '../../core/command-hints.ts';
 import { type Diagnostic, DiagnosticError, diagnostic, diagnosticsOf, isError } from '../../core/diagnostics.ts';
-import { type DriftReport, type FoundGrants, grantGaps } from '../../core/documents/reports.ts';
+import { type DriftReport, type FoundGrants, grantGaps, isSpentIgnore } from '../../core/documents/reports.ts';
 import { gapsOf } from '../../core/documents/unchecked-reasons.ts';
 import { groupBy } from '../../core/graph.ts';
 import type { Owned, OwnershipModel } from '../../core/log/fold.ts';
@@ -13,6 +13,7 @@ import { withExemptions } from '../drift/audit-exemptions.ts';
 import type { CheckRequest } from '../drift/request.ts';
 import { joinLeftOut } from './join-reports.ts';
 import type { ClaimsRequest } from './owned-report-parts.ts';
+import { spentIgnores } from './spent-ignores.ts';
 
 type CloudRequest = CloudAccess & Pick<ClaimsRequest, 'state'>;
 
@@ -111,8 +112,17 @@ export async function findDriftGrants(checks: readonly Checked[], query: RunQuer
     isError(why)
       ? { ...diagnostic('GRANTS_UNCHECKED', why.detail, { urn: why.urn, hint: hintOf(why) }), grantsOn: why.grantsOn }
       : why;
-  return { ...found, diagnostics: found.diagnostics.map(asWarning) };
+  // An entry may also accept that a declared grant is not created yet.
+  const declared = new Set<string | null>(checks.flatMap(({ report }) => report.resources.map(({ urn }) => urn)));
+  const spent = checks.slice(0, 1).flatMap(({ request }) => spentIgnores(request, found));
+  return {
+    ...found,
+    diagnostics: [...found.diagnostics.map(asWarning), ...spent.filter(({ urn }) => !declared.has(urn))],
+  };
 }
+
+/** The notes on entries of `ignore` all have one detail. */
+const repeatKey = (one: Diagnostic) => (isSpentIgnore(one) ? one.urn : one.detail);
 
 function ownedIn({ request, report }: Checked): readonly Owned[] {
   return report.resources.flatMap(({ urn }) => request.state.model.owned.get(urn) ?? []);
@@ -130,8 +140,8 @@ export function withGrants<Check extends Checked>(checks: readonly Check[], foun
   const checkOf = ({ urn, stack }: { readonly urn: string; readonly stack: string }) =>
     told.get(urn)?.check ?? byStack.get(stack) ?? checks[0];
   const grants = found.grants.map((grant) => ({ ...grant, stack: told.get(grant.urn)?.stack ?? grant.stack }));
-  const warned = new Set(checks.flatMap(({ report }) => report.diagnostics.map(({ detail }) => detail)));
-  const rest = { ...found, diagnostics: found.diagnostics.filter(({ detail }) => !warned.has(detail)) };
+  const warned = new Set(checks.flatMap(({ report }) => report.diagnostics.map(repeatKey)));
+  const rest = { ...found, diagnostics: found.diagnostics.filter((one) => !warned.has(repeatKey(one))) };
   return checks.map((check, at) => {
     const { request, report } = check;
     const isOwn = (finding: Parameters<typeof checkOf>[0]) => checkOf(finding) === check;
@@ -176,7 +186,8 @@ export async function findOrphanedGrants(
     { request, stack: request.stack, mine: [...(states?.owned.values() ?? [])] },
   ];
   const found = await findGrants(shares, { ...query, all: joinModels(query.all, states) });
-  return { ...found, grants: withoutIgnored(request, found.grants).grants };
+  const diagnostics = [...found.diagnostics, ...spentIgnores(request, found)];
+  return { ...found, grants: withoutIgnored(request, found.grants).grants, diagnostics };
 }
 
 /** Adds findings to those that the report has. Several stacks and steps may grant on one resource. */
@@ -192,7 +203,7 @@ export function withFoundGrants(request: Ignores, report: DriftReport, found: re
   ])
     .map(({ why, what }) => ({ why, what: what.filter((urn) => !findings.has(urn)) }))
     .filter(({ what }) => what.length > 0);
-  const told = new Set(report.diagnostics.map(({ detail }) => detail));
+  const told = new Set(report.diagnostics.map(repeatKey));
   return {
     ...report,
     grants: sorted.grants,
@@ -201,7 +212,7 @@ export function withFoundGrants(request: Ignores, report: DriftReport, found: re
     gaps: [...(report.gaps ?? []), ...grantGaps(found)],
     diagnostics: [
       ...report.diagnostics,
-      ...found.flatMap((one) => one.diagnostics).filter(({ detail }) => !told.has(detail)),
+      ...found.flatMap((one) => one.diagnostics).filter((one) => !told.has(repeatKey(one))),
     ],
   };
 }

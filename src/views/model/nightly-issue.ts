@@ -1,13 +1,15 @@
 // The issue and the comments of a nightly job. People read them on a phone: what changed, who did it, and what to do.
 
-import { type FailedRead, findingsIn, type Life, type TrackedFinding } from '../../core/news/finding-lifecycle.ts';
+import { findingsIn, type Life, type TrackedFinding, type Untold } from '../../core/news/finding-lifecycle.ts';
 import type { Waiting } from '../../core/news/known-findings.ts';
+import type { SpentIgnores } from '../../core/news/nightly-report.ts';
 import { count, escapeText } from '../text.ts';
 import { briefAuthor } from './authors.ts';
 import { REFRESH_LIMIT } from './terraform-drift.ts';
 import { type Entry, entry, list, type Section, type View, view } from './view.ts';
 
 export interface NightViews {
+  readonly spentIgnores: SpentIgnores;
   whole(waiting: Waiting): View;
   news(waiting: Waiting): View;
 }
@@ -15,7 +17,7 @@ export interface NightViews {
 const waitingIn = (lives: readonly Life[]): Waiting => new Set(findingsIn(lives, 'waiting').map(({ hash }) => hash));
 
 /** The issue has the rest of the report. */
-export function commentView(views: NightViews, lives: readonly Life[], failures: readonly FailedRead[]): View {
+export function commentView(views: NightViews, lives: readonly Life[], { failures, ignores }: Untold): View {
   const { dangers, sections, closing } = views.news(waitingIn(lives));
   const unread = failures.map(({ read, why }) => entry(escapeText(read), { remarks: [escapeText(why ?? '')] }));
   const kept = {
@@ -40,6 +42,7 @@ export function commentView(views: NightViews, lives: readonly Life[], failures:
       unknown,
       unwatched,
       list('Could not be checked twice in a row', 'warning', unread),
+      spentSection(ignores),
     ]),
     closing: closing.filter(
       (line) => hasNew && line !== REFRESH_LIMIT && !(typeof line === 'object' && 'stack' in line),
@@ -58,10 +61,25 @@ export function issueView(views: NightViews, lives: readonly Life[]): View {
   return view({
     ...report,
     ...(isOnlyWaiting && { headline: ['Waiting for Terraform'], summary: null }),
-    sections: narrow([...sections, list('Found earlier, and could not be checked this time', 'warning', earlier)]),
+    sections: narrow([
+      ...sections,
+      list('Found earlier, and could not be checked this time', 'warning', earlier),
+      spentSection(views.spentIgnores.urns),
+    ]),
     diagnostics: report.diagnostics.filter(({ severity }) => severity !== 'note'),
     closing: waiting.size === 0 ? report.closing : [waits, ...report.closing],
   });
+}
+
+function spentSection(urns: readonly string[]): Section {
+  return {
+    ...list(
+      'Entries of ignore that can go',
+      'info',
+      urns.map((urn) => entry(escapeText(urn))),
+    ),
+    note: "The grant is gone. Remove its entry from infra.yaml, so that it can't hide the grant's return.",
+  };
 }
 
 function earlierEntry({ hash, name = `the finding ${hash}`, authors }: TrackedFinding): Entry {

@@ -31,9 +31,10 @@ async function check(job: Job, subject: Subject, words: readonly string[]): Prom
     throw failure('USAGE', 'The drift check found no resource to compare.', "give --stack the playbook's own stack");
   const done = await issue.track({
     ...report.night,
+    spentIgnores: report.spentIgnores,
     failsJob: !isComplete(code),
     body: (lives, room) => renderMarkdown(issueView(report, lives), { command, room }),
-    comment: (lives, failures) => renderMarkdown(commentView(report, lives, failures), { command }),
+    comment: (lives, untold) => renderMarkdown(commentView(report, lives, untold), { command }),
   });
   const gaps = listAt(json, 'not_checked')
     .map((gap) => objectOf(gap))

@@ -13,6 +13,7 @@ import { withOrphanAuthors } from '../../../verbs/watching/authors.ts';
 import { withOneEnableCommand } from '../../../verbs/watching/disabled-apis.ts';
 import { findOrphanedGrants } from '../../../verbs/watching/grants.ts';
 import { logGaps, refuseUnknown } from '../../../verbs/watching/owned-report-parts.ts';
+import { withSpentIgnoresOnce } from '../../../verbs/watching/spent-ignores.ts';
 import { shownNames, withoutSecrets } from '../../../verbs/watching/state-secrets.ts';
 import { besideGrants, findUnmanaged, type UnmanagedRequest } from '../../../verbs/watching/unmanaged.ts';
 import { leftOutMembers } from '../../flags.ts';
@@ -123,8 +124,7 @@ export async function searchOnly(call: Call, from: UnmanagedRequest['from']) {
         ...(hasStates ? [] : [noStateRead(url)]),
         ...skipped,
         ...state.diagnostics,
-        ...diagnostics,
-        ...others.diagnostics,
+        ...withSpentIgnoresOnce([...diagnostics, ...others.diagnostics]),
       ],
     };
     const marked = call.known ? markKnownOrphans(found, call.known, withoutSecrets(found, secrets)) : found;

@@ -4,7 +4,7 @@ import type { FoundGrants } from '../../../core/documents/reports.ts';
 import { compareText, groupBy } from '../../../core/graph.ts';
 import { type Owned, urnsByResourceId } from '../../../core/log/fold.ts';
 import type { LiveGrant, PolicyQuery } from '../../../core/steps/authoritative-grants.ts';
-import { type JsonObject, objectOf, omit, textAt } from '../../../core/values/value.ts';
+import { type JsonObject, lazily, objectOf, omit, textAt } from '../../../core/values/value.ts';
 import { discovery } from '../../kit/reader-support.ts';
 import {
   type GrantsQuery,
@@ -22,13 +22,13 @@ import { grantsInField, policyResource, readPolicy, takesGrants } from '../iam/r
 import { projectOfAgent } from '../iam/service-agents.ts';
 import { idOf, projectIdOf } from '../names.ts';
 import { type Reads, valueOr } from '../read-kit/cached-reads.ts';
-import { grantOf } from '../services/cloudresourcemanager/binding.ts';
+import { grantOf, grantsIn, resourceOfBinding } from '../services/cloudresourcemanager/binding.ts';
 import { isNumber } from '../transport/failure-details.ts';
 import { exemptionFinder } from './audit-exemptions.ts';
 import { auditNamesOf, isContents } from './audit-name-index.ts';
 import { subjectOfFact } from './audit-subjects.ts';
 import { knownProjects } from './known-projects.ts';
-import { liveGrantsIn } from './live-grants.ts';
+import { grantAsFact, liveGrantsIn } from './live-grants.ts';
 import { groupOfOwned, liveMembers } from './live-members.ts';
 
 const PROJECT = /^projects\/[^/]+$/;
@@ -202,18 +202,23 @@ async function membersOf(policy: Policy, query: PolicyQuery, reads: Reads): Prom
     };
   const { group, members: grants } = read.value;
   const members = new Map(grants.map(({ urn, desired }) => [urn, textAt(desired, 'member')]));
-  return { policy, grants, searched: [{ name, group, members }], diagnostics: [] };
+  const isUnknown = unknownBeside(() => grants.flatMap(({ urn, aliases }) => [urn, ...aliases]), query);
+  const isGone = (urn: string) => group !== null && urn.includes(`:${name}/`) && isUnknown(urn);
+  return { policy, grants, searched: [{ name, group, members, isGone }], diagnostics: [] };
 }
 
 async function liveGrants(policy: Policy, query: PolicyQuery, reads: Reads): Promise<PolicyRead> {
   const { resource, isRequired, isHome = false } = policy;
   const answer = await readPolicy(resource, reads);
   // `drift` reports a resource that is gone.
-  const isGone = answer.kind === 'failed' && answer.status === 404;
-  if (isGone && !isRequired && !isHome) return { policy, grants: [], diagnostics: [] };
+  const isMissing = answer.kind === 'failed' && answer.status === 404;
+  if (isMissing && !isRequired && !isHome) return { policy, grants: [], diagnostics: [] };
   const read =
     answer.kind === 'failed' ? answer : await discovery(() => liveGrantsIn(resource, answer.value, query, reads));
-  const searched = [{ name: resource, isHome }];
+  // `read` lacks the grants that a resource's own fields declare.
+  const isUnknown = unknownBeside(() => grantsIn(resource, answer).map((grant) => grantAsFact(grant).urn), query);
+  const isGone = (urn: string) => resourceOfBinding(urn) === resource && isUnknown(urn);
+  const searched = [{ name: resource, isHome, isGone }];
   if (read.kind !== 'failed')
     return { policy, live: valueOr(answer, {}), grants: read.found, searched, diagnostics: [] };
   return {
@@ -221,4 +226,10 @@ async function liveGrants(policy: Policy, query: PolicyQuery, reads: Reads): Pro
     grants: [],
     diagnostics: uncheckedGrants(resource, policy.holder?.urn ?? null, read.why, isRequired).diagnostics,
   };
+}
+
+/** Returns a function that tells whether a URN is neither live nor owned. Google ignores the case of an address. */
+function unknownBeside(live: () => readonly string[], { resources }: PolicyQuery): (urn: string) => boolean {
+  const known = lazily(() => new Set([...live(), ...resources.map(({ urn }) => urn)].map((urn) => urn.toLowerCase())));
+  return (urn) => !known().has(urn.toLowerCase());
 }

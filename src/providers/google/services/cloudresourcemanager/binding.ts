@@ -265,6 +265,11 @@ const FOREIGN_URL =
 const PARTS =
   /^((?:organizations|folders|projects|billingAccounts)\/[^/]+|\/\/.+?)\/(roles\/[^/]+|(?:projects|organizations)\/[^/]+\/roles\/[^/]+)\/(.+?)(?:\/condition:[0-9a-f]{32})?$/;
 
+/** Undefined unless the URN is a grant's. */
+export function resourceOfBinding(urn: string): string | undefined {
+  return urn.startsWith(URN) ? PARTS.exec(urn.slice(URN.length))?.[1] : undefined;
+}
+
 /** NoETL puts the whole getIamPolicy URL into the URN of an ensure, and only the resource into that of a delete. */
 function fromForeign(urn: string, desired: JsonObject): Foreign {
   if (!urn.startsWith(URN)) return null;
