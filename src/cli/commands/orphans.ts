@@ -1,4 +1,4 @@
-import { hasOrphans, type OrphansReport } from '../../core/documents/reports.ts';
+import { hasOrphans } from '../../core/documents/reports.ts';
 import { onlyNewOrphans, orphansToTell, orphansWithoutKnown } from '../../core/news/known-findings.ts';
 import { nightOfOrphans, spentIgnoresOf } from '../../core/news/nightly-report.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics, strongest } from '../../library/exit-codes.ts';
@@ -6,10 +6,11 @@ import { METHOD_FLAGS } from '../../library/flags.ts';
 import type { ResultOf } from '../../library/methods.ts';
 import { importTargets } from '../../library/wiring/catalogues.ts';
 import { orphansDocument } from '../../views/json/reports.ts';
+import { orphansNewsView } from '../../views/model/new-dangers.ts';
 import { foldedOrphansView } from '../../views/model/new-findings.ts';
 import { withOwned } from '../../views/model/resources.ts';
 import { namedRemovalView, orphansView } from '../../views/model/verbs/orphans.ts';
-import type { Detail } from '../../views/model/view.ts';
+import type { Detail, View } from '../../views/model/view.ts';
 import type { CommandSpec } from '../command.ts';
 import { ORPHANS_OUTPUT_FLAGS } from '../formats.ts';
 import { asPlaybooks, calling, type MethodRun } from '../run-method.ts';
@@ -48,16 +49,15 @@ async function show(
     return renderImportBlocks(report, await importTargets());
   };
   await output.result(report, { view, terraform, json: () => orphansDocument(report) });
-  const markdown = (part: OrphansReport) =>
-    output.viewIn('markdown', {
-      view: (detail) => orphansView(part, removal, { ...detail, now, isWatched: true }),
-      diagnostics: part.diagnostics,
-    });
+  const markdown = (viewOf: (detail: Detail) => View) =>
+    output.viewIn('markdown', { view: viewOf, diagnostics: report.diagnostics });
   watch?.take({
     night: nightOfOrphans(report),
     spentIgnores: spentIgnoresOf(report),
-    whole: (waiting) => markdown(orphansToTell(report, waiting)),
-    news: (waiting) => markdown(onlyNewOrphans(orphansToTell(report, waiting))),
+    whole: (waiting) =>
+      markdown((detail) => orphansView(orphansToTell(report, waiting), removal, { ...detail, now, isWatched: true })),
+    news: (waiting) =>
+      markdown((detail) => orphansNewsView(onlyNewOrphans(orphansToTell(report, waiting)), removal, detail, now)),
   });
   const hasFindings = hasOrphans(orphansWithoutKnown(report));
   return strongest([exitOfDiagnostics(report.diagnostics), hasFindings ? EXIT.pending : EXIT.done]);

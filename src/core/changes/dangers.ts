@@ -111,7 +111,7 @@ export function dangersOfPastChange(catalogue: DangerCatalogue, resourceType: st
     .map(described);
 }
 
-export function isOfDeletedMember(danger: Danger): boolean {
+function isOfDeletedMember(danger: Danger): boolean {
   return 'grant' in danger && isDeletedMember(danger.grant.member);
 }
 

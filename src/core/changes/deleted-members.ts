@@ -9,7 +9,7 @@ export function memberBeforeDeletion(member: string): string {
   return member.replace(/^deleted:|\?uid=\w+$/g, '');
 }
 
-/** For the names and dangers that an earlier report or issue has only as text. */
+/** For a finding of which an issue has only the name or the URN. */
 export function namesDeletedMember(text: string): boolean {
-  return /(^|[ /])deleted:(user|group|serviceAccount|principal):/.test(text);
+  return /[ /]deleted:(user|group|serviceAccount|principal):/.test(text);
 }

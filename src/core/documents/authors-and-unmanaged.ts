@@ -33,12 +33,13 @@ export type Authored = Printed<typeof AUTHORED>;
 /** A finding that an earlier report may have had. */
 export type Known = Printed<typeof KNOWN>;
 
-export interface OrphanDanger extends Pick<DescribedDanger, 'kind' | 'text'> {
+/** Only a new grant on a known resource has authors. */
+export interface OrphanDanger extends Pick<DescribedDanger, 'kind' | 'text'>, Authored {
   /** Set for a grant of a policy that this run has read. `isOrdinary`: `drift` would not call it dangerous. */
-  readonly grant?: { readonly member: string; readonly role: string; readonly isOrdinary: boolean };
+  readonly grant?: PlainGrant & { readonly isOrdinary: boolean };
   /** Its kind is `public-access`, but it lets in only the key's holder. */
   readonly isSshKey?: true;
-  /** The resource is known, and the last report lacked this danger. */
+  /** The last report lacked this danger. Set only in a report that is narrowed to its news. */
   readonly isNew?: true;
 }
 
@@ -78,6 +79,8 @@ export interface UnmanagedEntry
   readonly used_by?: readonly ResourceUser[] | null;
   /** The dangers that its create would have, with those of its grants. Gravest first. */
   readonly dangers?: readonly OrphanDanger[] | undefined;
+  /** For a known resource with a new danger: the dangers that the last report had too. Not part of the JSON. */
+  readonly knownDangers?: readonly OrphanDanger[];
   /** A read has failed, so it may have further dangers. */
   readonly hasUnreadDangers?: boolean;
   /** It may have further users. Not part of the JSON. */

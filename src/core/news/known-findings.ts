@@ -2,12 +2,19 @@
 import { isRelated } from '../changes/baseline.ts';
 import type { DescribedDanger } from '../changes/dangers.ts';
 import { differencesOf } from '../changes/differences.ts';
-import { type Authored, distinctAuthors, type Known, newestAuthors } from '../documents/authors-and-unmanaged.ts';
+import {
+  type Authored,
+  distinctAuthors,
+  type Known,
+  newestAuthors,
+  type OrphanDanger,
+  type UnmanagedEntry,
+} from '../documents/authors-and-unmanaged.ts';
 import { countVerdicts, type DriftEntry, type DriftReport, type OrphansReport } from '../documents/reports.ts';
 import { type Gap, namedGap } from '../documents/unchecked-reasons.ts';
 import { groupBy } from '../graph.ts';
 import { withoutPositions } from '../value-paths.ts';
-import { findingsIn, isOfResource, type KnownFindings, type Life, livesOf } from './finding-lifecycle.ts';
+import { dangersOf, findingsIn, isOfResource, type KnownFindings, type Life, livesOf } from './finding-lifecycle.ts';
 import {
   type Finding,
   findingsOfEntry,
@@ -52,7 +59,9 @@ export function markKnownOrphans(report: OrphansReport, known: KnownFindings, sh
     grants: marker.mark(report.grants, shown.grants, findingsOfGrant, grantName),
     unmanaged: unmanaged && {
       ...unmanaged,
-      resources: marker.mark(unmanaged.resources, shown.unmanaged?.resources, findingsOfUnmanaged, ({ name }) => name),
+      resources: marker
+        .mark(unmanaged.resources, shown.unmanaged?.resources, findingsOfUnmanaged, ({ name }) => name)
+        .map((one, at) => marker.withKnownDangers(one, shown.unmanaged?.resources[at])),
     },
     gaps: [...marker.gaps, ...(report.gaps ?? [])],
   };
@@ -71,6 +80,16 @@ class Marker {
   /** Names the marked findings whose values are hidden. */
   get gaps(): readonly Gap[] {
     return namedGap('known_hidden', this.#hidden);
+  }
+
+  withKnownDangers(entry: UnmanagedEntry, shown = entry): UnmanagedEntry {
+    const [earlier] = findingsOfUnmanaged(shown).map(({ hash }) => this.#lives.get(hash)?.earlier);
+    if (entry.known || earlier === undefined) return entry;
+    const told = new Set(dangersOf(earlier)?.map(({ text }) => text));
+    return {
+      ...entry,
+      knownDangers: (entry.dangers ?? []).filter((_, at) => told.has(shown.dangers?.[at]?.text ?? '')),
+    };
   }
 
   /** Gives each item the marks of `known`, and the authors that its findings had in the last report. */
@@ -144,8 +163,16 @@ export function orphansWithoutKnown(report: OrphansReport): OrphansReport {
     ...report,
     orphans: orphans.filter(isNew),
     grants: grants.filter(isNew),
-    unmanaged: unmanaged && { ...unmanaged, resources: unmanaged.resources.filter(isNew) },
+    unmanaged: unmanaged && { ...unmanaged, resources: unmanaged.resources.filter(isNew).map(withOnlyNewDangers) },
   };
+}
+
+/** The ordinary grants come last. */
+function withOnlyNewDangers(entry: UnmanagedEntry): UnmanagedEntry {
+  const known = new Set(entry.knownDangers?.map(({ text }) => text));
+  const rankOf = ({ grant }: OrphanDanger) => Number(grant?.isOrdinary === true);
+  const added = entry.dangers?.filter(({ text }) => !known.has(text)).sort((a, b) => rankOf(a) - rankOf(b));
+  return { ...entry, dangers: added?.map((danger) => ({ ...danger, isNew: true })) };
 }
 
 export function onlyNewOrphans(report: OrphansReport): OrphansReport {

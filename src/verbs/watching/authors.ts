@@ -2,7 +2,13 @@ import { isAtOrBelow } from '../../core/changes/baseline.ts';
 import type { UnmanagedField } from '../../core/changes/change.ts';
 import { hintOf } from '../../core/command-hints.ts';
 import { type Code, type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
-import { type Author, type Authored, type Known, newestAuthors } from '../../core/documents/authors-and-unmanaged.ts';
+import {
+  type Author,
+  type Authored,
+  type Known,
+  newestAuthors,
+  type UnmanagedEntry,
+} from '../../core/documents/authors-and-unmanaged.ts';
 import type { DriftEntry, DriftReport, OrphansReport, UncoveredGrant } from '../../core/documents/reports.ts';
 import { groupBy } from '../../core/graph.ts';
 import type { OpenChange } from '../../core/log/facts.ts';
@@ -81,31 +87,47 @@ export async function withDriftAuthors(
   };
 }
 
-/** `orphans --who`. `ofUnmanaged` comes from the search. */
+/** Stays the same when a report marks the entry. */
+export function inquiryKey({ urn, kind, name, cloudId }: UnmanagedEntry): string {
+  return JSON.stringify([urn, kind, name, cloudId]);
+}
+
+/** `orphans --who`. `ofUnmanaged` comes from the search, by `inquiryKey`. */
 export async function withOrphanAuthors(
   request: ClaimsRequest,
   report: OrphansReport,
-  ofUnmanaged: Inquiries,
+  ofUnmanaged: ReadonlyMap<string, Inquiry>,
   onWaiting: OnWaiting,
 ): Promise<OrphansReport> {
   const ownership = new Ownership(request.catalogues, request.state.model);
+  const { unmanaged } = report;
+  const resources = unmanaged?.resources ?? [];
+  const inquiryOf = (one: UnmanagedEntry) => ofUnmanaged.get(inquiryKey(one)) ?? null;
   const ofOrphans = inquiries(report.orphans, ({ urn }) => aboutOwned(request, ownership, urn));
   const { authored, warnings } = await ask(
     new Map([
       ...ofOrphans,
       ...aboutGrants(request, report.grants),
-      ...inquiries(report.unmanaged?.resources ?? [], (one) => ofUnmanaged.get(one) ?? null),
+      ...inquiries(resources, inquiryOf),
+      ...resources.flatMap((one) => [...aboutNewGrants(one, inquiryOf(one))]),
     ]),
     onWaiting,
   );
-  const { unmanaged } = report;
+  const withAuthors = (one: UnmanagedEntry) => ({ ...authored(one), dangers: one.dangers?.map(authored) });
   return {
     ...report,
     orphans: report.orphans.map(authored),
     grants: report.grants.map(authored),
-    unmanaged: unmanaged && { ...unmanaged, resources: unmanaged.resources.map(authored) },
+    unmanaged: unmanaged && { ...unmanaged, resources: resources.map(withAuthors) },
     diagnostics: [...report.diagnostics, ...warnings],
   };
+}
+
+/** The authors of a known resource need not be those of its new grants. */
+function aboutNewGrants({ dangers = [], knownDangers }: UnmanagedEntry, ofResource: Inquiry | null): Inquiries {
+  if (knownDangers === undefined || ofResource === null) return new Map();
+  const added = dangers.filter((danger) => !knownDangers.includes(danger));
+  return inquiries(added, ({ grant }) => (grant ? { ...ofResource, finding: { about: 'grant', ...grant } } : null));
 }
 
 /** A known finding costs no search. */

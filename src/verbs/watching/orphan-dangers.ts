@@ -1,5 +1,6 @@
 // An unmanaged resource gets the dangers that a plan would give its create, with those of its grants.
 import { type Danger, dangersBetween, described, ranked } from '../../core/changes/dangers.ts';
+import { isDeletedMember } from '../../core/changes/deleted-members.ts';
 import type { FieldGrant } from '../../core/changes/field-dangers.ts';
 import { hintOf } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
@@ -15,6 +16,7 @@ import { type Json, objectOf } from '../../core/values/value.ts';
 import { type Ignores, ignoredOf } from '../../plan/ignore-entries.ts';
 import type { FoundResource, Watcher } from '../../providers/watcher-port.ts';
 import type { ClaimsRequest } from './owned-report-parts.ts';
+import { spentIgnores } from './spent-ignores.ts';
 
 interface Request extends Pick<ClaimsRequest, 'catalogues'>, Ignores {
   readonly known?: KnownFindings | undefined;
@@ -30,17 +32,25 @@ interface Cloud {
 /** `lacksLastDangers`: it is known from an old report or a full issue, which can't tell whether a danger is new. */
 type Judged = FoundResource & { readonly lacksLastDangers?: boolean };
 
+interface JudgedSearch {
+  readonly resources: readonly Judged[];
+  readonly diagnostics: readonly Diagnostic[];
+  /** The URNs of the live grants that infra.yaml ignores. */
+  readonly accepted: readonly string[];
+}
+
 /** While a read fails, a known resource keeps its last dangers. */
 export async function withDangers(
   request: Request,
   { provider, watcher, all }: Cloud,
   resources: readonly FoundResource[],
-): Promise<{ readonly resources: readonly Judged[]; readonly diagnostics: readonly Diagnostic[] }> {
+): Promise<JudgedSearch> {
   const known = new Map(request.known?.map((one) => [one.hash, one]));
   const leftOutPolicies = resources.flatMap(({ policies }) => policies);
   const query = { mine: [], all, leaveOut: null, leftOutPolicies, now: request.now };
   const found = leftOutPolicies.length === 0 ? undefined : await watcher?.findGrants(query);
-  const counted = found?.grants.filter(({ urn }) => ignoredOf(request, urn, 'untracked', []).ignored === null);
+  const isIgnored = (urn: string) => ignoredOf(request, urn, 'untracked', []).ignored !== null;
+  const counted = found?.grants.filter(({ urn }) => !isIgnored(urn));
   const grants = groupBy(counted ?? [], ({ resource }) => resource);
   const unread = new Set(found?.diagnostics.map(({ grantsOn }) => grantsOn));
   const catalogue = request.catalogues.get(provider);
@@ -61,18 +71,23 @@ export async function withDangers(
     const hasUnreadDangers = fields === null || policies.some((one) => unread.has(one));
     const [earlier] = findingsOfUnmanaged(resource).map(({ hash }) => known.get(hash));
     const last = earlier && dangersOf(earlier);
+    // A grant's text starts with its member. An earlier report has only that text.
     const dangers = distinct([
       ...shownDangers(seen, fields, reportFilter(catalogue, kind)),
       ...ofGrants,
       ...(hasUnreadDangers ? (last ?? []) : []),
-    ]);
+    ]).filter(({ kind, text }) => kind !== 'role-gained' || !isDeletedMember(text));
     return { ...resource, dangers, hasUnreadDangers, lacksLastDangers: earlier !== undefined && last === undefined };
   });
   // "Not checked" names each such resource, and one missing role is usually the cause for all.
   const causes = found?.diagnostics.slice(0, 1) ?? [];
   return {
     resources: judged,
-    diagnostics: causes.map((why) => diagnostic('DANGERS_UNCHECKED', why.detail, { hint: hintOf(why) })),
+    diagnostics: [
+      ...causes.map((why) => diagnostic('DANGERS_UNCHECKED', why.detail, { hint: hintOf(why) })),
+      ...spentIgnores(request, found),
+    ],
+    accepted: found?.grants.map(({ urn }) => urn).filter(isIgnored) ?? [],
   };
 }
 
@@ -91,10 +106,10 @@ function shownDangers(dangers: readonly Danger[], fields: Json, filter: ReportFi
 }
 
 function dangerOfGrant(found: UncoveredGrant): OrphanDanger {
-  const { member, role, condition, isPublic } = found;
+  const { resource, member, role, condition, isPublic } = found;
   const kind = isPublic ? 'public-access' : 'role-gained';
   const { text } = described({ kind, grant: { member, role, condition, isPublic, resource: null } });
-  return { kind, text, grant: { member, role, isOrdinary: !isDangerousGrant(found) } };
+  return { kind, text, grant: { resource, member, role, isOrdinary: !isDangerousGrant(found) } };
 }
 
 function distinct(dangers: readonly OrphanDanger[]): readonly OrphanDanger[] {

@@ -1,5 +1,5 @@
 import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
-import type { UnmanagedEntry, UnmanagedReport } from '../../core/documents/authors-and-unmanaged.ts';
+import type { UnmanagedReport } from '../../core/documents/authors-and-unmanaged.ts';
 import type { ForeignClaims, UnmanagedQuery } from '../../core/documents/inventory.ts';
 import type { Sighted, UncoveredGrant } from '../../core/documents/reports.ts';
 import type { Gap } from '../../core/documents/unchecked-reasons.ts';
@@ -18,7 +18,7 @@ import {
   type SearchPlace,
 } from '../../providers/watcher-port.ts';
 import { type Owners, UnmanagedUses } from '../orphans/users.ts';
-import type { Inquiry } from './authors.ts';
+import { type Inquiry, inquiryKey } from './authors.ts';
 import { byReader, joinModels } from './grants.ts';
 import { dangerGaps, dangerousFirst, withDangers, withoutListedGrants } from './orphan-dangers.ts';
 import { type CloudSearch, pricedAlone, pricedUnmanaged } from './orphan-prices.ts';
@@ -50,7 +50,7 @@ export interface FoundUnmanaged extends Pick<GrantsQuery, 'leftOutPolicies'>, Si
   /** For the prices of the stacks' own orphans. */
   readonly cloudSearches: readonly CloudSearch[];
   /** For `--who`. */
-  readonly inquiries: ReadonlyMap<UnmanagedEntry, Inquiry>;
+  readonly inquiries: ReadonlyMap<string, Inquiry>;
 }
 
 interface Search {
@@ -97,10 +97,11 @@ export async function findUnmanaged(request: UnmanagedRequest): Promise<FoundUnm
     cloudSearches.push({ ...found, provider });
     const priced = await pricedUnmanaged(request, { ...found, provider });
     const cloud = { provider, watcher: opened.provider.watcher, all };
-    const { resources, diagnostics } = await withDangers(request, cloud, priced);
+    const { resources, diagnostics, accepted } = await withDangers(request, cloud, priced);
     for (const entry of resources) readers.set(entry.finding, reader);
     const idleVolumes = await pricedAlone(request, provider, found.idleVolumes);
-    return { ...found, resources, idleVolumes, diagnostics: [...found.diagnostics, ...diagnostics] };
+    const sighted = [...(found.sighted ?? []), ...accepted];
+    return { ...found, resources, idleVolumes, sighted, diagnostics: [...found.diagnostics, ...diagnostics] };
   });
   const search = joinSearches(await Promise.all(searches));
   const {
@@ -122,10 +123,10 @@ export async function findUnmanaged(request: UnmanagedRequest): Promise<FoundUnm
   const further = due.length === 0 ? [] : await Promise.all(furtherLists.map((send) => send(due)));
   uses?.addFurther(further);
   const resources = dangerousFirst(dearestFirst(unmanaged.resources)).map((found) => uses?.described(found) ?? found);
-  const inquiries = new Map<UnmanagedEntry, Inquiry>();
+  const inquiries = new Map<string, Inquiry>();
   for (const entry of resources) {
     const reader = readers.get(entry.finding);
-    if (reader !== undefined) inquiries.set(entry, { finding: entry.finding, since: null, reader });
+    if (reader !== undefined) inquiries.set(inquiryKey(entry), { finding: entry.finding, since: null, reader });
   }
   const owners = request.foreign === undefined ? 'the stack owns nothing' : 'the states have nothing in a project';
   const nowhere = searches.length + skipped.length === 0 ? [`any place, since ${owners} (--from names one)`] : [];
@@ -145,9 +146,8 @@ export async function findUnmanaged(request: UnmanagedRequest): Promise<FoundUnm
 
 /** The search as a report with these `grants` tells it: each grant once. */
 export function besideGrants(found: FoundUnmanaged, grants: readonly UncoveredGrant[]): FoundUnmanaged {
-  const told = new Map(found.unmanaged.resources.map((entry) => [entry, withoutListedGrants(entry, grants)]));
-  const inquiries = new Map([...found.inquiries].map(([entry, inquiry]) => [told.get(entry) ?? entry, inquiry]));
-  return { ...found, unmanaged: { ...found.unmanaged, resources: [...told.values()] }, inquiries };
+  const resources = found.unmanaged.resources.map((entry) => withoutListedGrants(entry, grants));
+  return { ...found, unmanaged: { ...found.unmanaged, resources } };
 }
 
 /** One for each cloud, or for each folder where a provider is opened on one. */

@@ -53,7 +53,7 @@ function shortened(whole: View, options: HumanOptions): View {
   if (options.verbose) return whole;
   const once = withSharedNotesOnce(withSharedDoubtsOnce(withGrantsOnce(withAbsentAuthorsOnce(whole))));
   const short = withSharedLinesOnce(folded(once, options.names));
-  return { ...short, dangers: withSharedDangersOnce(short.dangers) };
+  return { ...short, dangers: withSharedDangersOnce(short.dangers.filter(({ isInEntry }) => !isInEntry)) };
 }
 
 const PLAIN_DANGERS_LISTED = 10;

@@ -61,6 +61,8 @@ export interface DangerLine {
   readonly items?: readonly string[];
   /** The step's own line does not say it, so it is listed even among many of its kind. */
   readonly isSubtle?: boolean;
+  /** Its resource's entry has all of it, so a terminal does not repeat it. */
+  readonly isInEntry?: boolean;
   /** The step's warnings that the text has, with their codes and hints. The step does not repeat them. */
   readonly quotes?: readonly Diagnostic[];
 }

@@ -33,6 +33,13 @@ const REVOKING: Readonly<Record<CloudName, string>> = {
   yandex: "remove it in the console or with yc's remove-access-binding",
 };
 
+/** One line for each cloud of these grants or resources. */
+export function revokeLinesFor(urns: readonly string[]): readonly string[] {
+  return Object.entries(REVOKING)
+    .filter(([cloud]) => urns.some((urn) => urn.startsWith(`${cloud}:`)))
+    .map(([, way]) => `To revoke a grant, ${way}.`);
+}
+
 /** The report's undo already revokes the `unallowed` grants, and the extra members of Terraform's bindings. */
 export function revokeGrantsLines(
   grants: readonly UncoveredGrant[],
@@ -42,9 +49,7 @@ export function revokeGrantsLines(
   const staying = grants.filter(({ urn, isExtraMember }) => !removed.has(urn) && !isExtraMember);
   const roles = staying.filter(({ membership }) => membership === undefined);
   return [
-    ...Object.entries(REVOKING)
-      .filter(([cloud]) => roles.some(({ urn }) => urn.startsWith(`${cloud}:`)))
-      .map(([, way]) => `To revoke a grant, ${way}.`),
+    ...revokeLinesFor(roles.map(({ urn }) => urn)),
     ...(roles.length < staying.length
       ? ["To revoke a group's access from a member, remove the member from the group."]
       : []),

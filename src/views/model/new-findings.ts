@@ -10,6 +10,7 @@ import {
 } from '../../core/documents/reports.ts';
 import { countKnown, driftWithoutKnown, orphansWithoutKnown } from '../../core/news/known-findings.ts';
 import { count } from '../text.ts';
+import { orphansNewsView } from './new-dangers.ts';
 import { driftCounts, driftView } from './verbs/drift.ts';
 import { orphansView, shortGaps, type WrittenRemoval } from './verbs/orphans.ts';
 import { verdictLine } from './verdict-line.ts';
@@ -46,7 +47,7 @@ export function foldedOrphansView(
   const known = knownWords(countKnown(report.orphans, report.grants, report.unmanaged?.resources));
   const gaps = detail.verbose ? orphansGaps(report) : shortGaps(report);
   return {
-    ...orphansView({ ...rest, stacks: stacksWith(rest, orphans) }, removal, { ...detail, now, isWatched: true }),
+    ...orphansNewsView({ ...rest, stacks: stacksWith(rest, orphans) }, removal, detail, now),
     title: orphansView(rest, null).title,
     headline: [verdict],
     summary: verdictLine(`${verdict}${hasOrphans(rest) ? ',' : ':'} ${known}.`, gaps, detail),

@@ -33,8 +33,9 @@ export function commentView(views: NightViews, lives: readonly Life[], { failure
     note: "infra can't tell whether it was undone. Look at the live resource.",
   };
   const hasNew = findingsIn(lives, 'new').length > 0;
+  const known = findingsIn(lives, 'lasting').length;
   return view({
-    headline: ['New since the last check'],
+    headline: [`New since the last check${hasNew && known > 0 ? `, beside ${count(known, 'known finding')}` : ''}`],
     dangers: dangers.filter(({ kind }) => kind !== 'dropped-field'),
     sections: narrow([
       ...sections,

@@ -13,9 +13,9 @@ export function isPublicResource({ dangers = [] }: UnmanagedEntry): boolean {
   return dangers.some(isPublicAccess);
 }
 
-/** The public resources, then those with other listed dangers, then the dearest. */
+/** The public resources, then those with other dangers than ordinary grants, then the dearest. */
 export function worstFirst(resources: readonly UnmanagedEntry[]): readonly UnmanagedEntry[] {
-  const isDangerous = ({ dangers = [] }: UnmanagedEntry) => dangers.some(isListed);
+  const isDangerous = ({ dangers = [] }: UnmanagedEntry) => !dangers.every(isOrdinaryGrant);
   return [
     ...resources.filter(isPublicResource),
     ...resources.filter((one) => isDangerous(one) && !isPublicResource(one)),

@@ -47,3 +47,20 @@ test('a deleted member opens no issue, stays listed in an open one, and ends in 
   cloud.writeText('infra.yaml', "ignore: [{ urn: '*/deleted:*', reason: left }]");
   expect([await night(), forge.issues]).toMatchObject([QUIET, [{ isOpen: false }]]);
 });
+
+test("a deleted owner is no danger of an unmanaged project, and no policy's news", async () => {
+  const cloud = await shop();
+  const policy = {
+    name: 'no-owner',
+    condition: "resource.bindings.exists(b, b.role == 'roles/owner')",
+    resourceTypes: ['google.iam.bindings'],
+  };
+  cloud.writeText('owner.yaml', JSON.stringify({ ...policy, actionType: 'DENY', description: 'No.' }));
+  cloud.writeText('infra.yaml', 'policies: [owner.yaml]');
+  await cloud.report('drift playbook.yaml --grants --out old.json');
+  await setOwners(cloud, DELETED);
+  const { unmanaged } = await cloud.json('orphans playbook.yaml --unmanaged');
+  expect(unmanaged).toEqual([expect.not.objectContaining({ dangers: expect.anything() })]);
+  const known = await cloud.report('drift playbook.yaml --grants --known old.json');
+  expect(known).toMatchObject({ code: 0, violations: [{ known: true }] });
+});
