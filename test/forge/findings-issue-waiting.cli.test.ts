@@ -82,7 +82,7 @@ test('a comment is a short list with each author and the next steps, and the iss
   await label('terraform', 'web');
   for (const person of ['ann', 'bob', 'bob']) await label(person, 'ops');
   expect((await night()).told.join()).toMatchInlineSnapshot(`
-    "### New since the last check
+    "### New since the last check, beside 1 known finding
 
     #### Modified: state → live (1)
 
