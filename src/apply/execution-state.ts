@@ -3,6 +3,8 @@ import { firstOf } from '../core/abort-signals.ts';
 import { mention, sentence } from '../core/command-hints.ts';
 import { blockedBy, type Diagnostic, diagnostic, diagnosticsOf } from '../core/diagnostics.ts';
 import type { Outcome, PlanStep } from '../core/documents/plan.ts';
+import { groupBy } from '../core/graph.ts';
+import type { Declaration } from '../core/steps/action-spec.ts';
 import { readinessWarnings } from '../core/steps/readiness.ts';
 import type { LogState } from '../eventlog/event-log.ts';
 import { readSessions, type Sessions } from '../ownership/cloud-readers.ts';
@@ -12,6 +14,7 @@ import type { RunSettings } from '../plan/engine-ports.ts';
 import { graphOf } from '../plan/graph/edges.ts';
 import type { StepEnd, StepRun } from '../plan/step-run.ts';
 import type { LifecycleProvider } from '../providers/lifecycle-provider.ts';
+import { FEWEST_FOR_ABSENCE } from '../providers/read-records.ts';
 import type { WaitingStep, WriteHooks } from '../providers/write-records.ts';
 import { Slots } from './concurrency-slots.ts';
 import type { Journal } from './journal.ts';
@@ -80,6 +83,8 @@ export interface Execution extends ExecutionRequest {
    * The addresses of the creates that no other step waits for. Empty unless the run has at least `FEWEST_BULK_CREATES`.
    */
   readonly bulkCreates: ReadonlySet<string>;
+  /** The planned creates of each action that has so many that they may share a list. */
+  readonly manyCreates: ReadonlyMap<string, readonly Declaration[]>;
   /** The ensure steps whose URN the plan did not know, because it depends on the result of another step. */
   readonly namedLate: readonly StepRun[];
   /** The addresses of the failed steps, in order. A list, so that the copies of an `Execution` share it. */
@@ -121,6 +126,7 @@ export function startExecution(request: ExecutionRequest): Execution {
     unready: new Set(),
     rotations: [],
     bulkCreates: bulkCreatesOf([...request.steps.values()]),
+    manyCreates: manyCreatesOf([...request.steps.values()]),
     namedLate: [...request.steps.values()].filter(({ kind, urn }) => kind === 'ensure' && urn === null),
     failed: [],
     freshSession: (provider) => {
@@ -131,8 +137,16 @@ export function startExecution(request: ExecutionRequest): Execution {
   };
 }
 
+const isToCreate = ({ change, held }: StepRun) => change === 'create' && held === null;
+
+function manyCreatesOf(runs: readonly StepRun[]): Execution['manyCreates'] {
+  const creates = runs.filter(isToCreate).map(({ item }) => item.declaration);
+  const byAction = groupBy(creates, ({ action }) => action.name);
+  return new Map([...byAction].filter(([, alike]) => alike.length >= FEWEST_FOR_ABSENCE));
+}
+
 function bulkCreatesOf(runs: readonly StepRun[]): ReadonlySet<string> {
-  const creates = runs.filter(({ change, held }) => change === 'create' && held === null);
+  const creates = runs.filter(isToCreate);
   if (creates.length < FEWEST_BULK_CREATES) return new Set();
   const awaited = new Set([...graphOf(runs.map(({ item }) => item)).values()].flat());
   return new Set(creates.map(({ address }) => address).filter((address) => !awaited.has(address)));

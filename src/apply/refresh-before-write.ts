@@ -148,7 +148,9 @@ async function decideAgain(execution: Execution, run: StepRun, desired: ValueObj
 async function observeAgain(execution: Execution, run: StepRun, desired: ValueObject): Promise<StepRun> {
   const isUncached = run.issuesKey || hasEdge(run.item, 'sharedResource');
   const session = isUncached ? providerOf(run).openSession() : execution.freshSession(providerOf(run));
-  const target = await resolveNames(session, { ...run.target, desired, readsAlone: true });
+  const wasAbsentByList = isAbsentByList(run) && !isUncached;
+  const peers = wasAbsentByList ? execution.manyCreates.get(run.item.spec.name) : undefined;
+  const target = await resolveNames(session, { ...run.target, desired, readsAlone: true, wasAbsentByList, peers });
   const now = new StepRun(run.item, run.ownership);
   now.desired = target.desired;
   now.dependencies = run.dependencies;
@@ -166,6 +168,13 @@ async function observeAgain(execution: Execution, run: StepRun, desired: ValueOb
   await assessWrite(now, retrying ?? session, target);
   if (run.kind === 'ensure') clearObstacles(now, dependenciesOf(execution, run));
   return now;
+}
+
+/** False unless the step is one of many creates, and their shared session shows its resource as absent. */
+export async function wasJustAbsent(execution: Execution, run: StepRun): Promise<boolean> {
+  if (run.change !== 'create' || run.settlement !== null || !execution.manyCreates.has(run.item.spec.name))
+    return false;
+  return (await execution.freshSession(providerOf(run)).observe(run.target)).kind === 'absent';
 }
 
 /** Assesses the create of a replacement again. The step that deletes the old resource reads that one. */

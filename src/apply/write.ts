@@ -42,7 +42,7 @@ import {
   whyNotIssued,
 } from './issue-key.ts';
 import { LostRace, openOperation } from './journal.ts';
-import { refresh } from './refresh-before-write.ts';
+import { refresh, wasJustAbsent } from './refresh-before-write.ts';
 import { keepUnreplaced, waitingMovers, withStayingAccess } from './revoke-after-grant.ts';
 import { pollLimits } from './time-limit.ts';
 
@@ -322,6 +322,7 @@ function operationOf(execution: Execution, run: StepRun, nonce = execution.nonce
     isBuiltInPart: comesWithContainer(run),
     goesWithContainer: containerToGo(execution, run) !== undefined,
     isAbsentByList: isAbsentByList(run),
+    wasJustAbsent: () => wasJustAbsent(execution, run),
     isBulkCreate: execution.bulkCreates.has(run.address),
     deletedId: run.deletedId,
     issued: run.issued,

@@ -34,6 +34,8 @@ export interface Target {
    * than single reads.
    */
   readonly peers?: readonly Declaration[] | undefined;
+  /** The plan took a list's word that the resource is absent, so a new list may confirm that, despite `readsAlone`. */
+  readonly wasAbsentByList?: boolean | undefined;
   /** The last desired state, if the log owns the resource. */
   readonly recorded?: Json | undefined;
   readonly history?: FieldHistory | undefined;
@@ -84,6 +86,9 @@ export interface InterruptedWrite {
   /** The state of the write's operation, if the provider can ask for it. */
   readonly operationState?: OperationState | null | undefined;
 }
+
+/** With fewer declared resources, only a resource's own read shows that it is absent. */
+export const FEWEST_FOR_ABSENCE = 8;
 
 export type OperationState = 'running' | 'succeeded' | 'failed';
 

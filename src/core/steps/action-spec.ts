@@ -292,7 +292,7 @@ export type Observation =
       readonly creationMark?: CreationMark | undefined;
       /** When the cloud created the resource, in milliseconds since the epoch. */
       readonly createdAt?: number | undefined;
-      /** Whether the operation of an interrupted create made this very resource. Unset if the operation does not say. */
+      /** Whether an interrupted create made this very resource. Unset if neither its operation nor the labels say. */
       readonly isOfOperation?: boolean | undefined;
       /**
        * This result comes from the parent's list, which may be out of date. Before a write, the resource itself is

@@ -130,8 +130,8 @@ function googleSite(cloud: Cloud, selection: string, planFlags: readonly string[
   };
 }
 
-async function openGoogleJob({ seed, before, write, flags }: GoogleJob): Promise<Site> {
-  const cloud = await openRealisticCloud({ ...INSTANT, seed });
+async function openGoogleJob({ seed, before, write, flags, latencyMs = 0 }: GoogleJob): Promise<Site> {
+  const cloud = await openRealisticCloud({ ...INSTANT, seed, latencyMs });
   if (before !== undefined) await planAndApply(googleSite(cloud, before(cloud.folder, cloud.emulator.url)));
   return googleSite(cloud, write(cloud.folder, cloud.emulator.url), flags);
 }

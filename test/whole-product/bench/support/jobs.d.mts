@@ -9,6 +9,8 @@ export interface GoogleJob {
   /** Applied first, and not counted. */
   readonly before?: Write;
   readonly write: Write;
+  /** Of each request, for an apply that outlasts its plan's reads. */
+  readonly latencyMs?: number;
   /** Of its plans. */
   readonly flags?: readonly string[];
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import * as authoritative from './authoritative.mjs';
 import * as livePlan from './live-plan.mjs';
 import * as many from './many-resources.mjs';
-import { grants, organisation, organisationSeed, resourcesIn, seedOfProjects } from './playbooks.mjs';
+import { grants, members, organisation, organisationSeed, resourcesIn, seedOfProjects } from './playbooks.mjs';
 import { topicsNamed } from './rename.mjs';
 import { inOnePlaybook, inStacks, PROJECTS } from './ten-projects.mjs';
 
@@ -46,4 +46,11 @@ export const GOOGLE_JOBS = [
     write: playbook((origin) => resourcesIn(origin, TWO_PROJECTS, 25, topicsNamed('new'))),
     flags: ['--prune'],
   },
+  {
+    name: '300 topics, slowly',
+    seed,
+    latencyMs: 2000,
+    write: playbook((origin) => resourcesIn(origin, PROJECTS.slice(0, 1), 300, topicsNamed('new'))),
+  },
+  { name: '200 members of a new group', seed, latencyMs: 500, write: playbook((origin) => members(origin, 200)) },
 ];

@@ -144,6 +144,23 @@ workflow:
 `;
 }
 
+/** A group with many members. */
+export function members(origin, count) {
+  return `${head('members')}workload: { people: [${Array.from({ length: count }, (_, index) => `person${index}`).join(', ')}] }
+defaults:
+  stack: bench
+  reconcile: enforce
+  endpoint: ${origin}
+  auth: { type: bearer, token_env: INFRA_BENCH_TOKEN }
+workflow:
+  - step: staff
+    tool: { kind: provider, provider: google, action: google.cloudidentity.groups.ensure, input: { parent: customers/C0${ORG.slice(0, 7)}, groupKey: { id: staff@bench.example }, labels: { cloudidentity.googleapis.com/groups.discussion_forum: "" } } }
+  - step: members
+    loop: { in: "{{ workload.people }}", iterator: person }
+    tool: { kind: provider, provider: google, action: google.cloudidentity.groups.memberships.ensure, input: { parent: "{{ steps.staff.resource.name }}", preferredMemberKey: { id: "{{ iter.person }}@bench.example" } } }
+`;
+}
+
 function head(name) {
   return `apiVersion: noetl.io/v2\nkind: Playbook\nmetadata: { name: ${name} }\n`;
 }

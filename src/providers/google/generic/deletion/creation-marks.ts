@@ -1,5 +1,5 @@
 import { CLOCK_SKEW_MS, type CreationMark, creationMark, isOtherMark } from '../../../../core/steps/creation-mark.ts';
-import { type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
+import { type Json, type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
 import { creationTimeIn } from '../../read-kit/creation-time.ts';
 import type { Resource } from '../model/resource.ts';
 
@@ -61,4 +61,10 @@ export function isMadeBy(operation: JsonObject, live: JsonObject): boolean | und
   const createdAt = creationTimeIn(live);
   const byTime = createdAt === undefined || Number.isNaN(endedAt) ? undefined : createdAt <= endedAt + CLOCK_SKEW_MS;
   return isAnsweredBy(objectOf(response), live) ?? byTime;
+}
+
+/** Whether the live resource has a label that a create with the fields `sent` can't have given it. */
+export function hasOtherLabels(live: Json, sent: Json): boolean {
+  const labelsOf = (fields: Json) => objectOf(objectOf(fields)['labels']);
+  return Object.keys(labelsOf(live)).some((key) => !(key in labelsOf(sent)));
 }

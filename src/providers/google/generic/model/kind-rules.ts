@@ -390,8 +390,8 @@ interface CreateRules {
     readonly unfinished: (live: ReadContext['live']) => readonly Diagnostic[];
   };
   /**
-   * The parent's list may show that a resource is absent. Set it only if the step chooses the name, the name is unique
-   * within the listed parent alone, no deleted resource keeps it, and Google refuses a second create.
+   * The parent's list may show that a resource is absent. Set it only if the step chooses the name or key, that is
+   * unique within the listed parent alone, no deleted resource keeps it, and Google refuses a second create.
    */
   readonly refusesDuplicate?: boolean;
   /** The create is synchronous, and returns the resource just as the next read would. */

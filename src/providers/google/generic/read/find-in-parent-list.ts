@@ -3,7 +3,7 @@ import type { Leaf } from '../../../../core/changes/change.ts';
 import { groupBy } from '../../../../core/graph.ts';
 import type { Declaration, PresentObservation } from '../../../../core/steps/action-spec.ts';
 import { type JsonObject, lazily, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
-import type { Target } from '../../../read-records.ts';
+import { FEWEST_FOR_ABSENCE, type Target } from '../../../read-records.ts';
 import type { ReadRequest, Reads } from '../../read-kit/cached-reads.ts';
 import { getRequest, type Live, listMember, listRequest } from '../model/requests.ts';
 import type { Resource } from '../model/resource.ts';
@@ -17,8 +17,6 @@ const RESOURCES_WORTH_A_PAGE = 5;
 /** The pages stay in memory, so a plan does not read far into a bucket that is full of other objects. */
 const RESOURCES_WORTH_A_FULL_PAGE = 100;
 const SPARE_PAGES = 4;
-/** With fewer declared resources, only a resource's own read shows that it is absent. */
-const FEWEST_FOR_ABSENCE = 8;
 
 /**
  * The resource as its parent's list has it. Null if it has to be read alone. The requests depend on the declarations
@@ -35,6 +33,7 @@ export async function findInWholeList(
   // A deletion, and the verdict on an interrupted write, rest on a read of the resource itself.
   if (name === '' || target.purpose === 'delete' || target.interrupted?.fact !== undefined) return null;
   const siblings = siblingsOf(resource, target);
+  if (target.wasAbsentByList && siblings.length < FEWEST_FOR_ABSENCE) return null;
   const mostPages = mostPagesFor(resource, siblings.length);
   if (mostPages === 0 || !isAnsweredByList(resource)) return null;
   // An owned bucket will be checked against its project's number, so that is read beside the list and not after it.
@@ -51,6 +50,8 @@ export async function findInWholeList(
     next = page.readNext;
   }
   const isComplete = pages.at(-1)?.next === '' && pages.every(({ isSound }) => isSound);
+  // The plan has made the checks below. A spot check would now race the run's own creates.
+  if (isComplete && target.wasAbsentByList) return 'absent';
   if (!isComplete || siblings.length < FEWEST_FOR_ABSENCE || !isSafeIfWrong(resource, target)) return null;
   const check = () => passesSpotCheck(resource, siblings, pages, reads);
   return (await reads.cached(`spot check ${JSON.stringify(listRequest(resource))}`, check)) ? 'absent' : null;

@@ -24,7 +24,7 @@ import {
   placeUnknown,
   unreadable,
 } from '../../read-kit/observations.ts';
-import { isMadeBy } from '../deletion/creation-marks.ts';
+import { hasOtherLabels, isMadeBy } from '../deletion/creation-marks.ts';
 import { compareLive, hasDeclaredKey, type MergeHistory, mergeBehind } from '../merge/comparison.ts';
 import { spellingsOfUnanswered } from '../merge/learn-normalised-values.ts';
 import { ApiKind } from '../model/collections.ts';
@@ -249,12 +249,19 @@ export async function observeLive(resource: Resource, live: Live, target: Target
   const whole = await withManagedMembers(resource, live, target, reads);
   if (whole.kind === 'failed') return unreadable(whole, target);
   const compared = await compareWithLog(resource, withoutReplacedMembers(resource, whole.value, target), target, reads);
-  const seen = create === null ? compared : { ...compared, isOfOperation: isMadeBy(create.body, live.body) };
+  const isOfOperation = create === null ? isOfLostCreate(resource, live, target) : isMadeBy(create.body, live.body);
+  const seen = isOfOperation === undefined ? compared : { ...compared, isOfOperation };
   // The warnings are about the fields, which a delete does not care for.
   if (target.purpose === 'delete') return { ...seen, warnings: [] };
   const warnings = [...seen.warnings, ...keptFromFormerUrn(resource, live, target)];
   const observed = { ...seen, omitted: async () => uncheckedMembers(resource, live.body), warnings };
   return resource.rules.hooks.afterRead?.(observed, { resource, live, target, reads }) ?? observed;
+}
+
+/** A create that relied on a list may have met somebody else's resource. Labels can show that, but never the opposite. */
+function isOfLostCreate({ rules }: Resource, { body }: Live, target: Target): false | undefined {
+  if (rules.create.refusesDuplicate !== true || unansweredWrite(target) !== 'create') return undefined;
+  return hasOtherLabels(body, target.interrupted?.fact?.desired ?? null) ? false : undefined;
 }
 
 async function compareWithLog(resource: Resource, live: Live, target: Target, reads: Reads) {

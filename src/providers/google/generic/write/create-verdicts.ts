@@ -3,10 +3,11 @@ import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { PresentObservation } from '../../../../core/steps/action-spec.ts';
 import { CLOCK_SKEW_MS } from '../../../../core/steps/creation-mark.ts';
 import { failureOf } from '../../../../core/steps/readiness.ts';
-import { type JsonObject, objectOf } from '../../../../core/values/value.ts';
+import type { JsonObject } from '../../../../core/values/value.ts';
 import type { WriteOperation, WriteResult } from '../../../write-records.ts';
 import type { Reads } from '../../read-kit/cached-reads.ts';
 import { failed, noop } from '../../write-kit/results.ts';
+import { hasOtherLabels } from '../deletion/creation-marks.ts';
 import { compareLive, type MergeHistory, mergeBehind } from '../merge/comparison.ts';
 import { spellingsOfUnanswered } from '../merge/learn-normalised-values.ts';
 import { setAfterCreate } from '../model/requests.ts';
@@ -52,10 +53,8 @@ export function cameAsDeclared(seen: PresentObservation): WriteResult | null {
 
 /** Whether a create that began at `startedAt` can't have made this resource: it differs, has more labels, or is older. */
 export function isSomebodyElses({ fields }: Resource, seen: PresentObservation, startedAt: number): boolean {
-  const live = objectOf(seen.resource);
-  const hasOtherLabels = Object.keys(objectOf(live['labels'])).some((key) => !(key in objectOf(fields['labels'])));
   const isOlder = seen.createdAt !== undefined && seen.createdAt < startedAt - CLOCK_SKEW_MS;
-  return isPending(seen) || hasOtherLabels || isOlder;
+  return isPending(seen) || hasOtherLabels(seen.resource, fields) || isOlder;
 }
 
 /** The fields that a create sends, and in which the resource differs by more than normalisation. */

@@ -91,6 +91,8 @@ class Writer {
   readonly #startedAt = Date.now();
   /** The create has restored a resource, or found one that no response attributes to this step. */
   #isUnproven = false;
+  /** A list that many creates share has stood in for this write's own read. */
+  #sharesList = false;
 
   constructor(resource: Resource, operation: WriteOperation, writing: Writing, secrets: OpenSecrets) {
     this.#secrets = secrets;
@@ -183,13 +185,16 @@ class Writer {
     const resource = this.#resource;
     const { freshDependencies, isBuiltInPart = false } = this.#operation;
     const comesWithParent = resource.isSingleton || isBuiltInPart;
-    // A create was perhaps planned without a read, and Google refuses no duplicate of a resource that it names itself.
+    // A create was perhaps planned without a read, and Google seldom refuses a duplicate of a resource that it names.
+    const mayExist = resource.name === '' && freshDependencies;
+    if (mayExist && resource.rules.create.refusesDuplicate)
+      this.#sharesList = (await this.#operation.wasJustAbsent?.()) === true;
     const readsFirst =
       comesWithParent ||
       resource.rules.naming.part !== undefined ||
       resource.rules.naming.createOverwrites === true ||
       canRestore(resource) ||
-      (resource.name === '' && freshDependencies);
+      (mayExist && !this.#sharesList);
     const read = readsFirst ? await this.#reader.read(!canRestore(resource)) : null;
     if (read?.kind === 'found' && !comesWithParent) return alreadyThere(this.#operation, read.seen);
     if (read?.kind === 'found') return cameAsDeclared(read.seen) ?? this.#update(read);
@@ -275,7 +280,10 @@ class Writer {
 
   /** Judges a resource that no response attributes to this step. `lostSince` is null if this write lost no response. */
   async #afterLostCreate(found: Found, lostSince: number | null): Promise<WriteResult> {
-    if (!mayBeOfLostCreate(this.#operation, found.seen.createdAt, lostSince))
+    const { createdAt } = found.seen;
+    // Somebody may have made it in the seconds since the list, so the clocks get no allowance here.
+    const cameFirst = this.#sharesList && createdAt !== undefined && createdAt < this.#startedAt;
+    if (cameFirst || !mayBeOfLostCreate(this.#operation, createdAt, lostSince))
       return alreadyThere(this.#operation, found.seen);
     const wasRefused = this.#operation.isAbsentByList && isSomebodyElses(this.#resource, found.seen, this.#startedAt);
     if (wasRefused) return hiddenByList(found.seen);

@@ -113,6 +113,7 @@ export const refinement = refine(MEMBERSHIP, {
     verbs: ['add', 'remove'],
   },
   naming: { uniqueBy: ['preferredMemberKey.id', 'preferredMemberKey.namespace'] },
+  create: { refusesDuplicate: true },
   coversMethods: { modifyMembershipRoles: 'roles' },
   input: { extraKeys: [AUTHORITATIVE], normalize: withMemberRole },
   requests: {
