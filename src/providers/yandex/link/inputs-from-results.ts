@@ -20,6 +20,7 @@ import { SPEC_LABEL } from '../live-resource.ts';
 import { ownerOf, ownershipLabels } from '../ownership-labels.ts';
 import { withSpec } from '../spec.ts';
 import { awaitsVariable, VARIABLES } from '../user-data/variables.ts';
+import { readWithUnchecked } from './unchecked.ts';
 
 function lateFields({ action, desired }: Declaration): readonly InputField[] {
   return actionNamed(action.name).input.filter(({ key }) => !isKnown(desired[key] ?? null));
@@ -28,12 +29,15 @@ function lateFields({ action, desired }: Declaration): readonly InputField[] {
 function readLate(declaration: Declaration, desired: ValueObject): InputReading {
   const late = lateFields(declaration);
   const given = Object.fromEntries(late.map(({ key }) => [key, desired[key] ?? null]));
+  const { definition } = actionNamed(declaration.action.name);
+  const { unchecked = null } = declaration.options;
+  const read = (values: ValueObject) => readWithUnchecked({ input: late, definition }, values, { unchecked });
   const { labels } = given;
-  if (labels === undefined || isUnknown(labels)) return readInput(late, given);
+  if (labels === undefined || isUnknown(labels)) return read(given);
   // No input may have infra's own labels. In a map that another resource gave, they are that resource's ownership
   // labels.
   const own = isMap(labels) ? omit(labels, Object.keys(labels).filter(isReservedLabel)) : labels;
-  const reading = readInput(late, { ...given, labels: own });
+  const reading = read({ ...given, labels: own });
   const marked = { ...mapAt(reading.values, 'labels'), ...ownershipLabels(ownerOf(declaration)) };
   return { ...reading, values: { ...reading.values, labels: marked } };
 }

@@ -159,6 +159,7 @@ function optionsOf(
     ...(passedIds.size === 0 ? {} : { passed_ids: Object.fromEntries(passedIds) }),
     ...(step.resourceId === null ? {} : { resource_id: step.resourceId }),
     ...Object.fromEntries(Object.entries(values).filter(([key]) => definition.options.includes(key))),
+    ...(step.modifiers?.['unchecked'] == null ? {} : { unchecked: step.modifiers['unchecked'] }),
     ...(isPositional ? { is_positional: true } : {}),
     ...(isPositional || forms.length === 0 ? {} : { positional_ids: forms, declared_ids: declared }),
     ...(looped.length === 0 ? {} : { positional_dependencies: Object.fromEntries(looped) }),

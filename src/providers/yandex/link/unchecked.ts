@@ -2,7 +2,7 @@
 
 import type { InputProblem } from '../../../core/steps/action-spec.ts';
 import { didYouMean } from '../../../core/text/did-you-mean.ts';
-import type { ValueObject } from '../../../core/values/value.ts';
+import { isUnknown, type ValueObject } from '../../../core/values/value.ts';
 import { type InputReading, type LinkProblem, problem, readInput, textField } from '../../kit/inputs.ts';
 import { uncheckedHint, uncheckedRemarks } from '../../kit/unchecked.ts';
 import type { YandexAction } from '../actions.ts';
@@ -13,7 +13,7 @@ const ID = /^(?=.{1,50}$)[a-z][a-z\d]*(-[a-z\d]+)*$/;
 
 /** Reads an input with the keys beside it. `remarks` are about the key `unchecked` itself. */
 export function readWithUnchecked(
-  { input, definition }: YandexAction,
+  { input, definition }: Pick<YandexAction, 'input' | 'definition'>,
   given: ValueObject,
   { unchecked, ...modifiers }: ValueObject = {},
 ): InputReading & { readonly remarks: readonly InputProblem[] } {
@@ -24,7 +24,7 @@ export function readWithUnchecked(
     return typeof value === 'string' && ID.test(value) && knownIds.get(key)?.includes(value) === false;
   };
   const entries = [unchecked ?? []].flat().map(String);
-  const used = entries.filter(isNewer);
+  const used = entries.filter((key) => isNewer(key) || (knownIds.has(key) && isUnknown(written[key])));
   const reading = readInput(
     input.map((field) => (used.includes(field.key) ? textField(field.key) : field)),
     written,
@@ -33,7 +33,12 @@ export function readWithUnchecked(
     const [key = ''] = found.path;
     if (found.code !== 'INVALID_VALUE' || !isNewer(key)) return found;
     const near = didYouMean(String(written[key]), knownIds.get(key) ?? []);
-    return { ...found, hint: [near ?? [], uncheckedHint(TABLES_DATE, [...used, key])].flat().join(' ') };
+    return {
+      ...found,
+      hint: [near ?? [], uncheckedHint(TABLES_DATE, [...entries.filter((one) => knownIds.has(one)), key])]
+        .flat()
+        .join(' '),
+    };
   };
   const problems = reading.problems.map(withHint);
   if (Array.isArray(unchecked ?? []) && entries.every((key) => knownIds.has(key)))

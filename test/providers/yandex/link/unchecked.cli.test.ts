@@ -28,3 +28,21 @@ test.each([
   const ended = await cloud.run(['plan', 'playbook.yaml', '--offline', '--format', 'json']);
   expect(ended).toMatchObject({ code, stdout: expect.stringContaining(text) });
 });
+
+test.each([
+  ['standard-v9', ['platform_id'], 'changed'],
+  ['standard-v9', undefined, 'failed'],
+  ['v9,cores=96', ['platform_id'], 'failed'],
+])('the platform %s from a result, with unchecked: %j, ends as %s', async (id, unchecked, outcome) => {
+  const cloud = await openYcWithKnobs();
+  // The id makes the value unknown until apply.
+  const platform_id = `{{ '${id}' if steps.boot.resource.id else '' }}`;
+  const [, machine = {}] = edited(MACHINE, { machine: { platform_id, core_fraction: 100 } })['machine'] ?? [];
+  declareServices(cloud, { ...MACHINE, machine: ['compute.instance', machine, { unchecked }] });
+  const planned = await cloud.plan();
+  expect(planned.stdout).not.toContain('UNCHECKED_UNUSED');
+  const { report } = await cloud.apply(planned.plan.digest);
+  expect(report.steps.find(({ address }) => address === 'machine')).toMatchObject({ outcome });
+  if (outcome === 'changed') expect((await cloud.plan('--detailed-exitcode')).code).toBe(0);
+  else expect(JSON.stringify(report)).toMatch(/INVALID_VALUE.*must be one of/);
+});
