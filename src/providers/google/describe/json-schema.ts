@@ -214,6 +214,14 @@ class ApiTypes {
   #choice({ values }: Field): JsonSchema {
     const named = [...new Set(values)].filter((value) => value !== '');
     const unspecified = this.define('unspecified', () => ({ type: 'string', pattern: '^\\w+_UNSPECIFIED$' }));
-    return orTemplate(...(named.length > 0 ? [{ enum: named }] : []), ...(values.includes('') ? [unspecified] : []));
+    // `validate` judges whether another number, as in POSTGRES_29, is a later version.
+    const numbered = named.filter((value) => /^\w*\d\w*$/.test(value));
+    const forms = new Set(numbered.map((value) => value.replace(/\d+/g, ({ length }) => `\\d{1,${length}}`)));
+    const versions = forms.size > 0 ? [{ type: 'string', pattern: `^(${[...forms].join('|')})$` }] : [];
+    return orTemplate(
+      ...(named.length > 0 ? [{ enum: named }] : []),
+      ...versions,
+      ...(values.includes('') ? [unspecified] : []),
+    );
   }
 }

@@ -63,6 +63,8 @@ describe('the schema of a playbook', () => {
     `${FIREWALL}, input: "{{ x }}", reconcile: "{{ x }}", protect: "{{ x }}", poll: { interval_ms: "{{ x }}" }`,
     `${FIREWALL}, input: { priority: "10", description: 5, disabled: null }, dry_run: "YES", timeout: 30`,
     `${FIREWALL}, input: { allowed: [{ $loop: { in: [1], iterator: i }, $when: true, $value: { ports: [80] } }] }`,
+    `${FIREWALL}, unchecked: [warmth, direction], input: { warmth: 1, direction: SIDEWAYS }`,
+    'action: google.sqladmin.instances.ensure, input: { databaseVersion: POSTGRES_29 }',
     `${FIREWALL}, version: beta, input: { onlyInBeta: 1 }`,
     `${GROUP}, input: { rules: [{ direction: INGRESS, port: "22" }] }`,
     'action: google.storage.buckets.objects.ensure, input: { bucket: b, name: n, content: c }',
@@ -83,6 +85,8 @@ describe('the schema of a playbook', () => {
   it.each([
     [`${FIREWALL}, input: { directon: INGRESS }`, 'directon'],
     [`${FIREWALL}, input: { direction: SIDEWAYS }`, '/input/direction'],
+    ['action: google.sqladmin.instances.ensure, input: { databaseVersion: POSTGRES_170 }', '/input/databaseVersion'],
+    [`${FIREWALL}, unchecked: { warmth: 1 }`, '/unchecked'],
     [`${FIREWALL}, input: { priority: high }`, '/input/priority'],
     [`${FIREWALL}, input: { allowed: [{ $when: true, $value: { prots: [] } }] }`, 'prots'],
     [`${FIREWALL}, reconcile: enforced`, '/reconcile'],
