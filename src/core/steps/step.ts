@@ -417,3 +417,9 @@ export const BLANK_STEP = {
   logicalId: null,
   resourceId: null,
 } satisfies Partial<Step>;
+
+/** The hint for one of `MODIFIER_KEYS` on a kind that does not take it. */
+export function untakenModifierHint(key: string): string {
+  if (key !== 'unchecked') return 'remove it';
+  return "Remove it: this kind sends only its documented inputs. Set a newer field in the cloud's console or CLI.";
+}

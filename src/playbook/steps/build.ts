@@ -177,6 +177,7 @@ export class StepBuilder {
     // Keys such as `auth` and `until` are not written to the resource.
     renderer.takeSources();
     const commonKeys = commonKeysOf(level, chosen);
+    const beside = readModifiers(tool, action, renderer);
     const shared = {
       name: entry.name,
       index: 0,
@@ -192,8 +193,8 @@ export class StepBuilder {
       ...(until && { until }),
       ...safeguards,
       ...(hasOwnRelease && { hasOwnRelease }),
-      ...readReplaceOn(tool, action, renderer, input),
-      ...readModifiers(tool, action, renderer),
+      ...readReplaceOn(tool, action, renderer, { input, ...beside }),
+      ...beside,
       ...(renderer.usesDeclared ? { inputWithReferences: withReferences(entry, iteration, chosen) } : {}),
       ...(iteration.isPositional || scope?.isPositional ? { isPositional: true } : {}),
       ...(action.inputKeys.includes('was') && !isInLoopedModule(entry) ? elementOf(iteration) : {}),

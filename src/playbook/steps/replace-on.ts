@@ -1,9 +1,11 @@
+import { isAtOrBelow } from '../../core/changes/baseline.ts';
 import { shortList } from '../../core/diagnostics.ts';
 import type { Rendered } from '../../core/secrets/secret.ts';
 import type { ActionSpec } from '../../core/steps/action-spec.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { didYouMean, editDistance } from '../../core/text/did-you-mean.ts';
 import { eachLeaf, placeText, withoutPositions } from '../../core/value-paths.ts';
+import { listAt } from '../../core/values/value.ts';
 import type { Renderer } from '../render/render.ts';
 import { TOOL_KEYS } from '../syntax/keys.ts';
 import type { MapNode } from '../yaml/tree.ts';
@@ -18,7 +20,7 @@ export function readReplaceOn(
   tool: MapNode,
   action: ActionSpec,
   renderer: Renderer,
-  input: Rendered,
+  { input, modifiers = {} }: Pick<Step, 'modifiers'> & { readonly input: Rendered },
 ): Pick<Step, 'replaceOn'> {
   const field = renderField(tool, 'replace_on', renderer);
   if (field === null || field.value === null) return {};
@@ -29,11 +31,13 @@ export function readReplaceOn(
     return {};
   }
   const paths = readRendered(TOOL_KEYS.replace_on, field) ?? [];
+  const declared = pathsIn(input);
+  const unchecked = listAt(modifiers, 'unchecked').map(String);
   for (const path of paths) {
-    const hint = correctionOf(path, action);
+    const hint = correctionOf(path, action, mayBeNewer(withoutPositions(path), unchecked, declared));
     const detail = `replace_on names ${JSON.stringify(path)}, which is not a field of the resource.`;
     if (hint !== null) findings.add('UNKNOWN_KEY', detail, field.node, { hint });
-    const meant = hint === null ? nearlyNamedBy(path, input) : undefined;
+    const meant = hint === null ? nearlyNamedBy(path, declared) : undefined;
     if (meant === undefined || paths.includes(meant)) continue;
     const doubt = `replace_on names ${JSON.stringify(path)}, which the step does not declare.`;
     findings.add('UNKNOWN_KEY', doubt, field.node, { severity: 'warning', hint: didYouMean(path, [meant]) });
@@ -41,19 +45,34 @@ export function readReplaceOn(
   return { replaceOn: paths.map((path) => path.replace(FIRST_KEY, (key) => action.desiredKeys?.[key] ?? key)) };
 }
 
-/** The declared path that is one typo away. Any other undeclared key may be one that a later edit adds. */
-function nearlyNamedBy(path: string, input: Rendered): string | undefined {
+function pathsIn(input: Rendered): readonly string[] {
   const declared = new Set<string>();
   eachLeaf(input, (_, keys) => {
     for (const depth of keys.keys()) declared.add(placeText(input, keys.slice(0, depth + 1)));
   });
-  return declared.has(path) ? undefined : [...declared].find((one) => editDistance(path, one) === 1);
+  return [...declared];
+}
+
+/** Below an entry of `unchecked`, a path that the input lacks may still be a typo. */
+function mayBeNewer(path: string, unchecked: readonly string[], declared: readonly string[]): boolean {
+  const isDeclared = declared.some((one) => withoutPositions(one) === path);
+  return unchecked.some((entry) => (isDeclared ? isAtOrBelow(path, entry) : path === entry));
+}
+
+/** The declared path that is one typo away. Any other undeclared key may be one that a later edit adds. */
+function nearlyNamedBy(path: string, declared: readonly string[]): string | undefined {
+  return declared.includes(path) ? undefined : declared.find((one) => editDistance(path, one) === 1);
 }
 
 /** Null if the path is right. */
-function correctionOf(path: string, { fieldMarks, inputKeys, desiredKeys }: ActionSpec): string | null {
+function correctionOf(
+  path: string,
+  { fieldMarks, inputKeys, desiredKeys }: ActionSpec,
+  isUnchecked: boolean,
+): string | null {
   if (!PATH.test(path) || /\[(\d+|\*|['"].*)\]/.test(path))
     return 'write a dotted path, and name an element by its name or key: "metadata.items[startup-script]"';
+  if (isUnchecked) return null;
   const keys = withoutPositions(path).split('.');
   const inputs = inputKeys.filter((key) => desiredKeys?.[key] !== null);
   for (const [depth, key] of keys.entries()) {

@@ -1,6 +1,6 @@
 // The keys of a tool, except provider, action, input and guard.
 import type { ActionSpec } from '../../core/steps/action-spec.ts';
-import { MODIFIER_KEYS, type Step } from '../../core/steps/step.ts';
+import { MODIFIER_KEYS, type Step, untakenModifierHint } from '../../core/steps/step.ts';
 import type { Value } from '../../core/values/value.ts';
 import type { Renderer } from '../render/render.ts';
 import { readAuth, readEndpoint } from '../syntax/auth-and-endpoint.ts';
@@ -106,7 +106,9 @@ export function readModifiers(tool: MapNode, action: ActionSpec, renderer: Rende
     if (entry === undefined || renderer.omits(entry.value)) continue;
     if (action.modifiers?.includes(key)) modifiers[key] = renderer.value(entry.value, key) ?? null;
     else if (takesKey(action.provider, key))
-      renderer.findings.add('UNKNOWN_KEY', `${action.name} takes no "${key}".`, entry, { hint: 'remove it' });
+      renderer.findings.add('UNKNOWN_KEY', `${action.name} takes no "${key}".`, entry, {
+        hint: untakenModifierHint(key),
+      });
   }
   return action.modifiers === undefined ? {} : { modifiers };
 }

@@ -1,5 +1,5 @@
 import type { Declaration } from '../../../core/steps/action-spec.ts';
-import type { Step } from '../../../core/steps/step.ts';
+import { type Step, untakenModifierHint } from '../../../core/steps/step.ts';
 import { isUnknown, mapMembers, type Value, type ValueObject } from '../../../core/values/value.ts';
 import { type InputField, type LinkProblem, problem, readInput } from '../../kit/inputs.ts';
 import type { ActionDefinition, LinkedStep, ParsedInput } from './define-resource.ts';
@@ -30,7 +30,8 @@ function takenModifiers({ modifiers = {} }: Step, input: readonly InputField[]):
 function modifierProblems(step: Step, { name, input }: ApiAction): LinkProblem[] {
   const taken = takenModifiers(step, input);
   return Object.keys(step.modifiers ?? {}).flatMap((key) => {
-    if (!(key in taken)) return problem(['..', key], `google.${name} takes no "${key}".`, 'UNKNOWN_KEY', 'remove it');
+    if (!(key in taken))
+      return problem(['..', key], `google.${name} takes no "${key}".`, 'UNKNOWN_KEY', untakenModifierHint(key));
     const twice = `"${key}" stands both in "input" and beside it.`;
     return key in step.input ? problem([key], twice, 'INPUT_CONFLICT', 'Keep one of them.') : [];
   });

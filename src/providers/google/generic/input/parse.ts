@@ -5,7 +5,6 @@ import { didYouMean } from '../../../../core/text/did-you-mean.ts';
 import { valueAt, withoutPositions } from '../../../../core/value-paths.ts';
 import { display, isKnown, isMap, once, type Value, type ValueObject } from '../../../../core/values/value.ts';
 import { formatProblem, type LinkProblem, scalar } from '../../../kit/inputs.ts';
-import { uncheckedRemarks } from '../../../kit/unchecked.ts';
 import type { ParsedInput } from '../../definition/define-resource.ts';
 import { bareProject } from '../../names.ts';
 import { lastId, relativeName, showPattern } from '../../tables/names.ts';
@@ -41,7 +40,7 @@ export function parseStep(
   validator.problems.push(...ofFields.problems);
   checkOptions(resource, verb, validator);
   if (verb !== 'ensure') return { desired, problems: validator.problems, shortNames };
-  checkCreateOnly(resource, validator);
+  checkCreateOnly(resource, [...ofFields.newer], validator);
   checkSharedLists(resource, validator);
   checkNameFields(resource, validator);
   return {
@@ -52,7 +51,7 @@ export function parseStep(
       ...validator.problems,
       ...refusedId(resource),
       ...idleRestart(resource),
-      ...remarksOnUnchecked(resource, ofFields),
+      ...ofFields.remarks(),
       ...(resource.rules.input.check?.(desired) ?? []),
     ],
   };
@@ -78,16 +77,6 @@ function idleRestart({ rules, desired }: Resource): LinkProblem[] {
   return [
     { path: ['..', 'allow_restart'], code: 'RESTART_UNUSED', detail, hint: 'remove it', isFormat: true, isDoubt: true },
   ];
-}
-
-function remarksOnUnchecked({ unchecked }: Resource, { newer, problems }: Validator): LinkProblem[] {
-  if (problems.some(({ isDoubt }) => isDoubt !== true)) return [];
-  return uncheckedRemarks(unchecked, [...newer]).map((remark) => ({
-    ...remark,
-    path: ['..', 'unchecked', ...remark.path.map(String)],
-    isFormat: true,
-    isDoubt: true,
-  }));
 }
 
 /** The inverse of `parseStep`: the step that gives this desired value. */
@@ -120,8 +109,7 @@ function readModifiers(kind: ApiKind, modifiers: ValueObject, validator: Validat
   if (revision != null && scalar(revision) === null) refuse('revision', 'a number or a string');
   if (createOnly != null && !isPaths(createOnly))
     refuse('create_only', 'a list of field paths, such as [settings.tier]');
-  if (unchecked != null && (!isPaths(unchecked) || String(unchecked).includes('[')))
-    refuse('unchecked', 'a list of field paths without positions, such as [template.containers.image]');
+  validator.uncheckedKey(unchecked);
   if (sharedLists != null && !isPaths(sharedLists)) refuse('shared_lists', 'a list of fields, such as [access]');
   if (version != null && (typeof version !== 'string' || kind.collections(version).length === 0))
     refuse(
@@ -289,9 +277,13 @@ function checkOptions({ collection, desired, fields, name, rules }: Resource, ve
   }
 }
 
-function checkCreateOnly({ createOnly, schema, unchecked }: Resource, validator: Validator): void {
+function checkCreateOnly(
+  { createOnly, schema, unchecked }: Resource,
+  newer: readonly string[],
+  validator: Validator,
+): void {
   for (const [index, path] of createOnly.entries()) {
-    if (unchecked.some((entry) => isAtOrBelow(path, entry))) continue;
+    if (unchecked.includes(path) || newer.some((one) => isAtOrBelow(path, one))) continue;
     let field = schema;
     for (const key of path.split('.')) {
       if (field.type === 'list') field = field.item;

@@ -6,7 +6,7 @@ import { didYouMean } from '../../../../core/text/did-you-mean.ts';
 import { isHidden } from '../../../../core/values/redaction-marks.ts';
 import { isMap, isUnknown, type Value, type ValueObject } from '../../../../core/values/value.ts';
 import type { LinkProblem } from '../../../kit/inputs.ts';
-import { uncheckedHint } from '../../../kit/unchecked.ts';
+import { uncheckedHint, uncheckedRemarks } from '../../../kit/unchecked.ts';
 import { TABLES_DATE } from '../../tables/tables.ts';
 import type { Field, FieldType } from '../model/field.ts';
 import { FROM_ENVIRONMENT } from '../secrets/newer-secrets.ts';
@@ -50,6 +50,24 @@ export class Validator {
     return null;
   }
 
+  /** The remarks on the key `unchecked` itself, once all values have passed. */
+  remarks(): LinkProblem[] {
+    if (this.problems.some(({ isDoubt }) => isDoubt !== true)) return [];
+    return uncheckedRemarks(this.#unchecked ?? [], [...this.newer]).map((remark) => ({
+      ...remark,
+      path: ['..', 'unchecked', ...remark.path.map(String)],
+      isFormat: true,
+      isDoubt: true,
+    }));
+  }
+
+  /** Checks the form of the key `unchecked`. */
+  uncheckedKey(value: Value = null): void {
+    const isPath = (entry: Value) => typeof entry === 'string' && !entry.includes('[');
+    if (value !== null && !(Array.isArray(value) && value.every(isPath)))
+      this.#expect(['..', 'unchecked'], 'a list of field paths without positions, such as [template.containers.image]');
+  }
+
   members(values: ValueObject, field: Field, path: Path): ValueObject {
     const read = (key: string, value: Value) =>
       field.has(key) && field.at(key).isDeclarable
@@ -64,7 +82,7 @@ export class Validator {
       const detail = `${quote(path)} is a secret, so its value must come from the environment or from a secret version.`;
       return this.report('INVALID_VALUE', path, detail, FROM_ENVIRONMENT);
     }
-    if (isUnknown(value)) return value;
+    if (isUnknown(value)) return this.#unknown(value, field);
     switch (field.type) {
       case 'any':
         return value;
@@ -80,6 +98,14 @@ export class Validator {
       default:
         return this.#scalar(value, field.type, path);
     }
+  }
+
+  /** A result may bring a newer field or value, so the entries of `unchecked` that reach into it are needed. */
+  #unknown(value: Value, field: Field): Value {
+    if (field.type in SCALARS) return value;
+    if (this.#isUnchecked(field)) this.newer.add(field.path);
+    for (const entry of this.#unchecked ?? []) if (isAtOrBelow(entry, field.path)) this.newer.add(entry);
+    return value;
   }
 
   #scalar(value: Value, type: FieldType, path: Path): Value {

@@ -36,6 +36,7 @@ import {
   isBlockOfSize,
   isEmptyEntry,
   isGuard,
+  isNewerZero,
   isPresentZero,
   isUnspecified,
   respelling,
@@ -164,9 +165,11 @@ function mergeScalar(input: MergeInput, node: FieldNode, declared: Json): Merged
   const merged = { next: declared ?? undefined, managed: declared, seen, normalized: seen, findings: [] };
   // Sending the size again would make Google allocate another block.
   if (isBlockOfSize(declared, live, field) && !node.isRewritten) return { ...merged, next: live };
-  if (live === undefined && declared !== null && (isEmptyEntry(declared, field) || isPresentZero(declared, field)))
+  const isZero = isNewerZero(declared, field);
+  const mayBeOmitted = isZero || isEmptyEntry(declared, field) || isPresentZero(declared, field);
+  if (live === undefined && declared !== null && mayBeOmitted)
     return { ...merged, findings: lackedEmpty(input, node, declared) };
-  if (isSameScalar(input, node, declared)) return merged;
+  if (isSameScalar(input, node, declared)) return isZero ? { ...merged, findings: returnedEmpty(input, node) } : merged;
   const spelling = input.spellings.find(
     ({ path, sent, answered }) => path === field.path && sent === declared && answered === live,
   );
@@ -183,10 +186,12 @@ function isSameScalar(input: MergeInput, node: FieldNode, declared: Json): boole
   // `null` leaves a switch on that is on by default.
   if (profileOf(field).omitsDefault && isDefault(declared ?? true, field))
     return live == null || isDefault(live, field);
+  if (declared === null && isNewerZero(live, field)) return input.isWritten || node.applied == null;
   if (declared === null) return (isAbsent(live, field) && !isSwitchedOn(input, node)) || isDefaultZero(input, node);
   if (live === undefined) return isAbsent(declared, field);
   if (typeof live === 'object') return false;
   const [ours, theirs] = [String(declared), String(live)];
+  // Google takes a 64-bit integer as a number, and returns it as a string.
   if (field.isNewer) return ours === theirs;
   return sameScalar(ours, theirs, field, input.numberOf) || input.resolvesTo(ours, theirs, field);
 }

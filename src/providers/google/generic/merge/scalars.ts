@@ -49,6 +49,11 @@ export function isPresentZero(value: Json, field: Field): boolean {
   return isZero && field.hasPresence;
 }
 
+/** No table says whether such a value differs from unset. So it is sent once, and Google's response tells. */
+export function isNewerZero(value: Json | undefined, field: Field): boolean {
+  return field.isNewer && (value === false || value === 0 || value === '0' || value === '');
+}
+
 export function isUnspecified(value: Json | undefined, field: Field): boolean {
   return field.type === 'enum' && typeof value === 'string' && value.endsWith('_UNSPECIFIED');
 }

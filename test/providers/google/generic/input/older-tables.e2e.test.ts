@@ -1,5 +1,7 @@
 // Real fields and values are taken out of the tables, as if Google had added them since.
 
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { memberAt, withValue } from '../../../../../src/core/value-paths.ts';
 import { type Json, type JsonObject, omit } from '../../../../../src/core/values/value.ts';
@@ -69,6 +71,7 @@ test.each(Object.entries(BASES))(
     };
     await applyWith('one');
     await applyWith('other');
+    rmSync(join(cloud.folder, 'playbook.yaml'));
     expectExit(await run('drift --stack app'), 0);
 
     const fields = omit(inputWith('one'), ['name', 'project']);

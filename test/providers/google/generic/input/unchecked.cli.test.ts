@@ -1,17 +1,22 @@
 import { expect, test } from 'vitest';
 import { isLaterVersion } from '../../../../../src/providers/google/generic/input/newer-names.ts';
-import { codesOf, expectExit } from '../../../../support/cloud/google.ts';
+import { type Cloud, codesOf, expectExit } from '../../../../support/cloud/google.ts';
 import { google } from '../../../../support/cloud/playbooks.ts';
 import { applySteps, destroyAll, openProject, openProjectWith, PROJECT } from '../../../../support/cloud/resources.ts';
 import { policy, setPolicies } from '../../../../support/scenes/policies.ts';
 import { beside, stateOf, stored } from '../../../../support/scenes/terraform-states.ts';
 
 const TOPIC = `${PROJECT}/topics/audit`;
-const topic = (fields: object, unchecked?: unknown) =>
-  google('it', 'pubsub.topics.ensure', { name: TOPIC, ...fields }, { unchecked });
+const topic = (fields: object, unchecked?: unknown, keys = {}) =>
+  google('it', 'pubsub.topics.ensure', { name: TOPIC, ...fields }, { unchecked, ...keys });
 const deleting = (condition: object) => ({ lifecycle: { rule: [{ action: { type: 'Delete' }, condition }] } });
-const bucket = (fields: object) =>
-  google('it', 'storage.buckets.ensure', { name: 'b/acme-files', project: 'acme-logs', location: 'EU', ...fields });
+const bucket = (fields: object, unchecked?: string[]) =>
+  google(
+    'it',
+    'storage.buckets.ensure',
+    { name: 'b/acme-files', project: 'acme-logs', location: 'EU', ...fields },
+    { unchecked },
+  );
 const IMPORT = `import --from ${PROJECT} --kind storage.buckets --stack shop --out shop.yaml`;
 
 async function withLiveBucket(fields: object) {
@@ -27,6 +32,10 @@ test.each([
   [/^did you mean "kmsKeyName"/, topic({ kms_key_name: 'k' }, ['kms_key_name'])],
   [/^did you mean "JSON"\?$/, topic({ schemaSettings: { encoding: 'json' } }, ['schemaSettings'])],
   [/lists the fields$/, topic({ '*': 1 }, ['*'])],
+  [
+    /console or CLI/,
+    google('it', 'cloudresourcemanager.projects.ensure', { project_id: 'acme-logs' }, { unchecked: ['warmth'] }),
+  ],
   [/^remove it/, topic({ state: 'ACTIVE' }, ['state'])],
 ])('refuses input with the hint %s', async (hint, step) => {
   const cloud = await openProject();
@@ -115,7 +124,7 @@ test.each(['relayPassword', 'relaySecret'])('sends %s from the environment, and 
     await run('log show'),
   ];
   for (const ended of later) expectExit(ended, 0);
-  expect(JSON.stringify([planned, later])).not.toContain(SECRET);
+  expect(JSON.stringify([planned, later, cloud.rows])).not.toContain(SECRET);
   expect(await cloud.outOfBand('GET', `/v1/${TOPIC}`, undefined, 'pubsub')).toMatchObject({ [key]: SECRET });
 });
 
@@ -136,13 +145,88 @@ test("an update keeps a rule's newer condition", async () => {
   expect(writes).toMatchObject([{ body: deleting({ age: 40, unreadForDays: 9 }) }]);
 });
 
+const STATE = stateOf([
+  stored('storage_bucket.files', {
+    id: 'acme-files',
+    name: 'acme-files',
+    project: 'acme-logs',
+    location: 'EU',
+    lifecycle_rule: [{ action: [{ type: 'Delete' }], condition: [{ age: 30 }] }],
+  }),
+]);
+
 test('beside a state, a newer condition is not checked, and no drift', async () => {
   const cloud = await withLiveBucket(deleting({ age: 30, unreadForDays: 9 }));
-  const lifecycle_rule = [{ action: [{ type: 'Delete' }], condition: [{ age: 30 }] }];
-  const values = { id: 'acme-files', name: 'acme-files', project: 'acme-logs', location: 'EU', lifecycle_rule };
-  cloud.writeText('tf.json', stateOf([stored('storage_bucket.files', values)]));
+  cloud.writeText('tf.json', STATE);
   const { code, stdout } = await beside(cloud, 'drift --from-terraform tf.json');
   expect([code, stdout]).toEqual([0, expect.stringMatching(/Not checked.*unreadForDays/s)]);
+});
+
+test('a live import of a state writes a newer condition, and names a newer field', async () => {
+  const cloud = await withLiveBucket({ warmth: 1, relayPassword: SECRET, ...deleting({ age: 30, unreadForDays: 9 }) });
+  cloud.writeText('tf.json', STATE);
+  const imported = await beside(cloud, 'import --from-terraform tf.json --live --stack shop --out shop.yaml');
+  const text = cloud.readText('shop.yaml');
+  expect(text).toMatch(/unchecked:.*lifecycle\.rule\.condition\.unreadForDays/s);
+  expect(text).toContain('unreadForDays: 9');
+  expect(text).toContain('Left as it is: warmth');
+  expect(JSON.stringify([imported, text])).not.toContain(SECRET);
+  expect((await cloud.planOf('shop.yaml')).plan.steps).toMatchObject([{ change: 'none' }]);
+});
+
+test.each([
+  ['replace_on', 'replace'],
+  ['create_only', 'none'],
+])('%s takes a newer field, whose edit is then planned as %s', async (key, change) => {
+  const step = (ratio: number) => topic({ warmth: { ratio } }, ['warmth'], { [key]: ['warmth.ratio'] });
+  const cloud = await openProjectWith([step(1)]);
+  cloud.declare([step(2)]);
+  expect((await cloud.plan()).plan.steps).toMatchObject([{ change }]);
+  await cloud.applied();
+});
+
+test.each(['replace_on', 'create_only'])('%s refuses a typo below an entry', async (key) => {
+  const cloud = await openProject();
+  cloud.declare([topic({}, ['schemaSettings'], { [key]: ['schemaSettings.encodng'] })]);
+  expect((await cloud.fail(['plan', 'playbook.yaml'])).stderr).toContain('did you mean "encoding"');
+});
+
+const setWarmth = (cloud: Cloud, warmth: string) =>
+  cloud.outOfBand('PATCH', `/v1/${TOPIC}`, { topic: { warmth }, updateMask: 'warmth' }, 'pubsub');
+
+test('a number equals its string, and an entry of ignore takes a newer field', async () => {
+  const cloud = await openProjectWith([topic({ warmth: 5 }, ['warmth'])]);
+  await setWarmth(cloud, '5');
+  expectExit(await cloud.drift(), 0);
+  await setWarmth(cloud, '6');
+  expectExit(await cloud.drift(), 2);
+  cloud.writeText('infra.yaml', 'ignore: [{ urn: "*", field: warmth, reason: agreed }]');
+  expectExit(await cloud.drift(), 0);
+});
+
+test.each([false, 0])('a newer %j is sent, missed and cleared, if Google returns it', async (zero) => {
+  const step = (warmth: unknown) => bucket({ warmth }, ['warmth']);
+  const cloud = await openProjectWith([bucket({})]);
+  expect((await applySteps(cloud, [step(zero)])).writes).toMatchObject([{ body: { warmth: zero } }]);
+  await cloud.outOfBand('PATCH', '/storage/v1/b/acme-files', { warmth: null }, 'storage');
+  expectExit(await cloud.drift(), 2);
+  await cloud.applied();
+  expect((await applySteps(cloud, [step(null)])).writes).toMatchObject([{ body: { warmth: null } }]);
+});
+
+test.each([false, '0'])('a newer %j that Google omits is sent once, and is no drift', async (warmth) => {
+  const cloud = await openProjectWith([topic({})]);
+  cloud.emulator.addFault({ method: 'PATCH', action: { kind: 'respond', status: 200, body: { name: TOPIC } } });
+  expect((await applySteps(cloud, [topic({ warmth }, ['warmth'])])).writes).toHaveLength(1);
+  expectExit(await cloud.drift(), 0);
+});
+
+test('an entry is needed for a value that a result gives', async () => {
+  const encoding = "{{ 'CBOR' if steps.files.resource.timeCreated else '' }}";
+  const schemaSettings = { schema: 'projects/elsewhere/schemas/event', encoding };
+  const steps = [{ ...bucket({}), step: 'files' }, topic({ schemaSettings }, ['schemaSettings.encoding'])];
+  const { plan } = await applySteps(await openProject(), steps);
+  expect(JSON.stringify(plan).match(/\w*UNCHECKED\w*/g)).toEqual(['INPUT_UNCHECKED']);
 });
 
 test.each([
