@@ -15,7 +15,6 @@ import {
   type Json,
   type JsonObject,
   jsonEquals,
-  lazily,
   listOf,
   objectOf,
   omit,
@@ -45,10 +44,6 @@ import {
 } from '../../definition/define-resource.ts';
 import { projectIdFormat } from '../../definition/inputs.ts';
 import { missingHolder } from '../../definition/missing-parent.ts';
-import { Validator } from '../../generic/input/validate.ts';
-import { ApiKind } from '../../generic/model/collections.ts';
-import { Field } from '../../generic/model/field.ts';
-import { NO_RULES } from '../../generic/model/kind-rules.ts';
 import { numberedName } from '../../generic/read/project-number-lookups.ts';
 import { nameSegments, projectUrn } from '../../names.ts';
 import type { Answer, Reads } from '../../read-kit/cached-reads.ts';
@@ -70,6 +65,7 @@ import {
   SIDES,
   withEtagInMask,
 } from './perimeter-lists.ts';
+import { checkingRule, UNCHECKED } from './perimeter-rule-input.ts';
 
 const SERVICE = 'accesscontextmanager';
 const API = `${SERVICE}.googleapis.com`;
@@ -107,19 +103,6 @@ const TITLE_FIELD = textField('title', {
   rule: (title) => (title.length <= 100 ? null : 'The "title" of a rule can have at most 100 characters.'),
 });
 
-const perimeterSchema = lazily(() => new ApiKind(PERIMETER, () => NO_RULES).collections().map(Field.of));
-
-/** The input for one half of a rule (from or to), which is checked against the API table. */
-function sideField(list: List, side: string): InputField {
-  const field = mapField(side, (value, path) => {
-    const validator = new Validator(`${PERIMETER}.${list}`);
-    const schema = perimeterSchema()[0]?.at('status').at(list).item.at(side);
-    const read = schema === undefined ? value : validator.value(value, schema, path);
-    return { value: read, problems: validator.problems };
-  });
-  return { ...field, required: true };
-}
-
 /** A rule is shown and recorded whole, and it is sent as written. */
 function refusedValues(values: ValueObject): LinkProblem[] {
   return Object.entries(values).flatMap(([key, value]) => {
@@ -150,7 +133,11 @@ function elementKind(list: List, key: InputField, sides: readonly InputField[], 
       const { values, problems } = readInput(input, late);
       return { desired: desired(values), problems: [...problems, ...refusedValues(values)] };
     };
-    return { ...apiAction(fields, { name: `${type}.${kind}`, kind, input, desired, check: refusedValues }), reparse };
+    const plain = {
+      ...apiAction(fields, { name: `${type}.${kind}`, kind, input, desired, check: refusedValues }),
+      reparse,
+    };
+    return list === 'resources' ? plain : checkingRule(list, plain);
   };
   const element = new Element(list);
   return {
@@ -170,7 +157,7 @@ function elementKind(list: List, key: InputField, sides: readonly InputField[], 
       parent: perimeterOf,
       shownBy: PERIMETER,
       afterProject: (desired) => projectOf(desired).slice('projects/'.length),
-      references: (desired) => textsIn(omit(desired, ['config', 'title'])),
+      references: (desired) => textsIn(omit(desired, ['config', 'title', UNCHECKED])),
     },
     permissions: { create: UPDATE, update: UPDATE, delete: UPDATE, read: [`${SERVICE}.servicePerimeters.get`] },
     urn: (desired) => (identity.every((one) => isKnown(desired[one.key] ?? null)) ? prefix + pathOf(desired) : null),
@@ -178,7 +165,7 @@ function elementKind(list: List, key: InputField, sides: readonly InputField[], 
     places: (desired) => ({ perimeter: desired['perimeter'] }),
     fromForeign: (urn, desired) => (urn.startsWith(prefix) ? { urn, desired } : null),
     containers: (_urn, desired) => [perimeterOf(desired)],
-    removal: (desired) => ({ input: omit(desired, sideKeys) }),
+    removal: (desired) => ({ input: omit(desired, [...sideKeys, UNCHECKED]) }),
     observe: element.observe,
     assess: element.assess,
     requests: (context) => [element.shownRequest(context)],
@@ -238,7 +225,7 @@ class Element {
     };
     const actual = spelledAs(displayObject(desired));
     const since = (applied: JsonObject) => changeOfFields({ ...target, desired: applied }, spelledAs(applied));
-    return found(target, this.#list === 'resources' ? { ...actual, resource: key.value } : actual, {
+    return found(target, this.#list === 'resources' ? { ...actual, resource: key.value } : omit(actual, [UNCHECKED]), {
       id: idOf(perimeterOf(desired), textAt(desired, 'config'), this.#list, key.value),
       actual,
       change: { ...changeOfFields(target, actual), since },
@@ -276,7 +263,7 @@ class Element {
   #request({ change, desired }: ChangeContext, key: string, live: readonly Json[], etag = ''): ApiRequest {
     const declared = displayObject(desired);
     const config = textAt(declared, 'config');
-    const element = this.#list === 'resources' ? key : omit(declared, ['perimeter', 'config']);
+    const element = this.#list === 'resources' ? key : omit(declared, ['perimeter', 'config', UNCHECKED]);
     const others = live.filter((one) => keyOf(one) !== key);
     const position = live.findIndex((one) => keyOf(one) === key);
     const elements = change === 'delete' ? others : others.toSpliced(position < 0 ? live.length : position, 0, element);
@@ -381,11 +368,11 @@ function ruleKind(list: keyof typeof SIDES, direction: string, example: JsonObje
   const sides = SIDES[list];
   const crosses = wideningOfWhole((had, has) => {
     if (!isEnforced(has) || (!isEmptySide(had) && letsNoMoreThrough(had, has))) return [];
-    const rule = inlineValue(omit(has, ['perimeter', 'config', 'title']));
+    const rule = inlineValue(omit(has, ['perimeter', 'config', 'title', UNCHECKED]));
     const gist = `it lets ${isEmptySide(had) ? 'requests' : 'more requests'} through the perimeter`;
     return [{ text: `${gist}: ${rule}`, gist }];
   }, 'protection-off');
-  const fields = sides.map((side) => sideField(list, side));
+  const fields = sides.map((side) => ({ ...mapField(side, (value) => ({ value, problems: [] })), required: true }));
   return elementKind(list, TITLE_FIELD, fields, {
     noun: `perimeter ${direction} rule`,
     notes: `One ${direction} rule of a service perimeter, known by its \`title\`. \`${sides.join('` and `')}\` are set exactly as you declare them, and have the fields of \`google.${PERIMETER}.status.${list}\`. \`config: spec\` adds it to the dry-run configuration instead of the enforced one. The other rules stay.`,

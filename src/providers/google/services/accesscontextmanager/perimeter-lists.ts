@@ -92,6 +92,8 @@ export function plainIdentity(identity: string): string {
 
 /** Normalises a part of a rule: order, case and empty values mean nothing. */
 export function plainRule(value: Json): Json {
+  if (value === false || value === 0) return null;
+  if (typeof value === 'number') return String(value);
   if (typeof value === 'string') return value === '' || value.endsWith('_UNSPECIFIED') ? null : plainIdentity(value);
   if (Array.isArray(value)) {
     const items = [...new Set(value.map((item: Json) => canonicalJson(plainRule(item))))].sort();

@@ -287,3 +287,30 @@ it('refuses bad input', async () => {
   ] as const;
   for (const [step, code] of cases) expect(await refusalOf(cloud, [step])).toMatchObject([{ code }]);
 });
+
+it('sends, edits, watches and destroys a rule with newer members under unchecked', async () => {
+  const { cloud, perimeter, live, setByHand } = await openPerimeter();
+  const newer = (warmth: number) => ({ ...RULE, ingressFrom: { ...FROM, warmth } });
+  const step = (input: object, unchecked?: string[]) =>
+    google('rule', `${KIND}.ingressPolicies.ensure`, { perimeter, ...input }, { unchecked });
+  cloud.declare([step(newer(1))]);
+  expect((await cloud.fail(['plan', 'playbook.yaml'])).stdout).toContain('unchecked: [ingressFrom.warmth]');
+  cloud.declare([step({ ...RULE, ingressTo: { relaySecret: 'swordfish-swordfish' } }, ['ingressTo'])]);
+  const { stdout, stderr } = await cloud.fail(['plan', 'playbook.yaml']);
+  expect(stdout).toContain('SECRET_MISPLACED');
+  expect(stdout + stderr).not.toContain('swordfish');
+
+  for (const warmth of [1, 2]) {
+    const { plan } = await applySteps(cloud, [step(newer(warmth), ['ingressFrom.warmth'])]);
+    expect(JSON.stringify(plan)).toContain('INPUT_UNCHECKED');
+    expect(plan.steps.map(dangersOf)).toEqual([['protection-off']]);
+    expect(await live()).toHaveProperty('status.ingressPolicies', [OWN_RULE, newer(warmth)]);
+  }
+  expectExit(await cloud.drift(), 0);
+  await setByHand('ingressPolicies', [OWN_RULE, newer(3)]);
+  expectExit(await cloud.drift(), 2);
+  await setByHand('ingressPolicies', [OWN_RULE, { ...RULE, ingressTo: { relayPassword: 'swordfish-swordfish' } }]);
+  expect(JSON.stringify([await cloud.drift(), await cloud.plan()])).not.toContain('swordfish');
+  await confirmedWrites(cloud, 'destroy');
+  expect(await live()).toHaveProperty('status.ingressPolicies', [OWN_RULE]);
+});
