@@ -34,7 +34,7 @@ export function readReplaceOn(
   const declared = pathsIn(input);
   const unchecked = listAt(modifiers, 'unchecked').map(String);
   for (const path of paths) {
-    const hint = correctionOf(path, action, mayBeNewer(withoutPositions(path), unchecked, declared));
+    const hint = correctionOf(path, action, isUncheckedPath(withoutPositions(path), unchecked, declared));
     const detail = `replace_on names ${JSON.stringify(path)}, which is not a field of the resource.`;
     if (hint !== null) findings.add('UNKNOWN_KEY', detail, field.node, { hint });
     const meant = hint === null ? nearlyNamedBy(path, declared) : undefined;
@@ -54,7 +54,7 @@ function pathsIn(input: Rendered): readonly string[] {
 }
 
 /** Below an entry of `unchecked`, a path that the input lacks may still be a typo. */
-function mayBeNewer(path: string, unchecked: readonly string[], declared: readonly string[]): boolean {
+function isUncheckedPath(path: string, unchecked: readonly string[], declared: readonly string[]): boolean {
   const isDeclared = declared.some((one) => withoutPositions(one) === path);
   return unchecked.some((entry) => (isDeclared ? isAtOrBelow(path, entry) : path === entry));
 }

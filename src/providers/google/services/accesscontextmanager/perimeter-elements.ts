@@ -65,7 +65,7 @@ import {
   SIDES,
   withEtagInMask,
 } from './perimeter-lists.ts';
-import { checkingRule, UNCHECKED } from './perimeter-rule-input.ts';
+import { checkingRule, shownSide, UNCHECKED } from './perimeter-rule-input.ts';
 
 const SERVICE = 'accesscontextmanager';
 const API = `${SERVICE}.googleapis.com`;
@@ -219,7 +219,10 @@ class Element {
     const spelledAs = (declared: JsonObject): JsonObject => {
       const sides = this.#sides.map((side) => {
         const [ours = null, theirs = {}] = [declared[side], objectOf(live)[side]];
-        return [side, side in declared && jsonEquals(plainRule(ours), plainRule(theirs)) ? ours : theirs];
+        return [
+          side,
+          side in declared && jsonEquals(plainRule(ours), plainRule(theirs)) ? ours : shownSide(side, theirs),
+        ];
       });
       return { ...declared, ...Object.fromEntries(sides) };
     };

@@ -1,12 +1,21 @@
 // Checks the two halves of a perimeter's rule against the API table, as a generic kind's input is, with `unchecked`.
 
 import type { Step } from '../../../../core/steps/step.ts';
-import { listAt, omit, once, type Value, type ValueObject } from '../../../../core/values/value.ts';
+import {
+  type Json,
+  listAt,
+  objectOf,
+  omit,
+  once,
+  type Value,
+  type ValueObject,
+} from '../../../../core/values/value.ts';
 import type { ActionDefinition, ParsedInput } from '../../definition/define-resource.ts';
 import { Validator } from '../../generic/input/validate.ts';
 import { ApiKind } from '../../generic/model/collections.ts';
 import { Field } from '../../generic/model/field.ts';
 import { NO_RULES } from '../../generic/model/kind-rules.ts';
+import { withoutSecrets } from '../../generic/secrets/live-secrets.ts';
 import { isNewerSecret } from '../../generic/secrets/newer-secrets.ts';
 import { PERIMETER, SIDES } from './perimeter-lists.ts';
 
@@ -22,6 +31,11 @@ const schemaOfSide = once((side) => {
   const { IngressPolicy, EgressPolicy } = collection.api.types;
   return new Field(collection, new Map(Object.entries({ ...IngressPolicy, ...EgressPolicy })).get(side) ?? '?', side);
 });
+
+/** A live rule may have a newer member that looks like a secret. */
+export function shownSide(side: string, live: Json): Json {
+  return withoutSecrets(objectOf(live), schemaOfSide(side));
+}
 
 export function checkingRule(list: keyof typeof SIDES, action: ActionDefinition): ActionDefinition {
   const { parse, reparse } = action;
