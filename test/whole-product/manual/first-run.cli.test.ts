@@ -75,7 +75,7 @@ test("with only the roles that it links to, the README's two lines beside Terraf
   const [drift = '', orphans = ''] = commandsIn(WITH_TERRAFORM);
   const found = (finding: RegExp) => ({ code: 2, stdout: expect.stringMatching(finding) });
   expect(await run(drift)).toMatchObject(found(/team: shop → data\s+by colleague@example.com/));
-  expect(await run(orphans)).toMatchObject(found(/orders-copy\n.*\n +by colleague@example.com/));
+  expect(await run(orphans)).toMatchObject(found(/orders-copy\n +by colleague@example.com/));
   expect(writes()).toEqual([]);
 });
 
