@@ -42,6 +42,7 @@ import {
   hiddenByList,
   isSomebodyElses,
   mayBeNamesake,
+  ofUnknownMaker,
 } from './create-verdicts.ts';
 import { editToSend } from './edit.ts';
 import { type Found, LiveReader, type Read } from './live-reader.ts';
@@ -187,8 +188,8 @@ class Writer {
     const comesWithParent = resource.isSingleton || isBuiltInPart;
     // A create was perhaps planned without a read, and Google seldom refuses a duplicate of a resource that it names.
     const mayExist = resource.name === '' && freshDependencies;
-    if (mayExist && resource.rules.create.refusesDuplicate)
-      this.#sharesList = (await this.#operation.wasJustAbsent?.()) === true;
+    const asksList = mayExist && resource.rules.create.refusesDuplicate;
+    this.#sharesList = (asksList ? await this.#operation.wasJustAbsent?.() : this.#operation.sharesList) === true;
     const readsFirst =
       comesWithParent ||
       resource.rules.naming.part !== undefined ||
@@ -287,6 +288,7 @@ class Writer {
       return alreadyThere(this.#operation, found.seen);
     const wasRefused = this.#operation.isAbsentByList && isSomebodyElses(this.#resource, found.seen, this.#startedAt);
     if (wasRefused) return hiddenByList(found.seen);
+    if (this.#sharesList && createdAt === undefined) return ofUnknownMaker(this.#operation, found.seen);
     const doubted = fieldsNotAsCreated(this.#resource, found.seen);
     if (doubted.length > 0) {
       this.#reader.lastSeen = null;

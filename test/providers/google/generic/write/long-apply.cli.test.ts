@@ -80,8 +80,8 @@ async function applySlowly({ collection, method, steps, createLast }: typeof TOP
   const rivalsFirst = rival !== undefined && rival.during < COUNT ? 1 : 0;
   if (fault) emulator.addFault({ ...creates, nth: COUNT + rivalsFirst, action: fault });
   cloud.resetRequests();
-  const { report } = await cloud.apply(digest, '--parallelism', '1');
-  return { cloud, last: stepAt(report, `it_${LAST}`) };
+  const { report, code } = await cloud.apply(digest, '--parallelism', '1');
+  return { cloud, code, last: stepAt(report, `it_${LAST}`) };
 }
 
 /** Cuts the log after its last intent, as a kill would. */
@@ -93,9 +93,9 @@ function loseLastOutcome({ rows, logFile }: Cloud): void {
 }
 
 /** Whether the stack, once it has converged, would delete the last step's resource. */
-async function ownsLast(cloud: Cloud): Promise<boolean> {
+async function ownsLast(cloud: Cloud, ...flags: string[]): Promise<boolean> {
   expectExit(await cloud.converge(), 0);
-  const { steps } = await cloud.json('destroy playbook.yaml --target', `it_${LAST}`);
+  const { steps } = await cloud.json('destroy playbook.yaml --target', `it_${LAST}`, ...flags);
   return steps.some(({ change, held }: { change: string; held: unknown }) => change === 'delete' && held === null);
 }
 
@@ -107,11 +107,6 @@ describe.each([TOPICS, MEMBERS])('a long apply of $collection', (kind) => {
     expect(reads.filter((one) => one.endsWith(kind.collection))).toHaveLength(1);
     // So few creates are each confirmed by a read.
     expect(reads).toHaveLength(COUNT + 1);
-  });
-
-  it('owns its resource after a lost response', async () => {
-    const { cloud, last } = await applySlowly(kind, { fault: LOST });
-    expect([last.outcome, await ownsLast(cloud)]).toEqual(['changed', true]);
   });
 
   it('owns its resource after a crash', async () => {
@@ -132,6 +127,24 @@ describe.each([TOPICS, MEMBERS])('a long apply of $collection', (kind) => {
   it('does not own an identical resource for which Google refuses the create', async () => {
     const { cloud } = await applySlowly(kind, { rival: { during: AFTER_LIST } });
     expect(await ownsLast(cloud)).toBe(false);
+  });
+});
+
+describe('after a lost response', () => {
+  it('a member is owned, by its creation time', async () => {
+    const { cloud, last } = await applySlowly(MEMBERS, { fault: LOST });
+    expect([last.outcome, await ownsLast(cloud)]).toEqual(['changed', true]);
+  });
+
+  it.each<[string, Scene]>([
+    ['our topic', { fault: LOST }],
+    ["a rival's identical topic", { rival: { during: AFTER_LIST }, fault: LOST }],
+    ['such a topic that a retry meets', { rival: { during: RETRY }, fault: { kind: 'reset' } }],
+  ])('%s counts as found, with a warning', async (_, scene) => {
+    const { cloud, last, code } = await applySlowly(TOPICS, scene);
+    expect(last.diagnostics).toMatchObject([{ code: 'NOT_OURS', hint: expect.stringContaining('--include-found') }]);
+    expect([code, last.outcome, await ownsLast(cloud)]).toEqual([0, 'noop', false]);
+    expect(await ownsLast(cloud, '--include-found')).toBe(true);
   });
 });
 
