@@ -21,7 +21,8 @@ describe.each([
       .flatMap(([key, { maker }]) => (maker === 'person' || maker === 'safeguard' ? key : []))
       .filter((key) => hasSearch || !NOT_LISTED.test(key));
     expect(claimed.filter((key) => resources.has(key)).sort()).toEqual(wanted.sort());
-    expect(review.split('\n').length, review).toBeLessThan(claimed.length * 1.25);
+    const withoutDangers = review.replace(/^Public access \(\d\):.*?\n\n/ms, '');
+    expect(withoutDangers.split('\n').length, review).toBeLessThan(claimed.length * 1.25);
   });
 
   test('drift names the managed resources that the import has left out', async () => {

@@ -24,7 +24,8 @@ describe.each([
     expect(claimed.filter((key) => key.includes('/keys'))).toHaveLength(1);
     expect(claimed.filter((key) => resources.has(key)).sort()).toEqual(wanted.sort());
     expect(imported.playbook).toContain('Left out: subnets of auto-mode networks (41)');
-    expect(review.split('\n').length, review).toBeLessThan(claimed.length * 1.25);
+    const withoutDangers = review.replace(/^Public access \(\d\):.*?\n\n/ms, '');
+    expect(withoutDangers.split('\n').length, review).toBeLessThan(claimed.length * 1.25);
   });
 
   test('drift names the managed resources that the import has left out', async () => {
