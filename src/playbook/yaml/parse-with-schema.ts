@@ -72,6 +72,7 @@ function keysAt(schema: z.core.$ZodType | undefined, path: readonly string[]): r
     case 'union':
       return [...new Set(definition.options.flatMap((option) => keysAt(option, path)))];
     case 'optional':
+    case 'nullable':
       return keysAt(definition.innerType, path);
     case 'lazy':
       return keysAt(definition.getter(), path);
