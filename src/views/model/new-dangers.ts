@@ -58,11 +58,12 @@ function knownEntry(item: Entry, resource: UnmanagedEntry, now: number): Entry {
     ...(hasOnlyGrants ? [] : authorTexts(resource, now, 'ever')),
   ];
   const isStillPublic = knownDangers.some(isPublicAccess) && !dangers.some(isPublicAccess);
+  const marked = (text = '') => (isStillPublic ? `${text} is public`.trimStart() : text);
   return {
     ...item,
-    text: isStillPublic ? `${item.text} is public`.trimStart() : item.text,
+    text: marked(item.text),
     details,
-    orphan: item.orphan && { ...item.orphan, about: details },
+    orphan: item.orphan && { ...item.orphan, aside: marked(item.orphan.aside), about: details },
   };
 }
 

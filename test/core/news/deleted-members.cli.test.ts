@@ -44,6 +44,9 @@ test('a deleted member opens no issue, stays listed in an open one, and ends in 
   await setOwners(cloud, DELETED);
   expect([await night(), forge.issues]).toMatchObject([QUIET, [{ isOpen: true }]]);
   expect(readable(forge.issues[0]?.body)).toContain(DELETED);
+  await night();
+  const sent = forge.requests.length;
+  expect([await night(), forge.requests.length - sent]).toEqual([QUIET, 1]);
   cloud.writeText('infra.yaml', "ignore: [{ urn: '*/deleted:*', reason: left }]");
   expect([await night(), forge.issues]).toMatchObject([QUIET, [{ isOpen: false }]]);
 });

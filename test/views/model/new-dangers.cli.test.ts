@@ -68,7 +68,8 @@ test('several pieces of news come worst first, and JSON keeps all dangers', asyn
   await setReaders('acme-fresh', 'user:fay@acme.example');
   const items = [{ key: 'ssh-keys', value: [1, 2, 3, 4, 5].map(sshKeyLine).join('\n') }];
   await send(`POST compute compute/v1/${SHOP}/setCommonInstanceMetadata`, { items });
-  const text = await newsOf(cloud, `${SEARCH} --out next.json`);
+  const text = await newsOf(cloud, `${SEARCH} --out next.json --out news.html`);
+  expect(cloud.readText('news.html')).toMatch(/releases-1<\/b><\/code> <span class="text">is public/);
   expect(text).toMatch(/staging-1 +is public.*Public access.*roles\/owner.*roles\/browser.*releases-1 +is public/s);
   expect(text).toMatch(/new: SSH key \S+\s+4 known SSH keys/);
   expect(text).toMatch(/fay@acme.example\s+gains/);
