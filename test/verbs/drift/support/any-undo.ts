@@ -33,25 +33,6 @@ const NO_CHANGES = [
   'container.clusters masterAuthorizedNetworksConfig.gcpPublicCidrsAccessEnabled',
 ];
 
-const ADDONS = `cloudRunConfig.disabled cloudRunConfig.loadBalancerType horizontalPodAutoscaling.disabled
-  httpLoadBalancing.disabled kubernetesDashboard.disabled lustreCsiDriverConfig.disableMultiNic
-  lustreCsiDriverConfig.enableLegacyLustrePort networkPolicyConfig.disabled wizSensorConfig.apiKeySecretUri
-  wizSensorConfig.proxySecretUri wizSensorConfig.registrySecretUri`.split(/\s+/);
-
-/** Known faults, by fixture: the plan does not warn, and the apply fails. This list may only shrink. */
-const FAILING_APPLIES: Readonly<Record<string, readonly string[]>> = {
-  'web-service': [
-    ...ADDONS.map((path) => `container.clusters addonsConfig.${path}`),
-    'container.clusters ipAllocationPolicy.stackType',
-    'container.clusters loggingService',
-    'container.clusters monitoringService',
-    'container.clusters privateClusterConfig.enablePrivateNodes',
-    'container.clusters privateClusterConfig.privateEndpointSubnetwork',
-    'container.clusters.nodePools config.consolidationDelay',
-    'container.clusters.nodePools config.maxRunDuration',
-  ],
-};
-
 type Change = { readonly urn: string; readonly kind: string; readonly edit: Edit };
 type Entry = { readonly urn: string; readonly drift: string; readonly known?: true };
 type Problem = { readonly severity: string; readonly code: string; readonly detail: string };
@@ -91,8 +72,7 @@ export async function expectEachUndo(name: string): Promise<void> {
     results[change.kind] = await undo(cloud, `${drift} --known known.json`, change);
   }
   const faults = Object.entries(results).filter(([, result]) => !/^(ended|explained)/.test(result));
-  const known = (FAILING_APPLIES[name] ?? []).map((kind) => [kind, expect.stringMatching(/^the apply fails: /)]);
-  expect(Object.fromEntries(faults)).toEqual(Object.fromEntries(known));
+  expect(Object.fromEntries(faults)).toEqual({});
   expect(Object.values(results)).toContain('ended');
 }
 

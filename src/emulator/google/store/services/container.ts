@@ -69,12 +69,15 @@ const UPDATE_PATHS: Readonly<Record<string, string>> = {
   desiredNodePoolAutoConfigNetworkTags: 'nodePoolAutoConfig.networkTags',
   desiredNodePoolAutoConfigResourceManagerTags: 'nodePoolAutoConfig.resourceManagerTags',
   desiredNodePoolLoggingConfig: 'nodePoolDefaults.nodeConfigDefaults.loggingConfig',
+  desiredPrivilegedAdmissionConfig: 'autopilot.privilegedAdmissionConfig',
   gkeAutoUpgradeConfig: 'gkeAutoUpgradeConfig',
 };
 /** Sent as `{ enabled }`, and returned as a boolean. */
 const SWITCHES = ['desiredIntraNodeVisibilityConfig', 'desiredL4ilbSubsettingConfig'];
 /** Members that these leave out stay as they are. */
 const PARTIAL = ['desiredAddonsConfig', 'desiredPrivateClusterConfig'];
+/** GKE returns it also as `networkConfig.defaultEnablePrivateNodes`. */
+const PRIVATE_NODES = 'privateClusterConfig.enablePrivateNodes';
 
 function withDesired(cluster: JsonObject, field: string, sent: JsonObject): JsonObject {
   const path = ownEntry(UPDATE_PATHS, field);
@@ -86,6 +89,8 @@ function withDesired(cluster: JsonObject, field: string, sent: JsonObject): Json
     if (new Set(enabledApis).size < enabledApis.length) throw refusal('A beta API is enabled already.');
     return withValue(cluster, path, { enabledApis });
   }
+  if (field === 'desiredDefaultEnablePrivateNodes')
+    return withValue(withValue(cluster, path, sent[field]), PRIVATE_NODES, sent[field]);
   if (PARTIAL.includes(field))
     return withValue(cluster, path, { ...objectAt(cluster, path), ...objectAt(sent, field) });
   return withValue(cluster, path, valueAt(sent, SWITCHES.includes(field) ? `${field}.enabled` : field));
@@ -191,7 +196,8 @@ function networkDefaults(cluster: JsonObject, request: StoreRequest): JsonObject
   // An automatic subnet has the name of its network.
   const automatic = network.replace('global/networks', `regions/${region}/subnetworks`);
   const subnetwork = full(`regions/${region}/subnetworks`, stringAt(cluster, 'subnetwork') || automatic);
-  return { network, subnetwork, networkConfig: { network, subnetwork } };
+  const defaultEnablePrivateNodes = valueAt(cluster, PRIVATE_NODES);
+  return { network, subnetwork, networkConfig: { network, subnetwork, defaultEnablePrivateNodes } };
 }
 
 /** A new cluster gets each of these that its create leaves out. An empty object in a create turns the feature off. */
@@ -201,6 +207,7 @@ const UNASKED: JsonObject = {
   [DISK_DRIVER]: { enabled: true },
   'autoscaling.autoscalingProfile': 'BALANCED',
   databaseEncryption: { state: 'DECRYPTED' },
+  'ipAllocationPolicy.stackType': 'IPV4',
   'nodePoolDefaults.nodeConfigDefaults.loggingConfig': { variantConfig: { variant: 'DEFAULT' } },
   'securityPostureConfig.mode': 'BASIC',
   shieldedNodes: { enabled: true },

@@ -96,6 +96,7 @@ class Undoing {
     const liveAt = ({ live }: FieldPlace) => memberAt(this.#input.live, live) ?? null;
     // Several APIs take an object with `enabled: false`, but leave the feature on if the object is cleared.
     if (this.#isOnlySwitch(own) && liveAt(own) !== false) return setTo(false);
+    if (this.#staysIfOmitted(own)) return { paths: [own.path], why: 'No update unsets this field.' };
     const allAdded = objects.filter((object) => this.#isAddedWhole(object));
     const added = allAdded.find((object) => this.#canBeCleared(object));
     const stuck = allAdded.find((object) => !this.#canBeCleared(object) && turnsOnWhenEmpty(object.field));
@@ -120,9 +121,13 @@ class Undoing {
     return this.#fields.filter((one) => isAtOrBelow(one.path, object)).length === 1;
   }
 
-  #canBeCleared({ field, live }: FieldPlace): boolean {
+  #canBeCleared(object: FieldPlace): boolean {
+    return !(isWrittenByMember(object.field) || profileOf(object.field).keepsOmitted || this.#staysIfOmitted(object));
+  }
+
+  #staysIfOmitted({ field, live }: FieldPlace): boolean {
     const holder = this.#input.schema.atKeys(live.slice(0, -1));
-    return !isWrittenByMember(field) && ![field, holder].some((one) => profileOf(one).keepsOmitted);
+    return profileOf(holder).keepsOmitted === true && !hasOwnSetter(field);
   }
 
   #wouldBePartial({ path, live }: FieldPlace): boolean {
@@ -199,11 +204,14 @@ class Undoing {
   }
 }
 
+const setterPaths = ({ rules }: Field) => (rules.update.setters ?? []).flatMap(({ slots }) => Object.keys(slots));
+const hasOwnSetter = (field: Field) => setterPaths(field).includes(field.path);
+
 /** Whether members of the object have requests of their own, which a clear of the object would not send. */
-function isWrittenByMember({ path, rules }: Field): boolean {
-  const { setters = [], slotPrefixes = {} } = rules.update;
-  const members = setters.flatMap(({ slots }) => Object.keys(slots)).filter((member) => member !== path);
-  return [...members, ...Object.keys(slotPrefixes)].some((one) => isAtOrBelow(one, path));
+function isWrittenByMember(object: Field): boolean {
+  const members = setterPaths(object).filter((path) => path !== object.path);
+  const holders = Object.keys(object.rules.update.slotPrefixes ?? {});
+  return [...members, ...holders].some((path) => isAtOrBelow(path, object.path));
 }
 
 function turnsOnWhenEmpty(object: Field): boolean {

@@ -141,11 +141,13 @@ function setterByName({ rules, collection }: Resource, keys: Keys): Setter | und
 /** A request without the field would change nothing, so a cleared field is sent as its empty value. */
 const EMPTY: Partial<Record<FieldType, Json>> = { object: {}, map: {}, list: [], boolean: false, integer: 0, text: '' };
 
-function setterCalls({ collection, schema }: Resource, setter: Setter, { paths }: FieldEdit): MethodCall[] | null {
+function setterCalls({ collection, schema }: Resource, setter: Setter, edit: FieldEdit): MethodCall[] | null {
   const method = setter.method ?? (collection.customUpdate && { verb: 'PATCH' as const, ...collection.customUpdate });
   if (method === undefined) return null;
-  const changed = Object.entries(setter.slots).filter(([path]) => paths.some((keys) => isWithin(keys, path)));
+  const changed = Object.entries(setter.slots).filter(([path]) => edit.paths.some((keys) => isWithin(keys, path)));
   const sent = (after: JsonObject, path: string) => valueAt(after, path) ?? EMPTY[schema.atPath(path).type];
+  // A duration or an enum has no empty value.
+  if (changed.some(([path]) => sent(edit.after(edit.before), path) === undefined)) return null;
   return [
     { method, content: (after) => ({ body: {}, slots: changed.map(([path, slot]) => [slot, sent(after, path)]) }) },
   ];

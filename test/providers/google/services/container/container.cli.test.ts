@@ -197,3 +197,10 @@ it('makes a cluster whose window starts at 3:00', async () => {
     actual: { maintenancePolicy: { window: { dailyMaintenanceWindow: { startTime: '03:00' } } } },
   });
 });
+
+it("blocks the clear of a pool's duration, which no request can express", async () => {
+  const name = 'locations/europe-west1-b/clusters/main/nodePools/batch';
+  const { plan } = await openWorkload('container.clusters.nodePools', name, { config: { maxRunDuration: '3600s' } });
+  expect(await plan({ config: { maxRunDuration: null } })).toMatchObject({ change: 'blocked' });
+  expect(await plan({ config: { maxRunDuration: '7200s' } })).toMatchObject({ change: 'update' });
+});
