@@ -204,7 +204,6 @@ function networkDefaults(cluster: JsonObject, request: StoreRequest): JsonObject
 const UNASKED: JsonObject = {
   'addonsConfig.kubernetesDashboard': { disabled: true },
   'addonsConfig.networkPolicyConfig': { disabled: true },
-  [DISK_DRIVER]: { enabled: true },
   'autoscaling.autoscalingProfile': 'BALANCED',
   databaseEncryption: { state: 'DECRYPTED' },
   'ipAllocationPolicy.stackType': 'IPV4',
@@ -220,7 +219,6 @@ const TELEMETRY: JsonObject = {
   monitoringService: 'monitoring.googleapis.com/kubernetes',
   monitoringConfig: {
     componentConfig: { enableComponents: ['SYSTEM_COMPONENTS'] },
-    managedPrometheusConfig: { enabled: true },
   },
 };
 

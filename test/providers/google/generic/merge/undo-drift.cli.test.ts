@@ -63,7 +63,7 @@ async function openClusterAfter(update: object) {
 test.each([
   { desiredAddonsConfig: { httpLoadBalancing: { disabled: true } } },
   { desiredAddonsConfig: { horizontalPodAutoscaling: { disabled: true } } },
-  { desiredAddonsConfig: { networkPolicyConfig: {}, gcePersistentDiskCsiDriverConfig: {} } },
+  { desiredAddonsConfig: { networkPolicyConfig: {}, kubernetesDashboard: {} } },
   { desiredAddonsConfig: { rayOperatorConfig: { ...ON, rayClusterLoggingConfig: ON } } },
   { desiredAddonsConfig: { lustreCsiDriverConfig: { ...ON, enableLegacyLustrePort: true } } },
   { desiredShieldedNodes: {} },
