@@ -66,6 +66,10 @@ const CHANGES: Readonly<Record<string, Readonly<Record<string, Change>>>> = {
     preemptible: ['preemptible', true],
     ssh_keys: ['metadata.ssh-keys', 'ann:ssh-ed25519 AAAA\nbob:ssh-ed25519 BBBB'],
     serial_port: ['metadata.serial-port-enable', '1'],
+    os_login: ['metadata.enable-oslogin', 'true'],
+    docker_compose_sha256: ['metadata.docker-compose', 'services: {}'],
+    metadata_options: ['metadataOptions.gce_http_token', 'DISABLED'],
+    gpus: ['gpus', 1],
     metadata: ['metadata.by-hand', 'yes'],
     secondary_disks: ['secondaryDisks', [{ diskId: ID, deviceName: 'more', autoDelete: false, mode: 'READ_WRITE' }]],
   },
@@ -172,7 +176,7 @@ const COMMON: Readonly<Record<string, Change>> = {
 };
 
 /** Another value takes another resource, or `yc` never shows it. */
-const NEVER_CHANGED: readonly unknown[] = [null, 'replace', 'create only', 'unreadable'];
+const NEVER_CHANGED: readonly unknown[] = [null, 'replace', 'create only', 'unreadable', 'in files'];
 
 /** The fixtures' only trigger is a timer that invokes a function. */
 const OF_OTHER_TRIGGERS = `bucket_id events prefix suffix queue_id queue_service_account_id log_group_id levels
