@@ -266,9 +266,11 @@ class Element {
   #request({ change, desired }: ChangeContext, key: string, live: readonly Json[], etag = ''): ApiRequest {
     const declared = displayObject(desired);
     const config = textAt(declared, 'config');
-    const element = this.#list === 'resources' ? key : omit(declared, ['perimeter', 'config', UNCHECKED]);
     const others = live.filter((one) => keyOf(one) !== key);
     const position = live.findIndex((one) => keyOf(one) === key);
+    // No plan shows a newer member beside the rule's halves, so it stays.
+    const rule = { ...objectOf(live[position]), ...omit(declared, ['perimeter', 'config', UNCHECKED]) };
+    const element = this.#list === 'resources' ? key : rule;
     const elements = change === 'delete' ? others : others.toSpliced(position < 0 ? live.length : position, 0, element);
     return withEtagInMask({
       service: API,

@@ -314,3 +314,13 @@ it('sends, edits, watches and destroys a rule with newer members under unchecked
   await confirmedWrites(cloud, 'destroy');
   expect(await live()).toHaveProperty('status.ingressPolicies', [OWN_RULE]);
 });
+
+it('keeps a newer member beside the two halves of a rule', async () => {
+  const { cloud, perimeter, live, setByHand } = await openPerimeter();
+  const step = (rule: object) => google('rule', `${KIND}.ingressPolicies.ensure`, { perimeter, ...rule });
+  await applySteps(cloud, [step(RULE)]);
+  await setByHand('ingressPolicies', [OWN_RULE, { ...RULE, onlyOnWeekdays: true }]);
+  const edited = { ...RULE, ingressFrom: { ...FROM, identities: ['user:bea@acme.example'] } };
+  await applySteps(cloud, [step(edited)]);
+  expect(await live()).toHaveProperty('status.ingressPolicies', [OWN_RULE, { ...edited, onlyOnWeekdays: true }]);
+});
