@@ -331,6 +331,25 @@ export function withDefault(value: Json, rule: DangerRule, block?: string): Dang
   };
 }
 
+/**
+ * An enum's value that the tables lack may have protected, so leaving it is judged like leaving a value that does.
+ * `standIns` gives the known values in place of such a one, and none for any other.
+ */
+export function afterNewerValue(rule: DangerRule, standIns: (value: Json) => readonly Json[]): DangerRule {
+  if (!rule.needsBothSides || rule.hasChoices !== true) return rule;
+  const find: DangerRule['find'] = (path, before, after, sides) => {
+    const found = rule.find(path, before, after, sides);
+    if (found.length > 0) return found;
+    const mayHaveProtected = ({ value, holders }: Occurrence) =>
+      standIns(value).some((known) => rule.find(path, [{ value: known, holders }], after, sides).length > 0);
+    return before
+      .filter(({ value }) => !after.some((kept) => kept.value === value))
+      .filter(mayHaveProtected)
+      .map(({ value }) => ofField(path, `is no longer ${inlineValue(value)}, which may have been stricter`));
+  };
+  return { ...rule, find };
+}
+
 /** The field has rules. `deletingIn` gives those that delete data. Each is dangerous if it deletes more, or sooner. */
 export function deletesData(deletingIn: (value: Json) => readonly Json[]): DangerRule {
   const rulesIn = (side: readonly Occurrence[]) => side.flatMap(({ value }) => deletingIn(value));

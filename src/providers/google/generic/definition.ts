@@ -1,9 +1,25 @@
 import { SOURCES } from '../../../core/secrets/secret-sources.ts';
 import { nearest } from '../../../core/text/did-you-mean.ts';
 import { textsIn } from '../../../core/value-paths.ts';
-import { displayObject, isKnown, omit, onceWeakly, textAt, type ValueObject } from '../../../core/values/value.ts';
+import {
+  displayObject,
+  isKnown,
+  type Json,
+  omit,
+  onceWeakly,
+  textAt,
+  type ValueObject,
+} from '../../../core/values/value.ts';
 import { allowsFor, runsAs, runsAsOrDefault } from '../../kit/access-widening.ts';
-import { type DangerRule, type DangerRules, expiresAfter, keepsFor, protects, withDefault } from '../../kit/dangers.ts';
+import {
+  afterNewerValue,
+  type DangerRule,
+  type DangerRules,
+  expiresAfter,
+  keepsFor,
+  protects,
+  withDefault,
+} from '../../kit/dangers.ts';
 import { DEFAULT_ACCOUNT } from '../definition/field-facts.ts';
 import { projectUrn } from '../names.ts';
 import { nameForms } from '../tables/name-forms.ts';
@@ -12,12 +28,14 @@ import { serviceNames } from '../tables/tables.ts';
 import { explainRefusedDelete } from './deletion/blocking-contents.ts';
 import { isBuiltInPart } from './deletion/built-in-parts.ts';
 import { GUARD_IS_ON } from './deletion/data-state.ts';
+import { mayBeNewer } from './input/newer-names.ts';
 import { writtenAs } from './input/parse.ts';
 import { asKey, takingLogicalIds } from './keys/key-kind.ts';
 import { actionsOf, fieldRules } from './kind-actions.ts';
 import { dangersOfDefaults } from './merge/values-for-dangers.ts';
 import { ApiKind, kindNames } from './model/collections.ts';
-import { type BuiltKind, type Refinement, type Rules, usualPermissions } from './model/kind-rules.ts';
+import { Field } from './model/field.ts';
+import { type BuiltKind, type Refinement, usualPermissions } from './model/kind-rules.ts';
 import { hasDefaultAccount, resetOf } from './model/profile.ts';
 import { meaningOfId } from './model/reference-forms.ts';
 import { referringValues } from './model/references.ts';
@@ -127,7 +145,7 @@ function define(api: ApiKind, book: RuleBook): GenericDefinition {
     ...(rules.deletion.retention === undefined ? {} : { retention: rules.deletion.retention }),
     lacksDelete: (desired) => !hasDelete(of(desired)),
     isBuiltInPart: (desired, container) => isBuiltInPart(of(desired), container),
-    dangers: dangersOf(rules),
+    dangers: dangersOf(api),
     ...(rules.grants === undefined ? {} : { grants: rules.grants }),
     ...(rules.accessEffect === undefined ? {} : { accessEffect: rules.accessEffect }),
     order: {
@@ -215,7 +233,16 @@ function isOfKey(resource: Resource | null, urn: string): boolean {
 
 const RUNS_AS_OR_DEFAULT = runsAsOrDefault((account) => DEFAULT_ACCOUNT.test(String(account).replace(/.*\//, '')));
 
-function dangersOf(rules: Rules): DangerRules {
+/** The values of the enum at `path`, if `value` is newer than they are. Otherwise none. */
+function olderValues(api: ApiKind, path: string, value: Json): readonly string[] {
+  const [collection] = api.collections();
+  if (collection === undefined || typeof value !== 'string' || value.endsWith('_UNSPECIFIED')) return [];
+  const field = path.split('.').reduce((holder, key) => holder.at(key).innermost, Field.of(collection));
+  return field.type === 'enum' && mayBeNewer(value, field.values) ? field.values : [];
+}
+
+function dangersOf(api: ApiKind): DangerRules {
+  const { rules } = api;
   const { guard } = rules.deletion;
   // A cleared limit or account is judged as the default that takes its place.
   const withReset = (rule: DangerRule, path: string) => {
@@ -223,8 +250,10 @@ function dangersOf(rules: Rules): DangerRules {
     const reset = [keepsFor, expiresAfter, allowsFor].includes(rule) ? resetOf(rules, path) : undefined;
     return reset === undefined ? rule : withDefault(reset.value, rule, reset.block);
   };
+  const complete = (rule: DangerRule, path: string) =>
+    afterNewerValue(withReset(rule, path), (value) => olderValues(api, path, value));
   const own = Object.entries(rules.dangers ?? {}).map(
-    ([path, listed]) => [path, [listed].flat().map((rule) => withReset(rule, path))] as const,
+    ([path, listed]) => [path, [listed].flat().map((rule) => complete(rule, path))] as const,
   );
   return { ...(guard && { [guard]: protects(...GUARD_IS_ON) }), ...Object.fromEntries(own) };
 }
