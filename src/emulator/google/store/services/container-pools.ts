@@ -70,9 +70,18 @@ const UPDATE_PATHS: Readonly<Record<string, string>> = {
 /** Lists and maps come inside an object, so that an empty one can be sent. */
 const WRAPPED = { labels: 'labels', resourceLabels: 'labels', tags: 'tags', taints: 'taints' };
 
+/** Fields of a pool that its update lacks. */
+const NOT_UPDATED = /^(autoscaling|config|initialNodeCount|management|networkConfig|version)$/;
+
+/** GKE adds fields, most of them to `config`. They are taken, so that they can be rehearsed. */
+function newerPath(pool: JsonObject, field: string): string | undefined {
+  if (NOT_UPDATED.test(field)) return undefined;
+  return Object.hasOwn(pool, field) ? field : `config.${field}`;
+}
+
 function withUpdateField(pool: JsonObject, [field, sent]: [string, Json | undefined]): JsonObject {
   if (ADDRESSING.test(field)) return pool;
-  const path = ownEntry(UPDATE_PATHS, field);
+  const path = ownEntry(UPDATE_PATHS, field) ?? newerPath(pool, field);
   if (path === undefined) throw refusal(`Invalid JSON payload received. Unknown name "${field}": Cannot find field.`);
   const inner = ownEntry(WRAPPED, field);
   if (inner === undefined) return withValue(pool, path, field === 'diskSizeGb' ? Number(sent) : sent);

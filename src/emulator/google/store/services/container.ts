@@ -79,8 +79,22 @@ const PARTIAL = ['desiredAddonsConfig', 'desiredPrivateClusterConfig'];
 /** GKE returns it also as `networkConfig.defaultEnablePrivateNodes`. */
 const PRIVATE_NODES = 'privateClusterConfig.enablePrivateNodes';
 
+/** Fields of a cluster that have no `desiredX` of their name. */
+const NOT_UPDATED = `autopilot autoscaling clusterIpv4Cidr confidentialNodes defaultMaxPodsConstraint description
+  enableK8sBetaApis enableKubernetesAlpha initialClusterVersion initialNodeCount ipAllocationPolicy legacyAbac
+  maintenancePolicy masterAuth name network networkConfig networkPolicy nodeConfig nodePoolAutoConfig nodePoolDefaults
+  nodePools resourceLabels subnetwork`.split(/\s+/);
+
+/** GKE adds fields. Another `desiredX` sets the `x` that the cluster has, or one at its top, so that it can be rehearsed. */
+function newerPath(cluster: JsonObject, field: string): string | undefined {
+  const key = field.replace(/^desired([A-Z])/, (_, first: string) => first.toLowerCase());
+  if (key === field || NOT_UPDATED.includes(key)) return undefined;
+  const holders = ['networkConfig', 'ipAllocationPolicy', 'nodePoolDefaults.nodeConfigDefaults'];
+  return holders.map((holder) => `${holder}.${key}`).find((path) => valueAt(cluster, path) !== undefined) ?? key;
+}
+
 function withDesired(cluster: JsonObject, field: string, sent: JsonObject): JsonObject {
-  const path = ownEntry(UPDATE_PATHS, field);
+  const path = ownEntry(UPDATE_PATHS, field) ?? newerPath(cluster, field);
   if (path === undefined) throw refusal(`Unknown name "${field}" at 'update': the emulator has no such field.`);
   if (field === 'desiredK8sBetaApis') {
     const enabledApis = [objectAt(cluster, path), objectAt(sent, field)].flatMap((apis) =>

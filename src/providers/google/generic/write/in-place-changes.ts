@@ -27,7 +27,8 @@ export function changeability(resource: Resource, change: Changed, all: readonly
   if (method === null || fixedPath(resource, change) !== null || isUnconfirmable(change)) return 'no';
   const { field, keys } = change.node;
   if (field.isUncertain || doubtedFields(change, all).length > 0) return 'unknown';
-  return method === 'own' || keys[0] === 'labels' || field.isKnownChangeable ? 'yes' : 'unknown';
+  if (method === 'own') return field.isNewer ? 'unknown' : 'yes';
+  return keys[0] === 'labels' || field.isKnownChangeable ? 'yes' : 'unknown';
 }
 
 /** The paths of the empty values that no update can set. None if another change needs a replacement, which sets them. */

@@ -125,7 +125,7 @@ function callsOfChild(
 }
 
 /** Finds a field by its name in an update request whose body is not the resource. */
-function setterByName({ rules, collection }: Resource, keys: Keys): Setter | undefined {
+function setterByName({ rules, collection, schema }: Resource, keys: Keys): Setter | undefined {
   if (collection.customUpdate === undefined) return undefined;
   const request = new Field(collection, `#${collection.customUpdate.request}`, 'request');
   const prefixes = rules.update.slotPrefixes ?? { '': '' };
@@ -133,7 +133,10 @@ function setterByName({ rules, collection }: Resource, keys: Keys): Setter | und
     const prefix = prefixes[keys.slice(0, depth).join('.')];
     if (prefix === undefined) continue;
     const slot = prefix === '' ? key : prefix + key.charAt(0).toUpperCase() + key.slice(1);
-    if (request.atPath(slot).type !== 'any') return { slots: { [keys.slice(0, depth + 1).join('.')]: slot } };
+    const path = keys.slice(0, depth + 1).join('.');
+    // The table lacks a newer field's slot too. Google refuses a wrong name, and then changes nothing.
+    const hasNewerSlot = rules.update.slotPrefixes !== undefined && schema.atPath(path).isNewer;
+    if (hasNewerSlot || request.atPath(slot).type !== 'any') return { slots: { [path]: slot } };
   }
   return undefined;
 }
@@ -141,11 +144,18 @@ function setterByName({ rules, collection }: Resource, keys: Keys): Setter | und
 /** A request without the field would change nothing, so a cleared field is sent as its empty value. */
 const EMPTY: Partial<Record<FieldType, Json>> = { object: {}, map: {}, list: [], boolean: false, integer: 0, text: '' };
 
+/** Only the live value tells the type of a newer field. */
+function emptyValue(field: Field, live: Json | undefined): Json | undefined {
+  if (!field.isNewer) return EMPTY[field.type];
+  return Array.isArray(live) ? [] : [{}, false, 0, ''].find((empty) => typeof empty === typeof live);
+}
+
 function setterCalls({ collection, schema }: Resource, setter: Setter, edit: FieldEdit): MethodCall[] | null {
   const method = setter.method ?? (collection.customUpdate && { verb: 'PATCH' as const, ...collection.customUpdate });
   if (method === undefined) return null;
   const changed = Object.entries(setter.slots).filter(([path]) => edit.paths.some((keys) => isWithin(keys, path)));
-  const sent = (after: JsonObject, path: string) => valueAt(after, path) ?? EMPTY[schema.atPath(path).type];
+  const sent = (after: JsonObject, path: string) =>
+    valueAt(after, path) ?? emptyValue(schema.atPath(path), valueAt(edit.before, path));
   // A duration or an enum has no empty value.
   if (changed.some(([path]) => sent(edit.after(edit.before), path) === undefined)) return null;
   return [
