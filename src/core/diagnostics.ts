@@ -73,7 +73,7 @@ export interface Diagnostic extends Hinted {
   /** For a refusal by the cloud: the sentence of the detail that quotes the cloud's own message. */
   readonly quotation?: string;
   /** Tells apart the causes of one code that get different advice. */
-  readonly cause?: 'organization_name' | 'between_requests';
+  readonly cause?: 'organization_name' | 'between_requests' | 'later_version';
   /** For a value that must be known while the playbook loads: the addresses of the steps that it waits for. */
   readonly awaits?: readonly string[];
   /** Set for every `BLOCKED`. An `OUTCOME_UNKNOWN` has `denied` if the cloud's error was for a missing permission. */

@@ -9,8 +9,13 @@ import { whyTiedToFormer } from './renamed-source.ts';
 
 export const KEEP_LIVE_VALUE = 'Keep the live value.';
 
-export function judgeCreate({ assessment: { obstacles, warnings } }: StepRun): readonly Diagnostic[] {
-  return hasErrors(obstacles) ? obstacles : [...obstacles, ...warnings];
+const WITHOUT_UNCHECKED =
+  'A shipped module takes no "unchecked". Give it a version that infra knows, or use a copy of the module with that key: docs/reference/shipped-modules.md says how.';
+
+export function judgeCreate({ assessment: { obstacles, warnings }, item }: StepRun): readonly Diagnostic[] {
+  if (!hasErrors(obstacles)) return [...obstacles, ...warnings];
+  if (!item.step.module?.isShipped) return obstacles;
+  return obstacles.map((one) => (one.cause === 'later_version' ? { ...one, ...hinted(WITHOUT_UNCHECKED) } : one));
 }
 
 /** A blocked update still shows the read's warnings, which may explain its errors. */

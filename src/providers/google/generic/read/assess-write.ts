@@ -42,7 +42,7 @@ function unconfirmedVersion({ fields, schema, unchecked }: Resource): Diagnostic
   if (paths.length === 0) return null;
   const detail = `infra's tables lack the value of ${paths.join(', ')}. If Google refuses it, a replacement deletes the resource and creates none.`;
   const hint = `If Google has that value, write beside "input": ${uncheckedLine([...unchecked, ...paths])}`;
-  return diagnostic('NOT_REPLACEABLE', detail, { hint });
+  return diagnostic('NOT_REPLACEABLE', detail, { hint, cause: 'later_version' });
 }
 
 function whyNameIsGiven(
