@@ -251,3 +251,63 @@ test('a later version needs the key only for a replacement', async () => {
   cloud.declare([google('it', 'compute.sslPolicies.ensure', input, { unchecked: ['minTlsVersion'] })]);
   await cloud.applied('--replace', 'it');
 });
+
+test('a newer value may have been a restriction, so an open value after it is a danger', async () => {
+  const name = `${PROJECT}/locations/europe-west1/services/app`;
+  const service = (ingress: string, image: string) =>
+    google(
+      'it',
+      'run.services.ensure',
+      { name, ingress, template: { containers: [{ image }] } },
+      { unchecked: ['ingress'] },
+    );
+  const cloud = await openProjectWith([service('INGRESS_TRAFFIC_MESH', 'acme.example/app:1')]);
+  const dangersWith = async (ingress: string) => {
+    cloud.declare([service(ingress, 'acme.example/app:2')]);
+    return (await cloud.json('plan playbook.yaml')).steps[0].dangers ?? [];
+  };
+  expect(await dangersWith('INGRESS_TRAFFIC_ALL')).toEqual(['public-access']);
+  expect(await dangersWith('INGRESS_TRAFFIC_MESH')).toEqual([]);
+  expect(await dangersWith('INGRESS_TRAFFIC_NONE')).toEqual([]);
+});
+
+test('GKE gets a newer field under the name that its updates use', async () => {
+  const name = `${PROJECT}/locations/europe-west1/clusters/prod`;
+  const steps = (warmth: unknown, isMeshed: unknown, depth: unknown) => [
+    google(
+      'cluster',
+      'container.clusters.ensure',
+      { name, initialNodeCount: 1, warmth, networkConfig: { isMeshed } },
+      { unchecked: ['warmth', 'networkConfig.isMeshed'] },
+    ),
+    google(
+      'pool',
+      'container.clusters.nodePools.ensure',
+      { name: `${name}/nodePools/work`, config: { depth } },
+      { unchecked: ['config.depth'] },
+    ),
+  ];
+  const cloud = await openProjectWith(steps(undefined, false, undefined));
+  for (const [warmth, isMeshed, depth, sent] of [
+    [{ enabled: true }, true, { level: 2 }, [{ enabled: true }, true, { level: 2 }]],
+    [null, null, null, [{}, false, {}]],
+  ] as const) {
+    const { writes } = await applySteps(cloud, steps(warmth, isMeshed, depth));
+    expect(writes.map(({ body }) => body)).toEqual([
+      { update: { desiredWarmth: sent[0] } },
+      { update: { desiredIsMeshed: sent[1] } },
+      { depth: sent[2] },
+    ]);
+  }
+});
+
+test('a later version works through a shipped module, whose user is not told to edit it', async () => {
+  const place = { project: 'acme-logs', region: 'europe-west1' };
+  const cloud = await openProjectWith([
+    { step: 'net', use: 'infra/network', with: place },
+    { step: 'db', use: 'infra/postgres', protect: false, with: { ...place, version: 29, deletion_protection: false } },
+  ]);
+  const { plan } = await cloud.plan('--replace', 'db/instance');
+  const refusal = plan.steps.flatMap((step) => step.diagnostics).find(({ detail }) => detail.includes('creates none'));
+  expect(refusal?.hint).toMatch(/^A shipped module takes no "unchecked"/);
+});
