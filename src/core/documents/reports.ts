@@ -232,8 +232,8 @@ export interface FoundGrants extends Sighted {
   }[];
   /** The number of owned resources whose grants were not searched. */
   readonly unsearched?: number;
-  /** The service agents whose grants are left out, each with the number of its own project. */
-  readonly agents?: readonly { readonly member: string; readonly project: string }[];
+  /** The left-out grants of service agents, each with the number of the agent's own project. */
+  readonly agents?: readonly { readonly urn: string; readonly member: string; readonly project: string }[];
   /** The numbers of the projects that the run knows. */
   readonly knownProjects?: readonly string[];
   /** The unowned grants that are deliberately not reported, such as the grants of the cloud's service agents. */

@@ -175,6 +175,11 @@ function withoutIgnored(request: Ignores, grants: FoundGrants['grants']) {
   );
 }
 
+function withoutIgnoredAgents(request: Ignores, found: FoundGrants): FoundGrants {
+  const { agents = [] } = found;
+  return { ...found, agents: agents.filter(({ urn }) => ignoredOf(request, urn, 'untracked', []).ignored === null) };
+}
+
 /** `orphans --grants`. The resources of the `states` are checked too, and their grants are owned. */
 export async function findOrphanedGrants(
   request: CloudRequest & Ignores & { readonly stack: string },
@@ -187,7 +192,7 @@ export async function findOrphanedGrants(
   ];
   const found = await findGrants(shares, { ...query, all: joinModels(query.all, states) });
   const diagnostics = [...found.diagnostics, ...spentIgnores(request, found)];
-  return { ...found, grants: withoutIgnored(request, found.grants).grants, diagnostics };
+  return { ...withoutIgnoredAgents(request, found), grants: withoutIgnored(request, found.grants).grants, diagnostics };
 }
 
 /** Adds findings to those that the report has. Several stacks and steps may grant on one resource. */
@@ -209,7 +214,7 @@ export function withFoundGrants(request: Ignores, report: DriftReport, found: re
     grants: sorted.grants,
     sighted: [report, ...found].flatMap(({ sighted = [] }) => sighted),
     leftOut,
-    gaps: [...(report.gaps ?? []), ...grantGaps(found)],
+    gaps: [...(report.gaps ?? []), ...grantGaps(found.map((one) => withoutIgnoredAgents(request, one)))],
     diagnostics: [
       ...report.diagnostics,
       ...found.flatMap((one) => one.diagnostics).filter((one) => !told.has(repeatKey(one))),

@@ -100,7 +100,7 @@ export async function findUncoveredGrants(request: GrantsQuery, reads: Reads): P
   const byProject = new Map(ofProjects.map(({ policy, grants }) => [idOf(policy.resource), grants]));
   return {
     ...leftOutGrants([...reasons.keys()], (grant) => reasons.get(grant) ?? null),
-    agents: [...reasons].flatMap(([{ member }, why]) => (why === KEPT.agents ? asAgent(member) : [])),
+    agents: [...reasons].flatMap(([grant, why]) => (why === KEPT.agents ? asAgent(grant) : [])),
     knownProjects: knownProjects(owned, byProject, reads),
     exemptions: ofPolicies.flatMap(({ policy: { resource, stack }, live = {} }) =>
       exemptionsIn(resource, live).map((one) => ({ ...one, stack })),
@@ -111,9 +111,9 @@ export async function findUncoveredGrants(request: GrantsQuery, reads: Reads): P
   };
 }
 
-function asAgent(member: string): NonNullable<FoundGrants['agents']> {
+function asAgent({ urn, member }: FoundGrants['grants'][number]): NonNullable<FoundGrants['agents']> {
   const project = projectOfAgent(member);
-  return project === undefined ? [] : [{ member: member.replace('serviceAccount:', ''), project }];
+  return project === undefined ? [] : [{ urn, member: member.replace('serviceAccount:', ''), project }];
 }
 
 interface Policy {

@@ -61,3 +61,13 @@ test('a declared grant is not named', async () => {
   const cloud = await openShop([google('partner', 'cloudresourcemanager.projects.iam.ensure_binding', input)]);
   expect(await namedBy(cloud)).toEqual([]);
 });
+
+test.each(['drift', 'orphans'])('%s names an agent until ignore has each of its grants', async (command) => {
+  const cloud = await openShop([ORDERS]);
+  const urn = `google:iam:binding:${SHOP}/roles/browser/serviceAccount:${STRANGER}`;
+  cloud.writeText('infra.yaml', `ignore: [{ urn: '${urn}', reason: partner }]\n`);
+  await grant(cloud, ['roles/browser', STRANGER]);
+  expect(await namedBy(cloud, command)).toEqual([]);
+  await grant(cloud, ['roles/browser', STRANGER], ['roles/editor', STRANGER]);
+  expect(await namedBy(cloud, command)).toEqual([STRANGER]);
+});
