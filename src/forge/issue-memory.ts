@@ -32,7 +32,14 @@ const author = z.object({
 });
 const dangers = z.array(z.object({ kind: z.enum(DANGER_KINDS), text: word }));
 const maybe = z.nullable(word);
-const user = z.object({ urn: maybe, stack: maybe, address: maybe, name: z.optional(word), text: z.optional(word) });
+const user = z.object({
+  urn: maybe,
+  stack: maybe,
+  address: maybe,
+  name: z.optional(word),
+  text: z.optional(word),
+  member: z.optional(word),
+});
 const finding = z.extend(
   z.partial(
     z.object({

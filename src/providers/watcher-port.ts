@@ -73,6 +73,8 @@ export interface Usage {
   readonly hasUnseenUsers: boolean;
   /** The label that Terraform's provider puts on its resources, if this one has it. */
   readonly terraformLabel: string | null;
+  /** Set where only the search can ask this, because the resource has no declaration to open a reader for. */
+  readonly findReach?: () => Promise<Reach>;
 }
 
 /** An unmanaged resource, with the sources of its authors and its dangers. */

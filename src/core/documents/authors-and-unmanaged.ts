@@ -53,6 +53,8 @@ export type ResourceUser = NonNullable<Printed<typeof unmanaged>['used_by']>[num
   readonly name?: string | undefined;
   /** The words for a user that is no resource, such as a grant or a state. Not part of the JSON. */
   readonly text?: string | undefined;
+  /** Set if the user is a grant. Not part of the JSON. */
+  readonly member?: string | undefined;
 };
 
 export interface PlainGrant {
@@ -93,6 +95,8 @@ export interface UnmanagedEntry
   readonly cloudKnowsUsers?: boolean | undefined;
   /** Its cloud allows a delete only once a stack has imported it. Not part of the JSON. */
   readonly needsImport?: boolean;
+  /** It is a data store, an account or a subscription. */
+  readonly mayBeUsedUnseen?: boolean;
   /** No clean-up deletes it, even after an import. Not part of the JSON. */
   readonly isUndeletable?: boolean;
   /** No import writes a step for it. Not part of the JSON. */

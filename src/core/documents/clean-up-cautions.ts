@@ -13,7 +13,7 @@ export interface UnseenUse {
 }
 
 /** Resources that the same accounts reach share one list of them. */
-export function unseenUseLines(uses: readonly UnseenUse[]): readonly string[] {
+export function unseenUseLines(uses: readonly UnseenUse[], hasFile: boolean): readonly string[] {
   if (uses.length === 0) return [];
   const [these, each] = uses.length === 1 ? ['this', 'it'] : ['these', 'each'];
   const groups = [...groupBy(uses, ({ reach }) => reachLines(reach).join('\n')).values()];
@@ -25,7 +25,7 @@ export function unseenUseLines(uses: readonly UnseenUse[]): readonly string[] {
       ...alike.slice(0, 1).flatMap(({ reach }) => reachLines(reach).map((line) => `    ${line}`)),
     ]),
     `First disable ${each} or take its access away, and wait a week.`,
-    'If nothing has failed by then, write the clean-up again, and apply that.',
+    ...(hasFile ? ['If nothing has failed by then, write the clean-up again, and apply that.'] : []),
   ];
 }
 

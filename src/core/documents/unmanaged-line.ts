@@ -5,8 +5,10 @@ import type { OrphanAccess, PlainGrant, ResourceUser, UnmanagedEntry } from './a
 export const UNSEEN_USERS = 'Applications, other projects and changes by hand may use a resource unseen.';
 
 interface Wording {
-  /** Of several members with grants, only the service accounts are named: they tell which programs use it. */
-  readonly countsPeople?: boolean;
+  /** Names no roles, and of several members only the service accounts: they tell which programs use it. */
+  readonly isShort?: boolean;
+  /** With 0, a short line only counts the grants. It still names one user that is a resource. */
+  readonly mostNames?: number;
 }
 
 /** `2000 GB pd-ssd; made 2023-11-02; owner=bob; no user found`. Empty if nothing is known. It is not escaped. */
@@ -32,17 +34,25 @@ export function usersText(resource: UnmanagedEntry, wording: Wording): string {
   if (users.length === 0 && hasUncheckedUsers) return [...ofAccess, 'users not checked'].join('; ');
   if (users.length === 0) return ofAccess.join('; ') || (cloudKnowsUsers ? NO_USER : '');
   const unchecked = hasUncheckedUsers ? '; other users not checked' : '';
-  return `used by ${firstOf(users.map(userText))}${unchecked}`;
+  return `used by ${userList(users, wording)}${unchecked}`;
 }
 
-function firstOf(names: readonly string[], total = names.length): string {
-  const named = names.slice(0, MOST_USERS);
+function userList(users: readonly ResourceUser[], { isShort, mostNames = MOST_USERS }: Wording): string {
+  if (!isShort) return firstOf(users.map(userText));
+  if (mostNames === 0 && users.every(({ member }) => member)) return counted(users.length, 'grant').join();
+  const texts = users.map((user) => (user.member ? `a grant to ${memberName(user.member)}` : userText(user)));
+  return firstOf([...new Set(texts)], Math.max(mostNames, 1));
+}
+
+const counted = (count: number, noun: string) => (count === 0 ? [] : [`${count} ${noun}${count === 1 ? '' : 's'}`]);
+
+function firstOf(names: readonly string[], most = MOST_USERS, total = names.length): string {
+  const named = names.slice(0, most);
   return named.join(', ') + (total > named.length ? ` and ${total - named.length} more` : '');
 }
 
 /** `has 2 roles, 1 key` and `granted to checkout`. */
 function accessTexts({ roles, keys, grants }: OrphanAccess, wording: Wording): readonly string[] {
-  const counted = (count: number, noun: string) => (count === 0 ? [] : `${count} ${noun}${count === 1 ? '' : 's'}`);
   const own = [counted(roles.length, 'role'), counted(keys, 'key')].flat();
   return [
     ...(own.length === 0 ? [] : [`has ${own.join(', ')}`]),
@@ -50,16 +60,20 @@ function accessTexts({ roles, keys, grants }: OrphanAccess, wording: Wording): r
   ];
 }
 
-function membersText(grants: readonly PlainGrant[], { countsPeople }: Wording): string {
+function membersText(grants: readonly PlainGrant[], { isShort, mostNames }: Wording): string {
   const members = memberNames(grants);
-  if (!countsPeople || members.length === 1) return firstOf(members);
+  const total = counted(members.length, 'member').join();
+  if (mostNames === 0) return total;
+  if (!isShort || members.length === 1) return firstOf(members);
   const accounts = memberNames(grants.filter(({ member }) => member.startsWith('serviceAccount:')));
-  return accounts.length === 0 ? `${members.length} members` : firstOf(accounts, members.length);
+  return accounts.length === 0 ? total : firstOf(accounts, mostNames, members.length);
 }
 
 function memberNames(grants: readonly PlainGrant[]): readonly string[] {
-  return [...new Set(grants.map(({ member }) => member.replace(/^serviceAccount:([^@]+).*|^(?:user|group):/, '$1')))];
+  return [...new Set(grants.map(({ member }) => memberName(member)))];
 }
+
+const memberName = (member: string) => member.replace(/^serviceAccount:([^@]+).*|^(?:user|group):/, '$1');
 
 /** Each grant of the resource, for the header of a clean-up. The lines are not escaped. */
 export function accessLines({ access }: UnmanagedEntry): readonly string[] {

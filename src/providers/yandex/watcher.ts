@@ -187,7 +187,11 @@ async function findUnmanaged(yc: Yc, query: UnmanagedQuery, latest: () => Reads)
   const listed = await discovery(() => surveyAll(openReads(yc)));
   if (listed.kind === 'failed') return failedSearch(scope, listed.why, scope);
   const { unmanaged, managed, leftOut, disks } = withoutBootDisks(listed.found.lives, query);
-  const usageOf = usageAmong(listed.found.lives);
+  const listedUsageOf = usageAmong(listed.found.lives);
+  const usageOf = (live: Listed): Usage => {
+    const usage = listedUsageOf(live);
+    return { ...usage, findReach: () => findReach(usage.resource, latest()) };
+  };
   const billedFieldsOf = billingAmong(listed.found.lives);
   const folder = { scope, bootDisks: disks, usageOf, billedFieldsOf };
   const resources = unmanaged.map((live) => foundResource(live, folder));

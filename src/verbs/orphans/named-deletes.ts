@@ -30,6 +30,7 @@ export interface NamedDelete {
   /** Its project or folder. */
   readonly home: string | undefined;
   readonly live: JsonObject;
+  readonly findReach: Unowned['usage']['findReach'];
   readonly losesData: boolean;
   readonly mustBeEmpty: boolean;
   /** The names of the resources that go with it, and what else it loses. */
@@ -47,6 +48,8 @@ export interface Kept {
 export interface NamedDeletes {
   readonly deletes: readonly NamedDelete[];
   readonly kept: readonly Kept[];
+  /** The kept resources that people are advised to import and destroy. */
+  readonly afterImport: readonly NamedDelete[];
   /** By URN, the resources that must be deleted first. The stack's own orphans are among both. */
   readonly earlier: Edges;
 }
@@ -72,9 +75,13 @@ export async function planNamedDeletes(request: NamedRequest, own: OwnOrphans, l
   return {
     deletes: going.map((one) => namedDelete(uses, one)),
     kept: [...byUrn].map(([urn, hold]) => ({ urn, ...hold })),
+    afterImport: named.filter((one) => needsImport(uses, one)).map((one) => namedDelete(uses, one)),
     earlier: usersFirst(uses, going, sendersOf(uses, going, own.going)),
   };
 }
+
+const needsImport = ({ ownership }: UnmanagedUses, { owned }: Unowned) =>
+  Boolean(ownership.catalogueOf(owned.urn)?.labels);
 
 /** `needed` are those of the kept resources that stay for a user, or for their contents. */
 async function sortOut(uses: UnmanagedUses, rules: NamedRules, named: readonly Unowned[], orphans: readonly Owned[]) {
@@ -204,7 +211,7 @@ class NamedRules {
 
   #whyNotByName(one: Unowned): Hint | null {
     if (one.usage.isHome) return 'a clean-up never deletes a project, folder or organisation';
-    if (this.#request.uses.ownership.catalogueOf(one.owned.urn)?.labels)
+    if (needsImport(this.#request.uses, one))
       return "in this cloud infra deletes only resources with a stack's labels, so import it first";
     const alike = this.#byUrn.get(urnOf(one)) ?? [];
     return alike.length > 1 ? `${alike.length} resources have this URN; give the one to delete another title` : null;
@@ -338,6 +345,7 @@ function namedDelete(uses: UnmanagedUses, one: Unowned): NamedDelete {
     owned: identified(one),
     home: one.found.home,
     live: one.usage.live,
+    findReach: one.usage.findReach,
     losesData,
     mustBeEmpty: ownership.hasTrait(one.owned, 'mustBeEmpty'),
     along: losesData ? parts : parts.concat(one.usage.alsoDeletes ?? []),

@@ -60,6 +60,8 @@ export interface CleanUp {
   readonly contents?: readonly Owned[] | undefined;
   /** Those of the deleted resources that nobody owns. */
   readonly named?: readonly NamedDelete[];
+  /** The kept resources that people are advised to import and destroy. */
+  readonly afterImport?: readonly NamedDelete[];
 }
 
 const WITH_CONTAINER = 'it goes with its container, and the next clean-up records that';
@@ -112,7 +114,7 @@ export async function withNamedOrphans(
   request: NamedRequest & Linking & Pick<OwnOrphans, 'couldGo'>,
 ): Promise<CleanUp> {
   const orphans = own.steps.map(({ owned }) => owned);
-  const { deletes, kept, earlier } = await planNamedDeletes(
+  const { deletes, kept, afterImport, earlier } = await planNamedDeletes(
     request,
     { going: orphans, couldGo: request.couldGo },
     (some) => link(request, some),
@@ -137,6 +139,7 @@ export async function withNamedOrphans(
     diagnostics: [...own.diagnostics, ...notes],
     contents: own.contents,
     named: deletes,
+    afterImport,
   };
 }
 

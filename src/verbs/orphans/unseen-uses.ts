@@ -4,13 +4,14 @@ import { type CloudAccess, openReader } from '../../ownership/cloud-readers.ts';
 import type { CleanUp } from './plan-destroy.ts';
 
 export function findUnseenUses(access: CloudAccess, stack: string, cleanUp: CleanUp): Promise<readonly UnseenUse[]> {
-  const { steps, contents = [], named = [] } = cleanUp;
-  const findings = new Map(named.map((one) => [one.owned.urn, one]));
-  const atRisk = [...steps.map(({ owned }) => owned), ...contents].filter(
+  const { steps, contents = [], named = [], afterImport = [] } = cleanUp;
+  const findings = new Map([...named, ...afterImport].map((one) => [one.owned.urn, one]));
+  const atRisk = [...[...steps, ...afterImport].map(({ owned }) => owned), ...contents].filter(
     ({ provider, resourceType }) => access.catalogues.get(provider)?.traitsOf(resourceType).mayBeUsedUnseen,
   );
   const uses = atRisk.map(async (owned): Promise<UnseenUse> => {
-    const { urn = owned.urn, home } = findings.get(owned.urn) ?? {};
+    const { urn = owned.urn, home, findReach } = findings.get(owned.urn) ?? {};
+    if (findReach) return { urn, reach: await findReach() };
     const catalogue = access.catalogues.get(owned.provider);
     const declaration = catalogue?.declarationOf(owned.resourceType, owned.urn, owned.lastDesired);
     const opened = declaration && (await openReader(access, stack, declaration));

@@ -178,6 +178,7 @@ export class UnmanagedUses {
       access: { roles: [], grants: [], ...grants, keys: keys.length },
       canBeUsed: one?.usage.canBeUsed,
       cloudKnowsUsers: one?.usage.cloudKnowsUsers,
+      mayBeUsedUnseen: one !== undefined && this.ownership.hasTrait(one.owned, 'mayBeUsedUnseen'),
       needsImport: Boolean(this.ownership.catalogueOf(found.urn ?? '')?.labels),
     };
   }
@@ -268,7 +269,7 @@ export class UnmanagedUses {
     const key = goesWith === undefined ? own : this.ownership.keyOf(goesWith);
     const text = grant && `a grant of ${grantText(grant)}`;
     const holder = this.#holderOf.get(own) ?? (grant ? undefined : this.#holderOf.get(key));
-    return holder ?? { key, isOutside, urn, name, text, stack: null, address: null };
+    return holder ?? { key, isOutside, urn, name, text, member: grant?.member, stack: null, address: null };
   }
 
   #holders(): readonly Holder[] {

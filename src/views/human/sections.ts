@@ -5,7 +5,7 @@ import { detailLines } from './details.ts';
 import { stepDiagnostics } from './diagnostics.ts';
 import { stepLines } from './step-layout.ts';
 import { type HumanOptions, paint } from './style.ts';
-import { sentenceLines } from './wrap-lines.ts';
+import { fitted, sentenceLines } from './wrap-lines.ts';
 
 const INDENT = '      ';
 
@@ -38,8 +38,8 @@ export function entryLines(section: Section, options: HumanOptions): readonly st
     case 'list':
     case 'names':
       return section.entries.flatMap((item) => [
-        `  ${item.name}${item.text === '' ? '' : (item.separator ?? section.separator ?? '  ')}${item.text}`,
-        ...bodyLines(item, INDENT, options),
+        ...nameLines(item, item.separator ?? section.separator ?? '  ', options),
+        ...bodyLines(withFittingDetail(item, options), INDENT, options),
       ]);
     case 'outcomes':
       return outcomeLines(section.entries, options);
@@ -54,6 +54,24 @@ export function entryLines(section: Section, options: HumanOptions): readonly st
     case 'verbatim':
       return section.entries.flatMap(({ details }) => details.flatMap(detailTexts));
   }
+}
+
+const heightOf = (line: string, options: HumanOptions) => fitted(line, options).split('\n').length;
+
+/** An unmanaged resource's mark, such as "is public", moves to the next line as a whole. */
+function nameLines({ name, text, rule }: Entry, separator: string, options: HumanOptions): readonly string[] {
+  if (text === '') return [`  ${name}`];
+  const line = `  ${name}${separator}${text}`;
+  return rule === 'unmanaged' && heightOf(line, options) > 1 ? [`  ${name}`, INDENT + text] : [line];
+}
+
+/** Takes a shorter form of the first detail only if that saves a line. */
+function withFittingDetail(item: Entry, options: HumanOptions): Entry {
+  const [first, ...rest] = item.details;
+  if (typeof first !== 'string' || item.briefDetails === undefined) return item;
+  const height = (form: string) => heightOf(INDENT + form, options);
+  const fitting = item.briefDetails.reduce((best, form) => (height(form) < height(best) ? form : best), first);
+  return { ...item, details: [fitting, ...rest] };
 }
 
 function bodyLines(item: Entry, indent: string, options: HumanOptions): readonly string[] {

@@ -29,8 +29,8 @@ export function ignoreBlock(lead: string, lines: readonly string[], ignoreLength
 }
 
 const REVOKING: Readonly<Record<CloudName, string>> = {
-  google: "remove it in the console or with gcloud's remove-iam-policy-binding",
-  yandex: "remove it in the console or with yc's remove-access-binding",
+  google: "use the console or gcloud's remove-iam-policy-binding",
+  yandex: "use the console or yc's remove-access-binding",
 };
 
 /** One line for each cloud of these grants or resources. */

@@ -10,6 +10,8 @@ import { isOrdinaryGrant, isPublicAccess } from './unmanaged-dangers.ts';
 import { orphansView, type WrittenRemoval } from './verbs/orphans.ts';
 import type { Detail, Entry, Section, View } from './view.ts';
 
+const ADMINISTERS = ' (can grant roles)';
+
 const isKnown = ({ knownDangers }: UnmanagedEntry) => knownDangers !== undefined;
 
 /** `news` is a report without its known findings. */
@@ -22,7 +24,7 @@ export function orphansNewsView(
   const viewOf = (report: OrphansReport) => orphansView(report, removal, { ...detail, now, isWatched: true });
   const whole = viewOf(news);
   const { unmanaged } = news;
-  if (!unmanaged?.resources.some(isKnown)) return whole;
+  if (!unmanaged?.resources.some(isKnown)) return withSingleGrantOnce(whole, news);
   const known = unmanaged.resources.filter(isKnown);
   const byName = new Map(known.map((one) => [escapeText(one.urn ?? one.name), one]));
   const retold = (item: Entry) => {
@@ -41,12 +43,28 @@ export function orphansNewsView(
     ...whole,
     dangers: whole.dangers.map((line) => (byName.has(line.name) ? { ...line, isInEntry: true } : line)),
     worst: isSingle ? undefined : whole.worst,
-    sections: whole.sections.map(
-      (one): Section => (one.layout === 'list' ? { ...one, entries: one.entries.map(retold) } : one),
-    ),
+    sections: mapEntries(whole, retold),
     opening,
     closing: [...revokeLinesFor(granted).filter((line) => !closing.includes(line)), ...closing],
   };
+}
+
+/** If all the news is one administrator's grant, its own line says so, and the text does not repeat it. */
+function withSingleGrantOnce(whole: View, news: OrphansReport): View {
+  const isSingle = news.grants.length === 1 && !hasOrphans({ ...news, grants: [] });
+  if (!isSingle || whole.dangers[0]?.kind !== 'role-gained') return whole;
+  const marked = (item: Entry) =>
+    item.rule === 'unrecorded-grant' ? { ...item, text: item.text + ADMINISTERS } : item;
+  return {
+    ...whole,
+    dangers: whole.dangers.map((line) => ({ ...line, isInEntry: true })),
+    worst: undefined,
+    sections: mapEntries(whole, marked),
+  };
+}
+
+function mapEntries({ sections }: View, change: (item: Entry) => Entry): readonly Section[] {
+  return sections.map((one) => (one.layout === 'list' ? { ...one, entries: one.entries.map(change) } : one));
 }
 
 function knownEntry(item: Entry, resource: UnmanagedEntry, now: number): Entry {
@@ -57,13 +75,16 @@ function knownEntry(item: Entry, resource: UnmanagedEntry, now: number): Entry {
     ...knownTexts(knownDangers),
     ...(hasOnlyGrants ? [] : authorTexts(resource, now, 'ever')),
   ];
-  const isStillPublic = knownDangers.some(isPublicAccess) && !dangers.some(isPublicAccess);
-  const marked = (text = '') => (isStillPublic ? `${text} is public`.trimStart() : text);
+  // A project's URN ends with its id, so its name adds nothing.
+  const aside = resource.urn?.endsWith(`:${resource.name.split('/').at(-1)}`) ? '' : (item.orphan?.aside ?? '');
+  const text = [...dangers, ...knownDangers].some(isPublicAccess) ? `${aside} is public`.trimStart() : aside;
+  const isFlaggedOnPage = dangers.some(isPublicAccess);
   return {
     ...item,
-    text: marked(item.text),
+    text,
     details,
-    orphan: item.orphan && { ...item.orphan, aside: marked(item.orphan.aside), about: details },
+    briefDetails: undefined,
+    orphan: item.orphan && { ...item.orphan, aside: isFlaggedOnPage ? aside : text, about: details },
   };
 }
 
@@ -80,7 +101,7 @@ function newText(danger: OrphanDanger): string {
 function gravityOf(danger: OrphanDanger): string {
   if (isOrdinaryGrant(danger) || danger.isSshKey) return '';
   const administers = danger.kind === 'role-gained' && danger.grant !== undefined;
-  return administers ? ' (can grant roles)' : ` (${DANGERS[danger.kind].title})`;
+  return administers ? ADMINISTERS : ` (${DANGERS[danger.kind].title})`;
 }
 
 /** `41 known grants, 1 known danger`. */

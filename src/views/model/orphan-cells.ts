@@ -27,7 +27,7 @@ export interface OrphanCells {
 
 export function unmanagedCells(resource: UnmanagedEntry, now: number): OrphanCells {
   const { summary, labels = {}, created_at, used_by } = resource;
-  const text = usersText(resource, { countsPeople: true });
+  const text = usersText(resource, { isShort: true });
   const line = escapeText([summary, labelsText(labels)].filter(Boolean).join('; '));
   return {
     ...pricedCells(resource),

@@ -15,14 +15,34 @@ export function unmanagedSection(
   { isShort, now, hasStates }: { readonly isShort: boolean; readonly now: number; readonly hasStates: boolean },
 ): EntrySection {
   const title = hasStates ? 'Live, and in no state or stack' : 'Live, and owned by no stack';
-  const entries = worstFirst(resources).map((resource) => unmanagedEntry(resource, now, isShort));
-  return list(title, 'bold', entries);
+  const sorted = worstFirst(resources);
+  if (!isShort || resources.length < LONG_LIST)
+    return list(
+      title,
+      'bold',
+      sorted.map((resource) => unmanagedEntry(resource, now, isShort)),
+    );
+  const unchecked = resources.filter(hasUnknownUsers).length;
+  const isSaidOnce = unchecked >= LONG_LIST;
+  const entries = sorted.map((resource): Entry => {
+    const item = unmanagedEntry(resource, now, isShort);
+    const told = isSaidOnce && hasUnknownUsers(resource) ? { ...resource, ...SILENT_ON_USERS } : resource;
+    const briefDetails = [1, 0].map((mostNames) => escapeText(unmanagedLine(told, { isShort, mostNames })));
+    const { details } = told === resource ? item : unmanagedEntry(told, now, isShort);
+    return { ...item, details, briefDetails: briefDetails.filter(Boolean) };
+  });
+  const note = `The users of ${unchecked} of these resources were not checked.`;
+  return { ...list(title, 'bold', entries), ...(isSaidOnce && { note }) };
 }
+
+const LONG_LIST = 20;
+const SILENT_ON_USERS = { hasUncheckedUsers: false, cloudKnowsUsers: false };
+const hasUnknownUsers = ({ hasUncheckedUsers, used_by }: UnmanagedEntry) => hasUncheckedUsers && !used_by?.length;
 
 export function unmanagedEntry(resource: UnmanagedEntry, now: number, isShort = false): Entry {
   const { urn, name } = resource;
   const aside = urn === null ? '(infra has no kind for it)' : urn.endsWith(name) ? '' : `(${escapeText(name)})`;
-  const line = escapeText(unmanagedLine(resource, { countsPeople: isShort }));
+  const line = escapeText(unmanagedLine(resource, { isShort }));
   const grants = ordinaryGrantTexts(resource);
   return entry(escapeText(urn ?? name), {
     status: 'deviates',
@@ -38,6 +58,11 @@ const MOST_IMPORTS = 3;
 
 const KEEP_WATCHING = 'To keep them and go on watching, add --out known.json now, and --known known.json from then on.';
 
+const IMPORT_LACKS_GRANTS = 'This import leaves out their grants, even public ones. Watch those with drift --grants.';
+
+/** A `destroy` has none of a clean-up's cautions. */
+export const WAIT_A_WEEK = 'First disable a data store or an account, or take its access away, and wait a week.';
+
 /** The ways to deal with the unmanaged resources. `isWatched`: the run compares them with an earlier report. */
 export function unmanagedWaysOut(report: UnmanagedReport, hasStates: boolean, isWatched = false): readonly Line[] {
   const { resources, importCommands = [] } = report;
@@ -48,9 +73,11 @@ export function unmanagedWaysOut(report: UnmanagedReport, hasStates: boolean, is
     'To give them steps, this writes the playbook:',
     ...importCommands.slice(0, MOST_IMPORTS).map((command) => ({ command })),
     ...(further > 0 ? [`Do the same for ${count(further, 'more scope')}.`] : []),
+    ...(resources.some(({ dangers }) => dangers?.some(({ grant }) => grant)) ? [IMPORT_LACKS_GRANTS] : []),
   ];
   return [
     ...new Set(resources.filter(({ isUndeletable }) => !isUndeletable).map(wayToDelete)),
+    ...(resources.some((one) => one.needsImport && one.mayBeUsedUnseen) ? [WAIT_A_WEEK] : []),
     ...(isWatched ? [] : [KEEP_WATCHING]),
     IGNORE_HIDES,
     ...(hasStates ? ['To import them into Terraform, add --out imports.tf, which writes the import blocks.'] : []),

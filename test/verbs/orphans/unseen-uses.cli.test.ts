@@ -174,3 +174,22 @@ test('on Yandex, the roles on the folder count', async () => {
     expect(text).toMatch(ADVICE);
   }
 });
+
+test('on Yandex, the way to delete an unmanaged secret has the warning too', async () => {
+  const cloud = await openServices({ app: ['iam.service_account', { name: 'app' }] });
+  const { id } = theOne(cloud, 'iam service-account');
+  const yc = createYcInside({ stateFile: cloud.fake.stateFile, environment: { HOME: '/nonexistent' } });
+  for (const line of [
+    'lockbox secret create --name token',
+    `resource-manager folder add-access-binding --id ${FOLDER} --role lockbox.payloadViewer --subject serviceAccount:${id}`,
+  ])
+    await yc.run([...line.split(' '), '--folder-id', FOLDER], 20);
+  const search = ['orphans', 'playbook.yaml', '--unmanaged'];
+  const { stdout: report } = await cloud.run(search);
+  expect(report).toMatch(/destroy --include-found.*\n.*take its access away, and wait a week/);
+  const [urn = ''] = /yandex:lockbox\S+/.exec(report) ?? [];
+  const answer = flat((await cloud.run([...search, '--plan-destroy', 'clean-up.yaml', '--target', urn])).stdout);
+  expect(answer).toContain(`on folder ${FOLDER}: app (${id}): lockbox.payloadViewer `);
+  expect(answer.match(/wait a week/g)).toHaveLength(1);
+  expect(answer).not.toContain('write the clean-up again');
+});

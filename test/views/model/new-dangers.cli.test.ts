@@ -45,6 +45,38 @@ test.each(['roles/editor', 'roles/owner'])('one new %s among 270 grants is named
   }
 });
 
+const DEPLOYER = 'serviceAccount:github-actions-deployer@northwind-build-trusted.iam.gserviceaccount.com';
+
+test('a long member and role fit in 15 lines too', async () => {
+  const cloud = await project();
+  const bindings = [...PROJECT_BINDINGS, { role: 'roles/resourcemanager.projectIamAdmin', members: [DEPLOYER] }];
+  await byHand(cloud, 'bob', `POST cloudresourcemanager v3/${SHOP}:setIamPolicy`, { policy: { bindings } });
+  const text = await newsOf(cloud, `${SEARCH} --who`);
+  expectShort(text);
+  expect(text).toContain(DEPLOYER);
+  expect(text).toMatch(/project:acme-shop\n.*\nTo revoke[^\n]*\n$/s);
+});
+
+test('a long list of news shortens no new grant', async () => {
+  const cloud = await project();
+  const policy = { bindings: [{ role: 'roles/viewer', members: [DEPLOYER] }] };
+  for (let number = 1; number <= 20; number++)
+    await byHand(cloud, 'bob', `POST pubsub v1/${SHOP}/topics/feed-${number}:setIamPolicy`, { policy });
+  await byHand(cloud, 'bob', 'PUT storage storage/v1/b/acme-staging-1/iam', policy);
+  expect((await newsOf(cloud)).split(DEPLOYER)).toHaveLength(22);
+});
+
+test('with --grants, a new owner is told once, and in 15 lines', async () => {
+  const cloud = await openShop();
+  const search = 'orphans playbook.yaml --unmanaged --grants --who';
+  await grantToMax(cloud);
+  await cloud.report(`${search} --out old.json`);
+  await grantToMax(cloud, 'roles/owner');
+  const { stdout: text } = await cloud.run(`${search} --known old.json`.split(' '));
+  expectShort(text);
+  expect(text).toMatch(/roles\/owner to user:max\S+ \(can grant roles\).*To revoke.*ignore:/s);
+});
+
 test('the nightly comment is as short', async () => {
   const cloud = await project();
   const { night } = await openNightsOf('github', cloud, `playbook.yaml --from ${SHOP}`);

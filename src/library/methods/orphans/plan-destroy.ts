@@ -106,7 +106,7 @@ export async function writeRemoval(
   const planned = await cleanUpOf(call, request);
   const { steps, backedUp } = withFinalBackups(planned, call.catalogues, request.own);
   const uses = await findUnseenUses({ ...authority, catalogues: call.catalogues, readers }, stack, planned);
-  const cautions = withoutSecrets([...unseenUseLines(uses), ...finalBackupLines(backedUp)], secrets);
+  const cautions = withoutSecrets([...unseenUseLines(uses, steps.length > 0), ...finalBackupLines(backedUp)], secrets);
   const removal = { ...planned, kept: withoutSecrets(planned.kept, secrets) };
   // The new file may lie outside the folder of infra.yaml.
   const config = call.flags.config ?? call.loaded?.config.file ?? null;

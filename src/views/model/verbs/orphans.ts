@@ -28,6 +28,7 @@ import {
   unmanagedEntry,
   unmanagedSection,
   unmanagedWaysOut,
+  WAIT_A_WEEK,
 } from '../unmanaged.ts';
 import { isPublicResource, ordinaryGrantsLines, unmanagedDangerLines } from '../unmanaged-dangers.ts';
 import { gapText, verdictLine } from '../verdict-line.ts';
@@ -79,6 +80,7 @@ export function orphansView(
   const found = unmanaged?.resources ?? [];
   const total = priceLines([...orphans, ...found]);
   const isShort = steps?.showsUrns === false;
+  const isNewsOfGrants = isWatched && grants.length > 0 && found.length === 0;
   const ofStacks = ownedSections(report, now, steps);
   const doubts = list('Warning: Terraform may own some of the findings below', 'warning', doubtsOf(report));
   const ofGrants = grantsSection(grants, now, hasNoStack(report) && !report.byLogAlone, steps);
@@ -103,7 +105,7 @@ export function orphansView(
     closing: [
       ...(isOnlyUnmanaged ? [] : (report.stacks ?? [])).map((stack) => stackLine(stack, orphansOf(stack))),
       ...total,
-      ...(unmanaged === undefined ? [] : leftOutOfSearch(unmanaged, verbose)),
+      ...(unmanaged === undefined || isNewsOfGrants ? [] : leftOutOfSearch(unmanaged, verbose)),
       ...(isShort && !verbose ? ordinaryGrantsLines(found) : []),
       ...noStateLines(report),
       ...(unmanaged?.resources.length ? [UNSEEN_USERS] : []),
@@ -173,10 +175,12 @@ export function namedRemovalView(report: OrphansReport, removal: WrittenRemoval,
   });
 }
 
-/** Where the cloud allows a delete only after an import, the answer has that way. */
+/** Where the cloud allows a delete only after an import, the answer has that way. Its cautions already say to wait. */
 function importsToDelete({ unmanaged, states }: OrphansReport, urns: ReadonlySet<string | null>): readonly Line[] {
   const needsImport = unmanaged?.resources.some((one) => one.needsImport && urns.has(one.urn));
-  return unmanaged && needsImport ? unmanagedWaysOut(unmanaged, states !== undefined) : [];
+  return unmanaged && needsImport
+    ? unmanagedWaysOut(unmanaged, states !== undefined).filter((line) => line !== WAIT_A_WEEK)
+    : [];
 }
 
 function noStateLines({ diagnostics }: OrphansReport): readonly Line[] {

@@ -30,6 +30,51 @@ test.each([{}, { COLUMNS: '80' }])('the worst is on the first and the last scree
   expect(text.indexOf('disks/build-18')).toBeLessThan(text.indexOf('topics/feed-1'));
 });
 
+const promoter = (number: number) => `image-promoter-release-${number}@acme-shop.iam.gserviceaccount.com`;
+const PROMOTERS = [1, 2, 3].map((number) => `serviceAccount:${promoter(number)}`);
+
+test('in a narrow window, long names of accounts add no line to a long report', async () => {
+  const cloud = await crowded();
+  const narrow = () => textOf(cloud, SEARCH, { COLUMNS: '80' });
+  const before = await narrow();
+  const bindings = [{ role: 'roles/viewer', members: PROMOTERS }];
+  await byHand(cloud, 'bob', 'PUT storage storage/v1/b/acme-staging-1/iam', { bindings });
+  await byHand(cloud, 'bob', `POST pubsub v1/${SHOP}/topics/feed-1:setIamPolicy`, { policy: { bindings } });
+  const after = await narrow();
+  expect(after.split('\n').length).toBeLessThanOrEqual(before.split('\n').length);
+  expect(after).toMatch(/feed-1\n +granted to image-promoter-release-1 and 2 more\n/);
+  expect(await textOf(cloud, SEARCH)).toMatch(/staging-1\n.*release-1, .*release-2, .*release-3\n/);
+});
+
+test('a narrow window does not split "is public"', async () => {
+  expect((await textOf(await crowded(), SEARCH, { COLUMNS: '50' })).match(/is public/g)).toHaveLength(17);
+});
+
+test('the grants that use an account are spelled out only with -v', async () => {
+  const cloud = await crowded();
+  await byHand(cloud, 'bob', `POST iam v1/${SHOP}/serviceAccounts`, { accountId: 'image-promoter-release-4' });
+  const policy = { bindings: [{ role: 'roles/iam.serviceAccountUser', members: PROMOTERS }] };
+  await byHand(cloud, 'bob', `POST iam v1/${SHOP}/serviceAccounts/${promoter(4)}:setIamPolicy`, { policy });
+  const text = await textOf(cloud, SEARCH);
+  expect(text).not.toContain('serviceAccountUser');
+  expect(text).toContain('used by a grant to image-promoter-release-1, ');
+  expect(await textOf(cloud, `${SEARCH} -v`)).toContain('used by a grant of roles/iam.serviceAccountUser');
+});
+
+test('after a quiet night, the issue says once that users were not checked', async () => {
+  const { night, forge } = await openNightsOf('github', await crowded(), `playbook.yaml --from ${SHOP}`);
+  await night('orphans');
+  await night('orphans');
+  expect(forge.issues[0]?.body.match(/.*users .*not checked.*/g)).toEqual([
+    expect.stringMatching(/^The users of \d\d of/),
+  ]);
+});
+
+test('the advice to import says which command then watches the public buckets', async () => {
+  const cloud = await crowded();
+  expect(await textOf(cloud, SEARCH)).toMatch(/import leaves out their grants, even public ones.* drift --grants/);
+});
+
 test('-v, JSON and SARIF have every grant', async () => {
   const cloud = await crowded();
   const text = await textOf(cloud, `${SEARCH} -v --out all.json --out all.sarif`);
