@@ -155,7 +155,10 @@ async function checkUpdate(recording: Recording): Promise<void> {
   await checkBaseline(recording, edited, { cleared: mask.filter((key) => !(key in edited)) });
   const sent = recording.writes[before];
   check('update', sameTarget(decodeURIComponent(sent?.path ?? ''), pathOf(recorded)), true);
-  if (mask.length > 0) check('update', [...new Set(maskOf(sent?.query, sent?.body))].sort(), Object.keys(diff).sort());
+  const ourMask = [...new Set(maskOf(sent?.query, sent?.body))].sort();
+  // A new choice may end the former one unnamed, if the recorded client has left that out of its mask too.
+  const needed = Object.keys(diff).filter((key) => mask.includes('*') || mask.includes(key) || ourMask.includes(key));
+  if (mask.length > 0) check('update', ourMask, needed.sort());
 }
 
 /** The log of a replay: the fact of its last write. */
