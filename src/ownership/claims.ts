@@ -41,7 +41,7 @@ export async function overtakenClaims(
  */
 const SHARED_GRANT = 'The grant stays until each stack has given it up.';
 
-/** Each stack in a project declares the APIs and service identities that it needs, so several claims are no conflict. */
+/** Each stack in a project declares the APIs and service identities that it needs, so several may claim one. */
 export function isSharedByDesign(ownership: Ownership, urn: string): boolean {
   return ownership.ownedAs(urn).some((owned) => ownership.hasTrait(owned, 'isProjectWide'));
 }

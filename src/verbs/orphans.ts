@@ -48,6 +48,8 @@ export interface OrphansRequest extends ReportRequest {
   readonly stack: string;
   /** Whether the caller named the stack; one taken from the playbooks may simply be new. */
   readonly isStackGiven: boolean;
+  /** Whether infra.yaml lists the stack. */
+  readonly isListedStack: (stack: string) => boolean;
   readonly playbooks: readonly Playbook[];
   /** `--plan-destroy`: also reads the cloud's own deletion protection. */
   readonly forCleanUp?: boolean;
@@ -123,7 +125,7 @@ export async function findOrphans(request: OrphansRequest): Promise<FoundOrphans
     stack,
     orphans: orphans.map((item) => reportEntry(ownership, state, item)),
     conflicts: conflictsOf(state.marks ?? new Map(), aliases, stack).filter(
-      ({ urn }) => !isSharedByDesign(ownership, urn),
+      ({ urn, stacks }) => !(stacks.every(request.isListedStack) && isSharedByDesign(ownership, urn)),
     ),
     aliases: aliases.map((group) => aliasEntry(ownership, group)),
     grants: found?.grants ?? [],

@@ -9,7 +9,7 @@ import { markKnownOrphans } from '../../core/news/known-findings.ts';
 import { jsonEquals } from '../../core/values/value.ts';
 import { DEFAULT_OPTIONS } from '../../plan/engine-ports.ts';
 import { withPipelineIgnores } from '../../playbook/config/pipeline-access.ts';
-import { orderOfStacks } from '../../playbook/config/stacks.ts';
+import { entryOfStack, orderOfStacks } from '../../playbook/config/stacks.ts';
 import { type FoundOrphans, findOrphans, type OrphansRequest } from '../../verbs/orphans.ts';
 import { withOrphanAuthors } from '../../verbs/watching/authors.ts';
 import { withOneEnableCommand } from '../../verbs/watching/disabled-apis.ts';
@@ -147,6 +147,7 @@ async function listOrphans(
         stack,
         playbooks: own.map(({ playbook }) => playbook),
         forCleanUp: file !== null,
+        isListedStack: (name) => entryOfStack(loaded.config.project?.stacks ?? new Map(), name) !== null,
         isStackGiven: flags.stack !== null,
         options: { ...DEFAULT_OPTIONS, emulator: flags.emulator, stack: loaded.options.stack },
       };

@@ -227,12 +227,14 @@ it('fails when a step needs an unknown id, instead of ignoring that step', async
   expect(codesOf(failed.failure.diagnostics)).toEqual(['BLOCKED']);
 });
 
-it('an API that two stacks enable is no conflict', async () => {
+it('an API that two stacks of infra.yaml enable is no conflict', async () => {
   const cloud = await threePlaybooks();
   for (const stack of ['dev', 'test']) {
     const api = enable('api', { project_id: 'prod-a1', service_name: 'pubsub.googleapis.com' });
     cloud.write({ defaults: { stack }, steps: [api] }, 'api.yaml');
     await cloud.confirm('apply', 'api.yaml');
   }
+  expect((await orphans(cloud, 'api.yaml')).document.conflicts).toHaveLength(1);
+  cloud.writeText('infra.yaml', 'stacks: { dev: {}, test: {} }\n');
   expect((await orphans(cloud, 'api.yaml')).document).toMatchObject({ orphans: [], conflicts: [] });
 });

@@ -24,10 +24,6 @@ const CORRECTED: Readonly<Record<string, readonly string[]>> = {
   '0.5.0/plan-deploy': newDangerOf(5),
   '0.6.0/plan-deploy': newDangerOf(5),
   '0.7.0/plan-deploy': newDangerOf(5),
-  // An API that two stacks enable is no conflict.
-  ...Object.fromEntries(
-    [...BEFORE_060, '0.6.0', '0.7.0'].map((release) => [`${release}/orphans-later`, ['conflicts: 3 became 2']]),
-  ),
   // A new SQL instance gets a public address by default.
   ...Object.fromEntries(
     ['0.4.0', '0.5.0', '0.6.0', '0.7.0'].flatMap((release) =>
