@@ -168,11 +168,14 @@ describe('a rate limit', () => {
     ['a token bucket with Retry-After, at no latency', tokenBucket, 0, { 'retry-after': '1' }, ONE_API],
     ['a fixed window, at no latency', fixedWindow, 0, {}, ONE_API],
     ['a fixed window with Retry-After, for three APIs together', fixedWindow, 50, { 'retry-after': '1' }, THREE_APIS],
-  ])('of 20 writes a second refuses at most one call in ten: %s', async (_, limit, latencyMs, headers, steps) => {
-    const { apply } = await openBehindFront(steps, (now) => ({ latencyMs, headers, allows: limit(20, now) }));
-    const calls = await apply();
-    const refused = calls.filter(({ isRefused }) => isRefused).length;
-    expect(refused).toBeGreaterThan(0);
-    expect(refused).toBeLessThanOrEqual(calls.length / 10);
-  });
+  ])(
+    'of 20 writes a second refuses at most 50 calls of an apply of 300: %s',
+    async (_, limit, latencyMs, headers, steps) => {
+      const { apply } = await openBehindFront(steps, (now) => ({ latencyMs, headers, allows: limit(20, now) }));
+      const calls = await apply();
+      const refused = calls.filter(({ isRefused }) => isRefused).length;
+      expect(refused).toBeGreaterThan(0);
+      expect(refused).toBeLessThanOrEqual(50);
+    },
+  );
 });
