@@ -22,6 +22,10 @@ const P = `projects/${project}`;
 const BOOKKEEPING =
   /^(etag|uid|id|kind|revision|latest\w+Revision|\w*[fF]ingerprint|\w+Time(stamp)?|timeCreated|updated|goog-terraform-provisioned)$/;
 
+/** Google gives these to a new cluster, and the stored worlds lack them. */
+const CLUSTER_DEFAULT =
+  /\/clusters\/\w+ (addonsConfig \w+ disabled|autoscaling autoscalingProfile|databaseEncryption|(logging|monitoring)(Config|Service)|nodePoolDefaults|securityPostureConfig) /;
+
 /** Every value of a world as a line, without the numbers and addresses that Google gives, and without empty values. */
 function factsOf({ state: { resources, policies, projects, folders } }: Cloud): string[] {
   const lines = (value: unknown, path: string): string[] => {
@@ -76,7 +80,8 @@ describe.each([
       JSON.stringify({ ...parse(playbook), defaults: { ...empty.defaults, poll: { interval_ms: 1 } } }),
     );
     await confirmWithEnv(empty, 'plan', 'apply', SECRETS);
-    expect(factsOf(empty)).toEqual(factsOf(cloud));
+    const stored = factsOf(cloud);
+    expect(factsOf(empty).filter((line) => stored.includes(line) || !CLUSTER_DEFAULT.test(line))).toEqual(stored);
   });
 
   test('is whole without --live, once its secrets are exposed', async () => {
