@@ -2,10 +2,9 @@
 import type { Reach } from '../../core/documents/clean-up-cautions.ts';
 import type { Identified } from '../../core/steps/action-spec.ts';
 import { discovery } from '../kit/reader-support.ts';
-import { kindOf } from './actions.ts';
+import { kindOf, LISTED_KINDS } from './actions.ts';
 import { ACTS_AS, grantsOn, subjectOf } from './further-users.ts';
 import type { KindDefinition } from './kind-types.ts';
-import { serviceAccount } from './kinds/service-account.ts';
 import { policiesOnFolder } from './uncovered-grants.ts';
 import type { Reads } from './yc/reads.ts';
 
@@ -40,7 +39,8 @@ function reaches(role: string, { isAccount, service }: KindDefinition): boolean 
 
 /** By subject. An account that the list lacks is shown by its id alone. */
 async function accountNames(reads: Reads): Promise<ReadonlyMap<string, string>> {
-  const listed = await discovery(async () => (await reads.list(serviceAccount)).found);
-  const accounts = listed.kind === 'failed' ? [] : listed.found;
+  const kind = LISTED_KINDS.find(({ isAccount }) => isAccount);
+  const listed = kind && (await discovery(async () => (await reads.list(kind)).found));
+  const accounts = listed?.kind === 'complete' ? listed.found : [];
   return new Map(accounts.map(({ id, name }) => [subjectOf(id), `${name} (${id})`]));
 }

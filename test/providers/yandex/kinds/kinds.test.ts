@@ -4,7 +4,7 @@ import { ALL_KINDS } from '../../../../src/providers/yandex/actions.ts';
 
 const SOURCE = new URL('../../../../src/providers/yandex/', import.meta.url);
 const TABLES = [
-  ...['used-ids', 'prices/formulas'],
+  ...['used-ids', 'unmanaged-usage', 'prices/formulas'],
   ...['import/import-targets', 'import/auto-created', 'pipeline-access'],
   // These relate Terraform's types to the kinds.
   ...['import/terraform-rows', 'import/terraform-services', 'import/terraform-children'],
