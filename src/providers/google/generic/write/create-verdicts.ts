@@ -37,7 +37,11 @@ export async function confirmByAnswer(
 
 /** The plan showed a create, so a resource that somebody else has made is not changed. */
 export function alreadyThere(operation: WriteOperation, seen: PresentObservation): WriteResult {
-  if (operation.isAbsentByList === true) return hiddenByList(seen);
+  return operation.isAbsentByList === true ? hiddenByList(seen) : takeAsFound(operation, seen);
+}
+
+/** Fails unless the resource is as declared, and works. */
+function takeAsFound(operation: WriteOperation, seen: PresentObservation): WriteResult {
   const fields = differing(seen);
   const failure = failureOf(seen);
   if (fields.length === 0) return failure === undefined ? noop(seen) : failed(operation, stillFailed(failure));
@@ -47,7 +51,7 @@ export function alreadyThere(operation: WriteOperation, seen: PresentObservation
 
 /** A lost response may have been the refusal of a duplicate, and no creation time tells. So the resource counts as found. */
 export function ofUnknownMaker(operation: WriteOperation, seen: PresentObservation): WriteResult {
-  const result = alreadyThere({ ...operation, isAbsentByList: false }, seen);
+  const result = takeAsFound(operation, seen);
   if (result.kind !== 'noop') return result;
   const { declaration } = operation;
   const detail = `The response to the create of ${seen.id} was lost, and somebody else may have made it just before. It counts as found, so destroy and --prune leave it.`;
