@@ -24,6 +24,7 @@ const RELEASES = {
   '0.11.0': '596ae28',
   '0.12.0': '964b62c',
   '0.13.0': 'f3ff3e2',
+  '0.14.0': 'ea81d50',
 };
 
 function exportsOf(folder) {
