@@ -1,4 +1,4 @@
-// Release 0.13.0 took a deleted member's grant for a danger and a finding. It wrote these issues and reports.
+// Release 0.13.0 took a deleted member's grant for a danger and a finding. It wrote most of these issues and reports.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -7,6 +7,7 @@ import type { AnyCloud } from '../../support/cloud/any-cloud.ts';
 import { rewinding } from '../../support/cloud/shared-set-up.ts';
 import { ROOT } from '../../support/program/cli-process.ts';
 import { account, grantOnHook, openSharedFolder } from '../../support/scenes/shared-folder.ts';
+import { openShop, SHOP, STEPS, setOwners } from '../../support/scenes/watching.ts';
 import { LEAVER, LEFT, LEFT_TOO, openWithLeavers, setFurtherOwners } from './with-leavers.ts';
 
 const FOLDER = join(ROOT, 'fixtures/released/nightly-of-0.13.0');
@@ -59,4 +60,20 @@ test('on Yandex Cloud, only a further grant is news', async () => {
   await grantOnHook(cloud, 'viewer', account(13));
   const told = [expect.stringMatching(/new: \S+13 gains viewer.*12 known grants/s)];
   expect(await firstNight(cloud, 'orphans', 'of-yandex')).toEqual({ code: 2, told });
+});
+
+test('the issue of 0.14.0 remembers the entry of a revoked grant, and tells of the next one', async () => {
+  const cloud = await openShop(STEPS.slice(1, 2));
+  const ignoreOwners = (...names: readonly string[]) => {
+    const urns = names.map((name) => `google:iam:binding:${SHOP}/roles/owner/user:${name}@acme.example`);
+    cloud.writeText('infra.yaml', JSON.stringify({ ignore: urns.map((urn) => ({ urn, reason: 'expected' })) }));
+  };
+  await setOwners(cloud, 'user:ann@acme.example');
+  ignoreOwners('bob');
+  const { forge, night } = await openNightsOf('github', cloud);
+  const issue = join(ROOT, 'fixtures/released/nightly-of-0.14.0/orphans-with-spent-ignore.md');
+  forge.post(forge.issues, readFileSync(issue, 'utf8'));
+  expect(await night('orphans')).toEqual(QUIET);
+  ignoreOwners('bob', 'cat');
+  expect((await night('orphans')).told).toEqual([expect.stringMatching(/can go \(1\).*cat@/s)]);
 });

@@ -24,6 +24,7 @@ export const PENDING = [
   { fixture: PRICED, plans: ['clean-up', 'disk'] },
   { fixture: '0.13.0/embedded', plans: ['updates'] },
   { fixture: '0.13.0/freed', plans: ['unprotect', 'unprotect-yc', 'replacement', 'lapsed-create', 'lapsed-prune'] },
+  { fixture: '0.14.0/newer', plans: ['updates', 'prune', 'services'] },
 ];
 
 type Run = (cwd: string, ...argv: readonly string[]) => ReturnType<typeof json>;
