@@ -9,6 +9,8 @@ import { byHandScenarios, terraformScenarios } from './compare/by-hand.mjs';
 import { differences } from './compare/differences.mjs';
 import { protectionScenarios } from './compare/protection.mjs';
 import { fixtureScenarios, recordingScenarios } from './compare/scenarios.mjs';
+import { usageFaults } from './compare/stages.mjs';
+import { watchingScenarios } from './compare/watching.mjs';
 
 const USAGE =
   'Usage: npm run compare -- [--against <checkout>] [--record <file>] [--recordings <folder>] [--ignore <key,...>] [--all] [<part of a name>...]';
@@ -26,6 +28,7 @@ const scenarios = [
   ...protectionScenarios(),
   ...byHandScenarios(),
   ...terraformScenarios(),
+  ...watchingScenarios(),
   ...recordingScenarios(given(values.recordings) ?? join(root, '../shared')),
 ].filter(({ name }) => filters.length === 0 || filters.some((part) => name.includes(part)));
 if (scenarios.length === 0) refuse(`No scenario's name contains ${filters.join(' or ')}.`);
@@ -36,7 +39,9 @@ const ignored = values.ignore?.split(',') ?? [];
 const addedKeys = new Set();
 let differing = 0;
 for (const scenario of scenarios) {
-  const { changed, added } = differences(theirs[scenario.name], await scenario.run(build), ignored);
+  const record = await scenario.run(build);
+  const { changed, added } = differences(theirs[scenario.name], record, ignored);
+  changed.unshift(...usageFaults(record));
   for (const key of added) addedKeys.add(key);
   if (changed.length === 0) continue;
   differing += 1;

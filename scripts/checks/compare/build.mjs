@@ -79,7 +79,7 @@ function takeReport(folder, format) {
 }
 
 /** The JSON has the digests, so one that differs is told once. */
-function steadyReport(text, folder) {
+export function steadyReport(text, folder) {
   return steady(text.replaceAll(folder, '.')).replace(/\b[0-9a-f]{64}\b/g, '(hash)');
 }
 

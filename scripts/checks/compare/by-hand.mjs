@@ -66,7 +66,7 @@ async function besideState(infra, folder, source) {
   cpSync(join(source, 'world.json'), join(folder, EMULATOR, 'google.json'));
   record['live import'] = await infra('import', ...state, '--emulator', '--live');
   record['short live import'] = await infra('import', ...state, '--emulator', '--live', '--short');
-  record.orphans = await infra('orphans', ...state, '--emulator', '--from', lastProject(folder));
+  record.orphans = await infra('orphans', '--unmanaged', ...state, '--emulator', '--from', lastProject(folder));
   record.drift = await infra('drift', ...state, '--emulator');
   await afterEachEdit(folder, async (edit) => {
     record[`drift of ${edit}`] = await infra('drift', ...state, '--emulator', '--grants');

@@ -27,3 +27,12 @@ export function stagesOf(infra, flags, selection = PLAYBOOK) {
   };
   return { record, look, carryOut };
 }
+
+/** Two builds agree on a mistyped command line, which proves nothing. Only a stage named "misuse of ..." may be one. */
+export function usageFaults(record) {
+  return Object.entries(record).flatMap(([stage, { output }]) => {
+    const refusal = output.diagnostics?.find(({ code }) => code === 'USAGE');
+    if (stage.startsWith('misuse of ')) return refusal ? [] : `${stage}: is no usage error`;
+    return refusal ? `${stage}: unexpected usage error: ${refusal.detail}` : [];
+  });
+}
