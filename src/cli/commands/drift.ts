@@ -27,7 +27,7 @@ export const command: CommandSpec = {
     'infra drift --stack prod --credential reader --format json',
     'infra drift org.yaml --grants --who',
     'infra drift org.yaml --strict',
-    'infra drift org.yaml --known yesterday.json --out today.json',
+    'infra drift org.yaml --known known.json --out known.json',
     'infra drift --from-terraform gs://acme-tfstate/ --credential gcp_adc --who',
     'infra drift --from-terraform s3://acme-tfstate/ --credential yc_profile --who',
     'infra drift org.yaml --out markdown=drift.md',

@@ -56,7 +56,9 @@ export function unmanagedEntry(resource: UnmanagedEntry, now: number, isShort = 
 
 const MOST_IMPORTS = 3;
 
-const KEEP_WATCHING = 'To keep them and go on watching, add --out known.json now, and --known known.json from then on.';
+/** Each run saves the file again. Otherwise a finding that ends and comes back is still known. */
+const KEEP_WATCHING =
+  'To keep them and go on watching, add --out known.json now, and --known known.json --out known.json from then on.';
 
 const IMPORT_LACKS_GRANTS = 'This import leaves out their grants, even public ones. Watch those with drift --grants.';
 

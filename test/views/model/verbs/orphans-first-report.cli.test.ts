@@ -113,11 +113,11 @@ test('the nightly issue begins with the worst, and only counts the other grants'
   expect(issue).not.toMatch(/person-|--known/);
 });
 
-test('the advised way to keep the resources still tells when one becomes public', async () => {
+test('the advised way to keep the resources still tells when one becomes public, also a second time', async () => {
   const cloud = await crowded();
   const first = await textOf(cloud, SEARCH);
   expect(first).toMatch(/ignore .*hides later changes too.*public access/);
-  const [, now, later] = /add (--out \S+) now, and (--known \S+)/.exec(first) ?? [];
+  const [, now, later] = /add (--out \S+) now, and (--known .*?) from then on/.exec(first) ?? [];
   await textOf(cloud, `${SEARCH} ${now}`);
   expect(await textOf(cloud, `${SEARCH} ${later}`)).toContain('Nothing new');
   const bindings = [{ role: 'roles/storage.objectViewer', members: ['allUsers'] }];
@@ -125,6 +125,10 @@ test('the advised way to keep the resources still tells when one becomes public'
   const news = await textOf(cloud, `${SEARCH} ${later}`);
   expect(news).toContain('b/acme-staging-1  is public');
   expect(news).not.toContain('--known');
+  await byHand(cloud, 'bob', 'PUT storage storage/v1/b/acme-staging-1/iam', { bindings: [] });
+  await textOf(cloud, `${SEARCH} ${later}`);
+  await byHand(cloud, 'bob', 'PUT storage storage/v1/b/acme-staging-1/iam', { bindings });
+  expect(await textOf(cloud, `${SEARCH} ${later}`)).toContain('b/acme-staging-1  is public');
 });
 
 test('drift has the dangerous one of many grants first and last, and tells their shared author once', async () => {
