@@ -10,7 +10,7 @@ import { findUndeclared, withNewStacks } from '../plan/declared/undeclared-resou
 import { earlierRequest } from '../plan/intents/messages.ts';
 import { checkSubjects } from './drift/check.ts';
 import { reviewManaged } from './drift/managed-by-other-resource.ts';
-import { playbookSteps } from './drift/playbook-steps.ts';
+import { hasChange, playbookSteps } from './drift/playbook-steps.ts';
 import { reportOf } from './drift/report.ts';
 import type { DriftRequest } from './drift/request.ts';
 import { findSubjects, isOfStack } from './drift/resources-to-check.ts';
@@ -49,7 +49,9 @@ export async function findDrift(request: DriftRequest, sessions = readSessions()
   const report = reportOf(request, checks, resources, unchecked);
   return {
     ...report,
-    playbookSteps: mayNeedCommands(request, resources) ? playbookSteps(request, subjects, resources) : [],
+    playbookSteps: mayNeedCommands(request, resources)
+      ? await playbookSteps(request, subjects, resources, sessions)
+      : [],
     undeclared: undeclared.entries.filter((entry) => isOfStack(request, entry)),
     gaps: [...report.gaps, ...managed.gaps, ...logGaps(state)],
     diagnostics: [
@@ -66,8 +68,7 @@ export async function findDrift(request: DriftRequest, sessions = readSessions()
 
 /** With several stacks, another one's finding may need this one's steps. */
 function mayNeedCommands({ playbook, stacks }: DriftRequest, entries: DriftReport['resources']): boolean {
-  const hasChange = entries.some(({ drift, unmanaged_fields }) => drift !== 'in_sync' || unmanaged_fields.length > 0);
-  return hasChange || stacks !== undefined || playbook?.steps.some(isAuthoritative) === true;
+  return hasChange(entries) || stacks !== undefined || playbook?.steps.some(isAuthoritative) === true;
 }
 
 /** An interrupted create may have left a resource that no stack owns, so that no entry shows it. */

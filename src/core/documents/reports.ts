@@ -113,8 +113,8 @@ export interface PlaybookStep {
   /** Null for a step that only reads. The address, if only a read tells the URN. */
   readonly urn: string | null;
   readonly dependsOn: readonly string[];
-  /** It differs from its last apply. */
-  readonly isEdited: boolean;
+  /** It differs from its last apply. `unknown` if that depends on a file that was not read. */
+  readonly isEdited: boolean | 'unknown';
   /** No stack owns the resource that it ensures. */
   readonly isNew: boolean;
   readonly isAuthoritative: boolean;

@@ -42,6 +42,8 @@ export interface ActionSpec extends ResultSources {
   readonly inputKeys: readonly string[];
   /** The inputs that name local files, which are read before the plan. */
   readonly fileInputs?: readonly FileInput[] | undefined;
+  /** The desired field with the checksum of those files. It has a placeholder if they were not read. */
+  readonly fileField?: string | undefined;
   /** The `MODIFIER_KEYS`, such as `revision`, that this action accepts. */
   readonly modifiers?: readonly string[] | undefined;
   /** The inputs that may list several values, which `expandInput` splits into one step each. */

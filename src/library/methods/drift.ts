@@ -124,6 +124,7 @@ async function checkStacks(given: Call) {
       ...(own && listedStacksPort(call, own)),
       stack,
       playbook: own?.playbook ?? null,
+      withInputFiles: own?.withInputFiles,
       withPublishedNeeds: async () => own && withPublishedNeeds(call, own, authority.state),
       options: own?.options ?? { ...DEFAULT_OPTIONS, emulator: flags.emulator },
       authOf: (own === null || own === loaded ? authority : authorityOf(call, workspace, [own])).authOf,

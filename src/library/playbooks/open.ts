@@ -3,7 +3,7 @@ import { type Diagnostic, DiagnosticError, diagnostic, failure, throwErrors } fr
 import type { Plan } from '../../core/documents/plan.ts';
 import { type GuardSpec, NO_GUARD } from '../../core/steps/step.ts';
 import type { VerbOptions } from '../../plan/engine-ports.ts';
-import { addInputFiles, unreadFileNotes } from '../../playbook/files/input-files.ts';
+import { addInputFiles, unreadFileNotes, withReadableFiles } from '../../playbook/files/input-files.ts';
 import {
   hasTexts,
   NO_SOURCE,
@@ -166,6 +166,7 @@ export async function openSource(call: Call, inputs: PlaybookInputs, storedDiges
     options,
     mayWrite,
     notices,
+    ...(!opensFiles && !flags.untrusted && { withInputFiles: (one) => withReadableFiles(one, access) }),
   };
 }
 

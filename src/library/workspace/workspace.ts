@@ -38,6 +38,8 @@ export interface LoadedPlaybook extends Workspace {
   readonly mayWrite: boolean;
   /** Warnings and notes from loading, to be printed with the result. */
   readonly notices: readonly Diagnostic[];
+  /** For a command that needs no uploaded files: adds them to a copy of the playbook, if all can be read. */
+  readonly withInputFiles?: (playbook: Playbook) => Promise<Playbook>;
   /** Set if further selected stacks can be loaded only once the outputs of these are planned. */
   readonly withOtherStacks?: (run: StacksRun) => Promise<LoadedPlaybook>;
 }

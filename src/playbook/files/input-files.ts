@@ -2,7 +2,7 @@
 // sends only bytes that have the checksums under its digest.
 
 import { dirname } from 'node:path';
-import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import { type Diagnostic, DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
 import type { ActionCatalogue, Catalogues } from '../../core/steps/catalogue.ts';
 import { isPartOf, type Playbook, type Step } from '../../core/steps/step.ts';
 import { isKnown, isMap, textAt } from '../../core/values/value.ts';
@@ -63,4 +63,17 @@ export async function addInputFiles(playbook: Playbook, run: RunFiles): Promise<
   const files = await readInputFiles(requests, run);
   // The steps are this load's own, and a copy of each would double their memory.
   for (const [step, file] of files) Object.assign(step, { file });
+}
+
+/** A copy of the playbook whose steps have their files. The playbook itself if it names none, or one can't be used. */
+export async function withReadableFiles(playbook: Playbook, run: RunFiles): Promise<Playbook> {
+  if (namedFiles(playbook, run.catalogues).length === 0) return playbook;
+  const copy = { ...playbook, steps: playbook.steps.map((step) => ({ ...step })) };
+  try {
+    await addInputFiles(copy, run);
+    return copy;
+  } catch (error) {
+    if (error instanceof DiagnosticError) return playbook;
+    throw error;
+  }
 }

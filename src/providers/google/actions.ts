@@ -136,6 +136,7 @@ function actionsOf(definition: Kind): readonly (readonly [string, GoogleAction])
       stableResults: { ...SET_AT_CREATION, ...RULE_BOOK.ofService(definition.service).stableResults },
       inputKeys: [...new Set([...inputKeysOf(action.input), ...(action.expand?.keys ?? [])])],
       fileInputs: action.fileInputs,
+      fileField: action.fileField,
       listKeys: action.expand?.keys,
       declaredResults: action.declaredResults,
       derivedResults: action.derivedResults,

@@ -83,6 +83,7 @@ function defineAction(
     converge: { ensure: `ensure_${resourceType}`, delete: 'destroy', read: 'single' }[kind],
     inputKeys: inputKeysOf(input),
     fileInputs: verb === 'ensure' && definition?.archive !== undefined ? ['archive'] : undefined,
+    fileField: definition?.archive?.digestKey,
     member: definition?.isAccount && verb !== 'list' && verb !== 'delete' ? ACCOUNT_AS_MEMBER : undefined,
     stableResults: { ...SET_AT_CREATION, ...definition?.stableResults },
     ...(definition === null ? {} : { words: planWordsFor(definition, verb === 'ensure') }),

@@ -266,6 +266,8 @@ export interface KindTraits {
   /** The kind has the input `archive`, whose ZIP a command gets in place of the file of `sentAs`. */
   readonly archive?: {
     readonly sentAs: Field;
+    /** The desired key that gets the ZIP's checksum. */
+    readonly digestKey: string;
     /** The values that follow from the ZIP. A command that deploys nothing has not made one. */
     readonly read: (
       zip: InputFile | undefined,

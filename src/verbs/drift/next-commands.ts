@@ -41,7 +41,7 @@ interface Member {
   readonly name: string;
   readonly urn: string | null;
   readonly dependsOn: readonly string[];
-  readonly isEdited: boolean;
+  readonly isEdited: boolean | 'unknown';
   readonly isNew?: boolean;
   readonly isAuthoritative?: boolean;
   /** Undefined unless the run has checked it. */
@@ -139,7 +139,9 @@ class Commands {
     const isStranded = ({ name }: Member) => this.#unplannable.has(name);
     return {
       stranded: drifted.filter(isStranded).map(({ name }) => ({ step: name, needs: needsOf(name) })),
-      edited: drifted.filter((one) => one.isEdited && this.#isOpen(one) && !isStranded(one)).map(({ name }) => name),
+      edited: drifted
+        .filter((one) => one.isEdited === true && this.#isOpen(one) && !isStranded(one))
+        .map(({ name }) => name),
     };
   }
 
@@ -226,7 +228,7 @@ class Commands {
 
   #undoReachesOthers(scope: Scope, reverts: boolean): boolean {
     const isChanged = ({ isEdited, entry }: Member) =>
-      isEdited || entry?.drift === 'untracked' || (reverts && entry?.hasUnlistedChange === true);
+      isEdited !== false || entry?.drift === 'untracked' || (reverts && entry?.hasUnlistedChange === true);
     return (
       this.#hiddenRemovals(scope).length > 0 ||
       this.#undeclared(scope).length > 0 ||
@@ -261,10 +263,10 @@ class Commands {
     const { urn, entry, isEdited } = member;
     if (urn === null || entry?.isEnforced === false) return null;
     if (entry !== undefined && entry.fields.length > 0) return { urn, why: 'modified', fields: entry.fields };
-    if (isEdited || entry?.hasStaleResult) return { urn, why: 'edited', fields: [] };
-    if (entry === undefined) return this.#isBystander(member) ? { urn, why: 'unchecked', fields: [] } : null;
-    const { drift: why } = entry;
-    return why === 'in_sync' || why === 'modified' || why === 'not_managed' ? null : { urn, why, fields: [] };
+    if (isEdited === true || entry?.hasStaleResult) return { urn, why: 'edited', fields: [] };
+    const why = entry?.drift ?? (this.#isBystander(member) ? 'unchecked' : 'in_sync');
+    if (why !== 'in_sync' && why !== 'modified' && why !== 'not_managed') return { urn, why, fields: [] };
+    return isEdited === 'unknown' ? { urn, why: 'unchecked', fields: [] } : null;
   }
 
   #undeclared(scope: Scope): DriftReport['undeclared'] {

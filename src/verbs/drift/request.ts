@@ -26,6 +26,8 @@ export interface DriftRequest
   readonly playbook: Playbook | null;
   /** The stack's claims on resources that another stack applied last. */
   readonly overtaken?: readonly Owned[];
+  /** The playbook with the files that its steps upload. It stays as it is if one can't be read. */
+  readonly withInputFiles?: ((playbook: Playbook) => Promise<Playbook>) | undefined;
   /** The playbook again, rendered with the newest outputs of the stacks that it needs. Null if it does not load so. */
   withPublishedNeeds?(): Promise<{ readonly playbook: Playbook; readonly options: VerbOptions } | null>;
 }

@@ -1,14 +1,28 @@
 // The commands at the end of a report are run as they are printed.
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { sha256Hex } from '../../../src/core/values/value.ts';
 import { openNightsOf } from '../../support/ci/nights.ts';
 import type { AnyCloud } from '../../support/cloud/any-cloud.ts';
 import type { Cloud } from '../../support/cloud/google.ts';
 import { google, grant } from '../../support/cloud/playbooks.ts';
 import { rewinding } from '../../support/cloud/shared-set-up.ts';
+import { openYcCloudInside } from '../../support/cloud/yandex.ts';
 import { openOrganisation, PROJECT, topic } from '../../support/scenes/several-stacks.ts';
 import { bucket, open, patchFirewall, ssh } from '../../support/scenes/undeclared-fields.ts';
 import { byHand, MACHINE, machine, openShop, SHOP } from '../../support/scenes/watching.ts';
-import { declareWorkflow, ensure, NET, openConverged, SUB } from '../../support/scenes/yandex.ts';
+import {
+  DISK,
+  declareWorkflow,
+  ensure,
+  NET,
+  openConverged,
+  SUB,
+  SUBNET,
+  MACHINE as VM,
+} from '../../support/scenes/yandex.ts';
+import { declareServices } from '../../support/yandex-services/steps.ts';
 import { printed } from './support/printed.ts';
 
 const [TOPIC, MAIL] = [`${SHOP}/topics/orders`, `${SHOP}/subscriptions/mail`];
@@ -227,6 +241,100 @@ describe('beside work that waits in the playbook', () => {
     await patchMail(cloud);
     cloud.declare(withMail(edit));
     expect((await printed(cloud)).text).toContain('The undo also applies your edit of mail');
+  });
+});
+
+describe('an edit is named only if there is one', () => {
+  const editedIn = async (cloud: AnyCloud) => {
+    const { text, undo } = await printed(cloud);
+    expect(undo).toHaveLength(1);
+    return /your edit of (.*?), which/.exec(text)?.[1] ?? 'none';
+  };
+  const NET_ID = '{{ steps.net.resource.id }}';
+  const COMPOSE = `services: { web: { image: "nginx:\${TAG}" } }`;
+  const compose = (TAG: string) => ({
+    docker_compose_file: 'compose.yml',
+    docker_compose_sha256: sha256Hex(COMPOSE),
+    file_variables: { TAG },
+  });
+  const BY_ID = { subnet_dependency: undefined, subnet_id: '{{ steps.sub.resource.id }}' };
+
+  test.each<[string, object, object]>([
+    ['a value beside a reference', BY_ID, { ...BY_ID, description: 'new' }],
+    ['a new reference', BY_ID, { ...BY_ID, description: NET_ID }],
+    ['a label beside a reference', { ...BY_ID, labels: { of: NET_ID, a: 'b' } }, { ...BY_ID, labels: { of: NET_ID } }],
+    ["a file's variable", compose('1.27'), compose('1.28')],
+    ['a variable that was a result', compose(NET_ID), compose('1.28')],
+    ['a dependency', {}, { subnet_dependency: 'other' }],
+  ])('on Yandex: %s', async (_, input, edited) => {
+    const workflow = (more: object) => [
+      NET,
+      ensure('sub', 'vpc.subnet', { ...SUBNET, network_dependency: undefined, network_id: NET_ID }),
+      ensure('other', 'vpc.subnet', { ...SUBNET, ipv4_cidr: '10.0.1.0/24' }),
+      ensure('boot', 'compute.disk', DISK),
+      ensure('vm', 'compute.instance', { ...VM, ...more }),
+    ];
+    const cloud = await openYcCloudInside();
+    cloud.writeText('compose.yml', COMPOSE, 0o644);
+    await openConverged(workflow(input), cloud);
+    cloud.fake.change(({ resources }) => {
+      for (const vm of Object.values(resources.instance)) vm.cores = 4;
+    });
+    expect(await editedIn(cloud)).toBe('none');
+    expect((await printed(cloud)).undo).toEqual(['plan playbook.yaml']);
+    declareWorkflow(cloud, workflow(edited));
+    expect(await editedIn(cloud)).toBe('vm');
+  });
+
+  test('on Yandex: none after a change was accepted', async () => {
+    const cloud = await openConverged([ensure('net', 'vpc.network', { description: 'ours' })]);
+    await cloud.yc('vpc', 'network', 'update', '--name', 'net', '--description', 'mine');
+    await cloud.confirm('adopt playbook.yaml --write');
+    await cloud.yc('vpc', 'network', 'update', '--name', 'net', '--description', 'hers');
+    expect(await editedIn(cloud)).toBe('none');
+  });
+
+  test("on Yandex: a function's code, and its other values where the code is missing", async () => {
+    const cloud = await openYcCloudInside();
+    const input = { name: 'job', runtime: 'bash', entrypoint: 'a.sh', archive: '{{ filesets.code }}' };
+    const declare = (description: string) =>
+      declareServices(
+        cloud,
+        { job: ['serverless.function', { ...input, description }] },
+        { filesets: { code: { folder: 'job' } } },
+      );
+    cloud.writeText('job/a.sh', 'one', 0o755);
+    declare('ours');
+    await cloud.applied();
+    await cloud.yc('serverless', 'function', 'update', '--name', 'job', '--description', 'mine');
+    expect(await editedIn(cloud)).toBe('none');
+    cloud.writeText('job/a.sh', 'two', 0o755);
+    expect(await editedIn(cloud)).toBe('job');
+    rmSync(join(cloud.folder, 'job'), { recursive: true });
+    expect(await editedIn(cloud)).toBe('none');
+    declare('new');
+    expect(await editedIn(cloud)).toBe('job');
+  });
+
+  test('on Google: an uploaded file, which an undo spares if it is edited or missing', async () => {
+    const cloud = await shop();
+    const input = { bucket: 'acme-files', name: 'a.txt', file: 'a.txt', cacheControl: 'no-store' };
+    cloud.writeText('a.txt', 'one', 0o644);
+    cloud.declare([...steps(), google('page', 'storage.buckets.objects.ensure', input)]);
+    await cloud.applied();
+    const cache = (cacheControl: string) =>
+      byHand(cloud, 'ann', 'PATCH storage storage/v1/b/acme-files/o/a.txt', { cacheControl });
+    await cache('no-cache');
+    expect(await editedIn(cloud)).toBe('none');
+    cloud.writeText('a.txt', 'two', 0o644);
+    expect(await editedIn(cloud)).toBe('page');
+    rmSync(join(cloud.folder, 'a.txt'));
+    expect(await editedIn(cloud)).toBe('none');
+    await cache('no-store');
+    await patchMail(cloud);
+    expect((await printed(cloud)).undo).toEqual(['plan playbook.yaml --target mail']);
+    cloud.writeText('a.txt', 'one', 0o644);
+    expect((await printed(cloud)).undo).toEqual(['plan playbook.yaml']);
   });
 });
 

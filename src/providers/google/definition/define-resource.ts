@@ -58,6 +58,7 @@ export interface ActionDefinition extends ResultSources {
   readonly generic?: FieldMarks;
   readonly secrets?: ActionSpec['secrets'];
   readonly fileInputs?: ActionSpec['fileInputs'];
+  readonly fileField?: ActionSpec['fileField'];
   readonly expand?: ListInputs;
   /** Makes the resource's fields from the inputs that are not options. Default: they are the same. */
   readonly desired?: (values: ValueObject) => ValueObject;

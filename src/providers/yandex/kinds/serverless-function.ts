@@ -89,7 +89,7 @@ export const serverlessFunction = defineKind({
   defaults: () => ({ ...RUNTIME_DEFAULTS, package_bucket_name: '', package_object_name: '' }),
   check: checkSource,
   checkFiles: checkArchive,
-  archive: { sentAs: SOURCE, read: readPacked },
+  archive: { sentAs: SOURCE, digestKey: 'package_sha256', read: readPacked },
   updateCommands: ({ update, changes, ...change }) => (changes('deploy') ? [...update, createVersion(change)] : update),
   updateNotes: versionNotes,
   row: z.object({ ...base, status: z.optional(word), http_invoke_url: freeText }),

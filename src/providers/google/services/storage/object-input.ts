@@ -20,6 +20,7 @@ export function takingContent(action: ActionDefinition): ActionDefinition {
   return {
     ...action,
     fileInputs: ['file', 'archive'],
+    fileField: 'content',
     input: [...action.input, ...INPUT],
     parse: (step) => parseContent(step, parseFields(step)),
     reparse: ({ content, ...fields }) => {
