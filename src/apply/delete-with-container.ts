@@ -1,5 +1,5 @@
 import { mention, sentence } from '../core/command-hints.ts';
-import { blockedBy } from '../core/diagnostics.ts';
+import { blockedBy, type Diagnostic } from '../core/diagnostics.ts';
 import { hasPendingWrite } from '../core/documents/plan.ts';
 import { isHeldByCloud } from '../core/steps/blocking-contents.ts';
 import { displayObject } from '../core/values/value.ts';
@@ -8,7 +8,7 @@ import { hasIdOfOccupant } from '../plan/deletion/blocking-contents.ts';
 import { resourceOfStep } from '../plan/deletion/steps-that-remove.ts';
 import { awaitedSteps } from '../plan/graph/edges.ts';
 import type { StepEnd, StepRun } from '../plan/step-run.ts';
-import { dependenciesOf, type Execution, ended, finish, hasFailed } from './execution-state.ts';
+import { dependenciesOf, dependencyFailure, type Execution, ended, finish, hasFailed } from './execution-state.ts';
 
 // When the cloud refuses a delete because the resource is in use, the deletes that wait for it are normally blocked.
 // This module has the exceptions, and the deletes that wait for a final backup.
@@ -49,18 +49,30 @@ export function leaveToContainer(execution: Execution, run: StepRun, refusal: St
 }
 
 /**
- * Postpones a delete whose container's delete asks for a final backup, which would otherwise lack the resource.
+ * Postpones a delete if this run also deletes its container, and that kind can have a final backup, which would
+ * otherwise lack the resource. The container's own setting may ask for one, so its delete's options don't decide.
  * Returns whether the step was postponed.
  */
 export function leaveForFinalBackup(execution: Execution, run: StepRun): boolean {
   const container = hasPendingWrite(run) ? containerToGo(execution, run) : undefined;
-  if (container === undefined || !traitsOf(container).finalBackup?.isAskedBy(displayObject(container.desired)))
-    return false;
-  const detail = sentence`it stays for the final backup of ${mention(container.address)}, which was not deleted.`;
+  if (container === undefined || traitsOf(container).finalBackup === undefined) return false;
   const hint = sentence`See ${mention(container.address)} first, then apply again.`;
-  const refusal = ended('blocked', run.locate(blockedBy('still_needed', detail, { hint })));
+  const refusal = ended('blocked', run.locate(blockedBy('still_needed', staysWith(run, container), { hint })));
   execution.postponed.set(run, { container, refusal });
   return true;
+}
+
+/** Why `run` is blocked by its dependency `failed`, which may be the container that was to take it along. */
+export function blockedByFailure(run: StepRun, failed: StepRun): Diagnostic {
+  const { verdict } = run.item;
+  const isItsContainer = verdict?.kind === 'within' && verdict.container === failed.address;
+  if (!isItsContainer || traitsOf(failed).finalBackup === undefined) return dependencyFailure(failed);
+  return blockedBy('dependency', staysWith(run, failed), { dependency: failed.address });
+}
+
+function staysWith(run: StepRun, container: StepRun) {
+  const stays = traitsOf(run).accessIn === undefined ? 'it stays' : 'it stays and keeps its access';
+  return sentence`${stays}, because it goes only with ${mention(container.address)}, which was not deleted.`;
 }
 
 /**
@@ -77,6 +89,7 @@ export function resumePostponed(execution: Execution): readonly StepRun[] {
     if (container.endedAs('deleted', 'absent')) {
       run.observedAt = Number.NEGATIVE_INFINITY;
       run.settlement = null;
+      if (container.endedAs('deleted')) execution.takenAlong.add(run);
     } else finish(execution, run, refusal);
     return run;
   });

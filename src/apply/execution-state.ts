@@ -71,10 +71,12 @@ export interface Execution extends ExecutionRequest {
   /** For each list of successors, how many at its start are known to exist. The deletes of a loop share one list. */
   readonly existingSuccessors: Map<readonly string[], number>;
   /**
-   * Deletes that the cloud refused as in use, and whose steps have not ended yet: the run has still to delete their
-   * container, which takes them along.
+   * Deletes whose steps have not ended yet, because the run has still to delete their container, which takes them
+   * along. A step ends with its `refusal` if the container stays.
    */
   readonly postponed: Map<StepRun, { readonly container: StepRun; readonly refusal: StepEnd }>;
+  /** The postponed deletes whose container this run has deleted. */
+  readonly takenAlong: Set<StepRun>;
   /** The steps that have done their work, and whose resource may not be ready. apply/readiness.ts ends them. */
   readonly unready: Set<StepRun>;
   /** The key steps whose users may go on, and whose old keys are deleted when all other steps have ended. */
@@ -123,6 +125,7 @@ export function startExecution(request: ExecutionRequest): Execution {
     deletedUrns: new Set(),
     existingSuccessors: new Map(),
     postponed: new Map(),
+    takenAlong: new Set(),
     unready: new Set(),
     rotations: [],
     bulkCreates: bulkCreatesOf([...request.steps.values()]),

@@ -212,7 +212,7 @@ function differenceFromPlan({ deletedUrns }: Execution, run: StepRun, now: StepR
  * Ends a step without a write, and records its facts, because the planned change has already happened: somebody else
  * made it, or the request of an interrupted run arrived.
  */
-async function recordAlreadyDone({ journal }: Execution, run: StepRun, now: StepRun): Promise<StepEnd> {
+async function recordAlreadyDone({ journal, takenAlong }: Execution, run: StepRun, now: StepRun): Promise<StepEnd> {
   const { settlement } = run;
   let facts: readonly ProviderFact[] = factsWithoutWrite(now).map((fact) => journal.stamp(fact));
   if (settlement === null || isCertain(settlement) || now.observation === null) {
@@ -231,6 +231,7 @@ async function recordAlreadyDone({ journal }: Execution, run: StepRun, now: Step
   const resource = now.live?.resource ?? null;
   run.desired = now.desired;
   run.publish(resource);
-  const end = ended(run.kind === 'delete' ? 'absent' : 'noop');
+  const gone = takenAlong.has(run) ? 'deleted' : 'absent';
+  const end = ended(run.kind === 'delete' ? gone : 'noop');
   return { ...end, resource, readiness: now.live?.readiness, isReadAnew: true, fact: ownFact(facts) };
 }

@@ -9,11 +9,16 @@ import { awaitedSteps, graphOf } from '../plan/graph/edges.ts';
 import { isByAuthority } from '../plan/prepare/link-steps.ts';
 import type { StepEnd, StepRun } from '../plan/step-run.ts';
 import type { Lane } from '../providers/write-records.ts';
-import { leaveForFinalBackup, mayOvertake, resumePostponed, stillNeeds } from './delete-with-container.ts';
+import {
+  blockedByFailure,
+  leaveForFinalBackup,
+  mayOvertake,
+  resumePostponed,
+  stillNeeds,
+} from './delete-with-container.ts';
 import {
   conclude,
   dependenciesOf,
-  dependencyFailure,
   type Execution,
   ended,
   failedWith,
@@ -144,7 +149,7 @@ class Walker {
       .map((other) => this.#failedBehind.get(other) ?? other)
       .find((other) => hasFailed(other) && !mayOvertake(this.#execution, run, other));
     if (failed !== undefined) {
-      if (hasWork(run)) return blockedEnd(this.#execution, run, run.locate(dependencyFailure(failed)));
+      if (hasWork(run)) return blockedEnd(this.#execution, run, run.locate(blockedByFailure(run, failed)));
       this.#failedBehind.set(run, failed);
       if (run.held === null && run.change === 'none') return onlyEndsOptOut(run) ? null : unchangedEnd(run);
     }

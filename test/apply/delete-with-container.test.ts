@@ -31,7 +31,8 @@ function deleteOf(address: string, { end, traits = {}, dependsOn = [], occupants
 
 function executionOf(verb: string, ...runs: readonly StepRun[]): Execution {
   const steps = new Map(runs.map((run) => [run.address, run]));
-  return { prepared: { verb }, steps, postponed: new Map(), ports: { emit: () => undefined } } as unknown as Execution;
+  const ports = { emit: () => undefined };
+  return { prepared: { verb }, steps, postponed: new Map(), takenAlong: new Set(), ports } as unknown as Execution;
 }
 
 describe('a refused delete', () => {

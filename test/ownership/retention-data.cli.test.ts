@@ -81,15 +81,15 @@ it('deletes a released store with its contents, in a project that other data kee
     instance(FREE, { name }),
     app,
   ]);
-  expect((await remove(cloud, 'destroy')).deleted).toEqual(['users', 'main']);
+  expect((await remove(cloud, 'destroy')).deleted).toEqual(['main']);
+  expect((await cloud.plan()).plan.steps.find(({ address }) => address === 'app')?.change).toBe('create');
 });
 
 it("does not take another service's instance of the same name for the parent", async () => {
   const spanner = google('spanner', 'spanner.instances.ensure', { name: SQL });
-  expect((await remove(await openProjectWith([spanner, instance(FREE), user()]), 'destroy')).deleted).toEqual([
-    'users',
-    'main',
-  ]);
+  const { deleted, stdout } = await remove(await openProjectWith([spanner, instance(FREE), user()]), 'destroy');
+  expect(deleted).toEqual(['main']);
+  expect(stdout).toMatch(/delete.*Cloud SQL user/);
 });
 
 const onPrivateNetwork = rewinding(() => {

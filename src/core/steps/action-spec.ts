@@ -433,11 +433,10 @@ export interface ResourceTraits {
   readonly losesData: boolean;
   /** Programs use it by its name, and no list shows them. A clean-up warns of that. */
   readonly mayBeUsedUnseen?: boolean;
-  /** The cloud can back the resource up as it deletes it. */
+  /** The cloud can back the resource up as it deletes it. So its contents with `yieldsToContainer` never go first. */
   readonly finalBackup?: {
     /** A delete step's `given` options, with those that ask for it. Null if a resource with these fields can have none. */
     optionsFor(fields: JsonObject, given: JsonObject): JsonObject | null;
-    isAskedBy(desired: JsonObject): boolean;
   };
   /** It is a piece of a data store's data, as a secret's version is, and has no protection of its own. */
   readonly isStoredData?: boolean;

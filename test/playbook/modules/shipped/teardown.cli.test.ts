@@ -102,26 +102,24 @@ it('deletes an instance whose database and user stay in use, without waiting for
   cloud.emulator.addFault({ method: 'DELETE', path: '/users', action: ownsTables });
   const destroyed = await destroy(cloud);
   expectExit(destroyed, 0);
-  expect(stepAt(destroyed.report, DATABASE).outcome).toBe('absent');
-  expect(cloud.writes.filter((write) => write.includes('/databases/app'))).toHaveLength(1);
+  expect(stepAt(destroyed.report, DATABASE).outcome).toBe('deleted');
+  expect(cloud.writes.filter((write) => write.includes('/databases/app'))).toEqual([]);
   expect([servicesLeft(cloud), await owned(cloud)]).toEqual([[], []]);
 });
 
-it('reports the open sessions, and keeps the password, if the instance stays too', SLOW, async () => {
-  const cloud = await openShop([NETWORK, DB, APP], { sessionSeconds: 86_400 });
-  const ownsTables = refusal('Invalid request: role "app" cannot be dropped because some objects depend on it');
-  cloud.emulator.addFault({ method: 'DELETE', path: '/users', action: ownsTables });
+it('keeps the database, the user, its password and the network if the instance stays', SLOW, async () => {
+  const cloud = await openShop([NETWORK, DB, APP]);
   cloud.emulator.addFault({ method: 'DELETE', path: '/instances/main$', action: refusal('No.') });
   const { left, errorAt } = await destroy(cloud);
-  expect(left).toMatchObject({ [DATABASE]: 'failed', 'db/instance': 'failed', 'db/password': 'blocked' });
-  expect(errorAt(DATABASE)).toMatchObject({ code: 'IN_USE', hint: expect.stringContaining('sessions') });
+  expect(left).toMatchObject({ [DATABASE]: 'blocked', 'db/user': 'blocked', 'db/instance': 'failed' });
+  expect(left).toMatchObject({ 'db/password': 'blocked', 'network/subnet': 'blocked' });
+  expect(errorAt('db/user')?.detail).toContain('keeps its access');
 });
 
-it('keeps the instance if its database is refused for another reason', SLOW, async () => {
-  const cloud = await openShop([NETWORK, DB]);
-  cloud.emulator.addFault({ method: 'DELETE', path: '/databases/', action: refusal('No.') });
-  const { left } = await destroy(cloud);
-  expect(left).toMatchObject({ [DATABASE]: 'failed', 'db/instance': 'blocked', 'network/subnet': 'blocked' });
+it('reports the open sessions if only the database goes', SLOW, async () => {
+  const cloud = await openShop([NETWORK, DB, APP], { sessionSeconds: 86_400 });
+  const { errorAt } = await destroy(cloud, '--target', DATABASE, '--target', 'app');
+  expect(errorAt(DATABASE)).toMatchObject({ code: 'IN_USE', hint: expect.stringContaining('sessions') });
 });
 
 it("waits for a deleted service's sessions if only the database goes", SLOW, async () => {

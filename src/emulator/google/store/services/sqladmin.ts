@@ -88,11 +88,18 @@ function firstBackup(request: StoreRequest): StoreRequest {
   return about(request, name, {});
 }
 
+/** The delete's own option decides. Without one, the instance's setting does, which a replica ignores. */
+function wantsFinalBackup(instance: JsonObject, { query }: StoreRequest): boolean {
+  if (query['enableFinalBackup'] !== undefined) return query['enableFinalBackup'] === 'true';
+  return valueAt(instance, 'settings.finalBackupConfig.enabled') === true && !instance['masterInstanceName'];
+}
+
 /** A final backup outlasts its instance, by default for 30 days. A replica can have no backup. */
 function takeFinalBackup(instance: JsonObject, request: StoreRequest): void {
   const { world, query, id } = request;
   if (instance['masterInstanceName']) throw refusal('Invalid request: a replica cannot have a final backup.');
-  const end = Date.parse(world.now()) + Number(query['finalBackupTtlDays'] ?? 30) * 86_400_000;
+  const days = query['finalBackupTtlDays'] ?? valueAt(instance, 'settings.finalBackupConfig.retentionDays') ?? 30;
+  const end = Date.parse(world.now()) + Number(days) * 86_400_000;
   if (Number.isNaN(end)) throw refusal('Invalid request: finalBackupTtlDays is not a number.');
   const expiryTime = query['finalBackupExpiryTime'] ?? new Date(end).toISOString();
   const name = `projects/${idOf(request, 'projects')}/backups/${id}-final-${world.nextNumber()}`;
@@ -247,7 +254,7 @@ const INSTANCES: Habits = {
   beforeDelete: (live, request) => {
     if (valueAt(live, 'settings.deletionProtectionEnabled') === true)
       throw refusal('The instance is protected against deletion.', 'protectedByDeletionProtection');
-    if (request.query['enableFinalBackup'] === 'true') takeFinalBackup(live, request);
+    if (wantsFinalBackup(live, request)) takeFinalBackup(live, request);
     const [{ world }, network] = [request, networkOf(live)];
     if (network !== undefined) startLag(world, LAG.held(network), world.knobs.connectionHoldSeconds);
     if (stored(firstBackup(request)) !== undefined) world.remove('resources', storeKey(firstBackup(request)));

@@ -187,12 +187,7 @@ const instance = refine('sqladmin.instances', {
       },
     },
   },
-  traits: {
-    finalBackup: {
-      optionsFor: finalBackupOptions,
-      isAskedBy: (desired) => objectOf(desired['@options'])['enableFinalBackup'] === true,
-    },
-  },
+  traits: { finalBackup: { optionsFor: finalBackupOptions } },
   lock: { per: 'instances' },
   replacement: {
     needs: ['settings.tier'],
