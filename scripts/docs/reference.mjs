@@ -190,7 +190,8 @@ function curatedKind(kind, showPattern) {
   const isNamedByGoogle = key.length > 0 || ('parent' in example && !('name' in example));
   const name = isNamedByGoogle ? [] : code.namingOf(api).ofNames.map(({ text }) => text);
   const { fixed = [] } = changes;
-  const { alsoDeletes: deletes } = deletion;
+  const { loses } = api.rules;
+  const deletes = deletion.alsoDeletes ?? loses?.words ?? loses;
   const text = [
     exampleText(`${type}.ensure`, example),
     ...facts({

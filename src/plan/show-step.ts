@@ -11,7 +11,7 @@ import { display, displayObject, isKnown, type JsonObject, objectOf, referencesI
 import { isProtected, protectionOf, withoutGuard } from '../ownership/protection.ts';
 import { hasOtherId } from '../ownership/resource-index.ts';
 import { acceptedDriftNote, dangersOfAccepted } from './dangers/accepted-values.ts';
-import { dangersOfLostData } from './dangers/lost-data.ts';
+import { dangersOfLostData, deleteLosesData } from './dangers/lost-data.ts';
 import { type DangerContext, stepDangers } from './dangers/step-dangers.ts';
 import { formerResourceNote, startsEmpty } from './decide/former-resource.ts';
 import { ownDigest } from './digest/digest-input.ts';
@@ -114,13 +114,11 @@ export function dangerContextOf(run: PlannedStep): DangerContext {
   const { live, observation, dependencies, kind, change } = run;
   const { catalogue, spec } = run.item;
   const traits = kind === 'delete' || change === 'replace' ? catalogue.traitsOf(spec.resourceType) : null;
-  const holdsData =
-    traits?.holdsData && !catalogue.deletion.dataStateOf(spec.resourceType, objectOf(live?.resource)).storesNothing;
   const keepsData = change === 'replace' && live !== null && traits?.passesDataOn?.(live, run.desired) === true;
   return {
     catalogue,
     change: live?.change ?? null,
-    hasData: traits !== null && !keepsData && (holdsData || traits.losesData || traits.takesContents),
+    hasData: traits !== null && !keepsData && deleteLosesData(catalogue, spec.resourceType, objectOf(live?.resource)),
     isTemplate: traits?.isTemplate === true,
     ofDefaults: () =>
       (kind === 'ensure' && catalogue.traitsOf(spec.resourceType).dangersOfDefaults?.(run.desired)) || [],

@@ -540,6 +540,8 @@ export interface DataState {
   readonly holdsData: boolean;
   /** Deleting this resource loses no data, although its type usually holds data. An example is a view among tables. */
   readonly storesNothing?: true;
+  /** The data that its delete destroys, such as `its waiting tasks`. Unlike `holdsData`, this gives no protection. */
+  readonly loses?: string;
   /** An option makes its delete take the contents along, although its type must usually be empty. */
   readonly deletesContents?: true;
   /** The cloud ids of other resources that are deleted with it without being inside it, such as a machine's disks. */

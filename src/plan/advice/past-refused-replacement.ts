@@ -151,8 +151,8 @@ export function withoutData({ ownership, live, desired, item: { spec, catalogue 
   if (live !== null && catalogue.traitsOf(spec.resourceType).passesDataOn?.(live, desired)) return '';
   if (ownership.hasTrait(spec, 'losesData') || ownership.holdsData(spec, live?.resource)) return ', without its data';
   // A subscription is no data store, but its messages go with it.
-  const loss = ownership.hasTrait(spec, 'takesOthersAlong') ? undefined : spec.words?.loss;
-  return loss === undefined ? '' : `, without ${loss}`;
+  const { loses } = catalogue.deletion.dataStateOf(spec.resourceType, objectOf(live?.resource));
+  return loses === undefined ? '' : `, without ${loses}`;
 }
 
 function renameHint({ prepared }: PlanContext, run: StepRun): Hint {

@@ -2,11 +2,19 @@
 import type { Danger } from '../../core/changes/dangers.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import type { Observation } from '../../core/steps/action-spec.ts';
-import { displayObject, isJsonObject, objectOf } from '../../core/values/value.ts';
+import type { ProviderCatalogue } from '../../core/steps/catalogue.ts';
+import { displayObject, isJsonObject, type JsonObject, objectOf } from '../../core/values/value.ts';
 import type { Ownership } from '../../ownership/resource-index.ts';
 import type { PlannedStep } from '../step-run.ts';
 
 type Applied = Pick<Owned, 'provider' | 'resourceType' | 'lastDesired'>;
+
+/** Whether the delete of a resource with these live fields is the danger `data-loss`. */
+export function deleteLosesData(catalogue: ProviderCatalogue, resourceType: string, live: JsonObject): boolean {
+  const { holdsData, losesData, takesContents } = catalogue.traitsOf(resourceType);
+  const { storesNothing, loses } = catalogue.deletion.dataStateOf(resourceType, live);
+  return (holdsData && !storesNothing) || losesData || takesContents || loses !== undefined;
+}
 
 /** Whether the resource had data when it was last applied. A BigQuery view has none. */
 export function storesData(ownership: Ownership, resource: Applied): boolean {

@@ -8,7 +8,7 @@ import type { Successors } from './definition/replacement-conflicts.ts';
 import { GenericKinds } from './generic/definition.ts';
 import { type Refinement, refine } from './generic/model/kind-rules.ts';
 import type { ReferenceTable } from './generic/model/references.ts';
-import { RuleBook, type ShortForms } from './generic/model/rule-book.ts';
+import { type Losses, RuleBook, type ShortForms } from './generic/model/rule-book.ts';
 import { describeService, type Service } from './generic/model/service-rules.ts';
 import { planWordsFor } from './plan-words.ts';
 import { SMALL_SERVICES, type SmallService } from './services/small-services.ts';
@@ -23,6 +23,7 @@ interface ServiceFile {
   readonly successors?: Successors;
   readonly shortForms?: ShortForms;
   readonly references?: ReferenceTable;
+  readonly losses?: Losses;
 }
 
 // The bundler finds the files. The excluded ones load only when they are needed.
@@ -33,6 +34,7 @@ const FOLDER_FILES = Object.values(
       './services/*/*.ts',
       './services/short-forms.ts',
       './services/references.ts',
+      './services/unprotected-data.ts',
       '!**/terraform.ts',
       '!**/terraform-*.ts',
       '!**/preflight.ts',
@@ -69,6 +71,7 @@ export const RULE_BOOK = new RuleBook(
   FILES.flatMap(({ service }) => service ?? []),
   Object.assign({}, ...FILES.map(({ shortForms }) => shortForms)),
   FILES.find(({ references }) => references)?.references,
+  FILES.find(({ losses }) => losses)?.losses,
 );
 export const GENERIC_KINDS = new GenericKinds(RULE_BOOK);
 export const SUCCESSORS = new Map(FILES.flatMap(({ successors = {} }) => Object.entries(successors)));

@@ -16,13 +16,15 @@ const PLACE_KEYS: readonly PlaceKey[] = [
  * without.
  */
 export function planWordsFor(kind: ReadDefinition, action: ActionDefinition, book: RuleBook): Words {
-  const { alsoDeletes, breaks, holdsData, takesAlong } = book.ofKind(kind.type).deletion;
+  const { deletion, loses } = book.ofKind(kind.type);
+  const { alsoDeletes, breaks, holdsData, takesAlong } = deletion;
+  const unprotected = typeof loses === 'string' ? loses : takesAlong?.words;
   return {
     nameKeys: NAME_KEYS,
     placeKeys: PLACE_KEYS,
     title: action.generic === undefined ? undefined : titleOf(kind, book),
     hasNoData: (alsoDeletes ?? breaks) !== undefined && !holdsData,
-    loss: holdsData || kind.words?.hasNoData === false ? alsoDeletes : takesAlong?.words,
+    loss: holdsData ? alsoDeletes : unprotected,
     ...(action.words ?? { noun: kind.noun, ...(action.kind === 'read' ? {} : kind.words) }),
   };
 }

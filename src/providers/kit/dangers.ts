@@ -317,6 +317,45 @@ export const keepsFor: DangerRule = {
   },
 };
 
+/** The field's limit counts only while another field turns it on, or it is required. So only a lower one is dangerous. */
+export const shortens: DangerRule = {
+  ...expiresAfter,
+  find: (path, before, after, sides) =>
+    before.some(({ value }) => isSet(value)) ? expiresAfter.find(path, before, after, sides) : [],
+};
+
+/** Like `expiresAfter`, for data that expires after the `usual` time while the field has no value. */
+export function expiresByDefault(usual: Json): DangerRule {
+  const inForce = (side: readonly Occurrence[]) =>
+    side.some(({ value }) => isSet(value)) ? side : [{ value: usual, holders: [] }];
+  return {
+    ...expiresAfter,
+    find: (path, before, after, sides) => expiresAfter.find(path, inForce(before), inForce(after), sides),
+  };
+}
+
+/** With these values the cloud deletes data by itself. */
+export function deletesWith(...values: readonly Json[]): DangerRule {
+  const isDeleting = ({ value }: Occurrence) => values.includes(value);
+  return {
+    kind: 'data-expiry',
+    needsBothSides: true,
+    hasChoices: true,
+    find: (path, before, after) =>
+      before.some(isDeleting)
+        ? []
+        : after
+            .filter(isDeleting)
+            .map(({ value }) => ofField(path, `becomes ${inlineValue(value)}, which deletes data`)),
+  };
+}
+
+/** The field keeps data that the cloud would otherwise delete: with these values, or else with any. */
+export function keepsWith(...values: readonly Json[]): DangerRule {
+  const news = values.length === 0 ? 'is turned off' : `is no longer ${values.join(' or ')}`;
+  return losing('data-expiry', values, (path) => ofField(path, `${news}, which deletes data`));
+}
+
 /**
  * The cloud gives a cleared field this `value`, so `rule` judges the update as if it wrote that value. With `block`, the
  * field gets it only when that whole block is cleared. The path leads through no list.

@@ -32,7 +32,7 @@ export function usageOf({ urn, name, kind, live, asset, input = {} }: Unmanaged,
     live: live?.body ?? {},
     ...(live && {
       familyName: familyNameOf(kind, live.body),
-      alsoDeletes: live.list.rules.deletion.alsoDeletes,
+      alsoDeletes: live.list.rules.deletion.alsoDeletes ?? dataStateOf(live.list.rules, live.body).loses,
     }),
     along: live === undefined ? [] : takenAlong(live),
     listedUsers: live === undefined ? [] : listedUsers(live),

@@ -22,6 +22,7 @@ export async function dataLoss(
   const { holdsData, refused, takesAlong } = rules.deletion;
   const state = dataStateOf(rules, objectOf(seen.resource));
   if (takesAlong !== undefined && state.holdsData) return [alsoDeletes(takesAlong.words, state.takesAlong)];
+  if (state.loses !== undefined) return [alsoDeletes(state.loses, [])];
   const mustBeEmpty = refused?.isMereContainer === true && !isForced(refused, options);
   if (holdsData !== true || mustBeEmpty || state.storesNothing) return [];
   const contents = (await Promise.all(innerKinds.map((inner) => namesIn(seen.id ?? name, inner, reads)))).flat();

@@ -30,15 +30,17 @@ export function namesSource(value: Json): boolean {
 
 /** Works on declared, recorded and live fields alike. */
 export function dataStateOf(
-  { deletion: { guard, takesAlong, storesNothing, refused } }: Rules,
+  { deletion: { guard, takesAlong, storesNothing, refused }, loses }: Rules,
   fields: JsonObject,
 ): DataState {
   const value = guard === undefined ? undefined : valueAt(fields, guard);
   const links = takesAlong?.linksIn(fields) ?? [];
+  const lost = typeof loses === 'object' ? loses.isIn(fields) && loses.words : loses;
   return {
     deletionGuard: guard !== undefined && GUARD_IS_ON.includes(value ?? null) ? guard : null,
     holdsData: links.length > 0,
     takesAlong: links.map(relativeName).filter((name) => name !== ''),
+    ...(lost ? { loses: lost } : {}),
     ...(storesNothing?.(fields) ? { storesNothing: true } : {}),
     ...(refused && isForced(refused, objectOf(fields['@options'])) ? { deletesContents: true } : {}),
   };

@@ -550,7 +550,7 @@ export interface Rules {
   /** Its name in messages. Default: the singular of the collection. */
   readonly noun?: string;
   /** How a plan names a resource of this kind, if none of the usual fields does. */
-  readonly words?: Pick<Words, 'nameKeys' | 'placeKeys' | 'verbs' | 'hasNoData'>;
+  readonly words?: Pick<Words, 'nameKeys' | 'placeKeys' | 'verbs'>;
   /** An `input`, for docs/reference/actions.md and `infra explain`. */
   readonly example?: JsonObject;
   readonly permissions?: Permissions;
@@ -600,6 +600,8 @@ export interface Rules {
   readonly shortForm: ShortFormRules;
   /** From `services/references.ts`. */
   readonly references: References;
+  /** From `services/unprotected-data.ts`: the words for the data that a delete destroys. The fields may decide. */
+  readonly loses?: string | { readonly words: string; readonly isIn: (fields: JsonObject) => boolean } | undefined;
 }
 
 /** The rules of a kind that no file refines. */
@@ -631,7 +633,7 @@ export interface Refinement extends Rules {
 }
 
 /** A kind's rules as a person writes them: only the groups that it needs. */
-export type KindRules = Partial<Omit<Rules, 'service' | 'shortForm' | 'references'>>;
+export type KindRules = Partial<Omit<Rules, 'service' | 'shortForm' | 'references' | 'loses'>>;
 
 /** A file in `services/` exports the result as `refinement`. */
 export function refine(kind: string, rules: KindRules): Refinement {

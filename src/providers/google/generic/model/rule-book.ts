@@ -5,6 +5,7 @@ import type { ReferenceTable } from './references.ts';
 import type { Service, ServiceRules } from './service-rules.ts';
 
 export type ShortForms = Readonly<Record<string, ShortFormRules>>;
+export type Losses = Readonly<Record<string, Rules['loses']>>;
 
 /** The indexes over the rules in `services/`. None of them reads an API table. */
 export class RuleBook {
@@ -13,6 +14,7 @@ export class RuleBook {
   readonly spelledNames: SpelledNames;
   readonly #shortForms: ShortForms;
   readonly #references: ReferenceTable['byKind'];
+  readonly #losses: Losses;
   readonly #byKind: ReadonlyMap<string, Refinement>;
   readonly #byService: ReadonlyMap<string, Service>;
 
@@ -21,7 +23,9 @@ export class RuleBook {
     services: readonly Service[],
     shortForms: ShortForms = {},
     references: ReferenceTable = { byKind: {}, byFieldName: [] },
+    losses: Losses = {},
   ) {
+    this.#losses = losses;
     this.#references = references.byKind;
     this.#shortForms = shortForms;
     this.refinements = refinements;
@@ -41,6 +45,7 @@ export class RuleBook {
       ...(this.#byKind.get(kind) ?? NO_RULES),
       service: this.ofService(kind.replace(/\..*/, '')),
       shortForm: this.#shortFormOf(kind),
+      loses: this.#losses[kind],
       get references() {
         return references();
       },

@@ -1,5 +1,5 @@
 import { runsAs } from '../../../kit/access-widening.ts';
-import { expiresAfter, keepsFor, protects } from '../../../kit/dangers.ts';
+import { expiresAfter, keepsFor, keepsWith, protects } from '../../../kit/dangers.ts';
 import { NEVER, ZERO } from '../../definition/field-facts.ts';
 import { refine } from '../../generic/model/kind-rules.ts';
 import { describeService, type IdForm, PAGE_SIZE } from '../../generic/model/service-rules.ts';
@@ -44,12 +44,11 @@ const subscription = refine('pubsub.subscriptions', {
       'pushConfig.oidcToken.audience': { from: 'pushConfig.pushEndpoint', value: (url) => url, isNeverStored: true },
     },
   },
-  deletion: { alsoDeletes: 'the messages that it has not delivered' },
-  words: { hasNoData: false },
   dangers: {
     'expirationPolicy.ttl': expiresAfter,
     'pushConfig.oidcToken.serviceAccountEmail': runsAs,
     messageRetentionDuration: keepsFor,
+    retainAckedMessages: keepsWith(),
   },
   fields: {
     'pushConfig pushConfig.pubsubWrapper cloudStorageConfig.textConfig': { absent: ZERO },
