@@ -14,6 +14,9 @@ const each = (objects: readonly string[], members: readonly string[]) =>
 /** By reason: the kind, the field, and the rule that it lacks. Use `inherit` unless the rule would be wrong there. */
 const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
   "The field is deprecated. Each instance's own mode decides.": ['alloydb.clusters sslConfig.sslMode dangers'],
+  "The index of a single field has only that field. Google adds the document's name to a composite one.": [
+    'firestore.databases.collectionGroups.fields indexConfig.indexes.fields same',
+  ],
   'A mirroring rule denies nothing.': ['compute.firewallPolicies packetMirroringRules.action dangers'],
   "Only a template is known to return a disk's size in either of two fields.": each(
     [GROUP_DISKS, 'compute.instances disks'],

@@ -106,6 +106,10 @@ const WHOLE_CHANGES: Readonly<Record<string, readonly (readonly [JsonObject, Jso
 const ONLY_DECLARED = [
   // An option of a request, whose effect is a grant.
   /^storage\.buckets @options\./,
+  // Only the beta has it.
+  /^composer\.environments .*airflowDatabaseRetentionDays$/,
+  // A baseline has only the names inside a field that is called metadata.
+  /^spanner\.instances freeInstanceMetadata\./,
   // Other steps add rules.
   /^compute\.firewallPolicies (rules|packetMirroringRules)\./,
   // A pool that the cluster's step does not list has a step of its own.

@@ -2,7 +2,16 @@
 // both. It gets a folder once its rules need a function of their own. The keys are the same in both places.
 
 import { allowsEach, runsAs } from '../../kit/access-widening.ts';
-import { opensToInternet } from '../../kit/dangers.ts';
+import {
+  deletesWith,
+  expiresAfter,
+  expiresByDefault,
+  inEachElement,
+  keepsWith,
+  opensToInternet,
+  protects,
+  shortens,
+} from '../../kit/dangers.ts';
 import { ALWAYS, DEFAULT_ACCOUNT, pinned, VARIES, ZERO } from '../definition/field-facts.ts';
 import type { PreflightRules } from '../definition/preflight-rules.ts';
 import { clashing, type Successors } from '../definition/replacement-conflicts.ts';
@@ -28,6 +37,11 @@ const PARAMETER_VERSION = {
   rename: { parameter_data: 'payload.data' },
   explained: { notes: ['payload.data takes the value in base64.'] },
 };
+
+const DELETES_SNAPSHOTS = deletesWith('OLDEST_FIRST', 'NEWEST_FIRST');
+
+/** A number of backups or snapshots. With 0, none are made. */
+const KEEPS_SOME = [protects(), shortens];
 
 /** Google refuses the delete while these collections have items, unless the request has the option `force`. */
 const unlessForced = (...contents: readonly string[]): RefusedDelete => ({ contents, option: 'force' });
@@ -95,8 +109,14 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
     product: 'Backup and DR',
     valueForms: { timeZone: TIME_ZONE },
     kinds: {
+      backupPlans: {
+        dangers: {
+          'backupRules.backupRetentionDays': inEachElement('backupRules', 'ruleId', shortens),
+          logRetentionDays: shortens,
+        },
+      },
       backupVaults: { deletion: { holdsData: true, refused: unlessForced('dataSources') } },
-      'backupVaults.dataSources.backups': { deletion: { holdsData: true } },
+      'backupVaults.dataSources.backups': { dangers: { expireTime: expiresAfter }, deletion: { holdsData: true } },
       managementServers: { deletion: { holdsData: true } },
       restoreTemplates: { deletion: { refused: unlessForced('executions') } },
     },
@@ -106,7 +126,14 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
   },
   baremetalsolution: {
     product: 'Bare Metal Solution',
-    kinds: { nfsShares: { deletion: { holdsData: true } }, 'volumes.snapshots': { deletion: { holdsData: true } } },
+    kinds: {
+      instances: {
+        dangers: { 'volumes.snapshotAutoDeleteBehavior': inEachElement('volumes', 'id', DELETES_SNAPSHOTS) },
+      },
+      nfsShares: { deletion: { holdsData: true } },
+      volumes: { dangers: { snapshotAutoDeleteBehavior: DELETES_SNAPSHOTS } },
+      'volumes.snapshots': { deletion: { holdsData: true } },
+    },
   },
   batch: { fields: { 'allocationPolicy.serviceAccount.email': pinned(DEFAULT_ACCOUNT) } },
   biglake: {
@@ -133,6 +160,11 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
     kinds: { transferConfigs: { health: { states: { PENDING: 'ready', FAILED: 'ready', CANCELLED: 'ready' } } } },
   },
   ces: {
+    kinds: {
+      apps: {
+        dangers: { 'loggingSettings.conversationLoggingSettings.retentionWindow': expiresByDefault('31536000s') },
+      },
+    },
     terraform: {
       parts: {
         ces_app_root_agent_association: {
@@ -147,7 +179,20 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
     product: 'Google SecOps',
     regionalHost: '*-chronicle',
     kinds: {
-      'instances.dataTables': { deletion: { holdsData: true, refused: unlessForced('dataTableRows') } },
+      'instances.bigQueryExport': {
+        dangers: {
+          'entityGraphSettings.retentionDays': shortens,
+          'iocMatchesSettings.retentionDays': shortens,
+          'ruleDetectionsSettings.retentionDays': shortens,
+          'udmEventsAggregatesSettings.retentionDays': shortens,
+          'udmEventsSettings.retentionDays': shortens,
+        },
+      },
+      'instances.dataTables.dataTableRows': { dangers: { rowTimeToLive: expiresAfter } },
+      'instances.dataTables': {
+        dangers: { rowTimeToLive: expiresAfter },
+        deletion: { holdsData: true, refused: unlessForced('dataTableRows') },
+      },
       'instances.rules': { deletion: { refused: unlessForced('retrohunts') } },
     },
   },
@@ -187,7 +232,14 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
       customConnectors: { deletion: { refused: unlessForced('customConnectorVersions') } },
     },
   },
-  contactcenterinsights: { product: 'Contact Center Insights', kinds: { datasets: { deletion: { holdsData: true } } } },
+  contactcenterinsights: {
+    product: 'Contact Center Insights',
+    kinds: {
+      conversations: { dangers: { expireTime: expiresAfter, ttl: expiresAfter } },
+      datasets: { dangers: { ttl: expiresAfter }, deletion: { holdsData: true } },
+      settings: { dangers: { conversationTtl: expiresAfter } },
+    },
+  },
   containeranalysis: {
     terraform: { types: { container_analysis_note: { rename: { attestation_authority: 'attestation' } } } },
     product: 'Artifact Analysis',
@@ -279,7 +331,16 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
     },
     product: 'Dialogflow',
     regionalHost: '*-dialogflow',
-    kinds: { conversationDatasets: { deletion: { holdsData: true } } },
+    kinds: {
+      conversationDatasets: { deletion: { holdsData: true } },
+      securitySettings: {
+        dangers: {
+          purgeDataTypes: deletesWith('DIALOGFLOW_HISTORY'),
+          retentionStrategy: deletesWith('REMOVE_AFTER_CONVERSATION'),
+          retentionWindowDays: expiresByDefault(365),
+        },
+      },
+    },
   },
   documentai: {
     product: 'Document AI',
@@ -295,7 +356,13 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
     regionalHost: '*-documentai',
     kinds: { schemas: { deletion: { refused: unlessForced('schemaVersions') } } },
   },
-  drive: { product: 'Google Drive', kinds: { 'files.permissions': { grants: { member: ['domain'] } } } },
+  drive: {
+    product: 'Google Drive',
+    kinds: {
+      'files.permissions': { grants: { member: ['domain'] } },
+      'files.revisions': { dangers: { keepForever: keepsWith() } },
+    },
+  },
   edgecontainer: { product: 'Distributed Cloud Edge', kinds: { clusters: { deletion: { holdsData: true } } } },
   firebasedatabase: { product: 'Firebase Realtime Database', kinds: { instances: { deletion: { holdsData: true } } } },
   firebasedataconnect: {
@@ -306,11 +373,17 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
     product: 'Backup for GKE',
     valueForms: { cronSchedule: CRON },
     kinds: {
-      'backupPlans.backups': { deletion: { holdsData: true, refused: unlessForced('volumeBackups') } },
+      'backupPlans.backups': {
+        dangers: { retainDays: expiresAfter },
+        deletion: { holdsData: true, refused: unlessForced('volumeBackups') },
+      },
       backupChannels: { deletion: { refused: unlessForced('backupPlanBindings') } },
       restorePlans: { deletion: { refused: unlessForced('restores') } },
       'restorePlans.restores': { deletion: { refused: unlessForced('volumeRestores') } },
-      backupPlans: { deletion: { refused: { contents: ['backups'] } } },
+      backupPlans: {
+        dangers: { 'retentionPolicy.backupRetainDays': expiresAfter },
+        deletion: { refused: { contents: ['backups'] } },
+      },
     },
   },
   gkehub: {
@@ -348,7 +421,12 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
       datasets: { deletion: { holdsData: true } },
       'datasets.consentStores': { deletion: { holdsData: true } },
       'datasets.dicomStores': { deletion: { holdsData: true } },
-      'datasets.fhirStores': { deletion: { holdsData: true } },
+      'datasets.fhirStores': {
+        dangers: {
+          'streamConfigs.bigqueryDestination.schemaConfig.lastUpdatedPartitionConfig.expirationMs': expiresAfter,
+        },
+        deletion: { holdsData: true },
+      },
       'datasets.hl7V2Stores': { deletion: { holdsData: true } },
     },
   },
@@ -418,10 +496,21 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
   netapp: {
     product: 'NetApp',
     kinds: {
+      backupPolicies: {
+        dangers: { dailyBackupLimit: KEEPS_SOME, weeklyBackupLimit: KEEPS_SOME, monthlyBackupLimit: KEEPS_SOME },
+      },
       backupVaults: { deletion: { holdsData: true, refused: { contents: ['backups'] } } },
       'backupVaults.backups': { deletion: { holdsData: true } },
       storagePools: { deletion: { holdsData: true } },
-      volumes: { deletion: { holdsData: true, refused: unlessForced('snapshots') } },
+      volumes: {
+        dangers: {
+          'snapshotPolicy.hourlySchedule.snapshotsToKeep': KEEPS_SOME,
+          'snapshotPolicy.dailySchedule.snapshotsToKeep': KEEPS_SOME,
+          'snapshotPolicy.weeklySchedule.snapshotsToKeep': KEEPS_SOME,
+          'snapshotPolicy.monthlySchedule.snapshotsToKeep': KEEPS_SOME,
+        },
+        deletion: { holdsData: true, refused: unlessForced('snapshots') },
+      },
       'volumes.snapshots': { deletion: { holdsData: true } },
     },
     successors: {
@@ -475,7 +564,10 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
       autonomousDatabases: { deletion: { holdsData: true } },
       cloudExadataInfrastructures: { deletion: { holdsData: true } },
       cloudVmClusters: { deletion: { holdsData: true } },
-      dbSystems: { deletion: { holdsData: true } },
+      dbSystems: {
+        dangers: { 'properties.dbHome.database.properties.dbBackupConfig.retentionPeriodDays': shortens },
+        deletion: { holdsData: true },
+      },
       exadbVmClusters: { deletion: { holdsData: true } },
       exascaleDbStorageVaults: { deletion: { holdsData: true } },
     },
@@ -501,6 +593,11 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
   pubsublite: {
     product: 'Pub/Sub Lite',
     regionalHost: '*-pubsublite',
+    kinds: {
+      'admin.topics': {
+        dangers: { 'retentionConfig.period': expiresAfter, 'retentionConfig.perPartitionBytes': shortens },
+      },
+    },
   },
   securesourcemanager: {
     product: 'Secure Source Manager',

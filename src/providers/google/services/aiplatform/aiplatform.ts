@@ -1,3 +1,4 @@
+import { type DangerRules, expiresAfter, expiresByDefault } from '../../../kit/dangers.ts';
 import { VARIES } from '../../definition/field-facts.ts';
 import { within } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/kind-rules.ts';
@@ -9,19 +10,38 @@ export const service = describeService('aiplatform', {
   fields: { serviceAccount: { created: VARIES } },
 });
 
+const FEATURE_TTL = expiresByDefault(4000);
+const EXPIRY = { expireTime: expiresAfter, ttl: expiresAfter };
+const MEMORY_EXPIRY = { ...EXPIRY, revisionExpireTime: expiresAfter, revisionTtl: expiresAfter };
+
+const memoryTtls = (config: string): DangerRules => ({
+  [`${config}.ttlConfig.defaultTtl`]: expiresAfter,
+  [`${config}.ttlConfig.granularTtlConfig.createTtl`]: expiresAfter,
+  [`${config}.ttlConfig.granularTtlConfig.generateCreatedTtl`]: expiresAfter,
+  [`${config}.ttlConfig.granularTtlConfig.generateUpdatedTtl`]: expiresAfter,
+  [`${config}.ttlConfig.memoryRevisionDefaultTtl`]: expiresByDefault('31536000s'),
+});
+
 export const refinement = [
   refine('aiplatform.datasets', { deletion: { holdsData: true } }),
   refine('aiplatform.featureOnlineStores', {
     deletion: { holdsData: true, refused: { contents: ['featureViews'], option: 'force' } },
   }),
   refine('aiplatform.featurestores', {
+    dangers: { onlineStorageTtlDays: FEATURE_TTL },
     deletion: { holdsData: true, refused: { contents: ['entityTypes'], option: 'force' } },
   }),
   refine('aiplatform.featurestores.entityTypes', {
+    dangers: { offlineStorageTtlDays: FEATURE_TTL },
     deletion: { holdsData: true, refused: { contents: ['features'], option: 'force' } },
   }),
   refine('aiplatform.indexes', { update: { ownUpdates: [['metadata']] }, deletion: { holdsData: true } }),
-  refine('aiplatform.memoryBanks', { deletion: { holdsData: true } }),
+  refine('aiplatform.memoryBanks', {
+    dangers: memoryTtls('managedSemanticMemoryConfig'),
+    deletion: { holdsData: true },
+  }),
+  refine('aiplatform.memoryBanks.memories', { dangers: MEMORY_EXPIRY }),
+  refine('aiplatform.modelDeploymentMonitoringJobs', { dangers: { logTtl: expiresAfter } }),
   refine('aiplatform.metadataStores', { deletion: { holdsData: true } }),
   refine('aiplatform.models', { deletion: { holdsData: true } }),
   refine('aiplatform.ragCorpora', {
@@ -34,6 +54,9 @@ export const refinement = [
     copies: copiesObjects(
       ...within('spec.packageSpec', ['pickleObjectGcsUri', 'dependencyFilesGcsUri', 'requirementsGcsUri']),
     ),
+    dangers: memoryTtls('contextSpec.memoryBankConfig'),
     deletion: { refused: { contents: ['memories', 'sessions'], option: 'force' } },
   }),
+  refine('aiplatform.reasoningEngines.memories', { dangers: MEMORY_EXPIRY }),
+  refine('aiplatform.reasoningEngines.sessions', { dangers: EXPIRY }),
 ];

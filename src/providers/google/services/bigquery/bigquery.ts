@@ -254,7 +254,10 @@ export const refinement = [
   dataset,
   job,
   table,
-  refine('bigquery.datasets.models', { deletion: { holdsData: true } }),
+  refine('bigquery.datasets.models', {
+    dangers: { expirationTime: expiresAfter, 'encryptionConfiguration.kmsKeyName': protects() },
+    deletion: { holdsData: true },
+  }),
   refine('bigquery.datasets.tables.rowAccessPolicies', {
     // Without `force`, Google refuses to delete a table's last policy.
     requests: {

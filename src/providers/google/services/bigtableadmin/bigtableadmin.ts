@@ -1,4 +1,5 @@
 import { objectOf } from '../../../../core/values/value.ts';
+import { keepsWith, protects, shortens } from '../../../kit/dangers.ts';
 import { withMask } from '../../generic/model/common-rules.ts';
 import { type Completion, refine } from '../../generic/model/kind-rules.ts';
 import type { Contents } from '../../generic/model/refused-delete.ts';
@@ -34,6 +35,10 @@ export const refinement = [
         columnFamilies: 'Change them with `cbt createfamily`, `cbt setgcpolicy` or `cbt deletefamily`, and plan again.',
       },
     },
+    dangers: {
+      'automatedBackupPolicy.retentionPeriod': [protects(), shortens],
+      'changeStreamConfig.retentionPeriod': [keepsWith(), shortens],
+    },
     deletion: {
       holdsData: true,
       guard: 'deletionProtection',
@@ -63,7 +68,10 @@ export const refinement = [
       },
     },
   }),
-  refine('bigtableadmin.instances.clusters.backups', { deletion: { holdsData: true } }),
+  refine('bigtableadmin.instances.clusters.backups', {
+    dangers: { expireTime: shortens },
+    deletion: { holdsData: true },
+  }),
   refine('bigtableadmin.instances.logicalViews', { deletion: { guard: 'deletionProtection' } }),
   refine('bigtableadmin.instances.materializedViews', { deletion: { guard: 'deletionProtection' } }),
   refine('bigtableadmin.instances.tables.authorizedViews', { deletion: { guard: 'deletionProtection' } }),

@@ -1,6 +1,6 @@
 import { objectOf } from '../../../../core/values/value.ts';
 import { runsAs } from '../../../kit/access-widening.ts';
-import { stopsAt } from '../../../kit/dangers.ts';
+import { expiresByDefault, stopsAt } from '../../../kit/dangers.ts';
 import { ZERO } from '../../definition/field-facts.ts';
 import { withMask } from '../../generic/model/common-rules.ts';
 import { type Completion, refine } from '../../generic/model/kind-rules.ts';
@@ -31,6 +31,7 @@ export const refinement = refine('cloudtasks.queues', {
   replacement: { reservesName: true },
   dangers: {
     state: stopsAt('PAUSED'),
+    taskTtl: expiresByDefault('2678400s'),
     'httpTarget.oauthToken.serviceAccountEmail': runsAs,
     'httpTarget.oidcToken.serviceAccountEmail': runsAs,
   },

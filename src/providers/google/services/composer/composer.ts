@@ -1,6 +1,6 @@
 import { valueAt } from '../../../../core/value-paths.ts';
 import { type Json, type JsonObject, objectOf } from '../../../../core/values/value.ts';
-import { opensToInternet, protects, restricts } from '../../../kit/dangers.ts';
+import { deletesWith, expiresAfter, opensToInternet, protects, restricts, shortens } from '../../../kit/dangers.ts';
 import { DEFAULT_ACCOUNT, given, pinned, VARIES } from '../../definition/field-facts.ts';
 import { within } from '../../generic/model/common-rules.ts';
 import { refine, type Same } from '../../generic/model/kind-rules.ts';
@@ -126,6 +126,9 @@ export const refinement = refine('composer.environments', {
     'config.masterAuthorizedNetworksConfig.enabled': restricts(),
     'config.webServerNetworkAccessControl.allowedIpRanges.value': opensToInternet(),
     'config.recoveryConfig.scheduledSnapshotsConfig.enabled': protects(),
+    'config.dataRetentionConfig.airflowMetadataRetentionConfig.retentionMode': deletesWith('RETENTION_MODE_ENABLED'),
+    'config.dataRetentionConfig.airflowMetadataRetentionConfig.retentionDays': shortens,
+    'config.dataRetentionConfig.airflowDatabaseRetentionDays': expiresAfter,
   },
   deletion: { holdsData: true },
   fields: {

@@ -1,5 +1,8 @@
-import { jsonEquals, objectOf, textAt } from '../../../../core/values/value.ts';
+import { ofField } from '../../../../core/changes/field-dangers.ts';
+import { valueAt } from '../../../../core/value-paths.ts';
+import { type Json, jsonEquals, objectOf, textAt } from '../../../../core/values/value.ts';
 import { loosens } from '../../../kit/access-widening.ts';
+import { type DangerRule, deletesWith, expiresAfter } from '../../../kit/dangers.ts';
 import { ALWAYS, pinned, ZERO } from '../../definition/field-facts.ts';
 import { ONE_AT_A_TIME } from '../../generic/model/calls.ts';
 import { synonyms } from '../../generic/model/common-rules.ts';
@@ -70,6 +73,21 @@ const sameProjects: Same = (declared, live, _resource, _step, numberOf) => {
   return jsonEquals(Object.fromEntries(entries), live ?? null);
 };
 
+const RECYCLE_DAYS = 'standardSnapshots.retentionDurationDays';
+
+/** The rules are a map, by tag. With no days, a deleted snapshot is gone at once. */
+const keepsDeletedSnapshots: DangerRule = {
+  kind: 'data-expiry',
+  needsBothSides: true,
+  find: (path, [before], [after]) =>
+    Object.entries(objectOf(before?.value)).flatMap(([tag, had]) => {
+      const has = objectOf(after?.value)[tag];
+      const daysIn = (rule: Json) => Number(valueAt(rule, RECYCLE_DAYS) ?? 0);
+      if (has == null || daysIn(has) >= daysIn(had)) return [];
+      return [ofField(`${path}.${tag}.${RECYCLE_DAYS}`, `becomes ${daysIn(has)}, which deletes data`)];
+    }),
+};
+
 export const refinement = [
   refine('compute.httpHealthChecks', {
     fields: { port: { absent: 80 }, requestPath: { absent: '/' }, 'checkIntervalSec timeoutSec': { absent: 5 } },
@@ -90,6 +108,7 @@ export const refinement = [
     dangers: { connectionPreference: loosens('public-access', ['ACCEPT_MANUAL', 'ACCEPT_AUTOMATIC']) },
   }),
   refine('compute.snapshotGroups', { deletion: { holdsData: true } }),
+  refine('compute.snapshotRecycleBinPolicy', { dangers: { rules: keepsDeletedSnapshots } }),
   refine('compute.snapshots', { deletion: { holdsData: true } }),
   refine('compute.storagePools', { deletion: { holdsData: true } }),
   refine('compute.futureReservations', {
@@ -104,7 +123,13 @@ export const refinement = [
     },
     fields: { shareSettings: { absent: { shareType: 'LOCAL' } } },
   }),
-  refine('compute.resourcePolicies', { deletion: { refused: { users: usersAmong(['disks', 'instances']) } } }),
+  refine('compute.resourcePolicies', {
+    dangers: {
+      'snapshotSchedulePolicy.retentionPolicy.maxRetentionDays': expiresAfter,
+      'snapshotSchedulePolicy.retentionPolicy.onSourceDiskDelete': deletesWith('APPLY_RETENTION_POLICY'),
+    },
+    deletion: { refused: { users: usersAmong(['disks', 'instances']) } },
+  }),
   refine('compute.sslPolicies', {
     deletion: { refused: { users: usersAmong(['targetHttpsProxies', 'targetSslProxies']) } },
     fields: {

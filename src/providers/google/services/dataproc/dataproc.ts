@@ -1,4 +1,5 @@
 import { valueAt } from '../../../../core/value-paths.ts';
+import { expiresAfter } from '../../../kit/dangers.ts';
 import { DEFAULT_ACCOUNT, type Mover, pinned, VARIES } from '../../definition/field-facts.ts';
 import { refine } from '../../generic/model/kind-rules.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
@@ -22,6 +23,11 @@ const AUTOSCALING: Mover = {
 };
 
 export const refinement = refine('dataproc.clusters', {
+  dangers: {
+    'config.lifecycleConfig.autoDeleteTime': expiresAfter,
+    'config.lifecycleConfig.autoDeleteTtl': expiresAfter,
+    'config.lifecycleConfig.idleDeleteTtl': expiresAfter,
+  },
   deletion: { holdsData: true },
   fields: {
     'config.workerConfig.numInstances config.secondaryWorkerConfig.numInstances': { moved: AUTOSCALING },

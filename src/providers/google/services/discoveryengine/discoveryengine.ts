@@ -1,4 +1,5 @@
 import type { JsonObject } from '../../../../core/values/value.ts';
+import { expiresByDefault } from '../../../kit/dangers.ts';
 import { VARIES, ZERO } from '../../definition/field-facts.ts';
 import { withFields } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/kind-rules.ts';
@@ -24,6 +25,7 @@ function solutionOf(fields: JsonObject): JsonObject | false {
 }
 
 const engine = refine('discoveryengine.collections.engines', {
+  dangers: { 'sessionConfig.sessionTtl.days': expiresByDefault(60) },
   requests: {
     additions: { solutionType: null },
     complete: { create: withFields(solutionOf) },

@@ -1,5 +1,5 @@
 import { type Json, objectOf } from '../../../../core/values/value.ts';
-import { keepsFor, protects } from '../../../kit/dangers.ts';
+import { keepsFor, protects, withDefault } from '../../../kit/dangers.ts';
 import { EFFECTIVE_MAINTENANCE, isUpgrade, MAINTENANCE, unless } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/kind-rules.ts';
 import { primaryFirst } from '../../generic/model/replication-order.ts';
@@ -41,7 +41,7 @@ const instance = refine('memorystore.instances', {
   dangers: {
     'persistenceConfig.mode': protects('RDB', 'AOF'),
     'automatedBackupConfig.automatedBackupMode': protects('ENABLED'),
-    'automatedBackupConfig.retention': keepsFor,
+    'automatedBackupConfig.retention': withDefault('3024000s', keepsFor),
   },
   deletion: { holdsData: true, guard: 'deletionProtectionEnabled' },
 });

@@ -1,5 +1,5 @@
 import { type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
-import { protects } from '../../../kit/dangers.ts';
+import { keepsFor, protects, withDefault } from '../../../kit/dangers.ts';
 import { given, PICKED, pinned, VARIES, ZERO } from '../../definition/field-facts.ts';
 import { allocatedRange, EFFECTIVE_MAINTENANCE, isUpgrade, MAINTENANCE } from '../../generic/model/common-rules.ts';
 import { type Completion, type Refusal, refine } from '../../generic/model/kind-rules.ts';
@@ -115,6 +115,7 @@ export const refinement = [
       additions: { [BACKUPS]: null },
       complete: { create: withBackupMode, update: withBackupMode },
     },
+    dangers: { 'automatedBackupConfig.retention': withDefault('3024000s', keepsFor) },
     deletion: { holdsData: true, guard: 'deletionProtectionEnabled' },
     import: { keeps: ['crossClusterReplicationConfig'] },
     fields: {

@@ -1,5 +1,5 @@
 import { displayObject, type JsonObject, jsonEquals, objectOf, omit } from '../../../../core/values/value.ts';
-import { expiresAfter, protects } from '../../../kit/dangers.ts';
+import { expiresAfter, protects, shortens } from '../../../kit/dangers.ts';
 import { defaultKey } from '../../../kit/edit-effects.ts';
 import type { Target } from '../../../read-records.ts';
 import { given, pinned } from '../../definition/field-facts.ts';
@@ -28,7 +28,7 @@ export const refinement = refine('secretmanager.secrets', {
   dangers: {
     expireTime: expiresAfter,
     ttl: expiresAfter,
-    versionDestroyTtl: protects(),
+    versionDestroyTtl: [protects(), shortens],
     'replication.automatic.customerManagedEncryption.kmsKeyName': protects(),
     'customerManagedEncryption.kmsKeyName': protects(),
   },

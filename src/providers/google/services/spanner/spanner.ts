@@ -1,6 +1,6 @@
 import { advice, onRealCloud } from '../../../../core/command-hints.ts';
 import { type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
-import { protects } from '../../../kit/dangers.ts';
+import { keepsWith, protects, shortens } from '../../../kit/dangers.ts';
 import { given, type Mover, pinned } from '../../definition/field-facts.ts';
 import type { CallsFor } from '../../generic/model/calls.ts';
 import { withMask } from '../../generic/model/common-rules.ts';
@@ -67,7 +67,10 @@ const instance = refine('spanner.instances', {
       ],
     },
   },
-  dangers: { defaultBackupScheduleType: protects('AUTOMATIC') },
+  dangers: {
+    defaultBackupScheduleType: protects('AUTOMATIC'),
+    'freeInstanceMetadata.expireBehavior': keepsWith('FREE_TO_PROVISIONED'),
+  },
   fields: {
     nodeCount: { moved: AUTOSCALING, notImported: (fields) => hasNoCapacity(fields) || !fields['nodeCount'] },
     processingUnits: {
@@ -134,6 +137,7 @@ export const refinement = [
   database,
   refine('spanner.instances.instancePartitions', { update: { alsoMasked: capacityAfterAutoscaling } }),
   refine('spanner.instances.databases.backupSchedules', {
+    dangers: { retentionDuration: shortens },
     requests: {
       complete: {
         update: (request) =>
@@ -141,6 +145,6 @@ export const refinement = [
       },
     },
   }),
-  refine('spanner.instances.backups', { deletion: { holdsData: true } }),
+  refine('spanner.instances.backups', { dangers: { expireTime: shortens }, deletion: { holdsData: true } }),
   refine('spanner.instanceConfigs', { deletion: { refused: { users: { kinds: ['spanner.instances'] } } } }),
 ];

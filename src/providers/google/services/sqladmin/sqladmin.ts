@@ -2,7 +2,15 @@ import { diagnostic } from '../../../../core/diagnostics.ts';
 import type { StoppedBy } from '../../../../core/steps/catalogue.ts';
 import { type JsonObject, jsonEquals, objectOf, textAt } from '../../../../core/values/value.ts';
 import { allowsEach, loosens } from '../../../kit/access-widening.ts';
-import { keepsFor, opensToInternet, opensWith, protects, stopsAt } from '../../../kit/dangers.ts';
+import {
+  expiresAfter,
+  keepsFor,
+  opensToInternet,
+  opensWith,
+  protects,
+  shortens,
+  stopsAt,
+} from '../../../kit/dangers.ts';
 import { problem } from '../../../kit/inputs.ts';
 import { isNoSmaller, isUpgrade, within } from '../../generic/model/common-rules.ts';
 import { NO_REPLACEMENT } from '../../generic/model/issued-secret.ts';
@@ -173,6 +181,7 @@ const instance = refine('sqladmin.instances', {
     'settings.backupConfiguration.backupRetentionSettings.retainedBackups': keepsFor,
     'settings.backupConfiguration.transactionLogRetentionDays': keepsFor,
     'settings.finalBackupConfig.retentionDays': keepsFor,
+    'settings.sqlServerAuditConfig.retentionInterval': shortens,
   },
   order: { otherApis: () => ['sql-component.googleapis.com'] },
   deletion: {
@@ -293,7 +302,10 @@ export const refinement = [
   drReplica,
   database,
   user,
-  refine('sqladmin.backups', { deletion: { holdsData: true } }),
+  refine('sqladmin.backups', {
+    dangers: { expiryTime: expiresAfter, ttlDays: expiresAfter },
+    deletion: { holdsData: true },
+  }),
   refine('sqladmin.instances.backupRuns', {
     deletion: { holdsData: true },
     lock: { per: 'instances', with: 'instances' },
