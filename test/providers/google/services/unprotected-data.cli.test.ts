@@ -39,8 +39,10 @@ it("refuses a queue's delete and a new TTL by the guide's policy, and lets a TTL
       ttlConfig,
     });
   const cloud = await openProjectWith([...STEPS.slice(0, 2), database, ttl('carts', {})]);
-  setPolicies(cloud, [policy('keep', '*', condition.replaceAll('\\|', '|'), { methodTypes: methods.split(', ') })]);
   cloud.declare([database, ttl('carts', null), ttl('orders', {})]);
+  const { stdout } = await cloud.run(['plan', 'playbook.yaml']);
+  expect(stdout.replace(/\s+/g, ' ')).toContain('deletes each document whose time has passed');
+  setPolicies(cloud, [policy('keep', '*', condition.replaceAll('\\|', '|'), { methodTypes: methods.split(', ') })]);
   const { plan } = await cloud.plan('--prune');
   expect(findings(plan)).toEqual([expect.stringMatching(/queues\/mail VIOLATED keep$/), 'orders VIOLATED keep']);
   expect(stepAt(plan, 'carts')).toMatchObject({ change: 'update', dangers: [] });
@@ -58,6 +60,6 @@ it('reports a TTL that somebody has turned on as dangerous drift', async () => {
   ]);
   await cloud.outOfBand('PATCH', `/v1/${field}?updateMask=ttlConfig`, { ttlConfig: {} }, 'firestore');
   const { code, stdout } = await cloud.drift();
-  expect(stdout.replace(/\s+/g, ' ')).toContain('deletes each document whose time has passed');
+  expect(stdout.replace(/\s+/g, ' ')).toContain('ttlConfig: (not set) → {} (not declared; dangerous: data-expiry)');
   expect(code).toBe(2);
 });
