@@ -4,7 +4,6 @@ import { mention, sentence } from '../core/command-hints.ts';
 import { blockedBy, type Diagnostic, diagnostic, diagnosticsOf } from '../core/diagnostics.ts';
 import type { Outcome, PlanStep } from '../core/documents/plan.ts';
 import { groupBy } from '../core/graph.ts';
-import type { Declaration } from '../core/steps/action-spec.ts';
 import { readinessWarnings } from '../core/steps/readiness.ts';
 import type { LogState } from '../eventlog/event-log.ts';
 import { readSessions, type Sessions } from '../ownership/cloud-readers.ts';
@@ -85,8 +84,8 @@ export interface Execution extends ExecutionRequest {
    * The addresses of the creates that no other step waits for. Empty unless the run has at least `FEWEST_BULK_CREATES`.
    */
   readonly bulkCreates: ReadonlySet<string>;
-  /** The planned creates of each action that has so many that they may share a list. */
-  readonly manyCreates: ReadonlyMap<string, readonly Declaration[]>;
+  /** The actions with so many planned creates that they may share a list, as a group's members do. */
+  readonly manyCreates: ReadonlySet<string>;
   /** The ensure steps whose URN the plan did not know, because it depends on the result of another step. */
   readonly namedLate: readonly StepRun[];
   /** The addresses of the failed steps, in order. A list, so that the copies of an `Execution` share it. */
@@ -143,9 +142,8 @@ export function startExecution(request: ExecutionRequest): Execution {
 const isToCreate = ({ change, held }: StepRun) => change === 'create' && held === null;
 
 function manyCreatesOf(runs: readonly StepRun[]): Execution['manyCreates'] {
-  const creates = runs.filter(isToCreate).map(({ item }) => item.declaration);
-  const byAction = groupBy(creates, ({ action }) => action.name);
-  return new Map([...byAction].filter(([, alike]) => alike.length >= FEWEST_FOR_ABSENCE));
+  const byAction = groupBy(runs.filter(isToCreate), ({ item }) => item.spec.name);
+  return new Set([...byAction].flatMap(([action, { length }]) => (length >= FEWEST_FOR_ABSENCE ? action : [])));
 }
 
 function bulkCreatesOf(runs: readonly StepRun[]): ReadonlySet<string> {

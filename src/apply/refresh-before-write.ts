@@ -148,9 +148,7 @@ async function decideAgain(execution: Execution, run: StepRun, desired: ValueObj
 async function observeAgain(execution: Execution, run: StepRun, desired: ValueObject): Promise<StepRun> {
   const isUncached = run.issuesKey || hasEdge(run.item, 'sharedResource');
   const session = isUncached ? providerOf(run).openSession() : execution.freshSession(providerOf(run));
-  const wasAbsentByList = isAbsentByList(run) && !isUncached;
-  const peers = wasAbsentByList ? execution.manyCreates.get(run.item.spec.name) : undefined;
-  const target = await resolveNames(session, { ...run.target, desired, readsAlone: true, wasAbsentByList, peers });
+  const target = await resolveNames(session, { ...run.target, desired, readsAlone: true });
   const now = new StepRun(run.item, run.ownership);
   now.desired = target.desired;
   now.dependencies = run.dependencies;

@@ -322,7 +322,6 @@ function operationOf(execution: Execution, run: StepRun, nonce = execution.nonce
     isBuiltInPart: comesWithContainer(run),
     goesWithContainer: containerToGo(execution, run) !== undefined,
     isAbsentByList: isAbsentByList(run),
-    sharesList: run.observation?.kind === 'absent' && run.observation.sharesList === true,
     wasJustAbsent: () => wasJustAbsent(execution, run),
     isBulkCreate: execution.bulkCreates.has(run.address),
     deletedId: run.deletedId,

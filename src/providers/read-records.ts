@@ -34,8 +34,6 @@ export interface Target {
    * than single reads.
    */
   readonly peers?: readonly Declaration[] | undefined;
-  /** The plan took a list's word that the resource is absent, so a new list may confirm that, despite `readsAlone`. */
-  readonly wasAbsentByList?: boolean | undefined;
   /** The last desired state, if the log owns the resource. */
   readonly recorded?: Json | undefined;
   readonly history?: FieldHistory | undefined;

@@ -29,8 +29,6 @@ export interface WriteOperation extends ChangeContext, WaitingStep {
   readonly freshDependencies: boolean;
   /** Only a list has shown that the resource of this create is absent, and a list may lag. */
   readonly isAbsentByList?: boolean;
-  /** As in `Observation`. */
-  readonly sharesList?: boolean;
   /** For one of many creates of a kind: asks the reads that they share, which may be a few seconds old. */
   readonly wasJustAbsent?: () => Promise<boolean>;
   /** The write is one of many creates, and no step waits for it. Its response may then replace the read after it. */

@@ -323,8 +323,6 @@ export type Observation =
       readonly remnant?: Diagnostic;
       /** Only the parent's list, which may be out of date, shows it as absent. */
       readonly isListed?: boolean;
-      /** That list has stood in for the resource's own read before its create, in a long apply. */
-      readonly sharesList?: boolean | undefined;
       readonly issuing?: KeyMemory;
       /** For a grant: the member has the role already, without a condition or under a wider condition. */
       readonly gainsNothing?: boolean;

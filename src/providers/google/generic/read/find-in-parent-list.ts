@@ -33,7 +33,6 @@ export async function findInWholeList(
   // A deletion, and the verdict on an interrupted write, rest on a read of the resource itself.
   if (name === '' || target.purpose === 'delete' || target.interrupted?.fact !== undefined) return null;
   const siblings = siblingsOf(resource, target);
-  if (target.wasAbsentByList && siblings.length < FEWEST_FOR_ABSENCE) return null;
   const mostPages = mostPagesFor(resource, siblings.length);
   if (mostPages === 0 || !isAnsweredByList(resource)) return null;
   // An owned bucket will be checked against its project's number, so that is read beside the list and not after it.
@@ -50,8 +49,6 @@ export async function findInWholeList(
     next = page.readNext;
   }
   const isComplete = pages.at(-1)?.next === '' && pages.every(({ isSound }) => isSound);
-  // The plan has made the checks below. A spot check would now race the run's own creates.
-  if (isComplete && target.wasAbsentByList) return 'absent';
   if (!isComplete || siblings.length < FEWEST_FOR_ABSENCE || !isSafeIfWrong(resource, target)) return null;
   const check = () => passesSpotCheck(resource, siblings, pages, reads);
   return (await reads.cached(`spot check ${JSON.stringify(listRequest(resource))}`, check)) ? 'absent' : null;

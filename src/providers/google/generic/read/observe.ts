@@ -223,7 +223,7 @@ async function byLoggedQualifier(resource: Resource, { recorded }: Target, reads
 /** Null if the parent's list can't stand in for a read of the resource. */
 async function observeInList(resource: Resource, target: Target, reads: Reads): Promise<Observation | null> {
   const listed = await findInWholeList(resource, target, reads);
-  if (listed === 'absent') return { kind: 'absent', isListed: true, sharesList: target.wasAbsentByList };
+  if (listed === 'absent') return { kind: 'absent', isListed: true };
   if (listed === null || isGone(listed.body)) return null;
   const seen = await observeLive(resource, listed, target, reads);
   return seen.kind === 'present' && !mayBeSummary(listed, seen, target) ? { isListed: true, ...seen } : null;

@@ -4,7 +4,6 @@ import type { PresentObservation } from '../../../../core/steps/action-spec.ts';
 import { CLOCK_SKEW_MS } from '../../../../core/steps/creation-mark.ts';
 import { failureOf } from '../../../../core/steps/readiness.ts';
 import type { JsonObject } from '../../../../core/values/value.ts';
-import { about } from '../../../kit/linking.ts';
 import type { WriteOperation, WriteResult } from '../../../write-records.ts';
 import type { Reads } from '../../read-kit/cached-reads.ts';
 import { failed, noop } from '../../write-kit/results.ts';
@@ -37,26 +36,12 @@ export async function confirmByAnswer(
 
 /** The plan showed a create, so a resource that somebody else has made is not changed. */
 export function alreadyThere(operation: WriteOperation, seen: PresentObservation): WriteResult {
-  return operation.isAbsentByList === true ? hiddenByList(seen) : takeAsFound(operation, seen);
-}
-
-/** Fails unless the resource is as declared, and works. */
-function takeAsFound(operation: WriteOperation, seen: PresentObservation): WriteResult {
+  if (operation.isAbsentByList === true) return hiddenByList(seen);
   const fields = differing(seen);
   const failure = failureOf(seen);
   if (fields.length === 0) return failure === undefined ? noop(seen) : failed(operation, stillFailed(failure));
   const detail = `${seen.id} exists already, with other values of ${fields.join(', ')}.`;
   return failed(operation, diagnostic('ALREADY_EXISTS', detail, { hint: 'Plan again to see the update.' }));
-}
-
-/** A lost response may have been the refusal of a duplicate, and no creation time tells. So the resource counts as found. */
-export function ofUnknownMaker(operation: WriteOperation, seen: PresentObservation): WriteResult {
-  const result = takeAsFound(operation, seen);
-  if (result.kind !== 'noop') return result;
-  const { declaration } = operation;
-  const detail = `The response to the create of ${seen.id} was lost, and somebody else may have made it just before. It counts as found, so destroy and --prune leave it.`;
-  const hint = 'If it is yours, pass --include-found when you want it deleted.';
-  return { ...result, warnings: [about(declaration, diagnostic('NOT_OURS', detail, { hint, severity: 'warning' }))] };
 }
 
 /** The result for a singleton that its container brought along as declared. Null if it needs an update. */

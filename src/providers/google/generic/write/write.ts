@@ -17,7 +17,7 @@ import { scrubRefusal } from '../../transport/scrub-error-text.ts';
 import { done, failed, noop, notSent, partlyDone, uncertain } from '../../write-kit/results.ts';
 import { backOff, longestWaitSecs, SHORT_LOOKS_MS } from '../../write-kit/send.ts';
 import { type OpenSecrets, openSecrets } from '../../write-kit/unwrap-secrets.ts';
-import { answeredMark, isAnsweredBy } from '../deletion/creation-marks.ts';
+import { answeredMark, hasOtherLabels, isAnsweredBy } from '../deletion/creation-marks.ts';
 import { boundTo, unbindWrite } from '../deletion/unbind-policies.ts';
 import { mergeBehind } from '../merge/comparison.ts';
 import {
@@ -42,7 +42,6 @@ import {
   hiddenByList,
   isSomebodyElses,
   mayBeNamesake,
-  ofUnknownMaker,
 } from './create-verdicts.ts';
 import { editToSend } from './edit.ts';
 import { type Found, LiveReader, type Read } from './live-reader.ts';
@@ -92,7 +91,7 @@ class Writer {
   readonly #startedAt = Date.now();
   /** The create has restored a resource, or found one that no response attributes to this step. */
   #isUnproven = false;
-  /** A list that many creates share has stood in for this write's own read. */
+  /** The list that a group's new members share has stood in for this write's own read. */
   #sharesList = false;
 
   constructor(resource: Resource, operation: WriteOperation, writing: Writing, secrets: OpenSecrets) {
@@ -188,8 +187,8 @@ class Writer {
     const comesWithParent = resource.isSingleton || isBuiltInPart;
     // A create was perhaps planned without a read, and Google seldom refuses a duplicate of a resource that it names.
     const mayExist = resource.name === '' && freshDependencies;
-    const asksList = mayExist && resource.rules.create.refusesDuplicate;
-    this.#sharesList = (asksList ? await this.#operation.wasJustAbsent?.() : this.#operation.sharesList) === true;
+    if (mayExist && resource.rules.create.refusesDuplicate)
+      this.#sharesList = (await this.#operation.wasJustAbsent?.()) === true;
     const readsFirst =
       comesWithParent ||
       resource.rules.naming.part !== undefined ||
@@ -284,11 +283,12 @@ class Writer {
     const { createdAt } = found.seen;
     // Somebody may have made it in the seconds since the list, so the clocks get no allowance here.
     const cameFirst = this.#sharesList && createdAt !== undefined && createdAt < this.#startedAt;
-    if (cameFirst || !mayBeOfLostCreate(this.#operation, createdAt, lostSince))
+    const { rules, fields } = this.#resource;
+    const isRivals = rules.create.refusesDuplicate === true && hasOtherLabels(found.seen.resource, fields);
+    if (cameFirst || isRivals || !mayBeOfLostCreate(this.#operation, createdAt, lostSince))
       return alreadyThere(this.#operation, found.seen);
     const wasRefused = this.#operation.isAbsentByList && isSomebodyElses(this.#resource, found.seen, this.#startedAt);
     if (wasRefused) return hiddenByList(found.seen);
-    if (this.#sharesList && createdAt === undefined) return ofUnknownMaker(this.#operation, found.seen);
     const doubted = fieldsNotAsCreated(this.#resource, found.seen);
     if (doubted.length > 0) {
       this.#reader.lastSeen = null;
@@ -298,7 +298,7 @@ class Writer {
     const createdWith = Object.keys(sentInCreate(this.#resource));
     this.#reader.spellings.mergeHistory = { ...this.#reader.spellings.mergeHistory, unanswered: 'create', createdWith };
     const result = await this.#update(await this.#reader.compare(found.live));
-    const { followUp } = this.#resource.rules.create;
+    const { followUp } = rules.create;
     if (result.kind !== 'done' || followUp === undefined || followUpWrite(this.#resource) === null) return result;
     // Nothing is deleted from a resource that may be somebody else's.
     const left = followUp.unfinished(found.live).map((one) => about(this.#operation.declaration, one));

@@ -1,4 +1,4 @@
-// Many creates share one list, which a long apply reads again. A rival may come before that list, or after it.
+// A long apply reads before each create again, but a group's new members share a list. A rival may come in between.
 
 import { writeFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -15,12 +15,23 @@ const COUNT = 8;
 const LAST = COUNT - 1;
 const NUMBERS = [...Array(COUNT).keys()];
 const keyOf = (index: number) => ({ preferredMemberKey: { id: `person-${index}@acme.example` } });
+const REPLICATED = { replication: { automatic: {} } };
 
 const TOPICS = {
   collection: 'topics',
   method: 'PUT',
   steps: NUMBERS.map((at) => google(`it_${at}`, 'pubsub.topics.ensure', { name: `${PROJECT}/topics/topic-${at}` })),
   createLast: (cloud: Cloud, fields = {}) => cloud.outOfBand('PUT', `/v1/${PROJECT}/topics/topic-${LAST}`, fields),
+};
+
+const SECRETS = {
+  collection: 'secrets',
+  method: 'POST',
+  steps: NUMBERS.map((at) =>
+    google(`it_${at}`, 'secretmanager.secrets.ensure', { name: `${PROJECT}/secrets/secret-${at}`, ...REPLICATED }),
+  ),
+  createLast: (cloud: Cloud, fields = {}) =>
+    cloud.outOfBand('POST', `/v1/${PROJECT}/secrets?secretId=secret-${LAST}`, { ...REPLICATED, ...fields }),
 };
 
 const MEMBERS = {
@@ -51,6 +62,8 @@ interface Scene {
   readonly rival?: { readonly during: number; readonly fields?: object };
   /** Meets the last step's first create. */
   readonly fault?: FaultAction;
+  /** By how much this machine's clock is ahead of the cloud's. */
+  readonly aheadMs?: number;
 }
 
 /** The earlier reads grow old during this create. */
@@ -60,14 +73,15 @@ const RETRY = COUNT + 1;
 const LOST: FaultAction = { kind: 'resetAfter' };
 
 /** Applies the steps one by one. */
-async function applySlowly({ collection, method, steps, createLast }: typeof TOPICS, { rival, fault }: Scene = {}) {
+async function applySlowly({ collection, method, steps, createLast }: typeof TOPICS, scene: Scene = {}) {
+  const { rival, fault, aheadMs = 0 } = scene;
   let now = Date.now();
   // The emulator calls this for a delay, whose length here is the number of the create.
   const sleep = async (nth: number) => {
     if (nth === BEFORE_LIST) now += FRESH_MS + 1;
     if (nth === rival?.during) await createLast(cloud, rival.fields).then(() => pause(5));
   };
-  const { emulator } = await openProject(0, { now: Date.now, sleep });
+  const { emulator } = await openProject(0, { now: () => Date.now() - aheadMs, sleep });
   const timing = hurriedTiming();
   const cloud: Cloud = new Cloud(emulator, (argv, options) =>
     infraInside(argv, { ...options, now: () => now, timing }),
@@ -80,8 +94,8 @@ async function applySlowly({ collection, method, steps, createLast }: typeof TOP
   const rivalsFirst = rival !== undefined && rival.during < COUNT ? 1 : 0;
   if (fault) emulator.addFault({ ...creates, nth: COUNT + rivalsFirst, action: fault });
   cloud.resetRequests();
-  const { report, code } = await cloud.apply(digest, '--parallelism', '1');
-  return { cloud, code, last: stepAt(report, `it_${LAST}`) };
+  const { report } = await cloud.apply(digest, '--parallelism', '1');
+  return { cloud, last: stepAt(report, `it_${LAST}`) };
 }
 
 /** Cuts the log after its last intent, as a kill would. */
@@ -93,20 +107,29 @@ function loseLastOutcome({ rows, logFile }: Cloud): void {
 }
 
 /** Whether the stack, once it has converged, would delete the last step's resource. */
-async function ownsLast(cloud: Cloud, ...flags: string[]): Promise<boolean> {
+async function ownsLast(cloud: Cloud): Promise<boolean> {
   expectExit(await cloud.converge(), 0);
-  const { steps } = await cloud.json('destroy playbook.yaml --target', `it_${LAST}`, ...flags);
+  const { steps } = await cloud.json('destroy playbook.yaml --target', `it_${LAST}`);
   return steps.some(({ change, held }: { change: string; held: unknown }) => change === 'delete' && held === null);
 }
 
-describe.each([TOPICS, MEMBERS])('a long apply of $collection', (kind) => {
-  it('lists once more, and reads no resource before its create', async () => {
+describe.each([
+  { ...TOPICS, lists: 0, readsBefore: COUNT - 1 },
+  { ...SECRETS, lists: 0, readsBefore: COUNT - 1 },
+  { ...MEMBERS, lists: 1, readsBefore: 0 },
+])('a long apply of $collection', (kind) => {
+  it(`sends ${kind.lists} further lists, and ${kind.readsBefore} reads before a create`, async () => {
     const { cloud } = await applySlowly(kind);
     const first = cloud.requests.findIndex((one) => one.startsWith(kind.method) && one.includes(kind.collection));
     const reads = cloud.requests.slice(first).filter((one) => one.startsWith('GET') && one.includes(kind.collection));
-    expect(reads.filter((one) => one.endsWith(kind.collection))).toHaveLength(1);
+    expect(reads.filter((one) => one.endsWith(kind.collection))).toHaveLength(kind.lists);
     // So few creates are each confirmed by a read.
-    expect(reads).toHaveLength(COUNT + 1);
+    expect(reads).toHaveLength(COUNT + kind.lists + kind.readsBefore);
+  });
+
+  it('owns its resource after a lost response', async () => {
+    const { cloud, last } = await applySlowly(kind, { fault: LOST });
+    expect([last.outcome, await ownsLast(cloud)]).toEqual(['changed', true]);
   });
 
   it('owns its resource after a crash', async () => {
@@ -115,37 +138,24 @@ describe.each([TOPICS, MEMBERS])('a long apply of $collection', (kind) => {
     expect(await ownsLast(cloud)).toBe(true);
   });
 
-  it('sends no create for an identical resource that the new list shows, so no crash can claim it', async () => {
+  it('sends no create for an identical resource that the new read shows, so no crash can claim it', async () => {
     const { cloud } = await applySlowly(kind, { rival: { during: BEFORE_LIST }, fault: LOST });
     expect(JSON.stringify(cloud.emulator.requests.filter(({ method }) => method !== 'GET'))).not.toMatch(
-      new RegExp(`(topic|person)-${LAST}`),
+      new RegExp(`(topic|secret|person)-${LAST}`),
     );
     loseLastOutcome(cloud);
     expect(await ownsLast(cloud)).toBe(false);
   });
 
-  it('does not own an identical resource for which Google refuses the create', async () => {
+  it('does not own an identical resource that came after the last list', async () => {
     const { cloud } = await applySlowly(kind, { rival: { during: AFTER_LIST } });
     expect(await ownsLast(cloud)).toBe(false);
   });
 });
 
-describe('after a lost response', () => {
-  it('a member is owned, by its creation time', async () => {
-    const { cloud, last } = await applySlowly(MEMBERS, { fault: LOST });
-    expect([last.outcome, await ownsLast(cloud)]).toEqual(['changed', true]);
-  });
-
-  it.each<[string, Scene]>([
-    ['our topic', { fault: LOST }],
-    ["a rival's identical topic", { rival: { during: AFTER_LIST }, fault: LOST }],
-    ['such a topic that a retry meets', { rival: { during: RETRY }, fault: { kind: 'reset' } }],
-  ])('%s counts as found, with a warning', async (_, scene) => {
-    const { cloud, last, code } = await applySlowly(TOPICS, scene);
-    expect(last.diagnostics).toMatchObject([{ code: 'NOT_OURS', hint: expect.stringContaining('--include-found') }]);
-    expect([code, last.outcome, await ownsLast(cloud)]).toEqual([0, 'noop', false]);
-    expect(await ownsLast(cloud, '--include-found')).toBe(true);
-  });
+it("a long apply owns a secret whose response was lost, though its clock is ahead of the cloud's", async () => {
+  const { cloud, last } = await applySlowly(SECRETS, { fault: LOST, aheadMs: 3000 });
+  expect([last.outcome, await ownsLast(cloud)]).toEqual(['changed', true]);
 });
 
 describe("a rival's resource that came after the last list is not owned", () => {
@@ -154,6 +164,7 @@ describe("a rival's resource that came after the last list is not owned", () => 
 
   it.each<[string, typeof TOPICS, Scene]>([
     ['a topic, if the refusal is lost', TOPICS, { rival: { during: AFTER_LIST, fields: labelled }, fault: LOST }],
+    ['an identical topic', TOPICS, { rival: { during: AFTER_LIST }, fault: LOST }],
     ['a topic, if a retry meets it', TOPICS, { rival: { during: RETRY, fields: labelled }, fault: { kind: 'reset' } }],
     ['an identical member, if the refusal is lost', MEMBERS, { rival: { during: AFTER_LIST }, fault: LOST }],
     [
@@ -163,7 +174,9 @@ describe("a rival's resource that came after the last list is not owned", () => 
     ],
   ])('%s', async (_, kind, scene) => {
     const { cloud, last } = await applySlowly(kind, scene);
-    expect([last.outcome, await ownsLast(cloud)]).toEqual([kind === TOPICS ? 'refused' : 'noop', false]);
+    // The read before a topic's create shows a rival that came earlier.
+    const isStale = kind === TOPICS && scene.rival?.during === AFTER_LIST;
+    expect([last.outcome, await ownsLast(cloud)]).toEqual([isStale ? 'refused' : 'noop', false]);
   });
 
   it.each([
