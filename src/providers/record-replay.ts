@@ -9,8 +9,8 @@ export interface TapedRead<Answer extends object> {
   /** The request as a person reads it. */
   readonly words: string;
   ask(): Promise<Answer>;
-  /** Hides the secrets that only the provider can know. The tape hides the rest. */
-  hide(body: Json): Json;
+  /** Hides the secrets that only the provider can know. The tape hides the rest, and tells the playbook's own strings. */
+  hide(body: Json, isPublic: (text: string) => boolean): Json;
   /** Tells a recorded response from a damaged one. */
   readonly shape: z.ZodMiniType;
   unanswered(why: Diagnostic): Answer;

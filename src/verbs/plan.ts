@@ -154,10 +154,13 @@ function gapsOfPlan({ prepared, logGap, ownership, ports }: Planning, { steps, e
   const { all, stacks = [] } = prepared.options;
   const unlisted = all ? unlistedStacks(ownership.model, stacks, ports.isEphemeral) : [];
   const unselected = prepared.skipped.filter(({ why }) => why.reason === 'unselected').length + excluded.length;
+  const staying = runs.filter(({ kind, change }) => kind === 'ensure' && change !== 'replace');
+  const unreturned = staying.flatMap(({ live }) => live?.unreturned ?? []);
   return [
     ...unlisted,
     ...gapsOf({ unselected_steps: unselected }),
     ...secretsGap(isConverging(prepared) ? runs.flatMap(unsentSecrets) : []),
+    ...gapsOf({ unreturned_values: unreturned.length }).map((gap) => ({ ...gap, names: [...new Set(unreturned)] })),
     ...gapsOf({
       unread: runs.filter(isUnread).length + uncheckedIn(prepared.playbook),
       unread_variables: runs.filter(({ live }) => live?.warnings.some(({ code }) => code === 'DEPLOYMENT_UNCHECKED'))

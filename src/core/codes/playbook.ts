@@ -143,6 +143,10 @@ export const PLAYBOOK = {
     'Some input is sent unchecked',
     "Under `unchecked`, the step has a field or value that infra's tables lack. The plan can't tell whether it opens access or loses data.",
   ),
+  UNCHECKED_NOT_RETURNED: warn(
+    'The cloud does not return an unchecked value',
+    'The apply sent a value such as `false` under `unchecked`, and the resource does not show it. Google omits some empty values, but also ignores some fields that it does not know. Later plans and `drift` name the value under "Not checked".',
+  ),
   UNCHECKED_UNUSED: note(
     'An entry of unchecked is not needed',
     "infra's tables have everything that the step declares at this path, so the usual checks apply.",

@@ -66,6 +66,7 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   STEP_SKIPPED: 'If the step should run, check its `when`, `next`, `--target` and `--exclude`.',
   KEY_IGNORED: 'Remove the key, unless NoETL runs the playbook too.',
   INPUT_UNCHECKED: "Check those values against the cloud's documentation. A later release of infra may know them.",
+  UNCHECKED_NOT_RETURNED: "Check the field's name and place against the cloud's documentation.",
   UNCHECKED_UNUSED: 'Remove the entry from `unchecked`.',
   CREDENTIAL_NAME_UNUSED: 'Add the credential to your config.yaml, or remove its name from `auth`.',
   MODULE_OVERRULED: "If you want the module's setting, write it on the step that includes the module, or in your `defaults`.",

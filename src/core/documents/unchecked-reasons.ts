@@ -48,6 +48,7 @@ export const GAP_REASONS = [
   'unread_dangers',
   'unsure_fields',
   'newer_members',
+  'unreturned_values',
   'unconverted_fields',
   'unconverted_resources',
   'other_providers',

@@ -271,6 +271,8 @@ export type Observation =
       readonly unsentFields?: Readonly<Record<string, Unsent | null>>;
       /** The parts that the read has not compared, besides those that `undeclared` reports. It may send requests. */
       readonly omitted?: (() => Promise<readonly Omission[]>) | undefined;
+      /** The paths of the declared values under `unchecked` that the resource lacks, and that count as no change. */
+      readonly unreturned?: readonly string[] | undefined;
       /** The paths of the declared secrets that were compared with their live values. */
       readonly comparedSecrets?: readonly string[];
       /**

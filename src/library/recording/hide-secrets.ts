@@ -92,6 +92,8 @@ export class Concealer {
     this.env = shownVariables(env, steps, [...inputs].flatMap(textsOf));
   }
 
+  readonly isPublic = (text: string): boolean => this.#public.has(text.trim());
+
   withoutCopies(value: Json): Json {
     return hideCopies(value, this.#texts);
   }
@@ -124,7 +126,7 @@ export class Concealer {
   }
 
   #mayBeSecret(leaf: Rendered, body: Json, keys: Keys): boolean {
-    if (typeof leaf !== 'string' || leaf === '' || this.#public.has(leaf.trim())) return false;
+    if (typeof leaf !== 'string' || leaf === '' || this.isPublic(leaf)) return false;
     if (namedValueAt(body, keys) !== null || isCredentialText(leaf)) return true;
     const path = pathOf(keys);
     return isFreeForm(leaf, path) || this.#secretPaths.some((secretPath) => `${path}.`.includes(`${secretPath}.`));

@@ -33,7 +33,7 @@ export class Recorder implements Tape {
     const exchanges = sorted.map(([, { request, answer, hide }]) => {
       const clean = ({ body, ...rest }: JsonObject): JsonObject => ({
         ...objectOf(concealer.withoutCopies(rest)),
-        ...(body !== undefined && { body: concealer.conceal(body, hide(body)) }),
+        ...(body !== undefined && { body: concealer.conceal(body, hide(body, concealer.isPublic)) }),
       });
       return { request: clean(request), answer: clean(answer) };
     });

@@ -17,6 +17,7 @@ import { graphOf } from '../graph/edges.ts';
 import { isRefusedResult } from './awaited-reads.ts';
 import { cycles, duplicateUrns, impossibleReferences, refusedAuthorities } from './checks.ts';
 import { withoutLaterEnvironments } from './environment-order.ts';
+import { withoutNeededEntries } from './idle-unchecked.ts';
 import { type Linked, type LinkRequest, linkSteps, nodeOf, type PreparedStep, whyHeld } from './link-steps.ts';
 import { outputAsStep } from './outputs.ts';
 import { inputDiagnostic } from './references.ts';
@@ -74,7 +75,7 @@ export function prepare(
   const ordering = topologicalOrder(graphOf(nodes));
   const duplicates = duplicatesIn(request, { ...linked, items: steps });
   const mistakes = [
-    ...withoutConsequences(linked, runnable),
+    ...withoutNeededEntries(withoutConsequences(linked, runnable), playbook.steps),
     ...badReferences(request, [...runnable, ...(playbook.outputs ?? []).map(outputAsStep)]),
     ...cycles(ordering, nodes),
     ...(verb === 'exec' ? refusedAuthorities([...declared.values()]) : []),

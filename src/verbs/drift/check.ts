@@ -128,7 +128,7 @@ async function checkSubject(request: CheckRequest, subject: Subject, around: Sur
       ...undeclared.warnings,
       ...uncomparedSecrets(urn, desired, seen),
     ].map((remark) => shownRemark(remark, filter)),
-    omissions: [...undeclared.omitted, ...unsure, ...((await ownedLive?.omitted?.()) ?? [])]
+    omissions: [...undeclared.omitted, ...unsure, ...unreturnedValues(live), ...((await ownedLive?.omitted?.()) ?? [])]
       .filter(({ of }) => around.ownership.withBareId(of).length === 0)
       .map((omission) => ({
         ...omission,
@@ -143,6 +143,10 @@ async function checkSubject(request: CheckRequest, subject: Subject, around: Sur
         : uncomparedSecretsOf({ address: declaredBy?.address ?? step ?? urn, step: declaredBy, desired }, ownedLive),
     resolved: owned === null && step !== null && !('why' in seen) ? [step, { urn, id }] : null,
   };
+}
+
+function unreturnedValues(live: PresentObservation | null): readonly Omission[] {
+  return live?.unreturned?.map((path) => ({ reason: 'unreturned_values', path })) ?? [];
 }
 
 function withIgnoresOfParts(

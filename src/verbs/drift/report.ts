@@ -10,7 +10,13 @@ import type { Check } from './check.ts';
 import type { CheckRequest } from './request.ts';
 
 /** The reasons whose words alone don't tell which inputs are meant. */
-const OF_INPUTS: readonly GapReason[] = ['unrecorded_fields', 'assigned_values', 'unsure_fields', 'newer_members'];
+const OF_INPUTS: readonly GapReason[] = [
+  'unrecorded_fields',
+  'assigned_values',
+  'unsure_fields',
+  'newer_members',
+  'unreturned_values',
+];
 
 interface Unchecked {
   readonly unselected_resources: number;

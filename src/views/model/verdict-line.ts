@@ -74,6 +74,8 @@ const WORDS: Readonly<Record<GapReason, (number: number, names: readonly string[
   unsure_fields: (number, names) =>
     `${count(number, 'live field')} whose value in Terraform's state is not sure (${names.join(', ')})`,
   newer_members: (number, names) => `${count(number, 'live field')} that infra's tables lack (${names.join(', ')})`,
+  unreturned_values: (number, names) =>
+    `${count(number, 'unchecked value')} that Google does not return (${shortList(names)})`,
   unconverted_fields: (number, names) => `${count(number, 'attribute')} that infra can't convert (${names.join(', ')})`,
   unconverted_resources: (number, names) =>
     `${count(number, 'resource')} whose fields were not compared, because infra can't convert them (${names.join(', ')})`,

@@ -22,7 +22,7 @@ import { getRequest, listMember, listRequest } from './model/requests.ts';
 import { REVISION, Resource } from './model/resource.ts';
 import { resourceOf } from './model/step-resource.ts';
 import { listResources, lookUp } from './read/observe.ts';
-import { fieldsAlong, withoutSecrets } from './secrets/live-secrets.ts';
+import { fieldsAlong, withoutNewerTexts, withoutSecrets } from './secrets/live-secrets.ts';
 import { isNewerSecret, literalNewerSecrets } from './secrets/newer-secrets.ts';
 
 interface VerbRule extends Required<Pick<ActionDefinition, 'kind' | 'converge'>> {
@@ -178,6 +178,10 @@ function inputsOf(api: ApiKind, verb: Verb): InputField[] {
   return [...new Set(verb === 'list' ? ['parent', ...defaultable] : keys)].map(uncheckedField);
 }
 
+function shownResult(live: JsonObject, { schema }: Resource): JsonObject {
+  return objectOf(withoutNewerTexts(withoutSecrets(live, schema), schema, () => false));
+}
+
 async function describe(resource: Resource, reads: Reads): Promise<Answer<JsonObject>> {
   if (resource.name === '' && resource.isFoundByFact)
     return {
@@ -187,8 +191,7 @@ async function describe(resource: Resource, reads: Reads): Promise<Answer<JsonOb
     };
   const lookup = await lookUp(resource, reads);
   if (lookup.kind === 'failed') return lookup;
-  if (lookup.kind !== 'missing')
-    return { kind: 'ok', value: objectOf(withoutSecrets(lookup.live.body, resource.schema)) };
+  if (lookup.kind !== 'missing') return { kind: 'ok', value: shownResult(lookup.live.body, resource) };
   const detail =
     resource.name === ''
       ? `Nothing in ${resource.collectionName} has the declared ${resource.searchKey.join(', ')}.`
@@ -199,7 +202,7 @@ async function describe(resource: Resource, reads: Reads): Promise<Answer<JsonOb
 async function list(resource: Resource, reads: Reads): Promise<Answer<JsonObject>> {
   const answer = await listResources(resource, reads);
   if (answer.kind === 'failed') return answer;
-  const items = answer.value.map((item) => withoutSecrets(item, resource.schema));
+  const items = answer.value.map((item) => shownResult(item, resource));
   return { kind: 'ok', value: { [listMember(resource)]: items } };
 }
 

@@ -28,7 +28,7 @@ import { mayBeNewer } from '../generic/input/newer-names.ts';
 import { parseStep, writtenAs } from '../generic/input/parse.ts';
 import { mayOmitName } from '../generic/model/collections.ts';
 import type { Field } from '../generic/model/field.ts';
-import { profileOf, TOP_IDS, TOP_TIMES } from '../generic/model/profile.ts';
+import { isBookkeeping, profileOf, TOP_IDS, TOP_TIMES } from '../generic/model/profile.ts';
 import { filtered } from '../generic/model/requests.ts';
 import { isMadeByRevision, Resource } from '../generic/model/resource.ts';
 import { reportedFailure } from '../generic/read/readiness.ts';
@@ -40,7 +40,7 @@ import { lastId } from '../tables/names.ts';
 import { creatable, withoutReported, withoutRollouts } from './creatable-fields.ts';
 import { leftToPipeline } from './deploy-pipelines.ts';
 import type { Found, GenericFinder } from './generic-finder.ts';
-import { isBookkeeping, leaveOutNewer, withUnchecked } from './newer-members.ts';
+import { leaveOutNewer, withUnchecked } from './newer-members.ts';
 import { leaveOutSecrets, mayBeSecret } from './without-secrets.ts';
 
 /** A name that Google gives, such as `tagKeys/1`. Steps refer to it by its step. */

@@ -6,12 +6,8 @@ import { isHidden } from '../../../core/values/redaction-marks.ts';
 import { isJsonObject, type Json, type JsonObject } from '../../../core/values/value.ts';
 import { Validator } from '../generic/input/validate.ts';
 import type { Field } from '../generic/model/field.ts';
-import { BOOKKEEPING } from '../generic/model/profile.ts';
+import { isBookkeeping } from '../generic/model/profile.ts';
 import { isNewerSecret } from '../generic/secrets/newer-secrets.ts';
-
-export function isBookkeeping(key: string, value: Json): boolean {
-  return BOOKKEEPING.test(key) || (key === 'kind' && String(value).includes('#'));
-}
 
 /**
  * Leaves the newer members out, and names them in `notes`. One inside a list stays, because its element means something

@@ -1,10 +1,11 @@
 import * as z from 'zod/mini';
-import { type Json, objectOf, once } from '../../../core/values/value.ts';
+import { type Json, listOf, objectOf, once } from '../../../core/values/value.ts';
 import { RECORDED_DIAGNOSTIC, type Tape } from '../../record-replay.ts';
 import { GENERIC_KINDS } from '../actions.ts';
 import { kindNames } from '../generic/model/collections.ts';
 import { Field } from '../generic/model/field.ts';
-import { withoutSecrets } from '../generic/secrets/live-secrets.ts';
+import { listMember } from '../generic/model/requests.ts';
+import { withoutNewerTexts, withoutSecrets } from '../generic/secrets/live-secrets.ts';
 import { lastId } from '../tables/names.ts';
 import { serviceNames } from '../tables/tables.ts';
 import type { ApiCall, ApiResult, GoogleClient } from '../transport/client.ts';
@@ -31,7 +32,10 @@ export function tapedClient(tape: Tape, client: GoogleClient | null): GoogleClie
         request: { service, method, path, ...(query && { query }), ...(body !== undefined && { body }) },
         words: `${method} ${path} of ${service}`,
         ask: () => (client === null ? Promise.reject(new TypeError('a replay asked the cloud')) : client.call(call)),
-        hide: (value) => schemasOf(call).reduce(hideMarkedFields, value),
+        hide: (value, isPublic) => {
+          const schemas = schemasOf(call);
+          return hideNewerTexts(schemas.reduce(hideMarkedFields, value), call, schemas, isPublic);
+        },
         shape: RESULT,
         unanswered: (diagnostic) => ({ kind: 'unsent', diagnostic }),
       });
@@ -65,4 +69,31 @@ function hideMarkedFields(body: Json, schema: Field): Json {
     typeof item === 'object' ? hide(item) : item,
   ]);
   return hide(Object.fromEntries(members));
+}
+
+/** To a wrong type every member is newer, so this takes only the get or the list of the type's own collection. */
+function hideNewerTexts(
+  body: Json,
+  { method, path }: ApiCall,
+  schemas: readonly Field[],
+  isPublic: (text: string) => boolean,
+): Json {
+  if (method !== 'GET' || /:\w+$/.test(path)) return body;
+  const segments = path.split('/');
+  const typeAt = (position: number) =>
+    schemas.find(
+      ({ collection: { version, word } }) => segments.includes(version) && segments.at(position) === lastId(word),
+    );
+  const [ofLast, ofParent] = [typeAt(-1), typeAt(-2)];
+  const members = objectOf(body);
+  if (ofLast?.collection.list !== undefined) {
+    const key = listMember(ofLast);
+    if (Array.isArray(members[key]))
+      return { ...members, [key]: listOf(members[key]).map((item) => withoutNewerTexts(item, ofLast, isPublic)) };
+    if (ofParent === undefined) return body;
+  }
+  const schema = ofParent ?? ofLast;
+  // A method such as `listUsable` has the path of a get.
+  const isResource = schema !== undefined && Object.keys(members).some((key) => key !== 'kind' && schema.has(key));
+  return isResource ? withoutNewerTexts(body, schema, isPublic) : body;
 }

@@ -3,6 +3,7 @@ import { pollUntil } from '../../../core/poll-until.ts';
 import type { Observation, PresentObservation } from '../../../core/steps/action-spec.ts';
 import { displayObject } from '../../../core/values/value.ts';
 import { about } from '../../kit/linking.ts';
+import { unreturnedWarnings } from '../../kit/unchecked.ts';
 import type { Target } from '../../read-records.ts';
 import type { WriteOperation, WriteResult } from '../../write-records.ts';
 import type { ResourceDefinition, Writing } from '../definition/define-resource.ts';
@@ -91,7 +92,8 @@ export class CheckedWrite {
       () => observe(target, freshReads(this.#writing)),
       (read) => this.#isAsDesired(read),
     );
-    if (this.#isAsDesired(seen)) return done(seen.kind === 'present' ? seen : { id: resourceId });
+    if (this.#isAsDesired(seen) && seen.kind === 'present') return done(seen, unreturnedWarnings(operation, seen));
+    if (this.#isAsDesired(seen)) return done({ id: resourceId });
     const unseen = diagnostic('OUTCOME_UNKNOWN', 'The API said that it is done, but a read does not show it yet.');
     return uncertain(operation, sent.kind === 'lost' ? sent.why : unseen);
   }

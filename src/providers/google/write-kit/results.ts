@@ -11,8 +11,11 @@ import type { Unfinished } from '../transport/operations.ts';
 export type Results = Map<WriteOperation, WriteResult>;
 type Written = Partial<Pick<PresentObservation, 'id' | 'resource' | 'undeclared' | 'creationMark'>>;
 
-export function done({ id = null, resource = null, undeclared }: Written = {}): WriteResult {
-  return { kind: 'done', id, resource, warnings: [], undeclared };
+export function done(
+  { id = null, resource = null, undeclared }: Written = {},
+  warnings: readonly Diagnostic[] = [],
+): WriteResult {
+  return { kind: 'done', id, resource, warnings, undeclared };
 }
 
 export function noop(found: Written | null = null): WriteResult {

@@ -33,7 +33,7 @@ test("a kind's secret fields are hidden in the resource, in a list and in a wrap
     const user = { name: 'app', password };
     return [user, { items: [user] }, { user }];
   };
-  expect(bodies('hunter2').map((body) => read?.hide(body))).toEqual(bodies(REDACTED));
+  expect(bodies('hunter2').map((body) => read?.hide(body, () => false))).toEqual(bodies(REDACTED));
 });
 
 test('a damaged response does not fit the shape', async () => {

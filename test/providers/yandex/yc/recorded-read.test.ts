@@ -11,12 +11,12 @@ test("a recording has no value of metadata, of variables or of a container's com
     metadata: { 'user-data': text },
     image: { environment: { MODE: text }, command: [text], args: [text] },
   });
-  expect(readOf('compute instance get').hide(bodyWith('plain'))).toEqual(bodyWith(REDACTED));
+  expect(readOf('compute instance get').hide(bodyWith('plain'), () => false)).toEqual(bodyWith(REDACTED));
 });
 
 test('an operation keeps its own metadata, but not that of its response', () => {
   const bodyWith = (text: string) => [{ metadata: { instance_id: 'fhm1' }, response: { metadata: { key: text } } }];
-  expect(readOf('compute instance list-operations').hide(bodyWith('plain'))).toEqual(bodyWith(REDACTED));
+  expect(readOf('compute instance list-operations').hide(bodyWith('plain'), () => false)).toEqual(bodyWith(REDACTED));
 });
 
 test('a read is told by its folder too, and one that was not recorded fails', () => {

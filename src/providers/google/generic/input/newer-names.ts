@@ -1,5 +1,7 @@
 // Says which names of fields and of enums' values may be newer than the API tables.
 
+import type { Field } from '../model/field.ts';
+
 const folded = (name: string) => name.replace(/[_-]/g, '').toLowerCase();
 
 /** Google takes `source_ranges` for `sourceRanges`, so another spelling would get a known field past its rules. */
@@ -15,4 +17,27 @@ export function isLaterVersion(value: string, known: readonly string[]): boolean
     const hasSibling = numbers.some((one) => one.length >= digits.length && known.includes(before + one + after));
     return hasSibling && numbers.every((one) => Number(one) < Number(digits));
   });
+}
+
+/** Whether the tables lack the field at this path, which has no list positions. */
+export function isNewerPath(schema: Field, path: string): boolean {
+  const inside = (field: Field): Field => (field.type === 'list' ? inside(field.item) : field);
+  return path.split('.').reduce((field, key) => inside(field).at(key), schema).isNewer;
+}
+
+/**
+ * The path of the nearest other field of this name. `holders` are the objects around the misplaced key, innermost first.
+ * Of two fields that are equally near, the one that needs fewer steps outwards wins.
+ */
+export function likeliestPlace(key: string, holders: readonly Field[]): string | null {
+  const searched = new Set<string>();
+  const isNew = ({ type, typeName }: Field) => type === 'object' && !searched.has(typeName) && searched.add(typeName);
+  let level: readonly Field[] = [];
+  for (let distance = 0; distance < holders.length || level.length > 0; distance += 1) {
+    const objects = [...level, ...holders.slice(distance, distance + 1)].filter(isNew);
+    const found = objects.find(({ writableKeys }) => writableKeys.includes(key));
+    if (found !== undefined) return found.at(key).path;
+    level = objects.flatMap((object) => object.writableKeys.map((member) => object.at(member).innermost));
+  }
+  return null;
 }

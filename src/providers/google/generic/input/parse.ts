@@ -15,6 +15,7 @@ import { carriedName } from '../model/requests.ts';
 import { isMadeByRevision, MODIFIER, Resource } from '../model/resource.ts';
 import type { IdForm } from '../model/service-rules.ts';
 import { completeInput, withLabels } from './complete.ts';
+import { isNewerPath } from './newer-names.ts';
 import type { Verb } from './short-name.ts';
 import { Validator } from './validate.ts';
 
@@ -51,7 +52,7 @@ export function parseStep(
       ...validator.problems,
       ...refusedId(resource),
       ...idleRestart(resource),
-      ...ofFields.remarks(),
+      ...ofFields.remarks(resource.createOnly.filter((path) => isNewerPath(resource.schema, path))),
       ...(resource.rules.input.check?.(desired) ?? []),
     ],
   };
@@ -282,8 +283,9 @@ function checkCreateOnly(
   newer: readonly string[],
   validator: Validator,
 ): void {
+  const allowed = [...newer, ...unchecked.filter((entry) => isNewerPath(schema, entry))];
   for (const [index, path] of createOnly.entries()) {
-    if (unchecked.includes(path) || newer.some((one) => isAtOrBelow(path, one))) continue;
+    if (unchecked.includes(path) || allowed.some((one) => isAtOrBelow(path, one))) continue;
     let field = schema;
     for (const key of path.split('.')) {
       if (field.type === 'list') field = field.item;

@@ -6,11 +6,11 @@ import { didYouMean } from '../../../../core/text/did-you-mean.ts';
 import { isHidden } from '../../../../core/values/redaction-marks.ts';
 import { isMap, isUnknown, type Value, type ValueObject } from '../../../../core/values/value.ts';
 import type { LinkProblem } from '../../../kit/inputs.ts';
-import { uncheckedHint, uncheckedRemarks } from '../../../kit/unchecked.ts';
+import { uncheckedHint, uncheckedMention, uncheckedRemarks } from '../../../kit/unchecked.ts';
 import { TABLES_DATE } from '../../tables/tables.ts';
 import type { Field, FieldType } from '../model/field.ts';
 import { FROM_ENVIRONMENT } from '../secrets/newer-secrets.ts';
-import { isLaterVersion, mayBeNewer } from './newer-names.ts';
+import { isLaterVersion, likeliestPlace, mayBeNewer } from './newer-names.ts';
 
 type Path = readonly string[];
 
@@ -37,6 +37,8 @@ export class Validator {
   /** The paths of the values that pass without `unchecked`, as later versions of known ones. */
   readonly laterVersions = new Set<string>();
   readonly #kind: string;
+  /** The objects around the value that is being checked, innermost first. */
+  readonly #holders: Field[] = [];
   readonly #unchecked: readonly string[] | null;
 
   /** `unchecked` is null for values to which that key does not apply. */
@@ -50,10 +52,10 @@ export class Validator {
     return null;
   }
 
-  /** The remarks on the key `unchecked` itself, once all values have passed. */
-  remarks(): LinkProblem[] {
+  /** The remarks on the key `unchecked` itself, once all values have passed. `letGo` has newer paths of `create_only`. */
+  remarks(letGo: readonly string[] = []): LinkProblem[] {
     if (this.problems.some(({ isDoubt }) => isDoubt !== true)) return [];
-    return uncheckedRemarks(this.#unchecked ?? [], [...this.newer]).map((remark) => ({
+    return uncheckedRemarks(this.#unchecked ?? [], [...this.newer], letGo).map((remark) => ({
       ...remark,
       path: ['..', 'unchecked', ...remark.path.map(String)],
       isFormat: true,
@@ -73,7 +75,10 @@ export class Validator {
       field.has(key) && field.at(key).isDeclarable
         ? this.value(value, field.at(key), [...path, key])
         : this.#undeclarable(key, value, field, path);
-    return Object.fromEntries(Object.entries(values).map(([key, value]) => [key, read(key, value)]));
+    this.#holders.unshift(field);
+    const members = Object.entries(values).map(([key, value]) => [key, read(key, value)]);
+    this.#holders.shift();
+    return Object.fromEntries(members);
   }
 
   value(value: Value, field: Field, path: Path): Value {
@@ -166,13 +171,23 @@ export class Validator {
     const isNewer = mayBeNewer(key, field.keys);
     if (isNewer) this.newer.add(field.at(key).path);
     if (isNewer && this.#isUnchecked(field.at(key))) return value;
-    const isModifier = parent.length === 0 && MODIFIER_KEYS.includes(key);
+    const hint = this.#hintOnUnknown(key, field, parent, isNewer);
+    return this.report('UNKNOWN_KEY', path, `google.${this.#kind} has no field ${quote(path)}.`, hint);
+  }
+
+  #hintOnUnknown(key: string, field: Field, parent: Path, isNewer: boolean): Hint | null {
+    if (parent.length === 0 && MODIFIER_KEYS.includes(key)) return `write "${key}" beside "input", not inside it`;
+    const near = didYouMean(key, field.writableKeys);
+    const place = isNewer ? likeliestPlace(key, this.#holders) : null;
+    if (place !== null) {
+      const elsewhere = `did you mean "${place}"${place === key ? ', directly under "input"' : ''}?`;
+      // A line to paste would lead past the real field, and Google may ignore the misplaced one.
+      const mention = this.#unchecked === null ? null : uncheckedMention(TABLES_DATE);
+      return [elsewhere, near && `Or ${near}`, mention].filter(Boolean).join(' ');
+    }
     const explain = finished(`infra explain google.${[this.#kind, field.path].filter(Boolean).join('.')}`);
-    const hint = isModifier
-      ? `write "${key}" beside "input", not inside it`
-      : (didYouMean(key, field.writableKeys) ?? advice`\`${explain}\` lists the fields`);
-    const whole = isNewer && !isModifier ? this.#offeringUnchecked(hint, field.at(key)) : hint;
-    return this.report('UNKNOWN_KEY', path, `google.${this.#kind} has no field ${quote(path)}.`, whole);
+    const hint = near ?? advice`\`${explain}\` lists the fields`;
+    return isNewer ? this.#offeringUnchecked(hint, field.at(key)) : hint;
   }
 }
 

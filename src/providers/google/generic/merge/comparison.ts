@@ -39,6 +39,7 @@ import type { DeclaredSecrets } from '../secrets/declared-secrets.ts';
 import { concealer, derivedSecrets, type KnownSecrets } from '../secrets/live-secrets.ts';
 import type { Decided } from '../write/edit.ts';
 import { canClear, changeability, findObstacles, unsendableEmpties } from '../write/in-place-changes.ts';
+import { formOf } from './equivalent-strings.ts';
 import { type Finding, isChanged, type Merged, type MergeInput, ofKind } from './field-node.ts';
 import { merge } from './merge.ts';
 import { isAbsent } from './scalars.ts';
@@ -173,9 +174,10 @@ export async function compareLive(
     byName: resource.name === '',
     creationMark: creationMarkIn(live.body, resource),
     // No request creates a singleton, so its age says nothing about a request.
-    createdAt: resource.isSingleton ? undefined : creationTimeIn(before),
+    createdAt: resource.isSingleton ? undefined : creationTimeIn(live.body),
     actual,
     etag: textAt(live.body, 'etag') || textAt(live.body, 'fingerprint') || null,
+    unreturned: ofKind(merged.findings, 'unreturned').map(({ path }) => path),
     comparedSecrets: [...(mergeHistory.secrets?.compared ?? [])],
     warnings: [
       ...remarksOn(resource, decided, mergeHistory.secrets?.compared ?? []),
@@ -290,6 +292,7 @@ function inputOf(resource: Resource, live: JsonObject, mergeHistory: MergeHistor
       declared: fields,
       applied: applied ?? null,
       mayShow: mergeHistory.mayShow,
+      isSpelling: (spelling) => formOf({ ...spelling, numberOf: lookups.numberOf }) !== null,
     }),
     sameSecret: (keys, value) => mergeHistory.secrets?.matches(keys, value),
     ...lookups,

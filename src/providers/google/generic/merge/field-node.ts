@@ -134,6 +134,8 @@ export type Finding =
   /** The live value is kept in place of the declared one. `cause` is null under `create_only`. */
   | { readonly kind: 'yielded'; readonly node: FieldNode; readonly actual: Json; readonly cause: string | null }
   | { readonly kind: 'empty'; readonly value: EmptyValue }
+  /** The resource lacks a declared value of a newer member, and that is no change. Google may have ignored it. */
+  | { readonly kind: 'unreturned'; readonly path: string }
   /** The resource lacks a declared empty value, and no update can set it. */
   | { readonly kind: 'unsendable'; readonly path: string; readonly declared: Json }
   /** A live value that no step has declared stays. */

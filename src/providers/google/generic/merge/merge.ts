@@ -90,7 +90,12 @@ function mergeValue(merger: Merger, node: FieldNode, declared: Json): Merged {
 
   const merged = mergeByShape(merger, isUnanswered(node) ? asLastApplied(input, node, declared) : node, declared);
   const isKeptAsLive = input.keepsLiveSpelling === true && live !== undefined && typeof live !== 'object';
-  if (!isChanged(merged)) return { ...merged, next: isKeptAsLive ? live : merged.next, normalized: declared };
+  if (!isChanged(merged)) {
+    const findings: readonly Finding[] = isUnreturned(node, declared)
+      ? [...merged.findings, { kind: 'unreturned', path: node.path }]
+      : merged.findings;
+    return { ...merged, next: isKeptAsLive ? live : merged.next, normalized: declared, findings };
+  }
   if (field.rules.compare.same?.[field.path]?.(declared, live, input.live, input.declared, input.numberOf) === true) {
     const findings = merged.findings.filter(({ kind }) => kind === 'carried');
     const next = typeof live === 'object' ? sentBack(live, field) : merged.next;
@@ -101,6 +106,11 @@ function mergeValue(merger: Merger, node: FieldNode, declared: Json): Merged {
   const { moved } = profileOf(field);
   if (moved && isMovedBy(moved, input, node, declared)) return yielded(input, node, declared, moved.by);
   return markFixed(input, markUnset(merged, node), node, declared);
+}
+
+/** An object with members is judged by those. */
+function isUnreturned({ field, live }: FieldNode, declared: Json): boolean {
+  return field.isNewer && live === undefined && declared !== null && Object.keys(objectOf(declared)).length === 0;
 }
 
 /** Whether the mover explains the live value, both now and after the update. */

@@ -170,6 +170,11 @@ const REPORTED_AT_TOP = /^(metadata\.)?(creat(e|ion)Time(stamp)?|updateTime|(cre
 
 /** Members that Google fills in at any depth. */
 export const BOOKKEEPING = /^(?:etag|selfLink|(?:\w+F|f)ingerprint|effectiveTime)$/;
+
+export function isBookkeeping(key: string, value: unknown): boolean {
+  return BOOKKEEPING.test(key) || (key === 'kind' && String(value).includes('#'));
+}
+
 /** The ids and times that Google gives to the resource itself. */
 export const TOP_IDS = ['id', 'kind', 'uid', 'generation', 'metageneration', 'projectNumber'];
 export const TOP_TIMES = ['createTime', 'updateTime', 'creationTime', 'timeCreated', 'updated'];

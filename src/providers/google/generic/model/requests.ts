@@ -120,7 +120,7 @@ export function listRequest(resource: Resource): ApiRequest {
   return standardRequest(resource, 'list', { path, name: '' });
 }
 
-export function listMember({ collection }: Resource): string {
+export function listMember({ collection }: Pick<Resource, 'collection'>): string {
   return collection.list?.member ?? lastId(collection.word);
 }
 

@@ -1,11 +1,14 @@
 import { ANOTHER_NAME } from '../../../../core/advised-edits.ts';
+import { isAtOrBelow } from '../../../../core/changes/baseline.ts';
 import { advice, sentence } from '../../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import { inlineValue } from '../../../../core/text/inline-value.ts';
 import { hasPath, valueAt, withoutPositions } from '../../../../core/value-paths.ts';
 import { holdsHidden } from '../../../../core/values/redaction-marks.ts';
 import { type JsonObject, objectOf } from '../../../../core/values/value.ts';
+import { uncheckedLine } from '../../../kit/unchecked.ts';
 import type { Target } from '../../../read-records.ts';
+import { isNewerPath } from '../input/newer-names.ts';
 import { type FieldNode, type Finding, ofKind, type Stay } from '../merge/field-node.ts';
 import { isAbsent, isFreeText } from '../merge/scalars.ts';
 import type { Field } from '../model/field.ts';
@@ -21,7 +24,7 @@ export function remarksOn(resource: Resource, decided: Decided, comparedSecrets:
   const { findings } = decided.merged;
   const unlisted = unlistedWarning(findings);
   return [
-    ...ofKind(findings, 'dropped').flatMap((finding) => droppedWarning(finding, decided)),
+    ...ofKind(findings, 'dropped').flatMap((finding) => droppedWarning(finding, resource, decided)),
     ...ofKind(findings, 'yielded').flatMap((finding) => movedNote(finding, decided)),
     ...deployNote(decided),
     ...ofKind(findings, 'unsendable').map(unsendableWarning),
@@ -88,13 +91,22 @@ const WAYS_TO_CLEAR: Readonly<Record<Stay, string>> = {
 
 function droppedWarning(
   { path, actual, stays }: Extract<Finding, { kind: 'dropped' }>,
+  resource: Resource,
   { input }: Decided,
 ): Diagnostic[] {
   if (stays === null) return [];
   const detail = `${path} is no longer declared, and is still ${JSON.stringify(actual)}.`;
   const awaitsApply = stays === 'not pruning' && input.history?.isClearedByApply === true;
-  const hint = `${awaitsApply ? 'The next apply clears it.' : WAYS_TO_CLEAR[stays]} To let go of it, write create_only: [${withoutPositions(path)}].`;
+  const hint = `${awaitsApply ? 'The next apply clears it.' : WAYS_TO_CLEAR[stays]} To let go of it, write ${linesToLetGo(resource, withoutPositions(path))}.`;
   return [diagnostic('FIELD_DROPPED', detail, { field: path, hint })];
+}
+
+/** `create_only` takes a newer field only if `unchecked` names it, or a newer field around it. */
+function linesToLetGo({ schema, unchecked }: Resource, path: string): string {
+  const line = `create_only: [${path}]`;
+  if (!isNewerPath(schema, path)) return line;
+  const isNamed = unchecked.some((entry) => isAtOrBelow(path, entry) && isNewerPath(schema, entry));
+  return `${line} and ${uncheckedLine(isNamed ? unchecked : [...unchecked, path])}`;
 }
 
 /** For an image that has changed in the cloud, and not in the playbook. */

@@ -1,4 +1,5 @@
 import { isAtOrBelow } from '../../../../core/changes/baseline.ts';
+import type { Spelling } from '../../../../core/log/facts.ts';
 import { isCredentialText } from '../../../../core/secrets/credential-texts.ts';
 import { namedValuesIn, undeclaredPayloads, undeclaredValues } from '../../../../core/secrets/env-and-header-values.ts';
 import { hideCopies, hideLike, hideSecretPlaces, redactedPlaces } from '../../../../core/secrets/secret-keys.ts';
@@ -9,12 +10,13 @@ import {
   isJsonObject,
   type Json,
   type JsonObject,
+  lazily,
   mapMembers,
   memberOf,
   onceWeakly,
 } from '../../../../core/values/value.ts';
 import type { Field } from '../model/field.ts';
-import { isNewerSecret } from './newer-secrets.ts';
+import { isNewerFreeText, isNewerSecret } from './newer-secrets.ts';
 
 /** Output-only fields that hold a credential. */
 const ISSUED_SECRET = new RegExp(String.raw`(^|\.)(${secretWords('issued')}|\w+${secretWords('issued ending')})$`, 'i');
@@ -76,7 +78,8 @@ function valuesAlong(value: Json | undefined, keys: Keys): readonly Json[] {
 export function carriedTexts(live: Json, schema: Field, managed: Json): string[] {
   const places = undeclaredPlaces(live, schema, { declared: managed, applied: null });
   const payloads = undeclaredPayloads(live, managed).map(({ keys }) => keys);
-  return quotedForms([...places, ...payloads].map((keys) => String(memberAt(live, keys))));
+  const newer = redactedPlaces(withoutNewerTexts(live, schema, ownTexts({ declared: managed, applied: null })));
+  return quotedForms([...places, ...payloads, ...newer].map((keys) => String(memberAt(live, keys))));
 }
 
 /** A refusal may quote a string on one line. */
@@ -89,6 +92,8 @@ interface Declared {
   readonly declared: Json;
   readonly applied: Json;
   readonly mayShow?: ((text: string) => boolean) | undefined;
+  /** Whether Google's string is only another way to write the one that was sent. */
+  readonly isSpelling?: (pair: Spelling) => boolean;
 }
 
 /** The locations in a live resource of the variables and credentials that somebody else has set. */
@@ -100,6 +105,27 @@ function undeclaredPlaces(live: Json, schema: Field, { declared, applied, maySho
     ...redactedPlaces(live, (leaf) => typeof leaf === 'string' && isCredentialText(leaf) && !isDeclared(leaf)),
   );
   return places.filter((keys) => !fieldsAlong(schema, keys, live).some(({ isOutputOnly }) => isOutputOnly));
+}
+
+type OwnTexts = (text: string, field: Field) => boolean;
+
+/** Tells the strings that the step or its last fact shows anyway, also as Google spells them. */
+export function ownTexts({ declared, applied, isSpelling }: Declared): OwnTexts {
+  const leaves = lazily(() => {
+    const found: { readonly path: string; readonly sent: string }[] = [];
+    for (const values of [declared, applied])
+      eachLeaf(values, (leaf, keys) =>
+        found.push({ path: keys.filter((key) => !/^\d+$/.test(key)).join('.'), sent: String(leaf) }),
+      );
+    return found.filter(({ sent }) => !holdsHidden(sent));
+  });
+  return (answered, { path }) =>
+    leaves().some((one) => one.sent === answered || (one.path === path && isSpelling?.({ ...one, answered }) === true));
+}
+
+/** Hides the free text in newer members, except the step's own. */
+export function withoutNewerTexts(live: Json, schema: Field, isOwn: OwnTexts): Json {
+  return hideWhere(live, schema, (value, field) => isNewerFreeText(value, field) && !isOwn(value, field));
 }
 
 /** In a name-value pair, the name stays visible. */
@@ -152,8 +178,11 @@ export function concealer(live: JsonObject, schema: Field, known: KnownSecrets &
   // Redaction matches by path and value, so an undeclared `1` would also hide the step's own `1` beside it.
   const undeclared = places.filter((keys) => !declared.has(String(memberAt(live, keys))));
   const hidden = valuesAt(live, schema, [...secrets, ...undeclared]);
+  const isOwn = ownTexts(known);
   const hides = (value: Json, field: Field) =>
-    isMarked(value, field) || hidden.get(field.path)?.includes(value) === true;
+    isMarked(value, field) ||
+    (isNewerFreeText(value, field) && !isOwn(value, field)) ||
+    hidden.get(field.path)?.includes(value) === true;
   return (part: Json, field: Field) => hideWhere(part, field, hides);
 }
 

@@ -2,6 +2,7 @@
 
 import { isCredentialText } from '../../../../core/secrets/credential-texts.ts';
 import { hasLiteralSecret } from '../../../../core/secrets/literal-secrets.ts';
+import { reportFilter } from '../../../../core/secrets/report-filter.ts';
 import { WRITTEN } from '../../../../core/secrets/secret.ts';
 import { isNamedLikeSecret, isPublicText, isSecretField } from '../../../../core/secrets/secret-keys.ts';
 import type { Step } from '../../../../core/steps/step.ts';
@@ -9,6 +10,7 @@ import { eachLeaf, placeText } from '../../../../core/value-paths.ts';
 import { isHidden } from '../../../../core/values/redaction-marks.ts';
 import { type LinkProblem, problem } from '../../../kit/inputs.ts';
 import type { Field } from '../model/field.ts';
+import { isBookkeeping, TOP_IDS } from '../model/profile.ts';
 import type { Resource } from '../model/resource.ts';
 
 export const FROM_ENVIRONMENT = 'write "{{ env.NAME }}", and list NAME under expose_env in your config.yaml';
@@ -22,6 +24,17 @@ export function isNewerSecret(leaf: unknown, field: Field): boolean {
   if (names.some((name) => isSecretField(name) || HOLDS_SECRETS.test(name))) return true;
   if (typeof leaf === 'number') return false;
   return isNamedLikeSecret(names.at(-1) ?? '') || isCredentialText(leaf) || hasLiteralSecret(leaf);
+}
+
+/**
+ * Whether a live value is a newer member's string that `ci drift` would not show. Somebody may have moved a secret
+ * there, so neither its name nor the step tells that it is none.
+ */
+export function isNewerFreeText(leaf: unknown, field: Field): leaf is string {
+  if (!field.isNewer || typeof leaf !== 'string') return false;
+  const isIdentity = field.path === 'name' || TOP_IDS.includes(field.path);
+  if (isIdentity || isBookkeeping(field.newerKeys.join('.'), leaf)) return false;
+  return reportFilter(undefined, null).value(leaf, field.path) !== leaf;
 }
 
 export function literalNewerSecrets({ schema, unchecked, fields }: Resource, { input, secrets }: Step): LinkProblem[] {

@@ -29,7 +29,7 @@ export async function confirmByAnswer(
   if (isBulkCreate !== true || rules.create.answersAsRead !== true) return null;
   if (answer === null || resource.nameOf(answer) !== name) return null;
   const seen = await compareLive(resource, { name, body: answer }, mergeHistory, reads);
-  if (isPending(seen) || seen.readiness !== undefined) return null;
+  if (isPending(seen) || seen.readiness !== undefined || seen.unreturned?.length) return null;
   const { id, change, undeclared, creationMark } = seen;
   return { kind: 'done', id, resource: seen.resource, warnings: [], memory: change.memory, undeclared, creationMark };
 }

@@ -7,6 +7,7 @@ import { failureOf } from '../../../../core/steps/readiness.ts';
 import { type Keys, memberAt } from '../../../../core/value-paths.ts';
 import { displayObject, type JsonObject, jsonEquals } from '../../../../core/values/value.ts';
 import { about } from '../../../kit/linking.ts';
+import { unreturnedWarnings } from '../../../kit/unchecked.ts';
 import type { Creation, WriteOperation, WriteResult } from '../../../write-records.ts';
 import type { Writing } from '../../definition/define-resource.ts';
 import { mayBeOfLostCreate } from '../../read-kit/creation-time.ts';
@@ -376,7 +377,8 @@ class Writer {
     if (isUntouched) return noop(read.seen);
     const { id, resource, change, undeclared } = read.seen;
     const located = this.#reader.spellings.warnings.map((one) => about(this.#operation.declaration, one));
-    return { kind: 'done', id, resource, warnings: located, memory: change.memory, undeclared };
+    const warnings = [...located, ...unreturnedWarnings(this.#operation, read.seen)];
+    return { kind: 'done', id, resource, warnings, memory: change.memory, undeclared };
   }
 
   /** Reads again after a conflict, and goes on only if the difference is still the planned one. */

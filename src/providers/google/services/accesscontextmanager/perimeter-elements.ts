@@ -65,7 +65,7 @@ import {
   SIDES,
   withEtagInMask,
 } from './perimeter-lists.ts';
-import { checkingRule, shownSide, UNCHECKED } from './perimeter-rule-input.ts';
+import { checkingRule, shownSide, UNCHECKED, unreturnedIn } from './perimeter-rule-input.ts';
 
 const SERVICE = 'accesscontextmanager';
 const API = `${SERVICE}.googleapis.com`;
@@ -221,7 +221,9 @@ class Element {
         const [ours = null, theirs = {}] = [declared[side], objectOf(live)[side]];
         return [
           side,
-          side in declared && jsonEquals(plainRule(ours), plainRule(theirs)) ? ours : shownSide(side, theirs),
+          side in declared && jsonEquals(plainRule(ours), plainRule(theirs))
+            ? ours
+            : shownSide(side, theirs, declared, target.recorded ?? null),
         ];
       });
       return { ...declared, ...Object.fromEntries(sides) };
@@ -232,6 +234,7 @@ class Element {
       id: idOf(perimeterOf(desired), textAt(desired, 'config'), this.#list, key.value),
       actual,
       change: { ...changeOfFields(target, actual), since },
+      unreturned: this.#sides.flatMap((side) => unreturnedIn(side, objectOf(live)[side] ?? null, actual[side] ?? null)),
     });
   };
 

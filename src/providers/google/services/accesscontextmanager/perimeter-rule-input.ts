@@ -1,6 +1,7 @@
 // Checks the two halves of a perimeter's rule against the API table, as a generic kind's input is, with `unchecked`.
 
 import type { Step } from '../../../../core/steps/step.ts';
+import { eachLeaf } from '../../../../core/value-paths.ts';
 import {
   type Json,
   listAt,
@@ -15,7 +16,7 @@ import { Validator } from '../../generic/input/validate.ts';
 import { ApiKind } from '../../generic/model/collections.ts';
 import { Field } from '../../generic/model/field.ts';
 import { NO_RULES } from '../../generic/model/kind-rules.ts';
-import { withoutSecrets } from '../../generic/secrets/live-secrets.ts';
+import { ownTexts, withoutNewerTexts, withoutSecrets } from '../../generic/secrets/live-secrets.ts';
 import { isNewerSecret } from '../../generic/secrets/newer-secrets.ts';
 import { PERIMETER, SIDES } from './perimeter-lists.ts';
 
@@ -33,8 +34,23 @@ const schemaOfSide = once((side) => {
 });
 
 /** A live rule may have a newer member that looks like a secret. */
-export function shownSide(side: string, live: Json): Json {
-  return withoutSecrets(objectOf(live), schemaOfSide(side));
+export function shownSide(side: string, live: Json, declared: Json, applied: Json): Json {
+  const schema = schemaOfSide(side);
+  return withoutNewerTexts(withoutSecrets(objectOf(live), schema), schema, ownTexts({ declared, applied }));
+}
+
+/** The newer members that the declared half has and the live one lacks. The comparison takes a `false` for none. */
+export function unreturnedIn(side: string, live: Json, declared: Json): readonly string[] {
+  const newerPaths = (half: Json) => {
+    const paths = new Set<string>();
+    eachLeaf(half, (leaf, keys) => {
+      const field = schemaOfSide(side).atKeys(keys);
+      if (field.isNewer && leaf !== null) paths.add(field.path);
+    });
+    return paths;
+  };
+  const returned = newerPaths(live);
+  return [...newerPaths(declared)].filter((path) => !returned.has(path));
 }
 
 export function checkingRule(list: keyof typeof SIDES, action: ActionDefinition): ActionDefinition {

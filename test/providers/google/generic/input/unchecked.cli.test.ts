@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { isLaterVersion } from '../../../../../src/providers/google/generic/input/newer-names.ts';
 import { type Cloud, codesOf, expectExit } from '../../../../support/cloud/google.ts';
 import { google } from '../../../../support/cloud/playbooks.ts';
@@ -17,6 +18,8 @@ const bucket = (fields: object, unchecked?: string[]) =>
     { name: 'b/acme-files', project: 'acme-logs', location: 'EU', ...fields },
     { unchecked },
   );
+const ENCODED = `{ schemaSettings: { schema: projects/elsewhere/schemas/event, encoding: "{{ 'CBOR' if iter.n == 'a' else 'JSON' }}" } }`;
+const codesIn = (document: unknown) => [...new Set(JSON.stringify(document).match(/(?<="code":")[A-Z_]+/g))];
 const IMPORT = `import --from ${PROJECT} --kind storage.buckets --stack shop --out shop.yaml`;
 
 async function withLiveBucket(fields: object) {
@@ -36,6 +39,17 @@ test.each([
     /console or CLI/,
     google('it', 'cloudresourcemanager.projects.ensure', { project_id: 'acme-logs' }, { unchecked: ['warmth'] }),
   ],
+  [
+    /^did you mean "lifecycle\.rule\.condition\.isLive"\? If it is newer [^[]* "unchecked"[^[]*$/,
+    bucket({ lifecycle: { rule: [{ action: { type: 'Delete' }, condition: { age: 30 }, isLive: false }] } }),
+  ],
+  [/^did you mean "lifecycle\.rule\.condition\.age"\? /, bucket({ lifecycle: { rule: [{ action: { age: 30 } }] } })],
+  [
+    /^did you mean "iamConfiguration\.publicAccessPrevention"\? /,
+    bucket({ iamConfiguration: { uniformBucketLevelAccess: { publicAccessPrevention: 'enforced' } } }),
+  ],
+  [/^did you mean "iamConfiguration\.\w+\.enabled"\? /, bucket({ iamConfiguration: { enabled: true } })],
+  [/^did you mean "labels", directly under "input"\? /, topic({ schemaSettings: { labels: {} } })],
   [/^remove it/, topic({ state: 'ACTIVE' }, ['state'])],
 ])('refuses input with the hint %s', async (hint, step) => {
   const cloud = await openProject();
@@ -58,6 +72,53 @@ test('the create has a newer field, the plan names it and an idle entry, and a d
   expect(JSON.stringify(plan)).toMatch(/UNCHECKED_UNUSED/);
   expect((await cloud.run(['plan', 'playbook.yaml'])).stdout).toContain("can't judge their dangers: warmth.");
   expectExit(await destroyAll(cloud), 0);
+});
+
+test('a really new field with a common name works with the key, and then has no further warning', async () => {
+  const cloud = await openProject();
+  cloud.declare([bucket({ logging: { enabled: true } }, ['logging.enabled'])]);
+  const { report } = await cloud.apply((await cloud.plan()).plan.digest);
+  expect(await cloud.outOfBand('GET', '/storage/v1/b/acme-files', undefined, 'storage')).toHaveProperty(
+    'logging.enabled',
+    true,
+  );
+  const { plan, stdout } = await cloud.plan();
+  expect(plan.steps).toMatchObject([{ change: 'none' }]);
+  for (const document of [report, plan]) expect(codesIn(document)).toEqual(['INPUT_UNCHECKED']);
+  expect(stdout).not.toMatch(/did you mean|Not checked/);
+});
+
+test.each([
+  ['an omitted field', '{ warmth: "{{ 1 if iter.n == \'a\' else omit }}" }', 'warmth', 'a, b', false],
+  [
+    'a field that only another stack may have',
+    '{ warmth: "{{ 1 if iter.n == \'a\' else omit }}" }',
+    'warmth',
+    'b',
+    false,
+  ],
+  ['a newer value', ENCODED, 'schemaSettings.encoding', 'a, b', false],
+  ['no newer value', ENCODED, 'schemaSettings.encoding', 'b, c', true],
+])('in a loop with %s, an entry is idle only if no round can need it', async (_, fields, entry, rounds, isIdle) => {
+  const cloud = await openProject();
+  const input = { ...parse(fields), name: `${TOPIC}-{{ iter.n }}` };
+  cloud.declare([{ ...topic(input, [entry]), loop: { in: rounds.split(', '), iterator: 'n' } }]);
+  expect(codesIn((await cloud.plan()).plan).includes('UNCHECKED_UNUSED')).toBe(isIdle);
+});
+
+test.each([
+  ['a field', { warmth: 1 }, {}, 'warmth'],
+  ['a member', { warmth: { ratio: 1, depth: 2 } }, { warmth: { depth: 2 } }, 'warmth.ratio'],
+])('the advice to let go of %s that is newer works', async (_, before, after, path) => {
+  const cloud = await openProjectWith([topic(before, ['warmth'])]);
+  const unchecked = 'warmth' in after ? ['warmth'] : undefined;
+  cloud.declare([topic(after, unchecked)]);
+  const { hint } = (await cloud.plan()).plan.steps[0]?.diagnostics.find(({ code }) => code === 'FIELD_DROPPED') ?? {};
+  expect(hint).toContain(`write create_only: [${path}] and unchecked: [warmth].`);
+  cloud.declare([topic(after, ['warmth'], { create_only: [path] })]);
+  expect(codesIn((await cloud.plan()).plan)).toEqual(unchecked ? ['INPUT_UNCHECKED'] : []);
+  await cloud.applied();
+  expect(await cloud.outOfBand('GET', `/v1/${TOPIC}`, undefined, 'pubsub')).toMatchObject(before);
 });
 
 test('a known field keeps its danger', async () => {
@@ -126,6 +187,62 @@ test.each(['relayPassword', 'relaySecret'])('sends %s from the environment, and 
   for (const ended of later) expectExit(ended, 0);
   expect(JSON.stringify([planned, later, cloud.rows])).not.toContain(SECRET);
   expect(await cloud.outOfBand('GET', `/v1/${TOPIC}`, undefined, 'pubsub')).toMatchObject({ [key]: SECRET });
+});
+
+test.each([
+  ['a list', (name: string, value: string) => [{ name, value }]],
+  ['a map', (name: string, value: string) => ({ [name]: value })],
+])('a secret stays hidden after somebody renames its entry in %s', async (_, relays) => {
+  const cloud = await openProject();
+  cloud.writeText('.config/infra/config.yaml', 'expose_env: [HOOK_TOKEN]');
+  cloud.declare([topic({ relays: relays('main', '{{ env.HOOK_TOKEN }}') }, ['relays'])]);
+  const run = (line: string, env = {}) => cloud.run([...line.split(' '), '--format', 'json'], env);
+  const { digest } = JSON.parse((await run('plan playbook.yaml', { HOOK_TOKEN: SECRET })).stdout);
+  expectExit(await run(`apply playbook.yaml --confirm ${digest}`, { HOOK_TOKEN: SECRET }), 0);
+  const renamed = { topic: { relays: relays('primary', SECRET) }, updateMask: 'relays' };
+  await cloud.outOfBand('PATCH', `/v1/${TOPIC}`, renamed, 'pubsub');
+  const rotated = { HOOK_TOKEN: 'another-value-1' };
+  const planned = await run('plan playbook.yaml --record tape.json', rotated);
+  const later = [
+    await run('drift playbook.yaml'),
+    await run('show playbook.yaml'),
+    await run(`apply playbook.yaml --confirm ${JSON.parse(planned.stdout).digest}`, rotated),
+  ];
+  expect(later.map(({ code }) => code)).toEqual([expect.any(Number), 0, 0]);
+  expect(cloud.readText('tape.json')).toContain('primary');
+  expect(JSON.stringify([planned, later, cloud.readText('tape.json'), cloud.rows])).not.toContain(SECRET);
+});
+
+test.each([
+  ['COLD', true],
+  ['512Mi', true],
+  ['Tk7q2m9x4k1', false],
+  ['two words', false],
+])('the live string %s in a newer member is shown: %s', async (live, isShown) => {
+  const cloud = await openProjectWith([topic({ warmth: 'Declared text 1' }, ['warmth'])]);
+  expectExit(await cloud.run(['plan', 'playbook.yaml', '--record', 'tape.json', '--detailed-exitcode']), 0);
+  expect(cloud.readText('tape.json')).toMatch(/"exchanges".*Declared text 1/s);
+  await setWarmth(cloud, live);
+  const [drift, plan] = [await cloud.drift(), await cloud.plan('--record', 'tape.json')];
+  expectExit(drift, 2);
+  const texts = [JSON.stringify(drift), JSON.stringify(plan), cloud.readText('tape.json')];
+  cloud.declare([google('read', 'pubsub.topics.describe', { name: TOPIC })]);
+  texts.push(JSON.stringify(await cloud.apply((await cloud.plan()).plan.digest)));
+  expect(texts.map((text) => text.includes(live))).toEqual([isShown, isShown, isShown, isShown]);
+});
+
+test("Google's spelling of a newer string is still learned", async () => {
+  const cloud = await openProjectWith([topic({})]);
+  const body = { name: TOPIC, relay: `${PROJECT}/topics/relay-1` };
+  cloud.declare([topic({ relay: 'relay-1' }, ['relay'])]);
+  const { digest } = (await cloud.plan()).plan;
+  cloud.emulator.addFault({
+    method: 'GET',
+    path: '/topics/audit',
+    nth: 2,
+    action: { kind: 'respond', status: 200, body },
+  });
+  expect(codesIn((await cloud.apply(digest)).report)).toContain('SPELLING_LEARNED');
 });
 
 test.each(SECRETS)('no import or plan has the live %j', async (fields) => {
@@ -214,11 +331,50 @@ test.each([false, 0])('a newer %j is sent, missed and cleared, if Google returns
   expect((await applySteps(cloud, [step(null)])).writes).toMatchObject([{ body: { warmth: null } }]);
 });
 
-test.each([false, '0'])('a newer %j that Google omits is sent once, and is no drift', async (warmth) => {
-  const cloud = await openProjectWith([topic({})]);
-  cloud.emulator.addFault({ method: 'PATCH', action: { kind: 'respond', status: 200, body: { name: TOPIC } } });
-  expect((await applySteps(cloud, [topic({ warmth }, ['warmth'])])).writes).toHaveLength(1);
-  expectExit(await cloud.drift(), 0);
+const NOT_CHECKED = /Not checked: 1 unchecked value that Google does not return \(warmth\)/;
+
+test.each([false, '0', {}])(
+  'a newer %j that Google omits is sent once with a warning, and is not checked',
+  async (warmth) => {
+    const cloud = await openProjectWith([topic({})]);
+    const codesOfApply = async (fields: object) => {
+      cloud.declare([topic({ warmth, ...fields }, ['warmth'])]);
+      const { digest } = (await cloud.plan()).plan;
+      cloud.resetRequests();
+      const { report, code } = await cloud.apply(digest);
+      expect([code, cloud.writes.length]).toEqual([0, 1]);
+      return codesIn(report);
+    };
+    cloud.emulator.addFault({
+      method: 'PATCH',
+      nth: 1,
+      action: { kind: 'respond', status: 200, body: { name: TOPIC } },
+    });
+    expect(await codesOfApply({})).toContain('UNCHECKED_NOT_RETURNED');
+    for (const verb of ['plan', 'drift']) {
+      const { code, stdout } = await cloud.run([verb, 'playbook.yaml']);
+      expect([code, stdout.replace(/\s+/g, ' ')]).toEqual([0, expect.stringMatching(NOT_CHECKED)]);
+    }
+    expect(await codesOfApply({ labels: { team: 'shop' } })).toEqual(['INPUT_UNCHECKED']);
+  },
+);
+
+test('a create warns of a newer false in a list that Google omits', async () => {
+  const cloud = await openProject();
+  cloud.declare([bucket(deleting({ age: 30, isUnread: false }), ['lifecycle.rule.condition.isUnread'])]);
+  const { digest } = (await cloud.plan()).plan;
+  const body = { name: 'acme-files', location: 'EU', ...deleting({ age: 30 }) };
+  const omitAt = (nth: number) =>
+    cloud.emulator.addFault({
+      method: 'GET',
+      path: '/b/acme-files',
+      nth,
+      action: { kind: 'respond', status: 200, body },
+    });
+  omitAt(2);
+  expect(codesIn((await cloud.apply(digest)).report)).toContain('UNCHECKED_NOT_RETURNED');
+  omitAt(1);
+  expect((await cloud.json('plan playbook.yaml')).not_checked).toMatchObject([{ reason: 'unreturned_values' }]);
 });
 
 test('an entry is needed for a value that a result gives', async () => {

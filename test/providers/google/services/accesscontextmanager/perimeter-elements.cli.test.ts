@@ -309,10 +309,22 @@ it('sends, edits, watches and destroys a rule with newer members under unchecked
   expectExit(await cloud.drift(), 0);
   await setByHand('ingressPolicies', [OWN_RULE, newer(3)]);
   expectExit(await cloud.drift(), 2);
-  await setByHand('ingressPolicies', [OWN_RULE, { ...RULE, ingressTo: { relayPassword: 'swordfish-swordfish' } }]);
+  const ingressTo = { relayPassword: 'swordfish-swordfish', relay: 'swordfish-7q2m9x' };
+  await setByHand('ingressPolicies', [OWN_RULE, { ...RULE, ingressTo }]);
   expect(JSON.stringify([await cloud.drift(), await cloud.plan()])).not.toContain('swordfish');
   await confirmedWrites(cloud, 'destroy');
   expect(await live()).toHaveProperty('status.ingressPolicies', [OWN_RULE]);
+});
+
+it('does not check a newer false that Google omits from a rule', async () => {
+  const { cloud, perimeter, setByHand } = await openPerimeter();
+  const input = { perimeter, ...RULE, ingressFrom: { ...FROM, isWarm: false } };
+  await applySteps(cloud, [
+    google('rule', `${KIND}.ingressPolicies.ensure`, input, { unchecked: ['ingressFrom.isWarm'] }),
+  ]);
+  await setByHand('ingressPolicies', [OWN_RULE, RULE]);
+  const { not_checked } = await cloud.json('plan playbook.yaml');
+  expect(not_checked).toMatchObject([{ reason: 'unreturned_values' }]);
 });
 
 it('keeps a newer member beside the two halves of a rule', async () => {
