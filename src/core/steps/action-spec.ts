@@ -269,6 +269,8 @@ export type Observation =
       readonly whyUnsent?: (edit: InputEdit) => Unsent | null;
       /** Without `whyUnsent`: its answers for the top-level fields whose rules would give a wrong one. */
       readonly unsentFields?: Readonly<Record<string, Unsent | null>>;
+      /** A sentence that follows each advice of a new name, if a second resource needs more than that. */
+      readonly successorNeeds?: string;
       /** The parts that the read has not compared, besides those that `undeclared` reports. It may send requests. */
       readonly omitted?: (() => Promise<readonly Omission[]>) | undefined;
       /** The paths of the declared values under `unchecked` that the resource lacks, and that count as no change. */

@@ -146,6 +146,11 @@ export function anotherName({ catalogue }: PreparedStep): Hint {
   return catalogue.labels === null ? ANOTHER_NAME : stepEdit(NEW_NAME, NEW_LOGICAL_ID);
 }
 
+/** Follows a sentence that advises `anotherName`. */
+export function besidesName({ live }: StepRun): string {
+  return live?.successorNeeds === undefined ? '' : ` ${live.successorNeeds}`;
+}
+
 /** Ends a sentence that advises a new resource in place of the step's. */
 export function withoutData({ ownership, live, desired, item: { spec, catalogue } }: StepRun): string {
   if (live !== null && catalogue.traitsOf(spec.resourceType).passesDataOn?.(live, desired)) return '';
@@ -173,7 +178,7 @@ function renameHint({ prepared }: PlanContext, run: StepRun): Hint {
   const restoring = keys.length === 0 ? '' : ` Take ${keys.join(' and ')} out again afterwards.`;
   const blocked = others.filter((item) => isBlockedBySuccessor(item, run)).map(({ step }) => step.address);
   const following = blocked.length === 0 ? '' : ` The next plan says how ${shortList(blocked)} can follow.`;
-  return advice`To create the new resource first, give it ${another}${replacing}${pruning}${withoutData(run) && fate}.${restoring}${following}`;
+  return advice`To create the new resource first, give it ${another}${replacing}${pruning}${withoutData(run) && fate}.${besidesName(run)}${restoring}${following}`;
 }
 
 /** For a kind without field rules, only the step's own plan can tell whether a replacement is possible. */

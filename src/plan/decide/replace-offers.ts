@@ -13,7 +13,13 @@ import {
   quoteArgument,
 } from '../../core/command-hints.ts';
 import { type Diagnostic, detailOf, isError } from '../../core/diagnostics.ts';
-import { anotherName, placeOfKeys, wayToMatchStore, withoutData } from '../advice/past-refused-replacement.ts';
+import {
+  anotherName,
+  besidesName,
+  placeOfKeys,
+  wayToMatchStore,
+  withoutData,
+} from '../advice/past-refused-replacement.ts';
 import { withPlacedEdits } from '../advice/place-edits.ts';
 import { KEEP_LIVE_VALUE } from '../checks/live-checks.ts';
 import { insteadOfReplacement, knownRefusals, storesWithoutStep } from '../checks/replacement.ts';
@@ -100,7 +106,7 @@ function newNameOffer({ prepared }: PlanContext, run: StepRun): Hint | null {
   const { item, desired } = run;
   if (item.step.module?.isShipped || desired['name'] === undefined) return null;
   const pruning = prepared.playbook.prune ? '' : ', and use --prune';
-  return advice`To get a new one in its place${withoutData(run)}, give it ${anotherName(item)}${pruning}.`;
+  return advice`To get a new one in its place${withoutData(run)}, give it ${anotherName(item)}${pruning}.${besidesName(run)}`;
 }
 
 async function waysPastRefusals(context: PlanContext, run: StepRun): Promise<Ways> {

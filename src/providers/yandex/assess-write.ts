@@ -38,7 +38,7 @@ export async function assessCreate(
   const { obstacles, warnings } = bySeverity(found === null ? [] : [found]);
   return {
     obstacles: [...namesakes, ...obstacles],
-    warnings: [...(createNotes?.(target.desired) ?? []), ...warnings],
+    warnings: [...(createNotes?.(target, replaces) ?? []), ...warnings],
     exclusiveUses,
   };
 }

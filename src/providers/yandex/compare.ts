@@ -35,7 +35,7 @@ import { isReservedLabel, unsendableLabels } from './inputs/labels.ts';
 import { declaredItems, METADATA_ITEMS } from './inputs/machine-settings.ts';
 import type { Field } from './kind-types.ts';
 import { type Live, SPEC_LABEL } from './live-resource.ts';
-import { LOGIN_INPUTS, losesKey, REVOKE_KEY } from './machine-logins.ts';
+import { LOGIN_INPUTS, losesKey, NEEDS_NEW_DISK, REVOKE_KEY } from './machine-logins.ts';
 import { withKeyRing } from './machine-metadata.ts';
 import { managedLabels, NONCE_LABEL } from './ownership-labels.ts';
 import { specDigest, specOf } from './spec.ts';
@@ -56,7 +56,7 @@ export function compare(
   target: Compared,
 ): Pick<
   PresentObservation,
-  'actual' | 'change' | 'warnings' | 'restart' | 'undeclared' | 'asRecorded' | 'unsentFields'
+  'actual' | 'change' | 'warnings' | 'restart' | 'undeclared' | 'asRecorded' | 'unsentFields' | 'successorNeeds'
 > {
   const { declaration, desired } = target;
   const { fields, noun, hidden, hiddenNoun } = kindOf(live.kind);
@@ -104,7 +104,7 @@ export function compare(
       ...(restart === 'needed' ? [restartWarning(live, desired)] : []),
     ],
     ...(restart === null ? {} : { restart }),
-    ...(kindOf(live.kind).isMachine && { unsentFields: unsentOfMachine(target) }),
+    ...(kindOf(live.kind).isMachine && { unsentFields: unsentOfMachine(target), successorNeeds: NEEDS_NEW_DISK }),
     ...(adopted && { asRecorded: adopted.recorded }),
   };
 }

@@ -295,8 +295,8 @@ export interface KindTraits {
     live: Live | null,
     list: (kind: KindDefinition) => Promise<readonly Live[]>,
   ) => Promise<Diagnostic | null>;
-  /** Notes that a plan shows with a create. */
-  readonly createNotes?: (desired: ValueObject) => readonly Diagnostic[];
+  /** Notes that a plan shows with a create. The resource that it `replaces` is deleted first. */
+  readonly createNotes?: (target: Target, replaces: PresentObservation | null) => readonly Diagnostic[];
   /** Flags of `create` for parts that no step declares, and without which `yc` may refuse. No digest covers them. */
   readonly builtInFlags?: Words;
   /** The edits that interrupt it, can't be undone, or are not in effect at once. */

@@ -213,7 +213,6 @@ export const instance = defineKind({
       consequence: 'recreates the changed containers, and deletes those that the file no longer has',
     },
   ],
-  deleteNotes: keptLogins,
   passesDataOn: ({ actual, resource }, desired) =>
     actual['boot_disk_id'] === desired['boot_disk_id'] &&
     ![AUTO_DELETED, 'local_disks'].some((key) => key in objectOf(resource)),
@@ -234,7 +233,7 @@ export const instance = defineKind({
   claims: (desired) => diskIdsOf(desired).map((diskId) => `the disk ${diskId}`),
   exampleResults: ({ ip, values }) => ({ public_addresses: values['nat'] === false ? [] : [ip] }),
   createFlags: (desired, extras) => [...interfaceFlags(desired, extras), ...metadataFlags(desired, extras)],
-  createNotes: unusedUsername,
+  createNotes: (target, replaces) => [...unusedUsername(target.desired), ...keptLogins(target, replaces)],
   forImport: (input, linked) =>
     omit(withoutUsualOptions(input), ['ipv4_address', ...(linked.includes('address_id') ? ['nat'] : [])]),
   // A node's account is a setting of its cluster.

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { expectExit } from '../../../support/cloud/google.ts';
+import { expectExit, stepAt } from '../../../support/cloud/google.ts';
 import { flat } from '../../../support/cloud/responses.ts';
 import { openYcCloudInside, type YcCloud } from '../../../support/cloud/yandex.ts';
-import { declareWorkflow, openConverged } from '../../../support/scenes/yandex.ts';
+import { DISK, declareWorkflow, ensure, MACHINE, openConverged } from '../../../support/scenes/yandex.ts';
 import { group, KEYS, machine, machineOf, reimport } from '../support/basic-kinds.ts';
 import { DENIED } from '../support/reports.ts';
 
@@ -153,4 +153,34 @@ test('a replacement on the same boot disk loses no data, and revokes no key', as
   expect(replacement).not.toContain('Data lost');
   cloud.fake.addFaults({ match: 'compute instance', action: { kind: 'patch', set: { local_disks: [{ size: '1' }] } } });
   expect(await planned(cloud, fewer, '--replace', 'vm')).toContain('Data lost');
+});
+
+const BASE = machine().slice(0, -1);
+const FRESH = ensure('fresh', 'compute.disk', DISK);
+const next = (disk: string) => ensure('next', 'compute.instance', { ...MACHINE, boot_disk_dependency: disk });
+
+test('a removed key is advised no new name without a new boot disk, also after an apply', async () => {
+  const cloud = await openConverged(machine({ ssh_public_key: null, ssh_public_keys: KEYS }));
+  const fewer = { ssh_public_key: null, ssh_public_keys: KEYS.slice(1) };
+  expect(await planned(cloud, fewer)).not.toContain('another name');
+  await cloud.applied();
+  expect(await planned(cloud, fewer)).toMatch(/another name and logical_id[^.]*\. It needs a new boot disk too/);
+  declareWorkflow(cloud, [...BASE, FRESH, next('fresh')]);
+  await cloud.applied('--prune');
+  expect(Object.values(cloud.fake.state().resources.instance)).toMatchObject([{ name: 'next' }]);
+});
+
+test('a machine of a new name is told of the old keys on a used boot disk, and not on a new one', async () => {
+  const cloud = await openConverged([...machine(), FRESH]);
+  const warningsOn = async (disk: string, ...others: readonly object[]) => {
+    declareWorkflow(cloud, [...others, FRESH, next(disk)]);
+    return stepAt((await cloud.plan()).plan, 'next').diagnostics;
+  };
+  expect(await warningsOn('fresh', ...machine())).toEqual([]);
+  declareWorkflow(cloud, [...BASE, FRESH]);
+  await cloud.applied('--prune');
+  expect(await warningsOn('boot', ...BASE)).toMatchObject([
+    { code: 'SSH_LOGIN', detail: expect.stringContaining('the old users and SSH keys stay on it') },
+  ]);
+  expect(await warningsOn('third', ...BASE, ensure('third', 'compute.disk', DISK))).toEqual([]);
 });
