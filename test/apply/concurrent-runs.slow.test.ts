@@ -17,10 +17,8 @@ const grant = (name: string) =>
 const behind = (names: readonly string[], first: object) => ({ ...first, depends_on: names });
 const protecting = (one: ReturnType<typeof step>, protect: boolean) => ({ ...one, tool: { ...one.tool, protect } });
 const SHARED = topic('shared');
-const FILES = protecting(
-  step('files', 'storage.buckets.ensure', { project: PROJECT, name: 'acme-files', location: 'EU' }),
-  false,
-);
+const BY_DEFAULT = step('files', 'storage.buckets.ensure', { project: PROJECT, name: 'acme-files', location: 'EU' });
+const FILES = protecting(BY_DEFAULT, false);
 const PAGE = step('page', 'storage.buckets.objects.ensure', {
   bucket: 'acme-files',
   name: 'index.html',
@@ -49,12 +47,13 @@ describe.each([
   ['a log file', () => ({ INFRA_EVENTLOG: join(temporaryFolder(), 'log.jsonl') })],
   ['a shared log', (origin: string) => ({ INFRA_EVENTLOG: `gs://${BUCKET}/log`, STORAGE_EMULATOR_HOST: origin })],
 ])('two runs on %s', (_name, log) => {
-  /** Dev has applied `steps`, and its destroy waits in the delete of the topic `slow`, which goes first. */
-  async function duringDestroy(steps: readonly { step: string }[]) {
+  /** Dev has applied `steps`, and its destroy waits in the delete of the topic `slow`, which goes first. Prod has applied `ofProd`. */
+  async function duringDestroy(steps: readonly { step: string }[], ofProd: readonly object[] = []) {
     const { cloud, gate, stack } = await startRace(log);
     const names = steps.map((one) => one.step);
     const dev = stack('dev', [...steps, behind(names, topic('slow'))]);
     expect(await dev.apply()).toMatchObject({ code: 0 });
+    if (ofProd.length > 0) expect(await stack('prod', ofProd).apply()).toMatchObject({ code: 0 });
     const held = gate.hold('DELETE', '/topics/slow');
     const destroying = dev.destroy();
     await held.reached;
@@ -142,13 +141,16 @@ describe.each([
     expect(outcomes(await finish())).toEqual({ slow: 'deleted', page: 'STALE', files: 'blocked' });
   });
 
-  test('an API stays if another stack has protected a resource that uses it', async () => {
+  test.each([
+    ['protected a resource that uses it', [], protecting(FILES, true)],
+    ['taken protect: false off a bucket', [FILES], BY_DEFAULT],
+  ])('an API stays if another stack has %s', async (_, before, bucket) => {
     const api = step('api', 'serviceusage.services.enable', {
       project_id: PROJECT,
       service_name: 'storage.googleapis.com',
     });
-    const { stack, finish } = await duringDestroy([api]);
-    expect(await stack('prod', [protecting(FILES, true)]).apply()).toMatchObject({ code: 0 });
+    const { stack, finish } = await duringDestroy([api], before);
+    expect(await stack('prod', [bucket]).apply()).toMatchObject({ code: 0 });
     expect(outcomes(await finish())).toEqual({ slow: 'deleted', api: 'STALE' });
   });
 

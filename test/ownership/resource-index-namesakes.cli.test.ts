@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { BARE } from '../providers/yandex/support/postgresql.ts';
 import { google } from '../support/cloud/playbooks.ts';
 import { openProjectWith, PROJECT } from '../support/cloud/resources.ts';
+import { byHand } from '../support/scenes/watching.ts';
 import { declareServices, openServices, type Steps } from '../support/yandex-services/steps.ts';
 
 type Step = ReturnType<typeof google>;
@@ -114,6 +115,22 @@ it.each(PAIRS)('$going.kind is planned alike beside $staying.kind of its name', 
   const apart = await plansOf(pair, 'shared-not');
   expect(apart['removed']).toContainEqual(expect.stringContaining('"delete",null'));
   expect(await plansOf(pair, 'shared')).toEqual(apart);
+});
+
+it("a hand-made schedule stays found, although it has the id of the stack's job", async () => {
+  const [job, schedule] = JOBS.map(({ kind, collection, fields }) => ({
+    kind,
+    input: { name: `${PROJECT}/${collection}/shared`, ...fields },
+  }));
+  const ours = google('job', `${job?.kind}.ensure`, { ...job?.input });
+  const cloud = await openProjectWith([ours]);
+  await byHand(cloud, 'ann', `POST cloudscheduler v1/${PROJECT}/${REGION}/jobs`, { ...schedule?.input });
+  cloud.declare([ours, google('schedule', `${schedule?.kind}.ensure`, { ...schedule?.input })]);
+  await cloud.applied();
+  expect((await cloud.json('destroy playbook.yaml')).steps).toMatchObject([
+    { address: 'job', change: 'delete', held: null },
+    { address: 'schedule', held: 'found as declared, not made by this stack' },
+  ]);
 });
 
 it.each(['shop', 'other'])(

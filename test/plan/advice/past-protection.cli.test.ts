@@ -1,6 +1,10 @@
 import { expect, test } from 'vitest';
+import { RESTORE_LINES } from '../../../src/core/advised-edits.ts';
+import { BARE } from '../../providers/yandex/support/postgresql.ts';
+import { stepAt } from '../../support/cloud/google.ts';
 import { google } from '../../support/cloud/playbooks.ts';
 import { openProjectWith } from '../../support/cloud/resources.ts';
+import { declareServices, edited, openServices, type Steps, stored } from '../../support/yandex-services/steps.ts';
 
 const bucket = (name: string, keys = {}) =>
   google(name, 'storage.buckets.ensure', { name: `acme-${name}`, location: 'EU' }, { project: 'acme-logs', ...keys });
@@ -45,4 +49,29 @@ test("an edit without effect is not advised to change a shipped module's create_
   const { stdout } = await cloud.plan();
   expect(stdout).toContain('EDIT_NOT_SENT');
   expect(stdout).not.toContain('out of create_only');
+});
+
+test("the prune of a guarded cluster's user is advised to turn the guard on again", async () => {
+  const guarded = edited(BARE, { pg: { deletion_protection: true } });
+  const cloud = await openServices(guarded);
+  const { owner: _owner, ...rest } = guarded;
+  declareServices(cloud, rest);
+  const text = (await cloud.run(['plan', 'playbook.yaml', '--prune'])).stdout.replaceAll(/\s+/g, ' ');
+  expect(text).toContain(`turn deletion_protection off in the step pg, and apply that first. ${RESTORE_LINES}`);
+});
+
+test("a cluster's successor is not advised to take the users of the old one", async () => {
+  const [kind = '', input = {}] = BARE['pg'] ?? [];
+  const withCluster = (more: object, keys = {}): Steps => ({ ...BARE, pg: [kind, { ...input, ...more }, keys] });
+  const cloud = await openServices(withCluster({ environment: 'production' }));
+  declareServices(cloud, withCluster({ environment: 'prestable' }));
+  const hint = stepAt((await cloud.plan()).plan, 'pg')
+    .diagnostics.map((one) => one.hint)
+    .join(' ');
+  expect(hint).toContain('To create the new resource first');
+  expect(hint).not.toMatch(/replace.*owner/);
+  declareServices(cloud, withCluster({ environment: 'prestable', name: 'next' }, { logical_id: 'next' }));
+  await cloud.converge('--prune');
+  const old = stored(cloud, 'managed-postgresql cluster').find(({ row }) => row['name'] === 'pg');
+  expect(old?.parts['user']).toContainEqual(expect.objectContaining({ name: 'app' }));
 });

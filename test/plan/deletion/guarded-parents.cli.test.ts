@@ -45,6 +45,18 @@ it.each([
   expect(await sentWithEntry(cloud, after)).not.toContain('orders');
 });
 
+it('keeps it if its project has protect: true', async () => {
+  const project = google(
+    'project',
+    'cloudresourcemanager.projects.ensure',
+    { project_id: 'acme-logs' },
+    { protect: true },
+  );
+  const cloud = await applied();
+  await applySteps(cloud, [project, instance(), database()]);
+  expect(await sentWithEntry(cloud, [project, instance()])).toEqual([]);
+});
+
 it("keeps it if the instance's step is gone, and --target leaves the instance out", async () => {
   expect(await sentWithEntry(await applied(), [], 'apply', '--target', ORDERS)).toEqual([]);
 });
