@@ -45,12 +45,22 @@ const CLEARED_RETENTION = [
 const ONE_GENERATION = expect.stringMatching(/url: "(\S+)" became "\1\?ifGenerationMatch=\d+"$/);
 /** The apply now ends a `protect: false` that the step has lost. No digest covers that. */
 const endedOptOut = (step: number) => `steps[${step}].diagnostics: no PROTECTION_UNCHANGED`;
+/** The delete of a queue, or of a topic that retains messages, is now a loss of data. */
+const lostMessages = (step: number) => [
+  `steps[${step}].dangers[0]: "deletion" became "data-loss"`,
+  `steps[${step}].danger_details[0].name: "deletion" became "data-loss"`,
+  expect.stringMatching(/Deleting it also deletes (its waiting tasks|the messages that it retains)\."$/),
+];
 const CORRECTIONS_BY_FIXTURE: Readonly<Record<string, typeof CORRECTIONS>> = {
   [STAGED]: { 'plan-environments': [ONE_GENERATION, ONE_GENERATION], 'plan-files': [ONE_GENERATION] },
   '0.8.0/edited': { 'plan-cleared': CLEARED_RETENTION, 'plan-replaced': CLEARED_RETENTION },
   '0.13.0/freed': {
     'plan-lapsed-create': [0, 1].flatMap((step) => [`steps[${step}].record: null became "protect"`, endedOptOut(step)]),
     'plan-lapsed-prune': [endedOptOut(0)],
+  },
+  '0.14.0/newer': {
+    'plan-prune': [5, 6].flatMap(lostMessages),
+    'plan-destroy-app': [3, 4, 5, 6].flatMap(lostMessages),
   },
   '0.12.0/priced': { 'orphans-app': searchedMetadata(0) },
 };
