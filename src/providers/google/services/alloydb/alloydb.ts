@@ -119,6 +119,10 @@ const instance = refine('alloydb.clusters.instances', {
   },
 });
 
+function iamLogin({ name, userType }: JsonObject) {
+  return userType === 'ALLOYDB_IAM_USER' ? [loginAccess(String(name))] : [];
+}
+
 export const refinement = [
   cluster,
   instance,
@@ -130,7 +134,8 @@ export const refinement = [
     deletion: { holdsData: true },
   }),
   refine('alloydb.clusters.users', {
-    traits: { accessIn: ({ name, userType }) => (userType === 'ALLOYDB_IAM_USER' ? [loginAccess(String(name))] : []) },
+    traits: { accessIn: iamLogin },
+    order: { uses: (desired) => iamLogin(displayObject(desired)).map(({ member }) => member) },
     lock: { per: 'clusters', with: 'instances' },
     dangers: { databaseRoles: allowsEach() },
   }),

@@ -1,6 +1,6 @@
 import { diagnostic } from '../../../../core/diagnostics.ts';
 import type { StoppedBy } from '../../../../core/steps/catalogue.ts';
-import { type JsonObject, jsonEquals, objectOf, textAt } from '../../../../core/values/value.ts';
+import { displayObject, type JsonObject, jsonEquals, objectOf, textAt } from '../../../../core/values/value.ts';
 import { allowsEach, loosens } from '../../../kit/access-widening.ts';
 import {
   expiresAfter,
@@ -267,6 +267,7 @@ const user = refine('sqladmin.instances.users', {
   traits: { accessIn: iamLogin, yieldsToContainer: true },
   lock: { per: 'instances', with: 'instances' },
   order: {
+    uses: (desired) => iamLogin(displayObject(desired)).map(({ member }) => member),
     // PostgreSQL can't drop a user who owns tables.
     deletedAfter: 'sqladmin.instances.databases',
     stoppedBy,

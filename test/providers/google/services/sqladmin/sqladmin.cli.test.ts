@@ -119,6 +119,25 @@ it("creates MySQL's IAM user by its whole address, and finds it by its short nam
   expect(stepAt((await cloud.plan()).plan, 'it').change).toBe('none');
 });
 
+const MAILER = 'mailer@acme-logs.iam';
+
+it.each([
+  ['sqladmin.instances.users', `instances/main/users/${MAILER}`, { type: 'CLOUD_IAM_SERVICE_ACCOUNT' }],
+  [
+    'sqladmin.instances.users',
+    'instances/main/users/mailer',
+    { type: 'CLOUD_IAM_SERVICE_ACCOUNT', iamEmail: `${MAILER}.gserviceaccount.com` },
+  ],
+  ['alloydb.clusters.users', `locations/us-east1/clusters/main/users/${MAILER}`, { userType: 'ALLOYDB_IAM_USER' }],
+])('an IAM user waits for its new account: %s %s', async (kind, name, fields) => {
+  const cloud = await openProject();
+  cloud.declare([
+    ...ensureNamed(kind, `${PROJECT}/${name}`, fields),
+    google('account', 'iam.serviceAccounts.ensure', { project: 'acme-logs', accountId: 'mailer' }),
+  ]);
+  expect(stepAt((await cloud.plan()).plan, 'it').depends_on).toEqual(['account']);
+});
+
 it("plans no downgrade after Cloud SQL's maintenance, and says so", async () => {
   const version = (date: number) => ({ maintenanceVersion: `POSTGRES_16_4.R${date}.01_02` });
   const { cloud, plan, apply } = await openWorkload('sqladmin.instances', 'instances/main', version(20240910));
