@@ -22,7 +22,7 @@ export const CHANGES = {
     rule: 'fixed',
     refusal: hintText(NEEDS_RESTART),
   },
-  'by hand': { rule: 'fixed', refusal: 'is not changed by infra: change it with yc, or keep the live value' },
+  'by hand': { rule: 'fixed', refusal: 'is not changed by infra: declare the live value, or change it with yc' },
   deploy: { rule: 'mutable', text: 'changed by a new deployment' },
   unreadable: {
     rule: 'mutable',

@@ -1,13 +1,16 @@
 import { keepRisenValues } from '../../../../core/advised-edits.ts';
 import type { Leaf } from '../../../../core/changes/change.ts';
+import { advice } from '../../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../../../core/diagnostics.ts';
 import { valueAt } from '../../../../core/value-paths.ts';
 import {
+  isJsonObject,
   isKnown,
   isUnknown,
   type Json,
   objectOf,
   omit,
+  textAt,
   type Value,
   type ValueObject,
 } from '../../../../core/values/value.ts';
@@ -130,7 +133,7 @@ export function findObstacles(resource: Resource, decided: Decided) {
   const elsewhere = resource.rules.changes.changedElsewhere ?? {};
   const refusals = [
     ...[...fixed].map((path) =>
-      path in elsewhere ? needsOtherTool(resource, path, decided) : isFixed(path, risenValue(resource, path, decided)),
+      path in elsewhere ? needsOtherTool(resource, path, decided) : isFixed(resource, path, decided),
     ),
     ...[...new Set(unwritable)].map((path) => hasNoMethod(resource, path, decided)),
     ...[...new Set(unconfirmable.map(({ path }) => path))].map(cannotBeConfirmed),
@@ -215,14 +218,29 @@ function risenValue({ rules }: Resource, path: string, { merged, input }: Decide
   return /^\d+$/.test(String(before)) ? Number(before) : before;
 }
 
-function isFixed(path: string, risen: string | number | undefined): Diagnostic {
+/**
+ * The advice to declare the named parts of a data store, such as columns, that the change of `path` would remove. It
+ * comes before any other, because a job may have added and filled them. Null if there are none.
+ */
+function keepLiveParts({ rules, schema }: Resource, path: string, { merged }: Decided): string | null {
+  if (rules.deletion.holdsData !== true) return null;
+  const names = ofKind(merged.findings, 'changed').flatMap(({ node, before, after }) => {
+    const holder = fieldsAlong(schema, node.keys.slice(0, -1)).at(-1);
+    if (after !== null || !isJsonObject(before) || holder?.path !== path) return [];
+    return (holder.type === 'map' ? node.keys.at(-1) : node.isElement && textAt(before, 'name')) || [];
+  });
+  if (names.length === 0) return null;
+  return `To keep ${shortList(names)}, declare ${names.length === 1 ? 'it' : 'them'} in ${path}.`;
+}
+
+function isFixed(resource: Resource, path: string, decided: Decided): Diagnostic {
   if (path === REVISION)
     return diagnostic('UNSUPPORTED', 'A new revision has nothing to send, because Google has no update for this kind.');
-  return diagnostic(
-    'UNSUPPORTED',
-    `${path} can't be changed in place, and infra never replaces a resource by itself.`,
-    risen === undefined ? {} : keepRisenValues([[path, risen]]),
-  );
+  const detail = `${path} can't be changed in place, and infra never replaces a resource by itself.`;
+  const risen = risenValue(resource, path, decided);
+  if (risen !== undefined) return diagnostic('UNSUPPORTED', detail, keepRisenValues([[path, risen]]));
+  const hint = keepLiveParts(resource, path, decided);
+  return diagnostic('UNSUPPORTED', detail, hint === null ? {} : { hint, replaceLead: 'Or' });
 }
 
 /** Only one source doubts the update. That is no reason to delete a resource, so `replace: true` ignores this path. */
@@ -245,12 +263,15 @@ function hasNoMethod(resource: Resource, path: string, decided: Decided): Diagno
   return diagnostic('UNSUPPORTED', detail, otherWays(resource, path.replace(/\..*/, ''), decided));
 }
 
-function otherWays({ rules: { changes } }: Resource, path: string, { merged, input }: Decided) {
+function otherWays(resource: Resource, path: string, decided: Decided) {
+  const { changes } = resource.rules;
+  const { merged, input } = decided;
   const usual = "Change it with Google's own tools, keep the live value, or list the field under create_only.";
   const way = changes.changedElsewhere?.[path] ?? usual;
   const hint =
     typeof way === 'function' ? way({ changes: ofKind(merged.findings, 'changed'), before: input.live }) : way;
-  return { hint, replaceLead: changes.replaceLeads?.[path] };
+  const keeping = keepLiveParts(resource, path, decided);
+  return { hint: keeping === null ? hint : advice`${keeping} ${hint}`, replaceLead: changes.replaceLeads?.[path] };
 }
 
 function isDoubtful({ path, carried }: { readonly path: string; readonly carried: readonly string[] }): Diagnostic {

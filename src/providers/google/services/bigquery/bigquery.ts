@@ -209,7 +209,7 @@ const table = refine('bigquery.datasets.tables', {
     },
     changedElsewhere: {
       'schema.fields':
-        'An update only adds columns that are not REQUIRED. Drop or rename a column with an ALTER TABLE query, and plan again.',
+        'An update only adds columns that are not REQUIRED. An ALTER TABLE query can rename a column, or drop it; you then lose its data.',
     },
   },
   compare: {

@@ -32,7 +32,8 @@ export const refinement = [
     changes: {
       fixed: ['columnFamilies'],
       changedElsewhere: {
-        columnFamilies: 'Change them with `cbt createfamily`, `cbt setgcpolicy` or `cbt deletefamily`, and plan again.',
+        columnFamilies:
+          'Add or change a family with `cbt createfamily` or `cbt setgcpolicy`, and plan again. With `cbt deletefamily`, you lose its data.',
       },
     },
     dangers: {
