@@ -131,6 +131,7 @@ function withPartitionKeys(columns: readonly JsonObject[], external: JsonObject)
 const TABLES: Habits = {
   fixed: ['timePartitioning.field', 'rangePartitioning.field', 'materializedView.query', 'biglakeConfiguration'],
   defaults: ({ view }, request) => ({
+    id: `${idOf(request, 'projects')}:${idOf(request, 'datasets')}.${request.id}`,
     type: view === undefined ? 'TABLE' : 'VIEW',
     selfLink: linkTo(request, request.name),
   }),

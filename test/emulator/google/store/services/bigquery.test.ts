@@ -11,6 +11,7 @@ test('BigQuery respells roles and types, and keeps the type of a column', async 
   expect(await bigquery('POST datasets', dataset)).toMatchObject({ location: 'EU', access: [{ role: 'READER' }] });
   const table = (type: string) => ({ tableReference: { tableId: 't' }, schema: { fields: [{ name: 'id', type }] } });
   expect(await bigquery('POST datasets/d/tables', table('INT64'))).toMatchObject(table('INTEGER'));
+  expect((await bigquery('GET datasets/d/tables/t')).id).toBe(`${P.replace('projects/', '')}:d.t`);
   expect(await bigquery('PATCH datasets/d/tables/t', table('STRING'))).toEqual(refused('changed type'));
 });
 
