@@ -1,9 +1,11 @@
 import { isAtOrBelow } from '../../../../core/changes/baseline.ts';
 import type { Change } from '../../../../core/changes/change.ts';
 import { type InputEdit, LEFT_AS_IT_IS, touches, type Unsent } from '../../../../core/changes/edits-since-apply.ts';
+import type { PresentObservation } from '../../../../core/steps/action-spec.ts';
 import { memberAt } from '../../../../core/value-paths.ts';
 import { type Json, jsonEquals, listOf } from '../../../../core/values/value.ts';
 import type { Field } from '../model/field.ts';
+import { writesAround } from '../model/requests.ts';
 import { MODIFIER, REVISION, type Resource } from '../model/resource.ts';
 import { deployableSources } from '../read/copied-sources.ts';
 import { fieldsAlong } from '../secrets/live-secrets.ts';
@@ -61,6 +63,15 @@ export function whyUnsent(resource: Resource, decided: Decided, change: Change, 
   if (!fields.some(isUnanswered)) return null;
   if (after === null) return LEFT_AS_IT_IS;
   return decided.isRevised && revisedFields(resource).includes(top) ? null : UNANSWERED;
+}
+
+/** An option is also sent with a call around the update, such as a machine's stop. Only the kind's hook plans those. */
+export function withOptionsSentAround(resource: Resource, seen: PresentObservation): PresentObservation {
+  const calls = Object.values(writesAround(resource, seen)).filter((call) => call !== null);
+  if (calls.length === 0) return seen;
+  const isSent = ({ keys: [top, option = ''] }: InputEdit) =>
+    top === '@options' && calls.some(({ method }) => method.options?.[option] !== undefined);
+  return { ...seen, whyUnsent: (edit) => (isSent(edit) ? null : (seen.whyUnsent?.(edit) ?? null)) };
 }
 
 /** Whether a new `revision` finds nothing to send again. A kind without any update is blocked instead. */

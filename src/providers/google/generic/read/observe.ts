@@ -27,6 +27,7 @@ import {
 import { hasOtherLabels, isMadeBy } from '../deletion/creation-marks.ts';
 import { compareLive, hasDeclaredKey, type MergeHistory, mergeBehind } from '../merge/comparison.ts';
 import { spellingsOfUnanswered } from '../merge/learn-normalised-values.ts';
+import { withOptionsSentAround } from '../merge/unsent-edits.ts';
 import { ApiKind } from '../model/collections.ts';
 import { entriesInBaseline, isEntryOfStep } from '../model/guarding-lists.ts';
 import { NO_RULES } from '../model/kind-rules.ts';
@@ -255,7 +256,8 @@ export async function observeLive(resource: Resource, live: Live, target: Target
   if (target.purpose === 'delete') return { ...seen, warnings: [] };
   const warnings = [...seen.warnings, ...keptFromFormerUrn(resource, live, target)];
   const observed = { ...seen, omitted: async () => uncheckedMembers(resource, live.body), warnings };
-  return resource.rules.hooks.afterRead?.(observed, { resource, live, target, reads }) ?? observed;
+  const amended = resource.rules.hooks.afterRead?.(observed, { resource, live, target, reads });
+  return amended === undefined ? observed : withOptionsSentAround(resource, amended);
 }
 
 /** A create that relied on a list may have met somebody else's resource. Labels can show that, but never the opposite. */

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { JsonObject } from '../../../../../src/core/values/value.ts';
 import { type Cloud, expectExit, ORG, stepAt } from '../../../../support/cloud/google.ts';
 import { google } from '../../../../support/cloud/playbooks.ts';
 import { openRealisticCloud } from '../../../../support/cloud/realistic.ts';
@@ -80,6 +81,11 @@ describe('a change that needs a stopped machine', () => {
     const machine = await open({ disks: [boot(), { type: 'SCRATCH' }] });
     const { change, diagnostics } = await machine.plan(LARGER, ALLOWED);
     expect([change, diagnostics[0]?.hint]).toEqual(['blocked', expect.stringContaining('discardLocalSsd')]);
+    const discarding = { ...ALLOWED, options: { discardLocalSsd: true } };
+    const codes = async (edit: JsonObject) =>
+      (await machine.plan(edit, discarding)).diagnostics.map(({ code }) => code);
+    expect(await codes({})).toContain('EDIT_NOT_SENT');
+    expect(await codes(LARGER)).not.toContain('EDIT_NOT_SENT');
     const { queries } = await machine.apply(LARGER, { ...ALLOWED, options: { discardLocalSsd: false } });
     expect(queries[0]).toMatchObject({ discardLocalSsd: ['false'] });
   });
