@@ -130,6 +130,7 @@ const EDITS: Readonly<Record<string, readonly Edit[]>> = {
     ['allowed', tcp('8080'), tcp('8000-9000'), PUBLIC],
     ['sourceRanges', ['0.0.0.0/1'], ANY, PUBLIC, { allowed: tcp('22') }],
     ['targetTags', ['web'], ['web', 'db'], PUBLIC, { allowed: tcp('22'), sourceRanges: ANY }],
+    ['allowed', tcp('443'), [{ IPProtocol: 'tcp' }], OFF, { sourceRanges: ['203.0.113.0/24'] }],
     ['denied', tcp('20-30'), tcp('22'), OFF],
   ],
   'compute.securityPolicies': [

@@ -12,6 +12,51 @@ const backups = (enabled: boolean) => ({ settings: { backupConfiguration: { enab
 const told = (kind: string, before: JsonObject, after: JsonObject) =>
   googleCatalogue.dangersOf(kind, before, after).map(({ kind, text }) => `${kind}: ${text}`);
 
+describe('an allow rule that loses its ports', () => {
+  const PARTNER = ['203.0.113.0/24'];
+  type Form = (protocol: string, ports: JsonObject, ranges: string[], more: JsonObject) => JsonObject;
+  const vpc: Form = (protocol, ports, ranges, more) => ({
+    sourceRanges: ranges,
+    allowed: [{ IPProtocol: protocol, ...ports }],
+    ...more,
+  });
+  const rule: Form = (protocol, ports, ranges, more) => ({
+    priority: 9,
+    action: 'allow',
+    match: { srcIpRanges: ranges, layer4Configs: [{ ipProtocol: protocol, ...ports }] },
+    ...more,
+  });
+  const policy: Form = (...words) => ({ rules: [rule(...words)] });
+
+  describe.each([
+    ['compute.firewalls', vpc],
+    ['compute.firewallPolicies.rules', rule],
+    ['compute.firewallPolicies', policy],
+  ])('in %s', (kind, form) => {
+    const OFF = [/^protection-off: (it|rule 9) now allows every tcp port$/];
+
+    it.each<[string, JsonObject, string[], JsonObject, RegExp[]]>([
+      ['tcp', {}, PARTNER, {}, OFF],
+      ['6', { ports: [] }, PARTNER, {}, OFF],
+      ['all', {}, PARTNER, {}, OFF],
+      ['tcp', {}, ANY, { direction: 'EGRESS' }, OFF],
+      ['tcp', {}, ANY, {}, [/^public-access/]],
+      ['tcp', {}, PARTNER, { disabled: true }, []],
+      ['tcp', { ports: ['443', '80'] }, PARTNER, {}, []],
+      ['icmp', {}, PARTNER, {}, []],
+    ])('to %s %j from %j %j', (protocol, ports, ranges, more, expected) => {
+      const [before, after] = [form('tcp', { ports: ['443'] }, ranges, more), form(protocol, ports, ranges, more)];
+      expect(told(kind, before, after)).toEqual(expected.map((text) => expect.stringMatching(text)));
+      expect(told(kind, after, after)).toEqual([]);
+    });
+  });
+
+  it('is no danger in a rule that denies', () => {
+    const denying = (ports: JsonObject) => rule('tcp', ports, PARTNER, { action: 'deny' });
+    expect(told('compute.firewallPolicies.rules', denying({ ports: ['443'] }), denying({}))).toEqual([]);
+  });
+});
+
 describe('an update', () => {
   it.each<[string, JsonObject, JsonObject, ...string[]]>([
     ['compute.firewalls', { sourceRanges: ANY }, { sourceRanges: ANY }],

@@ -6,7 +6,7 @@ import { refine } from '../../generic/model/kind-rules.ts';
 import { sameProtocol } from './firewall-rule.ts';
 import { rulesOfOthers } from './overrides.ts';
 import { COMPUTE_LINKS } from './resource-users.ts';
-import { DENIES, DENIES_BY_PRIORITY, lostDenial, OPEN_SOURCES, overridesDeny } from './traffic-rules.ts';
+import { DENIES, DENIES_BY_PRIORITY, LOSES_PORTS, lostDenial, OPEN_SOURCES, overridesDeny } from './traffic-rules.ts';
 
 const POLICY = 'projects/acme-net/global/firewallPolicies/baseline';
 const CHANGE = ['compute.firewallPolicies.update'];
@@ -61,7 +61,12 @@ const rule = refine('compute.firewallPolicies.rules', {
     afterRead: (seen, { live, target }) =>
       withOmitted(seen, async () => rulesOfOthers(live, target.entries?.() ?? [], isBuiltInRule)),
   },
-  dangers: { 'match.srcIpRanges': OPEN_SOURCES, action: DENIES, enableLogging: protects() },
+  dangers: {
+    'match.srcIpRanges': OPEN_SOURCES,
+    'match.layer4Configs': LOSES_PORTS,
+    action: DENIES,
+    enableLogging: protects(),
+  },
   permissions,
   fields: { direction: { absent: 'INGRESS', alwaysWritten: true } },
 });

@@ -20,6 +20,7 @@ import {
   EVERYWHERE,
   hasNoSource,
   isOpen,
+  LOSES_PORTS,
   lacks,
   OPEN_SOURCES,
   portsIn,
@@ -119,7 +120,7 @@ export const refinement = refine('compute.firewalls', {
   },
   dangers: {
     sourceRanges: OPEN_SOURCES,
-    allowed: [NO_SOURCE, LOSES_TARGETS, GAINS_TARGETS],
+    allowed: [NO_SOURCE, LOSES_TARGETS, GAINS_TARGETS, LOSES_PORTS],
     denied: DENIES,
     'logConfig.enable': protects(),
   },

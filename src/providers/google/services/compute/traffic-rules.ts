@@ -3,7 +3,7 @@ import { contains, parseCidr } from '../../../../core/values/cidr.ts';
 import { canonicalJson, type JsonObject, listOf, objectOf, type ValueObject } from '../../../../core/values/value.ts';
 import { ALL_PORTS, containsPorts, implies, type Ports } from '../../../kit/access-narrowing.ts';
 import { guardsUntilDeleted } from '../../../kit/access-widening.ts';
-import { denies, isInternet, opensToInternet } from '../../../kit/dangers.ts';
+import { type DangerRule, denies, isInternet, opensToInternet } from '../../../kit/dangers.ts';
 
 // The dangers that firewall rules, the rules of firewall policies and Cloud Armor's rules share.
 
@@ -45,6 +45,31 @@ export function portsIn({ allowed, layer4Configs = allowed }: JsonObject): reado
 }
 
 export const OPEN_SOURCES = opensToInternet({ ports: ['allowed', 'layer4Configs'], portsIn, letsNothingIn });
+
+/** The protocols whose ports `had` lists, and of which `has` takes every port. Both are as for `portsIn`. */
+function freedProtocols(had: JsonObject, has: JsonObject): readonly string[] {
+  const whole = (protocol: string) => [{ protocol, ...ALL_PORTS }];
+  const protocols = new Set(portsIn(had).map(({ protocol }) => protocol));
+  return [...protocols].filter(
+    (one) => containsPorts(portsIn(has), whole(one)) && !containsPorts(portsIn(had), whole(one)),
+  );
+}
+
+/** An entry without `ports` allows every port. For a rule that is open to the internet, that is `public-access`. */
+export const LOSES_PORTS: DangerRule = {
+  kind: 'protection-off',
+  needsBothSides: true,
+  isRelative: true,
+  find: (_, __, ___, [had, has]) => {
+    if (has['disabled'] === true) return [];
+    if (!lacks(has, ['allowed']))
+      return isOpen(has) ? [] : freedProtocols(had, has).map((one) => `it now allows every ${one} port`);
+    const [before, after] = [objectOf(had['match']), objectOf(has['match'])];
+    const isPublic = !letsNothingIn(has) && listOf(after['srcIpRanges']).some(isInternet);
+    if (has['action'] !== 'allow' || isDeny(had) || isPublic) return [];
+    return freedProtocols(before, after).map((one) => `rule ${has['priority'] ?? 0} now allows every ${one} port`);
+  },
+};
 
 const isInForce = (rule: JsonObject) => isDeny(rule) && rule['disabled'] !== true && rule['preview'] !== true;
 
