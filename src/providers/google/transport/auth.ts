@@ -1,12 +1,12 @@
 import type { AuthClient } from 'google-auth-library';
 import { advice, type Hint, onRealCloud } from '../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
-import { isJsonObject, objectOf, textAt } from '../../../core/values/value.ts';
+import { isJsonObject, objectOf } from '../../../core/values/value.ts';
 import { isUntrustedCertificate } from '../../../http/client.ts';
 import { CERTIFICATE_HINT, type HttpProxy, PROXY_HINT } from '../../../http/proxy.ts';
-import type { CredentialFile } from './credential-files.ts';
+import { accountOf, type CredentialFile, signInAgain } from './credential-files.ts';
 import type { Reach } from './endpoints.ts';
-import { SIGN_IN, safeId } from './gcloud-command.ts';
+import { safeId } from './gcloud-command.ts';
 import { vendorText } from './scrub-error-text.ts';
 
 export type TokenResult =
@@ -97,6 +97,8 @@ export interface GoogleCredential extends Login {
 
 /** A token is not used this close to its expiry. */
 const LAST_MOMENTS_MS = 10_000;
+/** A token is renewed this early, or after half its life if that is shorter. */
+const RENEWAL_LEAD_MS = 300_000;
 /** While the old token is good, a call waits this long for its renewal. */
 const RENEWAL_WAIT_MS = 2_000;
 /** The time without exchanges after a definite refusal, or after a failed renewal of a token that is still good. */
@@ -105,7 +107,7 @@ const QUIET_MS = 30_000;
 const DEFINITE_403S = 3;
 
 /**
- * Tokens from google-auth-library, which is loaded on first use. It renews a token five minutes early and
+ * Tokens from google-auth-library, which is loaded on first use. It renews a token early and
  * throws if that fails, so the token is also kept here, and serves until it expires or Google refuses it.
  */
 export function googleSource(credential: GoogleCredential): TokenSource {
@@ -127,7 +129,14 @@ export function googleSource(credential: GoogleCredential): TokenSource {
       if (typeof token !== 'string' || tokenProblem(token) !== null)
         throw new Error('the token endpoint gave no token');
       issued.add(token);
-      kept = { token, expiresAt: opened.credentials.expiry_date || Number.POSITIVE_INFINITY };
+      const expiresAt = opened.credentials.expiry_date || Number.POSITIVE_INFINITY;
+      // A federated token may last only five minutes, and would be due for renewal as soon as it arrives.
+      if (token !== kept?.token || expiresAt !== kept.expiresAt)
+        opened.eagerRefreshThresholdMillis = Math.min(
+          RENEWAL_LEAD_MS,
+          Math.max(LAST_MOMENTS_MS, (expiresAt - Date.now()) / 2),
+        );
+      kept = { token, expiresAt };
       failure = null;
       forbiddenInARow = 0;
       return { kind: 'token', token };
@@ -167,13 +176,6 @@ export function googleSource(credential: GoogleCredential): TokenSource {
       return token();
     },
   };
-}
-
-/** The service account of a key, or the one that a federated or impersonating credential acts as. */
-function accountOf(file: CredentialFile | undefined): string | undefined {
-  const fields = objectOf(file);
-  const actedAs = /\/([^/]+):generateAccessToken$/.exec(textAt(fields, 'service_account_impersonation_url'))?.[1];
-  return actedAs ?? (textAt(fields, 'client_email') || undefined);
 }
 
 /** Given as project so that the library doesn't look for one: it would run gcloud, whose output holds a token. */
@@ -271,7 +273,7 @@ function hintFor(error: unknown, message: string, { proxy, impersonate, file }: 
       ? advice`Each delegate needs this role on the next account, and you on the first: ${grant}`
       : grant;
   }
-  return file?.type === 'authorized_user' ? SIGN_IN : null;
+  return signInAgain(file);
 }
 
 const PUBLIC_KEYS = ['type', 'universe_domain', 'project_id', 'quota_project_id', 'client_email'];

@@ -6,8 +6,8 @@ import type { Hint } from '../../../core/command-hints.ts';
 import { type Code, DiagnosticError, diagnostic } from '../../../core/diagnostics.ts';
 import { decodeText } from '../../../core/text/text-encoding.ts';
 import { parseUrl } from '../../../core/text/urls.ts';
-import { isJsonObject, type JsonObject } from '../../../core/values/value.ts';
-import { SIGN_IN } from './gcloud-command.ts';
+import { isJsonObject, type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
+import { SIGN_IN, signInAs } from './gcloud-command.ts';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -148,6 +148,21 @@ function explain(error: z.core.$ZodError): string {
     return 'its universe_domain is not googleapis.com, and no other universe is supported';
   if (keys.some((key) => key === 'type' || key.endsWith('.type'))) return 'its type is not supported here';
   return `these keys are missing or not valid: ${keys.slice(0, 10).join(', ')}`;
+}
+
+/** The service account of a key, or the one that a federated or impersonating credential acts as. */
+export function accountOf(file: CredentialFile | undefined): string | undefined {
+  const fields = objectOf(file);
+  const actedAs = /\/([^/]+):generateAccessToken$/.exec(textAt(fields, 'service_account_impersonation_url'))?.[1];
+  return actedAs ?? (textAt(fields, 'client_email') || undefined);
+}
+
+/** The command that renews a person's login. A plain one would drop the file's impersonation, and act as the person. */
+export function signInAgain(file: CredentialFile | undefined): Hint | null {
+  if (file?.type === 'authorized_user') return SIGN_IN;
+  if (objectOf(file?.['source_credentials'])['type'] !== 'authorized_user') return null;
+  const delegates = listOf(file?.['delegates']).map((name) => String(name).replace(/.*\//, ''));
+  return signInAs([...delegates, accountOf(file)]);
 }
 
 function badFile(role: string, problem: string): DiagnosticError {

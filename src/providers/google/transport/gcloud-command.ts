@@ -38,6 +38,12 @@ export const SIGN_IN = harmless('gcloud auth application-default login');
 export const SET_QUOTA_PROJECT = harmless('gcloud auth application-default set-quota-project PROJECT_ID');
 export const LIST_OPEN_ACCOUNTS = harmless('gcloud billing accounts list --filter=open=true');
 
+/** `chain` has the delegates, and then the account to act as. */
+export function signInAs(chain: readonly (string | undefined)[]): Advice {
+  const accounts = chain.map((account) => safeId('serviceAccount', account)).join(',');
+  return harmless(`gcloud auth application-default login --impersonate-service-account=${accounts}`);
+}
+
 /** `project` is as Google has named it, which is mostly by number. */
 export function enableCommand(
   apis: readonly (string | undefined)[],

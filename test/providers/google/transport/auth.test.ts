@@ -1,5 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { hintText } from '../../../../src/core/command-hints.ts';
 import { DEFAULT_SCOPES, googleSource } from '../../../../src/providers/google/transport/auth.ts';
+import { signInAgain } from '../../../../src/providers/google/transport/credential-files.ts';
 
 const ROBOT = 'infra@acme-admin.iam.gserviceaccount.com';
 
@@ -32,8 +34,8 @@ afterEach(() => void vi.useRealTimers());
 
 const pass = (ms: number) => vi.setSystemTime(Date.now() + ms);
 
-/** The real library, on a token service that gives tokens for an hour while `status` is 200. */
-function signIn(impersonate: readonly string[] = []) {
+/** The real library, on a token service that gives tokens while `status` is 200. */
+function signIn(impersonate: readonly string[] = [], seconds = 3600) {
   const service = { status: 200, asked: 0, issued: 0, delay: Promise.resolve() };
   const exchange: typeof fetch = async (url) => {
     if (impersonate.length > 0 && !String(url).includes('generateAccessToken'))
@@ -44,7 +46,7 @@ function signIn(impersonate: readonly string[] = []) {
     if (status !== 200) return Response.json({ error: { status: 'PERMISSION_DENIED', message: 'no' } }, { status });
     const token = `token-${++service.issued}`;
     const expireTime = new Date(Date.now() + 60 * MINUTE).toISOString();
-    return Response.json({ access_token: token, expires_in: 3600, accessToken: token, expireTime });
+    return Response.json({ access_token: token, expires_in: seconds, accessToken: token, expireTime });
   };
   const login = { description: 'test', file: USER, scopes: DEFAULT_SCOPES, quotaProject: null, proxy: null };
   return { service, source: googleSource({ ...login, impersonate, exchange }) };
@@ -64,6 +66,27 @@ it.each([
   service.status = 200;
   pass(MINUTE);
   expect(await source.token()).toEqual(tokenNumber(2));
+});
+
+it('a token of five minutes is renewed after half its life, and not for each request', async () => {
+  const { service, source } = signIn([], 298);
+  for (let call = 0; call < 5; call += 1, pass(MINUTE / 2)) expect(await source.token()).toEqual(tokenNumber(1));
+  expect([await source.token(), await source.token()]).toEqual([tokenNumber(2), tokenNumber(2)]);
+  expect(service.asked).toBe(2);
+});
+
+const RELAY = 'relay@acme-admin.iam.gserviceaccount.com';
+
+it.each([
+  [[], ROBOT],
+  [[`projects/-/serviceAccounts/${RELAY}`], `${RELAY},${ROBOT}`],
+])('an expired login that impersonates through %j is renewed with its impersonation', (delegates, chain) => {
+  const url = `https://iamcredentials.googleapis.com/v1/projects/-/serviceAccounts/${ROBOT}:generateAccessToken`;
+  const type = 'impersonated_service_account';
+  const file = { type, delegates, source_credentials: USER, service_account_impersonation_url: url };
+  const command = `gcloud auth application-default login --impersonate-service-account=${chain}`;
+  expect(hintText(signInAgain(file) ?? '')).toBe(command);
+  expect(signInAgain({ ...file, source_credentials: { type: 'service_account' } })).toBeNull();
 });
 
 it('a renewal that hangs does not hold up other calls', async () => {
