@@ -107,8 +107,10 @@ function exitOfStep(step: AppliedStep, signal: SignalName | null): ExitCode {
       const uncertain = step.diagnostics.filter((item) => faultOf(item) === 'uncertain');
       return strongest([EXIT.refused, exitOfDiagnostics(uncertain, signal)]);
     }
-    case 'held':
-      return step.change === 'read' || step.hold?.reason === 'excluded' ? EXIT.done : EXIT.pending;
+    case 'held': {
+      const isUnwanted = step.hold?.reason === 'excluded' || step.hold?.reason === 'dependency';
+      return step.change === 'read' || isUnwanted ? EXIT.done : EXIT.pending;
+    }
     case 'changed':
     case 'noop':
     case 'deleted':

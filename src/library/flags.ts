@@ -400,7 +400,11 @@ export const METHOD_FLAGS = {
   ],
   adopt: [
     reworded('confirm', 'the digest of the reviewed adoption'),
-    ...PLAYBOOK_FLAGS,
+    ...PLAYBOOK_FLAGS.filter((name) => name !== 'includeFound'),
+    reworded(
+      'includeFound',
+      'also adopt the resources that an apply recorded as found, so that destroy and --prune may delete them; with --target, only the named steps',
+    ),
     'preflight',
     'save',
     'write',

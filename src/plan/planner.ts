@@ -30,6 +30,7 @@ import {
 import { announceReviewedSteps, keepNeededGrants, nameRemainingUsers, splitIntoPhases } from './passes/removals.ts';
 import { warnOfScheduledDestructions } from './passes/scheduled-destructions.ts';
 import { nameResourcesOfSkipped } from './passes/skipped-steps.ts';
+import { nameFoundResources } from './passes/unadopted.ts';
 import {
   findUndeclaredResources,
   nameLeftoverEntries,
@@ -95,6 +96,7 @@ const PASSES: readonly Pass[] = [
   // No decision and no order changes any more.
   nameRemainingUsers,
   warnOfMissingLog,
+  nameFoundResources,
   warnOfManagers,
   warnOfMissedVersions,
   nameResourcesOfSkipped,

@@ -16,6 +16,7 @@ import { type DangerContext, stepDangers } from './dangers/step-dangers.ts';
 import { formerResourceNote, startsEmpty } from './decide/former-resource.ts';
 import { ownDigest } from './digest/digest-input.ts';
 import { changesToAccept } from './facts/baselines.ts';
+import { effectOnFound, foundAdoptedNote } from './facts/found-resources.ts';
 import { newestEntry, ownEntry } from './facts/log-entries.ts';
 import { endsOptOut, onlyEndsOptOut, releasesFromLock } from './facts/protection-opt-out.ts';
 import { onlyRecordsName, ownFact } from './facts/step-facts.ts';
@@ -84,6 +85,9 @@ export function showStep(run: PlannedStep): PlanStep {
   if (run.change === 'create' && run.former?.resourceType === item.spec.resourceType) shown.formerUrn = run.former.urn;
   if (recordsEndOfOptOut(run)) shown.endsOptOut = true;
   if (onlyRecordsName(run)) shown.recordsName = true;
+  if (run.settlement?.facts.length && !run.settlement.open.isRunning) shown.recordsOutcome = true;
+  const found = effectOnFound(run);
+  if (found !== undefined) shown.found = found;
   if (shown.record !== null) {
     shown.recordsProtection = shown.endsOptOut || recordsProtection(run);
     shown.isRoutineRecord = !shown.recordsProtection && keepsOwner(run, shown);
@@ -206,7 +210,7 @@ export function showSkipped(step: Step, why: Skip, catalogues: Catalogues): Plan
 /** The step's own diagnostics, and its notes. Several requests may have the same note. */
 export function shownDiagnostics(run: PlannedStep): readonly Diagnostic[] {
   const ofRequests = [...(run.deletion?.requests ?? []), ...run.requests].flatMap(({ notes = [] }) => notes);
-  const notes = [...ofRequests, ...formerResourceNote(run), ...acceptedDriftNote(run)];
+  const notes = [...ofRequests, ...formerResourceNote(run), ...acceptedDriftNote(run), ...foundAdoptedNote(run)];
   if (notes.length === 0) return [...run.diagnostics];
   const { address, source } = run.item.step;
   const located = notes.map((note) => [note.detail, { ...note, address, urn: run.urn, source }] as const);

@@ -71,17 +71,19 @@ function mayNeedCommands({ playbook, stacks }: DriftRequest, entries: DriftRepor
   return hasChange(entries) || stacks !== undefined || playbook?.steps.some(isAuthoritative) === true;
 }
 
-/** An interrupted create may have left a resource that no stack owns, so that no entry shows it. */
+/** An interrupted request may explain an entry's drift. A create may also have left a resource that no entry shows. */
 function openRequests({ state, stack }: DriftRequest, entries: DriftReport['resources']): readonly Diagnostic[] {
   const open = state.openIntents.filter(
     ({ intent, isRunning }) => !isRunning && intent.stack === (stack ?? intent.stack),
   );
-  const checked = new Set(open.length === 0 ? [] : entries.map(({ urn }) => urn));
+  const checked = new Map(open.length === 0 ? [] : entries.map(({ urn, drift }) => [urn, drift]));
+  const differs = (urn: string) => ['untracked', 'modified', 'missing'].includes(checked.get(urn) ?? '');
   return open
-    .filter(({ intent }) => intent.operation === 'create' && !checked.has(intent.urn))
+    .filter(({ intent }) => differs(intent.urn) || (intent.operation === 'create' && !checked.has(intent.urn)))
     .map((one) => {
       const { urn, stack: own } = one.intent;
-      const detail = sentence`${earlierRequest(one, urn)}. It may exist, and was not checked.`;
+      const effect = differs(urn) ? 'The log lacks the outcome.' : 'It may exist, and was not checked.';
+      const detail = sentence`${earlierRequest(one, urn)}. ${effect}`;
       return diagnostic('OPEN_INTENT', detail, { urn, severity: 'warning', hint: infra('recover', '--stack', own) });
     });
 }

@@ -53,7 +53,9 @@ export async function planPlaybook(ports: EnginePorts, request: PlanRequest): Pr
     ...openElsewhere(log.openIntents, plan, planning.prepared),
     ...log.diagnostics,
   ];
-  const onlyRefreshes = !hasChanges(plan) && refreshesLog({ ...planning, steps }, log.stackRows);
+  const onlyRefreshes =
+    !hasChanges(plan) &&
+    (plan.steps.some(({ recordsOutcome }) => recordsOutcome) || refreshesLog({ ...planning, steps }, log.stackRows));
   return { plan: { ...plan, diagnostics }, digestInput, ...(onlyRefreshes && { onlyRefreshes }) };
 }
 

@@ -18,6 +18,7 @@ export const command: CommandSpec = {
     'infra adopt org.yaml',
     'infra adopt org.yaml --target shared_folder --confirm <digest>',
     'infra adopt org.yaml --write',
+    'infra adopt org.yaml --include-found --target shared_folder',
     'infra adopt org.yaml --baseline',
     'infra adopt org.yaml --take-over old-stack',
   ],

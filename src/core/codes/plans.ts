@@ -126,6 +126,14 @@ export const PLANS = {
     'The adoption accepts drift',
     'The resource has changed since the log last recorded it. `infra adopt` records the live values of every step that it covers, and `drift` then takes them for right.',
   ),
+  FOUND_ADOPTED: note(
+    'The adoption takes over a found resource',
+    'The resource existed before its step, so `destroy` and `--prune` have left it so far. Once it is adopted, they may delete it.',
+  ),
+  FOUND_NOT_ADOPTED: note(
+    'Found resources are not adopted',
+    'These resources existed before their steps, and an apply recorded them as found. Without `--include-found`, `infra adopt` takes one over only if a declared field has a change to accept.',
+  ),
   NOT_REVERTED: warn(
     'A changed field is not reverted',
     "`--revert` can't undo somebody's change to this field. Either the log has only a hash of the former value, or no update can change the field, or `apply` does not carry out the step, as with `dry_run`. The other fields are still reverted.",

@@ -72,6 +72,10 @@ export interface PlanStep extends Omit<Printed<typeof plannedStep>, DerivedStepK
   readonly isRoutineRecord?: boolean;
   /** An apply records the step's new name, although it has no `record`. Not part of the JSON. */
   readonly recordsName?: true;
+  /** A confirmed run records what an interrupted request did to the resource. Not part of the JSON. */
+  readonly recordsOutcome?: true;
+  /** The step records its resource as found, adopts a found one, or is an adoption that leaves it so. Not part of the JSON. */
+  readonly found?: 'records' | 'adopts' | 'leaves';
   /** The `record` changes the protection, whatever its kind. Not part of the JSON. */
   readonly recordsProtection?: boolean;
   /** The apply ends an applied `protect: false`, which the step no longer has. Not part of the JSON. */

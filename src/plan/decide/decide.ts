@@ -30,6 +30,7 @@ import { awaitedOffer, claimsToTake } from '../declared/moved-between-stacks.ts'
 import { addDeletionRisks, clearObstacles, orderAfterFreeingUpdates } from '../deletion/freed-names-and-contents.ts';
 import { whyDeleteIsHeld } from '../deletion/held-deletes.ts';
 import { changesToAccept, valuesToAccept } from '../facts/baselines.ts';
+import { isDeletable, isFound } from '../facts/found-resources.ts';
 import { newestEntry, otherClaims, ownEntry, owningStacks } from '../facts/log-entries.ts';
 import { editedDesired, isAdopted } from '../facts/step-facts.ts';
 import { forSender, noteOpenIntent, unsettledIntent } from '../intents/messages.ts';
@@ -38,7 +39,7 @@ import type { IntentEvidence } from '../intents/trace-operation.ts';
 import type { PreparedStep } from '../prepare/link-steps.ts';
 import type { Prepared } from '../prepare/prepare.ts';
 import { NO_RESULT } from '../prepare/references.ts';
-import { isNamed } from '../prepare/selection.ts';
+import { adoptsFound, isNamed, isTargeted } from '../prepare/selection.ts';
 import { claimsOnContents } from '../stack-isolation.ts';
 import type { Deciding, ObservedStep, StepRun } from '../step-run.ts';
 import { blockingDependency, plannedSteps } from './dependencies.ts';
@@ -488,19 +489,24 @@ function decideAdopt(prepared: Prepared, run: Deciding, seen: Observation): void
 
 /**
  * Decides `adopt`, to record the resource with its live values. Decides `none` instead if the stack owns the resource
- * with those values already, no undeclared field has changed, and `--take-over` ends no claim. Under `exec` the change
- * is always `adopt`.
+ * with those values already, no undeclared field has changed, `--take-over` ends no claim, and `--include-found` does
+ * not take it over. Under `exec` the change is always `adopt`.
  */
 function decideAcceptance(prepared: Prepared, run: Deciding, seen: PresentObservation): void {
   run.diff = diffToAdopt(run, seen);
   if (prepared.options.editedFiles !== undefined) run.edited = editedDesired(run);
-  const isRecorded = isAdopted(run) && run.takenClaims.length === 0;
+  const isNamedStep = isTargeted(run.item, prepared.options) && run.held?.reason !== 'excluded';
+  const takesFound = adoptsFound(prepared) && isNamedStep && isFound(run);
+  const isRecorded = isAdopted(run) && run.takenClaims.length === 0 && !takesFound;
   const fields = changesToAccept(run, newestEntry(run));
   if (fields.length > 0) run.acceptance = { of: isRecorded ? 'changes' : 'resource', fields };
   // Under `exec` the change stays `adopt` even if it is recorded already, so that the step's `confirm` digest still
   // matches on a second run.
   const isDone = isRecorded && fields.length === 0 && prepared.verb !== 'exec';
   decide(run, isDone ? 'none' : 'adopt', ...seen.warnings.filter(({ code }) => !OF_UPDATE.includes(code)));
+  // Adopting one found resource must not make its dependencies deletable, even if they have changes to accept.
+  const takesDependency = !isNamedStep && !isRecorded && !isDeletable(run);
+  if (adoptsFound(prepared) && takesDependency) setHold(run, run.held ?? { reason: 'dependency' });
 }
 
 /** The warnings about the effects of an update. An adoption sends none. */

@@ -163,7 +163,7 @@ function writtenFact(run: DecidedStep, resourceId: string | null): ProviderFact 
   return stepFact(run, 'changed', { resourceId, origin: originAfterWrite(run) });
 }
 
-function originAfterWrite(run: DecidedStep): Origin | null {
+export function originAfterWrite(run: DecidedStep): Origin | null {
   if (CHANGE_TRAITS[run.change].makesResource) return 'created';
   const [taken, ours] = [takenOrigin(run), ownEntry(run)];
   if (taken !== null) return taken;

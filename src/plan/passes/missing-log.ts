@@ -25,8 +25,13 @@ export function warnOfMissingLog({ context, own, diagnostics }: PlanDraft): void
   const named = stacks.length > 1 ? `the stacks ${shortList(stacks)}` : `stack ${first.stack}`;
   const urns = [...new Set(found.flatMap(({ urn }) => urn ?? []))];
   const detail = sentence`The log has nothing of ${stacks.length === 1 && first.item.stack === null ? 'this playbook' : named}, but the cloud already has ${resourceList(urns)}. Without the log, infra can't rotate a secret or key, and can't revoke or delete what you removed from the playbook.`;
-  const adopt = context.prepared.options.stacks ? infra('adopt', '--stack', first.stack) : infra('adopt', PLAYBOOK);
-  const hint = advice`Find the log of the earlier applies, and name it with --eventlog. If this really is the first run, adopt the resources${stacks.length > 1 ? ' of each stack' : ''}: ${adopt}`;
+  // An apply records the resources as found, and the command must still work after it.
+  const adopt = infra(
+    'adopt',
+    ...(context.prepared.options.stacks ? ['--stack', first.stack] : [PLAYBOOK]),
+    '--include-found',
+  );
+  const hint = advice`Find the log of the earlier applies, and name it with --eventlog. If it is lost, or this is the first run, adopt the resources${stacks.length > 1 ? ' of each stack' : ''}. The log can't tell your resources from older ones, so --exclude those: ${adopt}`;
   diagnostics.push(diagnostic('STACK_NOT_IN_LOG', detail, { hint }));
 }
 

@@ -17,7 +17,8 @@ type Selectable = StepNode & { readonly playbook: string; readonly declaration?:
  * - Under `destroy`, targeting the network selects the machine too, and excluding the machine excludes the network.
  * - Under every other command, targeting the machine selects the network too, and excluding the network excludes the
  *   machine.
- * - Under `adopt`, a target stays although a dependency is excluded. `intendAdopt` holds that dependency.
+ * - Under `adopt`, a target stays although a dependency is excluded. `intendAdopt` holds that dependency. With
+ *   `--include-found` and no target, every step stays so: a grant may be yours although its bucket is older.
  * The grants on a resource that `--replace` names count as targets too, if there is any `--target`.
  */
 export function selectSteps({ verb, options }: LinkRequest, steps: readonly Selectable[]): ReadonlySet<string> {
@@ -39,8 +40,19 @@ export function selectSteps({ verb, options }: LinkRequest, steps: readonly Sele
   if (excludes.length === 0) return wanted;
   const unwanted = new Set(named(excludes));
   const excluded = closureOf([...unwanted], reversed(edges));
-  const kept = closureOf(verb === 'adopt' ? named(targets).filter((address) => !unwanted.has(address)) : [], edges);
+  const meant = targets.length === 0 && adoptsFound({ verb, options }) ? [...wanted] : named(targets);
+  const kept = closureOf(verb === 'adopt' ? meant.filter((address) => !unwanted.has(address)) : [], edges);
   return new Set([...wanted].filter((address) => kept.has(address) || !excluded.has(address)));
+}
+
+/** Other commands take `--include-found` as leave to delete, and `adopt --baseline` takes nothing over. */
+export function adoptsFound({ verb, options }: Pick<LinkRequest, 'verb' | 'options'>): boolean {
+  return verb === 'adopt' && options.includeFound && options.baseline !== true;
+}
+
+/** Whether `--target` names the step itself, and not only a step that depends on it. True without `--target`. */
+export function isTargeted(item: Selectable, { targets }: LinkRequest['options']): boolean {
+  return targets.length === 0 || targets.some((word) => isNamed(item, word));
 }
 
 export function unknownTargets(steps: readonly Selectable[], words: readonly string[]): readonly Diagnostic[] {

@@ -28,7 +28,7 @@ export function stepLines(entries: readonly StepEntry[], options: HumanOptions):
 function isPlainAdoption({ step }: StepEntry): boolean {
   const { change, held, diff, diagnostics, dangers, unmanaged_fields: undeclared = [] } = step;
   const remarks = [...Object.keys(diff), ...undeclared, ...diagnostics, ...dangers];
-  return change === 'adopt' && held === null && remarks.length === 0;
+  return change === 'adopt' && held === null && step.found !== 'adopts' && remarks.length === 0;
 }
 
 function adoptionLine({ step, ink, sign, text }: StepEntry, options: HumanOptions): string {

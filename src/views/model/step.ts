@@ -41,6 +41,12 @@ const RECORDS: Readonly<Record<RecordKind, string>> = {
   offer: 'offer its ownership to another stack',
 };
 
+const FOUND: Readonly<Record<NonNullable<PlanStep['found']>, string | null>> = {
+  records: 'record as found (destroy and --prune will leave it)',
+  adopts: 'record as adopted (destroy and --prune may then delete it)',
+  leaves: null,
+};
+
 const ENDS_OPT_OUT = 'record its changed protection: the default applies again';
 
 const VERDICTS: Readonly<Record<Verdict, EntryDetail | null>> = {
@@ -178,7 +184,10 @@ function actOf(step: PlanStep): string {
 
 function unchangedWords(step: PlanStep): string {
   const { present, record, reconcile } = step;
-  if (reconcile === 'adopt' && record === null) return present === false ? 'not there' : 'already owned as it is';
+  if (reconcile === 'adopt' && record === null) {
+    if (present === false) return 'not there';
+    return step.found === 'leaves' ? 'found, and not adopted' : 'already owned as it is';
+  }
   const isDelete = reconcile === null;
   const recording = record === null ? '' : `, ${recordWords(step, record)}`;
   if (staysForOthers(step)) return `stays for another stack${recording}`;
@@ -186,7 +195,10 @@ function unchangedWords(step: PlanStep): string {
   return `${isDelete || present === false ? 'already gone' : (doubtAbout(step) ?? 'already as declared')}${recording}`;
 }
 
-function recordWords({ isOwned, recordsProtection, endsOptOut, diagnostics }: PlanStep, record: RecordKind): string {
+function recordWords(step: PlanStep, record: RecordKind): string {
+  const { isOwned, recordsProtection, endsOptOut, diagnostics, found } = step;
+  const ofFound = found && FOUND[found];
+  if (ofFound) return ofFound;
   if (endsOptOut && record === 'protect') return ENDS_OPT_OUT;
   if (record === 'own' && diagnostics.some(({ code }) => code === 'DRIFT_ACCEPTED'))
     return "record the live values as this stack's";
@@ -196,6 +208,7 @@ function recordWords({ isOwned, recordsProtection, endsOptOut, diagnostics }: Pl
 
 function recordRemark(step: PlanStep, { verbose }: Detail): EntryDetail | null {
   if (step.endsOptOut && step.record === null) return fieldDetail('the log', ENDS_OPT_OUT);
+  if (step.change !== 'none' && step.found === 'records') return fieldDetail('the log', recordWords(step, 'own'));
   if (step.change === 'none' || step.record === null || (step.isRoutineRecord && !verbose)) return null;
   return fieldDetail('the log', recordWords(step, step.record));
 }

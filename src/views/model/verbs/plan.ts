@@ -223,7 +223,7 @@ function nextStepLines(plan: Plan, options: PlanOptions): readonly Line[] {
   const forbidden = new Set(policyErrorsOf(plan.steps).map(({ address }) => address)).size;
   if (forbidden > 0)
     return [{ warning: `Policies forbid ${count(forbidden, 'step')}, so this plan can't be applied.` }];
-  if (!hasChanges(plan)) return [...newNameLines(plan, options), verdictLine(idleVerdict(plan), plan.gaps, options)];
+  if (!hasChanges(plan)) return [...logOnlyLines(plan, options), verdictLine(idleVerdict(plan), plan.gaps, options)];
   if (plan.digest === null) return noDigestLines(plan);
   const digest = options.isBeforePrompt ? [] : [`Digest: ${plan.digest}`];
   if (!hasWork(plan)) return [...digest, ...idleLines(plan, options)];
@@ -245,13 +245,25 @@ function renamedSteps({ command, steps }: Plan): readonly PlanStep[] {
   return command === 'plan' ? steps.filter(({ recordsName, urn }) => recordsName && !named.has(urn)) : [];
 }
 
-function newNameLines(plan: Plan, { applyCommand, isBeforePrompt }: PlanOptions): readonly Line[] {
-  const renamed = renamedSteps(plan).map(({ address }) => address);
-  if (renamed.length === 0 || plan.digest === null) return [];
+/** What the confirmation of a plan without changes still records, with its command. */
+function logOnlyLines(plan: Plan, { applyCommand, isBeforePrompt }: PlanOptions): readonly Line[] {
+  const named = (steps: readonly PlanStep[], noun: string, where = '') =>
+    steps.length === 0
+      ? []
+      : `${count(steps.length, noun)}${where} (${shortList(steps.map(({ address }) => address))})`;
+  const records = [
+    named(renamedSteps(plan), 'renamed step', ' in the log'),
+    named(interruptedSteps(plan), 'interrupted request'),
+  ].flat();
+  if (records.length === 0 || plan.digest === null) return [];
   const effect = escapeText(
-    `An apply records ${count(renamed.length, 'renamed step')} in the log (${shortList(renamed)})`,
+    `${plan.command === 'plan' ? 'An apply' : 'A confirmed run'} records ${records.join(', and ')}`,
   );
   return isBeforePrompt ? [`${effect}.`] : [`${effect}:`, { command: `${applyCommand} --confirm ${plan.digest}` }];
+}
+
+function interruptedSteps({ steps }: Plan): readonly PlanStep[] {
+  return steps.filter(({ recordsOutcome }) => recordsOutcome);
 }
 
 /** The verdict on a plan without changes. */
@@ -266,6 +278,10 @@ function idleVerdict(plan: Plan): Verdict | string {
     plan.diagnostics.some(({ code, severity }) => code === 'OPEN_INTENT' && severity === 'warning')
   )
     return `No step needs a change, but an earlier run left a request unfinished. See above.${leftAlone}`;
+  if (interruptedSteps(plan).length > 0)
+    return `No step needs a change, but the log lacks the outcome of an earlier run.${leftAlone}`;
+  if (plan.diagnostics.some(({ code }) => code === 'FOUND_NOT_ADOPTED'))
+    return 'Nothing to adopt without --include-found. See above.';
   const { nothing, partly } = verbWording(plan);
   const paths = escapeText(playbookPaths(plan));
   const allClear =

@@ -1,0 +1,43 @@
+// A resource is found if it existed before its step, and no stack has adopted it. `destroy` and `--prune` leave it.
+
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import { hasPendingWrite, type PlanStep } from '../../core/documents/plan.ts';
+import { isMade } from '../../core/log/fold.ts';
+import { namesakeOf } from '../../ownership/resource-index.ts';
+import type { DecidedStep, PlannedStep } from '../step-run.ts';
+import { entriesOfStep } from './log-entries.ts';
+import { originAfterWrite, ownFact } from './step-facts.ts';
+
+function entriesOfLive(run: DecidedStep) {
+  return entriesOfStep(run).filter((entry) => namesakeOf(entry, run.observation) === null);
+}
+
+export function isFound(run: DecidedStep): boolean {
+  const entries = entriesOfLive(run);
+  return entries.length > 0 && !entries.some(isMade);
+}
+
+/** Whether the step's stack owns the live resource, and may delete it. */
+export function isDeletable(run: DecidedStep): boolean {
+  return entriesOfLive(run).some((entry) => entry.stack === run.stack && isMade(entry));
+}
+
+/** What the step does about a found resource. Undefined if it has none, or if an ordinary step only keeps it. */
+export function effectOnFound(run: PlannedStep): PlanStep['found'] {
+  if (run.kind !== 'ensure' || run.live === null || run.change === 'blocked') return undefined;
+  const origin = run.held !== null ? null : hasPendingWrite(run) ? originAfterWrite(run) : ownFact(run.facts)?.origin;
+  if (run.item.reconcile === 'adopt') {
+    if (!isFound(run)) return undefined;
+    return origin === 'adopted' ? 'adopts' : 'leaves';
+  }
+  if (origin !== 'found') return undefined;
+  return entriesOfLive(run).some((entry) => entry.stack === run.stack || isMade(entry)) ? undefined : 'records';
+}
+
+/** Reports have the same words in the step's entry, so the note is for JSON and `-v`. */
+export function foundAdoptedNote(run: PlannedStep): readonly Diagnostic[] {
+  if (run.change !== 'adopt' || effectOnFound(run) !== 'adopts') return [];
+  return [
+    { ...diagnostic('FOUND_ADOPTED', 'Once it is adopted, destroy and --prune may delete it.'), isRoutine: true },
+  ];
+}
