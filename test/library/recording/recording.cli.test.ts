@@ -105,8 +105,8 @@ it('hides the commands, scripts, bodies and secret addresses that the playbook d
   const name = `${PROJECT}/locations/europe-west1/jobs/nightly`;
   cloud.write({ steps: [google('job', 'cloudscheduler.jobs.ensure', { name, schedule: '0 3 * * *' })] });
   const kept = { selfLink: 'https://www.googleapis.com/compute/v1/projects/p', uri: 'https://web-abc.a.run.app/' };
-  const body = {
-    name,
+  // The table does not describe a job's status, so its members don't count as newer, and only these rules hide them.
+  const status = {
     ...kept,
     annotations: { applied: `{"env":"${CANARY}"}` },
     containers: [{ args: ['--token', CANARY], command: ['sh', '-c', `login ${CANARY}`] }],
@@ -118,6 +118,7 @@ it('hides the commands, scripts, bodies and secret addresses that the playbook d
     labels: { url: `https://hooks.example/services/${CANARY}`, chat: `https://chat.googleapis.com/v1/x?k=${CANARY}` },
     source: `main:\n  - call: ${CANARY}`,
   };
+  const body = { name, status };
   cloud.emulator.addFault({ method: 'GET', path: 'jobs/nightly', action: { kind: 'respond', status: 200, body } });
   expectExit(await cloud.run(['plan', 'playbook.yaml', '--record', 'bug.json']), 0);
   expect(cloud.readText('bug.json')).not.toContain(CANARY);
