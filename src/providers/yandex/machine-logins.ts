@@ -22,22 +22,25 @@ export function losesKey(applied: JsonObject, desired: ValueObject): boolean {
 }
 
 /** For a create. A disk that the same plan creates has no id yet. */
-export function keptLogins({ desired, plan }: Target, replaces: PresentObservation | null): readonly Diagnostic[] {
+export function keptLogins(
+  { declaration, desired, plan }: Target,
+  replaces: PresentObservation | null,
+): readonly Diagnostic[] {
   const diskId = textAt(desired, 'boot_disk_id');
   if (plan === null || diskId === '' || listAt(objectOf(replaces?.resource), AUTO_DELETED).includes(diskId)) return [];
   const formers = [replaces?.actual, ...[...plan.logged.owned.values()].map(({ lastDesired }) => lastDesired)];
   const isUsed = formers.some((former) => objectOf(former)['boot_disk_id'] === diskId);
-  if (!isUsed && isUnbooted(plan.logged, diskId)) return [];
+  if (!isUsed && isUnbooted(plan.logged, diskId, declaration.action.resourceType)) return [];
   const lead = isUsed ? 'The new machine keeps the boot disk, so' : 'If a machine has used this boot disk before,';
   return [diagnostic('SSH_LOGIN', `${lead} the old users and SSH keys stay on it.`, { hint: REVOKE_KEY })];
 }
 
 /** The cloud does not say who has used a disk, and the fact of a deleted machine does not name its disk. */
-function isUnbooted({ owned, tombstones }: OwnershipModel, diskId: string): boolean {
+function isUnbooted({ owned, tombstones }: OwnershipModel, diskId: string, machineType: string): boolean {
   const disk = [...owned.values()].find(({ resourceId }) => resourceId === diskId);
   if (disk === undefined || originOf(disk) !== 'created') return false;
   return ![...tombstones.values()].some(
-    ({ resource_type, stack }) => resource_type === 'instance' && stackName(stack) === stackName(disk.stack),
+    ({ resource_type, stack }) => resource_type === machineType && stackName(stack) === stackName(disk.stack),
   );
 }
 

@@ -297,14 +297,14 @@ describe('an edit is named only if there is one', () => {
   test("on Yandex: a function's code, and its other values where the code is missing", async () => {
     const cloud = await openYcCloudInside();
     const input = { name: 'job', runtime: 'bash', entrypoint: 'a.sh', archive: '{{ filesets.code }}' };
-    const declare = (description: string) =>
+    const declareJob = (description: string) =>
       declareServices(
         cloud,
         { job: ['serverless.function', { ...input, description }] },
         { filesets: { code: { folder: 'job' } } },
       );
     cloud.writeText('job/a.sh', 'one', 0o755);
-    declare('ours');
+    declareJob('ours');
     await cloud.applied();
     await cloud.yc('serverless', 'function', 'update', '--name', 'job', '--description', 'mine');
     expect(await editedIn(cloud)).toBe('none');
@@ -312,7 +312,7 @@ describe('an edit is named only if there is one', () => {
     expect(await editedIn(cloud)).toBe('job');
     rmSync(join(cloud.folder, 'job'), { recursive: true });
     expect(await editedIn(cloud)).toBe('none');
-    declare('new');
+    declareJob('new');
     expect(await editedIn(cloud)).toBe('job');
   });
 
