@@ -98,6 +98,17 @@ describe.each([
     expect(outcomes(await finish())).toEqual({ slow: 'deleted', route: 'STALE', network: 'blocked' });
   });
 
+  test('a topic stays if a new, unprotected resource of another stack names it', async () => {
+    const { stack, finish } = await duringDestroy([SHARED]);
+    const job = step('job', 'cloudscheduler.jobs.ensure', {
+      name: `projects/${PROJECT}/locations/europe-west1/jobs/nightly`,
+      schedule: '0 2 * * *',
+      httpTarget: { uri: `https://pubsub.googleapis.com/v1/${SHARED.tool.input.name}:publish` },
+    });
+    expect(await stack('prod', [job]).apply()).toMatchObject({ code: 0 });
+    expect(outcomes(await finish())).toEqual({ slow: 'deleted', shared: 'STALE' });
+  });
+
   test('two stacks do not both create a resource that Google names', async () => {
     const { gate, stack } = await startRace(log);
     const board = step('board', 'monitoring.dashboards.ensure', {

@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { diagnostic } from '../../src/core/diagnostics.ts';
+import type { PlanResult } from '../../src/plan/engine-ports.ts';
 import { boxFact, digestOf, House, outcomesOf, refusalOf } from '../support/in-memory/house.ts';
 import { box, dropBox, playbookOf } from '../support/in-memory/playbooks.ts';
 
@@ -37,6 +39,30 @@ test('names a step whose type of change differs', async () => {
   house.cloud.addBox('beta');
   const refusal = refusalOf(await house.apply(PLAYBOOK, { confirm }));
   expect(refusal.differences).toContainEqual({ address: 'beta', field: 'change', then: 'create', now: 'none' });
+});
+
+test('reminds of --replace for a reviewed replacement, and not for a value of that name', async () => {
+  const house = new House();
+  const playbook = playbookOf([box('alpha', { title: 'replace' })]);
+  await house.applied(playbook);
+  const hintAfter = async (reviewed: PlanResult, now = playbook) =>
+    JSON.stringify(refusalOf(await house.apply(now, { confirm: digestOf(reviewed) })).diagnostics[0]?.hint);
+  expect(await hintAfter(await house.plan(playbook, { options: { replaces: ['alpha'] } }))).toContain('--replace');
+  expect(await hintAfter(await house.plan(playbook), playbookOf([box('alpha', { title: 'new' })]))).not.toContain(
+    '--replace',
+  );
+});
+
+test('names the differences, although the cloud refuses the credentials of a held step', async () => {
+  const house = houseWithAlpha();
+  house.cloud.unreadable.set('held', diagnostic('AUTHENTICATION', 'the token has expired.'));
+  const playbook = playbookOf([box('alpha', { title: 'new' }), box('held', {}, { dryRun: true })]);
+  const confirm = digestOf(await house.plan(playbook));
+  house.cloud.changeBox('alpha', { title: 'moved' });
+  expect(refusalOf(await house.apply(playbook, { confirm }))).toMatchObject({
+    diagnostics: [{ code: 'DIGEST_STALE' }],
+    differences: [{ address: 'alpha' }],
+  });
 });
 
 test('names added and removed steps', async () => {

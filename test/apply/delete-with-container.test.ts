@@ -75,6 +75,12 @@ describe('after a delete that the cloud holds', () => {
     expect(mayOvertake(executionOf(verb, subnet, broken), deleteOf('range', own), earlier)).toBe(mayGo);
   });
 
+  test('a pruned resource that it does not use may go in an apply too', () => {
+    const range = deleteOf('range', LISTED);
+    range.item = { ...range.item, isPruned: true };
+    expect(mayOvertake(executionOf('apply', subnet), range, subnet)).toBe(true);
+  });
+
   test('its resource needs only what lists it, while any other failed user needs all that it used', () => {
     const needs = (user: StepRun, own: Delete = {}) => stillNeeds(executionOf('destroy'), user, deleteOf('range', own));
     expect([needs(subnet), needs(subnet, { occupants: ['subnet'] })]).toEqual([false, true]);

@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest';
+import type { Execution } from '../../src/apply/execution-state.ts';
+import { whyNotIssued } from '../../src/apply/issue-key.ts';
 import { exitOfApply } from '../../src/cli/exit-codes.ts';
+import type { StepRun } from '../../src/plan/step-run.ts';
 import { at, codesOf, digestOf, House, outcomesOf } from '../support/in-memory/house.ts';
 import { box, boxUrn, playbookOf, readBox } from '../support/in-memory/playbooks.ts';
 
@@ -92,3 +95,18 @@ test('nothing new starts after the run times out', async () => {
   expect(codesOf(at(report, 'a').diagnostics)).toEqual(['TIMEOUT']);
   expect(exitOfApply(report)).toBe(6);
 });
+
+test.each([
+  ['changed', undefined],
+  ['skipped', 'skipped'],
+  ['failed', 'blocked'],
+])(
+  "if a dependency of the version that stores a new key has ended as %s, the key's step ends as %s",
+  (outcome, end) => {
+    const secret = { address: 'secret', endedAs: (...outcomes: readonly string[]) => outcomes.includes(outcome) };
+    const version = { change: 'create', item: { dependsOn: ['secret'] } };
+    const key = { issuesKey: true, item: { declaration: { storedBy: ['version'] } }, locate: (why: unknown) => why };
+    const execution = { steps: new Map(Object.entries({ secret, version })) } as unknown as Execution;
+    expect(whyNotIssued(execution, key as unknown as StepRun)?.outcome).toBe(end);
+  },
+);

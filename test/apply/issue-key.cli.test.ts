@@ -68,6 +68,28 @@ describe('a new revision', () => {
     await expectSettled(cloud);
   });
 
+  it('sends a version only a few times while its outcome stays unknown', async () => {
+    const { cloud, old } = await beforeRotation();
+    cloud.emulator.addFault({ path: ':addVersion', times: 6, action: { kind: 'reset' } });
+    await cloud.converge();
+    expect(writesOf(cloud)).toEqual(['POST /keys', ...Array(3).fill('POST :addVersion')]);
+    expect(liveKeys(cloud)).toContain(old);
+  });
+
+  it("keeps the old key if the create's response lacks the new one's secret", async () => {
+    const { cloud, old } = await beforeRotation();
+    const body = { name: `${KEYS}/0123abcd`, keyAlgorithm: 'KEY_ALG_RSA_2048' };
+    cloud.emulator.addFault({ method: 'POST', path: '/keys$', action: { kind: 'respond', status: 200, body } });
+    const step = stepAt((await cloud.converge()).report, 'key');
+    expect(liveKeys(cloud)).toEqual([old]);
+    expect(step).toMatchObject({
+      outcome: 'failed',
+      diagnostics: expect.arrayContaining([
+        expect.objectContaining({ detail: expect.stringContaining('lacks its secret') }),
+      ]),
+    });
+  });
+
   it('only deletes the old key in the next apply, if that delete has failed', async () => {
     const { cloud } = await beforeRotation();
     const { plan } = await cloud.plan();

@@ -1,10 +1,15 @@
 import { expect, test } from 'vitest';
+import { Races } from '../../src/apply/concurrent-runs.ts';
 import { Journal, type JournalPorts, type JournalRequest } from '../../src/apply/journal.ts';
 import { diagnostic } from '../../src/core/diagnostics.ts';
 import { hasChanges } from '../../src/core/documents/plan.ts';
 import type { ProviderFact } from '../../src/core/log/facts.ts';
-import type { RowBody } from '../../src/eventlog/event-log.ts';
-import { at, codesOf, digestOf, House, outcomesOf, thrownBy } from '../support/in-memory/house.ts';
+import { foldFacts } from '../../src/core/log/fold.ts';
+import type { IntentBody, LaterRow, RowBody } from '../../src/eventlog/event-log.ts';
+import { Ownership } from '../../src/ownership/resource-index.ts';
+import { googleCatalogue } from '../../src/providers/google/catalogue.ts';
+import { fact as googleFact } from '../core/support/facts.ts';
+import { at, boxFact, codesOf, digestOf, House, outcomesOf, thrownBy } from '../support/in-memory/house.ts';
 import { box, boxUrn, grant, playbookOf, ref } from '../support/in-memory/playbooks.ts';
 
 test('the fact of a half-made resource is logged before the failure that closes its intent', async () => {
@@ -139,4 +144,60 @@ test('a settlement that cannot be written stops the run before anything is sent'
   await thrownBy(house.apply(playbook, { confirm }), 'LOG_WRITE');
   expect(house.cloud.written).toHaveLength(sent);
   expect([...house.log.held]).toEqual([]);
+});
+
+/** The races of a run that has planned with the facts `read`, after another run has appended `later`. */
+function racesAfter(read: readonly ProviderFact[], later: ProviderFact): Races {
+  const catalogues = new Map([...new House().ports().catalogues, ['google', googleCatalogue]]);
+  const races = new Races(new Ownership(catalogues, foldFacts(read)), []);
+  races.add({ sequence: read.length + 1, item: { kind: 'fact', fact: later } } as LaterRow);
+  return races;
+}
+
+test.each<[string, Partial<ProviderFact>, string | undefined]>([
+  ['new', {}, 'STALE'],
+  ['only repeated', { protect: true }, undefined],
+])("a delete after another run's protection of its container, which is %s", (_, before, code) => {
+  const inner = boxFact('inner', { desired: { name: 'inner', parent: 'top' }, protect: false });
+  const races = racesAfter(
+    [boxFact('top', { stack: 'prod', ...before }), inner],
+    boxFact('top', { stack: 'prod', protect: true }),
+  );
+  expect(races.whyNotIntended({ operation: 'delete', provider_fact: inner } as IntentBody)?.code).toBe(code);
+});
+
+test("another run's claim makes a fact shared and lasting, unless the plan knew that it is shared", () => {
+  const races = racesAfter([], boxFact('a', { stack: 'prod' }));
+  expect(races.besideLaterClaims(boxFact('a', { ephemeral: true }))).toEqual(boxFact('a', { shared: true }));
+  const remade = boxFact('a', { ephemeral: true, shared: true, remade: true });
+  expect(races.besideLaterClaims(remade)).toEqual(remade);
+});
+
+test.each([
+  ['its first', ['dev'], 'STALE'],
+  ['only repeated', ['dev', 'prod'], undefined],
+])("a delete in a data store after another stack's claim on that, which is %s", (_, stacks, code) => {
+  const inBigQuery = (kind: string, name: string, stack: string) =>
+    googleFact('', {
+      urn: `google:bigquery:${kind}:${name}`,
+      service: 'bigquery',
+      resource_type: `bigquery.${kind}`,
+      resource_id: name,
+      desired: { name },
+      stack,
+    });
+  const name = 'projects/acme/datasets/sales';
+  const claimOf = (stack: string) => ({ ...inBigQuery('datasets', name, stack), shared: true });
+  const table = inBigQuery('datasets.tables', `${name}/tables/orders`, 'dev');
+  const races = racesAfter([...stacks.map(claimOf), table], claimOf('prod'));
+  expect(races.whyNotIntended({ operation: 'delete', provider_fact: table } as IntentBody)?.code).toBe(code);
+});
+
+test.each([
+  ['leave it to the other stack', { shared: true }, 'STALE'],
+  ['forget it too', {}, undefined],
+])('after another run has given up a resource, a run that is to %s', (_, keys, code) => {
+  const release = { verb: 'delete', outcome: 'absent', forgotten: true } as const;
+  const races = racesAfter([boxFact('a')], boxFact('a', { ...release, stack: 'prod' }));
+  expect(races.whyNotRecorded(boxFact('a', { ...release, ...keys }))?.code).toBe(code);
 });

@@ -1,7 +1,16 @@
 import { expect, test } from 'vitest';
 import { diagnostic } from '../../src/core/diagnostics.ts';
 import { at, boxFact, codesOf, House, outcomesOf } from '../support/in-memory/house.ts';
-import { box, boxUrn, dropBox, playbookOf, ref, type StepMaker } from '../support/in-memory/playbooks.ts';
+import {
+  box,
+  boxUrn,
+  dropBox,
+  playbookOf,
+  readBox,
+  ref,
+  type StepMaker,
+  textWith,
+} from '../support/in-memory/playbooks.ts';
 
 /** Applies `steps` after a slow first write, during which the clock advances and the cloud may change. */
 async function afterAWhile(house: House, steps: readonly StepMaker[], meanwhile: () => void, milliseconds = 6000) {
@@ -34,6 +43,15 @@ test('an older read is refreshed once, and the write follows if nothing changed'
     { kind: 'observe', what: [boxUrn('a')] },
     { kind: 'write', what: [boxUrn('a')] },
   ]);
+});
+
+test('a resource that only a read of the apply names is read before its create, however fresh the plan', async () => {
+  const house = new House();
+  house.cloud.addBox('first-copy');
+  const name = textWith({ address: 'look', path: 'resource.boxName' }, '-copy');
+  const report = await afterAWhile(house, [readBox('look', 'first', AFTER), box('copy', { name })], () => undefined, 0);
+  expect(at(report, 'copy').outcome).toBe('noop');
+  expect(house.cloud.written).not.toContain(boxUrn('first-copy'));
 });
 
 test('a change to an unmanaged field stops nothing', async () => {

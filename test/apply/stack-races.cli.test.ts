@@ -53,6 +53,22 @@ test.each(['file', 'bucket'] as const)('a destroy stops if a stack starts to bui
   expect((await app.run('plan', 'p.yaml', '--stack', 'app', '--detailed-exitcode')).code).toBe(0);
 });
 
+test('a destroy stops even if the first create of that stack has no response yet', async () => {
+  const { cloud, gate, base, app, digest } = await open('file');
+  const destroy = (await base.run('destroy', 'p.yaml')).json.digest;
+  const [read, create] = [gate.hold('GET', '/topics/events'), gate.hold('PUT', '/topics/blue')];
+  const destroying = base.run('destroy', 'p.yaml', '--confirm', destroy);
+  await read.reached;
+  const applying = app.run('apply', '--confirm', digest);
+  await create.reached;
+  read.open();
+  const { code, text } = await destroying;
+  create.open();
+  expect((await applying).code).toBe(0);
+  expect([code, text]).toEqual([5, expect.stringContaining('which needs stack base, has started since the plan')]);
+  expect(cloud.requests.filter(({ method }) => method === 'DELETE')).toEqual([]);
+});
+
 test('an apply that waits for its lock is refused if the values that it read have changed', async () => {
   const { cloud, gate, base, app, digest } = await open('bucket');
   const held = gate.hold('GET', '/topics/blue');
