@@ -1,7 +1,15 @@
 import { expect, test } from 'vitest';
+import type { Owned } from '../../src/core/log/fold.ts';
 import { unknownOf } from '../../src/core/values/value.ts';
-import { type LateEntry, lateGrantOf, mayBecome, mayList } from '../../src/ownership/grants-with-unknowns.ts';
+import {
+  type LateEntry,
+  lateGrantOf,
+  mayBecome,
+  mayList,
+  namesOtherMember,
+} from '../../src/ownership/grants-with-unknowns.ts';
 import type { LinkedStep } from '../../src/ownership/step-resources.ts';
+import { googleCatalogue } from '../../src/providers/google/catalogue.ts';
 
 const EMAIL = { address: 'account', path: 'resource.email' };
 
@@ -35,4 +43,17 @@ test.each([
   const access = { resource: 'sales', role: 'reader', member: unknownOf([EMAIL, '@acme.example']) };
   const desired = { resource: 'sales', role: 'reader', member: 'user:ann@acme.example', ...fields };
   expect(mayList({ access, isOfIdentity } as LateEntry, { desired })).toBe(may);
+});
+
+test.each([
+  ['ann@acme.example', false],
+  ['Ann@ACME.example', false],
+  ['bob@acme.example', true],
+])("a step for %s names another member than ann's claim: %s", (id, isOther) => {
+  const step = {
+    catalogue: googleCatalogue,
+    spec: { resourceType: 'cloudidentity.groups.memberships' },
+  } as unknown as LinkedStep;
+  const claim = { lastDesired: { preferredMemberKey: { id: 'ann@acme.example' } } } as unknown as Owned;
+  expect(namesOtherMember(step, { preferredMemberKey: { id } }, claim)).toBe(isOther);
 });

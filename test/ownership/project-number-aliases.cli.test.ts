@@ -225,3 +225,10 @@ it('a project is deleted by its number', async () => {
   await cloud.applied();
   expect((await owned(cloud)).document.owned).toEqual([]);
 });
+
+it("holds the prune of a resource that another stack's older fact has under the project's number", async () => {
+  const cloud = await openedWith([...rowsInside('net'), dnsRow]);
+  declareIn(cloud, [OTHER]);
+  cloud.writeText('infra.yaml', 'stacks:\n  prod: { playbooks: [playbook.yaml] }\n');
+  expect(stepAt((await cloud.plan('--prune')).plan, DNS).held).toBe('it may be declared or owned under another name');
+});

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { foldFacts } from '../../src/core/log/fold.ts';
 import { displayObject } from '../../src/core/values/value.ts';
 import { Ownership } from '../../src/ownership/resource-index.ts';
-import { isCertain, StepMatcher } from '../../src/ownership/step-matcher.ts';
+import { isCertain, StepMatcher, type StepPlace } from '../../src/ownership/step-matcher.ts';
 import { DEFAULT_OPTIONS } from '../../src/plan/engine-ports.ts';
 import { prepare } from '../../src/plan/prepare/prepare.ts';
 import { googleCatalogue } from '../../src/providers/google/catalogue.ts';
@@ -15,23 +15,22 @@ const READ = google('read', 'pubsub.topics.describe', { name: 'projects/acme-dev
 /** Only the step's own plan can tell this value. */
 const ANY = '{{ steps.read.resource.labels.any }}';
 
-async function linked(stack: string, steps: readonly Step[]) {
-  const { playbook, diagnostics } = await loadOnGoogle(steps, { stack });
+async function linked(stack: string | null, steps: readonly Step[]) {
+  const { playbook, diagnostics } = await loadOnGoogle(steps, stack === null ? {} : { stack });
   if (playbook === null) throw new Error(diagnostics[0]?.detail);
   return prepare({ catalogues }, playbook, DEFAULT_OPTIONS, 'plan').declared;
 }
 
+async function factsOf(stack: string, applied: Step) {
+  return [...(await linked(stack, [applied])).values()].map(({ spec, declaration: { urn, desired } }) =>
+    fact('it', { urn: urn ?? '', resource_type: spec.resourceType, stack, desired: displayObject(desired) }),
+  );
+}
+
 /** How the steps of the stack `new` match the resource that the stack `old` has made with the step `applied`. */
-async function matchOf(applied: Step, steps: readonly Step[]) {
-  const facts = [...(await linked('old', [applied])).values()].map(({ spec, declaration: { urn, desired } }) =>
-    fact('it', { urn: urn ?? '', resource_type: spec.resourceType, stack: 'old', desired: displayObject(desired) }),
-  );
-  const model = foldFacts(facts);
-  const matcher = new StepMatcher(
-    new Ownership(catalogues, model),
-    await linked('new', [READ, ...steps]),
-    () => 'other stack',
-  );
+async function matchOf(applied: Step, steps: readonly Step[], place: StepPlace = 'other stack') {
+  const model = foldFacts(await factsOf('old', applied));
+  const matcher = new StepMatcher(new Ownership(catalogues, model), await linked('new', [READ, ...steps]), () => place);
   const matches = [...model.owned.values()].flatMap((claim) => matcher.declaring(claim));
   return matches.map((match) => (isCertain(match) ? 'certain' : 'possible')).join() || 'none';
 }
@@ -52,6 +51,18 @@ test.each([
   expect(await matchOf(JOBS, steps)).toBe(match);
 });
 
+test.each([
+  ['audit', 'possible'],
+  ['other', 'none'],
+  ['{{ steps.source.resource.name }}-other', 'possible'],
+])("an unplanned step with a folder's path and the id %s is a match: %s", async (id, match) => {
+  const guard = { require_org: '123456789012' };
+  const sink = (folder: string, name: string) =>
+    google('it', 'logging.sinks.ensure', { folder, name, destination: 'x' }, { guard });
+  const steps = [{ ...JOBS, step: 'source' }, sink('folders/by-display-name/prod', id)];
+  expect(await matchOf(sink('7', 'audit'), steps, 'unplanned')).toBe(match);
+});
+
 describe('a grant', () => {
   const resource = '//pubsub.googleapis.com/projects/acme-dev/topics/jobs';
   const member = 'serviceAccount:app@acme-dev.iam.gserviceaccount.com';
@@ -69,5 +80,18 @@ describe('a grant', () => {
     ['none', { resource: `//pubsub.googleapis.com/projects/acme-prod/topics/${ANY}` }],
   ])('has the match "%s" in a step with %j', async (match, input) => {
     expect(await matchOf(grant(), [account, grant(input)])).toBe(match);
+  });
+
+  test.each([
+    ['old', 0],
+    ['other', 1],
+  ])('that a step without a stack has applied in %s leaves it %i matches with a claim of old', async (stack, count) => {
+    const theirs = await factsOf('old', grant());
+    const own = await factsOf(stack, grant({ member: member.replace('app@', 'web@') }));
+    const model = foldFacts([...theirs, ...own.map((one) => ({ ...one, step: 'it', playbook: 'test' }))]);
+    const steps = await linked(null, [READ, grant({ member: `serviceAccount:${ANY}` })]);
+    const matcher = new StepMatcher(new Ownership(catalogues, model), steps, () => 'unplanned');
+    const others = [...model.owned.values()].filter(({ step }) => step !== 'it');
+    expect(others.flatMap((claim) => matcher.declaring(claim))).toHaveLength(count);
   });
 });

@@ -1,9 +1,14 @@
 // The cases of the two rules that need more than the one resource and one user of a small world.
 import { expect, it, onTestFinished, vi } from 'vitest';
+import type { ProviderFact } from '../../src/core/log/facts.ts';
+import { foldFacts } from '../../src/core/log/fold.ts';
+import { Ownership } from '../../src/ownership/resource-index.ts';
+import { useGraph } from '../../src/ownership/use-graph.ts';
 import { googleCatalogue } from '../../src/providers/google/catalogue.ts';
+import { fact } from '../core/support/facts.ts';
 import { expectExit, stepAt } from '../support/cloud/google.ts';
 import { google, grant } from '../support/cloud/playbooks.ts';
-import { applySteps, destroyAll, openProject, PROJECT } from '../support/cloud/resources.ts';
+import { applySteps, destroyAll, openProject, openProjectWith, PROJECT } from '../support/cloud/resources.ts';
 import {
   account,
   declareAfresh,
@@ -145,4 +150,44 @@ it("keeps what another stack's interrupted create uses", async () => {
     held: expect.stringContaining('services/web, which an unfinished run may have created'),
     diagnostics: [{ hint: expect.stringMatching(/infra recover .*--stack app/) }],
   });
+});
+
+/** The graph of these facts, in which all but the first, the `user`, are candidates. */
+function graphOf(...facts: readonly ProviderFact[]) {
+  const ownership = new Ownership(new Map([['google', googleCatalogue]]), foldFacts(facts));
+  const [user = expect.unreachable(), ...candidates] = ownership.model.owned.values();
+  const graph = useGraph({ ownership, stackRows: [] });
+  graph.addCandidates(candidates);
+  return { graph, user, keyOf: ({ urn }: ProviderFact) => ownership.keyOf(urn) };
+}
+
+const factOf = (service: string, kind: string, name: string, desired: ProviderFact['desired'] = { name }) =>
+  fact('', {
+    urn: `google:${service}:${kind}:${name}`,
+    service,
+    resource_type: `${service}.${kind}`,
+    resource_id: name,
+    desired,
+  });
+
+it('takes a public grant for a way into a bucket, but not a public object in it', async () => {
+  const name = 'acme-files';
+  const [resource, acl] = [`//storage.googleapis.com/${name}`, [{ entity: 'allUsers', role: 'READER' }]];
+  const cloud = await openProjectWith([
+    google('bucket', 'storage.buckets.ensure', { project: 'acme-logs', name, location: 'EU' }),
+    google('page', 'storage.buckets.objects.ensure', { bucket: name, name: 'page.txt', content: 'hi', acl }),
+    google('all', 'iam.bindings.ensure', { resource, role: 'roles/storage.objectViewer', member: 'allUsers' }),
+  ]);
+  const rows = cloud.rows.filter(({ type }) => type === 'provider.fact');
+  const { graph, user } = graphOf(...rows.map(({ provider_fact }) => provider_fact as ProviderFact));
+  expect(graph.usedBy(user, ['public grant'])).toEqual([expect.stringContaining('allUsers')]);
+});
+
+it("takes a secret's version for a user of its value's sources, except of a key", () => {
+  const source = factOf('pubsub', 'topics', `${PROJECT}/topics/bus`);
+  const key = factOf('iam', 'serviceAccounts.keys', `${PROJECT}/serviceAccounts/${emailOf('app')}/keys/key`);
+  const parent = `${PROJECT}/secrets/settings`;
+  const version = factOf('secretmanager', 'secrets.versions', `${parent}/versions`, { parent, data: '***redacted***' });
+  const { graph, user, keyOf } = graphOf({ ...version, results_of: [source.urn, key.urn] }, source, key);
+  expect(graph.usesOf(user)).toEqual([{ key: keyOf(source), sort: 'result' }]);
 });
