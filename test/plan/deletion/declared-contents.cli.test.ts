@@ -103,4 +103,13 @@ it("blocks a Yandex cluster's delete for a database that names it by its id or b
   expect(await deleteBeside(database(id))).toMatchObject(BLOCKED);
   expect(await deleteBeside({ ...read, ...database('{{ steps.found.resource.id }}') })).toMatchObject(BLOCKED);
   expect(await deleteBeside({})).toMatchObject({ change: 'delete', held: null });
+  // If the read fails, only the applied database's fact shows its cluster.
+  const unread: Steps = {
+    found: ['compute.disk', { id: 'fhm00000000000000001' }, { action: 'yandex.compute.disk.get' }],
+    db: ['postgresql.database', { cluster_id: '{{ steps.found.resource.id }}', name: 'shop', owner: 'app' }],
+  };
+  cloud.fake.addFaults({ match: 'compute disk get', action: { kind: 'fail', failure: 'permission_denied' } });
+  expect((await deleteBeside(unread)).diagnostics).toContainEqual(
+    expect.objectContaining({ reason: 'declared_contents' }),
+  );
 });

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { type Cloud, expectExit, stepAt } from '../../support/cloud/google.ts';
-import { google } from '../../support/cloud/playbooks.ts';
+import { google, grant } from '../../support/cloud/playbooks.ts';
 import { applySteps, openProjectWith, PROJECT } from '../../support/cloud/resources.ts';
 import { rewinding } from '../../support/cloud/shared-set-up.ts';
 import {
@@ -14,6 +14,7 @@ import {
   role,
   SERVICE,
   STAYING,
+  secret,
   service,
   topic,
   UNRELATED,
@@ -72,8 +73,24 @@ it('holds what a service needs while its update is blocked', async () => {
   const cloud = await running();
   declareAfresh(cloud, ...STAYING, service('new'));
   cloud.deny('/services/app');
-  await cloud.converge('--prune');
+  const { stdout } = await cloud.converge('--prune');
   expectOnlyLeaverGone(cloud);
+  expect(stdout).toContain('needed by app until its update, which is blocked');
+});
+
+it('holds the former dependency of a resource whose update is not selected', async () => {
+  const user = (team: string) =>
+    google('app', 'pubsub.topics.ensure', { name: `${PROJECT}/topics/app`, labels: { team } });
+  const cloud = await openProjectWith([secret('old'), topic, { ...user('old'), depends_on: ['old'] }]);
+  declareAfresh(cloud, user('new'));
+  expect(deletedBy(await cloud.plan('--prune', '--exclude', 'app'))).toEqual(['unrelated']);
+});
+
+it('holds no grant for an unselected service that was never applied', async () => {
+  const cloud = await openProjectWith([...STAYING, role('viewer')]);
+  declareAfresh(cloud, ...STAYING, service('new'));
+  cloud.deny('/services/app');
+  expect(deletedBy(await cloud.plan('--prune', '--exclude', 'app'))).toEqual([`serviceAccount:${EMAIL}`]);
 });
 
 it.each([[[]], [['--exclude', 'app']]])('revokes a grant of a service that is as declared (%s)', async (flags) => {
@@ -177,4 +194,28 @@ it('keeps a resource that a dropped field still names', async () => {
   refuseOnce(cloud, 'PATCH', '/subscriptions/sub');
   expect((await cloud.converge('--prune')).code).toBe(6);
   expect(liveNames(cloud)).toContain('topics/dead');
+});
+
+it("prunes a delete step's user last, if a create needs that delete first", async () => {
+  const [name, sub] = [`${PROJECT}/topics/dead`, `${PROJECT}/subscriptions/sub`];
+  const input = { name: sub, topic: `${PROJECT}/topics/unrelated`, deadLetterPolicy: { deadLetterTopic: name } };
+  const dead = google('dead', 'pubsub.topics.ensure', { name });
+  const cloud = await openProjectWith([topic, dead, google('sub', 'pubsub.subscriptions.ensure', input)]);
+  const next = { ...google('next', 'pubsub.topics.ensure', { name: `${name}-2` }), depends_on: ['drop'] };
+  declareAfresh(cloud, topic, google('drop', 'pubsub.topics.delete', { name }), next);
+  await cloud.applied('--prune');
+  expect(cloud.writes).toEqual([`DELETE /v1/${name}`, `PUT /v1/${name}-2`, `DELETE /v1/${sub}`]);
+});
+
+it('keeps a resource that the condition of a declared grant names', async () => {
+  const condition = { title: 'one topic', expression: `resource.name == "${PROJECT}/topics/unrelated"` };
+  const viewer = grant('ann', {
+    project_id: 'acme-logs',
+    role: 'roles/pubsub.viewer',
+    member: 'user:ann@acme.example',
+    condition,
+  });
+  const cloud = await openProjectWith([topic, secret('old'), viewer]);
+  declareAfresh(cloud, viewer);
+  expect(deletedBy(await cloud.plan('--prune'))).toEqual(['old']);
 });

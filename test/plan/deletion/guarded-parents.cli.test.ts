@@ -75,3 +75,13 @@ it('says that the standing entry deletes it in the plan after a create', async (
   expect(await sentWithEntry(cloud, steps)).not.toContain('orders');
   expect(await sentWithEntry(cloud, steps)).toEqual(['orders']);
 });
+
+it('promises no such delete for a database with protect: true', async () => {
+  const cloud = await applied();
+  await applySteps(cloud, [instance(), database({ protect: true }), other('reports')]);
+  declareOrNothing(cloud, [instance(), other('reports'), other('audit')]);
+  cloud.writeText('playbook.yaml', `${cloud.readText('playbook.yaml')}unprotect: ["${ORDERS}"]\n`);
+  const { stdout } = await cloud.plan('--prune');
+  expect(stdout).toContain('protect: false');
+  expect(stdout).not.toMatch(/the next plan deletes it|creates no other of its kind/);
+});

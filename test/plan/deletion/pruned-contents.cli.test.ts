@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { type Cloud, expectExit, stepAt } from '../../support/cloud/google.ts';
-import { google } from '../../support/cloud/playbooks.ts';
+import { type Cloud, codesOf, expectExit, stepAt } from '../../support/cloud/google.ts';
+import { google, grant } from '../../support/cloud/playbooks.ts';
 import { openProjectWith, PROJECT } from '../../support/cloud/resources.ts';
 
 const NAME = 'acme-files';
-const bucket = (input = {}) =>
-  google('bucket', 'storage.buckets.ensure', { project: 'acme-logs', name: NAME, location: 'EU', ...input });
+const bucket = (input = {}, tool = {}) =>
+  google('bucket', 'storage.buckets.ensure', { project: 'acme-logs', name: NAME, location: 'EU', ...input }, tool);
 const object = (id: string) =>
   google(id, 'storage.buckets.objects.ensure', { bucket: NAME, name: `${id}.txt`, content: id });
 const FILLED = [bucket(), object('a'), object('b')];
@@ -54,6 +54,23 @@ it('is blocked by an object that the plan does not delete, and names only that o
   await cloud.confirm(`forget ${urn}`);
   expect(await deleteStep(cloud)).toMatchObject(blocked);
   expect((await cloud.plan()).stdout).not.toContain('Add prune: true');
+});
+
+it('does not advise to empty a protected bucket', async () => {
+  const cloud = await openProjectWith([bucket({}, { protect: true }), object('a')]);
+  cloud.declare([DELETE]);
+  const step = stepAt((await cloud.plan()).plan, 'old');
+  expect(step.held).toBe('protected');
+  expect(codesOf(step.diagnostics)).not.toContain('NOT_EMPTY');
+});
+
+it('stays blocked if a revocation depends on it, which the checks of access have passed over', async () => {
+  const access = { project_id: 'acme-logs', role: 'roles/viewer', member: 'user:ann@acme.example' };
+  const cloud = await openProjectWith([...FILLED, grant('ann', access)]);
+  const revoke = google('revoke', 'cloudresourcemanager.projects.iam.remove_binding', access);
+  cloud.declare([DELETE, { ...revoke, depends_on: ['old'] }]);
+  const { plan } = await cloud.plan('--prune');
+  expect(['old', 'revoke'].map((address) => stepAt(plan, address).change)).toEqual(['blocked', 'blocked']);
 });
 
 it('is blocked under versioning, where a deleted object stays', async () => {

@@ -58,3 +58,14 @@ it("prunes a resource if all steps agree on its service's server", async () => {
   await usual.converge('--prune', ...allowed);
   expect([usual.writes, other.writes]).toEqual([[`DELETE /compute/v1/${name}`], []]);
 });
+
+it('holds a prune that sends no request, because no host shows its server', async () => {
+  const [usual, other] = [await openProject(), await openProject()];
+  const allowed = ['--allow-endpoint', other.emulator.url];
+  const staying = [topic('audit'), topic('mails', { endpoint: other.emulator.url })];
+  const input = { project_id: 'acme-logs', service: 'pubsub.googleapis.com' };
+  usual.declare([...staying, google('agent', 'serviceusage.serviceIdentities.ensure', input)]);
+  await usual.applied(...allowed);
+  usual.declare(staying);
+  expect((await usual.plan('--prune', ...allowed)).stdout).toContain('its server is not certain');
+});

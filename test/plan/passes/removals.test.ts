@@ -1,4 +1,7 @@
 import { expect, test } from 'vitest';
+import { phrase } from '../../../src/core/steps/reason-phrases.ts';
+import { withHeldDependants } from '../../../src/plan/deletion/phases.ts';
+import type { StepRun } from '../../../src/plan/step-run.ts';
 import { at, House } from '../../support/in-memory/house.ts';
 import { box, boxUrn, dropBox, playbookOf } from '../../support/in-memory/playbooks.ts';
 
@@ -17,6 +20,18 @@ test('a blocked step holds a removal, and the removals that wait for that one', 
   const { plan } = await house.plan(playbookOf([box('broken'), dropBox('first'), second]));
   expect(at(plan, 'drop_first').held).toBe('broken is blocked');
   expect(at(plan, 'drop_second').held).toBe('broken is blocked');
+});
+
+test('a hold passes to a delete that waits for the held removal, and never to a replacement', () => {
+  const runOf = (address: string, kind: string, change: string, ...dependsOn: string[]) =>
+    ({ address, kind, change, held: null, item: { dependsOn } }) as unknown as StepRun;
+  const held = runOf('held', 'delete', 'delete');
+  const runs = [held, runOf('next', 'delete', 'delete', 'held'), runOf('replaced', 'ensure', 'replace', 'held')];
+  const holds = withHeldDependants(
+    new Map([[held, { why: phrase('successor_blocked', 'broken'), hint: 'Fix it.' }]]),
+    runs,
+  );
+  expect([...holds.keys()].map(({ address }) => address)).toEqual(['held', 'next']);
 });
 
 test("another stack's blocked step holds no removal", async () => {
