@@ -70,6 +70,8 @@ test('the credential of an auth block and of a fact is a name; elsewhere it is a
   };
   expect(redact(value)).toEqual({ ...value, auth: { credential: 'gcp_org_admin', token: REDACTED } });
   expect(redact({ credential: 'gcp_org_admin' })).toEqual({ credential: REDACTED });
+  expect(redact({ urn: 'u', credential: 'x' })).toEqual({ urn: 'u', credential: REDACTED });
+  expect(redact({ verb: 'ensure', credential: 'x' })).toEqual({ verb: 'ensure', credential: REDACTED });
   expect(redact({ auth: { credential: { private: 'x' } } })).toEqual({ auth: { credential: REDACTED } });
 });
 

@@ -102,6 +102,14 @@ describe("other tools' facts", () => {
       },
     ],
     [
+      "a secret's version under a URN of another form",
+      'secretmanager.secrets.versions',
+      'google:vault:version:db',
+      { parent: 'projects/acme/secrets/db', x: 1 },
+      'google:vault:version:db',
+      { parent: 'projects/acme/secrets/db', x: 1 },
+    ],
+    [
       'a fact of a type that is not known',
       'bucket',
       'google:storage:bucket:b',

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { Secret } from '../../../../../src/core/secrets/secret.ts';
 import { REDACTED } from '../../../../../src/core/values/redaction-marks.ts';
-import { apply, assessCreate, make, sent } from '../../support/cloud.ts';
+import { apply, assessCreate, changeFor, make, see, sent } from '../../support/cloud.ts';
 import { stepOf } from '../../support/steps.ts';
 import { answerOnce, open, P } from '../support/writing.ts';
 
@@ -42,4 +42,22 @@ it('does not call a new secret variable write-only, because Google answers it', 
   const secrets = new Map([['serviceConfig.environmentVariables.DSN', Secret.of('made-up-value', 'env.DSN')]]);
   const step = functionWith('hook', { DSN: REDACTED }, { secrets });
   expect(await assessCreate(await open(), step)).toMatchObject({ warnings: [] });
+});
+
+it.each([
+  ['first-value', 'none'],
+  ['other-value', 'update'],
+])('compares a secret map by its members: %s is %s', async (DSN, change) => {
+  const cloud = await open();
+  await make(cloud, functionWith('hook', { DSN: 'first-value' }));
+  const input = {
+    name: `${P}/locations/europe-west1/functions/hook`,
+    serviceConfig: { environmentVariables: REDACTED },
+  };
+  const secrets = new Map([['serviceConfig.environmentVariables', Secret.of({ DSN }, 'env.VARIABLES')]]);
+  const { declaration, observation } = await see(
+    cloud,
+    stepOf('hook', 'cloudfunctions.functions.ensure', input, { secrets }),
+  );
+  expect(changeFor(declaration, observation) ?? 'none').toBe(change);
 });
