@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { expectExit, stepAt } from '../../support/cloud/google.ts';
-import { FOLDER } from '../../support/cloud/yandex.ts';
+import { FOLDER, OTHER_FOLDER } from '../../support/cloud/yandex.ts';
 import { DISK, declareWorkflow, ensure, MACHINE, NET, openConverged, SUB } from '../../support/scenes/yandex.ts';
 
 const disks = (elements: unknown, name = '{{ iter.it.disk }}') =>
@@ -91,11 +91,26 @@ it.each([
   expect(plan.steps.filter(({ change, held }) => change === 'delete' && held === null)).toEqual([]);
 });
 
+it('replaces no grant with one that any of the other positions owns', async () => {
+  const cloud = await openConverged([grants(users('bert', 'carl', 'dora'))]);
+  declareWorkflow(cloud, [grants(users('carl', 'dora'))]);
+  expect(stepAt((await cloud.plan('--replace', 'grant[0]')).plan, 'grant[0]').diagnostics).toMatchObject([
+    { code: 'NOT_REPLACEABLE', hint: expect.stringContaining('a key') },
+  ]);
+});
+
 it('replaces a grant whose element was edited in place, and names the role that is lost', async () => {
   const cloud = await openConverged([grants(users('bert', 'carl'))]);
   declareWorkflow(cloud, [grants(users('anna', 'carl'))]);
   const { plan } = await cloud.plan('--replace', 'grant[0]');
   expect(stepAt(plan, 'grant[0]')).toMatchObject({ change: 'replace', dangers: ['role-gained', 'role-lost'] });
+});
+
+it('replaces an unchanged element on demand, although it has a namesake in another folder', async () => {
+  const net = ensure('net', 'vpc.network', {}, [{ folder: FOLDER }, { folder: OTHER_FOLDER }]);
+  const settings = { folder_id: '{{ iter.it.folder }}' };
+  const cloud = await openConverged([{ ...net, tool: { ...Object(net['tool']), settings } }]);
+  expect(stepAt((await cloud.plan('--replace', 'net[0]')).plan, 'net[0]').change).toBe('replace');
 });
 
 it('keeps the resource of an element with a new key, by the template that the hint asks for', async () => {

@@ -64,6 +64,10 @@ describe('a machine with an auto-delete disk', () => {
     expect(JSON.stringify(await cloud.json(PRUNE))).toMatch(/it would take \S+\/boot along, which is declared by/);
     declareServices(cloud, { ...STEPS, vm: ['', {}, { action: 'yandex.compute.instance.delete' }] });
     expect(await deleted(cloud, 'plan playbook.yaml')).toEqual([]);
+    expect(stepAt((await cloud.plan()).plan, 'vm')).toMatchObject({
+      held: expect.stringMatching(/^it would take \S+\/boot along/),
+      diagnostics: expect.arrayContaining([expect.objectContaining({ code: 'IN_USE' })]),
+    });
   });
 
   test('stays for a protected disk whose step is gone', async () => {
