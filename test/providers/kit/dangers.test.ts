@@ -38,7 +38,7 @@ describe('an allow rule that loses its ports', () => {
     it.each<[string, JsonObject, string[], JsonObject, RegExp[]]>([
       ['tcp', {}, PARTNER, {}, OFF],
       ['6', { ports: [] }, PARTNER, {}, OFF],
-      ['all', {}, PARTNER, {}, OFF],
+      ['all', {}, PARTNER, {}, [/^protection-off: (it|rule 9) now allows every protocol and port$/]],
       ['tcp', {}, ANY, { direction: 'EGRESS' }, OFF],
       ['tcp', {}, ANY, {}, [/^public-access/]],
       ['tcp', {}, PARTNER, { disabled: true }, []],

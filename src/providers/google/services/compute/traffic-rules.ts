@@ -46,13 +46,15 @@ export function portsIn({ allowed, layer4Configs = allowed }: JsonObject): reado
 
 export const OPEN_SOURCES = opensToInternet({ ports: ['allowed', 'layer4Configs'], portsIn, letsNothingIn });
 
-/** The protocols whose ports `had` lists, and of which `has` takes every port. Both are as for `portsIn`. */
-function freedProtocols(had: JsonObject, has: JsonObject): readonly string[] {
+/** In words, what `has` takes of the protocols whose ports `had` limits. Both are as for `portsIn`. */
+function freedTraffic(had: JsonObject, has: JsonObject): readonly string[] {
   const whole = (protocol: string) => [{ protocol, ...ALL_PORTS }];
   const protocols = new Set(portsIn(had).map(({ protocol }) => protocol));
-  return [...protocols].filter(
+  const freed = [...protocols].filter(
     (one) => containsPorts(portsIn(has), whole(one)) && !containsPorts(portsIn(had), whole(one)),
   );
+  if (freed.length > 0 && containsPorts(portsIn(has), whole('all'))) return ['every protocol and port'];
+  return freed.map((one) => `every ${one} port`);
 }
 
 /** An entry without `ports` allows every port. For a rule that is open to the internet, that is `public-access`. */
@@ -63,11 +65,11 @@ export const LOSES_PORTS: DangerRule = {
   find: (_, __, ___, [had, has]) => {
     if (has['disabled'] === true) return [];
     if (!lacks(has, ['allowed']))
-      return isOpen(has) ? [] : freedProtocols(had, has).map((one) => `it now allows every ${one} port`);
+      return isOpen(has) ? [] : freedTraffic(had, has).map((traffic) => `it now allows ${traffic}`);
     const [before, after] = [objectOf(had['match']), objectOf(has['match'])];
     const isPublic = !letsNothingIn(has) && listOf(after['srcIpRanges']).some(isInternet);
     if (has['action'] !== 'allow' || isDeny(had) || isPublic) return [];
-    return freedProtocols(before, after).map((one) => `rule ${has['priority'] ?? 0} now allows every ${one} port`);
+    return freedTraffic(before, after).map((traffic) => `rule ${has['priority'] ?? 0} now allows ${traffic}`);
   },
 };
 
