@@ -7,7 +7,7 @@ import type { Playbook } from '../core/steps/step.ts';
 import { type Json, referencesIn } from '../core/values/value.ts';
 import type { PreparedStep } from '../plan/prepare/link-steps.ts';
 import type { Prepared } from '../plan/prepare/prepare.ts';
-import { isNamed } from '../plan/prepare/selection.ts';
+import { adoptsFound, isNamed } from '../plan/prepare/selection.ts';
 import { placeOfField } from '../playbook/edit/input-edits.ts';
 
 /**
@@ -22,12 +22,13 @@ export function intendAdopt(base: Prepared): Prepared {
   const isRunning = (address: string) => running.has(address);
   const steps = new Map<string, PreparedStep>();
   const skipped = [...base.skipped];
+  const includesFound = adoptsFound(base);
   for (const [address, item] of base.steps) {
     const held = holdOf(item, base);
     const reconcile = item.spec.kind === 'ensure' ? 'adopt' : null;
     const why = { reason: 'not_adoptable', namesNobody: namesNobody(item.declaration) } as const;
     if (!isRunning(address)) skipped.push({ step: item.step, why });
-    else steps.set(address, { ...item, reconcile, held, dependsOn: item.dependsOn.filter(isRunning) });
+    else steps.set(address, { ...item, reconcile, held, includesFound, dependsOn: item.dependsOn.filter(isRunning) });
   }
   return { ...base, steps, order: base.order.filter(isRunning), skipped };
 }

@@ -219,6 +219,15 @@ describe.each([
     expect(await refusal(lines[0])).toContain('Adopt it first');
     await cloud.confirm(await refusal(lines[1]));
     for (const line of lines) expect(await refusal(line)).toBe('no NOT_OURS');
+    const deleted = (await destruction(cloud)).filter(({ change, held }) => change === 'delete' && held === null);
+    expect(deleted.map(({ address }) => address)).toEqual([child]);
+  });
+
+  test('before an apply too, --include-found says that destroy and --prune may then delete', async () => {
+    const { cloud, child } = await open();
+    loseLog(cloud);
+    const report = await text(cloud, `adopt playbook.yaml --include-found --target ${child}`);
+    expect(report.match(/destroy and --prune may then delete it/g)).toHaveLength(1);
   });
 });
 

@@ -43,7 +43,8 @@ export function namesakeWarning(run: DecidedStep, seen: Observation | null = run
 function wayToAdopt(run: DecidedStep): Hint {
   const takeOver = owningStacks(run).flatMap((stack) => (stack === run.stack ? [] : ['--take-over', stack]));
   const { isPruned } = run.item;
-  const command = infra('adopt', '--target', isPruned ? (run.urn ?? SOME_URN) : run.address, ...takeOver.slice(0, 2));
+  const target = isPruned ? (run.urn ?? SOME_URN) : run.address;
+  const command = infra('adopt', '--include-found', '--target', target, ...takeOver.slice(0, 2));
   return advice`To make the new one yours${isPruned ? ', have a step for it and' : ','} adopt it: ${command}`;
 }
 

@@ -124,7 +124,7 @@ async function notOurs(context: PlanContext, run: StepRun, owned: Owned | null):
     ? advice`, with ${stepEdit(RELEASE)} in ${placeOfKeys(run.item)}`
     : '';
   const next = wantsReplacement(context, run) ? '' : `, so that the next plan offers to replace it${withoutData(run)}`;
-  const hint = advice`Adopt it first${lifted}${next}: ${infra('adopt', PLAYBOOK, '--target', run.address)}`;
+  const hint = advice`Adopt it first${lifted}${next}: ${infra('adopt', PLAYBOOK, '--include-found', '--target', run.address)}`;
   return diagnostic('NOT_OURS', detail, { hint });
 }
 

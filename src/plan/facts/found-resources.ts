@@ -27,8 +27,8 @@ export function effectOnFound(run: PlannedStep): PlanStep['found'] {
   if (run.kind !== 'ensure' || run.live === null || run.change === 'blocked') return undefined;
   const origin = run.held !== null ? null : hasPendingWrite(run) ? originAfterWrite(run) : ownFact(run.facts)?.origin;
   if (run.item.reconcile === 'adopt') {
-    if (!isFound(run)) return undefined;
-    return origin === 'adopted' ? 'adopts' : 'leaves';
+    if (isFound(run)) return origin === 'adopted' ? 'adopts' : 'leaves';
+    return run.item.includesFound && origin === 'adopted' && entriesOfLive(run).length === 0 ? 'adopts' : undefined;
   }
   if (origin !== 'found') return undefined;
   return entriesOfLive(run).some((entry) => entry.stack === run.stack || isMade(entry)) ? undefined : 'records';

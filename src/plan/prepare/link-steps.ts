@@ -48,6 +48,8 @@ export interface PreparedStep extends LinkedStep, StepNode {
   readonly leavesGuardedParent?: boolean;
   /** Set if `--revert` has added values to the declaration. */
   readonly revert?: Revert;
+  /** Under `adopt --include-found`, a resource that the log lacks counts as found too. */
+  readonly includesFound?: boolean;
 }
 
 /** The decision that `destroy` or `--prune` has made on a delete step, before the planner sees the step. */

@@ -82,7 +82,7 @@ describe('a bucket that somebody made again under its name', () => {
 
   test('is named as one also where protection would have kept it', async () => {
     const stacks = await withNamesake('dev');
-    expect(await printedAdopt(stacks, 'destroy --stack dev')).toMatch(/^adopt --target bucket/);
+    expect(await printedAdopt(stacks, 'destroy --stack dev')).toMatch(/^adopt --include-found --target bucket/);
   });
 
   test('is only noted by drift, and changes no digest', async () => {
