@@ -97,7 +97,7 @@ function whyOldKeyStays(run: StepRun): readonly Diagnostic[] {
   if (run.live === null || run.change === 'replace') return [];
   const other = otherClaims(run).find((claim) => !run.takenClaims.includes(claim));
   const adopt = (claim: Owned | undefined) =>
-    advice`Adopt it first: ${infra('adopt', '--target', run.address, ...(claim ? ['--take-over', claim.stack] : []))}`;
+    advice`Adopt it first: ${infra('adopt', '--include-found', '--target', run.address, ...(claim ? ['--take-over', claim.stack] : []))}`;
   if (other !== undefined) {
     const detail = `A new key would delete the old one, which stack ${JSON.stringify(other.stack)} owns.`;
     return [diagnostic('NOT_OURS', detail, { hint: adopt(other) })];

@@ -73,7 +73,7 @@ describe('a key that exists', () => {
     const old = keyInSecret(cloud);
     cloud.write({ steps: storedKey(2), defaults: { stack: 'dev' } });
     const [, line = ''] = /infra (.*)/.exec((await refusalOf(cloud, 'key'))?.hint ?? '') ?? [];
-    expect(line).toMatch(/^adopt .*--take-over prod/);
+    expect(line).toMatch(/^adopt .*--include-found --target key --take-over prod/);
     const argv = [...line.split(' '), '--format', 'json'];
     await cloud.run([...argv, '--confirm', JSON.parse((await cloud.run(argv)).stdout).digest]);
     await cloud.applied();
