@@ -202,7 +202,7 @@ test('only the prunes on the way to its container go ahead of a postponed delete
   expect(house.cloud.written).toEqual([grantUrn('outer'), boxUrn('outer')]);
   gate.open();
   expect(outcomesOf(await running)).toEqual({
-    drop: 'absent',
+    drop: 'deleted',
     [boxUrn('outer')]: 'deleted',
     [boxUrn('other')]: 'deleted',
   });
