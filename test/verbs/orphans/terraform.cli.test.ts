@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { openInstance } from '../../../src/library/instance.ts';
-import { codesOf, openCloudInside } from '../../support/cloud/google.ts';
+import { codesOf, ORG, openCloudInside } from '../../support/cloud/google.ts';
 import { rewinding } from '../../support/cloud/shared-set-up.ts';
 import { fakeHost } from '../../support/program/cli-host.ts';
 import { gapOf, ids, ORPHANS, shopWithState, topic } from '../../support/scenes/shop-with-state.ts';
@@ -67,3 +67,16 @@ test('a state owns its log metric whose id has a slash', async () => {
     'stray',
   ]);
 });
+
+test.each(['', ' playbook.yaml'])(
+  'the search%s passes over a project in which the pipeline works',
+  async (playbook) => {
+    const cloud = await shop();
+    await byHand(cloud, 'ann', 'POST cloudresourcemanager v3/projects', { projectId: 'acme-piped', parent: ORG });
+    cloud.writeText('infra.yaml', '{}');
+    const listed = async () => ids(await reportBeside(cloud, `${ORPHANS} --from ${ORG}${playbook}`));
+    expect(await listed()).toContain('acme-piped');
+    cloud.writeText('pipeline-access.yaml', 'environments: { prod: { projects: [acme-piped] } }');
+    expect(await listed()).not.toContain('acme-piped');
+  },
+);

@@ -7,6 +7,7 @@ import { type FoundGrants, grantGaps, type OrphansReport, unreadPolicies } from 
 import { namedGap } from '../../../core/documents/unchecked-reasons.ts';
 import { stacksOf } from '../../../core/log/fold.ts';
 import { markKnownOrphans } from '../../../core/news/known-findings.ts';
+import { withPipelineIgnores } from '../../../playbook/config/pipeline-access.ts';
 import { isPattern } from '../../../playbook/config/stacks.ts';
 import { EXACT_URN } from '../../../verbs/orphans.ts';
 import { withOrphanAuthors } from '../../../verbs/watching/authors.ts';
@@ -67,7 +68,7 @@ export async function searchOnly(call: Call, from: UnmanagedRequest['from']) {
       target,
       targets: [],
       excludes: [],
-      ignores: workspace.config.ignore,
+      ignores: await withPipelineIgnores(workspace.config, 'orphans'),
       ...(secrets.length > 0 && { shown: shownNames(secrets) }),
       prices: priceCatalogues,
       now: host.now(),
@@ -132,7 +133,13 @@ export async function searchOnly(call: Call, from: UnmanagedRequest['from']) {
     const stacks = stackNames(workspace.config).filter((name) => !isPattern(name));
     const report = withoutSecrets(await withImportCommands(call, authored, state.model, stacks), secrets);
     if (file === null) return { report, removal: null };
-    const named = uses && { uses, targets: flags.targets, isLogLocked, ignores: request.ignores, now: request.now };
+    const named = uses && {
+      uses,
+      targets: flags.targets,
+      isLogLocked,
+      ignores: workspace.config.ignore,
+      now: request.now,
+    };
     const { written, diagnostics: notes } = await writeRemoval(call, {
       file,
       authority: { authOf },
