@@ -1,7 +1,7 @@
 import { advice, infra, mention, sentence } from '../core/command-hints.ts';
 import { blockedBy, type Diagnostic, DiagnosticError, diagnostic, throwErrors } from '../core/diagnostics.ts';
 import { FORMAT_VERSION } from '../core/documents/enums.ts';
-import { type FoundGrants, grantGaps, type OrphansReport, unreadPolicies } from '../core/documents/reports.ts';
+import type { OrphansReport } from '../core/documents/reports.ts';
 import { gapsOf } from '../core/documents/unchecked-reasons.ts';
 import {
   detectStackConflicts,
@@ -55,10 +55,6 @@ export interface OrphansRequest extends ReportRequest {
   readonly forCleanUp?: boolean;
   /** The `targets` that name unmanaged resources. They select none of the stack's. */
   readonly namedOrphans?: readonly string[] | undefined;
-  /** The report gets the evidence for how an earlier finding has ended. */
-  readonly followsFindings?: boolean;
-  /** `--grants`: finds the grants on the stack's resources that no stack owns. */
-  readonly grants: ((all: OwnershipModel) => Promise<FoundGrants>) | null;
 }
 
 /** The report, and what a clean-up needs. */
@@ -112,7 +108,6 @@ export async function findOrphans(request: OrphansRequest): Promise<FoundOrphans
   const orphans = all.filter((item) => isSelected(request, (word) => isNameOf(ownership, item, word, request)));
   const excluded = all.filter((item) => request.excludes.some((word) => isNameOf(ownership, item, word, request)));
   const aliases = detectAliases(ownership).filter((group) => group.some((item) => item.stack === stack));
-  const found = await request.grants?.(model);
   const notice = stackNotice(model, request.isStackGiven ? stack : null);
   const managers = await managersOf(
     ownership,
@@ -128,21 +123,15 @@ export async function findOrphans(request: OrphansRequest): Promise<FoundOrphans
       ({ urn, stacks }) => !(stacks.every(request.isListedStack) && isSharedByDesign(ownership, urn)),
     ),
     aliases: aliases.map((group) => aliasEntry(ownership, group)),
-    grants: found?.grants ?? [],
-    sighted: [...(found?.sighted ?? []), ...(request.followsFindings ? existingUrns(model) : [])],
-    gaps: [
-      ...gapsOf({ unselected_resources: all.length - orphans.length }),
-      ...logGaps(state),
-      ...unreadPolicies(found?.diagnostics),
-      ...grantGaps(found ? [found] : []),
-    ],
+    grants: [],
+    sighted: request.known ? existingUrns(model) : [],
+    gaps: [...gapsOf({ unselected_resources: all.length - orphans.length }), ...logGaps(state)],
     diagnostics: [
       ...state.diagnostics,
       ...notice,
       ...unfinishedCreates(request, declared),
       ...ofOtherRepositories(request, orphans),
       ...forgetAdvice(managers),
-      ...(found?.diagnostics ?? []),
     ],
   };
   const undeclared = new Set(detectOrphans(ownership, declared));

@@ -140,6 +140,13 @@ test('other code only asks for a digest, or has a reviewed plan compared', () =>
   );
 });
 
+test('a method opens, and its verb has the stages: no file of library/methods imports more than three modules of verbs', () => {
+  const verbsOf = ({ imports }: SourceFile) =>
+    new Set(imports.map(({ target }) => target).filter((target) => target.startsWith('src/verbs/')));
+  const methods = FILES.filter(({ path }) => path.startsWith('src/library/methods/'));
+  expect(methods.filter((file) => verbsOf(file).size > 3).map(({ path }) => path)).toEqual([]);
+});
+
 const SCHEMAS = 'src/core/documents/schemas/';
 
 test('only `infra schema` loads the schemas of the documents; other code imports their types', () => {

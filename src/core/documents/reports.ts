@@ -79,6 +79,11 @@ export interface Written {
   readonly isAdopted: boolean;
 }
 
+/** The URNs of the entries of `ignore` whose grants a search has proven to be gone. Not part of the JSON. */
+export interface WithSpentIgnores {
+  readonly spentIgnores?: readonly string[] | undefined;
+}
+
 /** A search's evidence for how an earlier finding has ended. Not part of the JSON. */
 export interface Sighted {
   /**
@@ -158,7 +163,8 @@ export function countVerdicts(resources: readonly DriftEntry[]): Omit<DriftSumma
 
 export interface DriftReport
   extends SharedKeys<Report<'drift'>, 'summary' | 'not_checked' | 'left_out' | 'resources' | 'grants' | 'prices'>,
-    Sighted {
+    Sighted,
+    WithSpentIgnores {
   readonly resources: readonly DriftEntry[];
   readonly summary: DriftSummary;
   /** The things that the comparison of resources left unchecked. `driftGaps` adds the other gaps of the report. */
@@ -218,7 +224,7 @@ export interface UncoveredGrant extends Omit<Printed<typeof grant>, 'group'> {
 }
 
 /** The result of a search for grants that no stack owns. `diagnostics` name the IAM policies that could not be read. */
-export interface FoundGrants extends Sighted {
+export interface FoundGrants extends Sighted, WithSpentIgnores {
   /** The resources whose grants were read. For a group, whose members were read, `group` is that group as a member. */
   readonly searched?: readonly {
     readonly name: string;
@@ -257,7 +263,8 @@ export interface OrphansReport
       Report<'orphans'>,
       'not_checked' | 'grants' | 'unmanaged' | 'unread_dangers' | 'orphans' | 'prices' | keyof typeof SEARCHED
     >,
-    Sighted {
+    Sighted,
+    WithSpentIgnores {
   readonly orphans: readonly OrphanEntry[];
   /** `prune` is null if a prune would miss an orphan, whose playbook is gone. Not part of the JSON. */
   readonly commands?: { readonly prune: string | null; readonly forget: string } | undefined;
@@ -284,12 +291,8 @@ export function isDangerousGrant({ isPublic, administers = false }: UncoveredGra
   return isPublic || administers;
 }
 
-/** The note that an entry of `ignore` can go. */
-export const isSpentIgnore = ({ code }: Diagnostic) => code === 'IGNORE_DONE';
-
 /** The gap for the diagnostics of a search for grants. */
-export function unreadPolicies(all: readonly Diagnostic[] = []): readonly Gap[] {
-  const diagnostics = all.filter((one) => !isSpentIgnore(one));
+export function unreadPolicies(diagnostics: readonly Diagnostic[] = []): readonly Gap[] {
   const names = [...new Set(diagnostics.flatMap(({ grantsOn }) => grantsOn ?? []))];
   return gapsOf({ unread_policies: diagnostics.length }).map((gap) => (names.length === 0 ? gap : { ...gap, names }));
 }

@@ -5,13 +5,7 @@ import { isDeletedMember, memberBeforeDeletion } from '../changes/deleted-member
 import { type Diagnostic, isError } from '../diagnostics.ts';
 import type { Authored, FailedList, UnmanagedEntry } from '../documents/authors-and-unmanaged.ts';
 import { lastingUsers, storedDanger } from '../documents/authors-and-unmanaged.ts';
-import {
-  type DriftEntry,
-  type DriftReport,
-  isSpentIgnore,
-  type OrphansReport,
-  type UncoveredGrant,
-} from '../documents/reports.ts';
+import type { DriftEntry, DriftReport, OrphansReport, UncoveredGrant } from '../documents/reports.ts';
 import type { Gap } from '../documents/unchecked-reasons.ts';
 import { objectOf, textAt } from '../values/value.ts';
 import type { FailedRead, FoundTonight, Night, TrackedFinding } from './finding-lifecycle.ts';
@@ -110,8 +104,8 @@ export interface SpentIgnores {
   readonly sighted: readonly string[];
 }
 
-export function spentIgnoresOf({ diagnostics, sighted = [] }: DriftReport | OrphansReport): SpentIgnores {
-  return { urns: diagnostics.filter(isSpentIgnore).flatMap(({ urn }) => urn ?? []), sighted };
+export function spentIgnoresOf({ spentIgnores = [], sighted = [] }: DriftReport | OrphansReport): SpentIgnores {
+  return { urns: spentIgnores, sighted };
 }
 
 /** A finding that was seen although a read failed does not depend on that read. */

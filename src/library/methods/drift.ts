@@ -1,31 +1,21 @@
 import type { Advice } from '../../core/command-hints.ts';
 import { DiagnosticError } from '../../core/diagnostics.ts';
-import { type DriftEntry, type DriftReport, driftGaps, hasDrift, type Written } from '../../core/documents/reports.ts';
-import { type OwnershipModel, stackName } from '../../core/log/fold.ts';
-import { driftWithoutKnown, markKnownDrift } from '../../core/news/known-findings.ts';
+import { type DriftEntry, type DriftReport, driftGaps } from '../../core/documents/reports.ts';
+import { stackName } from '../../core/log/fold.ts';
+import { driftWithoutKnown } from '../../core/news/known-findings.ts';
 import { stackPrefix } from '../../core/steps/address.ts';
 import { objectOf } from '../../core/values/value.ts';
+import type { LogState } from '../../eventlog/event-log.ts';
 import { overtakenClaims } from '../../ownership/claims.ts';
-import { readSessions, type Sessions } from '../../ownership/cloud-readers.ts';
-import { placeNames } from '../../ownership/place-names.ts';
 import { isTargeted } from '../../ownership/target-selection.ts';
 import { stacksOfPlaybooks } from '../../plan/declared/in-playbook.ts';
 import { DEFAULT_OPTIONS } from '../../plan/engine-ports.ts';
-import { withPipelineIgnores } from '../../playbook/config/pipeline-access.ts';
 import { nextCommands, stacksToUndo } from '../../verbs/drift/next-commands.ts';
-import { withGrantViolations } from '../../verbs/drift/policy-violations.ts';
-import type { DriftRequest } from '../../verbs/drift/request.ts';
-import { withUnallowedGrants, withUnreadAuthority } from '../../verbs/drift/unallowed-grants.ts';
-import { findDrift } from '../../verbs/drift.ts';
-import { withDriftAuthors } from '../../verbs/watching/authors.ts';
-import { withOneEnableCommand } from '../../verbs/watching/disabled-apis.ts';
-import { findDriftGrants, withGrants, withoutGrants } from '../../verbs/watching/grants.ts';
-import { joinDrift } from '../../verbs/watching/join-reports.ts';
-import { refuseUnknown, unlistedStacks } from '../../verbs/watching/owned-report-parts.ts';
+import { hasFindings, runDrift } from '../../verbs/drift/run.ts';
 import type { WaysOut } from '../../views/model/verbs/drift.ts';
 import { SILENT_LISTENER } from '../caller.ts';
-import { hasSeveralStacks, leftOutMembers } from '../flags.ts';
-import { completeCommands, completeHints } from '../hints/next-command.ts';
+import { hasSeveralStacks } from '../flags.ts';
+import { completeCommands } from '../hints/next-command.ts';
 import { openEachStack } from '../playbooks/load-joined-stacks.ts';
 import { publishedNeeds } from '../playbooks/needed-outputs.ts';
 import { openSource } from '../playbooks/open.ts';
@@ -37,8 +27,7 @@ import { type OwnedResources, ownedResources } from '../run/owned-resources.ts';
 import { listedStacksPort, listingsPort, otherPlaybooksPort } from '../run/playbook-run.ts';
 import { openPolicies } from '../run/policies.ts';
 import type { DeclaredStep } from '../run/step-names.ts';
-import { withoutEffect } from '../unused-flags.ts';
-import { priceCatalogues } from '../wiring/catalogues.ts';
+import { warnOfPlaybookFlags, watchOptions } from '../run/watch-options.ts';
 import { requireSomeLog, withLogs } from '../wiring/logs.ts';
 import { withReaders } from '../wiring/providers.ts';
 import { authorityOf } from '../workspace/built-in-credentials.ts';
@@ -75,7 +64,7 @@ export async function drift(given: Call): Promise<DriftResult> {
     const next = nextCommands(listed, run);
     return next && { ...next, undo: typed(next.undo), accept: typed(next.accept), recheck: typed(next.recheck) };
   };
-  return { report: { ...report, ignoreLength: workspace.config.project?.ignoreLength }, owned, waysOut, hasFindings };
+  return { report, owned, waysOut, hasFindings };
 }
 
 /** JSON has no commands. The nightly job, which sets `known`, puts them into its issue. */
@@ -113,8 +102,8 @@ async function recheck(given: Call, stacks: readonly string[]): Promise<Readonly
 async function checkStacks(given: Call) {
   const isOfStacks = hasSeveralStacks(given.flags);
   const catalogues = await given.catalogues.loadAll();
-  const { call, loaded, each } = await (isOfStacks ? openSeveral(given) : openOne(given));
-  const { host, flags, listener, known } = call;
+  const { call, loaded, each } = await openToCheck(given);
+  const { flags, listener, known } = call;
   const workspace = loaded ?? (await openWorkspace(call));
   const { target, state, checks, written } = await withLogs(call, workspace, async ({ log, parts }) => {
     const authority = await authorityAt(call, workspace, loaded, log);
@@ -140,55 +129,30 @@ async function checkStacks(given: Call) {
   const stacks =
     named.length > 0 ? named : [...state.model.owned.values(), ...steps].map((one) => stackName(one.stack));
   const opened = await openPolicies(call, workspace.config, [...new Set(stacks)]);
-  const selection = { targets: flags.targets, excludes: flags.excludes };
   const isStreamedLast = flags.who || known !== undefined;
   const isNightlyJob = known !== undefined && flags.known === null;
-  const knownWords = new Set<string>();
-  const [sessionOf, providers] = [readSessions(), new Set<Parameters<Sessions>[0]>()];
-  const sessions: Sessions = (provider) => {
-    providers.add(provider);
-    return sessionOf(provider);
-  };
-  const [first, ...others] = await withReaders(call, workspace, loaded === null ? [] : [loaded], async (readers) => {
-    const shared = {
-      ...selection,
-      ...(isOfStacks && { stacks, knownWords }),
+  const found = await withReaders(call, workspace, loaded === null ? [] : [loaded], async (readers) =>
+    runDrift({
+      ...(await watchOptions({ ...call, loaded }, workspace)),
+      ...(isOfStacks && { stacks }),
+      toCheck: checks,
+      excludes: flags.excludes,
       state: withEphemeralStacks(state, workspace.config),
+      written,
       catalogues,
       readers,
       target,
       hidesFreeText: isNightlyJob,
       policies: opened.policies,
-      prices: priceCatalogues,
-      strict: flags.strict,
-      keepsLive: known !== undefined,
-      ignores: await withPipelineIgnores(workspace.config, 'drift'),
-      now: host.now(),
-      onResult: (resource: DriftEntry) => {
+      onResult: (resource) => {
         if (!isStreamedLast) listener.stream({ type: 'drift_result', resource });
       },
-    };
-    const requests = checks.map((own) => ({ ...shared, ...own }));
-    const compared = await Promise.all(requests.map((request) => compareStack(request, sessions)));
-    const checked = await withGrantsOfRun(call, compared, state.model);
-    const reports = withKnown(call, checked, written).map(({ request, report }) =>
-      flags.who ? withDriftAuthors(request, report, listener.awaitAuthors) : report,
-    );
-    return Promise.all(reports);
-  });
-  if (first === undefined) throw new TypeError('drift has checked no stack');
-  if (isOfStacks) refuseUnknown(selection, (word) => knownWords.has(word));
-  const found = isOfStacks ? joinDrift(stacks.toSorted(), first, others) : first;
+    }),
+  );
   if (named.length > 0 && found.resources.length === 0)
     await requireSomeLog(workspace, `nothing of stack ${named.join(', ')} can be checked`);
   const notices = [...(loaded ?? workspace.config).notices, ...opened.notices];
-  const unlisted = flags.all ? unlistedStacks(withEphemeralStacks(state, workspace.config).model, stacks) : [];
-  const report = {
-    ...found,
-    gaps: [...unlisted, ...(found.gaps ?? [])],
-    place_names: placeNames(state.model.owned.values(), providers),
-    diagnostics: [...notices, ...completeHints({ ...call, loaded }, withOneEnableCommand(found.diagnostics))],
-  };
+  const report = { ...found, diagnostics: [...notices, ...found.diagnostics] };
   listener.names?.addSteps(report.resources.flatMap(declaredStep));
   streamRest(call, report, isStreamedLast ? report.resources : []);
   const open = flags.known === null ? report : driftWithoutKnown(report);
@@ -200,7 +164,7 @@ async function checkStacks(given: Call) {
     report,
     owned: ownedResources(catalogues, state.model),
     stacks: new Set(isOfStacks ? named : ofPlaybook),
-    hasFindings: hasDrift(open) || (flags.strict && unlisted.length > 0),
+    hasFindings: hasFindings(open, flags.strict),
   };
 }
 
@@ -212,7 +176,7 @@ function declaredStep({ step, urn, stack, desired, actual }: DriftEntry): readon
 async function besideTerraform(call: Call): Promise<DriftResult> {
   const { report, owned } = await (await import('./drift/terraform.ts')).driftFromTerraform(call);
   streamRest(call, report, report.resources);
-  return { report, owned, waysOut: () => null, hasFindings: hasDrift(driftWithoutKnown(report)) };
+  return { report, owned, waysOut: () => null, hasFindings: hasFindings(driftWithoutKnown(report), call.flags.strict) };
 }
 
 /** `resources` are the entries that were not streamed while they were read. */
@@ -224,20 +188,17 @@ function streamRest({ listener }: Call, report: DriftReport, resources: readonly
   listener.stream({ type: 'summary', summary, gaps: driftGaps(report), leftOut: report.leftOut });
 }
 
-async function openSeveral(given: Call) {
-  const call = await inStack(given);
-  return { call, ...(await openEachStack(call)) };
-}
-
-async function openOne(given: Call) {
+async function openToCheck(given: Call) {
+  if (hasSeveralStacks(given.flags)) {
+    const call = await inStack(given);
+    return { call, ...(await openEachStack(call)) };
+  }
   const { call, loaded } = await openIfFound(given);
-  const idle = loaded === null ? (['sets', 'workloads', 'allowPaths', 'guardOrg'] as const) : [];
-  for (const warning of withoutEffect(call.flags, idle, `on infra ${call.command} without a playbook`))
-    call.listener.warnNow(warning);
+  if (loaded === null) warnOfPlaybookFlags(call, 'without a playbook');
   return { call, loaded, each: new Map([[call.flags.stack, loaded]]) };
 }
 
-async function withPublishedNeeds(call: Call, loaded: LoadedPlaybook, log: DriftRequest['state']) {
+async function withPublishedNeeds(call: Call, loaded: LoadedPlaybook, log: LogState) {
   const { config, fullSource: source } = loaded;
   const { stacks, ...options } = loaded.options;
   const addressPrefix = stackPrefix(stacks && config.selected?.name);
@@ -247,39 +208,4 @@ async function withPublishedNeeds(call: Call, loaded: LoadedPlaybook, log: Drift
     if (error instanceof DiagnosticError) return null;
     throw error;
   }
-}
-
-interface StackCheck {
-  readonly request: DriftRequest;
-  readonly report: DriftReport;
-}
-
-async function compareStack(request: DriftRequest, sessions: Sessions): Promise<StackCheck> {
-  return { request, report: await withUnallowedGrants(request, await findDrift(request, sessions), sessions) };
-}
-
-/** Stacks may share a project, so one search for grants serves them all. */
-async function withGrantsOfRun({ flags, host }: Call, compared: readonly StackCheck[], all: OwnershipModel) {
-  const leaveOut = leftOutMembers(flags);
-  const checks = flags.grants
-    ? withGrants(compared, await findDriftGrants(compared, { all, leaveOut, now: host.now() }))
-    : compared.map(({ request, report }) => ({
-        request,
-        report: withoutGrants(request, withUnreadAuthority(request, report)),
-      }));
-  return Promise.all(
-    checks.map(async ({ request, report }) => ({ request, report: await withGrantViolations(request, report) })),
-  );
-}
-
-/** Stacks may share a resource, so its findings in all of them decide whether it is news. */
-function withKnown({ flags, known }: Call, checks: readonly StackCheck[], written?: ReadonlyMap<string, Written>) {
-  if (known === undefined) return checks;
-  const withWrites = checks.map(({ request, report }) => {
-    const resources = report.resources.map((entry) => ({ ...entry, written: written?.get(entry.urn) }));
-    return { request, report: { ...report, resources } };
-  });
-  const [first, ...others] = withWrites.map(({ report }) => report);
-  const whole = first && joinDrift([], first, others);
-  return withWrites.map((one) => ({ ...one, report: markKnownDrift(one.report, known, flags.strict, { whole }) }));
 }

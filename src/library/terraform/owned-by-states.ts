@@ -2,10 +2,8 @@
 
 import { CLOUD_NAMES } from '../../core/cloud-names.ts';
 import type { ForeignClaims } from '../../core/documents/inventory.ts';
-import type { OwnershipModel } from '../../core/log/fold.ts';
-import type { Catalogues } from '../../core/steps/catalogue.ts';
 import { TerraformClaims } from '../../verbs/drift/terraform.ts';
-import type { StateUser } from '../../verbs/orphans/users.ts';
+import type { OwnedInTerraform } from '../../verbs/orphans/run.ts';
 import type { Call } from '../run/call.ts';
 import { foreignClaims } from '../wiring/catalogues.ts';
 import type { Readers } from '../wiring/providers.ts';
@@ -14,20 +12,7 @@ import { claimsOfStates, convertState, isOfCloud, withOtherCloud } from './conve
 import { instanceTexts, stateUsers } from './state-users.ts';
 import { type ReadStates, readStates } from './states.ts';
 
-export interface OwnedByStates extends Omit<ReadStates<unknown>, 'taken'> {
-  /** The names of the states that count. */
-  readonly states: readonly string[];
-  /** One of them is locked. */
-  readonly isLocked: boolean;
-  readonly byProvider: ReadonlyMap<string, ForeignClaims>;
-  /** The converted resources and grants, as `drift` has them. An import needs none. */
-  readonly model: OwnershipModel | undefined;
-  /** These can declare the resources of the `model`. */
-  readonly catalogues: Catalogues;
-  users(): readonly StateUser[];
-  /** No output may have these. */
-  readonly secrets: readonly string[];
-}
+export type OwnedByStates = OwnedInTerraform & Pick<ReadStates<unknown>, 'excludes'>;
 
 /** The resources of a cloud that the command can't sign in to are counted in a gap. Throws DiagnosticError. */
 export async function readClaims(

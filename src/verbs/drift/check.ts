@@ -223,7 +223,7 @@ function compare(
     spellings: live?.change.memory.spellings,
     ...(owned && request.state.marks && { last_execution_id: owned.lastExecutionId }),
     ...(live &&
-      request.keepsLive && { ...allLiveFields(live, desired, filter), policies: request.policies?.marksOf(stack) }),
+      request.known && { ...allLiveFields(live, desired, filter), policies: request.policies?.marksOf(stack) }),
   };
   const unexcused = unmanaged.filter(({ path }) => !Object.hasOwn(excused, path));
   const ofDrift = ofDeclared === 'modified' ? dangersOfDrift(request, subject, live) : [];

@@ -11,8 +11,6 @@ export interface CheckRequest extends ClaimsRequest, Ignores, Pick<EnginePorts, 
   readonly stack: string | null;
   /** A harmless or unsure change of an undeclared field is drift too. */
   readonly strict?: boolean;
-  /** Each entry keeps its `live` fields, which tell how an earlier finding has ended. */
-  readonly keepsLive?: boolean;
   /** The report is beside a state, or is published. So its values pass the report filter. */
   readonly hidesFreeText?: boolean;
   onResult?(entry: DriftEntry): void;

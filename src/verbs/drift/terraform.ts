@@ -252,7 +252,7 @@ async function extraMembersOf(exclusives: readonly Exclusive[], request: CheckRe
     return { ...grant, stack: UNSCOPED, isExtraMember: true, terraform: { ...place, ...claims.lockOf([place]) } };
   });
   const failures = found?.diagnostics ?? (opened.kind === 'unusable' ? [opened.why] : []);
-  return { grants, diagnostics: [...failures, ...spentIgnores(request, found)] };
+  return { grants, diagnostics: failures, spentIgnores: spentIgnores(request, found) };
 }
 
 /** Terraform has a binding for each condition of a role. */

@@ -44,7 +44,7 @@ export interface CleanUpRequest extends Pick<Advising, 'ports'> {
   endpointOf(provider: string): EndpointSpec | null;
 }
 
-export interface CleanUpStep {
+interface CleanUpStep {
   readonly name: string;
   readonly owned: Owned;
   readonly tool: JsonObject;

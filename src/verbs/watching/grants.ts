@@ -1,7 +1,7 @@
 // `--grants`: the live grants that no stack or state has. A run searches once, for all its stacks.
 import { hintOf } from '../../core/command-hints.ts';
 import { type Diagnostic, DiagnosticError, diagnostic, diagnosticsOf, isError } from '../../core/diagnostics.ts';
-import { type DriftReport, type FoundGrants, grantGaps, isSpentIgnore } from '../../core/documents/reports.ts';
+import { type DriftReport, type FoundGrants, grantGaps, unreadPolicies } from '../../core/documents/reports.ts';
 import { gapsOf } from '../../core/documents/unchecked-reasons.ts';
 import { groupBy } from '../../core/graph.ts';
 import type { Owned, OwnershipModel } from '../../core/log/fold.ts';
@@ -13,7 +13,7 @@ import { withExemptions } from '../drift/audit-exemptions.ts';
 import type { CheckRequest } from '../drift/request.ts';
 import { joinLeftOut } from './join-reports.ts';
 import type { ClaimsRequest } from './owned-report-parts.ts';
-import { spentIgnores } from './spent-ignores.ts';
+import { spentIgnores, withSpentIgnores } from './spent-ignores.ts';
 
 type CloudRequest = CloudAccess & Pick<ClaimsRequest, 'state'>;
 
@@ -96,13 +96,20 @@ export function withoutGrants({ state }: CloudRequest, report: DriftReport): Dri
   return { ...report, gaps: [...(report.gaps ?? []), ...gapsOf({ grants })] };
 }
 
-interface Checked {
+export interface Checked {
   readonly request: CheckRequest;
   readonly report: DriftReport;
 }
 
-/** For `drift --grants`. A policy that can't be read is a warning: the identity that checks drift may lack that permission. */
-export async function findDriftGrants(checks: readonly Checked[], query: RunQuery): Promise<FoundGrants> {
+/**
+ * `drift --grants`. A policy that can't be read is a warning: the identity that checks drift may lack that permission.
+ * `whyUnknown` is set if the run lacks a state or a log.
+ */
+export async function withUnownedGrants(
+  checks: readonly Checked[],
+  query: RunQuery,
+  whyUnknown?: Diagnostic,
+): Promise<readonly Checked[]> {
   const shares = checks.map((check) => ({ request: check.request, stack: null, mine: ownedIn(check) }));
   const found = await findGrants(shares, query).catch((error: unknown) => ({
     grants: [],
@@ -113,16 +120,12 @@ export async function findDriftGrants(checks: readonly Checked[], query: RunQuer
       ? { ...diagnostic('GRANTS_UNCHECKED', why.detail, { urn: why.urn, hint: hintOf(why) }), grantsOn: why.grantsOn }
       : why;
   // An entry may also accept that a declared grant is not created yet.
-  const declared = new Set<string | null>(checks.flatMap(({ report }) => report.resources.map(({ urn }) => urn)));
+  const declared = new Set(checks.flatMap(({ report }) => report.resources.map(({ urn }) => urn)));
   const spent = checks.slice(0, 1).flatMap(({ request }) => spentIgnores(request, found));
-  return {
-    ...found,
-    diagnostics: [...found.diagnostics.map(asWarning), ...spent.filter(({ urn }) => !declared.has(urn))],
-  };
+  const diagnostics = found.diagnostics.map(asWarning);
+  const all = { ...found, diagnostics, spentIgnores: spent.filter((urn) => !declared.has(urn)) };
+  return withGrants(checks, whyUnknown ? withoutHomeFindings(all, whyUnknown) : all);
 }
-
-/** The notes on entries of `ignore` all have one detail. */
-const repeatKey = (one: Diagnostic) => (isSpentIgnore(one) ? one.urn : one.detail);
 
 function ownedIn({ request, report }: Checked): readonly Owned[] {
   return report.resources.flatMap(({ urn }) => request.state.model.owned.get(urn) ?? []);
@@ -132,7 +135,7 @@ function ownedIn({ request, report }: Checked): readonly Owned[] {
  * Gives each finding to one report: to the one that has it from an authoritative step, or else to its stack's. The
  * first report gets all the rest.
  */
-export function withGrants<Check extends Checked>(checks: readonly Check[], found: FoundGrants): readonly Check[] {
+function withGrants(checks: readonly Checked[], found: FoundGrants): readonly Checked[] {
   const byStack = new Map(checks.flatMap((check) => ownedIn(check).map(({ stack }) => [stack, check] as const)));
   const told = new Map(
     checks.flatMap((check) => (check.report.grants ?? []).map(({ urn, stack }) => [urn, { check, stack }] as const)),
@@ -140,8 +143,8 @@ export function withGrants<Check extends Checked>(checks: readonly Check[], foun
   const checkOf = ({ urn, stack }: { readonly urn: string; readonly stack: string }) =>
     told.get(urn)?.check ?? byStack.get(stack) ?? checks[0];
   const grants = found.grants.map((grant) => ({ ...grant, stack: told.get(grant.urn)?.stack ?? grant.stack }));
-  const warned = new Set(checks.flatMap(({ report }) => report.diagnostics.map(repeatKey)));
-  const rest = { ...found, diagnostics: found.diagnostics.filter((one) => !warned.has(repeatKey(one))) };
+  const warned = new Set(checks.flatMap(({ report }) => report.diagnostics.map(({ detail }) => detail)));
+  const rest = { ...found, diagnostics: found.diagnostics.filter(({ detail }) => !warned.has(detail)) };
   return checks.map((check, at) => {
     const { request, report } = check;
     const isOwn = (finding: Parameters<typeof checkOf>[0]) => checkOf(finding) === check;
@@ -151,8 +154,8 @@ export function withGrants<Check extends Checked>(checks: readonly Check[], foun
   });
 }
 
-/** For a run that lacks a state or a log. Any of them may grant on a project or folder, so its findings are in doubt. */
-export function withoutHomeFindings(found: FoundGrants, why: Diagnostic): FoundGrants {
+/** An unread state or log may grant on a project or folder, so the findings there are in doubt. */
+function withoutHomeFindings(found: FoundGrants, why: Diagnostic): FoundGrants {
   const { searched = [], exemptions = [] } = found;
   const homes = new Set(searched.flatMap(({ name, isHome }) => (isHome ? name : [])));
   const exemptedIn = ({ actual }: (typeof exemptions)[number]) => String(actual['resource']);
@@ -180,19 +183,20 @@ function withoutIgnoredAgents(request: Ignores, found: FoundGrants): FoundGrants
   return { ...found, agents: agents.filter(({ urn }) => ignoredOf(request, urn, 'untracked', []).ignored === null) };
 }
 
-/** `orphans --grants`. The resources of the `states` are checked too, and their grants are owned. */
+/** `orphans --grants`. The resources of Terraform's states are checked too, and their grants are owned. */
 export async function findOrphanedGrants(
   request: CloudRequest & Ignores & { readonly stack: string },
   { mine, ...query }: GrantsQuery,
   states: OwnershipModel | undefined,
-): Promise<FoundGrants> {
+) {
   const shares = [
     { request, stack: null, mine },
     { request, stack: request.stack, mine: [...(states?.owned.values() ?? [])] },
   ];
   const found = await findGrants(shares, { ...query, all: joinModels(query.all, states) });
-  const diagnostics = [...found.diagnostics, ...spentIgnores(request, found)];
-  return { ...withoutIgnoredAgents(request, found), grants: withoutIgnored(request, found.grants).grants, diagnostics };
+  const { grants } = withoutIgnored(request, found.grants);
+  const gaps = [...unreadPolicies(found.diagnostics), ...grantGaps([withoutIgnoredAgents(request, found)])];
+  return { ...found, grants, gaps, spentIgnores: spentIgnores(request, found) };
 }
 
 /** Adds findings to those that the report has. Several stacks and steps may grant on one resource. */
@@ -208,8 +212,8 @@ export function withFoundGrants(request: Ignores, report: DriftReport, found: re
   ])
     .map(({ why, what }) => ({ why, what: what.filter((urn) => !findings.has(urn)) }))
     .filter(({ what }) => what.length > 0);
-  const told = new Set(report.diagnostics.map(repeatKey));
-  return {
+  const told = new Set(report.diagnostics.map(({ detail }) => detail));
+  const joined = {
     ...report,
     grants: sorted.grants,
     sighted: [report, ...found].flatMap(({ sighted = [] }) => sighted),
@@ -217,7 +221,8 @@ export function withFoundGrants(request: Ignores, report: DriftReport, found: re
     gaps: [...(report.gaps ?? []), ...grantGaps(found.map((one) => withoutIgnoredAgents(request, one)))],
     diagnostics: [
       ...report.diagnostics,
-      ...found.flatMap((one) => one.diagnostics).filter((one) => !told.has(repeatKey(one))),
+      ...found.flatMap((one) => one.diagnostics).filter(({ detail }) => !told.has(detail)),
     ],
   };
+  return withSpentIgnores(joined, found);
 }

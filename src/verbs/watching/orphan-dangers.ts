@@ -5,11 +5,11 @@ import type { FieldGrant } from '../../core/changes/field-dangers.ts';
 import { hintOf } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { OrphanDanger, UnmanagedEntry } from '../../core/documents/authors-and-unmanaged.ts';
-import { isDangerousGrant, type UncoveredGrant } from '../../core/documents/reports.ts';
+import { isDangerousGrant, type UncoveredGrant, type WithSpentIgnores } from '../../core/documents/reports.ts';
 import { type Gap, gapsOf, namedGap } from '../../core/documents/unchecked-reasons.ts';
 import { groupBy } from '../../core/graph.ts';
 import type { OwnershipModel } from '../../core/log/fold.ts';
-import { dangersOf, type KnownFindings } from '../../core/news/finding-lifecycle.ts';
+import { dangersOf } from '../../core/news/finding-lifecycle.ts';
 import { findingsOfUnmanaged } from '../../core/news/findings.ts';
 import { type ReportFilter, reportFilter } from '../../core/secrets/report-filter.ts';
 import { type Json, objectOf } from '../../core/values/value.ts';
@@ -17,10 +17,6 @@ import { type Ignores, ignoredOf } from '../../plan/ignore-entries.ts';
 import type { FoundResource, Watcher } from '../../providers/watcher-port.ts';
 import type { ClaimsRequest } from './owned-report-parts.ts';
 import { spentIgnores } from './spent-ignores.ts';
-
-interface Request extends Pick<ClaimsRequest, 'catalogues'>, Ignores {
-  readonly known?: KnownFindings | undefined;
-}
 
 interface Cloud {
   readonly provider: string;
@@ -32,7 +28,7 @@ interface Cloud {
 /** `lacksLastDangers`: it is known from an old report or a full issue, which can't tell whether a danger is new. */
 type Judged = FoundResource & { readonly lacksLastDangers?: boolean };
 
-interface JudgedSearch {
+interface JudgedSearch extends WithSpentIgnores {
   readonly resources: readonly Judged[];
   readonly diagnostics: readonly Diagnostic[];
   /** The URNs of the live grants that infra.yaml ignores. */
@@ -41,7 +37,7 @@ interface JudgedSearch {
 
 /** While a read fails, a known resource keeps its last dangers. */
 export async function withDangers(
-  request: Request,
+  request: Pick<ClaimsRequest, 'catalogues' | 'known'> & Ignores,
   { provider, watcher, all }: Cloud,
   resources: readonly FoundResource[],
 ): Promise<JudgedSearch> {
@@ -83,10 +79,8 @@ export async function withDangers(
   const causes = found?.diagnostics.slice(0, 1) ?? [];
   return {
     resources: judged,
-    diagnostics: [
-      ...causes.map((why) => diagnostic('DANGERS_UNCHECKED', why.detail, { hint: hintOf(why) })),
-      ...spentIgnores(request, found),
-    ],
+    diagnostics: causes.map((why) => diagnostic('DANGERS_UNCHECKED', why.detail, { hint: hintOf(why) })),
+    spentIgnores: spentIgnores(request, found),
     accepted: found?.grants.map(({ urn }) => urn).filter(isIgnored) ?? [],
   };
 }

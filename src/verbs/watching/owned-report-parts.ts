@@ -4,6 +4,7 @@ import { type Diagnostic, diagnostic, throwErrors } from '../../core/diagnostics
 import type { OrphanEntry } from '../../core/documents/reports.ts';
 import { type Gap, gapsOf, namedGap } from '../../core/documents/unchecked-reasons.ts';
 import { type Owned, type OwnershipModel, stacksOf } from '../../core/log/fold.ts';
+import type { KnownFindings } from '../../core/news/finding-lifecycle.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
 import type { LogState } from '../../eventlog/event-log.ts';
 import type { CloudAccess } from '../../ownership/cloud-readers.ts';
@@ -11,12 +12,15 @@ import { isProtected, protectionOf } from '../../ownership/protection.ts';
 import type { Ownership } from '../../ownership/resource-index.ts';
 import type { Selection } from '../../ownership/target-selection.ts';
 import type { EnginePorts, VerbOptions } from '../../plan/engine-ports.ts';
+import type { Ignores } from '../../plan/ignore-entries.ts';
 
 /** A request for a report on the resources that a log or Terraform's states claim. */
 export interface ClaimsRequest extends CloudAccess, Selection, Pick<EnginePorts, 'prices'> {
   readonly catalogues: Catalogues;
   readonly state: Pick<LogState, 'model' | 'marks'>;
   readonly target: string;
+  /** The findings of an earlier report. This one then has the evidence for how each has ended. */
+  readonly known?: KnownFindings | undefined;
   /** For `--who` without a log's times: only later changes count. Milliseconds since the epoch. */
   readonly historySince?: number;
   /** In a report on several stacks: collects the selecting words that any stack knows. The caller refuses the rest. */
@@ -27,6 +31,21 @@ export interface ClaimsRequest extends CloudAccess, Selection, Pick<EnginePorts,
 export interface ReportRequest extends ClaimsRequest {
   readonly state: LogState;
   readonly options: VerbOptions;
+}
+
+/** What every run of `drift` and `orphans` takes, with or without playbooks and states. */
+export interface WatchOptions extends Ignores, Pick<ClaimsRequest, 'prices' | 'targets' | 'known'> {
+  /** The number of entries under `ignore`, if infra.yaml has that key. */
+  readonly ignoreLength: number | undefined;
+  readonly strict?: boolean;
+  /** `--all`. */
+  readonly isOfAllStacks: boolean;
+  /** `--grants`, with the members of `--leave-out`. */
+  readonly grantSearch: { readonly leaveOut: readonly string[] | null } | null;
+  /** `--who`, with the listener for its wait. */
+  readonly authorSearch: { onWaiting(change: number): void } | null;
+  /** Adds the caller's flags to the commands in the hints. */
+  completeHints(diagnostics: readonly Diagnostic[]): readonly Diagnostic[];
 }
 
 /** An owned resource as `log owned` and `orphans` show it. */

@@ -1,15 +1,13 @@
 // An entry of `ignore` that outlives its grant would hide the grant's return.
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
-import { type FoundGrants, isSpentIgnore } from '../../core/documents/reports.ts';
+import type { FoundGrants, WithSpentIgnores } from '../../core/documents/reports.ts';
 import type { Ignores } from '../../plan/ignore-entries.ts';
 import type { DriftIgnore } from '../../playbook/config/project.ts';
 
-/** A note for each entry of infra.yaml whose grant the search has proven to be gone. */
-export function spentIgnores({ ignores }: Ignores, found: FoundGrants | undefined): readonly Diagnostic[] {
+/** The URN of each entry of infra.yaml whose grant the search has proven to be gone. */
+export function spentIgnores({ ignores }: Ignores, found: FoundGrants | undefined): readonly string[] {
   const urns = new Set(ignores.filter(isExactEntry).map(({ urn }) => urn));
-  const gone = [...urns].filter((urn) => found?.searched?.some(({ isGone }) => isGone(urn)));
-  const hint = "Remove the entry from ignore in infra.yaml, so that it can't hide the grant's return.";
-  return gone.map((urn) => diagnostic('IGNORE_DONE', 'The live policy does not have this grant.', { urn, hint }));
+  return [...urns].filter((urn) => found?.searched?.some(({ isGone }) => isGone(urn)));
 }
 
 /** The mark of a hidden member has stars too. */
@@ -17,8 +15,15 @@ function isExactEntry({ urn, field, isImplied }: DriftIgnore): boolean {
   return !isImplied && field === null && !urn.includes('*');
 }
 
-/** `--unmanaged` and `--grants` may read the same policy. */
-export function withSpentIgnoresOnce(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
-  const notes = new Map(diagnostics.filter(isSpentIgnore).map((note) => [note.urn, note]));
-  return [...diagnostics.filter((one) => !isSpentIgnore(one)), ...notes.values()];
+/** Gives the report a note for each spent entry. Several searches may read the same policy. */
+export function withSpentIgnores<Report extends WithSpentIgnores & { readonly diagnostics: readonly Diagnostic[] }>(
+  report: Report,
+  searches: readonly WithSpentIgnores[],
+): Report {
+  const all = [...new Set([report, ...searches].flatMap((one) => one.spentIgnores ?? []))];
+  const hint = "Remove the entry from ignore in infra.yaml, so that it can't hide the grant's return.";
+  const notes = all
+    .filter((urn) => !report.spentIgnores?.includes(urn))
+    .map((urn) => diagnostic('IGNORE_DONE', 'The live policy does not have this grant.', { urn, hint }));
+  return { ...report, spentIgnores: all, diagnostics: [...report.diagnostics, ...notes] };
 }

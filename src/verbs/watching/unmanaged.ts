@@ -1,11 +1,10 @@
 import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
 import type { UnmanagedReport } from '../../core/documents/authors-and-unmanaged.ts';
 import type { ForeignClaims, UnmanagedQuery } from '../../core/documents/inventory.ts';
-import type { Sighted, UncoveredGrant } from '../../core/documents/reports.ts';
+import type { Sighted, UncoveredGrant, WithSpentIgnores } from '../../core/documents/reports.ts';
 import type { Gap } from '../../core/documents/unchecked-reasons.ts';
 import { groupBy } from '../../core/graph.ts';
 import { forStack, type OwnershipModel } from '../../core/log/fold.ts';
-import type { KnownFindings } from '../../core/news/finding-lifecycle.ts';
 import { dearestFirst } from '../../core/prices/price.ts';
 import { type JsonObject, jsonEquals } from '../../core/values/value.ts';
 import type { OpenedReader } from '../../ownership/cloud-readers.ts';
@@ -16,6 +15,7 @@ import {
   type GrantsQuery,
   joinSearches,
   type SearchPlace,
+  type UnmanagedSearch,
 } from '../../providers/watcher-port.ts';
 import { type Owners, UnmanagedUses } from '../orphans/users.ts';
 import { type Inquiry, inquiryKey } from './authors.ts';
@@ -36,12 +36,11 @@ export interface UnmanagedRequest extends ClaimsRequest, Ignores {
   readonly canSignIn?: (provider: string) => boolean;
   /** Called only if the search finds something. */
   owners(): Promise<Owners>;
-  readonly known?: KnownFindings | undefined;
   /** The URNs that `--target` names for a delete. */
   readonly namedForDelete?: readonly string[] | undefined;
 }
 
-export interface FoundUnmanaged extends Pick<GrantsQuery, 'leftOutPolicies'>, Sighted {
+export interface FoundUnmanaged extends Pick<GrantsQuery, 'leftOutPolicies'>, Sighted, WithSpentIgnores {
   readonly unmanaged: UnmanagedReport;
   readonly gaps: readonly Gap[];
   readonly diagnostics: readonly Diagnostic[];
@@ -86,7 +85,7 @@ export async function findUnmanaged(request: UnmanagedRequest): Promise<FoundUnm
   const { searches: planned, skipped } = searchesOf(request);
   const all = joinModels(request.state.model, request.foreignModel);
   const cloudSearches: CloudSearch[] = [];
-  const searches = planned.map(async ({ provider, place, reader }) => {
+  const searches = planned.map(async ({ provider, place, reader }): Promise<UnmanagedSearch & WithSpentIgnores> => {
     const opened = await reader;
     if (opened.kind === 'unusable') return failedSearch(provider, opened.why);
     const found = await opened.provider.watcher?.findUnmanaged(
@@ -97,13 +96,15 @@ export async function findUnmanaged(request: UnmanagedRequest): Promise<FoundUnm
     cloudSearches.push({ ...found, provider });
     const priced = await pricedUnmanaged(request, { ...found, provider });
     const cloud = { provider, watcher: opened.provider.watcher, all };
-    const { resources, diagnostics, accepted } = await withDangers(request, cloud, priced);
+    const { resources, diagnostics, accepted, spentIgnores } = await withDangers(request, cloud, priced);
     for (const entry of resources) readers.set(entry.finding, reader);
     const idleVolumes = await pricedAlone(request, provider, found.idleVolumes);
     const sighted = [...(found.sighted ?? []), ...accepted];
-    return { ...found, resources, idleVolumes, sighted, diagnostics: [...found.diagnostics, ...diagnostics] };
+    const remarks = { diagnostics: [...found.diagnostics, ...diagnostics], spentIgnores };
+    return { ...found, ...remarks, resources, idleVolumes, sighted };
   });
-  const search = joinSearches(await Promise.all(searches));
+  const results = await Promise.all(searches);
+  const search = joinSearches(results);
   const {
     diagnostics,
     leftOutPolicies,
@@ -138,6 +139,7 @@ export async function findUnmanaged(request: UnmanagedRequest): Promise<FoundUnm
     leftOutPolicies,
     sighted,
     diagnostics: [...diagnostics, ...further.flatMap((one) => one.diagnostics)],
+    spentIgnores: results.flatMap(({ spentIgnores = [] }) => spentIgnores),
     inquiries,
     cloudSearches,
     uses,
@@ -145,9 +147,8 @@ export async function findUnmanaged(request: UnmanagedRequest): Promise<FoundUnm
 }
 
 /** The search as a report with these `grants` tells it: each grant once. */
-export function besideGrants(found: FoundUnmanaged, grants: readonly UncoveredGrant[]): FoundUnmanaged {
-  const resources = found.unmanaged.resources.map((entry) => withoutListedGrants(entry, grants));
-  return { ...found, unmanaged: { ...found.unmanaged, resources } };
+export function besideGrants(found: UnmanagedReport, grants: readonly UncoveredGrant[]): UnmanagedReport {
+  return { ...found, resources: found.resources.map((entry) => withoutListedGrants(entry, grants)) };
 }
 
 /** One for each cloud, or for each folder where a provider is opened on one. */

@@ -2,7 +2,6 @@ import type { Severity } from '../../core/codes/entry.ts';
 import { type Hint, hintOf, joinHints } from '../../core/command-hints.ts';
 import { type Diagnostic, detailOf, detailWithUses, inOwnFile, type SourcePosition } from '../../core/diagnostics.ts';
 import type { Difference } from '../../core/documents/events.ts';
-import { isSpentIgnore } from '../../core/documents/reports.ts';
 import { groupBy } from '../../core/graph.ts';
 import { isUrn } from '../../core/steps/address.ts';
 import { jsonEquals } from '../../core/values/value.ts';
@@ -63,7 +62,7 @@ function diagnosticLines([item, ...repeats]: readonly Diagnostic[], indent: stri
   const subject = item.address ?? item.urn;
   if (subject !== null) lines.push(`${inner}at ${escapeText(subject)}`);
   // People must find each of these entries in their file, so none is only counted.
-  if (isSpentIgnore(item)) lines.push(...repeats.map(({ urn }) => `${inner}at ${escapeText(urn ?? '')}`));
+  if (item.code === 'IGNORE_DONE') lines.push(...repeats.map(({ urn }) => `${inner}at ${escapeText(urn ?? '')}`));
   else if (repeats.length > 0) lines.push(`${inner}and ${placesOf(repeats, item.source)}`);
   if (item.detail !== '') lines.push(...paragraph(detailOf({ ...item, detail: detailWithUses(item) }), inner, style));
   if (item.operation !== null) lines.push(...paragraph(`operation: ${item.operation}`, inner, style));

@@ -1,0 +1,61 @@
+// The stages of `infra drift` against the log, for one stack or several.
+import { type DriftReport, hasDrift, type Written } from '../../core/documents/reports.ts';
+import { readSessions, type Sessions } from '../../ownership/cloud-readers.ts';
+import { placeNames } from '../../ownership/place-names.ts';
+import { findDrift } from '../drift.ts';
+import { withOneEnableCommand } from '../watching/disabled-apis.ts';
+import { withoutGrants, withUnownedGrants } from '../watching/grants.ts';
+import { refuseUnknown, unlistedStacks, type WatchOptions } from '../watching/owned-report-parts.ts';
+import { finishDrift } from './finish.ts';
+import type { DriftRequest } from './request.ts';
+import { withUnallowedGrants, withUnreadAuthority } from './unallowed-grants.ts';
+
+type OfStack = 'stack' | 'authOf' | 'playbook' | 'options';
+
+interface StacksRun extends WatchOptions, Omit<DriftRequest, OfStack> {
+  /** For each stack, the rest of its request. */
+  readonly toCheck: readonly Pick<DriftRequest, OfStack>[];
+  /** By URN, the writes since the `known` findings. */
+  readonly written: ReadonlyMap<string, Written> | undefined;
+}
+
+export async function runDrift(run: StacksRun): Promise<DriftReport> {
+  const { state, stacks, grantSearch, written, now } = run;
+  const knownWords = new Set<string>();
+  const [sessionOf, providers] = [readSessions(), new Set<Parameters<Sessions>[0]>()];
+  const sessions: Sessions = (provider) => {
+    providers.add(provider);
+    return sessionOf(provider);
+  };
+  const compared = await Promise.all(
+    run.toCheck.map(async (own) => {
+      const request: DriftRequest = { ...run, ...own, ...(stacks && { knownWords }) };
+      const report = await withUnallowedGrants(request, await findDrift(request, sessions), sessions);
+      return { request, report: written ? withWrites(report, written) : report };
+    }),
+  );
+  // Stacks may share a project, so one search for grants serves them all.
+  const checks = grantSearch
+    ? await withUnownedGrants(compared, { ...grantSearch, all: state.model, now })
+    : compared.map(({ request, report }) => ({
+        request,
+        report: withoutGrants(request, withUnreadAuthority(request, report)),
+      }));
+  const found = await finishDrift(run, checks);
+  if (stacks) refuseUnknown(run, (word) => knownWords.has(word));
+  return {
+    ...found,
+    gaps: [...(run.isOfAllStacks ? unlistedStacks(state.model, stacks ?? []) : []), ...(found.gaps ?? [])],
+    place_names: placeNames(state.model.owned.values(), providers),
+    diagnostics: run.completeHints(withOneEnableCommand(found.diagnostics)),
+  };
+}
+
+/** There is drift, or `--strict` has met a stack that infra.yaml does not list. */
+export function hasFindings(report: DriftReport, isStrict: boolean): boolean {
+  return hasDrift(report) || (isStrict && report.gaps?.some(({ reason }) => reason === 'unlisted_stacks') === true);
+}
+
+function withWrites(report: DriftReport, written: ReadonlyMap<string, Written>): DriftReport {
+  return { ...report, resources: report.resources.map((entry) => ({ ...entry, written: written.get(entry.urn) })) };
+}

@@ -1,0 +1,85 @@
+// The stages of `infra drift --from-terraform`.
+import { DEFAULT_CLOUD } from '../../../core/cloud-names.ts';
+import { type Diagnostic, DiagnosticError, diagnostic, diagnosticsOf } from '../../../core/diagnostics.ts';
+import type { DriftReport } from '../../../core/documents/reports.ts';
+import type { Gap } from '../../../core/documents/unchecked-reasons.ts';
+import type { OwnershipModel } from '../../../core/log/fold.ts';
+import { lazily } from '../../../core/values/value.ts';
+import { HISTORY_MS } from '../../watching/authors.ts';
+import { withApisOfSearch, withOneEnableCommand } from '../../watching/disabled-apis.ts';
+import { joinModels, withoutGrants, withUnownedGrants } from '../../watching/grants.ts';
+import type { WatchOptions } from '../../watching/owned-report-parts.ts';
+import { secretHider } from '../../watching/state-secrets.ts';
+import { finishDrift } from '../finish.ts';
+import type { CheckRequest } from '../request.ts';
+import { shownPath } from '../shown-entry.ts';
+import { driftWithoutSecrets, findTerraformDrift, type TerraformClaims, withGrantPlaces } from '../terraform.ts';
+
+interface StatesRun extends WatchOptions, Omit<CheckRequest, 'state' | 'stack'> {
+  /** Those of opening the configuration, the policies and the states. */
+  readonly notices: readonly Diagnostic[];
+  /** The errors of the states that could not be read. */
+  readonly failures: readonly Diagnostic[];
+  /** Only for `--grants`: a stack may own a grant on the states' projects. Throws DiagnosticError. */
+  readLog(): Promise<{ readonly model: OwnershipModel }>;
+  /** Adds the states that were not read, and the command for another cloud's resources. */
+  completeGaps(gaps: readonly Gap[]): readonly Gap[];
+}
+
+/** The secrets are hidden last: earlier stages need the real names, and a completed command may quote one. */
+export async function runTerraformDrift(claims: TerraformClaims, run: StatesRun) {
+  const { failures, now } = run;
+  const secrets = claims.states.flatMap((state) => state.secrets);
+  const hide = lazily(() => secretHider(secrets));
+  const request: StatesRun & CheckRequest = {
+    ...run,
+    state: { model: claims.model },
+    stack: null,
+    hidesFreeText: true,
+    addressesOf: (urn) => [...claims.addressesOf(urn), ...claims.formerUrnsOf(urn)],
+    shown: {
+      name: (name) => hide()(name),
+      path: (urn, path) => hide()(shownPath(path, claims.sensitivePathsOf(urn))),
+    },
+    historySince: now - HISTORY_MS,
+  };
+  // An unknown --target may be in a state that was not read.
+  const found = await checkStates(request, claims).catch((error: unknown) => {
+    throw new DiagnosticError([...failures, ...diagnosticsOf(error)]);
+  });
+  const remarks = withOneEnableCommand(await withApisOfSearch(request, DEFAULT_CLOUD, found.diagnostics));
+  const report: DriftReport = {
+    ...found,
+    ...(failures.length > 0 && { error: true }),
+    gaps: run.completeGaps(found.gaps ?? []),
+    diagnostics: [...run.notices, ...failures, ...run.completeHints(remarks)],
+  };
+  // The model has the sensitive ranges, members and other dangerous values in clear.
+  const hasSensitive = claims.states.some((state) => state.claims.some(({ stored }) => stored?.sensitive.length));
+  const model = secrets.length === 0 && !hasSensitive ? claims.model : { ...claims.model, owned: new Map() };
+  return { report: driftWithoutSecrets(report, claims), model };
+}
+
+async function checkStates(request: StatesRun & CheckRequest, claims: TerraformClaims): Promise<DriftReport> {
+  const { grantSearch, now } = request;
+  const { ofLog, whyUnknown } = grantSearch ? await otherOwners(request) : {};
+  const compared = await findTerraformDrift(request, claims);
+  const query = grantSearch && { ...grantSearch, all: joinModels(claims.model, ofLog), now };
+  const [searched] = query ? await withUnownedGrants([{ request, report: compared }], query, whyUnknown) : [];
+  const report = searched ? withGrantPlaces(searched.report, compared, claims) : withoutGrants(request, compared);
+  const withParents = { ...request, state: { model: claims.modelWithParents } };
+  return finishDrift(request, [{ request: withParents, report }], (one) => driftWithoutSecrets(one, claims));
+}
+
+/** Who else may grant on the states' projects. `whyUnknown` is set if a state or the log could not be read. */
+async function otherOwners({ readLog, failures: [unread] }: StatesRun) {
+  const whyUnknown = unread && diagnostic('GRANTS_UNCHECKED', 'A state that could not be read may have them.');
+  try {
+    return { ofLog: (await readLog()).model, whyUnknown };
+  } catch (error) {
+    const [why] = diagnosticsOf(error);
+    return {
+      whyUnknown: why && { ...why, detail: `A stack may own them, and the event log can't be read. ${why.detail}` },
+    };
+  }
+}
