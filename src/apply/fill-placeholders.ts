@@ -1,6 +1,7 @@
 import type { FieldDiff } from '../core/changes/change.ts';
 import { dangersBetween } from '../core/changes/dangers.ts';
 import { comparableSides } from '../core/changes/diff.ts';
+import { rewordWhole } from '../core/command-hints.ts';
 import type { PlanStep } from '../core/documents/plan.ts';
 import { mapLeaves } from '../core/value-paths.ts';
 import { isHidden } from '../core/values/redaction-marks.ts';
@@ -56,7 +57,7 @@ export function withKnownValues(planned: PlanStep, run: PlannedStep, results: Re
     leaves,
     // The arguments of a `yc` command must stay strings, even where the result that fills one is a number.
     would_call: planned.would_call.map((call) => ('argv' in call ? { argv: call.argv.map(inText) } : filled(call))),
-    diagnostics: planned.diagnostics.map((found) => ({ ...found, detail: inText(found.detail) })),
+    diagnostics: planned.diagnostics.map((found) => ({ ...found, detail: rewordWhole(found.detail, inText) })),
   };
   const context = dangerContextOf(run);
   const change = run.live && { ...run.live.change, diff: step.diff };

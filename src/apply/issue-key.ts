@@ -2,6 +2,7 @@
 // secret in secret versions, and delete the step's older keys. So at any moment the log knows each key, and whether the
 // key's secret is stored. The older keys are deleted last in the run, and only if their users have the new key.
 
+import { type Hint, sentence } from '../core/command-hints.ts';
 import { blockedBy, causeOf, type Diagnostic, diagnostic, shortList } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { addressInStack } from '../core/steps/step.ts';
@@ -104,7 +105,7 @@ function completeIssue(issue: Issue, versions: readonly StepRun[]): Promise<Step
   return ended('failed', unused(issue, detail));
 }
 
-function unused({ run }: Issue, detail: string): Diagnostic {
+function unused({ run }: Issue, detail: Hint): Diagnostic {
   const hint = 'Apply again: that makes and stores another key, and then deletes all earlier keys of the step.';
   return run.locate(diagnostic('KEY_UNUSED', detail, { hint }));
 }
@@ -214,7 +215,8 @@ async function withdraw(issue: Issue, cause: string): Promise<StepEnd> {
   const id = made.resource_id ?? '';
   const { result } = await deleteKeys(issue, [id], made, ({ kind }) => (kind === 'done' ? factAsBefore(issue) : null));
   const start = `The key ${id} was made, but ${cause}.`;
-  if ('why' in result) return ended('failed', unused(issue, `${start} Deleting it failed: ${result.why.detail}`));
+  if ('why' in result)
+    return ended('failed', unused(issue, sentence`${start} Deleting it failed: ${result.why.detail}`));
   const detail = `${start} The key was deleted again.${run.live === null ? '' : ' The old key stays.'}`;
   return ended('failed', run.locate(diagnostic('KEY_UNUSED', detail)));
 }

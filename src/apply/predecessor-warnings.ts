@@ -1,5 +1,5 @@
 import { advice, sentence } from '../core/command-hints.ts';
-import { type Diagnostic, diagnostic, faultOf, isError, resourceList } from '../core/diagnostics.ts';
+import { type Diagnostic, detailText, diagnostic, faultOf, isError, resourceList } from '../core/diagnostics.ts';
 import type { UndeclaredEntry } from '../core/documents/plan.ts';
 import { closureOf, type Edges, reversed } from '../core/graph.ts';
 import type { Owned } from '../core/log/fold.ts';
@@ -83,7 +83,7 @@ function predecessorsOf(run: StepRun, undeclared: readonly UndeclaredEntry[]): r
   const ofElement = ofStep.filter(({ step }) => step === localAddress(item.step));
   if (ofElement.length > 0) return ofElement;
   const problems = [...run.diagnostics, ...(run.end?.diagnostics ?? [])];
-  const words = new Set(problems.flatMap(({ detail }) => detail.split(/[\s'",/:]|\.(?= |$)/)));
+  const words = new Set(problems.flatMap((one) => detailText(one).split(/[\s'",/:]|\.(?= |$)/)));
   const ownName = lastName(run.urn ?? '');
   return ofStep.filter(({ urn }) => words.has(lastName(urn)) && lastName(urn) !== ownName);
 }

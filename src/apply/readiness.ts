@@ -2,6 +2,7 @@
 // meanwhile loses nothing.
 import { setTimeout } from 'node:timers/promises';
 import { steadyBackoff } from '../core/backoff.ts';
+import { hintText, sentence } from '../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { hasPendingWrite } from '../core/documents/plan.ts';
 import { closureOf } from '../core/graph.ts';
@@ -92,7 +93,7 @@ async function watch(execution: Execution, run: StepRun, end: StepEnd): Promise<
     else if (seen !== null && failedReads === MOST_FAILED_READS)
       return { kind: 'final', why: 'why' in seen ? seen.why : GONE };
     const obstacle = obstacleOf(execution, run, sight);
-    news = obstacle?.why.detail ?? '';
+    news = hintText(obstacle?.why.detail ?? '');
     return obstacle;
   };
   const sleep = (ms: number) => {
@@ -145,7 +146,7 @@ function obstacleOf({ steps }: Execution, run: StepRun, { resource = null, readi
 
 function givenUp(execution: Execution, { kind, why }: Obstacle): Obstacle {
   const cause = isInterrupted(execution) ? 'The run was interrupted' : 'The time was up';
-  const detail = `${cause} before the resource was ready. ${why.detail}`;
+  const detail = sentence`${cause} before the resource was ready. ${why.detail}`;
   const hint =
     'The stack owns the resource. Run the same apply again to go on waiting, or give the step a longer timeout.';
   return { kind, why: diagnostic('NOT_READY', detail, { hint }) };

@@ -119,7 +119,7 @@ async function undoSteps(execution: Execution, created: readonly StepRun[]): Pro
         diagnostics: [...end.diagnostics, ...warnings],
       });
     else {
-      const reason = { ...undone.why, detail: `Made by this run and not undone: ${undone.why.detail}` };
+      const reason = { ...undone.why, detail: sentence`Made by this run and not undone: ${undone.why.detail}` };
       const outcome = undone.kind === 'uncertain' ? 'uncertain' : end.outcome;
       conclude(execution, run, { ...end, outcome, diagnostics: [...end.diagnostics, reason] });
     }

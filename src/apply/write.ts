@@ -1,6 +1,6 @@
 import type { Danger } from '../core/changes/dangers.ts';
 import { mention, sentence } from '../core/command-hints.ts';
-import { blockedBy, causeOf, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
+import { blockedBy, causeOf, type Diagnostic, diagnostic, problemKey } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { addressInStack } from '../core/steps/step.ts';
 import { isJsonObject, lazily } from '../core/values/value.ts';
@@ -342,8 +342,7 @@ function endOf(run: StepRun, result: WriteResult, facts: readonly ProviderFact[]
     return { outcome: result.kind, diagnostics, operation: openOperation(result), durationMs };
   }
   const outcome = SUCCESS[result.kind][run.change === 'delete' ? 'delete' : 'ensure'];
-  const isNew = ({ code, detail }: Diagnostic) =>
-    !run.diagnostics.some((one) => one.code === code && one.detail === detail);
+  const isNew = (warning: Diagnostic) => !run.diagnostics.some((one) => problemKey(one) === problemKey(warning));
   const diagnostics = result.warnings?.filter(isNew) ?? [];
   const { resource, readiness } = result;
   return { outcome, diagnostics, resource, readiness, isReadAnew: true, fact: ownFact(facts), durationMs };
@@ -352,7 +351,7 @@ function endOf(run: StepRun, result: WriteResult, facts: readonly ProviderFact[]
 const SUCCESS = { done: { ensure: 'changed', delete: 'deleted' }, noop: { ensure: 'noop', delete: 'absent' } } as const;
 
 function unrecorded(failure: Diagnostic): StepEnd {
-  const detail = `${failure.detail} The outcome is not recorded; the next run reads the resource to find out.`;
+  const detail = sentence`${failure.detail} The outcome is not recorded; the next run reads the resource to find out.`;
   return ended('uncertain', { ...failure, detail });
 }
 

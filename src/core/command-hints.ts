@@ -93,13 +93,7 @@ export interface UnplacedEdits {
 export type Advice = readonly (string | Command | FinishedCommand | Mention | UnplacedEdits)[];
 
 /** A suggestion or any other sentence: a plain text, or a list of strings, commands and resources. */
-export type Hint = (string & { readonly passOnWithHintOf?: never }) | Advice;
-
-/**
- * A hint whose commands were flattened to text. The type is not assignable to `Hint`, so the compiler rejects code that
- * passes this text on and loses the commands. Use `hintOf` instead.
- */
-type HintText = string & { readonly passOnWithHintOf?: true };
+export type Hint = string | Advice;
 
 /** A placeholder in a suggested command, which the library replaces with the paths of the run's playbooks. */
 export const PLAYBOOK = { placeholder: '<playbook>' } as const;
@@ -124,8 +118,8 @@ export function enablingApis(enabling: Enabling): Advice {
 }
 
 /** Undefined unless the whole hint is from `enablingApis`. */
-export function enablingIn(item: Hinted): Enabling | undefined {
-  const [only, ...others] = [hintOf(item) ?? []].flat();
+export function enablingIn({ hint }: { readonly hint: Hint | null }): Enabling | undefined {
+  const [only, ...others] = [hint ?? []].flat();
   return others.length === 0 && typeof only === 'object' && 'text' in only ? only.enabling : undefined;
 }
 
@@ -227,6 +221,15 @@ export function reword(hint: Hint, change: (text: string) => string): Hint {
   });
 }
 
+/**
+ * Passes the whole text through `change`, which so finds a secret that spans two parts. The result is plain text, unless
+ * `parts` say the same.
+ */
+export function rewordWhole(hint: Hint, change: (text: string) => string, parts = hint): Hint {
+  const text = change(hintText(hint));
+  return hintText(parts) === text ? parts : text;
+}
+
 /** Undefined for a command that is only a text. */
 export function commandIn(part: Command | FinishedCommand | UnplacedEdits): Command | undefined {
   if (isUnplaced(part)) return undefined;
@@ -235,26 +238,6 @@ export function commandIn(part: Command | FinishedCommand | UnplacedEdits): Comm
 
 export function commandText({ verb, words }: Command, quote = quoteArgument): string {
   return ['infra', verb, ...words.map((word) => (typeof word === 'string' ? quote(word) : word.placeholder))].join(' ');
-}
-
-export interface Hinted {
-  /** The hint as text. Null if there is nothing to suggest. */
-  readonly hint: HintText | null;
-  /** The same hint with its commands as data. Not part of the JSON. */
-  readonly advice?: Advice | undefined;
-}
-
-export function hinted(hint: Hint | null): Hinted {
-  return hint === null || typeof hint === 'string' ? { hint } : { hint: hintText(hint), advice: hint };
-}
-
-/**
- * The hint with its commands as data. If `advice` no longer matches the text, because a copy of a diagnostic got
- * another `hint`, this returns the text.
- */
-export function hintOf({ hint: text, advice: parts }: Hinted): Hint | null {
-  const hint: string | null = text;
-  return parts !== undefined && hintText(parts) === hint ? parts : hint;
 }
 
 // A word that needs no quotes in a shell. It must not start with `=` or `~`, which shells expand.

@@ -10,17 +10,7 @@ import { PLAYBOOK } from './codes/playbook.ts';
 import { POLICIES } from './codes/policies.ts';
 import { PROVIDERS } from './codes/providers.ts';
 import { REFUSALS } from './codes/refusals.ts';
-import {
-  type Advice,
-  type Hint,
-  type Hinted,
-  hinted,
-  hintText,
-  joinHints,
-  mention,
-  mentionAll,
-  sentence,
-} from './command-hints.ts';
+import { type Hint, hintText, joinHints, mention, mentionAll, rewordWhole, sentence } from './command-hints.ts';
 import type { UnknownWord } from './documents/terraform-equivalents.ts';
 import { groupBy } from './graph.ts';
 import type { Phrase } from './steps/reason-phrases.ts';
@@ -40,13 +30,13 @@ export interface SourcePosition {
  * An expected error, warning or note for the user. `summary` is a fixed text without user data. `detail` says what
  * happened, where and why.
  */
-export interface Diagnostic extends Hinted {
+export interface Diagnostic {
   readonly code: string;
   readonly severity: Severity;
   readonly summary: string;
-  readonly detail: string;
-  /** The detail with its resources and commands as data. Read it with `detailOf`. Not part of the JSON. */
-  readonly detailParts?: Advice | undefined;
+  readonly detail: Hint;
+  /** Null if there is nothing to suggest. */
+  readonly hint: Hint | null;
   readonly address: string | null;
   readonly urn: string | null;
   readonly source: SourcePosition | null;
@@ -123,11 +113,7 @@ interface Contents {
   readonly more: number;
 }
 
-export type DiagnosticFields = Partial<
-  Omit<Diagnostic, 'code' | 'summary' | 'detail' | 'detailParts' | keyof Hinted>
-> & {
-  readonly hint?: Hint | null;
-};
+export type DiagnosticFields = Partial<Omit<Diagnostic, 'code' | 'summary' | 'detail'>>;
 
 /** Every diagnostic code there is. docs/reference/errors.md and `infra explain` are made from this table. */
 export const CODES = {
@@ -155,29 +141,29 @@ export function diagnostic(code: Code, detail: Hint, fields: DiagnosticFields = 
     code,
     severity,
     summary,
-    ...detailed(detail),
+    detail,
     address: null,
     urn: null,
     source: null,
     operation: null,
     retryable: null,
     ...fields,
-    ...hinted(fields.hint ?? null),
+    hint: fields.hint ?? null,
   };
 }
 
-type Detailed = Pick<Diagnostic, 'detail' | 'detailParts'>;
-
-export function detailed(detail: Hint): Detailed {
-  return typeof detail === 'string' ? { detail } : { detail: hintText(detail), detailParts: detail };
+/** Passes the detail and the hint through `hide`, each as one text. */
+export function scrubbed(item: Diagnostic, hide: (text: string) => string): Diagnostic {
+  return { ...item, detail: rewordWhole(item.detail, hide), hint: item.hint && rewordWhole(item.hint, hide) };
 }
 
-/**
- * The detail with its resources as data, also if a copy of the diagnostic has put words around it. If the copy has
- * changed the sentence itself, as to hide a secret, this returns the copy's text.
- */
-export function detailOf({ detail, detailParts }: Detailed): Hint {
-  return detailParts === undefined ? detail : joinHints(detail.split(hintText(detailParts)), detailParts);
+export function detailText({ detail }: Pick<Diagnostic, 'detail'>): string {
+  return hintText(detail);
+}
+
+/** Equal for diagnostics that say the same, wherever they stand. */
+export function problemKey({ code, detail }: Pick<Diagnostic, 'code' | 'detail'>): string {
+  return `${code} ${hintText(detail)}`;
 }
 
 export function blockedBy(reason: BlockReason, detail: Hint, fields: DiagnosticFields = {}): Diagnostic {
@@ -214,10 +200,10 @@ export function inOwnFile(source: SourcePosition): SourcePosition {
 /**
  * The diagnostic's detail for display. If the problem is inside a module, the positions of the module's uses follow.
  */
-export function detailWithUses({ detail, source }: Diagnostic, shown = source && inOwnFile(source)): string {
+export function detailWithUses({ detail, source }: Diagnostic, shown = source && inOwnFile(source)): Hint {
   const uses: string[] = [];
   for (let use = shown?.usedAt; use !== undefined; use = use.usedAt) uses.push(`${use.file}:${use.line}:${use.column}`);
-  return uses.length === 0 ? detail : `${detail} (module used at ${uses.join(', from ')})`;
+  return uses.length === 0 ? detail : sentence`${detail} (module used at ${uses.join(', from ')})`;
 }
 
 /** Sorts diagnostics by file, line and column. Diagnostics without a position come first. */
@@ -235,7 +221,7 @@ function comparePlaces(a: Diagnostic, b: Diagnostic): number {
 export class DiagnosticError extends Error {
   readonly diagnostics: readonly Diagnostic[];
   constructor(diagnostics: readonly Diagnostic[]) {
-    super(diagnostics.map((item) => `${item.code}: ${item.detail}`).join('\n'));
+    super(diagnostics.map((item) => `${item.code}: ${detailText(item)}`).join('\n'));
     this.name = 'DiagnosticError';
     this.diagnostics = diagnostics;
   }
@@ -260,13 +246,15 @@ export function causeOf(error: unknown): Diagnostic {
 
 /** Merges diagnostics that are equal except for their step. The merged diagnostic lists the affected steps. */
 export function onePerCause(found: readonly Diagnostic[]): readonly Diagnostic[] {
-  const causes = groupBy(found, ({ code, severity, detail, hint }) => JSON.stringify([code, severity, detail, hint]));
+  const causes = groupBy(found, ({ code, severity, detail, hint }) =>
+    JSON.stringify([code, severity, hintText(detail), hint && hintText(hint)]),
+  );
   return [...causes.values()].flatMap((same) => {
     const [first] = same;
     const addresses = [...new Set(same.flatMap(({ address }) => address ?? []))];
     if (first === undefined || addresses.length < 2) return same.slice(0, 1);
-    const detail = sentence`${detailOf(first)} This affects ${resourceList(addresses)}.`;
-    return [{ ...first, address: null, urn: null, ...detailed(detail) }];
+    const detail = sentence`${first.detail} This affects ${resourceList(addresses)}.`;
+    return [{ ...first, address: null, urn: null, detail }];
   });
 }
 

@@ -1,6 +1,7 @@
 // An environment's ID token names no branch. Where a cloud checks only that subject, GitHub's rule for deployment
 // branches alone keeps another branch from signing in.
-import { hintOf } from '../core/command-hints.ts';
+
+import { sentence } from '../core/command-hints.ts';
 import { causeOf, type Diagnostic, diagnostic, shortList } from '../core/diagnostics.ts';
 import { type JsonObject, mapAt, textAt } from '../core/values/value.ts';
 import type { ForgeApi } from './api.ts';
@@ -50,5 +51,5 @@ async function gapIn(api: ForgeApi, environment: JsonObject | undefined, branch:
 
 function unchecked(names: readonly string[], branch: string, why: Diagnostic): Diagnostic {
   const lead = `The job can't tell whether only ${branch} may use ${names.join(', ')}.`;
-  return diagnostic('ENVIRONMENT_UNCHECKED', `${lead} ${why.detail}`, { hint: hintOf(why) });
+  return diagnostic('ENVIRONMENT_UNCHECKED', sentence`${lead} ${why.detail}`, { hint: why.hint });
 }

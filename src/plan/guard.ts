@@ -2,7 +2,8 @@
 // container or an account that a step acts on or refers to. The provider lists a step's places, and asks the cloud
 // whether each place is inside the pinned organisation. apply/guard.ts checks the places that the plan can't know.
 
-import { type Diagnostic, onePerCause } from '../core/diagnostics.ts';
+import { sentence } from '../core/command-hints.ts';
+import { type Diagnostic, detailText, onePerCause } from '../core/diagnostics.ts';
 import { isPending } from '../core/documents/plan.ts';
 import { groupBy } from '../core/graph.ts';
 import type { GuardSpec } from '../core/steps/step.ts';
@@ -35,7 +36,7 @@ export async function guardPlan({ steps, sessionOf }: PlanRun, created: NewPlace
     const check = { session, guard, created, moves: unguarded };
     const specific = [...groupBy(uses, ({ place }) => place)].map(async ([place, users]) =>
       [...(await session.checkGuard(guard, [place])), ...(await movesOutOfGuard(check, place))]
-        .filter(({ detail }) => !general.some((found) => found.detail === detail))
+        .filter((one) => !general.map(detailText).includes(detailText(one)))
         .flatMap((found) => users.map(({ run }) => run.locate(found))),
     );
     return [general.flatMap((found) => runs.map((run) => run.locate(found))), ...(await Promise.all(specific))].flat();
@@ -60,7 +61,7 @@ async function movesOutOfGuard({ session, guard, created, moves }: MoveCheck, pl
     .map(async (move) =>
       (await session.checkGuard(guard, existingPlaces(move, created, guard))).map((found) => ({
         ...found,
-        detail: `The step ${move.address} moves ${move.liveId}, and with it this step's resource. ${found.detail}`,
+        detail: sentence`The step ${move.address} moves ${String(move.liveId)}, and with it this step's resource. ${found.detail}`,
       })),
     );
   return (await Promise.all(checks)).flat();

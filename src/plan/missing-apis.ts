@@ -1,5 +1,6 @@
 // The cloud names one disabled API at a time. A plan names them all, so that one command is enough.
-import { hinted } from '../core/command-hints.ts';
+
+import { sentence } from '../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { hasPendingWrite, type PlanStep } from '../core/documents/plan.ts';
 import { groupBy } from '../core/graph.ts';
@@ -54,6 +55,6 @@ function isDisabled({ code }: Diagnostic): boolean {
 
 function namingAll(step: PlanStep, { detail, hint, count, steps }: MissingApis): PlanStep {
   if (count === 1 || !steps.has(step.address)) return step;
-  const withAll = (one: Diagnostic) => ({ ...one, detail: `${one.detail} ${detail}`, ...hinted(hint) });
+  const withAll = (one: Diagnostic) => ({ ...one, detail: sentence`${one.detail} ${detail}`, hint });
   return { ...step, diagnostics: step.diagnostics.map((one) => (isDisabled(one) ? withAll(one) : one)) };
 }

@@ -1,6 +1,6 @@
 // Checks a step against the user's policies. Each step is checked when it is planned, and again just before its write.
 import { dangerNames, dangersBetween } from '../core/changes/dangers.ts';
-import type { Diagnostic } from '../core/diagnostics.ts';
+import { type Diagnostic, detailText, problemKey } from '../core/diagnostics.ts';
 import { type ChangeKind, goesWithContainer, type PlanStep } from '../core/documents/plan.ts';
 import {
   findingDiagnostic,
@@ -67,14 +67,14 @@ export function forbiddenWrite(policies: Policies | undefined, run: StepRun): re
   // Skip the delete half of a replacement: the replaced step was judged for both the delete and the create.
   if (run.item.declaration.replacedBy !== undefined) return [];
   const found = judgeStep(policies, run, false);
-  const isNew = (one: Diagnostic) => !run.diagnostics.some((known) => keyOf(known) === keyOf(one));
+  const isNew = (one: Diagnostic) => !run.diagnostics.some((known) => problemKey(known) === problemKey(one));
   for (const one of found) if (one.severity === 'warning' && isNew(one)) run.note(one);
   return found.filter(isPolicyError).map((one) => run.locate(one));
 }
 
 /** The planned step for the apply's report, with the warnings that `forbiddenWrite` has added since. */
 export function withPolicyWarnings(shown: PlanStep, { diagnostics }: StepRun): PlanStep {
-  const isNew = (one: Diagnostic) => !shown.diagnostics.some((known) => keyOf(known) === keyOf(one));
+  const isNew = (one: Diagnostic) => !shown.diagnostics.some((known) => problemKey(known) === problemKey(one));
   const late = diagnostics.filter((one) => one.code.startsWith('POLICY_') && isNew(one));
   return late.length === 0 ? shown : { ...shown, diagnostics: [...shown.diagnostics, ...late] };
 }
@@ -157,10 +157,6 @@ function openingSecretOf({ item: { catalogue, spec }, kind, desired, live, chang
 }
 
 function distinct(found: readonly Diagnostic[]): readonly Diagnostic[] {
-  if (found.length < 2 || new Set(found.map(({ detail }) => detail)).size === found.length) return found;
-  return [...new Map(found.map((one) => [keyOf(one), one])).values()];
-}
-
-function keyOf({ code, detail }: Diagnostic): string {
-  return `${code} ${detail}`;
+  if (found.length < 2 || new Set(found.map(detailText)).size === found.length) return found;
+  return [...new Map(found.map((one) => [problemKey(one), one])).values()];
 }

@@ -1,5 +1,4 @@
-import { hintOf } from '../core/command-hints.ts';
-import { diagnostic } from '../core/diagnostics.ts';
+import { detailText, diagnostic } from '../core/diagnostics.ts';
 import { hasPendingWrite, type Plan, type PlanStep } from '../core/documents/plan.ts';
 import { closureOf, groupBy } from '../core/graph.ts';
 import { once } from '../core/values/value.ts';
@@ -82,7 +81,7 @@ function checkOf(finding: PreflightFinding): WriteCheck {
 function checkOfUnread(run: StepRun, shown: PlanStep, { offline }: VerbOptions): readonly WriteCheck[] | undefined {
   if (!isUnread(run) || run.kind === 'read' || run.item.held !== null || run.held !== null) return undefined;
   const disabled = shown.diagnostics.find(({ code }) => code === 'API_DISABLED');
-  if (disabled !== undefined) return [checkOf({ answer: 'no', detail: disabled.detail, hint: hintOf(disabled) })];
+  if (disabled !== undefined) return [checkOf({ answer: 'no', detail: disabled.detail, hint: disabled.hint })];
   const detail = offline
     ? 'The plan is offline, so nothing was asked.'
     : 'The resource was not read, so its write is not known.';
@@ -90,7 +89,9 @@ function checkOfUnread(run: StepRun, shown: PlanStep, { offline }: VerbOptions):
 }
 
 function withAnswer(step: PlanStep, run: StepRun, checks: readonly WriteCheck[]): PlanStep {
-  const findings = [...new Map(checks.flatMap((check) => check.findings).map((one) => [one.detail, one])).values()];
+  const findings = [
+    ...new Map(checks.flatMap((check) => check.findings).map((one) => [detailText(one), one])).values(),
+  ];
   const saying = (wanted: PreflightFinding['answer']) => findings.filter(({ answer }) => answer === wanted);
   const told = (code: 'PREFLIGHT_REFUSED' | 'PREFLIGHT_UNKNOWN') => (finding: PreflightFinding) =>
     run.locate(diagnostic(code, finding.detail, { hint: finding.hint ?? null }));
@@ -104,7 +105,7 @@ function withAnswer(step: PlanStep, run: StepRun, checks: readonly WriteCheck[])
       role: roles[0] ?? null,
       roles,
       validated: checks.every(({ validated }) => validated),
-      notes: saying('yes').map(({ detail }) => detail),
+      notes: saying('yes').map(detailText),
     },
     diagnostics: [
       ...step.diagnostics,

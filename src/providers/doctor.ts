@@ -1,7 +1,7 @@
 // The question that `infra doctor` asks a cloud, its findings, and the check that all clouds share.
 
-import { advice, hintOf } from '../core/command-hints.ts';
-import { CODES, type Code, type Diagnostic, detailOf, diagnostic, isError } from '../core/diagnostics.ts';
+import { advice, sentence } from '../core/command-hints.ts';
+import { CODES, type Code, type Diagnostic, detailText, diagnostic, isError } from '../core/diagnostics.ts';
 import type { Check } from '../core/documents/reports.ts';
 import type { InventoryProvider, ProviderRequest, ProviderStatus } from './lifecycle-provider.ts';
 
@@ -20,8 +20,8 @@ export const ok = (name: string, detail: string): Finding => ({ name, status: 'o
 export const skipped = (name: string, detail: string): Finding => ({ name, status: 'skipped', detail });
 
 export function failed(name: string, why: Diagnostic): Finding {
-  const hint = hintOf(why);
-  const detail = advice`${why.code}: ${detailOf(why)}${hint === null ? '' : advice` (${hint})`}`;
+  const { code, hint } = why;
+  const detail = advice`${code}: ${detailText(why)}${hint === null ? '' : advice` (${hint})`}`;
   return { name, status: 'fail', detail, why: { ...why, severity: 'error' } };
 }
 
@@ -35,7 +35,7 @@ export async function identityOf(provider: string, reader: InventoryProvider): P
   const status = await reader.checkAuthentication();
   const identity = `${authenticationSource}${scopeId === '' ? '' : `, on ${scopeId}`}`;
   if (status.refusal !== undefined) {
-    const why = { ...status.refusal, detail: `${identity}: ${status.refusal.detail}` };
+    const why = { ...status.refusal, detail: sentence`${identity}: ${status.refusal.detail}` };
     return isError(why) ? failed(who, why) : warned(who, why);
   }
   if (status.authenticated === true) return ok(who, identity);

@@ -16,7 +16,7 @@ export interface PlannedWrite extends ChangeContext {
 /** Why a write would fail or may fail. With `yes`, a fact that the user should know all the same. */
 export interface PreflightFinding {
   readonly answer: 'yes' | 'no' | 'unknown';
-  readonly detail: string;
+  readonly detail: Hint;
   readonly hint?: Hint | null;
   /** The permission that the caller lacks. */
   readonly missing?: string;

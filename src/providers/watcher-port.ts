@@ -1,5 +1,5 @@
-import { hintOf } from '../core/command-hints.ts';
-import { type Diagnostic, diagnostic, shortList } from '../core/diagnostics.ts';
+import { sentence } from '../core/command-hints.ts';
+import { type Diagnostic, detailText, diagnostic, shortList } from '../core/diagnostics.ts';
 import type {
   Author,
   FailedList,
@@ -218,7 +218,7 @@ export function leftOutGrants(all: readonly UncoveredGrant[], reasonOf: (grant: 
 /** The search of a scope that can't be read. `place` is the `home` of its resources, if they have only one. */
 export function failedSearch(scope: string, why: Diagnostic, place: string | null = null): UnmanagedSearch {
   const diagnostics = [{ ...why, severity: 'error' as const }];
-  const failedLists = [{ kind: 'everything', place, why: why.detail }];
+  const failedLists = [{ kind: 'everything', place, why: detailText(why) }];
   return { resources: [], managed: 0, leftOut: [], notSearched: [scope], failedLists, diagnostics };
 }
 
@@ -229,8 +229,8 @@ export function uncheckedGrants(
   why: Diagnostic,
   isRequired: boolean,
 ): FoundGrants {
-  const detail = `The grants on ${resource} are unchecked: ${why.detail}`;
-  const warning = diagnostic('GRANTS_UNCHECKED', detail, { urn, hint: hintOf(why) });
+  const detail = sentence`The grants on ${resource} are unchecked: ${why.detail}`;
+  const warning = diagnostic('GRANTS_UNCHECKED', detail, { urn, hint: why.hint });
   const problem: Diagnostic = isRequired ? { ...why, severity: 'error', detail, urn: urn ?? why.urn } : warning;
   return { grants: [], diagnostics: [{ ...problem, grantsOn: resource }] };
 }
@@ -241,8 +241,8 @@ export function uncheckedUsers(
 ): readonly Diagnostic[] {
   const unread = shortList([...new Set(causes.map(({ what }) => what))]);
   return causes.slice(0, 1).map(({ why }) => {
-    const detail = `infra can't tell which findings ${unread} use: ${why.detail}`;
-    return diagnostic('ORPHAN_USERS_UNCHECKED', detail, { hint: hintOf(why) });
+    const detail = sentence`infra can't tell which findings ${unread} use: ${why.detail}`;
+    return diagnostic('ORPHAN_USERS_UNCHECKED', detail, { hint: why.hint });
   });
 }
 

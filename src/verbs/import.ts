@@ -1,6 +1,6 @@
 import { type Listing, listingWords } from '../core/advised-listings.ts';
 import { advice, type Hint, hintText, infra } from '../core/command-hints.ts';
-import { type Diagnostic, DiagnosticError, diagnostic, failure } from '../core/diagnostics.ts';
+import { type Diagnostic, DiagnosticError, detailText, diagnostic, failure } from '../core/diagnostics.ts';
 import {
   type DraftedScope,
   type LeftOut,
@@ -86,7 +86,7 @@ export async function runImport(request: ImportRequest): Promise<ImportResult> {
   const warnings = [...withoutSecrets(ofSearch, secrets), ...(request.ofStates?.warnings ?? [])];
   if (steps.length === 0) throw new DiagnosticError([nothingIn(drafted.found, request, drafted), ...warnings]);
   const hasShortSteps = unmanaged !== undefined;
-  const gaps = [...partialListLines(notSearched), ...warnings.map(({ detail }) => detail)];
+  const gaps = [...partialListLines(notSearched), ...warnings.map(detailText)];
   const playbookOf = (sections: Sections): PlaybookText => {
     const comment = [...header(drafted.found, request, sections), ...gaps.flatMap((line) => ['', line])];
     return {

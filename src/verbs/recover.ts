@@ -2,8 +2,8 @@ import { Journal, requireWritable } from '../apply/journal.ts';
 import { type Create, type Undone, undoCreates } from '../apply/rollback.ts';
 import { revokedSince, whyGainStays } from '../apply/rollback-keeps-grants.ts';
 import { editWords, RELEASE } from '../core/advised-edits.ts';
-import { advice, type Hint, hinted, hintOf, infra, joinHints, mentionAll } from '../core/command-hints.ts';
-import { type Diagnostic, DiagnosticError, diagnostic } from '../core/diagnostics.ts';
+import { advice, type Hint, infra, joinHints, mentionAll, sentence } from '../core/command-hints.ts';
+import { type Diagnostic, DiagnosticError, detailText, diagnostic } from '../core/diagnostics.ts';
 import { FORMAT_VERSION } from '../core/documents/enums.ts';
 import type { RecoverEntry, RecoverReport } from '../core/documents/reports.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
@@ -106,7 +106,7 @@ async function recoverLocked(ports: EnginePorts, request: RecoverRequest, journa
       await journal.abandon(one);
       const hint =
         found.entry.verdict === 'found' ? advice`The resource exists: ${infra('plan')} shows its state.` : null;
-      abandoned.push({ ...found.entry, happened: null, ...hinted(hint) });
+      abandoned.push({ ...found.entry, happened: null, hint });
     } else {
       if (!found.staysOpen) await journal.resolveIntents([found]);
       inspected.push(found);
@@ -163,7 +163,7 @@ async function inspect(recovering: Recovering, open: OpenIntent): Promise<Inspec
       why: null,
       warnings,
       staysOpen,
-      entry: { ...head, ...hinted(hint), operation, happened: settlement.verdict === 'done' },
+      entry: { ...head, hint, operation, happened: settlement.verdict === 'done' },
     };
   }
   const answer = evidence.finding ?? evidence.seen;
@@ -171,13 +171,13 @@ async function inspect(recovering: Recovering, open: OpenIntent): Promise<Inspec
     hints.push('An apply sends the create again, and the response shows whether the resource exists.');
   if (evidence.operationState === 'running')
     hints.push('Its operation is still running, and the next apply waits for it.');
-  if (answer.kind === 'conflict') hints.push(answer.why.detail);
+  if (answer.kind === 'conflict') hints.push(detailText(answer.why));
   const isRunning = evidence.namedState === 'running';
   if (isRunning) hints.push(`Its operation ${open.namedOperation} is still running.`);
   const next = isRunning ? waitForOperation('Recover', abandonCommand(recovering, urn)) : howToCheck(recovering, open);
   const hint = advice`${hints.map((sentence) => `${sentence} `)}${next}`;
   const why = 'why' in answer ? answer.why : null;
-  return { ...settlement, why, warnings, entry: { ...head, ...hinted(hint), operation, happened: null } };
+  return { ...settlement, why, warnings, entry: { ...head, hint, operation, happened: null } };
 }
 
 /** Reads the resource of an open intent, going by the log alone. */
@@ -332,7 +332,9 @@ async function accessToDelete(
   const { declaration } = access.target;
   const created = { declaration, desired: declaration.desired, live, address, stack, urn };
   const forbidden = forbiddenRollback(policies, created, ownership.hasTrait(declaration.action, 'losesData'));
-  return forbidden === undefined ? access : { ...forbidden, detail: `Not undone: ${forbidden.detail}`, address, urn };
+  return forbidden === undefined
+    ? access
+    : { ...forbidden, detail: sentence`Not undone: ${forbidden.detail}`, address, urn };
 }
 
 /** Identifies one run in one stack. */
@@ -390,7 +392,7 @@ function notUndone({ fact }: Create, why: Diagnostic, unresolved: readonly Inten
     why.code === 'PROTECTED'
       ? advice`The stack still owns it. ${infra('destroy')} says where ${editWords(RELEASE)} would end its protection.`
       : retry;
-  return { kind: 'retained', why: { ...why, detail: `Not undone: ${why.detail}`, urn: fact.urn, ...hinted(hint) } };
+  return { kind: 'retained', why: { ...why, detail: sentence`Not undone: ${why.detail}`, urn: fact.urn, hint } };
 }
 
 const REFUSALS: readonly string[] = ['CONFLICT', 'NOT_OURS', 'PROTECTED', 'STALE', 'UNSUPPORTED'];
@@ -400,18 +402,18 @@ function entryOf({ address, nonce, fact }: Create, undone: Undone): RecoverEntry
   if (undone.kind === 'deleted') return { ...head, verdict: 'found', hint: null, operation: 'create', happened: true };
   if ('fact' in undone) return { ...head, verdict: 'not_found', hint: null, operation: 'delete', happened: true };
   if (undone.kind === 'uncertain') {
-    const hint = hintOf(undone.why) ?? advice`${infra('recover', '--rollback')} tries again.`;
+    const hint = undone.why.hint ?? advice`${infra('recover', '--rollback')} tries again.`;
     return {
       ...head,
       operation_id: undone.nonce,
       verdict: 'unreadable',
-      ...hinted(hint),
+      hint,
       operation: 'delete',
       happened: null,
     };
   }
   const verdict = REFUSALS.includes(undone.why.code) || isPolicyError(undone.why) ? 'conflict' : 'unreadable';
   const hint =
-    hintOf(undone.why) ?? advice`The stack still owns it. ${infra('destroy')} removes it once nothing blocks that.`;
-  return { ...head, verdict, ...hinted(hint), operation: 'delete', happened: false };
+    undone.why.hint ?? advice`The stack still owns it. ${infra('destroy')} removes it once nothing blocks that.`;
+  return { ...head, verdict, hint, operation: 'delete', happened: false };
 }

@@ -4,8 +4,6 @@ import {
   distinctHints,
   finished,
   harmless,
-  hinted,
-  hintOf,
   hintText,
   infra,
   joinHints,
@@ -16,7 +14,7 @@ import {
   reword,
   sentence,
 } from '../../src/core/command-hints.ts';
-import { detailOf, diagnostic } from '../../src/core/diagnostics.ts';
+import { diagnostic, scrubbed } from '../../src/core/diagnostics.ts';
 
 const RECOVER = advice`Then run ${infra('recover')}.`;
 
@@ -55,11 +53,6 @@ test('a reworded infra command becomes text, and any other command stays one', (
   ]);
 });
 
-test('a hint is passed on with its commands, unless its text was replaced', () => {
-  expect(hintOf(hinted(RECOVER))).toEqual(RECOVER);
-  expect(hintOf({ ...hinted(RECOVER), ...hinted('Wait.') })).toBe('Wait.');
-});
-
 const BUCKET = 'google:storage:buckets:b/acme logs';
 
 test('a sentence has a resource as data, and is a plain string without one', () => {
@@ -69,10 +62,11 @@ test('a sentence has a resource as data, and is a plain string without one', () 
   expect(hintText(text)).toBe(`See ${BUCKET} (stack prod).`);
 });
 
-test("a diagnostic's copy keeps its resources among added words, and never gets a hidden secret back", () => {
-  const found = diagnostic('IN_USE', sentence`${mention(BUCKET)} has hunter2.`);
-  const longer = detailOf({ ...found, detail: `Not undone: ${found.detail}` });
-  expect(longer).toContainEqual({ urn: BUCKET });
-  expect(hintText(longer)).toBe(`Not undone: ${BUCKET} has hunter2.`);
-  expect(detailOf({ ...found, detail: `${BUCKET} has ***.` })).toBe(`${BUCKET} has ***.`);
+test('a scrubbed diagnostic keeps its parts, unless they have a secret, which may span two', () => {
+  const found = diagnostic('IN_USE', sentence`${mention(BUCKET)} has hunter2.`, { hint: RECOVER });
+  const without = (secret: string) => scrubbed(found, (text) => text.replace(secret, '***'));
+  expect(without('other')).toEqual(found);
+  expect(without('hunter2')).toMatchObject({ detail: `${BUCKET} has ***.`, hint: RECOVER });
+  expect(without('logs has')).toMatchObject({ detail: 'google:storage:buckets:b/acme *** hunter2.', hint: RECOVER });
+  expect(without('run infra')).toMatchObject({ detail: found.detail, hint: 'Then *** recover.' });
 });

@@ -4,7 +4,6 @@ import {
   CODES,
   causeOf,
   DiagnosticError,
-  detailOf,
   detailWithUses,
   diagnostic,
   diagnosticsOf,
@@ -91,7 +90,7 @@ test('the prunes among those steps stay resources, so that a report can name the
   const urn = 'google:storage:buckets:b/acme-logs';
   const merged = onePerCause(['a', urn].map((address) => diagnostic('GUARD', 'Same.', { address })));
   expect(merged).toMatchObject([{ detail: `Same. This affects a, ${urn}.` }]);
-  expect(merged.flatMap(detailOf)).toContainEqual({ urn });
+  expect(merged.flatMap(({ detail }) => detail)).toContainEqual({ urn });
 });
 
 test('a list names ten, and counts the rest', () => {

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { detailText } from '../../src/core/diagnostics.ts';
 import { foldFacts } from '../../src/core/log/fold.ts';
 import { displayObject } from '../../src/core/values/value.ts';
 import { Ownership } from '../../src/ownership/resource-index.ts';
@@ -17,7 +18,7 @@ const ANY = '{{ steps.read.resource.labels.any }}';
 
 async function linked(stack: string | null, steps: readonly Step[]) {
   const { playbook, diagnostics } = await loadOnGoogle(steps, stack === null ? {} : { stack });
-  if (playbook === null) throw new Error(diagnostics[0]?.detail);
+  if (playbook === null) throw new Error(diagnostics.map(detailText).join('\n'));
   return prepare({ catalogues }, playbook, DEFAULT_OPTIONS, 'plan').declared;
 }
 

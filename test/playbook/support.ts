@@ -1,4 +1,5 @@
-import type { Diagnostic } from '../../src/core/diagnostics.ts';
+import { hintText } from '../../src/core/command-hints.ts';
+import { type Diagnostic, detailText } from '../../src/core/diagnostics.ts';
 import type { ActionSpec } from '../../src/core/steps/action-spec.ts';
 import type { ActionCatalogue } from '../../src/core/steps/catalogue.ts';
 import type { GuardSpec, Step } from '../../src/core/steps/step.ts';
@@ -96,7 +97,7 @@ export async function inputOf(text: string, changes: Partial<LoadRequest> = {}):
 
 export function brief(item: Diagnostic): string {
   const at = item.source === null ? '' : `${item.source.line}:${item.source.column} `;
-  return `${at}${item.code}: ${item.detail}${item.hint === null ? '' : ` (${item.hint})`}`;
+  return `${at}${item.code}: ${detailText(item)}${item.hint === null ? '' : ` (${hintText(item.hint)})`}`;
 }
 
 /** The errors of a playbook that must not load, as `line:column CODE`. */

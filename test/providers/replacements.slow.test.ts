@@ -4,7 +4,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { buffer } from 'node:stream/consumers';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { diagnostic, isError } from '../../src/core/diagnostics.ts';
+import { detailText, diagnostic, isError } from '../../src/core/diagnostics.ts';
 import type { Catalogues } from '../../src/core/steps/catalogue.ts';
 import type { Assessment } from '../../src/core/steps/write-assessment.ts';
 import type { ValueObject } from '../../src/core/values/value.ts';
@@ -82,7 +82,7 @@ async function playbookWith(kinds: readonly Kind[], catalogues: Catalogues) {
   const settings = { stack: 'prod', env: { SIMULATED_SECRET: 'a-password-for-the-cloud' } };
   const text = written.texts()['all.yaml'] ?? '';
   const { playbook, diagnostics } = await loadPlaybook(loadRequest('all.yaml', text, catalogues, settings));
-  if (playbook === null) throw new Error(diagnostics.map(({ detail }) => detail).join('\n'));
+  if (playbook === null) throw new Error(diagnostics.map(detailText).join('\n'));
   return playbook;
 }
 
@@ -109,7 +109,7 @@ async function replaceEach(kinds: readonly Kind[], catalogues: Catalogues, provi
   const playbook = await playbookWith(kinds, catalogues);
   const { steps } = await house.applied(playbook, { options: { stack: 'prod', rollback: false } });
   const unmade = steps.filter(({ outcome }) => outcome !== 'changed' && outcome !== 'noop');
-  expect(unmade.map(({ address, diagnostics }) => `${address}: ${diagnostics.at(-1)?.detail}`)).toEqual([]);
+  expect(unmade.map(({ address, diagnostics }) => `${address}: ${diagnostics.map(detailText).at(-1)}`)).toEqual([]);
 
   const outcomes: Record<string, readonly string[]> = {};
   // A blocked step blocks its dependants, so each plan replaces the steps of one depth.
@@ -121,7 +121,7 @@ async function replaceEach(kinds: readonly Kind[], catalogues: Catalogues, provi
       const { change, diagnostics } = at(plan, address);
       const own = assessed.get(address)?.obstacles.filter(isError) ?? [];
       const errors = [...diagnostics.filter(({ detail }) => detail === OBSTACLE.detail), ...own];
-      outcomes[address] = [change, ...errors.map(({ detail }) => detail)];
+      outcomes[address] = [change, ...errors.map(detailText)];
     }
   }
   return outcomes;

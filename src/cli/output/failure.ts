@@ -1,4 +1,4 @@
-import { type Hint, hinted } from '../../core/command-hints.ts';
+import type { Hint } from '../../core/command-hints.ts';
 import { DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics } from '../../library/exit-codes.ts';
 import { PIPELINE_FORMATS } from '../formats.ts';
@@ -37,7 +37,7 @@ export async function reportFailure(
   if (error instanceof DiagnosticError) {
     const { renderDiagnostics } = await import('../../views/human/diagnostics.ts');
     const style = styleOf(host.stderr, host.env, { color: !argv.includes('--no-color') });
-    const shown = diagnostics.map((item) => ({ ...item, ...(pointer && hinted(pointer)) }));
+    const shown = diagnostics.map((item) => ({ ...item, hint: pointer || item.hint }));
     host.stderr.write(renderDiagnostics(shown, style));
     return exitOfDiagnostics(diagnostics);
   }

@@ -1,3 +1,4 @@
+import { hintText } from '../../core/command-hints.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { EngineEvent } from '../../core/documents/events.ts';
 import type { Flags } from '../../library/flags.ts';
@@ -55,7 +56,8 @@ async function openJsonLog(host: Host, flags: Flags): Promise<StderrLog> {
     progress: (event, text) => logger.info({ type: event.type, ...loggedFields(event) }, text),
     diagnostics: (diagnostics) => {
       for (const { severity, code, summary, detail, address, urn, hint } of diagnostics) {
-        logger[LEVELS[severity]]({ type: 'diagnostic', code, detail, address, urn, hint }, summary);
+        const fields = { code, detail: hintText(detail), address, urn, hint: hint && hintText(hint) };
+        logger[LEVELS[severity]]({ type: 'diagnostic', ...fields }, summary);
       }
     },
     note: (text) => logger.info(text),

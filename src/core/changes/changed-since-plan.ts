@@ -1,4 +1,4 @@
-import { type Diagnostic, diagnostic } from '../diagnostics.ts';
+import { type Diagnostic, diagnostic, problemKey } from '../diagnostics.ts';
 import type { ChangeContext, PresentObservation } from '../steps/action-spec.ts';
 import { type CreationMark, isOtherMark } from '../steps/creation-mark.ts';
 import type { Assessment } from '../steps/write-assessment.ts';
@@ -60,9 +60,8 @@ export function furtherLosses(
   now: Assessment,
   deletedUrns?: ReadonlySet<string>,
 ): Departure | null {
-  const reviewed = new Set(planned.obstacles.map(({ code, detail }) => `${code} ${detail}`));
-  const isNew = ({ code, detail, urn }: Diagnostic) =>
-    !reviewed.has(`${code} ${detail}`) && deletedUrns?.has(urn ?? '') !== true;
+  const reviewed = new Set(planned.obstacles.map(problemKey));
+  const isNew = (one: Diagnostic) => !reviewed.has(problemKey(one)) && deletedUrns?.has(one.urn ?? '') !== true;
   const losses = [
     ...new Set(now.obstacles.filter(isNew).map(({ code }) => code)),
     ...(now.lostParts ?? []).filter((part) => !planned.lostParts?.includes(part)),

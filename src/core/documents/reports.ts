@@ -1,7 +1,7 @@
 import type { FieldDetails, UnmanagedField } from '../changes/change.ts';
 import type { DescribedDanger } from '../changes/dangers.ts';
 import type { Irreversible } from '../changes/reverts.ts';
-import type { Hint, Hinted } from '../command-hints.ts';
+import type { Hint } from '../command-hints.ts';
 import type { Code, Diagnostic, SourcePosition } from '../diagnostics.ts';
 import type { ProviderFact } from '../log/facts.ts';
 import { forbids } from '../policies/findings.ts';
@@ -407,7 +407,8 @@ export interface DoctorReport extends SharedKeys<Report<'doctor'>, 'checks'> {
 export type RecoverVerdict = RecoverEntry['verdict'];
 
 /** One interrupted request in the report of `recover`. Its `hint` is null if the user has nothing left to do. */
-export interface RecoverEntry extends Omit<Printed<typeof request>, 'hint'>, Hinted {
+export interface RecoverEntry extends Omit<Printed<typeof request>, 'hint'> {
+  readonly hint: Hint | null;
   /** The kind of write that the request was. Not part of the JSON. */
   readonly operation: WriteChange;
   /** Whether the request took effect, or null if that is unknown. Not part of the JSON. */

@@ -2,7 +2,7 @@
 
 import { isRelated } from '../changes/baseline.ts';
 import { isDeletedMember, memberBeforeDeletion } from '../changes/deleted-members.ts';
-import { type Diagnostic, isError } from '../diagnostics.ts';
+import { type Diagnostic, detailText, isError } from '../diagnostics.ts';
 import type { Authored, FailedList, UnmanagedEntry } from '../documents/authors-and-unmanaged.ts';
 import { lastingUsers, storedDanger } from '../documents/authors-and-unmanaged.ts';
 import type { DriftEntry, DriftReport, OrphansReport, UncoveredGrant } from '../documents/reports.ts';
@@ -240,7 +240,8 @@ function failuresOfGap({ reason, names = [] }: Gap, isStrict: boolean): readonly
 
 /** An error that no unread state or failed search explains may hide any finding. */
 function failuresOfDiagnostic(problem: Diagnostic, areErrorsExplained: boolean): FailedRead | [] {
-  const { code, urn, grantsOn, detail: why } = problem;
+  const { code, urn, grantsOn } = problem;
+  const why = detailText(problem);
   const counts = isError(problem);
   if (grantsOn !== undefined) return { read: grantsRead(grantsOn), why, counts };
   if (code === 'GRANTS_UNCHECKED') return { read: ALL_GRANTS, why, counts };

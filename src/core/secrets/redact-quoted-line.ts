@@ -1,6 +1,8 @@
 // Prepares a playbook's line for quoting in an error message. A template can turn any value into a secret, and a file
 // with an error can't be fully analysed. So of a line that may hold a secret, only the parts that are known to be
 // public are shown.
+
+import { type Hint, hintText } from '../command-hints.ts';
 import type { Diagnostic } from '../diagnostics.ts';
 import { isCredentialText } from './credential-texts.ts';
 import { isHarmlessMember, mayHoldSecret, outerIndexes } from './line-may-hold-secret.ts';
@@ -63,7 +65,7 @@ export function sourceLine(
   const line = lines[at.line - 1]?.trimEnd() ?? '';
   if (line === '' || line.length > LONGEST_LINE) return null;
   const isPlaybook = ROOT_KEYS.every((key) => key.test(text));
-  const [isJudged, isParsed] = [isPlaybook && !meansSecret(hint), !SYNTAX_ERRORS.includes(code)];
+  const [isJudged, isParsed] = [isPlaybook && !meansSecret(hint ?? ''), !SYNTAX_ERRORS.includes(code)];
   const isWhole = isJudged && !mayHoldSecret(text, at.line, isParsed);
   if (isWhole) return cutAt([kept(line)], at.column - 1);
   if (isInsideText(lines)) return null;
@@ -75,7 +77,7 @@ export function sourceLine(
   const isPublic = (value: WrittenValue) =>
     !isNamedLikeSecret(value.key) &&
     !isCredentialText(value.text) &&
-    (isStructure(value) || isHarmless(value) || quotes(detail, value.text));
+    (isStructure(value) || isHarmless(value) || quotes(hintText(detail), value.text));
   return cutAt(piecesOf(line, isPublic), at.column - 1);
 }
 
@@ -83,8 +85,8 @@ export function sourceLine(
  * Whether the hint suggests a key that is named like a secret. If the line has the typo `pasword`, only the hint
  * `did you mean "password"?` shows that its value is secret.
  */
-function meansSecret(hint: string | null): boolean {
-  return (hint?.match(/(?<=")[\w-]+(?=")/g) ?? []).some(isNamedLikeSecret);
+function meansSecret(hint: Hint): boolean {
+  return (hintText(hint).match(/(?<=")[\w-]+(?=")/g) ?? []).some(isNamedLikeSecret);
 }
 
 function outerLines(lines: readonly string[]): readonly string[] {

@@ -4,9 +4,6 @@ import {
   type Command,
   commandText,
   type Hint,
-  type Hinted,
-  hinted,
-  hintOf,
   hintText,
   joinHints,
   mapTexts,
@@ -14,7 +11,7 @@ import {
   reword,
   type Word,
 } from '../../core/command-hints.ts';
-import { type Diagnostic, detailed, detailOf } from '../../core/diagnostics.ts';
+import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { EngineEvent } from '../../core/documents/events.ts';
 import type { ApplyReport, Plan, PlanStep, PlanVerb } from '../../core/documents/plan.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';
@@ -133,20 +130,19 @@ function authWords(run: HintContext, stack: string | null): readonly string[] {
   return isOthers || !isReadable ? [] : sourceWords({ ...(loaded.typedSource ?? loaded.source), files });
 }
 
-type Problem = Hinted & Partial<Pick<Diagnostic, 'code' | 'severity' | 'detail' | 'detailParts' | 'address'>>;
+type Problem = Pick<Diagnostic, 'hint'> & Partial<Pick<Diagnostic, 'code' | 'severity' | 'detail' | 'address'>>;
 
 /** The result's commands are finished, so completing it again on its way out changes nothing. */
 function completeHint<T extends Problem>(run: HintContext, item: T): T {
   const { emulator } = run.flags;
-  if (item.advice === undefined && item.detailParts === undefined && !emulator) return item;
-  const safe = emulator ? emulatorHint(hintOf(item), item) : hintOf(item);
-  const { hint, advice } = hinted(safe && withRunFlags(run, safe, item.address));
-  const { detail, detailParts, hint: given } = item;
-  if (!detail) return { ...item, hint, advice };
+  const { detail, hint: given } = item;
+  if (!Array.isArray(given) && !Array.isArray(detail) && !emulator) return item;
+  const safe = emulator ? emulatorHint(given, item) : given;
+  const hint = safe && withRunFlags(run, safe, item.address);
+  if (!detail) return { ...item, hint };
   // A detail may repeat the hint.
-  const withHint = (text: string) => (given && hint ? joinHints(text.split(given), advice ?? String(hint)) : text);
-  const completed = completeAdvice(run, mapTexts(detailOf({ detail, detailParts }), withHint));
-  return { ...item, hint, advice, ...detailed(completed) };
+  const withHint = (text: string) => (given && hint ? joinHints(text.split(hintText(given)), hint) : text);
+  return { ...item, hint, detail: completeAdvice(run, mapTexts(detail, withHint)) };
 }
 
 export function completeHints<T extends Problem>(run: HintContext, items: readonly T[]): readonly T[] {

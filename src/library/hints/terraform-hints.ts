@@ -1,4 +1,3 @@
-import { hinted } from '../../core/command-hints.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import { terraformHint } from '../wiring/catalogues.ts';
 
@@ -7,7 +6,7 @@ export function withTerraformHints(diagnostics: readonly Diagnostic[]): Promise<
   return Promise.all(
     diagnostics.map(async (item) => {
       const hint = item.unknownWord === undefined ? null : await terraformHint(item.unknownWord);
-      return hint === null ? item : { ...item, ...hinted(hint) };
+      return hint === null ? item : { ...item, hint };
     }),
   );
 }

@@ -1,4 +1,5 @@
-import type { Diagnostic } from '../../core/diagnostics.ts';
+import { sentence } from '../../core/command-hints.ts';
+import { type Diagnostic, scrubbed } from '../../core/diagnostics.ts';
 import { display, type Json } from '../../core/values/value.ts';
 import { type RenderContext, Renderer } from '../../playbook/render/render.ts';
 import { Findings } from '../../playbook/yaml/diagnostic-collector.ts';
@@ -28,10 +29,8 @@ function evaluate(expression: string, scope: RenderContext): Evaluation {
     scalarNode(text, { origin: new Origin('console', text), offset: 0 }),
   );
   const { hideTokens, attributes } = scope.variables;
-  const worded = (item: Diagnostic) => ({
-    ...item,
-    ...hideTokens({ detail: `${expression}: ${item.detail}`, hint: item.hint }),
-  });
+  const worded = (item: Diagnostic) =>
+    scrubbed({ ...item, detail: sentence`${expression}: ${item.detail}` }, hideTokens);
   return {
     value: value === undefined ? undefined : hideTokens(display(value)),
     warnings: attributes.takeWarnings().map(worded),

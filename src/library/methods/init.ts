@@ -1,4 +1,6 @@
 // The library's part of `infra init --access`: it loads the pipeline's stacks offline, and asks what access they need.
+
+import { hintText } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnosticsOf, isError } from '../../core/diagnostics.ts';
 import {
   type AccessStep,
@@ -72,7 +74,7 @@ async function load(given: Call, selection: Partial<Pick<Flags, 'stack' | 'stack
     }));
   } catch (error) {
     const errors = diagnosticsOf(error).filter(isError);
-    const gap = `No answer for ${subject}: ${errors[0]?.detail} Once infra validate passes, run infra init --access.`;
+    const gap = `No answer for ${subject}: ${hintText(errors[0]?.detail ?? '')} Once infra validate passes, run infra init --access.`;
     return { steps: [], deferred: [], errors, gaps: [gap] };
   }
 }

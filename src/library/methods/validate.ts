@@ -1,5 +1,6 @@
 // `infra validate` makes offline plans without a log, and keeps only their errors and warnings.
 
+import { hintText } from '../../core/command-hints.ts';
 import { type Code, type Diagnostic, diagnosticsOf, isError } from '../../core/diagnostics.ts';
 import type { ValidateReport } from '../../core/documents/reports.ts';
 import { groupBy } from '../../core/graph.ts';
@@ -112,7 +113,7 @@ function isFinding({ severity, code }: Diagnostic): boolean {
 
 /** A playbook that serves several stacks has its mistake in each of them. */
 function distinct(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
-  const keyOf = ({ code, source, detail, detailInAnyStack = detail }: Diagnostic) =>
+  const keyOf = ({ code, source, detail, detailInAnyStack = hintText(detail) }: Diagnostic) =>
     JSON.stringify([code, source, detailInAnyStack]);
   return [...groupBy(diagnostics, keyOf).values()].flatMap((same) => same.slice(0, 1));
 }

@@ -2,6 +2,7 @@
 // and values. Neither is trusted: they only choose among the files below the current folder.
 import { existsSync } from 'node:fs';
 import { dirname, isAbsolute, relative, resolve } from 'node:path';
+import { sentence } from '../../core/command-hints.ts';
 import { failure, shortList } from '../../core/diagnostics.ts';
 import { claimsOn, type Owned } from '../../core/log/fold.ts';
 import { jsonEquals, once } from '../../core/values/value.ts';
@@ -44,7 +45,7 @@ export async function withLastApplied(
   const { target, state } = await readTargetState(call, { read }, { readsCloud: true });
   const [unknown] = refusesUnknownStack ? stackNotice(state.model, call.flags.stack) : [];
   if (unknown !== undefined)
-    throw failure('USAGE', `No playbook is given, and ${unknown.detail}`, `correct --stack, or ${NAME_THEM}`);
+    throw failure('USAGE', sentence`No playbook is given, and ${unknown.detail}`, `correct --stack, or ${NAME_THEM}`);
   const claims = [...state.model.owned.values()]
     .flatMap(claimsOn)
     .filter(({ stack }) => (call.flags.stack ?? stack) === stack);

@@ -1,7 +1,15 @@
 // Loads the stacks of `--all` and `--stacks` as one playbook. A stack is loaded after those that it needs, with their
 // outputs as far as the plan knows them.
 
-import { type Diagnostic, DiagnosticError, diagnosticsOf, failure, shortList } from '../../core/diagnostics.ts';
+import { hintText, sentence } from '../../core/command-hints.ts';
+import {
+  type Diagnostic,
+  DiagnosticError,
+  detailText,
+  diagnosticsOf,
+  failure,
+  shortList,
+} from '../../core/diagnostics.ts';
 import type { Plan } from '../../core/documents/plan.ts';
 import { groupBy } from '../../core/graph.ts';
 import { publishedBy, type StackRow } from '../../core/log/stack-rows.ts';
@@ -313,7 +321,7 @@ class StackLoader {
   }
 
   #defer(stack: string, { detail, source }: Diagnostic, awaited = this.#selectedNeeds(stack)): void {
-    const place = source === null ? '' : ` At ${source.file}:${source.line}:${source.column}: ${detail}`;
+    const place = source === null ? '' : ` At ${source.file}:${source.line}:${source.column}: ${hintText(detail)}`;
     const needs = shortList(awaited);
     const when = this.#options.offline
       ? `with outputs of ${needs} that are unknown offline`
@@ -367,7 +375,7 @@ class StackLoader {
 /** One playbook may serve several stacks, so a file's position alone does not tell whose values are wrong. */
 function namingStack(stack: string, found: Diagnostic): Diagnostic {
   if (found.address === null)
-    return { ...found, detail: `In stack ${stack}: ${found.detail}`, detailInAnyStack: found.detail };
+    return { ...found, detail: sentence`In stack ${stack}: ${found.detail}`, detailInAnyStack: detailText(found) };
   return found.address.startsWith(stackPrefix(stack))
     ? found
     : { ...found, address: stackPrefix(stack) + found.address };

@@ -1,9 +1,10 @@
 // A playbook that takes its values from the stacks of infra.yaml fails at each of them when no stack is chosen.
-import { hinted } from '../../core/command-hints.ts';
+
+import { hintText, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, DiagnosticError, isError, shortList } from '../../core/diagnostics.ts';
 import { type Configuration, stackNames } from '../workspace/configuration.ts';
 
-const keyOf = ({ code, source, detail }: Diagnostic) => JSON.stringify([code, source, detail]);
+const keyOf = ({ code, source, detail }: Diagnostic) => JSON.stringify([code, source, hintText(detail)]);
 
 /**
  * The error of a load without a stack, in which one error that asks for `--stack` stands for all that a stack would
@@ -24,8 +25,8 @@ export async function withForgottenStack(
     const stays = new Set(left.map(keyOf));
     const first = missing.find((one) => !stays.has(keyOf(one)));
     if (first === undefined) continue;
-    const detail = `${first.detail} The stacks of infra.yaml have such values, and this run has no stack.`;
-    const asking = { ...first, detail, ...hinted(`add --stack with one of ${shortList(names)}`) };
+    const detail = sentence`${first.detail} The stacks of infra.yaml have such values, and this run has no stack.`;
+    const asking = { ...first, detail, hint: `add --stack with one of ${shortList(names)}` };
     return new DiagnosticError([asking, ...error.diagnostics.filter((one) => isError(one) && stays.has(keyOf(one)))]);
   }
   return error;

@@ -1,6 +1,6 @@
 // After a playbook is split, a run of one part lacks the steps that have moved to the other.
 import { resolve } from 'node:path';
-import { hinted } from '../../core/command-hints.ts';
+import { hintText } from '../../core/command-hints.ts';
 import { type Diagnostic, DiagnosticError } from '../../core/diagnostics.ts';
 import { type PlaybookFile, readTextFile } from '../../playbook/files/playbook-files.ts';
 import { stepNamesIn } from '../../playbook/files/playbook-name.ts';
@@ -23,12 +23,12 @@ export async function withMovedSteps(
     const home = playbooks.find(({ steps }) => steps.some((name) => missesStep(error, name)));
     if (home === undefined) return error;
     const hint = `${home.path} has that step. Add that file to the command, or name no playbook to run all that infra.yaml lists.`;
-    return { ...error, ...hinted(hint) };
+    return { ...error, hint };
   });
 }
 
 function missesStep({ code, detail }: Diagnostic, name: string): boolean {
-  return code === 'UNKNOWN_STEP' && ['"', '[', '/'].some((end) => detail.includes(`no step "${name}${end}`));
+  return code === 'UNKNOWN_STEP' && ['"', '[', '/'].some((end) => hintText(detail).includes(`no step "${name}${end}`));
 }
 
 /** A hint must not replace the error that it is for. */

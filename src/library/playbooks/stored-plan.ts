@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { advice, infra } from '../../core/command-hints.ts';
-import { causeOf, type Diagnostic, DiagnosticError, diagnostic, failure } from '../../core/diagnostics.ts';
+import { advice, infra, sentence } from '../../core/command-hints.ts';
+import { causeOf, type Diagnostic, DiagnosticError, detailText, diagnostic, failure } from '../../core/diagnostics.ts';
 import type { PlanToShare, SharedPlans } from '../../eventlog/shared/plans.ts';
 import type { PlanResult } from '../../plan/engine-ports.ts';
 import { loadPlan, loadSharedPlan, type StoredPlan, savePlan, sharePlan } from '../../plan/store/plan-store.ts';
@@ -59,7 +59,7 @@ export async function planToApply(call: Call, config: Configuration, digest: str
   const folder = infraFolder(call.host.cwd, config.file, call.flags.emulator);
   await folder.check();
   const stored = await loadPlan(folder.plans, digest).catch((error: unknown) => {
-    throw isDamage(error) ? new DiagnosticError([damaged(digest, causeOf(error).detail)]) : error;
+    throw isDamage(error) ? new DiagnosticError([damaged(digest, detailText(causeOf(error)))]) : error;
   });
   if (stored !== null) return inThisCheckout(stored, call.host.cwd, dirname(folder.root));
   const workspace = workspaceOf(call.host, call.flags, config, false);
@@ -141,7 +141,7 @@ function planWriteError(error: unknown, plans: string): unknown {
   if (!(error instanceof Error && (known.length > 0 || 'code' in error))) return error;
   const why = known[0]?.detail ?? `${error.message}.`;
   const hint = advice`${infra('plan', '--no-save')} shows a plan without keeping it`;
-  return failure('OUTPUT_WRITE', `The plan can't be kept in ${plans}. ${why}`, hint);
+  return failure('OUTPUT_WRITE', sentence`The plan can't be kept in ${plans}. ${why}`, hint);
 }
 
 async function missingPlanHint({ host, flags }: Call, config: Configuration, digest: string): Promise<string> {

@@ -16,6 +16,7 @@ import type { Step } from '../../core/steps/step.ts';
 import { eachLeaf, type Keys, mapLeaves, memberAt, withoutPositions } from '../../core/value-paths.ts';
 import { isHidden, isNamedMark, namedMark, REDACTED } from '../../core/values/redaction-marks.ts';
 import { display, type Json, type JsonObject } from '../../core/values/value.ts';
+import { withRecordedDiagnostics } from './diagnostics.ts';
 import type { LogSnapshot } from './log.ts';
 
 /** Fields in which people keep secrets under any name, by their path. */
@@ -98,6 +99,11 @@ export class Concealer {
     return hideCopies(value, this.#texts);
   }
 
+  /** Comes before `withoutCopies`, which searches each string alone. */
+  withSentencesAsText<T>(value: T): T {
+    return withRecordedDiagnostics(value, (text) => this.withoutCopies(text) !== text);
+  }
+
   /** `hidden` is the body without the secrets that its provider knows. */
   conceal(body: Json, hidden: Json): Json {
     return mapLeaves(this.withoutCopies(hideSecretPlaces(hidden)), (leaf, keys) =>
@@ -115,6 +121,7 @@ export class Concealer {
       stacks.has(one.stack) ? one : { ...one, lastDesired: this.conceal(one.lastDesired, one.lastDesired), memory: {} };
     const concealed: LogSnapshot = {
       ...log,
+      diagnostics: this.withSentencesAsText(log.diagnostics),
       owned: log.owned.map(resource),
       tombstones: log.tombstones.map(([urn, one]) => [urn, fact(one)]),
       open_intents: log.open_intents.map(({ intent, ...open }) => ({

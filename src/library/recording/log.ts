@@ -7,6 +7,7 @@ import type { LogState, OpenIntent } from '../../eventlog/event-log.ts';
 import type { InspectableLog } from '../../eventlog/history.ts';
 import { standInLog } from '../../eventlog/stand-in-logs.ts';
 import { RECORDED_DIAGNOSTIC } from '../../providers/record-replay.ts';
+import { withReplayedDiagnostics } from './diagnostics.ts';
 
 /** The log's folded state, as JSON. It has neither the rows nor their actors. */
 export interface LogSnapshot {
@@ -54,7 +55,7 @@ export function snapshotLog(url: string, snapshot: LogSnapshot): InspectableLog 
     openIntents: snapshot.open_intents,
     stackRows: snapshot.stack_rows ?? [],
     targets: snapshot.targets,
-    diagnostics: snapshot.diagnostics,
+    diagnostics: withReplayedDiagnostics(snapshot.diagnostics),
     factsOf: async () => [],
     head: null,
   });

@@ -3,6 +3,7 @@ import { groupBy } from '../../core/graph.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { canonicalJson, type Json, type JsonObject, jsonEquals, omit } from '../../core/values/value.ts';
 import type { Tape, TapedRead } from '../../providers/record-replay.ts';
+import { withReplayedDiagnostics } from './diagnostics.ts';
 import type { Exchange } from './file.ts';
 import { restorer } from './hide-secrets.ts';
 
@@ -21,7 +22,8 @@ export class Player implements Tape {
     const candidates = this.#exchanges.get(keyOf(request)) ?? [];
     const isSame = (exchange: Exchange) => jsonEquals(this.#restore(exchange.request), request);
     const answer = candidates.find(isSame)?.answer;
-    if (answer !== undefined && shape.safeParse(answer).success) return this.#restore(answer) as unknown as Answer;
+    if (answer !== undefined && shape.safeParse(answer).success)
+      return withReplayedDiagnostics(this.#restore(answer)) as unknown as Answer;
     const detail = `The recording has ${answer === undefined ? 'no' : 'a damaged'} response to ${words}.`;
     const hint = 'replay with the playbook, flags and version of infra that made the recording';
     return unanswered(diagnostic('NOT_RECORDED', detail, { hint }));

@@ -35,7 +35,7 @@ export class Recorder implements Tape {
         ...objectOf(concealer.withoutCopies(rest)),
         ...(body !== undefined && { body: concealer.conceal(body, hide(body, concealer.isPublic)) }),
       });
-      return { request: clean(request), answer: clean(answer) };
+      return { request: clean(request), answer: clean(concealer.withSentencesAsText(answer)) };
     });
     return { target, env: concealer.env, log: concealer.log, exchanges };
   }

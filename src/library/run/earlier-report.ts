@@ -3,7 +3,7 @@
 import { resolve } from 'node:path';
 import * as z from 'zod/mini';
 import { DANGER_KINDS } from '../../core/changes/dangers.ts';
-import { advice, finished, hinted } from '../../core/command-hints.ts';
+import { advice, finished } from '../../core/command-hints.ts';
 import { DiagnosticError, diagnosticsOf, failure } from '../../core/diagnostics.ts';
 import type { Authored } from '../../core/documents/authors-and-unmanaged.ts';
 import { lastingUsers } from '../../core/documents/authors-and-unmanaged.ts';
@@ -92,7 +92,7 @@ export async function readKnown({ host, command, flags }: Call, file: string): P
   const hint = advice`write one with ${finished(`infra ${command} --out report.json`)}; the first run takes no --known`;
   const refusal = (problem: string) => failure('FILE_UNREADABLE', `${name} ${problem}.`, hint);
   const bytes = await readBytes(resolve(host.cwd, file), name).catch((error: unknown) => {
-    throw new DiagnosticError(diagnosticsOf(error).map((one) => ({ ...one, ...hinted(hint) })));
+    throw new DiagnosticError(diagnosticsOf(error).map((one) => ({ ...one, hint })));
   });
   const decoded = decodeText(bytes);
   if (decoded.kind !== 'text') throw refusal(decoded.problem);

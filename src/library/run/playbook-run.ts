@@ -1,4 +1,4 @@
-import { advice, finished, hinted } from '../../core/command-hints.ts';
+import { advice, finished } from '../../core/command-hints.ts';
 import { type Diagnostic, DiagnosticError, diagnosticsOf, failure } from '../../core/diagnostics.ts';
 import type { EngineEvent } from '../../core/documents/events.ts';
 import type { Plan, PlanVerb } from '../../core/documents/plan.ts';
@@ -144,7 +144,7 @@ export function withResetHints(
 ): readonly Diagnostic[] {
   if (!loaded.options.emulator) return found;
   const reset = advice`${finished('infra emulator reset')}: the emulator still has the organisation of an earlier run`;
-  return found.map((item) => (item.cause === 'organization_name' ? { ...item, ...hinted(reset) } : item));
+  return found.map((item) => (item.cause === 'organization_name' ? { ...item, hint: reset } : item));
 }
 
 const reader = () => import('../playbooks/other-playbooks.ts');

@@ -1,4 +1,4 @@
-import { DiagnosticError, failure } from '../../core/diagnostics.ts';
+import { DiagnosticError, detailText, failure } from '../../core/diagnostics.ts';
 import type { ReadOptions } from '../../eventlog/rows/read-log.ts';
 import { SharedLog } from '../../eventlog/shared/shared-log.ts';
 import { endpointOf } from '../../eventlog/stores/bucket-errors.ts';
@@ -110,6 +110,6 @@ export function tokenSupply(tokenSource: TokenSource): TokenSupply {
   return async (refused) => {
     const result = await (refused === undefined ? tokenSource.token() : tokenSource.refresh(refused));
     if (result.kind === 'token') return result.token;
-    throw result.why.retryable ? new TryAgain(result.why.detail) : new DiagnosticError([result.why]);
+    throw result.why.retryable ? new TryAgain(detailText(result.why)) : new DiagnosticError([result.why]);
   };
 }

@@ -1,7 +1,7 @@
 // A run uses one infra.yaml. This finds the others that its caller may have meant, so that no policy is skipped in silence.
 import { existsSync, lstatSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
-import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import { type Diagnostic, detailText, diagnostic } from '../../core/diagnostics.ts';
 import { listOf, objectOf } from '../../core/values/value.ts';
 import { CONFIG_NAME, findConfig } from '../../playbook/config/project.ts';
 import { type PlaybookFile, readTextFile } from '../../playbook/files/playbook-files.ts';
@@ -26,8 +26,8 @@ export async function warnOfUnusedConfigs(
   const said = SAID.get(call.listener) ?? new Set();
   SAID.set(call.listener, said);
   for (const warning of await unusedConfigs(call, config, playbooks)) {
-    if (!said.has(warning.detail)) call.listener.warnNow(warning);
-    said.add(warning.detail);
+    if (!said.has(detailText(warning))) call.listener.warnNow(warning);
+    said.add(detailText(warning));
   }
 }
 

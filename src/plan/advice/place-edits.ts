@@ -12,15 +12,13 @@ import {
 import {
   advice,
   type Hint,
-  hinted,
-  hintOf,
   isUnplaced,
   joinHints,
   type PlainEdit,
   splitAtLines,
   type UnplacedEdits,
 } from '../../core/command-hints.ts';
-import { type Diagnostic, detailed, detailOf } from '../../core/diagnostics.ts';
+import type { Diagnostic } from '../../core/diagnostics.ts';
 import { type Owned, stackName } from '../../core/log/fold.ts';
 import { outermostUse, withoutKeys } from '../../core/steps/address.ts';
 import { localAddress, type Playbook, type Step } from '../../core/steps/step.ts';
@@ -208,8 +206,8 @@ function followedBy(hint: Hint, words: Hint): Hint {
   return advice`${parts.slice(0, -1)}\`${[last]}\`.${words}`;
 }
 
-export function hasUnplacedEdits({ advice: parts = [], detailParts = [] }: Diagnostic): boolean {
-  return parts.some(isUnplaced) || detailParts.some(isUnplaced);
+export function hasUnplacedEdits({ detail, hint }: Diagnostic): boolean {
+  return [detail, hint ?? []].flat().some(isUnplaced);
 }
 
 /** Places the edits of `stepEdit` in a diagnostic of `item`. Only its first remedy gets lines to paste. */
@@ -231,17 +229,15 @@ export function withPlacedEdits(context: Advising, item: PreparedStep, found: Di
       [text].flat().map((part) => (isUnplaced(part) ? wordsOf(part) : [part])),
       '',
     );
-  const given = hintOf(found);
-  const hint = given && worded(given);
+  const hint = found.hint && worded(found.hint);
   const isInHint = hint !== null && remedies.length > 0;
-  const detail = worded(detailOf(found));
+  const detail = worded(found.detail);
   // After another remedy's lines, which name the other stacks, a warning would seem to be about those lines.
   const hasLines = splitAtLines(hint ?? '').some((piece) => 'line' in piece);
   const sharing = wordSharing(
     remedies.find((edits) => edits.some(({ alone }) => alone)) ?? (hasLines ? [] : remedies.flat()),
   );
-  const rest = { ...found, advice: undefined, detailParts: undefined };
   return isInHint
-    ? { ...rest, ...detailed(detail), ...hinted(followedBy(hint, sharing)) }
-    : { ...rest, ...detailed(joinHints([detail, sharing], '')), ...hinted(hint) };
+    ? { ...found, detail, hint: followedBy(hint, sharing) }
+    : { ...found, detail: joinHints([detail, sharing], ''), hint };
 }

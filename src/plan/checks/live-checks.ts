@@ -1,7 +1,7 @@
 // The checks that rest on the cloud's answers: the read of the resource, and the assessment of the write.
 
 import { NEW_LOGICAL_ID, stepEdit } from '../../core/advised-edits.ts';
-import { advice, hinted } from '../../core/command-hints.ts';
+import { advice } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, hasErrors, isError } from '../../core/diagnostics.ts';
 import { failureOf, readinessErrors } from '../../core/steps/readiness.ts';
 import type { StepRun } from '../step-run.ts';
@@ -15,7 +15,7 @@ const WITHOUT_UNCHECKED =
 export function judgeCreate({ assessment: { obstacles, warnings }, item }: StepRun): readonly Diagnostic[] {
   if (!hasErrors(obstacles)) return [...obstacles, ...warnings];
   if (!item.step.module?.isShipped) return obstacles;
-  return obstacles.map((one) => (one.cause === 'later_version' ? { ...one, ...hinted(WITHOUT_UNCHECKED) } : one));
+  return obstacles.map((one) => (one.cause === 'later_version' ? { ...one, hint: WITHOUT_UNCHECKED } : one));
 }
 
 /** A blocked update still shows the read's warnings, which may explain its errors. */
@@ -41,7 +41,7 @@ function offeringReplacement(run: StepRun, errors: readonly Diagnostic[]): reado
     ? advice`Give the step ${stepEdit(NEW_LOGICAL_ID)}, and plan with --prune: the new role then comes first.`
     : KEEP_LIVE_VALUE;
   return errors.map((found) =>
-    found.code === 'UNSUPPORTED' && found.hint === null ? { ...found, ...hinted(hint), replaceLead: 'Or' } : found,
+    found.code === 'UNSUPPORTED' && found.hint === null ? { ...found, hint, replaceLead: 'Or' } : found,
   );
 }
 

@@ -1,6 +1,6 @@
 // What only a replacement can get wrong. Its delete and its create also pass the checks of any other.
 
-import { type Hint, hinted, sentence } from '../../core/command-hints.ts';
+import { type Hint, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, isError, resourceList } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { failureOf } from '../../core/steps/readiness.ts';
@@ -36,7 +36,7 @@ export async function whyNotReplaced(run: StepRun, context: PlanContext): Promis
   // The usual hint of an impossible delete is to give the resource up, but this step stays.
   const ofDelete = deletion.diagnostics
     .filter(isError)
-    .map((found) => (found.code === 'UNSUPPORTED' && instead ? { ...found, ...hinted(instead) } : found));
+    .map((found) => (found.code === 'UNSUPPORTED' && instead ? { ...found, hint: instead } : found));
   const errors = [
     ...(await whyStays(context, run, owned, { live, dependants: await liveDependants(context, run) })),
     ...(await whyOnlyMoved(context, run, owned)),

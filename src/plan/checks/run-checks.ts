@@ -1,6 +1,6 @@
 // Runs the checks of table.ts over a step's writes.
 
-import { type Diagnostic, hasErrors, isError } from '../../core/diagnostics.ts';
+import { type Diagnostic, hasErrors, isError, problemKey } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import type { PlanContext } from '../context.ts';
 import { block, remark } from '../decide/set-decision.ts';
@@ -66,6 +66,6 @@ function findingsIn(judgements: readonly Judgement[]): readonly Diagnostic[] {
 /** The two halves of a replacement may have the same error. And the read may warn of what a check refuses. */
 function objectionsIn(judgements: readonly Judgement[]): readonly Diagnostic[] {
   const all = findingsIn(judgements.filter(({ findings }) => hasErrors(findings)));
-  const alike = groupBy(all, ({ code, detail }) => `${code} ${detail}`);
+  const alike = groupBy(all, problemKey);
   return [...alike.values()].flatMap((same) => same.findLast(isError) ?? same.slice(-1));
 }

@@ -10,7 +10,8 @@ import {
   described,
   ranked,
 } from '../../core/changes/dangers.ts';
-import type { Code } from '../../core/diagnostics.ts';
+import { hintText } from '../../core/command-hints.ts';
+import { type Code, detailText } from '../../core/diagnostics.ts';
 import { goesWithContainer, hasPendingWrite, type PlanStep } from '../../core/documents/plan.ts';
 import { stackList } from '../../core/steps/reason-phrases.ts';
 import { inlineValue } from '../../core/text/inline-value.ts';
@@ -136,7 +137,7 @@ function removalDangers(step: Step, { hasData, group }: DangerContext): readonly
   const isAccess = step.words?.noun === 'grant' || (group !== undefined && !isReplaced);
   if (!(isReplaced || isDeletion(step)) || isAccess) return [];
   const notes = step.diagnostics.filter(({ code }) => code === 'CONTENTS_GO');
-  const contents = notes.map(({ detail }) => detail).join(' ');
+  const contents = notes.map(detailText).join(' ');
   const isDataNamed = !step.words?.hasNoData && notes.some(({ severity }) => severity !== 'note');
   const losesData = hasData || isDataNamed;
   if (!isReplaced) return [{ kind: losesData ? 'data-loss' : 'deletion', contents }];
@@ -154,7 +155,7 @@ function otherStackDangers({ otherStacks }: DangerContext): readonly Danger[] {
 function warningDangers({ diagnostics }: Step): readonly Danger[] {
   return diagnostics.flatMap(({ code, detail }) => {
     const kind = BY_CODE.get(code);
-    return kind === undefined ? [] : { kind, path: null, text: detail };
+    return kind === undefined ? [] : { kind, path: null, text: hintText(detail) };
   });
 }
 

@@ -2,16 +2,7 @@
 
 import type { Diff } from '../../core/changes/change.ts';
 import { driftFrom } from '../../core/changes/diff.ts';
-import {
-  advice,
-  type Hint,
-  hinted,
-  hintOf,
-  infra,
-  joinHints,
-  quoteArgument,
-  SOME_URN,
-} from '../../core/command-hints.ts';
+import { advice, type Hint, infra, joinHints, quoteArgument, SOME_URN, sentence } from '../../core/command-hints.ts';
 import { blockedBy, type Code, type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { ChangeKind } from '../../core/documents/plan.ts';
 import { claimsOn } from '../../core/log/fold.ts';
@@ -146,7 +137,7 @@ function decideWithoutProvider(run: Deciding, { why, isStated }: Unusable): void
   else if (run.kind === 'ensure' && run.item.reconcile !== 'adopt') {
     run.note({ ...why, severity: why.code === 'UNSAFE_PATH' || isStated === true ? 'error' : 'note' });
   } else if (run.held === null) {
-    const detail = `${run.kind === 'delete' ? 'a delete' : 'an adoption'} needs the live resource, which could not be read: ${why.detail}`;
+    const detail = sentence`${run.kind === 'delete' ? 'a delete' : 'an adoption'} needs the live resource, which could not be read: ${why.detail}`;
     block(run, blockedBy('unreadable_resource', detail, { hint: wayToRead(why), severity: 'warning' }));
   }
 }
@@ -351,7 +342,7 @@ function decideUpdate(run: Deciding, live: PresentObservation): void {
 function withWayOut(found: Diagnostic): Diagnostic {
   if (found.code !== 'FAILED_STATE') return found;
   const hint = 'If the cloud refuses the update, declare the live values. The plan then says how to replace it.';
-  return { ...found, ...hinted(joinHints([hintOf(found) ?? '', hint], ' ')) };
+  return { ...found, hint: joinHints([found.hint ?? '', hint], ' ') };
 }
 
 /**
@@ -401,7 +392,7 @@ function presumeUnchanged(run: Deciding, seen: Observation): boolean {
   if (seen.kind !== 'unreadable' || seen.presumed === undefined) return false;
   const isAsApplied = run.owned?.stack === run.stack && jsonEquals(run.recorded, displayObject(run.desired));
   if (!isAsApplied) return false;
-  const detail = `It was not checked, and is taken to be as last applied. ${seen.why.detail}`;
+  const detail = sentence`It was not checked, and is taken to be as last applied. ${seen.why.detail}`;
   decide(run, 'none', { ...seen.why, severity: 'warning', detail, hint: null });
   run.publish(seen.presumed);
   return true;
@@ -442,7 +433,7 @@ function decideDelete({ verb }: Prepared, run: Deciding, seen: Observation): voi
   if (namesake !== null) {
     const hint = advice`To delete the new resource, give up the old one first: ${forgetByAll(run)}`;
     run.present = verb !== 'destroy' && !run.item.isPruned;
-    if (run.present) block(run, { ...namesake, severity: 'error', ...hinted(hint) });
+    if (run.present) block(run, { ...namesake, severity: 'error', hint });
     else decide(run, 'none', namesake);
     return;
   }

@@ -2,7 +2,7 @@
 // this plan does not free it first, the step is blocked.
 
 import { editOfStep, PUT_STEP_BACK } from '../../core/advised-edits.ts';
-import { advice, type Hint, hintOf, mention, sentence } from '../../core/command-hints.ts';
+import { advice, type Hint, mention, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { append, closureOf, groupBy } from '../../core/graph.ts';
@@ -87,7 +87,7 @@ function whyNotDeleted(step: StepRun | undefined): Refusal {
     return ['this plan does not prune it', 'Prune it first, or select it too, with the playbook that declared it.'];
   const { address, held, item } = step;
   const kept = item.verdict?.kind === 'kept' ? item.verdict.why : undefined;
-  const hint = (kept && hintOf(kept)) ?? sentence`See what the plan says of ${mention(address)}.`;
+  const hint = kept?.hint ?? sentence`See what the plan says of ${mention(address)}.`;
   return [held === null ? 'this plan does not delete it' : sentence`is not pruned: ${reasonSentence(held)}`, hint];
 }
 

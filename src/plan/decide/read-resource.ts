@@ -1,7 +1,7 @@
 // Reads the resource of a step, and reports the result as a `Reading`. decide.ts turns that into the step's change.
 
 import type { FieldHistory } from '../../core/changes/change.ts';
-import { type Hint, hintOf, hintText, joinHints } from '../../core/command-hints.ts';
+import { type Hint, hintText, joinHints } from '../../core/command-hints.ts';
 import { type Diagnostic, faultOf } from '../../core/diagnostics.ts';
 import { type Owned, originOf, stackName, urnsOfStack } from '../../core/log/fold.ts';
 import { namesNobody } from '../../core/steps/authoritative-grants.ts';
@@ -183,7 +183,7 @@ async function observeJudged(context: PlanContext, run: StepRun, opened: OpenedP
 export function wayToRead(why: Diagnostic | null): Hint {
   if (why === null || faultOf(why) === 'auth') return 'Give the step an auth that works here.';
   if (why.code === 'UNDECIDED') return 'Leave out --offline.';
-  const hint = hintOf(why) ?? 'Fix the problem listed for the step.';
+  const hint = why.hint ?? 'Fix the problem listed for the step.';
   return hintText(hint).endsWith('.') ? hint : joinHints([hint, '.'], '');
 }
 

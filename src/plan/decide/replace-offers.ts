@@ -3,16 +3,8 @@
 // refusal instead.
 
 import { REPLACE, RESTORE_LINES, stepEdit } from '../../core/advised-edits.ts';
-import {
-  advice,
-  distinctHints,
-  type Hint,
-  hinted,
-  hintOf,
-  joinHints,
-  quoteArgument,
-} from '../../core/command-hints.ts';
-import { type Diagnostic, detailOf, isError } from '../../core/diagnostics.ts';
+import { advice, distinctHints, type Hint, joinHints, quoteArgument } from '../../core/command-hints.ts';
+import { type Diagnostic, isError } from '../../core/diagnostics.ts';
 import {
   anotherName,
   besidesName,
@@ -44,7 +36,7 @@ export async function offerReplacement(context: PlanContext, run: StepRun): Prom
       asksForOffer(found)
         ? withPlacedEdits(context, run.item, {
             ...found,
-            ...hinted(hintWith(context, await waysPastRefusals(context, run), run, found)),
+            hint: hintWith(context, await waysPastRefusals(context, run), run, found),
           })
         : found;
   if (!run.diagnostics.some(asksForOffer) || wantsReplacement(context, run)) return;
@@ -61,7 +53,7 @@ interface Ways {
 }
 
 function hintWith(context: PlanContext, { hints, sort }: Ways, run: StepRun, found: Diagnostic): Hint {
-  const own = hintOf(found) ?? '';
+  const own = found.hint ?? '';
   const noun = run.item.spec.words?.noun ?? 'resource';
   // A reverted commit lowers a value far more often than a wish to start again.
   if (found.isLowered && hints.length > 0 && withoutData(run) !== '')
@@ -121,7 +113,7 @@ async function waysPastRefusals(context: PlanContext, run: StepRun): Promise<Way
   const mayTry = isConverging(context.prepared) && run.change !== 'none';
   const tried = mayTry && !isSettled ? await errorsOfTrial(context, run) : [];
   const further = tried.filter(({ code }) => !known.some((one) => one.code === code));
-  const ways = [...further.flatMap((one) => [detailOf(one), hintOf(one)]), ...known.map(hintOf)];
+  const ways = [...further.flatMap((one) => [one.detail, one.hint]), ...known.map(({ hint }) => hint)];
   const isComplete = further.length === 0 && known.find(({ hint }) => hint !== null)?.hasCompleteHint === true;
   return { hints: distinctHints(ways.filter((way) => way !== null)), sort: isComplete ? 'complete' : 'bare' };
 }

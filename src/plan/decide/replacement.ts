@@ -1,5 +1,5 @@
 import { RELEASE, stepEdit } from '../../core/advised-edits.ts';
-import { advice, hinted, infra, PLAYBOOK, quoteArgument } from '../../core/command-hints.ts';
+import { advice, infra, PLAYBOOK, quoteArgument } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, throwErrors } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { Containment } from '../../ownership/containment.ts';
@@ -70,7 +70,7 @@ export async function planReplacement(context: PlanContext, run: StepRun): Promi
   const replacement = await planDeleteOfOld(context, run);
   if ('deletion' in replacement) return replacement;
   const instead = await insteadOfReplacement(context, run);
-  return instead === undefined ? replacement : { why: { ...replacement.why, ...hinted(instead) } };
+  return instead === undefined ? replacement : { why: { ...replacement.why, hint: instead } };
 }
 
 export async function planDeleteOfOld(context: PlanContext, run: StepRun): Promise<Replacement> {

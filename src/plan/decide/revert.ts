@@ -3,7 +3,7 @@
 import { dangerousValues, isRelated, undoOfChanges, whyUnknown } from '../../core/changes/baseline.ts';
 import { differencesOf } from '../../core/changes/differences.ts';
 import type { FormerValue, Irreversible, Reversal } from '../../core/changes/reverts.ts';
-import { type Diagnostic, diagnostic, isError, shortList } from '../../core/diagnostics.ts';
+import { type Diagnostic, detailText, diagnostic, isError, shortList } from '../../core/diagnostics.ts';
 import { reasonText } from '../../core/steps/hold-reasons.ts';
 import { memberAt, withValue } from '../../core/value-paths.ts';
 import { canonicalJson, displayObject, isKnown, isUnknown, type Value } from '../../core/values/value.ts';
@@ -103,7 +103,7 @@ async function attempt(context: PlanContext, reverting: Reverting, reversals: re
   const run = new StepRun(withReversals(reverting, reversals), plain.ownership);
   run.settlement = plain.settlement;
   await planStep(context, run);
-  const errors = run.diagnostics.filter(isError).map(({ detail }) => detail);
+  const errors = run.diagnostics.filter(isError).map(detailText);
   if (run.change === 'blocked') return errors.join(' ');
 
   const [before, after] = [differencesIn(plain), differencesIn(run)];

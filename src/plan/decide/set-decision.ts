@@ -1,7 +1,7 @@
 // Every change of a step's decision goes through this file. It keeps two rules: a blocked step stays blocked, and a
 // diagnostic is only ever added, except for the remarks of a proposal that is given up.
 
-import { type Hint, hinted, sentence } from '../../core/command-hints.ts';
+import { type Hint, sentence } from '../../core/command-hints.ts';
 import { blockedBy, type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { Hold } from '../../core/steps/hold-reasons.ts';
 import { type Phrase, phraseSentence } from '../../core/steps/reason-phrases.ts';
@@ -40,7 +40,7 @@ export function block(run: Deciding, ...why: readonly Diagnostic[]): void {
 export function improveHints(run: Deciding, hintFor: (found: Diagnostic) => Hint | null): void {
   rewordDiagnostics(run, (found) => {
     const hint = hintFor(found);
-    return hint === null ? found : { ...found, ...hinted(hint) };
+    return hint === null ? found : { ...found, hint };
   });
 }
 

@@ -2,7 +2,7 @@
 // plan knows all the same, and which inputs may wait for an unknown value.
 
 import { differencesOf } from '../../core/changes/differences.ts';
-import { type Diagnostic, diagnostic, throwErrors } from '../../core/diagnostics.ts';
+import { type Diagnostic, detailText, diagnostic, throwErrors } from '../../core/diagnostics.ts';
 import { memberAt } from '../../core/value-paths.ts';
 import {
   display,
@@ -101,7 +101,7 @@ export function changedEarlyRead({ step }: PreparedStep, results: Results): Diag
  */
 export function noteLateWarnings(run: StepRun): void {
   for (const warning of lateWarnings(run.item.declaration.desired))
-    if (!run.diagnostics.some(({ detail }) => detail === warning.detail)) run.note(warning);
+    if (!run.diagnostics.some((one) => detailText(one) === detailText(warning))) run.note(warning);
 }
 
 /**

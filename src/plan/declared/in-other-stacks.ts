@@ -1,7 +1,7 @@
 // A resource that any stack of infra.yaml declares is not pruned, so a step can move between stacks in either order.
 
-import { advice, type Hint, infra } from '../../core/command-hints.ts';
-import { type Diagnostic, DiagnosticError, diagnostic, isError } from '../../core/diagnostics.ts';
+import { advice, type Hint, infra, sentence } from '../../core/command-hints.ts';
+import { type Diagnostic, DiagnosticError, detailText, diagnostic, isError } from '../../core/diagnostics.ts';
 import { claimsOn, type Owned, stackName } from '../../core/log/fold.ts';
 import { withoutKeys } from '../../core/steps/address.ts';
 import { uncheckedIn } from '../../core/steps/needed-outputs.ts';
@@ -174,7 +174,7 @@ function whyIncomplete({ name, playbooks, errors: [error] }: ListedStack): Diagn
   const stack = `Stack ${JSON.stringify(name)}`;
   const risk = 'A resource that it declares there and has not applied yet may be deleted.';
   if (error !== undefined) {
-    const detail = `${stack} has a playbook that does not load. ${risk} The first error: ${error.detail}`;
+    const detail = sentence`${stack} has a playbook that does not load. ${risk} The first error: ${error.detail}`;
     const hint = 'If a step has moved to that stack, fix its playbook first.';
     return diagnostic('OTHER_PLAYBOOK_INVALID', detail, { source: error.source, hint });
   }
@@ -210,7 +210,7 @@ export function offerVerdict(claim: Owned, why: Phrase): IntendedVerdict | null 
   const step = withoutKeys(String(why.parts[1]));
   const declared = `${why.key === 'declared_by_stack' ? '' : 'perhaps '}declared by stack "${offeredTo}"`;
   const noteWith = (words: string) => leftToOthersNote(`${declared}${words}, whose next plan takes ownership`);
-  const note = { ...noteWith(` (step ${step})`), offer: { step, sharedDetail: noteWith('').detail } };
+  const note = { ...noteWith(` (step ${step})`), offer: { step, sharedDetail: detailText(noteWith('')) } };
   return { kind: 'shared', claims: isOffered ? [] : [claim], note, offeredTo };
 }
 

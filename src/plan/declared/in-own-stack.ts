@@ -2,6 +2,7 @@
 // loaded only when a question can't be answered without them. They declare, and send nothing.
 
 import { FIX_OR_UNLIST } from '../../core/advised-listings.ts';
+import { sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, DiagnosticError, diagnostic, isError } from '../../core/diagnostics.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';
 import { claimsOn, type Owned } from '../../core/log/fold.ts';
@@ -163,7 +164,7 @@ export async function declaredElsewhere(run: StackRun): Promise<Staying['elsewhe
 }
 
 export function invalidPlaybook(error: Diagnostic): Diagnostic {
-  const detail = `It may declare resources that are listed as no longer declared. Its first error: ${error.detail}`;
+  const detail = sentence`It may declare resources that are listed as no longer declared. Its first error: ${error.detail}`;
   const hint = FIX_OR_UNLIST;
   return diagnostic('OTHER_PLAYBOOK_INVALID', detail, { source: error.source, hint });
 }

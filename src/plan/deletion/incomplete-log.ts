@@ -1,4 +1,4 @@
-import { hintOf } from '../../core/command-hints.ts';
+import { sentence } from '../../core/command-hints.ts';
 import { blockedBy, type Diagnostic } from '../../core/diagnostics.ts';
 
 export function logGapIn(diagnostics: readonly Diagnostic[]): Diagnostic | null {
@@ -6,8 +6,8 @@ export function logGapIn(diagnostics: readonly Diagnostic[]): Diagnostic | null 
 }
 
 export function refusedByLogGap(gap: Diagnostic): Diagnostic {
-  const detail = `infra deletes nothing while part of the event log is unreadable. That part may protect a resource, or give it to another stack. ${gap.detail}`;
+  const detail = sentence`infra deletes nothing while part of the event log is unreadable. That part may protect a resource, or give it to another stack. ${gap.detail}`;
   return blockedBy('unreadable_log', detail, {
-    hint: hintOf(gap) ?? 'Repair or remove the broken lines, then plan again.',
+    hint: gap.hint ?? 'Repair or remove the broken lines, then plan again.',
   });
 }

@@ -3,6 +3,7 @@
 // it is not set.
 
 import { managedFields, withCleared } from '../../core/changes/diff.ts';
+import { detailText } from '../../core/diagnostics.ts';
 import type { DigestEntry, DigestInput } from '../../core/documents/plan.ts';
 import { compareText } from '../../core/graph.ts';
 import { reasonPhrase } from '../../core/steps/hold-reasons.ts';
@@ -122,7 +123,7 @@ function digestedDeletion({ ownership, urn, live, assessment, requests, diagnost
     recorded_by: ownership.entryOf(urn ?? '')?.lastExecutionId ?? null,
     etag: live?.etag ?? null,
     requests: redactForDigest(requests.map((request) => request.logical)),
-    lost_grants: lost === undefined ? null : hashedText(lost.phrase ?? phrase('verbatim', lost.detail)),
+    lost_grants: lost === undefined ? null : hashedText(lost.phrase ?? phrase('verbatim', detailText(lost))),
     ...digestedParts(assessment),
   };
 }

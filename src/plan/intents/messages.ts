@@ -1,4 +1,4 @@
-import { advice, type Hint, hinted, hintOf, infra, mention, sentence } from '../../core/command-hints.ts';
+import { advice, type Hint, infra, mention, sentence } from '../../core/command-hints.ts';
 import { blockedBy, type Diagnostic, diagnostic, resourceList } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import { LANDING_MINUTES } from '../../core/steps/creation-mark.ts';
@@ -30,7 +30,7 @@ export function unsettledIntent({ settlement, kind, item }: StepRun): Diagnostic
       namedState === 'succeeded'
         ? sentence`${named} has succeeded, but no read shows its effect yet.`
         : sentence`${earlierRequest(open)}, and a read does not show whether the request succeeded.`;
-    return diagnostic('OUTCOME_UNKNOWN', detail, { hint: (doubt && hintOf(doubt)) ?? abandonHint(item, open) ?? hint });
+    return diagnostic('OUTCOME_UNKNOWN', detail, { hint: doubt?.hint ?? abandonHint(item, open) ?? hint });
   }
   if (verdict !== 'pending' || kind !== 'delete' || open.intent.operation === 'delete') return null;
   const detail = `${stillRunning(open)}. The resource can't be deleted until it ends.`;
@@ -43,13 +43,13 @@ export function unsettledIntent({ settlement, kind, item }: StepRun): Diagnostic
 /** `recover` settles the requests of one stack, so a hint about another stack's request must name that stack. */
 export function forSender({ settlement, stack }: StepRun, found: Diagnostic): Diagnostic {
   const sender = settlement?.open.intent.stack ?? stack;
-  const hint = hintOf(found);
+  const { hint } = found;
   if (sender === stack || hint === null || typeof hint === 'string') return found;
   const parts = hint.flatMap((part) => {
     const isRecover = typeof part !== 'string' && 'verb' in part && part.verb === 'recover';
     return isRecover ? infra('recover', '--stack', sender, ...part.words) : part;
   });
-  return { ...found, ...hinted(parts) };
+  return { ...found, hint: parts };
 }
 
 /** The hint while the operation that a write's error named is still running. */

@@ -1,5 +1,6 @@
 // Builds the delete step of an owned resource from its fact in the log, for a resource that no playbook declares.
 
+import { hintText } from '../../core/command-hints.ts';
 import { isError } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
@@ -41,7 +42,8 @@ export function linkRemovals(
   });
   const steps = drafts.map(({ step }) => step);
   const { items, diagnostics } = linkSteps(request, steps);
-  for (const { address, detail } of diagnostics.filter(isError)) undeletable.set(address, phrase('verbatim', detail));
+  for (const { address, detail } of diagnostics.filter(isError))
+    undeletable.set(address, phrase('verbatim', hintText(detail)));
   const removals = drafts.flatMap(({ owned, tool }): Removal[] => {
     const item = items.get(owned.urn);
     if (item === undefined) return [];

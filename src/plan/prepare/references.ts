@@ -1,6 +1,7 @@
 import {
   type Diagnostic,
   DiagnosticError,
+  detailText,
   diagnostic,
   diagnosticsOf,
   failure,
@@ -87,7 +88,7 @@ function withoutHidden(found: Diagnostic, part: Reference | DeferredTemplate, re
   try {
     evaluatePart(part, asShown(results));
   } catch (error) {
-    if (diagnosticsOf(error).some(({ detail }) => detail === found.detail)) return found;
+    if (diagnosticsOf(error).map(detailText).includes(detailText(found))) return found;
   }
   const detail =
     'The template fails on a variable, argument or payload that another step has read. The reason may quote that value, so it is not shown.';

@@ -2,7 +2,7 @@
 
 import { realpath, stat } from 'node:fs/promises';
 import { dirname, isAbsolute, join, normalize, relative, resolve, sep } from 'node:path';
-import { causeOf } from '../../core/diagnostics.ts';
+import { causeOf, detailText } from '../../core/diagnostics.ts';
 import type { AllowedFolder } from '../../core/steps/local-files.ts';
 import { findFiles } from './data-files.ts';
 import { type DataFiles, isObjectPath, type PlanSource, type PlaybookFile, readTextFile } from './playbook-files.ts';
@@ -74,7 +74,7 @@ async function changeOf({ path, fullPath }: FilePath, stored: string | null): Pr
     const { text } = await readTextFile(fullPath, path);
     return withUnixLines(text) === withUnixLines(stored) ? [] : [`${path} has changed.`];
   } catch (error) {
-    return [causeOf(error).detail];
+    return [detailText(causeOf(error))];
   }
 }
 

@@ -1,5 +1,6 @@
 import { stat } from 'node:fs/promises';
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
+import { sentence } from '../../core/command-hints.ts';
 import { type DiagnosticError, diagnosticsOf, failure } from '../../core/diagnostics.ts';
 import { type AllowedFolder, hiddenNamesIn } from '../../core/steps/local-files.ts';
 import { isTemplate } from '../template/compiler.ts';
@@ -96,7 +97,7 @@ async function filesAt(node: TreeNode, what: string, read: FileReader, reading: 
     return files;
   } catch (error) {
     for (const problem of diagnosticsOf(error))
-      findings.push({ ...problem, detail: `${what}: ${problem.detail}`, source: positionOf(node) });
+      findings.push({ ...problem, detail: sentence`${what}: ${problem.detail}`, source: positionOf(node) });
     return [];
   }
 }

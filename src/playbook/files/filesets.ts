@@ -3,7 +3,7 @@
 
 import { existsSync } from 'node:fs';
 import { dirname, isAbsolute, join, posix, resolve, sep } from 'node:path';
-import { hintOf } from '../../core/command-hints.ts';
+import { type Hint, sentence } from '../../core/command-hints.ts';
 import { type Code, diagnosticsOf, shortList } from '../../core/diagnostics.ts';
 import type { AllowedFolder } from '../../core/steps/local-files.ts';
 import type { Filesets } from '../render/filesets-variable.ts';
@@ -67,7 +67,7 @@ export async function listFilesets(
     const spec = checkShape(FILESET.schema(), { key: what, value: literalValue(node), node, findings });
     if (spec === null) continue;
     const report: Listing['report'] = (code, key, detail, hint) => {
-      if (access.needsFilesets) findings.add(code, `${what}: ${detail}`, nodeAt(node, [key]), { hint });
+      if (access.needsFilesets) findings.add(code, sentence`${what}: ${detail}`, nodeAt(node, [key]), { hint });
     };
     const keys = await keysOf({ spec, home, folder: spec.folder, check, isUntrusted: access.isUntrusted, report });
     filesets.set(name, Object.fromEntries(keys.map((key) => [key, pathOf(spec.folder, key)])));
@@ -78,7 +78,7 @@ export async function listFilesets(
 interface Listing extends FilesetFolder {
   readonly spec: FilesetSpec;
   readonly isUntrusted: boolean;
-  readonly report: (code: Code, key: keyof FilesetSpec, detail: string, hint: ReturnType<typeof hintOf>) => void;
+  readonly report: (code: Code, key: keyof FilesetSpec, detail: Hint, hint: Hint | null) => void;
 }
 
 /** Empty after an error. */
@@ -93,7 +93,7 @@ async function keysOf(listing: Listing): Promise<readonly string[]> {
     if (ignores === null && !isUntrusted) await warnOfIgnoredFiles(keys, listing);
     return keys;
   } catch (error) {
-    for (const problem of diagnosticsOf(error)) report('FILESET_UNREADABLE', 'folder', problem.detail, hintOf(problem));
+    for (const problem of diagnosticsOf(error)) report('FILESET_UNREADABLE', 'folder', problem.detail, problem.hint);
     return [];
   }
 }
@@ -140,8 +140,8 @@ async function unnamedIgnores(name: string, listing: Listing): Promise<Ignores |
     return await readIgnoreFile(name, listing);
   } catch (error) {
     for (const problem of diagnosticsOf(error)) {
-      const detail = `Its files were not checked against ${join(listing.folder, name)}. ${problem.detail}`;
-      listing.report('IGNORED_FILES', 'folder', detail, hintOf(problem));
+      const detail = sentence`Its files were not checked against ${join(listing.folder, name)}. ${problem.detail}`;
+      listing.report('IGNORED_FILES', 'folder', detail, problem.hint);
     }
     return null;
   }

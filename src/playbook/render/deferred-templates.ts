@@ -1,6 +1,6 @@
 // Templates that compute with a step's result. They are evaluated again once it is known.
 
-import { type Diagnostic, DiagnosticError, failure } from '../../core/diagnostics.ts';
+import { type Diagnostic, DiagnosticError, failure, scrubbed } from '../../core/diagnostics.ts';
 import { isCollection, type Rendered, type RenderedObject, Secret } from '../../core/secrets/secret.ts';
 import { mapLeaves } from '../../core/value-paths.ts';
 import { holdsHidden, REDACTED } from '../../core/values/redaction-marks.ts';
@@ -175,7 +175,7 @@ function evaluateInPart(deferral: Deferral, results: ReferenceLookup): Rendered 
   const { budget } = scope;
   const warnings: Diagnostic[] = [];
   const noteAttribute: Scope['noteAttribute'] = ({ warning }) => {
-    if (warning !== null) warnings.push({ ...warning, ...hideTokens({ detail: warning.detail, hint: warning.hint }) });
+    if (warning !== null) warnings.push(scrubbed(warning, hideTokens));
   };
   const withoutToken = (leaf: Rendered) => (hideTokens(leaf) === leaf ? leaf : HIDDEN);
   const lookup: Scope['lookup'] = (name, path) => {

@@ -1,3 +1,4 @@
+import { hintText } from '../../core/command-hints.ts';
 import { isNamedLikeSecret } from '../../core/secrets/secret-keys.ts';
 import { didYouMean } from '../../core/text/did-you-mean.ts';
 import { type PlanSource, type PlaybookFile, parseFile } from '../files/playbook-files.ts';
@@ -157,7 +158,7 @@ function parseSetValue(text: string, shown: string, findings: Findings): TreeNod
   if (tree !== null && !own.failed) return tree;
   const first = own.list().find((item) => item.severity === 'error');
   const why = isPublic ? first?.detail : '';
-  const detail = `--set ${shown}: the value is not valid YAML. ${why ?? ''}`.trim();
+  const detail = `--set ${shown}: the value is not valid YAML. ${hintText(why ?? '')}`.trim();
   return findings.add('USAGE', detail, null, { hint: 'quote it as YAML wants it: --set \'a="x: y"\'' });
 }
 

@@ -1,4 +1,4 @@
-import type { Diagnostic } from '../../core/diagnostics.ts';
+import { type Diagnostic, scrubbed } from '../../core/diagnostics.ts';
 import { containsSecret } from '../../core/secrets/redaction.ts';
 import { type Rendered, Secret } from '../../core/secrets/secret.ts';
 import { textHider } from '../../core/secrets/text-hider.ts';
@@ -57,7 +57,7 @@ export class StepTokens {
   }
 
   scrub(item: Diagnostic): Diagnostic {
-    return { ...item, ...this.hideIn({ detail: item.detail, hint: item.hint, address: item.address }) };
+    return { ...scrubbed(item, this.#hide), address: this.hideIn(item.address) };
   }
 
   hideIn<T extends Rendered>(value: T): T {

@@ -1,4 +1,5 @@
-import { hintOf } from '../../core/command-hints.ts';
+import type { Hint } from '../../core/command-hints.ts';
+import { detailText } from '../../core/diagnostics.ts';
 import { closureOf, reversed } from '../../core/graph.ts';
 import { isUnreadAddress } from '../../core/steps/needed-outputs.ts';
 import { type Phrase, phrase, phraseText } from '../../core/steps/reason-phrases.ts';
@@ -171,10 +172,10 @@ function conditionValue(node: TreeNode, entry: WorkflowEntry): Known | undefined
   if (awaits.length > 0) return refuse(node, entry, BY_RESULT, BY_VALUE, awaits);
   const [problem] = findings.list();
   if (problem?.code === 'SECRET_MISPLACED' || problem?.code === 'OUTPUT_NOT_PUBLISHED')
-    return entry.context.findings.add(problem.code, problem.detail, node, { hint: hintOf(problem) }) ?? undefined;
+    return entry.context.findings.add(problem.code, problem.detail, node, { hint: problem.hint }) ?? undefined;
   if (problem !== undefined && child(entry.written.node, 'loop') !== null && ITER.test(text.replace(QUOTED, '')))
     return refuse(node, entry, "It is decided once for the whole step, so it can't read `iter`.", PER_ELEMENT);
-  if (problem !== undefined) return refuse(node, entry, problem.detail, problem.hint ?? HINT);
+  if (problem !== undefined) return refuse(node, entry, detailText(problem), problem.hint ?? HINT);
   // "{{ a }} == b" renders to a string, which would always count as true.
   if (!entry.context.variables.compiler.compile(text).whole)
     return refuse(node, entry, 'It has text outside of {{ }}.');
@@ -187,7 +188,7 @@ function refuse(
   node: TreeNode,
   { written: step, context }: WorkflowEntry,
   why: string,
-  hint = HINT,
+  hint: Hint = HINT,
   awaits?: readonly string[],
 ): undefined {
   const detail = `A condition of step "${step.name}" can't be evaluated before the run. ${why}`;

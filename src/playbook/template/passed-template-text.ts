@@ -1,3 +1,4 @@
+import { hintText } from '../../core/command-hints.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import { isCollection, type Rendered } from '../../core/secrets/secret.ts';
 import { phraseText } from '../../core/steps/reason-phrases.ts';
@@ -33,7 +34,7 @@ export class PassedError extends TemplateError {
   readonly diagnostics: readonly Diagnostic[];
 
   constructor(diagnostics: readonly Diagnostic[], place: SourceLocation) {
-    super('TEMPLATE_INVALID', diagnostics[0]?.detail ?? '', null, place);
+    super('TEMPLATE_INVALID', hintText(diagnostics[0]?.detail ?? ''), null, place);
     this.diagnostics = diagnostics;
   }
 }

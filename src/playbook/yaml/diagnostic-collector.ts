@@ -1,8 +1,10 @@
+import type { Hint } from '../../core/command-hints.ts';
 import {
   byPlace,
   type Code,
   type Diagnostic,
   type DiagnosticFields,
+  detailText,
   diagnostic,
   type SourcePosition,
 } from '../../core/diagnostics.ts';
@@ -39,7 +41,7 @@ export class Findings {
   }
 
   /** Returns null, which is how readers return after an error. */
-  add(code: Code, detail: string, place: SourceLocation | null, fields: DiagnosticFields = {}): null {
+  add(code: Code, detail: Hint, place: SourceLocation | null, fields: DiagnosticFields = {}): null {
     this.push(diagnostic(code, detail, { source: place && positionOf(place), ...fields }));
     return null;
   }
@@ -62,7 +64,7 @@ export class Findings {
     this.#state.failed ||= isFirstError;
     if (item.severity === 'error') this.#state.reports += 1;
     if (this.#state.items.size >= MAX_FINDINGS && !isFirstError) return;
-    const key = JSON.stringify([item.code, item.detail, item.source]);
+    const key = JSON.stringify([item.code, detailText(item), item.source]);
     if (!this.#state.items.has(key)) this.#state.items.set(key, item);
   }
 

@@ -1,4 +1,5 @@
-import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import { type Hint, sentence } from '../../core/command-hints.ts';
+import { type Diagnostic, detailText, diagnostic } from '../../core/diagnostics.ts';
 import type { Declaration, InputProblem } from '../../core/steps/action-spec.ts';
 import type { GuardSpec } from '../../core/steps/step.ts';
 import {
@@ -108,18 +109,18 @@ export async function checkGuardLive(
     hasBoth ? nameProblem(`organizations/${requireOrg}`, requireOrgDisplayName, reads) : null,
     ...[...new Set([...accounts, ...places])].map((place) => placeProblem(place, guard, reads)),
   ]);
-  return [...new Map(problems.flatMap((found) => (found === null ? [] : [[found.detail, found]]))).values()];
+  return [...new Map(problems.flatMap((found) => (found === null ? [] : [[detailText(found), found]]))).values()];
 }
 
 const outside = (detail: string) => diagnostic('GUARD', detail);
-const unread = (detail: string) => diagnostic('GUARD', detail, { severity: 'warning' });
+const unread = (detail: Hint) => diagnostic('GUARD', detail, { severity: 'warning' });
 
 async function placeProblem(place: string, guard: GuardSpec, reads: Reads): Promise<Diagnostic | null> {
   const { requireOrg, requireOrgDisplayName: name, requireBillingAccount: account } = guard;
   const pinned = requireOrg === null ? `an organisation called "${name}"` : `organizations/${requireOrg}`;
   const top = await organizationOf(place, guard, reads);
   if (typeof top !== 'string')
-    return { ...top, detail: `${place} can't be verified as part of ${pinned}: ${top.detail}` };
+    return { ...top, detail: sentence`${place} can't be verified as part of ${pinned}: ${top.detail}` };
   // The pinned billing account need not belong to an organisation.
   if (top === '' && account !== null && place === `billingAccounts/${account}`) return null;
   if (top !== '' && requireOrg === null) return nameProblem(top, name ?? '', reads);
@@ -130,7 +131,8 @@ async function placeProblem(place: string, guard: GuardSpec, reads: Reads): Prom
 
 async function nameProblem(organization: string, wanted: string, reads: Reads): Promise<Diagnostic | null> {
   const answer = await reads.organization(organization);
-  if (answer.kind === 'failed') return unread(`The name of ${organization} can't be verified: ${answer.why.detail}`);
+  if (answer.kind === 'failed')
+    return unread(sentence`The name of ${organization} can't be verified: ${answer.why.detail}`);
   const name = textAt(answer.value, 'displayName');
   if (name === wanted) return null;
   return {

@@ -6,7 +6,7 @@ import {
   NEW_NAME,
   stepEdit,
 } from '../../core/advised-edits.ts';
-import { advice, type Hint, hinted, infra, joinHints, PLAYBOOK, SOME_URN } from '../../core/command-hints.ts';
+import { advice, type Hint, infra, joinHints, PLAYBOOK, SOME_URN, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, DiagnosticError, diagnostic, failure } from '../../core/diagnostics.ts';
 import { withoutKeys } from '../../core/steps/address.ts';
 import { displayObject, isJsonObject, objectOf, textAt, type ValueObject } from '../../core/values/value.ts';
@@ -286,7 +286,7 @@ export class Search {
       ? ' In a loop, write a template that gives each element its own, or give this element its former key.'
       : '';
     const hint = advice`If so, set ${stepEdit(logicalIdEdit(String(live.labels[RESOURCE_LABEL])))} beside input.${ofLoop}${ofUse}`;
-    throw new NameTaken(live, { ...why, detail: `${why.detail} ${guess}`, ...hinted(hint) });
+    throw new NameTaken(live, { ...why, detail: sentence`${why.detail} ${guess}`, hint });
   }
 
   #ours(list: readonly Live[]): readonly Live[] {

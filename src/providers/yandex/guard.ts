@@ -1,6 +1,7 @@
 // Keeps a step inside the folder or cloud that its guard pins. A place is a folder's id, or `<kind>/<id>` for a
 // resource whose folder only a read can tell.
-import { hintOf } from '../../core/command-hints.ts';
+
+import { sentence } from '../../core/command-hints.ts';
 import { causeOf, type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { Declaration, InputProblem } from '../../core/steps/action-spec.ts';
 import type { GuardSpec } from '../../core/steps/step.ts';
@@ -68,7 +69,7 @@ async function checkPlace(guard: GuardSpec, place: string, reads: Reads): Promis
   if (live === null) return [];
   const outside = await checkFolder(guard, reads.inFolder(live.folderId), USED_FOLDER_HINT);
   const subject = `The step writes into the ${kindOf(kind).noun} ${id}.`;
-  return outside.map((found) => ({ ...found, detail: `${subject} ${found.detail}` }));
+  return outside.map((found) => ({ ...found, detail: sentence`${subject} ${found.detail}` }));
 }
 
 async function checkFolder({ requireFolder, requireCloudId }: GuardSpec, reads: Reads, hint: string) {
@@ -83,6 +84,6 @@ async function checkFolder({ requireFolder, requireCloudId }: GuardSpec, reads: 
 function unverified(error: unknown): readonly Diagnostic[] {
   const why = causeOf(error);
   return [
-    diagnostic('GUARD', `The guard can't be verified. ${why.detail}`, { severity: 'warning', hint: hintOf(why) }),
+    diagnostic('GUARD', sentence`The guard can't be verified. ${why.detail}`, { severity: 'warning', hint: why.hint }),
   ];
 }

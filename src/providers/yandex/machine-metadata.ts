@@ -2,7 +2,6 @@
 
 import * as z from 'zod/mini';
 import { asSet, fingerprint, KEY_MARKS, PRESENT, type UndeclaredFields } from '../../core/changes/baseline.ts';
-import { hinted } from '../../core/command-hints.ts';
 import { causeOf, DiagnosticError, diagnostic, failure } from '../../core/diagnostics.ts';
 import type { Baseline } from '../../core/log/facts.ts';
 import { REDACTED } from '../../core/values/redaction-marks.ts';
@@ -147,5 +146,5 @@ function withRoleHint(error: unknown): never {
   if (why.code !== 'PERMISSION_DENIED') throw error;
   const hint =
     'To compare os_login, serial_port or a Compose file, ask for compute.viewer on the folder. For a pipeline, infra init --access derives it.';
-  throw new DiagnosticError([{ ...why, ...hinted(hint) }]);
+  throw new DiagnosticError([{ ...why, hint }]);
 }

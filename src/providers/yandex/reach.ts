@@ -1,4 +1,6 @@
 // The service accounts whose roles on a folder reach the service of one of its resources.
+
+import { detailText } from '../../core/diagnostics.ts';
 import type { Reach } from '../../core/documents/clean-up-cautions.ts';
 import type { Identified } from '../../core/steps/action-spec.ts';
 import { discovery } from '../kit/reader-support.ts';
@@ -20,7 +22,7 @@ const BASIC_ROLES = ['admin', 'editor', 'viewer'];
 export async function findReach({ resourceType, resourceId }: Identified, reads: Reads): Promise<Reach> {
   const [home = ''] = policiesOnFolder(reads.yc.settings.folderId);
   const policy = await discovery(() => grantsOn(home, reads));
-  if (policy.kind === 'failed') return { kind: 'unread', why: policy.why.detail };
+  if (policy.kind === 'failed') return { kind: 'unread', why: detailText(policy.why) };
   const grants = policy.found
     .filter(({ member }) => member.startsWith(subjectOf('')) && member !== subjectOf(resourceId ?? ''))
     .filter(({ role }) => reaches(role, kindOf(resourceType)));

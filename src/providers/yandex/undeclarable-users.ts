@@ -1,4 +1,6 @@
 // The users of a deleted resource among the kinds that no step can declare, such as a snapshot of a key.
+
+import { sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, shortList } from '../../core/diagnostics.ts';
 import { once } from '../../core/values/value.ts';
 import { discovery } from '../kit/reader-support.ts';
@@ -20,7 +22,7 @@ export async function undeclarableUsers(used: Used, folders: readonly Reads[]): 
     const [why] = lists.flatMap((list) => (list.kind === 'failed' ? list.why : []));
     if (why === undefined) return found;
     const [, ...further] = kinds.filter((_, at) => lists[at]?.kind === 'failed').map(({ plural }) => plural);
-    const detail = further.length === 0 ? why.detail : `${why.detail} Nor can it list ${shortList(further)}.`;
+    const detail = further.length === 0 ? why.detail : sentence`${why.detail} Nor can it list ${shortList(further)}.`;
     return [...found, usersUnknown(used, reads, { ...why, detail, severity: 'warning' })];
   });
   return (await Promise.all(searches)).flat();

@@ -4,7 +4,7 @@ import { dangersOfPastChange } from '../../core/changes/dangers.ts';
 import { comparableSides, driftFrom, driftVerdict } from '../../core/changes/diff.ts';
 import { differencesOf } from '../../core/changes/differences.ts';
 import type { Omission } from '../../core/changes/ignored-by-drift.ts';
-import type { Diagnostic } from '../../core/diagnostics.ts';
+import { type Diagnostic, detailText } from '../../core/diagnostics.ts';
 import type { DriftEntry } from '../../core/documents/reports.ts';
 import { groupBy } from '../../core/graph.ts';
 import type { Violation } from '../../core/policies/findings.ts';
@@ -212,7 +212,7 @@ function compare(
     diff,
     desired,
     actual: live?.actual ?? null,
-    why: 'why' in seen ? seen.why.detail : reasons.join(' ') || null,
+    why: 'why' in seen ? detailText(seen.why) : reasons.join(' ') || null,
     hasStaleResult: stale.length > 0,
     ignored,
     ignored_fields: { ...ignored_fields, ...excused },

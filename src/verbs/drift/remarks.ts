@@ -1,5 +1,5 @@
 import type { Advice } from '../../core/command-hints.ts';
-import { type Code, type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import { type Code, type Diagnostic, detailText, diagnostic } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import type { Observation, PresentObservation } from '../../core/steps/action-spec.ts';
 import { failureOf } from '../../core/steps/readiness.ts';
@@ -59,11 +59,14 @@ export function remarksForPlaybook(
 /** No command of infra's mends a resource of Terraform's, so a hint that has one is left out. */
 export function remarksForTerraform({ warnings }: PresentObservation): readonly Diagnostic[] {
   const mends = (part: Advice[number]) => typeof part === 'object' && 'verb' in part && part.verb !== 'doctor';
-  return warnings.filter(isAboutResource).map((one) => (one.advice?.some(mends) ? { ...one, hint: null } : one));
+  return warnings
+    .filter(isAboutResource)
+    .map((one) => ([one.hint ?? []].flat().some(mends) ? { ...one, hint: null } : one));
 }
 
 /** Why the live resource does not work, or null. */
 export function faultOf(seen: Observation): string | null {
   if (seen.kind !== 'present') return null;
-  return failureOf(seen)?.reason ?? seen.warnings.find(({ code }) => FAULTS.includes(code))?.detail ?? null;
+  const [fault = null] = seen.warnings.filter(({ code }) => FAULTS.includes(code)).map(detailText);
+  return failureOf(seen)?.reason ?? fault;
 }

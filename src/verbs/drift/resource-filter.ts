@@ -1,6 +1,7 @@
 // The report filter of one resource. It knows the resource's texts, so it also finds them in a sentence or a path.
 
-import type { Diagnostic } from '../../core/diagnostics.ts';
+import { hintText } from '../../core/command-hints.ts';
+import { type Diagnostic, scrubbed } from '../../core/diagnostics.ts';
 import { type ReportFilter, reportFilter, UNFILTERED } from '../../core/secrets/report-filter.ts';
 import type { PresentObservation } from '../../core/steps/action-spec.ts';
 import { textsIn } from '../../core/value-paths.ts';
@@ -41,6 +42,6 @@ export function filterOf(
 
 /** A hint that quotes a hidden text can't be followed without it. */
 export function shownRemark(remark: Diagnostic, { sentence }: ReportFilter): Diagnostic {
-  const isHintShown = remark.hint === null || sentence(remark.hint) === remark.hint;
-  return { ...remark, detail: sentence(remark.detail), ...(!isHintShown && { hint: null, advice: undefined }) };
+  const shown = scrubbed(remark, sentence);
+  return hintText(shown.hint ?? '') === hintText(remark.hint ?? '') ? shown : { ...shown, hint: null };
 }

@@ -1,5 +1,7 @@
 // The grants that `drift` finds without `--grants`: those that an authoritative step of the playbook does not allow.
 
+import { hintText } from '../../core/command-hints.ts';
+import { detailText } from '../../core/diagnostics.ts';
 import type { DriftReport, FoundGrants, Removal } from '../../core/documents/reports.ts';
 import { namedGap } from '../../core/documents/unchecked-reasons.ts';
 import { stackName } from '../../core/log/fold.ts';
@@ -27,7 +29,7 @@ export async function withUnallowedGrants(request: DriftRequest, report: DriftRe
   const { unallowed, ...found } = await findUnallowedGrants(request, playbook, sessions);
   // The comparison may have warned of the same playbook that does not load.
   const diagnostics = found.diagnostics.filter(({ detail }) =>
-    report.diagnostics.every((one) => one.detail !== detail),
+    report.diagnostics.every((one) => detailText(one) !== hintText(detail)),
   );
   return { ...withFoundGrants(request, report, [{ ...found, diagnostics }]), unallowed };
 }
@@ -97,6 +99,6 @@ async function findUnallowedGrants(
       return removed.map(({ urn }) => ({ urn, stack: stackName(lead.item.stack), steps }));
     }),
     leftOut: keptIn(reviews, (grant) => (isFinding(grant) ? null : grant.urn)),
-    diagnostics: [...new Map(diagnostics.map((one) => [one.detail, one])).values(), ...unloaded, ...unknownRoles],
+    diagnostics: [...new Map(diagnostics.map((one) => [detailText(one), one])).values(), ...unloaded, ...unknownRoles],
   };
 }

@@ -1,7 +1,7 @@
 import { type Execution, hasFailed } from '../../apply/execution-state.ts';
 import { driftFrom, driftVerdict } from '../../core/changes/diff.ts';
-import { advice, type Hint, hintOf, hintText } from '../../core/command-hints.ts';
-import { blockedBy, type Diagnostic, diagnostic, faultOf } from '../../core/diagnostics.ts';
+import { advice, type Hint, hintText } from '../../core/command-hints.ts';
+import { blockedBy, type Diagnostic, detailText, diagnostic, faultOf } from '../../core/diagnostics.ts';
 import { redact } from '../../core/secrets/redaction.ts';
 import { hideSecretPlaces } from '../../core/secrets/secret-keys.ts';
 import type { PlannedRequest } from '../../core/steps/action-spec.ts';
@@ -55,7 +55,7 @@ export function execLine(run: StepRun, execution: Execution): ExecLine {
   const why = errorOf(run);
   if (why === null) return { step: run.address, status: 'success', data: { ...common, ...dataOf(run, execution) } };
   // A step gets its provider when it is planned, so one without has sent nothing.
-  const message = withHint(run.provider === null ? `${why.detail} ${NOT_TRIED}.` : why.detail, hintOf(why));
+  const message = withHint(run.provider === null ? `${detailText(why)} ${NOT_TRIED}.` : detailText(why), why.hint);
   return { step: run.address, status: 'error', data: common, error: { kind: errorKind(why), code: why.code, message } };
 }
 
@@ -80,7 +80,7 @@ export function diagnosticsOfLine(run: StepRun): readonly Diagnostic[] {
   if (why !== null) return [run.locate({ ...why, severity: end?.outcome === 'skipped' ? 'note' : 'error' })];
   const untried = whyUntried(run);
   if (untried !== null)
-    return [run.locate(diagnostic('NOT_TRIED', untried.detail, { hint: hintOf(untried) ?? wayToRead(untried) }))];
+    return [run.locate(diagnostic('NOT_TRIED', untried.detail, { hint: untried.hint ?? wayToRead(untried) }))];
   if (onlyLooks(run.item)) return [];
   const planned = run.diagnostics.filter(({ severity }) => severity === 'warning' || run.change === 'none');
   return [...planned, ...(end?.diagnostics ?? [])];
@@ -145,7 +145,7 @@ function reportData(run: StepRun): Data {
   if (seen === null) {
     const why = whyUntried(run);
     const remedy = `Hint: ${hintText(wayToRead(why))}`;
-    const note = `${NOT_TRIED}: ${unread(why === null ? remedy : `${why.detail} ${remedy}`)}`;
+    const note = `${NOT_TRIED}: ${unread(why === null ? remedy : `${detailText(why)} ${remedy}`)}`;
     return { ...head, drift: 'undetermined', changed: false, desired, note };
   }
   const actual = run.live?.actual ?? {};
@@ -157,7 +157,7 @@ function reportData(run: StepRun): Data {
     actual,
     present: 'why' in seen ? 'unknown' : seen.kind === 'present',
     changed: false,
-    ...('why' in seen ? { note: unread(seen.why.detail) } : {}),
+    ...('why' in seen ? { note: unread(detailText(seen.why)) } : {}),
   };
 }
 

@@ -122,7 +122,7 @@ function refusedIn(draft: string, steps: readonly TranslationStep[], diagnostics
   return diagnostics.filter(isError).map(({ source, detail, code, urn }) => {
     const step = steps[starts.findLastIndex((line) => line <= (source?.line ?? 0))];
     if (step === undefined || code === 'YAML_LIMIT') throw new DiagnosticError(diagnostics);
-    return [step.key, code === 'DUPLICATE_URN' ? `another step already declares ${urn}` : detail] as const;
+    return [step.key, code === 'DUPLICATE_URN' ? `another step already declares ${urn}` : hintText(detail)] as const;
   });
 }
 

@@ -1,6 +1,6 @@
 // `--plan-destroy`: all that the written playbook has, from the findings of a run.
 import { advice, infra, sentence } from '../../core/command-hints.ts';
-import { diagnostic } from '../../core/diagnostics.ts';
+import { detailText, diagnostic } from '../../core/diagnostics.ts';
 import { finalBackupLines, type UnseenUse, unseenUseLines } from '../../core/documents/clean-up-cautions.ts';
 import type { OrphansReport } from '../../core/documents/reports.ts';
 import type { Owned } from '../../core/log/fold.ts';
@@ -134,7 +134,7 @@ function findUnseenUses(access: CloudAccess, stack: string, cleanUp: CleanUp): P
     const catalogue = access.catalogues.get(owned.provider);
     const declaration = catalogue?.declarationOf(owned.resourceType, owned.urn, owned.lastDesired);
     const opened = declaration && (await openReader(access, stack, declaration));
-    if (opened?.kind === 'unusable') return { urn, reach: { kind: 'unread', why: opened.why.detail } };
+    if (opened?.kind === 'unusable') return { urn, reach: { kind: 'unread', why: detailText(opened.why) } };
     const reach = await opened?.provider.watcher?.findReach(owned, home);
     return { urn, reach: reach ?? { kind: 'unread', why: "infra can't read them for this kind." } };
   });

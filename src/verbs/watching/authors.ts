@@ -1,7 +1,6 @@
 import { isAtOrBelow } from '../../core/changes/baseline.ts';
 import type { UnmanagedField } from '../../core/changes/change.ts';
-import { hintOf } from '../../core/command-hints.ts';
-import { type Code, type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
+import { type Code, type Diagnostic, detailText, diagnostic, shortList } from '../../core/diagnostics.ts';
 import {
   type Author,
   type Authored,
@@ -269,13 +268,13 @@ function unreadWarning(
   const causes = [...(failed === undefined ? [] : [failed]), ...unread.filter(({ hasNoHistory }) => hasNoHistory)];
   const [first] = causes;
   if (first === undefined) return [];
-  const reasons = [...new Set(causes.map(({ why }) => why.detail))].join(' ');
+  const reasons = [...new Set(causes.map(({ why }) => detailText(why)))].join(' ');
   const places = shortList([...new Set(unread.map(({ place }) => place))]);
   const roles = [...new Set(unread.flatMap(({ role }) => role ?? []))].join(' or ');
   const needs = roles === '' ? '' : `, which takes the role ${roles}`;
   return [
     diagnostic('AUTHORS_UNREAD', `infra can't read the history of ${places}${needs}: ${reasons}`, {
-      hint: hintOf(first.why),
+      hint: first.why.hint,
     }),
   ];
 }

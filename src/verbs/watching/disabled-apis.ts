@@ -1,4 +1,4 @@
-import { enablingApis, enablingIn, hinted, hintOf } from '../../core/command-hints.ts';
+import { enablingApis, enablingIn } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import type { CheckRequest } from '../drift/request.ts';
@@ -9,7 +9,7 @@ const OF_SEARCH = 'The command also enables the APIs that orphans --unmanaged ne
 /** A resource's entry has only the words of its failed read. This warning carries the remedy, if an API is off. */
 export function disabledApiWarning(why: Diagnostic): readonly Diagnostic[] {
   if (enablingIn(why) === undefined) return [];
-  return [diagnostic('API_DISABLED', UNREAD, { severity: 'warning', hint: hintOf(why) })];
+  return [diagnostic('API_DISABLED', UNREAD, { severity: 'warning', hint: why.hint })];
 }
 
 /** `orphans --unmanaged` usually follows. If the user must enable APIs anyway, one command should serve both. */
@@ -27,7 +27,7 @@ export async function withApisOfSearch(
   const further = warnings.filter((one) => advised.some(({ project }) => project === enablingIn(one)?.project));
   return [
     ...diagnostics,
-    ...further.map((one) => diagnostic('API_DISABLED', OF_SEARCH, { severity: 'note', hint: hintOf(one) })),
+    ...further.map((one) => diagnostic('API_DISABLED', OF_SEARCH, { severity: 'note', hint: one.hint })),
   ];
 }
 
@@ -38,9 +38,9 @@ export function withOneEnableCommand(diagnostics: readonly Diagnostic[]): readon
     const own = enablingIn(one);
     if (own === undefined) return one;
     const group = byProject.get(own.project) ?? [];
-    if (one !== group[0]) return one.detail === UNREAD ? [] : { ...one, hint: null, advice: undefined };
+    if (one !== group[0]) return one.detail === UNREAD ? [] : { ...one, hint: null };
     const commands = group.flatMap((other) => enablingIn(other) ?? []);
     const apis = [...new Set(commands.flatMap((command) => command.apis))];
-    return { ...one, ...hinted(enablingApis({ ...(commands.find(({ hasId }) => hasId) ?? own), apis })) };
+    return { ...one, hint: enablingApis({ ...(commands.find(({ hasId }) => hasId) ?? own), apis }) };
   });
 }

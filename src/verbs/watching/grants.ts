@@ -1,6 +1,12 @@
 // `--grants`: the live grants that no stack or state has. A run searches once, for all its stacks.
-import { hintOf } from '../../core/command-hints.ts';
-import { type Diagnostic, DiagnosticError, diagnostic, diagnosticsOf, isError } from '../../core/diagnostics.ts';
+import {
+  type Diagnostic,
+  DiagnosticError,
+  detailText,
+  diagnostic,
+  diagnosticsOf,
+  isError,
+} from '../../core/diagnostics.ts';
 import { type DriftReport, type FoundGrants, grantGaps, unreadPolicies } from '../../core/documents/reports.ts';
 import { gapsOf } from '../../core/documents/unchecked-reasons.ts';
 import { groupBy } from '../../core/graph.ts';
@@ -71,7 +77,7 @@ export async function findGrants(shares: readonly Share[], query: RunQuery): Pro
     searched: found.flatMap(({ searched = [] }) => searched),
     sighted: found.flatMap(({ sighted = [], searched = [] }) => [...sighted, ...searched.map(({ name }) => name)]),
     leftOut: found.flatMap(({ leftOut = [] }) => leftOut),
-    diagnostics: [...new Map(diagnostics.map((one) => [`${one.severity} ${one.detail}`, one])).values()],
+    diagnostics: [...new Map(diagnostics.map((one) => [`${one.severity} ${detailText(one)}`, one])).values()],
     unsearched: found.reduce((sum, { unsearched = 0 }) => sum + unsearched, ofUnknownKinds),
     agents: found.flatMap(({ agents = [] }) => agents),
     knownProjects: found.flatMap(({ knownProjects = [] }) => knownProjects),
@@ -117,7 +123,7 @@ export async function withUnownedGrants(
   }));
   const asWarning = (why: Diagnostic) =>
     isError(why)
-      ? { ...diagnostic('GRANTS_UNCHECKED', why.detail, { urn: why.urn, hint: hintOf(why) }), grantsOn: why.grantsOn }
+      ? { ...diagnostic('GRANTS_UNCHECKED', detailText(why), { urn: why.urn, hint: why.hint }), grantsOn: why.grantsOn }
       : why;
   // An entry may also accept that a declared grant is not created yet.
   const declared = new Set(checks.flatMap(({ report }) => report.resources.map(({ urn }) => urn)));
@@ -143,8 +149,8 @@ function withGrants(checks: readonly Checked[], found: FoundGrants): readonly Ch
   const checkOf = ({ urn, stack }: { readonly urn: string; readonly stack: string }) =>
     told.get(urn)?.check ?? byStack.get(stack) ?? checks[0];
   const grants = found.grants.map((grant) => ({ ...grant, stack: told.get(grant.urn)?.stack ?? grant.stack }));
-  const warned = new Set(checks.flatMap(({ report }) => report.diagnostics.map(({ detail }) => detail)));
-  const rest = { ...found, diagnostics: found.diagnostics.filter(({ detail }) => !warned.has(detail)) };
+  const warned = new Set(checks.flatMap(({ report }) => report.diagnostics.map(detailText)));
+  const rest = { ...found, diagnostics: found.diagnostics.filter((one) => !warned.has(detailText(one))) };
   return checks.map((check, at) => {
     const { request, report } = check;
     const isOwn = (finding: Parameters<typeof checkOf>[0]) => checkOf(finding) === check;
@@ -212,7 +218,7 @@ export function withFoundGrants(request: Ignores, report: DriftReport, found: re
   ])
     .map(({ why, what }) => ({ why, what: what.filter((urn) => !findings.has(urn)) }))
     .filter(({ what }) => what.length > 0);
-  const told = new Set(report.diagnostics.map(({ detail }) => detail));
+  const told = new Set(report.diagnostics.map(detailText));
   const joined = {
     ...report,
     grants: sorted.grants,
@@ -221,7 +227,7 @@ export function withFoundGrants(request: Ignores, report: DriftReport, found: re
     gaps: [...(report.gaps ?? []), ...grantGaps(found.map((one) => withoutIgnoredAgents(request, one)))],
     diagnostics: [
       ...report.diagnostics,
-      ...found.flatMap((one) => one.diagnostics).filter(({ detail }) => !told.has(detail)),
+      ...found.flatMap((one) => one.diagnostics).filter((one) => !told.has(detailText(one))),
     ],
   };
   return withSpentIgnores(joined, found);

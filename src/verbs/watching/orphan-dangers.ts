@@ -2,7 +2,6 @@
 import { type Danger, dangersBetween, described, ranked } from '../../core/changes/dangers.ts';
 import { isDeletedMember } from '../../core/changes/deleted-members.ts';
 import type { FieldGrant } from '../../core/changes/field-dangers.ts';
-import { hintOf } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { OrphanDanger, UnmanagedEntry } from '../../core/documents/authors-and-unmanaged.ts';
 import { isDangerousGrant, type UncoveredGrant, type WithSpentIgnores } from '../../core/documents/reports.ts';
@@ -79,7 +78,7 @@ export async function withDangers(
   const causes = found?.diagnostics.slice(0, 1) ?? [];
   return {
     resources: judged,
-    diagnostics: causes.map((why) => diagnostic('DANGERS_UNCHECKED', why.detail, { hint: hintOf(why) })),
+    diagnostics: causes.map((why) => diagnostic('DANGERS_UNCHECKED', why.detail, { hint: why.hint })),
     spentIgnores: spentIgnores(request, found),
     accepted: found?.grants.map(({ urn }) => urn).filter(isIgnored) ?? [],
   };

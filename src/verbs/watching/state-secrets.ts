@@ -1,5 +1,6 @@
 // Keeps the secrets of Terraform's states out of what is read from the cloud beside them.
 
+import { type Advice, rewordWhole } from '../../core/command-hints.ts';
 import type { DraftedScope } from '../../core/documents/inventory.ts';
 import { keysToHide, withShownKeys } from '../../core/secrets/instance-keys.ts';
 import { textHider } from '../../core/secrets/text-hider.ts';
@@ -12,6 +13,8 @@ const SHORTEST = 4;
 const OWN_WORDS = new Set('code severity reason kind command verb tool state states price'.split(' '));
 /** Below these keys, all is the cloud's or the state's. */
 const VALUES = new Set(['desired', 'actual', 'condition', 'labels']);
+/** A secret may span two of their parts. */
+const SENTENCES = new Set(['detail', 'hint']);
 
 /** A secret that is a key of `for_each` is filtered as any URL is, so its host stays. */
 export function secretHider(secrets: readonly string[]): (text: string) => string {
@@ -54,7 +57,10 @@ export function withoutSecrets<Report>(report: Report, secrets: readonly string[
   const walk = (value: unknown, key = ''): unknown => {
     if (OWN_WORDS.has(key)) return value;
     if (VALUES.has(key) || typeof value !== 'object' || value === null) return withoutCopies(value as Json, hide);
-    if (Array.isArray(value)) return value.map((item) => walk(item));
+    if (Array.isArray(value)) {
+      const items = value.map((item) => walk(item));
+      return SENTENCES.has(key) ? rewordWhole(value, hide, items as Advice) : items;
+    }
     return Object.fromEntries(Object.entries(value).map(([inner, item]) => [inner, walk(item, inner)]));
   };
   return walk(report) as Report;

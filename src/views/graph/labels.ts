@@ -1,4 +1,6 @@
 // The lines of text in DOT and Mermaid, before either format's own escapes.
+
+import { hintText } from '../../core/command-hints.ts';
 import { isError } from '../../core/diagnostics.ts';
 import { DANGERS } from '../model/danger-kinds.ts';
 import { headlineText, type View } from '../model/view.ts';
@@ -28,7 +30,9 @@ const ERRORS_SHOWN = 10;
 export function captionLines(view: View, folding: string | null): readonly string[] {
   const { title, summary, diagnostics } = view;
   const heading = title ?? headlineText(view) ?? '';
-  const errors = diagnostics.filter(isError).map(({ code, detail }) => escapeText(`error[${code}]: ${detail}`));
+  const errors = diagnostics
+    .filter(isError)
+    .map(({ code, detail }) => escapeText(`error[${code}]: ${hintText(detail)}`));
   const more = errors.length > ERRORS_SHOWN ? `… and ${errors.length - ERRORS_SHOWN} more errors` : '';
   return wrapped([heading, summary ?? '', folding ?? '', ...errors.slice(0, ERRORS_SHOWN), more], CAPTION_WIDTH);
 }

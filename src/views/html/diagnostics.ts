@@ -1,3 +1,4 @@
+import { hintText } from '../../core/command-hints.ts';
 import { type Diagnostic, detailWithUses, shortList } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import { diagnosticKey, sortDiagnostics } from '../human/diagnostics.ts';
@@ -16,7 +17,7 @@ export function diagnosticList(diagnostics: readonly Diagnostic[], rows: Rows | 
     const { severity, code, summary, detail, operation, hint, retryable } = item;
     return html`<div class="diagnostic ${TONES[severity]}">
       <p><b>${severity}</b> <code>${code}</code> ${summary}</p>
-      ${detail !== '' && html`<p>${detailWithUses(item)}</p>`}${operation !== null && html`<p>Operation: <code>${operation}</code></p>`}${hint !== null && html`<p>Hint: <code>${hint}</code></p>`}${retryable === true && html`<p>It may work when tried again.</p>`}${rows !== null && placesOf(repeats, rows)}
+      ${detail !== '' && html`<p>${hintText(detailWithUses(item))}</p>`}${operation !== null && html`<p>Operation: <code>${operation}</code></p>`}${hint !== null && html`<p>Hint: <code>${hintText(hint)}</code></p>`}${retryable === true && html`<p>It may work when tried again.</p>`}${rows !== null && placesOf(repeats, rows)}
     </div>`;
   });
 }

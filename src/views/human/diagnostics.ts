@@ -1,6 +1,6 @@
 import type { Severity } from '../../core/codes/entry.ts';
-import { type Hint, hintOf, joinHints } from '../../core/command-hints.ts';
-import { type Diagnostic, detailOf, detailWithUses, inOwnFile, type SourcePosition } from '../../core/diagnostics.ts';
+import { type Hint, hintText, joinHints } from '../../core/command-hints.ts';
+import { type Diagnostic, detailWithUses, inOwnFile, type SourcePosition } from '../../core/diagnostics.ts';
 import type { Difference } from '../../core/documents/events.ts';
 import { groupBy } from '../../core/graph.ts';
 import { isUrn } from '../../core/steps/address.ts';
@@ -64,11 +64,11 @@ function diagnosticLines([item, ...repeats]: readonly Diagnostic[], indent: stri
   // People must find each of these entries in their file, so none is only counted.
   if (item.code === 'IGNORE_DONE') lines.push(...repeats.map(({ urn }) => `${inner}at ${escapeText(urn ?? '')}`));
   else if (repeats.length > 0) lines.push(`${inner}and ${placesOf(repeats, item.source)}`);
-  if (item.detail !== '') lines.push(...paragraph(detailOf({ ...item, detail: detailWithUses(item) }), inner, style));
+  if (item.detail !== '') lines.push(...paragraph(detailWithUses(item), inner, style));
   if (item.operation !== null) lines.push(...paragraph(`operation: ${item.operation}`, inner, style));
   // Only this hint ends with a line to copy; any other line break may come from outside, and is escaped.
   const [hint, ...toCopy]: readonly [(Hint | null)?, ...string[]] =
-    item.code === 'MAYBE_RENAMED' ? (item.hint ?? '').split('\n') : [hintOf(item)];
+    item.code === 'MAYBE_RENAMED' ? hintText(item.hint ?? '').split('\n') : [item.hint];
   if (hint) lines.push(...paragraph(joinHints(['hint:', hint], ' '), inner, style));
   lines.push(...toCopy.map((line) => `${inner}  ${escapeText(line)}`));
   lines.push(...pointerLines(item, inner, style));
@@ -93,7 +93,9 @@ function placesOf(items: readonly Diagnostic[], first: SourcePosition | null): s
 
 /** Equal for diagnostics that differ only in their position. */
 export function diagnosticKey(item: Diagnostic): string {
-  return [item.code, item.severity, detailWithUses(item), item.hint, item.operation].join('\0');
+  return [item.code, item.severity, hintText(detailWithUses(item)), hintText(item.hint ?? ''), item.operation].join(
+    '\0',
+  );
 }
 
 /** Most severe first, then a line of counts. Empty if there are no diagnostics. */

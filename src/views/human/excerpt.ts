@@ -1,3 +1,4 @@
+import { hintText } from '../../core/command-hints.ts';
 import { type Diagnostic, inOwnFile } from '../../core/diagnostics.ts';
 import { sourceLine } from '../../core/secrets/redact-quoted-line.ts';
 import { textOf } from '../../core/text/source-text.ts';
@@ -46,5 +47,7 @@ export function pointerLines(
 ): readonly string[] {
   if (severity !== 'error' || source === null) return [];
   const line = textOf(source)?.split('\n', source.line)[source.line - 1] ?? '';
-  return /\$\{\s*[a-z_]/i.test(`${detail} ${line}`) ? hanging(FOREIGN_TEMPLATE_POINTER, indent, style.width) : [];
+  return /\$\{\s*[a-z_]/i.test(`${hintText(detail)} ${line}`)
+    ? hanging(FOREIGN_TEMPLATE_POINTER, indent, style.width)
+    : [];
 }

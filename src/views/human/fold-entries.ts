@@ -1,17 +1,7 @@
 // Shortens a report for a terminal: entries that merely follow from another are counted, not listed. The dangers still
 // name each deletion and each grant. `-v` and the other formats fold nothing.
 
-import {
-  commandIn,
-  type Hint,
-  hinted,
-  hintOf,
-  hintText,
-  isMention,
-  joinHints,
-  mention,
-  sentence,
-} from '../../core/command-hints.ts';
+import { commandIn, type Hint, hintText, isMention, joinHints, mention, sentence } from '../../core/command-hints.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import { isUrn, outermostUse, withoutKeys } from '../../core/steps/address.ts';
@@ -261,13 +251,13 @@ function holdFolds(entries: readonly Entry[], labelOf: Label, names: Detail['nam
 }
 
 function withoutOwnUrn(problem: Diagnostic, { about }: Entry): Diagnostic {
-  const parts = [hintOf(problem) ?? []].flat().map((part) => {
+  const parts = [problem.hint ?? []].flat().map((part) => {
     if (typeof part === 'string') return part;
     if (isMention(part)) return part.urn === about?.urn ? '' : part;
     const command = commandIn(part);
     return command ? { ...command, words: command.words.filter((word) => word !== about?.urn) } : part;
   });
-  return { ...problem, ...hinted(parts) };
+  return { ...problem, hint: parts };
 }
 
 /** Undefined if all the members of the fold have the same message. */

@@ -1,7 +1,7 @@
 // One cause with many effects is one message. A cloud names the resource in each refusal, so the texts are compared
 // without that name.
 import { hintText } from '../../core/command-hints.ts';
-import { type Diagnostic, detailWithUses, isError } from '../../core/diagnostics.ts';
+import { type Diagnostic, detailText, detailWithUses, isError } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import { withoutKeys } from '../../core/steps/address.ts';
 import { memberOf } from '../../core/values/value.ts';
@@ -26,7 +26,9 @@ export function problemsOf({ diagnostics }: Entry): readonly Diagnostic[] {
 export function causeOfStop(item: Entry): string | undefined {
   const problems = STOPPED.includes(item.rule) ? problemsOf(item) : [];
   if (!problems.some(isError) || problems.some(({ policy }) => policy !== undefined)) return undefined;
-  const texts = problems.map((one) => `${one.severity} ${one.code} ${withoutOwnName(detailWithUses(one), item)}`);
+  const texts = problems.map(
+    (one) => `${one.severity} ${one.code} ${withoutOwnName(hintText(detailWithUses(one)), item)}`,
+  );
   return [item.rule, ...texts].join('\n');
 }
 
@@ -89,7 +91,7 @@ function sharedOffers(steps: readonly StepEntry[], labels: View['labels']): Read
   );
   const groups = [...groupBy(notes, ([, common]) => diagnosticKey(common)).values()];
   // The elements of one loop have one note already.
-  return new Map(groups.filter((group) => new Set(group.map(([own]) => own.detail)).size > 1).flat());
+  return new Map(groups.filter((group) => new Set(group.map(([own]) => detailText(own))).size > 1).flat());
 }
 
 /** The groups of items that have one cause, and are large enough to be told once. */

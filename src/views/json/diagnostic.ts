@@ -1,3 +1,4 @@
+import { hintText } from '../../core/command-hints.ts';
 import { type Diagnostic, detailWithUses } from '../../core/diagnostics.ts';
 import { FORMAT_VERSION } from '../../core/documents/enums.ts';
 import type { Difference } from '../../core/documents/events.ts';
@@ -5,9 +6,10 @@ import type { diagnostic, Printed } from '../../core/documents/schemas/parts.ts'
 import type { difference, failure } from '../../core/documents/schemas/plans.ts';
 
 export function diagnosticDocument(item: Diagnostic): Printed<typeof diagnostic> {
-  const { code, severity, summary, address, urn, hint, operation, retryable } = item;
+  const { code, severity, summary, address, urn, operation, retryable } = item;
   const source = item.source && { file: item.source.file, line: item.source.line, column: item.source.column };
-  const detail = detailWithUses(item, item.source);
+  const detail = hintText(detailWithUses(item, item.source));
+  const hint = item.hint && hintText(item.hint);
   const reason = item.reason && { reason: item.reason };
   return { code, severity, summary, detail, address, urn, source, hint, operation, retryable, ...reason };
 }

@@ -274,7 +274,7 @@ function requestDocument({
   resource_id,
   hint,
 }: RecoverEntry): Printed<typeof request> {
-  return { urn, address, operation_id, verdict, resource_id, hint };
+  return { urn, address, operation_id, verdict, resource_id, hint: hint && hintText(hint) };
 }
 
 export function inventoryDocument(

@@ -281,9 +281,9 @@ function diagnosticItems(diagnostics: readonly Diagnostic[], clip: Clip): readon
     const pieces = [
       `- ${MARKS[item.severity]} <code>${preformatted(item.code)}</code> ${plain(item.summary)}`,
       named && ` at ${code(clip(named))}`,
-      item.detail && `: ${plain(clip(detailWithUses(item)))}`,
+      item.detail && `: ${plain(clip(hintText(detailWithUses(item))))}`,
       item.operation && `<br>Operation: ${code(clip(item.operation))}`,
-      item.hint && `<br>Hint: ${code(clip(item.hint))}`,
+      item.hint && `<br>Hint: ${code(clip(hintText(item.hint)))}`,
       item.retryable && '<br>It may work when tried again.',
     ];
     return pieces.filter(Boolean).join('');

@@ -2,8 +2,8 @@ import { isRelated } from '../../core/changes/baseline.ts';
 import type { DescribedDanger } from '../../core/changes/dangers.ts';
 import { type Danger, otherStacksOf, ranked } from '../../core/changes/dangers.ts';
 import type { FieldGrant } from '../../core/changes/field-dangers.ts';
-import { distinctHints, type Hint, hintOf, hintText, joinHints } from '../../core/command-hints.ts';
-import { contentsSentence, type Diagnostic, detailOf } from '../../core/diagnostics.ts';
+import { distinctHints, type Hint, hintText, joinHints } from '../../core/command-hints.ts';
+import { contentsSentence, type Diagnostic } from '../../core/diagnostics.ts';
 import type { PlanStep } from '../../core/documents/plan.ts';
 import type { DriftReport } from '../../core/documents/reports.ts';
 import { groupBy } from '../../core/graph.ts';
@@ -37,7 +37,12 @@ export function stepDangerLines<Step extends PlanStep>(
         const naming = { names, places: quotes.length === 0 ? places : undefined };
         const doubt = doubtOf(step);
         const ending = doubt === null ? '' : ` (${doubt})`;
-        const { text, grant, halves, ...wording } = dangerWording(step, danger, naming, quotes.map(detailOf));
+        const { text, grant, halves, ...wording } = dangerWording(
+          step,
+          danger,
+          naming,
+          quotes.map(({ detail }) => detail),
+        );
         const sentence = withCodesAndHints(text + ending, quotes);
         const counted = () =>
           dangerWording(
@@ -104,10 +109,10 @@ function lostNames(steps: readonly PlanStep[]): ReadonlySet<string> {
 /** The warning's detail, in which the contents that are `lost` are only counted. */
 function withoutListed(warning: Diagnostic, { urn }: PlanStep, lost: ReadonlySet<string>): Hint {
   const { contents } = warning;
-  if (contents === undefined) return detailOf(warning);
+  if (contents === undefined) return warning.detail;
   const others = contents.names.filter((name) => !lost.has(name) && !lost.has(`${nameInUrn(urn ?? '')}/${name}`));
   const listed = contents.names.length - others.length;
-  if (listed === 0) return detailOf(warning);
+  if (listed === 0) return warning.detail;
   return contentsSentence({ ...contents, names: [...others, `${count(listed, 'resource')} of this list`] });
 }
 
@@ -120,12 +125,12 @@ export function otherStacksSentence(steps: readonly PlanStep[], verb: 'changes' 
 function isQuotedBy(danger: Danger, { code, severity, detail, field }: Diagnostic): boolean {
   if (severity === 'error' || detail === '' || 'grant' in danger) return false;
   if (danger.kind === 'dropped-field') return code === 'FIELD_DROPPED' && field === danger.path;
-  return 'contents' in danger ? code === 'CONTENTS_GO' && danger.contents !== '' : danger.text === detail;
+  return 'contents' in danger ? code === 'CONTENTS_GO' && danger.contents !== '' : danger.text === hintText(detail);
 }
 
 function withCodesAndHints(line: string, quotes: readonly Diagnostic[]): Hint {
   const codes = new Set(quotes.map(({ code }) => ` [${code}]`));
-  const hints = distinctHints(quotes.map(hintOf).filter((hint) => hint !== null));
+  const hints = distinctHints(quotes.map(({ hint }) => hint).filter((hint) => hint !== null));
   return joinHints([line + escapeText([...codes].join('')), ...hints.map(escapeHint)], ' Hint: ');
 }
 

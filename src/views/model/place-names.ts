@@ -2,7 +2,7 @@
 
 import type { FieldDetails } from '../../core/changes/change.ts';
 import { type Hint, hintText, mapTexts } from '../../core/command-hints.ts';
-import { type Diagnostic, detailed, detailOf } from '../../core/diagnostics.ts';
+import type { Diagnostic } from '../../core/diagnostics.ts';
 import { isUrn } from '../../core/steps/address.ts';
 import { onceWeakly } from '../../core/values/value.ts';
 import { escapeText } from '../text.ts';
@@ -131,6 +131,6 @@ export function titledDiagnostics(
   values: unknown,
 ): readonly Diagnostic[] {
   return items.map((item) =>
-    IN_USERS_WORDS.includes(item.code) ? item : { ...item, ...detailed(titledProse(detailOf(item), places, values)) },
+    IN_USERS_WORDS.includes(item.code) ? item : { ...item, detail: titledProse(item.detail, places, values) },
   );
 }

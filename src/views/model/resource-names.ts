@@ -6,15 +6,13 @@ import {
   commandText,
   finished,
   type Hint,
-  hinted,
-  hintOf,
   hintText,
   isMention,
   joinHints,
   type Mention,
   type SuggestedVerb,
 } from '../../core/command-hints.ts';
-import { type Diagnostic, detailed, detailOf } from '../../core/diagnostics.ts';
+import type { Diagnostic } from '../../core/diagnostics.ts';
 import { isUrn } from '../../core/steps/address.ts';
 import { shellQuote } from '../shell.ts';
 import { escapeText } from '../text.ts';
@@ -133,9 +131,8 @@ export function namedDiagnostics(
   return items.map((item) => {
     // It is about the words that were typed, and may list the URNs to choose from.
     if (item.code === 'USAGE') return item;
-    const given = hintOf(item);
-    const hint = given && namedHint(given, names);
-    const detail = namedHint(detailOf(item), names);
+    const hint = item.hint && namedHint(item.hint, names);
+    const detail = namedHint(item.detail, names);
     const labelOf = (word: string | null) => {
       const named = word !== null && isUrn(word) ? names.of(word) : undefined;
       if (named === undefined) return word;
@@ -144,7 +141,7 @@ export function namedDiagnostics(
     // The address of a prune is the URN. Under its own step, a diagnostic prints neither.
     const isOfPrune = item.address === owner && isUrn(owner);
     const [address, urn] = isOfPrune ? [null, labelOf(owner)] : [labelOf(item.address), labelOf(item.urn)];
-    return { ...item, ...hinted(hint), ...detailed(detail), address, urn };
+    return { ...item, hint, detail, address, urn };
   });
 }
 

@@ -92,9 +92,9 @@ export function diagnosticFinding(item: Diagnostic, owner?: Pick<Entry, 'name' |
   const { code, summary, severity, operation, hint } = item;
   const subject = item.address ?? item.urn ?? owner?.name ?? null;
   const lines = [
-    `${subject === null ? '' : `${subject}: `}${detailWithUses(item) || summary}`,
+    `${subject === null ? '' : `${subject}: `}${hintText(detailWithUses(item)) || summary}`,
     ...(operation === null ? [] : [`operation: ${operation}`]),
-    ...(hint === null ? [] : [`hint: ${hint}`]),
+    ...(hint === null ? [] : [`hint: ${hintText(hint)}`]),
   ].map(escapeText);
   const source = item.source ?? owner?.source ?? null;
   return { rule: code, title: `${code}: ${summary}`, severity, name: subject && escapeText(subject), lines, source };

@@ -1,3 +1,4 @@
+import { hintText } from '../../core/command-hints.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { View } from '../model/view.ts';
 import { escapeText } from '../text.ts';
@@ -23,7 +24,7 @@ export function renderGithub(view: View, context: RunContext): string {
 
 /** The annotation of a problem that is the job's own, and so in no report and no file. */
 export function diagnosticCommand({ severity, code, detail, hint }: Diagnostic): string {
-  const lines = hint === null ? [detail] : [detail, hint];
+  const lines = (hint === null ? [detail] : [detail, hint]).map(hintText);
   return commandLine({ severity, title: code, lines, source: null }, { pathOf: (file) => file });
 }
 

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { hintText } from '../../core/command-hints.ts';
 import { isError } from '../../core/diagnostics.ts';
 import type { ImportTarget, UnmanagedEntry } from '../../core/documents/authors-and-unmanaged.ts';
 import { type OrphansReport, orphansGaps, whyTerraformMayOwn } from '../../core/documents/reports.ts';
@@ -29,7 +30,7 @@ export function renderImportBlocks(
   const otherGaps = toldGaps(orphansGaps(report)).filter((gap) => !doubts.includes(gap));
   const paragraphs = [
     hclComments(doubts.map((gap) => `Warning: Terraform may own some of these resources already: ${gapText(gap)}.`)),
-    hclComments(report.diagnostics.filter(isError).map(({ detail, code }) => `Error: ${detail} [${code}]`)),
+    hclComments(report.diagnostics.filter(isError).map(({ detail, code }) => `Error: ${hintText(detail)} [${code}]`)),
     hclComments([
       `infra orphans found ${count(blocks.size + unsure.length, 'unmanaged resource')}.`,
       ...(blocks.size === 0 ? [] : [NEXT_STEP]),

@@ -1,14 +1,5 @@
 import { expect, it } from 'vitest';
-import {
-  advice,
-  type Hint,
-  harmless,
-  hinted,
-  hintOf,
-  hintText,
-  infra,
-  onRealCloud,
-} from '../../../src/core/command-hints.ts';
+import { advice, type Hint, harmless, hintText, infra, onRealCloud } from '../../../src/core/command-hints.ts';
 import { diagnostic } from '../../../src/core/diagnostics.ts';
 import { occupiedBy } from '../../../src/core/steps/blocking-contents.ts';
 import { emulatorHint, withoutConsoleLinks } from '../../../src/library/hints/emulator-hints.ts';
@@ -19,7 +10,10 @@ const LEFT_OUT = '[left out: it would change the real cloud]';
 const INSTEAD = 'On the emulator, make that change with a step of a playbook.';
 const REMOVE = onRealCloud('gcloud storage rm gs://acme/**');
 
-const onEmulator = (...given: Parameters<typeof emulatorHint>) => hinted(emulatorHint(...given)).hint;
+const onEmulator = (...given: Parameters<typeof emulatorHint>) => {
+  const hint = emulatorHint(...given);
+  return hint && hintText(hint);
+};
 
 it.each<[Hint, string]>([
   [onRealCloud('gcloud services enable run.googleapis.com --project=acme-shop'), INSTEAD],
@@ -46,14 +40,14 @@ it('still knows a command from which a secret was scrubbed', () => {
   const why = diagnostic('IN_USE', 'Refused.', { hint: onRealCloud('gcloud storage rm gs://hunter2-files') });
   const scrubbed = new OpenSecrets(new Map([['password', 'hunter2']]), []).scrub(why);
   expect(JSON.stringify(scrubbed)).not.toContain('hunter2');
-  expect(onEmulator(hintOf(scrubbed), scrubbed)).toBe(INSTEAD);
+  expect(onEmulator(scrubbed.hint, scrubbed)).toBe(INSTEAD);
 });
 
 it('still knows a command among the remedies of several contents', () => {
   const occupant = (remedy: Hint) => ({ relation: 'contents', name: 'a', id: null, urn: null, remedy }) as const;
-  const [why = hinted(null)] = occupiedBy([REMOVE, 'Wait.', [...REMOVE]].map(occupant));
-  expect(why.hint).toBe(`${hintText(REMOVE)} Wait.`);
-  expect(onEmulator(hintOf(why), {})).toBe(`${LEFT_OUT} Wait. ${INSTEAD}`);
+  const hint = occupiedBy([REMOVE, 'Wait.', [...REMOVE]].map(occupant))[0]?.hint ?? '';
+  expect(hintText(hint)).toBe(`${hintText(REMOVE)} Wait.`);
+  expect(onEmulator(hint, {})).toBe(`${LEFT_OUT} Wait. ${INSTEAD}`);
 });
 
 it('still knows a command in the advice on an unread step', () => {

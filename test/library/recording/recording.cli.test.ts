@@ -1,4 +1,7 @@
 import { expect, it } from 'vitest';
+import { advice, infra } from '../../../src/core/command-hints.ts';
+import { diagnostic } from '../../../src/core/diagnostics.ts';
+import { withRecordedDiagnostics, withReplayedDiagnostics } from '../../../src/library/recording/diagnostics.ts';
 import { Concealer } from '../../../src/library/recording/hide-secrets.ts';
 import { type Cloud, codesOf, expectExit, ORG, stepAt } from '../../support/cloud/google.ts';
 import { folder, google } from '../../support/cloud/playbooks.ts';
@@ -150,11 +153,20 @@ it("keeps the cloud's spelling of an applied text, but only for the playbook's o
     const spellings = [{ path: 'script', sent: `echo ${stack}`, answered: `echo  ${stack};` }];
     return { stack, step: null, lastDesired: {}, memory: { spellings } };
   };
-  const log = { owned: [spelt('mine'), spelt(CANARY)], tombstones: [], open_intents: [] } as never;
+  const log = { owned: [spelt('mine'), spelt(CANARY)], tombstones: [], open_intents: [], diagnostics: [] } as never;
   const concealer = new Concealer({ steps: [], stacks: new Set(['mine']), env: {} }, log);
   const live = { script: 'echo  mine;' };
   expect(concealer.conceal(live, live)).toEqual(live);
   expect(concealer.log.owned.map(({ memory }) => memory?.spellings?.length)).toEqual([1, undefined]);
+});
+
+it('records a hint as text, and its parts unless a secret spans them', () => {
+  const hint = advice`Then run ${infra('recover')}.`;
+  const why = diagnostic('LOG_TORN', 'Line 2 is no row.', { hint, hidesFacts: true });
+  const recorded = (secret: string) => withRecordedDiagnostics({ why }, (text) => text.includes(secret));
+  expect(recorded('other').why).toMatchObject({ hint: 'Then run infra recover.', advice: hint, hidesFacts: true });
+  expect(withReplayedDiagnostics(recorded('other'))).toEqual({ why });
+  expect(recorded('run infra').why).not.toHaveProperty('advice');
 });
 
 it('replays a playbook that reads variables on a machine that has none', async () => {

@@ -1,3 +1,4 @@
+import { hintText } from '../../../src/core/command-hints.ts';
 import type { PresentObservation } from '../../../src/core/steps/action-spec.ts';
 import type { ProviderCatalogue } from '../../../src/core/steps/catalogue.ts';
 import type { Playbook } from '../../../src/core/steps/step.ts';
@@ -62,7 +63,7 @@ export class Scene extends House {
   async play(steps: readonly StepMaker[]): Promise<string> {
     const results = await this.#run({ ...playbookOf(steps), ...this.playbook });
     const lines = results.flatMap(({ isStopped, diagnostics }) =>
-      diagnostics.map(({ detail }) => `${isStopped ? 'stopped' : 'goes on'}: ${detail}`),
+      diagnostics.map(({ detail }) => `${isStopped ? 'stopped' : 'goes on'}: ${hintText(detail)}`),
     );
     return lines.join('\n');
   }

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { detailText } from '../../../src/core/diagnostics.ts';
 import { codesOf, House, thrownBy } from '../../support/in-memory/house.ts';
 import { box, dropBox, playbookOf, stepOf } from '../../support/in-memory/playbooks.ts';
 
@@ -42,7 +43,7 @@ test("a cycle is printed with each step's position", async () => {
   expect(found[0]?.detail).toContain(
     'a (org.yaml:10:5) -> c (org.yaml:12:5) -> b (org.yaml:11:5) -> a (org.yaml:10:5)',
   );
-  expect(found[0]?.detail).not.toContain('free');
+  expect(found.map(detailText)[0]).not.toContain('free');
 });
 
 test('a step that depends on itself is a cycle', async () => {

@@ -5,7 +5,7 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { causeOf } from '../../../src/core/diagnostics.ts';
+import { causeOf, detailText } from '../../../src/core/diagnostics.ts';
 import { readNonEmptyFile, readTextFile } from '../../../src/playbook/files/playbook-files.ts';
 
 let folder = '';
@@ -17,7 +17,7 @@ afterAll(() => rm(folder, { recursive: true, force: true }));
 async function reason(name: string): Promise<string> {
   const why = await readNonEmptyFile(join(folder, name), name).then(() => expect.unreachable('it was read'), causeOf);
   expect(why.code).toBe('FILE_UNREADABLE');
-  return why.detail;
+  return detailText(why);
 }
 
 describe('a file', () => {

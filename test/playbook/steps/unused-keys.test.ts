@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { detailText } from '../../../src/core/diagnostics.ts';
 import { load, playbook } from '../support.ts';
 
 function looped(list: string, read: string, step = 'p'): string {
@@ -9,7 +10,7 @@ function looped(list: string, read: string, step = 'p'): string {
 async function unusedKeys(workflow: string, workload = '{}'): Promise<readonly string[]> {
   const { diagnostics } = await load(playbook(workflow, workload));
   return diagnostics.map(
-    ({ code, detail }) => (code === 'UNUSED_KEY' && /the key "(\w+)"/.exec(detail)?.[1]) || detail,
+    (one) => (one.code === 'UNUSED_KEY' && /the key "(\w+)"/.exec(detailText(one))?.[1]) || detailText(one),
   );
 }
 

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { detailText } from '../../../src/core/diagnostics.ts';
 import { cutWorkflow } from '../../../src/playbook/yaml/sliced-reader.ts';
 import { error, load, playbook, projectStep } from '../support.ts';
 
@@ -57,7 +58,7 @@ describe('a long playbook', () => {
   ])('with %s is validated as a whole', async (_name, change, expected) => {
     const { playbook: loaded, diagnostics } = await load(change(playbook(workflow(130))));
     expect(loaded).toBeNull();
-    expect(diagnostics.map((item) => `${item.code}: ${item.detail}`).join('\n')).toContain(expected);
+    expect(diagnostics.map((item) => `${item.code}: ${detailText(item)}`).join('\n')).toContain(expected);
   });
 
   it('reports positions relative to the whole file', async () => {

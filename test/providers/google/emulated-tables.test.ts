@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { detailText } from '../../../src/core/diagnostics.ts';
 import { type JsonObject, objectOf } from '../../../src/core/values/value.ts';
 import { dispatch } from '../../../src/emulator/google/dispatch.ts';
 import { isServed } from '../../../src/emulator/google/store/served-collections.ts';
@@ -140,7 +141,7 @@ class Rehearsal {
 
   async #read(resource: Resource, recordedName: string | null): Promise<Live | null> {
     const found = await lookUp(resource, new Reads(this.#client), resource.name, recordedName);
-    if (found.kind === 'failed' && found.status !== 403) throw new Stopped(found.status ?? 0, found.why.detail);
+    if (found.kind === 'failed' && found.status !== 403) throw new Stopped(found.status ?? 0, detailText(found.why));
     return found.kind === 'found' ? found.live : null;
   }
 

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { detailText } from '../../../src/core/diagnostics.ts';
 import type { Json } from '../../../src/core/values/value.ts';
 import { googleCatalogue } from '../../../src/providers/google/catalogue.ts';
 import { type Cloud, cloudOf, ORG, sent } from './support/cloud.ts';
@@ -95,7 +96,7 @@ describe('the live guard', () => {
     });
     const found = await check(cloud, guard, ['folders/50']);
     expect(found.map(({ code }) => code)).toEqual(['GUARD', 'GUARD', 'GUARD']);
-    expect(found.map(({ detail }) => detail).join(' ')).toMatch(/other\.example.*organizations\/5.*folders\/50/s);
+    expect(found.map(detailText).join(' ')).toMatch(/other\.example.*organizations\/5.*folders\/50/s);
   });
 
   it("refuses what it can't verify", async () => {

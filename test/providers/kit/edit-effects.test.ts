@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { hintText } from '../../../src/core/command-hints.ts';
 import { type EditEffect, effectTraits, effectWarnings } from '../../../src/providers/kit/edit-effects.ts';
 
 const EFFECTS: readonly EditEffect[] = [
@@ -9,7 +10,9 @@ const EFFECTS: readonly EditEffect[] = [
 
 function warningsOf(desired: number, ...paths: string[]): string[] {
   const edits = paths.map((path) => ({ path, desired, actual: 0 }));
-  return effectWarnings(EFFECTS, edits, { before: {}, after: {} }).map(({ code, detail }) => `${code}: ${detail}`);
+  return effectWarnings(EFFECTS, edits, { before: {}, after: {} }).map(
+    ({ code, detail }) => `${code}: ${hintText(detail)}`,
+  );
 }
 
 describe('the effects of edits', () => {

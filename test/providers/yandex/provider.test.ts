@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { detailText } from '../../../src/core/diagnostics.ts';
 import type { FakeYcFault } from '../../../src/emulator/yc/options.ts';
 import { changes, cloudOf, idOf, mutations, OTHER_FOLDER, results, run } from './support/cloud.ts';
 import { ADDRESSES, forAll } from './support/gateway.ts';
@@ -96,7 +97,7 @@ describe('an inventory', () => {
     const cloud = await cloudOf();
     await run(cloud, gateway());
     const found = await cloud.provider.discoverInventory();
-    if (found.kind === 'failed') throw new Error(found.why.detail);
+    if (found.kind === 'failed') throw new Error(detailText(found.why));
     const kinds = found.found.map(({ kind }) => kind);
     expect([...new Set(kinds)]).toEqual(['instance', 'disk', 'network', 'subnet', 'address', 'security_group']);
     expect(cloud.provider.kinds).toEqual([...new Set(kinds)]);

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { type Code, type Diagnostic, DiagnosticError } from '../../../src/core/diagnostics.ts';
+import { type Code, type Diagnostic, DiagnosticError, detailText } from '../../../src/core/diagnostics.ts';
 import type { EngineEvent } from '../../../src/core/documents/events.ts';
 import type { AppliedStep, ApplyReport, PlanStep, PlanVerb } from '../../../src/core/documents/plan.ts';
 import type { ProviderFact } from '../../../src/core/log/facts.ts';
@@ -145,7 +145,7 @@ export function digestOf({ plan }: PlanResult): string {
 
 export function reportOf(result: ApplyResult): ApplyReport {
   if (result.kind === 'applied') return result.report;
-  throw new Error(`refused: ${result.diagnostics.map((found) => `${found.code} ${found.detail}`).join('; ')}`);
+  throw new Error(`refused: ${result.diagnostics.map((found) => `${found.code} ${detailText(found)}`).join('; ')}`);
 }
 
 export function refusalOf(result: ApplyResult): Extract<ApplyResult, { kind: 'refused' }> {

@@ -1,6 +1,8 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { exitOfApply } from '../../../src/cli/exit-codes.ts';
+import { hintText } from '../../../src/core/command-hints.ts';
+import { detailText } from '../../../src/core/diagnostics.ts';
 import { hasChanges } from '../../../src/core/documents/plan.ts';
 import type { Fault, RecordedRequest } from '../../../src/emulator/google/options.ts';
 import { exitOfDiagnostics } from '../../../src/library/exit-codes.ts';
@@ -127,7 +129,7 @@ function reported(
     if (DONE.has(outcome) && !done) problems.push(`false success: ${address} ${outcome}`);
     if (outcome === 'changed' && !recorded.has(address)) problems.push(`${address} changed, and the log has no fact`);
     if (['failed', 'blocked', 'skipped', 'refused'].includes(outcome) && done)
-      problems.push(`false failure: ${address} ${outcome} (${diagnostics.map(({ detail }) => detail).join('; ')})`);
+      problems.push(`false failure: ${address} ${outcome} (${diagnostics.map(detailText).join('; ')})`);
     if (['failed', 'uncertain', 'pending'].includes(outcome) && diagnostics.every(({ detail }) => detail === ''))
       problems.push(`${address} ${outcome} without a word`);
     if (['uncertain', 'pending'].includes(outcome) && code !== 7)
@@ -161,7 +163,7 @@ export function describe(ended: Ended): string {
     const differences = ended.differences.map(
       ({ address, field, then, now }) => `${address} ${field}: ${then} -> ${now}`,
     );
-    return `refused: ${[...ended.diagnostics.map(({ code, detail }) => `${code} ${detail}`), ...differences].join('; ')}`;
+    return `refused: ${[...ended.diagnostics.map(({ code, detail }) => `${code} ${hintText(detail)}`), ...differences].join('; ')}`;
   }
   const { report } = ended;
   const trouble = report.steps.flatMap(({ address, outcome, diagnostics }) =>

@@ -16,7 +16,7 @@ test('a remark loses a hint that quotes a hidden text, and keeps any other', () 
   filter.value({ script: TOKEN });
   const remarkWith = (word: string) =>
     diagnostic('NOT_READY', 'It is not ready.', { hint: advice`Run ${infra('forget', word)}` });
-  expect(shownRemark(remarkWith(TOKEN), filter)).toMatchObject({ hint: null, advice: undefined });
+  expect(shownRemark(remarkWith(TOKEN), filter)).toMatchObject({ hint: null });
   expect(shownRemark(remarkWith('web'), filter)).toEqual(remarkWith('web'));
 });
 

@@ -70,7 +70,7 @@ function textsOf({ title, summary, dangers, sections, diagnostics, closing }: Vi
       ...remarks.map(hintText),
     ]),
     ...entries.map((entry) => ('subject' in entry ? String(entry.subject) : entry.text)),
-    ...problems.flatMap(({ code, detail, hint }) => [code, detail, hint ?? '']).map(escapeText),
+    ...problems.flatMap(({ code, detail, hint }) => [code, detail, hint ?? ''].map(hintText)).map(escapeText),
     ...closing.map(lineText),
   ];
 }

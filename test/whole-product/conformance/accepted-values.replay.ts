@@ -4,6 +4,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect, inject, test } from 'vitest';
+import { hintText } from '../../../src/core/command-hints.ts';
 import type { Diagnostic } from '../../../src/core/diagnostics.ts';
 import { type JsonObject, objectOf } from '../../../src/core/values/value.ts';
 import { GENERIC_KINDS } from '../../../src/providers/google/actions.ts';
@@ -29,7 +30,7 @@ const filesIn = (folder: string) => readdirSync(join(root, folder)).map((name) =
 const CODES = ['DOUBTFUL_VALUE', 'PLACE_MISMATCH', 'REFERENCE_INCOMPLETE'];
 
 const textsOf = (source: string, diagnostics: readonly Pick<Diagnostic, 'code' | 'detail'>[]) =>
-  diagnostics.filter(({ code }) => CODES.includes(code)).map(({ detail }) => `${source}: ${detail}`);
+  diagnostics.filter(({ code }) => CODES.includes(code)).map(({ detail }) => `${source}: ${hintText(detail)}`);
 
 /** One entry for each step that links: its warnings. */
 async function checkCreate(kind: string, input: JsonObject, modifiers: JsonObject = {}): Promise<string[][]> {

@@ -1,7 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import type { Cloud } from '../../support/cloud/google.ts';
+import { type Cloud, expectExit } from '../../support/cloud/google.ts';
+import { google } from '../../support/cloud/playbooks.ts';
+import { openProject, PROJECT } from '../../support/cloud/resources.ts';
 import { closeAfterwards } from '../../support/opened.ts';
 import type { Ended } from '../../support/program/cli-process.ts';
 import { CANARY, filesBelow, leaksOf, SECOND_CANARY } from '../../support/safety/canary.ts';
@@ -28,6 +30,7 @@ const FORMATS = [
 /** exec prints JSON lines, so it is run without result files. */
 const forExec = (flags: readonly string[]): readonly string[] =>
   flags.filter((word) => word !== '--out' && !/out\.|out$/.test(word));
+const ERROR_INFO = 'type.googleapis.com/google.rpc.ErrorInfo';
 const ENV = { INFRA_TEST_TOKEN: CANARY };
 const INLINE = `{ type: bearer, token: ${JSON.stringify(CANARY)} }`;
 
@@ -64,6 +67,30 @@ function written(cloud: Cloud, secretFiles: readonly string[]): Readonly<Record<
 }
 
 describe.each(FORMATS.map((flags) => [flags.slice(0, 2).join(' '), flags] as const))('%s', (_name, flags) => {
+  it("a secret that spans a hint's words and its link", async () => {
+    const env = { DB_PASSWORD: 'it at http' };
+    const name = `${PROJECT}/secrets/db`;
+    const cloud = await openProject();
+    cloud.declare([
+      google('secret', 'secretmanager.secrets.ensure', { name, replication: { automatic: {} } }),
+      google('version', 'secretmanager.secrets.versions.ensure', { secret: name, data: '{{ env.DB_PASSWORD }}' }),
+    ]);
+    cloud.writeText('.config/infra/config.yaml', 'expose_env: [DB_PASSWORD]\n');
+    const details = [{ '@type': ERROR_INFO, reason: 'RATE_LIMIT_EXCEEDED', metadata: { quota_limit_value: '0' } }];
+    const body = { error: { code: 429, status: 'RESOURCE_EXHAUSTED', message: 'Quota exceeded.', details } };
+    cloud.emulator.addFault({ method: 'POST', path: ':addVersion', action: { kind: 'respond', status: 429, body } });
+    const planned = await cloud.run(['plan', 'playbook.yaml', '--format', 'json'], env);
+    expectExit(planned, 0);
+    const { digest } = JSON.parse(planned.stdout);
+    const { stdout, stderr } = await cloud.run(['apply', 'playbook.yaml', '--confirm', digest, ...flags], env);
+    const files = written(cloud, []);
+    expect(Object.keys(files).join()).toMatch(new RegExp(`^(?=.*plans.${digest})(?=.*\\.jsonl)`));
+    expect(leaksOf([env.DB_PASSWORD], { stdout, stderr, ...files })).toEqual([]);
+    const reports = Object.entries(files).filter(([path]) => /out\.\w+$/.test(path));
+    for (const [place, text] of [['stdout', stdout + stderr], ...reports])
+      expect(text, place).toMatch(/ask for \S+redacted/);
+  });
+
   it('a token in the environment', async () => {
     const cloud = await openFoundation({ playbook: foundationPlaybook });
     const digest = await storePlan(cloud);

@@ -1,7 +1,8 @@
 // Tells a pipeline whose access `init` derives how to get what its account lacks. Other pipelines get no error from here.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Code, type Diagnostic, DiagnosticError, diagnostic } from '../../../core/diagnostics.ts';
+import { hintText } from '../../../core/command-hints.ts';
+import { type Code, type Diagnostic, DiagnosticError, detailText, diagnostic } from '../../../core/diagnostics.ts';
 import { type JsonObject, listAt, objectOf, textAt } from '../../../core/values/value.ts';
 import { ACCESS_FILE } from '../../../playbook/config/pipeline-access.ts';
 import { escapeText } from '../../../views/text.ts';
@@ -30,12 +31,12 @@ export async function explainMissingWrites(job: JobRequest, report: JsonObject):
   const refused = await remedyFor(job, report, 'PREFLIGHT_REFUSED', lead);
   if (refused !== null) throw new DiagnosticError([refused]);
   const denied = await remedyFor(job, report, 'PERMISSION_DENIED', `${account} lacks access.`);
-  if (denied !== null) job.runner.say(escapeText(`${denied.detail} ${denied.hint}`));
+  if (denied !== null) job.runner.say(escapeText(`${detailText(denied)} ${hintText(denied.hint ?? '')}`));
 }
 
 /** The plan below it has each permission. */
 export function commentOn({ hint }: Diagnostic): string {
-  return `**Don't merge yet: the pipeline lacks access.** ${hint}`;
+  return `**Don't merge yet: the pipeline lacks access.** ${hintText(hint ?? '')}`;
 }
 
 /** A planner may not list a bucket's objects. The job passes, since nothing else could prune an empty bucket. */

@@ -1,5 +1,4 @@
 import { type Hint, sentence } from '../../../core/command-hints.ts';
-import { detailed } from '../../../core/diagnostics.ts';
 import type { ProviderResource, StepDraft } from '../../../core/documents/inventory.ts';
 import { type JsonObject, objectOf } from '../../../core/values/value.ts';
 import { ReadFailed } from '../../kit/reader-support.ts';
@@ -90,7 +89,7 @@ export class NeededReadFailed extends ReadFailed {
     super({
       ...read.why,
       severity: 'error',
-      ...detailed(sentence`${what} can't be read, so nothing is listed: ${read.why.detail}`),
+      detail: sentence`${what} can't be read, so nothing is listed: ${read.why.detail}`,
     });
     this.read = read;
   }

@@ -1,3 +1,4 @@
+import { detailText } from '../../../core/diagnostics.ts';
 import type { Answer } from '../read-kit/cached-reads.ts';
 import { given } from './listing.ts';
 import { Untranslatable, WHY } from './terraform-attributes.ts';
@@ -7,7 +8,7 @@ export function answered<T>(answer: Answer<T>): T {
   if (answer.kind === 'ok') return answer.value;
   if (answer.status === 404) return gone();
   if ([400, 403, 501].includes(answer.refusal?.status ?? 0))
-    throw new Untranslatable(WHY.unreadable, answer.why.detail);
+    throw new Untranslatable(WHY.unreadable, detailText(answer.why));
   return given(answer, 'A resource of the state');
 }
 

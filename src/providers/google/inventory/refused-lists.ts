@@ -1,6 +1,6 @@
 // The lists that Google has refused, as one warning for each cause.
 
-import { hintOf } from '../../../core/command-hints.ts';
+import { sentence } from '../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
 import type { FailedList } from '../../../core/documents/authors-and-unmanaged.ts';
 import { compareText, groupBy } from '../../../core/graph.ts';
@@ -71,19 +71,21 @@ export function refusalWarnings(refused: readonly RefusedList[]): readonly Diagn
     const reason = reasonOf(group);
     if (reason === null) return [];
     const kinds = shortList(distinct(lists.map(({ kind }) => kind ?? '')));
-    const ofLists = { ...reason, detail: `The ${kinds} of ${placesOf(lists)} are not listed: ${reason.detail}` };
+    const ofLists = {
+      ...reason,
+      detail: sentence`The ${kinds} of ${placesOf(lists)} are not listed: ${reason.detail}`,
+    };
     if (searches.length === 0) return ofLists;
     const partial = `Cloud Asset Inventory can't search ${placesOf(searches)}, so only the kinds that infra knows in depth are listed`;
     if (lists.length > 0) return [diagnostic('PARTIAL_SEARCH', `${partial}. The next warning has the cause.`), ofLists];
-    const hint = searches[0]?.disabled === undefined ? `The search needs ${SEARCH_NEEDS}.` : hintOf(reason);
-    return diagnostic('PARTIAL_SEARCH', `${partial}: ${reason.detail}`, { hint });
+    const hint = searches[0]?.disabled === undefined ? `The search needs ${SEARCH_NEEDS}.` : reason.hint;
+    return diagnostic('PARTIAL_SEARCH', sentence`${partial}: ${reason.detail}`, { hint });
   });
 }
 
 /** For refusals by APIs that are off: the command for all that the caller's own project lacks, if there are any. */
 export function enablingHint(refused: readonly RefusedList[]) {
-  const reason = reasonOf(refused);
-  return reason && hintOf(reason);
+  return reasonOf(refused)?.hint ?? null;
 }
 
 /** Quotes Google if all refusals have the same words. Several APIs or permissions are only named. */

@@ -1,4 +1,4 @@
-import { hintOf } from '../../../core/command-hints.ts';
+import { sentence } from '../../../core/command-hints.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { lazily, listOf, textAt } from '../../../core/values/value.ts';
 import type { MissingApis, PlannedWrite, PreflightFinding } from '../../preflight.ts';
@@ -62,12 +62,11 @@ export class Services {
       return enabled.value.has(api)
         ? null
         : { answer: 'no', detail: notEnabled, hint: (await this.#missing())?.hint ?? null };
-    const { code, detail } = enabled.why;
-    const hint = hintOf(enabled.why);
+    const { code, detail, hint } = enabled.why;
     if (code === 'API_DISABLED' && api === 'serviceusage.googleapis.com') return { answer: 'no', detail, hint };
     // The checks of permissions and billing accounts call these APIs, and fail by themselves if one is disabled.
     if (BASE_APIS.includes(api)) return null;
-    return { answer: 'unknown', detail: `The APIs of ${where} can't be listed. ${detail}`, hint };
+    return { answer: 'unknown', detail: sentence`The APIs of ${where} can't be listed. ${detail}`, hint };
   }
 
   /** The plan does not read a resource whose parent it creates, so the number may not have been asked for yet. */
@@ -85,7 +84,7 @@ export class Services {
     if (isOff && this.apis.willEnableAnywhere('cloudresourcemanager.googleapis.com')) return null;
     // Any other refusal may be cured by a grant of this plan.
     const isCertain = isOff || (refusal?.status === 403 && !this.#hasGrants);
-    return { answer: isCertain ? 'no' : 'unknown', detail: why.detail, hint: hintOf(why) };
+    return { answer: isCertain ? 'no' : 'unknown', detail: why.detail, hint: why.hint };
   }
 
   /** A paid API can't be enabled without billing. One that is on takes no new resources once the account has closed. */
@@ -104,8 +103,8 @@ export class Services {
     const isNew = this.apis.isNew(project);
     const link = isNew ? null : await this.#reads.billingInfo(project);
     if (link?.kind === 'failed') {
-      const detail = `${api} needs billing, and the link of ${project} can't be read. ${link.why.detail}`;
-      return isEnable(write) ? { answer: 'unknown', detail, hint: hintOf(link.why) } : null;
+      const detail = sentence`${api} needs billing, and the link of ${project} can't be read. ${link.why.detail}`;
+      return isEnable(write) ? { answer: 'unknown', detail, hint: link.why.hint } : null;
     }
     const account = textAt(link?.value ?? {}, 'billingAccountName');
     if (link?.value['billingEnabled'] === true || (account === '' && !isEnable(write))) return null;
@@ -119,11 +118,10 @@ export class Services {
     if (!isKnownName(account, write)) return { answer: 'unknown', detail: 'The billing account is not known yet.' };
     const read = await this.#reads.billingAccount(account);
     if (read.kind === 'failed') {
-      const { code, detail } = read.why;
-      const hint = hintOf(read.why);
+      const { code, detail, hint } = read.why;
       const willBeOn = this.apis.willEnableAnywhere('cloudbilling.googleapis.com');
       if (code === 'API_DISABLED' && !willBeOn) return { answer: 'no', detail, hint };
-      return { answer: 'unknown', detail: `Google did not say whether ${account} is open. ${detail}`, hint };
+      return { answer: 'unknown', detail: sentence`Google did not say whether ${account} is open. ${detail}`, hint };
     }
     if (read.value['open'] === true) return null;
     return { answer: 'no', detail: `${account} is closed.`, hint: LIST_OPEN_ACCOUNTS };

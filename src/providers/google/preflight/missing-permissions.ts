@@ -1,4 +1,4 @@
-import { hintOf } from '../../../core/command-hints.ts';
+import { hintText } from '../../../core/command-hints.ts';
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { listOf, objectOf, once, textAt } from '../../../core/values/value.ts';
@@ -205,8 +205,8 @@ function unnamedPermission({ used }: Need): PreflightFinding {
 }
 
 function unanswered(permission: string, on: string, why: Diagnostic | undefined): PreflightFinding {
-  const detail = `Google did not say whether you have ${permission} on ${on}. ${why?.detail ?? ''}`.trim();
-  return { answer: 'unknown', detail, hint: why === undefined ? null : hintOf(why) };
+  const detail = `Google did not say whether you have ${permission} on ${on}. ${hintText(why?.detail ?? '')}`.trim();
+  return { answer: 'unknown', detail, hint: why === undefined ? null : why.hint };
 }
 
 /** An account that does not exist yet is not the caller. */

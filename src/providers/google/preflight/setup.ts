@@ -1,4 +1,4 @@
-import { hintText, onRealCloud } from '../../../core/command-hints.ts';
+import { hintText, onRealCloud, sentence } from '../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { Reads } from '../read-kit/cached-reads.ts';
 import { enabledServices } from '../services/serviceusage/service.ts';
@@ -41,7 +41,8 @@ async function whyUnusable(client: GoogleClient, project: string): Promise<Diagn
   const asked = ALL_PREFLIGHT_RULES.flatMap(({ doctorAsks }) => doctorAsks?.quotaProject ?? []);
   for (const [permission, held] of await testPermissions(client, `projects/${project}`, asked)) {
     if (held === true) continue;
-    if (held !== false) return { ...held, detail: `The quota project ${project} can't be checked: ${held.detail}` };
+    if (held !== false)
+      return { ...held, detail: sentence`The quota project ${project} can't be checked: ${held.detail}` };
     const detail = `You lack ${permission} on ${project}, the quota project of your login.`;
     return diagnostic('QUOTA_PROJECT', detail, { hint: SET_QUOTA_PROJECT });
   }
@@ -53,7 +54,7 @@ async function disabledApis(client: GoogleClient, project: string): Promise<Diag
   if (enabled.kind === 'failed')
     return {
       ...enabled.why,
-      detail: `The APIs of the quota project ${project} can't be listed: ${enabled.why.detail}`,
+      detail: sentence`The APIs of the quota project ${project} can't be listed: ${enabled.why.detail}`,
     };
   const off = BASE_APIS.filter((api) => !enabled.value.has(api));
   if (off.length === 0) return null;

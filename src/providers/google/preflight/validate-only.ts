@@ -1,4 +1,5 @@
-import { hintOf } from '../../../core/command-hints.ts';
+import { sentence } from '../../../core/command-hints.ts';
+import { detailText } from '../../../core/diagnostics.ts';
 import { holdsHidden } from '../../../core/values/redaction-marks.ts';
 import { isKnown, objectOf } from '../../../core/values/value.ts';
 import type { PlannedWrite, PreflightFinding } from '../../preflight.ts';
@@ -32,7 +33,10 @@ export async function validate(
   if (verdict === 'accepted' || write.observation === null) return verdict;
   // An update sends undeclared live values back, and a refusal may quote them.
   const { input, merged } = mergeBehind(write.observation);
-  return { ...verdict, detail: scrub(verdict.detail, carriedTexts(input.live, resource.schema, merged.seen ?? null)) };
+  return {
+    ...verdict,
+    detail: scrub(detailText(verdict), carriedTexts(input.live, resource.schema, merged.seen ?? null)),
+  };
 }
 
 async function verdictOn(
@@ -91,15 +95,15 @@ const ABOUT_THE_REQUEST = [400, 403];
 function refusal(write: PlannedWrite, { status, message, diagnostic: why }: ApiFailure): PreflightFinding {
   const isPassing = why.code === 'THROTTLED' || why.code === 'CONFLICT';
   if (!ABOUT_THE_REQUEST.includes(status) || isPassing || /validate_?only/i.test(message)) return unchecked(why);
-  const [{ detail }, hint] = [why, hintOf(why)];
-  if (!write.waitsFor()) return { answer: 'no', detail: `Google refuses the request. ${detail}`, hint };
+  const { detail, hint } = why;
+  if (!write.waitsFor()) return { answer: 'no', detail: sentence`Google refuses the request. ${detail}`, hint };
   return {
     answer: 'unknown',
-    detail: `Google refuses the request now, but earlier steps may change that. ${detail}`,
+    detail: sentence`Google refuses the request now, but earlier steps may change that. ${detail}`,
     hint,
   };
 }
 
 function unchecked(why: ApiFailure['diagnostic']): PreflightFinding {
-  return { answer: 'unknown', detail: `Google did not validate the request. ${why.detail}`, hint: hintOf(why) };
+  return { answer: 'unknown', detail: sentence`Google did not validate the request. ${why.detail}`, hint: why.hint };
 }

@@ -1,6 +1,8 @@
 // Judges each IAM policy as it would be after all the writes of a plan: whether somebody can still set it, and whether
 // it stays within Google's limits.
-import { type Diagnostic, diagnostic, isError } from '../../../core/diagnostics.ts';
+
+import { sentence } from '../../../core/command-hints.ts';
+import { type Diagnostic, detailText, diagnostic, isError } from '../../../core/diagnostics.ts';
 import { groupBy } from '../../../core/graph.ts';
 import type { AccessFinding, AccessQuery, AccessWrite } from '../../../core/steps/access-review.ts';
 import { type JsonObject, objectOf, textAt } from '../../../core/values/value.ts';
@@ -143,8 +145,8 @@ function gravest(check: LockoutCheck, effect: Effect, lost: readonly Grant[]): D
   const all = lost.flatMap((grant) => check.judge(grant, removesUnnamedGrant) ?? []);
   const why = all.find(isError) ?? all[0];
   if (why === undefined || effect.policy !== undefined) return why ?? null;
-  if (effect.emptiesGroup) return possibleLockout(`${why.detail} After this plan, that group has no member.`);
-  return { ...why, detail: `${why.detail} This step would take that access away.` };
+  if (effect.emptiesGroup) return possibleLockout(`${detailText(why)} After this plan, that group has no member.`);
+  return { ...why, detail: sentence`${why.detail} This step would take that access away.` };
 }
 
 /** Warns of each write that removes an administrator of a policy that can't be read, going by the grants in the log. */

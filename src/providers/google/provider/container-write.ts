@@ -1,6 +1,6 @@
 import { staleBecause } from '../../../core/changes/changed-since-plan.ts';
 import { managedFields } from '../../../core/changes/diff.ts';
-import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import { type Diagnostic, detailText, diagnostic } from '../../../core/diagnostics.ts';
 import { pollUntil } from '../../../core/poll-until.ts';
 import type { Observation } from '../../../core/steps/action-spec.ts';
 import { display, isJsonObject, type Json, type JsonObject, omit, textAt } from '../../../core/values/value.ts';
@@ -183,7 +183,7 @@ export class SingleWrite {
     if (explained) return explained;
     const mayBeGone = operation.change === 'delete' && (failure.status === 404 || failure.status === 403);
     if (mayBeGone && isAsDesired(operation, await this.#read())) return noop({ id: operation.observation?.id ?? null });
-    if (isCollision(failure) && operation.change !== 'create') return stale(operation, failure.diagnostic.detail);
+    if (isCollision(failure) && operation.change !== 'create') return stale(operation, detailText(failure.diagnostic));
     return failed(operation, failure.diagnostic);
   }
 

@@ -1,5 +1,6 @@
 import { staleBecause } from '../../../core/changes/changed-since-plan.ts';
-import { type Diagnostic, diagnostic, isError } from '../../../core/diagnostics.ts';
+import { sentence } from '../../../core/command-hints.ts';
+import { type Diagnostic, detailText, diagnostic, isError } from '../../../core/diagnostics.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { type JsonObject, textAt } from '../../../core/values/value.ts';
 import type { WriteOperation } from '../../write-records.ts';
@@ -179,7 +180,7 @@ function closeAlias(progress: Progress, entry: Entry, grant: Grant, standIns: St
   progress.results.set(operation, { kind: standIns.areNew ? 'done' : 'noop', id, resource, warnings: [why] });
   const keys = standIns.members.map((one) => grantKey({ ...grant, member: one }));
   const undone = openEntries(progress).filter((one) => one.removes && one.grant && keys.includes(grantKey(one.grant)));
-  const detail = `This grant stays, because ${operation.declaration.address} declares it. ${why.detail}`;
+  const detail = sentence`This grant stays, because ${operation.declaration.address} declares it. ${why.detail}`;
   fail(progress, { ...why, severity: 'error', detail }, undone);
 }
 
@@ -203,7 +204,7 @@ async function writeRound(progress: Progress, policy: JsonObject): Promise<void>
   if (sent.kind === 'unsent' || sent.kind === 'pending') return giveUp(progress, sent.why);
   progress.sent = true;
   progress.lost = sent.kind === 'lost' ? sent.why : null;
-  if (sent.kind === 'lost') return afterConflict(progress, sent.why.detail);
+  if (sent.kind === 'lost') return afterConflict(progress, detailText(sent.why));
   // Google returns the written policy. A change that is missing from it is checked by the next round's read.
   const answer = policyIn(sent.body ?? {}, resource);
   closeSatisfied(progress, answer);
@@ -232,14 +233,15 @@ async function afterConflict(progress: Progress, cause: string): Promise<void> {
 async function afterRefusal(progress: Progress, policy: JsonObject, failure: ApiFailure): Promise<void> {
   const { resource } = progress;
   const { status, canonical, diagnostic: why } = failure;
-  if (status === 412 || (status === 409 && canonical !== 'ALREADY_EXISTS')) return afterConflict(progress, why.detail);
+  if (status === 412 || (status === 409 && canonical !== 'ALREADY_EXISTS'))
+    return afterConflict(progress, detailText(why));
   const open = openEntries(progress);
   const culprits = open.filter(({ grant, removes }) => !removes && grant && isBlamed(grant, failure));
   if (culprits.length > 0) return fail(progress, why, culprits);
   const foreign = listedGrantsOf(policy).filter((grant) => isBlamed(grant, failure));
   if (foreign.length > 0) {
     const named = foreign.map(({ role, member }) => `${role} to ${member}`).join(', ');
-    const detail = `The policy of ${resource} already grants ${named}. That is not an entry of this playbook, but it blocks the write. ${why.detail}`;
+    const detail = sentence`The policy of ${resource} already grants ${named}. That is not an entry of this playbook, but it blocks the write. ${why.detail}`;
     return fail(progress, { ...why, detail, hint: 'Remove that entry from the policy, then run again.' });
   }
   const additions = open.filter(({ grant, removes }) => grant && !removes);
@@ -248,7 +250,7 @@ async function afterRefusal(progress: Progress, policy: JsonObject, failure: Api
   if (limit !== null && additions.length > 0)
     return fail(
       progress,
-      diagnostic('POLICY_TOO_LARGE', `${limit} ${why.detail}`, { hint: SMALLER_POLICY }),
+      diagnostic('POLICY_TOO_LARGE', sentence`${limit} ${why.detail}`, { hint: SMALLER_POLICY }),
       additions,
     );
   if (open.length === 1 || missingMember(failure) !== null || [401, 403].includes(status)) return fail(progress, why);

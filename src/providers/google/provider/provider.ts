@@ -1,4 +1,3 @@
-import { hintOf } from '../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { append } from '../../../core/graph.ts';
 import { isJsonObject, type Json, objectOf, textAt } from '../../../core/values/value.ts';
@@ -119,9 +118,9 @@ async function checkStatus(client: GoogleClient, identity: ProviderIdentity): Pr
       available: answer.kind === 'refused',
       authenticated: false,
       errorCode: why.code,
-      hint: hintOf(why),
+      hint: why.hint,
     };
-  const status = { identity, errorCode: why.code, hint: hintOf(why) };
+  const status = { identity, errorCode: why.code, hint: why.hint };
   if (answer.kind !== 'refused') return { ...status, available: false, authenticated: null };
   const refusal: Diagnostic = { ...why, severity: answer.failure.concerns === 'resource' ? 'warning' : 'error' };
   return { ...status, available: answer.failure.status < 500, authenticated: true, refusal };

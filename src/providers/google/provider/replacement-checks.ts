@@ -1,7 +1,6 @@
 import { ANOTHER_NAME, editInWords } from '../../../core/advised-edits.ts';
-import type { Hint } from '../../../core/command-hints.ts';
-import { advice, hintOf, sentence } from '../../../core/command-hints.ts';
-import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
+import { advice, type Hint, sentence } from '../../../core/command-hints.ts';
+import { type Diagnostic, detailText, diagnostic, shortList } from '../../../core/diagnostics.ts';
 import type { Declaration, PresentObservation, Replacement } from '../../../core/steps/action-spec.ts';
 import { phrase } from '../../../core/steps/reason-phrases.ts';
 import { valueAt } from '../../../core/value-paths.ts';
@@ -84,13 +83,13 @@ export function insteadOfReplacement(
   seen: PresentObservation,
 ): Hint | undefined {
   const next = successorOf(declaration, desired);
-  if (!(next instanceof Resource)) return sentence`It can't be replaced. ${hintOf(next) ?? ''}`;
+  if (!(next instanceof Resource)) return sentence`It can't be replaced. ${next.hint ?? ''}`;
   if (next.rules.secrets.issued !== undefined && next.name === '') return CHANGE_REVISION;
   if (!hasDelete(next))
     return sentence`Google can't delete this resource, so it can't be replaced.${next.isSingleton ? '' : advice` A new one needs ${ANOTHER_NAME}. A prune then asks you to give the old one up.`}`;
   const known = { next, live: objectOf(seen.resource) };
   const [why] = [...kindsOwnRefusal(known, seen.change.leaves), ...liveUsers(known)];
-  return why && sentence`${why.detail} ${hintOf(why) ?? ''}`;
+  return why && sentence`${why.detail} ${why.hint ?? ''}`;
 }
 
 /** The resource that a replacement would create, or the error if its kind allows none. */
@@ -190,7 +189,7 @@ async function contentsIn(collection: Collection, replacing: Replacing): Promise
       : [{ kind: 'ok', value: listOf(live[collection.word]).map(objectOf) } as const];
   for await (const page of pages) {
     if (page.kind === 'failed') {
-      const detail = `Its contents in ${inner.collectionName} can't be listed: ${page.why.detail}`;
+      const detail = sentence`Its contents in ${inner.collectionName} can't be listed: ${page.why.detail}`;
       return NO_SUCH_LIST.has(page.status) ? [] : [{ ...page.why, severity: 'error', detail }];
     }
     const names = page.value.filter(isLoss).map((item) => inner.nameOf(item) || textAt(item, 'id'));
@@ -217,7 +216,7 @@ async function leftGroups(
   const unread = ({ status, why }: FailedRead) =>
     NO_SUCH_LIST.has(status)
       ? []
-      : warning(`The delete takes it out of its groups, which can't be read: ${why.detail}`);
+      : warning(`The delete takes it out of its groups, which can't be read: ${detailText(why)}`);
   const listed = await listResources(list, reads);
   if (listed.kind === 'failed') return unread(listed);
   const groups = await mapSome(listed.value, (body) => withMembers(list, { name: list.nameOf(body), body }, reads));

@@ -1,4 +1,4 @@
-import { hintOf } from '../../../core/command-hints.ts';
+import { sentence } from '../../../core/command-hints.ts';
 import { blockedBy, diagnostic } from '../../../core/diagnostics.ts';
 import type { Observation, PresentObservation } from '../../../core/steps/action-spec.ts';
 import type { PollSpec } from '../../../core/steps/step.ts';
@@ -74,8 +74,8 @@ export function invisible(answer: FailedRead, target: Target, name: string): Obs
 }
 
 export function notVisible(answer: FailedRead, target: Target, name: string): Observation {
-  const [{ detail }, hint] = [answer.why, hintOf(answer.why)];
-  const why = diagnostic('NOT_VISIBLE', `${name}: ${detail}`, { severity: 'warning', hint });
+  const { detail, hint } = answer.why;
+  const why = diagnostic('NOT_VISIBLE', sentence`${name}: ${detail}`, { severity: 'warning', hint });
   return { kind: 'not_visible', why: about(target.declaration, why) };
 }
 

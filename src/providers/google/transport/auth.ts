@@ -1,6 +1,6 @@
 import type { AuthClient } from 'google-auth-library';
 import { advice, type Hint, onRealCloud } from '../../../core/command-hints.ts';
-import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic, detailText } from '../../../core/diagnostics.ts';
 import { isJsonObject, objectOf } from '../../../core/values/value.ts';
 import { isUntrustedCertificate } from '../../../http/client.ts';
 import { CERTIFICATE_HINT, type HttpProxy, PROXY_HINT } from '../../../http/proxy.ts';
@@ -208,7 +208,7 @@ async function signIn({ file, bearer, proxy, exchange }: GoogleCredential, scope
     return new GoogleAuth({ credentials: { ...file }, scopes, projectId: NO_PROJECT, clientOptions }).getClient();
   if (bearer === undefined) return new Compute({ scopes, ...clientOptions });
   const result = await bearer.token();
-  if (result.kind === 'failed') throw new Error(result.why.detail);
+  if (result.kind === 'failed') throw new Error(detailText(result.why));
   return new OAuth2Client({ credentials: { access_token: result.token }, ...clientOptions });
 }
 

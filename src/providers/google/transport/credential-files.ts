@@ -67,7 +67,7 @@ function isGoogleUrl(text: string): boolean {
 }
 
 /** The error of a credential that no retry can fix. */
-export function unusable(code: Code, detail: string, hint: Hint | null = null): DiagnosticError {
+export function unusable(code: Code, detail: Hint, hint: Hint | null = null): DiagnosticError {
   return new DiagnosticError([diagnostic(code, detail, { hint, retryable: false })]);
 }
 

@@ -1,7 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { firstOf } from '../../../core/abort-signals.ts';
-import { hinted, hintOf } from '../../../core/command-hints.ts';
+import { sentence } from '../../../core/command-hints.ts';
 import { causeOf, type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { isGoogleHost } from '../../../core/steps/service-short-names.ts';
 import type { EndpointSpec } from '../../../core/steps/step.ts';
@@ -291,9 +291,9 @@ async function refreshIfRejected(credential: TokenSource, attempt: Attempt, toke
 }
 
 function notRefreshed(failure: ApiFailure, why: Diagnostic): Attempt {
-  const detail = `${why.detail} ${failure.diagnostic.detail}`;
+  const detail = sentence`${why.detail} ${failure.diagnostic.detail}`;
   return {
     kind: 'refused',
-    failure: { ...failure, diagnostic: { ...failure.diagnostic, detail, ...hinted(hintOf(why)) } },
+    failure: { ...failure, diagnostic: { ...failure.diagnostic, detail, hint: why.hint } },
   };
 }

@@ -1,5 +1,5 @@
 import { type BackoffCurve, backoff, promptPause } from '../../../core/backoff.ts';
-import { type Hint, hintOf } from '../../../core/command-hints.ts';
+import { type Hint, sentence } from '../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { pollUntil } from '../../../core/poll-until.ts';
 import type { PollSpec } from '../../../core/steps/step.ts';
@@ -172,8 +172,8 @@ function interrupted(name: string, signal?: AbortSignal): Sent {
 
 /** A read of the resource is no way round: it may show the new values while the operation goes on to fail. */
 function refusedPoll(name: string, why: Diagnostic): Sent {
-  const detail = `The operation ${name} was started and can't be polled, so the next run picks it up: ${why.detail}`;
-  return pending(name, detail, hintOf(why));
+  const detail = sentence`The operation ${name} was started and can't be polled, so the next run picks it up: ${why.detail}`;
+  return pending(name, detail, why.hint);
 }
 
 function expired(name: string): Sent {
@@ -181,7 +181,7 @@ function expired(name: string): Sent {
   return unconfirmed(diagnostic('OUTCOME_UNKNOWN', detail, { operation: name }));
 }
 
-function pending(operation: string, detail: string, hint: Hint | null = null): Sent {
+function pending(operation: string, detail: Hint, hint: Hint | null = null): Sent {
   return { kind: 'pending', operation, why: diagnostic('OPERATION_PENDING', detail, { operation, hint }) };
 }
 

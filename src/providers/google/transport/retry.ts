@@ -1,5 +1,5 @@
 import { type BackoffCurve, backoff } from '../../../core/backoff.ts';
-import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import { type Diagnostic, detailText, diagnostic } from '../../../core/diagnostics.ts';
 import { isTimeUp, type Unanswered } from '../../../http/client.ts';
 import type { ApiCall, ApiFailure, ApiResult } from './client.ts';
 import { isActivationBusy, isAllocationQuota, isZeroQuota, quotaOf } from './failure-details.ts';
@@ -99,13 +99,13 @@ export class Retries {
       case 'unsent':
         return unlessUncertain({ kind: 'unsent', diagnostic: this.#explain(last) }, last.trouble.text);
       case 'withheld':
-        return unlessUncertain({ kind: 'unsent', diagnostic: last.why }, last.why.detail);
+        return unlessUncertain({ kind: 'unsent', diagnostic: last.why }, detailText(last.why));
       case 'refused': {
         const { status, canonical, message } = last.failure;
         if (!isRead && status >= 500 && status !== 501)
           return outcomeUnknown(`HTTP ${status}: ${message}`, `HTTP ${status} (a fault or an outage of the API)`);
         const mayBeOwnEffect = [404, 409, 412].includes(status) || canonical === 'FAILED_PRECONDITION';
-        return mayBeOwnEffect ? unlessUncertain(last, last.failure.diagnostic.detail) : last;
+        return mayBeOwnEffect ? unlessUncertain(last, detailText(last.failure.diagnostic)) : last;
       }
     }
   }

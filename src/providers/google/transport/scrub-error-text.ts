@@ -1,3 +1,4 @@
+import { rewordWhole } from '../../../core/command-hints.ts';
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { textHider } from '../../../core/secrets/text-hider.ts';
 
@@ -12,7 +13,8 @@ export function scrub(text: string, secrets: readonly string[]): string {
 /** A refusal has Google's words twice: in its detail, and as its quotation. */
 export function scrubRefusal(why: Diagnostic, secrets: readonly string[]): Diagnostic {
   const { detail, quotation } = why;
-  return { ...why, detail: scrub(detail, secrets), ...(quotation && { quotation: scrub(quotation, secrets) }) };
+  const hide = textHider(secrets, MIN_SECRET);
+  return { ...why, detail: rewordWhole(detail, hide), ...(quotation && { quotation: hide(quotation) }) };
 }
 
 /** Makes Google's text safe to print: one bounded line, without control characters, help tokens or secrets. */

@@ -1,4 +1,6 @@
 // The programs whose roles on a project reach the service of one of its resources.
+
+import { detailText } from '../../../core/diagnostics.ts';
 import type { Reach } from '../../../core/documents/clean-up-cautions.ts';
 import type { Identified } from '../../../core/steps/action-spec.ts';
 import { listedGrantsOf } from '../iam/policy.ts';
@@ -15,7 +17,7 @@ export async function findReach(resource: Identified, knownHome: string | undefi
   const home = knownHome ?? subject?.home;
   if (subject === null || !home) return { kind: 'unread', why: 'its project is not known.' };
   const policy = await readPolicy(home, reads);
-  if (policy.kind === 'failed') return { kind: 'unread', why: policy.why.detail };
+  if (policy.kind === 'failed') return { kind: 'unread', why: detailText(policy.why) };
   const prefix = preflightRulesOf(subject.service).permissionPrefix ?? subject.service;
   const itself = subject.names.map((name) => `serviceAccount:${lastId(name)}`);
   const grants = listedGrantsOf(policy.value)

@@ -1,5 +1,5 @@
 import { advice, type Hint } from '../../../core/command-hints.ts';
-import type { Diagnostic } from '../../../core/diagnostics.ts';
+import { type Diagnostic, detailText } from '../../../core/diagnostics.ts';
 import type { FailedList } from '../../../core/documents/authors-and-unmanaged.ts';
 import type { UnmanagedQuery } from '../../../core/documents/inventory.ts';
 import { compareText } from '../../../core/graph.ts';
@@ -86,7 +86,7 @@ function failedList({ kind, place, why, disabled, usedKinds }: RefusedList): Fai
   return {
     kind: kind ?? 'assets',
     place: home,
-    why: isUntold ? null : why.detail,
+    why: isUntold ? null : detailText(why),
     isOfUnusedApi: isUntold || (home !== null && disabled?.project === idOf(home)),
     usedKinds,
     remedy: kind === null ? searchRemedy(disabled) : undefined,

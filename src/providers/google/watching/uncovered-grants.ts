@@ -1,4 +1,4 @@
-import { hintOf } from '../../../core/command-hints.ts';
+import { sentence } from '../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { FoundGrants } from '../../../core/documents/reports.ts';
 import { compareText, groupBy } from '../../../core/graph.ts';
@@ -176,8 +176,8 @@ async function homePolicies(
 
 /** Earlier findings have the project's id, so the warning must not be tied to its number: it may hide any grant. */
 function unknownProject(number: string, why: Diagnostic): Diagnostic {
-  const detail = `The grants on ${number} are unchecked, unless it is a project that is known by its id: ${why.detail}`;
-  return diagnostic('GRANTS_UNCHECKED', detail, { hint: hintOf(why) });
+  const detail = sentence`The grants on ${number} are unchecked, unless it is a project that is known by its id: ${why.detail}`;
+  return diagnostic('GRANTS_UNCHECKED', detail, { hint: why.hint });
 }
 
 /** The groups that the stack owns, or in which it owns a membership. */

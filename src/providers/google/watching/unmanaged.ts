@@ -1,4 +1,4 @@
-import { hintOf } from '../../../core/command-hints.ts';
+import { sentence } from '../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
 import type { UnmanagedEntry } from '../../../core/documents/authors-and-unmanaged.ts';
 import type { LeftOut } from '../../../core/documents/inventory.ts';
@@ -231,8 +231,8 @@ class Sorter {
       const why = group[0]?.why;
       if (why === undefined) return [];
       const names = shortList(group.map(({ place }) => place));
-      const detail = `The inventory has ${names}, which can't be read and may be gone already: ${why.detail}`;
-      return diagnostic('PARTIAL_SEARCH', detail, { hint: isApiOff ? enablingHint(group) : hintOf(why) });
+      const detail = sentence`The inventory has ${names}, which can't be read and may be gone already: ${why.detail}`;
+      return diagnostic('PARTIAL_SEARCH', detail, { hint: isApiOff ? enablingHint(group) : why.hint });
     });
   }
 
@@ -264,7 +264,7 @@ class Sorter {
     const leftover = await isLeftover(asset, this.#survey.reads);
     if (leftover.kind === 'ok') return leftover.value ? null : origin;
     const kind = `${asset.service}.${resourceNamed(asset.service, asset.name)?.collection.kind}`;
-    const detail = `infra can't tell which of them ${origin.managedBy} has left behind. ${leftover.why.detail}`;
+    const detail = sentence`infra can't tell which of them ${String(origin.managedBy)} has left behind. ${leftover.why.detail}`;
     this.refused.push(refusedList(kind, asset.home, { ...leftover, why: { ...leftover.why, detail } }, this.#survey));
     return origin;
   }

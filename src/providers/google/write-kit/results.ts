@@ -1,5 +1,4 @@
 import { staleBecause } from '../../../core/changes/changed-since-plan.ts';
-import { hintOf } from '../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { PresentObservation } from '../../../core/steps/action-spec.ts';
 import type { JsonObject } from '../../../core/values/value.ts';
@@ -37,8 +36,7 @@ export function notSent(operation: WriteOperation, why: Diagnostic): WriteResult
 }
 
 export function uncertain(operation: WriteOperation, why: Diagnostic): WriteResult {
-  const unknown =
-    why.code === 'OUTCOME_UNKNOWN' ? why : diagnostic('OUTCOME_UNKNOWN', why.detail, { hint: hintOf(why) });
+  const unknown = why.code === 'OUTCOME_UNKNOWN' ? why : diagnostic('OUTCOME_UNKNOWN', why.detail, { hint: why.hint });
   return { kind: 'uncertain', why: about(operation.declaration, unknown) };
 }
 

@@ -1,4 +1,4 @@
-import { hinted, hintOf, reword } from '../../../core/command-hints.ts';
+import { reword, rewordWhole, sentence } from '../../../core/command-hints.ts';
 import { causeOf, type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { Secrets } from '../../../core/secrets/secret.ts';
 import { ResolvedSecrets } from '../../../core/secrets/secret-sources.ts';
@@ -34,9 +34,8 @@ export class OpenSecrets {
   /** Google's refusals may quote a secret, a part of it, or a live value that the request `carried`. */
   scrub(why: Diagnostic, carried: readonly Json[] = []): Diagnostic {
     const secrets = [...this.#texts, ...carried.flatMap(scalarTextsIn)].flatMap(withParts);
-    const hint = hintOf(why);
-    const scrubbed = hinted(hint && reword(hint, (text) => scrub(text, secrets)));
-    return { ...scrubRefusal(why, secrets), ...scrubbed };
+    const hide = (text: string) => scrub(text, secrets);
+    return { ...scrubRefusal(why, secrets), hint: why.hint && rewordWhole(why.hint, hide, reword(why.hint, hide)) };
   }
 }
 
@@ -86,7 +85,7 @@ async function readPayload(version: string, reads: Reads): Promise<Answer<string
   const service = hostOf(keeper, `${keeper}.googleapis.com`, version);
   const answer = await reads.get({ service, method: 'GET', path: payloads.path(encodeName(version)) });
   if (answer.kind === 'failed') {
-    const detail = `The payload of ${version} could not be read. ${answer.why.detail}`;
+    const detail = sentence`The payload of ${version} could not be read. ${answer.why.detail}`;
     const hint =
       answer.status === 403 ? `Give the applying identity ${payloads.readerRole} on the secret.` : answer.why.hint;
     return { ...answer, why: { ...answer.why, detail, hint } };

@@ -1,3 +1,4 @@
+import { detailText } from '../../../core/diagnostics.ts';
 import type { FailedList } from '../../../core/documents/authors-and-unmanaged.ts';
 import type { DraftRequest } from '../../../core/documents/inventory.ts';
 import { once, sha256Hex } from '../../../core/values/value.ts';
@@ -105,7 +106,7 @@ async function surveyIfReadable<Resource>(
   return {
     lives: [],
     notSearched: [`${plural} (${listed.why.code})`],
-    failedLists: [{ kind, why: listed.why.detail, usedKinds }],
+    failedLists: [{ kind, why: detailText(listed.why), usedKinds }],
   };
 }
 

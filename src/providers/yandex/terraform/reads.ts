@@ -1,6 +1,6 @@
 // Reads a resource of a Terraform state. Only its id finds it, since its labels are not infra's.
 import type { Leaf } from '../../../core/changes/change.ts';
-import { diagnostic, failure } from '../../../core/diagnostics.ts';
+import { detailText, diagnostic, failure } from '../../../core/diagnostics.ts';
 import { UNKNOWN_STATUS } from '../../../core/documents/inventory.ts';
 import type { Observation, PresentObservation } from '../../../core/steps/action-spec.ts';
 import { displayObject, type Json, jsonEquals, listOf, omit, textAt } from '../../../core/values/value.ts';
@@ -120,7 +120,7 @@ function compareWithCode(read: Live, target: Target) {
 async function readMetadata(definition: KindDefinition, id: string, { yc }: Reads) {
   const subject = `The metadata of the ${definition.noun} ${id}`;
   const read = await discovery(() => readDocument(yc, [...getWords(definition, id), '--full'], subject));
-  if (read.kind === 'failed') return read.why.detail;
+  if (read.kind === 'failed') return detailText(read.why);
   const { data } = fullView.safeParse(read.found);
   return data?.id === id ? data.metadata : `${subject}: the response has an unknown shape.`;
 }

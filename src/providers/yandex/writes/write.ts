@@ -9,7 +9,14 @@ import {
   SOME_URN,
   type Word,
 } from '../../../core/command-hints.ts';
-import { causeOf, type Diagnostic, DiagnosticError, diagnostic, failure } from '../../../core/diagnostics.ts';
+import {
+  causeOf,
+  type Diagnostic,
+  DiagnosticError,
+  detailText,
+  diagnostic,
+  failure,
+} from '../../../core/diagnostics.ts';
 import { pollUntil } from '../../../core/poll-until.ts';
 import type { PresentObservation } from '../../../core/steps/action-spec.ts';
 import type { PollSpec } from '../../../core/steps/step.ts';
@@ -136,7 +143,7 @@ export class Write {
       if (cause.code === 'STALE' && this.operation.change === 'update') return this.#stale(cause);
       const isHalfDone = cause.code !== 'OUTCOME_UNKNOWN' && this.#mustStayOpen();
       const why = {
-        ...about(this.operation.declaration, isHalfDone ? causeOf(this.uncertain(cause.detail)) : cause),
+        ...about(this.operation.declaration, isHalfDone ? causeOf(this.uncertain(detailText(cause))) : cause),
         retryable: false,
       };
       if (why.code === 'STALE') return { kind: 'stale', why };

@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { hintText } from '../../../core/command-hints.ts';
 import { CODES } from '../../../core/diagnostics.ts';
 import { hideSecretPlaces } from '../../../core/secrets/secret-keys.ts';
 import { mapLeaves } from '../../../core/value-paths.ts';
@@ -30,7 +31,9 @@ export function tapedRead(words: Words, folderId: string, ask: () => Promise<YcA
       z.strictObject({ failure: z.object({ code: z.enum(Object.keys(CODES)), detail: z.string() }) }),
       z.strictObject({ gone: z.literal(true) }),
     ]),
-    unanswered: ({ detail, hint }) => ({ failure: { code: 'NOT_RECORDED', detail, hint: hint ?? '' } }),
+    unanswered: ({ detail, hint }) => ({
+      failure: { code: 'NOT_RECORDED', detail: hintText(detail), hint: hintText(hint ?? '') },
+    }),
   };
 }
 

@@ -1,5 +1,7 @@
 // The stages of `infra drift --from-terraform`.
+
 import { DEFAULT_CLOUD } from '../../../core/cloud-names.ts';
+import { sentence } from '../../../core/command-hints.ts';
 import { type Diagnostic, DiagnosticError, diagnostic, diagnosticsOf } from '../../../core/diagnostics.ts';
 import type { DriftReport } from '../../../core/documents/reports.ts';
 import type { Gap } from '../../../core/documents/unchecked-reasons.ts';
@@ -79,7 +81,10 @@ async function otherOwners({ readLog, failures: [unread] }: StatesRun) {
   } catch (error) {
     const [why] = diagnosticsOf(error);
     return {
-      whyUnknown: why && { ...why, detail: `A stack may own them, and the event log can't be read. ${why.detail}` },
+      whyUnknown: why && {
+        ...why,
+        detail: sentence`A stack may own them, and the event log can't be read. ${why.detail}`,
+      },
     };
   }
 }

@@ -1,4 +1,4 @@
-import { type Diagnostic, detailOf } from '../../../core/diagnostics.ts';
+import { type Diagnostic, detailText, problemKey } from '../../../core/diagnostics.ts';
 import {
   type AppliedStep,
   type ApplyReport,
@@ -135,7 +135,7 @@ function unlistedWaits(steps: readonly AppliedStep[], { names }: Detail): readon
   return steps
     .filter(({ outcome }) => outcome === 'noop')
     .flatMap((step) =>
-      waitsOf(step).map((wait) => ({ warning: escapeText(`${step.address}: ${namedText(detailOf(wait), names)}`) })),
+      waitsOf(step).map((wait) => ({ warning: escapeText(`${step.address}: ${namedText(wait.detail, names)}`) })),
     );
 }
 
@@ -160,7 +160,7 @@ export function withoutSteps(report: View, names: ReadonlySet<string>): View {
 
 /** The report without the warnings and dangers of the plan above it. After a failure, it keeps the dangers. */
 export function withoutWarningsOf(plan: View, report: View): View {
-  const keyOf = (name: string, { code, detail }: Diagnostic) => JSON.stringify([name, code, detail]);
+  const keyOf = (name: string, item: Diagnostic) => JSON.stringify([name, problemKey(item)]);
   const owners = [{ name: '', ...plan }, ...plan.sections.flatMap<Entry>(({ entries }) => entries)];
   const told = new Set(owners.flatMap(({ name, diagnostics }) => diagnostics.map((item) => keyOf(name, item))));
   const untold = (name: string, diagnostics: readonly Diagnostic[]) =>
@@ -192,8 +192,7 @@ function hasFailed({ sections }: View): boolean {
 
 /** The apply has filled in unknown values, so only the texts of quoted warnings can be compared with the plan's. */
 function unplannedDangers(ofPlan: readonly DangerLine[], report: View): readonly DangerLine[] {
-  const keyOf = ({ name, kind, quotes = [] }: DangerLine) =>
-    [name, kind, ...quotes.map(({ detail }) => detail)].join('\n');
+  const keyOf = ({ name, kind, quotes = [] }: DangerLine) => [name, kind, ...quotes.map(detailText)].join('\n');
   const planned = groupBy(ofPlan, keyOf);
   return [...groupBy(report.dangers, keyOf)].flatMap(([key, alike]) =>
     alike.length > (planned.get(key)?.length ?? 0) ? alike : [],

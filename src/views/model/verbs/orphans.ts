@@ -1,5 +1,5 @@
 import { ranked } from '../../../core/changes/dangers.ts';
-import type { Hint } from '../../../core/command-hints.ts';
+import { type Hint, hintText } from '../../../core/command-hints.ts';
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { KINDS_WITHOUT_ASSETS } from '../../../core/documents/inventory.ts';
 import {
@@ -184,7 +184,7 @@ function importsToDelete({ unmanaged, states }: OrphansReport, urns: ReadonlySet
 }
 
 function noStateLines({ diagnostics }: OrphansReport): readonly Line[] {
-  return diagnostics.flatMap(({ code, detail }) => (code === 'NO_STATE_READ' ? escapeText(detail) : []));
+  return diagnostics.flatMap(({ code, detail }) => (code === 'NO_STATE_READ' ? escapeText(hintText(detail)) : []));
 }
 
 function isInClosingLines({ code, severity }: Diagnostic): boolean {

@@ -1,3 +1,4 @@
+import { hintText } from '../../../core/command-hints.ts';
 import { type Code, type Diagnostic, faultOf, shortList } from '../../../core/diagnostics.ts';
 import {
   goesWithContainer,
@@ -369,7 +370,7 @@ function noDigestLines(plan: Plan): readonly string[] {
 function waysToDigest({ mode }: Plan, unread: readonly PlanStep[]): readonly string[] {
   const reasons = unread.map((step) => step.diagnostics[0]);
   const endpoints = reasons.flatMap((why) =>
-    why?.code === 'ENDPOINT_NOT_ALLOWED' && why.hint !== null ? [escapeText(why.hint)] : [],
+    why?.code === 'ENDPOINT_NOT_ALLOWED' && why.hint !== null ? [escapeText(hintText(why.hint))] : [],
   );
   const offline = mode === 'offline' && reasons.every((why) => why === undefined || why.code === 'UNDECIDED');
   const others = reasons.filter((why) => why?.code !== 'ENDPOINT_NOT_ALLOWED' || why.hint === null);

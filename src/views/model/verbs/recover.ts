@@ -1,4 +1,3 @@
-import { hintOf } from '../../../core/command-hints.ts';
 import type { RecoverEntry, RecoverReport, RecoverVerdict } from '../../../core/documents/reports.ts';
 import { isUrn } from '../../../core/steps/address.ts';
 import { count, escapeHint, escapeText, nonZero } from '../../text.ts';
@@ -79,8 +78,7 @@ function requestList(
 ): Section {
   const { title, ink, status } = LISTS[rule];
   const entries = requests.map((request) => {
-    const { urn, address, resource_id } = request;
-    const hint = hintOf(request);
+    const { urn, address, resource_id, hint } = request;
     const id = untoldId(names, urn, resource_id)
       .map((one) => ` (${one})`)
       .join('');

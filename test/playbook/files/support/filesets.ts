@@ -1,5 +1,6 @@
 import { mkdirSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { hintText } from '../../../../src/core/command-hints.ts';
 import { type FilesetAccess, listFilesets } from '../../../../src/playbook/files/filesets.ts';
 import { parseFile } from '../../../../src/playbook/files/playbook-files.ts';
 import { readPlaybook } from '../../../../src/playbook/syntax/workflow.ts';
@@ -33,5 +34,5 @@ export async function listed(root: string, site: object, access: Partial<Fileset
   const written = readPlaybook(playbook.tree, findings);
   const settings = { allowedFolders: [], isUntrusted: false, needsFilesets: true, ...access };
   const files = (written && (await listFilesets(written, { playbook, findings }, settings)))?.['site'] ?? {};
-  return { files, errors: findings.list().map(({ code, detail }) => `${code} ${detail}`) };
+  return { files, errors: findings.list().map(({ code, detail }) => `${code} ${hintText(detail)}`) };
 }

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { hintText } from '../../../../src/core/command-hints.ts';
 import { unknownOf, type ValueObject } from '../../../../src/core/values/value.ts';
 import { googleCatalogue } from '../../../../src/providers/google/catalogue.ts';
 import { declared, linked, stepOf } from '../support/steps.ts';
@@ -255,7 +256,7 @@ describe('inputs', () => {
     const { diagnostics } = linked([stepOf('s', action, input)]);
     const match = diagnostics.find((item) => item.code === code);
     expect(match, JSON.stringify(diagnostics)).toBeDefined();
-    expect(`${match?.detail} ${match?.hint ?? ''}`).toContain(words);
+    expect(`${match?.detail} ${hintText(match?.hint ?? '')}`).toContain(words);
     expect(match).toMatchObject({
       severity: code === 'DOUBTFUL_VALUE' ? 'warning' : 'error',
       address: 's',

@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
+import { detailText } from '../../../../src/core/diagnostics.ts';
 import type { WriteChange } from '../../../../src/core/steps/action-spec.ts';
 import { type Additions, additionNotes } from '../../../../src/providers/google/definition/request-additions.ts';
 import type { ApiRequest } from '../../../../src/providers/google/transport/client.ts';
 import { READ, TOPIC, topicWrite } from '../support/scripted.ts';
 
 const notes = (request: Partial<ApiRequest>, ofKind?: Additions, write = topicWrite('update')) =>
-  additionNotes({ ...READ, ...request }, write, ofKind).map(({ detail }) => detail.replace('The request also ', ''));
+  additionNotes({ ...READ, ...request }, write, ofKind).map((one) => detailText(one).replace('The request also ', ''));
 
 test('an option that no table knows is named, and one that only addresses or guards the request is not', () => {
   expect(notes({ query: { updateMask: 'labels', etag: 'a', requestId: 'b', force: 'true' } })).toEqual([

@@ -1,4 +1,5 @@
 import { onTestFinished } from 'vitest';
+import { detailText } from '../../../../src/core/diagnostics.ts';
 import type { Discovery } from '../../../../src/core/documents/inventory.ts';
 import type { EmulatorSeed } from '../../../../src/emulator/google/options.ts';
 import {
@@ -91,13 +92,13 @@ export async function survey(options: GoogleEmulatorOptions = {}): Promise<Surve
 }
 
 export function found<T>(discovery: Discovery<T>): T {
-  if (discovery.kind === 'failed') throw new Error(`${discovery.why.code}: ${discovery.why.detail}`);
+  if (discovery.kind === 'failed') throw new Error(`${discovery.why.code}: ${detailText(discovery.why)}`);
   return discovery.found;
 }
 
 export function failure<T>(discovery: Discovery<T>): { readonly code: string; readonly detail: string } {
   if (discovery.kind === 'complete') throw new Error(`it did not fail: ${JSON.stringify(discovery.found)}`);
-  return discovery.why;
+  return { ...discovery.why, detail: detailText(discovery.why) };
 }
 
 export function isWrite({ method, path }: GoogleEmulator['requests'][number]): boolean {

@@ -1,4 +1,5 @@
 import { onTestFinished } from 'vitest';
+import { detailText } from '../../../../src/core/diagnostics.ts';
 import type { Declaration, Observation, WriteChange } from '../../../../src/core/steps/action-spec.ts';
 import type { Step } from '../../../../src/core/steps/step.ts';
 import { DEFAULT_POLL } from '../../../../src/core/steps/step.ts';
@@ -116,7 +117,7 @@ export async function see(
   const declaration = declared(step);
   const target = targetOf(declaration, more);
   const resolved = await session.resolve(target);
-  if (resolved.kind === 'failed') throw new Error(resolved.why.detail);
+  if (resolved.kind === 'failed') throw new Error(detailText(resolved.why));
   return {
     declaration,
     desired: resolved.desired,

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { HttpResponseResolver } from 'msw';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { detailText } from '../../../../src/core/diagnostics.ts';
 import { CLOUD_ENDPOINTS } from '../../../../src/core/steps/service-short-names.ts';
 import type { AuthSpec, EndpointSpec } from '../../../../src/core/steps/step.ts';
 import type { CredentialRequest, ResolvedCredential } from '../../../../src/providers/google/transport/credentials.ts';
@@ -43,9 +44,9 @@ async function file(name: string, content: unknown): Promise<string> {
 }
 
 async function tokenOf(resolved: ResolvedCredential): Promise<string> {
-  if (resolved.kind === 'unusable') throw new Error(resolved.why.detail);
+  if (resolved.kind === 'unusable') throw new Error(detailText(resolved.why));
   const result = await resolved.tokenSource.token();
-  if (result.kind === 'failed') throw new Error(result.why.detail);
+  if (result.kind === 'failed') throw new Error(detailText(result.why));
   return result.token;
 }
 
@@ -358,7 +359,7 @@ describe('application default credentials', () => {
   it('of a user: the token is taken once, kept, and taken anew when refused', async () => {
     const { exchange, seen, urls } = await exchangeWith(granted('token-1'), granted('token-2'));
     const resolved = await adc(USER, { exchange });
-    if (resolved.kind !== 'ok') throw new Error(resolved.why.detail);
+    if (resolved.kind !== 'ok') throw new Error(detailText(resolved.why));
     expect(seen).toHaveLength(0);
     const { tokenSource } = resolved;
     const tokens = await Promise.all([tokenSource.token(), tokenSource.token(), tokenSource.token()]);
@@ -398,7 +399,7 @@ describe('application default credentials', () => {
       json(400, { error: 'invalid_grant', error_description: `Token ${SECRET}-refresh has been expired or revoked.` }),
     );
     const resolved = await adc(USER, { exchange });
-    if (resolved.kind !== 'ok') throw new Error(resolved.why.detail);
+    if (resolved.kind !== 'ok') throw new Error(detailText(resolved.why));
     const result = await resolved.tokenSource.token();
     expect(result).toMatchObject({
       kind: 'failed',
@@ -419,7 +420,7 @@ describe('application default credentials', () => {
       return loopback(input, init);
     };
     const resolved = await adc({ ...USER, type: 'authorized_user' }, { exchange });
-    if (resolved.kind !== 'ok') throw new Error(resolved.why.detail);
+    if (resolved.kind !== 'ok') throw new Error(detailText(resolved.why));
     expect(await resolved.tokenSource.token()).toMatchObject({ kind: 'failed', why: { retryable: true } });
     failing = false;
     expect(await resolved.tokenSource.token()).toEqual({ kind: 'token', token: 'token-1' });
@@ -443,7 +444,7 @@ describe('application default credentials', () => {
   it('of an external account with an unreadable subject token fail without a request', async () => {
     const { exchange, urls } = await exchangeWith(granted('never'));
     const resolved = await adc(EXTERNAL, { exchange });
-    if (resolved.kind !== 'ok') throw new Error(resolved.why.detail);
+    if (resolved.kind !== 'ok') throw new Error(detailText(resolved.why));
     expect(await resolved.tokenSource.token()).toMatchObject({ kind: 'failed', why: { code: 'AUTHENTICATION' } });
     expect(urls).toEqual([]);
   });
@@ -491,7 +492,7 @@ describe('application default credentials', () => {
       auth: { ...AUTH, credential: 'ci' },
       credentials: { ci: { type: 'gcp_adc', impersonate } },
     });
-    if (resolved.kind !== 'ok') throw new Error(resolved.why.detail);
+    if (resolved.kind !== 'ok') throw new Error(detailText(resolved.why));
     const result = await resolved.tokenSource.token();
     expect(result).toMatchObject({
       kind: 'failed',
@@ -620,7 +621,7 @@ describe("a key file of the caller's", () => {
   it('with a broken key fails without showing it', async () => {
     const { exchange } = await exchangeWith(raw(200, 'x'));
     const resolved = await key(await file('broken.json', { ...serviceAccount(), private_key: SECRET }), exchange);
-    if (resolved.kind !== 'ok') throw new Error(resolved.why.detail);
+    if (resolved.kind !== 'ok') throw new Error(detailText(resolved.why));
     const result = await resolved.tokenSource.token();
     expect(result).toMatchObject({ kind: 'failed', why: { code: 'AUTHENTICATION' } });
     expect(JSON.stringify(result)).not.toContain(SECRET);

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { hintText, onRealCloud } from '../../../../src/core/command-hints.ts';
+import { detailText } from '../../../../src/core/diagnostics.ts';
 import { REDACTED } from '../../../../src/core/values/redaction-marks.ts';
 import type { ApiCall, ApiFailure } from '../../../../src/providers/google/transport/client.ts';
 import { missingMember, unsupportedRole } from '../../../../src/providers/google/transport/failure-details.ts';
@@ -658,9 +659,9 @@ describe('failures, decoded', () => {
     const { diagnostic } = failure;
     expect(diagnostic.code).toBe(code);
     for (const text of says) expect(diagnostic.detail).toContain(text);
-    if (hint !== undefined) expect(diagnostic.hint).toBe(hint);
+    if (hint !== undefined) expect(diagnostic.hint && hintText(diagnostic.hint)).toBe(hint);
     expect(diagnostic.retryable).toBe(retryable ?? false);
-    expect(diagnostic.detail).not.toContain('Help Token');
+    expect(detailText(diagnostic)).not.toContain('Help Token');
   });
 
   it('keeps the structured details for callers', () => {

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { detailText } from '../../../../src/core/diagnostics.ts';
 import type { PolicyQuery } from '../../../../src/core/steps/authoritative-grants.ts';
 import type { Reads } from '../../../../src/providers/google/read-kit/cached-reads.ts';
 import { MEMBERSHIP } from '../../../../src/providers/google/services/cloudidentity/membership.ts';
@@ -19,7 +20,7 @@ const OWNED = {
 
 async function membersIn(reads: Reads, memberships: PolicyQuery['memberships'] = []) {
   const read = await liveMembers(GROUP, { memberships }, reads);
-  if (read.kind === 'failed') throw new Error(read.why.detail);
+  if (read.kind === 'failed') throw new Error(detailText(read.why));
   return read.value.members;
 }
 

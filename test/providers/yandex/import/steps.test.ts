@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { detailText } from '../../../../src/core/diagnostics.ts';
 import type { DraftedScope, DraftRequest } from '../../../../src/core/documents/inventory.ts';
 import { CommandResult, type CommandRunner } from '../../../../src/providers/command-runner.ts';
 import { yandexCatalogue } from '../../../../src/providers/yandex/catalogue.ts';
@@ -92,7 +93,7 @@ function readerOf(world: Partial<World>, failing: string | null = null) {
 
 async function drafted(world: Partial<World>, request: Partial<DraftRequest> = {}): Promise<DraftedScope> {
   const result = await readerOf(world).draftSteps({ ...REQUEST, ...request });
-  if (result.kind === 'failed') throw new Error(result.why.detail);
+  if (result.kind === 'failed') throw new Error(detailText(result.why));
   return result.found;
 }
 

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { detailText } from '../../../../src/core/diagnostics.ts';
 import type { PlanStep } from '../../../../src/core/documents/plan.ts';
 import { outcomesOf } from '../../../support/in-memory/house.ts';
 import { cloudOf, mutations } from '../support/cloud.ts';
@@ -122,10 +123,7 @@ it('a change that needs a stop, manual work or a replacement is blocked with tha
     const { plan } = await house.plan(await playbook(edited(edits)));
     const step = plan.steps.find((item: PlanStep) => item.address === address);
     expect([what, step?.change]).toEqual([what, 'blocked']);
-    expect([what, step?.diagnostics.map(({ detail }) => detail).join('\n')]).toEqual([
-      what,
-      expect.stringContaining(told),
-    ]);
+    expect([what, step?.diagnostics.map(detailText).join('\n')]).toEqual([what, expect.stringContaining(told)]);
   }
   expect(mutations(cloud)).toHaveLength(made);
 }, 120_000);

@@ -2,6 +2,8 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
+import { hintText } from '../../../../src/core/command-hints.ts';
+import { detailText } from '../../../../src/core/diagnostics.ts';
 import type { Declaration, Observation, WriteChange } from '../../../../src/core/steps/action-spec.ts';
 import { DEFAULT_POLL, type Step } from '../../../../src/core/steps/step.ts';
 import { type Assessment, NO_OBJECTION, type Write } from '../../../../src/core/steps/write-assessment.ts';
@@ -218,12 +220,14 @@ export function results(turns: readonly Turn[]): Readonly<Record<string, string 
 export function whyOf(turns: readonly Turn[], address: string): string {
   const found = turns.find(({ step }) => step.address === address);
   if (found?.result !== undefined && found.result !== null && 'why' in found.result)
-    return `${found.result.why.code} ${found.result.why.detail} ${found.result.why.hint ?? ''}`;
+    return `${found.result.why.code} ${detailText(found.result.why)} ${hintText(found.result.why.hint ?? '')}`;
   if (found?.seen.kind === 'unreadable')
-    return `${found.seen.why.code} ${found.seen.why.detail} ${found.seen.why.hint ?? ''}`;
+    return `${found.seen.why.code} ${detailText(found.seen.why)} ${hintText(found.seen.why.hint ?? '')}`;
   if (found?.seen.kind !== 'present') return '';
   const { obstacles, warnings } = found.assessment;
-  return [...obstacles, ...found.seen.warnings, ...warnings].map(({ code, detail }) => `${code} ${detail}`).join('\n');
+  return [...obstacles, ...found.seen.warnings, ...warnings]
+    .map(({ code, detail }) => `${code} ${hintText(detail)}`)
+    .join('\n');
 }
 
 export function idOf(turns: readonly Turn[], address: string): string {

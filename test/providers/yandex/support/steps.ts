@@ -1,4 +1,5 @@
 import { readFile } from 'node:fs/promises';
+import { hintText } from '../../../../src/core/command-hints.ts';
 import type { Diagnostic } from '../../../../src/core/diagnostics.ts';
 import type { Declaration, LinkResult } from '../../../../src/core/steps/action-spec.ts';
 import { DEFAULT_POLL, type Step } from '../../../../src/core/steps/step.ts';
@@ -119,7 +120,7 @@ export function declared(step: Step, others: readonly Step[] = []): Declaration 
 }
 
 export function said(diagnostics: readonly Diagnostic[]): string {
-  return diagnostics.map(({ code, detail }) => `${code} ${detail}`).join('\n');
+  return diagnostics.map(({ code, detail }) => `${code} ${hintText(detail)}`).join('\n');
 }
 
 /** The steps of the playbook in fixtures/, as the loader gives them. */

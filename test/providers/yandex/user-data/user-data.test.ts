@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { chmod, mkdir, readdir, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it, test } from 'vitest';
+import { hintText } from '../../../../src/core/command-hints.ts';
 import { sha256Hex } from '../../../../src/core/values/value.ts';
 import type { UserDataPlace } from '../../../../src/providers/yandex/user-data/file.ts';
 import { machineFileProblems } from '../../../../src/providers/yandex/user-data/machine-files.ts';
@@ -28,7 +29,9 @@ async function readUserData(file: string, sha256: string, where: UserDataPlace) 
     { declaration: { desired, options: { user_data_file: file } }, desired },
     where,
   );
-  return problems.map(({ code, detail, hint }) => `${code} ${detail} ${hint}`).join('\n') || 'ok';
+  return (
+    problems.map(({ code, detail, hint }) => `${code} ${hintText(detail)} ${hint && hintText(hint)}`).join('\n') || 'ok'
+  );
 }
 
 function withData(sha256: string, file = 'user-data.json') {

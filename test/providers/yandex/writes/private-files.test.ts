@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { detailText } from '../../../../src/core/diagnostics.ts';
 import { accepted, mapField } from '../../../../src/providers/kit/inputs.ts';
 import { PLACEHOLDERS } from '../../../../src/providers/kit/placeholders.ts';
 import { ANSWER_FILE } from '../../../../src/providers/yandex/inputs/fields.ts';
@@ -21,7 +22,7 @@ async function send(words: Words, fields: readonly object[], run: (last: string)
       archive: undefined,
       place: { tempFolder } as UserDataPlace,
       run: async (sent) => run(sent.at(-1) ?? ''),
-      warn: ({ detail }) => expect.unreachable(detail),
+      warn: (warning) => expect.unreachable(detailText(warning)),
     });
   } finally {
     expect(readdirSync(tempFolder)).toEqual([]);

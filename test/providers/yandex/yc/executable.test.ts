@@ -2,6 +2,7 @@ import { chmod, mkdir, mkdtemp, realpath, rm, symlink, writeFile } from 'node:fs
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { detailText } from '../../../../src/core/diagnostics.ts';
 import type { Program } from '../../../../src/providers/command-runner.ts';
 import { ConcurrencyLimit } from '../../../../src/providers/kit/concurrency-limit.ts';
 import { openYandex } from '../../../../src/providers/yandex/open-provider.ts';
@@ -33,7 +34,7 @@ async function places() {
 
 async function refusal(request: ExecutableRequest) {
   const found = await resolveExecutable(request);
-  return found.kind === 'unusable' ? `${found.why.code} ${found.why.detail}` : `found ${found.path}`;
+  return found.kind === 'unusable' ? `${found.why.code} ${detailText(found.why)}` : `found ${found.path}`;
 }
 
 describe('yc', () => {
@@ -144,7 +145,7 @@ describe('opening', () => {
       signal: new AbortController().signal,
       ...more,
     });
-    return opened.kind === 'open' ? opened.provider.identity.scopeId : `${opened.why.code} ${opened.why.detail}`;
+    return opened.kind === 'open' ? opened.provider.identity.scopeId : `${opened.why.code} ${detailText(opened.why)}`;
   }
 
   it('runs nothing and says which folder it is about', async () => {

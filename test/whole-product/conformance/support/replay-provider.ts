@@ -1,5 +1,6 @@
 import { baselineOf, changesSince } from '../../../../src/core/changes/baseline.ts';
 import { diffFields } from '../../../../src/core/changes/diff.ts';
+import { detailText } from '../../../../src/core/diagnostics.ts';
 import type { Baseline } from '../../../../src/core/log/facts.ts';
 import { Secret } from '../../../../src/core/secrets/secret.ts';
 import type { WriteChange } from '../../../../src/core/steps/action-spec.ts';
@@ -181,7 +182,7 @@ async function plan(recording: Recording, verb: string, input: JsonObject, given
   };
   const { declarations, diagnostics } = linked([stepOf('it', `${recording.kind}.${verb}`, input, more)]);
   const declaration = declarations.get('it');
-  if (declaration === undefined) throw new Error(`input: ${diagnostics.map(({ detail }) => detail).join(' ')}`);
+  if (declaration === undefined) throw new Error(`input: ${diagnostics.map(detailText).join(' ')}`);
   const { desired } = declaration;
   const provider = createGoogleProvider(recording, { timing: NO_WAITING });
   const seen = await provider.openSession().observe({
@@ -221,7 +222,7 @@ async function plan(recording: Recording, verb: string, input: JsonObject, given
     }
     const { diff } = await plan(recording, verb, input, given);
     throw new Error(
-      `${change}: ${result && 'why' in result ? result.why.detail : result?.kind} ${JSON.stringify(diff)}`,
+      `${change}: ${result && 'why' in result ? detailText(result.why) : result?.kind} ${JSON.stringify(diff)}`,
     );
   };
   return {

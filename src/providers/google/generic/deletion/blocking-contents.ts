@@ -1,4 +1,4 @@
-import { type Hint, hintOf, joinHints } from '../../../../core/command-hints.ts';
+import { type Hint, hintText, joinHints, sentence } from '../../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { Declaration, PresentObservation } from '../../../../core/steps/action-spec.ts';
 import { type Occupant, occupiedBy } from '../../../../core/steps/blocking-contents.ts';
@@ -40,9 +40,9 @@ export async function findOccupants(deleted: Deleted, seen: PresentObservation, 
 }
 
 function unlisted({ name, rules }: Resource, { why }: FailedRead): Diagnostic {
-  const detail = `Google refuses the delete if it has contents or users, and they can't be listed: ${why.detail}`;
+  const detail = sentence`Google refuses the delete if it has contents or users, and they can't be listed: ${why.detail}`;
   return diagnostic('DELETE_UNCHECKED', detail, {
-    hint: rules.deletion.refused?.unlistedContents?.(name) ?? hintOf(why),
+    hint: rules.deletion.refused?.unlistedContents?.(name) ?? why.hint,
   });
 }
 
@@ -55,11 +55,11 @@ const BY_STATUS = ['ALREADY_EXISTS', 'CONFLICT', 'REQUEST_REFUSED'];
 export async function explainRefusedDelete(deleted: Deleted, id: string, result: WriteResult, reads: Reads) {
   const { resource } = deleted;
   if (result.kind !== 'failed' || !BY_STATUS.includes(result.why.code)) return result;
-  const { address, urn, detail, quotation: quote = detail } = result.why;
+  const { address, urn, detail, quotation: quote = hintText(detail) } = result.why;
   const now = resource.rules.deletion.refused === undefined ? null : await lookUp(resource, reads, id);
   const found = now?.kind === 'found' ? await occupantsOf(deleted, now.live, reads) : [];
   const why = occupiedBy(withoutFailures(found))[0] ?? byWords(deleted, id, quote);
-  return why === null ? result : { ...result, why: { ...why, address, urn, detail: `${why.detail} ${quote}` } };
+  return why === null ? result : { ...result, why: { ...why, address, urn, detail: sentence`${why.detail} ${quote}` } };
 }
 
 function byWords(deleted: Deleted, id: string, quote: string): Diagnostic | null {

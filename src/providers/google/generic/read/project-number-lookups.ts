@@ -1,3 +1,4 @@
+import { sentence } from '../../../../core/command-hints.ts';
 import { type JsonObject, textAt } from '../../../../core/values/value.ts';
 import type { Answer, Reads } from '../../read-kit/cached-reads.ts';
 import { encodeName, projectOf } from '../../tables/names.ts';
@@ -18,7 +19,7 @@ export async function numberedName(name: string, reads: Reads): Promise<Answer<s
   if (project === undefined || /^\d+$/.test(project)) return { kind: 'ok', value: name };
   const answer = await reads.project(project);
   if (answer.kind === 'ok') return { kind: 'ok', value: name.replace(/projects\/[^/]+/, textAt(answer.value, 'name')) };
-  const detail = `Google takes this request only with the number of the project ${project}, which can't be read. ${answer.why.detail}`;
+  const detail = sentence`Google takes this request only with the number of the project ${project}, which can't be read. ${answer.why.detail}`;
   return { ...answer, why: { ...answer.why, detail } };
 }
 

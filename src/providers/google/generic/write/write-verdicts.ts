@@ -1,5 +1,6 @@
 import type { Change, Leaf } from '../../../../core/changes/change.ts';
 import { type Departure, type OwnEffects, staleBecause } from '../../../../core/changes/changed-since-plan.ts';
+import { sentence } from '../../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../../../core/diagnostics.ts';
 import type { PresentObservation } from '../../../../core/steps/action-spec.ts';
 import type { Readiness } from '../../../../core/steps/readiness.ts';
@@ -108,5 +109,7 @@ export function stillFailed({ reason, isOfExecution, hint: own }: Readiness): Di
 
 export function mayBeLeft({ detail }: Diagnostic): Diagnostic {
   const unread = 'The create failed, and no read shows whether it has left the resource behind.';
-  return diagnostic('OUTCOME_UNKNOWN', `${unread} ${detail}`, { hint: 'Plan again when the resource can be read.' });
+  return diagnostic('OUTCOME_UNKNOWN', sentence`${unread} ${detail}`, {
+    hint: 'Plan again when the resource can be read.',
+  });
 }

@@ -1,7 +1,7 @@
 // Google deletes only a key without versions, and only a version that is destroyed. It destroys a version some time
 // after the request, by default 30 days. So a delete schedules the destruction, and a later run finishes it.
 
-import { advice, infra, SOME_URN } from '../../../../core/command-hints.ts';
+import { advice, infra, SOME_URN, sentence } from '../../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../../../core/diagnostics.ts';
 import { compareText } from '../../../../core/graph.ts';
 import type { Observation, PresentObservation } from '../../../../core/steps/action-spec.ts';
@@ -78,7 +78,7 @@ async function destructionWarnings({ id, resource }: PresentObservation, reads: 
   const listed = await listVersions(id ?? '', reads);
   if (listed.kind === 'ok') return scheduledDestruction(listed.value);
   if (listed.status === 404) return [];
-  const detail = `Its versions could not be listed, so a scheduled destruction may go unnoticed: ${listed.why.detail}`;
+  const detail = sentence`Its versions could not be listed, so a scheduled destruction may go unnoticed: ${listed.why.detail}`;
   const hint = 'Listing them needs the permission cloudkms.cryptoKeyVersions.list.';
   const ofPrimary = scheduledDestruction([objectOf(objectOf(resource)['primary'])]);
   return [...ofPrimary, diagnostic('STATE_UNKNOWN', detail, { hint, severity: 'warning' })];

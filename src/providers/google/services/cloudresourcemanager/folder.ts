@@ -1,5 +1,5 @@
 import { ANOTHER_NAME } from '../../../../core/advised-edits.ts';
-import { advice, hinted, infra, PLAYBOOK } from '../../../../core/command-hints.ts';
+import { advice, type Hint, infra, PLAYBOOK, sentence } from '../../../../core/command-hints.ts';
 import { type Diagnostic, type DiagnosticFields, diagnostic } from '../../../../core/diagnostics.ts';
 import { groupBy } from '../../../../core/graph.ts';
 import { pollUntil } from '../../../../core/poll-until.ts';
@@ -292,11 +292,11 @@ async function orderRenameAndMove(seen: PresentObservation, target: Target, read
 /** The contents that block a delete, each with its URN, so that the planner can drop those that it deletes too. */
 async function contentsOf(id: string, { declaration }: Target, reads: Reads): Promise<readonly Diagnostic[]> {
   const [folders, projects] = await Promise.all([reads.foldersIn(id), reads.projectsIn(id)]);
-  const notEmpty = (detail: string, fields: DiagnosticFields) =>
+  const notEmpty = (detail: Hint, fields: DiagnosticFields) =>
     diagnostic('FOLDER_NOT_EMPTY', detail, { address: declaration.address, ...fields });
   const blockers = (listed: ListAnswer, describe: (item: JsonObject) => DiagnosticFields & { what: string }) => {
     if (listed.kind === 'failed')
-      return [notEmpty(`The folder's contents can't be listed: ${listed.why.detail}`, { severity: 'warning' })];
+      return [notEmpty(sentence`The folder's contents can't be listed: ${listed.why.detail}`, { severity: 'warning' })];
     const contents = listed.value.filter(isActive).map(describe);
     const hint = 'Delete or move the contents first.';
     return contents.map(({ what, ...which }) => notEmpty(`The folder contains the ${what}.`, { ...which, hint }));
@@ -351,7 +351,7 @@ async function onRefused({ operation, request, failure, reads, looks }: Refusal)
   if (isRepeat) return { kind: 'done', id: textAt(sibling, 'name'), resource: sibling, warnings: [] };
   const why = nameTaken(textAt(sibling, 'name'), parent, name);
   const hint = advice`Plan again to take it as it is, or adopt it: ${infra('adopt', PLAYBOOK, '--target', operation.declaration.address)}`;
-  return failed(operation, change === 'create' ? { ...why, ...hinted(hint) } : why);
+  return failed(operation, change === 'create' ? { ...why, hint } : why);
 }
 
 /** The folder's parent and name after this request. A rename with a move takes two requests. */

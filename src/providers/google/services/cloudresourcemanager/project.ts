@@ -1,5 +1,5 @@
 import { droppedKeys } from '../../../../core/changes/diff.ts';
-import { advice, onRealCloud } from '../../../../core/command-hints.ts';
+import { advice, onRealCloud, sentence } from '../../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import { pollUntil } from '../../../../core/poll-until.ts';
 import type { AccessWrite } from '../../../../core/steps/access-review.ts';
@@ -299,7 +299,10 @@ async function liensOn(project: JsonObject, address: string, reads: Reads): Prom
   const liens = await reads.list({ service: 'crm', method: 'GET', path: 'liens', query }, 'liens', { name: NOT_EMPTY });
   if (liens.kind === 'failed')
     return [
-      diagnostic('LIEN', `The project's liens can't be read: ${liens.why.detail}`, { address, severity: 'warning' }),
+      diagnostic('LIEN', sentence`The project's liens can't be read: ${liens.why.detail}`, {
+        address,
+        severity: 'warning',
+      }),
     ];
   return liens.value.map((lien) => {
     const detail = `${lien['name']} of "${textAt(lien, 'origin')}" keeps the project from being deleted: ${textAt(lien, 'reason')}`;

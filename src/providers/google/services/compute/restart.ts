@@ -1,5 +1,5 @@
 import { ALLOW_RESTART, stepEdit } from '../../../../core/advised-edits.ts';
-import { type Advice, advice, type Hint, hinted, onRealCloud } from '../../../../core/command-hints.ts';
+import { type Advice, advice, type Hint, onRealCloud, sentence } from '../../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { PresentObservation } from '../../../../core/steps/action-spec.ts';
 import { type JsonObject, objectOf, omit, textAt, type ValueObject } from '../../../../core/values/value.ts';
@@ -111,9 +111,9 @@ async function withRestart(
   const { before: stop, write, after: start, read } = steps;
   if (start === null) return await write();
   const leftStopped = (cause: WriteResult): WriteResult => {
-    const detail = `The machine may still be stopped. ${'why' in cause ? cause.why.detail : ''}`;
+    const detail = sentence`The machine may still be stopped. ${'why' in cause ? cause.why.detail : ''}`;
     const hint = advice`Apply again to finish the restart, or: ${startCommand(resource)}`;
-    if (cause.kind === 'pending') return { ...cause, why: { ...cause.why, detail, ...hinted(hint) } };
+    if (cause.kind === 'pending') return { ...cause, why: { ...cause.why, detail, hint } };
     return uncertain(operation, diagnostic('OUTCOME_UNKNOWN', detail, { hint }));
   };
   const stopped = stop === null ? null : await stop();

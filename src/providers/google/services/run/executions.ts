@@ -1,4 +1,6 @@
 // A job that runs by `runExecutionToken` is done when the execution of that token has succeeded.
+
+import { detailText } from '../../../../core/diagnostics.ts';
 import type { Readiness } from '../../../../core/steps/readiness.ts';
 import { isKnown, type JsonObject, listOf, objectOf, textAt, type ValueObject } from '../../../../core/values/value.ts';
 import { type LinkProblem, problem } from '../../../kit/inputs.ts';
@@ -56,7 +58,7 @@ function readiness(name: string, answer: Answer<JsonObject>, job: JsonObject): R
   if (answer.kind === 'ok' || progress === 'succeeded') return undefined;
   // The execution may have failed, so the steps that need it wait for a successful read.
   const kind = answer.why.retryable ? 'in_progress' : 'unknown';
-  return { kind, reason: `The execution ${id} can't be read. ${answer.why.detail}` };
+  return { kind, reason: `The execution ${id} can't be read. ${detailText(answer.why)}` };
 }
 
 function progressOf(execution: JsonObject): Progress {

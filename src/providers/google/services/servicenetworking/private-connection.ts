@@ -1,3 +1,4 @@
+import { sentence } from '../../../../core/command-hints.ts';
 import type { ChangeContext, Observation } from '../../../../core/steps/action-spec.ts';
 import {
   display,
@@ -244,5 +245,5 @@ async function write(operation: WriteOperation, writing: Writing): Promise<Write
   const { whyStillUsed } = await import('./refused-write.ts');
   const why = await whyStillUsed(network, peeringOf(operation), writing);
   const quote = result.why.quotation ?? '';
-  return { ...result, why: about(operation.declaration, { ...why, detail: `${why.detail} ${quote}` }) };
+  return { ...result, why: about(operation.declaration, { ...why, detail: sentence`${why.detail} ${quote}` }) };
 }

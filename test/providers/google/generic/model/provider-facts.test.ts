@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { hintText } from '../../../../../src/core/command-hints.ts';
 import { REDACTED } from '../../../../../src/core/values/redaction-marks.ts';
 import type { JsonObject } from '../../../../../src/core/values/value.ts';
 import { GENERIC_KINDS } from '../../../../../src/providers/google/actions.ts';
@@ -39,7 +40,7 @@ describe('a field that the provider calls immutable', () => {
     const live = { runtimeVersion: 'a', networkConfig: { network: 'a' } };
     const { seen, codes } = await edit('tpu.nodes', live, { runtimeVersion: 'b', networkConfig: null });
     expect(codes).toEqual(['FIELD_UNLISTED', 'FIELD_MAY_BE_FIXED']);
-    expect(seen.warnings.filter(({ detail }) => detail.includes('may refuse'))).toHaveLength(1);
+    expect(seen.warnings.filter(({ detail }) => hintText(detail).includes('may refuse'))).toHaveLength(1);
   });
 
   it('is named although a method writes the object around it', async () => {
