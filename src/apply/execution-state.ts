@@ -241,7 +241,9 @@ export function waitingStep({ prepared, recent }: Execution, { item, desired, st
 export function dependencyFailure({ address, end }: StepRun): Diagnostic {
   const states: Record<string, string> = { failed: 'failed', skipped: 'was not started' };
   const state = states[end?.outcome ?? ''] ?? `is ${end?.outcome}`;
-  return blockedBy('dependency', sentence`it depends on ${mention(address)}, which ${state}.`, { dependency: address });
+  return blockedBy('dependency', sentence`it depends on ${mention(address)}, which ${state}.`, {
+    blocker: { step: address },
+  });
 }
 
 export function providerOf({ provider, address }: StepRun): LifecycleProvider {

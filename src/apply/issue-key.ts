@@ -47,7 +47,7 @@ export function whyNotIssued(execution: Execution, run: StepRun): StepEnd | null
   if (broken === undefined) return null;
   const detail = `no key was made, because its secret could not be stored without ${broken.address}.`;
   const why = run.locate(
-    blockedBy('dependency', detail, { hint: `See ${broken.address} first.`, dependency: broken.address }),
+    blockedBy('dependency', detail, { hint: `See ${broken.address} first.`, blocker: { step: broken.address } }),
   );
   return broken.endedAs('skipped') ? notStarted(why) : ended('blocked', why);
 }

@@ -297,7 +297,7 @@ function outcomeRow({ sequence, result, facts, isRepeat }: Conclusion): OutcomeB
   const refusal = isRepeat && isRefused && facts.length === 0 ? result.why.code : undefined;
   const status = refusal === undefined ? STATUS[result.kind] : 'uncertain';
   const code = 'why' in result ? result.why.code : null;
-  const answer = result.kind === 'uncertain' ? result.why.answer : refusal;
+  const answer = result.kind === 'uncertain' ? result.why.response?.answer : refusal;
   const ended = { status, code, operation_name: openOperation(result), ...(answer && { answer }) };
   return { type: 'provider.outcome', intent_sequence: sequence, ...ended };
 }

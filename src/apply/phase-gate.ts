@@ -51,7 +51,7 @@ export function phaseGate({ prepared, steps }: Execution): (step: StepRun) => Di
       const dependency = earlier.run.address;
       const detail = `its environment comes after that of ${dependency}, which ${earlier.state}.`;
       const hint = wayPastEnvironment(dependency);
-      return step.locate(blockedBy('earlier_environment', detail, { dependency, hint }));
+      return step.locate(blockedBy('earlier_environment', detail, { blocker: { step: dependency }, hint }));
     }
     const [first] = unmet;
     if (first === undefined) return null;

@@ -67,7 +67,8 @@ function isRefusedCreate(run: StepRun): boolean {
   // The create went through, and its resource is only not ready.
   if (run.end?.isReadAnew) return false;
   const errors = run.end?.diagnostics.filter(isError) ?? [];
-  if (run.endedAs('uncertain')) return errors.some(({ answer }) => REFUSALS.some((code) => answer?.startsWith(code)));
+  if (run.endedAs('uncertain'))
+    return errors.some(({ response }) => REFUSALS.some((code) => response?.answer?.startsWith(code)));
   return errors.some((why) => faultOf(why) === 'provider' && why.retryable !== true);
 }
 

@@ -120,7 +120,7 @@ export const UNIQUE_LOGICAL_ID: Advice = [
 /** The hint for values that can only rise, such as a disk's size, by their paths. */
 export function keepRisenValues(live: readonly (readonly [path: string, value: EditValue])[]) {
   const edits = live.map(([path, value]) => inputEdit(path, value));
-  return { hint: advice`${TO_KEEP_LIVE}write ${stepEdit(...edits)}.`, replaceLead: 'Or', isLowered: true };
+  return { hint: advice`${TO_KEEP_LIVE}write ${stepEdit(...edits)}.`, replacement: { lead: 'Or', isLowered: true } };
 }
 
 export function wordRemedy({ lead, verb, edits, sequel = '', loses, afterwards }: Remedy): Hint {

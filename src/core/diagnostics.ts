@@ -43,65 +43,87 @@ export interface Diagnostic {
   /** The cloud's long-running operation, or the command of a failed read, such as `yc vpc network list`. */
   readonly operation: string | null;
   readonly retryable: boolean | null;
-  /**
-   * For an obstacle to a step: the obstacle's cloud id, because another step may know the obstacle under another URN.
-   */
+  /** Set for every `BLOCKED`. An `OUTCOME_UNKNOWN` has `denied` if the cloud's error was for a missing permission. */
+  readonly reason?: BlockReason | 'denied';
+  /** Tells apart the causes of one code that get different advice. */
+  readonly cause?: 'organization_name' | 'between_requests' | 'later_version';
+  /** For a policy's finding: the name of the policy. */
+  readonly policy?: string;
+  readonly blocker?: Blocker;
+  readonly response?: CloudResponse;
+  readonly unread?: UnreadPart;
+  readonly replacement?: ReplacementAdvice | undefined;
+  readonly inPlaybook?: InPlaybook;
+  readonly inDigest?: InDigest;
+  readonly inReport?: InReport;
+}
+
+/** What is in a step's way. */
+interface Blocker {
+  /** Its cloud id, because another step may know it under another URN. */
   readonly resourceId?: string | undefined;
   /** The kind that `resourceId` belongs to, if resources of other kinds can have that id too. */
   readonly resourceType?: string | undefined;
+  /** The address of the step that it waits for. */
+  readonly step?: string | undefined;
+}
+
+interface CloudResponse {
+  /** For a refusal: the sentence of the detail that quotes the cloud's own message. */
+  readonly quotation?: string;
+  /** For an uncertain write: the error's code, with its usual cause. It never quotes the cloud's own message. */
+  readonly answer?: string | undefined;
+}
+
+interface UnreadPart {
   /** The resource whose grants could not be read. */
   readonly grantsOn?: string | undefined;
-  /** For a delete's warning that released plans lack: no digest covers it, or the dependencies that it adds. */
-  readonly isSoft?: boolean;
+  /** Some of the log's facts could not be read, so the run must delete nothing. */
+  readonly hidesFacts?: boolean;
+}
+
+interface ReplacementAdvice {
   /**
-   * For an uncertain write: the code of the error that the cloud returned, with its usual cause. It never quotes the
-   * cloud's own message.
+   * Set if a replacement would end the problem: the words that lead from the hint to "plan with --replace", as "Or". The
+   * hint must stand alone, because the planner adds that offer only where it works.
    */
-  readonly answer?: string | undefined;
+  readonly lead?: string | undefined;
+  /** For a refused update: the step lowers a value that can only rise, and the hint has the live one. */
+  readonly isLowered?: boolean;
+  /** For a refused replacement: the hint has the reason too, so another diagnostic can take it without a lead. */
+  readonly hasCompleteHint?: boolean;
+}
+
+interface InPlaybook {
   /** For a problem with a value of a step: the keys that lead to it from the step's tool, as `input`, `name`. */
   readonly path?: readonly (string | number)[];
-  /** For a refusal by the cloud: the sentence of the detail that quotes the cloud's own message. */
-  readonly quotation?: string;
-  /** Tells apart the causes of one code that get different advice. */
-  readonly cause?: 'organization_name' | 'between_requests' | 'later_version';
   /** For a value that must be known while the playbook loads: the addresses of the steps that it waits for. */
   readonly awaits?: readonly string[];
-  /** Set for every `BLOCKED`. An `OUTCOME_UNKNOWN` has `denied` if the cloud's error was for a missing permission. */
-  readonly reason?: BlockReason | 'denied';
-  /** For the reason `dependency`: the address of the step that it waits for. */
-  readonly dependency?: string | undefined;
-  /** For a policy's finding: the name of the policy. */
-  readonly policy?: string;
-  /** For a problem with the log: some of the log's facts could not be read, so the run must delete nothing. */
-  readonly hidesFacts?: boolean;
-  /**
-   * For an unknown action or input key: that word. If it is Terraform's word, the library hints at `infra`'s
-   * equivalent.
-   */
+  /** An unknown action or input key. If it is Terraform's word, the library hints at `infra`'s equivalent. */
   readonly unknownWord?: UnknownWord;
-  /** About the access that a replacement loses: the detail as data, because the plan's digest covers it. */
+  /** For a detail that starts by naming its stack: the rest, which other stacks of the playbook may share. */
+  readonly detailInAnyStack?: string;
+}
+
+interface InDigest {
+  /** For a delete's warning that released plans lack: no digest covers it, or the dependencies that it adds. */
+  readonly isSoft?: boolean;
+  /** About the access that a replacement loses: the detail as data, because the digest covers it. */
   readonly phrase?: Phrase;
+}
+
+/** What a report needs to say a thing only once. */
+interface InReport {
   /** For `CONTENTS_GO`: the detail as data, because a short report only counts the contents that it lists itself. */
   readonly contents?: Contents;
   /** For a warning `IN_USE`: the resources that stay and lose something, which a plan's closing lines repeat. */
   readonly users?: Hint;
   /** For `FIELD_DROPPED`: the field's path. */
   readonly field?: string;
-  /** For a detail that starts by naming its stack: the rest, which other stacks of the playbook may share. */
-  readonly detailInAnyStack?: string;
   /** For a note: the step's own fields say as much, so only `-v` has it. */
   readonly isRoutine?: boolean;
-  /**
-   * Set if a replacement would end the problem: the words that lead from the hint to "plan with --replace", as "Or". The
-   * hint must stand alone, because the planner adds that offer only where it works.
-   */
-  readonly replaceLead?: string | undefined;
-  /** For a refused update: the step lowers a value that can only rise, and the hint has the live one. */
-  readonly isLowered?: boolean;
-  /** For a refused replacement: the hint has the reason too, so another diagnostic can take it without a lead. */
-  readonly hasCompleteHint?: boolean;
   /** For an offer to another stack: its step there, and the detail without it, which several offers may share. */
-  readonly offer?: { readonly step: string; readonly sharedDetail: string } | undefined;
+  readonly offer?: { readonly step: string; readonly sharedDetail: string };
 }
 
 interface Contents {
@@ -277,7 +299,7 @@ function unlisted({ length }: readonly unknown[]): string {
 /** Warns of the data that a delete takes along, and names at most `most` of its holders. */
 export function contentsWarning(lead: string, names: readonly string[], most = MAX_LISTED): Diagnostic {
   const contents = { lead, names: names.slice(0, most), more: Math.max(0, names.length - most) };
-  return diagnostic('CONTENTS_GO', contentsSentence(contents), { severity: 'warning', contents });
+  return diagnostic('CONTENTS_GO', contentsSentence(contents), { severity: 'warning', inReport: { contents } });
 }
 
 export function contentsSentence({ lead, names, more }: Contents): Hint {

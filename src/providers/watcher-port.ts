@@ -232,7 +232,7 @@ export function uncheckedGrants(
   const detail = sentence`The grants on ${resource} are unchecked: ${why.detail}`;
   const warning = diagnostic('GRANTS_UNCHECKED', detail, { urn, hint: why.hint });
   const problem: Diagnostic = isRequired ? { ...why, severity: 'error', detail, urn: urn ?? why.urn } : warning;
-  return { grants: [], diagnostics: [{ ...problem, grantsOn: resource }] };
+  return { grants: [], diagnostics: [{ ...problem, unread: { grantsOn: resource } }] };
 }
 
 /** One missing role is usually the cause for all, so only the first of the `causes` is quoted. */

@@ -240,10 +240,10 @@ function failuresOfGap({ reason, names = [] }: Gap, isStrict: boolean): readonly
 
 /** An error that no unread state or failed search explains may hide any finding. */
 function failuresOfDiagnostic(problem: Diagnostic, areErrorsExplained: boolean): FailedRead | [] {
-  const { code, urn, grantsOn } = problem;
+  const { code, urn, unread } = problem;
   const why = detailText(problem);
   const counts = isError(problem);
-  if (grantsOn !== undefined) return { read: grantsRead(grantsOn), why, counts };
+  if (unread?.grantsOn !== undefined) return { read: grantsRead(unread.grantsOn), why, counts };
   if (code === 'GRANTS_UNCHECKED') return { read: ALL_GRANTS, why, counts };
   if (code === 'METADATA_UNCHECKED' && urn !== null) return { read: metadataRead(urn), why, counts };
   return counts && !areErrorsExplained ? { read: WHOLE_CHECK, why, counts } : [];

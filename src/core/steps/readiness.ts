@@ -2,7 +2,7 @@ import type { Hint } from '../command-hints.ts';
 import { type Code, type Diagnostic, diagnostic } from '../diagnostics.ts';
 
 /** Why a live resource is not ready. A ready resource has no such value. Each cloud has one function that gives it. */
-export interface Readiness extends Pick<Diagnostic, 'replaceLead'> {
+export interface Readiness {
   /**
    * - `in_progress`: the cloud is at work, and ends by itself. It is the only kind that `apply` waits for.
    * - `waiting`: somebody has to act, for example add a DNS record.
@@ -15,6 +15,8 @@ export interface Readiness extends Pick<Diagnostic, 'replaceLead'> {
   /** One or more sentences. */
   readonly reason: string;
   readonly hint?: Hint;
+  /** The diagnostic's `replacement.lead`. */
+  readonly replaceLead?: string | undefined;
   /** For `ailing`: its state reads like a failure, but no rule says that it is the resource's own. Removals wait. */
   readonly mayHaveFailed?: boolean;
   /** For `failed`: an update would deploy it again. */
@@ -40,7 +42,13 @@ export function failureOf(seen: { readonly readiness?: Readiness | undefined } |
 export function readinessWarnings(readiness: Readiness | undefined): Diagnostic[] {
   if (readiness === undefined) return [];
   const { kind, reason, hint = null, replaceLead } = readiness;
-  return [diagnostic(CODES[kind], reason, { hint, severity: 'warning', ...(replaceLead && { replaceLead }) })];
+  return [
+    diagnostic(CODES[kind], reason, {
+      hint,
+      severity: 'warning',
+      ...(replaceLead && { replacement: { lead: replaceLead } }),
+    }),
+  ];
 }
 
 export function readinessErrors(readiness: Readiness | undefined): Diagnostic[] {

@@ -120,7 +120,7 @@ export class Coverage {
     if (isFiltered) return found;
     if ((this.#first ?? 1) > 1)
       warn(`starts at row ${this.#first}: the oldest rows are missing`, { hint: ADD_OLDER_ROWS });
-    else if (this.shortfall !== null) warn(`served only ${this.shortfall}`, { hidesFacts: true });
+    else if (this.shortfall !== null) warn(`served only ${this.shortfall}`, { unread: { hidesFacts: true } });
     return found;
   }
 }

@@ -182,12 +182,15 @@ export class RowWarnings {
       const others = more === 0 ? '' : ` (and ${more} more)`;
       return diagnostic('FACT_INVALID', `${unit} ${first} of ${path}${others}: ${warning}.`, {
         hint,
-        hidesFacts: warning !== NO_STACK,
+        unread: { hidesFacts: warning !== NO_STACK },
       });
     });
     if (this.skipped === 0) return facts;
     const lines = this.skipped === 1 ? `1 broken line of ${path} was` : `${this.skipped} broken lines of ${path} were`;
-    return [diagnostic('LOG_INVALID', `${lines} passed over.`, { severity: 'warning', hidesFacts: true }), ...facts];
+    return [
+      diagnostic('LOG_INVALID', `${lines} passed over.`, { severity: 'warning', unread: { hidesFacts: true } }),
+      ...facts,
+    ];
   }
 }
 

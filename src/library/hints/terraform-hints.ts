@@ -5,7 +5,8 @@ import { terraformHint } from '../wiring/catalogues.ts';
 export function withTerraformHints(diagnostics: readonly Diagnostic[]): Promise<readonly Diagnostic[]> {
   return Promise.all(
     diagnostics.map(async (item) => {
-      const hint = item.unknownWord === undefined ? null : await terraformHint(item.unknownWord);
+      const word = item.inPlaybook?.unknownWord;
+      const hint = word === undefined ? null : await terraformHint(word);
       return hint === null ? item : { ...item, hint };
     }),
   );

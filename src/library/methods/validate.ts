@@ -113,7 +113,7 @@ function isFinding({ severity, code }: Diagnostic): boolean {
 
 /** A playbook that serves several stacks has its mistake in each of them. */
 function distinct(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
-  const keyOf = ({ code, source, detail, detailInAnyStack = hintText(detail) }: Diagnostic) =>
-    JSON.stringify([code, source, detailInAnyStack]);
+  const keyOf = ({ code, source, detail, inPlaybook }: Diagnostic) =>
+    JSON.stringify([code, source, inPlaybook?.detailInAnyStack ?? hintText(detail)]);
   return [...groupBy(diagnostics, keyOf).values()].flatMap((same) => same.slice(0, 1));
 }

@@ -274,7 +274,8 @@ class StackLoader {
 
   /** Whether an error of loading comes from an output that only the apply will know. */
   #awaitsNeed(stack: string, found: Diagnostic): boolean {
-    if (found.awaits !== undefined) return found.awaits.some((address) => !address.startsWith(stackPrefix(stack)));
+    const awaits = found.inPlaybook?.awaits;
+    if (awaits !== undefined) return awaits.some((address) => !address.startsWith(stackPrefix(stack)));
     return needsKnownValue(found) && this.#selectedNeeds(stack).some((one) => this.#hasUnknownOutput(one));
   }
 
@@ -375,7 +376,11 @@ class StackLoader {
 /** One playbook may serve several stacks, so a file's position alone does not tell whose values are wrong. */
 function namingStack(stack: string, found: Diagnostic): Diagnostic {
   if (found.address === null)
-    return { ...found, detail: sentence`In stack ${stack}: ${found.detail}`, detailInAnyStack: detailText(found) };
+    return {
+      ...found,
+      detail: sentence`In stack ${stack}: ${found.detail}`,
+      inPlaybook: { ...found.inPlaybook, detailInAnyStack: detailText(found) },
+    };
   return found.address.startsWith(stackPrefix(stack))
     ? found
     : { ...found, address: stackPrefix(stack) + found.address };

@@ -1,12 +1,13 @@
 // A recording has a diagnostic's sentences as text. `advice` has the hint's parts too, so that a replay can add its own
-// flags to the commands.
+// flags to the commands. The members of `response` and `unread` stand beside the others.
 
 import { type Advice, type Hint, hintText } from '../../core/command-hints.ts';
-import { isJsonObject, type Json, type JsonObject, mapMembers } from '../../core/values/value.ts';
+import { isJsonObject, type Json, type JsonObject, mapMembers, objectOf } from '../../core/values/value.ts';
 
 /** A secret may span two parts, so a hint that `hasSecret` is recorded without them. */
 export function withRecordedDiagnostics<T>(value: T, hasSecret: (text: string) => boolean): T {
-  return mapDiagnostics(value as Json, (item) => {
+  return mapDiagnostics(value as Json, ({ response, unread, ...others }) => {
+    const item = { ...others, ...objectOf(response), ...objectOf(unread) };
     const { detail, hint } = item as { detail: Hint; hint: Hint | null };
     const hasParts = Array.isArray(hint) && !hasSecret(hintText(hint));
     return { ...item, detail: hintText(detail), hint: hint && hintText(hint), ...(hasParts && { advice: hint }) };
@@ -14,9 +15,13 @@ export function withRecordedDiagnostics<T>(value: T, hasSecret: (text: string) =
 }
 
 export function withReplayedDiagnostics<T>(value: T): T {
-  return mapDiagnostics(value as Json, ({ advice, ...item }) =>
-    advice !== undefined && hintText(advice as Advice) === item['hint'] ? { ...item, hint: advice } : item,
-  ) as T;
+  return mapDiagnostics(value as Json, ({ advice, quotation, answer, hidesFacts, ...item }) => ({
+    ...item,
+    ...(advice !== undefined && hintText(advice as Advice) === item['hint'] && { hint: advice }),
+    ...(quotation !== undefined && { response: { quotation } }),
+    ...(answer !== undefined && { response: { answer } }),
+    ...(hidesFacts !== undefined && { unread: { hidesFacts } }),
+  })) as T;
 }
 
 function mapDiagnostics(value: Json, change: (item: JsonObject) => JsonObject): Json {

@@ -80,12 +80,12 @@ export function refusalFor(context: PlanContext, run: StepRun, owned: Owned, rea
     });
   const takesConsent = reason.protection && takesWord(reason.protection, 'replacement', 'own protect: false');
   const way = takesConsent && takesProtectFalse(ownership, owned) ? wayPastDefault(context, run, owned) : null;
-  if (way !== null) return diagnostic('PROTECTED', detail, { hint: way, hasCompleteHint: true });
+  if (way !== null) return diagnostic('PROTECTED', detail, { hint: way, replacement: { hasCompleteHint: true } });
   const isAlone =
     reason.kind === 'contained' && reason.shield?.protection.guard == null && item.step.module === undefined;
   const container = isAlone ? ' Its container needs no change, and stays protected.' : '';
   const hint = sentence`${address} is protected. ${keeping ?? sentence`${past}${then}${container}`}`;
-  return diagnostic('PROTECTED', detail, { hint, hasCompleteHint: true });
+  return diagnostic('PROTECTED', detail, { hint, replacement: { hasCompleteHint: true } });
 }
 
 /**
@@ -219,7 +219,7 @@ function wayToFollow(
 
 export function refusalForLostStore(context: PlanContext, store: Owned, reason: Reason): Diagnostic {
   const hint = sentence`No step declares ${mention(store.urn)} any more. ${wayToKeep(context, store) ?? 'Declare it again.'}`;
-  return diagnostic('PROTECTED', destroyWouldKeep(reason), { hint, hasCompleteHint: true });
+  return diagnostic('PROTECTED', destroyWouldKeep(reason), { hint, replacement: { hasCompleteHint: true } });
 }
 
 export function wayPastUsers(context: PlanContext, run: StepRun, users: readonly Pick<Owned, 'step' | 'urn'>[]) {
@@ -235,5 +235,5 @@ export function wayPastUsers(context: PlanContext, run: StepRun, users: readonly
     : sentence`point ${names} at it`;
   const staying = isProtected(protectionOfStep(run)) ? ` ${OLD_ONE_STAYS}` : '';
   const hint = sentence`Templates can't be edited. Give this one ${editOfStep(run.address, 'a new name', NEW_NAME)}, and ${moving}.${staying}`;
-  return { hint, hasCompleteHint: true };
+  return { hint, replacement: { hasCompleteHint: true } };
 }

@@ -41,7 +41,7 @@ function offeringReplacement(run: StepRun, errors: readonly Diagnostic[]): reado
     ? advice`Give the step ${stepEdit(NEW_LOGICAL_ID)}, and plan with --prune: the new role then comes first.`
     : KEEP_LIVE_VALUE;
   return errors.map((found) =>
-    found.code === 'UNSUPPORTED' && found.hint === null ? { ...found, hint, replaceLead: 'Or' } : found,
+    found.code === 'UNSUPPORTED' && found.hint === null ? { ...found, hint, replacement: { lead: 'Or' } } : found,
   );
 }
 

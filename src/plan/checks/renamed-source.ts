@@ -19,7 +19,7 @@ export function whyTiedToFormer(run: StepRun): readonly Diagnostic[] {
         : `${path} can't be changed in place, and it names the resource of ${source.address}, which gets a new name.`;
     return diagnostic('UNSUPPORTED', detail, {
       hint: advice`Give this resource ${ANOTHER_NAME} too.`,
-      replaceLead: 'Or',
+      replacement: { lead: 'Or' },
     });
   });
 }

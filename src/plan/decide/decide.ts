@@ -376,7 +376,8 @@ function decideFailedResource(run: Deciding, failure: Readiness, warnings: reado
  */
 function waysOutOfFailure({ ownership, item, live, urn }: StepRun) {
   const guard = ownership.guardOf(item.spec, live === null ? undefined : liveFields(live));
-  if (guard === null) return { hint: "Mend it with the cloud's own tools.", replaceLead: "If it can't be mended," };
+  if (guard === null)
+    return { hint: "Mend it with the cloud's own tools.", replacement: { lead: "If it can't be mended," } };
   // By then the step names two resources, so no report may put it in the URN's place.
   const failed = urn === null ? SOME_URN : { placeholder: quoteArgument(urn) };
   const hint = advice`It can't be replaced while ${guard} is on, and the cloud may refuse to turn that off now. Give the resource ${anotherName(item)} and apply that. Then have the failed one deleted in the cloud, and give it up: \`${infra('forget', failed)}\`.`;

@@ -44,7 +44,7 @@ export function behindBlocked(dependency: string): Diagnostic {
   const hint = sentence`See ${mention(dependency)} first.`;
   return blockedBy('dependency', sentence`it depends on ${mention(dependency)}, which is blocked.`, {
     hint,
-    dependency,
+    blocker: { step: dependency },
   });
 }
 

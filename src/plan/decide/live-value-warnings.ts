@@ -27,7 +27,8 @@ function isAboutIdentity({ source }: Diagnostic, { item }: StepRun): boolean {
 }
 
 /** A warning about an object or a list may depend on the fields beside it. */
-function isAboutKeptValue({ path = [] }: Diagnostic, { item, diff, live }: StepRun): boolean {
+function isAboutKeptValue({ inPlaybook }: Diagnostic, { item, diff, live }: StepRun): boolean {
+  const path = inPlaybook?.path ?? [];
   const [root, ...keys] = path.map(String);
   if (root !== 'input' || keys.length === 0 || isCollection(memberAt(item.step.input, keys))) return false;
   const leaves = live?.change.leaves ?? [];

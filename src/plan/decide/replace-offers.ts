@@ -1,5 +1,5 @@
 // The one place that offers a replacement: `replace: true` where that would do, and `--replace`. A provider or a check
-// only marks a diagnostic with `replaceLead`. Where the replacement would be refused, the hint gets the way past that
+// only marks a diagnostic with `replacement.lead`. Where the replacement would be refused, the hint gets the way past that
 // refusal instead.
 
 import { REPLACE, RESTORE_LINES, stepEdit } from '../../core/advised-edits.ts';
@@ -27,7 +27,7 @@ import { improveHints } from './set-decision.ts';
 
 const REFUSED = "As it is, it can't be replaced.";
 
-const asksForOffer = ({ replaceLead }: Diagnostic) => replaceLead !== undefined;
+const asksForOffer = ({ replacement }: Diagnostic) => replacement?.lead !== undefined;
 
 export async function offerReplacement(context: PlanContext, run: StepRun): Promise<void> {
   if (run.live === null || !isReplaceable(run.item)) return;
@@ -56,7 +56,7 @@ function hintWith(context: PlanContext, { hints, sort }: Ways, run: StepRun, fou
   const own = found.hint ?? '';
   const noun = run.item.spec.words?.noun ?? 'resource';
   // A reverted commit lowers a value far more often than a wish to start again.
-  if (found.isLowered && hints.length > 0 && withoutData(run) !== '')
+  if (found.replacement?.isLowered && hints.length > 0 && withoutData(run) !== '')
     return advice`${own} A lower value needs a second ${noun}, without its data.`;
   const matching = own === KEEP_LIVE_VALUE && sort === 'bare' ? wayToMatchStore(context, run) : null;
   if (matching !== null) return joinHints([matching, `Otherwise this change needs a new ${noun}.`, ...hints], ' ');
@@ -68,16 +68,11 @@ function hintWith(context: PlanContext, { hints, sort }: Ways, run: StepRun, fou
   if (hints.length > 0) return joinHints([...leads[sort], ...hints], ' ');
   const warmUp = warmUpOf(run);
   const downtime = warmUp === null ? [] : [warmUp.reason, adviseBoth(warmUp)];
-  return joinHints([...offersAfter(context, own, run, found), ...downtime], ' ');
+  return joinHints([...offersAfter(context, own, run, found.replacement?.lead), ...downtime], ' ');
 }
 
 /** A pipeline passes no flag, so the edit comes before it. */
-function offersAfter(
-  context: PlanContext,
-  own: Hint,
-  run: StepRun,
-  { replaceLead = 'Or' }: Diagnostic,
-): readonly Hint[] {
+function offersAfter(context: PlanContext, own: Hint, run: StepRun, replaceLead = 'Or'): readonly Hint[] {
   const flag = `plan with --replace ${quoteArgument(run.address)}`;
   if (!hasImmutableEdit(run)) {
     const line = replaceOnEdit(run);
@@ -114,7 +109,8 @@ async function waysPastRefusals(context: PlanContext, run: StepRun): Promise<Way
   const tried = mayTry && !isSettled ? await errorsOfTrial(context, run) : [];
   const further = tried.filter(({ code }) => !known.some((one) => one.code === code));
   const ways = [...further.flatMap((one) => [one.detail, one.hint]), ...known.map(({ hint }) => hint)];
-  const isComplete = further.length === 0 && known.find(({ hint }) => hint !== null)?.hasCompleteHint === true;
+  const isComplete =
+    further.length === 0 && known.find(({ hint }) => hint !== null)?.replacement?.hasCompleteHint === true;
   return { hints: distinctHints(ways.filter((way) => way !== null)), sort: isComplete ? 'complete' : 'bare' };
 }
 

@@ -12,6 +12,8 @@ export function secretNotes(step: Step): readonly Diagnostic[] {
     .map(({ place, secret }) => {
       // The step's fields say which steps such a secret comes from.
       const isRoutine = secret.sources.length > 0 && secret.sources.every((source) => source.startsWith('steps.'));
-      return diagnostic('SECRET_USED', `${place}: secret from ${secret.sources.join(', ')}`, { isRoutine });
+      return diagnostic('SECRET_USED', `${place}: secret from ${secret.sources.join(', ')}`, {
+        inReport: { isRoutine },
+      });
     });
 }

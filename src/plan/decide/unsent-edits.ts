@@ -147,7 +147,9 @@ function waysFor({ item }: PlannedStep, { remedy, editsStep }: Unsent) {
   const apply = item.held === null ? 'An apply' : 'Once the step is not held, an apply';
   const hint = `${apply} records the edit, which ends this warning.`;
   if (editsStep && item.step.module?.isShipped) return { hint };
-  return remedy === undefined ? { hint, replaceLead: 'If the edit must take effect,' } : { hint: `${remedy} ${hint}` };
+  return remedy === undefined
+    ? { hint, replacement: { lead: 'If the edit must take effect,' } }
+    : { hint: `${remedy} ${hint}` };
 }
 
 /**

@@ -210,7 +210,10 @@ export function offerVerdict(claim: Owned, why: Phrase): IntendedVerdict | null 
   const step = withoutKeys(String(why.parts[1]));
   const declared = `${why.key === 'declared_by_stack' ? '' : 'perhaps '}declared by stack "${offeredTo}"`;
   const noteWith = (words: string) => leftToOthersNote(`${declared}${words}, whose next plan takes ownership`);
-  const note = { ...noteWith(` (step ${step})`), offer: { step, sharedDetail: detailText(noteWith('')) } };
+  const note = {
+    ...noteWith(` (step ${step})`),
+    inReport: { offer: { step, sharedDetail: detailText(noteWith('')) } },
+  };
   return { kind: 'shared', claims: isOffered ? [] : [claim], note, offeredTo };
 }
 

@@ -65,7 +65,7 @@ export async function orderAfterFreeingUpdates(context: PlanContext, run: StepRu
     .flatMap((obstacle) => [
       ...(obstacle.urn === null ? [] : [obstacle.urn]),
       ...run.ownership
-        .withBareId(obstacle.resourceId)
+        .withBareId(obstacle.blocker?.resourceId)
         .flatMap((owned) => (mayBeAbout(obstacle, owned) ? owned.urn : [])),
     ]);
   if (!run.item.isPruned || users.length === 0) return;
@@ -95,8 +95,8 @@ function dropsSibling({ item, live, liveId, diff }: StepRun, id: string): boolea
 }
 
 /** Whether the id in an obstacle can be that of a resource of this kind. */
-function mayBeAbout({ resourceType }: Diagnostic, kind: Kind): boolean {
-  return resourceType === undefined || resourceType === kind.resourceType;
+function mayBeAbout({ blocker }: Diagnostic, kind: Kind): boolean {
+  return blocker?.resourceType === undefined || blocker.resourceType === kind.resourceType;
 }
 
 /** Drops the obstacles to the step's write that one of the `earlier` steps takes out of the way. */
@@ -113,7 +113,8 @@ export function clearObstacles(run: StepRun, earlier: readonly StepRun[]): void 
 function remainingObstacles(run: StepRun, obstacles: readonly Diagnostic[], earlier: readonly StepRun[]) {
   const byId = groupBy(earlier, ({ liveId }) => liveId);
   const urnOf = (obstacle: Diagnostic) =>
-    byId.get(obstacle.resourceId ?? '')?.findLast(({ item }) => mayBeAbout(obstacle, item.spec))?.urn ?? obstacle.urn;
+    byId.get(obstacle.blocker?.resourceId ?? '')?.findLast(({ item }) => mayBeAbout(obstacle, item.spec))?.urn ??
+    obstacle.urn;
   const urns = new Set(obstacles.map(urnOf));
   const inTheWay = earlier.filter((other) => urnsOf(other).some((urn) => urns.has(urn)));
   const cleared = new Set<string | null>(inTheWay.filter((other) => removesObstacle(other, run)).flatMap(urnsOf));
@@ -132,7 +133,7 @@ function dependingOnUsers(item: PreparedStep, inTheWay: readonly StepRun[], doub
   const needed = new Set([...known, ...(doubts.length === 0 ? [] : mayUse)]);
   const added = item.after.filter((address) => needed.has(address));
   if (added.length === 0) return item;
-  const areDoubtsSoft = doubts.every(({ isSoft }) => isSoft);
+  const areDoubtsSoft = doubts.every(({ inDigest }) => inDigest?.isSoft);
   const soft = added.filter((address) => !known.includes(address) && (areDoubtsSoft || softAfter.includes(address)));
   return {
     ...item,

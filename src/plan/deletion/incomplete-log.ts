@@ -2,7 +2,7 @@ import { sentence } from '../../core/command-hints.ts';
 import { blockedBy, type Diagnostic } from '../../core/diagnostics.ts';
 
 export function logGapIn(diagnostics: readonly Diagnostic[]): Diagnostic | null {
-  return diagnostics.find(({ hidesFacts }) => hidesFacts) ?? null;
+  return diagnostics.find(({ unread }) => unread?.hidesFacts) ?? null;
 }
 
 export function refusedByLogGap(gap: Diagnostic): Diagnostic {

@@ -273,7 +273,7 @@ export function lossWarning(loss: Loss, users: readonly Hint[]): Diagnostic {
   return diagnostic('IN_USE', sentence`${lead}: ${joinHints(users, ', ')}.`, {
     severity: 'warning',
     hint,
-    ...(loss !== 'gap' && { users: joinHints(users, ', ') }),
+    ...(loss !== 'gap' && { inReport: { users: joinHints(users, ', ') } }),
     retryable: null,
   });
 }

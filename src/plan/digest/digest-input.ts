@@ -118,12 +118,12 @@ export function digestEntry(run: PlannedStep, options: VerbOptions): DigestEntry
  * replacement.
  */
 function digestedDeletion({ ownership, urn, live, assessment, requests, diagnostics }: PlannedStep): JsonObject {
-  const lost = diagnostics.find(({ code, isSoft }) => code === 'GRANTS_LOST' && !isSoft);
+  const lost = diagnostics.find(({ code, inDigest }) => code === 'GRANTS_LOST' && !inDigest?.isSoft);
   return {
     recorded_by: ownership.entryOf(urn ?? '')?.lastExecutionId ?? null,
     etag: live?.etag ?? null,
     requests: redactForDigest(requests.map((request) => request.logical)),
-    lost_grants: lost === undefined ? null : hashedText(lost.phrase ?? phrase('verbatim', detailText(lost))),
+    lost_grants: lost === undefined ? null : hashedText(lost.inDigest?.phrase ?? phrase('verbatim', detailText(lost))),
     ...digestedParts(assessment),
   };
 }

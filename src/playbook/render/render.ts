@@ -461,7 +461,7 @@ export class Renderer implements Scope {
     const hint = 'use literals, workload, data and env, or --set';
     this.findings.add('STATIC_REQUIRED', detail, node, {
       hint,
-      awaits: awaitedBy(value).map(({ address }) => address),
+      inPlaybook: { awaits: awaitedBy(value).map(({ address }) => address) },
     });
     return undefined;
   }

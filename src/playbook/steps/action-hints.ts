@@ -35,7 +35,7 @@ export function unknownActionHint(name: string, service: string | null, catalogu
   const guessedType = withoutLast(full).replace(/\.|-|(?<=[a-z])(?=[A-Z])/g, '_');
   return {
     hint: misspelt === null ? listing : hintAmong([misspelt], full, actions),
-    unknownWord: { guessedType: guessedType.toLowerCase() },
+    inPlaybook: { unknownWord: { guessedType: guessedType.toLowerCase() } },
   };
 }
 

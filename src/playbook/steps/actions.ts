@@ -40,7 +40,7 @@ export function chooseAction(
   if (type !== null) {
     const detail = `"${name}" is written like a type of Terraform, and is no action.`;
     const hint = advice`\`${finished(`infra explain ${type}`)}\` names the action`;
-    return findings.add('UNKNOWN_ACTION', detail, node, { address, hint, unknownWord: { type } });
+    return findings.add('UNKNOWN_ACTION', detail, node, { address, hint, inPlaybook: { unknownWord: { type } } });
   }
 
   // The tool's own provider wins over the action's prefix, then come the defaults, then the service.

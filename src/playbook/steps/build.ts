@@ -329,7 +329,7 @@ function checkInputKeys(entry: WorkflowEntry, { action, tool }: ChosenTool, rend
     if (isIgnored) ignored.push(key);
     const detail = `The input of ${action.name} has no key "${key}"${isIgnored ? ': it has no effect' : ''}.`;
     const hint = near ?? `keys: ${action.inputKeys.join(', ') || 'none'}`;
-    const fields = { hint, address: entry.address, unknownWord: { action: action.name, path: [key] } };
+    const fields = { hint, address: entry.address, inPlaybook: { unknownWord: { action: action.name, path: [key] } } };
     renderer.findings.add(isIgnored ? 'KEY_IGNORED' : 'UNKNOWN_KEY', detail, place, fields);
   }
   return ignored.length === 0 ? input : omit(input, ignored);

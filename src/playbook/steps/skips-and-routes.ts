@@ -192,5 +192,9 @@ function refuse(
   awaits?: readonly string[],
 ): undefined {
   const detail = `A condition of step "${step.name}" can't be evaluated before the run. ${why}`;
-  context.findings.add('CONDITIONAL_ROUTE', detail, node, { address: step.name, hint, ...(awaits && { awaits }) });
+  context.findings.add('CONDITIONAL_ROUTE', detail, node, {
+    address: step.name,
+    hint,
+    ...(awaits && { inPlaybook: { awaits } }),
+  });
 }

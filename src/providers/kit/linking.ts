@@ -27,12 +27,13 @@ export function draftAll<Draft>(
 
 /** A problem at its place in the playbook. Its path starts at `root`, a key of the step's tool. */
 export function stepDiagnostic(step: Step, { path, code, detail, hint }: InputProblem, root = 'input'): Diagnostic {
+  const isUnknownInput = code === 'UNKNOWN_KEY' && root === 'input';
+  const unknownWord = { action: step.action, path: path.map(String) };
   return diagnostic(code, detail, {
     address: step.address,
     source: sourceOf(step, [root, ...path]),
-    path: [root, ...path],
     hint: hint ?? null,
-    ...(code === 'UNKNOWN_KEY' && root === 'input' && { unknownWord: { action: step.action, path: path.map(String) } }),
+    inPlaybook: { path: [root, ...path], ...(isUnknownInput && { unknownWord }) },
   });
 }
 

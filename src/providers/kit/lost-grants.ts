@@ -6,5 +6,5 @@ import { type Phrase, phraseText } from '../../core/steps/reason-phrases.ts';
  * string.
  */
 export function grantsLost(phrase: Phrase, hint: string | null = null): Diagnostic {
-  return diagnostic('GRANTS_LOST', phraseText(phrase), { hint, phrase });
+  return diagnostic('GRANTS_LOST', phraseText(phrase), { hint, inDigest: { phrase } });
 }

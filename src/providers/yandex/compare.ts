@@ -117,7 +117,7 @@ function withLiveDigest(applied: JsonObject, { labels }: Live): JsonObject {
     : { ...applied, labels: { ...objectOf(applied['labels']), [SPEC_LABEL]: digest } };
 }
 
-const KEEP_OR_REPLACE = { hint: 'Keep the live value.', replaceLead: 'Or' };
+const KEEP_OR_REPLACE = { hint: 'Keep the live value.', replacement: { lead: 'Or' } };
 
 /** A file's version stands for its variables. A replacement alone revokes no key, so none is offered for that. */
 function unsentOfMachine({ recorded, desired }: Compared) {

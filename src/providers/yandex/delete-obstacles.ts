@@ -83,7 +83,7 @@ export function usersUnknown(live: Used, { yc }: Reads, why: Diagnostic): Diagno
   return {
     ...why,
     detail: sentence`infra can't tell what uses ${live.id}${place}. ${why.detail}`,
-    isSoft: place !== '',
+    inDigest: { isSoft: place !== '' },
   };
 }
 
@@ -143,7 +143,10 @@ async function childrenUsing(used: Live, kind: ChildKind, reads: Reads): Promise
     const users = (await reads.items(kind, parent)).filter(({ uses }) => uses?.includes(used.id));
     return users.map(({ key, issuedId = key }) => {
       const detail = `The ${kind.noun} ${issuedId} of the ${place.kind.noun} ${name} uses it.`;
-      return diagnostic('CONFLICT', detail, { resourceId: childId(parent, key), hint: 'Delete that first.' });
+      return diagnostic('CONFLICT', detail, {
+        blocker: { resourceId: childId(parent, key) },
+        hint: 'Delete that first.',
+      });
     });
   });
   return (await together(found)).flat();
@@ -197,7 +200,12 @@ export async function logWriterWarnings(live: Live, target: Target, reads: Reads
     .map((writer) => {
       const detail = `The ${kindOf(writer.kind).noun} ${writer.name} (${writer.id})${ifElsewhere(writer.folderId, live)} sends its logs to this group.`;
       const isSoft = writer.folderId !== live.folderId;
-      return diagnostic('CONFLICT', detail, { severity: 'warning', urn: urnOfLive(writer), hint, isSoft });
+      return diagnostic('CONFLICT', detail, {
+        severity: 'warning',
+        urn: urnOfLive(writer),
+        hint,
+        inDigest: { isSoft },
+      });
     });
 }
 

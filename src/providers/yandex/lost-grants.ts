@@ -23,9 +23,9 @@ const HINT = 'To keep a grant, declare it in a step of this plan.';
 export async function lostGrants(live: Live, target: Target, reads: Reads): Promise<readonly Diagnostic[]> {
   if (target.declaration.replacedBy === undefined) return [];
   const read = await discovery(() => grantsEndingWith(live, reads));
-  if (read.kind === 'failed') return [{ ...grantsLost(phrase('grants_unread', read.why.code)), isSoft: true }];
+  if (read.kind === 'failed') return [soft(grantsLost(phrase('grants_unread', read.why.code)))];
   const lost = read.found.filter((grant) => !isMadeAgain(grant, target));
-  return lost.length === 0 ? [] : [{ ...grantsLost(phrase('grants_lost', lost), HINT), isSoft: true }];
+  return lost.length === 0 ? [] : [soft(grantsLost(phrase('grants_lost', lost), HINT))];
 }
 
 /** The grants on the resource, and an account's own roles on its folder. No command lists its roles elsewhere. */
@@ -56,3 +56,5 @@ function isMadeAgain({ id, role, member }: LiveGrant, { declaration, peers = [],
     peers.some(({ urn, desired }) => alike.includes(desired) && urnsOf?.(id).includes(urn ?? ''))
   );
 }
+
+const soft = (warning: Diagnostic): Diagnostic => ({ ...warning, inDigest: { ...warning.inDigest, isSoft: true } });

@@ -218,7 +218,7 @@ function obstacleTest({ ownership, sessionOf, open }: Planning, all: Teardowns) 
       ...occupants,
       ...obstacles
         .filter(isError)
-        .map(({ urn, resourceId = null, resourceType }) => ({ urn, id: resourceId, resourceType })),
+        .map(({ urn, blocker }) => ({ urn, id: blocker?.resourceId ?? null, resourceType: blocker?.resourceType })),
     ];
   });
   return async (owned: Owned, key: ResourceKey) =>

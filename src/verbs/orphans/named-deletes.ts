@@ -162,7 +162,7 @@ function reasonsOf(all: readonly Unowned[], rule: (one: Unowned) => Hint | null)
 /** Why no finding of this report is surely without an owner. */
 function whyOwnersAreUnknown({ uses, report, isLogLocked }: NamedRequest): string | null {
   const { log, unreadPlaybook } = uses.owners;
-  if (log.diagnostics.some(({ hidesFacts }) => hidesFacts)) return 'a part of the event log could not be read';
+  if (log.diagnostics.some(({ unread }) => unread?.hidesFacts)) return 'a part of the event log could not be read';
   if (isLogLocked) return 'the event log is locked, so a running apply may own it';
   if (report.hasLockedState) return 'a Terraform state is locked, so a running apply may own it';
   if (whyTerraformMayOwn(report).length > 0)

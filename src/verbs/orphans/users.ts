@@ -129,7 +129,7 @@ export class UnmanagedUses {
     const unread: readonly Unread[] = [
       ...failed.filter(({ isOfUnusedApi }) => !isOfUnusedApi),
       ...all.filter(({ isUnread }) => isUnread).map(({ urn }) => ({ provider: urn?.split(':')[0] ?? null })),
-      ...(log.diagnostics.some(({ hidesFacts }) => hidesFacts) ? [{ provider: null }] : []),
+      ...(log.diagnostics.some(({ unread }) => unread?.hidesFacts) ? [{ provider: null }] : []),
     ];
     for (const one of unread) append(this.#unread, one.provider, one);
     this.#addFamilies();

@@ -123,7 +123,11 @@ export async function withUnownedGrants(
   }));
   const asWarning = (why: Diagnostic) =>
     isError(why)
-      ? { ...diagnostic('GRANTS_UNCHECKED', detailText(why), { urn: why.urn, hint: why.hint }), grantsOn: why.grantsOn }
+      ? diagnostic('GRANTS_UNCHECKED', detailText(why), {
+          urn: why.urn,
+          hint: why.hint,
+          unread: { grantsOn: why.unread?.grantsOn },
+        })
       : why;
   // An entry may also accept that a declared grant is not created yet.
   const declared = new Set(checks.flatMap(({ report }) => report.resources.map(({ urn }) => urn)));

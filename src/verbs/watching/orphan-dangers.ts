@@ -47,7 +47,7 @@ export async function withDangers(
   const isIgnored = (urn: string) => ignoredOf(request, urn, 'untracked', []).ignored !== null;
   const counted = found?.grants.filter(({ urn }) => !isIgnored(urn));
   const grants = groupBy(counted ?? [], ({ resource }) => resource);
-  const unread = new Set(found?.diagnostics.map(({ grantsOn }) => grantsOn));
+  const unread = new Set(found?.diagnostics.map((one) => one.unread?.grantsOn));
   const catalogue = request.catalogues.get(provider);
   const ownedPublic = [...all.owned.values()]
     .filter((owned) => owned.provider === provider)

@@ -74,7 +74,7 @@ export function stackNotice(model: OwnershipModel, stack: string | null): readon
 /** The part of the log that a report could not go by. */
 export function logGaps({ model, targets, diagnostics }: LogState): readonly Gap[] {
   const isEmpty = targets.length + model.owned.size + model.tombstones.size === 0;
-  return gapsOf({ no_log: Number(isEmpty), unread_log: Number(diagnostics.some(({ hidesFacts }) => hidesFacts)) });
+  return gapsOf({ no_log: Number(isEmpty), unread_log: Number(diagnostics.some(({ unread }) => unread?.hidesFacts)) });
 }
 
 /** The identity pool through which a pipeline of `init --ci` signs in. */

@@ -154,7 +154,7 @@ function keptSentence(kept: readonly Entry[], labelOf: Label): Hint | undefined 
 
 /** The name of the dependency that is the entry's only problem. */
 function blockerOf(item: Entry): string | undefined {
-  const address = onlyProblemOf(item)?.dependency;
+  const address = onlyProblemOf(item)?.blocker?.step;
   return address && escapeText(address);
 }
 

@@ -85,7 +85,8 @@ function sharedOffers(steps: readonly StepEntry[], labels: View['labels']): Read
   const notes = steps.flatMap(({ step, name }) =>
     (staysForOthers(step) ? step.diagnostics.filter(({ code }) => code === 'OTHER_STACK') : []).map((own) => {
       const address = labels?.get(name) ?? name;
-      const detail = own.offer?.step === withoutKeys(address) ? own.offer.sharedDetail : own.detail;
+      const offer = own.inReport?.offer;
+      const detail = offer?.step === withoutKeys(address) ? offer.sharedDetail : own.detail;
       return [own, { ...own, detail, address, urn: null }] as const;
     }),
   );

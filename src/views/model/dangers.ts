@@ -108,7 +108,7 @@ function lostNames(steps: readonly PlanStep[]): ReadonlySet<string> {
 
 /** The warning's detail, in which the contents that are `lost` are only counted. */
 function withoutListed(warning: Diagnostic, { urn }: PlanStep, lost: ReadonlySet<string>): Hint {
-  const { contents } = warning;
+  const contents = warning.inReport?.contents;
   if (contents === undefined) return warning.detail;
   const others = contents.names.filter((name) => !lost.has(name) && !lost.has(`${nameInUrn(urn ?? '')}/${name}`));
   const listed = contents.names.length - others.length;
@@ -122,9 +122,9 @@ export function otherStacksSentence(steps: readonly PlanStep[], verb: 'changes' 
   return stacks.length === 0 ? '' : escapeText(` It ${verb} resources of ${stackList(stacks)}.`);
 }
 
-function isQuotedBy(danger: Danger, { code, severity, detail, field }: Diagnostic): boolean {
+function isQuotedBy(danger: Danger, { code, severity, detail, inReport }: Diagnostic): boolean {
   if (severity === 'error' || detail === '' || 'grant' in danger) return false;
-  if (danger.kind === 'dropped-field') return code === 'FIELD_DROPPED' && field === danger.path;
+  if (danger.kind === 'dropped-field') return code === 'FIELD_DROPPED' && inReport?.field === danger.path;
   return 'contents' in danger ? code === 'CONTENTS_GO' && danger.contents !== '' : danger.text === hintText(detail);
 }
 

@@ -66,7 +66,7 @@ export function doneWords(step: AppliedStep): string {
   if (isNotStarted(step)) return 'not started';
   if (step.outcome === 'blocked' && step.diagnostics.some(({ code }) => code === 'PARTLY_DONE')) return 'partly done';
   if (isUnrecorded(step)) return 'uncertain: sent, but not recorded';
-  if (step.outcome === 'uncertain' && step.diagnostics.some(({ answer }) => answer !== undefined))
+  if (step.outcome === 'uncertain' && step.diagnostics.some(({ response }) => response?.answer !== undefined))
     return 'uncertain: returned an error';
   if (step.outcome === 'noop' && staysForOthers(step)) return 'left to another stack';
   const doubt = step.outcome === 'noop' ? doubtAbout(step) : null;

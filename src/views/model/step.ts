@@ -308,9 +308,9 @@ function remarksOf(step: PlanStep, options: Detail): readonly EntryDetail[] {
 }
 
 /** The notes that most first plans have. Listings of steps show them only with `-v`. */
-export function isRoutineNote({ change }: PlanStep, { code, severity, isRoutine = false }: Diagnostic): boolean {
+export function isRoutineNote({ change }: PlanStep, { code, severity, inReport }: Diagnostic): boolean {
   if (severity !== 'note') return false;
-  return isRoutine || code === 'WRITE_ONLY' || (code === 'NOT_VISIBLE' && change === 'create');
+  return inReport?.isRoutine || code === 'WRITE_ONLY' || (code === 'NOT_VISIBLE' && change === 'create');
 }
 
 function presenceRemark(step: PlanStep): EntryDetail | null {

@@ -64,7 +64,7 @@ export function inUseLines(steps: readonly PlanStep[], { names }: Detail): reado
     ({ action, change, address }) => change === 'delete' && action.endsWith('.delete') && !isUrn(address),
   );
   return deletes.flatMap(({ address, diagnostics }) =>
-    diagnostics.flatMap(({ users }) =>
+    diagnostics.flatMap(({ inReport: { users } = {} }) =>
       users === undefined ? [] : { warning: escapeText(`Still in use: ${address}, by ${namedText(users, names)}`) },
     ),
   );

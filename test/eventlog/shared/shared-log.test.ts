@@ -97,7 +97,9 @@ test('a row that causes a warning prevents no checkpoint, and later readers are 
   await held.release();
   gets.length = 0;
   const fresh = open();
-  expect((await fresh.read('cloud')).diagnostics).toMatchObject([{ code: 'FACT_INVALID', hidesFacts: true }]);
+  expect((await fresh.read('cloud')).diagnostics).toMatchObject([
+    { code: 'FACT_INVALID', unread: { hidesFacts: true } },
+  ]);
   expect(gets).toEqual([checkpointName(100), segmentName(100)]);
   expect((await fresh.walk(null)).diagnostics).toMatchObject([{ code: 'FACT_INVALID' }]);
 });

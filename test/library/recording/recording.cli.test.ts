@@ -162,7 +162,7 @@ it("keeps the cloud's spelling of an applied text, but only for the playbook's o
 
 it('records a hint as text, and its parts unless a secret spans them', () => {
   const hint = advice`Then run ${infra('recover')}.`;
-  const why = diagnostic('LOG_TORN', 'Line 2 is no row.', { hint, hidesFacts: true });
+  const why = diagnostic('LOG_TORN', 'Line 2 is no row.', { hint, unread: { hidesFacts: true } });
   const recorded = (secret: string) => withRecordedDiagnostics({ why }, (text) => text.includes(secret));
   expect(recorded('other').why).toMatchObject({ hint: 'Then run infra recover.', advice: hint, hidesFacts: true });
   expect(withReplayedDiagnostics(recorded('other'))).toEqual({ why });

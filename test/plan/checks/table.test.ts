@@ -178,7 +178,7 @@ const CASES: readonly Case[] = [
     says: /stopped: .* part of the event log is unreadable/,
     steps: ({ log }) => {
       const read = log.read.bind(log);
-      const gap = { ...diagnostic('LOG_TORN', 'Line 2 is no row.'), hidesFacts: true } as const;
+      const gap = { ...diagnostic('LOG_TORN', 'Line 2 is no row.'), unread: { hidesFacts: true } } as const;
       log.read = async (target) => ({ ...(await read(target)), diagnostics: [gap] });
       return [DELETE];
     },

@@ -25,6 +25,6 @@ test('a problem stands at its value, else at the nearest one around it, else at 
 test("only an unknown key of the input may be Terraform's word", () => {
   const step = box('one')(0, 'org.yaml');
   const unknown = problem(['a'], '', 'UNKNOWN_KEY');
-  expect(stepDiagnostic(step, unknown).unknownWord).toEqual({ action: step.action, path: ['a'] });
-  expect(stepDiagnostic(step, unknown, 'settings').unknownWord).toBeUndefined();
+  expect(stepDiagnostic(step, unknown).inPlaybook?.unknownWord).toEqual({ action: step.action, path: ['a'] });
+  expect(stepDiagnostic(step, unknown, 'settings').inPlaybook?.unknownWord).toBeUndefined();
 });

@@ -33,7 +33,7 @@ export function typoWarnings(drafts: readonly Draft[]): readonly Diagnostic[] {
     return diagnostic('DOUBTFUL_VALUE', detail, {
       address: step.address,
       source: placeOf(slip, step),
-      path: ['input', ...slip.keys],
+      inPlaybook: { path: ['input', ...slip.keys] },
       hint: slip.hint,
     });
   });

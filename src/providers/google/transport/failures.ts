@@ -123,7 +123,7 @@ function explain(details: Details): Pick<ApiFailure, 'diagnostic' | 'concerns'> 
   const quote = [`${head}: ${details.message}`, ...violations, ...details.fields].join(' | ');
   const quotation = `Google says: ${quote}`.trim();
   const why = diagnostic(code, `${typeof cause === 'function' ? cause(details) : cause} ${quotation}`.trim(), {
-    quotation,
+    response: { quotation },
     hint: typeof hint === 'function' ? hint(details) : hint,
     retryable: RETRYABLE.includes(code),
   });

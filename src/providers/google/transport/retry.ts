@@ -130,7 +130,7 @@ export class Retries {
 
 function outcomeUnknown(why: string, answer?: string): ApiResult {
   const detail = `The write was sent, and it is not known whether it was carried out (${why}).`;
-  return { kind: 'lost', diagnostic: diagnostic('OUTCOME_UNKNOWN', detail, answer ? { answer } : {}) };
+  return { kind: 'lost', diagnostic: diagnostic('OUTCOME_UNKNOWN', detail, answer ? { response: { answer } } : {}) };
 }
 
 function isQuotaUsedUp(failure: ApiFailure): boolean {

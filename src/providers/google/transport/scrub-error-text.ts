@@ -12,9 +12,13 @@ export function scrub(text: string, secrets: readonly string[]): string {
 
 /** A refusal has Google's words twice: in its detail, and as its quotation. */
 export function scrubRefusal(why: Diagnostic, secrets: readonly string[]): Diagnostic {
-  const { detail, quotation } = why;
+  const { detail, response } = why;
   const hide = textHider(secrets, MIN_SECRET);
-  return { ...why, detail: rewordWhole(detail, hide), ...(quotation && { quotation: hide(quotation) }) };
+  return {
+    ...why,
+    detail: rewordWhole(detail, hide),
+    ...(response?.quotation && { response: { ...response, quotation: hide(response.quotation) } }),
+  };
 }
 
 /** Makes Google's text safe to print: one bounded line, without control characters, help tokens or secrets. */

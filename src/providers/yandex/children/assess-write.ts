@@ -106,8 +106,7 @@ async function possessionsOf({ kind }: ChildKind, { parent, item }: Child, targe
       const hint = wayToNewOwner(other, item.key, target);
       blockers.push(
         diagnostic('CONFLICT', `It owns the ${other.noun} ${key}.`, {
-          resourceId: childId(parent, key),
-          resourceType: other.kind,
+          blocker: { resourceId: childId(parent, key), resourceType: other.kind },
           hint,
         }),
       );

@@ -220,7 +220,7 @@ function otherWriters(history: readonly Version[], step: unknown, keys: readonly
     .filter((other) => other.step !== step && other.shared.length > 0)
     .map(({ id, shared }) =>
       diagnostic('CONFLICT', `Another step has the entry ${shortList(shared)} too, in the older version ${id}.`, {
-        resourceId: childId(parent, id),
+        blocker: { resourceId: childId(parent, id) },
         hint: "Raise that step's revision and apply, or delete it first.",
       }),
     );

@@ -237,7 +237,7 @@ export async function childrenOfDeleted(live: Live, reads: Reads, kinds = CHILD_
     const parent = { ...place, id: live.id };
     const items = (await reads.items(definition, parent)).filter(({ isBuiltIn }) => !isBuiltIn);
     return items.map(({ key }) => {
-      const fields = { severity, resourceId: childId(parent, key), resourceType: definition.kind };
+      const fields = { severity, blocker: { resourceId: childId(parent, key), resourceType: definition.kind } };
       return severity === 'error'
         ? diagnostic('CONFLICT', `It contains the ${definition.noun} ${key}.`, {
             ...fields,

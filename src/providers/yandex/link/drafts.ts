@@ -136,7 +136,8 @@ const NO_STACK = 'The stack is missing: a resource of Yandex Cloud carries the n
 
 /** One `--stack` mends all steps that lack a stack, so only the first is an error. */
 export function withOneMissingStack(diagnostics: readonly Diagnostic[]): Diagnostic[] {
-  const isAboutStack = ({ code, path }: Diagnostic) => code === 'MISSING_KEY' && path?.[0] === 'stack';
+  const isAboutStack = ({ code, inPlaybook }: Diagnostic) =>
+    code === 'MISSING_KEY' && inPlaybook?.path?.[0] === 'stack';
   const first = diagnostics.find(isAboutStack);
   return diagnostics.filter((one) => one === first || !isAboutStack(one));
 }

@@ -230,7 +230,7 @@ export class Write {
     const detail = `yc returned ${answer} for the ${this.#subject()}. It may still have had an effect, so nothing is sent again.`;
     const cause = this.#whyHeld(reason) ?? reason.hint ?? (reason.isExplained || operation !== null ? '' : SEE_LOG);
     const hint = advice`${cause && `${cause.replace(/\.?$/, '.')} `}${this.#details(reason, operation)}To look: ${this.#lookup(null)}.${remedy} ${next}`;
-    const unknown = diagnostic('OUTCOME_UNKNOWN', detail, { hint, operation, answer });
+    const unknown = diagnostic('OUTCOME_UNKNOWN', detail, { hint, operation, response: { answer } });
     return new DiagnosticError([reason.code === 'PERMISSION_DENIED' ? { ...unknown, reason: 'denied' } : unknown]);
   }
 

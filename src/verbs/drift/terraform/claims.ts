@@ -238,7 +238,8 @@ function link({ address, action, modifiers }: LiteralStep, input: Step['input'],
   );
   const refused = diagnostics
     .filter(isError)
-    .flatMap(({ path: [root, field] = [] }) => (root === 'input' ? (field ?? []) : []));
+    .map(({ inPlaybook }) => inPlaybook?.path ?? [])
+    .flatMap(([root, field]) => (root === 'input' ? (field ?? []) : []));
   return {
     declaration: declarations.get(address),
     refused: Object.keys(input).filter((field) => refused.includes(field)),

@@ -1,5 +1,5 @@
-import { type Hint, hintText, joinHints, sentence } from '../../../../core/command-hints.ts';
-import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
+import { type Hint, joinHints, sentence } from '../../../../core/command-hints.ts';
+import { type Diagnostic, detailText, diagnostic } from '../../../../core/diagnostics.ts';
 import type { Declaration, PresentObservation } from '../../../../core/steps/action-spec.ts';
 import { type Occupant, occupiedBy } from '../../../../core/steps/blocking-contents.ts';
 import { type JsonObject, listOf, objectOf, omit, textAt } from '../../../../core/values/value.ts';
@@ -55,7 +55,8 @@ const BY_STATUS = ['ALREADY_EXISTS', 'CONFLICT', 'REQUEST_REFUSED'];
 export async function explainRefusedDelete(deleted: Deleted, id: string, result: WriteResult, reads: Reads) {
   const { resource } = deleted;
   if (result.kind !== 'failed' || !BY_STATUS.includes(result.why.code)) return result;
-  const { address, urn, detail, quotation: quote = hintText(detail) } = result.why;
+  const { address, urn, response } = result.why;
+  const quote = response?.quotation ?? detailText(result.why);
   const now = resource.rules.deletion.refused === undefined ? null : await lookUp(resource, reads, id);
   const found = now?.kind === 'found' ? await occupantsOf(deleted, now.live, reads) : [];
   const why = occupiedBy(withoutFailures(found))[0] ?? byWords(deleted, id, quote);

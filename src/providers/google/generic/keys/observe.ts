@@ -203,6 +203,6 @@ async function observeNamed(resource: Resource, target: Target, reads: Reads): P
   const hint = advice`Give the key ${ANOTHER_NAME}, and apply with --prune: the old key then goes after the new one is stored.`;
   return refusedOnlyFor(
     shown,
-    diagnostic('UNSUPPORTED', detail, { hint, replaceLead: 'If the old key may go first,' }),
+    diagnostic('UNSUPPORTED', detail, { hint, replacement: { lead: 'If the old key may go first,' } }),
   );
 }

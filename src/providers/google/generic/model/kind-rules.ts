@@ -165,7 +165,7 @@ interface ChangeRules {
   readonly canUpdateTo?: ByPath<(declared: Json, live: Json | undefined, resource: JsonObject) => boolean>;
   /** The hints for changes that Google can make and this step cannot. A plan advises no replacement for them. */
   readonly changedElsewhere?: ByPath<Hint | ((edit: Pick<FieldEdit, 'changes' | 'before'>) => Hint)>;
-  /** For those of them that may need a replacement after all: the diagnostic's `replaceLead`. */
+  /** For those of them that may need a replacement after all: the diagnostic's `replacement.lead`. */
   readonly replaceLeads?: ByPath<string>;
   /** Top-level write-only fields that a new `revision` sends again although Google may ignore them, with the warning. */
   readonly doubtedResends?: ByPath<Refusal>;

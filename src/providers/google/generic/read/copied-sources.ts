@@ -196,7 +196,7 @@ function olderSource({ rules }: Resource, { object }: Source): Diagnostic {
   const isFinal = rules.copies.isFinal === true;
   const detail = `It ${isFinal ? 'has older content' : 'runs older code'}: it was deployed before ${object} got its new content.`;
   const ways = isFinal
-    ? { hint: advice`No update deploys it again. Give it ${ANOTHER_NAME}.`, replaceLead: 'Or' }
+    ? { hint: advice`No update deploys it again. Give it ${ANOTHER_NAME}.`, replacement: { lead: 'Or' } }
     : { hint: advice`To deploy the new content, change ${NEW_REVISION} beside "input".` };
   return diagnostic('OLDER_SOURCE', detail, ways);
 }

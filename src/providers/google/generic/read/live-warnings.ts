@@ -98,7 +98,7 @@ function droppedWarning(
   const detail = `${path} is no longer declared, and is still ${JSON.stringify(actual)}.`;
   const awaitsApply = stays === 'not pruning' && input.history?.isClearedByApply === true;
   const hint = `${awaitsApply ? 'The next apply clears it.' : WAYS_TO_CLEAR[stays]} To let go of it, write ${linesToLetGo(resource, withoutPositions(path))}.`;
-  return [diagnostic('FIELD_DROPPED', detail, { field: path, hint })];
+  return [diagnostic('FIELD_DROPPED', detail, { hint, inReport: { field: path } })];
 }
 
 /** `create_only` takes a newer field only if `unchecked` names it, or a newer field around it. */
@@ -160,7 +160,7 @@ function runsAsApplied({ field, applied, live }: FieldNode, { input }: Decided):
 function unsendableWarning({ path, declared }: Extract<Finding, { kind: 'unsendable' }>): Diagnostic {
   const detail = `${path} is declared as ${JSON.stringify(declared)}. The live resource lacks it, and no update can set it.`;
   const hint = 'Remove the field, or list it under create_only.';
-  return diagnostic('EMPTY_NOT_SENT', detail, { hint, replaceLead: 'If it matters,' });
+  return diagnostic('EMPTY_NOT_SENT', detail, { hint, replacement: { lead: 'If it matters,' } });
 }
 
 function unlistedWarning(findings: readonly Finding[]): Diagnostic[] {
@@ -182,5 +182,5 @@ function unknownValueWarning(resource: Resource, decided: Decided): Diagnostic[]
   if (paths.length === 0) return [];
   const detail = `infra can't change ${paths.join(', ')} in place. Expect this step to fail, unless the value turns out to be the live one.`;
   const hint = sentence`If it will differ, ${resource.isSingleton || resource.name === '' ? 'keep the live value' : advice`give this resource ${ANOTHER_NAME} too`}.`;
-  return [diagnostic('FIXED_FIELD_UNKNOWN', detail, { hint, replaceLead: 'Or' })];
+  return [diagnostic('FIXED_FIELD_UNKNOWN', detail, { hint, replacement: { lead: 'Or' } })];
 }

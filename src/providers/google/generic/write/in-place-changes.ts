@@ -271,7 +271,7 @@ function otherWays(resource: Resource, path: string, decided: Decided) {
   const hint =
     typeof way === 'function' ? way({ changes: ofKind(merged.findings, 'changed'), before: input.live }) : way;
   const keeping = keepLiveParts(resource, path, decided);
-  return { hint: keeping === null ? hint : advice`${keeping} ${hint}`, replaceLead: changes.replaceLeads?.[path] };
+  return { hint: keeping === null ? hint : advice`${keeping} ${hint}`, replacement: { lead: changes.replaceLeads?.[path] } };
 }
 
 function isDoubtful({ path, carried }: { readonly path: string; readonly carried: readonly string[] }): Diagnostic {

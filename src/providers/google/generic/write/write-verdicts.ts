@@ -36,7 +36,7 @@ function refusalHint(updated: readonly string[], change: Change | undefined) {
     };
   if (leaves.every(({ changeable }) => changeable === 'yes')) return {};
   const hint = `If Google can't change ${updated.join(', ')} in place, keep the live value or list the field under create_only.`;
-  return { hint, replaceLead: 'Or' };
+  return { hint, replacement: { lead: 'Or' } };
 }
 
 /** The top-level fields that are not as declared. */

@@ -305,7 +305,7 @@ async function contentsOf(id: string, { declaration }: Target, reads: Reads): Pr
     ...blockers(folders, ({ name, displayName = '' }) => ({
       what: `folder "${displayName}" (${name})`,
       urn: `${declaration.urn ?? URN + id}/${displayName}`,
-      resourceId: String(name),
+      blocker: { resourceId: String(name) },
     })),
     ...blockers(projects, ({ projectId }) => ({ what: `project ${projectId}`, urn: projectUrn(String(projectId)) })),
   ];

@@ -308,7 +308,7 @@ async function liensOn(project: JsonObject, address: string, reads: Reads): Prom
     const detail = `${lien['name']} of "${textAt(lien, 'origin')}" keeps the project from being deleted: ${textAt(lien, 'reason')}`;
     const id = textAt(lien, 'name').replace('liens/', '');
     const hint = advice`Remove it first: ${onRealCloud(`gcloud alpha resource-manager liens delete ${id}`)}`;
-    return diagnostic('LIEN', detail, { address, hint, resourceId: textAt(lien, 'name') });
+    return diagnostic('LIEN', detail, { address, hint, blocker: { resourceId: textAt(lien, 'name') } });
   });
 }
 

@@ -241,9 +241,9 @@ async function write(operation: WriteOperation, writing: Writing): Promise<Write
   if (numbered.kind === 'failed') return { kind: 'failed', why: about(operation.declaration, numbered.why) };
   const sent = await checked.send(request(operation, numbered.value), { observe, operations: { prefix: 'v1/' } });
   const result = await checked.conclude(sent, observe);
-  if (result.kind !== 'failed' || !/still using/i.test(result.why.quotation ?? '')) return result;
+  if (result.kind !== 'failed' || !/still using/i.test(result.why.response?.quotation ?? '')) return result;
   const { whyStillUsed } = await import('./refused-write.ts');
   const why = await whyStillUsed(network, peeringOf(operation), writing);
-  const quote = result.why.quotation ?? '';
+  const quote = result.why.response?.quotation ?? '';
   return { ...result, why: about(operation.declaration, { ...why, detail: sentence`${why.detail} ${quote}` }) };
 }
