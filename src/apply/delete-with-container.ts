@@ -67,7 +67,7 @@ export function blockedByFailure(run: StepRun, failed: StepRun): Diagnostic {
   const { verdict } = run.item;
   const isItsContainer = verdict?.kind === 'within' && verdict.container === failed.address;
   if (!isItsContainer || traitsOf(failed).finalBackup === undefined) return dependencyFailure(failed);
-  return blockedBy('dependency', staysWith(run, failed), { dependency: failed.address });
+  return blockedBy('dependency', staysWith(run, failed), { blocker: { step: failed.address } });
 }
 
 function staysWith(run: StepRun, container: StepRun) {

@@ -1,5 +1,5 @@
 import { advice, infra, sentence } from '../core/command-hints.ts';
-import { causeOf, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
+import { causeOf, type Diagnostic, diagnostic, withLead } from '../core/diagnostics.ts';
 import { closureOf } from '../core/graph.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { urnsOfStack } from '../core/log/fold.ts';
@@ -119,7 +119,7 @@ async function undoSteps(execution: Execution, created: readonly StepRun[]): Pro
         diagnostics: [...end.diagnostics, ...warnings],
       });
     else {
-      const reason = { ...undone.why, detail: sentence`Made by this run and not undone: ${undone.why.detail}` };
+      const reason = withLead('Made by this run and not undone:', undone.why);
       const outcome = undone.kind === 'uncertain' ? 'uncertain' : end.outcome;
       conclude(execution, run, { ...end, outcome, diagnostics: [...end.diagnostics, reason] });
     }

@@ -179,8 +179,18 @@ export function scrubbed(item: Diagnostic, hide: (text: string) => string): Diag
   return { ...item, detail: rewordWhole(item.detail, hide), hint: item.hint && rewordWhole(item.hint, hide) };
 }
 
+/** Puts words before the detail, such as what it has stopped. */
+export function withLead<T extends Pick<Diagnostic, 'detail'>>(lead: Hint, why: T): T {
+  return { ...why, detail: sentence`${lead} ${why.detail}` };
+}
+
 export function detailText({ detail }: Pick<Diagnostic, 'detail'>): string {
   return hintText(detail);
+}
+
+/** Of those with one detail, the last stays, in the place of the first. */
+export function onePerDetail<T extends Pick<Diagnostic, 'detail'>>(items: readonly T[]): readonly T[] {
+  return [...new Map(items.map((item) => [detailText(item), item])).values()];
 }
 
 /** Equal for diagnostics that say the same, wherever they stand. */

@@ -2,8 +2,7 @@
 // container or an account that a step acts on or refers to. The provider lists a step's places, and asks the cloud
 // whether each place is inside the pinned organisation. apply/guard.ts checks the places that the plan can't know.
 
-import { sentence } from '../core/command-hints.ts';
-import { type Diagnostic, detailText, onePerCause } from '../core/diagnostics.ts';
+import { type Diagnostic, detailText, onePerCause, withLead } from '../core/diagnostics.ts';
 import { isPending } from '../core/documents/plan.ts';
 import { groupBy } from '../core/graph.ts';
 import type { GuardSpec } from '../core/steps/step.ts';
@@ -59,10 +58,9 @@ async function movesOutOfGuard({ session, guard, created, moves }: MoveCheck, pl
   const checks = moves
     .filter(({ liveId }) => ancestry.includes(liveId ?? ''))
     .map(async (move) =>
-      (await session.checkGuard(guard, existingPlaces(move, created, guard))).map((found) => ({
-        ...found,
-        detail: sentence`The step ${move.address} moves ${String(move.liveId)}, and with it this step's resource. ${found.detail}`,
-      })),
+      (await session.checkGuard(guard, existingPlaces(move, created, guard))).map((found) =>
+        withLead(`The step ${move.address} moves ${String(move.liveId)}, and with it this step's resource.`, found),
+      ),
     );
   return (await Promise.all(checks)).flat();
 }

@@ -1,4 +1,4 @@
-import { detailText, diagnostic } from '../core/diagnostics.ts';
+import { detailText, diagnostic, onePerDetail } from '../core/diagnostics.ts';
 import { hasPendingWrite, type Plan, type PlanStep } from '../core/documents/plan.ts';
 import { closureOf, groupBy } from '../core/graph.ts';
 import { once } from '../core/values/value.ts';
@@ -89,9 +89,7 @@ function checkOfUnread(run: StepRun, shown: PlanStep, { offline }: VerbOptions):
 }
 
 function withAnswer(step: PlanStep, run: StepRun, checks: readonly WriteCheck[]): PlanStep {
-  const findings = [
-    ...new Map(checks.flatMap((check) => check.findings).map((one) => [detailText(one), one])).values(),
-  ];
+  const findings = onePerDetail(checks.flatMap((check) => check.findings));
   const saying = (wanted: PreflightFinding['answer']) => findings.filter(({ answer }) => answer === wanted);
   const told = (code: 'PREFLIGHT_REFUSED' | 'PREFLIGHT_UNKNOWN') => (finding: PreflightFinding) =>
     run.locate(diagnostic(code, finding.detail, { hint: finding.hint ?? null }));

@@ -1,5 +1,5 @@
 import { driftVerdict } from '../core/changes/diff.ts';
-import { type Diagnostic, detailText, diagnostic } from '../core/diagnostics.ts';
+import { type Diagnostic, diagnostic, onePerDetail } from '../core/diagnostics.ts';
 import { goesWithContainer, hasPendingWrite, type PlanStep } from '../core/documents/plan.ts';
 import { recordedProtection } from '../core/log/fold.ts';
 import { redact } from '../core/secrets/redaction.ts';
@@ -213,6 +213,6 @@ export function shownDiagnostics(run: PlannedStep): readonly Diagnostic[] {
   const notes = [...ofRequests, ...formerResourceNote(run), ...acceptedDriftNote(run), ...foundAdoptedNote(run)];
   if (notes.length === 0) return [...run.diagnostics];
   const { address, source } = run.item.step;
-  const located = notes.map((note) => [detailText(note), { ...note, address, urn: run.urn, source }] as const);
-  return [...run.diagnostics, ...new Map(located).values()];
+  const located = notes.map((note) => ({ ...note, address, urn: run.urn, source }));
+  return [...run.diagnostics, ...onePerDetail(located)];
 }

@@ -1,7 +1,7 @@
 // The question that `infra doctor` asks a cloud, its findings, and the check that all clouds share.
 
-import { advice, sentence } from '../core/command-hints.ts';
-import { CODES, type Code, type Diagnostic, detailText, diagnostic, isError } from '../core/diagnostics.ts';
+import { advice } from '../core/command-hints.ts';
+import { CODES, type Code, type Diagnostic, detailText, diagnostic, isError, withLead } from '../core/diagnostics.ts';
 import type { Check } from '../core/documents/reports.ts';
 import type { InventoryProvider, ProviderRequest, ProviderStatus } from './lifecycle-provider.ts';
 
@@ -35,7 +35,7 @@ export async function identityOf(provider: string, reader: InventoryProvider): P
   const status = await reader.checkAuthentication();
   const identity = `${authenticationSource}${scopeId === '' ? '' : `, on ${scopeId}`}`;
   if (status.refusal !== undefined) {
-    const why = { ...status.refusal, detail: sentence`${identity}: ${status.refusal.detail}` };
+    const why = withLead(`${identity}:`, status.refusal);
     return isError(why) ? failed(who, why) : warned(who, why);
   }
   if (status.authenticated === true) return ok(who, identity);

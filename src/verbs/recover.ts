@@ -2,8 +2,8 @@ import { Journal, requireWritable } from '../apply/journal.ts';
 import { type Create, type Undone, undoCreates } from '../apply/rollback.ts';
 import { revokedSince, whyGainStays } from '../apply/rollback-keeps-grants.ts';
 import { editWords, RELEASE } from '../core/advised-edits.ts';
-import { advice, type Hint, infra, joinHints, mentionAll, sentence } from '../core/command-hints.ts';
-import { type Diagnostic, DiagnosticError, detailText, diagnostic } from '../core/diagnostics.ts';
+import { advice, type Hint, infra, joinHints, mentionAll } from '../core/command-hints.ts';
+import { type Diagnostic, DiagnosticError, detailText, diagnostic, withLead } from '../core/diagnostics.ts';
 import { FORMAT_VERSION } from '../core/documents/enums.ts';
 import type { RecoverEntry, RecoverReport } from '../core/documents/reports.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
@@ -332,9 +332,7 @@ async function accessToDelete(
   const { declaration } = access.target;
   const created = { declaration, desired: declaration.desired, live, address, stack, urn };
   const forbidden = forbiddenRollback(policies, created, ownership.hasTrait(declaration.action, 'losesData'));
-  return forbidden === undefined
-    ? access
-    : { ...forbidden, detail: sentence`Not undone: ${forbidden.detail}`, address, urn };
+  return forbidden === undefined ? access : { ...withLead('Not undone:', forbidden), address, urn };
 }
 
 /** Identifies one run in one stack. */
@@ -392,7 +390,7 @@ function notUndone({ fact }: Create, why: Diagnostic, unresolved: readonly Inten
     why.code === 'PROTECTED'
       ? advice`The stack still owns it. ${infra('destroy')} says where ${editWords(RELEASE)} would end its protection.`
       : retry;
-  return { kind: 'retained', why: { ...why, detail: sentence`Not undone: ${why.detail}`, urn: fact.urn, hint } };
+  return { kind: 'retained', why: { ...withLead('Not undone:', why), urn: fact.urn, hint } };
 }
 
 const REFUSALS: readonly string[] = ['CONFLICT', 'NOT_OURS', 'PROTECTED', 'STALE', 'UNSUPPORTED'];

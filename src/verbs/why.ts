@@ -1,6 +1,6 @@
 // `infra why MEMBER`: the roles of a member, directly and through groups.
 
-import { detailText } from '../core/diagnostics.ts';
+import { onePerDetail } from '../core/diagnostics.ts';
 import type { Access, AccessReport } from '../core/documents/access-report.ts';
 import { type FoundGrants, type UncoveredGrant, unreadPolicies } from '../core/documents/reports.ts';
 import { gapsOf } from '../core/documents/unchecked-reasons.ts';
@@ -42,9 +42,7 @@ export function findAccess(request: AccessRequest): AccessReport {
   ];
   const granted = all.map(({ holder }) => holder.toLowerCase()).filter((holder) => holder.startsWith('group:'));
   const known = new Set([member.toLowerCase(), ...(searched ?? groups.values()), ...reached.map(({ group }) => group)]);
-  const diagnostics = [
-    ...new Map((live ?? []).flatMap((found) => found.diagnostics).map((one) => [detailText(one), one])).values(),
-  ];
+  const diagnostics = onePerDetail((live ?? []).flatMap((found) => found.diagnostics));
   return {
     member,
     target,

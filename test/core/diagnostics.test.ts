@@ -17,6 +17,7 @@ import {
   shortList,
   throwErrors,
 } from '../../src/core/diagnostics.ts';
+import { withTexts } from '../support/with-texts.ts';
 
 test('a diagnostic takes severity and summary from the table; every key is there', () => {
   expect(diagnostic('GUARD', 'why', { urn: 'u' })).toEqual({
@@ -89,7 +90,7 @@ test('diagnostics that differ only in their step become one, which lists the ste
 test('the prunes among those steps stay resources, so that a report can name them', () => {
   const urn = 'google:storage:buckets:b/acme-logs';
   const merged = onePerCause(['a', urn].map((address) => diagnostic('GUARD', 'Same.', { address })));
-  expect(merged).toMatchObject([{ detail: `Same. This affects a, ${urn}.` }]);
+  expect(withTexts(merged)).toMatchObject([{ detail: `Same. This affects a, ${urn}.` }]);
   expect(merged.flatMap(({ detail }) => detail)).toContainEqual({ urn });
 });
 

@@ -41,14 +41,8 @@ export function failureOf(seen: { readonly readiness?: Readiness | undefined } |
 
 export function readinessWarnings(readiness: Readiness | undefined): Diagnostic[] {
   if (readiness === undefined) return [];
-  const { kind, reason, hint = null, replaceLead } = readiness;
-  return [
-    diagnostic(CODES[kind], reason, {
-      hint,
-      severity: 'warning',
-      ...(replaceLead && { replacement: { lead: replaceLead } }),
-    }),
-  ];
+  const { kind, reason, hint = null, replaceLead: lead } = readiness;
+  return [diagnostic(CODES[kind], reason, { hint, severity: 'warning', ...(lead && { replacement: { lead } }) })];
 }
 
 export function readinessErrors(readiness: Readiness | undefined): Diagnostic[] {

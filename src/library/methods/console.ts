@@ -1,5 +1,4 @@
-import { sentence } from '../../core/command-hints.ts';
-import { type Diagnostic, scrubbed } from '../../core/diagnostics.ts';
+import { type Diagnostic, scrubbed, withLead } from '../../core/diagnostics.ts';
 import { display, type Json } from '../../core/values/value.ts';
 import { type RenderContext, Renderer } from '../../playbook/render/render.ts';
 import { Findings } from '../../playbook/yaml/diagnostic-collector.ts';
@@ -29,8 +28,7 @@ function evaluate(expression: string, scope: RenderContext): Evaluation {
     scalarNode(text, { origin: new Origin('console', text), offset: 0 }),
   );
   const { hideTokens, attributes } = scope.variables;
-  const worded = (item: Diagnostic) =>
-    scrubbed({ ...item, detail: sentence`${expression}: ${item.detail}` }, hideTokens);
+  const worded = (item: Diagnostic) => scrubbed(withLead(`${expression}:`, item), hideTokens);
   return {
     value: value === undefined ? undefined : hideTokens(display(value)),
     warnings: attributes.takeWarnings().map(worded),

@@ -1,7 +1,7 @@
 // Loads the stacks of `--all` and `--stacks` as one playbook. A stack is loaded after those that it needs, with their
 // outputs as far as the plan knows them.
 
-import { hintText, sentence } from '../../core/command-hints.ts';
+import { hintText } from '../../core/command-hints.ts';
 import {
   type Diagnostic,
   DiagnosticError,
@@ -9,6 +9,7 @@ import {
   diagnosticsOf,
   failure,
   shortList,
+  withLead,
 } from '../../core/diagnostics.ts';
 import type { Plan } from '../../core/documents/plan.ts';
 import { groupBy } from '../../core/graph.ts';
@@ -377,8 +378,7 @@ class StackLoader {
 function namingStack(stack: string, found: Diagnostic): Diagnostic {
   if (found.address === null)
     return {
-      ...found,
-      detail: sentence`In stack ${stack}: ${found.detail}`,
+      ...withLead(`In stack ${stack}:`, found),
       inPlaybook: { ...found.inPlaybook, detailInAnyStack: detailText(found) },
     };
   return found.address.startsWith(stackPrefix(stack))

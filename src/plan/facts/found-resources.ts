@@ -37,7 +37,6 @@ export function effectOnFound(run: PlannedStep): PlanStep['found'] {
 /** Reports have the same words in the step's entry, so the note is for JSON and `-v`. */
 export function foundAdoptedNote(run: PlannedStep): readonly Diagnostic[] {
   if (run.change !== 'adopt' || effectOnFound(run) !== 'adopts') return [];
-  return [
-    { ...diagnostic('FOUND_ADOPTED', 'Once it is adopted, destroy and --prune may delete it.'), isRoutine: true },
-  ];
+  const detail = 'Once it is adopted, destroy and --prune may delete it.';
+  return [diagnostic('FOUND_ADOPTED', detail, { inReport: { isRoutine: true } })];
 }

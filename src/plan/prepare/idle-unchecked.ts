@@ -27,8 +27,8 @@ export function withoutNeededEntries(
   return diagnostics.filter((one) => !needed.has(one));
 }
 
-function entryOf({ modifiers = {} }: Step, { path }: Diagnostic): string {
-  return String(listAt(modifiers, 'unchecked')[Number(path?.at(-1))]);
+function entryOf({ modifiers = {} }: Step, { inPlaybook }: Diagnostic): string {
+  return String(listAt(modifiers, 'unchecked')[Number(inPlaybook?.path?.at(-1))]);
 }
 
 /** Whether a template leaves out a value that is written at or below the entry. Another stack may get one there. */

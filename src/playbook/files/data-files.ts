@@ -1,7 +1,6 @@
 import { stat } from 'node:fs/promises';
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
-import { sentence } from '../../core/command-hints.ts';
-import { type DiagnosticError, diagnosticsOf, failure } from '../../core/diagnostics.ts';
+import { type DiagnosticError, diagnosticsOf, failure, withLead } from '../../core/diagnostics.ts';
 import { type AllowedFolder, hiddenNamesIn } from '../../core/steps/local-files.ts';
 import { isTemplate } from '../template/compiler.ts';
 import { literalText } from '../yaml/parse-with-schema.ts';
@@ -97,7 +96,7 @@ async function filesAt(node: TreeNode, what: string, read: FileReader, reading: 
     return files;
   } catch (error) {
     for (const problem of diagnosticsOf(error))
-      findings.push({ ...problem, detail: sentence`${what}: ${problem.detail}`, source: positionOf(node) });
+      findings.push({ ...withLead(`${what}:`, problem), source: positionOf(node) });
     return [];
   }
 }

@@ -1,5 +1,5 @@
 import { type Hint, sentence } from '../../core/command-hints.ts';
-import { type Diagnostic, detailText, diagnostic } from '../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic, onePerDetail, withLead } from '../../core/diagnostics.ts';
 import type { Declaration, InputProblem } from '../../core/steps/action-spec.ts';
 import type { GuardSpec } from '../../core/steps/step.ts';
 import {
@@ -109,7 +109,7 @@ export async function checkGuardLive(
     hasBoth ? nameProblem(`organizations/${requireOrg}`, requireOrgDisplayName, reads) : null,
     ...[...new Set([...accounts, ...places])].map((place) => placeProblem(place, guard, reads)),
   ]);
-  return [...new Map(problems.flatMap((found) => (found === null ? [] : [[detailText(found), found]]))).values()];
+  return onePerDetail(problems.filter((found) => found !== null));
 }
 
 const outside = (detail: string) => diagnostic('GUARD', detail);
@@ -119,8 +119,7 @@ async function placeProblem(place: string, guard: GuardSpec, reads: Reads): Prom
   const { requireOrg, requireOrgDisplayName: name, requireBillingAccount: account } = guard;
   const pinned = requireOrg === null ? `an organisation called "${name}"` : `organizations/${requireOrg}`;
   const top = await organizationOf(place, guard, reads);
-  if (typeof top !== 'string')
-    return { ...top, detail: sentence`${place} can't be verified as part of ${pinned}: ${top.detail}` };
+  if (typeof top !== 'string') return withLead(`${place} can't be verified as part of ${pinned}:`, top);
   // The pinned billing account need not belong to an organisation.
   if (top === '' && account !== null && place === `billingAccounts/${account}`) return null;
   if (top !== '' && requireOrg === null) return nameProblem(top, name ?? '', reads);

@@ -1,7 +1,6 @@
 // The obstacles to a deletion that a read can show.
 
-import { sentence } from '../../core/command-hints.ts';
-import { contentsWarning, type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
+import { contentsWarning, type Diagnostic, diagnostic, shortList, withLead } from '../../core/diagnostics.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
 import { listAt, mapAt } from '../../core/values/value.ts';
 import { discovery, together } from '../kit/reader-support.ts';
@@ -80,11 +79,7 @@ async function responsibleFor(user: Live, used: Live, folders: readonly Reads[])
 
 export function usersUnknown(live: Used, { yc }: Reads, why: Diagnostic): Diagnostic {
   const place = ifElsewhere(yc.settings.folderId, live);
-  return {
-    ...why,
-    detail: sentence`infra can't tell what uses ${live.id}${place}. ${why.detail}`,
-    inDigest: { isSoft: place !== '' },
-  };
+  return { ...withLead(`infra can't tell what uses ${live.id}${place}.`, why), inDigest: { isSoft: place !== '' } };
 }
 
 export function usedBy(user: Listed, live: Used): Diagnostic {

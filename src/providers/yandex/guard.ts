@@ -2,7 +2,7 @@
 // resource whose folder only a read can tell.
 
 import { sentence } from '../../core/command-hints.ts';
-import { causeOf, type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import { causeOf, type Diagnostic, diagnostic, withLead } from '../../core/diagnostics.ts';
 import type { Declaration, InputProblem } from '../../core/steps/action-spec.ts';
 import type { GuardSpec } from '../../core/steps/step.ts';
 import { display, type Json, mapAt, objectOf, textAt, type ValueObject } from '../../core/values/value.ts';
@@ -69,7 +69,7 @@ async function checkPlace(guard: GuardSpec, place: string, reads: Reads): Promis
   if (live === null) return [];
   const outside = await checkFolder(guard, reads.inFolder(live.folderId), USED_FOLDER_HINT);
   const subject = `The step writes into the ${kindOf(kind).noun} ${id}.`;
-  return outside.map((found) => ({ ...found, detail: sentence`${subject} ${found.detail}` }));
+  return outside.map((found) => withLead(`${subject}`, found));
 }
 
 async function checkFolder({ requireFolder, requireCloudId }: GuardSpec, reads: Reads, hint: string) {

@@ -1,7 +1,7 @@
 // The grants that `drift` finds without `--grants`: those that an authoritative step of the playbook does not allow.
 
 import { hintText } from '../../core/command-hints.ts';
-import { detailText } from '../../core/diagnostics.ts';
+import { detailText, onePerDetail } from '../../core/diagnostics.ts';
 import type { DriftReport, FoundGrants, Removal } from '../../core/documents/reports.ts';
 import { namedGap } from '../../core/documents/unchecked-reasons.ts';
 import { stackName } from '../../core/log/fold.ts';
@@ -99,6 +99,6 @@ async function findUnallowedGrants(
       return removed.map(({ urn }) => ({ urn, stack: stackName(lead.item.stack), steps }));
     }),
     leftOut: keptIn(reviews, (grant) => (isFinding(grant) ? null : grant.urn)),
-    diagnostics: [...new Map(diagnostics.map((one) => [detailText(one), one])).values(), ...unloaded, ...unknownRoles],
+    diagnostics: [...onePerDetail(diagnostics), ...unloaded, ...unknownRoles],
   };
 }

@@ -93,9 +93,8 @@ function placesOf(items: readonly Diagnostic[], first: SourcePosition | null): s
 
 /** Equal for diagnostics that differ only in their position. */
 export function diagnosticKey(item: Diagnostic): string {
-  return [item.code, item.severity, hintText(detailWithUses(item)), hintText(item.hint ?? ''), item.operation].join(
-    '\0',
-  );
+  const texts = [detailWithUses(item), item.hint ?? ''].map(hintText);
+  return [item.code, item.severity, ...texts, item.operation].join('\0');
 }
 
 /** Most severe first, then a line of counts. Empty if there are no diagnostics. */

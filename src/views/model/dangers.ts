@@ -37,12 +37,8 @@ export function stepDangerLines<Step extends PlanStep>(
         const naming = { names, places: quotes.length === 0 ? places : undefined };
         const doubt = doubtOf(step);
         const ending = doubt === null ? '' : ` (${doubt})`;
-        const { text, grant, halves, ...wording } = dangerWording(
-          step,
-          danger,
-          naming,
-          quotes.map(({ detail }) => detail),
-        );
+        const quoted = quotes.map(({ detail }) => detail);
+        const { text, grant, halves, ...wording } = dangerWording(step, danger, naming, quoted);
         const sentence = withCodesAndHints(text + ending, quotes);
         const counted = () =>
           dangerWording(

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { listLocks, lockAppend, lockStacks, locksFolder, removeLock } from '../../../src/eventlog/leases/lock.ts';
 import { type LockHolder, livenessOf, thisProcess } from '../../../src/eventlog/leases/lock-holder.ts';
+import { withTexts } from '../../support/with-texts.ts';
 import { bundleChild, kill, nextLine, startChild } from '../support/child.ts';
 import { ACTOR } from '../support/facts.ts';
 import { temporaryFolder } from '../support/log.ts';
@@ -78,7 +79,7 @@ test('the dead holders of all wanted stacks are reported at once', async () => {
   const folder = await temporaryFolder();
   for (const stack of ['dev', 'other', 'prod']) await deadHolder(folder, 'hold-stack', stack);
   const { diagnostics } = await lockStacks(folder, ['prod', 'dev', 'free'], ACTOR, 0).catch((error) => error);
-  expect(diagnostics).toMatchObject([
+  expect(withTexts(diagnostics)).toMatchObject([
     { code: 'LOCK_STALE', detail: expect.stringContaining('stack dev') },
     { code: 'LOCK_STALE', detail: expect.stringContaining('stack prod') },
   ]);

@@ -7,6 +7,7 @@ import { installEmulatedYc } from '../../../src/library/emulators/yc.ts';
 import { type InfraFolder, infraFolder } from '../../../src/library/workspace/infra-folder.ts';
 import { playbookNamed, stepAt } from '../../core/support/playbooks.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { withTexts } from '../../support/with-texts.ts';
 
 const emptyFolder = () => infraFolder(temporaryFolder(), null, true);
 const inFolder = (folder_id: string, fields: Partial<Step> = {}) =>
@@ -49,7 +50,7 @@ test('a damaged state is refused, with the command that resets it', async () => 
   const folder = emptyFolder();
   await folder.prepare();
   writeFileSync(folder.ycState, '{');
-  await expect(install(folder, [], true)).rejects.toMatchObject({
+  expect(await install(folder, [], true).catch(withTexts)).toMatchObject({
     diagnostics: [{ code: 'FILE_UNREADABLE', hint: 'infra emulator reset' }],
   });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { advice, infra, onRealCloud } from '../../../src/core/command-hints.ts';
+import { advice, hintText, infra, onRealCloud } from '../../../src/core/command-hints.ts';
 import { diagnostic } from '../../../src/core/diagnostics.ts';
 import { flagsFrom } from '../../../src/library/flags.ts';
 import { applyCommandFor, completeAdvice, completeHints } from '../../../src/library/hints/next-command.ts';
@@ -7,6 +7,7 @@ import type { PlanSource } from '../../../src/playbook/files/playbook-files.ts';
 import { wrap } from '../../../src/views/text.ts';
 import { ORG, openCloudInside } from '../../support/cloud/google.ts';
 import { google, grant } from '../../support/cloud/playbooks.ts';
+import { withTexts } from '../../support/with-texts.ts';
 
 const run = { host: { cwd: '/' }, flags: { ...flagsFrom(() => undefined), emulator: true, eventlog: 'my log' } };
 const FLAGS = "--emulator --eventlog 'my log'";
@@ -23,7 +24,7 @@ it.each([
   ['infra never replaces a resource', 'infra never replaces a resource'],
 ])('completes hint %# once', (hint, completed) => {
   const once = completeHints(run, [diagnostic('BLOCKED', 'It is blocked.', { hint })]);
-  expect(once).toMatchObject([{ hint: completed }]);
+  expect(withTexts(once)).toMatchObject([{ hint: completed }]);
   expect(completeHints(run, once)).toEqual(once);
 });
 
@@ -43,7 +44,7 @@ it.each([
 ])('at the endpoint %s, says once where %s acts', (endpoint, command, warning) => {
   const local = { ...run, flags: { ...run.flags, emulator: false, endpoint } };
   const once = completeHints(local, [diagnostic('BLOCKED', 'It is blocked.', { hint: onRealCloud(command) })]);
-  expect(completeHints(local, once)).toMatchObject([{ hint: warning + command }]);
+  expect(withTexts(completeHints(local, once))).toMatchObject([{ hint: warning + command }]);
 });
 
 it('keeps a command on one line', () => {
@@ -78,7 +79,9 @@ it('quotes the URN of a protected resource that may be the one to delete', async
 it('adds --impersonate only once to a hint that is completed twice', () => {
   const impersonating = { ...run, flags: { ...flagsFrom(() => undefined), impersonate: 'ci@acme.example' } };
   const completed = completeHints(impersonating, [diagnostic('BLOCKED', 'It is blocked.', { hint: infra('recover') })]);
-  expect(completeHints(impersonating, completed)[0]?.hint).toBe('infra recover --impersonate ci@acme.example');
+  expect(hintText(completeHints(impersonating, completed)[0]?.hint ?? '')).toBe(
+    'infra recover --impersonate ci@acme.example',
+  );
 });
 
 describe('the command that applies a plan', () => {

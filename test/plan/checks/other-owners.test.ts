@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { at, boxFact, codesOf, House, lineOf, outcomesOf } from '../../support/in-memory/house.ts';
 import { boxUrn, dropBox, dropGrant, grantUrn, playbookOf } from '../../support/in-memory/playbooks.ts';
+import { withTexts } from '../../support/with-texts.ts';
 
 const GRANT = {
   urn: grantUrn('folders/10'),
@@ -21,7 +22,7 @@ test("an explicit delete is blocked for another stack's resource, but not for ou
   const playbook = playbookOf([dropBox('theirs'), dropBox('ours'), dropBox('free')]);
   const { plan } = await house.plan(playbook);
   expect(at(plan, 'drop_theirs')).toMatchObject({ change: 'blocked', present: true });
-  expect(at(plan, 'drop_theirs').diagnostics).toMatchObject([
+  expect(withTexts(at(plan, 'drop_theirs').diagnostics)).toMatchObject([
     { code: 'NOT_OURS', urn: boxUrn('theirs'), hint: expect.stringContaining('--take-over other') },
   ]);
   const report = await house.applied(playbook);

@@ -4,6 +4,7 @@ import { memoryCatalogue } from '../../support/in-memory/catalogue.ts';
 import { at, boxFact, codesOf, House } from '../../support/in-memory/house.ts';
 import { box, boxUrn, dropBox, playbookOf, type StepMaker } from '../../support/in-memory/playbooks.ts';
 import { MemoryPool } from '../../support/in-memory/provider.ts';
+import { withTexts } from '../../support/with-texts.ts';
 
 /** The plan for a provider that says a cluster manages each resource. The stack owns the box `disk`. */
 async function planOf(step: StepMaker, origin: 'found' | 'created' = 'found') {
@@ -23,11 +24,11 @@ const ADVICE = { code: 'MANAGED_ELSEWHERE', hint: expect.stringContaining(`forge
 test('the delete of a found resource names its manager, and the plan advises to forget it', async () => {
   const plan = await planOf(dropBox('disk'));
   expect(at(plan, 'drop_disk').diagnostics).toMatchObject([{ detail: expect.stringContaining('by a cluster') }]);
-  expect(plan.diagnostics).toMatchObject([ADVICE]);
+  expect(withTexts(plan.diagnostics)).toMatchObject([ADVICE]);
 });
 
 test('a found resource that has lost its step gets the same advice', async () => {
-  expect((await planOf(box('other'))).diagnostics).toMatchObject([ADVICE]);
+  expect(withTexts((await planOf(box('other'))).diagnostics)).toMatchObject([ADVICE]);
 });
 
 test('an unchanged step, and the delete of a resource that the stack made, get none', async () => {

@@ -3,6 +3,7 @@ import { DEFAULT_OPTIONS } from '../../../src/plan/engine-ports.ts';
 import type { CommandRunner } from '../../../src/providers/command-runner.ts';
 import { findDrift } from '../../../src/verbs/drift.ts';
 import { changesOf, digestOf, outcomesOf } from '../../support/in-memory/house.ts';
+import { withTexts } from '../../support/with-texts.ts';
 import { cloudOf, mutations } from './support/cloud.ts';
 import { CATALOGUES, houseOn, playbook } from './support/house.ts';
 import { FOLDER } from './support/steps.ts';
@@ -189,7 +190,7 @@ describe('the gateway', () => {
       code: 'CONFLICT',
       detail: expect.stringContaining('not undone'),
     });
-    expect(report.diagnostics.find(({ code }) => code === 'ROLLBACK_INCOMPLETE')).toMatchObject({
+    expect(withTexts(report.diagnostics.find(({ code }) => code === 'ROLLBACK_INCOMPLETE'))).toMatchObject({
       detail: expect.stringContaining('Kept: address.'),
       hint: expect.stringContaining('infra destroy'),
     });

@@ -12,6 +12,7 @@ import {
   shelf,
   textWith,
 } from '../../support/in-memory/playbooks.ts';
+import { withTexts } from '../../support/with-texts.ts';
 
 const DESTROY = { verb: 'destroy' } as const;
 
@@ -144,7 +145,7 @@ test('a create that may still be running blocks its dependencies until it is set
   await house.applied(NESTED);
   const result = await house.plan(NESTED, DESTROY);
   expect(changesOf(result)).toEqual({ top: 'blocked', mid: 'blocked', s: 'none', g: 'none' });
-  expect(at(result.plan, 'mid').diagnostics).toMatchObject([
+  expect(withTexts(at(result.plan, 'mid').diagnostics)).toMatchObject([
     { code: 'OUTCOME_UNKNOWN', operation: 'operations/1', hint: expect.stringContaining('infra recover') },
   ]);
   house.cloud.finishOperation('operations/1');

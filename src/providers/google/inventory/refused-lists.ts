@@ -1,7 +1,7 @@
 // The lists that Google has refused, as one warning for each cause.
 
 import { sentence } from '../../../core/command-hints.ts';
-import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic, shortList, withLead } from '../../../core/diagnostics.ts';
 import type { FailedList } from '../../../core/documents/authors-and-unmanaged.ts';
 import { compareText, groupBy } from '../../../core/graph.ts';
 import type { Survey } from '../definition/listing.ts';
@@ -71,10 +71,7 @@ export function refusalWarnings(refused: readonly RefusedList[]): readonly Diagn
     const reason = reasonOf(group);
     if (reason === null) return [];
     const kinds = shortList(distinct(lists.map(({ kind }) => kind ?? '')));
-    const ofLists = {
-      ...reason,
-      detail: sentence`The ${kinds} of ${placesOf(lists)} are not listed: ${reason.detail}`,
-    };
+    const ofLists = withLead(`The ${kinds} of ${placesOf(lists)} are not listed:`, reason);
     if (searches.length === 0) return ofLists;
     const partial = `Cloud Asset Inventory can't search ${placesOf(searches)}, so only the kinds that infra knows in depth are listed`;
     if (lists.length > 0) return [diagnostic('PARTIAL_SEARCH', `${partial}. The next warning has the cause.`), ofLists];

@@ -1,5 +1,5 @@
-import { hintText, onRealCloud, sentence } from '../../../core/command-hints.ts';
-import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import { hintText, onRealCloud } from '../../../core/command-hints.ts';
+import { type Diagnostic, diagnostic, withLead } from '../../../core/diagnostics.ts';
 import { Reads } from '../read-kit/cached-reads.ts';
 import { enabledServices } from '../services/serviceusage/service.ts';
 import type { GoogleClient } from '../transport/client.ts';
@@ -41,8 +41,7 @@ async function whyUnusable(client: GoogleClient, project: string): Promise<Diagn
   const asked = ALL_PREFLIGHT_RULES.flatMap(({ doctorAsks }) => doctorAsks?.quotaProject ?? []);
   for (const [permission, held] of await testPermissions(client, `projects/${project}`, asked)) {
     if (held === true) continue;
-    if (held !== false)
-      return { ...held, detail: sentence`The quota project ${project} can't be checked: ${held.detail}` };
+    if (held !== false) return withLead(`The quota project ${project} can't be checked:`, held);
     const detail = `You lack ${permission} on ${project}, the quota project of your login.`;
     return diagnostic('QUOTA_PROJECT', detail, { hint: SET_QUOTA_PROJECT });
   }
@@ -52,10 +51,7 @@ async function whyUnusable(client: GoogleClient, project: string): Promise<Diagn
 async function disabledApis(client: GoogleClient, project: string): Promise<Diagnostic | null> {
   const enabled = await enabledServices(project, new Reads(client));
   if (enabled.kind === 'failed')
-    return {
-      ...enabled.why,
-      detail: sentence`The APIs of the quota project ${project} can't be listed: ${enabled.why.detail}`,
-    };
+    return withLead(`The APIs of the quota project ${project} can't be listed:`, enabled.why);
   const off = BASE_APIS.filter((api) => !enabled.value.has(api));
   if (off.length === 0) return null;
   const detail = `Not enabled in the quota project ${project}: ${off.join(', ')}.`;

@@ -33,10 +33,8 @@ export async function validate(
   if (verdict === 'accepted' || write.observation === null) return verdict;
   // An update sends undeclared live values back, and a refusal may quote them.
   const { input, merged } = mergeBehind(write.observation);
-  return {
-    ...verdict,
-    detail: scrub(detailText(verdict), carriedTexts(input.live, resource.schema, merged.seen ?? null)),
-  };
+  const carried = carriedTexts(input.live, resource.schema, merged.seen ?? null);
+  return { ...verdict, detail: scrub(detailText(verdict), carried) };
 }
 
 async function verdictOn(

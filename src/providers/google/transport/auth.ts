@@ -1,6 +1,6 @@
 import type { AuthClient } from 'google-auth-library';
 import { advice, type Hint, onRealCloud } from '../../../core/command-hints.ts';
-import { type Diagnostic, diagnostic, detailText } from '../../../core/diagnostics.ts';
+import { type Diagnostic, detailText, diagnostic } from '../../../core/diagnostics.ts';
 import { isJsonObject, objectOf } from '../../../core/values/value.ts';
 import { isUntrustedCertificate } from '../../../http/client.ts';
 import { CERTIFICATE_HINT, type HttpProxy, PROXY_HINT } from '../../../http/proxy.ts';

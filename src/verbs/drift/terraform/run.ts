@@ -1,8 +1,7 @@
 // The stages of `infra drift --from-terraform`.
 
 import { DEFAULT_CLOUD } from '../../../core/cloud-names.ts';
-import { sentence } from '../../../core/command-hints.ts';
-import { type Diagnostic, DiagnosticError, diagnostic, diagnosticsOf } from '../../../core/diagnostics.ts';
+import { type Diagnostic, DiagnosticError, diagnostic, diagnosticsOf, withLead } from '../../../core/diagnostics.ts';
 import type { DriftReport } from '../../../core/documents/reports.ts';
 import type { Gap } from '../../../core/documents/unchecked-reasons.ts';
 import type { OwnershipModel } from '../../../core/log/fold.ts';
@@ -80,11 +79,6 @@ async function otherOwners({ readLog, failures: [unread] }: StatesRun) {
     return { ofLog: (await readLog()).model, whyUnknown };
   } catch (error) {
     const [why] = diagnosticsOf(error);
-    return {
-      whyUnknown: why && {
-        ...why,
-        detail: sentence`A stack may own them, and the event log can't be read. ${why.detail}`,
-      },
-    };
+    return { whyUnknown: why && withLead("A stack may own them, and the event log can't be read.", why) };
   }
 }

@@ -10,6 +10,7 @@ import { CLOUD_ENDPOINTS } from '../../../../src/core/steps/service-short-names.
 import type { AuthSpec, EndpointSpec } from '../../../../src/core/steps/step.ts';
 import type { CredentialRequest, ResolvedCredential } from '../../../../src/providers/google/transport/credentials.ts';
 import { resolveCredential } from '../../../../src/providers/google/transport/credentials.ts';
+import { withTexts } from '../../../support/with-texts.ts';
 import type { SeenRequest } from './loopback.ts';
 import { json, raw, serve } from './loopback.ts';
 
@@ -401,7 +402,7 @@ describe('application default credentials', () => {
     const resolved = await adc(USER, { exchange });
     if (resolved.kind !== 'ok') throw new Error(detailText(resolved.why));
     const result = await resolved.tokenSource.token();
-    expect(result).toMatchObject({
+    expect(withTexts(result)).toMatchObject({
       kind: 'failed',
       why: { code: 'AUTHENTICATION', hint: 'gcloud auth application-default login', retryable: false },
     });
@@ -494,7 +495,7 @@ describe('application default credentials', () => {
     });
     if (resolved.kind !== 'ok') throw new Error(detailText(resolved.why));
     const result = await resolved.tokenSource.token();
-    expect(result).toMatchObject({
+    expect(withTexts(result)).toMatchObject({
       kind: 'failed',
       why: {
         code: 'AUTHENTICATION',
@@ -522,7 +523,7 @@ describe('application default credentials', () => {
   });
 
   it('may be missing', async () => {
-    expect(await resolve({})).toMatchObject({
+    expect(withTexts(await resolve({}))).toMatchObject({
       ...unusable('AUTHENTICATION', 'no metadata server'),
       why: { hint: 'gcloud auth application-default login' },
     });

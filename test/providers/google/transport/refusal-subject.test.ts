@@ -1,5 +1,6 @@
 import type { HttpResponseResolver } from 'msw';
 import { expect, it } from 'vitest';
+import { hintText } from '../../../../src/core/command-hints.ts';
 import { allServicesAt } from '../../../../src/core/steps/service-short-names.ts';
 import type { ApiCall } from '../../../../src/providers/google/transport/client.ts';
 import { clientFor, errorInfo, json, READ, refuse, serve } from './loopback.ts';
@@ -94,7 +95,9 @@ it.each([
 
 it('names the API that is off, if only the call tells which', async () => {
   const { failureOf } = await open('sandbox', deniedAs('accessNotConfigured'));
-  expect((await failureOf(RUN)).diagnostic.hint).toBe('gcloud services enable run.googleapis.com --project=sandbox');
+  expect(hintText((await failureOf(RUN)).diagnostic.hint ?? '')).toBe(
+    'gcloud services enable run.googleapis.com --project=sandbox',
+  );
 });
 
 it('does not call a misspelt project the quota project', async () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { diagnostic } from '../../../../src/core/diagnostics.ts';
+import { hintText } from '../../../../src/core/command-hints.ts';
 import type { UnknownWord } from '../../../../src/core/documents/terraform-equivalents.ts';
 import { parseArguments } from '../../../../src/providers/kit/terraform/arguments.ts';
 import {
@@ -68,7 +68,7 @@ test.each<[UnknownWord, string]>([
   [{ action, path: ['billing'] }, 'a step of its own, with action: google.billing.boxes.link'],
   [{ action, path: ['rules', '0', 'with_state'] }, 'did you mean "isLive"?'],
 ])('%j gets the hint %s', (word, words) => {
-  expect(diagnostic('UNKNOWN_KEY', '', { hint: hintFor(DICTIONARY, word) }).hint).toContain(words);
+  expect(hintText(hintFor(DICTIONARY, word) ?? '')).toContain(words);
 });
 
 test.each<UnknownWord>([

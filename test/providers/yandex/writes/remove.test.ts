@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { withTexts } from '../../../support/with-texts.ts';
 import { cloudOf, idOf, mutations, NONCE, run, targetOf } from '../support/cloud.ts';
 import { NETWORK, recoveryOf } from '../support/recovery.ts';
 import { declared, firewall, network, subnet } from '../support/steps.ts';
@@ -89,6 +90,6 @@ describe('a rollback', () => {
     const id = idOf(await run(cloud, [network()]), 'network');
     cloud.fake.addFaults({ argv: ' delete ', action: { kind: 'exit', when: 'after' } });
     const result = await recoveryOf(cloud).rollBack(NETWORK(), { id, nonce: NONCE }, null);
-    expect(result).toMatchObject({ kind: 'uncertain', why: { hint: expect.stringContaining(id) } });
+    expect(withTexts(result)).toMatchObject({ kind: 'uncertain', why: { hint: expect.stringContaining(id) } });
   });
 });

@@ -240,7 +240,7 @@ function isFixed(resource: Resource, path: string, decided: Decided): Diagnostic
   const risen = risenValue(resource, path, decided);
   if (risen !== undefined) return diagnostic('UNSUPPORTED', detail, keepRisenValues([[path, risen]]));
   const hint = keepLiveParts(resource, path, decided);
-  return diagnostic('UNSUPPORTED', detail, hint === null ? {} : { hint, replaceLead: 'Or' });
+  return diagnostic('UNSUPPORTED', detail, hint === null ? {} : { hint, replacement: { lead: 'Or' } });
 }
 
 /** Only one source doubts the update. That is no reason to delete a resource, so `replace: true` ignores this path. */
@@ -271,7 +271,10 @@ function otherWays(resource: Resource, path: string, decided: Decided) {
   const hint =
     typeof way === 'function' ? way({ changes: ofKind(merged.findings, 'changed'), before: input.live }) : way;
   const keeping = keepLiveParts(resource, path, decided);
-  return { hint: keeping === null ? hint : advice`${keeping} ${hint}`, replacement: { lead: changes.replaceLeads?.[path] } };
+  return {
+    hint: keeping === null ? hint : advice`${keeping} ${hint}`,
+    replacement: { lead: changes.replaceLeads?.[path] },
+  };
 }
 
 function isDoubtful({ path, carried }: { readonly path: string; readonly carried: readonly string[] }): Diagnostic {

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../../../../src/core/values/value.ts';
 import { changeOfFields } from '../../../../../src/providers/kit/build-change.ts';
+import { withTexts } from '../../../../support/with-texts.ts';
 import { apply, cloudOf, make, ORG, operationOf, see, sent, writeAll } from '../../support/cloud.ts';
 import { stepOf } from '../../support/steps.ts';
 
@@ -101,7 +102,7 @@ describe('creating a folder', () => {
     const cloud = await cloudOf({ seed });
     const { declaration, desired } = await see(cloud, ensure('media'));
     const [result] = await writeAll(cloud, [operationOf(declaration, desired, { kind: 'absent' }, 'create')]);
-    expect(result).toMatchObject({
+    expect(withTexts(result)).toMatchObject({
       kind: 'failed',
       why: { code: 'FOLDER_NAME_TAKEN', hint: expect.stringContaining('adopt') },
     });
