@@ -290,7 +290,7 @@ function addNewlyKeyed(declared: Declarations, ownership: Ownership, stack: stri
 }
 
 function unidentified({ item: { step } }: DeclaredResource, why: Diagnostic | null): DiagnosticError {
-  const detail = `infra can't list orphans without knowing which resource this step declares. It needs an id that neither the log nor the cloud gives${why === null ? '.' : sentence`: ${why.detail}`}`;
+  const detail = sentence`infra can't list orphans without knowing which resource this step declares. It needs an id that neither the log nor the cloud gives${why === null ? '.' : sentence`: ${why.detail}`}`;
   const hint = 'Apply the playbook first, or use a credential that can read it.';
   return new DiagnosticError([
     blockedBy('unknown_value', detail, { address: step.address, source: step.source, hint }),
