@@ -1,12 +1,22 @@
 import { randomUUID } from 'node:crypto';
+import { advice, finished } from '../../core/command-hints.ts';
 import { failure } from '../../core/diagnostics.ts';
 import { sha256Hex } from '../../core/values/value.ts';
+import { openGithub } from '../../forge/github.ts';
+import { openGitlab } from '../../forge/gitlab.ts';
+import { HttpClient } from '../../http/client.ts';
+import { readProxy } from '../../http/proxy.ts';
 import type { ExitCode } from '../../library/exit-codes.ts';
 import { type Flags, flagWords, hasSeveralStacks, reworded, STACKS_FLAGS } from '../../library/flags.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
 import type { Host } from '../host/host.ts';
-import type { JobRunner } from './ci/job-flags.ts';
-import { runJob } from './ci/plan-and-apply-jobs.ts';
+import { checkingEnvironments } from './ci/guarded-environments.ts';
+import { clockOf, type Job, type JobRequest, type JobRunner } from './ci/job-flags.ts';
+import { requireStacksInMatrix } from './ci/matrix.ts';
+import { drift, orphans } from './ci/nightly.ts';
+import { apply, exitOfPlanJob, plan } from './ci/plan-and-apply-jobs.ts';
+import { applyPreview, destroyPreview } from './ci/previews.ts';
+import { isComplete, runVerb } from './ci/run-verb.ts';
 
 export const command: CommandSpec = {
   operands: [
@@ -55,6 +65,39 @@ async function ci(invocation: Invocation): Promise<ExitCode> {
       'leave --all, --stacks and --env out',
     );
   return runJob({ host, flags, name, words, runner: runnerOf(invocation) }, verb);
+}
+
+const JOBS: Readonly<Record<string, (job: Job) => Promise<ExitCode>>> = {
+  plan: checkingEnvironments(plan),
+  apply,
+  drift: checkingEnvironments(drift),
+  orphans: checkingEnvironments(orphans),
+  preview: applyPreview,
+  destroy: destroyPreview,
+};
+
+async function runJob(request: JobRequest, verb: string): Promise<ExitCode> {
+  const { env } = request.host;
+  const { words } = request;
+  if (words.includes('--untrusted') && verb !== 'preview' && verb !== 'destroy')
+    return exitOfPlanJob(await runVerb(request, verb, words));
+  if (!env['GITHUB_ACTIONS'] && !env['GITLAB_CI'])
+    throw failure(
+      'USAGE',
+      'infra ci runs in a job of GitHub Actions or GitLab CI.',
+      advice`elsewhere, run ${finished(`infra ${verb}`)}`,
+    );
+
+  const http = new HttpClient({}, readProxy(env));
+  try {
+    const forge = await (env['GITHUB_ACTIONS'] ? openGithub : openGitlab)(env, http, clockOf(request));
+    const job = { ...request, forge };
+    const code = await (JOBS[verb] ?? plan)(job);
+    if ((verb === 'plan' || verb === 'drift') && isComplete(code)) await requireStacksInMatrix(job);
+    return code;
+  } finally {
+    await http.close();
+  }
 }
 
 /** The plan job and the apply job must get the same name, in whatever order they list their stacks. */

@@ -1,58 +1,16 @@
-import { advice, finished } from '../../../core/command-hints.ts';
 import { blockedFailure, DiagnosticError, diagnosticsOf, failure, shortList } from '../../../core/diagnostics.ts';
 import { isUrn } from '../../../core/steps/address.ts';
 import { type JsonObject, listAt, mapAt, objectOf, textAt } from '../../../core/values/value.ts';
-import { openGithub } from '../../../forge/github.ts';
-import { openGitlab } from '../../../forge/gitlab.ts';
 import { publishPlan, requireSameInQueue, reviewedDigest } from '../../../forge/plan-comment.ts';
-import { HttpClient } from '../../../http/client.ts';
-import { readProxy } from '../../../http/proxy.ts';
 import { EXIT, type ExitCode } from '../../../library/exit-codes.ts';
 import { count, escapeText } from '../../../views/text.ts';
 import { earlierChange } from './earlier-jobs.ts';
-import { checkingEnvironments } from './guarded-environments.ts';
-import { clockOf, type Job, type JobRequest } from './job-flags.ts';
-import { requireStacksInMatrix } from './matrix.ts';
+import { clockOf, type Job } from './job-flags.ts';
 import { commentOn, deniedReads, explainMissingWrites, missingReads, uncheckedDeletes } from './missing-access.ts';
-import { drift, orphans } from './nightly.ts';
-import { applyPreview, destroyPreview } from './previews.ts';
 import { failedText, isComplete, runVerb, type VerbResult } from './run-verb.ts';
 
-const JOBS: Readonly<Record<string, (job: Job) => Promise<ExitCode>>> = {
-  plan: checkingEnvironments(plan),
-  apply,
-  drift: checkingEnvironments(drift),
-  orphans: checkingEnvironments(orphans),
-  preview: applyPreview,
-  destroy: destroyPreview,
-};
-
-export async function runJob(request: JobRequest, verb: string): Promise<ExitCode> {
-  const { env } = request.host;
-  const { words } = request;
-  if (words.includes('--untrusted') && verb !== 'preview' && verb !== 'destroy')
-    return exitOfPlanJob(await runVerb(request, verb, words));
-  if (!env['GITHUB_ACTIONS'] && !env['GITLAB_CI'])
-    throw failure(
-      'USAGE',
-      'infra ci runs in a job of GitHub Actions or GitLab CI.',
-      advice`elsewhere, run ${finished(`infra ${verb}`)}`,
-    );
-
-  const http = new HttpClient({}, readProxy(env));
-  try {
-    const forge = await (env['GITHUB_ACTIONS'] ? openGithub : openGitlab)(env, http, clockOf(request));
-    const job = { ...request, forge };
-    const code = await (JOBS[verb] ?? plan)(job);
-    if ((verb === 'plan' || verb === 'drift') && isComplete(code)) await requireStacksInMatrix(job);
-    return code;
-  } finally {
-    await http.close();
-  }
-}
-
 /** A failed plan also replaces the comment, so that no older digest stays on show. */
-async function plan(job: Job, notices: readonly string[] = []): Promise<ExitCode> {
+export async function plan(job: Job, notices: readonly string[] = []): Promise<ExitCode> {
   // The job's machine is discarded. Without a saved plan, the command in the comment names the playbooks.
   const result = await runVerb(job, 'plan', ['--no-save', ...job.words]).catch(async (error: unknown) => {
     const failed = { markdown: [...notices, failedText('plan')].join('\n\n'), digest: null };
@@ -82,14 +40,14 @@ async function plan(job: Job, notices: readonly string[] = []): Promise<ExitCode
 }
 
 /** `plan` counts a blocked step as a valid result. A passed job would let a change be merged whose apply fails. */
-function exitOfPlanJob({ code, json }: VerbResult): ExitCode {
+export function exitOfPlanJob({ code, json }: VerbResult): ExitCode {
   const blocked = Number(mapAt(json, 'summary')['blocked']);
   if (!(isComplete(code) && blocked > 0)) return code;
   const detail = `The plan has ${count(blocked, 'blocked step')}, so its apply would fail.`;
   throw blockedFailure('blocked_steps', detail, 'fix the problems that the plan lists');
 }
 
-async function apply(job: Job): Promise<ExitCode> {
+export async function apply(job: Job): Promise<ExitCode> {
   const digest = job.flags.confirm ?? (await reviewedDigest(job.forge, job.name, clockOf(job)));
   const { code, json } = await runVerb(job, 'apply', ['--confirm', digest, '--actor', job.forge.actor, ...job.words]);
   await explainMissingWrites(job, json);
