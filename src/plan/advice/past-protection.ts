@@ -1,4 +1,16 @@
 // The way past each reason for which a resource is kept.
+//
+// Say the step of a Cloud SQL instance is removed while its deletion protection is on. The prune keeps the instance:
+//
+//   { sort: 'guard', guard: 'settings.deletionProtectionEnabled', isManaged: true, needsRelease: true }
+//
+// No word ends that obstacle in the same plan, so `lift` advises an earlier apply. `missingEdits` finds two edits, one
+// for the guard and one for the data. The step is gone, so `declareAgain` brings it back:
+//
+//   The cloud's deletion protection is on. To delete it, declare it again with settings.deletionProtectionEnabled off
+//   and protect: false, apply that, then remove the step; you lose its data.
+//
+// A destroy still has the step, so `editPresentStep` asks for the same edits there.
 
 import {
   type AdvisedEdit,
@@ -76,6 +88,13 @@ interface Lifting {
   readonly release: boolean | 'own';
   /** It has data, and is deleted with the kept resource. */
   readonly goesAlong?: boolean;
+}
+
+/** The apply that ends those protections. */
+interface EarlierApply {
+  readonly lifting: Lifting;
+  readonly step: EditedStep;
+  readonly edits: readonly AdvisedEdit[];
 }
 
 /** Undefined unless a protection or another obstacle keeps the resource. */
@@ -183,33 +202,47 @@ function stepOf(context: Advising, { way, item, owned: own }: Kept, owned: Owned
   return step.rendered?.address === item.step.address ? { ...step, state: 'dropped', rendered: undefined } : step;
 }
 
-/** The way that takes an earlier apply. It leaves out each edit that the step has already. */
+/** The way that takes an earlier apply. */
 export function lift(
   context: Advising,
   kept: Kept,
   lifting: Lifting,
   step = stepOf(context, kept, lifting.owned),
 ): WayPast {
+  const apply = { lifting, step, edits: missingEdits(context, kept, lifting, step) };
+  const remedy: Remedy = {
+    ...(isGone(step) ? declareAgain(context, kept, apply) : editPresentStep(kept, apply)),
+    loses: lifting.goesAlong ? 'their data' : lossOf(context, kept.owned, kept.item),
+  };
+  const notes = `${inheritanceNote(apply)}${inputOfUnreadModule(context, step, lifting)}`;
+  return { remedy, hint: sentence`${wordRemedy(remedy)}${notes}` };
+}
+
+/** Leaves out each edit that the step has already. */
+function missingEdits(context: Advising, kept: Kept, lifting: Lifting, step: EditedStep): readonly AdvisedEdit[] {
   const { owned, guard = null } = lifting;
   // An apply without `protect: false` would end the applied one.
   const release = lifting.release || (owned === kept.owned && appliedProtect(context.ownership, owned.urn) === false);
-  const { rendered, state } = step;
-  const isReleased = release === 'own' ? rendered?.hasOwnRelease : rendered?.protect === false;
-  const edits = [
+  const isReleased = release === 'own' ? step.rendered?.hasOwnRelease : step.rendered?.protect === false;
+  return [
     ...(guard === null ? [] : guardOff(context, step, owned, guard)),
     ...(release && !isReleased ? placeRelease(context, step, release === 'own') : []),
   ];
-  const loses = lifting.goesAlong ? 'their data' : lossOf(context, kept.owned, kept.item);
-  const isGone = state === 'removed' || state === 'dropped';
-  const isOwnStep = isGone && release === 'own' && edits.every(({ reach }) => reach === undefined);
-  const remedy: Remedy = isGone
-    ? { ...declareAgain(kept, owned, step, isOwnStep), edits: [...edits, ...placeReturn(context, step)], loses }
-    : { ...editPresentStep(kept, lifting, step, edits), loses };
-  const inherited = release === 'own' && !isReleased && !isOwnStep ? ` ${NOT_INHERITED}` : '';
-  return { remedy, hint: sentence`${wordRemedy(remedy)}${inherited}${inputOfUnreadModule(context, step, lifting)}` };
 }
 
-function editPresentStep(kept: Kept, lifting: Lifting, step: EditedStep, edits: readonly AdvisedEdit[]): Remedy {
+const isGone = ({ state }: EditedStep) => state === 'removed' || state === 'dropped';
+
+function returnsInOwnStep({ lifting, step, edits }: EarlierApply): boolean {
+  return isGone(step) && lifting.release === 'own' && edits.every(({ reach }) => reach === undefined);
+}
+
+/** Starts with a blank. */
+function inheritanceNote(apply: EarlierApply): string {
+  const lacksOwnRelease = apply.lifting.release === 'own' && !apply.step.rendered?.hasOwnRelease;
+  return lacksOwnRelease && !returnsInOwnStep(apply) ? ` ${NOT_INHERITED}` : '';
+}
+
+function editPresentStep(kept: Kept, { lifting, step, edits }: EarlierApply): Remedy {
   const { way, lead = TO_DELETE } = kept;
   const stack = inOtherStack(kept, step);
   const sequel =
@@ -226,18 +259,20 @@ function editPresentStep(kept: Kept, lifting: Lifting, step: EditedStep, edits: 
   };
 }
 
-/** The step of `owned` is gone, and must come back for one apply. */
-function declareAgain(kept: Kept, owned: Owned, step: EditedStep, isOwnStep: boolean): Omit<Remedy, 'edits'> {
+/** The step is gone, and must come back for one apply. */
+function declareAgain(context: Advising, kept: Kept, apply: EarlierApply): Remedy {
   const { way, lead = TO_DELETE } = kept;
-  const isItself = owned === kept.owned;
+  const { lifting, step, edits } = apply;
+  const isItself = lifting.owned === kept.owned;
   const removal = step.state === 'dropped' ? 'take it out again' : 'remove the step';
   const [place, ending] =
     isItself && way === 'delete step' ? [' in place of this step', 'put this step back'] : ['', removal];
   return {
-    lead: sentence`${lead}declare ${isItself ? 'it' : mention(owned.urn)} ${step.isFurther ? 'in a new step' : 'again'}${place} `,
+    lead: sentence`${lead}declare ${isItself ? 'it' : mention(lifting.owned.urn)} ${step.isFurther ? 'in a new step' : 'again'}${place} `,
     verb: 'with',
-    sequel: `${isOwnStep ? ' in its own step' : ''}, apply that${inOtherStack(kept, step)}, then ${ending}`,
+    sequel: `${returnsInOwnStep(apply) ? ' in its own step' : ''}, apply that${inOtherStack(kept, step)}, then ${ending}`,
     afterwards: 'keep',
+    edits: [...edits, ...placeReturn(context, step)],
   };
 }
 
