@@ -4,7 +4,7 @@ import { hideSecretPlaces } from '../core/secrets/secret-keys.ts';
 import { type ExactJson, isJsonObject, type Json, objectOf } from '../core/values/value.ts';
 import type { EventLog, LogState } from './event-log.ts';
 import type { Line } from './rows/lines.ts';
-import { isLosslessObject, withoutSecrets } from './rows/lossless-json.ts';
+import { isLosslessObject, withoutRowSecrets } from './rows/lossless-json.ts';
 import type { Entry } from './rows/parse-own-rows.ts';
 import type { ParsedRow } from './rows/read-log.ts';
 import { headOf, type RowHead } from './rows/row-head.ts';
@@ -99,7 +99,7 @@ export function historyRow(line: number, { json, entry }: ParsedRow, beginsClaim
 
 /** Reading a fact has hidden its secrets by its kind's rules, which leave the names of secrets visible. */
 function shownRow(json: ParsedRow['json'], { item }: Entry): ExactJson {
-  const row = hideSecretPlaces(withoutSecrets(json) as Json);
+  const row = hideSecretPlaces(withoutRowSecrets(json) as Json);
   const fact = item.kind === 'intent' ? item.intent.provider_fact : item.kind === 'fact' && item.fact;
   const { provider_fact: written, actor } = objectOf(row);
   const isOwnRow = actor !== undefined && isJsonObject(written);

@@ -21,7 +21,7 @@ import { sectionsOf } from './import/sections.ts';
 import { shortPlaybook } from './import/short.ts';
 import type { InventoryRequest } from './inventory.ts';
 import { withOneEnableCommand } from './watching/disabled-apis.ts';
-import { draftsWithoutSecrets, withoutSecrets } from './watching/state-secrets.ts';
+import { draftsWithoutSecrets, withoutStateSecrets } from './watching/state-secrets.ts';
 
 export interface ImportRequest extends InventoryRequest {
   /** The name or id of the only resource to import. */
@@ -83,7 +83,7 @@ export async function runImport(request: ImportRequest): Promise<ImportResult> {
   const { provider, scope, steps, leftOut } = drafted.found;
   const { notSearched = [] } = drafted;
   const ofSearch = withOneEnableCommand(drafted.warnings ?? []);
-  const warnings = [...withoutSecrets(ofSearch, secrets), ...(request.ofStates?.warnings ?? [])];
+  const warnings = [...withoutStateSecrets(ofSearch, secrets), ...(request.ofStates?.warnings ?? [])];
   if (steps.length === 0) throw new DiagnosticError([nothingIn(drafted.found, request, drafted), ...warnings]);
   const hasShortSteps = unmanaged !== undefined;
   const gaps = [...partialListLines(notSearched), ...warnings.map(detailText)];

@@ -20,7 +20,7 @@ export async function readLiveValues(request: ShowRequest, claim: Owned): Promis
   const subject = selected.find(({ owned }) => owned !== null);
   if (subject === undefined) throw new TypeError(`${urn} is owned, but was not selected`);
   const seen = await subject.observe([]);
-  if (seen.kind === 'present') return withoutSecrets(valuesOf(seen), subject.desired, seen.actual);
+  if (seen.kind === 'present') return withoutPossibleSecrets(valuesOf(seen), subject.desired, seen.actual);
   if ('why' in seen) throw new DiagnosticError([{ ...seen.why, urn, severity: 'error' }]);
   throw failure(
     'NOT_FOUND',
@@ -38,7 +38,7 @@ function valuesOf({ resource, change }: PresentObservation): JsonObject {
 }
 
 /** As in a plan, a variable, argument or payload that the step does not declare may be somebody's secret. */
-function withoutSecrets(live: JsonObject, declared: Json, actual: Json): Json {
+function withoutPossibleSecrets(live: JsonObject, declared: Json, actual: Json): Json {
   const undeclared = [...undeclaredValues(live, declared, declared), ...undeclaredPayloads(live, declared)];
   return hideLike(hideAt(hideSecretPlaces(live), undeclared), [declared, actual]);
 }

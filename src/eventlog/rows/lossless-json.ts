@@ -132,12 +132,12 @@ export function toJson(value: LosslessJson): Json {
 }
 
 /** Redacts secrets, also in JSON that is nested in a string. */
-export function withoutSecrets(value: LosslessJson): LosslessJson {
+export function withoutRowSecrets(value: LosslessJson): LosslessJson {
   return redactRow(value, (text) => {
     if (!/^\s*[[{]/.test(text)) return text;
     try {
       const inner = parseLossless(text);
-      const [before, after] = [losslessText(inner), losslessText(withoutSecrets(inner))];
+      const [before, after] = [losslessText(inner), losslessText(withoutRowSecrets(inner))];
       return before === after ? text : after;
     } catch (error) {
       return error instanceof SyntaxError ? text : REDACTED;

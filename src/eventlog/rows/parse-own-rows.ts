@@ -14,7 +14,7 @@ import {
   type LosslessObject,
   sequenceOf,
   toJson,
-  withoutSecrets,
+  withoutRowSecrets,
 } from './lossless-json.ts';
 import { withMarksUnpacked } from './older-release-marks.ts';
 import type { RowId } from './row-order.ts';
@@ -174,7 +174,7 @@ export function acceptFact(value: LosslessJson | undefined): ProviderFact | null
   const { urn, provider, service, resource_type, verb, stack, outcome, execution_id: id, desired: raw = null } = value;
   // Other tools and older releases have recorded secrets. A generic kind has public fields such as `secretKeyRef`.
   const isGeneric = provider === 'google' && String(resource_type).includes('.');
-  const desired = isGeneric ? hideSecretPlaces(toJson(raw)) : toJson(withoutSecrets(raw));
+  const desired = isGeneric ? hideSecretPlaces(toJson(raw)) : toJson(withoutRowSecrets(raw));
   const execution_id = typeof id === 'bigint' ? String(id) : id;
   const fact = { urn, provider, service, resource_type, verb, stack, desired, execution_id, outcome };
   const fields: Record<string, unknown> = fact;

@@ -16,7 +16,7 @@ import { isNameOf, isSelected, isTargeted } from '../../ownership/target-selecti
 import { type Ignores, ignoredOf } from '../../plan/ignore-entries.ts';
 import { withFoundGrants } from '../watching/grants.ts';
 import { spentIgnores } from '../watching/spent-ignores.ts';
-import { secretHider, withoutSecrets } from '../watching/state-secrets.ts';
+import { secretHider, withoutStateSecrets } from '../watching/state-secrets.ts';
 import { checkSubjects } from './check.ts';
 import { reviewManaged } from './managed-by-other-resource.ts';
 import { reportOf } from './report.ts';
@@ -278,5 +278,5 @@ export function driftWithoutSecrets(found: DriftReport, claims: TerraformClaims)
   if (secrets.length === 0) return report;
   const hide = secretHider(secrets);
   const resources = report.resources.map((entry) => entryWithoutCopies(entry, hide));
-  return { ...withoutSecrets({ ...report, resources: [] }, secrets), resources };
+  return { ...withoutStateSecrets({ ...report, resources: [] }, secrets), resources };
 }

@@ -14,7 +14,7 @@ import { declaredByListedStacks, handOverHint } from '../../plan/declared/in-oth
 import { atUncertainServer } from '../../plan/deletion/undeclared-delete-steps.ts';
 import type { EnginePorts } from '../../plan/engine-ports.ts';
 import type { FoundOrphans } from '../orphans.ts';
-import { withoutSecrets } from '../watching/state-secrets.ts';
+import { withoutStateSecrets } from '../watching/state-secrets.ts';
 import type { UnmanagedRequest } from '../watching/unmanaged.ts';
 import { type CleanUp, type CleanUpRequest, planCleanUp, withNamedOrphans } from './plan-destroy.ts';
 import type { UnmanagedUses } from './users.ts';
@@ -49,15 +49,15 @@ export async function planRemoval(request: Request, options: CleanUpOptions, fou
   const spared = found.own && (await sparingDeclared(options, found.own, request.state));
   const own = spared?.own ?? null;
   // Without a playbook, the file's comments quote the report as people get it.
-  const report = own ? found.report : withoutSecrets(found.report, secrets);
+  const report = own ? found.report : withoutStateSecrets(found.report, secrets);
   const planned = await cleanUpOf(request, options, { ...found, own, report });
   const { steps, backedUp } = withFinalBackups(planned, options, own);
   const uses = await findUnseenUses({ ...request, catalogues: options.catalogues }, request.stack, planned);
   return {
     ...planned,
     steps,
-    kept: withoutSecrets(planned.kept, secrets),
-    cautions: withoutSecrets([...unseenUseLines(uses, steps.length > 0), ...finalBackupLines(backedUp)], secrets),
+    kept: withoutStateSecrets(planned.kept, secrets),
+    cautions: withoutStateSecrets([...unseenUseLines(uses, steps.length > 0), ...finalBackupLines(backedUp)], secrets),
     diagnostics: [...(spared?.diagnostics ?? []), ...planned.diagnostics],
     report,
     secrets,

@@ -16,7 +16,7 @@ import { joinOrphans } from '../watching/join-reports.ts';
 import { pricedOrphans } from '../watching/orphan-prices.ts';
 import { logGaps, refuseUnknown, unlistedStacks, type WatchOptions } from '../watching/owned-report-parts.ts';
 import { withSpentIgnores } from '../watching/spent-ignores.ts';
-import { shownNames, withoutSecrets } from '../watching/state-secrets.ts';
+import { shownNames, withoutStateSecrets } from '../watching/state-secrets.ts';
 import { besideGrants, findUnmanaged, type UnmanagedRequest } from '../watching/unmanaged.ts';
 import { type CleanUpOptions, planRemoval, type Removal } from './removal.ts';
 import type { StateUser } from './users.ts';
@@ -97,7 +97,7 @@ export async function runOrphans(run: OrphansRun): Promise<{ report: OrphansRepo
   const removal = cleanUp && (await planRemoval(request, cleanUp, { report: found, own, uses: search?.uses, secrets }));
   const remarks = run.completeHints(withOneEnableCommand([found, removal].flatMap((part) => part?.diagnostics ?? [])));
   const diagnostics = [...(opening?.diagnostics ?? []), ...remarks];
-  return { report: withoutSecrets({ ...found, diagnostics }, secrets), removal };
+  return { report: withoutStateSecrets({ ...found, diagnostics }, secrets), removal };
 }
 
 function openingRemarks({ state, stacks = [], isOfAllStacks, otherStacks, terraform, notices }: OrphansRun) {
@@ -129,7 +129,9 @@ async function check(run: OrphansRun, stack: StackToCheck | undefined) {
   const parts = own ? [base, granted, search] : [base, search, granted, logRemarks(run)];
   const found = withParts({ ...base, grants, unmanaged: search && besideGrants(search.unmanaged, grants) }, parts);
   // An earlier report has only the hidden names.
-  const marked = known ? markKnownOrphans(found, known, withoutSecrets(found, run.terraform?.secrets ?? [])) : found;
+  const marked = known
+    ? markKnownOrphans(found, known, withoutStateSecrets(found, run.terraform?.secrets ?? []))
+    : found;
   const inquiries = search?.inquiries ?? new Map();
   const report = authorSearch ? await withOrphanAuthors(request, marked, inquiries, authorSearch.onWaiting) : marked;
   const elsewhere = (await stack?.ownedElsewhere()) ?? [];

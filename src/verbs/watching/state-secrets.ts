@@ -51,7 +51,7 @@ export function withoutCopies(value: Json, hide: (text: string) => string): Json
  * member is compared even if it is sensitive. So each text of the report is searched. Drift entries have a table of
  * their own, in `drift/shown-entry.ts`.
  */
-export function withoutSecrets<Report>(report: Report, secrets: readonly string[]): Report {
+export function withoutStateSecrets<Report>(report: Report, secrets: readonly string[]): Report {
   if (secrets.length === 0) return report;
   const hide = secretHider(secrets);
   const walk = (value: unknown, key = ''): unknown => {
@@ -78,7 +78,7 @@ export function draftsWithoutSecrets(found: DraftedScope, all: readonly string[]
   const leftOut = held.size === 0 ? found.leftOut : [...found.leftOut, { why: HAS_COPY, what }];
   return {
     ...found,
-    ...withoutSecrets({ leftOut, remarks: found.remarks }, secrets),
+    ...withoutStateSecrets({ leftOut, remarks: found.remarks }, secrets),
     steps: found.steps.filter((step) => !held.has(step)),
   };
 }

@@ -7,7 +7,7 @@ import type { JsonObject } from '../../../core/values/value.ts';
 import { writePlaybook } from '../../../playbook/syntax/write-playbook.ts';
 import type { NamedDelete } from '../../../verbs/orphans/named-deletes.ts';
 import type { Removal } from '../../../verbs/orphans/removal.ts';
-import { withoutSecrets } from '../../../verbs/watching/state-secrets.ts';
+import { withoutStateSecrets } from '../../../verbs/watching/state-secrets.ts';
 import type { WrittenRemoval } from '../../../views/model/verbs/orphans.ts';
 import { shellCommand } from '../../../views/shell.ts';
 import { escapeText } from '../../../views/text.ts';
@@ -39,7 +39,7 @@ export async function writeRemoval(call: Call & HintContext, removal: RemovalToW
     steps: steps.length,
     kept,
     cautions,
-    ...(urns && { named: withoutSecrets(urns, secrets) }),
+    ...(urns && { named: withoutStateSecrets(urns, secrets) }),
   };
   if (steps.length === 0) return written;
   const text = writePlaybook({
@@ -64,7 +64,7 @@ function commentOf({ stack, report, secrets, steps, kept, named = [] }: RemovalT
     'Review and apply it like any other playbook:',
     `  infra plan ${words}`,
     `  infra apply ${words} --confirm <digest>`,
-    ...withoutSecrets(namedDeleteLines(report, named), secrets),
+    ...withoutStateSecrets(namedDeleteLines(report, named), secrets),
     ...(kept.length === 0
       ? []
       : ['', `Left out (${kept.length}):`, ...kept.map(({ urn, why }) => `  ${urn}: ${hintText(why)}`)]),

@@ -22,7 +22,7 @@ import { getRequest, listMember, listRequest } from './model/requests.ts';
 import { REVISION, Resource } from './model/resource.ts';
 import { resourceOf } from './model/step-resource.ts';
 import { listResources, lookUp } from './read/observe.ts';
-import { fieldsAlong, withoutNewerTexts, withoutSecrets } from './secrets/live-secrets.ts';
+import { fieldsAlong, withoutLiveSecrets, withoutNewerTexts } from './secrets/live-secrets.ts';
 import { isNewerSecret, literalNewerSecrets } from './secrets/newer-secrets.ts';
 
 interface VerbRule extends Required<Pick<ActionDefinition, 'kind' | 'converge'>> {
@@ -179,7 +179,7 @@ function inputsOf(api: ApiKind, verb: Verb): InputField[] {
 }
 
 function shownResult(live: JsonObject, { schema }: Resource): JsonObject {
-  return objectOf(withoutNewerTexts(withoutSecrets(live, schema), schema, () => false));
+  return objectOf(withoutNewerTexts(withoutLiveSecrets(live, schema), schema, () => false));
 }
 
 async function describe(resource: Resource, reads: Reads): Promise<Answer<JsonObject>> {

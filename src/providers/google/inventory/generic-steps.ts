@@ -32,7 +32,7 @@ import { isBookkeeping, profileOf, TOP_IDS, TOP_TIMES } from '../generic/model/p
 import { filtered } from '../generic/model/requests.ts';
 import { isMadeByRevision, Resource } from '../generic/model/resource.ts';
 import { reportedFailure } from '../generic/read/readiness.ts';
-import { withoutSecrets } from '../generic/secrets/live-secrets.ts';
+import { withoutLiveSecrets } from '../generic/secrets/live-secrets.ts';
 import { hasPolicy, policyResource, readPolicy } from '../iam/requests.ts';
 import { idOf } from '../names.ts';
 import { grantsIn, listedGrants } from '../services/cloudresourcemanager/binding.ts';
@@ -82,7 +82,7 @@ const LABELS = ['labels', 'userLabels', 'resourceLabels', 'settings.userLabels']
 /** A notification channel has its webhook among its labels. */
 export function shownLabels(body: JsonObject, { schema }: Resource): JsonObject {
   const labels = LABELS.map((path) => valueAt(body, path)).find((one) => one !== undefined) ?? {};
-  const hidden = withoutSecrets({ labels }, schema);
+  const hidden = withoutLiveSecrets({ labels }, schema);
   return objectOf(mapLeaves(hidden, (leaf, keys) => (isHeldBack(leaf, hidden, keys) ? REDACTED : leaf)));
 }
 

@@ -5,7 +5,7 @@ import { GENERIC_KINDS } from '../actions.ts';
 import { kindNames } from '../generic/model/collections.ts';
 import { Field } from '../generic/model/field.ts';
 import { listMember } from '../generic/model/requests.ts';
-import { withoutNewerTexts, withoutSecrets } from '../generic/secrets/live-secrets.ts';
+import { withoutLiveSecrets, withoutNewerTexts } from '../generic/secrets/live-secrets.ts';
 import { lastId } from '../tables/names.ts';
 import { serviceNames } from '../tables/tables.ts';
 import type { ApiCall, ApiResult, GoogleClient } from '../transport/client.ts';
@@ -63,7 +63,7 @@ function schemasOf({ service: host, path }: ApiCall): readonly Field[] {
 
 /** The resource may be the body, or be in one of its members: a list, or a request's wrapper. */
 function hideMarkedFields(body: Json, schema: Field): Json {
-  const hide = (value: Json): Json => (Array.isArray(value) ? value.map(hide) : withoutSecrets(value, schema));
+  const hide = (value: Json): Json => (Array.isArray(value) ? value.map(hide) : withoutLiveSecrets(value, schema));
   const members = Object.entries(objectOf(body)).map(([key, item]) => [
     key,
     typeof item === 'object' ? hide(item) : item,

@@ -5,7 +5,7 @@ import { objectOf, omit, textAt } from '../../../core/values/value.ts';
 import { reportedLabels, summaryOf } from '../../kit/summary.ts';
 import type { FoundResource } from '../../watcher-port.ts';
 import { Resource } from '../generic/model/resource.ts';
-import { withoutSecrets } from '../generic/secrets/live-secrets.ts';
+import { withoutLiveSecrets } from '../generic/secrets/live-secrets.ts';
 import { hasDelete } from '../generic/write/in-place-changes.ts';
 import { isContainer, policyResource, takesGrants } from '../iam/requests.ts';
 import { shownLabels } from '../inventory/generic-steps.ts';
@@ -21,7 +21,7 @@ export function foundResource(found: Unmanaged): FoundResource {
   const madeAt = createdAt ?? issuedAt(found);
   const finding = { about: 'unmanaged', type: asset.service, id: asset.name, scope: asset.home, createdAt } as const;
   const variant = live && Object.fromEntries(VARIANT_FIELDS.map((key) => [key, textAt(live.body, key)]));
-  const fields = () => (live ? objectOf(withoutSecrets(live.body, live.list.schema)) : isUnread ? null : {});
+  const fields = () => (live ? objectOf(withoutLiveSecrets(live.body, live.list.schema)) : isUnread ? null : {});
   const holders = live
     ? policyHoldersOf(live).map(({ resource }) => resource)
     : [policyResource(`//${asset.service}.googleapis.com/${asset.name}`)];

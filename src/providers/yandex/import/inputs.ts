@@ -58,7 +58,7 @@ export function inputOf(definition: KindDefinition, { fields, undeclarable }: Li
 }
 
 /** The resource without the live strings that no playbook should get. */
-export function withoutSecrets(live: Live): Live {
+export function withoutSecretStrings(live: Live): Live {
   const isMessage = (key: string) => mayHoldSecrets(kindOf(live.kind), key) && textAt(live.fields, key) !== '';
   const fields = mapMembers(withoutCredentials(live.fields), (value, key) => (isMessage(key) ? REDACTED : value));
   return { ...live, fields };

@@ -19,7 +19,7 @@ import { type Live, RESOURCE_LABEL } from '../live-resource.ts';
 import { describeOwner, type Owner, standingOf, urnOfLive } from '../ownership-labels.ts';
 import { MADE_BY_CLOUD, sortByOwner, whyBuiltIn } from '../watcher.ts';
 import { openReads, type Yc } from '../yc/reads.ts';
-import { asSpecified, type ImportedInput, inputOf, withoutSecrets } from './inputs.ts';
+import { asSpecified, type ImportedInput, inputOf, withoutSecretStrings } from './inputs.ts';
 import { type Claim, givenOwner, logicalIdsAmong, ownerOfFolder } from './owner.ts';
 import { surveyToImport, wholeLives } from './survey-folder.ts';
 
@@ -59,7 +59,7 @@ export async function draftFolder(yc: Yc, request: DraftRequest) {
   // A resource of Terraform's has no step in any playbook, so its users get its id.
   const open = survey.lives.filter(({ id }) => !unmanaged?.names?.has(id));
   const lives = await wholeLives(reads, open);
-  const drafted = draftLives(lives.map(withoutSecrets), yc.settings.folderId, given, nameOf, survey.lives);
+  const drafted = draftLives(lives.map(withoutSecretStrings), yc.settings.folderId, given, nameOf, survey.lives);
   const found = unmanaged === undefined ? drafted : onlyUnmanaged(drafted, survey.lives, unmanaged);
   const remarks = found.remarks.toSpliced(UNREAD.length, 0, MORE_KINDS);
   return { found: { ...found, remarks }, notSearched: survey.notSearched };

@@ -11,7 +11,7 @@ import { isChild } from '../children/child.ts';
 import { CLOUD_KIND } from '../cloud-kind.ts';
 import type { Live } from '../live-resource.ts';
 import { listAll, openReads, type Yc } from '../yc/reads.ts';
-import { withoutSecrets } from './inputs.ts';
+import { withoutSecretStrings } from './inputs.ts';
 import { givenOwner } from './owner.ts';
 import { draftLives } from './steps.ts';
 import { asLive, wholeLives } from './survey-folder.ts';
@@ -152,7 +152,7 @@ function liveOf(stored: Stored, listed: readonly Live[] | null, { secrets }: Ter
   if (found === null) return "its attributes are not those of Terraform's Yandex provider";
   if (found === undefined) return 'it is not in the folder that was read';
   const unshown = stored.fromState.map((key) => [key, found.fields[key] || (stored.live?.fields[key] ?? '')]);
-  const live = withoutSecrets({ ...found, fields: { ...found.fields, ...Object.fromEntries(unshown) } });
+  const live = withoutSecretStrings({ ...found, fields: { ...found.fields, ...Object.fromEntries(unshown) } });
   const isSensitive = nonEmptyTextsIn(live.fields).some((text) => secrets.areIn(text, instance));
   return isSensitive ? 'a Yandex step takes no sensitive value' : live;
 }

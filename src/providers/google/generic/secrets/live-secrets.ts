@@ -33,7 +33,7 @@ export interface KnownSecrets {
 }
 
 /** Some APIs return a secret as it was sent, and some issue their own. */
-export function withoutSecrets(live: Json, schema: Field, known: KnownSecrets = {}): Json {
+export function withoutLiveSecrets(live: Json, schema: Field, known: KnownSecrets = {}): Json {
   const { models = [], dropped = [], texts = [] } = known;
   const derived = derivedSecrets(live, schema, known);
   const droppedPaths = dropped.map(withoutPositions);
@@ -152,7 +152,7 @@ function hideWhere(value: Json, field: Field, hides: (value: Json, field: Field)
 
 /** The secrets in a live resource, by the path of their field. */
 export function liveSecrets(live: JsonObject, schema: Field, known: KnownSecrets = {}): ValuesByPath {
-  return valuesAt(live, schema, redactedPlaces(withoutSecrets(live, schema, known)));
+  return valuesAt(live, schema, redactedPlaces(withoutLiveSecrets(live, schema, known)));
 }
 
 type ValuesByPath = ReadonlyMap<string, readonly Json[]>;
@@ -172,7 +172,7 @@ function valuesAt(live: JsonObject, schema: Field, places: readonly Keys[]): Val
  * may be the value of a pair without its name.
  */
 export function concealer(live: JsonObject, schema: Field, known: KnownSecrets & Declared) {
-  const secrets = redactedPlaces(withoutSecrets(live, schema, known));
+  const secrets = redactedPlaces(withoutLiveSecrets(live, schema, known));
   const places = undeclaredPlaces(live, schema, known);
   const declared = new Set(places.length === 0 ? [] : namedValuesIn(known.declared).map(({ text }) => text));
   // Redaction matches by path and value, so an undeclared `1` would also hide the step's own `1` beside it.

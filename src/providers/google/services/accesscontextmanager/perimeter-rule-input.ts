@@ -16,7 +16,7 @@ import { Validator } from '../../generic/input/validate.ts';
 import { ApiKind } from '../../generic/model/collections.ts';
 import { Field } from '../../generic/model/field.ts';
 import { NO_RULES } from '../../generic/model/kind-rules.ts';
-import { ownTexts, withoutNewerTexts, withoutSecrets } from '../../generic/secrets/live-secrets.ts';
+import { ownTexts, withoutLiveSecrets, withoutNewerTexts } from '../../generic/secrets/live-secrets.ts';
 import { isNewerSecret } from '../../generic/secrets/newer-secrets.ts';
 import { PERIMETER, SIDES } from './perimeter-lists.ts';
 
@@ -36,7 +36,7 @@ const schemaOfSide = once((side) => {
 /** A live rule may have a newer member that looks like a secret. */
 export function shownSide(side: string, live: Json, declared: Json, applied: Json): Json {
   const schema = schemaOfSide(side);
-  return withoutNewerTexts(withoutSecrets(objectOf(live), schema), schema, ownTexts({ declared, applied }));
+  return withoutNewerTexts(withoutLiveSecrets(objectOf(live), schema), schema, ownTexts({ declared, applied }));
 }
 
 /** The newer members that the declared half has and the live one lacks. The comparison takes a `false` for none. */

@@ -8,7 +8,7 @@ import { parseStep } from '../../../../../src/providers/google/generic/input/par
 import type { Collection } from '../../../../../src/providers/google/generic/model/collections.ts';
 import { Field } from '../../../../../src/providers/google/generic/model/field.ts';
 import { Resource } from '../../../../../src/providers/google/generic/model/resource.ts';
-import { withoutSecrets } from '../../../../../src/providers/google/generic/secrets/live-secrets.ts';
+import { withoutLiveSecrets } from '../../../../../src/providers/google/generic/secrets/live-secrets.ts';
 import { lockOf } from '../../../../../src/providers/google/generic/write/locks.ts';
 import { applied, merging } from '../../support/merging.ts';
 import { apiOf } from '../support/kinds.ts';
@@ -124,7 +124,7 @@ describe('a field that the provider does not read', () => {
 
 it('hides a sensitive field wherever its type is used, and shows a certificate', () => {
   const hidden = (kind: string, live: JsonObject) =>
-    JSON.stringify(withoutSecrets(live, new Field(collectionOf(kind))));
+    JSON.stringify(withoutLiveSecrets(live, new Field(collectionOf(kind))));
   const primitiveTransformation = { cryptoHashConfig: { cryptoKey: { unwrapped: { key: 'c2VjcmV0' } } } };
   const deidentifyConfig = { infoTypeTransformations: { transformations: [{ primitiveTransformation }] } };
   expect(hidden('dlp.deidentifyTemplates', { deidentifyConfig })).not.toContain('c2VjcmV0');
