@@ -4,7 +4,7 @@ import type { Difference } from '../core/documents/events.ts';
 import { groupBy } from '../core/graph.ts';
 import { digestOf } from '../core/values/value.ts';
 import { compareWithReview, type ReviewVerdict } from '../plan/digest/compare-with-reviewed.ts';
-import type { ApplyRequest, Refusal } from '../plan/engine-ports.ts';
+import type { ApplyRequest, NotApplied } from '../plan/engine-ports.ts';
 import { isUndecided, type PlanRun } from '../plan/plan-run.ts';
 import { isByAuthority } from '../plan/prepare/link-steps.ts';
 import type { StepRun } from '../plan/step-run.ts';
@@ -17,7 +17,7 @@ const UNKNOWN_REVIEW: ReviewVerdict = { isCovered: false, differences: [] };
  * on: the digests are equal, or the reviewed plan was applied in part and differs only by that progress. `begun` has
  * the steps that the log records under the confirmed digest.
  */
-export function checkConfirmation(request: ApplyRequest, now: PlanRun, begun: ReadonlySet<string>): Refusal | null {
+export function checkConfirmation(request: ApplyRequest, now: PlanRun, begun: ReadonlySet<string>): NotApplied | null {
   const { confirm, reviewed, options } = request;
   if (now.plan.digest === confirm) return null;
   const runs = [...now.steps.values()];
@@ -43,7 +43,7 @@ export function checkConfirmation(request: ApplyRequest, now: PlanRun, begun: Re
   return refusal([diagnostic('DIGEST_STALE', detail, { hint }), ...causes], differences);
 }
 
-export function refusal(diagnostics: readonly Diagnostic[], differences: readonly Difference[] = []): Refusal {
+export function refusal(diagnostics: readonly Diagnostic[], differences: readonly Difference[] = []): NotApplied {
   return { kind: 'refused', diagnostics, differences };
 }
 

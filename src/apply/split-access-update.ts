@@ -9,10 +9,10 @@ import type { StepEnd, StepRun } from '../plan/step-run.ts';
 import { type Execution, failedWith, finish, providerOf } from './execution-state.ts';
 import { staysWithout, waitingMovers } from './revoke-after-grant.ts';
 
-type Write = (execution: Execution, batch: readonly StepRun[]) => Promise<void>;
+type BatchWriter = (execution: Execution, batch: readonly StepRun[]) => Promise<void>;
 
 /** If this succeeds, the step has an end, so that its dependants go on. Only `writeLastPart` reports it. */
-export async function writeFirstPart(execution: Execution, run: StepRun, write: Write): Promise<void> {
+export async function writeFirstPart(execution: Execution, run: StepRun, write: BatchWriter): Promise<void> {
   const end = await writePart(execution, run, write).catch(failedWith);
   if (!isSuccess(end)) return finish(execution, run, end);
   run.end = end;
@@ -20,7 +20,7 @@ export async function writeFirstPart(execution: Execution, run: StepRun, write: 
 }
 
 /** Revokes the entries of the members who have their new access by now. Any other mover blocks the step. */
-export async function writeLastPart(execution: Execution, run: StepRun, write: Write): Promise<void> {
+export async function writeLastPart(execution: Execution, run: StepRun, write: BatchWriter): Promise<void> {
   const first = run.end;
   if (first === null) throw new TypeError(`the first write of ${run.address} did not end`);
   const waiting = waitingMovers(run);
@@ -45,7 +45,7 @@ function isSuccess({ outcome }: StepEnd): boolean {
 }
 
 /** Sends the update without the revocations that must wait. Like any late write, it does no more than the plan showed. */
-async function writePart(execution: Execution, run: StepRun, write: Write): Promise<StepEnd> {
+async function writePart(execution: Execution, run: StepRun, write: BatchWriter): Promise<StepEnd> {
   const list = accessListOf(run.item) ?? '';
   const staying = waitingMovers(run).map(({ lost }) => lost);
   const part = partKeeping(execution, run, staying);

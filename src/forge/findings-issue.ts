@@ -17,15 +17,15 @@ import type { Forge, Post } from './forge.ts';
 import { type Memory, memoryIn, memoryText, NO_MEMORY, withoutMemory } from './issue-memory.ts';
 
 /** The subject of a nightly check, in the words of its issue and of the job's log. */
-export interface Subject {
+export interface IssueTopic {
   /** It marks the issue, so that the next run finds it. */
   readonly command: string;
   readonly title: (name: string) => string;
   readonly findingsAre: string;
 }
 
-export const DRIFT: Subject = { command: 'drift', title: (name) => `Drift in ${name}`, findingsAre: 'The drift is' };
-export const UNOWNED: Subject = {
+export const DRIFT: IssueTopic = { command: 'drift', title: (name) => `Drift in ${name}`, findingsAre: 'The drift is' };
+export const UNOWNED: IssueTopic = {
   command: 'orphans',
   title: (name) => `What nobody owns (${name})`,
   findingsAre: 'The unowned resources are',
@@ -62,17 +62,17 @@ type IsTold = (failure: FailedRead) => boolean;
 export class FindingsIssue {
   readonly known: KnownFindings;
   readonly #forge: Forge;
-  readonly #subject: Subject;
+  readonly #subject: IssueTopic;
   readonly #title: string;
   readonly #marker: string;
   readonly #open: readonly Post[];
   readonly #memory: Memory | null;
 
-  static async find(forge: Forge, subject: Subject, name: string): Promise<FindingsIssue> {
+  static async find(forge: Forge, subject: IssueTopic, name: string): Promise<FindingsIssue> {
     return new FindingsIssue(forge, subject, name, await forge.ownOpenIssues());
   }
 
-  private constructor(forge: Forge, subject: Subject, name: string, issues: readonly Post[]) {
+  private constructor(forge: Forge, subject: IssueTopic, name: string, issues: readonly Post[]) {
     this.#forge = forge;
     this.#subject = subject;
     this.#title = subject.title(name);

@@ -1,7 +1,6 @@
 import type { Hint } from '../core/command-hints.ts';
 import { type Diagnostic, failure } from '../core/diagnostics.ts';
-
-export type Environment = Readonly<Record<string, string | undefined>>;
+import type { EnvVars } from '../core/values/value.ts';
 
 export interface Clock {
   now(): number;
@@ -74,7 +73,7 @@ export interface Forge {
   readonly checkEnvironments: ((names: readonly string[], branch: string) => Promise<readonly Diagnostic[]>) | null;
 }
 
-export function requireVariable(env: Environment, name: string, hint: Hint = 'see docs/ci.md'): string {
+export function requireVariable(env: EnvVars, name: string, hint: Hint = 'see docs/ci.md'): string {
   const value = env[name];
   if (value) return value;
   throw failure('USAGE', `infra ci needs the variable ${name}, which this job does not have.`, hint);

@@ -1,9 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import { failure, messageOf } from '../core/diagnostics.ts';
-import { type JsonObject, mapAt, objectOf, textAt } from '../core/values/value.ts';
+import { type EnvVars, type JsonObject, mapAt, objectOf, textAt } from '../core/values/value.ts';
 import type { HttpClient } from '../http/client.ts';
 import { ForgeApi } from './api.ts';
-import { type Clock, type Environment, type Forge, type Post, type PullRequest, requireVariable } from './forge.ts';
+import { type Clock, type Forge, type Post, type PullRequest, requireVariable } from './forge.ts';
 import { checkEnvironments } from './github-environments.ts';
 import { openLabel } from './label.ts';
 
@@ -15,7 +15,7 @@ const QUEUE_BRANCH = /^refs\/heads\/gh-readonly-queue\/.+\/pr-(\d+)-[0-9a-f]+$/;
 const ACTIONS_HINT =
   "Give the job the permission actions: read. A private repository on GitHub's free plan can't restrict an environment.";
 
-export async function openGithub(env: Environment, http: HttpClient, clock: Clock): Promise<Forge> {
+export async function openGithub(env: EnvVars, http: HttpClient, clock: Clock): Promise<Forge> {
   const settings = {
     name: 'GitHub',
     base: `${requireVariable(env, 'GITHUB_API_URL')}/repos/${requireVariable(env, 'GITHUB_REPOSITORY')}`,

@@ -1,15 +1,7 @@
-import { type JsonObject, mapAt, textAt } from '../core/values/value.ts';
+import { type EnvVars, type JsonObject, mapAt, textAt } from '../core/values/value.ts';
 import type { HttpClient } from '../http/client.ts';
 import { ForgeApi } from './api.ts';
-import {
-  type Clock,
-  type Comment,
-  type Environment,
-  type Forge,
-  type Post,
-  type PullRequest,
-  requireVariable,
-} from './forge.ts';
+import { type Clock, type Comment, type Forge, type Post, type PullRequest, requireVariable } from './forge.ts';
 import { openLabel } from './label.ts';
 
 /** A job's own token can't write comments or issues. */
@@ -19,7 +11,7 @@ const NOTE_QUERY = 'query($id: NoteID!) { note(id: $id) { createdAt updatedAt la
 /** A reaction is stored, and then its note is touched. */
 const SAME_MOMENT_MS = 1000;
 
-export async function openGitlab(env: Environment, http: HttpClient, clock: Clock): Promise<Forge> {
+export async function openGitlab(env: EnvVars, http: HttpClient, clock: Clock): Promise<Forge> {
   const base = requireVariable(env, 'CI_API_V4_URL');
   const api = new ForgeApi(http, clock, {
     name: 'GitLab',
@@ -90,7 +82,7 @@ async function writtenAt(api: ForgeApi, path: string, { nodeId, updatedAt }: Com
   return reactedAt.some((time) => Math.abs(time - updatedAt) < SAME_MOMENT_MS) ? timeOf('createdAt') : null;
 }
 
-function mergeRequestOfJob(env: Environment, commit: string): PullRequest | null {
+function mergeRequestOfJob(env: EnvVars, commit: string): PullRequest | null {
   const number = env['CI_MERGE_REQUEST_IID'];
   // A merge train runs after the review, so its plan must not replace the reviewed one.
   if (!number || env['CI_MERGE_REQUEST_EVENT_TYPE'] === 'merge_train') return null;

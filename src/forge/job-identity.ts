@@ -1,15 +1,15 @@
 import { failure } from '../core/diagnostics.ts';
 import type { IdTokenSource, JobIdentity } from '../core/job-sign-in.ts';
 import { parseUrl } from '../core/text/urls.ts';
-import { textAt } from '../core/values/value.ts';
+import { type EnvVars, textAt } from '../core/values/value.ts';
 import type { HttpClient } from '../http/client.ts';
 import { ForgeApi } from './api.ts';
-import { type Clock, type Environment, requireVariable } from './forge.ts';
+import { type Clock, requireVariable } from './forge.ts';
 
 const PERMISSION = 'give the job the permission id-token: write';
 
 /** Null if the job asks for no sign-in, because it has credentials of its own. */
-export function jobIdentity(env: Environment, http: HttpClient, clock: Clock): JobIdentity | null {
+export function jobIdentity(env: EnvVars, http: HttpClient, clock: Clock): JobIdentity | null {
   if (!env['INFRA_IDENTITY_PROVIDER'] && !env['INFRA_SERVICE_ACCOUNT']) return null;
   return {
     provider: requireVariable(env, 'INFRA_IDENTITY_PROVIDER'),
@@ -19,7 +19,7 @@ export function jobIdentity(env: Environment, http: HttpClient, clock: Clock): J
   };
 }
 
-function sourceOf(env: Environment, audience: string): IdTokenSource {
+function sourceOf(env: EnvVars, audience: string): IdTokenSource {
   if (!env['GITHUB_ACTIONS'])
     return { token: requireVariable(env, 'GITLAB_ID_TOKEN', "list it under the job's id_tokens") };
   const url = requireVariable(env, 'ACTIONS_ID_TOKEN_REQUEST_URL', PERMISSION);

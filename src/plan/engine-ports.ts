@@ -240,13 +240,13 @@ export interface ApplyRequest extends PlanRequest {
 }
 
 /** The result of an apply that was refused before it sent any write, for example because its digest is stale. */
-export interface Refusal {
+export interface NotApplied {
   readonly kind: 'refused';
   readonly diagnostics: readonly Diagnostic[];
   readonly differences: readonly Difference[];
 }
 
-export type ApplyResult = { readonly kind: 'applied'; readonly report: ApplyReport } | Refusal;
+export type ApplyResult = { readonly kind: 'applied'; readonly report: ApplyReport } | NotApplied;
 
 /** `--take-over` as a stored plan has it. Releases up to 0.6.0 read only null and a single stack. */
 export function storedTakeOver({ takeOver }: VerbOptions): string | readonly string[] | null {

@@ -17,7 +17,7 @@ import {
 import { InputValues } from './modules/input-values.ts';
 import { moduleOpener } from './modules/instance.ts';
 import { Outputs } from './modules/outputs.ts';
-import { Environment } from './render/environment-variables.ts';
+import { ExposedEnv } from './render/environment-variables.ts';
 import { KeyLevel } from './render/inherited-keys.ts';
 import { Needs } from './render/needs.ts';
 import type { RenderContext } from './render/render.ts';
@@ -89,7 +89,7 @@ type Unrendered = NonNullable<Awaited<ReturnType<typeof readSources>>>;
 /** Turns the playbooks of one plan into steps, or reports all their errors at once. They can refer to each other. */
 export async function loadPlaybooks(source: PlanSource, settings: LoadSettings): Promise<readonly LoadResult[]> {
   const files = source.files.map((file) => parseFile(file));
-  const environment = new Environment(settings.env ?? {}, settings.needsSecrets ?? true);
+  const environment = new ExposedEnv(settings.env ?? {}, settings.needsSecrets ?? true);
   const playbooks: Unrendered[] = [];
   for (const file of files) {
     const playbook = await readSources(file, source, settings, environment);
@@ -120,7 +120,7 @@ function refusalOf({ findings }: ParsedFile): LoadResult {
 function renderUntilSettled(
   playbooks: readonly Unrendered[],
   compiler: TemplateCompiler,
-  { usedAsSecret }: Environment,
+  { usedAsSecret }: ExposedEnv,
 ) {
   for (;;) {
     const known = usedAsSecret.size;
@@ -130,7 +130,7 @@ function renderUntilSettled(
   }
 }
 
-async function readSources(file: ParsedFile, source: PlanSource, settings: LoadSettings, environment: Environment) {
+async function readSources(file: ParsedFile, source: PlanSource, settings: LoadSettings, environment: ExposedEnv) {
   const { findings } = file;
   const whole = readPlaybook(file.tree, findings);
   if (whole === null) return null;

@@ -12,24 +12,24 @@ export interface Probe {
   readonly missingAuth: Diagnostic | null;
 }
 
-export interface Finding extends Check {
+export interface DoctorCheck extends Check {
   readonly why?: Diagnostic;
 }
 
-export const ok = (name: string, detail: string): Finding => ({ name, status: 'ok', detail });
-export const skipped = (name: string, detail: string): Finding => ({ name, status: 'skipped', detail });
+export const ok = (name: string, detail: string): DoctorCheck => ({ name, status: 'ok', detail });
+export const skipped = (name: string, detail: string): DoctorCheck => ({ name, status: 'skipped', detail });
 
-export function failed(name: string, why: Diagnostic): Finding {
+export function failed(name: string, why: Diagnostic): DoctorCheck {
   const { code, hint } = why;
   const detail = advice`${code}: ${detailText(why)}${hint === null ? '' : advice` (${hint})`}`;
   return { name, status: 'fail', detail, why: { ...why, severity: 'error' } };
 }
 
-export function warned(name: string, why: Diagnostic): Finding {
+export function warned(name: string, why: Diagnostic): DoctorCheck {
   return { ...failed(name, why), status: 'warn', why: { ...why, severity: 'warning' } };
 }
 
-export async function identityOf(provider: string, reader: InventoryProvider): Promise<Finding> {
+export async function identityOf(provider: string, reader: InventoryProvider): Promise<DoctorCheck> {
   const { authenticationSource, scopeId } = reader.identity;
   const who = `${provider} identity`;
   const status = await reader.checkAuthentication();

@@ -18,7 +18,7 @@ import type { LiveGrant } from '../core/steps/authoritative-grants.ts';
 import { isJsonObject, type JsonObject, textAt } from '../core/values/value.ts';
 
 /** The resource or grant whose change history is asked for. */
-export type Finding =
+export type AuditTarget =
   /** `inheritsFrom` has the cloud ids of other resources whose changed fields the finding shows. */
   | ({
       readonly about: 'resource';
@@ -37,7 +37,7 @@ export type Finding =
     };
 
 export interface AuthorQuestion {
-  readonly finding: Finding;
+  readonly finding: AuditTarget;
   /** Only later changes count, in milliseconds since the epoch. Null: all. */
   readonly since: number | null;
   /** Whether a change at this time counts. Default: every change after `since` does. */
@@ -79,7 +79,7 @@ export interface Usage {
 
 /** An unmanaged resource, with the sources of its authors and its dangers. */
 export interface FoundResource extends UnmanagedEntry {
-  readonly finding: Finding;
+  readonly finding: AuditTarget;
   /** Its live fields, without secrets. Null if they could not be read. */
   fields(): JsonObject | null;
   /** The fields that its price depends on, if `fields` lacks some. */

@@ -2,15 +2,15 @@ import { SOURCES } from '../secrets/secret-sources.ts';
 import { isJsonObject, type Json, type JsonObject, jsonEquals, memberOf } from '../values/value.ts';
 import type { Differing, FieldDiff, Leaf } from './change.ts';
 
-export type Difference = FieldDiff & Pick<Leaf, 'path'> & Partial<Omit<Leaf, 'field'>>;
+export type LeafDiff = FieldDiff & Pick<Leaf, 'path'> & Partial<Omit<Leaf, 'field'>>;
 
 /**
  * The single differing values to show for `diff`. For each of its fields, these are the field's entries in `leaves`,
  * such as `template.containers[app].image`. A field without such entries gives one value for each differing key if it
  * is a map, such as `labels.team`, and otherwise one value for the whole field.
  */
-export function differencesOf({ diff, leaves = [] }: Differing): readonly Difference[] {
-  return Object.entries(diff).flatMap<Difference>(([field, sides]) => {
+export function differencesOf({ diff, leaves = [] }: Differing): readonly LeafDiff[] {
+  return Object.entries(diff).flatMap<LeafDiff>(([field, sides]) => {
     if (field === SOURCES) return { path: field, ...sides };
     const own = leaves.filter((leaf) => leaf.field === field);
     return own.length > 0 ? own : splitMap(field, sides);
@@ -28,7 +28,7 @@ export function isModifier(path: string): boolean {
 /** The key of a diff that deploys new content. No `desired` has it, so facts and released digests stay as they are. */
 export const SOURCE_CONTENT = '@source_content';
 
-function splitMap(path: string, { desired, actual }: FieldDiff): readonly Difference[] {
+function splitMap(path: string, { desired, actual }: FieldDiff): readonly LeafDiff[] {
   const whole = [{ path, desired, actual }];
   if (!isMapOrNull(desired) || !isMapOrNull(actual)) return whole;
   const differing = Object.keys({ ...actual, ...desired })

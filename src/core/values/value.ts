@@ -1,6 +1,9 @@
 import crypto from 'node:crypto';
 import { holdsHidden, REDACTED } from './redaction-marks.ts';
 
+/** A process's environment variables. */
+export type EnvVars = Readonly<Record<string, string | undefined>>;
+
 /** A JSON value as `JSON.parse` gives it; treated as immutable everywhere. */
 export type Json = null | boolean | number | string | readonly Json[] | JsonObject;
 export interface JsonObject {

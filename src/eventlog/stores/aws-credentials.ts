@@ -1,8 +1,7 @@
 import { Readable } from 'node:stream';
 import { failure } from '../../core/diagnostics.ts';
+import type { EnvVars } from '../../core/values/value.ts';
 import type { HttpClient } from '../../http/client.ts';
-
-export type Environment = Readonly<Record<string, string | undefined>>;
 
 interface AwsKeys {
   readonly accessKeyId: string;
@@ -11,11 +10,7 @@ interface AwsKeys {
 }
 
 /** The keys of the environment, else AWS's chain of profiles and roles, which renews them itself. */
-export async function awsCredentials(
-  env: Environment,
-  region: string,
-  http: HttpClient,
-): Promise<() => Promise<AwsKeys>> {
+export async function awsCredentials(env: EnvVars, region: string, http: HttpClient): Promise<() => Promise<AwsKeys>> {
   const {
     AWS_ACCESS_KEY_ID: accessKeyId,
     AWS_SECRET_ACCESS_KEY: secretAccessKey,

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { failure } from '../../core/diagnostics.ts';
-import type { Environment } from './aws-credentials.ts';
+import type { EnvVars } from '../../core/values/value.ts';
 import { endpointOf } from './bucket-errors.ts';
 
 export interface AwsSettings {
@@ -16,7 +16,7 @@ export interface AwsSettings {
 type Section = ReadonlyMap<string, string>;
 
 /** Where S3's requests go. As in AWS's own tools, a variable goes before the profile, whoever supplies the keys. */
-export async function awsSettings(env: Environment): Promise<AwsSettings> {
+export async function awsSettings(env: EnvVars): Promise<AwsSettings> {
   const name = env['AWS_PROFILE'] || 'default';
   const [config, credentials] = await Promise.all([
     readSections(env, env['AWS_CONFIG_FILE'] || '~/.aws/config'),
@@ -48,7 +48,7 @@ function profileEndpoint(name: string, profile: Section, config: ReadonlyMap<str
 }
 
 /** A file that can't be read counts as empty, as it does for AWS's tools. */
-async function readSections(env: Environment, path: string): Promise<ReadonlyMap<string, Section>> {
+async function readSections(env: EnvVars, path: string): Promise<ReadonlyMap<string, Section>> {
   const file = path.startsWith('~/') ? join(env['HOME'] || env['USERPROFILE'] || homedir(), path.slice(2)) : path;
   const sections = new Map<string, Section>();
   for (const { title, lines } of splitAtTitles(await readFile(file, 'utf8').catch(() => '')))

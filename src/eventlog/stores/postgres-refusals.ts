@@ -3,7 +3,7 @@ import { messageOf } from '../../core/diagnostics.ts';
 import { systemCode } from '../problems.ts';
 import { accessDenied, TryAgain, unavailable } from './object-store.ts';
 
-interface Refusal {
+interface RefusalRule {
   readonly code: RegExp;
   /** For a code with several causes. A server may respond in another language, so a row without it follows. */
   readonly message?: RegExp;
@@ -25,7 +25,7 @@ const NO_CONNECTIONS = {
 } as const;
 
 /** By SQLSTATE. The first row that fits counts. PgBouncer gives all its own errors the code 08P01. */
-const REFUSALS: readonly Refusal[] = [
+const REFUSALS: readonly RefusalRule[] = [
   {
     code: /^28000/,
     message: /client certificate/,

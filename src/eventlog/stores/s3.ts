@@ -3,8 +3,9 @@ import aws4 from 'aws4';
 import { failure } from '../../core/diagnostics.ts';
 import type { S3Bearer } from '../../core/job-sign-in.ts';
 import { baseUrlProblem, parseUrl } from '../../core/text/urls.ts';
+import type { EnvVars } from '../../core/values/value.ts';
 import type { HttpClient } from '../../http/client.ts';
-import { awsCredentials, type Environment } from './aws-credentials.ts';
+import { awsCredentials } from './aws-credentials.ts';
 import { type AwsSettings, awsSettings } from './aws-settings.ts';
 import { ageIn, askBucket, type BucketAnswer } from './bucket-errors.ts';
 import type { BucketLocation } from './location.ts';
@@ -12,7 +13,7 @@ import { type ObjectStore, TryAgain } from './object-store.ts';
 import { isNoSuchObject, rightRegion, s3Refusal } from './s3-refusals.ts';
 
 interface S3Caller {
-  readonly env: Environment;
+  readonly env: EnvVars;
   /** The token of a job that `infra ci` has signed in. */
   readonly bearer: S3Bearer | undefined;
   /** The origins that may get that token, beside its own. */

@@ -9,7 +9,7 @@ import { describeLease } from '../../eventlog/leases/lease.ts';
 import { listLocks } from '../../eventlog/leases/lock.ts';
 import { describeHolder } from '../../eventlog/leases/lock-holder.ts';
 import { brokenChain } from '../../eventlog/rows/hash-chain.ts';
-import { type Finding, failed, ok, skipped, warned } from '../../providers/doctor.ts';
+import { type DoctorCheck, failed, ok, skipped, warned } from '../../providers/doctor.ts';
 import { count } from '../../views/text.ts';
 import { completeAdvice, completeHints } from '../hints/next-command.ts';
 import { lastAppliedLender } from '../playbooks/optional-playbooks.ts';
@@ -40,13 +40,13 @@ export async function doctor(call: Call, { nodeVersion }: { readonly nodeVersion
 
 const OLDEST_NODE = 20;
 
-function checkNode(node: string): Finding {
+function checkNode(node: string): DoctorCheck {
   return Number.parseInt(node, 10) >= OLDEST_NODE
     ? ok('node', node)
     : failed('node', diagnostic('USAGE', `Node ${node} is older than ${OLDEST_NODE}.`));
 }
 
-function checkLog(call: Call, workspace: Workspace): Promise<readonly Finding[]> {
+function checkLog(call: Call, workspace: Workspace): Promise<readonly DoctorCheck[]> {
   const [notKept] = localLogWarning(call.host, workspace, call.flags.emulator);
   const checks = withLogs(call, workspace, async ({ log, chained, shared }) => [
     await checkReadable(call, log).catch((error: unknown) => failed('log readable', causeOf(error))),
@@ -65,7 +65,7 @@ function checkLog(call: Call, workspace: Workspace): Promise<readonly Finding[]>
 }
 
 /** People follow the hints from the top, and `recover` needs the locks. */
-function staleLocksFirst(findings: readonly Finding[]): readonly Finding[] {
+function staleLocksFirst(findings: readonly DoctorCheck[]): readonly DoctorCheck[] {
   const stale = findings.filter(({ why }) => why?.code === 'LOCK_STALE' || why?.code === 'LEASE_EXPIRED');
   const advisesRecover = findings.some(({ why }) => why?.code === 'OUTCOME_UNKNOWN');
   return advisesRecover ? [...new Set([...stale, ...findings])] : findings;
@@ -81,7 +81,7 @@ function logName({ eventlog }: Workspace): string {
   return eventlog.kind === 'file' ? eventlog.path : eventlog.url;
 }
 
-async function checkReadable(call: Call, log: OpenedLogs['log']): Promise<Finding> {
+async function checkReadable(call: Call, log: OpenedLogs['log']): Promise<DoctorCheck> {
   const { model, openIntents } = (await readTargetState(call, log)).state;
   const { length } = openIntents.filter(({ isRunning }) => !isRunning);
   const running = openIntents.length === 0 ? 'nothing' : `${count(openIntents.length, 'request')} of running commands`;
@@ -90,7 +90,7 @@ async function checkReadable(call: Call, log: OpenedLogs['log']): Promise<Findin
   return warned('log readable', diagnostic('OUTCOME_UNKNOWN', detail, { hint: infra('recover') }));
 }
 
-async function checkWriteAccess({ eventlog }: Workspace): Promise<Finding> {
+async function checkWriteAccess({ eventlog }: Workspace): Promise<DoctorCheck> {
   if (eventlog.kind === 'shared')
     return skipped('log writable', 'doctor writes nothing; apply finds out before its first change.');
   if (eventlog.kind !== 'file') return skipped('log writable', 'The log is read-only; apply needs a writable one.');
@@ -103,14 +103,14 @@ async function checkWriteAccess({ eventlog }: Workspace): Promise<Finding> {
   );
 }
 
-async function checkChain(chained: OpenedLogs['chained']): Promise<Finding> {
+async function checkChain(chained: OpenedLogs['chained']): Promise<DoctorCheck> {
   if (chained === null) return skipped('log chain', 'A log on a server has no chain.');
   const { rows, firstBad } = await chained.walk(null);
   if (firstBad === null) return ok('log chain', rows === 0 ? 'The log is empty.' : `${rows} rows, each as written.`);
   return failed('log chain', brokenChain(firstBad, chained.url));
 }
 
-async function checkLocks({ host }: Call, { eventlog }: Workspace): Promise<Finding> {
+async function checkLocks({ host }: Call, { eventlog }: Workspace): Promise<DoctorCheck> {
   if (eventlog.kind !== 'file') return skipped('locks', 'A read-only log has no locks.');
   const locks = await listLocks(dirname(eventlog.path), host.hostname);
   if (locks.length === 0) return ok('locks', 'Nothing is locked.');
@@ -126,7 +126,7 @@ async function checkLocks({ host }: Call, { eventlog }: Workspace): Promise<Find
 type SharedLog = NonNullable<OpenedLogs['shared']>;
 
 /** The whole chain would cost a request a segment; `log verify` reads it. */
-async function checkTail(log: SharedLog): Promise<Finding> {
+async function checkTail(log: SharedLog): Promise<DoctorCheck> {
   const head = await log.head();
   return ok(
     'log chain',
@@ -134,7 +134,7 @@ async function checkTail(log: SharedLog): Promise<Finding> {
   );
 }
 
-async function checkLeases(log: SharedLog): Promise<Finding> {
+async function checkLeases(log: SharedLog): Promise<DoctorCheck> {
   const leases = await log.leases();
   if (leases.length === 0) return ok('locks', 'Nothing is locked.');
   const text = leases

@@ -16,7 +16,7 @@ export interface TimedApply {
   readonly at: number;
 }
 
-type Subject = readonly [target: string, stack: string, playbook: string];
+type NoteKey = readonly [target: string, stack: string, playbook: string];
 
 const NOTE = /^([0-9a-f]{64}) (\d{1,15})\n$/;
 const NOTE_BYTES = 81;
@@ -40,7 +40,7 @@ export function noteApply(
 }
 
 /** The playbook's last apply from this folder, if that recorded no fact. */
-export function idleApplyOf(folder: InfraFolder, subject: Subject): TimedApply | null {
+export function idleApplyOf(folder: InfraFolder, subject: NoteKey): TimedApply | null {
   const file = openForReading(pathOf(folder, subject));
   try {
     const [, digest, at] = NOTE.exec(file?.read(0, Math.min(file.stat().size, NOTE_BYTES)).toString() ?? '') ?? [];
@@ -50,6 +50,6 @@ export function idleApplyOf(folder: InfraFolder, subject: Subject): TimedApply |
   }
 }
 
-function pathOf(folder: InfraFolder, subject: Subject): string {
+function pathOf(folder: InfraFolder, subject: NoteKey): string {
   return join(folder.path, `applied-${sha256Hex(JSON.stringify(subject)).slice(0, 16)}`);
 }

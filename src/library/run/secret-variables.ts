@@ -1,12 +1,12 @@
 import { hideCopies } from '../../core/secrets/secret-keys.ts';
 import type { Json, JsonObject } from '../../core/values/value.ts';
-import { Environment } from '../../playbook/render/environment-variables.ts';
+import { ExposedEnv } from '../../playbook/render/environment-variables.ts';
 
 /** Nothing is compared with the result, so hiding too much does little harm. */
 const SHORTEST_SECRET = 6;
 
 /** An older row or a live resource may have a secret variable's value in a place whose name does not tell. */
 export function hidingVariables(env: JsonObject): (value: Json) => Json {
-  const secrets = new Environment(env, false).secretTexts;
+  const secrets = new ExposedEnv(env, false).secretTexts;
   return (value) => (secrets.length === 0 ? value : hideCopies(value, secrets, SHORTEST_SECRET));
 }

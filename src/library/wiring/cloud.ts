@@ -16,7 +16,7 @@ import type { Declaration, InputProblem } from '../../core/steps/action-spec.ts'
 import type { ProviderCatalogue } from '../../core/steps/catalogue.ts';
 import type { ProviderSchema } from '../../core/values/json-schema.ts';
 import type { OwnAuthority } from '../../ownership/cloud-readers.ts';
-import type { Finding, Probe } from '../../providers/doctor.ts';
+import type { DoctorCheck, Probe } from '../../providers/doctor.ts';
 import type { JobSignIn } from '../../providers/job-sign-in.ts';
 import type { LiveImport, TerraformDocument } from '../../providers/kit/terraform/document.ts';
 import type { Dictionary } from '../../providers/kit/terraform/explain-types.ts';
@@ -68,7 +68,7 @@ export interface OpenedCloud extends ProviderPool {
   /** Checks what a step needs on this machine: the files that it sends, or an emulator that serves it. */
   checkLocally(declaration: Declaration): Promise<readonly InputProblem[]>;
   /** The checks of `infra doctor`: the connection, the identity and its permissions. */
-  diagnose(probe: Probe): Promise<readonly Finding[]>;
+  diagnose(probe: Probe): Promise<readonly DoctorCheck[]>;
 }
 
 /** Describes the cloud's kinds to people and to editors. */

@@ -10,7 +10,7 @@ import type { StepRun } from '../step-run.ts';
  * What a check can judge. Beside its write, each ensure step makes or renews a `claim` on its resource. A `replace` is
  * the pair of a replacement's delete and create, each of which is also judged by itself.
  */
-export type Subject = Write['kind'] | 'claim' | 'replace';
+export type CheckSubject = Write['kind'] | 'claim' | 'replace';
 
 /** The context of a check just before a write. */
 export interface WriteContext extends Pick<PlanContext, 'ports' | 'prepared'> {
@@ -45,7 +45,7 @@ export interface Judgement {
 type Verdict = Judgement | Judgement['findings'];
 
 interface Check<Waived extends Moment = Moment> {
-  readonly on: readonly Subject[];
+  readonly on: readonly CheckSubject[];
   /** The moments at which the check does not run, each with the reason. */
   readonly waived?: Readonly<Record<Waived, string>>;
   /** Default: `values`. */

@@ -2,7 +2,7 @@
 
 import { ANOTHER_NAME } from '../../core/advised-edits.ts';
 import { isRelated } from '../../core/changes/baseline.ts';
-import { type Difference, differencesOf } from '../../core/changes/differences.ts';
+import { differencesOf, type LeafDiff } from '../../core/changes/differences.ts';
 import { advice } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { nameInUrn } from '../../core/steps/address.ts';
@@ -35,7 +35,7 @@ export function fieldsTakingNewNames(run: StepRun): readonly { path: string; sou
   });
 }
 
-function takesResultOf({ address }: PlannedStep, field: Difference, { desired }: StepRun): boolean {
+function takesResultOf({ address }: PlannedStep, field: LeafDiff, { desired }: StepRun): boolean {
   return unknownsIn(desired).some(
     ({ path, unknown }) =>
       unknown.refs.some((ref) => ref.address === address && NAMING_RESULT.test(ref.path)) &&

@@ -6,7 +6,7 @@ import type { PlanContext } from '../context.ts';
 import { block, remark } from '../decide/set-decision.ts';
 import { type Edge, withEdges } from '../graph/edges.ts';
 import type { StepRun } from '../step-run.ts';
-import type { AnyCheck, Contexts, Judgement, Moment, Stage, Subject, WriteContext } from './check-type.ts';
+import type { AnyCheck, CheckSubject, Contexts, Judgement, Moment, Stage, WriteContext } from './check-type.ts';
 import { CHECKS } from './table.ts';
 
 /** Judges what the step proposes, in a plan or under `exec`. The step is blocked if any check has an error. */
@@ -33,8 +33,8 @@ function checksAt(moment: Moment): readonly AnyCheck[] {
   return ROWS.filter(({ waived }) => waived?.[moment] === undefined);
 }
 
-function subjectsOf({ proposedWrite, deletion, kind }: StepRun): readonly Subject[] {
-  const subjects: Subject[] = kind === 'ensure' ? ['claim'] : [];
+function subjectsOf({ proposedWrite, deletion, kind }: StepRun): readonly CheckSubject[] {
+  const subjects: CheckSubject[] = kind === 'ensure' ? ['claim'] : [];
   if (deletion !== null) subjects.push('replace');
   if (proposedWrite !== null) subjects.push(proposedWrite.kind);
   return subjects;

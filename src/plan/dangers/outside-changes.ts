@@ -3,7 +3,7 @@
 import { isAtOrBelow, isEmptyMark, isRelated } from '../../core/changes/baseline.ts';
 import type { Change, ElementChanges, UnmanagedField } from '../../core/changes/change.ts';
 import type { Danger } from '../../core/changes/dangers.ts';
-import { type Difference, differencesOf, isModifier } from '../../core/changes/differences.ts';
+import { differencesOf, isModifier, type LeafDiff } from '../../core/changes/differences.ts';
 import type { PlanStep } from '../../core/documents/plan.ts';
 import { inlineValue, isLongText } from '../../core/text/inline-value.ts';
 import { holdsHidden, isHidden } from '../../core/values/redaction-marks.ts';
@@ -69,7 +69,7 @@ export function outsideChanges(step: Step, context: OutsideContext): readonly Da
 function changesByOthers(applied: JsonObject, context: OutsideContext): readonly Located[] {
   const drifted = differencesOf(context.change?.since(applied) ?? { diff: {} });
   // The log lacks a secret's value, so only a secret that is gone counts.
-  const isCertain = ({ desired, actual, elements }: Difference) => actual === null || elements || !holdsHidden(desired);
+  const isCertain = ({ desired, actual, elements }: LeafDiff) => actual === null || elements || !holdsHidden(desired);
   // A replaced resource leaves its groups, and the step only adds it again.
   const isEffect = ({ place, elements, isOfLive }: Located) =>
     context.followsReplacement && !isOfLive && (elements !== undefined || place.endsWith(']'));
@@ -91,7 +91,7 @@ function changesByOthers(applied: JsonObject, context: OutsideContext): readonly
 }
 
 /** The write if it undoes an `outside` change. Of a block or list that goes whole, only the parts that others changed. */
-function partsUndoing(write: Difference, outside: readonly Located[]): readonly Difference[] {
+function partsUndoing(write: LeafDiff, outside: readonly Located[]): readonly LeafDiff[] {
   if (outside.length === 0) return [];
   const own = located(write);
   const met = outside.filter((other) => overlap(own, other));
@@ -118,7 +118,7 @@ function overlap(one: Located, other: Located): boolean {
   );
 }
 
-function located(difference: Difference): Located {
+function located(difference: LeafDiff): Located {
   const { path, appliedPath: place = path, actual, elements = byValue(difference) } = difference;
   const isOfLive = elements === undefined ? actual !== null : elements.removed.length > 0;
   const isOfMissing = elements === undefined ? actual === null : elements.added.length > 0;
@@ -126,7 +126,7 @@ function located(difference: Difference): Located {
 }
 
 /** Where a provider compares a list whole, only its value identifies an element. */
-function byValue({ desired, actual }: Difference): ElementChanges | undefined {
+function byValue({ desired, actual }: LeafDiff): ElementChanges | undefined {
   if (!Array.isArray(desired)) return undefined;
   const namesIn = (list: Json) => new Set(listOf(list).map((element) => canonicalJson(element)));
   const [wanted, live] = [namesIn(desired), namesIn(actual)];
@@ -135,11 +135,11 @@ function byValue({ desired, actual }: Difference): ElementChanges | undefined {
 }
 
 /** Setting an empty field, or adding to a list, overwrites nothing. */
-function losesValue(write: Difference): boolean {
+function losesValue(write: LeafDiff): boolean {
   return located(write).isOfLive && !isEmptyMark(write.actual) && !jsonEquals(write.actual, {});
 }
 
-function overwritten({ path, actual, desired }: Difference, note?: string): Danger {
+function overwritten({ path, actual, desired }: LeafDiff, note?: string): Danger {
   const change = `${path}: ${text(actual, '(not set)')} → ${text(desired, '(removed)')}`;
   const words =
     note === undefined ? { text: change, gist: path } : { text: `${change}; ${note}`, gist: `${path} (${note})` };

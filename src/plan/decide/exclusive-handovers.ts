@@ -28,7 +28,7 @@ interface Handover {
   readonly giver: StepRun | undefined;
 }
 
-type Refusal = readonly [why: Hint, hint: Hint];
+type HandoverRefusal = readonly [why: Hint, hint: Hint];
 
 /** Adds the waits to the steps. The caller passes the revisions to `revise`. */
 export function planHandovers(context: PlanContext, graph: StepGraph): readonly Revision[] {
@@ -82,7 +82,7 @@ export function unfreedTakers({ ownership }: PlanContext, runs: readonly StepRun
   return withDependants(runs, blocks);
 }
 
-function whyNotDeleted(step: StepRun | undefined): Refusal {
+function whyNotDeleted(step: StepRun | undefined): HandoverRefusal {
   if (step === undefined)
     return ['this plan does not prune it', 'Prune it first, or select it too, with the playbook that declared it.'];
   const { address, held, item } = step;
@@ -92,7 +92,7 @@ function whyNotDeleted(step: StepRun | undefined): Refusal {
 }
 
 /** Null if `--prune` may delete the holder first. `unfreedTakers` checks later that it does. */
-function whyNotPruned(context: PlanContext, { taker, holder }: Handover): Refusal | null {
+function whyNotPruned(context: PlanContext, { taker, holder }: Handover): HandoverRefusal | null {
   const { prepared, ownership } = context;
   const declared = new Set([...prepared.declared.values()].map(({ declaration }) => declaration.urn));
   const owned = ownership.withBareId(holder.id).find(({ stack, urn }) => stack === taker.stack && !declared.has(urn));
@@ -126,7 +126,7 @@ function whyNotPruned(context: PlanContext, { taker, holder }: Handover): Refusa
 const LOSES_DATA = 'is not deleted first, because it holds data';
 
 /** Null if the step's write frees the thing. */
-function whyKept(giver: StepRun, { what, taker }: Handover): Refusal | null {
+function whyKept(giver: StepRun, { what, taker }: Handover): HandoverRefusal | null {
   const { address, change, held, assessment } = giver;
   if (held !== null || change === 'blocked')
     return [`its step ${address} is ${held === null ? 'blocked' : 'held'}`, `Let ${address} give it up first.`];
@@ -140,7 +140,7 @@ function whyKept(giver: StepRun, { what, taker }: Handover): Refusal | null {
 }
 
 /** `edges` has all the handovers, so each step of a swap is refused for the same reason. */
-function whyLate(giver: StepRun, taker: StepRun, edges: ReturnType<typeof graphOf>): Refusal | null {
+function whyLate(giver: StepRun, taker: StepRun, edges: ReturnType<typeof graphOf>): HandoverRefusal | null {
   if (!closureOf([giver.address], edges).has(taker.address)) return null;
   const hint = `Use two applies: first let ${giver.address} give it up, then add it here.`;
   return [`its step ${giver.address} waits for this step`, hint];

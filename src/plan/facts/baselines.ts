@@ -140,7 +140,7 @@ export function withRemainingDrift(run: DecidedStep, fact: ProviderFact, earlier
   ]);
 }
 
-interface Write {
+interface WriteDiff {
   readonly before: UndeclaredFields;
   readonly after: UndeclaredFields;
   /** The top-level fields that the write changes. */
@@ -152,7 +152,7 @@ interface Write {
  * paths, which had changed before the write, and dangerous changes in fields that the write did not touch. A write can
  * take minutes, and somebody else may make the resource public meanwhile.
  */
-export function baselineAfter(write: Write, earlier: Baseline, pending: readonly string[], judge: Judge): Baseline {
+export function baselineAfter(write: WriteDiff, earlier: Baseline, pending: readonly string[], judge: Judge): Baseline {
   const before = withoutAccepting(pending, earlier, write.before);
   const isEdited = (path: string) => write.fields.some((field) => isAtOrBelow(path, field));
   // Any update of a function may deploy its code again.

@@ -56,9 +56,9 @@ export function entriesOfStep(run: DecidedStep): readonly Owned[] {
   return urn === null ? [] : entriesOf(run, { urn, desired, resource_id: liveId });
 }
 
-type Subject = Pick<ProviderFact, 'urn'> & { readonly desired: Value; readonly resource_id?: string | null };
+type EntryQuery = Pick<ProviderFact, 'urn'> & { readonly desired: Value; readonly resource_id?: string | null };
 
-function entriesOf({ ownership, item }: Author, { urn, desired, resource_id: id }: Subject): readonly Owned[] {
+function entriesOf({ ownership, item }: Author, { urn, desired, resource_id: id }: EntryQuery): readonly Owned[] {
   const { catalogue, declaration } = item;
   const hasPlace = catalogue !== undefined && isRenamable(declaration) && isMap(desired);
   const place = hasPlace ? placeOf(catalogue, declaration, displayObject(desired)) : null;

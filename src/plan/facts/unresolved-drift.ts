@@ -10,7 +10,7 @@ import type { ObservedStep } from '../step-run.ts';
 const MOST_PER_FIELD = 5;
 
 /** A field whose live value differs, or may differ, from the value that a fact records. */
-export interface Difference {
+export interface DriftedField {
   readonly path: string;
   /** A fingerprint of the live value, to notice if the field changes again. Null if there is no fingerprint. */
   readonly mark: string | null;
@@ -27,7 +27,7 @@ export function undeclaredDifferences(
   baseline: Baseline,
   { now, read = now }: { readonly now: UndeclaredFields; readonly read?: UndeclaredFields },
   judge: Judge,
-): readonly Difference[] {
+): readonly DriftedField[] {
   const markIn = ({ settings }: UndeclaredFields, path: string) =>
     fingerprint(canonicalJson(settings.find((setting) => setting.path === path)?.mark ?? null));
   const changed = differencesSince(baseline, now, judge).map(({ path }) => {
@@ -41,7 +41,7 @@ export function withOpenChanges(
   { lastFactAt, observedAt }: ObservedStep,
   fact: ProviderFact,
   earlier: Owned,
-  differences: readonly Difference[],
+  differences: readonly DriftedField[],
 ): ProviderFact {
   const changes = differences.flatMap(({ path, mark, isLate }): readonly OpenChange[] => {
     const known = (earlier.memory?.open_changes ?? [])

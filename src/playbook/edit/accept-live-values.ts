@@ -12,7 +12,7 @@ import { SHELL_PIPE } from '../files/read-bytes.ts';
 import { Findings } from '../yaml/diagnostic-collector.ts';
 import { readYaml } from '../yaml/read.ts';
 import { positionOf, type SourceLocation } from '../yaml/tree.ts';
-import { type Difference, editableValues, holderOf, inputEdits, nearestKeys, placeOfField } from './input-edits.ts';
+import { editableValues, holderOf, type InputDiff, inputEdits, nearestKeys, placeOfField } from './input-edits.ts';
 import { labelEdits, ownLabel } from './key-labels.ts';
 import { placeOfValue, type TracedEdit, traceEdit } from './node-edits.ts';
 import { overrideOf } from './stack-overrides.ts';
@@ -25,7 +25,7 @@ import {
   Trial,
 } from './verify-edits.ts';
 
-export interface StepDifference extends Difference {
+export interface StepDifference extends InputDiff {
   readonly step: Step;
   /** The declared value was never applied, so it must stay. */
   readonly isPending: boolean;

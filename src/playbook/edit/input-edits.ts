@@ -21,7 +21,7 @@ export type InputEdit = { readonly keys: Keys } & (
   | { readonly kind: 'remove' }
 );
 
-export interface Difference {
+export interface InputDiff {
   /** As plans print it: `template.containers[app].image`. */
   readonly path: string;
   readonly desired: Json;
@@ -39,8 +39,8 @@ export function editableValues({ input, commonKeys }: Step): JsonObject {
 }
 
 /** Joins the differences inside a block that the live resource lacks, because the block can only be removed whole. */
-export function withWholeBlocks(differences: readonly Difference[], declared: Json): readonly Difference[] {
-  const whole = differences.map((difference): Difference => {
+export function withWholeBlocks(differences: readonly InputDiff[], declared: Json): readonly InputDiff[] {
+  const whole = differences.map((difference): InputDiff => {
     const { unsetPath: path } = difference;
     return path === undefined
       ? difference
@@ -50,7 +50,7 @@ export function withWholeBlocks(differences: readonly Difference[], declared: Js
 }
 
 /** Null if the input has no such field, or writes it in another form. */
-export function inputEdits(input: JsonObject, difference: Difference): readonly InputEdit[] | null {
+export function inputEdits(input: JsonObject, difference: InputDiff): readonly InputEdit[] | null {
   const { path, desired, actual, unsetPath } = difference;
   const extraElement = desired === null ? /^(.*?)\[[^[]*\]$/.exec(path) : null;
   const found = locate(input, `.${extraElement?.[1] ?? path}`, []);

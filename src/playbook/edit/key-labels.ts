@@ -7,13 +7,13 @@ import { type Json, type JsonObject, jsonEquals, memberOf, objectOf } from '../.
 import { InstancePositions } from '../steps/build.ts';
 import { STEP_ORDER } from '../syntax/layout.ts';
 import { child } from '../yaml/tree.ts';
-import { type Difference, edited, type InputEdit, isSameValue, KEY_LABELS, valueAtPath } from './input-edits.ts';
+import { edited, type InputDiff, type InputEdit, isSameValue, KEY_LABELS, valueAtPath } from './input-edits.ts';
 import type { Override } from './stack-overrides.ts';
 
 const LABEL_PATH = new RegExp(`^(${LABEL_FIELDS.join('|').replaceAll('.', '\\.')})(?:\\.(.+))?$`);
 
 /** The edits of the key's labels that a difference needs. `values` are the step's `editableValues`. */
-export function labelEdits(values: JsonObject, { path, desired, actual }: Difference): readonly InputEdit[] {
+export function labelEdits(values: JsonObject, { path, desired, actual }: InputDiff): readonly InputEdit[] {
   const [, field, only] = LABEL_PATH.exec(path) ?? [];
   if (field === undefined || desired === null) return [];
   const names = only === undefined ? Object.keys(objectOf(desired)) : [only];

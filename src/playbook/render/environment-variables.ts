@@ -6,7 +6,7 @@ import { Missing } from '../template/path-lookup.ts';
 const PREFIX = 'env.';
 
 /** The exposed variables, and which of them are secret. All playbooks of a plan share one. */
-export class Environment {
+export class ExposedEnv {
   readonly exposed: JsonObject;
   /** False for commands that send no secret: one that is not set is then left without a value. */
   readonly needsSecrets: boolean;

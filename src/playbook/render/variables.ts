@@ -26,7 +26,7 @@ import {
   type TreeNode,
 } from '../yaml/tree.ts';
 import { defer } from './deferred-templates.ts';
-import type { Environment } from './environment-variables.ts';
+import type { ExposedEnv } from './environment-variables.ts';
 import { type Filesets, isInUnlisted, traitsOf } from './filesets-variable.ts';
 import { type KeyLevel, placeValue } from './inherited-keys.ts';
 import { expandElement, type Iterators, isForm, type ListElement, refuseStrayForm } from './list-element-loops.ts';
@@ -42,7 +42,7 @@ export interface VariableSources {
   /** The contents of `files` by name. */
   readonly files?: Readonly<Record<string, string>> | undefined;
   readonly filesets?: Filesets | undefined;
-  readonly environment: Environment;
+  readonly environment: ExposedEnv;
   /** The variable `infra`. A module has that of its `root`. */
   readonly infra?: JsonObject;
   /** The keys that the workload reads as `infra.project` and so on, and those that the inputs' defaults read. */
@@ -85,7 +85,7 @@ export class Variables implements Scope {
     this.#sources.root ? this.#sources.root.hideTokens(value) : value;
   readonly isTracing: boolean;
   readonly needsSecrets: boolean;
-  readonly environment: Environment;
+  readonly environment: ExposedEnv;
   /** A secret is spelt out in the playbook or its workload, so their files must not be stored. */
   hasWrittenSecret = false;
   readonly #sources: VariableSources;

@@ -7,7 +7,7 @@ import type { Step } from '../../core/steps/step.ts';
 import { eachLeaf, type Keys, mapLeaves, memberAt, placeText } from '../../core/value-paths.ts';
 import { isHidden, REDACTED } from '../../core/values/redaction-marks.ts';
 import { isUnknown, type Unknown, type Value, type ValueObject } from '../../core/values/value.ts';
-import type { Environment } from '../render/environment-variables.ts';
+import type { ExposedEnv } from '../render/environment-variables.ts';
 import type { Renderer } from '../render/render.ts';
 import { nodeAt, type TreeNode } from '../yaml/tree.ts';
 import { secretOfUnknown, sourceOfResult } from './deferred-secrets.ts';
@@ -18,7 +18,7 @@ interface InputOfStep {
   readonly action: ActionSpec;
   readonly node: TreeNode;
   readonly renderer: Renderer;
-  readonly environment: Environment;
+  readonly environment: ExposedEnv;
 }
 
 /** Renders a step's input and takes its secrets out, so that no later stage can show or store one. */

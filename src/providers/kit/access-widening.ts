@@ -3,10 +3,10 @@ import { type FieldDangerKind, ofField } from '../../core/changes/field-dangers.
 import { inlineValue } from '../../core/text/inline-value.ts';
 import { type Json, type JsonObject, jsonEquals } from '../../core/values/value.ts';
 import { amountOf, implies } from './access-narrowing.ts';
-import type { DangerRule, Finding } from './dangers.ts';
+import type { DangerRule, DangerText } from './dangers.ts';
 
 /** Gets the field's values before and after an update, and describes each way in which access widens. */
-type Compare = (path: string, had: readonly Json[], has: readonly Json[]) => readonly Finding[];
+type Compare = (path: string, had: readonly Json[], has: readonly Json[]) => readonly DangerText[];
 
 export function widening(compare: Compare, kind: FieldDangerKind = 'role-gained'): DangerRule {
   return {
@@ -24,7 +24,7 @@ const isGiven = (value: Json) => value !== '';
 
 /** Judges the whole resource, also when it comes or goes: `had` is empty for a create, and `has` for a delete. */
 export function wideningOfWhole(
-  compare: (had: JsonObject, has: JsonObject) => readonly Finding[],
+  compare: (had: JsonObject, has: JsonObject) => readonly DangerText[],
   kind: FieldDangerKind = 'role-gained',
 ): DangerRule {
   const find: DangerRule['find'] = (_, __, ___, sides) => compare(...sides);

@@ -25,9 +25,9 @@ interface Occurrence {
 }
 
 /** Use `ofField` for a text that starts with its field, so that a short report can leave the values out. */
-export type Finding = DangerWords | string;
+export type DangerText = DangerWords | string;
 
-const wordsOf = (found: Finding): DangerWords => (typeof found === 'string' ? { text: found } : found);
+const wordsOf = (found: DangerText): DangerWords => (typeof found === 'string' ? { text: found } : found);
 
 export interface DangerRule {
   readonly kind: FieldDangerKind;
@@ -42,7 +42,7 @@ export interface DangerRule {
   /** The resource's other settings decide too, as a firewall rule's ports and direction do. */
   readonly judgesResource?: boolean;
   /** Describes each danger that `after` has and `before` has not. `sides` has the whole resource. */
-  find(path: string, before: readonly Occurrence[], after: readonly Occurrence[], sides: Sides): readonly Finding[];
+  find(path: string, before: readonly Occurrence[], after: readonly Occurrence[], sides: Sides): readonly DangerText[];
 }
 
 /** By the field's dotted path, without list positions. */
@@ -109,7 +109,7 @@ export function inEachElement(list: string, key: string, rule: DangerRule): Dang
  * `isWithin` finds that the earlier dangerous values already let in as much.
  */
 function opening(
-  describe: (path: string, found: Occurrence) => Finding | null,
+  describe: (path: string, found: Occurrence) => DangerText | null,
   isWithin: (found: Occurrence, open: readonly Occurrence[]) => boolean = () => false,
 ): DangerRule {
   return {
@@ -196,7 +196,7 @@ export function stopsAt(...stopped: readonly Json[]): DangerRule {
 /** APIs encode large numbers, and some flags, as strings. */
 const isSet = (value: Json) => ![false, 'false', 0, '0', '0s', ''].some((off) => off === value);
 
-function losing(kind: FieldDangerKind, values: readonly Json[], describe: (path: string) => Finding): DangerRule {
+function losing(kind: FieldDangerKind, values: readonly Json[], describe: (path: string) => DangerText): DangerRule {
   const isOn = (value: Json) => (values.length === 0 ? isSet(value) : values.includes(value));
   const isOnIn = (side: readonly Occurrence[]) => side.some(({ value }) => isOn(value));
   return {

@@ -4,7 +4,7 @@ import { isJsonObject, type Json, type JsonObject, jsonEquals, memberOf } from '
 import { fieldKey } from './define-kind.ts';
 import type { Field, KindDefinition } from './kind-types.ts';
 
-type Difference = FieldDiff & { readonly path: string };
+type PathDiff = FieldDiff & { readonly path: string };
 
 /** The changed values inside each field. `rules` are the step's, in which `allow_restart` frees some fields. */
 export function leavesOf({ fields }: KindDefinition, { diff, fixed }: Change, rules: FieldRules): readonly Leaf[] {
@@ -18,7 +18,7 @@ export function leavesOf({ fields }: KindDefinition, { diff, fixed }: Change, ru
   });
 }
 
-function differences(whole: Difference, field: Field): readonly Difference[] {
+function differences(whole: PathDiff, field: Field): readonly PathDiff[] {
   const { path, desired, actual } = whole;
   if (jsonEquals(desired, actual)) return [];
   const inside = (wanted: JsonObject, live: JsonObject, pathOf: (key: string) => string) =>

@@ -1,5 +1,5 @@
 import { type Code, diagnostic } from '../../core/diagnostics.ts';
-import { codeOf, type Finding, failed, identityOf, ok, type Probe, skipped, warned } from '../doctor.ts';
+import { codeOf, type DoctorCheck, failed, identityOf, ok, type Probe, skipped, warned } from '../doctor.ts';
 import type { InventoryProvider } from '../lifecycle-provider.ts';
 import { checkProgram, findMovedTrees, type OpenYandexRequest, openYandexReader } from './open-provider.ts';
 
@@ -15,7 +15,7 @@ const YC_REASONS: Partial<Record<Code, string>> = {
 export async function diagnoseYandex(
   { scope, missingAuth }: Probe,
   request: OpenYandexRequest,
-): Promise<readonly Finding[]> {
+): Promise<readonly DoctorCheck[]> {
   const who = 'yandex identity';
   const program = await checkYc(request);
   if (missingAuth !== null) return [program, failed(who, missingAuth)];
@@ -29,7 +29,7 @@ export async function diagnoseYandex(
   return [program, await identityOf('yandex', opened.provider), await checkAccess(opened.provider), trees];
 }
 
-async function checkTrees(request: OpenYandexRequest): Promise<Finding> {
+async function checkTrees(request: OpenYandexRequest): Promise<DoctorCheck> {
   const what = 'yandex commands';
   const { expected = [], moved = [], unread = [] } = (await findMovedTrees(request)) ?? {};
   if (moved.length > 0) {
@@ -42,7 +42,7 @@ async function checkTrees(request: OpenYandexRequest): Promise<Finding> {
   return ok(what, `None of ${expected.length} services has another default command tree than v0.`);
 }
 
-async function checkYc(request: OpenYandexRequest): Promise<Finding> {
+async function checkYc(request: OpenYandexRequest): Promise<DoctorCheck> {
   const what = 'yandex availability';
   const checked = await checkProgram(request);
   if (checked.kind === 'unusable') return failed(what, checked.why);
@@ -52,7 +52,7 @@ async function checkYc(request: OpenYandexRequest): Promise<Finding> {
 }
 
 /** Listing networks is the cheapest read that every run needs. */
-async function checkAccess(reader: InventoryProvider): Promise<Finding> {
+async function checkAccess(reader: InventoryProvider): Promise<DoctorCheck> {
   const listed = await reader.listResources('network');
   if (listed.kind === 'failed') return failed('yandex permissions', listed.why);
   return ok('yandex permissions', `Networks of the folder can be listed (${listed.found.length}).`);

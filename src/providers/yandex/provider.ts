@@ -31,7 +31,7 @@ import { remove } from './writes/remove.ts';
 import { revealSecrets } from './writes/secrets.ts';
 import { update } from './writes/update.ts';
 import type { Sleep } from './writes/waiting.ts';
-import { Write } from './writes/write.ts';
+import { YcWrite } from './writes/write.ts';
 import { failureOf, YcError } from './yc/errors.ts';
 import { readOperation } from './yc/operations.ts';
 import { listAll, openReads, type Reads, readFolder, readOne, type Yc } from './yc/reads.ts';
@@ -92,7 +92,7 @@ async function partial<T>(search: () => Promise<{ found: T; notSearched: readonl
 export function createYandexProvider(yc: YandexOptions): LifecycleProvider & InventoryProvider {
   const sleep = yc.sleep ?? systemSleep;
   const mutex = yc.mutex ?? new KeyedMutex();
-  const carryOut = (write: Write, hooks: Partial<WriteHooks>) =>
+  const carryOut = (write: YcWrite, hooks: Partial<WriteHooks>) =>
     mutex.runExclusive(occupiedId(write), hooks, () => write.run(() => change(write, yc.userData)));
   return {
     ...createYandexReader(yc),
@@ -102,11 +102,11 @@ export function createYandexProvider(yc: YandexOptions): LifecycleProvider & Inv
     write: (operations, hooks) =>
       Promise.all(
         operations.map((one) =>
-          carryOut(new Write(yc, { ...one, id: one.observation?.id ?? null }, { hooks, sleep }), hooks),
+          carryOut(new YcWrite(yc, { ...one, id: one.observation?.id ?? null }, { hooks, sleep }), hooks),
         ),
       ),
     checkSecrets: (operation, hooks) =>
-      revealSecrets(new Write(yc, { ...operation, id: null }, { hooks, sleep })).then(() => null, causeOf),
+      revealSecrets(new YcWrite(yc, { ...operation, id: null }, { hooks, sleep })).then(() => null, causeOf),
     recovery: {
       findOperation: (target, nonce) =>
         findCreated(yc, target, nonce).catch((error: unknown) => ({ kind: 'unreadable', why: causeOf(error) })),
@@ -115,7 +115,7 @@ export function createYandexProvider(yc: YandexOptions): LifecycleProvider & Inv
       whyUndecided,
       rollBack: (target, made, timeoutMs) =>
         carryOut(
-          new Write(yc, { ...target, ...made, change: 'delete', timeoutMs, isRollback: true }, { hooks: {}, sleep }),
+          new YcWrite(yc, { ...target, ...made, change: 'delete', timeoutMs, isRollback: true }, { hooks: {}, sleep }),
           {},
         ),
     },
@@ -130,13 +130,13 @@ function findCreated(yc: Yc, target: Target, nonce: string): Promise<OperationFi
 }
 
 /** The resource that must have no other write meanwhile. A static key's write adds a version to its secret. */
-function occupiedId({ definition, operation: { id, desired } }: Write): string | null {
+function occupiedId({ definition, operation: { id, desired } }: YcWrite): string | null {
   if (!isChild(definition)) return definition.isListedByDefault ? null : id;
   const parent = parseChildId(definition, id)?.parent ?? declaredParent(definition, desired);
   return textAt(desired, 'lockbox_id') || (parent?.id ?? null);
 }
 
-function change(write: Write, userData: UserDataPlace): Promise<WriteResult> {
+function change(write: YcWrite, userData: UserDataPlace): Promise<WriteResult> {
   const { definition, operation } = write;
   if (!operation.isRollback && !isKnown(operation.desired))
     throw blockedFailure('unknown_value', 'An input of the step is still unknown; nothing was sent.');

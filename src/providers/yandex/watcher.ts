@@ -7,10 +7,10 @@ import { type JsonObject, listAt, objectOf, once, textAt } from '../../core/valu
 import { discovery } from '../kit/reader-support.ts';
 import { reportedLabels } from '../kit/summary.ts';
 import {
+  type AuditTarget,
   type AuthorAnswer,
   type AuthorQuestion,
   BOOT_DISKS,
-  type Finding,
   type FoundResource,
   failedSearch,
   IGNORED,
@@ -122,14 +122,14 @@ async function authorsOf(
 }
 
 /** Beside a state, a machine stands for its boot disk too. If only that has changed, its operations tell the author. */
-function bootDiskOf(finding: Finding): ReturnType<typeof identityOf> | null {
+function bootDiskOf(finding: AuditTarget): ReturnType<typeof identityOf> | null {
   if (finding.about !== 'resource' || !finding.paths?.length) return null;
   const isOfDisk = finding.paths.every((path) => path.startsWith('boot_disk.'));
   const disk = findKind(finding.resourceType)?.dependencies.find(({ field }) => field === 'boot_disk_id');
   return isOfDisk && disk ? [disk.kind.kind, textAt(objectOf(finding.lastDesired), disk.field), finding.urn] : null;
 }
 
-function identityOf(finding: Finding): readonly [type: string, id: string, place: string] {
+function identityOf(finding: AuditTarget): readonly [type: string, id: string, place: string] {
   if (finding.about === 'unmanaged') return [finding.type, finding.id, finding.id];
   if (finding.about === 'grant')
     return [grantKind().kind, `${finding.resource}/${finding.role}/${finding.member}`, finding.resource];

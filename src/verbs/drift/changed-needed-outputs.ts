@@ -6,8 +6,8 @@ import { memberAt } from '../../core/value-paths.ts';
 import { display, displayObject, type Json, jsonEquals, memberOf } from '../../core/values/value.ts';
 import { prepareAll } from '../../plan/decide/read-without-planning.ts';
 import type { DriftRequest } from './request.ts';
-import type { Subjects } from './resources-to-check.ts';
-import { type Finding, outputUrn } from './stale-outputs.ts';
+import type { DriftSubjects } from './resources-to-check.ts';
+import { outputUrn, type Staleness } from './stale-outputs.ts';
 
 /** An output of the stack `needed` that `stack` was applied with, and that has another value now, or none. */
 interface OutdatedNeed {
@@ -19,7 +19,7 @@ interface OutdatedNeed {
 }
 
 /** Without a stack's playbook, its outdated needs can only be counted. */
-export async function checkNeeds(request: DriftRequest, subjects: Subjects): Promise<readonly Finding[]> {
+export async function checkNeeds(request: DriftRequest, subjects: DriftSubjects): Promise<readonly Staleness[]> {
   const { playbook } = request;
   const all = outdatedNeeds(request, subjects);
   if (playbook === null || all.length === 0) return all.map(unreadNeed);
@@ -33,7 +33,7 @@ export async function checkNeeds(request: DriftRequest, subjects: Subjects): Pro
   return [...changes, ...all.filter(isOfLogAlone).map(unreadNeed)];
 }
 
-function unreadNeed({ stack, needed, name }: OutdatedNeed): Finding {
+function unreadNeed({ stack, needed, name }: OutdatedNeed): Staleness {
   return { unread: `stack ${stack}'s use of ${needed}'s output ${name}` };
 }
 
@@ -42,8 +42,8 @@ async function changesBy(
   outdated: readonly OutdatedNeed[],
   request: DriftRequest,
   playbook: Playbook,
-  subjects: Subjects,
-): Promise<readonly Finding[]> {
+  subjects: DriftSubjects,
+): Promise<readonly Staleness[]> {
   const first = outdated.find(({ isResult }) => isResult);
   const newest = first && (await request.withPublishedNeeds?.());
   if (!first || !newest) return outdated.map(unreadNeed);
@@ -57,13 +57,13 @@ async function changesBy(
   const changed = [...new Set([...before.keys(), ...after.keys()])].filter(
     (address) => !jsonEquals(before.get(address) ?? null, after.get(address) ?? null),
   );
-  const ofResources = changed.flatMap((address): readonly Finding[] => {
+  const ofResources = changed.flatMap((address): readonly Staleness[] => {
     const subject = owned.get(address);
     if (subject === undefined) return [];
     const { urn, stack, desired } = subject;
     const [was, wanted] = [before.get(address), after.get(address)];
     if (wanted === undefined) return [{ urn, stack, path: 'step', why: `Its step depends on ${cause}` }];
-    return Object.keys({ ...was, ...wanted }).flatMap((path): readonly Finding[] => {
+    return Object.keys({ ...was, ...wanted }).flatMap((path): readonly Staleness[] => {
       const found = appliedSides(memberOf(desired, path), memberOf(was, path), memberOf(wanted, path));
       if (found.includes('earlier')) return [{ urn, stack, path, why: `${path} was applied with ${cause}` }];
       return found.includes('neither') ? [{ unread: `${address}'s ${path}` }] : [];
@@ -90,7 +90,7 @@ function appliedSides(applied?: Json, earlier?: Json, newest?: Json): readonly (
   );
 }
 
-function outdatedNeeds({ state: { stackRows } }: DriftRequest, { selected }: Subjects): readonly OutdatedNeed[] {
+function outdatedNeeds({ state: { stackRows } }: DriftRequest, { selected }: DriftSubjects): readonly OutdatedNeed[] {
   const stacks = new Set(selected.flatMap(({ owned, stack }) => (owned === null ? [] : stack)));
   return newestStackRows(stackRows).flatMap((row) => {
     if (row.type !== 'stack.needs' || !stacks.has(row.stack)) return [];

@@ -26,7 +26,7 @@ import { type Modified, pricedChangeOf, pricesOfDrift } from './prices.ts';
 import { faultOf } from './remarks.ts';
 import type { CheckRequest } from './request.ts';
 import { filterOf, shownRemark } from './resource-filter.ts';
-import { isOfStack, type Subject, type Subjects } from './resources-to-check.ts';
+import { type DriftSubject, type DriftSubjects, isOfStack } from './resources-to-check.ts';
 import { uncomparedSecrets } from './secrets.ts';
 import { shownEntry, shownPath } from './shown-entry.ts';
 import type { StaleResult } from './stale-outputs.ts';
@@ -67,7 +67,7 @@ const LANES = 1000;
 /** The checks are in the order of the `selected` subjects. Their reads don't wait for the `staleResults`. */
 export async function checkSubjects(
   request: CheckRequest,
-  { selected, ownership }: Pick<Subjects, 'selected' | 'ownership'>,
+  { selected, ownership }: Pick<DriftSubjects, 'selected' | 'ownership'>,
   staleResults: Promise<readonly StaleResult[]> = Promise.resolve([]),
 ): Promise<readonly Check[]> {
   const stale = staleResults.then((found) => groupBy(found, ({ urn }) => urn));
@@ -93,7 +93,7 @@ export async function checkSubjects(
 }
 
 /** Reads one resource, and compares it with its expected values. */
-async function checkSubject(request: CheckRequest, subject: Subject, around: Surroundings): Promise<Check> {
+async function checkSubject(request: CheckRequest, subject: DriftSubject, around: Surroundings): Promise<Check> {
   const { urn, step, owned, desired, declaredBy, expected, isEnforced } = subject;
   const { seen, unsure, changes = [] } = expected.withoutNoise(await subject.observe(around.peers));
   const live = seen.kind === 'present' ? seen : null;
@@ -151,7 +151,7 @@ function unreturnedValues(live: PresentObservation | null): readonly Omission[] 
 
 function withIgnoresOfParts(
   request: CheckRequest,
-  { expected }: Subject,
+  { expected }: DriftSubject,
   live: PresentObservation | null,
 ): CheckRequest {
   const ofParts = (live && expected.ignoresIn?.(live)) ?? [];
@@ -160,7 +160,7 @@ function withIgnoresOfParts(
 
 function undeclaredDrift(
   { catalogues }: CheckRequest,
-  { owned, desired, expected }: Subject,
+  { owned, desired, expected }: DriftSubject,
   live: PresentObservation | null,
 ) {
   const catalogue = owned && catalogues.get(owned.provider);
@@ -187,7 +187,7 @@ interface Compared {
 
 function compare(
   request: CheckRequest,
-  subject: Subject,
+  subject: DriftSubject,
   seen: Observation,
   { unmanaged, stale, filter }: Compared,
 ): DriftEntry {
@@ -269,7 +269,7 @@ function pathsOf(fields: readonly { readonly path: string }[]): readonly string[
 }
 
 /** The dangers of the change from the recorded values to the live ones, which is the reverse of the step's change. */
-function dangersOfDrift({ catalogues }: CheckRequest, { declaration }: Subject, live: PresentObservation | null) {
+function dangersOfDrift({ catalogues }: CheckRequest, { declaration }: DriftSubject, live: PresentObservation | null) {
   if (declaration === null || live === null) return [];
   const { provider, resourceType } = declaration.action;
   const [now, recorded] = comparableSides(live.change);

@@ -5,12 +5,12 @@ import type { Sessions } from '../../ownership/cloud-readers.ts';
 import { prepareAll } from '../../plan/decide/read-without-planning.ts';
 import { isEdited } from './edited-steps.ts';
 import type { DriftRequest } from './request.ts';
-import type { Subjects } from './resources-to-check.ts';
+import type { DriftSubjects } from './resources-to-check.ts';
 
 /** All steps of the run's playbook, also those that `--target` leaves out. */
 export async function playbookSteps(
   request: DriftRequest,
-  { playbooks, ownership, selected }: Subjects,
+  { playbooks, ownership, selected }: DriftSubjects,
   entries: readonly DriftEntry[],
   sessions: Sessions,
 ): Promise<readonly PlaybookStep[]> {

@@ -12,7 +12,7 @@ import type { PresentObservation } from '../../core/steps/action-spec.ts';
 import { REDACTED } from '../../core/values/redaction-marks.ts';
 import { type Json, type JsonObject, listOf, memberOf, objectOf } from '../../core/values/value.ts';
 import type { CheckRequest } from './request.ts';
-import type { Subject } from './resources-to-check.ts';
+import type { DriftSubject } from './resources-to-check.ts';
 import { hideSensitive } from './shown-entry.ts';
 
 /** The real values. An entry has them only as far as a report may show them. */
@@ -30,7 +30,7 @@ interface Checked {
 /** By URN. `checks` are in the order of `selected`. */
 export async function pricesOfDrift(
   { prices, state }: CheckRequest,
-  selected: readonly Subject[],
+  selected: readonly DriftSubject[],
   checks: readonly Checked[],
 ): Promise<ReadonlyMap<string | null, Priced>> {
   const drifted = checks.flatMap((check, at) => (selected[at] && subjectOf(selected[at], check)) ?? []);
@@ -53,7 +53,7 @@ export function pricedChangeOf({ drift, ignored }: DriftEntry): PricedChange | n
 }
 
 function subjectOf(
-  { owned, declaration, desired, expected }: Subject,
+  { owned, declaration, desired, expected }: DriftSubject,
   { entry, modified }: Checked,
 ): PriceSubject | undefined {
   const change = entry && pricedChangeOf(entry);

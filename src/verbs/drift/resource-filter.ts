@@ -7,11 +7,11 @@ import type { PresentObservation } from '../../core/steps/action-spec.ts';
 import { textsIn } from '../../core/value-paths.ts';
 import { lazily } from '../../core/values/value.ts';
 import type { CheckRequest } from './request.ts';
-import type { Subject } from './resources-to-check.ts';
+import type { DriftSubject } from './resources-to-check.ts';
 
 export function filterOf(
   { catalogues, hidesFreeText }: CheckRequest,
-  { declaration, desired }: Subject,
+  { declaration, desired }: DriftSubject,
   live: PresentObservation | null,
 ): ReportFilter {
   if (!hidesFreeText) return UNFILTERED;

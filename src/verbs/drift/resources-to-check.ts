@@ -43,14 +43,14 @@ interface Resource {
 }
 
 /** One resource to check. */
-export interface Subject extends Resource {
+export interface DriftSubject extends Resource {
   readonly expected: Expectation;
   /** Whether an apply of the run's playbook would correct it. Undefined without a playbook. */
   readonly isEnforced?: boolean | undefined;
 }
 
-export interface Subjects {
-  readonly selected: readonly Subject[];
+export interface DriftSubjects {
+  readonly selected: readonly DriftSubject[];
   /** The number of resources before `--target` and `--exclude`. */
   readonly total: number;
   readonly ownership: Ownership;
@@ -61,7 +61,7 @@ export interface Subjects {
 }
 
 /** The resources that the stack owns or the playbook declares. Throws DiagnosticError for an unknown target. */
-export async function findSubjects(request: DriftRequest, sessions: Sessions): Promise<Subjects> {
+export async function findSubjects(request: DriftRequest, sessions: Sessions): Promise<DriftSubjects> {
   const model = withoutMovedValues(request.state.model, request.playbook?.steps ?? []);
   const logged = new Ownership(request.catalogues, model);
   const playbooks = request.playbook ? [await withEarlyReads(request, logged, request.playbook, sessions)] : [];
@@ -86,7 +86,7 @@ export async function findSubjects(request: DriftRequest, sessions: Sessions): P
   };
 }
 
-function subjectOf({ playbook, options }: DriftRequest, resource: Resource): Subject {
+function subjectOf({ playbook, options }: DriftRequest, resource: Resource): DriftSubject {
   const { owned, declaredBy } = resource;
   const isEnforced = declaredBy !== undefined && reconcileOf(declaredBy, options) === 'enforce';
   const expected = expectationOfLog(owned, declaredBy, playbook !== null);
@@ -170,13 +170,13 @@ function merge(ownership: Ownership, owned: readonly Resource[], declared: reado
 }
 
 /** Applies `--target` and `--exclude`. Throws DiagnosticError, with the `hint`, for a word that names no subject. */
-export function select<S extends Subject>(
+export function select<S extends DriftSubject>(
   request: CheckRequest,
   ownership: Ownership,
   subjects: readonly S[],
   hint?: string,
 ): readonly S[] {
-  const matches = (subject: Subject, word: string) =>
+  const matches = (subject: DriftSubject, word: string) =>
     word === subject.declaredUrn ||
     isNameOf(ownership, { ...subject.author, urn: subject.urn, stack: subject.stack }, word, request);
   refuseUnknown(request, (word) => subjects.some((subject) => matches(subject, word)), hint);

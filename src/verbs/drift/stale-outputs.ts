@@ -12,7 +12,7 @@ export interface StaleResult {
 }
 
 /** `unread` names a field or an output of which the run can't tell. */
-export type Finding = StaleResult | { readonly unread: string };
+export type Staleness = StaleResult | { readonly unread: string };
 
 const OUTPUT = 'infra:stacks:output:';
 

@@ -22,8 +22,8 @@ import { resolveOutput } from '../../plan/prepare/outputs.ts';
 import { resultAt } from '../../plan/prepare/references.ts';
 import { checkNeeds } from './changed-needed-outputs.ts';
 import type { DriftRequest } from './request.ts';
-import { isOfStack, type Subject, type Subjects } from './resources-to-check.ts';
-import { type Finding, outputUrn } from './stale-outputs.ts';
+import { type DriftSubject, type DriftSubjects, isOfStack } from './resources-to-check.ts';
+import { outputUrn, type Staleness } from './stale-outputs.ts';
 
 /** A result, with the part of a field or an output that was written with it. */
 interface Use {
@@ -35,7 +35,7 @@ interface Use {
 }
 
 /** Compares the results that the selected steps and the published outputs use with the live ones. */
-export async function checkResults(request: DriftRequest, subjects: Subjects, sessions: Sessions) {
+export async function checkResults(request: DriftRequest, subjects: DriftSubjects, sessions: Sessions) {
   const { playbooks, ownership, selected } = subjects;
   const byStep = new Map(selected.filter(({ owned }) => owned !== null).map((one) => [one.declaredBy?.address, one]));
   const isWhole = selected.length === subjects.total;
@@ -69,8 +69,8 @@ export async function checkResults(request: DriftRequest, subjects: Subjects, se
   };
 }
 
-async function checkStep(live: LiveSteps, item: PreparedStep, subject: Subject): Promise<readonly Finding[]> {
-  const fields = Object.entries(item.declaration.desired).map(async ([path, value]): Promise<readonly Finding[]> => {
+async function checkStep(live: LiveSteps, item: PreparedStep, subject: DriftSubject): Promise<readonly Staleness[]> {
+  const fields = Object.entries(item.declaration.desired).map(async ([path, value]): Promise<readonly Staleness[]> => {
     const applied = memberOf(subject.desired, path);
     if (applied === undefined) return [];
     const unread = { unread: `${item.step.address}'s ${path}` };
@@ -101,8 +101,8 @@ async function checkOutput(
   live: LiveSteps,
   output: Output,
   published: Json,
-  { urn, stack }: Pick<Subject, 'urn' | 'stack'>,
-): Promise<readonly Finding[]> {
+  { urn, stack }: Pick<DriftSubject, 'urn' | 'stack'>,
+): Promise<readonly Staleness[]> {
   const unread = { unread: `stack ${stack}'s output ${output.name}` };
   const changed = await changedUses(live, output.value, published);
   if (changed === 'unread') return [unread];

@@ -22,7 +22,7 @@ import { reviewManaged } from './managed-by-other-resource.ts';
 import { reportOf } from './report.ts';
 import type { CheckRequest } from './request.ts';
 import { entryWithoutCopies } from './shown-entry.ts';
-import type { Claim, Exclusive, StateClaims } from './terraform/claims.ts';
+import type { Exclusive, StateClaim, StateClaims } from './terraform/claims.ts';
 import { withoutLiveAccess } from './terraform/marked-access.ts';
 import { changedPlacesOf, remediesOf } from './terraform/remedies.ts';
 import { findStateSubjects } from './terraform/resources-to-check.ts';
@@ -34,10 +34,10 @@ export class TerraformClaims {
   /** Has each resource once, also a tainted or deposed one. */
   readonly model: OwnershipModel;
   /** Has a resource more than once if its states have different values for it. */
-  readonly compared: readonly Claim[];
+  readonly compared: readonly StateClaim[];
   readonly #ownership: Ownership;
-  readonly #byKey: ReadonlyMap<string, readonly Claim[]>;
-  readonly #byAddress: ReadonlyMap<string, readonly (Claim | Exclusive)[]>;
+  readonly #byKey: ReadonlyMap<string, readonly StateClaim[]>;
+  readonly #byAddress: ReadonlyMap<string, readonly (StateClaim | Exclusive)[]>;
   readonly #locked: ReadonlySet<string>;
   readonly #withMarkedAccess: ReadonlyMap<string, ReadonlySet<string>>;
   /** By the URN of a live grant: the binding or policy that allows no such member. */
@@ -78,7 +78,7 @@ export class TerraformClaims {
   }
 
   /** Where Terraform has the resource. `first` is the claim that it was compared with. */
-  placeOf(urn: string, first?: Claim): InTerraform | undefined {
+  placeOf(urn: string, first?: StateClaim): InTerraform | undefined {
     const claims = (this.#byKey.get(this.keyOf(urn)) ?? []).filter(
       ({ isCompared, isOfParent }) => isCompared && !isOfParent,
     );
@@ -115,7 +115,7 @@ export class TerraformClaims {
   }
 
   /** The address, unless it also stands for other members, hidden keys or another workspace's resource. Then the URN. */
-  soleNameOf({ place: { address }, owned: { urn }, isOfParent }: Claim): string {
+  soleNameOf({ place: { address }, owned: { urn }, isOfParent }: StateClaim): string {
     if (isOfParent || withShownKeys(address) !== address) return urn;
     return this.#byAddress.get(address)?.every((one) => 'owned' in one && one.owned.urn === urn) ? address : urn;
   }
@@ -126,16 +126,16 @@ export class TerraformClaims {
 }
 
 /** Of several claims on one resource, the one that says most comes first. */
-function detailOf({ isCompared, stored }: Claim): number {
+function detailOf({ isCompared, stored }: StateClaim): number {
   return 2 * Number(isCompared) + Number(stored !== null);
 }
 
-function distinctClaims([first, ...others]: readonly Claim[]): readonly Claim[] {
+function distinctClaims([first, ...others]: readonly StateClaim[]): readonly StateClaim[] {
   return first ? [first, ...others.filter((claim) => !jsonEquals(valuesOf(claim), valuesOf(first)))] : [];
 }
 
 /** The versions of a secret differ only in their ids. */
-function valuesOf({ owned }: Claim): Json {
+function valuesOf({ owned }: StateClaim): Json {
   return [owned.lastDesired, owned.resourceId];
 }
 

@@ -10,7 +10,7 @@ import { type JsonObject, jsonEquals } from '../../core/values/value.ts';
 import type { OpenedReader } from '../../ownership/cloud-readers.ts';
 import { type Ignores, ignoredOf } from '../../plan/ignore-entries.ts';
 import {
-  type Finding,
+  type AuditTarget,
   failedSearch,
   type GrantsQuery,
   joinSearches,
@@ -81,7 +81,7 @@ export function unidentifiedGaps(foreign: UnmanagedRequest['foreign']): readonly
 
 /** `orphans --unmanaged`: the live resources that no stack of the log owns, and no other tool. */
 export async function findUnmanaged(request: UnmanagedRequest): Promise<FoundUnmanaged> {
-  const readers = new Map<Finding, Search['reader']>();
+  const readers = new Map<AuditTarget, Search['reader']>();
   const { searches: planned, skipped } = searchesOf(request);
   const all = joinModels(request.state.model, request.foreignModel);
   const cloudSearches: CloudSearch[] = [];

@@ -1,5 +1,5 @@
 // A step with a new name creates a resource that is much like its former one. The plan shows how the two differ.
-import type { Difference } from '../../core/changes/differences.ts';
+import type { LeafDiff } from '../../core/changes/differences.ts';
 import type { Plan, PlanStep } from '../../core/documents/plan.ts';
 import { SOURCES } from '../../core/secrets/secret-sources.ts';
 import { nameInUrn } from '../../core/steps/address.ts';
@@ -50,7 +50,7 @@ export function successorDetails(
 ): readonly EntryDetail[] {
   const name = nameInUrn(formerUrn);
   const newName = urn === null ? null : nameInUrn(urn);
-  const isRenaming = (one: Difference) => one.actual === name && one.desired === newName;
+  const isRenaming = (one: LeafDiff) => one.actual === name && one.desired === newName;
   const differences = differencesBetween(applied, desired).filter((one) => !isRenaming(one));
   const names = escapeText(name + ARROW + (newName === null ? 'a new one' : shortenedBeside(name, newName)));
   if (differences.length === 0) return [`${names}, with the same fields`];
@@ -89,12 +89,12 @@ function isRespelled(sent: Json, returned: Json): boolean {
   return typeof returned === 'string' && `/${returned}`.endsWith(`/${sent}`);
 }
 
-function changeDetails(differences: readonly Difference[], places: PlaceNames): readonly EntryDetail[] {
+function changeDetails(differences: readonly LeafDiff[], places: PlaceNames): readonly EntryDetail[] {
   return diffDetails({ diff: Object.fromEntries(differences.map((one) => [one.path, one])) }, 'change', places);
 }
 
 /** Two secrets look the same whatever their values, so a secret always counts as a difference. */
-function differencesBetween(before: Json, after: Json, path = ''): readonly Difference[] {
+function differencesBetween(before: Json, after: Json, path = ''): readonly LeafDiff[] {
   if (isHidden(after)) return [{ path, actual: before === null ? null : after, desired: after }];
   if (isJsonObject(before) && isJsonObject(after))
     return Object.keys({ ...after, ...before }).flatMap((key) =>

@@ -8,7 +8,7 @@ import { NO_TITLE, type TitleOf } from './place-names.ts';
 import type { Ink } from './view.ts';
 
 /** A step's resource in words, and the fields that those words mention. */
-export interface Subject {
+export interface SubjectWords {
   readonly text: string;
   /** The text again, if only its URN names the resource. */
   readonly byUrn?: Hint;
@@ -66,7 +66,7 @@ function quoted(text: string): string {
 }
 
 /** Kind, id, display name and location, such as `project p1 "Shop"`. */
-export function subjectOf(step: Described, titleOf = NO_TITLE): Subject {
+export function subjectOf(step: Described, titleOf = NO_TITLE): SubjectWords {
   const kind = kindOf(step);
   const values = texts(step);
   if (step.words?.subject !== undefined) return filledSubject(`${kind} ${step.words.subject}`, values, titleOf);
@@ -118,7 +118,7 @@ function placeOf(step: Described, values: Texts, name: Named | null, titleOf: Ti
   return id === null ? null : { text: short(id, titleOf), keys: [] };
 }
 
-function filledSubject(template: string, values: Texts, titleOf: TitleOf): Subject {
+function filledSubject(template: string, values: Texts, titleOf: TitleOf): SubjectWords {
   const text = template.replace(/\S*\{\S*[^\s,:)]/g, (word) => {
     const filled = word.replace(/\{(\w+)\}/g, (_, field: string) => short(values(field) ?? '?'));
     return filled + titleOf(word.startsWith('"') ? filled.slice(1, -1) : filled);

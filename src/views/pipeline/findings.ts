@@ -20,7 +20,7 @@ export interface RunContext {
 }
 
 /** A diagnostic, a danger or an entry, as an annotation or a SARIF result. */
-export interface Finding {
+export interface CiFinding {
   readonly rule: string;
   /** The same for each finding of a rule. */
   readonly title: string;
@@ -42,9 +42,9 @@ const SEVERITIES: Readonly<Record<Status, Severity | null>> = {
 const ORDER: readonly Severity[] = ['error', 'warning', 'note'];
 
 /** Most severe first, because a forge shows only the first few. */
-export function findingsOf(view: View): readonly Finding[] {
+export function findingsOf(view: View): readonly CiFinding[] {
   const { dangers, diagnostics, sections } = withSharedDoubtsOnce(view);
-  const ofDangers = dangers.map((danger): Finding => {
+  const ofDangers = dangers.map((danger): CiFinding => {
     const { kind, name, source } = danger;
     const { title } = DANGERS[kind];
     return { rule: kind, title, severity: 'warning', name, lines: [entryHead(danger)], source };
@@ -63,7 +63,7 @@ function oneDoubtPerPlace(diagnostics: readonly Diagnostic[]): readonly Diagnost
 }
 
 /** The warnings that dangers quote, under their own codes. */
-export function quotedFindings({ dangers }: View): readonly Finding[] {
+export function quotedFindings({ dangers }: View): readonly CiFinding[] {
   return dangers.flatMap(({ name, source, quotes = [] }) =>
     quotes.map((item) => ({ ...diagnosticFinding(item, { name, source }), source: source && inRepository(source) })),
   );
@@ -77,7 +77,7 @@ export function inRepository(source: SourcePosition): SourcePosition {
   return own.usedAt !== undefined && INSTALLED.test(own.file) ? inRepository(own.usedAt) : own;
 }
 
-function entryFindings(item: Entry, section: Section): readonly Finding[] {
+function entryFindings(item: Entry, section: Section): readonly CiFinding[] {
   const { rule, name, source } = item;
   const diagnosed = item.diagnostics.map((one) => diagnosticFinding(one, item));
   // One failure is one error.
@@ -88,7 +88,7 @@ function entryFindings(item: Entry, section: Section): readonly Finding[] {
   return [{ rule, title, severity, name, lines, source }, ...diagnosed];
 }
 
-export function diagnosticFinding(item: Diagnostic, owner?: Pick<Entry, 'name' | 'source'>): Finding {
+export function diagnosticFinding(item: Diagnostic, owner?: Pick<Entry, 'name' | 'source'>): CiFinding {
   const { code, summary, severity, operation, hint } = item;
   const subject = item.address ?? item.urn ?? owner?.name ?? null;
   const lines = [
@@ -109,7 +109,7 @@ export function entryTexts(item: Entry, section: Section): readonly string[] {
 }
 
 /** The entries that are no findings, such as an inventory's resources. */
-export function listingsOf({ sections }: View): readonly Pick<Finding, 'title' | 'lines'>[] {
+export function listingsOf({ sections }: View): readonly Pick<CiFinding, 'title' | 'lines'>[] {
   return sections.flatMap((section) => {
     const lines = section.entries.flatMap((item) => (item.status === 'ok' ? entryTexts(item, section) : []));
     return lines.length === 0 ? [] : { title: section.title, lines };

@@ -2,11 +2,11 @@ import { hintText } from '../../core/command-hints.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { View } from '../model/view.ts';
 import { escapeText } from '../text.ts';
-import { type Finding, findingsOf, listingsOf, type RunContext, summaryTexts } from './findings.ts';
+import { type CiFinding, findingsOf, listingsOf, type RunContext, summaryTexts } from './findings.ts';
 
 const COMMANDS = { error: 'error', warning: 'warning', note: 'notice' } as const;
 
-type Annotation = Pick<Finding, 'severity' | 'title' | 'lines' | 'source'>;
+type Annotation = Pick<CiFinding, 'severity' | 'title' | 'lines' | 'source'>;
 
 /** Workflow commands of GitHub Actions, one a line. */
 export function renderGithub(view: View, context: RunContext): string {

@@ -2,7 +2,7 @@ import { digestOf } from '../../core/values/value.ts';
 import { renderJson } from '../json/render.ts';
 import type { View } from '../model/view.ts';
 import { escapeText } from '../text.ts';
-import { type Finding, findingsOf, listingsOf, quotedFindings, type RunContext, summaryTexts } from './findings.ts';
+import { type CiFinding, findingsOf, listingsOf, quotedFindings, type RunContext, summaryTexts } from './findings.ts';
 
 const SCHEMA = 'https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json';
 
@@ -30,7 +30,7 @@ export function renderSarif(view: View, context: RunContext): string {
 }
 
 /** GitHub tells alerts apart by `primaryLocationLineHash` alone. A hash of the line would merge the instances of a loop. */
-function fingerprintsOf(findings: readonly Finding[]): readonly Readonly<Record<string, string>>[] {
+function fingerprintsOf(findings: readonly CiFinding[]): readonly Readonly<Record<string, string>>[] {
   const counts = new Map<string, number>();
   return findings.map(({ rule, lines }) => {
     const digest = digestOf([rule, lines[0] ?? '']);
@@ -47,7 +47,7 @@ function withoutLinks(line: string): string {
 }
 
 /** GitHub rejects the whole report if one result has no file, so a finding without a position gets the top of one. */
-function locationsOf({ source, name }: Finding, { playbook, pathOf }: RunContext): readonly object[] {
+function locationsOf({ source, name }: CiFinding, { playbook, pathOf }: RunContext): readonly object[] {
   const file = source?.file ?? playbook ?? 'infra.yaml';
   const logical = name === null ? null : { logicalLocations: [{ fullyQualifiedName: name, kind: 'resource' }] };
   const uri = escapeText(pathOf(file)).split('/').map(encodeURIComponent).join('/');

@@ -10,10 +10,10 @@ import { GENERIC_KINDS } from '../../../src/providers/google/actions.ts';
 import { type Collection, kindNames, mayOmitName } from '../../../src/providers/google/generic/model/collections.ts';
 import { Field } from '../../../src/providers/google/generic/model/field.ts';
 import {
+  type ApiWrite,
   createWrite,
   deleteWrite,
   type Live,
-  type Write,
 } from '../../../src/providers/google/generic/model/requests.ts';
 import { Resource } from '../../../src/providers/google/generic/model/resource.ts';
 import { lookUp } from '../../../src/providers/google/generic/read/observe.ts';
@@ -145,7 +145,7 @@ class Rehearsal {
     return found.kind === 'found' ? found.live : null;
   }
 
-  #write(resource: Resource, write: Write, live: Live): JsonObject {
+  #write(resource: Resource, write: ApiWrite, live: Live): JsonObject {
     const request = write.build(live);
     const { status, body } = this.#answer(request);
     if (status !== 200) throw new Stopped(status, `${request.method} ${objectOf(body['error'])['message']}`);

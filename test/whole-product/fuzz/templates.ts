@@ -1,4 +1,4 @@
-import { Environment } from '../../../src/playbook/render/environment-variables.ts';
+import { ExposedEnv } from '../../../src/playbook/render/environment-variables.ts';
 import { KeyLevel } from '../../../src/playbook/render/inherited-keys.ts';
 import { Renderer } from '../../../src/playbook/render/render.ts';
 import { Variables } from '../../../src/playbook/render/variables.ts';
@@ -28,7 +28,7 @@ export function renderTemplate(text: string) {
   const findings = new Findings();
   const origin = new Origin('template', text);
   const workload = WORKLOAD_TREE ?? scalarNode(null, { origin, offset: 0 });
-  const environment = new Environment({ PASSWORD: SECRET }, true);
+  const environment = new ExposedEnv({ PASSWORD: SECRET }, true);
   const variables = new Variables({ origin, workload, data: null, environment }, compiler);
   const noStep = () => {
     throw new Error('there are no steps');

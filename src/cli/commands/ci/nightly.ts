@@ -1,7 +1,7 @@
 // `ci drift` and `ci orphans`. Findings go into the issue, so the job fails only if its check did.
 import { failure } from '../../../core/diagnostics.ts';
 import { listAt, objectOf, textAt } from '../../../core/values/value.ts';
-import { DRIFT, FindingsIssue, type Subject, UNOWNED } from '../../../forge/findings-issue.ts';
+import { DRIFT, FindingsIssue, type IssueTopic, UNOWNED } from '../../../forge/findings-issue.ts';
 import { EXIT, type ExitCode } from '../../../library/exit-codes.ts';
 import { renderMarkdown } from '../../../views/markdown/render.ts';
 import { commentView, issueView } from '../../../views/model/nightly-issue.ts';
@@ -18,7 +18,7 @@ export function orphans(job: Job): Promise<ExitCode> {
   return check(job, UNOWNED, job.words);
 }
 
-async function check(job: Job, subject: Subject, words: readonly string[]): Promise<ExitCode> {
+async function check(job: Job, subject: IssueTopic, words: readonly string[]): Promise<ExitCode> {
   const { command } = subject;
   if (words.some((word) => /^--known(=|$)/.test(word)))
     throw failure('USAGE', `infra ci ${command} keeps the known findings in its issue.`, 'leave --known out');

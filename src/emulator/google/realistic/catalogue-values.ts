@@ -6,9 +6,9 @@ import { hasMachineType, isRetiredGkeVersion, RETIRED_RUNTIMES } from '../store/
 import { isRetiredFamily } from '../store/services/compute-catalog.ts';
 import { isOtherEnginesFlag } from '../store/services/sqladmin-flags.ts';
 
-type Refusal = (resource: JsonObject, request: StoreRequest) => string | undefined | false;
+type ValueCheck = (resource: JsonObject, request: StoreRequest) => string | undefined | false;
 
-const REFUSALS: Readonly<Record<string, Refusal>> = {
+const REFUSALS: Readonly<Record<string, ValueCheck>> = {
   'compute.instances': ({ machineType }, request) => {
     const [type, zone] = [String(machineType).replace(/.*\//, ''), idOf(request, 'zones')];
     if (machineType !== undefined && !hasMachineType(type, zone))

@@ -6,7 +6,7 @@ import { checkLocation } from './locations.ts';
 import { PoliciesInForce } from './org-policies.ts';
 
 /** A resource that is about to be saved, under the policies of its container. */
-interface Subject {
+interface PendingSave {
   readonly resource: JsonObject;
   readonly request: StoreRequest;
   readonly policies: PoliciesInForce;
@@ -15,9 +15,9 @@ interface Subject {
 }
 
 /** Gives the refusal if the resource breaks the constraint. */
-type Rule = (subject: Subject) => Error | false;
+type Rule = (subject: PendingSave) => Error | false;
 
-function violation(constraint: string, { container }: Subject, text: string): ApiError {
+function violation(constraint: string, { container }: PendingSave, text: string): ApiError {
   return precondition([preconditionFailure(`constraints/${constraint}`, `orgpolicy:${container}`, text)], text);
 }
 
@@ -25,7 +25,7 @@ function conditionNotMet(text: string): ApiError {
   return new ApiError('CONDITION_NOT_MET', text, [], 'conditionNotMet');
 }
 
-function computeText(constraint: string, { container }: Subject, advice: string): string {
+function computeText(constraint: string, { container }: PendingSave, advice: string): string {
   return `Constraint constraints/${constraint} violated for project ${container.split('/')[1]}. ${advice}`.trim();
 }
 
@@ -66,7 +66,7 @@ const sqlRule =
 const NO_SECURE_BOOT = "Secure Boot is not enabled in the 'shielded_instance_config' field.";
 
 /** GKE takes the request. The operation fails when Compute refuses the nodes. */
-function nodesRefused(subject: Subject, cluster: JsonObject, pool: JsonObject): Error | false {
+function nodesRefused(subject: PendingSave, cluster: JsonObject, pool: JsonObject): Error | false {
   const failure = (constraint: string, advice: string) =>
     new OperationFailure({
       code: 9,
@@ -184,7 +184,7 @@ const RULES: Readonly<Record<string, readonly Rule[]>> = {
 };
 
 /** Knows conditions of the form `resource.a.b == literal`, and ignores other constraints. */
-function breaksCustom(constraint: JsonObject, { resource, request }: Subject): boolean {
+function breaksCustom(constraint: JsonObject, { resource, request }: PendingSave): boolean {
   const type = `${request.service}.googleapis.com/${request.collection.replace(/s$/, '')}`.toLowerCase();
   const applies =
     stringsAt(constraint, 'resourceTypes').some((listed) => listed.toLowerCase() === type) &&

@@ -4,14 +4,14 @@ import type { World } from '../world/world.ts';
 
 // docs/maintainers/realistic-emulator.md has the source of each number.
 
-export type Write = 'c' | 'u' | 'd';
+export type WriteLetter = 'c' | 'u' | 'd';
 
 export const ENABLE_SECONDS = 80;
 export const PROJECT_SECONDS = 40;
 export const USUAL_SECONDS = 5;
 
 /** By `service.collection`. */
-const OPERATION_SECONDS: Readonly<Record<string, Readonly<Record<Write, number>>>> = {
+const OPERATION_SECONDS: Readonly<Record<string, Readonly<Record<WriteLetter, number>>>> = {
   'sqladmin.instances': { c: 720, u: 240, d: 150 },
   'container.clusters': { c: 540, u: 300, d: 300 },
   'container.nodePools': { c: 150, u: 300, d: 240 },
@@ -24,7 +24,7 @@ const OPERATION_SECONDS: Readonly<Record<string, Readonly<Record<Write, number>>
   'compute.instances': { c: 20, u: 30, d: 90 },
 };
 
-export function secondsOf(kind: string, write: Write): number {
+export function secondsOf(kind: string, write: WriteLetter): number {
   return ownEntry(OPERATION_SECONDS, kind)?.[write] ?? USUAL_SECONDS;
 }
 

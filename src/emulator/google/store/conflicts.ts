@@ -6,7 +6,7 @@ import { isStrict, kindOf, type StoreRequest, stored, storedBelow } from './requ
 // Google refuses a resource that claims something which another one has: a range, a port, a network, its one place.
 
 /** Two claims of one `key` conflict if their spans overlap, unless both are shared. A claim without a span has all. */
-interface Claim {
+interface SpanClaim {
   readonly key: string;
   readonly span?: readonly [first: number, last: number];
   readonly isShared?: boolean;
@@ -15,7 +15,7 @@ interface Claim {
 interface Exclusion {
   /** The start of the names that compete. */
   readonly among: RegExp;
-  readonly claims: (resource: JsonObject, request: StoreRequest) => readonly Claim[];
+  readonly claims: (resource: JsonObject, request: StoreRequest) => readonly SpanClaim[];
   readonly refusal: (rival: string) => ApiError;
 }
 
@@ -38,7 +38,7 @@ const unlinked = (link: string) => link.replace(/^.*?(?=projects\/)/, '');
 /** One claim for each combination of the fields' values. */
 const each =
   (...paths: readonly string[]) =>
-  (resource: JsonObject): readonly Claim[] =>
+  (resource: JsonObject): readonly SpanClaim[] =>
     paths
       .reduce(
         (keys, path) => keys.flatMap((key) => valuesAt(resource, path).map((value) => `${key} ${unlinked(value)}`)),
@@ -56,12 +56,12 @@ const only =
 /** The IPv4 ranges in the network that the resource names. */
 const ranges =
   (network: string, ...paths: readonly string[]) =>
-  (resource: JsonObject): readonly Claim[] => {
+  (resource: JsonObject): readonly SpanClaim[] => {
     const key = valuesAt(resource, network)[0]?.replace(/.*\//, '') ?? 'default';
     return paths.flatMap((path) => valuesAt(resource, path)).flatMap((cidr) => rangeClaim(key, cidr));
   };
 
-function rangeClaim(key: string, cidr: string): readonly Claim[] {
+function rangeClaim(key: string, cidr: string): readonly SpanClaim[] {
   const [, address, prefix] = /^(\d+\.\d+\.\d+\.\d+)\/(\d+)$/.exec(cidr) ?? [];
   if (address === undefined) return [];
   const number = address.split('.').reduce((sum, byte) => sum * 256 + Number(byte), 0);
@@ -71,20 +71,20 @@ function rangeClaim(key: string, cidr: string): readonly Claim[] {
 }
 
 /** An address that Google chooses conflicts with none. */
-function addressClaims(resource: JsonObject, { body }: StoreRequest): readonly Claim[] {
+function addressClaims(resource: JsonObject, { body }: StoreRequest): readonly SpanClaim[] {
   const { address, prefixLength = 32, network, subnetwork = network } = resource;
   if (subnetwork === undefined || body['address'] === undefined) return [];
   return rangeClaim(String(subnetwork).replace(/.*\//, ''), `${address}/${prefixLength}`);
 }
 
-function portClaims(rule: JsonObject): readonly Claim[] {
+function portClaims(rule: JsonObject): readonly SpanClaim[] {
   const key = ['IPAddress', 'IPProtocol', 'network', 'sourceIpRanges'].map((path) => valuesAt(rule, path)).join(' ');
   const ports = [...valuesAt(rule, 'portRange'), ...valuesAt(rule, 'ports')];
   if (ports.length === 0) return [{ key }];
   return ports.map((range) => ({ key, span: [Number(range.split('-')[0]), Number(range.split('-').at(-1))] }));
 }
 
-function natClaims(router: JsonObject): readonly Claim[] {
+function natClaims(router: JsonObject): readonly SpanClaim[] {
   return objectsAt(router, 'nats').map(({ type = 'PUBLIC', endpointTypes = 'ENDPOINT_TYPE_VM', ...nat }) => ({
     key: `${router['network']} ${type} ${endpointTypes}`,
     isShared: nat['sourceSubnetworkIpRangesToNat'] !== 'ALL_SUBNETWORKS_ALL_IP_RANGES',
@@ -92,7 +92,7 @@ function natClaims(router: JsonObject): readonly Claim[] {
 }
 
 /** Gateways may divide a subnet's secondary ranges among them, but only one translates its primary range. */
-function natSubnetClaims(router: JsonObject): readonly Claim[] {
+function natSubnetClaims(router: JsonObject): readonly SpanClaim[] {
   return objectsAt(router, 'nats').flatMap(({ type = 'PUBLIC', endpointTypes = 'ENDPOINT_TYPE_VM', ...nat }) =>
     objectsAt(nat, 'subnetworks')
       .filter((subnet) => valuesAt(subnet, 'sourceIpRangesToNat').some((ranges) => !ranges.startsWith('LIST_OF_')))
@@ -100,7 +100,7 @@ function natSubnetClaims(router: JsonObject): readonly Claim[] {
   );
 }
 
-function discoveryClaims(config: JsonObject): readonly Claim[] {
+function discoveryClaims(config: JsonObject): readonly SpanClaim[] {
   const sources = new Set(objectsAt(config, 'targets').flatMap((target) => Object.keys(target)));
   return [...sources].map((source) => ({ key: `${valuesAt(config, 'orgConfig.location.folderId')} ${source}` }));
 }
@@ -251,7 +251,7 @@ const EXCLUSIONS: Readonly<Record<string, Exclusion | readonly Exclusion[]>> = {
   ],
 };
 
-function conflict(a: Claim, b: Claim): boolean {
+function conflict(a: SpanClaim, b: SpanClaim): boolean {
   const overlap = !a.span || !b.span || (a.span[0] <= b.span[1] && b.span[0] <= a.span[1]);
   return a.key === b.key && overlap && !(a.isShared && b.isShared);
 }
@@ -262,14 +262,15 @@ export function checkExclusions(resource: JsonObject, live: JsonObject | undefin
   const { name, collection } = request;
   for (const { among, claims, refusal } of [ownEntry(EXCLUSIONS, kindOf(request)) ?? []].flat()) {
     const [wanted, held] = [claims(resource, request), live === undefined ? [] : claims(live, request)];
-    const contradicts = (own: readonly Claim[]) => own.some((a, at) => own.slice(at + 1).some((b) => conflict(a, b)));
+    const contradicts = (own: readonly SpanClaim[]) =>
+      own.some((a, at) => own.slice(at + 1).some((b) => conflict(a, b)));
     if (contradicts(wanted) && !contradicts(held)) throw refusal(name);
     if (among === ITSELF || wanted.length === 0) continue;
     const rival = storedBelow(request, among.exec(name)?.[0] ?? name).find(([other, fields]) => {
       // A tag binding's name ends with that of its value.
       if (other === name || !(other.split('/').at(-2) === collection || other.startsWith('tagBindings/'))) return false;
       const theirs = claims(fields, request);
-      const meets = (own: readonly Claim[]) => own.some((a) => theirs.some((b) => conflict(a, b)));
+      const meets = (own: readonly SpanClaim[]) => own.some((a) => theirs.some((b) => conflict(a, b)));
       return meets(wanted) && !meets(held);
     });
     if (rival !== undefined) throw refusal(rival[0]);

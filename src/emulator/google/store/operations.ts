@@ -2,7 +2,7 @@ import type { Json, JsonObject } from '../../json.ts';
 import { keepOperation, lockedAmong, operationJson, poll, statusJson } from '../operations.ts';
 import type { RpcStatus } from '../options.ts';
 import { checkDeletion } from '../realistic/checks.ts';
-import { LAG, lasting, secondsOf, startLag, type Write } from '../realistic/delays.ts';
+import { LAG, lasting, secondsOf, startLag, type WriteLetter } from '../realistic/delays.ts';
 import { containerOf, logWrite } from '../watching/writes.ts';
 import { OperationFailure } from '../wire/errors.ts';
 import type { LoggedWrite, Operation } from '../world/state.ts';
@@ -12,7 +12,7 @@ import { statesOf } from './state-fields.ts';
 const SCOPE = /^(?:(?:projects|apps)\/[^/]+\/)?(?:(?:locations|regions|zones)\/[^/]+\/|global\/)?/;
 
 /** Makes a change, and returns its result or an operation, as the collection does for this kind of write. */
-export function answerWrite(request: StoreRequest, write: Write, change: () => JsonObject): Json {
+export function answerWrite(request: StoreRequest, write: WriteLetter, change: () => JsonObject): Json {
   const { world, service } = request;
   // A deleted bucket no longer tells its project.
   const known = containerOf(world, service, request.name);
@@ -52,7 +52,7 @@ export function answerRepeat(request: StoreRequest): Json | undefined {
   return first && show(first, request);
 }
 
-const VERBS: Readonly<Record<Write, string>> = { c: 'create', u: 'update', d: 'delete' };
+const VERBS: Readonly<Record<WriteLetter, string>> = { c: 'create', u: 'update', d: 'delete' };
 
 /** A DNS change is logged by its records, and an object's write is no admin activity. */
 export function logStored(request: StoreRequest, verb: string, more: Partial<LoggedWrite> = {}): void {
@@ -63,7 +63,7 @@ export function logStored(request: StoreRequest, verb: string, more: Partial<Log
 
 type Outcome = Pick<Operation, 'response' | 'error'>;
 
-function outcomeOf(request: StoreRequest, write: Write, change: () => JsonObject): Outcome {
+function outcomeOf(request: StoreRequest, write: WriteLetter, change: () => JsonObject): Outcome {
   const error = request.lroError ?? (write === 'd' ? request.lroErrorAfter : undefined);
   if (error !== undefined) return { error };
   try {

@@ -1,6 +1,6 @@
 import { type CloudName, DEFAULT_CLOUD } from '../../../core/cloud-names.ts';
 import { diagnostic } from '../../../core/diagnostics.ts';
-import { type Finding, skipped, warned } from '../../../providers/doctor.ts';
+import { type DoctorCheck, skipped, warned } from '../../../providers/doctor.ts';
 import { scopeAuthority } from '../../playbooks/scope-sign-in.ts';
 import type { Call } from '../../run/call.ts';
 import { withReaders } from '../../wiring/providers.ts';
@@ -14,7 +14,7 @@ export async function checkCloud(
   workspace: Workspace,
   provider: CloudName,
   applied: LoadedPlaybook | null,
-): Promise<readonly Finding[]> {
+): Promise<readonly DoctorCheck[]> {
   const { flags } = call;
   const what = `${provider} availability`;
   const meant = flags.provider ?? DEFAULT_CLOUD;

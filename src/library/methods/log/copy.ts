@@ -1,7 +1,7 @@
 import { infra } from '../../../core/command-hints.ts';
 import { failure } from '../../../core/diagnostics.ts';
 import { copyLog } from '../../../eventlog/copy.ts';
-import { Environment } from '../../../playbook/render/environment-variables.ts';
+import { ExposedEnv } from '../../../playbook/render/environment-variables.ts';
 import type { CopiedLog } from '../../../views/model/verbs/log.ts';
 import type { Call } from '../../run/call.ts';
 import { withLog, withLogs } from '../../wiring/logs.ts';
@@ -26,7 +26,7 @@ export async function logCopy(call: Call, { fromUrl, toUrl }: CopyOptions): Prom
   const target = { ...workspace, eventlog: eventlogSource(toUrl, host.cwd, true) };
   const options = {
     mapForeign: call.catalogues.toOurs,
-    secrets: new Environment(workspace.config.env, false).secretTexts,
+    secrets: new ExposedEnv(workspace.config.env, false).secretTexts,
   };
   const report = await withLogs(call, source, ({ chained: from }) =>
     withLog(call, target, async (to) => {

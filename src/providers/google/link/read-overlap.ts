@@ -9,10 +9,10 @@ import type { LinkedStep } from '../definition/define-resource.ts';
 import { mainName } from '../tables/name-forms.ts';
 import { lastId } from '../tables/names.ts';
 
-type Subject = LinkedStep & { readonly spec: ActionSpec };
+type StepWithSpec = LinkedStep & { readonly spec: ActionSpec };
 
 export function overlapOfUpdate(read: Pick<PlannedUpdate, 'declaration' | 'desired'>, update: PlannedUpdate): Overlap {
-  const subjectOf = ({ declaration: { action }, desired }: typeof read): Subject => ({
+  const subjectOf = ({ declaration: { action }, desired }: typeof read): StepWithSpec => ({
     spec: action,
     resource: actionNamed(action.name)?.resource ?? null,
     desired,
@@ -30,7 +30,7 @@ export function overlapOfUpdate(read: Pick<PlannedUpdate, 'declaration' | 'desir
 const isPart = (resourceType: string) => RULE_BOOK.ofKind(resourceType).naming.part !== undefined;
 
 /** An unknown value may turn out to be any. */
-export function overlapOf(read: Subject, write: Subject): Overlap {
+export function overlapOf(read: StepWithSpec, write: StepWithSpec): Overlap {
   if (read.spec.service !== write.spec.service) return 'none';
   if (shows(read, write)) return mayShow(read, write) ? 'some' : 'none';
   if (read.spec.generic !== undefined && write.spec.generic !== undefined) return overlapByName(read, write);
@@ -43,9 +43,9 @@ export function overlapOf(read: Subject, write: Subject): Overlap {
   return mayBeEqual(own, other, [read, write]) ? 'some' : 'none';
 }
 
-const shows = (read: Subject, write: Subject) => read.spec.resourceType === write.resource?.order.shownBy;
+const shows = (read: StepWithSpec, write: StepWithSpec) => read.spec.resourceType === write.resource?.order.shownBy;
 
-function mayShow(read: Subject, write: Subject): boolean {
+function mayShow(read: StepWithSpec, write: StepWithSpec): boolean {
   if (write.resource?.order.stage === 'creation')
     return [read, write].some(({ desired }) => shownAt(desired, 'parent') === '') || mayShare('parent', read, write);
   const { name, parent, project } = write.resource?.order ?? {};
@@ -54,15 +54,15 @@ function mayShow(read: Subject, write: Subject): boolean {
 }
 
 /** Whether both steps may have the same place under `key`. A place that is not known is a folder, or a full name. */
-function mayShare(key: string, read: Subject, write: Subject): boolean {
-  const isFolder = ({ desired }: Subject) =>
+function mayShare(key: string, read: StepWithSpec, write: StepWithSpec): boolean {
+  const isFolder = ({ desired }: StepWithSpec) =>
     ['folders/', ...placeholdersOf(desired[key] ?? null)].some((start) => shownAt(desired, key).startsWith(start));
   const [own = '', other = ''] = [read, write].map(({ desired }) => shownAt(desired, key));
   return isFolder(read) === isFolder(write) && mayBeEqual(own, other, [read, write]);
 }
 
 /** A list, and a resource that Google names, have the name of their collection with a final `/`. */
-function overlapByName(read: Subject, write: Subject): Overlap {
+function overlapByName(read: StepWithSpec, write: StepWithSpec): Overlap {
   const [own = '', other = ''] = [read, write].map(({ spec, resource, desired }) =>
     mainName(spec.service, resource?.order.name?.(desired) ?? ''),
   );
@@ -81,7 +81,7 @@ function overlapByName(read: Subject, write: Subject): Overlap {
 const shownAt = (desired: ValueObject, key: string) => String(display(desired[key] ?? ''));
 
 /** Whether one name may be the other, or lie inside it. A project's number may stand for any id, and so may `-`. */
-function mayBeEqual(one: string, other: string, subjects: readonly Subject[]): boolean {
+function mayBeEqual(one: string, other: string, subjects: readonly StepWithSpec[]): boolean {
   if (one === other) return true;
   const values = subjects.map(({ desired }) => desired);
   const naming = referencesIn(values).filter(({ path }) => path === 'resource.name' || path === 'resource.selfLink');

@@ -35,7 +35,7 @@ import { lastId } from '../tables/names.ts';
 import { BASE_APIS } from './apis.ts';
 import { hasKnownNeeds, lifetimeNeeds, type StepNeeds, type WriteNeed } from './lifetime-needs.ts';
 import {
-  type Environment,
+  type EnvironmentNeeds,
   isManaged,
   isOrganization,
   isProject,
@@ -78,7 +78,7 @@ function isDerivable(permission: string): boolean {
   return role.includes('.') && !roleHas(role, DELETES_PROJECT);
 }
 
-function sharedProjects(environments: readonly Environment[], pipeline: Pipeline): readonly string[] {
+function sharedProjects(environments: readonly EnvironmentNeeds[], pipeline: Pipeline): readonly string[] {
   const { previewProject } = pipeline.bootstrap;
   const writers = environments.flatMap(({ name, applier, needs }) => {
     const projects =
@@ -108,14 +108,14 @@ function formerWatcherRole({ granted, additions, file }: BootstrapValues): reado
 }
 
 class EnvironmentAccess {
-  readonly #environment: Environment;
+  readonly #environment: EnvironmentNeeds;
   readonly #pipeline: Pipeline;
   readonly #needs: readonly StepNeeds[];
   readonly #projects: readonly string[];
   /** The one project of the previews' account. Null for any other applier. */
   readonly #previewProject: string | null;
 
-  constructor(environment: Environment, pipeline: Pipeline) {
+  constructor(environment: EnvironmentNeeds, pipeline: Pipeline) {
     this.#environment = environment;
     this.#pipeline = pipeline;
     this.#previewProject = environment.applier === PREVIEWER ? `projects/${pipeline.bootstrap.previewProject}` : null;

@@ -15,7 +15,7 @@ import { policyResource } from '../iam/requests.ts';
 import { idOf } from '../names.ts';
 import type { StepNeeds } from './lifetime-needs.ts';
 
-export interface Environment extends PipelineEnvironment {
+export interface EnvironmentNeeds extends PipelineEnvironment {
   readonly needs: readonly StepNeeds[];
 }
 
@@ -37,7 +37,7 @@ export class Pipeline {
   readonly #resourceProjects: readonly string[];
   readonly #stepsByWarning = new Map<string, string[]>();
 
-  constructor(environments: readonly Environment[], bootstrap: BootstrapValues) {
+  constructor(environments: readonly EnvironmentNeeds[], bootstrap: BootstrapValues) {
     this.bootstrap = bootstrap;
     this.ownProject = `projects/${bootstrap.project}`;
     const needs = environments.flatMap((one) => (one.applier === PREVIEWER ? [] : one.needs));

@@ -4,7 +4,7 @@ import { holdsHidden } from '../../../core/values/redaction-marks.ts';
 import { isKnown, objectOf } from '../../../core/values/value.ts';
 import type { PlannedWrite, PreflightFinding } from '../../preflight.ts';
 import { mergeBehind } from '../generic/merge/comparison.ts';
-import { createWrite, deleteWrite, type Write } from '../generic/model/requests.ts';
+import { type ApiWrite, createWrite, deleteWrite } from '../generic/model/requests.ts';
 import type { Resource } from '../generic/model/resource.ts';
 import { canRestore, withProjectNumber } from '../generic/read/observe.ts';
 import { carriedTexts, liveSecrets } from '../generic/secrets/live-secrets.ts';
@@ -70,7 +70,7 @@ async function validationRequest(write: PlannedWrite, resource: Resource, reads:
     : { ...request, body: { ...objectOf(request.body), [slot]: true } };
 }
 
-async function firstWrite(write: PlannedWrite, resource: Resource, reads: Reads): Promise<Write | undefined> {
+async function firstWrite(write: PlannedWrite, resource: Resource, reads: Reads): Promise<ApiWrite | undefined> {
   const { change, observation } = write;
   if (change === 'delete') return deleteWrite(resource);
   if (observation !== null) {

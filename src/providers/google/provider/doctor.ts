@@ -1,7 +1,7 @@
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import {
   codeOf,
-  type Finding,
+  type DoctorCheck,
   failed,
   identityOf,
   identityReason,
@@ -31,7 +31,7 @@ export async function diagnoseGoogle(
   { request, scope, missingAuth }: Probe,
   connect: (request: ProviderRequest) => Promise<Connection>,
   signal: AbortSignal,
-): Promise<readonly Finding[]> {
+): Promise<readonly DoctorCheck[]> {
   const what = 'google availability';
   if (missingAuth !== null) return [failed(what, missingAuth)];
   const opened = await connect(request);
@@ -53,7 +53,7 @@ export async function diagnoseGoogle(
   return [reach, identity, ...accessFindings(setup, scope)];
 }
 
-function accessFindings(setup: Setup, scope: string | null): readonly Finding[] {
+function accessFindings(setup: Setup, scope: string | null): readonly DoctorCheck[] {
   const { quotaProject, unusable, disabled, permissions } = setup;
   const [quota, access] = ['google quota project', 'google permissions'];
   const named =

@@ -6,10 +6,8 @@ import type { Hint } from '../../../core/command-hints.ts';
 import { type Code, DiagnosticError, diagnostic } from '../../../core/diagnostics.ts';
 import { decodeText } from '../../../core/text/text-encoding.ts';
 import { parseUrl } from '../../../core/text/urls.ts';
-import { isJsonObject, type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
+import { type EnvVars, isJsonObject, type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
 import { SIGN_IN, signInAs } from './gcloud-command.ts';
-
-export type Environment = Readonly<Record<string, string | undefined>>;
 
 /** A credential file's JSON for google-auth-library. Only its `type` may be shown. */
 export type CredentialFile = JsonObject & { readonly type: string; readonly quota_project_id?: string };
@@ -79,7 +77,7 @@ export async function readKeyFile(name: string): Promise<CredentialFile> {
 }
 
 /** Reads GOOGLE_APPLICATION_CREDENTIALS, else gcloud's login. Null if there is neither. Throws DiagnosticError. */
-export async function readDefaultCredentials(environment: Environment): Promise<CredentialFile | null> {
+export async function readDefaultCredentials(environment: EnvVars): Promise<CredentialFile | null> {
   const variable = 'GOOGLE_APPLICATION_CREDENTIALS';
   if (environment[variable]) {
     const file = await readCredentialFile(environment[variable], variable, anyCredential);
@@ -92,7 +90,7 @@ export async function readDefaultCredentials(environment: Environment): Promise<
   return readCredentialFile(name, 'application default credentials', anyCredential);
 }
 
-function gcloudFolder({ CLOUDSDK_CONFIG, APPDATA, HOME }: Environment): string | null {
+function gcloudFolder({ CLOUDSDK_CONFIG, APPDATA, HOME }: EnvVars): string | null {
   if (CLOUDSDK_CONFIG) return CLOUDSDK_CONFIG;
   if (platform() === 'win32') return APPDATA === undefined ? null : path.join(APPDATA, 'gcloud');
   return HOME ? path.join(HOME, '.config', 'gcloud') : null;

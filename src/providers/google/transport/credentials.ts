@@ -2,7 +2,7 @@ import { causeOf, type Diagnostic } from '../../../core/diagnostics.ts';
 import { CLOUD_ENDPOINTS, namedUrls } from '../../../core/steps/service-short-names.ts';
 import type { AuthSpec, EndpointSpec } from '../../../core/steps/step.ts';
 import { baseUrlProblem, parseUrl } from '../../../core/text/urls.ts';
-import { sha256Hex } from '../../../core/values/value.ts';
+import { type EnvVars, sha256Hex } from '../../../core/values/value.ts';
 import { type HttpProxy, readProxy } from '../../../http/proxy.ts';
 import {
   bearerSource,
@@ -14,7 +14,7 @@ import {
   type Login,
   type TokenSource,
 } from './auth.ts';
-import { type Environment, readDefaultCredentials, readKeyFile, readTokenFile, unusable } from './credential-files.ts';
+import { readDefaultCredentials, readKeyFile, readTokenFile, unusable } from './credential-files.ts';
 import type { Reach } from './endpoints.ts';
 import { commandLine, SIGN_IN, safeId } from './gcloud-command.ts';
 
@@ -37,7 +37,7 @@ export interface CredentialRequest {
   readonly credentials: Readonly<Record<string, CallerCredential>>;
   /** Origins that the caller allows: `http://127.0.0.1:8089`. */
   readonly allowedEndpoints: readonly string[];
-  readonly environment: Environment;
+  readonly environment: EnvVars;
   /** The value of --impersonate. */
   readonly impersonate?: string | null;
   /** The command's earlier sign-ins. An equal credential shares their tokens. */
@@ -149,7 +149,7 @@ function sharedSource(signIns: Map<string, TokenSource>, credential: GoogleCrede
   return source;
 }
 
-function impersonationChain(chosen: string | undefined, environment: Environment): readonly string[] {
+function impersonationChain(chosen: string | undefined, environment: EnvVars): readonly string[] {
   const variable = 'GOOGLE_IMPERSONATE_SERVICE_ACCOUNT';
   const chain = (chosen ?? (environment[variable] || null))?.split(',').map((item) => item.trim()) ?? [];
   if (chain.every((account) => safeId('serviceAccount', account) === account)) return chain;
@@ -158,7 +158,7 @@ function impersonationChain(chosen: string | undefined, environment: Environment
   throw unusable('AUTHENTICATION', detail, hint);
 }
 
-async function findLogin(environment: Environment, auth: AuthSpec, caller?: CallerCredential): Promise<Login> {
+async function findLogin(environment: EnvVars, auth: AuthSpec, caller?: CallerCredential): Promise<Login> {
   const type = caller?.type ?? auth.type;
   if (type === 'gcp_adc') return defaultLogin(environment);
   if (type === 'bearer') {
@@ -174,7 +174,7 @@ async function findLogin(environment: Environment, auth: AuthSpec, caller?: Call
   return { description: 'service account key', file: await readKeyFile(caller.key_file) };
 }
 
-async function defaultLogin(environment: Environment): Promise<Login> {
+async function defaultLogin(environment: EnvVars): Promise<Login> {
   const file = await readDefaultCredentials(environment);
   if (file !== null) return { description: `application default credentials (${file.type})`, file };
   if (environment['METADATA_SERVER_DETECTION'] !== 'none' && (await hasMetadataServer()))
@@ -184,13 +184,13 @@ async function defaultLogin(environment: Environment): Promise<Login> {
   throw unusable('AUTHENTICATION', detail, SIGN_IN);
 }
 
-function callerBearer(caller: CallerCredential | undefined, environment: Environment): TokenSource | null {
+function callerBearer(caller: CallerCredential | undefined, environment: EnvVars): TokenSource | null {
   const { token_file: file, token_env: variable } = caller ?? {};
   if (file !== undefined) return bearerSource('cloud', 'bearer token of token_file', () => readTokenFile(file));
   return variable === undefined ? null : variableBearer(variable, environment, 'cloud');
 }
 
-function playbookBearer({ token, tokenEnv: name }: AuthSpec, environment: Environment, reach: Reach): TokenSource {
+function playbookBearer({ token, tokenEnv: name }: AuthSpec, environment: EnvVars, reach: Reach): TokenSource {
   if (token !== null) return fixedToken(reach, 'bearer token of the playbook', token);
   if (name === null) throw unusable('AUTHENTICATION', 'auth is a bearer without a token: add token_env.');
   const isMeantForPlaybooks = /^INFRA_[A-Z0-9_]+$/.test(name) && !RESERVED.includes(name);
@@ -201,7 +201,7 @@ function playbookBearer({ token, tokenEnv: name }: AuthSpec, environment: Enviro
   throw unusable('CREDENTIAL_MISDIRECTED', detail);
 }
 
-function variableBearer(name: string, environment: Environment, reach: Reach): TokenSource {
+function variableBearer(name: string, environment: EnvVars, reach: Reach): TokenSource {
   const token = environment[name];
   if (token) return fixedToken(reach, `bearer token of ${name}`, token);
   const state = token === undefined ? 'not set' : 'empty';

@@ -4,7 +4,7 @@ import type { AuditEntry } from '../definition/audit-names.ts';
 import { normalizeMember } from '../iam/members.ts';
 import { ownerOf, relativeName } from '../tables/names.ts';
 import { AUDIT_NAMES, auditNamesOf } from './audit-name-index.ts';
-import type { Subject } from './audit-subjects.ts';
+import type { AuditSubject } from './audit-subjects.ts';
 
 /** An audit entry without its request and response. */
 export interface Logged {
@@ -137,7 +137,7 @@ function joined(first: Logged, last: Logged): Logged {
 }
 
 /** Whether a change of the subject's service changed the subject itself. */
-export function explains({ service, names, method, grants }: Logged, subject: Subject): boolean {
+export function explains({ service, names, method, grants }: Logged, subject: AuditSubject): boolean {
   const own = [...subject.names, ...subject.loggedUnder].map(comparable);
   const isNamed = names.some((name) => own.includes(name));
   const hasHeld = (name: string) => own.some((inner) => inner.startsWith(`${name}/`)) && name !== ownerOf(name);

@@ -1,6 +1,6 @@
 import type { Identified } from '../../../core/steps/action-spec.ts';
 import { type JsonObject, objectOf, textAt } from '../../../core/values/value.ts';
-import type { Finding } from '../../watcher-port.ts';
+import type { AuditTarget } from '../../watcher-port.ts';
 import { definitionOf, GENERIC_KINDS } from '../actions.ts';
 import type { ResourceDefinition } from '../definition/define-resource.ts';
 import { Resource } from '../generic/model/resource.ts';
@@ -10,7 +10,7 @@ import { ownerOf, projectOf } from '../tables/names.ts';
 import { serviceOfContainer } from './audit-name-index.ts';
 
 /** A finding's resource, as Google's APIs and audit logs name it. */
-export interface Subject {
+export interface AuditSubject {
   readonly service: string;
   /** Its own names. Empty for a part of another resource. */
   readonly names: readonly string[];
@@ -23,7 +23,7 @@ export interface Subject {
 }
 
 /** Null for a kind that this version does not know. */
-export function subjectOf(finding: Finding): Subject | null {
+export function subjectOf(finding: AuditTarget): AuditSubject | null {
   if (finding.about === 'grant') return inPolicyOf(finding.resource, finding);
   if (finding.about === 'unmanaged') {
     const { type, id, scope } = finding;
@@ -42,7 +42,7 @@ function innerNames(kind: string, names: readonly string[], path: string): reado
   return list && GENERIC_KINDS.named(`${kind}.${list}`) ? names.map((name) => `${name}/${list}/${id}`) : [];
 }
 
-export function subjectOfFact({ resourceType, urn, lastDesired, resourceId }: Identified): Subject | null {
+export function subjectOfFact({ resourceType, urn, lastDesired, resourceId }: Identified): AuditSubject | null {
   const definition = definitionOf(resourceType, urn);
   const desired = definition?.fromForeign(urn, objectOf(lastDesired))?.desired;
   if (definition === null || desired === undefined) return null;
@@ -56,12 +56,12 @@ export function subjectOfFact({ resourceType, urn, lastDesired, resourceId }: Id
   return resource === null ? writtenOut(definition, desired, resourceId) : generic(resource, resourceId);
 }
 
-function inPolicyOf(resource: string, { role, member }: { role: string; member: string }): Subject {
+function inPolicyOf(resource: string, { role, member }: { role: string; member: string }): AuditSubject {
   const { service, name } = splitFullName(resource) ?? { service: serviceOfContainer(resource), name: resource };
   return { service, names: [], loggedUnder: [name], home: ownerOf(name), inPolicy: { role, member } };
 }
 
-function generic(resource: Resource, resourceId: string | null): Subject {
+function generic(resource: Resource, resourceId: string | null): AuditSubject {
   const { service } = resource.collection;
   const logged = [resource.name, resourceId ?? ''].filter((name) => name.includes('/'));
   const names = [...new Set([...logged, ...logged.map((name) => mainName(service, name))])];
@@ -71,7 +71,7 @@ function generic(resource: Resource, resourceId: string | null): Subject {
 }
 
 /** A hand-written kind may be a setting of its project, as a billing link is. */
-function writtenOut(definition: ResourceDefinition, desired: JsonObject, resourceId: string | null): Subject {
+function writtenOut(definition: ResourceDefinition, desired: JsonObject, resourceId: string | null): AuditSubject {
   const { service, order, policyOf } = definition;
   const known = [policyOf?.(desired, resourceId), order.name?.(desired), resourceId];
   const names = known.filter((name): name is string => ownerOf(name ?? '') !== '');

@@ -1,7 +1,7 @@
 import { diagnostic } from '../../../core/diagnostics.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { textAt } from '../../../core/values/value.ts';
-import type { AuthorAnswer, AuthorQuestion, Finding } from '../../watcher-port.ts';
+import type { AuditTarget, AuthorAnswer, AuthorQuestion } from '../../watcher-port.ts';
 import { mapSome } from '../definition/listing.ts';
 import { lookUp } from '../generic/read/observe.ts';
 import { resourceNamed } from '../inventory/neighbouring-resources.ts';
@@ -9,7 +9,7 @@ import { idOf } from '../names.ts';
 import { type Reads, valueOr } from '../read-kit/cached-reads.ts';
 import { ownerOf } from '../tables/names.ts';
 import { auditNamesOf } from './audit-name-index.ts';
-import { type Subject, subjectOf } from './audit-subjects.ts';
+import { type AuditSubject, subjectOf } from './audit-subjects.ts';
 import { type Asked, type History, LogSearch } from './log-search.ts';
 
 /** Enough to use up the log's quota. More would only be refused together. */
@@ -31,7 +31,7 @@ export async function findAuthors(
   const reads = open();
   const homes = await mapSome(asked, async (one) => [one, await homeOf(one.subject, reads)] as const);
   const byHome = [...groupBy(homes, ([, home]) => home)].filter(([home]) => home !== '');
-  const answers = new Map<Finding, AuthorAnswer>();
+  const answers = new Map<AuditTarget, AuthorAnswer>();
   const searchIn = (home: string) =>
     new LogSearch(home, open, (one, history) => {
       answers.set(one.finding, answerOf(one, history, home));
@@ -46,14 +46,14 @@ export async function findAuthors(
 }
 
 /** With the project's id where that can be read, so that no project is asked twice. */
-async function homeOf(subject: Subject, reads: Reads): Promise<string> {
+async function homeOf(subject: AuditSubject, reads: Reads): Promise<string> {
   const home = subject.home || (await liveHome(subject, reads));
   if (!/^projects\/\d+$/.test(home)) return home;
   return `projects/${textAt(valueOr(await reads.project(idOf(home)), {}), 'projectId') || idOf(home)}`;
 }
 
 /** A bucket's name does not have its project. */
-async function liveHome({ service, names, loggedUnder }: Subject, reads: Reads): Promise<string> {
+async function liveHome({ service, names, loggedUnder }: AuditSubject, reads: Reads): Promise<string> {
   const resource = resourceNamed(service, [...names, ...loggedUnder][0]?.split('/', 2).join('/') ?? '');
   const live = resource === null ? null : await lookUp(resource, reads);
   if (resource === null || live?.kind !== 'found') return '';

@@ -8,10 +8,10 @@ import { type ActivityQuery, readActivity, type Wanted } from '../services/loggi
 import { afterProject, lastId, ownerOf } from '../tables/names.ts';
 import { explains, joinOperations, type Logged, readEntry } from './audit-entries.ts';
 import { auditNamesOf } from './audit-name-index.ts';
-import type { Subject } from './audit-subjects.ts';
+import type { AuditSubject } from './audit-subjects.ts';
 
 export interface Asked extends AuthorQuestion {
-  readonly subject: Subject;
+  readonly subject: AuditSubject;
 }
 
 export interface History {

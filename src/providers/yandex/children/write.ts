@@ -9,7 +9,7 @@ import { getUsed } from '../related-folders.ts';
 import { checkNoFurtherUsers } from '../users-outside-run.ts';
 import { checkDependencies } from '../writes/create.ts';
 import { revealSecrets } from '../writes/secrets.ts';
-import type { Write } from '../writes/write.ts';
+import type { YcWrite } from '../writes/write.ts';
 import type { Reads } from '../yc/reads.ts';
 import { argvOfCommand, type ChildKind } from './child.ts';
 import { childCommands } from './commands.ts';
@@ -22,7 +22,7 @@ import { type Child, itemsIn } from './parents.ts';
 type Seen = { readonly child: Child; readonly observation: PresentObservation; readonly removal: Removal | undefined };
 
 /** Waits for the parent to be idle, reads, sends the commands, and confirms the result by another read. */
-export async function writeChild(write: Write, definition: ChildKind): Promise<WriteResult> {
+export async function writeChild(write: YcWrite, definition: ChildKind): Promise<WriteResult> {
   const { change, id, desired, observation: planned, afterIssue } = write.operation;
   if (change === 'create') await checkDependencies(write);
   const parent = parseChildId(definition, id)?.parent ?? declaredParent(definition, desired);
@@ -47,7 +47,7 @@ export async function writeChild(write: Write, definition: ChildKind): Promise<W
 
 /** Ends a rotation that has left its old keys, if the new key `id` is still the step's and is stored. */
 async function deleteOldKeys(
-  write: Write,
+  write: YcWrite,
   definition: ChildKind,
   { id, deletes }: NonNullable<WriteOperation['afterIssue']>,
 ): Promise<WriteResult> {
@@ -75,7 +75,7 @@ async function deleteOldKeys(
 
 /** Throws if the fresh read departs from the plan, or shows an obstacle to a delete. */
 async function checkedCommands(
-  write: Write,
+  write: YcWrite,
   definition: ChildKind,
   before: Seen | null,
   reads: Reads,
@@ -96,7 +96,7 @@ async function checkedCommands(
 }
 
 /** The write is uncertain unless a new read shows it. */
-async function confirm(write: Write, definition: ChildKind, before: Seen | null): Promise<WriteResult> {
+async function confirm(write: YcWrite, definition: ChildKind, before: Seen | null): Promise<WriteResult> {
   const { change, id, desired, observation: planned } = write.operation;
   const unreadable = 'yc reported success, but the result cannot be read now.';
   const after = await write.confirm(read(write, definition, { recorded: displayObject(desired) }), unreadable);
@@ -116,7 +116,7 @@ async function confirm(write: Write, definition: ChildKind, before: Seen | null)
 }
 
 async function read(
-  write: Write,
+  write: YcWrite,
   definition: ChildKind,
   known: Pick<ChildTarget, 'applied' | 'recorded'>,
   reads = write.openReads(),
@@ -131,7 +131,7 @@ async function read(
 }
 
 /** The result if the fresh read leaves nothing to send. Throws for a child that somebody else has made. */
-function withoutWrite({ operation }: Write, { noun, child }: ChildKind, before: Seen | null): WriteResult | null {
+function withoutWrite({ operation }: YcWrite, { noun, child }: ChildKind, before: Seen | null): WriteResult | null {
   const { change, id, nonce, isRollback } = operation;
   if (before === null) return change === 'delete' ? { kind: 'noop', id, resource: null } : null;
   if (isRollback && child.isMarked && markerOf(before.child.item)?.nonce !== nonce)
@@ -145,7 +145,7 @@ function withoutWrite({ operation }: Write, { noun, child }: ChildKind, before: 
   throw failure('STALE', detail, 'Plan again, or adopt it.');
 }
 
-async function send(write: Write, definition: ChildKind, commands: ChildCommands, reads: Reads): Promise<void> {
+async function send(write: YcWrite, definition: ChildKind, commands: ChildCommands, reads: Reads): Promise<void> {
   const needsSecret = write.operation.change !== 'delete' && commands.some((command) => 'stdin' in command);
   const secrets = needsSecret ? await revealSecrets(write) : new Map<string, string>();
   const itemsOf = (kind: KindDefinition, id: string) => itemsIn(kind, id, reads);
@@ -159,7 +159,7 @@ async function send(write: Write, definition: ChildKind, commands: ChildCommands
 }
 
 /** If the cloud has normalised an added element, the delete that follows could remove that very element. */
-async function checkAdded(write: Write, definition: ChildKind): Promise<void> {
+async function checkAdded(write: YcWrite, definition: ChildKind): Promise<void> {
   const { addsFirst: field } = definition.child;
   if (field === undefined) return;
   const desired = displayObject(write.operation.desired);

@@ -7,14 +7,14 @@ import { LABEL_LENGTH, labelRule, logicalIdRule } from '../inputs/formats.ts';
 import { type Live, RESOURCE_LABEL } from '../live-resource.ts';
 import { claimOf, type Owner } from '../ownership-labels.ts';
 
-export type Claim = Pick<Owner, 'project' | 'stack' | 'owner'>;
+export type LabelClaim = Pick<Owner, 'project' | 'stack' | 'owner'>;
 
 const KEYS = ['stack', 'project', 'owner'] as const;
 const HASH_DIGITS = 8;
 
 /** The parts of the owner that the caller gave. Throws ReadFailed if one does not fit a label. */
-export function givenOwner({ stack, identity }: Pick<DraftRequest, 'stack' | 'identity'>): Partial<Claim> {
-  const given: { -readonly [Key in keyof Claim]?: string } = {};
+export function givenOwner({ stack, identity }: Pick<DraftRequest, 'stack' | 'identity'>): Partial<LabelClaim> {
+  const given: { -readonly [Key in keyof LabelClaim]?: string } = {};
   for (const key of KEYS) {
     const [subject, value] = key === 'stack' ? ['The stack', stack] : [`identity.${key}`, objectOf(identity)[key]];
     if (typeof value !== 'string') continue;
@@ -26,7 +26,7 @@ export function givenOwner({ stack, identity }: Pick<DraftRequest, 'stack' | 'id
 }
 
 /** The caller's values win, then the most common labels that agree with them, then placeholders (`guessed`). */
-export function ownerOfFolder(lives: readonly Live[], folderId: string, given: Partial<Claim>) {
+export function ownerOfFolder(lives: readonly Live[], folderId: string, given: Partial<LabelClaim>) {
   const claims = lives
     .flatMap(({ labels }) => claimOf(labels) ?? [])
     .filter((claim) => KEYS.every((key) => given[key] === undefined || given[key] === claim[key]));

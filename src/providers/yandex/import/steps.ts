@@ -20,7 +20,7 @@ import { describeOwner, type Owner, standingOf, urnOfLive } from '../ownership-l
 import { MADE_BY_CLOUD, sortByOwner, whyBuiltIn } from '../watcher.ts';
 import { openReads, type Yc } from '../yc/reads.ts';
 import { asSpecified, type ImportedInput, inputOf, withoutSecretStrings } from './inputs.ts';
-import { type Claim, givenOwner, logicalIdsAmong, ownerOfFolder } from './owner.ts';
+import { givenOwner, type LabelClaim, logicalIdsAmong, ownerOfFolder } from './owner.ts';
 import { surveyToImport, wholeLives } from './survey-folder.ts';
 
 const UNREAD = [
@@ -90,7 +90,7 @@ function onlyUnmanaged(drafted: DraftedScope, lives: readonly Live[], query: Unm
 export function draftLives(
   resources: readonly Live[],
   folderId: string,
-  given: Partial<Claim>,
+  given: Partial<LabelClaim>,
   nameOf: Drafting['nameOf'],
   known: readonly Live[] = resources,
 ): DraftedScope {

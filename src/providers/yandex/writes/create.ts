@@ -19,10 +19,10 @@ import { COMPOSE, contentToSend, type MachineFile, USER_DATA } from '../user-dat
 import { createWords } from '../yc/commands.ts';
 import { inFolder, openReads, readOne } from '../yc/reads.ts';
 import { complete, notKept } from './update.ts';
-import type { Write } from './write.ts';
+import type { YcWrite } from './write.ts';
 
 /** Re-reads the dependencies and the name, then sends at most one create command. */
-export async function create(write: Write, place: UserDataPlace): Promise<WriteResult> {
+export async function create(write: YcWrite, place: UserDataPlace): Promise<WriteResult> {
   const copies = new Map<MachineFile, PrivateCopy>();
   const copyOf = async (file: MachineFile) => {
     if (!file.isSent(write.operation.desired)) return null;
@@ -46,7 +46,7 @@ export async function create(write: Write, place: UserDataPlace): Promise<WriteR
   return done(write, await complete(write, live), warnings);
 }
 
-function done({ definition, operation }: Write, live: Live, warnings: readonly Diagnostic[]): WriteResult {
+function done({ definition, operation }: YcWrite, live: Live, warnings: readonly Diagnostic[]): WriteResult {
   const { declaration, desired } = operation;
   const { diff } = compare(live, { declaration, desired, recorded: displayObject(desired), interrupted: null }).change;
   // A create's response lacks the fields that take a further read.
@@ -64,7 +64,7 @@ function done({ definition, operation }: Write, live: Live, warnings: readonly D
   };
 }
 
-async function createOnce(write: Write, paths: Pick<CreateExtras, 'userDataPath' | 'composePath'>): Promise<Live> {
+async function createOnce(write: YcWrite, paths: Pick<CreateExtras, 'userDataPath' | 'composePath'>): Promise<Live> {
   const { definition, owner } = write;
   const { declaration, desired, nonce } = write.operation;
   const publicAddress = await checkDependencies(write);
@@ -92,7 +92,7 @@ async function createOnce(write: Write, paths: Pick<CreateExtras, 'userDataPath'
 }
 
 /** The response may lack the labels or be no resource at all, so a read confirms the create. */
-async function sendAndRead(write: Write, words: Words, find: () => Promise<Live | null>): Promise<Live> {
+async function sendAndRead(write: YcWrite, words: Words, find: () => Promise<Live | null>): Promise<Live> {
   const id = write.definition.parse(await write.send(words))?.id;
   const read = id === undefined ? find() : readOne(write.yc, write.definition, id);
   const live = await write.confirm(read, 'yc reported success, but the resource cannot be read now.');
@@ -101,7 +101,7 @@ async function sendAndRead(write: Write, words: Words, find: () => Promise<Live 
 }
 
 /** Each dependency that a step makes must be ours, in its step's folder, in the same zone, and ready. Returns the reserved IP address, if any. */
-export async function checkDependencies(write: Write): Promise<string> {
+export async function checkDependencies(write: YcWrite): Promise<string> {
   const { declaration, desired } = write.operation;
   const needed = write.definition.dependencies.flatMap(({ kind, field, required, takesId }): Needed | [] => {
     const id = textAt(desired, field);
@@ -136,7 +136,7 @@ interface Needed {
 }
 
 async function readUsable(
-  write: Write,
+  write: YcWrite,
   { kind, subject, read }: Omit<Needed, 'logicalId'>,
   logicalId: string,
 ): Promise<Live> {

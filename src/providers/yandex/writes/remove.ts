@@ -14,10 +14,10 @@ import { readsOfStack } from '../related-folders.ts';
 import { openSession } from '../session.ts';
 import { deleteWords } from '../yc/commands.ts';
 import { nullIfGone, openReads, readOne } from '../yc/reads.ts';
-import type { Write } from './write.ts';
+import type { YcWrite } from './write.ts';
 
 /** Deletes the reviewed id. The deletion is done only when a read then says "not found". */
-export async function remove(write: Write): Promise<WriteResult> {
+export async function remove(write: YcWrite): Promise<WriteResult> {
   const { yc, definition, owner } = write;
   const { id, nonce, isRollback } = write.operation;
   if (id === null) return { kind: 'noop', id, resource: null };
@@ -53,13 +53,13 @@ export async function remove(write: Write): Promise<WriteResult> {
 }
 
 /** The cloud deletes a zone with its record sets, and a read of the zone shows none of them. */
-async function checkEmpty({ yc }: Write, live: Live): Promise<void> {
+async function checkEmpty({ yc }: YcWrite, live: Live): Promise<void> {
   const blocking = CHILD_KINDS.filter(({ child }) => child.inDeletedParent === 'error');
   throwErrors(await childrenOfDeleted(live, openReads(yc), blocking));
 }
 
 /** The operation that kept the resource busy may have changed it, or added to its contents. */
-async function checkAfterWait(write: Write): Promise<void> {
+async function checkAfterWait(write: YcWrite): Promise<void> {
   const { declaration, desired, id, observation } = write.operation;
   const known = { declaration, desired, resourceId: id, recorded: observation?.actual };
   const target: Target = { ...known, pending: new Set(), purpose: 'delete', plan: null, interrupted: null };
@@ -74,12 +74,12 @@ async function checkAfterWait(write: Write): Promise<void> {
 }
 
 /** Throws STALE if the delete would affect more than the plan said. A rollback has no plan. */
-function checkLosses({ operation }: Write, now: Assessment): void {
+function checkLosses({ operation }: YcWrite, now: Assessment): void {
   const departure = operation.assessment && furtherLosses(operation.assessment, now);
   if (departure) throw new DiagnosticError([staleBecause(departure)]);
 }
 
-async function checkUnused({ yc, owner, operation }: Write, live: Live): Promise<void> {
+async function checkUnused({ yc, owner, operation }: YcWrite, live: Live): Promise<void> {
   const { users, problems } = await usersOf(live, readsOfStack(openReads(yc), operation));
   // A list that is cut off does not stop a rollback: the cloud itself refuses to delete a resource in use.
   const failed = problems.filter(({ code }) => code !== 'INCOMPLETE_INVENTORY');

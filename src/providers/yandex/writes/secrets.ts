@@ -7,7 +7,7 @@ import { secretPathsOf } from '../define-kind.ts';
 import { failureOf, YcError } from '../yc/errors.ts';
 import { runYc, type Yc } from '../yc/reads.ts';
 import { listOf, oneDocument } from '../yc/response-schemas.ts';
-import type { Write } from './write.ts';
+import type { YcWrite } from './write.ts';
 
 /** The result `name` of a Lockbox version: the secret, the version and the entry. */
 const ENTRY = /^([a-z0-9]{3,50})\/([a-z0-9]{3,50})\/(.+)$/;
@@ -18,7 +18,7 @@ export const payloadRow = z.object({
 });
 
 /** Unwraps the step's secret inputs by their paths, and reads the payloads that they are made of. */
-export async function revealSecrets({ yc, definition, operation }: Write): Promise<ReadonlyMap<string, string>> {
+export async function revealSecrets({ yc, definition, operation }: YcWrite): Promise<ReadonlyMap<string, string>> {
   const { secrets = new Map<string, Secret>() } = operation.declaration;
   const resolved = new ResolvedSecrets(secrets, operation.desired);
   const payloads = new Map<string, string>();

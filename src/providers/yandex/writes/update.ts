@@ -19,12 +19,12 @@ import { COMPOSE, contentToSend } from '../user-data/machine-files.ts';
 import { completionWords, setAfterCreate, updateWords } from '../yc/commands.ts';
 import { readWhole, readWritten } from '../yc/reads.ts';
 import { isAboutRule, isSameCommand } from '../yc/rule-commands.ts';
-import type { Write } from './write.ts';
+import type { YcWrite } from './write.ts';
 
 const UNREADABLE = 'yc reported success, but the resource cannot be read now.';
 
 /** Sends the planned commands in order, checks each response against the plan, and confirms the result by a read. */
-export async function update(write: Write): Promise<WriteResult> {
+export async function update(write: YcWrite): Promise<WriteResult> {
   const { yc, definition } = write;
   const { id, declaration, desired, observation: planned } = write.operation;
   if (id === null || planned == null) throw blockedFailure('unknown_value', 'The id of the resource is not known.');
@@ -99,7 +99,7 @@ export function notKept(fields: readonly string[]): readonly Diagnostic[] {
 }
 
 /** Compares a new read with the step, as the plan compared its own. */
-function asPlanRead({ definition, operation }: Write, planned: PresentObservation, live: Live): PresentObservation {
+function asPlanRead({ definition, operation }: YcWrite, planned: PresentObservation, live: Live): PresentObservation {
   const { declaration, desired } = operation;
   // The id of a machine's address is taken from the plan: no response shows it, and no update changes it.
   const addresses = definition.dependencies.filter(({ kind, field }) => kind.isUsedByIp && field in planned.actual);
@@ -125,7 +125,7 @@ function withPlannedFields(planned: Change, now: Change): JsonObject {
 }
 
 /** Sets the fields of a new resource that `create` has no flags for, such as a container's revision. */
-export async function complete(write: Write, created: Live): Promise<Live> {
+export async function complete(write: YcWrite, created: Live): Promise<Live> {
   const { yc, definition, operation } = write;
   if (setAfterCreate(definition, operation.desired).length === 0) return created;
   const desired = displayObject(operation.desired);
@@ -140,7 +140,7 @@ export async function complete(write: Write, created: Live): Promise<Live> {
  * it too, by throwing.
  */
 async function sendAll(
-  write: Write,
+  write: YcWrite,
   before: Live,
   commandsFrom: (live: Live) => readonly Words[],
   checkBetween?: (live: Live, next: Words) => Promise<void>,
@@ -169,14 +169,14 @@ function refreshed(planned: Words, isLast: boolean, now: readonly Words[]): Word
 }
 
 /** No response to a write has a machine's metadata. A create has sent all of it. */
-async function withItems({ yc, operation: { change, desired, observation } }: Write, live: Live): Promise<Live> {
+async function withItems({ yc, operation: { change, desired, observation } }: YcWrite, live: Live): Promise<Live> {
   return change === 'create' ? live : await withDeclaredItems(live, desired, observation?.actual ?? {}, yc);
 }
 
 /** The output of these verbs is undocumented, so a read confirms them. */
 const READ_BACK = ['add-metadata', 'update-container', 'update-network-interface'];
 
-async function sendOne(write: Write, words: Words, id: string): Promise<Live> {
+async function sendOne(write: YcWrite, words: Words, id: string): Promise<Live> {
   const { answersWithResource, command } = write.definition;
   if (answersWithResource && !isAboutRule(words) && !READ_BACK.includes(words[command.length] ?? '')) {
     const answer = await write.sendForResource(words, 'an update');

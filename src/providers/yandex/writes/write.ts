@@ -44,7 +44,7 @@ import {
 } from '../yc/errors.ts';
 import { operationOf, readOperation } from '../yc/operations.ts';
 import { openReads, type Reads, runYc, withCloud } from '../yc/reads.ts';
-import { type Refusal, refusalOf } from '../yc/refusals.ts';
+import { refusalOf, type YcRefusal } from '../yc/refusals.ts';
 import { oneDocument, operationInAnswer } from '../yc/response-schemas.ts';
 import { runWithPrivateFile } from './private-files.ts';
 import { Pauses, type Sleep } from './waiting.ts';
@@ -100,7 +100,7 @@ const NEXT_STEP = {
 };
 
 /** One change of one resource. No command is sent twice, and a failure after sending is uncertain. */
-export class Write {
+export class YcWrite {
   readonly yc: YcWithFiles;
   readonly operation: Operation;
   readonly definition: KindDefinition;
@@ -131,7 +131,7 @@ export class Write {
   }
 
   /** Turns a diagnostic that `work` throws into the write's result. */
-  async run(work: (write: Write) => Promise<WriteResult>): Promise<WriteResult> {
+  async run(work: (write: YcWrite) => Promise<WriteResult>): Promise<WriteResult> {
     try {
       const { pendingOperation } = this.operation;
       if (pendingOperation != null) await this.#await(pendingOperation);
@@ -214,7 +214,7 @@ export class Write {
   }
 
   /** Reports an error from `yc` as a failure, although it does not prove that the command had no effect. */
-  #failed(reason: Refusal, operation: string | null, remedy: Hint = ''): DiagnosticError {
+  #failed(reason: YcRefusal, operation: string | null, remedy: Hint = ''): DiagnosticError {
     const answer = answerOf(reason);
     if (answer === null) {
       const hint = advice`${remedy}${reason.hint === SEE_LOG ? ` ${SEE_LOG}` : ''}`;
@@ -235,7 +235,7 @@ export class Write {
   }
 
   /** The commands that show the cloud's own words for a refusal, or its cause. They only read. */
-  #details({ look, isExplained }: Refusal, operation: string | null): Hint {
+  #details({ look, isExplained }: YcRefusal, operation: string | null): Hint {
     const { profile, settings } = this.yc;
     const flags = ['--folder-id', settings.folderId, ...(profile === 'default' ? [] : ['--profile', profile])];
     const show = (words: Words) =>

@@ -152,13 +152,13 @@ const CAUSES: readonly (readonly [text: RegExp, cause: Cause])[] = [
 ];
 
 /** The failure with a more exact detail and hint, and a command that shows more. `isExplained` is false if it is as it was. */
-export interface Refusal extends YcFailure {
+export interface YcRefusal extends YcFailure {
   readonly isExplained: boolean;
   readonly look: Words | null;
 }
 
 /** `text` is what `yc` printed, or the error of an operation. */
-export function refusalOf(failure: YcFailure, text: string, write: RefusedWrite): Refusal {
+export function refusalOf(failure: YcFailure, text: string, write: RefusedWrite): YcRefusal {
   const cause = failure.code === 'AUTHENTICATION' ? null : causeOf(failure, messageIn(text), write);
   if (cause === null) return { ...failure, isExplained: false, look: history(write) };
   const inputs = inputsAmong(cause.fields ?? [], write).map((key) => `"${key}"`);

@@ -20,7 +20,7 @@ import { displayObject, type Json, type JsonObject, omit } from '../../../core/v
 import { marksAccess } from './marked-access.ts';
 
 /** One state's claim on one resource or grant. */
-export interface Claim {
+export interface StateClaim {
   readonly owned: Owned;
   /** The name by which its parts know it, if that is not its desired `name`. */
   readonly name?: string;
@@ -77,7 +77,7 @@ export interface StateClaims
   readonly dependencies: ReadonlyMap<string, readonly string[]>;
   /** The addresses of the instances with a sensitive range or member. */
   readonly withMarkedAccess: ReadonlySet<string>;
-  readonly claims: readonly Claim[];
+  readonly claims: readonly StateClaim[];
   readonly exclusives: readonly Exclusive[];
   /** The types of the resources whose values are not compared, one for each instance. */
   readonly unconverted: readonly string[];
@@ -101,7 +101,7 @@ export function claimsOf(
   { steps, parents, resources = [], bindings = [], ...records }: StateRecords,
   catalogue: ProviderCatalogue,
 ): StateClaims {
-  const [claims, exclusives, refused]: [Claim[], Exclusive[], RecordedResource[]] = [[], [], []];
+  const [claims, exclusives, refused]: [StateClaim[], Exclusive[], RecordedResource[]] = [[], [], []];
   const unconvertedFields: UnconvertedField[] = [];
   for (const step of steps) {
     const { address, isCompared, stored, lists } = step;
@@ -123,7 +123,7 @@ export function claimsOf(
       unconvertedFields.push(...unconverted.map((field) => ({ place: { state: name, address }, name: field })));
   const unconverted = [...records.unconverted, ...refused];
   const identified = unconverted.flatMap((resource) => resource.identify() ?? []);
-  const keyOf = ({ place, owned }: Claim) => `${place.address} ${owned.urn}`;
+  const keyOf = ({ place, owned }: StateClaim) => `${place.address} ${owned.urn}`;
   const compared = new Set(identified.length === 0 ? [] : claims.filter(({ isCompared }) => isCompared).map(keyOf));
   const ofExistence = identified.flatMap((identity) => claimsOfExistence(name, identity, catalogue));
   const ofParents = [...new Map(parents.map((parent) => [parent.named?.urn, parent])).values()].flatMap(
@@ -175,7 +175,7 @@ export function joinClaims(one: StateClaims, other: StateClaims): StateClaims {
   };
 }
 
-function claimOfValues(state: string, resource: RecordedValues, catalogue: ProviderCatalogue): Claim | [] {
+function claimOfValues(state: string, resource: RecordedValues, catalogue: ProviderCatalogue): StateClaim | [] {
   const { address, urn, name, formerUrns = [], isCompared, isOfParent = false, stored, lists } = resource;
   const declaration = catalogue.declarationOf(resource.resourceType, urn, resource.lastDesired);
   if (declaration === null) return [];
@@ -187,7 +187,7 @@ function claimsOfExistence(
   state: string,
   { address, steps, named, isOfParent }: Identity,
   catalogue: ProviderCatalogue,
-): readonly Claim[] {
+): readonly StateClaim[] {
   const claim = { place: { state, address }, isCompared: true, isOfParent, stored: null, lists: [], written: [] };
   return steps.flatMap((step) => {
     const { declarations, withheld, isWhole } = declare(step, catalogue);

@@ -7,7 +7,7 @@ import type { StoredFields } from '../../../core/documents/terraform-records.ts'
 import type { Observation, PresentObservation } from '../../../core/steps/action-spec.ts';
 import { type Json, objectOf, omit } from '../../../core/values/value.ts';
 import type { Expectation } from '../expectation.ts';
-import type { Claim } from './claims.ts';
+import type { StateClaim } from './claims.ts';
 import { unsureLosses } from './last-list-entries.ts';
 
 /**
@@ -17,7 +17,7 @@ import { unsureLosses } from './last-list-entries.ts';
 export function againstState(
   read: Observation,
   desired: Json,
-  claim: Claim & { readonly stored: StoredFields },
+  claim: StateClaim & { readonly stored: StoredFields },
   governed: readonly string[],
   judge: Judge,
 ): ReturnType<Expectation['withoutNoise']> {

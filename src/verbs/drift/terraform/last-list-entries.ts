@@ -7,11 +7,11 @@ import type { ParentList } from '../../../core/documents/terraform-records.ts';
 import type { PresentObservation } from '../../../core/steps/action-spec.ts';
 import { valueAt, withoutPositions, withValue } from '../../../core/value-paths.ts';
 import { type Json, type JsonObject, listOf, objectOf } from '../../../core/values/value.ts';
-import type { Claim } from './claims.ts';
+import type { StateClaim } from './claims.ts';
 import { nameOf } from './shared-lists.ts';
 
 /** The unsure `changes`, and the `leaves` of the read that they replace. */
-export function unsureLosses({ change, resource }: PresentObservation, claim: Claim, judge: Judge) {
+export function unsureLosses({ change, resource }: PresentObservation, claim: StateClaim, judge: Judge) {
   const losses = claim.lists
     .filter((list) => !claim.written.some(({ path }) => path === list.path))
     .flatMap((list) => {
@@ -28,7 +28,7 @@ function isLossIn(list: ParentList, { path, actual, elements }: Leaf): boolean {
 }
 
 /** The lost entries of the copy. None unless parts may have written them all, and their loss is no danger. */
-function formerParts(list: ParentList, claim: Claim, live: JsonObject, judge: Judge): readonly UnmanagedField[] {
+function formerParts(list: ParentList, claim: StateClaim, live: JsonObject, judge: Judge): readonly UnmanagedField[] {
   const keyOf = (element: Json) => list.keyOf(element, nameOf(claim));
   const [copy, now] = [listOf(valueAt(claim.owned.lastDesired, list.path)), listOf(valueAt(live, list.path))];
   const liveKeys = new Set(now.map(keyOf));

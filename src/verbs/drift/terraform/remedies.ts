@@ -8,12 +8,12 @@ import { showsHidden } from '../../../core/news/findings.ts';
 import { valueAt, withoutPositions } from '../../../core/value-paths.ts';
 import { listOf, objectOf } from '../../../core/values/value.ts';
 import type { CheckRequest } from '../request.ts';
-import type { Claim, StateClaims } from './claims.ts';
+import type { StateClaim, StateClaims } from './claims.ts';
 
 /** Undefined unless somebody has changed or deleted the resource. `name` is its address or its URN. */
 export function remediesOf(
   entry: DriftEntry,
-  { lists, written, owned }: Claim,
+  { lists, written, owned }: StateClaim,
   name: string,
   { catalogues, strict }: CheckRequest,
 ): TerraformRemedies | undefined {

@@ -10,20 +10,20 @@ import { Ownership } from '../../../ownership/resource-index.ts';
 import { type Expectation, NO_UNDECLARED_DRIFT } from '../expectation.ts';
 import { remarksForTerraform } from '../remarks.ts';
 import type { CheckRequest } from '../request.ts';
-import { ownedResource, type Subject, select, withAliases } from '../resources-to-check.ts';
+import { type DriftSubject, ownedResource, select, withAliases } from '../resources-to-check.ts';
 import { changesSinceState } from './baseline.ts';
-import type { Claim, StateClaims } from './claims.ts';
+import type { StateClaim, StateClaims } from './claims.ts';
 import { againstState } from './differences.ts';
 import { asDeploy } from './pipeline-deploys.ts';
 import { ignoresOfParts, lostPartsIn, nameOf, strangersIn } from './shared-lists.ts';
 
-interface StateSubject extends Subject {
-  readonly claim: Claim;
+interface StateSubject extends DriftSubject {
+  readonly claim: StateClaim;
 }
 
 interface Compared {
   readonly states: readonly StateClaims[];
-  readonly compared: readonly Claim[];
+  readonly compared: readonly StateClaim[];
 }
 
 /** Throws DiagnosticError for an unknown target. */
@@ -53,7 +53,7 @@ export async function findStateSubjects(request: CheckRequest, { states, compare
 
 /** Other resources of the states decide the `governed` paths. */
 function expectationOfState(
-  claim: Claim & { readonly stored: StoredFields },
+  claim: StateClaim & { readonly stored: StoredFields },
   desired: Json,
   governed: readonly string[],
   { catalogues, strict = false }: CheckRequest,

@@ -10,9 +10,9 @@ import type { PresentObservation } from '../../../core/steps/action-spec.ts';
 import { memberAt, valueAt, withValue } from '../../../core/value-paths.ts';
 import { isJsonObject, type Json, type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
 import type { DriftIgnore } from '../../../playbook/config/project.ts';
-import type { Claim, PlacedPart, StateClaims, WrittenList } from './claims.ts';
+import type { PlacedPart, StateClaim, StateClaims, WrittenList } from './claims.ts';
 
-export const nameOf = ({ owned, name }: Claim) => name ?? textAt(objectOf(owned.lastDesired), 'name');
+export const nameOf = ({ owned, name }: StateClaim) => name ?? textAt(objectOf(owned.lastDesired), 'name');
 
 /** Gives each parent its parts. A parent that no state has is read for them alone. */
 export function withListParts(
@@ -38,7 +38,7 @@ export function withListParts(
     claims.filter((one) => one.isCompared && !one.isOfParent && wanted.has(nameOf(one))),
     nameOf,
   );
-  const completed = (claim: Claim): Claim | [] => {
+  const completed = (claim: StateClaim): StateClaim | [] => {
     const whole = claim.lists.reduce(
       (parent, list) => withParts(parent, list, byParent.get(nameOf(claim)) ?? []),
       claim,
@@ -56,12 +56,12 @@ function firstOf(parts: readonly PlacedPart[]): PlacedPart | undefined {
   return parts.find(({ ignored }) => ignored === null) ?? parts[0];
 }
 
-function placedAt({ state, address }: Claim['place'], claim: Claim): Claim {
+function placedAt({ state, address }: StateClaim['place'], claim: StateClaim): StateClaim {
   return { ...claim, place: { state, address }, owned: { ...claim.owned, step: address } };
 }
 
 /** A finding in a parent that no state has is reported at the part that it is about. */
-export function atChangedPart(claim: Claim, { actual, leaves = [], unmanaged_fields }: DriftEntry): Claim {
+export function atChangedPart(claim: StateClaim, { actual, leaves = [], unmanaged_fields }: DriftEntry): StateClaim {
   const paths = [...leaves, ...unmanaged_fields].map(({ path }) => path);
   const isChanged = (part: PlacedPart, list: WrittenList) =>
     (part.elements.length > 0 && isLost(part, list, objectOf(actual))) ||
@@ -105,7 +105,7 @@ export function ignoresOfParts(list: WrittenList, read: PresentObservation, desi
 }
 
 /** The parts take the place of the copy. The list becomes shared, so that only `strangersIn` judges other elements. */
-function withParts(claim: Claim, list: ParentList, ofParent: readonly PlacedPart[]): Claim {
+function withParts(claim: StateClaim, list: ParentList, ofParent: readonly PlacedPart[]): StateClaim {
   const { path } = list;
   const parts = ofParent.filter((part) => part.path === path);
   if (parts.length === 0) return claim;

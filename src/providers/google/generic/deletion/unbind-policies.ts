@@ -3,7 +3,7 @@
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import { type Json, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import { relativeName } from '../../tables/names.ts';
-import { type Live, pathOf, standardRequest, type Write } from '../model/requests.ts';
+import { type ApiWrite, type Live, pathOf, standardRequest } from '../model/requests.ts';
 import type { Resource } from '../model/resource.ts';
 
 function boundLists({ rules }: Resource, live: Json | undefined) {
@@ -27,7 +27,7 @@ export function unbindingWarnings(resource: Resource, live: Json): Diagnostic[] 
 }
 
 /** Null if the resource is bound to nothing. */
-export function unbindWrite(resource: Resource, live: Json | undefined): Write | null {
+export function unbindWrite(resource: Resource, live: Json | undefined): ApiWrite | null {
   const lists = boundLists(resource, live);
   if (lists.length === 0) return null;
   const body = Object.fromEntries(lists.map(({ field }) => [field, []]));

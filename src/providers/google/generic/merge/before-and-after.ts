@@ -22,7 +22,7 @@ import { fitsIn, merge } from './merge.ts';
 import { type Fits, pairRest, pairSurely } from './pair-list-elements.ts';
 import { isUnanswered } from './unsent-edits.ts';
 
-export interface Write {
+export interface WrittenFields {
   /** The top-level fields that an update sends, with the live members that it keeps. A cleared member is `null`. */
   readonly written: JsonObject;
   /** The declared values among them, in the same places. */
@@ -37,7 +37,7 @@ export function withUnreturned(live: JsonObject, values: JsonObject, input: Merg
 }
 
 /** `live` is the live resource without its secrets. Values of the step may have become known since `decided`. */
-export function writeOf(resource: Resource, decided: Decided, live: JsonObject): Write {
+export function writeOf(resource: Resource, decided: Decided, live: JsonObject): WrittenFields {
   const { schema, fields, desired } = resource;
   const input = { ...decided.input, declared: fields, keepsLiveSpelling: true };
   const merged = merge(input);

@@ -40,7 +40,7 @@ import { concealer, derivedSecrets, type KnownSecrets } from '../secrets/live-se
 import type { Decided } from '../write/edit.ts';
 import { canClear, changeability, findObstacles, unsendableEmpties } from '../write/in-place-changes.ts';
 import { formOf } from './equivalent-strings.ts';
-import { type Finding, isChanged, type Merged, type MergeInput, ofKind } from './field-node.ts';
+import { isChanged, type Merged, type MergeInput, type MergeNote, ofKind } from './field-node.ts';
 import { merge } from './merge.ts';
 import { isAbsent } from './scalars.ts';
 import { undeclaredFields } from './settings.ts';
@@ -420,7 +420,7 @@ function memoryOfDerived(resource: Resource, { input, merged }: Decided, mergeHi
   return { ...(hidden.length > 0 && { hidden }), ...(chosen.length > 0 && { chosen }) };
 }
 
-function memoryOf(findings: readonly Finding[], copies: readonly Copy[] = []): FieldMemory {
+function memoryOf(findings: readonly MergeNote[], copies: readonly Copy[] = []): FieldMemory {
   const dropped = ofKind(findings, 'remembered').map(({ kind: _kind, ...field }) => field);
   const empty = ofKind(findings, 'empty').map(({ value }) => value);
   const pairs = ofKind(findings, 'spelled').map(({ spelling }) => [canonicalJson(spelling), spelling] as const);

@@ -9,9 +9,9 @@ import {
   type Changed,
   childNode,
   type FieldNode,
-  type Finding,
   type Merged,
   type MergeInput,
+  type MergeNote,
   ofKind,
   shownLive,
 } from './field-node.ts';
@@ -64,7 +64,7 @@ function withRule(
   const isOfStep = node.applied != null || wasApplied(input, node) || isLetGo(input, node);
   if (isOfStep || memberAt(merged.next, rule.keys) === undefined) return merged;
   const about = { path: node.path, source: rule.from };
-  const leftBehind: Finding[] = isOutdated ? [{ kind: 'left behind', ...about }] : [];
+  const leftBehind: MergeNote[] = isOutdated ? [{ kind: 'left behind', ...about }] : [];
   if (rule.isNeverStored) return withFindings(merged, leftBehind);
   // Somebody has changed the source, and the value with it. The update puts both back.
   const isUndone = isOutdated && edits.every(isUndo) && fitsBaseline(input, node, next);
@@ -80,7 +80,7 @@ function withRule(
   };
 }
 
-function withFindings(merged: Merged, findings: readonly Finding[]): Merged {
+function withFindings(merged: Merged, findings: readonly MergeNote[]): Merged {
   return { ...merged, findings: [...merged.findings, ...findings] };
 }
 

@@ -1,11 +1,11 @@
 import { isJsonObject, type Json } from '../../../../core/values/value.ts';
-import { changed, type FieldNode, type Finding, type MergeInput } from './field-node.ts';
+import { changed, type FieldNode, type MergeInput, type MergeNote } from './field-node.ts';
 
 // An empty value that differs from no value, such as `ttlConfig: {}` or an optional `false`. Google leaves some of them
 // out of its responses, so only the log can tell whether one that a resource lacks was ever sent.
 
 /** The findings for a declared empty value that the live resource lacks. It is a change unless it was sent before. */
-export function lackedEmpty(input: MergeInput, node: FieldNode, declared: Json): Finding[] {
+export function lackedEmpty(input: MergeInput, node: FieldNode, declared: Json): MergeNote[] {
   const { field, path, keys, applied } = node;
   const { emptyValues: known, isWritten } = input;
   // Google may or may not return an empty map entry. Any other field with presence counts as changed until the log
@@ -19,12 +19,12 @@ export function lackedEmpty(input: MergeInput, node: FieldNode, declared: Json):
   if (!(isWritten || hasPresence || earlier !== undefined || applied === null || known.mayBeUnsent)) return [];
   if (known.unsendable.includes(path)) return [{ kind: 'unsendable', path, declared }];
   // An entry that is an object, such as a column family, is more than an empty value. So it may block its step.
-  const remembered: Finding[] = earlier === undefined ? [] : [{ kind: 'empty', value: earlier }];
+  const remembered: MergeNote[] = earlier === undefined ? [] : [{ kind: 'empty', value: earlier }];
   return [...change.map((one) => ({ ...one, isEmpty: !(hasPresence && field.isEntry) })), ...remembered];
 }
 
 /** Remembers that Google returns an empty object, so that its absence will mean that somebody has removed it. */
-export function returnedEmpty({ emptyValues }: MergeInput, { field, path, isAssumed }: FieldNode): Finding[] {
+export function returnedEmpty({ emptyValues }: MergeInput, { field, path, isAssumed }: FieldNode): MergeNote[] {
   const isSwitch =
     (field.type === 'object' || field.isNewer) && !field.hasPresence && path !== '' && isAssumed !== true;
   return isSwitch && emptyValues !== null ? [{ kind: 'empty', value: { path, is_returned: true } }] : [];

@@ -121,7 +121,7 @@ interface Derived extends Pick<Changed, 'node' | 'before' | 'after'> {
   readonly source: string;
 }
 
-export type Finding =
+export type MergeNote =
   | Changed
   | Derived
   /** A person's value in a field that Google would derive. */
@@ -158,11 +158,11 @@ export interface Merged {
   readonly seen: Json | undefined;
   /** Like `seen`, but as declared wherever the live value satisfies the step. */
   readonly normalized: Json | undefined;
-  readonly findings: readonly Finding[];
+  readonly findings: readonly MergeNote[];
 }
 
-export function ofKind<Kind extends Finding['kind']>(findings: readonly Finding[], kind: Kind) {
-  return findings.filter((finding): finding is Extract<Finding, { kind: Kind }> => finding.kind === kind);
+export function ofKind<Kind extends MergeNote['kind']>(findings: readonly MergeNote[], kind: Kind) {
+  return findings.filter((finding): finding is Extract<MergeNote, { kind: Kind }> => finding.kind === kind);
 }
 
 export function isChanged({ findings }: Pick<Merged, 'findings'>): boolean {
@@ -199,7 +199,7 @@ export function childNode(object: FieldNode, key: string): Required<FieldNode> {
 /** Builds an object's result from the results of its members. */
 export function joinMembers(members: readonly (readonly [string, Merged])[]): Merged {
   const [next, managed, seen, normalized] = [{}, {}, {}, {}];
-  const findings: Finding[] = [];
+  const findings: MergeNote[] = [];
   for (const [key, member] of members) {
     if (member.next !== undefined) setMember(next, key, member.next);
     if (member.managed !== undefined) setMember(managed, key, member.managed);

@@ -4,7 +4,7 @@ import { type Json, type JsonObject, jsonEquals } from '../../../../core/values/
 import { contradictsDefault } from '../model/defaults.ts';
 import { isWithin } from '../write/method-for-field.ts';
 import type { MergeHistory } from './comparison.ts';
-import { type Changed, type Finding, ofKind } from './field-node.ts';
+import { type Changed, type MergeNote, ofKind } from './field-node.ts';
 
 /** Learns Google's normalised values and defaults from the responses after one successful write. */
 export class SpellingLearner {
@@ -13,7 +13,7 @@ export class SpellingLearner {
   /** The paths of the strings that the write changed. If any other string changes, somebody else has changed it. */
   #written: readonly string[] = [];
   #oldValues: readonly Json[] = [];
-  #before: readonly Finding[] = [];
+  #before: readonly MergeNote[] = [];
 
   constructor(mergeHistory: MergeHistory) {
     this.mergeHistory = mergeHistory;
@@ -25,13 +25,13 @@ export class SpellingLearner {
   }
 
   /** An earlier run's operation has ended. It may have carried only some of the planned changes. */
-  resumed(planned: readonly Finding[]): void {
+  resumed(planned: readonly MergeNote[]): void {
     this.#written = writtenPaths(planned);
     this.#oldValues = ofKind(planned, 'changed').map(({ before }) => before);
   }
 
   /** `before` has the findings of the merge that the update was built from. */
-  updated(before: readonly Finding[]): void {
+  updated(before: readonly MergeNote[]): void {
     this.#written = writtenPaths(before);
     this.#oldValues = ofKind(before, 'changed').flatMap((change) => oldValuesOf(change, this.mergeHistory));
     this.#before = [...this.#before, ...before];
@@ -39,7 +39,7 @@ export class SpellingLearner {
   }
 
   /** Returns whether `mergeHistory` has changed, so that the response has to be merged again. */
-  learnFrom(answer: readonly Finding[]): boolean {
+  learnFrom(answer: readonly MergeNote[]): boolean {
     const spellings = learnSpellings(answer, this.#written, this.#oldValues);
     const defaults = [
       ...refilled(this.#before, answer).filter(({ isUnchanged }) => !isUnchanged),
@@ -57,7 +57,7 @@ export class SpellingLearner {
    * is known. A read that lags behind the write looks the same, so call this only after the last read. Returns whether
    * `mergeHistory` has changed.
    */
-  acceptUnchanged(answer: readonly Finding[]): boolean {
+  acceptUnchanged(answer: readonly MergeNote[]): boolean {
     const dropped = new Set(ofKind(this.#before, 'dropped').map(({ path }) => path));
     const defaults = refilled(this.#before, answer).filter(
       ({ path, field, still }) =>
@@ -79,7 +79,7 @@ export class SpellingLearner {
  * strings may differ only in case, white space, and a final dot or slash.
  */
 export function spellingsOfUnanswered(
-  findings: readonly Finding[],
+  findings: readonly MergeNote[],
   mergeHistory: MergeHistory,
   intended: Json,
 ): Spelling[] {
@@ -91,7 +91,7 @@ export function spellingsOfUnanswered(
 }
 
 /** A string with a learned normalised value counts too, because Google may normalise it differently at each write. */
-function writtenPaths(findings: readonly Finding[]): string[] {
+function writtenPaths(findings: readonly MergeNote[]): string[] {
   return [
     ...ofKind(findings, 'changed').map(({ node }) => node.field.path),
     ...ofKind(findings, 'spelled').map(({ spelling }) => spelling.path),
@@ -109,7 +109,7 @@ function oldValuesOf({ before, after, node: { applied } }: Changed, { unanswered
 /**
  * The strings that Google returns in place of the sent ones. A string that still has its old value was not normalised.
  */
-function learnSpellings(now: readonly Finding[], written: readonly string[], oldValues: readonly Json[]): Spelling[] {
+function learnSpellings(now: readonly MergeNote[], written: readonly string[], oldValues: readonly Json[]): Spelling[] {
   const oldTexts = JSON.stringify(oldValues);
   return ofKind(now, 'respelled')
     .map(({ spelling }) => spelling)
@@ -120,8 +120,8 @@ function learnSpellings(now: readonly Finding[], written: readonly string[], old
 }
 
 /** The cleared fields that have a value again. `isUnchanged`: it is the value that they had. */
-function refilled(before: readonly Finding[], now: readonly Finding[]) {
-  const implied = (findings: readonly Finding[]) => ofKind(findings, 'changed').filter(({ isImplied }) => isImplied);
+function refilled(before: readonly MergeNote[], now: readonly MergeNote[]) {
+  const implied = (findings: readonly MergeNote[]) => ofKind(findings, 'changed').filter(({ isImplied }) => isImplied);
   return implied(before).flatMap((then) => {
     const { path, field } = then.node;
     const still = implied(now).find(({ node }) => node.path === path || node.path.startsWith(`${path}.`));
@@ -133,7 +133,7 @@ function refilled(before: readonly Finding[], now: readonly Finding[]) {
  * A `false` that has left the step needs no clearing. But the write of a field in the same object may turn it on, as
  * the model Spot does with `preemptible`.
  */
-function turnedOn(before: readonly Finding[], now: readonly Finding[]) {
+function turnedOn(before: readonly MergeNote[], now: readonly MergeNote[]) {
   const holderOf = ({ keys }: Changed['node']) => keys.slice(0, -1).join('.');
   const written = ofKind(before, 'changed').map(({ node }) => node);
   const dropped = new Set(ofKind(now, 'dropped').map(({ path }) => path));

@@ -14,10 +14,10 @@ import { AppliedElements } from './applied-elements.ts';
 import {
   changed,
   type FieldNode,
-  type Finding,
   isChanged,
   type Merged,
   type MergeInput,
+  type MergeNote,
   ofKind,
   sentBack,
   shownLive,
@@ -152,7 +152,7 @@ export class ListMerge {
   }
 
   /** Finds the elements that are added, removed or moved. A list of scalars counts as one changed value. */
-  #membership(seen: readonly Json[], managed: readonly Json[], goingRepeats: readonly number[]): Finding[] {
+  #membership(seen: readonly Json[], managed: readonly Json[], goingRepeats: readonly number[]): MergeNote[] {
     const { ours, theirs } = unpaired(this.#pairs, this.#declared, this.#live);
     const added = ours.filter((our) => !this.#isRepeated(our));
     const positions = this.#declared.flatMap((_, our) => this.#pairs.get(our) ?? []);
@@ -207,7 +207,7 @@ export class ListMerge {
   }
 
   /** Pairs of declared and live strings, or element keys, in which the live one may be a normalised value. */
-  #respellings(): Finding[] {
+  #respellings(): MergeNote[] {
     const { ours, theirs } = unpaired(this.#pairs, this.#declared, this.#live);
     if (ours.length !== theirs.length) return [];
     const { item } = this.#node.field;
@@ -233,7 +233,7 @@ export class ListMerge {
    * Finds live values that would be lost, or move to the wrong element, if elements were paired otherwise than the
    * author meant.
    */
-  #doubts(): Finding[] {
+  #doubts(): MergeNote[] {
     if (isKnownByMembers(this.#node.field) || this.#node.field.isOfMembers) return [];
     const { ours, theirs } = unpaired(this.#pairs, this.#declared, this.#live);
     const mayPair = ([our, their]: readonly [number, number]) =>

@@ -21,11 +21,11 @@ import {
   changed,
   childNode,
   type FieldNode,
-  type Finding,
   isChanged,
   joinMembers,
   type Merged,
   type MergeInput,
+  type MergeNote,
   ofKind,
   sentBack,
   shownLive,
@@ -91,7 +91,7 @@ function mergeValue(merger: Merger, node: FieldNode, declared: Json): Merged {
   const merged = mergeByShape(merger, isUnanswered(node) ? asLastApplied(input, node, declared) : node, declared);
   const isKeptAsLive = input.keepsLiveSpelling === true && live !== undefined && typeof live !== 'object';
   if (!isChanged(merged)) {
-    const findings: readonly Finding[] = isUnreturned(node, declared)
+    const findings: readonly MergeNote[] = isUnreturned(node, declared)
       ? [...merged.findings, { kind: 'unreturned', path: node.path }]
       : merged.findings;
     return { ...merged, next: isKeptAsLive ? live : merged.next, normalized: declared, findings };
@@ -305,7 +305,7 @@ function mergeCreateOnly(input: MergeInput, node: FieldNode, declared: Json): Me
 function yielded(input: MergeInput, node: FieldNode, declared: Json, cause: string | null): Merged {
   const { live, field } = node;
   const seen = shownLive(input, node);
-  const findings: Finding[] = [{ kind: 'yielded', node, actual: seen ?? null, cause }];
+  const findings: MergeNote[] = [{ kind: 'yielded', node, actual: seen ?? null, cause }];
   const next = live === undefined ? undefined : sentBack(live, field);
   const managed = seen === undefined ? undefined : declaredPart(seen, declared);
   return { next, managed, seen: managed, normalized: declared, findings };

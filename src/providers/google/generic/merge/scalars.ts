@@ -5,7 +5,7 @@ import { areFormsOfOneName } from '../../tables/name-forms.ts';
 import { relativeName } from '../../tables/names.ts';
 import type { Field } from '../model/field.ts';
 import { documentOf, formOf, isSameAddress } from './equivalent-strings.ts';
-import type { Finding, MergeInput } from './field-node.ts';
+import type { MergeInput, MergeNote } from './field-node.ts';
 
 // The normalised values that count as equal in every kind. docs/reference/editing.md has examples.
 
@@ -142,7 +142,7 @@ export function respelling(
   sent: Json | undefined,
   answered: Json | undefined,
   numberOf: NumberOf,
-): Finding[] {
+): MergeNote[] {
   if (typeof sent !== 'string' || typeof answered !== 'string' || field.isSecret) return [];
   const isText = (field.type === 'text' || field.type === 'any') && !(AMOUNT.test(sent) && AMOUNT.test(answered));
   const isWhole = [sent, answered].every((text) => text !== '' && !holdsHidden(text));

@@ -6,12 +6,12 @@ import {
   changed,
   childNode,
   type FieldNode,
-  type Finding,
   isChanged,
   isSentBack,
   joinMembers,
   type Merged,
   type MergeInput,
+  type MergeNote,
   ofKind,
   type Stay,
   sentBack,
@@ -75,7 +75,7 @@ export function isLetGo({ letGo, createOnly, ofParts }: MergeInput, { path, fiel
 }
 
 /** Only the log knows that such a field holds a secret, so later facts keep recording that. */
-function secretLetGo(input: MergeInput, { field, path, applied }: FieldNode): Finding[] {
+function secretLetGo(input: MergeInput, { field, path, applied }: FieldNode): MergeNote[] {
   if (!input.createOnly.includes(field.path)) return [];
   const isRemembered = rememberedOf(input).some((one) => one.secret && isAtOrBelow(one.path, path));
   return isRemembered || holdsHidden(applied) ? [{ kind: 'remembered', path, prunable: false, secret: true }] : [];
@@ -89,7 +89,7 @@ function isRememberedBelow(input: MergeInput, node: FieldNode): boolean {
   return rememberedOf(input).some(({ path }) => path !== node.path && isAtOrBelow(path, node.path));
 }
 
-function kept({ live, field }: FieldNode, findings: readonly Finding[]): Merged {
+function kept({ live, field }: FieldNode, findings: readonly MergeNote[]): Merged {
   const next = live !== undefined && isSentBack(field) ? sentBack(live, field) : undefined;
   return { next, managed: undefined, seen: undefined, normalized: undefined, findings };
 }
@@ -136,7 +136,7 @@ function outcomesTogether(merger: Merger, node: FieldNode, members: Merged): Rea
 /** Of a shared list only the applied elements are dropped. */
 function droppedElements(merger: Merger, node: FieldNode): Merged {
   const { ours, foreign } = splitShared(merger, node, []);
-  const others: Finding[] = foreign.length === 0 ? [] : [{ kind: 'carried', path: node.path }];
+  const others: MergeNote[] = foreign.length === 0 ? [] : [{ kind: 'carried', path: node.path }];
   if (ours.length === 0) return kept(node, others);
   const paths = ours.map((element) => sharedPath(node, element));
   const merged = dropped(merger.input, { ...node, live: ours }, paths);
@@ -152,12 +152,12 @@ function dropped(input: MergeInput, node: FieldNode, paths: readonly string[]): 
   const prunable = earlier?.prunable ?? input.history?.memory !== undefined;
   const isSecret = earlier?.secret === true || holdsHidden(node.applied);
   const remembered = paths.map(
-    (path): Finding => ({ kind: 'remembered', path, prunable, ...(isSecret && { secret: true }) }),
+    (path): MergeNote => ({ kind: 'remembered', path, prunable, ...(isSecret && { secret: true }) }),
   );
   return concluded(input, node, reasonToKeep(input, node) ?? reasonToWait(input, node, prunable), remembered);
 }
 
-function concluded(input: MergeInput, node: FieldNode, stays: Stay | null, remembered: readonly Finding[]): Merged {
+function concluded(input: MergeInput, node: FieldNode, stays: Stay | null, remembered: readonly MergeNote[]): Merged {
   const finding = { kind: 'dropped', path: node.path, actual: shownLive(input, node) ?? null, stays } as const;
   if (stays !== null) return kept(node, [finding, ...remembered]);
   const merged = cleared(input, node);

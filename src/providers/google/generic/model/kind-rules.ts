@@ -36,7 +36,7 @@ export type Same = (
   numberOf?: (projectId: string) => string | undefined,
 ) => boolean;
 
-export interface Refusal {
+export interface ForeseenRefusal {
   readonly detail: string;
   readonly hint: Hint;
 }
@@ -168,7 +168,7 @@ interface ChangeRules {
   /** For those of them that may need a replacement after all: the diagnostic's `replacement.lead`. */
   readonly replaceLeads?: ByPath<string>;
   /** Top-level write-only fields that a new `revision` sends again although Google may ignore them, with the warning. */
-  readonly doubtedResends?: ByPath<Refusal>;
+  readonly doubtedResends?: ByPath<ForeseenRefusal>;
   /** Fields that change only between the resource's `stop` and `start`. */
   readonly needsStop?: Paths;
 }
@@ -369,9 +369,9 @@ export interface BackLink {
 /** The fields that a create accepts, and the reads that a bulk create may skip. If in doubt, let a kind skip none. */
 interface CreateRules {
   /** Why Google would refuse to create the declared resource. Not checked for a resource that exists. */
-  readonly refusal?: (fields: JsonObject, name: string) => Refusal | null;
+  readonly refusal?: (fields: JsonObject, name: string) => ForeseenRefusal | null;
   /** Like `refusal`, but the plan only warns. */
-  readonly doubt?: (fields: JsonObject) => Refusal | null;
+  readonly doubt?: (fields: JsonObject) => ForeseenRefusal | null;
   /** The words for this sort of the kind, if it exists only in regions. The plan warns of any other place. */
   readonly onlyRegional?: (desired: ValueObject) => string | null;
   /** A field whose resources name this one too, so that they can exist only after it. */
@@ -416,7 +416,7 @@ export interface Derivation {
 /** How changed fields become update requests. */
 interface UpdateRules {
   /** Why Google would refuse an update that turns `live` into `next`. Not asked while nothing differs. */
-  readonly refusal?: (next: JsonObject, live: JsonObject, name: string) => Refusal | null;
+  readonly refusal?: (next: JsonObject, live: JsonObject, name: string) => ForeseenRefusal | null;
   /**
    * Top-level fields with their own update method: one method that takes the field, or one without a body for each
    * value.
@@ -480,7 +480,7 @@ interface DeletionRules {
   /** Resources with data that are deleted with it, although they are not inside it. `words` are for the warning. */
   readonly takesAlong?: { readonly words: string; readonly linksIn: (fields: JsonObject) => readonly string[] };
   /** Why Google refuses to delete this live resource, whatever it contains. */
-  readonly refusal?: (live: JsonObject, urn: string | null) => Refusal | null;
+  readonly refusal?: (live: JsonObject, urn: string | null) => ForeseenRefusal | null;
   /** The contents and dependent resources that make Google refuse the delete. */
   readonly refused?: RefusedDelete;
   /**
@@ -506,7 +506,7 @@ interface ReplacementRules {
   /** Whether an item of those collections is safe to lose: it comes with every new resource, or is empty. */
   readonly isNoLoss?: (item: JsonObject) => boolean;
   /** A further reason to refuse. `differing` has the paths of the values that the replacement is to change. */
-  readonly refusal?: (declared: JsonObject, live: JsonObject, differing: readonly string[]) => Refusal | null;
+  readonly refusal?: (declared: JsonObject, live: JsonObject, differing: readonly string[]) => ForeseenRefusal | null;
 }
 
 /** Takes the fields that an import would write, and the live resource with its parent. */

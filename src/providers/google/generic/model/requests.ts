@@ -30,7 +30,7 @@ export interface Live {
 }
 
 /** One planned write. It is built from the newest read, which supplies the etag and the unmanaged values. */
-export interface Write {
+export interface ApiWrite {
   readonly method: Method;
   readonly build: (live: Live) => ApiRequest;
 }
@@ -154,7 +154,7 @@ export function sentInCreate(resource: Resource): JsonObject {
   return omit(resource.fields, setAfterCreate(resource));
 }
 
-export function createWrite(resource: Resource): Write {
+export function createWrite(resource: Resource): ApiWrite {
   const { collection, rules, schema, name } = resource;
   const method = collection.create ?? {};
   const later = setAfterCreate(resource);
@@ -171,7 +171,7 @@ export function createWrite(resource: Resource): Write {
 }
 
 /** Null unless the step asks for the kind's call after a create. */
-export function followUpWrite(resource: Resource): Write | null {
+export function followUpWrite(resource: Resource): ApiWrite | null {
   const { followUp } = resource.rules.create;
   const isAsked = followUp !== undefined && String(resource.options[followUp.option]) === 'true';
   return isAsked ? ownWrite(resource, followUp.method, () => ({})) : null;
@@ -190,7 +190,7 @@ export function generationOf({ collection }: Resource, live: JsonObject): Json |
 }
 
 /** The delete holds only for the generation of `reviewed`, even if it is built again from a later read. */
-export function deleteWrite(resource: Resource, reviewed?: JsonObject): Write {
+export function deleteWrite(resource: Resource, reviewed?: JsonObject): ApiWrite {
   if (resource.rules.naming.part !== undefined) return partWrite(resource, 'delete', ({ body }) => body);
   const method = resource.collection.delete ?? {};
   const build = ({ name, body }: Live) => {
@@ -211,7 +211,7 @@ export function ownWrite(
   resource: Resource,
   wanted: string | Method,
   content: (live: JsonObject) => Pick<Call, 'body' | 'slots'>,
-): Write | null {
+): ApiWrite | null {
   const [suffix, method] = typeof wanted === 'string' ? (methodNamed(resource.collection, wanted) ?? []) : ['', wanted];
   if (method === undefined) return null;
   return {
@@ -237,7 +237,7 @@ export function partWrite(
   resource: Resource,
   change: 'create' | 'update' | 'delete',
   fieldsOf: (live: Live) => JsonObject,
-): Write {
+): ApiWrite {
   const { collection, rules, schema, name } = resource;
   const { list = '', key = '', afterDelete } = rules.naming.part ?? {};
   const { calls } = collection;

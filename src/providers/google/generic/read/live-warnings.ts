@@ -9,7 +9,7 @@ import { type JsonObject, objectOf } from '../../../../core/values/value.ts';
 import { uncheckedLine } from '../../../kit/unchecked.ts';
 import type { Target } from '../../../read-records.ts';
 import { isNewerPath } from '../input/newer-names.ts';
-import { type FieldNode, type Finding, ofKind, type Stay } from '../merge/field-node.ts';
+import { type FieldNode, type MergeNote, ofKind, type Stay } from '../merge/field-node.ts';
 import { isAbsent, isFreeText } from '../merge/scalars.ts';
 import type { Field } from '../model/field.ts';
 import { profileOf } from '../model/profile.ts';
@@ -56,7 +56,7 @@ export function writeOnlyNotes(
 }
 
 /** The remarks on derived values that follow a changed field, or stay behind. */
-export function derivedRemarks(findings: readonly Finding[]): Diagnostic[] {
+export function derivedRemarks(findings: readonly MergeNote[]): Diagnostic[] {
   const moved = ofKind(findings, 'derived').map(({ path, source, before, after }) => {
     const values = holdsHidden(after)
       ? ''
@@ -90,7 +90,7 @@ const WAYS_TO_CLEAR: Readonly<Record<Stay, string>> = {
 };
 
 function droppedWarning(
-  { path, actual, stays }: Extract<Finding, { kind: 'dropped' }>,
+  { path, actual, stays }: Extract<MergeNote, { kind: 'dropped' }>,
   resource: Resource,
   { input }: Decided,
 ): Diagnostic[] {
@@ -138,7 +138,7 @@ export function keptFromFormerUrn(resource: Resource, live: Live, { recorded, ur
   return [diagnostic('FIELD_DROPPED', detail, { hint })];
 }
 
-function movedNote({ node, actual, cause }: Extract<Finding, { kind: 'yielded' }>, decided: Decided): Diagnostic[] {
+function movedNote({ node, actual, cause }: Extract<MergeNote, { kind: 'yielded' }>, decided: Decided): Diagnostic[] {
   if (cause === null) return [];
   const hint = profileOf(node.field).moved?.downgradeHint;
   if (hint !== undefined) {
@@ -157,13 +157,13 @@ function runsAsApplied({ field, applied, live }: FieldNode, { input }: Decided):
   return applied !== undefined && same?.(applied, live, input.live, input.declared, input.numberOf) === true;
 }
 
-function unsendableWarning({ path, declared }: Extract<Finding, { kind: 'unsendable' }>): Diagnostic {
+function unsendableWarning({ path, declared }: Extract<MergeNote, { kind: 'unsendable' }>): Diagnostic {
   const detail = `${path} is declared as ${JSON.stringify(declared)}. The live resource lacks it, and no update can set it.`;
   const hint = 'Remove the field, or list it under create_only.';
   return diagnostic('EMPTY_NOT_SENT', detail, { hint, replacement: { lead: 'If it matters,' } });
 }
 
-function unlistedWarning(findings: readonly Finding[]): Diagnostic[] {
+function unlistedWarning(findings: readonly MergeNote[]): Diagnostic[] {
   const unlisted = ofKind(findings, 'changed').filter(({ node, fixedAt }) => fixedAt === null && node.field.isUnlisted);
   const paths = [...new Set(unlisted.map(({ node }) => node.field.path))];
   const detail = `Google's list of the fields that an update takes lacks ${paths.join(', ')}. Google may refuse the change.`;

@@ -9,12 +9,12 @@ import { boundTo, unbindWrite } from '../deletion/unbind-policies.ts';
 import { mergeBehind } from '../merge/comparison.ts';
 import type { Collection } from '../model/collections.ts';
 import {
+  type ApiWrite,
   createWrite,
   deleteWrite,
   followUpWrite,
   sentInCreate,
   setAfterCreate,
-  type Write,
   writesAround,
 } from '../model/requests.ts';
 import { Resource } from '../model/resource.ts';
@@ -22,7 +22,7 @@ import { editOfFields, editToShow, logicalEdit } from './edit.ts';
 import { addedMembers, addedOptions, withoutAdditions } from './request-additions.ts';
 import { updateWrites } from './update-requests.ts';
 
-function plannedWrites(resource: Resource, context: ChangeContext, editOf: typeof editToShow): Write[] {
+function plannedWrites(resource: Resource, context: ChangeContext, editOf: typeof editToShow): ApiWrite[] {
   const { change, observation, isBuiltInPart } = context;
   if (change === 'delete')
     return [unbindWrite(resource, observation?.resource), deleteWrite(resource)].filter((write) => write !== null);
@@ -64,7 +64,7 @@ export function plannedRequests(resource: Resource, context: ChangeContext): Api
 }
 
 /** The updates that follow a create if Google drops some of its fields. */
-function repeatWrites(resource: Resource): readonly Write[] {
+function repeatWrites(resource: Resource): readonly ApiWrite[] {
   const isSent = (key: string) => Object.keys(sentInCreate(resource)[key] ?? {}).length > 0;
   const keys = resource.rules.create.mayDrop?.filter(isSent) ?? [];
   return keys.length === 0 ? [] : updateWrites(resource, editOfFields(resource, keys));

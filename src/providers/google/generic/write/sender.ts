@@ -10,7 +10,7 @@ import { isCollision } from '../../transport/retry.ts';
 import { BusyWait, MAX_COLLISIONS } from '../../write-kit/busy-retries.ts';
 import { isOperationPath, operationReader } from '../../write-kit/operation-reader.ts';
 import { backOff, resume, sendOnce } from '../../write-kit/send.ts';
-import { getRequest, type Live, type Write } from '../model/requests.ts';
+import { type ApiWrite, getRequest, type Live } from '../model/requests.ts';
 import type { Resource } from '../model/resource.ts';
 
 /** The reads that the sender needs before it repeats a request. */
@@ -21,7 +21,7 @@ interface Rereads {
   isLeftBehind(): Promise<boolean>;
 }
 
-const takesId = ({ method }: Write) => method.options?.['requestId'] !== undefined;
+const takesId = ({ method }: ApiWrite) => method.options?.['requestId'] !== undefined;
 const answeredAtOnce: OperationReader = (_, body) => ({ kind: 'ok', body });
 
 /** Sends the requests of one step and waits for their operations. */
@@ -44,7 +44,7 @@ export class Sender {
   }
 
   /** Sends a request, and retries a refusal or a failed operation while the cause may be transient. */
-  async send(write: Write, first: Live, isCreate = false): Promise<Sent> {
+  async send(write: ApiWrite, first: Live, isCreate = false): Promise<Sent> {
     const busy = new BusyWait(this.#writing, this.#operation);
     let live = first;
     const renew = async () => {
@@ -85,7 +85,7 @@ export class Sender {
     return mayHaveChanged;
   }
 
-  async #sendOnce(write: Write, live: Live, isCreate: boolean, renew: Renew): Promise<Sent> {
+  async #sendOnce(write: ApiWrite, live: Live, isCreate: boolean, renew: Renew): Promise<Sent> {
     const request = this.#build(write, live, isCreate);
     if (holdsHidden(request) && !isMarkMeant(this.#operation, live)) {
       const detail = `The step has ${REDACTED} in place of a secret.`;
@@ -109,7 +109,7 @@ export class Sender {
     return sent;
   }
 
-  #build(write: Write, live: Live, isCreate: boolean): ApiRequest {
+  #build(write: ApiWrite, live: Live, isCreate: boolean): ApiRequest {
     const request = write.build(live);
     if (!isCreate || !takesId(write)) return request;
     return { ...request, query: { requestId: this.#requestId(), ...request.query } };

@@ -3,14 +3,14 @@ import { isJsonObject, type Json, type JsonObject, listOf, objectOf, omit } from
 import { sentBack } from '../merge/field-node.ts';
 import { elementChanges, namingCleared, type Slots } from '../model/calls.ts';
 import type { Field } from '../model/field.ts';
-import { guardsOf, type Live, ownWrite, partWrite, pathOf, standardRequest, type Write } from '../model/requests.ts';
+import { type ApiWrite, guardsOf, type Live, ownWrite, partWrite, pathOf, standardRequest } from '../model/requests.ts';
 import type { Resource } from '../model/resource.ts';
 import { repairFields } from '../read/readiness.ts';
 import { type Edit, narrowed, topLevelKeys } from './edit.ts';
 import { isWithin, methodFor, type Route, routedParts } from './method-for-field.ts';
 
 /** A write with the top-level fields that it changes. */
-type Update = Write & { readonly fields: readonly string[] };
+type Update = ApiWrite & { readonly fields: readonly string[] };
 
 /** The writes that carry an edit out. */
 export function updateWrites(resource: Resource, edit: Edit): Update[] {

@@ -22,6 +22,7 @@ import { answeredMark, hasOtherLabels, isAnsweredBy } from '../deletion/creation
 import { boundTo, unbindWrite } from '../deletion/unbind-policies.ts';
 import { mergeBehind } from '../merge/comparison.ts';
 import {
+  type ApiWrite,
   createWrite,
   deleteWrite,
   followUpWrite,
@@ -29,7 +30,6 @@ import {
   type Live,
   ownWrite,
   sentInCreate,
-  type Write,
   writesAround,
 } from '../model/requests.ts';
 import { Resource } from '../model/resource.ts';
@@ -135,7 +135,7 @@ class Writer {
     if (aroundWrite === undefined) return this.#run();
     const { change, observation } = this.#operation;
     const { before, after } = writesAround(this.#resource, change === 'update' ? observation : null);
-    const sending = (call: Write) => () => this.#sender.send(call, { name: this.#reader.name, body: {} });
+    const sending = (call: ApiWrite) => () => this.#sender.send(call, { name: this.#reader.name, body: {} });
     return aroundWrite.run(this.#resource, this.#operation, {
       before: before && sending(before),
       write: () => this.#run(),

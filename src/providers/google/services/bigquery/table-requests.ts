@@ -1,7 +1,7 @@
 // What a request for a table or a view may carry.
 
 import { type Json, type JsonObject, listOf, objectOf, omit, textAt } from '../../../../core/values/value.ts';
-import type { Completion, Refusal } from '../../generic/model/kind-rules.ts';
+import type { Completion, ForeseenRefusal } from '../../generic/model/kind-rules.ts';
 
 /** BigQuery takes a new view's columns from its query, unless the view names them itself. */
 export function setAfterViewCreate({ view }: JsonObject): readonly string[] {
@@ -54,12 +54,12 @@ function hasRequiredColumn(record: Json | undefined): boolean {
   );
 }
 
-export function whyColumnsAreRefused({ view, schema }: JsonObject): Refusal | null {
+export function whyColumnsAreRefused({ view, schema }: JsonObject): ForeseenRefusal | null {
   if (view == null || !hasRequiredColumn(schema)) return null;
   return { detail: 'A view has no REQUIRED column.', hint: 'Declare the mode NULLABLE, or none.' };
 }
 
-export function whyReplicaIsRefused({ tableReplicationInfo }: JsonObject): Refusal | null {
+export function whyReplicaIsRefused({ tableReplicationInfo }: JsonObject): ForeseenRefusal | null {
   if (tableReplicationInfo == null) return null;
   return {
     detail: 'Only a query creates the replica of a materialized view.',

@@ -1,7 +1,7 @@
 // Settings of a backend service or bucket that Google refuses beside others.
 
 import { type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
-import type { Completion, Refusal } from '../../generic/model/kind-rules.ts';
+import type { Completion, ForeseenRefusal } from '../../generic/model/kind-rules.ts';
 
 function unusedTtls({ cacheMode }: JsonObject): readonly string[] {
   if (cacheMode === 'USE_ORIGIN_HEADERS') return ['clientTtl', 'defaultTtl', 'maxTtl'];
@@ -17,7 +17,7 @@ export const withoutUnusedTtls: Completion = (request) => {
   return { ...request, body: { ...body, cdnPolicy: { ...Object.fromEntries(cleared), ...policy } } };
 };
 
-export function whyTtlIsRefused({ cdnPolicy }: JsonObject): Refusal | null {
+export function whyTtlIsRefused({ cdnPolicy }: JsonObject): ForeseenRefusal | null {
   const policy = objectOf(cdnPolicy);
   const ttl = unusedTtls(policy).find((one) => Number(policy[one]) > 0);
   if (ttl === undefined) return null;
@@ -29,7 +29,7 @@ const isEndpointGroup = (backend: JsonObject) => textAt(backend, 'group').includ
 
 const CAPACITY = /^(capacityScaler|max(Connections|Rate|Utilization)\w*)$/;
 
-export function whyLimitIsRefused({ backends, loadBalancingScheme }: JsonObject, name: string): Refusal | null {
+export function whyLimitIsRefused({ backends, loadBalancingScheme }: JsonObject, name: string): ForeseenRefusal | null {
   const isPassthrough = name.includes('/regions/') && ['INTERNAL', 'EXTERNAL'].includes(String(loadBalancingScheme));
   for (const backend of listOf(backends).map(objectOf)) {
     const limit = Object.keys(backend).find((key) => CAPACITY.test(key) && Number(backend[key]) > 0);

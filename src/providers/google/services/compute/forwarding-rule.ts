@@ -3,7 +3,7 @@ import { advice } from '../../../../core/command-hints.ts';
 import type { Json, JsonObject } from '../../../../core/values/value.ts';
 import { PICKED, pinned, VARIES } from '../../definition/field-facts.ts';
 import { isSameAddress } from '../../generic/merge/equivalent-strings.ts';
-import { type Refusal, refine } from '../../generic/model/kind-rules.ts';
+import { type ForeseenRefusal, refine } from '../../generic/model/kind-rules.ts';
 import { projectOf, relativeName } from '../../tables/names.ts';
 
 const PRIVATE_SERVICE_CONNECT = /\/serviceAttachments\/|^(all-apis|vpc-sc)$/;
@@ -64,7 +64,7 @@ export const refinement = refine('compute.forwardingRules', {
 });
 
 /** Only a passthrough load balancer turns global access on or off in place. */
-function whyAccessStays(next: JsonObject, live: JsonObject): Refusal | null {
+function whyAccessStays(next: JsonObject, live: JsonObject): ForeseenRefusal | null {
   const isGlobal = (rule: JsonObject) => rule['allowGlobalAccess'] === true;
   if (live['loadBalancingScheme'] !== 'INTERNAL_MANAGED' || isGlobal(next) === isGlobal(live)) return null;
   return {

@@ -4,7 +4,7 @@ import { protects, restricts } from '../../../kit/dangers.ts';
 import { formatProblem, type LinkProblem, problem } from '../../../kit/inputs.ts';
 import { pinned, VARIES, ZERO } from '../../definition/field-facts.ts';
 import { withFields } from '../../generic/model/common-rules.ts';
-import { type Derivation, type Refusal, refine } from '../../generic/model/kind-rules.ts';
+import { type Derivation, type ForeseenRefusal, refine } from '../../generic/model/kind-rules.ts';
 import { whyLimitIsRefused, whyTtlIsRefused, withoutUnusedTtls } from './backend-settings.ts';
 import { usersAmong } from './resource-users.ts';
 
@@ -28,7 +28,7 @@ function warnOfOtherType(check: ValueObject): LinkProblem[] {
 }
 
 /** The other protocols have a default port. */
-function whyPortIsMissing({ grpcHealthCheck, grpcTlsHealthCheck }: JsonObject): Refusal | null {
+function whyPortIsMissing({ grpcHealthCheck, grpcTlsHealthCheck }: JsonObject): ForeseenRefusal | null {
   const check = grpcHealthCheck ?? grpcTlsHealthCheck;
   if (!isJsonObject(check) || check['port'] != null || check['portName'] != null) return null;
   if ((check['portSpecification'] ?? 'USE_FIXED_PORT') !== 'USE_FIXED_PORT') return null;

@@ -4,7 +4,7 @@ import { withValue } from '../../../../core/value-paths.ts';
 import { type JsonObject, listOf, objectOf, omit, textAt } from '../../../../core/values/value.ts';
 import type { EditEffect } from '../../../kit/edit-effects.ts';
 import { type CallsFor, elementAt, type FieldEdit, type MethodCall } from '../../generic/model/calls.ts';
-import type { Completion, Refusal } from '../../generic/model/kind-rules.ts';
+import type { Completion, ForeseenRefusal } from '../../generic/model/kind-rules.ts';
 import { lastId, locationIn } from '../../tables/names.ts';
 
 const disksOf = (holder: JsonObject) => listOf(holder['disks']).map(objectOf);
@@ -86,7 +86,7 @@ export const BOOT_DISK_GROWTH: EditEffect = {
   holdsFor: ({ desired }, { before }) => Number(desired) > Number(elementAt(before, 'disks', 0)['diskSizeGb']),
 };
 
-export function whyNoRestart(machine: JsonObject, options: JsonObject): Refusal | null {
+export function whyNoRestart(machine: JsonObject, options: JsonObject): ForeseenRefusal | null {
   // Google returns only the hash of a key that the customer supplies.
   if (disksOf(machine).some((disk) => 'sha256' in objectOf(disk['diskEncryptionKey'])))
     return {

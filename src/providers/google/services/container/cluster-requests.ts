@@ -3,7 +3,7 @@
 import { valueAt, withValue } from '../../../../core/value-paths.ts';
 import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import type { CallsFor, MethodCall } from '../../generic/model/calls.ts';
-import type { Completion, Refusal } from '../../generic/model/kind-rules.ts';
+import type { Completion, ForeseenRefusal } from '../../generic/model/kind-rules.ts';
 
 const DISK_DRIVER = 'addonsConfig.gcePersistentDiskCsiDriverConfig';
 
@@ -27,7 +27,7 @@ const withDiskDriver: Completion = (request, desired) =>
     ? request
     : { ...request, body: withValue(objectOf(request.body), `cluster.${DISK_DRIVER}.enabled`.split('.'), true) };
 
-export function whyOwnZoneIsMissing({ locations }: JsonObject, name: string): Refusal | null {
+export function whyOwnZoneIsMissing({ locations }: JsonObject, name: string): ForeseenRefusal | null {
   const zone = /\/(?:locations|zones)\/([a-z]+-[a-z]+\d+-[a-z])\//.exec(name)?.[1];
   const zones = listOf(locations);
   const areAllKnown = zones.every((one) => /^[a-z\d-]+$/.test(String(one)));
@@ -41,7 +41,7 @@ export function whyOwnZoneIsMissing({ locations }: JsonObject, name: string): Re
 
 const ADDITIVE_SCOPE = 'networkConfig.dnsConfig.additiveVpcScopeDnsDomain';
 
-export function whyDnsScopeStays(next: JsonObject, live: JsonObject): Refusal | null {
+export function whyDnsScopeStays(next: JsonObject, live: JsonObject): ForeseenRefusal | null {
   const [wanted, had] = [next, live].map((cluster) => valueAt(cluster, ADDITIVE_SCOPE) || '');
   if (valueAt(live, 'autopilot.enabled') !== true || wanted === had) return null;
   return {
@@ -51,7 +51,7 @@ export function whyDnsScopeStays(next: JsonObject, live: JsonObject): Refusal | 
 }
 
 /** Without private nodes or a range for its control plane, a cluster takes the older field only in an update. */
-export function whyEndpointIsRefused(fields: JsonObject): Refusal | null {
+export function whyEndpointIsRefused(fields: JsonObject): ForeseenRefusal | null {
   const { enablePrivateEndpoint, enablePrivateNodes, masterIpv4CidrBlock } = objectOf(fields['privateClusterConfig']);
   const hasOtherWay = enablePrivateNodes || masterIpv4CidrBlock || fields['controlPlaneEndpointsConfig'];
   if (enablePrivateEndpoint !== true || hasOtherWay) return null;

@@ -59,10 +59,10 @@ export function grantActionOf(holder: string, form: string): string {
 }
 
 /** Takes a grant for a resource's step. False if a step has it already: a grant may have only one. */
-export type Claim = (grant: string) => boolean;
+export type TakeGrant = (grant: string) => boolean;
 
 /** Translates the four IAM types of any resource. `resource` has the policy. */
-export function iamSteps(type: string, resource: string, attributes: Attributes, claim: Claim): TranslatedStep[] {
+export function iamSteps(type: string, resource: string, attributes: Attributes, claim: TakeGrant): TranslatedStep[] {
   const [, holder = '', form = ''] = IAM_TYPE.exec(type) ?? [];
   if (form === 'audit_config') return [auditStep(resource, attributes)];
   const policy = form === 'policy' ? policyOf(attributes.take('policy_data')) : { bindings: [bindingOf(attributes)] };

@@ -4,7 +4,7 @@ import { ofField } from '../../../../core/changes/field-dangers.ts';
 import { type JsonObject, jsonEquals, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import { implies } from '../../../kit/access-narrowing.ts';
 import { gainedIn, isEmptySide, wideningOfWhole } from '../../../kit/access-widening.ts';
-import type { Finding } from '../../../kit/dangers.ts';
+import type { DangerText } from '../../../kit/dangers.ts';
 
 type Rule = ReturnType<typeof rulesOf>[number];
 
@@ -25,7 +25,7 @@ function around(rule: Rule, others: readonly Rule[]): readonly Rule[] {
 }
 
 /** Describes the limits of this old rule that the new rules lack. */
-function lostLimits(rule: Rule, has: readonly Rule[]): readonly Finding[] {
+function lostLimits(rule: Rule, has: readonly Rule[]): readonly DangerText[] {
   const successors = around(rule, has);
   const strictest = successors.find(({ flag }) => flag !== null);
   if (strictest !== undefined)
@@ -42,7 +42,7 @@ function lostLimits(rule: Rule, has: readonly Rule[]): readonly Finding[] {
 /**
  * Describes what this new rule allows beyond the old ones. A rule without limits also overrides an inherited policy.
  */
-function newAllowances(rule: Rule, had: readonly Rule[]): readonly Finding[] {
+function newAllowances(rule: Rule, had: readonly Rule[]): readonly DangerText[] {
   const former = around(rule, had);
   if (former.some(({ limits }) => !limits)) return [];
   if (!rule.limits) return [`it lifts the constraint${rule.condition === '' ? '' : ` when ${rule.condition}`}`];
@@ -52,7 +52,7 @@ function newAllowances(rule: Rule, had: readonly Rule[]): readonly Finding[] {
 }
 
 /** Without inheritance the parent's denied values no longer hold. With it, its allowed values join the policy's own. */
-function changedInheritance(had: JsonObject, has: JsonObject): readonly Finding[] {
+function changedInheritance(had: JsonObject, has: JsonObject): readonly DangerText[] {
   const [before, after] = [had, has].map(({ spec }) => objectOf(spec)['inheritFromParent'] === true);
   if (isEmptySide(had) || before === after || rulesOf(has).some(({ flag }) => flag !== null)) return [];
   if (before) return ["its parent's rules no longer apply"];

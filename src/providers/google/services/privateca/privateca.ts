@@ -1,13 +1,13 @@
 import type { ChangeContext } from '../../../../core/steps/action-spec.ts';
 import { type JsonObject, objectOf } from '../../../../core/values/value.ts';
-import { type BuiltKind, type Refusal, refine } from '../../generic/model/kind-rules.ts';
+import { type BuiltKind, type ForeseenRefusal, refine } from '../../generic/model/kind-rules.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import { partlyDone, unfinished } from '../../write-kit/results.ts';
 
 export const service = describeService('privateca', { product: 'Certificate Authority Service' });
 
-function whyNotActivated({ type, subordinateConfig, state }: JsonObject): Refusal | null {
+function whyNotActivated({ type, subordinateConfig, state }: JsonObject): ForeseenRefusal | null {
   if (type !== 'SUBORDINATE' || (subordinateConfig ?? state) == null) return null;
   return {
     detail: 'A new subordinate authority has no subordinateConfig and no state until its issuer has signed it.',

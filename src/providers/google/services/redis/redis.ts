@@ -2,7 +2,7 @@ import { type JsonObject, objectOf, textAt } from '../../../../core/values/value
 import { keepsFor, protects, withDefault } from '../../../kit/dangers.ts';
 import { given, PICKED, pinned, VARIES, ZERO } from '../../definition/field-facts.ts';
 import { allocatedRange, EFFECTIVE_MAINTENANCE, isUpgrade, MAINTENANCE } from '../../generic/model/common-rules.ts';
-import { type Completion, type Refusal, refine } from '../../generic/model/kind-rules.ts';
+import { type Completion, type ForeseenRefusal, refine } from '../../generic/model/kind-rules.ts';
 import { primaryFirst } from '../../generic/model/replication-order.ts';
 import { describeService, hostLabel, PAGE_SIZE } from '../../generic/model/service-rules.ts';
 import { projectOf } from '../../tables/names.ts';
@@ -38,7 +38,7 @@ const withBackupMode: Completion = (request) => {
 
 const LEAST_GB_FOR_REPLICAS = 5;
 
-function whyReplicasAreRefused(next: JsonObject, live: JsonObject): Refusal | null {
+function whyReplicasAreRefused(next: JsonObject, live: JsonObject): ForeseenRefusal | null {
   const enablesReplicas = next['readReplicasMode'] === WITH_REPLICAS && live['readReplicasMode'] !== WITH_REPLICAS;
   const isTooSmall = Number(live['memorySizeGb']) < LEAST_GB_FOR_REPLICAS;
   if (!enablesReplicas || !isTooSmall) return null;

@@ -4,7 +4,7 @@ import { keepsWith, protects, shortens } from '../../../kit/dangers.ts';
 import { given, type Mover, pinned } from '../../definition/field-facts.ts';
 import type { CallsFor } from '../../generic/model/calls.ts';
 import { withMask } from '../../generic/model/common-rules.ts';
-import { type Completion, type Refusal, refine } from '../../generic/model/kind-rules.ts';
+import { type Completion, type ForeseenRefusal, refine } from '../../generic/model/kind-rules.ts';
 import { describeService, hostLabel } from '../../generic/model/service-rules.ts';
 
 export const service = describeService('spanner', { product: 'Spanner', idForms: { instances: hostLabel(64) } });
@@ -13,7 +13,7 @@ const AUTOSCALING: Mover = { by: 'autoscalingConfig', explains: (_, __, instance
 
 const CAPACITIES = ['nodeCount', 'processingUnits', 'autoscalingConfig'];
 
-function whyCapacityIsRefused(fields: JsonObject): Refusal | null {
+function whyCapacityIsRefused(fields: JsonObject): ForeseenRefusal | null {
   const capacity = CAPACITIES.find((key) => fields[key]);
   if (fields['instanceType'] !== 'FREE_INSTANCE' || capacity === undefined) return null;
   return { detail: `Google refuses ${capacity} for a free instance.`, hint: `Remove ${capacity}.` };

@@ -2,7 +2,7 @@
 
 import { valueAt } from '../../../../core/value-paths.ts';
 import { type JsonObject, objectOf, omit } from '../../../../core/values/value.ts';
-import type { Completion, Refusal } from '../../generic/model/kind-rules.ts';
+import type { Completion, ForeseenRefusal } from '../../generic/model/kind-rules.ts';
 
 const ACTIVATION = 'settings.activationPolicy';
 export const WITH_REPLICAS = 'includeReplicasForMajorVersionUpgrade';
@@ -24,7 +24,7 @@ export function stopComesLast(fields: JsonObject): readonly string[] {
   return isStopped(fields) ? [ACTIVATION] : [];
 }
 
-export function whyStoppedIsRefused(next: JsonObject, live: JsonObject): Refusal | null {
+export function whyStoppedIsRefused(next: JsonObject, live: JsonObject): ForeseenRefusal | null {
   if (!isStopped(live) || !isStopped(next)) return null;
   return {
     detail: 'The instance is stopped, and Google changes nothing of a stopped instance.',

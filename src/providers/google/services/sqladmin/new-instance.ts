@@ -2,7 +2,7 @@
 
 import { valueAt, withValue } from '../../../../core/value-paths.ts';
 import { type JsonObject, objectOf } from '../../../../core/values/value.ts';
-import type { Completion, Refusal } from '../../generic/model/kind-rules.ts';
+import type { Completion, ForeseenRefusal } from '../../generic/model/kind-rules.ts';
 
 const BINARY_LOG = 'settings.backupConfiguration.binaryLogEnabled';
 
@@ -16,7 +16,7 @@ export const withoutBinaryLog: Completion = (request, desired) =>
     ? request
     : { ...request, body: withValue(objectOf(request.body), BINARY_LOG.split('.'), false) };
 
-export function doubtOfInstance(fields: JsonObject): Refusal | null {
+export function doubtOfInstance(fields: JsonObject): ForeseenRefusal | null {
   const { databaseVersion, masterInstanceName, rootPassword } = fields;
   if (!String(databaseVersion).startsWith('MYSQL') || masterInstanceName || rootPassword) return null;
   return {

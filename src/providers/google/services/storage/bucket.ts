@@ -12,7 +12,7 @@ import {
 } from '../../../kit/dangers.ts';
 import { defaultKey } from '../../../kit/edit-effects.ts';
 import { NEVER, ZERO } from '../../definition/field-facts.ts';
-import { type Completion, ignoreCase, type Refusal, refine } from '../../generic/model/kind-rules.ts';
+import { type Completion, type ForeseenRefusal, ignoreCase, refine } from '../../generic/model/kind-rules.ts';
 import { occupantNamed } from '../../generic/model/refused-delete.ts';
 import type { Live } from '../../generic/model/requests.ts';
 import { LISTS_ACL } from './acl.ts';
@@ -145,7 +145,7 @@ export const refinement = refine('storage.buckets', {
 });
 
 /** Only a method of its own locks a policy. Nobody can undo that, so `apply` never calls it. */
-function whyLockIsRefused(next: JsonObject, live: JsonObject, name: string): Refusal | null {
+function whyLockIsRefused(next: JsonObject, live: JsonObject, name: string): ForeseenRefusal | null {
   const isLocked = (bucket: JsonObject) => objectOf(bucket['retentionPolicy'])['isLocked'] === true;
   if (!isLocked(next) || isLocked(live)) return null;
   const lock = onRealCloud(`gcloud storage buckets update ${name.replace('b/', 'gs://')} --lock-retention-period`);

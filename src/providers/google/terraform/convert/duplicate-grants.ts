@@ -1,13 +1,13 @@
 import { append } from '../../../../core/graph.ts';
 import type { Instance } from '../../../kit/terraform/document.ts';
-import type { Claim } from '../../services/iam/terraform-grants.ts';
+import type { TakeGrant } from '../../services/iam/terraform-grants.ts';
 
 /** Several resources may make the same grant. The first one's step declares it for all of them. */
 export class GrantClaims {
   readonly #owners = new Map<string, Instance>();
   readonly #reliedOn = new Map<Instance, Instance[]>();
 
-  of(instance: Instance): Claim {
+  of(instance: Instance): TakeGrant {
     return (grant) => {
       const owner = this.#owners.get(grant);
       if (owner === undefined) this.#owners.set(grant, instance);

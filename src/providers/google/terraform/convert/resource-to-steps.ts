@@ -7,11 +7,11 @@ import { objectOf } from '../../../../core/values/value.ts';
 import type { Attributes, TranslatedStep } from '../../definition/terraform-attributes.ts';
 import { policyResource } from '../../iam/requests.ts';
 import {
-  type Claim,
   containerOfGrants,
   IAM_TYPE,
   iamSteps,
   isGrantAction,
+  type TakeGrant,
 } from '../../services/iam/terraform-grants.ts';
 import { hasTrait } from '../attribute-traits.ts';
 import { grantedName, kindsOf, repeatsName } from '../find-kind-and-name.ts';
@@ -20,7 +20,7 @@ import { genericStep } from './attributes-to-fields.ts';
 import { accounted } from './completeness-check.ts';
 
 /** For a translation that only checks one resource. */
-const EVERY_GRANT: Claim = () => true;
+const EVERY_GRANT: TakeGrant = () => true;
 
 export function isGeneric(type: string): boolean {
   return !WRITTEN_TYPES.has(type) && !IAM_TYPE.test(type);

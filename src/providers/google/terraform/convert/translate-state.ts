@@ -25,7 +25,7 @@ import {
 } from '../../definition/terraform-attributes.ts';
 import { Field } from '../../generic/model/field.ts';
 import { creatable } from '../../inventory/creatable-fields.ts';
-import type { Claim } from '../../services/iam/terraform-grants.ts';
+import type { TakeGrant } from '../../services/iam/terraform-grants.ts';
 import { hasTrait } from '../attribute-traits.ts';
 import { TYPES } from '../service-rules.ts';
 import { GrantClaims } from './duplicate-grants.ts';
@@ -270,7 +270,7 @@ export function valuesAt(value: Json | undefined, [key, ...rest]: readonly strin
 }
 
 /** The live read has supplied the values that the attributes lack, except those that Google never returns. */
-function liveSteps(type: string, { step }: LiveResource, attributes: Attributes, claim: Claim) {
+function liveSteps(type: string, { step }: LiveResource, attributes: Attributes, claim: TakeGrant) {
   if (step !== undefined) return [step];
   const checked = attributes.with(attributes.values);
   stepsOf(type, checked);

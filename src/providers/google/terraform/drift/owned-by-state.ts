@@ -21,7 +21,7 @@ const PROJECT_ID = /^(?:[a-z0-9.-]+:)?[a-z0-9][a-z0-9-]{0,62}$/;
 /** A name below a project, folder or organisation. A type whose id is one of those three is only a setting of it. */
 const INNER_NAME = /^[a-zA-Z]+\/[^/]+\/[^/]+\/./;
 
-interface Claim extends Pick<ForeignClaims, 'owned' | 'names'> {
+interface InstanceClaim extends Pick<ForeignClaims, 'owned' | 'names'> {
   readonly isUnidentified?: boolean;
 }
 
@@ -50,7 +50,7 @@ function projectAmong(names: readonly string[], values: JsonObject): string | un
   return known.find((id) => !isNumber(id)) ?? known[0];
 }
 
-export function claimOf(instance: Instance, all: readonly Instance[]): Claim {
+export function claimOf(instance: Instance, all: readonly Instance[]): InstanceClaim {
   const type = typeOf(instance);
   // Terraform marks a name that comes from a sensitive variable. It is only compared here, and never shown.
   const values = withPartsOfId(instance.type, instance.values);

@@ -5,14 +5,14 @@ import {
   WHY,
   Withheld,
 } from '../../../../../src/providers/google/definition/terraform-attributes.ts';
-import { type Claim, iamSteps } from '../../../../../src/providers/google/services/iam/terraform-grants.ts';
+import { iamSteps, type TakeGrant } from '../../../../../src/providers/google/services/iam/terraform-grants.ts';
 
 const [ANN, BOB] = ['user:ann@acme.example', 'user:bob@acme.example'];
 const [role, condition] = ['roles/pubsub.viewer', { title: 'day', expression: 'request.time.getHours() < 18' }];
 const TOPIC = '//pubsub.googleapis.com/projects/shop/topics/orders';
 const LATER = new Withheld(WHY.unknown, 'is unknown');
 
-function translate(form: string, values: Block, claim: Claim = () => true) {
+function translate(form: string, values: Block, claim: TakeGrant = () => true) {
   const attributes = new Attributes(values);
   const steps = iamSteps(`pubsub_topic_iam_${form}`, TOPIC, attributes, claim);
   return { steps, inputs: steps.map(({ input }) => input), omitted: attributes.omissions.map(({ why }) => why) };
@@ -67,7 +67,7 @@ test.each<[string, Block, object]>([
 
 test('a grant that another step has is left out, whatever the case of its address', () => {
   const taken = new Set<string>();
-  const claim: Claim = (grant) => taken.size < taken.add(grant).size;
+  const claim: TakeGrant = (grant) => taken.size < taken.add(grant).size;
   translate('member', { role, member: ANN }, claim);
   expect(translate('member', { role, member: 'user:Ann@acme.example' }, claim)).toMatchObject({
     steps: [],
