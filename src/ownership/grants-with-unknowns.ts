@@ -13,8 +13,7 @@ import {
   type Value,
   type ValueObject,
 } from '../core/values/value.ts';
-import type { Ownership } from './resource-index.ts';
-import { soleAccessOf } from './revocable-access.ts';
+import { type Ownership, soleAccessOf } from './resource-index.ts';
 import type { LinkedStep } from './step-resources.ts';
 
 /** A declared grant whose member, role or resource is still unknown. */

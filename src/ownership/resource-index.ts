@@ -18,7 +18,8 @@ import type {
 } from '../core/steps/action-spec.ts';
 import type { Catalogues, OwnershipCatalogue } from '../core/steps/catalogue.ts';
 import { isOtherMark } from '../core/steps/creation-mark.ts';
-import { isJsonObject, isKnown, type Json, once, type ValueObject } from '../core/values/value.ts';
+import type { Access } from '../core/steps/member-access.ts';
+import { isJsonObject, isKnown, type Json, objectOf, once, type ValueObject } from '../core/values/value.ts';
 
 /**
  * Identifies a real resource: all URNs of that resource have the same key. Only `Ownership.keyOf` makes a key, and a
@@ -475,4 +476,10 @@ export function hasOtherMark(owned: Owned | undefined, seen: Observation | null)
 /** Whether the read found that the step's resource does not exist, and that somebody else's resource has its name. */
 export function isNameTaken(seen: Observation): boolean {
   return seen.kind === 'unreadable' && seen.takenBy !== undefined;
+}
+
+/** Undefined unless the resource is nothing but one member's access: a grant, a membership or an IAM database login. */
+export function soleAccessOf({ catalogues }: Ownership, resource: Placed): Access | undefined {
+  const { accessIn, accessList } = catalogues.get(resource.provider)?.traitsOf(resource.resourceType) ?? {};
+  return accessList === undefined ? accessIn?.(objectOf(resource.lastDesired))[0] : undefined;
 }

@@ -1,18 +1,11 @@
 // Access must stay revocable. So in a prune, a container's protection keeps access only for whatever runs on it.
 import { append } from '../core/graph.ts';
-import type { Access } from '../core/steps/member-access.ts';
-import { lazily, objectOf } from '../core/values/value.ts';
+import { lazily } from '../core/values/value.ts';
 import type { Related } from './deletion-candidates.ts';
 import { usesOfKeeper, withRestOfLog } from './mark-and-sweep.ts';
-import type { Ownership, Placed, ResourceKey } from './resource-index.ts';
+import { type ResourceKey, soleAccessOf } from './resource-index.ts';
 import type { Reason } from './retention-reason.ts';
 import { ACTS_WITH } from './use-graph.ts';
-
-/** Undefined unless the resource is nothing but one member's access: a grant, a membership or an IAM database login. */
-export function soleAccessOf({ catalogues }: Ownership, resource: Placed): Access | undefined {
-  const { accessIn, accessList } = catalogues.get(resource.provider)?.traitsOf(resource.resourceType) ?? {};
-  return accessList === undefined ? accessIn?.(objectOf(resource.lastDesired))[0] : undefined;
-}
 
 /** Returns a test for the candidates that no container's protection covers. `kept` may still grow. */
 export function revocableTest(

@@ -38,8 +38,7 @@ import {
   meansApplied,
   namesOtherMember,
 } from './grants-with-unknowns.ts';
-import { isRenamable, type Ownership, type ResourceKey } from './resource-index.ts';
-import { soleAccessOf } from './revocable-access.ts';
+import { isRenamable, type Ownership, type ResourceKey, soleAccessOf } from './resource-index.ts';
 import { isRecordOf, type LinkedStep, StepResources } from './step-resources.ts';
 
 /**

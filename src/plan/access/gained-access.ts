@@ -4,7 +4,7 @@ import { type Access, accessBeyond, typedMember } from '../../core/steps/member-
 import { isUnreadAddress } from '../../core/steps/needed-outputs.ts';
 import { isUnknown, objectOf, once, referencesIn, type Value, type ValueObject } from '../../core/values/value.ts';
 import { mayBecome } from '../../ownership/grants-with-unknowns.ts';
-import { soleAccessOf } from '../../ownership/revocable-access.ts';
+import { soleAccessOf } from '../../ownership/resource-index.ts';
 import type { LinkedStep } from '../../ownership/step-resources.ts';
 import type { Planning } from '../context.ts';
 import { listedDeclarers } from '../declared/in-other-stacks.ts';

@@ -10,8 +10,7 @@ import { type Phrase, phrase, phraseSentence } from '../../core/steps/reason-phr
 import { localAddress } from '../../core/steps/step.ts';
 import { lazily, onceWeakly } from '../../core/values/value.ts';
 import { coOwnersOf } from '../../ownership/claims.ts';
-import type { Ownership } from '../../ownership/resource-index.ts';
-import { soleAccessOf } from '../../ownership/revocable-access.ts';
+import { type Ownership, soleAccessOf } from '../../ownership/resource-index.ts';
 import type { LinkedStep } from '../../ownership/step-resources.ts';
 import type { Planning } from '../context.ts';
 import { readAsDeclared } from '../decide/read-without-planning.ts';

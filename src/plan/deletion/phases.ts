@@ -8,7 +8,7 @@ import { append, closureOf, type Edges, groupBy } from '../../core/graph.ts';
 import { stackName } from '../../core/log/fold.ts';
 import { phrase } from '../../core/steps/reason-phrases.ts';
 import { displayObject, lazily, once } from '../../core/values/value.ts';
-import { soleAccessOf } from '../../ownership/revocable-access.ts';
+import { soleAccessOf } from '../../ownership/resource-index.ts';
 import type { User } from '../../ownership/use-graph.ts';
 import { onlyDropsMembers } from '../access/step-access.ts';
 import type { Planning } from '../context.ts';
