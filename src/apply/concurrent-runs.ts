@@ -6,9 +6,9 @@ import { assertsOwnership, claimsOn, endsOwnership, saysGone } from '../core/log
 import type { CreationMark } from '../core/steps/creation-mark.ts';
 import { objectOf } from '../core/values/value.ts';
 import type { IntentBody, LaterRow, OpenIntent } from '../eventlog/event-log.ts';
-import { appliedProtect, isProtected, protectionOf } from '../ownership/protection.ts';
-import type { Ownership, Placed, ResourceKey } from '../ownership/resource-index.ts';
-import { type User, useGraph } from '../ownership/use-graph.ts';
+import type { Ownership, Placed, ResourceKey } from '../ownership/identity/resource-index.ts';
+import { appliedProtect, isProtected, protectionOf } from '../ownership/protection/protection.ts';
+import { type User, useGraph } from '../ownership/uses/use-graph.ts';
 
 // Locks are by stack, so two runs can reach for one resource. The log orders their rows, and the earlier row wins.
 

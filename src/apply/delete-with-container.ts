@@ -3,7 +3,7 @@ import { blockedBy, type Diagnostic } from '../core/diagnostics.ts';
 import { hasPendingWrite } from '../core/documents/plan.ts';
 import { isHeldByCloud } from '../core/steps/blocking-contents.ts';
 import { displayObject } from '../core/values/value.ts';
-import { STATED, useGraph } from '../ownership/use-graph.ts';
+import { STATED, useGraph } from '../ownership/uses/use-graph.ts';
 import { hasIdOfOccupant } from '../plan/deletion/blocking-contents.ts';
 import { resourceOfStep } from '../plan/deletion/steps-that-remove.ts';
 import { awaitedSteps } from '../plan/graph/edges.ts';

@@ -12,7 +12,7 @@ import type {
   RowBody,
   RowContext,
 } from '../eventlog/event-log.ts';
-import type { Ownership } from '../ownership/resource-index.ts';
+import type { Ownership } from '../ownership/identity/resource-index.ts';
 import type { EnginePorts, RunSettings } from '../plan/engine-ports.ts';
 import { isCertain } from '../plan/intents/resolve-intent.ts';
 import type { Prepared } from '../plan/prepare/prepare.ts';

@@ -5,7 +5,7 @@ import type { ProviderFact } from '../core/log/facts.ts';
 import { type Access, accessText } from '../core/steps/member-access.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
 import type { HasHistory } from '../eventlog/history.ts';
-import { type Ownership, soleAccessOf } from '../ownership/resource-index.ts';
+import { type Ownership, soleAccessOf } from '../ownership/identity/resource-index.ts';
 import type { Create } from './rollback.ts';
 
 function accessOfFact(ownership: Ownership, fact: ProviderFact): Access | undefined {

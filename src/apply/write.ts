@@ -5,7 +5,7 @@ import type { ProviderFact } from '../core/log/facts.ts';
 import { addressInStack } from '../core/steps/step.ts';
 import { isJsonObject, lazily } from '../core/values/value.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
-import { liveFields } from '../ownership/live-protection.ts';
+import { liveFields } from '../ownership/protection/live-protection.ts';
 import { comesWithContainer } from '../plan/decide/built-in-parts.ts';
 import { isPromptRevocation } from '../plan/deletion/phases.ts';
 import { factsOfWrite, intendedFact, ownFact } from '../plan/facts/step-facts.ts';

@@ -2,10 +2,10 @@ import type { Owned } from '../core/log/fold.ts';
 import type { Observation } from '../core/steps/action-spec.ts';
 import { isOtherMark, markInside } from '../core/steps/creation-mark.ts';
 import type { Sessions } from './cloud-readers.ts';
-import type { Related } from './deletion-candidates.ts';
-import { decideRetention, type RetentionResult } from './implicit-grants.ts';
-import { type Deleted, readOwned } from './live-protection.ts';
-import { hasOtherMark, namesakeOf, Ownership, type ResourceKey } from './resource-index.ts';
+import { hasOtherMark, namesakeOf, Ownership, type ResourceKey } from './identity/resource-index.ts';
+import type { Related } from './protection/deletion-candidates.ts';
+import { decideRetention, type RetentionResult } from './protection/implicit-grants.ts';
+import { type Deleted, readOwned } from './protection/live-protection.ts';
 
 /** Reads an owned resource from the cloud. Returns null if this run can't or must not read that resource. */
 export type ReadOwned = (owned: Owned) => Promise<Observation | null>;

@@ -1,11 +1,11 @@
 // A resource needs no request of its own if another delete takes it along.
 import type { Owned } from '../core/log/fold.ts';
 import { lazily, objectOf } from '../core/values/value.ts';
-import { Containment } from './containment.ts';
-import type { Candidate, Container, Deletion } from './deletion-candidates.ts';
-import { waives } from './deletion-waivers.ts';
-import type { RetentionResult } from './implicit-grants.ts';
-import type { ResourceKey } from './resource-index.ts';
+import type { ResourceKey } from './identity/resource-index.ts';
+import type { Candidate, Container, Deletion } from './protection/deletion-candidates.ts';
+import { waives } from './protection/deletion-waivers.ts';
+import type { RetentionResult } from './protection/implicit-grants.ts';
+import { Containment } from './uses/containment.ts';
 
 type Type = Pick<Owned, 'provider' | 'resourceType'>;
 

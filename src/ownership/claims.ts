@@ -4,7 +4,7 @@ import { claimsOn, foldFacts, type Owned, type OwnershipModel, ownedBy } from '.
 import { stackList } from '../core/steps/reason-phrases.ts';
 import type { LogState } from '../eventlog/event-log.ts';
 import { type HasHistory, historyOf } from '../eventlog/history.ts';
-import type { Ownership } from './resource-index.ts';
+import type { Ownership } from './identity/resource-index.ts';
 
 /**
  * The stacks that have applied or adopted the resource under exactly this `urn` and still claim it, oldest claim first.

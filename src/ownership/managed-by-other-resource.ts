@@ -5,7 +5,7 @@ import { type Diagnostic, diagnostic, shortList } from '../core/diagnostics.ts';
 import { compareText, groupBy } from '../core/graph.ts';
 import { type Owned, wasTakenOver } from '../core/log/fold.ts';
 import type { Json } from '../core/values/value.ts';
-import type { Ownership } from './resource-index.ts';
+import type { Ownership } from './identity/resource-index.ts';
 
 export interface Claim {
   readonly owned: Owned;

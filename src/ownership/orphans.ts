@@ -1,6 +1,6 @@
 import { compareText } from '../core/graph.ts';
 import type { Owned } from '../core/log/fold.ts';
-import type { Ownership } from './resource-index.ts';
+import type { Ownership } from './identity/resource-index.ts';
 
 /** The URNs that the playbooks declare, and those under which the log has the resources that their steps found. */
 export interface Declared {

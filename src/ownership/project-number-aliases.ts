@@ -3,8 +3,8 @@ import { groupBy } from '../core/graph.ts';
 import { urnsByResourceId } from '../core/log/fold.ts';
 import type { Declaration, NamedWithin, Observation } from '../core/steps/action-spec.ts';
 import { declaredTarget, type OpenedReader, readSessions, readTarget } from './cloud-readers.ts';
-import { appliedProtect } from './protection.ts';
-import { Ownership } from './resource-index.ts';
+import { Ownership } from './identity/resource-index.ts';
+import { appliedProtect } from './protection/protection.ts';
 
 // A URN may name its project by number (`projects/123`) or by id (`projects/acme`). Usually a fact in the log shows
 // that a number and an id are one project. Where no fact does, this module reads the project from the cloud.

@@ -9,7 +9,7 @@ import type { Catalogues } from '../core/steps/catalogue.ts';
 import type { GuardSpec, Playbook, Reconcile } from '../core/steps/step.ts';
 import type { Actor, EventLog, LogState } from '../eventlog/event-log.ts';
 import type { Sessions } from '../ownership/cloud-readers.ts';
-import type { Selection } from '../ownership/target-selection.ts';
+import type { Selection } from '../ownership/identity/target-selection.ts';
 import type { DriftIgnore } from '../playbook/config/project.ts';
 import type { ProviderPool } from '../providers/lifecycle-provider.ts';
 import type { AheadReaders } from './read-ahead/active-readers.ts';

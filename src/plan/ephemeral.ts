@@ -6,7 +6,7 @@ import { type Diagnostic, diagnostic, resourceList } from '../core/diagnostics.t
 import { hasPendingWrite } from '../core/documents/plan.ts';
 import { isMade, type Owned } from '../core/log/fold.ts';
 import { stackWords } from '../ownership/claims.ts';
-import { namesakeOf, type Ownership } from '../ownership/resource-index.ts';
+import { namesakeOf, type Ownership } from '../ownership/identity/resource-index.ts';
 import { isInEphemeralStack } from './facts/creation-keys.ts';
 import { otherClaims } from './facts/log-entries.ts';
 import type { PreparedStep } from './prepare/link-steps.ts';

@@ -7,7 +7,7 @@ import { stackPrefix } from '../core/steps/address.ts';
 import type { Bearing } from '../core/steps/catalogue.ts';
 import type { Output, Playbook, Step } from '../core/steps/step.ts';
 import { once, referencesIn } from '../core/values/value.ts';
-import type { Ownership } from '../ownership/resource-index.ts';
+import type { Ownership } from '../ownership/identity/resource-index.ts';
 import { loggedOwnership, planningFrom, providerOpener } from './context.ts';
 import { prepareWithReads } from './decide/resolve-identities.ts';
 import { type EnginePorts, type PlanRequest, readLog } from './engine-ports.ts';

@@ -6,7 +6,7 @@ import { stackPrefix } from '../core/steps/address.ts';
 import { flattened, NO_SOURCES } from '../core/steps/result-sources.ts';
 import type { Output, Publisher } from '../core/steps/step.ts';
 import { display, isKnown, jsonEquals, memberOf, referencesIn } from '../core/values/value.ts';
-import { isTargeted } from '../ownership/target-selection.ts';
+import { isTargeted } from '../ownership/identity/target-selection.ts';
 import type { Planning } from './context.ts';
 import { stacksOfPlaybooks } from './declared/in-playbook.ts';
 import { recordedBy } from './declared/undeclared-resources.ts';

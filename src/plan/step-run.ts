@@ -31,7 +31,7 @@ import {
   type ValueObject,
 } from '../core/values/value.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
-import type { Ownership } from '../ownership/resource-index.ts';
+import type { Ownership } from '../ownership/identity/resource-index.ts';
 import type { LifecycleProvider } from '../providers/lifecycle-provider.ts';
 import type { Dependency, OperationState, Target } from '../providers/read-records.ts';
 import type { IssuedKey } from '../providers/write-records.ts';

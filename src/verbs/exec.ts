@@ -20,7 +20,7 @@ import { altersFold, stackName } from '../core/log/fold.ts';
 import type { Step } from '../core/steps/step.ts';
 import { display, type Reference, referencesIn, type Value, type ValueObject } from '../core/values/value.ts';
 import { readSessions } from '../ownership/cloud-readers.ts';
-import type { Ownership } from '../ownership/resource-index.ts';
+import type { Ownership } from '../ownership/identity/resource-index.ts';
 import { blockUnresolved, type PlanContext, type Planning, startPlanning } from '../plan/context.ts';
 import { dropWarningsForLiveValues } from '../plan/decide/live-value-warnings.ts';
 import { planStep } from '../plan/decide/plan-step.ts';

@@ -6,8 +6,8 @@ import { claimsOn, type Owned } from '../core/log/fold.ts';
 import { digestOf } from '../core/values/value.ts';
 import type { LogState } from '../eventlog/event-log.ts';
 import { claimantsOf } from '../ownership/claims.ts';
+import { Ownership } from '../ownership/identity/resource-index.ts';
 import { byUrn } from '../ownership/orphans.ts';
-import { Ownership } from '../ownership/resource-index.ts';
 import type { EnginePorts, RunSettings } from '../plan/engine-ports.ts';
 import { runningRequest, WAIT_FOR_RUN } from '../plan/intents/messages.ts';
 

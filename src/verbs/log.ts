@@ -3,8 +3,8 @@ import type { OwnedEntry, OwnedReport } from '../core/documents/reports.ts';
 import { claimsOn, forStack, type Owned } from '../core/log/fold.ts';
 import type { Catalogues } from '../core/steps/catalogue.ts';
 import type { LogState } from '../eventlog/event-log.ts';
+import { Ownership } from '../ownership/identity/resource-index.ts';
 import { byUrn } from '../ownership/orphans.ts';
-import { Ownership } from '../ownership/resource-index.ts';
 import { reportEntry, stackNotice } from './watching/owned-report-parts.ts';
 
 export interface OwnedRequest {

@@ -3,7 +3,7 @@ import type { Output } from '../core/steps/step.ts';
 import { didYouMean } from '../core/text/did-you-mean.ts';
 import { isHidden, REDACTED } from '../core/values/redaction-marks.ts';
 import { isKnown, type JsonObject, referencesIn } from '../core/values/value.ts';
-import { Ownership } from '../ownership/resource-index.ts';
+import { Ownership } from '../ownership/identity/resource-index.ts';
 import { liveResults } from '../plan/decide/read-without-planning.ts';
 import { prepareWithReads } from '../plan/decide/resolve-identities.ts';
 import type { EnginePorts, PlanRequest } from '../plan/engine-ports.ts';

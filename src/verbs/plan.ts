@@ -8,7 +8,7 @@ import { isUrn, stackPrefix } from '../core/steps/address.ts';
 import { uncheckedIn } from '../core/steps/needed-outputs.ts';
 import { displayObject } from '../core/values/value.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
-import { isNameOf } from '../ownership/target-selection.ts';
+import { isNameOf } from '../ownership/identity/target-selection.ts';
 import { blockUnresolved, type Planning, startPlanning } from '../plan/context.ts';
 import { prepareWithReads } from '../plan/decide/resolve-identities.ts';
 import { unansweredClaims, withUnanswered } from '../plan/declared/claims-without-playbook.ts';

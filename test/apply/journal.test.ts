@@ -6,7 +6,7 @@ import { hasChanges } from '../../src/core/documents/plan.ts';
 import type { ProviderFact } from '../../src/core/log/facts.ts';
 import { foldFacts } from '../../src/core/log/fold.ts';
 import type { IntentBody, LaterRow, RowBody } from '../../src/eventlog/event-log.ts';
-import { Ownership } from '../../src/ownership/resource-index.ts';
+import { Ownership } from '../../src/ownership/identity/resource-index.ts';
 import { googleCatalogue } from '../../src/providers/google/catalogue.ts';
 import { fact as googleFact } from '../core/support/facts.ts';
 import { at, boxFact, codesOf, digestOf, House, outcomesOf, thrownBy } from '../support/in-memory/house.ts';

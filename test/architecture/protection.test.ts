@@ -6,7 +6,7 @@ const FOLD = /^src\/(core\/log\/fold|eventlog\/fold\/|eventlog\/shared\/target-f
 const RAW_READ =
   /[mM]odel\.protection\b|\bprotection\.(get|has|keys|size)\b|\bprotection\b[^{}\n]*\}(: \w*Model| = [\w.#]*model)/;
 
-it('reads the raw protection only in ownership/protection.ts and in the fold', () => {
+it('reads the raw protection only in ownership/protection/protection.ts and in the fold', () => {
   const readers = SOURCE_PATHS.filter((path) => !FOLD.test(path) && RAW_READ.test(read(path)));
-  expect(readers).toEqual(['src/ownership/protection.ts']);
+  expect(readers).toEqual(['src/ownership/protection/protection.ts']);
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { foldFacts } from '../../src/core/log/fold.ts';
+import { Ownership } from '../../src/ownership/identity/resource-index.ts';
 import { detectAliases, detectOrphans, detectOrphansScoped } from '../../src/ownership/orphans.ts';
-import { Ownership } from '../../src/ownership/resource-index.ts';
 import { googleCatalogue } from '../../src/providers/google/catalogue.ts';
 import { fact } from '../core/support/facts.ts';
 

@@ -140,7 +140,7 @@ export interface Declaration {
   readonly urn: string | null;
   /** Set if the URN is that of another step with this suffix, and that step's URN is still unknown. */
   readonly urnInside?: { readonly address: string; readonly suffix: string };
-  /** Set if releases gave the resource other URNs. All of those end in this text. See ownership/legacy-folder-urns.ts. */
+  /** Set if releases gave the resource other URNs. All of those end in this text. See ownership/identity/legacy-folder-urns.ts. */
   readonly aliasSuffix?: string;
   /** The names in the input that only the cloud can resolve, such as a folder's path, and that have no id yet. */
   readonly lookups?: readonly string[];
@@ -187,7 +187,7 @@ export interface Declaration {
    * The steps in `after` whose resources are of a kind that can use this resource. Only a read shows whether they do.
    */
   readonly mayUse?: readonly string[];
-  /** For a key that the cloud names: the id that `infra` gives it, which ends its URN. See ownership/issued-keys.ts. */
+  /** For a key that the cloud names: the id that `infra` gives it, which ends its URN. See ownership/identity/issued-keys.ts. */
   readonly logicalId?: string | undefined;
   /** For a key: the addresses of the secret version steps that store the key's secret as their `data`. */
   readonly storedBy?: readonly string[];

@@ -24,7 +24,7 @@ export interface UnprotectOffer {
 /** Why a step's change is shown but not made, although the step is not blocked. */
 export type Hold =
   | PlainHold
-  /** A rule of ownership/retention.ts, or of an authoritative step, keeps the resource. */
+  /** A rule of ownership/protection/retention.ts, or of an authoritative step, keeps the resource. */
   | {
       readonly reason: 'retained';
       readonly why: Phrase;

@@ -1,5 +1,5 @@
 import { unprunedIn } from '../../core/documents/plan.ts';
-import { isTargeted } from '../../ownership/target-selection.ts';
+import { isTargeted } from '../../ownership/identity/target-selection.ts';
 import { type Applied, planOrApply, runOnLiveResources } from '../run/apply-plan.ts';
 import type { Call } from '../run/call.ts';
 import type { Planned } from '../run/playbook-run.ts';

@@ -7,7 +7,7 @@ import { stackPrefix } from '../../core/steps/address.ts';
 import { objectOf } from '../../core/values/value.ts';
 import type { LogState } from '../../eventlog/event-log.ts';
 import { overtakenClaims } from '../../ownership/claims.ts';
-import { isTargeted } from '../../ownership/target-selection.ts';
+import { isTargeted } from '../../ownership/identity/target-selection.ts';
 import { stacksOfPlaybooks } from '../../plan/declared/in-playbook.ts';
 import { DEFAULT_OPTIONS } from '../../plan/engine-ports.ts';
 import { nextCommands, stacksToUndo } from '../../verbs/drift/next-commands.ts';

@@ -3,9 +3,9 @@
 import { DiagnosticError } from '../../core/diagnostics.ts';
 import { stackName } from '../../core/log/fold.ts';
 import { printAddress } from '../../core/steps/address.ts';
-import type { Ownership } from '../../ownership/resource-index.ts';
-import { StepResources } from '../../ownership/step-resources.ts';
-import type { StepUrn } from '../../ownership/target-selection.ts';
+import type { Ownership } from '../../ownership/identity/resource-index.ts';
+import { StepResources } from '../../ownership/identity/step-resources.ts';
+import type { StepUrn } from '../../ownership/identity/target-selection.ts';
 import { type Prepared, prepare, withKeysOf } from '../../plan/prepare/prepare.ts';
 import type { Call } from '../run/call.ts';
 import type { Configuration } from '../workspace/configuration.ts';

@@ -1,7 +1,7 @@
 import type { Edges } from '../../core/graph.ts';
 import type { OwnershipModel } from '../../core/log/fold.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
-import { dependenciesOfOwned } from '../../ownership/dependencies.ts';
+import { dependenciesOfOwned } from '../../ownership/uses/dependencies.ts';
 
 /** The resources that the log owns. The HTML reports of `drift` and `orphans` draw them around the findings. */
 export interface OwnedResources {

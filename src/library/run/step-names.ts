@@ -9,7 +9,7 @@ import { isUrn, nameInUrn, stackPrefix } from '../../core/steps/address.ts';
 import type { LazyCatalogues } from '../../core/steps/catalogue.ts';
 import { displayObject, type Json, objectOf, onceWeakly } from '../../core/values/value.ts';
 import type { LogState } from '../../eventlog/event-log.ts';
-import { type StepUrn, stepsNamed } from '../../ownership/target-selection.ts';
+import { type StepUrn, stepsNamed } from '../../ownership/identity/target-selection.ts';
 import type { KnownSteps } from '../../views/model/resource-names.ts';
 import type { Described } from '../../views/model/words.ts';
 

@@ -4,7 +4,7 @@ import { groupBy } from '../../core/graph.ts';
 import { textsIn } from '../../core/value-paths.ts';
 import { holdsHidden } from '../../core/values/redaction-marks.ts';
 import { type JsonObject, omit } from '../../core/values/value.ts';
-import { withoutProse } from '../../ownership/names-in-text.ts';
+import { withoutProse } from '../../ownership/uses/names-in-text.ts';
 import type { StateClaims } from '../../verbs/drift/terraform/claims.ts';
 import type { StateUser } from '../../verbs/orphans/users.ts';
 

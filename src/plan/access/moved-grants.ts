@@ -10,8 +10,8 @@ import { type Phrase, phrase, phraseSentence } from '../../core/steps/reason-phr
 import { localAddress } from '../../core/steps/step.ts';
 import { lazily, onceWeakly } from '../../core/values/value.ts';
 import { coOwnersOf } from '../../ownership/claims.ts';
-import { type Ownership, soleAccessOf } from '../../ownership/resource-index.ts';
-import type { LinkedStep } from '../../ownership/step-resources.ts';
+import { type Ownership, soleAccessOf } from '../../ownership/identity/resource-index.ts';
+import type { LinkedStep } from '../../ownership/identity/step-resources.ts';
 import type { Planning } from '../context.ts';
 import { readAsDeclared } from '../decide/read-without-planning.ts';
 import {

@@ -4,8 +4,8 @@ import { claimsOn, stackName } from '../../core/log/fold.ts';
 import type { PresentObservation } from '../../core/steps/action-spec.ts';
 import { type Access, accessBeyond } from '../../core/steps/member-access.ts';
 import { displayObject, type Json, listOf, objectOf, type ValueObject } from '../../core/values/value.ts';
-import { type Ownership, soleAccessOf } from '../../ownership/resource-index.ts';
-import type { LinkedStep } from '../../ownership/step-resources.ts';
+import { type Ownership, soleAccessOf } from '../../ownership/identity/resource-index.ts';
+import type { LinkedStep } from '../../ownership/identity/step-resources.ts';
 import { resourceOfStep } from '../deletion/steps-that-remove.ts';
 import type { DeclaredStep, StepRun } from '../step-run.ts';
 

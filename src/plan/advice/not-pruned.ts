@@ -6,9 +6,9 @@ import { advice, type Hint, infra, joinHints, PLAYBOOK, sentence } from '../../c
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { mentions, type Phrase, phraseSentence } from '../../core/steps/reason-phrases.ts';
-import { appliedProtect, isProtected, protectionOf, takesWord } from '../../ownership/protection.ts';
-import type { Ownership } from '../../ownership/resource-index.ts';
-import type { Reason } from '../../ownership/retention-reason.ts';
+import type { Ownership } from '../../ownership/identity/resource-index.ts';
+import { appliedProtect, isProtected, protectionOf, takesWord } from '../../ownership/protection/protection.ts';
+import type { Reason } from '../../ownership/protection/retention-reason.ts';
 import type { Planning } from '../context.ts';
 import { handOverHint } from '../declared/in-other-stacks.ts';
 import { endOfRollout, endOfUse } from '../deletion/remaining-users.ts';

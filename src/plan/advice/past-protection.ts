@@ -25,7 +25,8 @@ import { type Hint, joinHints, mention, sentence } from '../../core/command-hint
 import type { Owned } from '../../core/log/fold.ts';
 import { outermostUse } from '../../core/steps/address.ts';
 import { displayObject, type Json, objectOf } from '../../core/values/value.ts';
-import type { Way } from '../../ownership/deletion-waivers.ts';
+import type { Ownership } from '../../ownership/identity/resource-index.ts';
+import type { Way } from '../../ownership/protection/deletion-waivers.ts';
 import {
   appliedProtect,
   isExplicit,
@@ -34,9 +35,8 @@ import {
   type Protection,
   protectionOf,
   withoutGuard,
-} from '../../ownership/protection.ts';
-import type { Ownership } from '../../ownership/resource-index.ts';
-import type { PlainObstacle, ProtectionObstacle, Reason } from '../../ownership/retention-reason.ts';
+} from '../../ownership/protection/protection.ts';
+import type { PlainObstacle, ProtectionObstacle, Reason } from '../../ownership/protection/retention-reason.ts';
 import type { PreparedStep } from '../prepare/link-steps.ts';
 import {
   type Advising,

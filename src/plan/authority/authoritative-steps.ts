@@ -8,7 +8,7 @@ import { groupBy } from '../../core/graph.ts';
 import { isMade } from '../../core/log/fold.ts';
 import { grantText, type LiveGrant, namesNobody } from '../../core/steps/authoritative-grants.ts';
 import { displayObject, objectOf } from '../../core/values/value.ts';
-import { namesakeOf } from '../../ownership/resource-index.ts';
+import { namesakeOf } from '../../ownership/identity/resource-index.ts';
 import type { PlanContext } from '../context.ts';
 import { withDependants } from '../decide/blocked-dependants.ts';
 import { readAsDeclared } from '../decide/read-without-planning.ts';

@@ -5,12 +5,12 @@ import { type Diagnostic, diagnostic, isError, resourceList } from '../../core/d
 import type { Owned } from '../../core/log/fold.ts';
 import { failureOf } from '../../core/steps/readiness.ts';
 import { displayObject, type Json, jsonEquals, objectOf, referencesIn } from '../../core/values/value.ts';
-import { enclosing } from '../../ownership/containment.ts';
-import { type LiveResources, liveFields, readLiveGuards } from '../../ownership/live-protection.ts';
-import type { Placed } from '../../ownership/resource-index.ts';
-import type { Reason } from '../../ownership/retention-reason.ts';
-import { stepNameOf } from '../../ownership/target-selection.ts';
-import { useGraph } from '../../ownership/use-graph.ts';
+import type { Placed } from '../../ownership/identity/resource-index.ts';
+import { stepNameOf } from '../../ownership/identity/target-selection.ts';
+import { type LiveResources, liveFields, readLiveGuards } from '../../ownership/protection/live-protection.ts';
+import type { Reason } from '../../ownership/protection/retention-reason.ts';
+import { enclosing } from '../../ownership/uses/containment.ts';
+import { useGraph } from '../../ownership/uses/use-graph.ts';
 import {
   GIVE_KEYS,
   refusalFor,

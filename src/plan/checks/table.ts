@@ -1,5 +1,5 @@
 // The checks of a write, in order. Each holds in a plan, under `exec` and just before the write, unless its row waives
-// that moment and says why. The rules that keep a resource from deletion have their own table: ownership/deletion-waivers.ts.
+// that moment and says why. The rules that keep a resource from deletion have their own table: ownership/protection/deletion-waivers.ts.
 
 import { reviewAccess } from '../access-review.ts';
 import { whyAfterFailedExecution, whyStopped } from '../decide/dependencies.ts';

@@ -4,7 +4,7 @@ import type { Owned } from '../../core/log/fold.ts';
 import type { Observation } from '../../core/steps/action-spec.ts';
 import type { ProviderCatalogue } from '../../core/steps/catalogue.ts';
 import { displayObject, isJsonObject, type JsonObject, objectOf } from '../../core/values/value.ts';
-import type { Ownership } from '../../ownership/resource-index.ts';
+import type { Ownership } from '../../ownership/identity/resource-index.ts';
 import type { PlannedStep } from '../step-run.ts';
 
 type Applied = Pick<Owned, 'provider' | 'resourceType' | 'lastDesired'>;

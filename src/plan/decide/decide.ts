@@ -10,8 +10,8 @@ import type { Observation, PresentObservation } from '../../core/steps/action-sp
 import { failureOf, type Readiness, readinessErrors } from '../../core/steps/readiness.ts';
 import { displayObject, isJsonObject, jsonEquals } from '../../core/values/value.ts';
 import { sharingNote, twoOwnersWarning } from '../../ownership/claims.ts';
-import { liveFields } from '../../ownership/live-protection.ts';
-import { hasOtherMark } from '../../ownership/resource-index.ts';
+import { hasOtherMark } from '../../ownership/identity/resource-index.ts';
+import { liveFields } from '../../ownership/protection/live-protection.ts';
 import type { OpenedProvider, ReadSession } from '../../providers/lifecycle-provider.ts';
 import type { Target } from '../../providers/read-records.ts';
 import { anotherName } from '../advice/past-refused-replacement.ts';

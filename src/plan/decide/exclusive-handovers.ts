@@ -7,7 +7,7 @@ import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { append, closureOf, groupBy } from '../../core/graph.ts';
 import { reasonSentence } from '../../core/steps/hold-reasons.ts';
-import { isProtected, protectionOf, takesWord, withoutGuard } from '../../ownership/protection.ts';
+import { isProtected, protectionOf, takesWord, withoutGuard } from '../../ownership/protection/protection.ts';
 import { lift } from '../advice/past-protection.ts';
 import type { PlanContext } from '../context.ts';
 import { isPruning } from '../declared/undeclared-resources.ts';

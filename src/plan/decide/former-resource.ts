@@ -6,7 +6,7 @@ import { groupBy } from '../../core/graph.ts';
 import { claimsOn, type Owned } from '../../core/log/fold.ts';
 import { localAddress } from '../../core/steps/step.ts';
 import { displayObject, onceWeakly } from '../../core/values/value.ts';
-import { isRenamable, type Ownership } from '../../ownership/resource-index.ts';
+import { isRenamable, type Ownership } from '../../ownership/identity/resource-index.ts';
 import type { PlanContext } from '../context.ts';
 import { storesData } from '../dangers/lost-data.ts';
 import { entriesOfStep } from '../facts/log-entries.ts';

@@ -5,8 +5,8 @@ import { advice, distinctHints, type Hint, infra, joinHints, PLAYBOOK, sentence 
 import { blockedBy, type Diagnostic, diagnostic, resourceList, shortList } from '../../core/diagnostics.ts';
 import { type Owned, stackName } from '../../core/log/fold.ts';
 import { isKnown } from '../../core/values/value.ts';
-import { StepResources } from '../../ownership/step-resources.ts';
-import { useGraph, userName } from '../../ownership/use-graph.ts';
+import { StepResources } from '../../ownership/identity/step-resources.ts';
+import { useGraph, userName } from '../../ownership/uses/use-graph.ts';
 import type { Judgement } from '../checks/check-type.ts';
 import type { PlanContext } from '../context.ts';
 import { stackOf } from '../declared/in-own-stack.ts';

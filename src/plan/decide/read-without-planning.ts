@@ -21,9 +21,9 @@ import {
   resolveTarget,
   type Sessions,
 } from '../../ownership/cloud-readers.ts';
-import { isNameTaken, isRenamable, type Ownership } from '../../ownership/resource-index.ts';
-import { StepResources } from '../../ownership/step-resources.ts';
-import type { Selection } from '../../ownership/target-selection.ts';
+import { isNameTaken, isRenamable, type Ownership } from '../../ownership/identity/resource-index.ts';
+import { StepResources } from '../../ownership/identity/step-resources.ts';
+import type { Selection } from '../../ownership/identity/target-selection.ts';
 import type { Target } from '../../providers/read-records.ts';
 import type { Planning } from '../context.ts';
 import type { VerbOptions } from '../engine-ports.ts';

@@ -5,8 +5,8 @@ import { advice, type Hint, infra, SOME_URN } from '../../core/command-hints.ts'
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { Observation } from '../../core/steps/action-spec.ts';
 import { type CreationMark, isMarkInside, isOtherMark, markInside } from '../../core/steps/creation-mark.ts';
-import { readOwned } from '../../ownership/live-protection.ts';
-import { hasOtherId, hasOtherMark } from '../../ownership/resource-index.ts';
+import { hasOtherId, hasOtherMark } from '../../ownership/identity/resource-index.ts';
+import { readOwned } from '../../ownership/protection/live-protection.ts';
 import type { PlanContext } from '../context.ts';
 import { markingContainers, placedOf } from '../facts/creation-keys.ts';
 import { owningStacks } from '../facts/log-entries.ts';

@@ -9,7 +9,7 @@ import type { Catalogues } from '../../core/steps/catalogue.ts';
 import type { Playbook, Step } from '../../core/steps/step.ts';
 import { isKnown, lazily, type Value, type ValueObject } from '../../core/values/value.ts';
 import { type CloudAccess, openReader, readSessions, type Sessions } from '../../ownership/cloud-readers.ts';
-import { Ownership } from '../../ownership/resource-index.ts';
+import { Ownership } from '../../ownership/identity/resource-index.ts';
 import { type EnginePorts, type PlanRequest, readLog } from '../engine-ports.ts';
 import { lateIdentities } from '../prepare/awaited-reads.ts';
 import type { PreparedStep } from '../prepare/link-steps.ts';

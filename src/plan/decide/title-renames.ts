@@ -2,7 +2,7 @@
 // place, if that takes it from nobody and an update can do all that the step asks for. Otherwise it means a new one.
 
 import type { Owned } from '../../core/log/fold.ts';
-import { StepResources } from '../../ownership/step-resources.ts';
+import { StepResources } from '../../ownership/identity/step-resources.ts';
 import type { PlanContext } from '../context.ts';
 import { declaredByListedStacks } from '../declared/in-other-stacks.ts';
 import { declaredElsewhere, stackOf } from '../declared/in-own-stack.ts';

@@ -7,7 +7,7 @@ import { advice, infra, PLAYBOOK } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { Baseline } from '../../core/log/facts.ts';
 import { displayObject } from '../../core/values/value.ts';
-import { namesakeOf } from '../../ownership/resource-index.ts';
+import { namesakeOf } from '../../ownership/identity/resource-index.ts';
 import type { PlanContext } from '../context.ts';
 import { judgeOf } from '../facts/baselines.ts';
 import { newestEntry, otherClaims } from '../facts/log-entries.ts';

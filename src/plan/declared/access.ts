@@ -18,9 +18,9 @@ import {
   mayList,
   meansApplied,
   type Named,
-} from '../../ownership/grants-with-unknowns.ts';
-import type { Ownership, ResourceKey } from '../../ownership/resource-index.ts';
-import type { LinkedStep } from '../../ownership/step-resources.ts';
+} from '../../ownership/identity/grants-with-unknowns.ts';
+import type { Ownership, ResourceKey } from '../../ownership/identity/resource-index.ts';
+import type { LinkedStep } from '../../ownership/identity/step-resources.ts';
 import { accessListOf, accessOf, appliedAccess } from '../access/step-access.ts';
 import type { EnginePorts } from '../engine-ports.ts';
 import type { PreparedStep } from '../prepare/link-steps.ts';

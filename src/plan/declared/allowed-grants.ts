@@ -6,7 +6,7 @@ import { claimsOn, stackName } from '../../core/log/fold.ts';
 import type { PolicyQuery } from '../../core/steps/authoritative-grants.ts';
 import { displayObject, objectOf, textAt } from '../../core/values/value.ts';
 import type { OpenIntent } from '../../eventlog/event-log.ts';
-import type { Described } from '../../ownership/grants-with-unknowns.ts';
+import type { Described } from '../../ownership/identity/grants-with-unknowns.ts';
 import type { PreparedStep } from '../prepare/link-steps.ts';
 import { type AccessRequest, type DeclaredAccess, declaredAccess, type Reach } from './access.ts';
 import { recordedBy } from './undeclared-resources.ts';

@@ -1,9 +1,9 @@
 import { type Owned, stackName } from '../../core/log/fold.ts';
 import { type Phrase, phrase } from '../../core/steps/reason-phrases.ts';
-import type { Deletion } from '../../ownership/deletion-candidates.ts';
-import type { Ownership } from '../../ownership/resource-index.ts';
-import { StepResources } from '../../ownership/step-resources.ts';
-import { isNameOf } from '../../ownership/target-selection.ts';
+import type { Ownership } from '../../ownership/identity/resource-index.ts';
+import { StepResources } from '../../ownership/identity/step-resources.ts';
+import { isNameOf } from '../../ownership/identity/target-selection.ts';
+import type { Deletion } from '../../ownership/protection/deletion-candidates.ts';
 import type { Planning } from '../context.ts';
 import { readAsDeclared } from '../decide/read-without-planning.ts';
 import type { PreparedStep } from '../prepare/link-steps.ts';

@@ -10,10 +10,10 @@ import { localAddress, type Playbook, playbooksIn } from '../../core/steps/step.
 import { lazily, onceWeakly } from '../../core/values/value.ts';
 import type { LogState } from '../../eventlog/event-log.ts';
 import { coOwnersOf, leftToOthersNote } from '../../ownership/claims.ts';
-import type { Ownership } from '../../ownership/resource-index.ts';
-import { isCertain, type Match, StepMatcher } from '../../ownership/step-matcher.ts';
-import type { LinkedStep } from '../../ownership/step-resources.ts';
-import { stepNameOf } from '../../ownership/target-selection.ts';
+import type { Ownership } from '../../ownership/identity/resource-index.ts';
+import { isCertain, type Match, StepMatcher } from '../../ownership/identity/step-matcher.ts';
+import type { LinkedStep } from '../../ownership/identity/step-resources.ts';
+import { stepNameOf } from '../../ownership/identity/target-selection.ts';
 import type { Planning } from '../context.ts';
 import { DEFAULT_OPTIONS, type EnginePorts, type ListedStack } from '../engine-ports.ts';
 import type { IntendedVerdict } from '../prepare/link-steps.ts';

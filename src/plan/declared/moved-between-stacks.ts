@@ -9,7 +9,7 @@ import { phrase } from '../../core/steps/reason-phrases.ts';
 import { playbooksIn } from '../../core/steps/step.ts';
 import { textAt } from '../../core/values/value.ts';
 import { stackWords } from '../../ownership/claims.ts';
-import { isTargeted } from '../../ownership/target-selection.ts';
+import { isTargeted } from '../../ownership/identity/target-selection.ts';
 import type { Planning } from '../context.ts';
 import type { VerbOptions } from '../engine-ports.ts';
 import { isInEphemeralStack } from '../facts/creation-keys.ts';

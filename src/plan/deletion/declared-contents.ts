@@ -3,9 +3,9 @@
 
 import { blockedBy, type Diagnostic, shortList } from '../../core/diagnostics.ts';
 import { displayObject, isKnown, type ValueObject } from '../../core/values/value.ts';
-import { contentsAtAnyDepth } from '../../ownership/containment.ts';
-import type { Placed } from '../../ownership/resource-index.ts';
-import type { LinkedStep } from '../../ownership/step-resources.ts';
+import type { Placed } from '../../ownership/identity/resource-index.ts';
+import type { LinkedStep } from '../../ownership/identity/step-resources.ts';
+import { contentsAtAnyDepth } from '../../ownership/uses/containment.ts';
 import type { PlanContext } from '../context.ts';
 import { readAsDeclared } from '../decide/read-without-planning.ts';
 import { stackOf } from '../declared/in-own-stack.ts';

@@ -1,5 +1,5 @@
 // The one planner of deletions. `destroy`, `--prune`, a clean-up, a delete step, a replacement and a rollback only
-// choose its candidates. The rules that keep a candidate are in ownership/retention.ts.
+// choose its candidates. The rules that keep a candidate are in ownership/protection/retention.ts.
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import { isMade, type Owned } from '../../core/log/fold.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
@@ -7,12 +7,12 @@ import { type Phrase, phrase, phraseSentence } from '../../core/steps/reason-phr
 import { type ReadOwned, type Remaining, retainedUnlessGone } from '../../ownership/already-deleted.ts';
 import { CascadingDeletes } from '../../ownership/cascading-deletes.ts';
 import { leftToOthersNote, underEachUrn } from '../../ownership/claims.ts';
-import { Containment } from '../../ownership/containment.ts';
-import type { Candidate, Container, Deletion } from '../../ownership/deletion-candidates.ts';
-import { waives } from '../../ownership/deletion-waivers.ts';
-import { appliedProtect } from '../../ownership/protection.ts';
-import type { ResourceKey } from '../../ownership/resource-index.ts';
-import type { Reason } from '../../ownership/retention-reason.ts';
+import type { ResourceKey } from '../../ownership/identity/resource-index.ts';
+import type { Candidate, Container, Deletion } from '../../ownership/protection/deletion-candidates.ts';
+import { waives } from '../../ownership/protection/deletion-waivers.ts';
+import { appliedProtect } from '../../ownership/protection/protection.ts';
+import type { Reason } from '../../ownership/protection/retention-reason.ts';
+import { Containment } from '../../ownership/uses/containment.ts';
 import type { Advising } from '../advice/place-edits.ts';
 import type { IntendedVerdict, PreparedStep } from '../prepare/link-steps.ts';
 import { whatStaysPublic } from './kept-public-access.ts';

@@ -5,7 +5,7 @@ import { addUnlessCycle, groupBy, topologicalOrder } from '../../core/graph.ts';
 import type { Owned, OwnershipModel } from '../../core/log/fold.ts';
 import { textsIn } from '../../core/value-paths.ts';
 import { displayObject, textAt } from '../../core/values/value.ts';
-import type { Kind } from '../../ownership/resource-index.ts';
+import type { Kind } from '../../ownership/identity/resource-index.ts';
 import type { PlanContext } from '../context.ts';
 import { graphOf } from '../graph/edges.ts';
 import type { PreparedStep } from '../prepare/link-steps.ts';

@@ -3,9 +3,9 @@
 
 import { isError } from '../../core/diagnostics.ts';
 import { claimsOn, type Owned } from '../../core/log/fold.ts';
-import { enclosing } from '../../ownership/containment.ts';
-import { assessDeleteOf, type Deleted, type LiveResources } from '../../ownership/live-protection.ts';
-import { isExplicit, protectionOf, withoutGuard } from '../../ownership/protection.ts';
+import { assessDeleteOf, type Deleted, type LiveResources } from '../../ownership/protection/live-protection.ts';
+import { isExplicit, protectionOf, withoutGuard } from '../../ownership/protection/protection.ts';
+import { enclosing } from '../../ownership/uses/containment.ts';
 import type { Planning } from '../context.ts';
 import { stackOf } from '../declared/in-own-stack.ts';
 import { mayBeOf } from '../declared/in-playbook.ts';

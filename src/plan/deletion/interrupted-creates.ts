@@ -1,5 +1,5 @@
 import type { OpenIntent } from '../../eventlog/event-log.ts';
-import { StepResources } from '../../ownership/step-resources.ts';
+import { StepResources } from '../../ownership/identity/step-resources.ts';
 import type { Planning } from '../context.ts';
 import { readAsDeclared } from '../decide/read-without-planning.ts';
 import { doneBeforeEdit, settleIntent } from '../intents/resolve-intent.ts';

@@ -6,10 +6,10 @@ import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
 import { objectOf } from '../../core/values/value.ts';
-import { enclosing } from '../../ownership/containment.ts';
-import type { Deletion } from '../../ownership/deletion-candidates.ts';
-import { isProtected, protectionOf } from '../../ownership/protection.ts';
-import { publicGrantsIn } from '../../ownership/use-graph.ts';
+import type { Deletion } from '../../ownership/protection/deletion-candidates.ts';
+import { isProtected, protectionOf } from '../../ownership/protection/protection.ts';
+import { enclosing } from '../../ownership/uses/containment.ts';
+import { publicGrantsIn } from '../../ownership/uses/use-graph.ts';
 import { type Advising, placeRelease, stepOfOwned } from '../advice/place-edits.ts';
 
 /**

@@ -2,10 +2,10 @@
 // the rest: contents go before their container, and a user before the resource that it uses.
 import { addUnlessCycle, append, type Edges } from '../../core/graph.ts';
 import type { Owned } from '../../core/log/fold.ts';
-import { Containment } from '../../ownership/containment.ts';
-import type { Related } from '../../ownership/deletion-candidates.ts';
-import type { ResourceKey } from '../../ownership/resource-index.ts';
-import { RUNS_ON } from '../../ownership/use-graph.ts';
+import type { ResourceKey } from '../../ownership/identity/resource-index.ts';
+import type { Related } from '../../ownership/protection/deletion-candidates.ts';
+import { Containment } from '../../ownership/uses/containment.ts';
+import { RUNS_ON } from '../../ownership/uses/use-graph.ts';
 import { graphOf } from '../graph/edges.ts';
 import type { PreparedStep } from '../prepare/link-steps.ts';
 import { withSoftDependencies } from '../prepare/soft-dependencies.ts';

@@ -3,8 +3,8 @@
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { append, closureOf, groupBy } from '../../core/graph.ts';
 import { objectOf } from '../../core/values/value.ts';
-import { Containment } from '../../ownership/containment.ts';
-import type { Ownership, Placed } from '../../ownership/resource-index.ts';
+import type { Ownership, Placed } from '../../ownership/identity/resource-index.ts';
+import { Containment } from '../../ownership/uses/containment.ts';
 import type { Planning } from '../context.ts';
 import type { StepGraph } from '../graph/step-graph.ts';
 import { isByAuthority } from '../prepare/link-steps.ts';

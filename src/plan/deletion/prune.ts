@@ -9,13 +9,18 @@ import { mentions, type Phrase, phrase } from '../../core/steps/reason-phrases.t
 import { displayObject, isKnown, objectOf, once, textAt } from '../../core/values/value.ts';
 import { ownedReader, type ReadOwned } from '../../ownership/already-deleted.ts';
 import { underEachUrn } from '../../ownership/claims.ts';
-import type { Deletion, Leaving, Staying } from '../../ownership/deletion-candidates.ts';
-import { readLiveGuards } from '../../ownership/live-protection.ts';
-import { protectionOf, takesWord } from '../../ownership/protection.ts';
-import { type Ownership, type Placed, type ResourceKey, soleAccessOf } from '../../ownership/resource-index.ts';
-import type { Reason } from '../../ownership/retention-reason.ts';
-import { stepNameOf } from '../../ownership/target-selection.ts';
-import { useGraph } from '../../ownership/use-graph.ts';
+import {
+  type Ownership,
+  type Placed,
+  type ResourceKey,
+  soleAccessOf,
+} from '../../ownership/identity/resource-index.ts';
+import { stepNameOf } from '../../ownership/identity/target-selection.ts';
+import type { Deletion, Leaving, Staying } from '../../ownership/protection/deletion-candidates.ts';
+import { readLiveGuards } from '../../ownership/protection/live-protection.ts';
+import { protectionOf, takesWord } from '../../ownership/protection/protection.ts';
+import type { Reason } from '../../ownership/protection/retention-reason.ts';
+import { useGraph } from '../../ownership/uses/use-graph.ts';
 import { answersFor, type Heir, hasMovedToList, heirsOfPruned, wayToKnow, whyStays } from '../access/moved-grants.ts';
 import { gainedBy } from '../access/step-access.ts';
 import { AFTER_DEFERRAL, hasLostStep, notPruned } from '../advice/not-pruned.ts';

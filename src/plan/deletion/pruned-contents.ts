@@ -4,7 +4,7 @@
 import { closureOf, reversed } from '../../core/graph.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import type { Occupant } from '../../core/steps/blocking-contents.ts';
-import type { ResourceKey } from '../../ownership/resource-index.ts';
+import type { ResourceKey } from '../../ownership/identity/resource-index.ts';
 import { blockersOf } from '../decide/blocked-dependants.ts';
 import { improveHints } from '../decide/set-decision.ts';
 import { withEdges } from '../graph/edges.ts';

@@ -18,11 +18,11 @@ import type { Owned } from '../../core/log/fold.ts';
 import { mentions, type Phrase, phrase, phraseSentence } from '../../core/steps/reason-phrases.ts';
 import { textsIn } from '../../core/value-paths.ts';
 import { once, referencesIn } from '../../core/values/value.ts';
-import { contentsAtAnyDepth } from '../../ownership/containment.ts';
-import type { Keeper } from '../../ownership/deletion-candidates.ts';
-import { usesOfKeeper, withRestOfLog } from '../../ownership/mark-and-sweep.ts';
-import { needsOfOldMachines } from '../../ownership/old-machines-firewall-rules.ts';
-import type { ResourceKey } from '../../ownership/resource-index.ts';
+import type { ResourceKey } from '../../ownership/identity/resource-index.ts';
+import type { Keeper } from '../../ownership/protection/deletion-candidates.ts';
+import { usesOfKeeper, withRestOfLog } from '../../ownership/protection/mark-and-sweep.ts';
+import { needsOfOldMachines } from '../../ownership/protection/old-machines-firewall-rules.ts';
+import { contentsAtAnyDepth } from '../../ownership/uses/containment.ts';
 import {
   ACTS_WITH,
   ADVISORY,
@@ -32,7 +32,7 @@ import {
   type UseSort,
   useGraph,
   userName,
-} from '../../ownership/use-graph.ts';
+} from '../../ownership/uses/use-graph.ts';
 import type { Planning } from '../context.ts';
 import { hasImmutableEdit } from '../decide/immutable-edit.ts';
 import { improveHints, type RemovalHold, type Revision } from '../decide/set-decision.ts';

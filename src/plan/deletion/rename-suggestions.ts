@@ -18,7 +18,7 @@ import {
   onceWeakly,
   textAt,
 } from '../../core/values/value.ts';
-import { stepNameOf } from '../../ownership/target-selection.ts';
+import { stepNameOf } from '../../ownership/identity/target-selection.ts';
 import { type Advising, editedStep, placeEdit, successorOf } from '../advice/place-edits.ts';
 import type { Planning } from '../context.ts';
 import { playbookOf } from '../declared/undeclared-resources.ts';

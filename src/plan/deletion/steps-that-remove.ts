@@ -1,8 +1,8 @@
 // Joins the graph of uses to a plan's steps: which steps remove what a resource uses.
 
 import { displayObject } from '../../core/values/value.ts';
-import type { ResourceKey } from '../../ownership/resource-index.ts';
-import { type Use, type UseGraph, type User, type UseSort, useGraph } from '../../ownership/use-graph.ts';
+import type { ResourceKey } from '../../ownership/identity/resource-index.ts';
+import { type Use, type UseGraph, type User, type UseSort, useGraph } from '../../ownership/uses/use-graph.ts';
 import type { Planning } from '../context.ts';
 import type { StepRun } from '../step-run.ts';
 

@@ -5,8 +5,8 @@ import type { Owned } from '../../core/log/fold.ts';
 import type { WarmUp } from '../../core/steps/replacement-conflicts.ts';
 import { localAddress } from '../../core/steps/step.ts';
 import { displayObject, objectOf } from '../../core/values/value.ts';
-import type { Ownership } from '../../ownership/resource-index.ts';
-import { stepNameOf } from '../../ownership/target-selection.ts';
+import type { Ownership } from '../../ownership/identity/resource-index.ts';
+import { stepNameOf } from '../../ownership/identity/target-selection.ts';
 import type { StepRun } from '../step-run.ts';
 import { type Leaving, successionOf } from './name-collisions.ts';
 

@@ -2,9 +2,9 @@
 // are not among them: they block that step until their prunes are planned. See pruned-contents.ts.
 
 import type { Owned } from '../../core/log/fold.ts';
-import { isPartOf } from '../../ownership/containment.ts';
-import type { Leaving } from '../../ownership/deletion-candidates.ts';
-import type { Ownership, ResourceKey } from '../../ownership/resource-index.ts';
+import type { Ownership, ResourceKey } from '../../ownership/identity/resource-index.ts';
+import type { Leaving } from '../../ownership/protection/deletion-candidates.ts';
+import { isPartOf } from '../../ownership/uses/containment.ts';
 import type { StepRun } from '../step-run.ts';
 import type { Outcome } from './deletion-planner.ts';
 import { contentsOf } from './held-deletes.ts';

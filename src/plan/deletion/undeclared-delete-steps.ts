@@ -10,8 +10,8 @@ import { agreeOnService, leadToDifferentServers } from '../../core/steps/service
 import { localAddress, type Step } from '../../core/steps/step.ts';
 import { jsonEquals, once } from '../../core/values/value.ts';
 import { coOwnersOf } from '../../ownership/claims.ts';
+import { stepNameOf } from '../../ownership/identity/target-selection.ts';
 import { resolveAliases } from '../../ownership/project-number-aliases.ts';
-import { stepNameOf } from '../../ownership/target-selection.ts';
 import type { Planning } from '../context.ts';
 import { declaredByListedStacks } from '../declared/in-other-stacks.ts';
 import { stacksOfPlaybooks } from '../declared/in-playbook.ts';

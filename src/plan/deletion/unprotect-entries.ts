@@ -1,11 +1,11 @@
-// The entries of `unprotect` that count in a run, and what a plan says of them. ownership/consent.ts has the rule.
+// The entries of `unprotect` that count in a run, and what a plan says of them. ownership/protection/consent.ts has the rule.
 
 import { mention, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { type Owned, saysGone, stackName } from '../../core/log/fold.ts';
 import { playbooksIn, type UnprotectEntry } from '../../core/steps/step.ts';
-import type { Deletion } from '../../ownership/deletion-candidates.ts';
-import { type Level, levelOf, protectionOf } from '../../ownership/protection.ts';
+import type { Deletion } from '../../ownership/protection/deletion-candidates.ts';
+import { type Level, levelOf, protectionOf } from '../../ownership/protection/protection.ts';
 import type { Planning } from '../context.ts';
 import { stackOf } from '../declared/in-own-stack.ts';
 import { stacksOfPlaybooks } from '../declared/in-playbook.ts';

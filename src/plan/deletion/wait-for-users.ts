@@ -2,8 +2,8 @@
 // this order, and no wait is added that would form a cycle. Mere mentions are added last, so a cycle breaks at one.
 
 import { hasPendingWrite } from '../../core/documents/plan.ts';
-import { StepResources } from '../../ownership/step-resources.ts';
-import { ACTS_WITH, liveStateOf, RUNS_ON, type User } from '../../ownership/use-graph.ts';
+import { StepResources } from '../../ownership/identity/step-resources.ts';
+import { ACTS_WITH, liveStateOf, RUNS_ON, type User } from '../../ownership/uses/use-graph.ts';
 import type { Planning } from '../context.ts';
 import { awaitedSteps } from '../graph/edges.ts';
 import type { StepGraph } from '../graph/step-graph.ts';

@@ -4,8 +4,8 @@ import type { ProviderFact } from '../../core/log/facts.ts';
 import { claimsOn, type Owned } from '../../core/log/fold.ts';
 import { type CreationMark, isMarkInside, markInside } from '../../core/steps/creation-mark.ts';
 import { displayObject } from '../../core/values/value.ts';
-import { appliedProtect, hasAppliedProtect } from '../../ownership/protection.ts';
-import { hasOtherId, namesakeOf, type Ownership } from '../../ownership/resource-index.ts';
+import { hasOtherId, namesakeOf, type Ownership } from '../../ownership/identity/resource-index.ts';
+import { appliedProtect, hasAppliedProtect } from '../../ownership/protection/protection.ts';
 import type { Creation } from '../../providers/write-records.ts';
 import type { DecidedStep } from '../step-run.ts';
 

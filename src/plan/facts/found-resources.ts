@@ -3,7 +3,7 @@
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { hasPendingWrite, type PlanStep } from '../../core/documents/plan.ts';
 import { isMade } from '../../core/log/fold.ts';
-import { namesakeOf } from '../../ownership/resource-index.ts';
+import { namesakeOf } from '../../ownership/identity/resource-index.ts';
 import type { DecidedStep, PlannedStep } from '../step-run.ts';
 import { entriesOfStep } from './log-entries.ts';
 import { originAfterWrite, ownFact } from './step-facts.ts';

@@ -1,8 +1,14 @@
 import type { ProviderFact } from '../../core/log/facts.ts';
 import { claimsOn, type Owned, stackName } from '../../core/log/fold.ts';
 import { displayObject, isMap, type Value } from '../../core/values/value.ts';
-import { hasOtherId, isRenamable, namesakeOf, type Ownership, placeOf } from '../../ownership/resource-index.ts';
-import type { LinkedStep } from '../../ownership/step-resources.ts';
+import {
+  hasOtherId,
+  isRenamable,
+  namesakeOf,
+  type Ownership,
+  placeOf,
+} from '../../ownership/identity/resource-index.ts';
+import type { LinkedStep } from '../../ownership/identity/step-resources.ts';
 import type { DecidedStep, ObservedStep } from '../step-run.ts';
 
 /**

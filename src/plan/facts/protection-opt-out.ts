@@ -2,9 +2,9 @@
 // and the step may be gone when that matters, so its fact has `own_release`. A step that is applied without the word
 // ends it, by `default_protection`.
 import { claimsOn, type Owned, withOwnProtection } from '../../core/log/fold.ts';
-import { enclosing } from '../../ownership/containment.ts';
-import { liveFields } from '../../ownership/live-protection.ts';
-import { appliedProtect, isLock, type Protection, protectionOf } from '../../ownership/protection.ts';
+import { liveFields } from '../../ownership/protection/live-protection.ts';
+import { appliedProtect, isLock, type Protection, protectionOf } from '../../ownership/protection/protection.ts';
+import { enclosing } from '../../ownership/uses/containment.ts';
 import type { DecidedStep, PlannedStep } from '../step-run.ts';
 import { isCreate } from './creation-keys.ts';
 import { newestEntry, ownEntry } from './log-entries.ts';

@@ -3,7 +3,7 @@ import type { Owned } from '../../core/log/fold.ts';
 import { formerAccountsOf } from '../../core/log/former-service-accounts.ts';
 import { hideLike } from '../../core/secrets/secret-keys.ts';
 import { jsonEquals, listOf } from '../../core/values/value.ts';
-import { withoutProse } from '../../ownership/names-in-text.ts';
+import { withoutProse } from '../../ownership/uses/names-in-text.ts';
 import type { DecidedStep, DeclaredStep, StepRun } from '../step-run.ts';
 import { newestEntry } from './log-entries.ts';
 

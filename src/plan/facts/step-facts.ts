@@ -18,8 +18,8 @@ import {
   objectOf,
   omit,
 } from '../../core/values/value.ts';
-import { appliedProtect } from '../../ownership/protection.ts';
-import { hasOtherId, namesakeOf } from '../../ownership/resource-index.ts';
+import { hasOtherId, namesakeOf } from '../../ownership/identity/resource-index.ts';
+import { appliedProtect } from '../../ownership/protection/protection.ts';
 import { edited, inputEdits, withWholeBlocks } from '../../playbook/edit/input-edits.ts';
 import { withoutEmptiedLabels } from '../../playbook/edit/key-labels.ts';
 import type { WriteResult } from '../../providers/write-records.ts';

@@ -3,7 +3,7 @@ import { claimsOn } from '../../core/log/fold.ts';
 import type { Observation, PresentObservation } from '../../core/steps/action-spec.ts';
 import { jsonEquals, objectOf, omit } from '../../core/values/value.ts';
 import type { OpenIntent } from '../../eventlog/event-log.ts';
-import { namesakeOf, type Ownership } from '../../ownership/resource-index.ts';
+import { namesakeOf, type Ownership } from '../../ownership/identity/resource-index.ts';
 import type { PlanContext } from '../context.ts';
 import { withFreshBaseline } from '../facts/baselines.ts';
 import { asCreated, asNotCreated } from '../facts/creation-keys.ts';

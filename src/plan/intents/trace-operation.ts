@@ -1,7 +1,7 @@
 import type { Observation } from '../../core/steps/action-spec.ts';
 import type { OpenIntent } from '../../eventlog/event-log.ts';
 import { recordedTarget } from '../../ownership/cloud-readers.ts';
-import { ownedEntries } from '../../ownership/list-entries.ts';
+import { ownedEntries } from '../../ownership/identity/list-entries.ts';
 import type { LifecycleProvider } from '../../providers/lifecycle-provider.ts';
 import type { InterruptedWrite, OperationState, Target } from '../../providers/read-records.ts';
 import type { LostRequest, OperationFinding } from '../../providers/write-records.ts';

@@ -4,7 +4,7 @@ import { driftFrom, withCleared } from '../../core/changes/diff.ts';
 import type { Declaration, Observation } from '../../core/steps/action-spec.ts';
 import { displayObject, isJsonObject } from '../../core/values/value.ts';
 import type { OpenIntent } from '../../eventlog/event-log.ts';
-import { hasOtherMark } from '../../ownership/resource-index.ts';
+import { hasOtherMark } from '../../ownership/identity/resource-index.ts';
 import type { OperationState } from '../../providers/read-records.ts';
 import type { OperationFinding } from '../../providers/write-records.ts';
 import type { Author } from '../facts/log-entries.ts';

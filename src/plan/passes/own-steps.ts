@@ -4,7 +4,7 @@ import { type Diagnostic, diagnostic, shortList, throwErrors } from '../../core/
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { groupBy } from '../../core/graph.ts';
 import { playbooksIn } from '../../core/steps/step.ts';
-import type { Ownership } from '../../ownership/resource-index.ts';
+import type { Ownership } from '../../ownership/identity/resource-index.ts';
 import { checkReplaceFlags } from '../decide/replacement.ts';
 import { revise } from '../decide/set-decision.ts';
 import { inPossibleOrder, mayShare } from '../declared/shared-between-stacks.ts';

@@ -1,5 +1,5 @@
 import { isScheduledDestruction } from '../../core/steps/readiness.ts';
-import { readOwned } from '../../ownership/live-protection.ts';
+import { readOwned } from '../../ownership/protection/live-protection.ts';
 import { removalsOf } from '../deletion/undeclared-delete-steps.ts';
 import type { PlanDraft } from '../plan-draft.ts';
 

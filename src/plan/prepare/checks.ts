@@ -19,7 +19,7 @@ import {
   unknownsIn,
   type ValueObject,
 } from '../../core/values/value.ts';
-import type { LinkedStep } from '../../ownership/step-resources.ts';
+import type { LinkedStep } from '../../ownership/identity/step-resources.ts';
 import { positionOf } from './references.ts';
 
 // Finds the mistakes that involve several steps of a playbook, such as dependency cycles. These checks send no request.

@@ -7,8 +7,8 @@ import type { Catalogues } from '../../core/steps/catalogue.ts';
 import { type Phrase, phrase } from '../../core/steps/reason-phrases.ts';
 import { BLANK_STEP, type Step } from '../../core/steps/step.ts';
 import { isJsonObject, type JsonObject } from '../../core/values/value.ts';
-import { keepsFirstUrn } from '../../ownership/stable-urns.ts';
-import { stepNameOf } from '../../ownership/target-selection.ts';
+import { keepsFirstUrn } from '../../ownership/identity/stable-urns.ts';
+import { stepNameOf } from '../../ownership/identity/target-selection.ts';
 import { type LinkRequest, linkSteps, type PreparedStep } from './link-steps.ts';
 
 /** The delete step for an owned resource that no playbook declares. The step's address is the resource's URN. */

@@ -1,8 +1,8 @@
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { append } from '../../core/graph.ts';
 import { keysUsedBy } from '../../core/secrets/secret-sources.ts';
-import { lacksLogicalId, withNewLogicalId } from '../../ownership/issued-keys.ts';
-import type { LinkedStep } from '../../ownership/step-resources.ts';
+import { lacksLogicalId, withNewLogicalId } from '../../ownership/identity/issued-keys.ts';
+import type { LinkedStep } from '../../ownership/identity/step-resources.ts';
 import { positionOf } from './references.ts';
 
 interface LinkedItem extends LinkedStep {

@@ -3,8 +3,8 @@ import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { closureOf, reversed } from '../../core/graph.ts';
 import type { Declaration } from '../../core/steps/action-spec.ts';
 import { isMeantBy, stackPrefix, withinStack } from '../../core/steps/address.ts';
-import { isAliasOf } from '../../ownership/step-resources.ts';
-import { localWords } from '../../ownership/target-selection.ts';
+import { isAliasOf } from '../../ownership/identity/step-resources.ts';
+import { localWords } from '../../ownership/identity/target-selection.ts';
 import type { StepNode } from '../graph/edges.ts';
 import type { LinkRequest } from './link-steps.ts';
 

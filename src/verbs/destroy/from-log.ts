@@ -5,7 +5,7 @@ import { blockedFailure, type Diagnostic, diagnostic } from '../../core/diagnost
 import { foldFacts, type Owned } from '../../core/log/fold.ts';
 import type { OpenIntent } from '../../eventlog/event-log.ts';
 import { readSessions } from '../../ownership/cloud-readers.ts';
-import { readOwned } from '../../ownership/live-protection.ts';
+import { readOwned } from '../../ownership/protection/live-protection.ts';
 import type { Planning } from '../../plan/context.ts';
 import { findUndeclared } from '../../plan/declared/undeclared-resources.ts';
 import { pruneSteps } from '../../plan/deletion/prune.ts';

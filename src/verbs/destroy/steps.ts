@@ -9,7 +9,7 @@ import type { Hold, Skip } from '../../core/steps/hold-reasons.ts';
 import type { Phrase } from '../../core/steps/reason-phrases.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { displayObject, isJsonObject, isKnown, mapMembers } from '../../core/values/value.ts';
-import { isRenamable } from '../../ownership/resource-index.ts';
+import { isRenamable } from '../../ownership/identity/resource-index.ts';
 import type { DeletionPlan } from '../../plan/deletion/deletion-planner.ts';
 import { orderOf } from '../../plan/graph/edges.ts';
 import {

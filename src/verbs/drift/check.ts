@@ -14,8 +14,8 @@ import type { Declaration, Observation, PresentObservation } from '../../core/st
 import { memberAt } from '../../core/value-paths.ts';
 import { REDACTED } from '../../core/values/redaction-marks.ts';
 import { type Json, listOf, objectOf } from '../../core/values/value.ts';
-import type { Ownership } from '../../ownership/resource-index.ts';
-import type { Resolved } from '../../ownership/step-matcher.ts';
+import type { Ownership } from '../../ownership/identity/resource-index.ts';
+import type { Resolved } from '../../ownership/identity/step-matcher.ts';
 import { hasLostData } from '../../plan/dangers/lost-data.ts';
 import { droppedFields, unmanagedDangers } from '../../plan/dangers/step-dangers.ts';
 import { ignoredOf, ignoresOf } from '../../plan/ignore-entries.ts';

@@ -24,7 +24,7 @@ import {
   resolveTarget,
   type Sessions,
 } from '../../ownership/cloud-readers.ts';
-import type { Ownership } from '../../ownership/resource-index.ts';
+import type { Ownership } from '../../ownership/identity/resource-index.ts';
 import type { PreparedStep } from '../../plan/prepare/link-steps.ts';
 
 interface Comparing {

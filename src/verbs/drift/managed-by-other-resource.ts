@@ -1,7 +1,7 @@
 import { namedGap } from '../../core/documents/unchecked-reasons.ts';
 import type { Owned } from '../../core/log/fold.ts';
+import type { Ownership } from '../../ownership/identity/resource-index.ts';
 import { forgetAdvice, managersOf, unwatchedBeside } from '../../ownership/managed-by-other-resource.ts';
-import type { Ownership } from '../../ownership/resource-index.ts';
 import type { Check } from './check.ts';
 
 /** Advises to forget the findings that another resource manages, and names the managed resources that nobody reads. */

@@ -4,7 +4,7 @@ import type { Owned } from '../../core/log/fold.ts';
 import type { Observation, PresentObservation } from '../../core/steps/action-spec.ts';
 import { failureOf } from '../../core/steps/readiness.ts';
 import type { Step } from '../../core/steps/step.ts';
-import { hasOtherMark } from '../../ownership/resource-index.ts';
+import { hasOtherMark } from '../../ownership/identity/resource-index.ts';
 import { unmetCondition } from '../../plan/decide/until-condition.ts';
 
 /** The warnings of a read that say that the resource does not work. Each makes it `modified`. */

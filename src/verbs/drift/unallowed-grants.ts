@@ -9,8 +9,8 @@ import { isAuthoritative, type LiveGrant, namesNobody } from '../../core/steps/a
 import type { Playbook } from '../../core/steps/step.ts';
 import { display } from '../../core/values/value.ts';
 import type { Sessions } from '../../ownership/cloud-readers.ts';
-import { Ownership } from '../../ownership/resource-index.ts';
-import { isSelected } from '../../ownership/target-selection.ts';
+import { Ownership } from '../../ownership/identity/resource-index.ts';
+import { isSelected } from '../../ownership/identity/target-selection.ts';
 import { type Covering, keptIn, reviewPolicies } from '../../plan/authority/compare-policies.ts';
 import { openLiveSteps } from '../../plan/decide/read-without-planning.ts';
 import { withEarlyReads } from '../../plan/decide/resolve-identities.ts';

@@ -14,10 +14,10 @@ import { localAddress } from '../../core/steps/step.ts';
 import { textsIn } from '../../core/value-paths.ts';
 import { displayObject, lazily, objectOf, once } from '../../core/values/value.ts';
 import type { LogState } from '../../eventlog/event-log.ts';
-import { contentsAtAnyDepth, isPartOf } from '../../ownership/containment.ts';
-import { Ownership, type ResourceKey } from '../../ownership/resource-index.ts';
-import type { LinkedStep } from '../../ownership/step-resources.ts';
-import { NOBODY, type UseGraph, type User, useGraph } from '../../ownership/use-graph.ts';
+import { Ownership, type ResourceKey } from '../../ownership/identity/resource-index.ts';
+import type { LinkedStep } from '../../ownership/identity/step-resources.ts';
+import { contentsAtAnyDepth, isPartOf } from '../../ownership/uses/containment.ts';
+import { NOBODY, type UseGraph, type User, useGraph } from '../../ownership/uses/use-graph.ts';
 import type { FoundResource, FurtherUsers, LiveUser, UnmanagedSearch, Usage } from '../../providers/watcher-port.ts';
 
 /** One instance of a Terraform state. */

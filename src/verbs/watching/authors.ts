@@ -13,7 +13,7 @@ import { groupBy } from '../../core/graph.ts';
 import type { OpenChange } from '../../core/log/facts.ts';
 import { displayObject, jsonEquals } from '../../core/values/value.ts';
 import { type OpenedReader, openReader, unknownKind } from '../../ownership/cloud-readers.ts';
-import { Ownership } from '../../ownership/resource-index.ts';
+import { Ownership } from '../../ownership/identity/resource-index.ts';
 import { declaredResources } from '../../plan/decide/read-without-planning.ts';
 import { withEarlyReads } from '../../plan/decide/resolve-identities.ts';
 import type { AuthorAnswer, AuthorQuestion, Watcher } from '../../providers/watcher-port.ts';

@@ -12,7 +12,7 @@ import { gapsOf } from '../../core/documents/unchecked-reasons.ts';
 import { groupBy } from '../../core/graph.ts';
 import type { Owned, OwnershipModel } from '../../core/log/fold.ts';
 import { type CloudAccess, providerRequest } from '../../ownership/cloud-readers.ts';
-import { Ownership } from '../../ownership/resource-index.ts';
+import { Ownership } from '../../ownership/identity/resource-index.ts';
 import { type Ignores, ignoredOf } from '../../plan/ignore-entries.ts';
 import { type GrantsQuery, leftOutGrants, uncheckedGrants } from '../../providers/watcher-port.ts';
 import { withExemptions } from '../drift/audit-exemptions.ts';

@@ -8,9 +8,9 @@ import type { KnownFindings } from '../../core/news/finding-lifecycle.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
 import type { LogState } from '../../eventlog/event-log.ts';
 import type { CloudAccess } from '../../ownership/cloud-readers.ts';
-import { isProtected, protectionOf } from '../../ownership/protection.ts';
-import type { Ownership } from '../../ownership/resource-index.ts';
-import type { Selection } from '../../ownership/target-selection.ts';
+import type { Ownership } from '../../ownership/identity/resource-index.ts';
+import type { Selection } from '../../ownership/identity/target-selection.ts';
+import { isProtected, protectionOf } from '../../ownership/protection/protection.ts';
 import type { EnginePorts, VerbOptions } from '../../plan/engine-ports.ts';
 import type { Ignores } from '../../plan/ignore-entries.ts';
 

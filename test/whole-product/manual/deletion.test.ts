@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { type Rule, type Way, waives } from '../../../src/ownership/deletion-waivers.ts';
+import { type Rule, type Way, waives } from '../../../src/ownership/protection/deletion-waivers.ts';
 
 const WAYS: readonly Way[] = ['destroy', 'prune', 'clean-up', 'delete step', 'named orphan', 'replacement', 'rollback'];
 

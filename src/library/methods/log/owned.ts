@@ -1,6 +1,6 @@
 import { failure } from '../../../core/diagnostics.ts';
 import type { OwnedReport } from '../../../core/documents/reports.ts';
-import { Ownership } from '../../../ownership/resource-index.ts';
+import { Ownership } from '../../../ownership/identity/resource-index.ts';
 import { readTime } from '../../../playbook/syntax/scalars.ts';
 import { listOwned } from '../../../verbs/log.ts';
 import type { Call } from '../../run/call.ts';

@@ -4,7 +4,7 @@ import { DiagnosticError } from '../../../core/diagnostics.ts';
 import { stacksOf } from '../../../core/log/fold.ts';
 import { uncheckedIn } from '../../../core/steps/needed-outputs.ts';
 import type { LogState } from '../../../eventlog/event-log.ts';
-import { Ownership } from '../../../ownership/resource-index.ts';
+import { Ownership } from '../../../ownership/identity/resource-index.ts';
 import { linkedSteps } from '../../../plan/declared/in-playbook.ts';
 import { DEFAULT_OPTIONS, type OtherPlaybook } from '../../../plan/engine-ports.ts';
 import { isPattern } from '../../../playbook/config/stacks.ts';

@@ -4,7 +4,7 @@ import type { FoundGrants } from '../../../core/documents/reports.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { claimsOn, type Owned } from '../../../core/log/fold.ts';
 import type { LogState } from '../../../eventlog/event-log.ts';
-import { Ownership } from '../../../ownership/resource-index.ts';
+import { Ownership } from '../../../ownership/identity/resource-index.ts';
 import { findGrants } from '../../../verbs/watching/grants.ts';
 import { stackNotice } from '../../../verbs/watching/owned-report-parts.ts';
 import { findAccess } from '../../../verbs/why.ts';

@@ -5,8 +5,8 @@ import type { StoredFields } from '../../../core/documents/terraform-records.ts'
 import { groupBy } from '../../../core/graph.ts';
 import { type Json, type JsonObject, objectOf } from '../../../core/values/value.ts';
 import { readSessions } from '../../../ownership/cloud-readers.ts';
+import { Ownership } from '../../../ownership/identity/resource-index.ts';
 import { byUrn } from '../../../ownership/orphans.ts';
-import { Ownership } from '../../../ownership/resource-index.ts';
 import { type Expectation, NO_UNDECLARED_DRIFT } from '../expectation.ts';
 import { remarksForTerraform } from '../remarks.ts';
 import type { CheckRequest } from '../request.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { groupBy } from '../../../../src/core/graph.ts';
 import { startFold } from '../../../../src/core/log/fold.ts';
-import { Ownership } from '../../../../src/ownership/resource-index.ts';
+import { Ownership } from '../../../../src/ownership/identity/resource-index.ts';
 import { googleCatalogue } from '../../../../src/providers/google/catalogue.ts';
 import { sharedIds } from '../../../../src/providers/google/link/shared-ids.ts';
 import { kindsOfPath } from '../../../../src/providers/google/tables/names.ts';

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { foldFacts } from '../../../../src/core/log/fold.ts';
 import { coOwnersOf } from '../../../../src/ownership/claims.ts';
-import { isProtected, protectionOf } from '../../../../src/ownership/protection.ts';
-import { Ownership } from '../../../../src/ownership/resource-index.ts';
+import { Ownership } from '../../../../src/ownership/identity/resource-index.ts';
+import { isProtected, protectionOf } from '../../../../src/ownership/protection/protection.ts';
 import { googleCatalogue } from '../../../../src/providers/google/catalogue.ts';
 import { mainName } from '../../../../src/providers/google/tables/name-forms.ts';
 import { kindsOfPath } from '../../../../src/providers/google/tables/names.ts';

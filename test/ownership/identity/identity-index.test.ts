@@ -1,0 +1,79 @@
+import { expect, it } from 'vitest';
+import type { ProviderFact } from '../../../src/core/log/facts.ts';
+import { startFold } from '../../../src/core/log/fold.ts';
+import { Ownership } from '../../../src/ownership/identity/resource-index.ts';
+import { googleCatalogue } from '../../../src/providers/google/catalogue.ts';
+import { factOf } from '../../eventlog/support/facts.ts';
+import { ORG } from '../../support/cloud/google.ts';
+
+const empty = (catalogue = googleCatalogue) => new Ownership(new Map([['google', catalogue]]), startFold().model);
+
+const service = (project_id: string) =>
+  factOf(project_id, {
+    urn: `google:serviceusage:service:${project_id}/dns.googleapis.com`,
+    service: 'serviceusage',
+    resource_type: 'service',
+    desired: { project_id, service_name: 'dns.googleapis.com' },
+  });
+const folder = (display_name: string) =>
+  factOf('', {
+    urn: `google:cloudresourcemanager:folder:${ORG}/${display_name}`,
+    resource_type: 'folder',
+    resource_id: 'folders/9',
+    desired: { parent: ORG, display_name },
+  });
+const RESOURCES = [
+  factOf('acme-a'),
+  factOf('acme-a', { resource_id: 'projects/1' }),
+  factOf('acme-b', { resource_id: 'projects/2' }),
+  factOf('acme-b', { resource_id: 'projects/3' }),
+  factOf('1', { resource_id: 'projects/1' }),
+  ...['acme-a', '1', 'acme-b'].map(service),
+  ...['old', 'new'].map(folder),
+];
+const CHANGES: readonly Partial<ProviderFact>[] = [
+  {},
+  { protect: true },
+  { protect: false },
+  { verb: 'delete', outcome: 'deleted' },
+];
+const FACTS = RESOURCES.flatMap((fact) => CHANGES.map((change) => ({ ...fact, ...change })));
+
+function answers(ownership: Ownership) {
+  return RESOURCES.map(({ urn, resource_type: resourceType, resource_id }) => [
+    ownership.keyOf(urn),
+    ownership.model.protection.get(urn),
+    ownership.atPlace(urn)?.urn,
+    [
+      ownership.ownedAs(urn),
+      ownership.withBareId(resource_id),
+      ownership.deletedWith({ provider: 'google', resourceType }, urn),
+    ].map((all) => all.map((one) => one.urn).sort()),
+  ]);
+}
+
+it.each([1, 2, 3, 4, 5])('ownership updated fact by fact matches a fresh index (seed %i)', (seed) => {
+  let [advanced, rebuilt, random] = [empty(), empty(), seed];
+  for (let round = 0; round < 100; round += 1) {
+    random = (random * 48_271) % 2_147_483_647;
+    const fact = FACTS[random % FACTS.length] ?? expect.unreachable();
+    advanced = advanced.advance(fact);
+    rebuilt = rebuilt.withFacts([fact]);
+    expect(answers(advanced)).toEqual(answers(rebuilt));
+  }
+});
+
+it('a new fact indexes only its own resource', () => {
+  const indexed: string[] = [];
+  const canonicalUrn = (urn: string) => {
+    indexed.push(urn);
+    return urn;
+  };
+  let ownership = empty({
+    ...googleCatalogue,
+    aliases: googleCatalogue.aliases && { ...googleCatalogue.aliases, canonicalUrn },
+  });
+  for (let at = 0; at < 100; at += 1)
+    ownership = ownership.advance(factOf(`acme-${at}`, { resource_id: `projects/${at}` }));
+  expect(indexed).toHaveLength(100);
+});
