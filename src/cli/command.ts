@@ -2,7 +2,7 @@ import type { Diagnostic } from '../core/diagnostics.ts';
 import type { KnownFindings, Night } from '../core/news/finding-lifecycle.ts';
 import type { ExitCode } from '../library/exit-codes.ts';
 import type { FlagList, Flags } from '../library/flags.ts';
-import type { NightViews } from '../views/model/nightly-issue.ts';
+import type { NightViews } from '../views/model/watching/nightly-issue.ts';
 import type { Host } from './host/host.ts';
 
 /** Each file in `commands/` exports one of these as `command`. */

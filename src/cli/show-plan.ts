@@ -3,7 +3,7 @@
 import { EXIT, type ExitCode } from '../library/exit-codes.ts';
 import type { ResultOf } from '../library/methods.ts';
 import { planOrApplyDocument } from '../views/json/plan.ts';
-import { withPruneOffer } from '../views/model/undeclared.ts';
+import { withPruneOffer } from '../views/model/plan/undeclared.ts';
 import { applyView } from '../views/model/verbs/apply.ts';
 import { planView } from '../views/model/verbs/plan.ts';
 import type { Detail, View } from '../views/model/view.ts';

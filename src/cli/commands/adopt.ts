@@ -3,7 +3,7 @@ import { EXIT, type ExitCode, strongest } from '../../library/exit-codes.ts';
 import { type Flags, METHOD_FLAGS, refusingOffline } from '../../library/flags.ts';
 import type { ResultOf } from '../../library/methods.ts';
 import { adoptDocument } from '../../views/json/adopt.ts';
-import { withPlaybookEdit } from '../../views/model/playbook-edit.ts';
+import { withPlaybookEdit } from '../../views/model/plan/playbook-edit.ts';
 import { acceptedTexts } from '../../views/model/verbs/adopt.ts';
 import { withClosing } from '../../views/model/view.ts';
 import type { CommandSpec } from '../command.ts';

@@ -5,10 +5,10 @@ import { EXIT, type ExitCode, exitOfDiagnostics, strongest } from '../../library
 import { METHOD_FLAGS } from '../../library/flags.ts';
 import type { ResultOf } from '../../library/methods.ts';
 import { driftDocument } from '../../views/json/reports.ts';
-import { foldedDriftView } from '../../views/model/new-findings.ts';
 import { withOwned } from '../../views/model/resources.ts';
 import { driftView, withWaysOut } from '../../views/model/verbs/drift.ts';
 import type { Detail } from '../../views/model/view.ts';
+import { foldedDriftView } from '../../views/model/watching/new-findings.ts';
 import type { CommandSpec } from '../command.ts';
 import { OUTPUT_FLAGS } from '../formats.ts';
 import { asPlaybooks, calling, type MethodRun } from '../run-method.ts';

@@ -3,7 +3,7 @@ import { type Activity, FRAME_MS } from '../../views/human/activity.ts';
 import { progressLine } from '../../views/human/progress.ts';
 import { outcomeRow } from '../../views/human/sections.ts';
 import { fitted, visibleWidth } from '../../views/human/wrap-lines.ts';
-import { outcomeClass } from '../../views/model/outcome.ts';
+import { outcomeClass } from '../../views/model/plan/outcome.ts';
 import { finishedEntry, withoutSteps } from '../../views/model/verbs/apply.ts';
 import { block } from '../../views/text.ts';
 import type { Invocation } from '../command.ts';

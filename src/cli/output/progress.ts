@@ -1,7 +1,7 @@
 import type { EngineEvent } from '../../core/documents/events.ts';
 import { Activity } from '../../views/human/activity.ts';
 import { isRoutine, progressLine } from '../../views/human/progress.ts';
-import { outcomeClass } from '../../views/model/outcome.ts';
+import { outcomeClass } from '../../views/model/plan/outcome.ts';
 import type { Invocation } from '../command.ts';
 import { type Host, hostWith } from '../host/host.ts';
 import { openStderrLog, type Progress } from './stderr-log.ts';

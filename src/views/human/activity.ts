@@ -1,6 +1,6 @@
 import type { EngineEvent } from '../../core/documents/events.ts';
 import { isPending } from '../../core/documents/plan.ts';
-import { formerAddresses } from '../model/undeclared.ts';
+import { formerAddresses } from '../model/plan/undeclared.ts';
 import { verbOf } from '../model/words.ts';
 import { columnWidth, displayWidth, escapeText, pad, truncate } from '../text.ts';
 import { paint, type Style } from './style.ts';

@@ -2,8 +2,8 @@
 import { differencesOf } from '../../core/changes/differences.ts';
 import { type Diagnostic, shortList } from '../../core/diagnostics.ts';
 import { OUTPUTS } from '../model/outputs.ts';
+import { holdSentence } from '../model/plan/step.ts';
 import { namedText } from '../model/resource-names.ts';
-import { holdSentence } from '../model/step.ts';
 import { fieldName } from '../model/values.ts';
 import { type Detail, type Entry, entry, type Section, type StepEntry, type View } from '../model/view.ts';
 import { kindOf, subjectOf } from '../model/words.ts';

@@ -3,7 +3,7 @@
 import { hintText } from '../../core/command-hints.ts';
 import { groupBy } from '../../core/graph.ts';
 import type { DangerLine } from '../model/danger-kinds.ts';
-import { addressList } from '../model/stopped-steps.ts';
+import { addressList } from '../model/plan/stopped-steps.ts';
 
 const FEWEST_JOINED = 3;
 

@@ -5,7 +5,7 @@ import { type Diagnostic, detailText, detailWithUses, isError } from '../../core
 import { groupBy } from '../../core/graph.ts';
 import { withoutKeys } from '../../core/steps/address.ts';
 import { memberOf } from '../../core/values/value.ts';
-import { staysForOthers } from '../model/step.ts';
+import { staysForOthers } from '../model/plan/step.ts';
 import type { Entry, StepEntry, View } from '../model/view.ts';
 import { diagnosticKey } from './diagnostics.ts';
 

@@ -1,6 +1,6 @@
 import type { EngineEvent } from '../../core/documents/events.ts';
 import type { AppliedStep } from '../../core/documents/plan.ts';
-import { doneWords } from '../model/outcome.ts';
+import { doneWords } from '../model/plan/outcome.ts';
 import { duration, verbOf } from '../model/words.ts';
 import { count, escapeText, stackPhrase } from '../text.ts';
 import type { HumanOptions } from './style.ts';

@@ -1,6 +1,6 @@
 import type { ApplyReport, Plan } from '../../core/documents/plan.ts';
 import type { PlaybookEdit } from '../../core/documents/playbook-edit.ts';
-import { playbookEditDocument } from '../model/playbook-edit.ts';
+import { playbookEditDocument } from '../model/plan/playbook-edit.ts';
 import { planOrApplyDocument } from './plan.ts';
 
 interface Adoption {

@@ -14,6 +14,8 @@ import { count, escapeText, nonZero } from '../../text.ts';
 import { type DangerLine, dangerGroups } from '../danger-kinds.ts';
 import { otherStacksSentence, stepDangerLines, withoutQuoted, withoutValuesIn } from '../dangers.ts';
 import { type EntryDetail, fieldDetail } from '../details.ts';
+import { countedOutputs, outputChangeSections, outputCounts, outputsSection } from '../outputs.ts';
+import { type PlaceNames, titled, titledDiagnostics, titledWords, valuesOf } from '../place-names.ts';
 import {
   awaitsDestruction,
   doneWords,
@@ -23,16 +25,14 @@ import {
   type OutcomeClass,
   outcomeClass,
   wentWithContainer,
-} from '../outcome.ts';
-import { countedOutputs, outputChangeSections, outputCounts, outputsSection } from '../outputs.ts';
-import { type PlaceNames, titled, titledDiagnostics, titledWords, valuesOf } from '../place-names.ts';
-import { preflightSummary } from '../preflight.ts';
+} from '../plan/outcome.ts';
+import { preflightSummary } from '../plan/preflight.ts';
+import { countDoubts, doubtAbout, holdDetails, isRoutineNote, keeping, staysForOthers, urnOf } from '../plan/step.ts';
+import { forbiddenLines, heldLines, holdRemedies, stoppedLines } from '../plan/stopped-steps.ts';
+import { formerAddresses, knownAs, undeclaredResources, undeclaredSection } from '../plan/undeclared.ts';
 import { namedText } from '../resource-names.ts';
 import { stepResource } from '../resources.ts';
 import { deferredNames, deferredSection, deferredSentence, stackLines, stackWords } from '../stacks.ts';
-import { countDoubts, doubtAbout, holdDetails, isRoutineNote, keeping, staysForOthers, urnOf } from '../step.ts';
-import { forbiddenLines, heldLines, holdRemedies, stoppedLines } from '../stopped-steps.ts';
-import { formerAddresses, knownAs, undeclaredResources, undeclaredSection } from '../undeclared.ts';
 import { verdictLine } from '../verdict-line.ts';
 import {
   type Detail,

@@ -22,21 +22,27 @@ import { authorTexts, briefAuthor } from '../authors.ts';
 import { notQuotedBy } from '../danger-kinds.ts';
 import { driftDangerLines } from '../dangers.ts';
 import { diffDetails, spellingCount, spellingDetails, unmanagedDetails } from '../diff.ts';
-import { dangerousGrantLines, grantsSection } from '../grants.ts';
-import { acceptGrantsLines, revokeGrantsLines } from '../ignore-entries.ts';
+import { violationLines } from '../plan/stopped-steps.ts';
+import { undeclaredSection } from '../plan/undeclared.ts';
 import { priceDetails, priceLines } from '../prices.ts';
 import { namedEntry, namedText } from '../resource-names.ts';
 import { urnResource } from '../resources.ts';
 import { stackLine, stacksOf } from '../stacks.ts';
-import { violationLines } from '../stopped-steps.ts';
-import { oldCopyRemarks, placeWords, statesWords, terraformClosing, terraformRemarks } from '../terraform-drift.ts';
-import { undeclaredSection } from '../undeclared.ts';
-import { leftOutSections } from '../unmanaged.ts';
 import { toldGaps, verdictLine } from '../verdict-line.ts';
 import { type Detail, type Entry, entry, type Ink, list, type Status, type View, view, withClosing } from '../view.ts';
-import { exemptSection, violationsSection } from '../violations.ts';
+import { dangerousGrantLines, grantsSection } from '../watching/grants.ts';
+import { acceptGrantsLines, revokeGrantsLines } from '../watching/ignore-entries.ts';
+import {
+  oldCopyRemarks,
+  placeWords,
+  statesWords,
+  terraformClosing,
+  terraformRemarks,
+} from '../watching/terraform-drift.ts';
+import { leftOutSections } from '../watching/unmanaged.ts';
+import { exemptSection, violationsSection } from '../watching/violations.ts';
+import { worstLine } from '../watching/worst-findings.ts';
 import { targetWords } from '../words.ts';
-import { worstLine } from '../worst-findings.ts';
 
 type Group = Verdict | 'ignored' | 'dangerous' | 'deploy' | 'unsure' | 'unmanaged_fields';
 

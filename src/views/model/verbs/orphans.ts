@@ -14,23 +14,11 @@ import { orphanPriceText } from '../../../core/prices/price-text.ts';
 import { shellCommand } from '../../shell.ts';
 import { count, escapeHint, escapeText } from '../../text.ts';
 import { authorTexts, briefAuthor } from '../authors.ts';
-import { dangerousGrantLines, grantsSection } from '../grants.ts';
-import { acceptGrantsLines, revokeGrantsLines } from '../ignore-entries.ts';
 import { agedCells, pricedCells } from '../orphan-cells.ts';
 import { priceLines } from '../prices.ts';
 import { namedEntry, namedText, nameOf } from '../resource-names.ts';
 import { urnResource } from '../resources.ts';
 import { stackLine, stacksOf } from '../stacks.ts';
-import {
-  leftOutOfSearch,
-  leftOutSections,
-  managedText,
-  unmanagedEntry,
-  unmanagedSection,
-  unmanagedWaysOut,
-  WAIT_A_WEEK,
-} from '../unmanaged.ts';
-import { isPublicResource, ordinaryGrantsLines, unmanagedDangerLines } from '../unmanaged-dangers.ts';
 import { gapText, verdictLine } from '../verdict-line.ts';
 import {
   type Detail,
@@ -43,8 +31,20 @@ import {
   type View,
   view,
 } from '../view.ts';
+import { dangerousGrantLines, grantsSection } from '../watching/grants.ts';
+import { acceptGrantsLines, revokeGrantsLines } from '../watching/ignore-entries.ts';
+import {
+  leftOutOfSearch,
+  leftOutSections,
+  managedText,
+  unmanagedEntry,
+  unmanagedSection,
+  unmanagedWaysOut,
+  WAIT_A_WEEK,
+} from '../watching/unmanaged.ts';
+import { isPublicResource, ordinaryGrantsLines, unmanagedDangerLines } from '../watching/unmanaged-dangers.ts';
+import { worstLine } from '../watching/worst-findings.ts';
 import { targetWords } from '../words.ts';
-import { worstLine } from '../worst-findings.ts';
 
 /** The playbook that `--plan-destroy` wrote. */
 export interface WrittenRemoval {

@@ -20,17 +20,32 @@ import { omit } from '../../../core/values/value.ts';
 import { count, escapeText, nonZero } from '../../text.ts';
 import { otherStacksSentence, stepDangerLines, withoutQuoted, withoutValuesIn } from '../dangers.ts';
 import { spellingCount } from '../diff.ts';
-import { keptLines, keptSections } from '../kept-grants.ts';
 import { countedOutputs, outputChangeSections, outputCounts, outputsSection } from '../outputs.ts';
-import { preflightSummary } from '../preflight.ts';
+import { keptLines, keptSections } from '../plan/kept-grants.ts';
+import { preflightSummary } from '../plan/preflight.ts';
+import {
+  countDoubts,
+  doubtAbout,
+  holdSentence,
+  isRoutineNote,
+  NO_MEMBER,
+  staysForOthers,
+  stepEntry,
+} from '../plan/step.ts';
+import {
+  firstHolds,
+  forbiddenLines,
+  heldLines,
+  holdRemedies,
+  inUseLines,
+  stoppedLines,
+} from '../plan/stopped-steps.ts';
+import { type Succession, successionsIn, withShortFormerLinks } from '../plan/successors.ts';
+import { formerAddresses, knownAs, undeclaredResources, undeclaredSection } from '../plan/undeclared.ts';
 import { priceLines } from '../prices.ts';
 import { namedText } from '../resource-names.ts';
 import { stepResource } from '../resources.ts';
 import { deferredNames, deferredSection, deferredSentence, stackLines, stackWords } from '../stacks.ts';
-import { countDoubts, doubtAbout, holdSentence, isRoutineNote, NO_MEMBER, staysForOthers, stepEntry } from '../step.ts';
-import { firstHolds, forbiddenLines, heldLines, holdRemedies, inUseLines, stoppedLines } from '../stopped-steps.ts';
-import { type Succession, successionsIn, withShortFormerLinks } from '../successors.ts';
-import { formerAddresses, knownAs, undeclaredResources, undeclaredSection } from '../undeclared.ts';
 import { type Verdict, verdictLine } from '../verdict-line.ts';
 import { type Detail, type Line, type StepEntry, type View, view, wantsEverything } from '../view.ts';
 import { targetWords } from '../words.ts';

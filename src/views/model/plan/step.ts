@@ -1,0 +1,350 @@
+import type { Hint } from '../../../core/command-hints.ts';
+import type { Diagnostic } from '../../../core/diagnostics.ts';
+import {
+  goesWithContainer,
+  isPending,
+  type PlanStep,
+  type RecordKind,
+  type Verdict,
+} from '../../../core/documents/plan.ts';
+import { groupBy } from '../../../core/graph.ts';
+import { firstQuoted } from '../../../core/steps/address.ts';
+import { pendingWords } from '../../../core/steps/readiness.ts';
+import { isJsonObject, type JsonObject, jsonEquals, omit } from '../../../core/values/value.ts';
+import { shellQuote } from '../../shell.ts';
+import { escapeHint, escapeText } from '../../text.ts';
+import { type EntryDetail, fieldDetail, isOfField, type ValueLine } from '../details.ts';
+import { diffDetails, spellingDetails, unmanagedDetails } from '../diff.ts';
+import {
+  type PlaceNames,
+  titled,
+  titledDiagnostics,
+  titledProse,
+  titledWords,
+  titlesIn,
+  valuesOf,
+} from '../place-names.ts';
+import { priceDetails } from '../prices.ts';
+import { valueDetails } from '../values.ts';
+import { type Detail, type Entry, type Status, type StepEntry, wantsEverything } from '../view.ts';
+import { kindOf, MARKS, subjectOf, subjectTells, verbOf } from '../words.ts';
+import { archiveRemark } from './archive-contents.ts';
+import { preflightDetails } from './preflight.ts';
+import { predecessorDetails, type Succession, successorDetails } from './successors.ts';
+
+const RECORDS: Readonly<Record<RecordKind, string>> = {
+  own: 'record as owned by this stack',
+  protect: 'record its changed protection',
+  tombstone: 'record that it is gone',
+  rename: 'record its new identity',
+  release: "give up this stack's ownership",
+  offer: 'offer its ownership to another stack',
+};
+
+const FOUND: Readonly<Record<NonNullable<PlanStep['found']>, string | null>> = {
+  records: 'record as found (destroy and --prune will leave it)',
+  adopts: 'record as adopted (destroy and --prune may then delete it)',
+  leaves: null,
+};
+
+const ENDS_OPT_OUT = 'record its changed protection: the default applies again';
+
+const VERDICTS: Readonly<Record<Verdict, EntryDetail | null>> = {
+  in_sync: null,
+  missing: fieldDetail('drift', 'owned, but gone'),
+  modified: fieldDetail('drift', 'differs from the values recorded in the log'),
+  untracked: fieldDetail('drift', 'it is live, but no stack owns it yet'),
+  not_managed: null,
+  unchecked: fieldDetail('drift', 'unchecked, the resource could not be read'),
+};
+
+export function stepEntry(step: PlanStep, options: Detail, succession?: Succession): StepEntry {
+  const { places } = options;
+  const { text: subject, mentioned } = subjectOf(
+    step,
+    titlesIn(places, () => subjectOf(step).text),
+  );
+  const { sign, ink } = MARKS[step.change];
+  const act = actOf(step);
+  return {
+    name: escapeText(step.address),
+    text: `${act} ${subject}`,
+    sign,
+    ink: step.held === null ? ink : 'dim',
+    status: statusOf(step),
+    rule: step.held === null ? step.change : 'held',
+    details: [
+      ...urnOf(step, options.names),
+      ...withoutDigestLabel(step, fieldsOf(step, mentioned, options, succession), options),
+      ...priceDetails(step),
+      ...remarksOf(step, options),
+    ],
+    remarks: [],
+    diagnostics: titledDiagnostics(step.diagnostics, places, valuesOf(step)),
+    source: step.source,
+    resource: step.address,
+    about: step,
+    tally: tallyOf(step),
+    goesWithContainer: goesWithContainer(step),
+    ...keeping(step),
+    step,
+    act,
+    subject,
+  };
+}
+
+/** The line that `-v` adds. The address of a prune is its URN already. */
+export function urnOf({ urn, address }: PlanStep, names: Detail['names']): readonly EntryDetail[] {
+  return names?.showsUrns && urn !== null && urn !== address ? [fieldDetail('urn', escapeText(urn))] : [];
+}
+
+function tallyOf(step: PlanStep): string | undefined {
+  if (step.held !== null) return undefined;
+  const isDeleted = (step.change === 'delete' && step.present !== false) || goesWithContainer(step);
+  if (isDeleted) return 'delete';
+  const isProtectionOnly = step.change === 'none' && step.record === 'protect';
+  return isProtectionOnly ? 'record the changed protection of' : undefined;
+}
+
+/** Why the step is held, escaped. */
+export function holdSentence({ hold, held }: Pick<PlanStep, 'hold' | 'held'>): Hint {
+  if (hold?.reason !== 'retained') return escapeHint(held ?? '');
+  // JSON keeps the phrase's own words, which scripts may compare.
+  return hold.isFound ? 'it existed before this stack' : escapeHint(hold.text);
+}
+
+export function holdDetails(step: PlanStep, places: PlaceNames): readonly EntryDetail[] {
+  return step.held === null ? [] : [{ kind: 'hold', why: titledProse(holdSentence(step), places, valuesOf(step)) }];
+}
+
+export function keeping(step: PlanStep): Pick<Entry, 'keptBy' | 'keeper' | 'keptKind' | 'isInBlock'> {
+  const { hold, held } = step;
+  if (held === null || hold?.reason !== 'retained') return {};
+  // The block of `unprotect` names each of its resources, so their entries may be folded.
+  if (hold.isProtected)
+    return hold.unprotect === undefined ? {} : { keptBy: holdSentence({ hold, held }), isInBlock: true };
+  return {
+    keptBy: holdSentence({ hold, held }),
+    keeper: hold.keeper && escapeText(hold.keeper),
+    keptKind: kindOf(step),
+  };
+}
+
+function statusOf(step: PlanStep): Status {
+  if (step.held !== null || step.change === 'skipped' || step.change === 'unknown') return 'skipped';
+  if (step.change === 'blocked') return 'failed';
+  if (isPending(step)) return 'changes';
+  return doubtAbout(step) === null || step.namesNobody ? 'ok' : 'skipped';
+}
+
+/** A destroy or prune leaves the resource to another stack that claims it. */
+export function staysForOthers({ change, reconcile, diagnostics }: PlanStep): boolean {
+  return change === 'none' && reconcile === null && diagnostics.some(({ code }) => code === 'OTHER_STACK');
+}
+
+/** It is the only such doubt that comes without a warning. */
+export const NO_MEMBER = 'with no member to add';
+
+/** The words for a step that changes nothing, although its resource is not known to be as declared. */
+export function doubtAbout({ change, reconcile, diagnostics, namesNobody }: PlanStep): string | null {
+  if (change !== 'none' || reconcile === null) return null;
+  if (namesNobody) return NO_MEMBER;
+  if (diagnostics.some(({ code }) => code === 'INSTANCE_STOPPED')) return 'not checked';
+  if (diagnostics.some(({ code }) => code === 'FAILED_STATE')) return 'in a failed state';
+  if (diagnostics.some(({ code }) => code === 'ENTRY_LOST')) return 'not in the current version';
+  if (diagnostics.some(({ code }) => code === 'OLDER_SOURCE')) return 'deployed from older content';
+  if (diagnostics.some(({ code }) => code === 'EMPTY_NOT_SENT')) return 'without a declared empty value';
+  if (diagnostics.some(({ code }) => code === 'CREATE_UNFINISHED')) return 'with an unfinished create';
+  if (diagnostics.some(isAboutIdleEdit)) return 'edited without effect';
+  return diagnostics.map(pendingWords).find((words) => words !== undefined) ?? null;
+}
+
+function isAboutIdleEdit({ code, severity }: Diagnostic): boolean {
+  return severity !== 'note' && (code === 'EDIT_NOT_SENT' || code === 'PROTECTION_UNCHANGED');
+}
+
+/** The number of steps with each such doubt. */
+export function countDoubts(steps: readonly PlanStep[]): Readonly<Record<string, number>> {
+  const groups = groupBy(
+    steps.flatMap((step) => doubtAbout(step) ?? []),
+    (words) => words,
+  );
+  return Object.fromEntries([...groups].map(([words, { length }]) => [words, length]));
+}
+
+function actOf(step: PlanStep): string {
+  const { change, held } = step;
+  if (change === 'none') return `${unchangedWords(step)}:`;
+  if (change === 'blocked' || change === 'skipped') return `${change}:`;
+  if (change === 'unknown') return `${held === null ? '' : 'held, '}not read, so its change is not known:`;
+  if (change === 'delete' && step.present === false) return 'already gone, nothing to delete:';
+  const { base } = verbOf(change, step.words);
+  return held === null ? base : `held, would ${base}`;
+}
+
+function unchangedWords(step: PlanStep): string {
+  const { present, record, reconcile } = step;
+  if (reconcile === 'adopt' && record === null) {
+    if (present === false) return 'not there';
+    return step.found === 'leaves' ? 'found, and not adopted' : 'already owned as it is';
+  }
+  const isDelete = reconcile === null;
+  const recording = record === null ? '' : `, ${recordWords(step, record)}`;
+  if (staysForOthers(step)) return `stays for another stack${recording}`;
+  if (goesWithContainer(step)) return `deleted with its container${recording}`;
+  return `${isDelete || present === false ? 'already gone' : (doubtAbout(step) ?? 'already as declared')}${recording}`;
+}
+
+function recordWords(step: PlanStep, record: RecordKind): string {
+  const { isOwned, recordsProtection, endsOptOut, diagnostics, found } = step;
+  const ofFound = found && FOUND[found];
+  if (ofFound) return ofFound;
+  if (endsOptOut && record === 'protect') return ENDS_OPT_OUT;
+  if (record === 'own' && diagnostics.some(({ code }) => code === 'DRIFT_ACCEPTED'))
+    return "record the live values as this stack's";
+  const words = isOwned ? 'record the edited step' : RECORDS[record];
+  return recordsProtection && (isOwned || record === 'rename') ? `${words} and its changed protection` : words;
+}
+
+function recordRemark(step: PlanStep, { verbose }: Detail): EntryDetail | null {
+  if (step.endsOptOut && step.record === null) return fieldDetail('the log', ENDS_OPT_OUT);
+  if (step.change !== 'none' && step.found === 'records') return fieldDetail('the log', recordWords(step, 'own'));
+  if (step.change === 'none' || step.record === null || (step.isRoutineRecord && !verbose)) return null;
+  return fieldDetail('the log', recordWords(step, step.record));
+}
+
+function fieldsOf(
+  step: PlanStep,
+  mentioned: ReadonlySet<string>,
+  options: Detail,
+  succession: Succession | undefined,
+): readonly EntryDetail[] {
+  if (!options.verbose && isBlockedByAnother(step)) return [];
+  const { places } = options;
+  const shown = (fields: JsonObject | null) => withoutOwnLabels(step, withoutResting(step, fields), options);
+  const former = succession && { ...succession, applied: shown(succession.applied) };
+  if (former && step.change === 'create') return successorDetails(former, shown(step.desired), places);
+  if (former && step.change === 'delete') return predecessorDetails(former, shown(step.actual), places);
+  switch (step.change) {
+    case 'create':
+    case 'unknown':
+    case 'blocked':
+      return Object.keys(step.diff).length > 0 && step.present === true
+        ? diffDetails(step, 'change', places)
+        : valueDetails(shown(step.desired), mentioned, places);
+    case 'update':
+    case 'move':
+    case 'undelete':
+      return diffDetails(step, 'change', places);
+    case 'replace':
+      // No update is sent, so there is none for the cloud to refuse.
+      return diffDetails(
+        { ...step, leaves: step.leaves?.map((leaf) => ({ ...leaf, changeable: 'yes' })) },
+        'change',
+        places,
+      );
+    case 'adopt':
+      return [...diffDetails(step, 'compare', places), ...unmanagedDetails(step, places)];
+    case 'delete':
+      return valueDetails(shown(step.actual), mentioned, places);
+    case 'read':
+      return options.verbose ? valueDetails(step.input, mentioned, places) : [];
+    case 'none':
+    case 'skipped':
+      return [];
+  }
+}
+
+/** The label stays if it is the only difference, which is then in an input that no read returns. */
+function withoutDigestLabel(
+  { words }: PlanStep,
+  fields: readonly EntryDetail[],
+  detail: Detail,
+): readonly EntryDetail[] {
+  const label = words?.digestLabel;
+  if (wantsEverything(detail) || label === undefined) return fields;
+  const isLabel = ({ key, lead, sign }: ValueLine) => key === label && lead === '' && sign === undefined;
+  const others = fields
+    .filter((one) => !isOfField(one) || one.path !== `labels.${label}`)
+    .map((one) => (isOfField(one) ? { ...one, lines: one.lines.filter((line) => !isLabel(line)) } : one));
+  return others.length === 0 ? fields : others;
+}
+
+/** It was compared with nothing, and all its fields would bury the step that is at fault. */
+function isBlockedByAnother({ change, diff, diagnostics }: PlanStep): boolean {
+  return change === 'blocked' && Object.keys(diff).length === 0 && diagnostics.some(({ code }) => code === 'BLOCKED');
+}
+
+function withoutOwnLabels({ words }: PlanStep, fields: JsonObject, detail: Detail): JsonObject {
+  if (wantsEverything(detail) || words?.ownerLabels === undefined || !isJsonObject(fields['labels'])) return fields;
+  const labels = omit(fields['labels'], words.ownerLabels.concat(words.digestLabel ?? []));
+  return Object.keys(labels).length === 0 ? omit(fields, ['labels']) : { ...fields, labels };
+}
+
+function withoutResting({ words }: PlanStep, fields: JsonObject | null): JsonObject {
+  const resting = Object.entries(words?.atRest ?? {}).filter(([key, value]) => jsonEquals(fields?.[key], value));
+  return omit(
+    fields ?? {},
+    resting.map(([key]) => key),
+  );
+}
+
+function remarksOf(step: PlanStep, options: Detail): readonly EntryDetail[] {
+  const { places } = options;
+  const remarks: (EntryDetail | null)[] = [
+    ...holdDetails(step, places),
+    archiveRemark(step, options),
+    presenceRemark(step),
+    idRemark(step, places),
+    addressRemark(step),
+    recordRemark(step, options),
+    step.drift === null || step.change === 'none' ? null : VERDICTS[step.drift],
+    ...preflightDetails(step, places),
+    ...(options.verbose
+      ? [...spellingDetails(step.spellings, places), ...step.would_call.map((call) => callDetail(call, step, places))]
+      : []),
+  ];
+  return remarks.filter((remark) => remark !== null);
+}
+
+/** The notes that most first plans have. Listings of steps show them only with `-v`. */
+export function isRoutineNote({ change }: PlanStep, { code, severity, inReport }: Diagnostic): boolean {
+  if (severity !== 'note') return false;
+  return inReport?.isRoutine || code === 'WRITE_ONLY' || (code === 'NOT_VISIBLE' && change === 'create');
+}
+
+function presenceRemark(step: PlanStep): EntryDetail | null {
+  if (step.present !== 'unknown' || step.change !== 'create') return null;
+  if (step.diagnostics.some((item) => item.code === 'NOT_VISIBLE')) return null;
+  return fieldDetail('not visible to this identity', 'if it already exists, the create will fail');
+}
+
+/** Digests and facts have the address, so it names a result by its reference even once the plan knows the value. */
+function addressRemark({ change, address, unknown, depends_on }: PlanStep): EntryDetail | null {
+  if (change !== 'create' || unknown.length > 0 || firstQuoted(address, depends_on) === undefined) return null;
+  return fieldDetail('the value is known', 'the address keeps the reference, so that it never changes');
+}
+
+function idRemark(step: PlanStep, places: PlaceNames): EntryDetail | null {
+  if (step.change === 'none' || step.change === 'read') return null;
+  const id = step.resource_id;
+  const known = [
+    id === null || subjectTells(step, id)
+      ? null
+      : titled(places, (titleOf) => `id ${id}${titleOf(id)}`, subjectOf(step).text),
+    step.state === null || isStateObvious(step) ? null : `state ${step.state}`,
+  ];
+  const text = known.filter((part) => part !== null).join(', ');
+  return text === '' ? null : fieldDetail('live', escapeText(text));
+}
+
+/** A delete step's target exists, so a state that only says so is left out. */
+function isStateObvious({ change, state, resource_id: id }: PlanStep): boolean {
+  return change === 'delete' && id === null && !/delet|pend|clos|disab/i.test(state ?? '');
+}
+
+function callDetail(call: PlanStep['would_call'][number], { desired }: PlanStep, places: PlaceNames): EntryDetail {
+  return 'argv' in call
+    ? fieldDetail('runs', titledWords(call.argv, shellQuote, places, desired))
+    : fieldDetail('sends', titledWords([call.method, call.url], escapeText, places, desired));
+}

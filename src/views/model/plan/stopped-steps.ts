@@ -1,0 +1,176 @@
+// A terminal shows the end of a long report, so the steps that can't go on are named there.
+
+import { editWords, PUT_STEPS_BACK, type Remedy, TO_DELETE, wordRemedy } from '../../../core/advised-edits.ts';
+import { type Hint, hintText, mentionAll, sentence, splitAtLines } from '../../../core/command-hints.ts';
+import { type Diagnostic, isError } from '../../../core/diagnostics.ts';
+import { isHeldChange, type PlanStep } from '../../../core/documents/plan.ts';
+import { groupBy } from '../../../core/graph.ts';
+import { forbids, isPolicyError, type Violation } from '../../../core/policies/findings.ts';
+import { isUrn, outermostUse, withoutKeys } from '../../../core/steps/address.ts';
+import type { Hold } from '../../../core/steps/hold-reasons.ts';
+import { escapeText } from '../../text.ts';
+import { namedText } from '../resource-names.ts';
+import type { Detail, Line } from '../view.ts';
+import { holdSentence } from './step.ts';
+import { unprotectBlocks } from './unprotect-block.ts';
+
+interface Stopped {
+  readonly address: string;
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+/** Without `-v`, a line names this many steps. */
+const NAMED = 50;
+const SHORT_LIST = 6;
+const FEWEST_COUNTED = 3;
+/** Without `-v`, this many reasons for a hold get a line. Each kept resource can be a reason of its own. */
+const HOLD_REASONS = 5;
+/** A report with up to this many steps fits on a screen. */
+const SHORT_REPORT = 5;
+
+function linesOf(
+  named: readonly (readonly [heading: string, address: string])[],
+  { verbose, names }: Detail,
+): readonly Line[] {
+  return [...groupBy(named, ([heading]) => heading)].map(([heading, rows]) => {
+    const addresses = [...new Set(rows.map(([, address]) => address))];
+    const listed = verbose ? mentionAll(addresses) : addressList(addresses);
+    return { warning: escapeText(`${heading}: ${namedText(listed, names)}`) };
+  });
+}
+
+/** A long list counts the steps of each module's use and of each loop. */
+export function addressList(addresses: readonly string[]): Hint {
+  const outerOf = (address: string) => outermostUse(address) ?? (isUrn(address) ? address : withoutKeys(address));
+  const counted = () =>
+    [...groupBy(addresses, outerOf)].flatMap(([outer, group]) =>
+      group.length < FEWEST_COUNTED ? group : `${outer} (${group.length} steps)`,
+    );
+  const names = addresses.length <= SHORT_LIST ? addresses : counted();
+  return sentence`${mentionAll(names.slice(0, NAMED))}${names.length > NAMED ? ` and ${names.length - NAMED} more` : ''}`;
+}
+
+/** A line for each policy. */
+export function forbiddenLines(steps: readonly Stopped[], detail: Detail): readonly Line[] {
+  const named = steps.flatMap(({ address, diagnostics }) =>
+    diagnostics.filter(isPolicyError).map(({ policy = 'a policy' }) => [`Forbidden by ${policy}`, address] as const),
+  );
+  return linesOf(named, detail);
+}
+
+/** A line for each delete that leaves a known user behind. */
+export function inUseLines(steps: readonly PlanStep[], { names }: Detail): readonly Line[] {
+  const deletes = steps.filter(
+    ({ action, change, address }) => change === 'delete' && action.endsWith('.delete') && !isUrn(address),
+  );
+  return deletes.flatMap(({ address, diagnostics }) =>
+    diagnostics.flatMap(({ inReport: { users } = {} }) =>
+      users === undefined ? [] : { warning: escapeText(`Still in use: ${address}, by ${namedText(users, names)}`) },
+    ),
+  );
+}
+
+/** A line for each other error, in a report that lists `listed` steps. */
+export function stoppedLines(steps: readonly Stopped[], listed: number, detail: Detail): readonly Line[] {
+  if (listed <= SHORT_REPORT) return [];
+  const errors = steps.flatMap(({ address, diagnostics }) =>
+    diagnostics.filter(isError).map((error) => ({ address, error })),
+  );
+  // Most blocked steps only wait for one that has an error of its own.
+  const causes = errors.filter(({ error }) => error.code !== 'BLOCKED');
+  const named = (causes.length > 0 ? causes : errors).filter(({ error }) => !isPolicyError(error));
+  return linesOf(
+    named.map(({ address, error }) => [`Stopped by ${error.code}`, address]),
+    detail,
+  );
+}
+
+/** A line for each reason for which a change is held. Without `-v`, it only counts those that a held step keeps. */
+export function heldLines(steps: readonly PlanStep[], listed: number, detail: Detail): readonly Line[] {
+  const held = steps.filter(isHeldChange);
+  if (listed <= SHORT_REPORT || held.length === listed) return [];
+  const causes = detail.verbose ? held : firstHolds(held);
+  const kept = held.length - causes.length;
+  const rest = kept === 0 ? [] : [{ warning: `Held because those stay: ${kept} more. -v names them.` }];
+  return [...holdReasonLines(causes, detail), ...rest];
+}
+
+/** Without the steps that are held only because another of them stays. */
+export function firstHolds(held: readonly PlanStep[]): readonly PlanStep[] {
+  const addresses = new Set(held.map(({ address }) => address));
+  return held.filter(({ hold }) => hold?.reason !== 'retained' || !addresses.has(hold.keeper ?? ''));
+}
+
+function holdReasonLines(held: readonly PlanStep[], detail: Detail): readonly Line[] {
+  // The step's own entry names the resource that keeps it.
+  const headingOf = (step: PlanStep) =>
+    !detail.verbose && step.hold?.reason === 'retained' && step.hold.keeper !== undefined
+      ? 'Held because another resource stays'
+      : `Held (${namedText(holdSentence(step), detail.names)})`;
+  const rowOf = (step: PlanStep) => [headingOf(step), step.address] as const;
+  const byReason = [...groupBy(held, headingOf).values()];
+  if (detail.verbose || byReason.length <= HOLD_REASONS) return linesOf(held.map(rowOf), detail);
+  const named = byReason
+    .toSorted((a, b) => b.length - a.length)
+    .slice(0, HOLD_REASONS)
+    .flat();
+  const others = `Held for other reasons: ${held.length - named.length} more. -v names them.`;
+  return [...linesOf(named.map(rowOf), detail), { warning: others }];
+}
+
+const HOLD_REMEDIES: Readonly<Partial<Record<Hold['reason'], string>>> = {
+  report: 'To allow changes, set reconcile: enforce under defaults, or in the step.',
+  dry_run: 'To end the dry run, set dry_run: false under defaults, or in the step.',
+};
+
+/** Says how to lift the holds that a key of the playbook causes. */
+export function holdRemedies(steps: readonly PlanStep[]): readonly Line[] {
+  const held = steps.filter(isHeldChange);
+  // A prune has a hint of its own, and its former step may now mean another resource.
+  const ofSteps = held.filter(({ address }) => !isUrn(address));
+  const reasons = new Set(held.flatMap(({ hold }) => hold?.reason ?? []));
+  return [
+    ...[...reasons].flatMap((reason) => HOLD_REMEDIES[reason] ?? []),
+    ...(held.some(({ hold }) => hold?.reason === 'retained' && hold.hasLostStep) ? [PUT_STEPS_BACK] : []),
+    ...protectionRemedies(ofSteps),
+    ...foundRemedy(ofSteps),
+    ...unprotectBlocks(held),
+  ];
+}
+
+function foundRemedy(held: readonly PlanStep[]): readonly string[] {
+  const hasFound = held.some(({ hold }) => hold?.reason === 'retained' && hold.isFound);
+  return hasFound ? ['To delete a resource that is older than this stack, pass --include-found.'] : [];
+}
+
+/** The steps' own remedies. Those that differ only in their steps are said once. */
+function protectionRemedies(held: readonly PlanStep[]): readonly Line[] {
+  const remedies = held.flatMap(({ address, hold, words }) =>
+    hold?.remedy === undefined ? [] : { address, noun: words?.noun, ...hold.remedy },
+  );
+  const formOf = (one: Remedy) =>
+    `${one.edits[0]?.stack} ${editWords(...one.edits)} ${hintText(wordRemedy({ ...one, edits: [] }))}`;
+  return [...groupBy(remedies, formOf).values()].flatMap((alike) => {
+    const [first, second] = alike;
+    if (first === undefined) return [];
+    const what =
+      second === undefined ? `the protected ${first.noun ?? 'resource'}` : `${alike.length} protected resources`;
+    const lead =
+      first.lead === TO_DELETE
+        ? `To delete ${what}, `
+        : sentence`${addressList(alike.map(({ address }) => address))}: ${first.lead}`;
+    const loses = second === undefined ? first.loses : first.loses && 'their data';
+    return splitAtLines(wordRemedy({ ...first, lead, loses, edits: alike.flatMap(({ edits }) => edits) })).map(
+      (piece) =>
+        'line' in piece ? { snippet: `  ${escapeText(piece.line)}` } : escapeText(hintText(piece.prose).trim()),
+    );
+  });
+}
+
+/** The live resources that break a policy, in a report about `listed` resources. */
+export function violationLines(violations: readonly Violation[], listed: number, detail: Detail): readonly Line[] {
+  const named = violations
+    .filter(forbids)
+    .map(({ policy, address, urn }) => [`Against ${policy}`, address ?? urn] as const);
+  return listed <= SHORT_REPORT ? [] : linesOf(named, detail);
+}

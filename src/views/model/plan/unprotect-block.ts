@@ -1,0 +1,31 @@
+// The entries of `unprotect` that a plan offers, as one block to paste for each playbook.
+
+import type { PlanStep } from '../../../core/documents/plan.ts';
+import { groupBy } from '../../../core/graph.ts';
+import { escapeText } from '../../text.ts';
+import type { Line } from '../view.ts';
+
+export function unprotectBlocks(steps: readonly PlanStep[]): readonly Line[] {
+  const offers = steps.flatMap(({ hold, words }) =>
+    hold?.reason === 'retained' && hold.unprotect !== undefined ? { ...hold.unprotect, words } : [],
+  );
+  return [...groupBy(offers, ({ file }) => file)].flatMap(([file, own]) => {
+    const hasKey = own.some((offer) => offer.hasKey);
+    const entries = [...groupBy(own, ({ words, mustBeEmpty }) => lossOf(words, mustBeEmpty))].flatMap(
+      ([loss, alike]) => [`  # ${escapeText(loss)}`, ...new Set(alike.map(({ urn }) => `  - ${yamlScalar(urn)}`))],
+    );
+    const what = own.length === 1 ? 'the protected resource' : 'the protected resources';
+    const where = `${hasKey ? 'the list unprotect in ' : ''}${escapeText(file)}`;
+    const snippet = [...(hasKey ? [] : ['unprotect:']), ...entries].join('\n');
+    return [`To delete ${what}, add this to ${where}:`, { snippet }];
+  });
+}
+
+function lossOf(words: PlanStep['words'], mustBeEmpty = false): string {
+  const loss = mustBeEmpty ? 'if it is empty' : `and ${words?.loss ?? 'its data'}`;
+  return `Deletes the ${words?.title ?? words?.noun ?? 'resource'}, ${loss}.`;
+}
+
+function yamlScalar(urn: string): string {
+  return /^[\w./:@-]*\w$/.test(urn) ? urn : `'${escapeText(urn).replaceAll("'", "''")}'`;
+}

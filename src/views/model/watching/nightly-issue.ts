@@ -1,0 +1,93 @@
+// The issue and the comments of a nightly job. People read them on a phone: what changed, who did it, and what to do.
+
+import { findingsIn, type Life, type TrackedFinding, type Untold } from '../../../core/news/finding-lifecycle.ts';
+import type { Waiting } from '../../../core/news/known-findings.ts';
+import type { SpentIgnores } from '../../../core/news/nightly-report.ts';
+import { count, escapeText } from '../../text.ts';
+import { briefAuthor } from '../authors.ts';
+import { type Entry, entry, list, type Section, type View, view } from '../view.ts';
+import { REFRESH_LIMIT } from './terraform-drift.ts';
+
+export interface NightViews {
+  readonly spentIgnores: SpentIgnores;
+  whole(waiting: Waiting): View;
+  news(waiting: Waiting): View;
+}
+
+const waitingIn = (lives: readonly Life[]): Waiting => new Set(findingsIn(lives, 'waiting').map(({ hash }) => hash));
+
+/** The issue has the rest of the report. */
+export function commentView(views: NightViews, lives: readonly Life[], { failures, ignores }: Untold): View {
+  const { dangers, sections, closing } = views.news(waitingIn(lives));
+  const unread = failures.map(({ read, why }) => entry(escapeText(read), { remarks: [escapeText(why ?? '')] }));
+  const kept = {
+    ...list('Ended, and not undone', 'warning', findingsIn(lives, 'kept', 'uncounted').map(earlierEntry)),
+    note: 'The change was taken into the state, accepted or ignored, or it no longer counts.',
+  };
+  const unwatched = {
+    ...list('No longer checked', 'warning', findingsIn(lives, 'unwatched').map(earlierEntry)),
+    note: "The resource has left the states or stacks of this check, so infra can't tell whether it was undone.",
+  };
+  const unknown = {
+    ...list('No longer found', 'warning', findingsIn(lives, 'unknown').map(earlierEntry)),
+    note: "infra can't tell whether it was undone. Look at the live resource.",
+  };
+  const hasNew = findingsIn(lives, 'new').length > 0;
+  const known = findingsIn(lives, 'lasting').length;
+  return view({
+    headline: [`New since the last check${hasNew && known > 0 ? `, beside ${count(known, 'known finding')}` : ''}`],
+    dangers: dangers.filter(({ kind }) => kind !== 'dropped-field'),
+    sections: narrow([
+      ...sections,
+      kept,
+      unknown,
+      unwatched,
+      list('Could not be checked twice in a row', 'warning', unread),
+      spentSection(ignores),
+    ]),
+    closing: closing.filter(
+      (line) => hasNew && line !== REFRESH_LIMIT && !(typeof line === 'object' && 'stack' in line),
+    ),
+  });
+}
+
+/** Adds the earlier findings that the run could not check. The summary counts the ignored changes. */
+export function issueView(views: NightViews, lives: readonly Life[]): View {
+  const waiting = waitingIn(lives);
+  const report = views.whole(waiting);
+  const earlier = findingsIn(lives, 'unchecked').map(earlierEntry);
+  const sections = report.sections.filter(({ entries }) => entries.some(({ status }) => status !== 'skipped'));
+  const waits = `${count(waiting.size, 'finding waits', 'findings wait')} one night, because Terraform may be running.`;
+  const isOnlyWaiting = waiting.size > 0 && findingsIn(lives, 'new', 'lasting').length === 0;
+  return view({
+    ...report,
+    ...(isOnlyWaiting && { headline: ['Waiting for Terraform'], summary: null }),
+    sections: narrow([
+      ...sections,
+      list('Found earlier, and could not be checked this time', 'warning', earlier),
+      spentSection(views.spentIgnores.urns),
+    ]),
+    diagnostics: report.diagnostics.filter(({ severity }) => severity !== 'note'),
+    closing: waiting.size === 0 ? report.closing : [waits, ...report.closing],
+  });
+}
+
+function spentSection(urns: readonly string[]): Section {
+  return {
+    ...list(
+      'Entries of ignore that can go',
+      'info',
+      urns.map((urn) => entry(escapeText(urn))),
+    ),
+    note: "The grant is gone. Remove its entry from infra.yaml, so that it can't hide the grant's return.",
+  };
+}
+
+function earlierEntry({ hash, name = `the finding ${hash}`, authors }: TrackedFinding): Entry {
+  const author = briefAuthor({ changed_by: authors });
+  return entry(escapeText(name), { author, details: author === '' ? [] : [author] });
+}
+
+function narrow(sections: readonly Section[]): readonly Section[] {
+  return sections.map((section) => (section.layout === 'list' ? { ...section, isNarrow: true } : section));
+}
