@@ -1,7 +1,7 @@
 // The question that `infra doctor` asks a cloud, its findings, and the check that all clouds share.
 
 import { advice } from '../core/command-hints.ts';
-import { CODES, type Code, type Diagnostic, detailText, diagnostic, isError, withLead } from '../core/diagnostics.ts';
+import { CODES, type Code, type Diagnostic, diagnostic, isError, withLead } from '../core/diagnostics.ts';
 import type { Check } from '../core/documents/reports.ts';
 import type { InventoryProvider, ProviderRequest, ProviderStatus } from './lifecycle-provider.ts';
 
@@ -21,7 +21,7 @@ export const skipped = (name: string, detail: string): DoctorCheck => ({ name, s
 
 export function failed(name: string, why: Diagnostic): DoctorCheck {
   const { code, hint } = why;
-  const detail = advice`${code}: ${detailText(why)}${hint === null ? '' : advice` (${hint})`}`;
+  const detail = advice`${code}: ${why.detail}${hint === null ? '' : advice` (${hint})`}`;
   return { name, status: 'fail', detail, why: { ...why, severity: 'error' } };
 }
 

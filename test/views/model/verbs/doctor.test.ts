@@ -1,5 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { advice, harmless } from '../../../../src/core/command-hints.ts';
+import { diagnostic } from '../../../../src/core/diagnostics.ts';
 import type { DoctorReport } from '../../../../src/core/documents/reports.ts';
+import { failed } from '../../../../src/providers/doctor.ts';
 import { renderJson } from '../../../../src/views/json/render.ts';
 import { doctorDocument } from '../../../../src/views/json/reports.ts';
 import { HOSTILE_CASES, whyUnprintable } from '../../support/hostile.ts';
@@ -24,6 +27,12 @@ describe('doctor', () => {
     );
     expect(shown).toBe('ok      node\n        20.0.0\nfail    locks\n        LOCK_STALE: gone.\n\n1 check failed.\n');
     expect(renderDoctor(doctor([]), PLAIN)).toContain('All is well.');
+  });
+
+  it("does not wrap a command in the detail of a check's failure", () => {
+    const command = 'gcloud auth application-default login';
+    const why = diagnostic('AUTHENTICATION', advice`The login has expired, so repeat ${harmless(command)}`);
+    expect(renderDoctor(doctor([failed('identity', why)]), { width: 80 })).toContain(command);
   });
 
   it.each(HOSTILE_CASES)('prints no terminal control sequence: %j', (_start, name) => {
