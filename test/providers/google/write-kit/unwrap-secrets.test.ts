@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { advice, harmless } from '../../../../src/core/command-hints.ts';
 import { diagnostic } from '../../../../src/core/diagnostics.ts';
 import { Secret } from '../../../../src/core/secrets/secret.ts';
 import { SOURCES } from '../../../../src/core/secrets/secret-sources.ts';
@@ -60,6 +61,15 @@ test.each([
   const write = async () => ({ kind: 'failed', why }) as const;
   expect(await withOpenSecrets(writeWith(Secret.of(PASSWORD)), scriptedWriting([]).writing, write)).toMatchObject({
     why: { detail: `Bad: ${REDACTED}`, hint: `Fix ${REDACTED}` },
+  });
+});
+
+test('a secret that spans two parts of a detail or a hint is redacted', () => {
+  const split = advice`Bad: long-${harmless('password')}`;
+  const secrets = new OpenSecrets(new Map([['password', 'long-password']]), []);
+  expect(secrets.scrub(diagnostic('INVALID_VALUE', split, { hint: split }))).toMatchObject({
+    detail: `Bad: ${REDACTED}`,
+    hint: `Bad: ${REDACTED}`,
   });
 });
 
