@@ -292,7 +292,7 @@ export function isDangerousGrant({ isPublic, administers = false }: UncoveredGra
 }
 
 /** The gap for the diagnostics of a search for grants. */
-export function unreadPolicies(diagnostics: readonly Diagnostic[] = []): readonly Gap[] {
+export function unreadPolicies(diagnostics: readonly Diagnostic[]): readonly Gap[] {
   const names = [...new Set(diagnostics.flatMap(({ unread }) => unread?.grantsOn ?? []))];
   return gapsOf({ unread_policies: diagnostics.length }).map((gap) => (names.length === 0 ? gap : { ...gap, names }));
 }

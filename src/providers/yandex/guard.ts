@@ -69,7 +69,7 @@ async function checkPlace(guard: GuardSpec, place: string, reads: Reads): Promis
   if (live === null) return [];
   const outside = await checkFolder(guard, reads.inFolder(live.folderId), USED_FOLDER_HINT);
   const subject = `The step writes into the ${kindOf(kind).noun} ${id}.`;
-  return outside.map((found) => withLead(`${subject}`, found));
+  return outside.map((found) => withLead(subject, found));
 }
 
 async function checkFolder({ requireFolder, requireCloudId }: GuardSpec, reads: Reads, hint: string) {

@@ -28,10 +28,10 @@ const NOT_OF_ACCESS: readonly string[] = [
   'TIMEOUT',
 ] satisfies Code[];
 
-/** Is told by how much the number of findings that wait for an author has changed. */
 /** A state does not say when it was written, so `--who` looks back this far. */
 export const HISTORY_MS = 30 * 24 * 60 * 60 * 1000;
 
+/** Is told by how much the number of findings that wait for an author has changed. */
 type OnWaiting = (change: number) => void;
 
 /** A query for a change's author, and the provider to send it to. */

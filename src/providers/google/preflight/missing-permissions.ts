@@ -206,7 +206,7 @@ function unnamedPermission({ used }: Need): PreflightFinding {
 
 function unanswered(permission: string, on: string, why: Diagnostic | undefined): PreflightFinding {
   const detail = `Google did not say whether you have ${permission} on ${on}. ${hintText(why?.detail ?? '')}`.trim();
-  return { answer: 'unknown', detail, hint: why === undefined ? null : why.hint };
+  return { answer: 'unknown', detail, hint: why?.hint ?? null };
 }
 
 /** An account that does not exist yet is not the caller. */
