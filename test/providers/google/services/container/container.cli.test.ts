@@ -73,7 +73,10 @@ describe('a pool that its cluster declares', () => {
       pools({ config: { ...work.config, serviceAccount: 'other' } }),
     ]) {
       const { change, diagnostics } = await plan(edit);
-      expect([change, diagnostics[0]?.hint]).toEqual(['blocked', expect.stringMatching(/^Declare the pool/)]);
+      expect([change, diagnostics[0]?.hint]).toEqual([
+        'blocked',
+        expect.stringMatching(/^(To keep \w+, declare it in nodePools. )?Declare the pool/),
+      ]);
     }
     for (const dropped of [pools({ initialNodeCount: undefined, config: undefined }), { nodePools: undefined }])
       expect((await plan(dropped, {}, '--prune')).change).toBe('none');
