@@ -17,7 +17,7 @@ import {
 import { InputValues } from './modules/input-values.ts';
 import { moduleOpener } from './modules/instance.ts';
 import { Outputs } from './modules/outputs.ts';
-import { ExposedEnv } from './render/environment-variables.ts';
+import { type EnvListing, ExposedEnv } from './render/environment-variables.ts';
 import { KeyLevel } from './render/inherited-keys.ts';
 import { Needs } from './render/needs.ts';
 import type { RenderContext } from './render/render.ts';
@@ -44,6 +44,7 @@ export interface LoadSettings {
   readonly needsFilesets?: boolean;
   /** The variables that the caller exposes. */
   readonly env?: JsonObject;
+  readonly envListing?: EnvListing;
   /** False for a command that sends no secret, and so works without them. */
   readonly needsSecrets?: boolean;
   readonly project?: ProjectConfig | null;
@@ -89,7 +90,8 @@ type Unrendered = NonNullable<Awaited<ReturnType<typeof readSources>>>;
 /** Turns the playbooks of one plan into steps, or reports all their errors at once. They can refer to each other. */
 export async function loadPlaybooks(source: PlanSource, settings: LoadSettings): Promise<readonly LoadResult[]> {
   const files = source.files.map((file) => parseFile(file));
-  const environment = new ExposedEnv(settings.env ?? {}, settings.needsSecrets ?? true);
+  const listing = settings.isUntrusted ? null : settings.envListing;
+  const environment = new ExposedEnv(settings.env ?? {}, settings.needsSecrets ?? true, listing);
   const playbooks: Unrendered[] = [];
   for (const file of files) {
     const playbook = await readSources(file, source, settings, environment);

@@ -28,6 +28,18 @@ describe("the caller's configuration", () => {
     expect(untrusted.stdout + untrusted.stderr).not.toContain('from-env');
   });
 
+  it.each([
+    ['UNLISTED', [], /list UNLISTED under expose_env in \S+config\/infra\/config\.yaml/],
+    ['UNSET', [], /env\.UNSET is not set(?!.*expose_env)/],
+    ['API_TOKEN', [], /env\.API_TOKEN is not set(?!.*(expose_env|default))/],
+    ['FOLDER', ['--untrusted'], /--untrusted hides(?!.*expose_env)/],
+  ])('says why a template can not read %s %j', async (name, flags, reason) => {
+    const env = { ...configure('expose_env: [FOLDER, UNSET, API_TOKEN]\n'), FOLDER: 'a', UNLISTED: 'b' };
+    writeFileSync(join(cwd, 'p.yaml'), FOLDER_PLAYBOOK.replace('{{ workload.name }}', `{{ env.${name} }}`));
+    const { code, stderr } = await runInfra(['plan', 'p.yaml', '--offline', ...flags], { cwd, env });
+    expect([code, stderr.replace(/\s+/g, ' ')]).toEqual([3, expect.stringMatching(reason)]);
+  });
+
   it('pins a guard, which --guard-org can not contradict', async () => {
     const env = configure('guard: { require_org: "123456789012" }\n');
     expect(await runInfra(['plan', 'p.yaml', '--offline'], { cwd, env })).toMatchObject({ code: 0 });

@@ -32,18 +32,18 @@ test('each run that changed something has a block, newest first, from the log al
   const folder = await week();
   folder.cloud.resetRequests();
   expect((await folder.cloud.run(['history'])).stdout).toMatchInlineSnapshot(`
-    "2026-03-06T10:00:00Z  by di  stack prod  done (2)
+    "2026-03-06T10:00:00Z  by di  stack prod  2 changes
       + mails  created Pub/Sub topic "projects/acme-dev/topics/mails"
       - orders  deleted Pub/Sub topic "projects/acme-dev/topics/orders"
 
-    2026-03-05T10:00:00Z  by cy  stack dev  done (1)
+    2026-03-05T10:00:00Z  by cy  stack dev  1 change
       + trial  created Pub/Sub topic "projects/acme-dev/topics/trial"
 
-    2026-03-03T10:00:00Z  by bo  stack prod  done (1)
+    2026-03-03T10:00:00Z  by bo  stack prod  1 change
       ~ orders  updated Pub/Sub topic "projects/acme-dev/topics/orders"
           labels.team: monday → tuesday
 
-    2026-03-02T10:00:00Z  by ann  stack prod  done (1)
+    2026-03-02T10:00:00Z  by ann  stack prod  1 change
       + orders  created Pub/Sub topic "projects/acme-dev/topics/orders"
     "
   `);
@@ -89,9 +89,10 @@ test('a refused request marks its run, but makes no run alone, and a killed run 
   });
   for (const day of ['02', '03']) await applyOn(folder, day, 'ann', [queue('orders'), queue('mails')]);
   expect(await runsOf(folder)).toMatchObject([{ outcome: 'failed', changes: { length: 2 } }]);
-  expect((await folder.runFlat('history')).output).toContain('! mails failed to create');
+  expect((await folder.runFlat('history')).output).toMatch(/stack prod 1 change, 1 failed .*! mails failed to create/);
   folder.cutAfterCreateIntent();
   expect(await runsOf(folder)).toMatchObject([{ outcome: 'uncertain', changes: [{ change: 'create' }] }]);
+  expect((await folder.runFlat('history')).output).toContain('stack prod 1 with unknown outcome');
 });
 
 test('a value that a later run made secret is hidden, also if that run is not asked for', async () => {

@@ -163,7 +163,7 @@ history:
   purpose: |-
     Lists the runs that changed something, newest first: when, who, which stack, and which fields. It reads only the event log, so for changes that people made by hand, use [`infra drift --who`](drift.md).
 
-    A run is `done` if the cloud carried out each of its requests. Otherwise it is `partly failed`, or its `outcome unknown`. The log does not record a step that never started, or whether a resource became ready later.
+    A run's heading counts its changes, and the requests that failed or have an unknown outcome. It does not say that the apply succeeded: the log does not record a step that never started, or whether a resource became ready later.
   see: "[`infra why`](why.md) for one resource, [rolling back a deploy](../guides/releasing.md#roll-back-a-deploy)"
   exits: { 0: "The runs are printed, or there are none.", 6: The log could not be read. }
   examples:

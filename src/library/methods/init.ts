@@ -27,6 +27,7 @@ interface AccessRequest {
 interface Loaded {
   readonly steps: readonly (AccessStep & { readonly stack: string | null })[];
   readonly deferred: readonly string[];
+  readonly usedEnv: readonly string[];
   readonly errors: readonly Diagnostic[];
   /** Sentences about the steps that did not load. */
   readonly gaps: readonly string[];
@@ -46,8 +47,14 @@ export async function deriveAccess(call: Call, { cloud, bootstrap, jobs }: Acces
   }));
   const derived = (await cloud.derivation())(environments, bootstrap);
   const gaps = all.flatMap((one) => one.gaps);
-  // A stack that is loaded alone may need values that only its job has, so its errors are only gaps.
-  return { ...derived, warnings: [...gaps, ...derived.warnings], errors: joined.errors, isComplete: gaps.length === 0 };
+  return {
+    ...derived,
+    warnings: [...gaps, ...derived.warnings],
+    usedEnv: [...new Set(all.flatMap((one) => one.usedEnv))].sort(),
+    // A stack that is loaded alone may need values that only its job has, so its errors are only gaps.
+    errors: joined.errors,
+    isComplete: gaps.length === 0,
+  };
 }
 
 /** Loads as `validate` does: without a cloud, a log or a secret. */
@@ -56,25 +63,30 @@ async function load(given: Call, selection: Partial<Pick<Flags, 'stack' | 'stack
   const subject = flags.stack === null ? 'the playbooks' : `the stack ${flags.stack}`;
   try {
     const call = await inStack<Call>({ ...given, command: 'validate', flags, standInLog: skippedLog('', 'validate') });
-    return await withPlaybookRun(call, await openSelected(call), async ({ loaded: { playbook, options } }) => ({
-      steps: [...prepare(call, playbook, options, 'plan').steps.values()].map(
-        ({ step, declaration, held, reconcile }) => ({
-          declaration,
-          guard: step.guard,
-          mayWrite: declaration.action.kind !== 'read' && held === null && reconcile !== 'adopt',
-          stack: step.selectedStack ?? flags.stack,
-        }),
-      ),
-      deferred: (playbook.deferred ?? []).map(({ stack }) => stack),
-      errors: [],
-      gaps:
-        uncheckedIn(playbook) === 0
-          ? []
-          : [`No answer for the steps of ${subject} that depend on another stack's outputs.`],
-    }));
+    return await withPlaybookRun(
+      call,
+      await openSelected(call),
+      async ({ loaded: { playbook, options, usedEnv } }) => ({
+        steps: [...prepare(call, playbook, options, 'plan').steps.values()].map(
+          ({ step, declaration, held, reconcile }) => ({
+            declaration,
+            guard: step.guard,
+            mayWrite: declaration.action.kind !== 'read' && held === null && reconcile !== 'adopt',
+            stack: step.selectedStack ?? flags.stack,
+          }),
+        ),
+        deferred: (playbook.deferred ?? []).map(({ stack }) => stack),
+        usedEnv,
+        errors: [],
+        gaps:
+          uncheckedIn(playbook) === 0
+            ? []
+            : [`No answer for the steps of ${subject} that depend on another stack's outputs.`],
+      }),
+    );
   } catch (error) {
     const errors = diagnosticsOf(error).filter(isError);
     const gap = `No answer for ${subject}: ${hintText(errors[0]?.detail ?? '')} Once infra validate passes, run infra init --access.`;
-    return { steps: [], deferred: [], errors, gaps: [gap] };
+    return { steps: [], deferred: [], usedEnv: [], errors, gaps: [gap] };
   }
 }

@@ -363,6 +363,7 @@ class StackLoader {
       eventlog,
       readEventlogs,
       scope,
+      usedEnv: all.flatMap((one) => one.usedEnv),
       mayWrite,
       playbook,
       options,

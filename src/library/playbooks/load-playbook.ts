@@ -62,6 +62,7 @@ async function loadWithNeeds(
     // A destroy prunes what the stack's other playbooks don't declare.
     needsFilesets: NEEDS_FILESETS.includes(command) || (command === 'destroy' && isBystander === true),
     env: config.env,
+    envListing: config.envListing,
     needsSecrets: NEEDS_SECRETS.includes(command),
     project: config.project,
     rules: config.rules,

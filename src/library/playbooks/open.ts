@@ -161,6 +161,7 @@ export async function openSource(call: Call, inputs: PlaybookInputs, storedDiges
     ...workspace,
     playbook,
     scope,
+    usedEnv: [...scope.variables.environment.used],
     source: storable,
     fullSource: source,
     options,

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { lstat } from 'node:fs/promises';
-import { basename, dirname, join, relative, resolve } from 'node:path';
+import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { type Diagnostic, diagnostic, failure, throwErrors } from '../../core/diagnostics.ts';
 import type { GuardSpec } from '../../core/steps/step.ts';
 import { type Json, type JsonObject, once } from '../../core/values/value.ts';
@@ -9,8 +9,14 @@ import type { ConfigResult } from '../../playbook/config/config-file.ts';
 import { cycleIn, layoutUnder } from '../../playbook/config/environments.ts';
 import { CONFIG_NAME, type DriftIgnore, loadProjectConfig, type ProjectConfig } from '../../playbook/config/project.ts';
 import { entryOfStack, type StackSettings } from '../../playbook/config/stacks.ts';
-import { type CallerConfig, loadCallerConfig, NO_CALLER_CONFIG } from '../../playbook/config/user-config.ts';
+import {
+  type CallerConfig,
+  callerConfigPath,
+  loadCallerConfig,
+  NO_CALLER_CONFIG,
+} from '../../playbook/config/user-config.ts';
 import { expandGlobs } from '../../playbook/files/globs.ts';
+import type { EnvListing } from '../../playbook/render/environment-variables.ts';
 import { literalValue } from '../../playbook/yaml/parse-with-schema.ts';
 import { child } from '../../playbook/yaml/tree.ts';
 import type { Flags } from '../flags.ts';
@@ -30,6 +36,7 @@ export interface Configuration {
   readonly credentials: CallerConfig['credentials'];
   /** Environment variables that playbooks may see, with their values. */
   readonly env: JsonObject;
+  readonly envListing: EnvListing;
   readonly allowedEndpoints: readonly string[];
   /** The caller's own guard. */
   readonly guard: GuardSpec | null;
@@ -63,7 +70,7 @@ export async function readConfiguration(
     flags.rulesFrom === null ? { ...project, diagnostics: [] } : await readRules(host, flags.rulesFrom);
   const own = project.config === rules ? rules : project.config && withEphemeralOf(rules, project.config);
   const placed = own && rules && own !== rules ? withEnvironmentsOf(rules, own) : { project: own, warnings: [] };
-  const combined = combine(host.env, placed.project, caller.config ?? NO_CALLER_CONFIG);
+  const combined = combine(host, placed.project, caller.config ?? NO_CALLER_CONFIG);
   const config = { ...combined, rules, notices: [...notices, ...diagnostics, ...placed.warnings] };
   return selectStack(config, flags.stack ?? config.stack);
 }
@@ -143,7 +150,7 @@ export function stackNames({ project }: Pick<Configuration, 'project'>): readonl
   return [...(project?.stacks.keys() ?? [])];
 }
 
-function combine(env: System['env'], project: ProjectConfig | null, caller: CallerConfig) {
+function combine({ env, home }: System, project: ProjectConfig | null, caller: CallerConfig) {
   const allowed = env['INFRA_ALLOW_ENDPOINT']?.match(/[^\s,]+/g) ?? [];
   const origins = allowed.map((word) => endpointOrigin(word, 'INFRA_ALLOW_ENDPOINT'));
   return {
@@ -155,11 +162,17 @@ function combine(env: System['env'], project: ProjectConfig | null, caller: Call
     project,
     credentials: caller.credentials,
     env: Object.fromEntries(caller.exposeEnv.flatMap((name) => (env[name] === undefined ? [] : [[name, env[name]]]))),
+    envListing: { file: fromHome(callerConfigPath({ env, home }), home), names: caller.exposeEnv },
     allowedEndpoints: [...caller.allowEndpoints, ...origins],
     guard: caller.guard,
     stacks: caller.stacks,
     ignore: project?.ignore ?? [],
   };
+}
+
+/** A message may be posted in a pull request, where the user's name does not belong. */
+function fromHome(path: string, home: string): string {
+  return path.startsWith(home + sep) ? `~${path.slice(home.length)}` : path;
 }
 
 /** A value under `defaults` of infra.yaml, without rendering its templates. */

@@ -27,6 +27,8 @@ export interface LoadedPlaybook extends Workspace {
   readonly playbook: Playbook;
   /** The variables of the playbook's templates. */
   readonly scope: RenderContext;
+  /** The environment variables that its templates use. */
+  readonly usedEnv: readonly string[];
   /** Safe to store and to print. */
   readonly source: PlanSource;
   /** With its file contents, even if they hold a secret. */

@@ -32,7 +32,9 @@ export function confinement(folder: string, allowed: readonly AllowedFolder[], o
       const hint = 'rename the file, or allow its folder with --allow-path DIR';
       throw failure('FILE_UNREADABLE', `${detail}, and allow_paths allows no name that starts with a dot.`, hint);
     }
-    throw failure('FILE_UNREADABLE', `${detail}.`, 'move the file, or allow its folder with --allow-path DIR');
+    const hint =
+      'list its folder under allow_paths in infra.yaml, if it lies below that file; else give --allow-path DIR';
+    throw failure('FILE_UNREADABLE', `${detail}.`, hint);
   };
 }
 

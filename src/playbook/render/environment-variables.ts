@@ -1,9 +1,15 @@
 import { type RenderedObject, Secret } from '../../core/secrets/secret.ts';
 import { isNamedLikeSecret, isPublicText } from '../../core/secrets/secret-keys.ts';
 import type { JsonObject } from '../../core/values/value.ts';
-import { Missing } from '../template/path-lookup.ts';
+import { Missing, similarKey } from '../template/path-lookup.ts';
 
 const PREFIX = 'env.';
+
+/** The caller's config.yaml as a hint names it, and its `expose_env`. */
+export interface EnvListing {
+  readonly file: string;
+  readonly names: readonly string[];
+}
 
 /** The exposed variables, and which of them are secret. All playbooks of a plan share one. */
 export class ExposedEnv {
@@ -12,10 +18,19 @@ export class ExposedEnv {
   readonly needsSecrets: boolean;
   /** The variables that a secret place uses. Rendering starts over when it has found more. */
   readonly usedAsSecret = new Set<string>();
+  /** The variables that a template has got a value or a stand-in for. */
+  readonly used = new Set<string>();
+  /** Null if the playbook is untrusted. */
+  readonly #listing: EnvListing | null;
 
-  constructor(exposed: JsonObject, needsSecrets: boolean) {
+  constructor(
+    exposed: JsonObject,
+    needsSecrets: boolean,
+    listing: EnvListing | null = { file: 'your config.yaml', names: [] },
+  ) {
     this.exposed = exposed;
     this.needsSecrets = needsSecrets;
+    this.#listing = listing;
   }
 
   /** The value of `env`. While tracing, every variable is a secret, so that a result tells which ones it came from. */
@@ -39,6 +54,20 @@ export class ExposedEnv {
     if (!Object.hasOwn(this.exposed, name)) return null;
     const hint = `give ${name} its value; CI leaves a secret empty when the job has no access to it`;
     return new Missing(`${PREFIX}${name} is a secret, and it is empty`, () => hint);
+  }
+
+  /** Why a template can't read this variable. Null if it can. It never tells whether an unlisted one is set. */
+  missing(name: string): Missing | null {
+    if (Object.hasOwn(this.exposed, name)) return null;
+    const listing = this.#listing;
+    const orDefault = this.#isSecret(name) ? '' : ', or use `| default(...)`';
+    if (listing?.names.includes(name))
+      return new Missing(`${PREFIX}${name} is not set`, () => `set the environment variable ${name}${orDefault}`);
+    return new Missing(`env has no ${JSON.stringify(name)}`, (budget) =>
+      listing === null
+        ? '--untrusted hides every environment variable: use `| default(...)`'
+        : (similarKey(name, [this.exposed], budget) ?? `list ${name} under expose_env in ${listing.file}${orDefault}`),
+    );
   }
 
   /** Stands in for a string that is just `{{ env.NAME }}`, if that is a secret and is not set. */

@@ -186,8 +186,7 @@ export class Variables implements Scope {
     if (name === 'env' && this.#sources.root)
       return new Missing("A module can't read `env`", () => 'declare an input, and let the caller pass the variable');
     if (name === 'needs') return (this.#needs ?? NO_NEEDS).lookup(path, (passed, rest) => this.take(passed, rest));
-    const standIn = name === 'env' && path.length === 1 && this.environment.standIn(String(path[0]), this.isTracing);
-    if (standIn) return standIn;
+    if (name === 'env' && path.length > 0) return this.#readEnv(path);
     if (name === 'workload') return this.#readWorkload(path);
     if (name === 'filesets' && isInUnlisted(this.#sources.filesets, path)) return String(path[1]);
     if (name === 'infra' && isPlaceKey(path[0])) return placeValue(this.#keys, path[0], path);
@@ -209,6 +208,15 @@ export class Variables implements Scope {
     const { keys, inputs } = this.#sources;
     const isOfInput = inputs?.names.some((name) => this.#open.at(-1) === formatPath(['workload', name])) === true;
     return isOfInput ? keys?.().inherited : keys?.().own;
+  }
+
+  #readEnv(path: Path): Rendered | Missing {
+    const { environment, isTracing } = this;
+    const name = String(path[0]);
+    const standIn = path.length === 1 ? environment.standIn(name, isTracing) : null;
+    const value = standIn ?? environment.missing(name) ?? this.read(this.#roots.get('env') ?? {}, 'env', path);
+    if (!isTracing && !(value instanceof Missing)) environment.used.add(name);
+    return value;
   }
 
   #readWorkload(path: Path): Rendered | Missing {

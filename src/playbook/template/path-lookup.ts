@@ -102,14 +102,8 @@ function followSecret(secret: Secret, path: Path): Rendered | Missing {
 
 function missing(value: Known, key: Segment, where: string, place: SourceLocation | null): Missing {
   const name = JSON.stringify(key);
-  const expose =
-    where === 'env' ? 'set it and list it under expose_env in your config.yaml, or use `| default(...)`' : null;
   if (isKnownMap(value))
-    return new Missing(
-      `${where} has no ${name}`,
-      (budget) => similarKey(String(key), [value], budget) ?? expose,
-      place,
-    );
+    return new Missing(`${where} has no ${name}`, (budget) => similarKey(String(key), [value], budget), place);
   const problem = Array.isArray(value)
     ? `has ${value.length} items and no [${name}]`
     : `is ${typeName(value)} and has no ${name}`;

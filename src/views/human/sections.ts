@@ -16,7 +16,9 @@ export function sectionLines(section: Section, options: HumanOptions): readonly 
 
 function headingLines(section: Section, options: HumanOptions): readonly string[] {
   if (section.layout === 'steps' || section.followsTitle) return [];
-  const counted = `${section.title} (${section.count ?? section.entries.length})`;
+  const counted = section.hasCountInTitle
+    ? section.title
+    : `${section.title} (${section.count ?? section.entries.length})`;
   switch (section.layout) {
     case 'list':
       return [paint(options, section.ink ?? 'bold', counted)];

@@ -157,7 +157,7 @@ function sectionPart(section: Section): Part {
   const body = isTable ? tableBody(section) : listingBody(section);
   const hasFailures = section.entries.some(({ status }) => status === 'failed');
   const isFolded = section.entries.length > OPEN_ROWS || (section.layout === 'steps' && body.lines.length > OPEN_LINES);
-  const title = `${name} (${section.entries.length})`;
+  const title = section.hasCountInTitle ? name : `${name} (${section.entries.length})`;
   const note = section.note === undefined ? '' : `\n\n${plain(section.note)}`;
   return {
     ...body,

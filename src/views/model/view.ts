@@ -140,6 +140,8 @@ export interface EntrySection {
   readonly followsTitle?: boolean;
   /** For the heading, if some entries stand for several. */
   readonly count?: number;
+  /** Its heading needs no count of its own. */
+  readonly hasCountInTitle?: boolean;
   readonly ink?: Ink;
   /** Markdown has it as a list, since a table is too wide for a phone. */
   readonly isNarrow?: boolean;
@@ -153,7 +155,7 @@ export interface EntrySection {
   readonly brief?: readonly string[];
 }
 
-interface StepSection extends Pick<EntrySection, 'title' | 'note'> {
+interface StepSection extends Pick<EntrySection, 'title' | 'note' | 'hasCountInTitle'> {
   readonly layout: 'steps';
   readonly entries: readonly StepEntry[];
 }

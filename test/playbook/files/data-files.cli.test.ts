@@ -93,7 +93,7 @@ test.each(['OUT/a.yaml', 'OUT/*.yaml', 'folder/*.yaml', 'link.yaml', 'l*.yaml', 
     const cloud = await openPlaybook({ data: { p: path.replace('OUT', relative(temporaryFolder(), outside)) } });
     symlinkSync(outside, join(cloud.folder, 'folder'));
     symlinkSync(join(outside, 'a.yaml'), join(cloud.folder, 'link.yaml'));
-    expect(await errorsIn(cloud)).toContain("outside the playbook's folder");
+    expect(await errorsIn(cloud)).toMatch(/outside the playbook's folder.*allow_paths.*--allow-path/s);
     expect(await evaluate(cloud, 'data.p | length', '--allow-path', outside)).toBe(1);
   },
 );

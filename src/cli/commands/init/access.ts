@@ -31,6 +31,8 @@ export interface AccessUpdate extends Omit<DerivedAccess, 'entries'> {
   readonly bootstrapFile: string;
   readonly added: readonly AccessEntry[];
   readonly unneeded: readonly AccessEntry[];
+  /** The environment variables that the pipeline's playbooks use. */
+  readonly usedEnv: readonly string[];
   readonly text: string;
   readonly isWritten: boolean;
 }
@@ -73,7 +75,8 @@ export async function updateAccess(request: Request, name: string): Promise<Acce
     );
   const unneeded = derived.isComplete ? without(before?.entries ?? [], derived.entries) : [];
   const warnings = [...unknown, ...derived.warnings];
-  return { bootstrapFile: bootstrap.file, added, unneeded, proposals: derived.proposals, warnings, text, isWritten };
+  const { proposals, usedEnv } = derived;
+  return { bootstrapFile: bootstrap.file, added, unneeded, proposals, warnings, usedEnv, text, isWritten };
 }
 
 function newFile({ lists }: PipelineAccess): string {

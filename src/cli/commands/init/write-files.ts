@@ -100,10 +100,22 @@ export async function init(request: Pick<Invocation, 'host' | 'flags'>, ask: Ask
     written,
     kept,
     placeholders,
-    warnings: [...answerWarnings(answers), ...(await branchWarnings(host.cwd, answers.branch, withBranch))],
+    warnings: [
+      ...answerWarnings(answers),
+      ...(await branchWarnings(host.cwd, answers.branch, withBranch)),
+      ...variableWarnings(created.length > 0 ? access?.usedEnv : []),
+    ],
     access: written.length > 0 || flags.access ? access : null,
     nextSteps,
   };
+}
+
+/** A new pipeline's jobs have no config.yaml, so their templates read no environment variable. */
+function variableWarnings(names: readonly string[] = []): readonly string[] {
+  if (names.length === 0) return [];
+  return [
+    `The playbooks read ${names.map((name) => `env.${name}`).join(', ')}, which the pipeline's jobs lack. Give the jobs each variable, and a config.yaml that lists it under expose_env: docs/ci.md of infra shows how.`,
+  ];
 }
 
 function namesBranch(text: string, branch: string): boolean {

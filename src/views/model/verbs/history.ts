@@ -1,5 +1,5 @@
 import type { HistoryReport, PastChange, PastRun } from '../../../core/documents/reports.ts';
-import { escapeText } from '../../text.ts';
+import { count, escapeText, nonZero } from '../../text.ts';
 import { changeDetails } from '../fact-changes.ts';
 import { urnDetails } from '../resource-names.ts';
 import { type Detail, type Entry, entry, type Ink, list, type Section, type View, view } from '../view.ts';
@@ -15,12 +15,6 @@ const CHANGES: Readonly<Record<PastChange['change'], { sign: string; ink: Ink; d
   forget: { sign: '=', ink: 'info', done: 'stopped owning' },
 };
 
-const OUTCOMES: Readonly<Record<PastRun['outcome'], string>> = {
-  done: 'done',
-  failed: 'partly failed',
-  uncertain: 'outcome unknown',
-};
-
 export function runsView({ runs, stack, since, until, diagnostics }: HistoryReport, detail: Detail): View {
   const { verbose } = detail;
   const namesTargets = new Set(runs.map(({ target }) => target)).size > 1;
@@ -29,6 +23,7 @@ export function runsView({ runs, stack, since, until, diagnostics }: HistoryRepo
     const section = list(headingOf(run, namesTargets), run.outcome === 'done' ? 'bold' : 'warning', entries);
     return {
       ...section,
+      hasCountInTitle: true,
       note: verbose ? escapeText(`  run ${run.execution_id}, digest ${run.digest ?? 'none'}`) : undefined,
     };
   });
@@ -44,14 +39,21 @@ export function runsView({ runs, stack, since, until, diagnostics }: HistoryRepo
   });
 }
 
-function headingOf({ time, actor, stacks, target, outcome }: PastRun, namesTarget: boolean): string {
+function headingOf({ time, actor, stacks, target, changes }: PastRun, namesTarget: boolean): string {
   const parts = [
     time === null ? '(no time)' : timeText(time),
     ...(actor === null ? [] : [`by ${actor}`]),
     `${stacks.length === 1 ? 'stack' : 'stacks'} ${stacks.join(', ')}`,
   ];
   const place = namesTarget && target !== null ? [`on ${targetWords(target)}`] : [];
-  return [...parts.map(escapeText), ...place, OUTCOMES[outcome]].join('  ');
+  return [...parts.map(escapeText), ...place, countsOf(changes)].join('  ');
+}
+
+/** No verdict on the run: the log has no row for a step that failed before its request. */
+function countsOf(changes: readonly PastChange[]): string {
+  const having = (wanted: PastChange['outcome']) => changes.filter(({ outcome }) => outcome === wanted).length;
+  const others = nonZero({ failed: having('failed'), 'with unknown outcome': having('uncertain') });
+  return [...(having('done') === 0 ? [] : [count(having('done'), 'change')]), ...others].join(', ');
 }
 
 /** Without the fractions of a second. */

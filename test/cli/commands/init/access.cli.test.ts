@@ -80,6 +80,19 @@ test('it only adds, keeps what people wrote, and says how to revoke the rest', a
   expect(await grants()).not.toContain('pubsub');
 });
 
+test('a new pipeline names the environment variables that its jobs will lack', async () => {
+  const data = "{{ env.VENDOR_TOKEN if infra.stack == 'prod' else env.TEST_TOKEN }}";
+  const labels = { build: "{{ env.BUILD | default('none') }}" };
+  const { printed } = await repository([
+    step('box', 'secretmanager.secrets.ensure', { name: 'box', replication: { automatic: {} }, labels }),
+    step('value', 'secretmanager.secrets.versions.ensure', { secret: 'box', data }),
+  ]);
+  expect(printed).toContain(
+    "Warning: The playbooks read env.TEST_TOKEN, env.VENDOR_TOKEN, which the pipeline's jobs lack.",
+  );
+  expect((await repository([TOPIC])).printed).not.toContain('jobs lack');
+});
+
 test("in the pipeline's own project, only Pub/Sub is written", async () => {
   const { printed, grants } = await repository([TOPIC, BUCKET].map((one) => ({ ...one, project: 'acme-ci' })));
   expect(printed).toMatch(/dev and prod share the project acme-ci.*Move these steps.*: dev:files, prod:files\./s);
