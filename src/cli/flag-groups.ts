@@ -22,10 +22,22 @@ export const FLAG_GROUPS: Readonly<Record<string, readonly FlagName[]>> = {
   'Configuration, log and stored plans': ['config', 'eventlog', 'readEventlogs', 'skipInvalid', 'actor', 'share', 'save'],
   'Access to the cloud': ['offline', 'credential', 'impersonate', 'endpoint', 'yc'],
   'Time and failures': ['parallelism', 'timeoutMs', 'lockTimeoutMs', 'failFast', 'rollback'],
-  'Lifting a safeguard': [
+  Overrides: [
     'allowEndpoints', 'allowPaths', 'allowSelfLockout', 'allowUsedServices', 'takeOver', 'includeFound',
   ],
 };
+
+/** The flags of the first group that `-h` leaves out. */
+// biome-ignore format: a table reads better in rows
+const RARE: readonly FlagName[] = [
+  'strict', 'baseline', 'known', 'planDestroy', 'folder', 'leaveOut', 'live',
+  'subject', 'billingAccount', 'location', 'branch', 'source', 'issuer', 'latencyMs', 'apiVersion',
+];
+
+/** The long names of the flags that `-h` lists. */
+export const SHORT_HELP_FLAGS: ReadonlySet<string> = new Set(
+  (FLAG_GROUPS['Options'] ?? []).filter((name) => !RARE.includes(name)).map((name) => longName(FLAGS[name])),
+);
 
 const ORDER = Object.entries(FLAG_GROUPS).flatMap(([heading, names]) => {
   const words = new Set(names.map((name) => longName(FLAGS[name])));

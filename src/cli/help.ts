@@ -3,6 +3,7 @@ import type { Command } from 'commander';
 import { packageRoot } from '../library/system/package-root.ts';
 import { commandLines, fitted } from '../views/human/wrap-lines.ts';
 import { hanging, pad, wrap } from '../views/text.ts';
+import { SHORT_HELP_FLAGS } from './flag-groups.ts';
 import { type Host, styleOf } from './host/host.ts';
 
 /** Where less room is left beside the terms, each description goes below its term. */
@@ -21,6 +22,28 @@ export function fitHelp(program: Command, host: Host): void {
       getOutHelpWidth: () => style.width,
       writeOut: (text) => host.stdout.write(fitted(text, style)),
     });
+}
+
+const SHORT_HELP_EXAMPLES = 3;
+
+/**
+ * Cuts a command's help down for `-h`: its first examples, their flags and the common ones, each with the first clause
+ * of its text. Returns those examples.
+ */
+export function shortenHelp(parser: Command, all: readonly string[]): readonly string[] {
+  const examples = all.slice(0, SHORT_HELP_EXAMPLES);
+  const used = new Set(examples.flatMap((example) => example.split(' ')));
+  for (const option of parser.options) {
+    const name = option.long ?? '';
+    if (SHORT_HELP_FLAGS.has(name) || used.has(name)) option.helpGroup('Options:');
+    else option.hideHelp();
+  }
+  parser.configureHelp({
+    ...parser.configureHelp(),
+    optionDescription: ({ description }) => description.replace(/(; |\. | \(repeatable).*/, ''),
+  });
+  parser.helpOption('-h, --help', '-h shows this summary, and --help every flag');
+  return examples;
 }
 
 /** An example stays a command that can be pasted. */

@@ -47,7 +47,7 @@ export const VERB_GROUPS: Readonly<Record<string, readonly Verb[]>> = {
     ],
     ['emulator', 'run or reset the emulators of the clouds', () => import('./commands/emulator.ts')],
   ],
-  'Find and mend trouble': [
+  Troubleshooting: [
     ['doctor', 'check credentials, permissions, the log and locks', () => import('./commands/doctor.ts')],
     ['recover', 'record what an interrupted run did, or roll it back', () => import('./commands/recover.ts')],
     ['unlock', "remove a dead run's lock", () => import('./commands/unlock.ts')],
@@ -80,11 +80,13 @@ export async function runCli(given: readonly string[], host: Host, watch?: Watch
         .command(name)
         .description(summary)
         .helpGroup(headingOf(name))
-        .helpOption('-h, --help', 'show this help');
+        .helpOption('-h, --help', '--help shows this help, and -h a summary');
       if (name !== verb) continue;
       const { command } = await load();
-      parser.addHelpText('after', examplesText(command.examples, fold));
       const repeats = watchRepeats(configure(parser, command));
+      const isShort = help !== null && !argv.includes('--help');
+      const examples = isShort ? help.shortenHelp(parser, command.examples) : command.examples;
+      parser.addHelpText('after', examplesText(examples, fold));
       parser.action(async () => {
         const operands = parser.processedArgs.flat().filter((item) => typeof item === 'string');
         const flags = readFlags(parser);
