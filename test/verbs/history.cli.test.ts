@@ -33,7 +33,7 @@ test('each run that changed something has a block, newest first, from the log al
   folder.cloud.resetRequests();
   expect((await folder.cloud.run(['history'])).stdout).toMatchInlineSnapshot(`
     "2026-03-06T10:00:00Z  by di  stack prod  2 changes
-      + mails  created Pub/Sub topic "projects/acme-dev/topics/mails"
+      + mails   created Pub/Sub topic "projects/acme-dev/topics/mails"
       - orders  deleted Pub/Sub topic "projects/acme-dev/topics/orders"
 
     2026-03-05T10:00:00Z  by cy  stack dev  1 change

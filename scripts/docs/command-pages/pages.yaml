@@ -152,7 +152,7 @@ show:
     }
   examples:
     - title: List the owned resources (state list)
-      text: This is what `terraform state list` does. A renamed step keeps its old name here until the next apply.
+      text: This is what `terraform state list` does. A narrow window shortens the names, as in `history`; `-v` and a pipe get them whole. A renamed step keeps its old name here until the next apply.
       run: [show --emulator]
     - title: Show one resource (state show)
       text: These are live values, so the label that somebody changed by hand shows. Secrets are hidden, and so are the variables and arguments that the step does not declare.

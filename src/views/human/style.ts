@@ -20,7 +20,7 @@ export interface Style {
   readonly hasWindow?: boolean;
 }
 
-export interface HumanOptions extends Style, Detail {
+export interface HumanOptions extends Style, Omit<Detail, keyof Style> {
   /** A plan has one line for each step. */
   readonly brief?: boolean;
 }

@@ -15,19 +15,21 @@ import {
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import { isUrn } from '../../core/steps/address.ts';
 import { shellQuote } from '../shell.ts';
-import { escapeText } from '../text.ts';
+import { displayWidth, escapeText } from '../text.ts';
 import type { DangerLine } from './danger-kinds.ts';
 import { type EntryDetail, fieldDetail, isHold } from './details.ts';
 import { type PlaceNames, titled } from './place-names.ts';
-import type { Entry, NamedResource, ResourceNames, Section, StepEntry, View } from './view.ts';
-import { type Described, subjectOf, subjectTells } from './words.ts';
+import type { Detail, Entry, NamedResource, ResourceNames, Section, StepEntry, View } from './view.ts';
+import { briefSubjects, type Described, subjectOf, subjectTells } from './words.ts';
 
 /** What a run knows of its resources' steps. */
 export interface KnownSteps extends Pick<ResourceNames, 'operandOf'> {
   of(
     urn: string,
     stack?: string | null,
-  ): (Omit<NamedResource, 'words' | 'titledWords' | 'tells'> & { readonly described: Described }) | undefined;
+  ):
+    | (Omit<NamedResource, 'words' | 'titledWords' | 'briefs' | 'tells'> & { readonly described: Described })
+    | undefined;
 }
 
 export function resourceNames(known: KnownSteps, showsUrns: boolean): ResourceNames {
@@ -40,7 +42,8 @@ export function resourceNames(known: KnownSteps, showsUrns: boolean): ResourceNa
       const { step, described, isFromLog, playbook } = found;
       const titledWords = (places: PlaceNames) => titled(places, (titleOf) => subjectOf(described, titleOf).text);
       const tells = (id: string) => subjectTells(described, id);
-      return { step, words: subjectOf(described).text, titledWords, tells, isFromLog, playbook };
+      const briefs = () => briefSubjects(described);
+      return { step, words: subjectOf(described).text, titledWords, briefs, tells, isFromLog, playbook };
     },
   };
 }
@@ -68,6 +71,19 @@ export function namedEntry(names: ResourceNames | undefined, { urn, stack }: Loc
 export function nameOf(names: ResourceNames | undefined, { urn, stack }: Located): string {
   const named = names?.of(urn, stack);
   return named === undefined ? escapeText(urn) : `${escapeText(named.step)}: ${named.words}`;
+}
+
+/** A longer step does not widen its column, which leaves a window of 80 columns room for the resource. */
+export const WIDEST_STEP = 28;
+
+/** A resource's words, as far as a window has room beside the `rest` of its line. A log and `-v` get all. Escaped. */
+export function wordsInLine({ urn, stack }: Located, rest: string, detail: Partial<Detail>): string {
+  const { names, hasWindow, width = 0, verbose } = detail;
+  const named = names?.of(urn, stack);
+  if (named === undefined) return escapeText(urn);
+  const fits = (words: string) => displayWidth(rest + words) <= width;
+  if (!hasWindow || verbose || fits(named.words)) return named.words;
+  return named.briefs().find(fits) ?? named.words;
 }
 
 /** The cloud's id of the resource, unless its words have it. Not escaped. */

@@ -20,6 +20,8 @@ export interface NamedResource {
   readonly words: string;
   /** The same, with the name of a place after each id. */
   titledWords(places: PlaceNames): string;
+  /** Ever shorter forms of `words`. */
+  briefs(): readonly string[];
   /** Whether those words have this id. */
   tells(id: string): boolean;
   /** The run knows the playbook's steps, and only the log has this one. */
@@ -50,6 +52,9 @@ export interface Detail {
   readonly names?: ResourceNames | undefined;
   /** The report's `place_names`. */
   readonly places?: PlaceNames;
+  /** The text goes to a window of `width` columns. */
+  readonly hasWindow?: boolean;
+  readonly width?: number;
 }
 
 /** `-v` is given, or programs read the format. A picture has the unchanged steps without that. */

@@ -66,12 +66,12 @@ function quoted(text: string): string {
 }
 
 /** Kind, id, display name and location, such as `project p1 "Shop"`. */
-export function subjectOf(step: Described, titleOf = NO_TITLE): SubjectWords {
+export function subjectOf(step: Described, titleOf = NO_TITLE, textsOf = texts): SubjectWords {
   const kind = kindOf(step);
-  const values = texts(step);
+  const values = textsOf(step);
   if (step.words?.subject !== undefined) return filledSubject(`${kind} ${step.words.subject}`, values, titleOf);
   // A held delete is not read, and its input may have no more than a logical id.
-  const logged = () => texts({ ...step, desired: objectOf(step.recorded) });
+  const logged = () => textsOf({ ...step, desired: objectOf(step.recorded) });
   if (step.words?.loggedSubject !== undefined && step.resource_id === null && step.recorded != null)
     return filledSubject(`${kind} ${step.words.loggedSubject}`, logged(), titleOf);
   const name = ownName(step, values, titleOf) ?? ownName(step, logged(), titleOf);
@@ -82,6 +82,15 @@ export function subjectOf(step: Described, titleOf = NO_TITLE): SubjectWords {
   }
   const text = [kind, name?.text, place?.text].filter((part) => part !== undefined).join(' ');
   return { text, mentioned: new Set([...(name?.keys ?? []), ...(place?.keys ?? [])]) };
+}
+
+/** Ever shorter forms of the subject: with only the last part of each path, the kind, and its bare noun. */
+export function briefSubjects(step: Described): readonly string[] {
+  const lastParts = (one: Described): Texts => {
+    const whole = texts(one);
+    return (key) => whole(key)?.replace(/^.+\/(?=.)/, '…/');
+  };
+  return [subjectOf(step, NO_TITLE, lastParts).text, kindOf(step), escapeText(nounOf(step))];
 }
 
 /** Whether one of the values in the step's subject is this id, or has it as a word. */

@@ -64,6 +64,15 @@ test.each([
   expect(await printed(cloud, `${line} -v`)).toContain(`google:pubsub:topics:${SHOP}/topics/orders`);
 });
 
+test.each(['show', 'history'])('in a window, %s has one line for each resource, and -v its full name', async (verb) => {
+  const cloud = await shop();
+  const inWindow = async (...flags: string[]) => (await cloud.run([verb, ...flags], { COLUMNS: '60' })).stdout;
+  const text = await inWindow();
+  expect(text).toMatch(/ reader .*Pub\/Sub subscription "…\/reader"$/m);
+  expect(text.split('\n')).toHaveLength((await cloud.run([verb])).stdout.split('\n').length);
+  expect(await inWindow('-v')).toContain(`"${SHOP}/subscriptions/reader"`);
+});
+
 test('why tells each change once, without rows and runs', async () => {
   const cloud = await shop();
   expect(await printed(cloud, 'why orders')).toMatch(

@@ -1,7 +1,7 @@
 import type { HistoryReport, PastChange, PastRun } from '../../../core/documents/reports.ts';
-import { count, escapeText, nonZero } from '../../text.ts';
+import { columnWidth, count, displayWidth, escapeText, nonZero } from '../../text.ts';
 import { changeDetails } from '../fact-changes.ts';
-import { urnDetails } from '../resource-names.ts';
+import { urnDetails, WIDEST_STEP, wordsInLine } from '../resource-names.ts';
 import { type Detail, type Entry, entry, type Ink, list, type Section, type View, view } from '../view.ts';
 import { targetWords } from '../words.ts';
 
@@ -19,7 +19,11 @@ export function runsView({ runs, stack, since, until, diagnostics }: HistoryRepo
   const { verbose } = detail;
   const namesTargets = new Set(runs.map(({ target }) => target)).size > 1;
   const sections = runs.map((run): Section => {
-    const entries = run.changes.map((change) => changeEntry(run, change, detail));
+    const column = columnWidth(
+      run.changes.map((change) => signedStep(run, change)),
+      WIDEST_STEP,
+    );
+    const entries = run.changes.map((change) => changeEntry(change, signedStep(run, change), column, detail));
     const section = list(headingOf(run, namesTargets), run.outcome === 'done' ? 'bold' : 'warning', entries);
     return {
       ...section,
@@ -61,17 +65,25 @@ function timeText(time: string): string {
   return time.replace(/\.\d+/, '');
 }
 
-function changeEntry(run: PastRun, past: PastChange, { verbose, names }: Detail): Entry {
-  const { urn, stack, step, change, outcome, code, fields } = past;
-  const { sign, ink, done } = CHANGES[change];
+function signedStep({ stacks }: PastRun, { stack, step, change, outcome }: PastChange): string {
+  const address = [...(stacks.length > 1 ? [stack] : []), ...(step === null ? [] : [step])].join(':');
+  return escapeText(`${outcome === 'done' ? CHANGES[change].sign : '!'} ${address}`.trimEnd());
+}
+
+function changeEntry(past: PastChange, name: string, column: number, detail: Detail): Entry {
+  const { urn, change, outcome, code, fields } = past;
+  const { verbose, names } = detail;
+  const { ink, done } = CHANGES[change];
   const deed = { done, failed: `failed to ${change}`, uncertain: `may have ${done}` }[outcome];
-  const address = [...(run.stacks.length > 1 ? [stack] : []), ...(step === null ? [] : [step])].join(':');
+  const cause = code === null ? '' : ` (${escapeText(code)})`;
+  const separator = ' '.repeat(Math.max(0, column - displayWidth(name)) + 2);
   const lacksFields = change === 'update' && outcome === 'done' && fields.length === 0;
   const changes = lacksFields
     ? ['(the log shows no changed value; it keeps no secrets)']
     : changeDetails(fields, { verbose });
-  return entry(escapeText(`${outcome === 'done' ? sign : '!'} ${address}`.trimEnd()), {
-    text: `${deed} ${names?.of(urn, stack)?.words ?? escapeText(urn)}${code === null ? '' : ` (${escapeText(code)})`}`,
+  return entry(name, {
+    separator,
+    text: `${deed} ${wordsInLine(past, `  ${name}${separator}${deed} ${cause}`, detail)}${cause}`,
     details: [...urnDetails(names, urn), ...changes],
     ink,
     rule: change,

@@ -2,7 +2,7 @@ import type { ShownResource, ShowReport } from '../../../core/documents/reports.
 import { compareText } from '../../../core/graph.ts';
 import { alignColumns, count, escapeText } from '../../text.ts';
 import { type EntryDetail, firstLine } from '../details.ts';
-import { nameOf, urnDetails } from '../resource-names.ts';
+import { nameOf, urnDetails, WIDEST_STEP, wordsInLine } from '../resource-names.ts';
 import { valueDetails } from '../values.ts';
 import { type Detail, entry, type ResourceNames, type Section, type View, view } from '../view.ts';
 import { targetWords } from '../words.ts';
@@ -10,7 +10,8 @@ import { targetWords } from '../words.ts';
 /** A longer address does not widen its column. */
 const WIDEST_CELL = 48;
 
-export function showView({ resources, target, diagnostics }: ShowReport, { names }: Partial<Detail> = {}): View {
+export function showView({ resources, target, diagnostics }: ShowReport, detail: Partial<Detail> = {}): View {
+  const { names } = detail;
   const [first] = resources;
   if (first?.live !== undefined)
     return view({
@@ -19,18 +20,27 @@ export function showView({ resources, target, diagnostics }: ShowReport, { names
       diagnostics,
       closing: urnDetails(names, first.urn).map(firstLine),
     });
-  const former = formerResources(resources, names);
-  const rows = resources
-    .map(({ stack, stacks, step, urn }) => [
-      ...[stacks.join(','), step ?? '-'].map(escapeText),
-      (names?.of(urn, stack)?.words ?? escapeText(urn)) + (former.has(urn) ? ' (no longer declared)' : ''),
-      ...(names?.showsUrns ? [escapeText(urn)] : []),
-    ])
-    .sort((a, b) => compareText(a.join(' '), b.join(' ')));
-  const columns = ['STACK', 'STEP', 'RESOURCE', ...(names?.showsUrns ? ['URN'] : [])];
-  const table = alignColumns([columns, ...rows], WIDEST_CELL).map((cells) => cells.join('  '));
+  const rows = tableLines(resources, detail);
   const summary = `${count(resources.length, 'resource')} owned on ${targetWords(target)}.`;
-  return view({ sections: rows.length === 0 ? [] : [lines('Owned', table)], summary, diagnostics });
+  return view({ sections: resources.length === 0 ? [] : [lines('Owned', rows)], summary, diagnostics });
+}
+
+function tableLines(resources: readonly ShownResource[], detail: Partial<Detail>): readonly string[] {
+  const { names, hasWindow } = detail;
+  const former = formerResources(resources, names);
+  const keysOf = ({ stacks, step }: ShownResource) => [stacks.join(','), step ?? '-'].map(escapeText);
+  const orderOf = (one: ShownResource) => [...keysOf(one), one.urn].join(' ');
+  const sorted = resources.toSorted((a, b) => compareText(orderOf(a), orderOf(b)));
+  const keys = alignColumns([['STACK', 'STEP'], ...sorted.map(keysOf)], hasWindow ? WIDEST_STEP : WIDEST_CELL);
+  const [head = '', ...starts] = keys.map((cells) => `${cells.join('  ')}  `);
+  const rows = sorted.map((one, index) => {
+    const mark = former.has(one.urn) ? ' (no longer declared)' : '';
+    // Only its name tells it from the step's present resource.
+    const words = wordsInLine(one, starts[index] ?? '', mark === '' ? detail : { names });
+    return [words + mark, ...(names?.showsUrns ? [escapeText(one.urn)] : [])];
+  });
+  const ends = alignColumns([['RESOURCE', ...(names?.showsUrns ? ['URN'] : [])], ...rows], WIDEST_CELL);
+  return [head, ...starts].map((start, index) => (start + ends[index]?.join('  ')).trimEnd());
 }
 
 /** The URNs of those whose step declares another resource now. Any other may be of a playbook that was not read. */

@@ -9,6 +9,7 @@ const NAMES: ResourceNames = {
     step: 'web',
     words: 'project "acme-web"',
     titledWords: () => 'project "acme-web"',
+    briefs: () => [],
     tells: () => false,
     isFromLog: false,
   }),
