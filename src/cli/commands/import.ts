@@ -1,10 +1,12 @@
 import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
 import { LOG_FLAGS, reworded, SCOPE_FLAGS } from '../../library/flags.ts';
 import type { ResultOf } from '../../library/methods.ts';
+import { commandLines } from '../../views/human/wrap-lines.ts';
 import { importDocument } from '../../views/json/reports.ts';
 import { importNotes } from '../../views/model/verbs/import.ts';
 import type { CommandSpec } from '../command.ts';
 import { OUTPUT_FLAGS } from '../formats.ts';
+import { styleOf } from '../host/host.ts';
 import { calling, type MethodRun } from '../run-method.ts';
 
 export const command: CommandSpec = {
@@ -38,11 +40,16 @@ export const command: CommandSpec = {
   run: calling('import', ({ operands: [resource = null] }) => ({ resource }), show),
 };
 
-async function show(report: ResultOf<'import'>, { output }: MethodRun): Promise<ExitCode> {
+async function show(report: ResultOf<'import'>, { output, host, flags }: MethodRun): Promise<ExitCode> {
   await output.result(
     { diagnostics: report.warnings },
     { human: () => report.text, json: () => importDocument(report) },
   );
-  for (const note of importNotes(report)) output.note(note);
+  const file = output.writtenPlaybook;
+  for (const note of importNotes(report, file)) output.note(note);
+  if (file === null) return EXIT.done;
+  output.note('Read it. Then, to take ownership:');
+  for (const line of commandLines(`  ${report.adoptCommand(file)}`, styleOf(host.stderr, host.env, flags)))
+    output.note(line);
   return EXIT.done;
 }

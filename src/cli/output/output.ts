@@ -88,6 +88,8 @@ export class Output implements Listener {
   readonly #shownNames: ResourceNames;
   /** An `--out` file could not be written. The error is already printed. */
   hasUnwrittenFile = false;
+  /** The `--out` file that has got an import's text. */
+  writtenPlaybook: string | null = null;
   readonly #settings: OutputSettings;
   /** Null if no `--out` file takes NDJSON. */
   readonly #lines: string[] | null;
@@ -199,6 +201,7 @@ export class Output implements Listener {
         if (!isPlaybook) await writeFile(resolve(host.cwd, path), text);
         else if (await isReplaceable(path, this.#settings)) await replaceFile(resolve(host.cwd, path), text);
         else await writeNew(host.cwd, path, '--out', text);
+        if (isPlaybook && format === 'human') this.writtenPlaybook ??= path;
       } catch (error) {
         this.hasUnwrittenFile = true;
         const detail = `The result can't be written to ${path}: ${messageOf(error)}.`;

@@ -1,7 +1,11 @@
+import { join } from 'node:path';
 import { DEFAULT_CLOUD } from '../../core/cloud-names.ts';
+import { infra } from '../../core/command-hints.ts';
 import { failure } from '../../core/diagnostics.ts';
 import type { Coverage } from '../../core/documents/events.ts';
 import { ALL_KINDS } from '../../core/documents/inventory.ts';
+import { expandGlobs } from '../../playbook/files/globs.ts';
+import { textIfReadable } from '../../playbook/files/playbook-files.ts';
 import { runImport } from '../../verbs/import.ts';
 import type { ImportReport } from '../../views/model/verbs/import.ts';
 import { leftOutMembers } from '../flags.ts';
@@ -12,11 +16,14 @@ import { withScope } from '../run/cloud-scope.ts';
 import { shortener } from '../wiring/catalogues.ts';
 import { CLOUDS } from '../wiring/registry.ts';
 import { authText, endpointText } from '../workspace/built-in-credentials.ts';
+import { configuredPaths, readConfiguration } from '../workspace/configuration.ts';
+
+const OWN_SYNTAX = /^[^#\n]*\bapiVersion["']?:\s*["']?infra\/v1\b/m;
 
 export async function importResources(
   call: Call,
   { resource }: { readonly resource: string | null },
-): Promise<ImportReport> {
+): Promise<ImportReport & { adoptCommand(file: string): string }> {
   const { flags, listener } = call;
   const file = flags.unmanaged ? null : (flags.fromTerraform.at(-1) ?? null);
   if (flags.unmanaged && flags.kinds.some((kind) => kind !== ALL_KINDS))
@@ -30,7 +37,19 @@ export async function importResources(
     : (await import('./import/terraform.ts')).fromTerraform(call, file));
   listener.stream({ type: 'import_result', playbook: report.text });
   listener.stream({ type: 'summary', summary: { steps: report.steps }, ...coverageOf(report) });
-  return { ...report, warnings: completeHints(call, report.warnings) };
+  const isNoetlSyntax = file === null && !flags.short && !flags.unmanaged;
+  const advisesShort = isNoetlSyntax && (await isBesideOwnSyntax(call));
+  const adoptCommand = (path: string) => completeCommands(call, infra('adopt', path));
+  return { ...report, advisesShort, adoptCommand, warnings: completeHints(call, report.warnings) };
+}
+
+/** Whether a playbook of infra.yaml, or without any a file of the folder, is `infra/v1`. It need not load. */
+async function isBesideOwnSyntax(call: Call): Promise<boolean> {
+  const { cwd } = call.host;
+  const listed = await configuredPaths(cwd, await readConfiguration(call));
+  const paths = listed.length > 0 ? listed : await expandGlobs(cwd, ['*.yaml', '*.yml']).catch(() => []);
+  for (const path of paths) if (OWN_SYNTAX.test((await textIfReadable(join(cwd, path))) ?? '')) return true;
+  return false;
 }
 
 function coverageOf({ terraform, notSearched = [] }: ImportReport): Coverage {

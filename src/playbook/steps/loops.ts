@@ -28,7 +28,7 @@ import { child, type MapNode, nodeAt, type TreeNode } from '../yaml/tree.ts';
 
 /** The most steps in a playbook after loops and list inputs. */
 export const MAX_STEPS = 250_000;
-export const SPLIT_HINT = advice`split the playbook; ${finished('infra import --from folders/ID')} writes one folder at a time`;
+export const SPLIT_HINT = advice`split the playbook; ${finished('infra import --from folders/ID --short')} writes one folder at a time`;
 
 const MAX_KEY = 300;
 export const KEY_FIELDS = ['key', 'id', 'name'];

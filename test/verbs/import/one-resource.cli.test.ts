@@ -38,7 +38,7 @@ test("import takes one of Google's resources", async () => {
     [`orders --kind pubsub.topics,secretmanager.secrets --from ${SHOP}`, 'names 2 resources'],
     ['gs://acme-logs', 'A scope is missing'],
     [`--kind bucket --from ${SHOP}`, '"storage.buckets"'],
-    [`google_pubsub_topic.orders ${TOPIC}`, 'infra import <resource>'],
+    [`google_pubsub_topic.orders ${TOPIC}`, 'infra import <resource> --short'],
   ])
     expect((await imported(words)).stderr).toContain(error);
   expect(writes()).toEqual([]);

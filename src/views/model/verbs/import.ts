@@ -14,6 +14,8 @@ export interface ImportReport {
   /** The kinds that were not looked for. */
   readonly notSearched?: readonly string[];
   readonly warnings: readonly Diagnostic[];
+  /** It has NoETL's syntax, and the playbooks beside it have not. */
+  readonly advisesShort?: boolean;
   /** Set under `--from-terraform`. */
   readonly terraform?: TerraformOrigin;
 }
@@ -36,12 +38,20 @@ interface TerraformOrigin {
   } | null;
 }
 
-/** The lines for people that follow the playbook. They are not escaped yet. */
-export function importNotes({ scope, steps, leftOut, notSearched = [], terraform }: ImportReport): readonly string[] {
-  if (terraform !== undefined) return terraformNotes(steps, terraform);
+/** The lines for people that follow the playbook, which may be in a `file`. They are not escaped yet. */
+export function importNotes(report: ImportReport, file: string | null): readonly string[] {
+  const { steps, terraform } = report;
+  const [counts, ...others] = terraform === undefined ? scopeNotes(report) : terraformNotes(steps, terraform);
+  return [`${file === null ? '' : `Wrote ${file}: `}${counts}`, ...others];
+}
+
+function scopeNotes({ scope, steps, leftOut, notSearched = [], advisesShort }: ImportReport): readonly string[] {
   const left = leftOut.reduce((sum, { what }) => sum + what.length, 0);
-  const counts = `${count(steps, 'step')} for ${scope}; ${left} left out, as the playbook's comment says.`;
-  return [counts, ...partialListLines(notSearched)];
+  return [
+    `${count(steps, 'step')} for ${scope}${left === 0 ? '' : `; ${left} left out, as the playbook's comment says`}.`,
+    ...partialListLines(notSearched),
+    ...(advisesShort ? ["This is NoETL's syntax. For infra/v1, as in your playbooks, add --short."] : []),
+  ];
 }
 
 function terraformNotes(steps: number, { path, resources, unmanaged, plan }: TerraformOrigin): readonly string[] {
