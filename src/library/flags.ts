@@ -218,8 +218,8 @@ export const FLAGS = {
   live: toggle('--live', 'with --from-terraform: read the values from the cloud, and plan the result'),
 
   // init, ci
-  project: single('--project <id>', 'the Google Cloud project'),
-  folderId: single('--folder-id <id>', "the Yandex Cloud folder; with --ci, the pipeline's own"),
+  project: single('--project <id>', 'the Google Cloud project, or with --ci a separate one for the pipeline'),
+  folderId: single('--folder-id <id>', 'the Yandex Cloud folder, or with --ci a separate one for the pipeline'),
   ci: single(
     '--ci <system>',
     'also write a pipeline, and a playbook that creates its service accounts and log: github or gitlab',

@@ -61,7 +61,8 @@ async function runInit(invocation: Invocation): Promise<ExitCode> {
     return EXIT.declined;
   }
   const { written, kept, placeholders, warnings, access, nextSteps } = result;
-  const text = resultText(result, styleOf(host.stdout, host.env, flags));
+  const listsAccess = flags.access || flags.verbose || access?.isNew === false;
+  const text = resultText(result, styleOf(host.stdout, host.env, flags), listsAccess);
   const keys = {
     written,
     kept,
@@ -86,7 +87,8 @@ async function ask({ host, flags }: Invocation, { prompt, pattern, expected, fal
   }
 }
 
-function resultText({ written, kept, placeholders, warnings, access, nextSteps }: Initialised, room: Room): string {
+function resultText(result: Initialised, room: Room, listsAccess: boolean): string {
+  const { written, kept, placeholders, warnings, access, nextSteps } = result;
   const madeUp = placeholders.flatMap(({ text, standsFor, paths }) =>
     wrapped(
       `${text} is a placeholder. For the real cloud, replace it with ${standsFor} in ${paths.join(', ')}.`,
@@ -99,7 +101,7 @@ function resultText({ written, kept, placeholders, warnings, access, nextSteps }
     ...kept.map((path) => `Kept ${path}: it already exists`),
     ...(written.includes('infra.yaml') ? ['', ...wrapped(DISTINCT_STACKS, '', room)] : []),
     ...(madeUp.length === 0 ? [] : ['', ...madeUp]),
-    ...(access === null ? [] : accessLines(access, (text, indent) => wrapped(text, indent, room))),
+    ...(access === null ? [] : accessLines(access, (text, indent) => wrapped(text, indent, room), listsAccess)),
     ...warnings.flatMap((warning) => ['', ...wrapped(`Warning: ${warning}`, '', room)]),
   ].map(escapeText);
   const next = nextSteps.flatMap((step, index) => numbered(step, index + 1, room));

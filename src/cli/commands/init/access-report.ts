@@ -13,9 +13,11 @@ export function accessKeys({ added, unneeded, proposals, warnings }: AccessUpdat
   return { added: added.map(marked), unneeded, proposals: proposals.map(marked), warnings };
 }
 
+/** Unless `listsAdded`, the file stands for the added access, and only its marked roles are named. */
 export function accessLines(
   { added, unneeded, proposals, warnings, bootstrapFile }: AccessUpdate,
   wrap: Wrap,
+  listsAdded: boolean,
 ): readonly string[] {
   const section = (title: string, lines: readonly string[]) =>
     lines.length === 0 ? [] : ['', ...wrap(title, ''), ...lines];
@@ -23,7 +25,9 @@ export function accessLines(
   return [
     ...(added.length === 0
       ? ['', 'No access was added.']
-      : section(`Added to ${ACCESS_FILE}:`, entryLines(added, wrap))),
+      : listsAdded
+        ? section(`Added to ${ACCESS_FILE}:`, entryLines(added, wrap))
+        : section(`Powerful roles in ${ACCESS_FILE}:`, markedLines(added, wrap))),
     ...section(`No playbook needs these any more. ${revoke}`, entryLines(unneeded, wrap)),
     ...warnings.flatMap((text) => ['', ...wrap(`Warning: ${text}`, '')]),
     ...section(
@@ -31,6 +35,11 @@ export function accessLines(
       proposalLines(proposals),
     ),
   ];
+}
+
+function markedLines(entries: readonly AccessEntry[], wrap: Wrap): readonly string[] {
+  const marked = entries.flatMap(({ value, mark }) => (mark === undefined ? [] : `${value} (${mark})`));
+  return [...new Set(marked)].flatMap((text) => wrap(text, '  '));
 }
 
 function entryLines(entries: readonly AccessEntry[], wrap: Wrap): readonly string[] {

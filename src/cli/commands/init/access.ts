@@ -35,6 +35,8 @@ export interface AccessUpdate extends Omit<DerivedAccess, 'entries'> {
   readonly usedEnv: readonly string[];
   readonly text: string;
   readonly isWritten: boolean;
+  /** There was no such file, so `added` is all that it has. */
+  readonly isNew: boolean;
 }
 
 /** It stands for every preview. */
@@ -61,9 +63,10 @@ export async function updateAccess(request: Request, name: string): Promise<Acce
   if (flags.access) throwErrors(derived.errors);
   const added = without(derived.entries, before?.entries ?? []);
   const text = withEntries(before?.text ?? newFile(cloud), added);
-  const isWritten = before === null || added.length > 0;
+  const isNew = before === null;
+  const isWritten = isNew || added.length > 0;
   try {
-    if (isWritten) await (before === null ? writeFile : replaceFile)(path, text);
+    if (isWritten) await (isNew ? writeFile : replaceFile)(path, text);
   } catch (error) {
     throw failure('OUTPUT_WRITE', `${ACCESS_FILE} can't be written: ${messageOf(error)}.`);
   }
@@ -76,7 +79,7 @@ export async function updateAccess(request: Request, name: string): Promise<Acce
   const unneeded = derived.isComplete ? without(before?.entries ?? [], derived.entries) : [];
   const warnings = [...unknown, ...derived.warnings];
   const { proposals, usedEnv } = derived;
-  return { bootstrapFile: bootstrap.file, added, unneeded, proposals, warnings, usedEnv, text, isWritten };
+  return { bootstrapFile: bootstrap.file, added, unneeded, proposals, warnings, usedEnv, text, isWritten, isNew };
 }
 
 function newFile({ lists }: PipelineAccess): string {

@@ -12,6 +12,8 @@ export interface Question {
   readonly fallback: string;
   /** Only a flag can answer a question without a prompt. */
   readonly prompt?: string;
+  /** The prompt once a pipeline is chosen, if that changes the answer's meaning. */
+  readonly pipelinePrompt?: string;
   /** Set if the fallback works on the emulator only: the words for the value to put in its place. */
   readonly standsFor?: string;
   readonly needsPipeline?: true;
@@ -21,8 +23,15 @@ export interface Question {
 
 /** By the flag that answers it, in the order of asking. */
 const QUESTIONS = {
+  ci: {
+    prompt: 'Pipeline (github, gitlab or none)',
+    pattern: /^(github|gitlab|none)$/,
+    expected: 'github, gitlab or none',
+    fallback: 'none',
+  },
   project: {
     prompt: 'Google Cloud project id',
+    pipelinePrompt: 'Id of a separate Google Cloud project for the pipeline',
     pattern: /^[a-z][a-z0-9-]{4,28}[a-z0-9]$/,
     expected: 'a project id of 6 to 30 lower-case letters, digits and hyphens',
     fallback: 'your-project-id',
@@ -31,6 +40,7 @@ const QUESTIONS = {
   },
   folderId: {
     prompt: 'Yandex Cloud folder id',
+    pipelinePrompt: 'Id of a separate Yandex Cloud folder for the pipeline',
     pattern: /^[a-z][a-z0-9]{19}$/,
     expected: "a folder's id of 20 lower-case letters and digits",
     fallback: 'b1gyourfolderid00000',
@@ -42,12 +52,6 @@ const QUESTIONS = {
     pattern: /^\w[\w.-]{0,62}$/,
     expected: 'a name of letters, digits, dots and hyphens',
     fallback: 'prod',
-  },
-  ci: {
-    prompt: 'Pipeline (github, gitlab or none)',
-    pattern: /^(github|gitlab|none)$/,
-    expected: 'github, gitlab or none',
-    fallback: 'none',
   },
   repositoryId: {
     prompt: "The repository's numeric id",
@@ -168,7 +172,8 @@ export async function collectAnswers(flags: Flags, cloud: CloudName, ask: Ask): 
     const isIdle = (question.cloud ?? cloud) !== cloud || lacksPipeline;
     if (lacksPipeline && flags[key] !== null)
       throw failure('USAGE', `${flagOf(key)} is for a pipeline.`, addPipelineHint(cloud));
-    const answer = flags[key] ?? (isIdle ? '' : await ask(question));
+    const prompt = answers.ci === 'none' ? undefined : question.pipelinePrompt;
+    const answer = flags[key] ?? (isIdle ? '' : await ask({ ...question, ...(prompt && { prompt }) }));
     if (answer === null) return null;
     const { fallback, standsFor } = question;
     if (answer === '' && standsFor !== undefined && !isIdle)

@@ -80,6 +80,13 @@ test('it only adds, keeps what people wrote, and says how to revoke the rest', a
   expect(await grants()).not.toContain('pubsub');
 });
 
+test('of a new file, only the powerful roles are printed, unless -v is given', async () => {
+  const { printed, read } = await repository([TOPIC, BUCKET]);
+  expect(read()).toContain('roles/pubsub.editor');
+  expect(printed.match(/roles\/.*/g)).toEqual([expect.stringContaining('roles/storage.admin (can grant roles')]);
+  expect((await repository([TOPIC], '-v')).printed).toMatch(/Added to.*roles\/pubsub.editor/s);
+});
+
 test('a new pipeline names the environment variables that its jobs will lack', async () => {
   const data = "{{ env.VENDOR_TOKEN if infra.stack == 'prod' else env.TEST_TOKEN }}";
   const labels = { build: "{{ env.BUILD | default('none') }}" };

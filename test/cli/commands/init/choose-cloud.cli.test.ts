@@ -29,9 +29,10 @@ test('a Yandex playbook has the same layout, is formatted, and applies on the em
 });
 
 test('a terminal is asked only for the folder, the stack and the pipeline', async () => {
-  const answers = ['acme-shop', FOLDER, 'Prod', 'live', 'gitlab', 'none'];
+  const answers = ['gitlab', 'none', 'acme-shop', FOLDER, 'Prod', 'live'];
   const { code, host } = await runInfra(['init', '--provider', 'yandex'], { cwd, tty: true, answers });
   expect([code, host.questions.length]).toEqual([0, answers.length]);
+  expect(host.questions[2]).toMatch(/^Yandex Cloud folder id/);
   expect(read('envs/live.yaml')).toContain(`folder_id: ${FOLDER}`);
 });
 

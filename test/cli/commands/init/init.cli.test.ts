@@ -101,10 +101,11 @@ test('in a window, a suggested command is on one line or continued with a backsl
 });
 
 test('a terminal is asked what the flags leave open, and again after a wrong answer', async () => {
-  const answers = ['Acme Shop', 'acme-shop', 'gitlab', '4711', 'folders/7', '', 'EU', ''];
+  const answers = ['gitlab', 'Acme Shop', 'acme-shop', '4711', 'folders/7', '', 'EU', ''];
   const { code, stdout, stderr, host } = await runInfra(['init', '--stack', 'dev'], { cwd, tty: true, answers });
   expect([code, host.questions.length]).toEqual([0, answers.length]);
   expect(stderr).toContain('Expected a project id');
+  expect(host.questions[1]).toContain('a separate Google Cloud project for the pipeline');
   expect(stdout).not.toContain('placeholder');
   expect(parse(read('infra.yaml')).stack).toBe('dev');
   expect(parse(read('bootstrap.yaml')).workload).toMatchObject({
