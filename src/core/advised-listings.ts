@@ -1,5 +1,5 @@
 // The advised edits of `playbooks` in infra.yaml. Like those of advised-edits.ts they are data, and only this file words them.
-import { type Advice, advice, finished, type Word } from './command-hints.ts';
+import { type Advice, advice, inlineYaml, type Word } from './command-hints.ts';
 
 /** The place of infra.yaml that lists playbooks for one stack alone. */
 export interface Listing {
@@ -17,7 +17,7 @@ export const FIX_OR_UNLIST = 'Fix that playbook, or remove it from playbooks: in
 /** The edit that adds files to the list, as a clause. Their paths start at the folder of infra.yaml. */
 export function listingWords({ entry, playbooks }: Listing, ...files: readonly Word[]): Advice {
   const line = `playbooks: [${[...new Set([...playbooks, ...files])].map(yamlWord).join(', ')}]`;
-  return advice`set \`${finished(line)}\` ${entry === null ? '' : `under stacks.${entry} `}in infra.yaml`;
+  return advice`set \`${inlineYaml(line)}\` ${entry === null ? '' : `under stacks.${entry} `}in infra.yaml`;
 }
 
 /** For a file that is listed for the stack `from`, although its steps are another stack's. */

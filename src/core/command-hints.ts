@@ -42,6 +42,8 @@ interface FinishedCommand {
   readonly enabling?: Enabling;
   /** It is no command, but this line for a file, which a terminal shows alone. */
   readonly line?: string;
+  /** It is no command, but YAML inside a sentence, which a backslash can't continue. */
+  readonly isYaml?: true;
 }
 
 /** A command that enables APIs, in parts, so that a report can join those for one project. */
@@ -137,6 +139,14 @@ export function lineToPaste(line: string): Advice {
   return [{ text: `\`${line}\``, isHarmless: true, line }];
 }
 
+export function inlineYaml(text: string): Advice {
+  return [{ text, isHarmless: true, isYaml: true }];
+}
+
+export function yamlIn(hint: Advice): readonly string[] {
+  return hint.flatMap((part) => (typeof part !== 'string' && 'isYaml' in part ? part.text : []));
+}
+
 /** The hint's prose, and between it the lines to paste. */
 export function splitAtLines(hint: Hint): readonly ({ readonly prose: Hint } | { readonly line: string })[] {
   if (typeof hint === 'string') return [{ prose: hint }];
@@ -217,7 +227,9 @@ export function reword(hint: Hint, change: (text: string) => string): Hint {
   return hint.map((part) => {
     const [before, after] = [hintText([part]), change(hintText([part]))];
     if (after === before) return part;
-    return typeof part !== 'string' && 'text' in part ? { text: after, isHarmless: part.isHarmless } : after;
+    if (typeof part === 'string' || !('text' in part)) return after;
+    const { isHarmless, isYaml, line } = part;
+    return { text: after, isHarmless, ...(isYaml && { isYaml }), ...(line !== undefined && { line: change(line) }) };
   });
 }
 

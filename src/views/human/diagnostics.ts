@@ -11,7 +11,7 @@ import { alignColumns, block, count, displayWidth, escapeText, position, truncat
 import { detailLines } from './details.ts';
 import { excerptLines, pointerLines } from './excerpt.ts';
 import { paint, type Style } from './style.ts';
-import { fitted, paragraph } from './wrap-lines.ts';
+import { fitted, paragraph, pasteLine } from './wrap-lines.ts';
 
 const ORDER: readonly Severity[] = ['error', 'warning', 'note'];
 const INKS: Readonly<Record<Severity, Ink>> = { error: 'error', warning: 'warning', note: 'info' };
@@ -70,7 +70,7 @@ function diagnosticLines([item, ...repeats]: readonly Diagnostic[], indent: stri
   const [hint, ...toCopy]: readonly [(Hint | null)?, ...string[]] =
     item.code === 'MAYBE_RENAMED' ? hintText(item.hint ?? '').split('\n') : [item.hint];
   if (hint) lines.push(...paragraph(joinHints(['hint:', hint], ' '), inner, style));
-  lines.push(...toCopy.map((line) => `${inner}  ${escapeText(line)}`));
+  lines.push(...toCopy.map((line) => pasteLine(`${inner}  ${escapeText(line)}`, style)));
   lines.push(...pointerLines(item, inner, style));
   if (item.retryable === true) lines.push(`${inner}It may work when tried again.`);
   return lines;
@@ -99,12 +99,17 @@ export function diagnosticKey(item: Diagnostic): string {
 
 /** Most severe first, then a line of counts. Empty if there are no diagnostics. */
 export function renderDiagnostics(diagnostics: readonly Diagnostic[], style: Style, { isCounted = true } = {}): string {
+  return fitted(diagnosticsBlock(diagnostics, style, isCounted), style);
+}
+
+/** The same, for a report that is fitted as a whole. */
+export function diagnosticsBlock(diagnostics: readonly Diagnostic[], style: Style, isCounted: boolean): string {
   if (diagnostics.length === 0) return '';
   const sorted = sortDiagnostics(diagnostics);
   const groups = [...groupBy(sorted, diagnosticKey).values()];
   const counts = [...groupBy(sorted, (item) => item.severity)].map(([severity, { length }]) => count(length, severity));
   const lines = groups.flatMap((repeats) => [...diagnosticLines(repeats, '', style), '']);
-  return fitted(block(isCounted ? [...lines, counts.join(', ')] : lines.slice(0, -1)), style);
+  return block(isCounted ? [...lines, counts.join(', ')] : lines.slice(0, -1));
 }
 
 /** Differences beyond this many are counted only; the JSON has them all. */

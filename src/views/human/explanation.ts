@@ -1,5 +1,6 @@
 import type { Explanation } from '../../core/documents/reports.ts';
 import { escapeText, wrap } from '../text.ts';
+import { unbroken } from './wrap-lines.ts';
 
 type FieldRow = Explanation['fields'][number];
 
@@ -96,14 +97,14 @@ function factLines([key, values]: readonly [string, readonly string[]]): string[
   return [`${heading}:`, ...(AFTER_FIELDS.includes(key) ? wrappedList(values) : values.map((value) => `  ${value}`))];
 }
 
-/** `stepsYaml` is its `example_steps` as YAML. */
+/** `stepsYaml` is its `example_steps` as YAML. The text must pass through `fitted`. */
 export function explanationText({ name, facts, fields, example_steps: steps }: Explanation, stepsYaml: string): string {
   const factsText = (isLate: boolean) =>
     Object.entries(facts)
       .filter(([key]) => AFTER_FIELDS.includes(key) === isLate)
       .flatMap(factLines)
       .join('\n');
-  const example = stepsYaml.trimEnd().replace(/^/gm, '  ');
+  const example = unbroken(stepsYaml.trimEnd().replace(/^/gm, '  '));
   const paragraphs = [
     name,
     factsText(false),

@@ -6,12 +6,12 @@ import { type Line, lineText, type StepEntry, type View } from '../model/view.ts
 import { kindOf } from '../model/words.ts';
 import { block, escapeText } from '../text.ts';
 import { briefPlan } from './brief-plan.ts';
-import { renderDiagnostics } from './diagnostics.ts';
+import { diagnosticsBlock } from './diagnostics.ts';
 import { folded } from './fold-entries.ts';
 import { withSharedDoubtsOnce, withSharedNotesOnce } from './group-by-cause.ts';
 import { sectionLines } from './sections.ts';
 import { type HumanOptions, paint } from './style.ts';
-import { commandLines, fitted, type Room, sentenceLines } from './wrap-lines.ts';
+import { commandLines, fitted, pasteLine, type Room, sentenceLines } from './wrap-lines.ts';
 
 const SCREEN_LINES = 24;
 
@@ -29,7 +29,7 @@ export function renderText(whole: View, options: HumanOptions): string {
     ...view.sections
       .filter((section) => !leading.includes(section))
       .map((section) => block(sectionLines(section, options))),
-    renderDiagnostics(view.diagnostics, options, { isCounted: view.summary === null }),
+    diagnosticsBlock(view.diagnostics, options, view.summary === null),
     block(dangerLines(view.dangers, options)),
     block(ending),
   ];
@@ -106,7 +106,7 @@ function wrappedDanger(
 
 function closingLines(line: Line, options: HumanOptions): readonly string[] {
   if (typeof line === 'string' || 'stack' in line) return [lineText(line)];
-  if ('snippet' in line) return line.snippet.split('\n');
+  if ('snippet' in line) return line.snippet.split('\n').map((one) => pasteLine(one, options));
   if ('command' in line) return commandLines(`  ${line.command}`, options);
   return [paint(options, 'warning', line.warning)];
 }

@@ -7,7 +7,7 @@ import { detailKey, detailLines } from './details.ts';
 import { diagnosticKey, stepDiagnostics } from './diagnostics.ts';
 import { groupSteps, listedSteps, ownDiagnostics, type StepGroup } from './step-groups.ts';
 import { type HumanOptions, paint } from './style.ts';
-import { visibleWidth } from './wrap-lines.ts';
+import { sentenceLines, visibleWidth } from './wrap-lines.ts';
 
 /** A longer address does not widen the column. */
 const ADDRESS_COLUMN = 48;
@@ -57,8 +57,8 @@ function singleLines(item: StepEntry, options: HumanOptions): readonly string[] 
   ];
 }
 
-function sequelLines({ sequel }: StepEntry, indent: string, { width }: HumanOptions): readonly string[] {
-  return sequel === undefined ? [] : hanging(sequel, indent, width);
+function sequelLines({ sequel }: StepEntry, indent: string, options: HumanOptions): readonly string[] {
+  return sequel === undefined ? [] : sentenceLines(sequel, indent, options);
 }
 
 /** The verb and the kind stay beside the address, and a name goes to the next line. */

@@ -1,5 +1,5 @@
 import type { Hint } from '../../core/command-hints.ts';
-import { splitAtLines } from '../../core/command-hints.ts';
+import { splitAtLines, yamlIn } from '../../core/command-hints.ts';
 import { displayWidth, escapeHint, hanging } from '../text.ts';
 import type { Style } from './style.ts';
 
@@ -7,6 +7,23 @@ import type { Style } from './style.ts';
 const COLOUR = /\u001b\[[\d;]*m/g;
 const SHELL_WORD = /(?:\$'(?:[^'\\]|\\.)*'|'[^']*'|\\.|[^ ])+/g;
 const CONTINUATION = ' \\';
+const PROSE_WORD = / *(?:`infra [^`]*`|[^ ])+/g;
+const QUOTED_COMMAND = /`infra [^`]*`/;
+/** Ends a line until `fitted` has seen it. `escapeText` keeps it out of all other text. */
+const UNBROKEN = '\0';
+
+/** Marks text to paste, whose lines `fitted` neither breaks nor moves. The text must pass through `fitted`. */
+export function unbroken(text: string): string {
+  return text
+    .split('\n')
+    .map((line) => line.trimEnd() + UNBROKEN)
+    .join('\n');
+}
+
+/** The same for a layout that only a window fits. */
+export function pasteLine(line: string, { hasWindow }: Room): string {
+  return hasWindow ? unbroken(line) : line;
+}
 
 export function visibleWidth(text: string): number {
   return displayWidth(text.includes('\u001b') ? text.replace(COLOUR, '') : text);
@@ -14,8 +31,9 @@ export function visibleWidth(text: string): number {
 
 /** Breaks the lines that are wider than the window, at blanks. Without a window they stay whole, for `grep`. */
 export function fitted(text: string, { hasWindow, width }: Style): string {
-  if (!hasWindow) return text;
+  if (!hasWindow) return text.replaceAll(UNBROKEN, '');
   const fit = (line: string, index: number, lines: readonly string[]) => {
+    if (line.includes(UNBROKEN)) return line.replaceAll(UNBROKEN, '');
     if (visibleWidth(line) <= width) return line;
     // Another break would end the command that `foldCommand` has continued.
     const isContinued = line.endsWith(CONTINUATION) || lines[index - 1]?.endsWith(CONTINUATION);
@@ -29,10 +47,13 @@ export type Room = Pick<Style, 'width' | 'hasWindow'>;
 /** Wraps and indents a sentence that is already escaped. A command that is too long gets lines of its own. */
 export function sentenceLines(sentence: Hint, indent: string, room: Room): readonly string[] {
   if (typeof sentence === 'string') return hanging(sentence, indent, room.width);
+  const yaml = yamlIn(sentence);
+  const fit = (line: string) =>
+    yaml.some((text) => line.includes(text)) ? pasteLine(line, room) : commandLines(line, room);
   return splitAtLines(sentence).flatMap((piece) =>
     'line' in piece
-      ? `${indent}  ${piece.line}`
-      : hanging(piece.prose, indent, room.width).flatMap((line) => commandLines(line, room)),
+      ? pasteLine(`${indent}  ${piece.line}`, room)
+      : hanging(piece.prose, indent, room.width).flatMap(fit),
   );
 }
 
@@ -58,7 +79,9 @@ export function foldCommand(line: string, width: number): readonly string[] {
 function foldLine(line: string, width: number): readonly string[] {
   const indent = indentOf(line);
   const deeper = ' '.repeat(Math.min(indent.length + 4, width >> 1));
-  return fill(line.match(/ *[^ ]+/g) ?? [], indent, deeper, width).map((one) => pulledLeft(one, width));
+  return fill(line.match(PROSE_WORD) ?? [], indent, deeper, width)
+    .flatMap((one) => (QUOTED_COMMAND.test(one) ? foldCommand(one, width) : one))
+    .map((one) => pulledLeft(one, width));
 }
 
 /** A name is never broken, so that it can be copied. A long one gives up its indent, or is left to the terminal. */

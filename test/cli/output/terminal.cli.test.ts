@@ -160,7 +160,8 @@ describe.each([60, 80, 140])('in %i columns', (columns) => {
     ];
     for (const argv of commands) {
       const narrow = await runInfra(argv, { cwd, home: cwd, env });
-      expect(tooWide(narrow.stdout + narrow.stderr)).toEqual([]);
+      const [prose = ''] = narrow.stdout.split('Example, to paste');
+      expect(tooWide(prose + narrow.stderr)).toEqual([]);
       const whole = await runInfra(argv, { cwd, home: cwd });
       expect(bare(narrow.stdout + narrow.stderr)).toBe(bare(whole.stdout + whole.stderr));
     }

@@ -2,18 +2,18 @@
 import { expect } from 'vitest';
 import { parse } from 'yaml';
 import { confirmationIn, deletionsIn, type Keys, type Person } from './person-in-prod.ts';
-import { type Advice, commandsIn, valueToPaste } from './reading-advice.ts';
+import { commandsIn, copied, type ShownAdvice, valueToPaste } from './reading-advice.ts';
 
-type Way = (person: Person, advice: Advice, ...words: string[]) => unknown;
+type Way = (person: Person, advice: ShownAdvice, ...words: string[]) => unknown;
 
 /** Makes the edit that a sentence names. A line to paste takes the place of the same key's plain value. */
-function write(person: Person, advice: Advice, step: string, input: Keys, keys: Keys = {}): void {
+function write(person: Person, advice: ShownAdvice, step: string, input: Keys, keys: Keys = {}): void {
   const pasted = (plain: Keys) =>
     Object.fromEntries(Object.entries(plain).map(([key, value]) => [key, valueToPaste(advice, step, key) ?? value]));
   person.edit(step, pasted(input), pasted(keys));
 }
 
-function rename(person: Person, advice: Advice, step = advice.step): void {
+function rename(person: Person, advice: ShownAdvice, step = advice.step): void {
   const { hint } = advice;
   const name = `second-${step}`;
   const input = /(another|a new) name/.test(hint) ? { name } : {};
@@ -24,7 +24,7 @@ function rename(person: Person, advice: Advice, step = advice.step): void {
 }
 
 /** Makes the edits of a sentence such as "turn X off and write protect: false in the step S". */
-function unprotect(person: Person, advice: Advice): void {
+function unprotect(person: Person, advice: ShownAdvice): void {
   const { hint } = advice;
   const guard = /[Tt]urn (\w+) off|(\w+): false under with/.exec(hint)?.slice(1).find(Boolean);
   const named = /(?:off|false|with) in the steps? (\w+(?:, (?!and\b)\w+)*)/.exec(hint)?.[1] ?? advice.step;
@@ -44,12 +44,12 @@ const respell = (person: Person, from: string, to: string) => {
   person.steps = JSON.parse(JSON.stringify(person.steps).replace(from, to));
 };
 
-async function runCommands(person: Person, { hint }: Advice): Promise<void> {
+async function runCommands(person: Person, advice: ShownAdvice): Promise<void> {
   person.write();
-  for (const command of commandsIn(hint)) await person.paste(command);
+  for (const command of commandsIn(advice.hint)) await person.paste(copied(advice, command));
 }
 
-function replaceIfAnnounced(person: Person, advice: Advice): void {
+function replaceIfAnnounced(person: Person, advice: ShownAdvice): void {
   if (/Only then can replace: true/.test(advice.hint)) write(person, advice, advice.step, {}, { replace: true });
 }
 
@@ -79,18 +79,18 @@ const WAYS_BACK: readonly (readonly [RegExp, Way])[] = [
 const WAYS: readonly (readonly [RegExp, Way])[] = [
   [
     /`(infra recover.*?)`, (?:then destroy with --prune|and the next plan deletes it)/,
-    (person, _, command) => {
+    (person, advice, command) => {
       person.flags = ['--prune'];
-      return person.paste(command);
+      return person.paste(copied(advice, command));
     },
   ],
   [/infra unlock/, runCommands],
   [
     /infra import /,
-    async (person, { hint }) => {
-      const command = commandsIn(hint).find((one) => one.includes(person.places.prod)) ?? '';
+    async (person, advice) => {
+      const command = commandsIn(advice.hint).find((one) => one.includes(person.places.prod)) ?? '';
       const file = 'imported.yaml';
-      await person.paste(`${command} > ${file}`);
+      await person.paste(`${copied(advice, command)} > ${file}`);
       const header = person.cloud.readText(file).replaceAll('<this file>', file);
       for (const next of commandsIn(header)) if (next.includes(file)) await person.paste(next);
       listPlaybook(person, header, file);
@@ -169,9 +169,9 @@ const WAYS: readonly (readonly [RegExp, Way])[] = [
   ],
   [
     /Point .+ elsewhere.*(infra forget [^`\n]*)/s,
-    (person, { step, hint }, command) => {
-      if (hint.includes('remove its step')) person.remove(step);
-      return person.paste(command);
+    (person, advice, command) => {
+      if (advice.hint.includes('remove its step')) person.remove(advice.step);
+      return person.paste(copied(advice, command));
     },
   ],
   [
@@ -183,8 +183,8 @@ const WAYS: readonly (readonly [RegExp, Way])[] = [
   ],
   [
     /list its URN under unprotect|add this to playbook.yaml/,
-    (person, { step, hint, closing }) => {
-      const [block] = /^ *unprotect:\n(?: .*\n)+/m.exec(closing) ?? [];
+    (person, { step, hint, shown }) => {
+      const [block] = /^ *unprotect:\n(?: .*\n)+/m.exec(shown) ?? [];
       Object.assign(person.topKeys, block === undefined ? { unprotect: [step] } : parse(block));
       if (hint.includes('--include-found')) person.flags.push('--include-found');
     },
@@ -239,7 +239,7 @@ const WAYS: readonly (readonly [RegExp, Way])[] = [
 ];
 
 /** After a mistake, the person takes whichever remedy the text has first. */
-export async function actOn(person: Person, advice: Advice, isMistake: boolean): Promise<void> {
+export async function actOn(person: Person, advice: ShownAdvice, isMistake: boolean): Promise<void> {
   const offered = [...(isMistake ? WAYS_BACK : []), ...WAYS].flatMap(([pattern, way]) => {
     const match = pattern.exec(advice.hint);
     return match === null ? [] : { way, match };

@@ -53,7 +53,9 @@ async function play<Cloud extends AnyCloud>(person: Person<Cloud>, scene: Scene<
     if (followed.length > 0) await expectDevUnchanged();
     followed.push(advice);
     expect(followed.length, 'the pieces of advice').toBeLessThanOrEqual(announces === undefined ? 1 : 2);
-    await actOn(person, advice, mistake !== undefined);
+    // The run that has printed an unread diagnostic can't be repeated.
+    const shown = screen === person.unread?.screen ? screen.stdout + screen.stderr : await person.narrowPlan();
+    await actOn(person, { ...advice, shown }, mistake !== undefined);
     await scene.byHand?.(person);
     screen = await person.plan();
     advice = nextAdvice(screen, reports);

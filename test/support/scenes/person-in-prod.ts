@@ -29,6 +29,7 @@ export interface Deletion {
 
 const REPORT = 'report.json';
 const UNWRAPPED = { COLUMNS: '10000' };
+const NARROW = { COLUMNS: '60' };
 
 export class Person<Cloud extends AnyCloud = AnyCloud> {
   /** The steps with prod's values. The playbook has a variable for prod's place, and for each value that dev lacks. */
@@ -101,7 +102,17 @@ export class Person<Cloud extends AnyCloud = AnyCloud> {
   /** Runs `line` as far as it changes nothing. */
   async plan(): Promise<Screen> {
     this.write();
-    return await this.look([...this.line.replace(/^apply/, 'plan').split(' '), ...this.flags]);
+    return await this.look(this.#planWords());
+  }
+
+  /** The same run in a narrow terminal. A continued command is joined, as a shell does. */
+  async narrowPlan(): Promise<string> {
+    const { stdout, stderr } = await this.cloud.run([...this.#planWords(), '-q'], NARROW);
+    return `${stdout}${stderr}`.replace(/ \\\n */g, ' ');
+  }
+
+  #planWords(): readonly string[] {
+    return [...this.line.replace(/^apply/, 'plan').split(' '), ...this.flags];
   }
 
   async look(words: readonly string[]): Promise<Screen> {

@@ -1,4 +1,5 @@
 // The advice on a person's screen. JSON only tells which diagnostic stops the run: all words come from the text.
+import { expect } from 'vitest';
 import { parse } from 'yaml';
 import type { Screen } from './person-in-prod.ts';
 
@@ -11,6 +12,17 @@ export interface Advice {
   readonly hint: string;
   /** The remedies that the report ends with. */
   readonly closing: string;
+}
+
+/** A person reads the words on a wide screen, and copies from `shown`, a narrow one. */
+export interface ShownAdvice extends Advice {
+  readonly shown: string;
+}
+
+/** Text that the narrow screen must have in one piece. */
+export function copied({ shown }: ShownAdvice, text: string): string {
+  expect(shown, 'the narrow screen').toContain(text);
+  return text;
 }
 
 const FOREBODING = ['CONFLICT', 'STILL_OWNED', 'NOT_PRUNED', 'FIXED_FIELD_UNKNOWN', 'KEY_STAYS', 'NO_PLAYBOOK'];
@@ -53,10 +65,10 @@ export function commandsIn(text: string): readonly string[] {
 }
 
 /** The value of the line that the advice gives to paste for a step's key, in the playbook or in prod's file. */
-export function valueToPaste({ hint }: Advice, step: string, key: string): unknown {
+export function valueToPaste(advice: ShownAdvice, step: string, key: string): unknown {
   const places = /this (?:under \S+ )?in (?:the steps? (.+?) of playbook|envs\/prod)\.yaml:\n((?: *\w+: .*\n)+)/g;
-  for (const [, steps, lines = ''] of hint.matchAll(places)) {
-    const value = parse(lines)[steps === undefined ? `${step}_${key}` : key];
+  for (const [, steps, lines = ''] of advice.hint.matchAll(places)) {
+    const value = parse(copied(advice, lines))[steps === undefined ? `${step}_${key}` : key];
     if (value !== undefined && (steps?.split(', ').includes(step) ?? true)) return value;
   }
   return undefined;

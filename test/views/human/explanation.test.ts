@@ -1,9 +1,16 @@
 import { expect, test } from 'vitest';
 import type { Explanation } from '../../../src/core/documents/reports.ts';
 import { explanationText, fieldInWords, longEnum } from '../../../src/views/human/explanation.ts';
+import { fitted } from '../../../src/views/human/wrap-lines.ts';
 
-const textOf = (parts: Partial<Explanation>, yaml = '') =>
-  explanationText({ name: 'google.a.disks', facts: {}, fields: [], example: null, example_steps: [], ...parts }, yaml);
+const textOf = (parts: Partial<Explanation>, yaml = '', hasWindow = false) =>
+  fitted(
+    explanationText(
+      { name: 'google.a.disks', facts: {}, fields: [], example: null, example_steps: [], ...parts },
+      yaml,
+    ),
+    { color: false, width: 40, hasWindow },
+  );
 
 const TIER = { name: 'tier', type: [...'ABCDEFG'].join(' | '), traits: [] };
 
@@ -45,4 +52,11 @@ test('an enum of more than six values is folded, and the field alone lists them 
 test('a fact that is too long for its line has a line for each value', () => {
   const names = ['a'.repeat(40), 'b'.repeat(40)];
   expect(textOf({ facts: { names } })).toContain(`Names:\n  ${names.join('\n  ')}`);
+});
+
+test('a narrow window does not wrap the example', () => {
+  const yaml = 'description: The disk that has the orders of the last seven years';
+  expect(
+    textOf({ example_steps: [{ step: 'data', action: 'google.a.disks.ensure', input: {} }] }, yaml, true),
+  ).toContain(`\n  ${yaml}\n`);
 });

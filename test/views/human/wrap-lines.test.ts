@@ -1,7 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { advice, infra, onRealCloud, sentence } from '../../../src/core/command-hints.ts';
+import { listingWords, NO_LISTING } from '../../../src/core/advised-listings.ts';
+import { advice, type Hint, infra, lineToPaste, onRealCloud, sentence } from '../../../src/core/command-hints.ts';
 import { diagnostic } from '../../../src/core/diagnostics.ts';
 import { renderDiagnostics } from '../../../src/views/human/diagnostics.ts';
 import { renderText } from '../../../src/views/human/render.ts';
@@ -9,7 +10,7 @@ import { paint } from '../../../src/views/human/style.ts';
 import { fitted, foldCommand, visibleWidth } from '../../../src/views/human/wrap-lines.ts';
 import { stepDangerLines } from '../../../src/views/model/dangers.ts';
 import { doctorView } from '../../../src/views/model/verbs/doctor.ts';
-import { view } from '../../../src/views/model/view.ts';
+import { entry, list, view } from '../../../src/views/model/view.ts';
 import { shellCommand } from '../../../src/views/shell.ts';
 import { escapeText } from '../../../src/views/text.ts';
 import { planStep } from '../support/plans.ts';
@@ -73,9 +74,37 @@ test.each([
   ['a danger', view({ dangers: stepDangerLines([endangered], () => null) }), 1],
   ['a check', doctorView({ format_version: '1.0', command: 'doctor', checks, diagnostics: [] }), 1],
   ['the closing lines', view({ closing: [{ command: FORGET }] }), 1],
+  ['a closing sentence', view({ closing: [`To give it up, run \`${FORGET}\` first.`] }), 1],
 ])('the command in %s can be pasted, even if an argument is wider than the window', (_, shown, times) => {
   for (const style of [{ width: 100, color: false }, window(40)]) {
     const text = renderText(shown, { ...style, verbose: false, showReads: false });
     expect(text.replace(/ \\\n */g, ' ').split(FORGET)).toHaveLength(times + 1);
   }
+});
+
+const LINE = `protect: "{{ false if infra.stack == 'prod' else omit }}"`;
+const BLOCK = `unprotect:\n  # Deletes the Secret Manager secret, and its data.\n  - ${'x'.repeat(37)}`;
+const FILES = ['playbook.yaml', 'networks.yaml', 'databases.yaml'];
+const hinting = (text: Hint, code: 'PROTECTED' | 'MAYBE_RENAMED' = 'PROTECTED') => [
+  diagnostic(code, 'So.', { hint: text }),
+];
+const withLine = advice`Write this: ${lineToPaste(LINE)}`;
+const listing = (parts: Parameters<typeof entry>[1]) =>
+  view({ sections: [list('Kept', 'info', [entry('it', parts)])] });
+
+test.each([
+  ['the closing lines', view({ closing: [{ snippet: BLOCK }] }), `${BLOCK}\n`],
+  ['a hint', view({ diagnostics: hinting(withLine) }), ` ${LINE}\n`],
+  ["an entry's hint", listing({ diagnostics: hinting(withLine) }), ` ${LINE}\n`],
+  ['a remark', listing({ remarks: [withLine] }), ` ${LINE}\n`],
+  ['the hint of a rename', view({ diagnostics: hinting(`Add this:\n${LINE}`, 'MAYBE_RENAMED') }), ` ${LINE}\n`],
+  [
+    'a sentence',
+    view({ diagnostics: hinting(listingWords(NO_LISTING, ...FILES)) }),
+    `playbooks: [${FILES.join(', ')}]`,
+  ],
+])('the YAML in %s is neither wrapped nor moved', (_, shown, yaml) => {
+  const text = renderText(shown, { ...window(40), color: false, verbose: false, showReads: false });
+  expect(text).toContain(yaml);
+  expect(text).not.toContain('\0');
 });
