@@ -4,10 +4,13 @@
 //   To delete it, write protect: false in the step db, and apply that first; you lose its data. Keep protect: false until
 //   the step is removed or destroyed. Stack dev reads that step too. For prod alone, write this in the step db of app.yaml:
 //     protect: "{{ false if infra.stack == 'prod' else omit }}"
+//
+// Only a lifted protection gets such a template. A lasting value, such as a size or a name, becomes a variable.
 
 import { type Advice, advice, type Hint, joinHints, lineToPaste, type PlainEdit, sentence } from './command-hints.ts';
 import { shortList } from './diagnostics.ts';
 import { groupBy } from './graph.ts';
+import { withValueFor } from './stack-choices.ts';
 
 export type EditValue = NonNullable<PlainEdit['value']>;
 
@@ -28,6 +31,8 @@ export interface AdvisedEdit extends PlainEdit {
 interface OwnVariable {
   readonly file: string;
   readonly variable: string;
+  /** Set if the variable is new: the step's value as it is written, or null if the step lacks the key. */
+  readonly present?: EditValue | null;
 }
 
 /** Both are expressions of a template. */
@@ -49,7 +54,7 @@ export interface Remedy {
   readonly afterwards?: 'keep' | 'restore' | undefined;
 }
 
-export const RELEASE: PlainEdit = { key: 'protect', value: false, isForOneStack: true };
+export const RELEASE: PlainEdit = { key: 'protect', value: false, isForOneStack: true, liftsProtection: true };
 export const PROTECT: PlainEdit = { key: 'protect', value: true };
 export const PROTECT_LASTING: PlainEdit = { key: 'protect', value: '"{{ omit if infra.ephemeral else true }}"' };
 export const REPLACE: PlainEdit = { key: 'replace', value: true };
@@ -157,7 +162,7 @@ function actionOf(verb: Remedy['verb'], edits: readonly PlainEdit[]): string {
   return [...byVerb].map(([word, own]) => `${word} ${editWords(...own)}`).join(' and ');
 }
 
-function stepWords(edits: readonly AdvisedEdit[]): string {
+function stepWords(edits: readonly Pick<AdvisedEdit, 'step'>[]): string {
   const steps = [...new Set(edits.map(({ step }) => step))];
   return `the ${steps.length === 1 ? 'step' : 'steps'} ${steps.join(', ')}`;
 }
@@ -170,36 +175,73 @@ export function wordSharing(edits: readonly AdvisedEdit[]): Hint {
   const [who, them] =
     stacks.length === 1 ? [`Stack ${stacks[0]} reads`, 'it'] : [`Stacks ${shortList(stacks)} read`, 'them'];
   const readers = ` ${who} ${new Set(shared.map(({ step }) => step)).size === 1 ? 'that step' : 'those steps'} too`;
-  const sparing = shared.filter(({ alone }) => alone !== undefined);
+  // A variable for half of an edit, such as a new name without its logical_id, would spare nobody.
+  const isHalf = shared.some(({ isForOneStack, alone }) => isForOneStack && alone === undefined);
+  const sparing = shared.filter(({ alone }) => alone !== undefined && !(isHalf && 'variable' in alone));
   if (sparing[0] === undefined) return `${readers}, so the edit changes ${them} as well.`;
-  const blocks = [
-    ...groupBy(
-      sparing,
-      ({ file, step, under, alone }) => `${file} ${step} ${under} ${alone && 'file' in alone}`,
-    ).values(),
-  ];
-  const linesOf = (own: readonly AdvisedEdit[]) => [...new Set(own.map(lineOf))];
-  const alike = [...groupBy(blocks, (own) => `${own[0]?.file} ${own[0]?.under} ${linesOf(own)}`).values()];
-  const places = alike
-    .map((group) => group.flat())
-    .map((own) => sentence`${placeOfLines(own)}: ${joinHints(linesOf(own).map(lineToPaste), ' ')}`);
-  return sentence`${readers}. For ${sparing[0].stack} alone, write this ${joinHints(places, ' And this ')}`;
+  return sentence`${readers}. For ${sparing[0].stack} alone, write this ${blocksOf(sparing.flatMap(linesOf))}`;
 }
 
-function placeOfLines(edits: readonly AdvisedEdit[]): string {
-  const { alone, file, under = [] } = edits[0] ?? {};
-  if (alone !== undefined && 'file' in alone) return `in ${alone.file}`;
-  const place = `${under.length === 0 ? '' : `under ${under.join('.')} `}in ${stepWords(edits)}`;
+/** A line to paste, and its place. Without a step, that is the file's own keys. */
+interface PlacedLine {
+  readonly file: string | null;
+  readonly step?: string;
+  readonly under: readonly string[];
+  readonly text: string;
+}
+
+/** One block for each place. Steps that get the same lines share theirs. */
+function blocksOf(lines: readonly PlacedLine[]): Hint {
+  const textsOf = (own: readonly PlacedLine[]) => [...new Set(own.map(({ text }) => text))];
+  const places = [...groupBy(lines, ({ file, step, under }) => `${file} ${step} ${under}`).values()];
+  const blocks = [...groupBy(places, (own) => `${own[0]?.file} ${own[0]?.under} ${textsOf(own)}`).values()]
+    .map((group) => group.flat())
+    .toSorted((one, other) => rankOf(one) - rankOf(other))
+    .map((own) => sentence`${placeOfLines(own)}: ${joinHints(textsOf(own).map(lineToPaste), ' ')}`);
+  return joinHints(blocks, ' And this ');
+}
+
+/** A variable's present value, the steps that read it, and then its new value. */
+function rankOf([line]: readonly PlacedLine[]): number {
+  return line?.step !== undefined ? 1 : line?.under.length ? 0 : 2;
+}
+
+function placeOfLines(lines: readonly PlacedLine[]): string {
+  const { file, under = [] } = lines[0] ?? {};
+  const key = under.length === 0 ? '' : `under ${under.join('.')} `;
+  const steps = lines.flatMap(({ step }) => (step === undefined ? [] : { step }));
+  if (steps.length === 0) return `${key}in ${file}`;
+  const place = `${key}in ${stepWords(steps)}`;
   return file === null ? `${place}, with its present value, if any, in place of omit` : `${place} of ${file}`;
 }
 
-function lineOf({ key, value, stack, alone = { otherwise: 'omit' } }: AdvisedEdit): string {
-  if ('variable' in alone)
-    return `${alone.variable}: ${/^[a-z][\w./-]*$/i.test(String(value)) ? value : JSON.stringify(value)}`;
-  const condition = `infra.stack == ${templateLiteral(stack)}${alone.only === undefined ? '' : ` and ${alone.only}`}`;
-  const choice =
-    alone.otherwise === null ? condition : `${templateLiteral(value)} if ${condition} else ${alone.otherwise}`;
-  return `${key}: ${JSON.stringify(`{{ ${choice} }}`)}`;
+function linesOf({ key, value, stack, file, step, under = [], alone }: AdvisedEdit): readonly PlacedLine[] {
+  const inStep = (expression: string) => {
+    const text = /^(true|false|\d+)$/.test(expression) ? expression : JSON.stringify(`{{ ${expression} }}`);
+    return { file, step, under, text: `${key}: ${text}` };
+  };
+  if (alone === undefined) return [];
+  if (!('variable' in alone)) return [inStep(choiceOf(alone, templateLiteral(stack), templateLiteral(value)))];
+  const { variable, present } = alone;
+  const own = { file: alone.file, under: [], text: `${variable}: ${yamlValue(value)}` };
+  if (present === undefined) return [own];
+  if (present === null) return [inStep(`workload.${variable} | default(omit)`), own];
+  return [
+    { file, under: ['workload'], text: `${variable}: ${yamlValue(present)}` },
+    inStep(`workload.${variable}`),
+    own,
+  ];
+}
+
+function choiceOf({ otherwise, only }: Choice, stack: string, value: string): string {
+  if (otherwise === null) return `infra.stack == ${stack}`;
+  if (only === undefined) return withValueFor(otherwise, stack, value);
+  return `${value} if infra.stack == ${stack} and ${only} else ${otherwise}`;
+}
+
+function yamlValue(value: EditValue | null): string {
+  const isPlain = typeof value === 'string' && /^(?!(?:true|false|null)$)[a-z][\w./-]*$/i.test(value);
+  return isPlain ? value : JSON.stringify(value);
 }
 
 export function templateLiteral(value: EditValue | null): string {

@@ -79,6 +79,8 @@ export interface PlainEdit {
   readonly turnsOff?: boolean;
   /** It could harm another stack that reads the step. */
   readonly isForOneStack?: boolean;
+  /** It is meant for one change, so a template on `infra.stack` may spare the other stacks. */
+  readonly liftsProtection?: boolean;
   readonly sparesEphemeral?: boolean;
 }
 

@@ -61,6 +61,8 @@ export interface FileReaders {
   ): readonly { readonly name: string; readonly isEphemeral: boolean }[];
   /** The stack's own file, if a value there would count, and only one template reads the variable. */
   ownFileFor(stack: string, variable: string): string | undefined;
+  /** The same for a variable that no file has yet. */
+  ownFileForNew(stack: string, variable: string): string | undefined;
 }
 
 export interface ListedStacksQuery {

@@ -24,6 +24,19 @@ export function fileReadersOf(
     (settings?.playbooks ?? project.playbooks ?? []).flatMap(filesOf).map(real);
   // A pattern stands for other stacks, even if `stack` matches it.
   const besides = (stack: string) => [...project.stacks].filter(([name]) => name !== stack);
+  const workloadsOf = (settings: StackSettings | null) => settings?.workloads.flatMap(filesOf) ?? [];
+  const othersWorkloads = (stack: string) => besides(stack).flatMap(([, other]) => workloadsOf(other));
+  const othersText = (stack: string) => othersWorkloads(stack).map(textOf).join('\n');
+  const ownFile = (stack: string, variable: string, suits: (text: string) => boolean) => {
+    const settings = settingsOfStack(config, stack);
+    const workloads = workloadsOf(settings);
+    const last = workloads.at(-1);
+    const isOverridden = flags.workloads.length > 0 || fullSource.sets.some((set) => set.startsWith(variable));
+    if (last === undefined || isOverridden || othersWorkloads(stack).includes(last)) return undefined;
+    return suits([file, ...playbooksOf(settings), ...workloads].map(textOf).join('\n'))
+      ? relative(cwd, last)
+      : undefined;
+  };
   return {
     otherStacks(stack, [playbook, ...modules]) {
       const edited = playbook === undefined ? playbooksOf(settingsOfStack(config, stack)) : [real(playbook)];
@@ -32,16 +45,13 @@ export function fileReadersOf(
         playbooksOf(settings).some(reads) ? { name, isEphemeral: settings.isEphemeral } : [],
       );
     },
-    ownFileFor(stack, variable) {
-      const settings = settingsOfStack(config, stack);
-      const workloads = settings?.workloads.flatMap(filesOf) ?? [];
-      const last = workloads.at(-1);
-      const isOverridden = flags.workloads.length > 0 || fullSource.sets.some((set) => set.startsWith(variable));
-      if (last === undefined || isOverridden) return undefined;
-      if (besides(stack).some(([, other]) => other.workloads.flatMap(filesOf).includes(last))) return undefined;
-      const texts = [file, ...playbooksOf(settings), ...workloads].map(textOf).join('\n');
-      return isReadOnce(texts, variable) ? relative(cwd, last) : undefined;
-    },
+    ownFileFor: (stack, variable) => ownFile(stack, variable, (text) => readsOf(text, variable) === 1),
+    ownFileForNew: (stack, variable) =>
+      ownFile(
+        stack,
+        variable,
+        (text) => readsOf(text, variable) === 0 && !mentions([text, othersText(stack)], variable),
+      ),
   };
 }
 
@@ -53,10 +63,15 @@ function mayUse(playbook: string, module: string): boolean {
 }
 
 /** A template that takes the whole workload may read any variable, and a YAML alias may repeat any template. */
-function isReadOnce(text: string, variable: string): boolean {
+function readsOf(text: string, variable: string): number {
+  if (/[:-] \*\w/.test(text)) return Infinity;
   const templates = text.match(/\{\{.*?\}\}|\b(?:when|enabled|until|in):.*?$/gms) ?? [];
   const reads = [...templates.join('\n').matchAll(/\bworkload\b(?:\.(\w+))?/g)];
-  return reads.filter(([, name = variable]) => name === variable).length === 1 && !/[:-] \*\w/.test(text);
+  return reads.filter(([, name = variable]) => name === variable).length;
+}
+
+function mentions(texts: readonly string[], variable: string): boolean {
+  return texts.some((text) => text.split(/\W+/).includes(variable));
 }
 
 function textOrNothing(path: string): string {

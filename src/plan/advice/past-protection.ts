@@ -286,7 +286,9 @@ function guardOff(context: Advising, step: EditedStep, owned: Owned, guard: stri
   const declared = step.rendered && valueIn(displayObject(step.rendered.input));
   const on = declared ?? valueIn(owned.lastDesired);
   const off = typeof on === 'string' ? on.replace('ENABLED', 'DISABLED') : false;
-  return declared === off ? [] : placeEdit(context, step, { ...inputEdit(guard, off), turnsOff: true });
+  return declared === off
+    ? []
+    : placeEdit(context, step, { ...inputEdit(guard, off), turnsOff: true, liftsProtection: true });
 }
 
 /** The log has a module's steps, but not the module. Starts with a blank. */

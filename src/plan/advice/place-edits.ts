@@ -20,6 +20,7 @@ import {
 } from '../../core/command-hints.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import { type Owned, stackName } from '../../core/log/fold.ts';
+import { choosesByStack } from '../../core/stack-choices.ts';
 import { outermostUse, withoutKeys } from '../../core/steps/address.ts';
 import { localAddress, type Playbook, type Step } from '../../core/steps/step.ts';
 import { objectOf, onceWeakly } from '../../core/values/value.ts';
@@ -161,16 +162,30 @@ function keysOf({ under = [], key }: PlainEdit): readonly string[] {
 
 function sparingForm({ ports }: Advising, step: EditedStep, edit: PlainEdit, depth: number): AdvisedEdit['alone'] {
   const written = step.chain[depth];
-  if (written === undefined) return { otherwise: 'omit' };
+  if (written === undefined) return edit.liftsProtection ? { otherwise: 'omit' } : undefined;
   const variable = depth === 0 ? written.variableAt(keysOf(edit)) : undefined;
   const file = variable && ports?.fileReaders?.ownFileFor(step.stack, variable);
   if (variable && file) return { file, variable };
   const otherwise = written.expressionAt(keysOf(edit));
   // A loop's other elements, and a module's other uses, must not get the same name or size.
   const isOneOfMany = (written.hasLoop || depth > 0) && typeof edit.value !== 'boolean' && !written.isUse;
+  if (otherwise === null) return undefined;
+  if (!edit.liftsProtection) {
+    if (isOneOfMany) return undefined;
+    if (choosesByStack(otherwise)) return { otherwise };
+    return depth === 0 && !written.hasLoop ? newVariable(ports, step.stack, written, edit) : undefined;
+  }
   const [name, naming] = [nameOf(step), written.expressionAt(keysOf(NEW_NAME))];
   const only = isOneOfMany && name !== null && naming !== null ? `(${naming}) == ${templateLiteral(name)}` : undefined;
-  return otherwise === null ? undefined : { otherwise, only };
+  return { otherwise, only };
+}
+
+/** Undefined if the stack has no file of its own, or the present value can't stand under `workload`. */
+function newVariable(ports: Advising['ports'], stack: string, written: StepInFile, edit: PlainEdit) {
+  const present = written.valueForWorkload(keysOf(edit));
+  const variable = `${written.name}_${edit.key}`.replace(/\W/g, '_').replace(/^\d/, '_$&');
+  const file = ports?.fileReaders?.ownFileForNew(stack, variable);
+  return present === undefined || file === undefined ? undefined : { file, variable, present };
 }
 
 function nameOf({ rendered }: EditedStep): string | null {

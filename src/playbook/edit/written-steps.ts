@@ -7,6 +7,8 @@ import type { WorkflowEntry } from '../steps/instances.ts';
 import { child, scalarOf, type TreeNode } from '../yaml/tree.ts';
 
 const EXPRESSION = /\{\{(.*?)\}\}(?!\})/s;
+/** A step's results, for example, are unknown there. */
+const KNOWN_TO_WORKLOAD = ['workload', 'infra', 'if', 'else', 'and', 'or', 'not', 'in', 'true', 'false'];
 
 /** A step with an action, or a step with `use` around it. */
 export class StepInFile {
@@ -46,6 +48,16 @@ export class StepInFile {
       return /^[\w.]+$/.test(part.trim()) ? part.trim() : `(${part.trim()})`;
     });
     return operands.join(' ~ ');
+  }
+
+  /** The value as it is written, or null if the step lacks the key. Undefined if a new variable could not have it. */
+  valueForWorkload(keys: readonly string[]): EditValue | null | undefined {
+    const [node, expression] = [this.#nodeAt(keys), this.expressionAt(keys)];
+    if (expression === null) return undefined;
+    // A playbook with `inputs` refuses a variable that it does not declare.
+    if (node?.kind !== 'scalar') return this.#entry.context.variables.trees.inputs?.names.length ? undefined : null;
+    const roots = expression.replace(/'(?:[^'\\]|\\.)*'|[.|] *\w+/g, '').match(/\b[a-z_]\w*/gi) ?? [];
+    return node.value !== null && roots.every((root) => KNOWN_TO_WORKLOAD.includes(root)) ? node.value : undefined;
   }
 
   /** The variable that is the whole value. */

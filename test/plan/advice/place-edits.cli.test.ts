@@ -53,10 +53,11 @@ async function openRepository(workflow: Keys[], workload: Keys = {}, stacks = ['
     );
   };
   function paste(text: string): void {
-    const blocks = /this\s+(?:under\s+(\w+)\s+)?in\s+the\s+step\s+(\w+)\s+of\s+playbook.yaml:\n((?: +\w+: ".*\n)+)/g;
-    for (const [, under, name, lines = ''] of text.matchAll(blocks)) {
-      const step = workflow.find((one) => one['step'] === name) ?? {};
-      Object.assign(under === undefined ? step : Object(step[under]), parse(lines));
+    const blocks = /this\s+(?:under\s+(\w+)\s+)?in\s+(?:the\s+step\s+(\w+)\s+of\s+)?(\w+\.yaml):\n((?: +\w+: .*\n)+)/g;
+    for (const [, under, name, file = '', lines = ''] of text.matchAll(blocks)) {
+      const place: Keys = workflow.find((one) => one['step'] === name) ?? { workload };
+      if (file === 'playbook.yaml') Object.assign(under === undefined ? place : Object(place[under]), parse(lines));
+      else cloud.writeText(file, JSON.stringify({ ...parse(cloud.readText(file)), ...parse(lines) }));
     }
     save();
   }
@@ -89,6 +90,51 @@ test("a variable is set in the stack's own file, unless another step reads it", 
   expect(await printed('destroy')).toContain('write this in prod.yaml:\n  keep: false\n');
   steps.push(ensure('net', 'vpc.network', {}, { protect }));
   expect(await printed('destroy')).toContain(`"{{ false if infra.stack == 'prod' else workload.keep }}"`);
+});
+
+/** Prod's disk has grown by hand, so its step can't be applied. */
+async function withGrownDisk(size: unknown) {
+  const repository = await openRepository([disk({}, { size_gib: size })]);
+  await repository.cloud.yc(...'compute disk update --name store-prod --size 120'.split(' '));
+  return repository;
+}
+
+test('a lasting value becomes a variable, whose present value stays for dev', async () => {
+  const { printed, changes, paste } = await withGrownDisk(20);
+  const text = await printed('plan');
+  expect(prose(text)).toContain(
+    'For prod alone, write this under workload in playbook.yaml: store_size_gib: 20 ' +
+      'And this under input in the step store of playbook.yaml: size_gib: "{{ workload.store_size_gib }}" ' +
+      'And this in prod.yaml: store_size_gib: 120 ',
+  );
+  paste(text);
+  expect(await changes('plan', 'prod')).not.toContain('blocked');
+  expect(await changes('plan', 'dev')).toEqual([]);
+});
+
+test.each([
+  ['the stack has no file of its own', 'infra.yaml', 'playbooks: [playbook.yaml]\nstacks: { dev: {}, prod: {} }'],
+  ["dev's file has the variable's name", 'dev.yaml', 'store_size_gib: 5'],
+])('a lasting value gets the plain edit if %s', async (_, file, content) => {
+  const { cloud, printed } = await withGrownDisk(20);
+  cloud.writeText(file, content);
+  const text = prose(await printed('plan'));
+  expect(text).toMatch(/write size_gib: 120\..* Stack dev reads that step too, so the edit changes it as well\./);
+  expect(text).not.toContain('{{');
+});
+
+test("a template on the stack's name gets the new value, and no second template", async () => {
+  const { printed } = await withGrownDisk("{{ 80 if infra.stack == 'prod' else 50 }}");
+  expect(await printed('plan')).toContain(` size_gib: "{{ 120 if infra.stack == 'prod' else 50 }}"\n`);
+});
+
+test("dev's lifted protection is extended to prod", async () => {
+  const { cloud, printed, changes, paste } = await openRepository([disk({ protect: "{{ infra.stack != 'dev' }}" })]);
+  const text = await printed('destroy');
+  expect(text).toContain(`\n  protect: "{{ false if infra.stack in ['dev', 'prod'] else true }}"\n`);
+  paste(text);
+  await cloud.applied('--stack', 'prod');
+  expect([await changes('destroy', 'prod'), await changes('plan', 'dev')]).toEqual([['delete'], []]);
 });
 
 test('a lost step is first to be put back, and comes back for its delete in prod alone', async () => {

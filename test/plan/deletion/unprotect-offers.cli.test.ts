@@ -216,6 +216,8 @@ describe('the unprotect block', () => {
 });
 
 describe('a step that now means another resource', () => {
+  const OTHERS_READ = 'Stacks prod, pr-* read that step too, so the edit changes them as well. ';
+
   it.each([{ name: 'shop' }, { zone: 'europe-west1-c' }])(
     'offers the old name first, then unprotect: %o',
     async (edit) => {
@@ -224,7 +226,8 @@ describe('a step that now means another resource', () => {
       const between = /its former name and place again\. (.*?)To delete it, list its URN/.exec(
         await team.follow(),
       )?.[1];
-      expect(between).toMatch('name' in edit ? /name: "\{\{ 'web' if infra.stack == 'dev' else 'shop' \}\}" $/ : /^$/);
+      // The previews read dev's file too, so no variable can spare them.
+      expect(between).toBe('name' in edit ? OTHERS_READ : '');
       expect(await team.apply()).toEqual([machineIn('dev')]);
     },
   );

@@ -2,14 +2,25 @@
 import { expect } from 'vitest';
 import { parse } from 'yaml';
 import { confirmationIn, deletionsIn, type Keys, type Person } from './person-in-prod.ts';
-import { commandsIn, copied, type ShownAdvice, valueToPaste } from './reading-advice.ts';
+import { commandsIn, copied, linesToPaste, type ShownAdvice } from './reading-advice.ts';
 
 type Way = (person: Person, advice: ShownAdvice, ...words: string[]) => unknown;
 
 /** Makes the edit that a sentence names. A line to paste takes the place of the same key's plain value. */
 function write(person: Person, advice: ShownAdvice, step: string, input: Keys, keys: Keys = {}): void {
+  const { inStep, workload, own } = linesToPaste(advice, step);
+  const pastedValue = (key: string, plain: unknown) => {
+    const variable = `${step}_${key}`;
+    const isOwn = variable in own && (key in inStep || variable in person.ownValues);
+    if (!isOwn) return inStep[key] ?? own[variable] ?? plain;
+    person.ownValues[variable] = own[variable];
+    if (variable in workload)
+      person.topKeys['workload'] = { ...Object(person.topKeys['workload']), [variable]: workload[variable] };
+    const present = person.steps[step];
+    return inStep[key] ?? { ...present, ...present?.input, ...present?.with }[key];
+  };
   const pasted = (plain: Keys) =>
-    Object.fromEntries(Object.entries(plain).map(([key, value]) => [key, valueToPaste(advice, step, key) ?? value]));
+    Object.fromEntries(Object.entries(plain).map(([key, value]) => [key, pastedValue(key, value)]));
   person.edit(step, pasted(input), pasted(keys));
 }
 

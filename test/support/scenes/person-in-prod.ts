@@ -48,6 +48,8 @@ export class Person<Cloud extends AnyCloud = AnyCloud> {
   unread: { readonly code: string; readonly screen: Screen } | undefined;
   /** Runs while the files are as that apply has read them. */
   afterDeploy: (() => Promise<void>) | undefined;
+  /** The variables that the person has pasted into prod's file. */
+  readonly ownValues: Keys = {};
   readonly cloud: Cloud;
   readonly places: Places;
   readonly defaults: Keys;
@@ -189,7 +191,7 @@ export class Person<Cloud extends AnyCloud = AnyCloud> {
     const workflow = placed(literal, `{{ workload.${variable} }}`);
     this.cloud.writeText('playbook.yaml', yamlText({ ...playbook, workflow }));
     this.cloud.writeText('envs/dev.yaml', yamlText(placed(ofDev, dev)));
-    this.cloud.writeText('envs/prod.yaml', yamlText(ofProd));
+    this.cloud.writeText('envs/prod.yaml', yamlText({ ...ofProd, ...this.ownValues }));
   }
 }
 

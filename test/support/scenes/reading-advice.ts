@@ -1,7 +1,7 @@
 // The advice on a person's screen. JSON only tells which diagnostic stops the run: all words come from the text.
 import { expect } from 'vitest';
 import { parse } from 'yaml';
-import type { Screen } from './person-in-prod.ts';
+import type { Keys, Screen } from './person-in-prod.ts';
 
 export interface Advice {
   /** The address that it stands under. */
@@ -64,12 +64,14 @@ export function commandsIn(text: string): readonly string[] {
   return text.match(commands) ?? [];
 }
 
-/** The value of the line that the advice gives to paste for a step's key, in the playbook or in prod's file. */
-export function valueToPaste(advice: ShownAdvice, step: string, key: string): unknown {
-  const places = /this (?:under \S+ )?in (?:the steps? (.+?) of playbook|envs\/prod)\.yaml:\n((?: *\w+: .*\n)+)/g;
-  for (const [, steps, lines = ''] of advice.hint.matchAll(places)) {
-    const value = parse(copied(advice, lines))[steps === undefined ? `${step}_${key}` : key];
-    if (value !== undefined && (steps?.split(', ').includes(step) ?? true)) return value;
+/** The lines that the advice gives to paste: into a step, under the playbook's `workload`, and into prod's file. */
+export function linesToPaste(advice: ShownAdvice, step: string): Record<'inStep' | 'workload' | 'own', Keys> {
+  const places = /this (?:under \S+ )?in (?:the steps? (.+?) of )?(playbook|envs\/prod)\.yaml:\n((?: *\w+: .*\n)+)/g;
+  const found = { inStep: {}, workload: {}, own: {} };
+  for (const [, steps, file, lines = ''] of advice.hint.matchAll(places)) {
+    if (steps?.split(', ').includes(step) === false) continue;
+    const place = steps !== undefined ? 'inStep' : file === 'playbook' ? 'workload' : 'own';
+    found[place] = { ...parse(copied(advice, lines)), ...found[place] };
   }
-  return undefined;
+  return found;
 }

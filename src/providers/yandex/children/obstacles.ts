@@ -39,7 +39,7 @@ export async function protectionOf(
   if (fields['deletion_protection'] !== true || ensuresOf(parent.kind, peers).some(turnsOff)) return [];
   const detail = `The ${noun} ${item.key} inherits the deletion protection of the ${parent.kind.noun} ${fields['name']}.`;
   const step = ensuresOf(parent.kind, peers).find(({ desired }) => desired['name'] === fields['name']);
-  const edit = inputEdit('deletion_protection', false);
+  const edit = { ...inputEdit('deletion_protection', false), liftsProtection: true };
   const words = step === undefined ? editWords(edit) : editOfStep(step.address, editWords(edit), edit);
   const hint = sentence`Set ${words} on the ${parent.kind.noun} and apply that first.`;
   return [diagnostic('CONFLICT', detail, { hint })];
