@@ -92,6 +92,8 @@ interface ReplacementAdvice {
   readonly isLowered?: boolean;
   /** For a refused replacement: the hint has the reason too, so another diagnostic can take it without a lead. */
   readonly hasCompleteHint?: boolean;
+  /** For a refused replacement: the hint advises a successor, so no other obstacle to the delete is worth ending. */
+  readonly advisesSuccessor?: boolean;
 }
 
 interface InPlaybook {

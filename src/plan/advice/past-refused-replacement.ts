@@ -41,6 +41,8 @@ export const GIVE_KEYS = 'Give every element a key, and plan without --replace.'
 const OLD_ONE_STAYS = 'The old one stays until you delete it.';
 export const UNPIN_ID = 'Remove resource_id from the step.';
 
+export const advisesSuccessor = ({ replacement }: Diagnostic) => replacement?.advisesSuccessor === true;
+
 function destroyWouldKeep({ why }: Reason): Hint {
   return sentence`A replacement deletes the resource, but destroy would keep it: ${phraseSentence(why)}.`;
 }
@@ -80,12 +82,21 @@ export function refusalFor(context: PlanContext, run: StepRun, owned: Owned, rea
     });
   const takesConsent = reason.protection && takesWord(reason.protection, 'replacement', 'own protect: false');
   const way = takesConsent && takesProtectFalse(ownership, owned) ? wayPastDefault(context, run, owned) : null;
-  if (way !== null) return diagnostic('PROTECTED', detail, { hint: way, replacement: { hasCompleteHint: true } });
+  if (way !== null) {
+    const isStore = !ownership.hasTrait(owned, 'takesOthersAlong');
+    return diagnostic('PROTECTED', detail, {
+      hint: way,
+      replacement: { hasCompleteHint: true, advisesSuccessor: isStore },
+    });
+  }
   const isAlone =
     reason.kind === 'contained' && reason.shield?.protection.guard == null && item.step.module === undefined;
   const container = isAlone ? ' Its container needs no change, and stays protected.' : '';
   const hint = sentence`${address} is protected. ${keeping ?? sentence`${past}${then}${container}`}`;
-  return diagnostic('PROTECTED', detail, { hint, replacement: { hasCompleteHint: true } });
+  return diagnostic('PROTECTED', detail, {
+    hint,
+    replacement: { hasCompleteHint: true, advisesSuccessor: keeping !== null },
+  });
 }
 
 /**

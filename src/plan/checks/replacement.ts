@@ -12,6 +12,7 @@ import type { Reason } from '../../ownership/protection/retention-reason.ts';
 import { enclosing } from '../../ownership/uses/containment.ts';
 import { useGraph } from '../../ownership/uses/use-graph.ts';
 import {
+  advisesSuccessor,
   GIVE_KEYS,
   refusalFor,
   refusalForLostStore,
@@ -37,12 +38,13 @@ export async function whyNotReplaced(run: StepRun, context: PlanContext): Promis
   const ofDelete = deletion.diagnostics
     .filter(isError)
     .map((found) => (found.code === 'UNSUPPORTED' && instead ? { ...found, hint: instead } : found));
+  const staying = await whyStays(context, run, owned, { live, dependants: await liveDependants(context, run) });
   const errors = [
-    ...(await whyStays(context, run, owned, { live, dependants: await liveDependants(context, run) })),
+    ...staying,
     ...(await whyOnlyMoved(context, run, owned)),
     ...whyNotCreatable(run),
     ...whyTiedToId(run),
-    ...ofDelete,
+    ...(staying.some(advisesSuccessor) ? ofDelete.map((found) => ({ ...found, hint: null })) : ofDelete),
   ];
   if (errors.length > 0 || (deletion.change === 'delete' && deletion.held === null)) return errors;
   return [diagnostic('NOT_REPLACEABLE', "The old resource can't be deleted."), ...deletion.diagnostics];

@@ -6,6 +6,7 @@ import { REPLACE, RESTORE_LINES, stepEdit } from '../../core/advised-edits.ts';
 import { advice, distinctHints, type Hint, joinHints, quoteArgument } from '../../core/command-hints.ts';
 import { type Diagnostic, isError } from '../../core/diagnostics.ts';
 import {
+  advisesSuccessor,
   anotherName,
   besidesName,
   placeOfKeys,
@@ -103,7 +104,7 @@ async function waysPastRefusals(context: PlanContext, run: StepRun): Promise<Way
   const known = 'why' in owned ? [owned.why] : await knownRefusals(context, run, owned);
   // Once its store is declared again, the resource needs no replacement.
   const hasLostStore = known.length > 0 && !('why' in owned) && storesWithoutStep(context, owned).length > 0;
-  const isSettled = hasLostStore || known.some(({ code }) => code === 'NOT_REPLACEABLE');
+  const isSettled = hasLostStore || known.some((one) => one.code === 'NOT_REPLACEABLE' || advisesSuccessor(one));
   // A clean plan sends no request for a hint.
   const mayTry = isConverging(context.prepared) && run.change !== 'none';
   const tried = mayTry && !isSettled ? await errorsOfTrial(context, run) : [];

@@ -70,24 +70,43 @@ export function wayToKeep(run: Run & Advising, owned: Owned): Hint | null {
     return sentence`To rename it in place, add ${editOfStep(renamed.step.address, lineToKeep(renamed, owned) ?? '')} to the step ${renamed.step.address}.`;
   const address = formerStepOf(run.prepared, owned);
   if (address === undefined) return wayBackFromNewStep(run, owned);
-  const former = run.ownership.catalogueOf(owned.urn)?.labels ? 'folder and logical_id' : 'name and place';
-  const edits = placeFormerName(run, run.prepared.declared.get(address), owned);
-  const words = edits.length === 0 ? editOfStep(address, former) : former;
+  const item = run.prepared.declared.get(address);
   // Without the key, a short report can fold the elements of a loop.
-  return sentence`Step ${withoutKeys(owned.step ?? '')} now means another resource. To keep ${mention(owned.urn)}, give the step its former ${words} again.${wordSharing(edits)}`;
+  const meaning = `Step ${withoutKeys(owned.step ?? '')} now means another resource.`;
+  const name = item && formerName(item, owned);
+  const immutable = item === undefined ? [] : editedImmutables(item, owned);
+  // A name that a hint has advised is no typo, and the way back would undo that advice.
+  const isAdvised = name !== undefined && item?.step.input['name'] === successorOf(name);
+  if (isAdvised && immutable.length > 0) return `${meaning} This is its old one.`;
+  const identity = run.ownership.catalogueOf(owned.urn)?.labels ? 'folder and logical_id' : 'name and place';
+  // The former name alone would block the step again.
+  const others = immutable.length === 0 ? '' : `, with its former ${shortList(immutable)}`;
+  const hasLine = item !== undefined && name !== undefined && !isAdvised && others === '';
+  const edits = hasLine ? placeEdit(run, editedStep(item), inputEdit('name', name)) : [];
+  const words = edits.length === 0 ? editOfStep(address, identity) : identity;
+  return sentence`${meaning} To keep ${mention(owned.urn)}, give the step its former ${words} again${others}.${wordSharing(edits)}`;
 }
 
-/** Empty unless the step's own `name` is all that differs. A shipped module derives its names from an input. */
-function placeFormerName(run: Advising, item: PreparedStep | undefined, owned: Owned) {
-  if (item === undefined || item.catalogue.labels !== null || item.step.module?.isShipped) return [];
+/** Undefined unless the step's own `name` is all that differs in the URN. A shipped module derives its names from an input. */
+function formerName(item: PreparedStep, owned: Owned): string | undefined {
+  if (item.catalogue.labels !== null || item.step.module?.isShipped) return undefined;
   const { name } = item.step.input;
   const urn = item.declaration.urn ?? '';
-  if (typeof name !== 'string' || !urn.endsWith(name)) return [];
+  if (typeof name !== 'string' || !urn.endsWith(name)) return undefined;
   const place = urn.slice(0, -name.length);
-  if (!owned.urn.startsWith(place)) return [];
-  const former = owned.urn.slice(place.length);
-  // A name that a hint has advised is no typo, and the line would undo that advice.
-  return name === successorOf(former) ? [] : placeEdit(run, editedStep(item), inputEdit('name', former));
+  return owned.urn.startsWith(place) ? owned.urn.slice(place.length) : undefined;
+}
+
+/** The immutable fields in which the step differs from `owned`, apart from those that the URN of `owned` spells out. */
+function editedImmutables({ declaration, spec, catalogue }: PreparedStep, owned: Owned): readonly string[] {
+  const applied = objectOf(owned.lastDesired);
+  const isInUrn = (former: Json) => catalogue.labels === null && `${owned.urn}/`.includes(`${String(former)}/`);
+  return Object.entries(declaration.desired).flatMap(([field, value]) => {
+    const former = applied[field];
+    const isFixed = declaration.fields[field] === 'fixed' || spec.fieldMarks?.isFixed?.([field]);
+    const isEdited = former !== undefined && isKnown(value) && !jsonEquals(display(value), former);
+    return isFixed && isEdited && !isInUrn(former) ? field : [];
+  });
 }
 
 /**

@@ -273,6 +273,25 @@ test("a database's delete step is advised to turn its cluster's protection off i
   expect(await changes('plan', 'prod')).toEqual([]);
 });
 
+test.each([[[]], [['--replace', 'db/database']]])(
+  'a renamed database is not advised to unprotect its cluster, which would not unblock it: %j',
+  async (flags) => {
+    const hosts = [{ ...ZONE, subnet_id: '{{ steps.sub.resource.id }}' }];
+    const given = { name: 'main', network_id: '{{ steps.net.resource.id }}', hosts, database: 'orders' };
+    const steps = [
+      ensure('net', 'vpc.network'),
+      ensure('sub', 'vpc.subnet', { ...ZONE, ipv4_cidr: '10.0.0.0/24', network_dependency: 'net' }),
+      { step: 'db', use: 'infra/yandex-postgres', with: given },
+    ];
+    const { cloud, printed } = await openRepository(steps, {}, ['prod']);
+    given.database = 'sales';
+    await printed('plan');
+    const text = prose((await cloud.run(['plan', '--stack', 'prod', ...flags])).stdout);
+    expect(text).toContain('To keep it, go back to database: orders');
+    expect(text).not.toContain('deletion_protection');
+  },
+);
+
 test('the advice to close a protected public grant unprotects it in prod alone', async () => {
   const input = { role: 'serverless.containers.invoker', container_dependency: 'app', subject: 'system:allUsers' };
   const { cloud } = await openRepository([

@@ -828,3 +828,14 @@ it('offers no replacement after a refused update, if that would lose contents', 
   expect(hints).toContain('It has contents');
   expect(hints).not.toContain('--replace');
 });
+
+it.each([
+  ['acme-logs-files-2', /now means another resource\. This is its old one\. To delete it/],
+  ['acme-logs-american', /its former name and place again, with its former location\./],
+])("never leads back to a bucket's blocked location from the new name %s", async (name, words) => {
+  const person = await openPerson();
+  await edited(bucket, { location: 'US', name })(person);
+  const hint = adviceOn(await person.plan())?.hint;
+  expect(hint).toMatch(words);
+  expect(hint).not.toContain('it_name');
+});
