@@ -165,6 +165,8 @@ export interface DriftReport
   extends SharedKeys<Report<'drift'>, 'summary' | 'not_checked' | 'left_out' | 'resources' | 'grants' | 'prices'>,
     Sighted,
     WithSpentIgnores {
+  /** A plan needs no `--prune` to delete the undeclared resources. JSON leaves it out. */
+  readonly prunesByDefault?: boolean;
   readonly resources: readonly DriftEntry[];
   readonly summary: DriftSummary;
   /** The things that the comparison of resources left unchecked. `driftGaps` adds the other gaps of the report. */

@@ -1,10 +1,16 @@
 import { infra, PLAYBOOK } from '../../core/command-hints.ts';
 import { type ApplyReport, type Plan, unprunedIn } from '../../core/documents/plan.ts';
+import { playbooksIn } from '../../core/steps/step.ts';
 import type { Call } from '../run/call.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
 import { applyCommandFor, completeCommands } from './next-command.ts';
 
 type Run = Call & { readonly loaded: LoadedPlaybook };
+
+/** Whether a plan of these playbooks prunes without the flag. Null stands for a playbook that the run has not read. */
+export function prunesByDefault(playbooks: readonly (LoadedPlaybook | null)[]): boolean {
+  return playbooks.every((one) => one !== null && playbooksIn(one.playbook).every(({ prune }) => prune === true));
+}
 
 /**
  * The command that plans the deletion of the undeclared resources which this run leaves. Null unless they may come as a

@@ -16,6 +16,7 @@ import type { WaysOut } from '../../views/model/verbs/drift.ts';
 import { SILENT_LISTENER } from '../caller.ts';
 import { hasSeveralStacks } from '../flags.ts';
 import { completeCommands } from '../hints/next-command.ts';
+import { prunesByDefault } from '../hints/prune-command.ts';
 import { openEachStack } from '../playbooks/load-joined-stacks.ts';
 import { publishedNeeds } from '../playbooks/needed-outputs.ts';
 import { openSource } from '../playbooks/open.ts';
@@ -152,7 +153,8 @@ async function checkStacks(given: Call) {
   if (named.length > 0 && found.resources.length === 0)
     await requireSomeLog(workspace, `nothing of stack ${named.join(', ')} can be checked`);
   const notices = [...(loaded ?? workspace.config).notices, ...opened.notices];
-  const report = { ...found, diagnostics: [...notices, ...found.diagnostics] };
+  const pruning = found.undeclared.length > 0 && prunesByDefault([...each.values()]) && { prunesByDefault: true };
+  const report = { ...found, ...pruning, diagnostics: [...notices, ...found.diagnostics] };
   listener.names?.addSteps(report.resources.flatMap(declaredStep));
   streamRest(call, report, isStreamedLast ? report.resources : []);
   const open = flags.known === null ? report : driftWithoutKnown(report);

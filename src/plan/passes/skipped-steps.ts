@@ -53,7 +53,7 @@ function stillOwned(ownership: Ownership, step: Step, claims: readonly Owned[]):
     const detail = sentence`The stack still owns ${joinHints(
       urns.map((one) => mention(one)),
       ', ',
-    )}${effect}. \`enabled: false\` in place of \`when\` would let pruning delete ${it}${unless}.`;
+    )}${effect}. The same condition under \`enabled\`, in place of \`when\`, would let pruning delete ${it}${unless}.`;
     return diagnostic('SKIPPED_BUT_OWNED', detail, {
       severity: grant === null ? 'note' : 'warning',
       address: step.address,

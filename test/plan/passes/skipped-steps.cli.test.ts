@@ -16,8 +16,16 @@ it('names the owned resources of skipped steps, and warns of a grant', async () 
     (await cloud.plan(...flags)).plan.diagnostics.filter(({ code }) => code === 'SKIPPED_BUT_OWNED');
   cloud.declare([...skipped, topic('other')]);
   expect(await found()).toMatchObject([
-    { address: 'agency', severity: 'warning', detail: expect.stringMatching(/agency@.*enabled: false/) },
-    { address: 'orders', severity: 'note', detail: expect.stringMatching(/topics\/orders.*enabled: false/) },
+    {
+      address: 'agency',
+      severity: 'warning',
+      detail: expect.stringMatching(/agency@.*same condition under `enabled`/),
+    },
+    {
+      address: 'orders',
+      severity: 'note',
+      detail: expect.stringMatching(/topics\/orders.*same condition under `enabled`/),
+    },
   ]);
   expect(await found('--target', 'other')).toEqual([]);
   for (const format of ['human', 'human --brief', 'markdown', 'html', 'sarif', 'junit', 'github', 'ndjson', 'dot']) {

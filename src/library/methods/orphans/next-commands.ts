@@ -9,6 +9,7 @@ import { playbooksIn } from '../../../core/steps/step.ts';
 import { isPattern } from '../../../playbook/config/stacks.ts';
 import { flagWords, hasSeveralStacks } from '../../flags.ts';
 import { completeCommands } from '../../hints/next-command.ts';
+import { prunesByDefault } from '../../hints/prune-command.ts';
 import { CLOUDS } from '../../wiring/registry.ts';
 import { stackNames } from '../../workspace/configuration.ts';
 import type { LoadedPlaybook } from '../../workspace/workspace.ts';
@@ -71,11 +72,12 @@ function orphanCommands(run: OpenedCall, { orphans, gaps = [] }: OrphansReport, 
   });
   const isNarrowed = gaps.some(({ reason }) => reason === 'unselected_resources');
   const targets = isNarrowed ? orphans.flatMap(({ urn }) => ['--target', urn]) : [];
+  const pruning = prunesByDefault(run.opened) ? [] : ['--prune'];
   const stackWords = hasSeveralStacks(run.flags)
     ? ['--stack', { placeholder: 'STACK' }]
     : flagWords(run.flags, 'stack');
   return {
-    prune: isPrunable ? completeCommands(run, infra('plan', '--prune', ...targets)) : null,
+    prune: isPrunable ? completeCommands(run, infra('plan', ...pruning, ...targets)) : null,
     forget: completeCommands(run, infra('forget', { placeholder: 'STEP' }, ...stackWords)),
   };
 }

@@ -13,7 +13,11 @@ const UNDECLARED = 'No longer declared';
 /** The section of a plan, an apply, a destroy or a drift report that lists what the playbook no longer declares. */
 export function undeclaredSection(
   report: Pick<Plan, 'undeclared'> &
-    Partial<Pick<Plan, 'steps'>> & { readonly command?: string; readonly stacks?: readonly string[] | undefined },
+    Partial<Pick<Plan, 'steps'>> & {
+      readonly command?: string;
+      readonly prunesByDefault?: boolean;
+      readonly stacks?: readonly string[] | undefined;
+    },
   { names }: Detail,
 ): Section {
   const { undeclared, steps = [], stacks = [], command } = report;
@@ -42,10 +46,10 @@ export function undeclaredSection(
       isRepeat: !left.has(item),
     });
   });
-  const verb = command === 'destroy' ? 'Destroy' : 'Plan';
+  const pruning = report.prunesByDefault ? 'Run a plan' : `${command === 'destroy' ? 'Destroy' : 'Plan'} with --prune`;
   const owned = left.size === undeclared.length ? 'these' : 'those without a step';
   const forget = operands.size === 0 ? 'infra forget <step>' : 'infra forget';
-  const note = isPruning ? undefined : `The stack still owns ${owned}. ${wayOut([...left], verb, forget)}`;
+  const note = isPruning ? undefined : `The stack still owns ${owned}. ${wayOut([...left], pruning, forget)}`;
   return { layout: 'names', title: UNDECLARED, ink: 'warning', separator: ': ', entries, note };
 }
 
@@ -56,30 +60,30 @@ function otherOperand(item: UndeclaredEntry, labels: ReadonlyMap<string, string>
   return [item.step, labels.get(escapeText(item.urn))].includes(operand) ? [] : [[item, operand] as const];
 }
 
-function wayOut(left: readonly UndeclaredEntry[], verb: string, forget: string): string {
+function wayOut(left: readonly UndeclaredEntry[], pruning: string, forget: string): string {
   const rest = left.filter(({ declared_by }) => declared_by === undefined);
-  if (rest.length === left.length) return wayToEnd(left, verb, forget);
-  if (rest.length === 0) return `${verb} with --prune to hand them over.`;
+  if (rest.length === left.length) return wayToEnd(left, pruning, forget);
+  if (rest.length === 0) return `${pruning} to hand them over.`;
   const adopted = rest.some((item) => item.adopted)
     ? `To leave an adopted one in the cloud, give it up with ${forget}. `
     : '';
-  return `${adopted}${verb} with --prune to hand over those that another stack declares, and to delete the rest.`;
+  return `${adopted}${pruning} to hand over those that another stack declares, and to delete the rest.`;
 }
 
-function wayToEnd(left: readonly UndeclaredEntry[], verb: string, forget: string): string {
+function wayToEnd(left: readonly UndeclaredEntry[], pruning: string, forget: string): string {
   const managed = left.filter(({ managed_by }) => managed_by !== undefined);
   const adopted = left.filter((item) => item.adopted);
   const kept = left.filter((item) => item.protected);
   if (adopted.length === 0 && kept.length === left.length)
-    return `They are protected. ${verb} with --prune to see how to delete each.`;
+    return `They are protected. ${pruning} to see how to delete each.`;
   if (adopted.length === 0)
-    return `${verb} with --prune to delete them${kept.length === 0 ? '' : ', except the protected ones'}.`;
+    return `${pruning} to delete them${kept.length === 0 ? '' : ', except the protected ones'}.`;
   if (managed.length === left.length) return 'Other resources manage them, so give them up with infra forget.';
   if (adopted.length === left.length && managed.length === 0)
-    return `It adopted them: ${forget} gives one up, and leaves it in the cloud. ${verb} with --prune to delete them.`;
+    return `It adopted them: ${forget} gives one up, and leaves it in the cloud. ${pruning} to delete them.`;
   if (adopted.length > managed.length)
-    return `To leave an adopted one in the cloud, give it up with ${forget}. ${verb} with --prune to delete the rest.`;
-  return `Give the managed ones up with infra forget first. ${verb} with --prune to delete the rest.`;
+    return `To leave an adopted one in the cloud, give it up with ${forget}. ${pruning} to delete the rest.`;
+  return `Give the managed ones up with infra forget first. ${pruning} to delete the rest.`;
 }
 
 /** See `View.labels`. A held resource is marked if its step now has another, so that no advice seems to be about that. */

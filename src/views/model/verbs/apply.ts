@@ -1,4 +1,4 @@
-import { type Diagnostic, detailText, problemKey } from '../../../core/diagnostics.ts';
+import { type Diagnostic, detailText, isError, problemKey } from '../../../core/diagnostics.ts';
 import {
   type AppliedStep,
   type ApplyReport,
@@ -310,19 +310,21 @@ function isHalfCreated({ change, outcome, diagnostics }: AppliedStep): boolean {
   return stays && diagnostics.some(({ cause }) => cause === 'between_requests');
 }
 
+/** The same digest would fail again, and an edit of the template changes the digest. */
+function hasFailedTemplate({ outcome, diagnostics }: AppliedStep): boolean {
+  return outcome === 'failed' && diagnostics.some((found) => isError(found) && found.code.startsWith('TEMPLATE_'));
+}
+
 function continuation({ steps, summary, digest }: ApplyReport, options: ApplyOptions): readonly Line[] {
   if (steps.some((step) => RESUMABLE.has(step.outcome) || isNotStarted(step))) {
     const recovery = `The next run first reads the cloud to learn how the uncertain requests ended; \`${options.recoverCommand}\` does only that.`;
     const uncertain = summary.uncertain > 0 ? [recovery] : [];
     if (digest === null) return uncertain;
-    if (steps.some(isHalfCreated)) {
+    const isHalfway = steps.some(isHalfCreated);
+    if (isHalfway || steps.some(hasFailedTemplate)) {
+      const fix = isHalfway ? 'A create stopped halfway. Fix the cause' : 'Fix the template';
       const plan = options.planCommand === undefined ? [] : [{ command: options.planCommand }];
-      return [
-        '',
-        ...uncertain,
-        'A create stopped halfway. Fix the cause, plan again, and confirm the new digest.',
-        ...plan,
-      ];
+      return ['', ...uncertain, `${fix}, plan again, and confirm the new digest.`, ...plan];
     }
     const command = `${options.applyCommand} --confirm ${digest}`;
     return ['', ...uncertain, 'To go on with the remaining steps, if nothing else has changed:', { command }];

@@ -55,7 +55,7 @@ export function forgetStackView(
   { names }: Partial<Detail> = {},
 ): View {
   const isDone = facts.length > 0;
-  const summary = `Stack ${escapeText(stack)} ${isDone ? 'has given up' : 'owns'} ${count(urns.length, 'resource')} on ${targetWords(target)}:`;
+  const summary = `Stack ${escapeText(stack)} ${isDone ? 'has given up' : 'would give up'} ${count(urns.length, 'resource')} on ${targetWords(target)}:`;
   const linesOf = (urn: string) => [
     `  ${nameOf(names, { urn, stack })}`,
     ...urnDetails(names, urn)
@@ -65,7 +65,7 @@ export function forgetStackView(
   const resources = [...urns.flatMap(linesOf), ''];
   if (isDone)
     return view({ summary, closing: [...resources, 'No resource was touched.', ...lastRowLines(head, names)] });
-  const effect = 'The stack would give up all of them. No resource would be touched.';
+  const effect = 'No resource would be touched.';
   return view({
     summary,
     closing: [...resources, effect, `Digest: ${digest}`, '', 'To do exactly this:', { command }],

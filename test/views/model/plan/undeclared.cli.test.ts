@@ -17,6 +17,22 @@ const times = (text: string, part: string) => text.split(part).length - 1;
 const PROJECT = { projectId: 'acme-dev', parent: ORG, services: ['pubsub.googleapis.com'] };
 const openProject = () => openCloudInside({ seed: { projects: [PROJECT] } });
 
+test('no report advises --prune to a playbook that prunes by default', async () => {
+  const cloud = await openProject();
+  const steps = (...ids: string[]) =>
+    ids.map((id) => ({
+      step: id,
+      action: 'google.pubsub.topics.ensure',
+      input: { name: `projects/acme-dev/topics/${id}` },
+    }));
+  cloud.declare(steps('orders', 'events'));
+  await cloud.applied();
+  cloud.declare(steps('orders'), { prune: true });
+  const printed = async (verb: string) => (await cloud.run([verb, 'playbook.yaml'])).stdout;
+  expect(await printed('drift')).toContain('The stack still owns these. Run a plan to delete them.');
+  expect(await printed('orphans')).toMatch(/To delete these:\n +infra plan (?!.*--prune)/);
+});
+
 test('a held deletion on Yandex has the name that the log knows', async () => {
   const kept = { protect: true };
   const steps = Object.entries(only(EVERYTHING, 'net', 'account', 'key'));

@@ -196,6 +196,13 @@ describe('the hint to resume', () => {
     expect(text).not.toContain('other');
   });
 
+  test("does not offer the same digest after a template's error", () => {
+    const diagnostics = [diagnostic('TEMPLATE_UNDEFINED', 'The result of step topic has no "resource.size".')];
+    const text = renderApply(reportOf([...DONE, appliedStep('failed', { address: 'copy', diagnostics })]), PLAIN);
+    expect(text).toContain('Fix the template, plan again, and confirm the new digest.');
+    expect(text).not.toContain('--confirm');
+  });
+
   test('does not offer the same digest when all remaining steps are refused or blocked', () => {
     const left = [
       appliedStep('refused', { address: 'moved' }),
