@@ -179,7 +179,12 @@ export function wordSharing(edits: readonly AdvisedEdit[]): Hint {
   const isHalf = shared.some(({ isForOneStack, alone }) => isForOneStack && alone === undefined);
   const sparing = shared.filter(({ alone }) => alone !== undefined && !(isHalf && 'variable' in alone));
   if (sparing[0] === undefined) return `${readers}, so the edit changes ${them} as well.`;
-  return sentence`${readers}. For ${sparing[0].stack} alone, write this ${blocksOf(sparing.flatMap(linesOf))}`;
+  const { stack } = sparing[0];
+  // The lifted protection alone would replace nothing.
+  const replacing = shared.filter(({ key }) => key === REPLACE.key || key === replaceOnFields([]).key);
+  const blocks = blocksOf([...sparing, ...replacing].flatMap(linesOf));
+  if (replacing.length === 0) return sentence`${readers}. For ${stack} alone, write this ${blocks}`;
+  return sentence`${readers}, and will get ${editWords(...replacing)}. To unprotect ${stack} alone, write this ${blocks}`;
 }
 
 /** A line to paste, and its place. Without a step, that is the file's own keys. */
@@ -220,7 +225,7 @@ function linesOf({ key, value, stack, file, step, under = [], alone }: AdvisedEd
     const text = /^(true|false|\d+)$/.test(expression) ? expression : JSON.stringify(`{{ ${expression} }}`);
     return { file, step, under, text: `${key}: ${text}` };
   };
-  if (alone === undefined) return [];
+  if (alone === undefined) return [{ file, step, under, text: `${key}: ${value}` }];
   if (!('variable' in alone)) return [inStep(choiceOf(alone, templateLiteral(stack), templateLiteral(value)))];
   const { variable, present } = alone;
   const own = { file: alone.file, under: [], text: `${variable}: ${yamlValue(value)}` };

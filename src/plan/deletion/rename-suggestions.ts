@@ -83,8 +83,17 @@ export function wayToKeep(run: Run & Advising, owned: Owned): Hint | null {
   const others = immutable.length === 0 ? '' : `, with its former ${shortList(immutable)}`;
   const hasLine = item !== undefined && name !== undefined && !isAdvised && others === '';
   const edits = hasLine ? placeEdit(run, editedStep(item), inputEdit('name', name)) : [];
-  const words = edits.length === 0 ? editOfStep(address, identity) : identity;
-  return sentence`${meaning} To keep ${mention(owned.urn)}, give the step its former ${words} again${others}.${wordSharing(edits)}`;
+  const sharing = wordSharing(edits.length > 0 || item === undefined ? edits : placeUndo(run, item));
+  return sentence`${meaning} To keep ${mention(owned.urn)}, give the step its former ${identity} again${others}.${sharing}`;
+}
+
+/** An edit of the step as a whole. Empty if the step, or its use, takes its name from the stack's own file. */
+function placeUndo(run: Advising, item: PreparedStep) {
+  const step = editedStep(item);
+  const [outermost] = step.chain;
+  const variable = outermost?.variableAt([outermost.isUse ? 'with' : 'input', 'name']);
+  const isOwn = variable !== undefined && run.ports?.fileReaders?.ownFileFor(step.stack, variable) !== undefined;
+  return isOwn ? [] : placeEdit(run, step, logicalIdEdit(''));
 }
 
 /** Undefined unless the step's own `name` is all that differs in the URN. A shipped module derives its names from an input. */

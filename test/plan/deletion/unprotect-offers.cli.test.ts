@@ -227,7 +227,7 @@ describe('a step that now means another resource', () => {
         await team.follow(),
       )?.[1];
       // The previews read dev's file too, so no variable can spare them.
-      expect(between).toBe('name' in edit ? OTHERS_READ : '');
+      expect(between).toBe(OTHERS_READ);
       expect(await team.apply()).toEqual([machineIn('dev')]);
     },
   );

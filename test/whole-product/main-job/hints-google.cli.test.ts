@@ -839,3 +839,27 @@ it.each([
   expect(hint).toMatch(words);
   expect(hint).not.toContain('it_name');
 });
+
+it.each([
+  ['in the playbook', 'edit', /place again\. Stack dev reads that step too, so the edit changes it as well\. To /],
+  ["in prod's file", 'vary', /place again\. To /],
+] as const)('says beside the way back whether dev reads a database that is renamed %s', async (_, how, words) => {
+  const person = await openPerson();
+  await person.start({ ...postgres, it: { ...postgres.it, with: { name: 'main' } } }, 'prod');
+  person[how]('it', { name: 'other' });
+  const hints = (await person.plan()).stdout.match(/hint: Step it\/.*/g) ?? [];
+  expect(hints).toHaveLength(3);
+  for (const hint of hints) {
+    expect(hint).toMatch(words);
+    expect(hint).not.toMatch(/infra forget.*Stack dev/);
+  }
+});
+
+it('gives all the lines that replace a protected machine', async () => {
+  const person = await openPerson();
+  const web = step('compute.instances', { name: 'web', ...machine, ...bootingFrom('debian-12') });
+  await edited({ it: web }, bootingFrom('debian-13'))(person);
+  expect(adviceOn(await person.plan())?.hint).toMatch(
+    /too, and will get replace: true\. To unprotect prod alone, write this .*:\n +protect: "\{\{ false .*\n +replace: true\n/,
+  );
+});
