@@ -7,6 +7,7 @@ import { readSessions } from '../ownership/cloud-readers.ts';
 import { unansweredClaims, withUnanswered } from '../plan/declared/claims-without-playbook.ts';
 import { stacksOfPlaybooks } from '../plan/declared/in-playbook.ts';
 import { findUndeclared, withNewStacks } from '../plan/declared/undeclared-resources.ts';
+import { logGapIn } from '../plan/deletion/incomplete-log.ts';
 import { earlierRequest } from '../plan/intents/messages.ts';
 import { checkSubjects } from './drift/check.ts';
 import { reviewManaged } from './drift/managed-by-other-resource.ts';
@@ -77,7 +78,9 @@ function openRequests({ state, stack }: DriftRequest, entries: DriftReport['reso
     ({ intent, isRunning }) => !isRunning && intent.stack === (stack ?? intent.stack),
   );
   const checked = new Map(open.length === 0 ? [] : entries.map(({ urn, drift }) => [urn, drift]));
-  const differs = (urn: string) => ['untracked', 'modified', 'missing'].includes(checked.get(urn) ?? '');
+  // The outcome may be among the rows that could not be read.
+  const isWhole = logGapIn(state.diagnostics) === null;
+  const differs = (urn: string) => isWhole && ['untracked', 'modified', 'missing'].includes(checked.get(urn) ?? '');
   return open
     .filter(({ intent }) => differs(intent.urn) || (intent.operation === 'create' && !checked.has(intent.urn)))
     .map((one) => {
