@@ -11,7 +11,8 @@ const ELSEWHERE = { project: 'acme-elsewhere', region: 'asia-east1', zone: 'asia
 test('the released playbooks have the same digests with the keys of place in their defaults, and without', async () => {
   const root = temporaryFolder();
   // The short form needs its own keys.
-  const isInput = (path: string) => !/\/(json|stored|program|short|watched|zoned|priced|freed|embedded)$/.test(path);
+  const isInput = (path: string) =>
+    !/\/(json|stored|program|short|watched|zoned|priced|freed|embedded|newer)$/.test(path);
   cpSync(join(ROOT, 'fixtures/released'), root, { recursive: true, filter: isInput });
   const files = readdirSync(root, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.yaml'));
   const byText = new Map(files.map((file) => [readFileSync(join(root, file), 'utf8'), join(root, file)]));
