@@ -18,12 +18,19 @@ import {
 
 const allFree = rewinding(() => openProjectWith([instance(FREE), user(), database(FREE)]));
 
-it.each(BOTH)('%s deletes databases before users, and names undeclared data', async (how) => {
+it.each(BOTH)('%s deletes an instance with its contents, and names undeclared data', async (how) => {
   const cloud = await allFree();
   await byHand(cloud, 'POST', `${SQL}/databases`, { name: 'by-hand' });
   const { stdout, ...end } = await remove(cloud, how);
-  expect(end).toEqual({ code: 0, deleted: ['orders', 'users', 'main'] });
+  expect(end).toEqual({ code: 0, deleted: ['main'] });
   expect(stdout).toContain('databases/by-hand');
+});
+
+it('prunes databases before users, if their instance stays', async () => {
+  expect(await remove(await allFree(), 'prune', instance(FREE))).toMatchObject({
+    code: 0,
+    deleted: ['orders', 'users'],
+  });
 });
 
 it('prunes and cleans up in the order of recorded dependencies', async () => {
