@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import type { JsonObject } from '../../../../../src/core/values/value.ts';
+import { withTexts } from '../../../../support/with-texts.ts';
 import { applied, merging } from '../../support/merging.ts';
 
 it.each([
@@ -36,5 +37,5 @@ it.each([
   ['file.instances', shares('id'), shares('id', 'country'), /^To keep country, declare it in fileShares.$/],
 ])('advises first to declare a live part of %s that the step lacks: %#', async (kind, declared, live, hint) => {
   const { change } = (await merging(kind, declared, live, applied(live, { prunes: true }))).seen;
-  expect(change.refusals).toMatchObject([{ hint: expect.stringMatching(hint) }]);
+  expect(withTexts(change.refusals)).toMatchObject([{ hint: expect.stringMatching(hint) }]);
 });
