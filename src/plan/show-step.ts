@@ -85,7 +85,7 @@ export function showStep(run: PlannedStep): PlanStep {
   if (run.change === 'create' && run.former?.resourceType === item.spec.resourceType) shown.formerUrn = run.former.urn;
   if (recordsEndOfOptOut(run)) shown.endsOptOut = true;
   if (onlyRecordsName(run)) shown.recordsName = true;
-  if (run.settlement?.facts.length && !run.settlement.open.isRunning) shown.recordsOutcome = true;
+  if (recordsOutcome(run)) shown.recordsOutcome = true;
   const found = effectOnFound(run);
   if (found !== undefined) shown.found = found;
   if (shown.record !== null) {
@@ -94,6 +94,11 @@ export function showStep(run: PlannedStep): PlanStep {
   }
   shown.dangers = stepDangers(shown, dangerContextOf(run));
   return shown;
+}
+
+/** Whether an apply would record the outcome of an interrupted run's request. */
+function recordsOutcome({ settlement }: PlannedStep): boolean {
+  return settlement !== null && settlement.facts.length > 0 && !settlement.open.isRunning;
 }
 
 function recordsEndOfOptOut(run: PlannedStep): boolean {
