@@ -58,7 +58,7 @@ export interface Diagnostic {
   readonly inReport?: InReport;
 }
 
-/** What is in a step's way. */
+/** The resource or step that blocks a step. */
 interface Blocker {
   /** Its cloud id, because another step may know it under another URN. */
   readonly resourceId?: string | undefined;
@@ -114,7 +114,7 @@ interface InDigest {
   readonly phrase?: Phrase;
 }
 
-/** What a report needs to say a thing only once. */
+/** The data by which a report avoids repeating itself. */
 interface InReport {
   /** For `CONTENTS_GO`: the detail as data, because a short report only counts the contents that it lists itself. */
   readonly contents?: Contents;

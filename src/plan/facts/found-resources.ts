@@ -22,7 +22,7 @@ export function isDeletable(run: DecidedStep): boolean {
   return entriesOfLive(run).some((entry) => entry.stack === run.stack && isMade(entry));
 }
 
-/** What the step does about a found resource. Undefined if it has none, or if an ordinary step only keeps it. */
+/** The step's effect on a found resource. Undefined if it has none, or if an ordinary step only keeps it. */
 export function effectOnFound(run: PlannedStep): PlanStep['found'] {
   if (run.kind !== 'ensure' || run.live === null || run.change === 'blocked') return undefined;
   const origin = run.held !== null ? null : hasPendingWrite(run) ? originAfterWrite(run) : ownFact(run.facts)?.origin;

@@ -21,7 +21,7 @@ import { besideGrants, findUnmanaged, type UnmanagedRequest } from '../watching/
 import { type CleanUpOptions, planRemoval, type Removal } from './removal.ts';
 import type { StateUser } from './users.ts';
 
-/** What the states of `--from-terraform` own. */
+/** The resources and grants in the states of `--from-terraform`. */
 export interface OwnedInTerraform {
   /** The names of the states that count. */
   readonly states: readonly string[];
@@ -166,7 +166,7 @@ function reportWithoutStack(run: OrphansRun): OrphansReport {
   };
 }
 
-/** What a run without a playbook can't tell. Beside Terraform, an empty log is normal. */
+/** The gaps of a run without a playbook. Beside Terraform, an empty log is normal. */
 function logRemarks({ state, terraform }: OrphansRun): Part {
   const ofLog = logGaps(state).filter(({ reason }) => !terraform || reason !== 'no_log');
   return { gaps: [...namedGap('unchecked_orphans', stacksOf(state.model)), ...ofLog] };

@@ -33,7 +33,7 @@ export interface ReportRequest extends ClaimsRequest {
   readonly options: VerbOptions;
 }
 
-/** What every run of `drift` and `orphans` takes, with or without playbooks and states. */
+/** The options of every run of `drift` and `orphans`, with or without playbooks and states. */
 export interface WatchOptions extends Ignores, Pick<ClaimsRequest, 'prices' | 'targets' | 'known'> {
   /** The number of entries under `ignore`, if infra.yaml has that key. */
   readonly ignoreLength: number | undefined;

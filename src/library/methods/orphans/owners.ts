@@ -1,4 +1,4 @@
-// What may use an unmanaged resource, besides the log and the states: the listed playbooks, and the run itself.
+// The possible users of an unmanaged resource, besides the log and the states: the listed playbooks, and the run itself.
 
 import { DiagnosticError } from '../../../core/diagnostics.ts';
 import { stacksOf } from '../../../core/log/fold.ts';

@@ -261,7 +261,7 @@ function renamedSteps({ command, steps }: Plan): readonly PlanStep[] {
   return command === 'plan' ? steps.filter(({ recordsName, urn }) => recordsName && !named.has(urn)) : [];
 }
 
-/** What the confirmation of a plan without changes still records, with its command. */
+/** The records that confirming a plan without changes still writes, with its command. */
 function logOnlyLines(plan: Plan, { applyCommand, isBeforePrompt }: PlanOptions): readonly Line[] {
   const named = (steps: readonly PlanStep[], noun: string, where = '') =>
     steps.length === 0
