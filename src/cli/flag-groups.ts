@@ -10,7 +10,7 @@ const SELECTING = 'Stacks, values and steps';
 export const FLAG_GROUPS: Readonly<Record<string, readonly FlagName[]>> = {
   Options: [
     'confirm', 'stack', 'all', 'environments', 'sets', 'targets', 'prune', 'brief', 'emulator', 'format', 'out',
-    'retired', 'write', 'strict', 'baseline', 'grants', 'who', 'known', 'unmanaged', 'planDestroy',
+    'retired', 'write', 'strict', 'baseline', 'grants', 'who', 'known', 'unapplied', 'unmanaged', 'planDestroy',
     'provider', 'from', 'folder', 'kinds', 'leaveOut', 'fromTerraform', 'live', 'short',
     'project', 'folderId', 'ci', 'previews', 'access', 'repositoryId', 'subject', 'parent', 'billingAccount', 'location', 'branch', 'source', 'issuer', 'yes', 'name',
     'rollbackInterrupted', 'abandon', 'since', 'until', 'limit', 'head', 'at', 'force',

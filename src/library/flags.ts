@@ -245,6 +245,10 @@ export const FLAGS = {
   issuer: single('--issuer <url>', 'the issuer of ID tokens, for a GitHub or GitLab that you host'),
   yes: toggle('-y, --yes', 'ask nothing, and take the defaults'),
   name: single('--name <name>', "a title for the pull request's comment and the drift issue; give each stack its own"),
+  unapplied: toggle(
+    '--unapplied',
+    'with ci drift: also plan each stack, and report the merged changes that were not applied',
+  ),
 
   // history, recover, log, unlock
   since: single('--since <time>', 'only runs since this date (UTC) or time (RFC 3339); 7d means seven days ago'),

@@ -34,6 +34,7 @@ export const command: CommandSpec = {
     reworded('environments', "this environment's stacks, in one plan"),
     'name',
     reworded('confirm', 'with ci apply: apply this digest, instead of the one posted on the merged pull request'),
+    'unapplied',
     reworded('color', 'no colour'),
   ],
   examples: [
@@ -50,7 +51,7 @@ export const command: CommandSpec = {
 async function ci(invocation: Invocation): Promise<ExitCode> {
   const { host, flags } = invocation;
   const [verb = '', ...given] = invocation.operands;
-  const words = [...given, ...flagWords(flags, 'stack', ...STACKS_FLAGS)];
+  const words = [...given, ...flagWords(flags, 'stack', ...STACKS_FLAGS, 'unapplied')];
   const name = flags.name ?? defaultName(flags);
   if (!/^\w[\w./-]{0,99}$/.test(name))
     throw failure('USAGE', '--name takes letters, digits, dots, slashes and hyphens.');
@@ -58,6 +59,8 @@ async function ci(invocation: Invocation): Promise<ExitCode> {
     throw failure('USAGE', '--confirm after -- would replace the reviewed digest.', 'put it before --');
   if (flags.confirm !== null && verb !== 'apply')
     throw failure('USAGE', `--confirm is for infra ci apply, not for ${verb}.`);
+  if (words.includes('--unapplied') && verb !== 'drift')
+    throw failure('USAGE', `--unapplied is for infra ci drift, not for ${verb}.`);
   if (hasSeveralStacks(flags) && (verb === 'preview' || verb === 'destroy'))
     throw failure(
       'USAGE',

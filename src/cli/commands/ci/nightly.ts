@@ -11,7 +11,8 @@ import type { Job } from './job-flags.ts';
 import { isComplete, runVerb } from './run-verb.ts';
 
 export function drift(job: Job): Promise<ExitCode> {
-  return check(job, DRIFT, job.words.includes('--grants') ? job.words : ['--grants', ...job.words]);
+  const words = job.words.filter((word) => word !== '--unapplied');
+  return check(job, DRIFT, words.includes('--grants') ? words : ['--grants', ...words]);
 }
 
 export function orphans(job: Job): Promise<ExitCode> {
