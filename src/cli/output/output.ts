@@ -255,10 +255,11 @@ export class Output implements Listener {
   }
 
   #optionsFor(stream: StreamTraits): HumanOptions {
-    const { host, flags } = this.#settings;
+    const { host, flags, operands } = this.#settings;
     // A file's lines do not depend on COLUMNS.
     const env = stream === FILE ? {} : host.env;
     const { verbose, showReads, brief } = flags;
-    return { ...styleOf(stream, env, flags), verbose, showReads, brief, names: this.#shownNames };
+    const detail = { verbose, showReads, brief, namesPlaybooks: operands.length > 0, names: this.#shownNames };
+    return { ...styleOf(stream, env, flags), ...detail };
   }
 }

@@ -1,8 +1,10 @@
-// The parts of a view that only `--all` and `--stacks` have.
+// How a view names its stacks: in the title, and in the parts that only `--all` and `--stacks` have.
+import { shortList } from '../../core/diagnostics.ts';
 import { hasDeferred, type Plan, type PlanStep } from '../../core/documents/plan.ts';
 import type { DriftReport } from '../../core/documents/reports.ts';
 import { escapeText, stackPhrase } from '../text.ts';
 import { type Detail, type EntrySection, entry, type Line, list } from './view.ts';
+import { targetWords } from './words.ts';
 
 type OfStacks<Step> = Pick<Plan, 'stacks' | 'deferred' | 'undeclared' | 'output_changes'> & {
   readonly steps: readonly Step[];
@@ -21,6 +23,34 @@ export function stacksOf({ stack, stacks = stack === null ? [] : [stack] }: Pick
 /** `stack prod`, for a title. Empty for a plan without a stack. */
 export function stackWords({ stacks }: Pick<Plan, 'stacks'>): readonly string[] {
   return stacks.length === 0 ? [] : [stackPhrase(stacks).join(' ')];
+}
+
+/** Each is followed by its preposition, if the title names stacks or playbooks. */
+const TITLES = {
+  plan: ['Plan', 'of'],
+  apply: ['Apply', 'of'],
+  destroy: ['Destroy'],
+  adopt: ['Adopt', 'into'],
+} as const;
+
+const MODES = { live: '', offline: ', offline', mixed: ', partly offline' } as const;
+
+/** The title of a plan, or of the report of its apply: `Plan of stack dev on the emulator`. */
+export function runTitle(
+  verb: keyof typeof TITLES,
+  run: Pick<Plan, 'stacks' | 'playbook' | 'playbooks' | 'target' | 'mode' | 'replay'>,
+  { namesPlaybooks = false }: Pick<Detail, 'namesPlaybooks'>,
+): string {
+  const [word, ...preposition] = TITLES[verb];
+  const stacks = stackWords(run);
+  const paths = escapeText(playbookPaths(run));
+  const named = [...stacks, ...(namesPlaybooks ? [stacks.length === 0 ? paths : `(${paths})`] : [])];
+  const mode = run.replay ? escapeText(`, as recorded at ${run.replay.recorded_at}`) : MODES[run.mode];
+  return `${[word, ...(named.length === 0 ? [] : preposition), ...named].join(' ')} on ${targetWords(run.target)}${mode}`;
+}
+
+export function playbookPaths({ playbook, playbooks }: Pick<Plan, 'playbook' | 'playbooks'>): string {
+  return shortList([...new Set([playbook, ...playbooks.slice(1)].map(({ path }) => path))]);
 }
 
 const FEWEST_IDLE = 4;

@@ -46,6 +46,8 @@ export interface Detail {
   readonly showReads: boolean;
   /** A question follows the plan, and its answer stands for the digest. */
   readonly isBeforePrompt?: boolean;
+  /** The command line has operands. */
+  readonly namesPlaybooks?: boolean;
   /** `--brief`: the steps have no values. */
   readonly brief?: boolean;
   /** Unset for a format that programs read: it names resources by URN. */

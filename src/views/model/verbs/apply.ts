@@ -32,7 +32,7 @@ import { forbiddenLines, heldLines, holdRemedies, stoppedLines } from '../plan/s
 import { formerAddresses, knownAs, undeclaredResources, undeclaredSection } from '../plan/undeclared.ts';
 import { namedText } from '../resource-names.ts';
 import { stepResource } from '../resources.ts';
-import { deferredNames, deferredSection, deferredSentence, stackLines, stackWords } from '../stacks.ts';
+import { deferredNames, deferredSection, deferredSentence, playbookPaths, stackLines, stackWords } from '../stacks.ts';
 import { verdictLine } from '../verdict-line.ts';
 import {
   type Detail,
@@ -47,7 +47,7 @@ import {
   wantsEverything,
 } from '../view.ts';
 import { duration, kindOf, MARKS, subjectSentence, targetWords } from '../words.ts';
-import { type PlanOptions, playbookPaths } from './plan.ts';
+import type { PlanOptions } from './plan.ts';
 
 const INKS: Readonly<Record<OutcomeClass, Ink>> = { done: 'add', idle: 'dim', undone: 'error', open: 'warning' };
 

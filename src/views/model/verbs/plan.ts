@@ -45,10 +45,9 @@ import { formerAddresses, knownAs, undeclaredResources, undeclaredSection } from
 import { priceLines } from '../prices.ts';
 import { namedText } from '../resource-names.ts';
 import { stepResource } from '../resources.ts';
-import { deferredNames, deferredSection, deferredSentence, stackLines, stackWords } from '../stacks.ts';
+import { deferredNames, deferredSection, deferredSentence, playbookPaths, runTitle, stackLines } from '../stacks.ts';
 import { type Verdict, verdictLine } from '../verdict-line.ts';
 import { type Detail, type Line, type StepEntry, type View, view, wantsEverything } from '../view.ts';
-import { targetWords } from '../words.ts';
 
 export interface PlanOptions extends Detail {
   /** The command that applies this plan, without ` --confirm <digest>`. */
@@ -58,20 +57,17 @@ export interface PlanOptions extends Detail {
 /** By the command that confirms the plan. */
 const WORDS = {
   apply: {
-    title: 'Plan of',
     unchanged: 'already as declared',
     nothing: (path: string) => `Nothing to do: everything is as ${path} declares. No apply is needed.`,
     partly: 'Nothing to do in what was checked.',
   },
   adopt: {
-    title: 'Adoption of the resources in',
     unchanged: 'left unchanged',
     nothing: (path: string) =>
       `Nothing to adopt: each resource in ${path} is either already owned as it is, or does not exist.`,
     partly: 'Nothing to adopt in what was checked.',
   },
   destroy: {
-    title: 'Destruction of the resources in',
     unchanged: 'already gone',
     nothing: (path: string) => `Nothing to destroy: the stack owns none of the resources in ${path}.`,
     partly: 'Nothing to destroy in what was checked.',
@@ -79,8 +75,6 @@ const WORDS = {
 };
 const confirmingVerb = ({ command }: Plan) => (command === 'plan' ? 'apply' : command);
 const verbWording = (plan: Plan) => WORDS[confirmingVerb(plan)];
-
-const MODES = { live: 'read live', offline: 'offline, nothing was read', mixed: 'partly read live' } as const;
 
 export function planView(plan: Plan, given: PlanOptions): View {
   const options = { ...given, places: plan.place_names };
@@ -101,7 +95,7 @@ export function planView(plan: Plan, given: PlanOptions): View {
   const named = knownAs(plan.steps, plan, options);
   const outputs = [outputsSection(plan)];
   return view({
-    title: titleLine(plan),
+    title: runTitle(plan.command === 'apply' ? 'plan' : plan.command, plan, options),
     dangers,
     sections: [
       { layout: 'steps', title: 'Steps', entries },
@@ -154,18 +148,6 @@ function withoutRoutineNotes(item: StepEntry, succession: Succession | undefined
     isRoutineNote(step, note) || (note.code === 'OTHER_RESOURCE' && succession?.isPruned);
   if (!step.diagnostics.some(isRoutine)) return item;
   return { ...item, step: { ...step, diagnostics: step.diagnostics.filter((one) => !isRoutine(one)) } };
-}
-
-export function playbookPaths({ playbook, playbooks }: Pick<Plan, 'playbook' | 'playbooks'>): string {
-  return shortList([...new Set([playbook, ...playbooks.slice(1)].map(({ path }) => path))]);
-}
-
-function titleLine(plan: Plan): string {
-  const { path, name } = plan.playbook;
-  const title = name === '' || plan.playbooks.length > 1 ? playbookPaths(plan) : `${path} (${name})`;
-  const mode = plan.replay ? escapeText(`as recorded at ${plan.replay.recorded_at}`) : MODES[plan.mode];
-  const parts = [escapeText(`${verbWording(plan).title} ${title}`), `on ${targetWords(plan.target)}`, mode];
-  return [...parts, ...stackWords(plan)].join(', ');
 }
 
 function changeCounts(plan: Plan): string {

@@ -6,7 +6,7 @@ import { planBody, renderPlan, VERBOSE } from '../../support/render.ts';
 
 test('a whole foundation to be created', () => {
   expect(renderPlan(foundationPlan(), PLAIN)).toMatchInlineSnapshot(`
-    "Plan of org.yaml (org-foundation), on the real cloud, read live, stack foundation
+    "Plan of stack foundation on the real cloud
 
     + folders: create 3 folders
         Top-level folders
@@ -77,7 +77,7 @@ test('a deletion without a request says why it needs none', () => {
 
 test('one step of every kind', () => {
   expect(renderPlan(mixedPlan(), PLAIN)).toMatchInlineSnapshot(`
-    "Plan of org.yaml (org-foundation), on the real cloud, read live, stack foundation
+    "Plan of stack foundation on the real cloud
 
     + created: create project acme-dns-prod "Acme DNS Prod"
         parent: folders/1
@@ -195,7 +195,7 @@ test('verbose also lists unchanged steps and the requests', () => {
 describe("the plan's closing advice", () => {
   test('nothing to do', () => {
     expect(renderPlan(planOf([planStep({ change: 'none', present: true })]), PLAIN)).toMatchInlineSnapshot(`
-      "Plan of org.yaml (org-foundation), on the real cloud, read live, stack foundation
+      "Plan of stack foundation on the real cloud
       Plan: 0 to create, 0 to change, 0 to delete; 1 already as declared.
       Nothing to do: everything is as org.yaml declares. No apply is needed.
       "
@@ -205,7 +205,7 @@ describe("the plan's closing advice", () => {
   test('no digest, offline', () => {
     const plan = planOf([planStep({ change: 'unknown', present: 'unknown' })], { digest: null, mode: 'offline' });
     expect(renderPlan(plan, PLAIN)).toMatchInlineSnapshot(`
-      "Plan of org.yaml (org-foundation), on the real cloud, offline, nothing was read, stack foundation
+      "Plan of stack foundation on the real cloud, offline
 
       ? project: not read, so its change is not known: project acme-dns-prod "Acme DNS Prod"
           parent: folders/1
@@ -228,7 +228,7 @@ describe("the plan's closing advice", () => {
       ],
     });
     expect(renderPlan(planOf([step], { digest: null, mode: 'mixed' }), PLAIN)).toMatchInlineSnapshot(`
-      "Plan of org.yaml (org-foundation), on the real cloud, partly read live, stack foundation
+      "Plan of stack foundation on the real cloud, partly offline
 
       ? project: not read, so its change is not known: project acme-dns-prod "Acme DNS Prod"
           org.yaml:12:5
