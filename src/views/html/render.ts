@@ -39,8 +39,6 @@ export function renderHtml(view: View, { command, version }: Pick<RunContext, 'c
   const rows = new Rows(view);
   const verb = command === 'infra' ? command : `infra ${command}`;
   const verdict = view.summary?.trim() ?? headlineText(view) ?? view.title ?? rowCount(view) ?? verb;
-  // After the semicolon a summary counts what does not change. The list of what was not checked can be long.
-  const [, main = verdict, rest = ''] = /^(.*?(?:;|(?= Not checked:)))( .*)$/.exec(verdict) ?? [];
   const errors = [...view.diagnostics, ...rows.all.flatMap(({ entry }) => entry.diagnostics)].filter(isError);
   const remarks = view.diagnostics.filter((item) => !isError(item));
   const opening = view.opening ?? [];
@@ -76,15 +74,23 @@ export function renderHtml(view: View, { command, version }: Pick<RunContext, 'c
     <body>
     <header>
     <div class="top"><code class="verb">${verb}</code>${links.length > 1 && html`<nav aria-label="Sections">${links}</nav>`}</div>
-    ${opening.length > 0 && html`<div class="opening">${opening.map(closingLine)}</div>`}
-    <h1>${main}${rest !== '' && html`<span class="rest">${rest}</span>`}</h1>
-    ${view.worst !== undefined && html`<p class="worst">${view.worst}</p>`}${view.title !== null && view.title !== verdict && html`<p class="subtitle">${view.title}</p>`}${!hasTable && shares(rows)}
+    ${heading(view, verdict)}${opening.map((line) => html`<p class="subtitle">${lineText(line)}</p>`)}${!hasTable && shares(rows)}
     </header>
     <main>${view.dangers.length === 0 && dangersSection(view, rows)}${present.map(([, , content]) => content)}</main>
     <script>${new Markup(SCRIPT)}</script>
     </body>
     </html>
   `.source;
+}
+
+/** The worst findings are the headline, and the summary follows them. Without any, the summary is the headline. */
+function heading({ worst, title }: View, verdict: string): Markup {
+  // After the semicolon a summary counts what does not change. The list of what was not checked can be long.
+  const [, main = verdict, rest = ''] = /^(.*?(?:;|(?= Not checked:)))( .*)$/.exec(verdict) ?? [];
+  const summary = html`${main}${rest !== '' && html`<span class="rest">${rest}</span>`}`;
+  const subtitle = title !== null && title !== verdict && html`<p class="subtitle">${title}</p>`;
+  if (worst === undefined) return html`<h1>${summary}</h1>${subtitle}`;
+  return html`<h1 class="worst">${worst}</h1><p class="summary">${summary}</p>${subtitle}`;
 }
 
 function rowCount({ sections: [first] }: View): string | undefined {

@@ -196,7 +196,7 @@ export interface View {
   readonly summary: string | null;
   /** Counts the worst findings. A text ends with it, and every long report also begins with it. */
   readonly worst?: string | undefined;
-  /** A page begins with these, and leaves them out of `closing`. */
+  /** A page has these below its title, and leaves them out of `closing`. */
   readonly opening?: readonly Line[];
   /** Follows the summary: the digest, and what to do next. */
   readonly closing: readonly Line[];
