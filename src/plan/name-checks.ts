@@ -3,7 +3,7 @@
 
 import type { Diagnostic } from '../core/diagnostics.ts';
 import { hasPendingWrite, type Plan } from '../core/documents/plan.ts';
-import { type GapReason, namedGap } from '../core/documents/unchecked-reasons.ts';
+import { judgedGap, namedGap } from '../core/documents/unchecked-reasons.ts';
 import { groupBy } from '../core/graph.ts';
 import type { CatalogueQuestion, NamingStep, UndeclaredReference } from '../core/steps/name-checks.ts';
 import { once } from '../core/values/value.ts';
@@ -13,8 +13,8 @@ import type { PlanRun } from './plan-run.ts';
 import { isConverging } from './prepare/prepare.ts';
 import type { StepRun } from './step-run.ts';
 
-/** A warning, or `unknown` if the read that would tell has failed. */
-type Verdict = Diagnostic | 'unknown' | null;
+/** A warning; `unknown` if the read that would tell has failed; `unasked` if its place can't be read yet. */
+type Verdict = Diagnostic | 'unknown' | 'unasked' | null;
 
 interface Checked {
   readonly name: string;
@@ -52,16 +52,23 @@ async function checkNames(planning: Planning, planned: PlanRun) {
   const read = [...references, ...values.flat()].map(({ verdict }) => verdict);
   const warnings = [
     ...findings.flatMap((one) => one.warnings),
-    ...read.filter((one) => one !== null && one !== 'unknown'),
+    ...read.filter((one) => one !== null && typeof one !== 'string'),
   ];
   return {
     warnings: warnings.map((one) => steps.get(one.address ?? '')?.locate(one) ?? one),
-    gaps: [...unread('unread_references', references), ...unread('unread_catalogues', values.flat())],
+    gaps: [
+      ...namedGap('unread_references', unanswered(references)),
+      ...judgedGap(
+        'unread_catalogues',
+        unanswered(values.flat()),
+        values.flat().some(({ verdict }) => verdict === 'unknown'),
+      ),
+    ],
   };
 }
 
-function unread(reason: GapReason, all: readonly Checked[]) {
-  return namedGap(reason, [...new Set(all.filter(({ verdict }) => verdict === 'unknown').map(({ name }) => name))]);
+function unanswered(all: readonly Checked[]): readonly string[] {
+  return [...new Set(all.filter(({ verdict }) => typeof verdict === 'string').map(({ name }) => name))];
 }
 
 function namingStep({ step, spec, declaration }: StepRun['item'], run: StepRun | undefined): NamingStep {
@@ -139,7 +146,7 @@ class Review {
   async #answer(run: StepRun, { place, isCustom, ask }: CatalogueQuestion): Promise<Verdict> {
     if (isCustom && this.#planning.prepared.options.emulator) return null;
     const isReadable = place === null || (!this.#newPlaces.has(place) && (await this.#guardAllows(run, place)));
-    return isReadable ? ask() : 'unknown';
+    return isReadable ? ask() : 'unasked';
   }
 
   /** The guard has checked the places of the writes. To check another, it would have to read outside of them. */

@@ -3,7 +3,7 @@
 import { onePerDetail } from '../core/diagnostics.ts';
 import type { Access, AccessReport } from '../core/documents/access-report.ts';
 import { type FoundGrants, type UncoveredGrant, unreadPolicies } from '../core/documents/reports.ts';
-import { gapsOf } from '../core/documents/unchecked-reasons.ts';
+import { gapsOf, NO_LOG } from '../core/documents/unchecked-reasons.ts';
 import { compareText, groupBy } from '../core/graph.ts';
 import { claimsOn, type Owned, type OwnershipModel } from '../core/log/fold.ts';
 import type { Catalogues } from '../core/steps/catalogue.ts';
@@ -52,7 +52,7 @@ export function findAccess(request: AccessRequest): AccessReport {
     searched: searched?.sort() ?? null,
     unsearchedGroups: [...new Set(granted)].filter((group) => !known.has(group)).sort(),
     gaps: [
-      ...gapsOf({ no_log: Number(owned.size + tombstones.size === 0) }),
+      ...(owned.size + tombstones.size === 0 ? [NO_LOG] : []),
       ...unreadPolicies(diagnostics),
       ...gapsOf({ grants: Number(live === null) }),
     ],

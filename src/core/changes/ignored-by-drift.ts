@@ -1,4 +1,4 @@
-import type { GapReason } from '../documents/unchecked-reasons.ts';
+import type { PlainReason } from '../documents/unchecked-reasons.ts';
 
 /** The classes of fields that `drift` ignores on purpose. Each text completes the line "Left out: ...". */
 export const LEFT_OUT = {
@@ -17,10 +17,10 @@ export const LONGEST_LOGIN_MS = 24 * 60 * 60 * 1000;
 
 /**
  * A part of a live resource that `drift` does not compare. The report lists it under "Not checked" if its reason is a
- * `GapReason`, and otherwise under "Left out".
+ * `PlainReason`, and otherwise under "Left out".
  */
 export interface Omission {
-  readonly reason: keyof typeof LEFT_OUT | GapReason;
+  readonly reason: keyof typeof LEFT_OUT | PlainReason;
   readonly path: string;
   /**
    * The cloud id of another resource that has this part, such as the policy around a rule. It is counted once, and not

@@ -16,7 +16,7 @@ import type { LeftOut } from './inventory.ts';
 import { countEach, type PlanStep, type Verdict } from './plan.ts';
 import type { Printed, SEARCHED } from './schemas/parts.ts';
 import type { drifted, grant, inTerraform, orphan, owned, Report, request } from './schemas/reports.ts';
-import { type Gap, type GapReason, gapsOf, namedGap } from './unchecked-reasons.ts';
+import { type Gap, type GapReason, gapsOf, judgedGap, namedGap } from './unchecked-reasons.ts';
 
 /** The keys that a report of the engine shares with its JSON, without the `Derived` ones. */
 type SharedKeys<Document, Derived extends keyof Document = never> = Omit<Document, Derived | 'diagnostics'> & {
@@ -323,7 +323,8 @@ export function driftGaps({ gaps = [], summary, diagnostics }: DriftReport): rea
 
 export function orphansGaps({ gaps = [], unmanaged, diagnostics }: OrphansReport): readonly Gap[] {
   const unread_assets = Number(diagnostics.some(({ code }) => code === 'PARTIAL_SEARCH'));
-  return [...gaps, ...gapsOf({ unread_assets }), ...namedGap('not_searched', unmanaged?.notSearched ?? [])];
+  const { notSearched = [], failedLists = [] } = unmanaged ?? {};
+  return [...gaps, ...gapsOf({ unread_assets }), ...judgedGap('not_searched', notSearched, failedLists.length > 0)];
 }
 
 const UNSEEN_CLAIMS: readonly GapReason[] = ['excluded_states', 'skipped_states', 'unidentified_types'];

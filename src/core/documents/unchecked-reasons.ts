@@ -1,87 +1,123 @@
-/** The reasons for which a run leaves something unchecked. views/model/verdict-line.ts has the text for each. */
-export const GAP_REASONS = [
-  'unselected_steps',
-  'unselected_resources',
-  'unlisted_stacks',
-  'other_stacks',
-  'secrets',
-  'no_baseline',
-  'unread',
-  'unread_metadata',
-  'unread_variables',
-  'unread_results',
-  'unread_members',
-  'unread_policies',
-  'unread_references',
-  'unread_catalogues',
-  'unsearched_grants',
-  'unknown_agents',
-  'authoritative_steps',
-  'unread_assets',
-  'unidentified_types',
-  'unchecked_orphans',
-  'not_searched',
-  'no_log',
-  'unread_log',
-  'skipped_checks',
-  'not_imported',
-  'added_rules',
-  'project_metadata',
-  'undeclared_values',
-  'assigned_values',
-  'unrecorded_keys',
-  'unrecorded_fields',
-  'unrecorded_code',
-  'unread_versions',
-  'expiring_keys',
-  'foreign_versions',
-  'default_pools',
-  'managed_resources',
-  'empty_states',
-  'unread_states',
-  'excluded_states',
-  'skipped_states',
-  'deploys',
-  'sensitive_values',
-  'known_hidden',
-  'known_dangers',
-  'unread_dangers',
-  'unsure_fields',
-  'newer_members',
-  'unreturned_values',
-  'unconverted_fields',
-  'unconverted_resources',
-  'other_providers',
-  'leaving_instances',
-  'grants',
-] as const;
-export type GapReason = (typeof GAP_REASONS)[number];
+/**
+ * The reasons for which a run leaves something unchecked. A `failure` is something that the run should have read, and
+ * could not. A `limit` is the user's choice, or beyond infra. For `either`, the place that makes the gap decides.
+ * views/model/gap-words.ts has the texts.
+ */
+const SORTS = {
+  unselected_steps: 'limit',
+  unselected_resources: 'limit',
+  unlisted_stacks: 'limit',
+  other_stacks: 'limit',
+  secrets: 'either',
+  no_baseline: 'limit',
+  unread: 'failure',
+  unread_metadata: 'failure',
+  unread_variables: 'limit',
+  unread_results: 'failure',
+  unread_members: 'limit',
+  unread_policies: 'failure',
+  unread_references: 'failure',
+  unread_catalogues: 'either',
+  unsearched_grants: 'limit',
+  unknown_agents: 'limit',
+  authoritative_steps: 'limit',
+  unread_assets: 'failure',
+  unidentified_types: 'limit',
+  unchecked_orphans: 'limit',
+  not_searched: 'either',
+  no_log: 'either',
+  unread_log: 'failure',
+  skipped_checks: 'either',
+  not_imported: 'limit',
+  added_rules: 'limit',
+  project_metadata: 'limit',
+  undeclared_values: 'limit',
+  assigned_values: 'limit',
+  unrecorded_keys: 'limit',
+  unrecorded_fields: 'limit',
+  unrecorded_code: 'limit',
+  unread_versions: 'failure',
+  expiring_keys: 'limit',
+  foreign_versions: 'failure',
+  default_pools: 'limit',
+  managed_resources: 'limit',
+  empty_states: 'either',
+  unread_states: 'failure',
+  excluded_states: 'limit',
+  skipped_states: 'either',
+  deploys: 'limit',
+  sensitive_values: 'limit',
+  known_hidden: 'limit',
+  known_dangers: 'limit',
+  unread_dangers: 'failure',
+  unsure_fields: 'limit',
+  newer_members: 'limit',
+  unreturned_values: 'limit',
+  unconverted_fields: 'limit',
+  unconverted_resources: 'limit',
+  other_providers: 'limit',
+  leaving_instances: 'limit',
+  grants: 'limit',
+} as const satisfies Record<string, 'failure' | 'limit' | 'either'>;
+
+export type GapReason = keyof typeof SORTS;
+export const GAP_REASONS = Object.keys(SORTS) as [GapReason, ...GapReason[]];
+type ReasonOf<Sort> = { [Reason in GapReason]: (typeof SORTS)[Reason] extends Sort ? Reason : never }[GapReason];
+/** The reason alone tells whether the gap is a failure. */
+export type PlainReason = ReasonOf<'failure' | 'limit'>;
+export type FailureReason = ReasonOf<'failure' | 'either'>;
 
 /**
- * Something that a run did not check, and lists under "Not checked". A gap changes neither the digest nor the exit
+ * Something that a run did not check: an entry of `not_checked`. A gap changes neither the digest nor the exit
  * code, except that `drift --strict` counts an unlisted stack.
  */
 export interface Gap {
   readonly reason: GapReason;
   readonly count: number;
+  /** The run should have read it, or a part of it, and could not. */
+  readonly failed: boolean;
+  /** For a failure: the sentences that say why, if no diagnostic of the report does. */
+  readonly causes?: readonly string[];
   /** The names of the unchecked kinds or scopes, where the count alone would not help the user. */
   readonly names?: readonly string[];
   /** The fields or values themselves, as `group's instanceTemplate`. People get these in place of the count. */
   readonly items?: readonly string[];
   /** Under `secrets`: the steps whose secret the cloud returns, but this run was not given. */
   readonly unset?: readonly string[];
+  /** Under `secrets`: how many of them come from other steps, as a generated password does. */
+  readonly linked?: number;
   /** Under `other_providers`: some are of a cloud that takes another credential, and this command checks them. */
   readonly otherCloud?: { readonly title: string; readonly command: string };
 }
 
+export function plainGap(reason: PlainReason, count: number): Gap {
+  return { reason, count, failed: SORTS[reason] === 'failure' };
+}
+
 /** Turns counts by reason into gaps, and leaves out the reasons whose count is zero. */
-export function gapsOf(counts: Readonly<Partial<Record<GapReason, number>>>): readonly Gap[] {
-  return GAP_REASONS.flatMap((reason) => (counts[reason] ? [{ reason, count: counts[reason] }] : []));
+export function gapsOf(counts: Readonly<Partial<Record<PlainReason, number>>>): readonly Gap[] {
+  return GAP_REASONS.filter(isPlain).flatMap((reason) => (counts[reason] ? plainGap(reason, counts[reason]) : []));
+}
+
+function isPlain(reason: GapReason): reason is PlainReason {
+  return SORTS[reason] !== 'either';
 }
 
 /** A gap with the names of what it counts. None without names. */
-export function namedGap(reason: GapReason, names: readonly string[]): readonly Gap[] {
-  return names.length === 0 ? [] : [{ reason, count: names.length, names }];
+export function namedGap(reason: PlainReason, names: readonly string[]): readonly Gap[] {
+  return names.length === 0 ? [] : [{ ...plainGap(reason, names.length), names }];
+}
+
+/** The same for a reason that is a failure only at times. */
+export function judgedGap(reason: ReasonOf<'either'>, names: readonly string[], failed: boolean): readonly Gap[] {
+  return names.length === 0 ? [] : [{ reason, count: names.length, failed, names }];
+}
+
+/** A lost log looks like an empty one. */
+export const NO_LOG: Gap = { reason: 'no_log', count: 1, failed: true };
+
+export function isIncomplete(gaps: readonly Gap[]): boolean {
+  return gaps.some(({ failed }) => failed);
 }
 
 /** Names under `managed_resources`. These copies come and go by a schedule, and `drift` watches the schedule. */

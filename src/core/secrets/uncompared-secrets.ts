@@ -57,5 +57,7 @@ export function secretsGap(secrets: readonly UncomparedSecret[]): readonly Gap[]
     ...new Set(secrets.filter(({ sort }) => sort === wanted).map(({ address }) => address)),
   ];
   const [names, unset] = [stepsOf('supplied'), stepsOf('unset')];
-  return secrets.length === 0 ? [] : [{ reason: 'secrets', count: secrets.length, names, unset }];
+  const linked = secrets.filter(({ sort }) => sort === 'linked').length;
+  const failed = unset.length > 0;
+  return secrets.length === 0 ? [] : [{ reason: 'secrets', count: secrets.length, failed, names, unset, linked }];
 }

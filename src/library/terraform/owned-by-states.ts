@@ -2,6 +2,7 @@
 
 import { CLOUD_NAMES } from '../../core/cloud-names.ts';
 import type { ForeignClaims } from '../../core/documents/inventory.ts';
+import { plainGap } from '../../core/documents/unchecked-reasons.ts';
 import { TerraformClaims } from '../../verbs/drift/terraform.ts';
 import type { OwnedInTerraform } from '../../verbs/orphans/run.ts';
 import type { Call } from '../run/call.ts';
@@ -42,7 +43,7 @@ export async function readClaims(
     call.catalogues,
   );
   const unchecked = taken.flatMap(({ ofOtherCloud }) => ofOtherCloud);
-  const gap = { reason: 'other_providers', count: unchecked.length, names: [...new Set(unchecked)].sort() } as const;
+  const gap = { ...plainGap('other_providers', unchecked.length), names: [...new Set(unchecked)].sort() };
   const providers = new Set(taken.flatMap(({ claims }) => [...claims.keys()]));
   const ofProvider = (provider: string) => joinClaims(taken.flatMap(({ claims }) => claims.get(provider) ?? []));
   return {

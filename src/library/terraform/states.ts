@@ -11,7 +11,7 @@ import {
   shortList,
   throwErrors,
 } from '../../core/diagnostics.ts';
-import { type Gap, namedGap } from '../../core/documents/unchecked-reasons.ts';
+import { type Gap, judgedGap, namedGap } from '../../core/documents/unchecked-reasons.ts';
 import { decodeText } from '../../core/text/text-encoding.ts';
 import { MAX_BYTES } from '../../playbook/files/read-bytes.ts';
 import type { Call } from '../run/call.ts';
@@ -92,25 +92,35 @@ export async function readStates<T>(
     const copies = copiesAmong(all);
     const placeholders = files.filter(isPlaceholder).map(({ name }) => name);
     const others = files.filter(({ skippedAs }) => skippedAs).map(({ name }) => name);
-    const older = [...copies].flatMap(([copy, { serial }]) => (copy.serial < serial ? copy.name : []));
+    const older = [...copies].flatMap(([copy, { serial }]) => (copy.serial < serial ? copy : []));
+    const taken = all.filter((state) => !copies.has(state));
+    const skipped = [...placeholders, ...older.map(({ name }) => name), ...others];
+    // Zero bytes may be all that is left of a state that moved to a backend, or of a failed download.
+    const mayHideResources = placeholders.length + others.length > 0 || hasFurtherResources(older, taken);
     const reasons = [
       ...placeholders.map((name) => `${name} has zero bytes.`),
       ...all.flatMap((state) => whySkipped(state, copies.get(state))),
     ];
     return {
-      taken: all.filter((state) => !copies.has(state)).map(({ value }) => value),
+      taken: taken.map(({ value }) => value),
       skipped: [...reasons.map((reason) => diagnostic('STATE_SKIPPED', reason)), ...skipWarnings(files)],
       failures,
       gaps: [
         ...namedGap('unread_states', [...unread.keys()]),
         ...namedGap('excluded_states', excluded),
-        ...namedGap('skipped_states', [...placeholders, ...older, ...others]),
+        ...judgedGap('skipped_states', skipped, mayHideResources),
       ],
       excludes,
     };
   } finally {
     await buckets?.close();
   }
+}
+
+function hasFurtherResources(copies: readonly Version[], taken: readonly Version[]): boolean {
+  if (copies.length === 0) return false;
+  const read = new Set(taken.flatMap(({ resources }) => [...resources]));
+  return copies.some(({ resources }) => [...resources].some((one) => !read.has(one)));
 }
 
 /** Terraform leaves an empty `terraform.tfstate` behind when it moves the state to a backend. */

@@ -5,7 +5,7 @@ import type {
   TerraformPlace,
   UncoveredGrant,
 } from '../../core/documents/reports.ts';
-import { type Gap, type GapReason, gapsOf } from '../../core/documents/unchecked-reasons.ts';
+import { type Gap, gapsOf, type PlainReason, plainGap } from '../../core/documents/unchecked-reasons.ts';
 import { compareText, groupBy } from '../../core/graph.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';
 import type { Owned, OwnershipModel } from '../../core/log/fold.ts';
@@ -171,11 +171,14 @@ async function compareClaims(request: CheckRequest, claims: TerraformClaims): Pr
     ...report,
     states: claims.states.map(({ name }) => name),
     gaps: [
-      ...gapsOf({
-        empty_states: Number(resources.length === 0 && !isTargeted(request)),
-        deploys: resources.filter(isUncountedDeploy).length,
-      }),
-      ...report.gaps.map((gap): Gap => (gap.reason === 'secrets' ? { ...gap, reason: 'sensitive_values' } : gap)),
+      // A state that was read and is empty hides nothing. One that was not read has a gap of its own.
+      ...(resources.length === 0 && !isTargeted(request)
+        ? [{ reason: 'empty_states', count: 1, failed: false } as const]
+        : []),
+      ...gapsOf({ deploys: resources.filter(isUncountedDeploy).length }),
+      ...report.gaps.map(
+        (gap): Gap => (gap.reason === 'secrets' ? { ...gap, ...plainGap('sensitive_values', gap.count) } : gap),
+      ),
       ...(await reviewManaged(ownership, checks, [])).gaps,
       ...gapsOfStates(claims.states, isTargeted(request) ? isPlaceOf(resources) : () => true),
     ],
@@ -200,9 +203,9 @@ function isPlaceOf(resources: readonly DriftEntry[]): (place: TerraformPlace) =>
 }
 
 function gapsOfStates(states: readonly StateClaims[], isChecked: (place: TerraformPlace) => boolean): readonly Gap[] {
-  const gap = (reason: GapReason, of: (state: StateClaims) => readonly string[]) => {
+  const gap = (reason: PlainReason, of: (state: StateClaims) => readonly string[]) => {
     const all = states.flatMap(of);
-    return all.length === 0 ? [] : { reason, count: all.length, names: [...new Set(all)].sort(compareText) };
+    return all.length === 0 ? [] : { ...plainGap(reason, all.length), names: [...new Set(all)].sort(compareText) };
   };
   return [
     gap('unconverted_resources', ({ unconverted }) => unconverted),

@@ -166,8 +166,11 @@ function reportWithoutStack(run: OrphansRun): OrphansReport {
   };
 }
 
-/** The gaps of a run without a playbook. Beside Terraform, an empty log is normal. */
+/** The gaps of a run without a playbook. A search needs no log, and beside Terraform an empty one is normal. */
 function logRemarks({ state, terraform }: OrphansRun): Part {
-  const ofLog = logGaps(state).filter(({ reason }) => !terraform || reason !== 'no_log');
+  const ofLog = logGaps(state).flatMap((gap) => {
+    if (gap.reason !== 'no_log') return gap;
+    return terraform ? [] : { ...gap, failed: false };
+  });
   return { gaps: [...namedGap('unchecked_orphans', stacksOf(state.model)), ...ofLog] };
 }

@@ -2,7 +2,7 @@
 
 import type { LeftOut } from '../../core/documents/inventory.ts';
 import type { DriftReport, DriftSummary, OrphansReport } from '../../core/documents/reports.ts';
-import type { Gap } from '../../core/documents/unchecked-reasons.ts';
+import { type Gap, isIncomplete } from '../../core/documents/unchecked-reasons.ts';
 import { groupBy } from '../../core/graph.ts';
 import { stackPrefix } from '../../core/steps/address.ts';
 import { mapMembers } from '../../core/values/value.ts';
@@ -68,11 +68,16 @@ function joinGaps(reports: readonly { readonly gaps?: readonly Gap[] }[]): reado
     const names = [...new Set(gaps.flatMap((gap) => gap.names ?? []))];
     const unset = gaps.flatMap((gap) => gap.unset ?? []);
     const items = gaps.flatMap((gap) => gap.items ?? []);
+    const causes = [...new Set(gaps.flatMap((gap) => gap.causes ?? []))];
+    const linked = gaps.reduce((sum, gap) => sum + (gap.linked ?? 0), 0);
     const isOfLog = reason === 'no_log' || reason === 'unread_log';
     const count = isOfLog ? 1 : gaps.reduce((sum, gap) => sum + gap.count, 0);
     return {
       reason,
       count,
+      failed: isIncomplete(gaps),
+      ...(causes.length > 0 && { causes }),
+      ...(linked > 0 && { linked }),
       ...(names.length > 0 && { names }),
       ...(unset.length > 0 && { unset }),
       ...(items.length > 0 && { items }),

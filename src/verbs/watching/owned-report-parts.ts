@@ -2,7 +2,7 @@
 import { advice, type Hint, infra } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, throwErrors } from '../../core/diagnostics.ts';
 import type { OrphanEntry } from '../../core/documents/reports.ts';
-import { type Gap, gapsOf, namedGap } from '../../core/documents/unchecked-reasons.ts';
+import { type Gap, gapsOf, NO_LOG, namedGap } from '../../core/documents/unchecked-reasons.ts';
 import { type Owned, type OwnershipModel, stacksOf } from '../../core/log/fold.ts';
 import type { KnownFindings } from '../../core/news/finding-lifecycle.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
@@ -74,7 +74,10 @@ export function stackNotice(model: OwnershipModel, stack: string | null): readon
 /** The part of the log that a report could not go by. */
 export function logGaps({ model, targets, diagnostics }: LogState): readonly Gap[] {
   const isEmpty = targets.length + model.owned.size + model.tombstones.size === 0;
-  return gapsOf({ no_log: Number(isEmpty), unread_log: Number(diagnostics.some(({ unread }) => unread?.hidesFacts)) });
+  return [
+    ...(isEmpty ? [NO_LOG] : []),
+    ...gapsOf({ unread_log: Number(diagnostics.some(({ unread }) => unread?.hidesFacts)) }),
+  ];
 }
 
 /** The identity pool through which a pipeline of `init --ci` signs in. */

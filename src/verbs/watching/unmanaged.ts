@@ -2,7 +2,7 @@ import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.t
 import type { UnmanagedReport } from '../../core/documents/authors-and-unmanaged.ts';
 import type { ForeignClaims, UnmanagedQuery } from '../../core/documents/inventory.ts';
 import type { Sighted, UncoveredGrant, WithSpentIgnores } from '../../core/documents/reports.ts';
-import type { Gap } from '../../core/documents/unchecked-reasons.ts';
+import { type Gap, plainGap } from '../../core/documents/unchecked-reasons.ts';
 import { groupBy } from '../../core/graph.ts';
 import { forStack, type OwnershipModel } from '../../core/log/fold.ts';
 import { dearestFirst } from '../../core/prices/price.ts';
@@ -76,7 +76,7 @@ export function unmanagedQuery(
 export function unidentifiedGaps(foreign: UnmanagedRequest['foreign']): readonly Gap[] {
   const types = [...(foreign?.values() ?? [])].flatMap(({ unidentified }) => unidentified);
   const names = [...new Set(types)].sort();
-  return types.length === 0 ? [] : [{ reason: 'unidentified_types', count: types.length, names }];
+  return types.length === 0 ? [] : [{ ...plainGap('unidentified_types', types.length), names }];
 }
 
 /** `orphans --unmanaged`: the live resources that no stack of the log owns, and no other tool. */

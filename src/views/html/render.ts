@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { isError } from '../../core/diagnostics.ts';
 import { tally } from '../graph/drawing.ts';
-import { headlineText, type Line, lineText, type View } from '../model/view.ts';
+import { failureTexts, headlineText, type Line, lineText, type View } from '../model/view.ts';
 import type { RunContext } from '../pipeline/findings.ts';
 import { count } from '../text.ts';
 import DRAWING_STYLE from './browser/drawing.css?raw';
@@ -74,7 +74,7 @@ export function renderHtml(view: View, { command, version }: Pick<RunContext, 'c
     <body>
     <header>
     <div class="top"><code class="verb">${verb}</code>${links.length > 1 && html`<nav aria-label="Sections">${links}</nav>`}</div>
-    ${heading(view, verdict)}${opening.map((line) => html`<p class="subtitle">${lineText(line)}</p>`)}${!hasTable && shares(rows)}
+    ${heading(view, verdict)}${failureTexts(view).map((text) => closingLine({ warning: `Warning: ${text}` }))}${opening.map((line) => html`<p class="subtitle">${lineText(line)}</p>`)}${!hasTable && shares(rows)}
     </header>
     <main>${view.dangers.length === 0 && dangersSection(view, rows)}${present.map(([, , content]) => content)}</main>
     <script>${new Markup(SCRIPT)}</script>

@@ -2,7 +2,7 @@ import { joinHints } from '../../core/command-hints.ts';
 import { type DangerLine, dangerGroups } from '../model/danger-kinds.ts';
 import { withStepNames } from '../model/resource-names.ts';
 import { withAbsentAuthorsOnce, withSharedDangersOnce, withSharedLinesOnce } from '../model/shared-sentences.ts';
-import { type Line, lineText, type StepEntry, type View } from '../model/view.ts';
+import { failureTexts, type Line, lineText, type StepEntry, type View } from '../model/view.ts';
 import { kindOf } from '../model/words.ts';
 import { block, escapeText } from '../text.ts';
 import { briefPlan } from './brief-plan.ts';
@@ -11,7 +11,7 @@ import { folded } from './fold-entries.ts';
 import { withSharedDoubtsOnce, withSharedNotesOnce } from './group-by-cause.ts';
 import { sectionLines } from './sections.ts';
 import { type HumanOptions, paint } from './style.ts';
-import { commandLines, fitted, pasteLine, type Room, sentenceLines } from './wrap-lines.ts';
+import { commandLines, fitted, pasteLine, type Room, sentenceLines, summaryLines } from './wrap-lines.ts';
 
 const SCREEN_LINES = 24;
 
@@ -21,7 +21,7 @@ export function renderText(whole: View, options: HumanOptions): string {
   const leading = view.sections.filter((section) => section.layout !== 'steps' && section.followsTitle);
   const title = view.title === null ? [] : [view.title];
   const ending = [
-    ...(view.summary === null ? [] : [paint(options, 'bold', view.summary)]),
+    ...(view.summary === null ? [] : summaryLines(view.summary, options).map((line) => paint(options, 'bold', line))),
     ...view.closing.flatMap((line) => closingLines(line, options)),
   ];
   const paragraphs = [
@@ -30,6 +30,7 @@ export function renderText(whole: View, options: HumanOptions): string {
       .filter((section) => !leading.includes(section))
       .map((section) => block(sectionLines(section, options))),
     diagnosticsBlock(view.diagnostics, options, view.summary === null),
+    block(failureTexts(view).map((text) => `${paint(options, 'warning', 'warning')}: ${text}`)),
     block(dangerLines(view.dangers, options)),
     block(ending),
   ];

@@ -1,5 +1,6 @@
 import type { Hint } from '../../core/command-hints.ts';
 import { splitAtLines, yamlIn } from '../../core/command-hints.ts';
+import { NOT_CHECKED } from '../model/view.ts';
 import { displayWidth, escapeHint, hanging } from '../text.ts';
 import type { Style } from './style.ts';
 
@@ -60,6 +61,14 @@ export function sentenceLines(sentence: Hint, indent: string, room: Room): reado
 /** Escapes, wraps and indents. Line breaks are escaped too, so that foreign text can't forge a line of output. */
 export function paragraph(sentence: Hint, indent: string, room: Room): readonly string[] {
   return sentenceLines(escapeHint(sentence), indent, room);
+}
+
+/** In a summary that is wider than the window, "Not checked:" starts a line. */
+export function summaryLines(summary: string, { hasWindow, width }: Room): readonly string[] {
+  const at = summary.indexOf(` ${NOT_CHECKED} `);
+  return hasWindow && at > 0 && displayWidth(summary) > width
+    ? [summary.slice(0, at), summary.slice(at + 1)]
+    : [summary];
 }
 
 /** Without a window, a command stays on one line. */

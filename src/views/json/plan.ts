@@ -6,7 +6,7 @@ import type { Printed } from '../../core/documents/schemas/parts.ts';
 import type { applied, appliedStep, planned, plannedStep } from '../../core/documents/schemas/plans.ts';
 import { type Gap, isRoutineGap } from '../../core/documents/unchecked-reasons.ts';
 import { dangerWording } from '../model/dangers.ts';
-import { gapText } from '../model/verdict-line.ts';
+import { gapText } from '../model/gap-words.ts';
 import { diagnosticDocument, envelope } from './diagnostic.ts';
 import { priceKeys, priceSumKeys } from './prices.ts';
 
@@ -144,6 +144,7 @@ export function notChecked(gaps: readonly Gap[] = []) {
   const entryOf = (gap: Gap) => ({
     reason: gap.reason,
     count: gap.count,
+    failed: gap.failed,
     text: gapText(gap),
     ...(isRoutineGap(gap) && { routine: true }),
   });

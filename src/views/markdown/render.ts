@@ -19,6 +19,7 @@ import {
   type Entry,
   type EntrySection,
   entryHead,
+  failureTexts,
   type Line,
   lineText,
   type Section,
@@ -69,7 +70,8 @@ function prose(name: string, priority: number, linesOf: (clip: Clip) => readonly
   return { name, priority, lines: linesOf(whole), shorter: () => [linesOf(clipped)], frame: joined };
 }
 
-function headLines({ headline, title, summary, worst }: View, command: string, clip: Clip): readonly string[] {
+function headLines(view: View, command: string, clip: Clip): readonly string[] {
+  const { headline, title, summary, worst } = view;
   const spans = headline ?? [title ?? { code: `infra ${command}` }];
   const heading = spans.map((span) => (typeof span === 'string' ? plain(clip(span)) : code(clip(span.code))));
   return [
@@ -77,6 +79,7 @@ function headLines({ headline, title, summary, worst }: View, command: string, c
     ...(headline === null || title === null ? [] : ['', plain(clip(title))]),
     ...(worst === undefined ? [] : ['', `**${plain(clip(worst))}**`]),
     ...(summary === null ? [] : ['', plain(clip(summary).trim())]),
+    ...failureTexts(view).flatMap((text) => ['', `${MARKS.warning} **Warning:** ${plain(clip(text))}`]),
   ];
 }
 

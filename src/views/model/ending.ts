@@ -1,13 +1,14 @@
-// Builds the ending of every report from data: the summary, its facts, the digest and the next steps, in that order.
+// Builds the ending of every report from data: the failures, the summary, its facts, the digest and the next steps, in that order.
 
-import type { Gap } from '../../core/documents/unchecked-reasons.ts';
+import { type Gap, type GapReason, isIncomplete } from '../../core/documents/unchecked-reasons.ts';
 import { groupBy } from '../../core/graph.ts';
-import { verdictLine } from './verdict-line.ts';
-import { type Line, lineText, type View } from './view.ts';
+import { failureWarnings, notCheckedWords } from './gap-words.ts';
+import { type Line, lineText, NOT_CHECKED, type View } from './view.ts';
 
 /** A run that found nothing, as in `No drift: 29 in sync.` */
 export interface AllClear {
-  readonly verdict: string;
+  /** Null if only the counts may be claimed. */
+  readonly verdict: string | null;
   /** Without a full stop. Empty if there is nothing to count. */
   readonly counts: string;
 }
@@ -33,16 +34,50 @@ export interface Ending {
 export function ending(
   { summary, gaps = [], facts = [], digest = null, next = [] }: Ending,
   detail: { readonly verbose: boolean },
-): Pick<View, 'summary' | 'closing'> {
+): Pick<View, 'failures' | 'summary' | 'closing'> {
+  const limits = notCheckedWords(gaps, detail.verbose);
   return {
-    summary: verdictLine(sentenceOf(summary), gaps, detail),
+    failures: failureWarnings(gaps),
+    summary: `${sentenceOf(summary, gaps)}${limits === '' ? '' : ` ${NOT_CHECKED} ${limits}.`}`,
     closing: [...distinct(facts), ...(digest === null ? [] : [`Digest: ${digest}`]), ...nextLines(next)],
   };
 }
 
-function sentenceOf(summary: Ending['summary']): string {
-  if (typeof summary === 'string') return summary;
-  return summary.counts === '' ? `${summary.verdict}.` : `${summary.verdict}: ${summary.counts}.`;
+const INCOMPLETE = 'Incomplete';
+
+function sentenceOf(summary: Ending['summary'], gaps: readonly Gap[]): string {
+  if (typeof summary === 'string') return isIncomplete(gaps) ? `${summary} ${INCOMPLETE}.` : summary;
+  const verdict = isIncomplete(gaps) ? INCOMPLETE : summary.verdict;
+  return `${[verdict, summary.counts].filter(Boolean).join(': ')}.`;
+}
+
+/** The all-clear for a heading, which a failure replaces there too. */
+export function headlineVerdict({ verdict, counts }: AllClear, gaps: readonly Gap[] = []): string {
+  return isIncomplete(gaps) ? INCOMPLETE : (verdict ?? counts);
+}
+
+/** These gaps count whole resources. */
+const OF_RESOURCES: readonly GapReason[] = [
+  'unselected_resources',
+  'unconverted_resources',
+  'other_providers',
+  'leaving_instances',
+];
+/** These leave out whole resources too, and nobody knows how many. */
+const OF_OWNERS: readonly GapReason[] = ['unlisted_stacks', 'excluded_states'];
+
+/**
+ * The all-clear of `drift`: `No drift: 3 in sync`, or `1 of 3 in sync` if whole resources were left out. `others` are
+ * further counts, such as `1 ignored`, and `compared` is the number of all resources in the report.
+ */
+export function noDrift(
+  { inSync, compared = inSync, others = [] }: { inSync: number; compared?: number; others?: readonly string[] },
+  gaps: readonly Gap[],
+): AllClear {
+  const leftOut = gaps.reduce((sum, { reason, count }) => sum + (OF_RESOURCES.includes(reason) ? count : 0), 0);
+  const isWhole = leftOut === 0 && !gaps.some(({ reason }) => OF_OWNERS.includes(reason));
+  const synced = leftOut === 0 ? `${inSync} in sync` : `${inSync} of ${compared + leftOut} in sync`;
+  return { verdict: isWhole ? 'No drift' : null, counts: [synced, ...others].join(', ') };
 }
 
 function nextLines(next: readonly NextStep[]): readonly Line[] {

@@ -7,6 +7,7 @@ import type { PlanStep } from '../../core/documents/plan.ts';
 import type { Json } from '../../core/values/value.ts';
 import type { DangerLine } from './danger-kinds.ts';
 import type { EntryDetail } from './details.ts';
+import { type FailureWarning, isToldBy } from './gap-words.ts';
 import type { OrphanCells } from './orphan-cells.ts';
 import type { PlaceNames } from './place-names.ts';
 
@@ -193,6 +194,8 @@ export interface View {
   readonly labels?: ReadonlyMap<string, string>;
   /** About the whole run. */
   readonly diagnostics: readonly Diagnostic[];
+  /** What the run should have read, and could not. `failureTexts` has those to show. */
+  readonly failures?: readonly FailureWarning[];
   readonly summary: string | null;
   /** Counts the worst findings. A text ends with it, and every long report also begins with it. */
   readonly worst?: string | undefined;
@@ -205,6 +208,14 @@ export interface View {
 export function view({ sections = [], resources = () => [], ...parts }: Partial<View>): View {
   const empty = { title: null, headline: null, dangers: [], diagnostics: [], summary: null, closing: [] };
   return { ...empty, ...parts, resources, sections: sections.filter(({ entries }) => entries.length > 0) };
+}
+
+/** Starts the last sentence of a summary. */
+export const NOT_CHECKED = 'Not checked:';
+
+/** The warnings of the failures that no diagnostic of the view gives already. */
+export function failureTexts({ failures = [], diagnostics }: View): readonly string[] {
+  return failures.filter((failure) => !isToldBy(failure, diagnostics)).map(({ text }) => text);
 }
 
 export function entry(name: string, parts: Partial<Entry> = {}): Entry {

@@ -6,7 +6,7 @@ import { diagnosticKey } from '../human/diagnostics.ts';
 import { withSharedDoubtsOnce } from '../human/group-by-cause.ts';
 import { DANGERS } from '../model/danger-kinds.ts';
 import { detailTexts } from '../model/details.ts';
-import { type Entry, entryHead, lineText, type Section, type Status, type View } from '../model/view.ts';
+import { type Entry, entryHead, failureTexts, lineText, type Section, type Status, type View } from '../model/view.ts';
 import { escapeText, position } from '../text.ts';
 
 /** The facts about the run that the formats for pipelines use. */
@@ -50,9 +50,26 @@ export function findingsOf(view: View): readonly CiFinding[] {
     return { rule: kind, title, severity: 'warning', name, lines: [entryHead(danger)], source };
   });
   const ofEntries = sections.flatMap((section) => section.entries.flatMap((item) => entryFindings(item, section)));
-  return [...ofDangers, ...oneDoubtPerPlace(diagnostics).map((item) => diagnosticFinding(item)), ...ofEntries]
+  return [
+    ...ofDangers,
+    ...failureFindings(view),
+    ...oneDoubtPerPlace(diagnostics).map((item) => diagnosticFinding(item)),
+    ...ofEntries,
+  ]
     .map((finding) => ({ ...finding, source: finding.source && inRepository(finding.source) }))
     .sort((a, b) => ORDER.indexOf(a.severity) - ORDER.indexOf(b.severity));
+}
+
+function failureFindings(view: View): readonly CiFinding[] {
+  const title = 'Incomplete: something could not be read';
+  return failureTexts(view).map((text) => ({
+    rule: 'incomplete',
+    title,
+    severity: 'warning',
+    name: null,
+    lines: [text],
+    source: null,
+  }));
 }
 
 /** A doubtful value gets one annotation, however many steps inherit it. */

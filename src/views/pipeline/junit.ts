@@ -1,6 +1,6 @@
 import { type Diagnostic, isError } from '../../core/diagnostics.ts';
 import { DANGERS } from '../model/danger-kinds.ts';
-import { type Entry, entryHead, type Section, type Status, type View } from '../model/view.ts';
+import { type Entry, entryHead, failureTexts, type Section, type Status, type View } from '../model/view.ts';
 import { block, escapeText } from '../text.ts';
 import { diagnosticFinding, entryTexts, inRepository, type RunContext, summaryTexts } from './findings.ts';
 
@@ -34,6 +34,7 @@ export function renderJunit(view: View, context: RunContext): string {
   const output = [
     ...view.dangers.map((danger) => `${DANGERS[danger.kind].title}: ${entryHead(danger)}`),
     ...view.diagnostics.filter((item) => !isError(item)).flatMap(diagnosticTexts),
+    ...failureTexts(view).map((text) => `warning: ${text}`),
     ...summaryTexts(view),
   ];
   return block([

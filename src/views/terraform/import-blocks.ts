@@ -5,7 +5,7 @@ import type { ImportTarget, UnmanagedEntry } from '../../core/documents/authors-
 import { type OrphansReport, orphansGaps, whyTerraformMayOwn } from '../../core/documents/reports.ts';
 import { compareText } from '../../core/graph.ts';
 import { countMarks } from '../../core/values/redaction-marks.ts';
-import { gapText, toldGaps } from '../model/verdict-line.ts';
+import { gapText, toldGaps } from '../model/gap-words.ts';
 import { count } from '../text.ts';
 import { hclComments, hclString } from './hcl.ts';
 

@@ -16,7 +16,7 @@ test("a stranger's grant is drift, and so is a violation that a policy forbids",
 
 test("drift's gaps count what could not be read, and the usual gap of grants comes last", () => {
   const report = driftReport([driftEntry({ drift: 'unchecked' })], {
-    gaps: [{ reason: 'grants', count: 1 }],
+    gaps: [{ reason: 'grants', count: 1, failed: false }],
     diagnostics: (['METADATA_UNCHECKED', 'GRANTS_UNCHECKED', 'GRANTS_UNCHECKED'] as const).map((code) =>
       diagnostic(code, ''),
     ),
@@ -32,6 +32,6 @@ test("drift's gaps count what could not be read, and the usual gap of grants com
 test('a partial search is a gap of orphans', () => {
   expect(orphansGaps(orphansReport())).toEqual([]);
   expect(orphansGaps(orphansReport({ diagnostics: [diagnostic('PARTIAL_SEARCH', '')] }))).toEqual([
-    { reason: 'unread_assets', count: 1 },
+    { reason: 'unread_assets', count: 1, failed: true },
   ]);
 });

@@ -159,7 +159,7 @@ it("a page colours the label of a step's remark like a field", () => {
 it('warns above the table of orphans that Terraform may own them', () => {
   const resources = [{ urn: 'google:pubsub:topics:projects/p/topics/old', name: 'old', kind: 'pubsub.topics' }];
   const unmanaged = { resources, managed: 0, leftOut: [], notSearched: [] };
-  const gaps = [{ reason: 'unidentified_types', count: 1, names: ['google_future'] }] as const;
+  const gaps = [{ reason: 'unidentified_types', count: 1, failed: false, names: ['google_future'] }] as const;
   const { text } = readPage(pageOf(orphansView(orphansReport({ unmanaged, gaps }), null)));
   expect(text).toMatch(/Terraform may own.*topics\/old/s);
 });

@@ -40,7 +40,13 @@ export const diagnostic = named('diagnostic', {
 });
 export const diagnostics = z.array(diagnostic);
 
-export const notChecked = listOf({ reason: z.enum(GAP_REASONS), count, text, routine: z.optional(z.boolean()) });
+export const notChecked = listOf({
+  reason: z.enum(GAP_REASONS),
+  count,
+  failed: z.boolean(),
+  text,
+  routine: z.optional(z.boolean()),
+});
 
 /** The coverage of a search by `orphans --unmanaged`. */
 export const SEARCHED = {

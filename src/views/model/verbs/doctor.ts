@@ -1,5 +1,5 @@
 import type { CheckStatus, DoctorReport } from '../../../core/documents/reports.ts';
-import { gapsOf } from '../../../core/documents/unchecked-reasons.ts';
+import { judgedGap } from '../../../core/documents/unchecked-reasons.ts';
 import { count, escapeHint, escapeText } from '../../text.ts';
 import { verdictLine } from '../verdict-line.ts';
 import { entry, type Ink, type Status, type View, view } from '../view.ts';
@@ -27,7 +27,11 @@ export function doctorView({ checks }: DoctorReport): View {
     ...(bad === 0 ? [] : [`${count(bad, 'check')} failed`]),
     ...(doubtful === 0 ? [] : [count(doubtful, 'warning')]),
   ];
-  const gaps = gapsOf({ skipped_checks: checks.filter(({ status }) => status === 'skipped').length });
+  const gaps = judgedGap(
+    'skipped_checks',
+    checks.filter(({ status }) => status === 'skipped').map(({ name }) => name),
+    false,
+  );
   const allClear = { whole: 'All is well.', partial: 'No check failed.' };
   const summary = words.length === 0 ? verdictLine(allClear, gaps) : `${words.join(', ')}.`;
   return view({ sections: [{ layout: 'checks', title: 'Checks', entries }], summary });
