@@ -245,6 +245,14 @@ export const FLAGS = {
   issuer: single('--issuer <url>', 'the issuer of ID tokens, for a GitHub or GitLab that you host'),
   yes: toggle('-y, --yes', 'ask nothing, and take the defaults'),
   name: single('--name <name>', "a title for the pull request's comment and the drift issue; give each stack its own"),
+  changedFrom: single(
+    '--changed-from <dir>',
+    "with ci plan and ci apply: only the stacks that differ from this checkout of the change's base, and those that need them",
+  ),
+  latest: single(
+    '--latest <dir>',
+    "with ci apply --changed-from: refuse if a selected stack differs in this checkout of the branch's newest commit",
+  ),
   unapplied: toggle(
     '--unapplied',
     'with ci drift: also plan each stack, and report the merged changes that were not applied',

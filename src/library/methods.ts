@@ -25,6 +25,7 @@ const METHODS = {
   history: async () => (await import('./methods/history.ts')).history,
 
   // Only the command line calls these.
+  ci: async () => (await import('./methods/ci.ts')).selectChanged,
   console: async () => (await import('./methods/console.ts')).openConsole,
   doctor: async () => (await import('./methods/doctor.ts')).doctor,
   exec: async () => (await import('./methods/exec.ts')).exec,

@@ -11,7 +11,7 @@ import { type Flags, flagWords, hasSeveralStacks, reworded, STACKS_FLAGS } from 
 import type { CommandSpec, Invocation } from '../command.ts';
 import type { Host } from '../host/host.ts';
 import { checkingEnvironments } from './ci/guarded-environments.ts';
-import { clockOf, type Job, type JobRequest, type JobRunner } from './ci/job-flags.ts';
+import { clockOf, hasFlag, type Job, type JobRequest, type JobRunner } from './ci/job-flags.ts';
 import { requireStacksInMatrix } from './ci/matrix.ts';
 import { drift, orphans } from './ci/nightly.ts';
 import { apply, exitOfPlanJob, plan } from './ci/plan-and-apply-jobs.ts';
@@ -33,6 +33,8 @@ export const command: CommandSpec = {
     reworded('stacks', 'these stacks of infra.yaml, in one plan'),
     reworded('environments', "this environment's stacks, in one plan"),
     'name',
+    'changedFrom',
+    'latest',
     reworded('confirm', 'with ci apply: apply this digest, instead of the one posted on the merged pull request'),
     'unapplied',
     reworded('color', 'no colour'),
@@ -41,6 +43,7 @@ export const command: CommandSpec = {
     'infra ci plan --stack prod -- --prune',
     'infra ci plan --stacks org,prod -- --prune',
     'infra ci plan --env staging -- --prune',
+    'infra ci plan --env prod -- --prune --changed-from .infra-base',
     'infra ci apply --name prod -- prod.yaml --prune',
     'infra ci orphans --all -- --unmanaged --who',
     'infra ci preview',
@@ -51,16 +54,22 @@ export const command: CommandSpec = {
 async function ci(invocation: Invocation): Promise<ExitCode> {
   const { host, flags } = invocation;
   const [verb = '', ...given] = invocation.operands;
-  const words = [...given, ...flagWords(flags, 'stack', ...STACKS_FLAGS, 'unapplied')];
+  const words = [...given, ...flagWords(flags, 'stack', ...STACKS_FLAGS, 'changedFrom', 'latest', 'unapplied')];
   const name = flags.name ?? defaultName(flags);
   if (!/^\w[\w./-]{0,99}$/.test(name))
     throw failure('USAGE', '--name takes letters, digits, dots, slashes and hyphens.');
-  if (words.some((word) => /^--confirm(=|$)/.test(word)))
+  if (hasFlag(words, '--confirm'))
     throw failure('USAGE', '--confirm after -- would replace the reviewed digest.', 'put it before --');
   if (flags.confirm !== null && verb !== 'apply')
     throw failure('USAGE', `--confirm is for infra ci apply, not for ${verb}.`);
   if (words.includes('--unapplied') && verb !== 'drift')
     throw failure('USAGE', `--unapplied is for infra ci drift, not for ${verb}.`);
+  if (hasFlag(words, '--latest') && verb !== 'apply')
+    throw failure('USAGE', `--latest is for infra ci apply, not for ${verb}.`);
+  if (hasFlag(words, '--changed-from') && verb !== 'plan' && verb !== 'apply')
+    throw failure('USAGE', `--changed-from is for infra ci plan and infra ci apply, not for ${verb}.`);
+  if (hasFlag(words, '--changed-from') && hasFlag(words, '--untrusted'))
+    throw failure('USAGE', "--changed-from can't be used with --untrusted.", 'leave it out of the job for forks');
   if (hasSeveralStacks(flags) && (verb === 'preview' || verb === 'destroy'))
     throw failure(
       'USAGE',

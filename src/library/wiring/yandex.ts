@@ -2,6 +2,7 @@ import { tmpdir } from 'node:os';
 import { dirname } from 'node:path';
 import { VOCABULARIES } from '../../core/cloud-names.ts';
 import { once, textAt } from '../../core/values/value.ts';
+import { readRecorder } from '../../playbook/files/read-recorder.ts';
 import { ConcurrencyLimit } from '../../providers/kit/concurrency-limit.ts';
 import { KeyedMutex } from '../../providers/kit/keyed-mutex.ts';
 import type { OpenedProvider, ProviderRequest } from '../../providers/lifecycle-provider.ts';
@@ -146,6 +147,7 @@ function userDataPlace({ call: { host, flags }, workspace, playbooks }: CloudCon
     },
     allowed: allowedFoldersOf({ host, flags }, workspace.config),
     uid: host.uid,
+    onRead: (path, bytes, mode) => readRecorder.getStore()?.read(path, bytes, mode),
     tempFolder: tmpdir(),
     claim: () => claimOf(host),
     sweep: () => removeLeftCopies(host),

@@ -19,6 +19,7 @@ import {
   type Patterns,
 } from './path-patterns.ts';
 import { MAX_BYTES, TOO_LARGE } from './read-bytes.ts';
+import { readRecorder } from './read-recorder.ts';
 
 const MOST_FILES = 20_000;
 const MOST_BYTES = 2 ** 30;
@@ -118,6 +119,7 @@ export class Walk {
   #add(file: Visit, size: number): void {
     if (size > MAX_BYTES) throw unlisted(`${this.#shown(file)} ${TOO_LARGE}.`, 'exclude it');
     this.#keys.push(file.key);
+    readRecorder.getStore()?.listed(join(this.#root, file.key));
     this.#bytes += size;
     if (this.#keys.length > MOST_FILES) throw this.#tooLarge(`more than ${MOST_FILES} files`);
     if (this.#bytes > MOST_BYTES) throw this.#tooLarge('more than 1 GiB');

@@ -1,6 +1,7 @@
 import { closeSync, createReadStream, openSync, readFileSync, readSync, type Stats, statSync } from 'node:fs';
 import { type DiagnosticError, failure } from '../../core/diagnostics.ts';
 import { withoutPassword } from '../../core/text/urls.ts';
+import { readRecorder } from './read-recorder.ts';
 
 export const MAX_BYTES = 64 * 1024 * 1024;
 export const TOO_LARGE = 'is larger than 64 MiB';
@@ -23,16 +24,17 @@ export const SHELL_PIPE = /^\/dev\/(stdin|fd\/\d+)$|^\/proc\/(self|\d+)\/fd\/\d+
  * DiagnosticError, which calls the file `shownAs`.
  */
 export async function readBytes(path: string, shownAs: string, room?: Buffer): Promise<Buffer> {
-  const isFile = fileInfo(path, shownAs).isFile();
+  const info = fileInfo(path, shownAs);
   let bytes: Buffer | null;
   try {
-    bytes = isFile
+    bytes = info.isFile()
       ? ((room && readInto(room, path)) ?? readFileSync(path))
       : await limitedBytes(createReadStream(path));
   } catch (error) {
     throw unreadable(shownAs, reasonOf(error));
   }
   if (bytes === null) throw unreadable(shownAs, TOO_LARGE);
+  readRecorder.getStore()?.read(path, bytes, info.mode);
   return bytes;
 }
 

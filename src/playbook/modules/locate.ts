@@ -8,6 +8,7 @@ import { didYouMean } from '../../core/text/did-you-mean.ts';
 import { confinement } from '../files/allowed-paths.ts';
 import { isInside } from '../files/globs.ts';
 import { type ModuleFile, readNonEmptyFile } from '../files/playbook-files.ts';
+import { readRecorder } from '../files/read-recorder.ts';
 import { shippedNames, shippedText } from './shipped-modules.ts';
 
 const SHIPPED = /^infra\/([^./]*)$/;
@@ -55,7 +56,7 @@ async function findInPackage(use: string, start: string, { root, allowedFolders,
   if (name === undefined || file === undefined)
     throw failure('INVALID_VALUE', `${use} starts with neither ./, ../ nor a package's name.`, FORMS);
   for (const folder of foldersUpFrom(start)) {
-    const home = join(folder, 'node_modules', name);
+    const home = readRecorder.getStore()?.packageHome(folder, name) ?? join(folder, 'node_modules', name);
     if (isUntrusted) {
       // An untrusted playbook must not learn what is installed elsewhere.
       if (![{ path: root }, ...allowedFolders].some(({ path }) => path === home || isInside(home, path))) continue;

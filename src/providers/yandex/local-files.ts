@@ -22,6 +22,8 @@ export interface FilePlace {
   readonly allowed: readonly AllowedFolder[];
   /** The caller's user id; null where the system has none. */
   readonly uid: number | null;
+  /** Hears of each file that is read. */
+  readonly onRead?: (path: string, bytes: Buffer, mode: number) => void;
 }
 
 /** A problem with a local file. It never quotes the file's content. */
@@ -96,7 +98,7 @@ async function checkedPaths(step: FileStep, place: FilePlace): Promise<ReadonlyM
 export async function readLocalFile(wanted: WantedFile, address: string | undefined, place: FilePlace) {
   try {
     const path = await confinedPath(wanted, place.folderOf?.(address) ?? place.folder, place.allowed);
-    return { path, ...(await readChecked(path, wanted, place.uid)) };
+    return { path, ...(await readChecked(path, wanted, place)) };
   } catch (error) {
     throw error instanceof FileError
       ? error
@@ -141,7 +143,7 @@ async function confinedPath(wanted: WantedFile, folder: string | null, allowed: 
 }
 
 /** Checks and reads through one handle, so the file can't be swapped. Follows no symlink and waits for no pipe. */
-async function readChecked(path: string, wanted: WantedFile, uid: number | null) {
+async function readChecked(path: string, wanted: WantedFile, { uid, onRead }: FilePlace) {
   const handle = await open(path, constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK);
   try {
     const info = await handle.stat();
@@ -152,7 +154,9 @@ async function readChecked(path: string, wanted: WantedFile, uid: number | null)
         throw unsafe(wanted, 'may be read or written by others.', `chmod go= ${wanted.file}`);
     }
     const { buffer, bytesRead } = await handle.read(Buffer.alloc(wanted.maxBytes + 1), 0, wanted.maxBytes + 1, 0);
-    return { content: buffer.subarray(0, bytesRead), problems: otherWriters(wanted, info, uid) };
+    const content = buffer.subarray(0, bytesRead);
+    onRead?.(path, content, info.mode);
+    return { content, problems: otherWriters(wanted, info, uid) };
   } finally {
     await handle.close();
   }

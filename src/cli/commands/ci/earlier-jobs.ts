@@ -23,7 +23,9 @@ export async function earlierChange(job: Job, { digest, json }: VerbResult): Pro
   if (!isUnpublished && (digest === null || read.length === 0)) return null;
   const flags = flagsOfCommand(job);
   const config = await readConfiguration({ host: job.host, flags });
-  const others = neededElsewhere(flags, config);
+  // No job applies a stack that is not selected.
+  const unselected = new Set(job.selection?.stacks.flatMap(({ name, reason }) => (reason === null ? name : [])));
+  const others = neededElsewhere(flags, config).filter((stack) => !unselected.has(stack));
   if (others.length === 0) return null;
 
   job.runner.say(

@@ -1,5 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { Command, CommanderError } from 'commander';
+import type { StackSelection } from '../../../core/documents/stack-selection.ts';
 import type { Clock, Forge } from '../../../forge/forge.ts';
 import type { ExitCode } from '../../../library/exit-codes.ts';
 import { type Flags, METHOD_FLAGS } from '../../../library/flags.ts';
@@ -27,6 +28,12 @@ export interface JobRequest extends Pick<Invocation, 'host' | 'flags'> {
 
 export interface Job extends JobRequest {
   readonly forge: Forge;
+  /** Set under `--changed-from`. The words then name the selected stacks, and lack that flag. */
+  readonly selection?: StackSelection;
+}
+
+export function hasFlag(words: readonly string[], flag: string): boolean {
+  return words.some((word) => word === flag || word.startsWith(`${flag}=`));
 }
 
 /** The flags among the job's words that `plan` knows. The command itself reports a wrong one. */

@@ -4,20 +4,24 @@ import { type JsonObject, listAt, mapAt, objectOf, textAt } from '../../../core/
 import { publishPlan, requireSameInQueue, reviewedDigest } from '../../../forge/plan-comment.ts';
 import { EXIT, type ExitCode } from '../../../library/exit-codes.ts';
 import { count, escapeText } from '../../../views/text.ts';
+import { requireAppliable, runSelected, selectionNotices, withSelection } from './changed-stacks.ts';
 import { earlierChange } from './earlier-jobs.ts';
 import { clockOf, type Job } from './job-flags.ts';
 import { commentOn, deniedReads, explainMissingWrites, missingReads, uncheckedDeletes } from './missing-access.ts';
-import { failedText, isComplete, runVerb, type VerbResult } from './run-verb.ts';
+import { failedText, isComplete, type VerbResult } from './run-verb.ts';
 
 /** A failed plan also replaces the comment, so that no older digest stays on show. */
-export async function plan(job: Job, notices: readonly string[] = []): Promise<ExitCode> {
-  // The job's machine is discarded. Without a saved plan, the command in the comment names the playbooks.
-  const result = await runVerb(job, 'plan', ['--no-save', ...job.words]).catch(async (error: unknown) => {
-    const failed = { markdown: [...notices, failedText('plan')].join('\n\n'), digest: null };
+export async function plan(given: Job, jobNotices: readonly string[] = []): Promise<ExitCode> {
+  const publishFailure = async (error: unknown): Promise<never> => {
+    const failed = { markdown: [...jobNotices, failedText('plan')].join('\n\n'), digest: null };
     // A job that can't sign in may be unable to comment too. The first error is the one to show.
-    await publishPlan(job.forge, job.name, failed).catch(diagnosticsOf);
+    await publishPlan(given.forge, given.name, failed).catch(diagnosticsOf);
     throw error;
-  });
+  };
+  const job = await withSelection(given, 'plan').catch(publishFailure);
+  const notices = [...jobNotices, ...selectionNotices(job)];
+  // The job's machine is discarded. Without a saved plan, the command in the comment names the playbooks.
+  const result = await runSelected(job, 'plan', ['--no-save']).catch(publishFailure);
   const { code, markdown, digest } = result;
   const earlier = await earlierChange(job, result);
   const lacking = await missingReads(job, result.json);
@@ -47,9 +51,11 @@ export function exitOfPlanJob({ code, json }: VerbResult): ExitCode {
   throw blockedFailure('blocked_steps', detail, 'fix the problems that the plan lists');
 }
 
-export async function apply(job: Job): Promise<ExitCode> {
+export async function apply(given: Job): Promise<ExitCode> {
+  const job = await withSelection(given, 'apply');
   const digest = job.flags.confirm ?? (await reviewedDigest(job.forge, job.name, clockOf(job)));
-  const { code, json } = await runVerb(job, 'apply', ['--confirm', digest, '--actor', job.forge.actor, ...job.words]);
+  requireAppliable(job, digest);
+  const { code, json } = await runSelected(job, 'apply', ['--confirm', digest, '--actor', job.forge.actor]);
   await explainMissingWrites(job, json);
   const deferred = deferredIn(json);
   if (deferred.length > 0)

@@ -36,8 +36,12 @@ export async function runVerb(
   words: readonly string[],
   watch?: Watch,
 ): Promise<VerbResult> {
-  const { env } = job.host;
   const { annotations, ...result } = await runUnshown(job, verb, words, watch);
+  return showResult(job, result, annotations);
+}
+
+export async function showResult(job: JobRequest, result: VerbResult, annotations = ''): Promise<VerbResult> {
+  const { env } = job.host;
   const record = recordOf(result.json);
   if (record !== null) job.runner.say(record);
   if (env['GITHUB_ACTIONS']) job.runner.annotate(annotations);

@@ -1,0 +1,197 @@
+// Loads each stack of one checkout offline, and keeps what it has read.
+import { existsSync } from 'node:fs';
+import { join, relative, resolve, sep } from 'node:path';
+import { diagnosticsOf } from '../../../core/diagnostics.ts';
+import { uncheckedIn } from '../../../core/steps/needed-outputs.ts';
+import type { Output } from '../../../core/steps/step.ts';
+import { matchesName } from '../../../core/text/pattern.ts';
+import {
+  type JsonObject,
+  listAt,
+  mapAt,
+  objectOf,
+  omit,
+  sha256Hex,
+  type ValueObject,
+} from '../../../core/values/value.ts';
+import { skippedLog } from '../../../eventlog/stand-in-logs.ts';
+import { checkLocally, prepare } from '../../../plan/prepare/prepare.ts';
+import { ConfigFile } from '../../../playbook/config/config-file.ts';
+import { CONFIG_NAME, PROJECT_KEYS } from '../../../playbook/config/project.ts';
+import { orderOfStacks } from '../../../playbook/config/stacks.ts';
+import { realPathOf } from '../../../playbook/files/allowed-paths.ts';
+import { isInside } from '../../../playbook/files/globs.ts';
+import { readTextFile } from '../../../playbook/files/playbook-files.ts';
+import { readBytes } from '../../../playbook/files/read-bytes.ts';
+import { type ReadRecorder, readRecorder } from '../../../playbook/files/read-recorder.ts';
+import { literalValue } from '../../../playbook/yaml/parse-with-schema.ts';
+import { readStackSource } from '../../playbooks/load-one-stack.ts';
+import { foreseenNeeds } from '../../playbooks/needed-outputs.ts';
+import { openSource, optionsOf } from '../../playbooks/open.ts';
+import type { Call } from '../../run/call.ts';
+import { withPorts } from '../../wiring/providers.ts';
+import { type Configuration, refuseMissedPlaybooks, selectStack } from '../../workspace/configuration.ts';
+
+/** A checksum with the executable bit for each file, by its path in the checkout. */
+export type FileStates = ReadonlyMap<string, string>;
+
+/** The state of a fileset's file that no step opens. */
+export const ONLY_LISTED = 'listed';
+
+export interface StackReading {
+  readonly environment: string | null;
+  /** The values of infra.yaml that can change its resources. */
+  readonly settings: ValueObject;
+  /** After a failure, only those that were read until then. */
+  readonly files: FileStates;
+  readonly sources: readonly string[];
+  readonly doubt: 'fails' | 'files_unknown' | null;
+  readonly outputs: readonly Output[];
+}
+
+export interface Checkout {
+  /** Needed stacks come first. */
+  readonly stacks: ReadonlyMap<string, StackReading>;
+  readonly pipeline: FileStates;
+}
+
+export interface CheckoutRequest {
+  /** Its `cwd` is the checkout, without symbolic links. */
+  readonly call: Call;
+  readonly config: Configuration;
+  /** The job's own checkout. */
+  readonly jobFolder: string;
+  readonly pipelineFiles: readonly string[];
+}
+
+const LOCK_FILES = ['package-lock.json', 'npm-shrinkwrap.json', 'yarn.lock', 'pnpm-lock.yaml'];
+const OWNER_EXECUTES = 0o100;
+
+export async function readCheckout(request: CheckoutRequest): Promise<Checkout> {
+  const { file, project } = request.config;
+  const stacks = new Map<string, StackReading>();
+  if (file !== null && project !== null) {
+    const { root } = new ConfigFile(CONFIG_NAME, PROJECT_KEYS, file, (await readTextFile(file)).text);
+    const written = objectOf(root && literalValue(root));
+    for (const name of orderOfStacks(project.stacks)) {
+      const environment = project.stacks.get(name)?.environment ?? null;
+      stacks.set(name, {
+        environment,
+        settings: settingsOf(written, name),
+        ...(await readStack(request, name, stacks)),
+      });
+    }
+  }
+  const pipeline = new Recording(request);
+  await pipeline.addExisting(request.pipelineFiles);
+  return { stacks, pipeline: pipeline.files };
+}
+
+/** It leaves out the rules, which only judge a plan, and all that concerns other stacks. A new key counts. */
+function settingsOf(written: JsonObject, stack: string): ValueObject {
+  const [environment = null, keys] =
+    Object.entries(mapAt(written, 'environments')).find(([, one]) =>
+      listAt(objectOf(one), 'stacks').some((pattern) => matchesName(String(pattern), stack)),
+    ) ?? [];
+  return {
+    top: omit(written, ['stacks', 'environments', 'policies', 'ignore', 'exempt', 'allow_paths']),
+    entry: omit(mapAt(mapAt(written, 'stacks'), stack), ['policies']),
+    environment,
+    keys: omit(objectOf(keys), ['stacks', 'after', 'policies']),
+  };
+}
+
+async function readStack(request: CheckoutRequest, stack: string, earlier: Checkout['stacks']) {
+  const recording = new Recording(request);
+  const loaded = await readRecorder
+    .run(recording, () => loadStack(request, stack, earlier))
+    .catch((error: unknown) => {
+      diagnosticsOf(error);
+      return { sources: [], doubt: 'fails', outputs: [] } as const;
+    });
+  await recording.addExisting([...recording.lockFiles]);
+  return { ...loaded, files: recording.files };
+}
+
+/** As `validate` loads it, but without its policies and the playbooks of other stacks. Throws DiagnosticError. */
+async function loadStack({ call: given, config: all }: CheckoutRequest, stack: string, earlier: Checkout['stacks']) {
+  const flags = { ...given.flags, stack, offline: true, emulator: false };
+  const call: Call = { ...given, command: 'validate', flags, standInLog: skippedLog('', 'validate') };
+  const config = selectStack(all, stack);
+  await refuseMissedPlaybooks(config);
+  const source = await readStackSource(call, config);
+  const needed = await foreseenNeeds(config, { stackRows: [] }, async (need) => earlier.get(need)?.outputs ?? []);
+  const loaded = await openSource(call, {
+    config,
+    source,
+    options: optionsOf(flags, config),
+    needed,
+    isBystander: true,
+  });
+  const { playbook, options } = loaded;
+  // Some providers open a step's files themselves.
+  const context = { call, workspace: loaded, playbooks: [loaded], mayWrite: false, readOnly: true };
+  await withPorts({ ...context, signal: call.deadline }, (ports) =>
+    checkLocally(ports, prepare(call, playbook, options, 'plan')),
+  );
+  return {
+    sources: [...source.files, ...source.workloads].map(({ path }) => withSlashes(path)),
+    doubt: uncheckedIn(playbook) > 0 ? ('files_unknown' as const) : null,
+    outputs: playbook.outputs ?? [],
+  };
+}
+
+class Recording implements ReadRecorder {
+  readonly files = new Map<string, string>();
+  /** They stand for the versions of the packages, which only the job's checkout has. */
+  readonly lockFiles = new Set<string>();
+  readonly #root: string;
+  readonly #jobFolder: string;
+
+  constructor({ call, jobFolder }: CheckoutRequest) {
+    this.#root = call.host.cwd;
+    this.#jobFolder = jobFolder;
+  }
+
+  read(path: string, bytes: Buffer, mode: number): void {
+    this.files.set(this.#nameOf(path), `${sha256Hex(bytes)} ${mode & OWNER_EXECUTES}`);
+  }
+
+  listed(path: string): void {
+    const name = this.#nameOf(path);
+    if (!this.files.has(name)) this.files.set(name, ONLY_LISTED);
+  }
+
+  packageHome(folder: string, name: string): string {
+    const own = join(folder, 'node_modules', name);
+    const isOurs = folder === this.#root || isInside(folder, this.#root);
+    const below = isOurs ? relative(this.#root, folder) : '';
+    const installed = isOurs && !existsSync(own) ? join(this.#jobFolder, below, 'node_modules', name) : own;
+    if (!existsSync(installed)) return own;
+    for (const lock of LOCK_FILES) this.lockFiles.add(lock).add(join(below, lock));
+    // A workspace's package is a link to a folder of the repository, of which each checkout has its own.
+    const target = realPathOf(installed);
+    const isWorkspace = isInside(target, this.#jobFolder) && !isInstalled(relative(this.#jobFolder, target));
+    if (!isWorkspace) return installed;
+    return existsSync(own) ? target : join(this.#root, relative(this.#jobFolder, target));
+  }
+
+  async addExisting(paths: readonly string[]): Promise<void> {
+    for (const path of paths)
+      await readRecorder.run(this, () => readBytes(resolve(this.#root, path), path).catch(diagnosticsOf));
+  }
+
+  #nameOf(path: string): string {
+    if (isInside(path, this.#root)) return withSlashes(relative(this.#root, path));
+    const borrowed = relative(this.#jobFolder, path);
+    return isInside(path, this.#jobFolder) && isInstalled(borrowed) ? withSlashes(borrowed) : path;
+  }
+}
+
+function isInstalled(path: string): boolean {
+  return path.split(sep).includes('node_modules');
+}
+
+function withSlashes(path: string): string {
+  return path.replaceAll(sep, '/');
+}
