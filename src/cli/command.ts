@@ -1,4 +1,5 @@
 import type { Diagnostic } from '../core/diagnostics.ts';
+import type { Gap } from '../core/documents/unchecked-reasons.ts';
 import type { KnownFindings, Night } from '../core/news/finding-lifecycle.ts';
 import type { ExitCode } from '../library/exit-codes.ts';
 import type { FlagList, Flags } from '../library/flags.ts';
@@ -37,4 +38,5 @@ export interface Watch {
 
 export interface NightReport extends NightViews {
   readonly night: Night;
+  readonly gaps: readonly Gap[];
 }

@@ -3,9 +3,9 @@
 
 import type { Diagnostic } from '../core/diagnostics.ts';
 import { hasPendingWrite, type Plan } from '../core/documents/plan.ts';
-import { judgedGap, namedGap } from '../core/documents/unchecked-reasons.ts';
+import { causesOf, type Gap, type GapReason } from '../core/documents/unchecked-reasons.ts';
 import { groupBy } from '../core/graph.ts';
-import type { CatalogueQuestion, NamingStep, UndeclaredReference } from '../core/steps/name-checks.ts';
+import type { CatalogueQuestion, NamingStep, Unanswered, UndeclaredReference } from '../core/steps/name-checks.ts';
 import { once } from '../core/values/value.ts';
 import type { Planning } from './context.ts';
 import { existingPlaces } from './guard.ts';
@@ -13,8 +13,8 @@ import type { PlanRun } from './plan-run.ts';
 import { isConverging } from './prepare/prepare.ts';
 import type { StepRun } from './step-run.ts';
 
-/** A warning; `unknown` if the read that would tell has failed; `unasked` if its place can't be read yet. */
-type Verdict = Diagnostic | 'unknown' | 'unasked' | null;
+/** A warning, or null if all is well. */
+type Verdict = Diagnostic | Unanswered | null;
 
 interface Checked {
   readonly name: string;
@@ -52,23 +52,23 @@ async function checkNames(planning: Planning, planned: PlanRun) {
   const read = [...references, ...values.flat()].map(({ verdict }) => verdict);
   const warnings = [
     ...findings.flatMap((one) => one.warnings),
-    ...read.filter((one) => one !== null && typeof one !== 'string'),
+    ...read.flatMap((one) => (one === null || isUnanswered(one) ? [] : one)),
   ];
   return {
     warnings: warnings.map((one) => steps.get(one.address ?? '')?.locate(one) ?? one),
-    gaps: [
-      ...namedGap('unread_references', unanswered(references)),
-      ...judgedGap(
-        'unread_catalogues',
-        unanswered(values.flat()),
-        values.flat().some(({ verdict }) => verdict === 'unknown'),
-      ),
-    ],
+    gaps: [...unanswered('unread_references', references), ...unanswered('unread_catalogues', values.flat())],
   };
 }
 
-function unanswered(all: readonly Checked[]): readonly string[] {
-  return [...new Set(all.filter(({ verdict }) => typeof verdict === 'string').map(({ name }) => name))];
+function isUnanswered(verdict: Verdict): verdict is Unanswered {
+  return verdict !== null && 'failure' in verdict;
+}
+
+function unanswered(reason: GapReason, all: readonly Checked[]): readonly Gap[] {
+  const open = all.flatMap(({ name, verdict }) => (isUnanswered(verdict) ? { name, ...verdict } : []));
+  const names = [...new Set(open.map(({ name }) => name))];
+  const causes = causesOf(open.map(({ failure }) => failure));
+  return names.length === 0 ? [] : [{ reason, count: names.length, failed: causes.length > 0, causes, names }];
 }
 
 function namingStep({ step, spec, declaration }: StepRun['item'], run: StepRun | undefined): NamingStep {
@@ -124,11 +124,11 @@ class Review {
     if (ownership.entryOf(reference.urn) !== null || ownership.withId(kind, reference.name).length > 0) return null;
     if (run.provider === null && reference.isStepName) return reference.warning('unread');
     const answer = await this.#isMissing(run, reference);
-    if (answer === 'unknown') return answer;
+    if (typeof answer === 'object') return answer;
     return answer ? reference.warning('missing') : null;
   }
 
-  async #isMissing(run: StepRun, reference: UndeclaredReference): Promise<boolean | 'unknown'> {
+  async #isMissing(run: StepRun, reference: UndeclaredReference): Promise<boolean | Unanswered> {
     // The emulator lacks all that was made outside infra.
     if (run.provider === null || (this.#planning.prepared.options.emulator && !reference.isNear())) return false;
     if (this.#newPlaces.has(reference.place)) return reference.isNear();
@@ -146,7 +146,7 @@ class Review {
   async #answer(run: StepRun, { place, isCustom, ask }: CatalogueQuestion): Promise<Verdict> {
     if (isCustom && this.#planning.prepared.options.emulator) return null;
     const isReadable = place === null || (!this.#newPlaces.has(place) && (await this.#guardAllows(run, place)));
-    return isReadable ? ask() : 'unasked';
+    return isReadable ? ask() : { failure: null };
   }
 
   /** The guard has checked the places of the writes. To check another, it would have to read outside of them. */

@@ -19,6 +19,11 @@ export interface DoctorCheck extends Check {
 export const ok = (name: string, detail: string): DoctorCheck => ({ name, status: 'ok', detail });
 export const skipped = (name: string, detail: string): DoctorCheck => ({ name, status: 'skipped', detail });
 
+/** A check that should have run, and could not. */
+export function prevented(name: string, detail: string): DoctorCheck {
+  return { ...skipped(name, detail), isPrevented: true };
+}
+
 export function failed(name: string, why: Diagnostic): DoctorCheck {
   const { code, hint } = why;
   const detail = advice`${code}: ${why.detail}${hint === null ? '' : advice` (${hint})`}`;

@@ -20,7 +20,7 @@ import type { Translator } from '../core/documents/terraform-import.ts';
 import type { AccessFinding, AccessQuery } from '../core/steps/access-review.ts';
 import type { Declaration, Observation, PresentObservation, Unreadable } from '../core/steps/action-spec.ts';
 import type { PolicyQuery, PolicySurvey } from '../core/steps/authoritative-grants.ts';
-import type { CatalogueQuestion, NamingStep, UndeclaredReference } from '../core/steps/name-checks.ts';
+import type { CatalogueQuestion, NamingStep, Unanswered, UndeclaredReference } from '../core/steps/name-checks.ts';
 import type { AuthSpec, EndpointSpec, GuardSpec } from '../core/steps/step.ts';
 import type { Assessment, Write } from '../core/steps/write-assessment.ts';
 import type { Json, JsonObject, ValueObject } from '../core/values/value.ts';
@@ -108,8 +108,8 @@ export interface ReadSession {
     live: PresentObservation,
   ): Promise<Hint | undefined>;
   read(declaration: Declaration, desired: ValueObject): Promise<ReadResult>;
-  /** True only if the cloud says that the resource does not exist, and `unknown` if the one read fails. */
-  isMissing?(reference: UndeclaredReference): Promise<boolean | 'unknown'>;
+  /** True only if the cloud says that the resource does not exist. It sends one read. */
+  isMissing?(reference: UndeclaredReference): Promise<boolean | Unanswered>;
   /** The questions that a step's new values raise. `all` has the run's steps. Only for clouds that have catalogues. */
   catalogueQuestions?(step: NamingStep, all: readonly NamingStep[]): Promise<readonly CatalogueQuestion[]>;
   /** The policy that an authoritative step covers. A cloud without such steps returns `absent`. */

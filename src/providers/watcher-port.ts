@@ -218,7 +218,7 @@ export function leftOutGrants(all: readonly UncoveredGrant[], reasonOf: (grant: 
 /** The search of a scope that can't be read. `place` is the `home` of its resources, if they have only one. */
 export function failedSearch(scope: string, why: Diagnostic, place: string | null = null): UnmanagedSearch {
   const diagnostics = [{ ...why, severity: 'error' as const }];
-  const failedLists = [{ kind: 'everything', place, why: detailText(why) }];
+  const failedLists = [{ kind: 'everything', place, why: detailText(why), hasDiagnostic: true }];
   return { resources: [], managed: 0, leftOut: [], notSearched: [scope], failedLists, diagnostics };
 }
 

@@ -1,4 +1,5 @@
 import type { DriftReport } from '../../core/documents/reports.ts';
+import { driftGaps } from '../../core/documents/reports.ts';
 import { driftToTell, driftWithoutKnown, onlyNewDrift } from '../../core/news/known-findings.ts';
 import { nightOfDrift, spentIgnoresOf } from '../../core/news/nightly-report.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics, strongest } from '../../library/exit-codes.ts';
@@ -55,6 +56,7 @@ async function show(
     });
   watch?.take({
     night: nightOfDrift(report, flags.strict),
+    gaps: driftGaps(report),
     spentIgnores: spentIgnoresOf(report),
     whole: (waiting) => markdown(driftToTell(report, flags.strict, waiting)),
     news: (waiting) => markdown(onlyNewDrift(driftToTell(report, flags.strict, waiting), flags.strict)),

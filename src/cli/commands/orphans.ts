@@ -1,4 +1,4 @@
-import { hasOrphans } from '../../core/documents/reports.ts';
+import { hasOrphans, orphansGaps } from '../../core/documents/reports.ts';
 import { onlyNewOrphans, orphansToTell, orphansWithoutKnown } from '../../core/news/known-findings.ts';
 import { nightOfOrphans, spentIgnoresOf } from '../../core/news/nightly-report.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics, strongest } from '../../library/exit-codes.ts';
@@ -53,6 +53,7 @@ async function show(
     output.viewIn('markdown', { view: viewOf, diagnostics: report.diagnostics });
   watch?.take({
     night: nightOfOrphans(report),
+    gaps: orphansGaps(report),
     spentIgnores: spentIgnoresOf(report),
     whole: (waiting) =>
       markdown((detail) => orphansView(orphansToTell(report, waiting), removal, { ...detail, now, isWatched: true })),

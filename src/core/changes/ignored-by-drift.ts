@@ -1,3 +1,4 @@
+import type { Diagnostic } from '../diagnostics.ts';
 import type { PlainReason } from '../documents/unchecked-reasons.ts';
 
 /** The classes of fields that `drift` ignores on purpose. Each text completes the line "Left out: ...". */
@@ -16,7 +17,7 @@ export const LEFT_OUT = {
 export const LONGEST_LOGIN_MS = 24 * 60 * 60 * 1000;
 
 /**
- * A part of a live resource that `drift` does not compare. The report lists it under "Not checked" if its reason is a
+ * A part of a live resource that `drift` does not compare. The report lists it as a gap if its reason is a
  * `PlainReason`, and otherwise under "Left out".
  */
 export interface Omission {
@@ -27,6 +28,8 @@ export interface Omission {
    * at all if a stack owns that resource.
    */
   readonly of?: string | undefined;
+  /** For a part whose read has failed. */
+  readonly why?: Diagnostic | undefined;
   /** For an expiring login key: the time at which it expires, in milliseconds since the epoch. */
   readonly expiresAt?: number;
 }

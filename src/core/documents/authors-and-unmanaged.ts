@@ -134,6 +134,8 @@ export interface FailedList {
   readonly place: string | null;
   /** Null if people need not hear of it. */
   readonly why: string | null;
+  /** A diagnostic of the search says why. */
+  readonly hasDiagnostic?: boolean;
   /** The searched project has not enabled the API. The users of its other resources still count as checked. */
   readonly isOfUnusedApi?: boolean;
   /** The only kinds that its resources can use. Default: they may use anything. */

@@ -323,8 +323,16 @@ export function driftGaps({ gaps = [], summary, diagnostics }: DriftReport): rea
 
 export function orphansGaps({ gaps = [], unmanaged, diagnostics }: OrphansReport): readonly Gap[] {
   const unread_assets = Number(diagnostics.some(({ code }) => code === 'PARTIAL_SEARCH'));
-  const { notSearched = [], failedLists = [] } = unmanaged ?? {};
-  return [...gaps, ...gapsOf({ unread_assets }), ...judgedGap('not_searched', notSearched, failedLists.length > 0)];
+  return [...gaps, ...gapsOf({ unread_assets }), ...(unmanaged === undefined ? [] : searchGaps(unmanaged))];
+}
+
+/** A project has no resources of an API that it does not use, so the refusal of that list is no failure. */
+function searchGaps({ notSearched, failedLists = [] }: UnmanagedReport): readonly Gap[] {
+  const failures = failedLists.filter(
+    ({ kind, why, isOfUnusedApi }) => why !== null && (!isOfUnusedApi || kind === 'assets'),
+  );
+  const causes = [...new Set(failures.flatMap(({ why, hasDiagnostic }) => (hasDiagnostic ? [] : (why ?? []))))];
+  return judgedGap('not_searched', notSearched, failures.length > 0).map((gap) => ({ ...gap, causes }));
 }
 
 const UNSEEN_CLAIMS: readonly GapReason[] = ['excluded_states', 'skipped_states', 'unidentified_types'];
@@ -400,6 +408,8 @@ export type CheckStatus = Check['status'];
 
 export interface Check extends Omit<Report<'doctor'>['checks'][number], 'detail'> {
   readonly detail: Hint;
+  /** Of a skipped check: it should have run. Not part of the JSON. */
+  readonly isPrevented?: boolean;
 }
 
 /** Its diagnostics are those of the checks that failed or warned. */

@@ -1,3 +1,5 @@
+import { type Diagnostic, detailText } from '../diagnostics.ts';
+
 /**
  * The reasons for which a run leaves something unchecked. A `failure` is something that the run should have read, and
  * could not. A `limit` is the user's choice, or beyond infra. For `either`, the place that makes the gap decides.
@@ -115,6 +117,10 @@ export function judgedGap(reason: ReasonOf<'either'>, names: readonly string[], 
 
 /** A lost log looks like an empty one. */
 export const NO_LOG: Gap = { reason: 'no_log', count: 1, failed: true };
+
+export function causesOf(failures: readonly (Diagnostic | null | undefined)[]): readonly string[] {
+  return [...new Set(failures.flatMap((why) => (why ? detailText(why) : [])))];
+}
 
 export function isIncomplete(gaps: readonly Gap[]): boolean {
   return gaps.some(({ failed }) => failed);

@@ -30,6 +30,8 @@ export interface UncomparedSecret {
   /** The top-level field that has it. */
   readonly field: string;
   readonly sort: 'linked' | 'supplied' | 'unset';
+  /** Of an `unset` one: the run has its step, so it could have been given the value. */
+  readonly isMissed?: boolean;
 }
 
 /** Without the step, as in a drift check from the log alone, the recorded sources tell a linked secret. */
@@ -43,7 +45,9 @@ export function uncomparedSecretsOf(
     const hasSources = listAt(objectOf(desired), SOURCES).some((one) => textAt(objectOf(one), 'name') === place);
     if (secret === undefined ? hasSources : isFromSteps(secret)) return { address, field, sort: 'linked' };
     const isUnset = memberAt(live.resource, keys) !== undefined && !hasSources && secret?.reveal() === undefined;
-    return { address, field, sort: isUnset ? 'unset' : 'supplied' };
+    return isUnset
+      ? { address, field, sort: 'unset', isMissed: secret?.refs.length === 0 }
+      : { address, field, sort: 'supplied' };
   });
 }
 
@@ -58,6 +62,6 @@ export function secretsGap(secrets: readonly UncomparedSecret[]): readonly Gap[]
   ];
   const [names, unset] = [stepsOf('supplied'), stepsOf('unset')];
   const linked = secrets.filter(({ sort }) => sort === 'linked').length;
-  const failed = unset.length > 0;
+  const failed = secrets.some(({ isMissed }) => isMissed);
   return secrets.length === 0 ? [] : [{ reason: 'secrets', count: secrets.length, failed, names, unset, linked }];
 }

@@ -40,8 +40,13 @@ export interface CatalogueQuestion {
   readonly place: string | null;
   /** People make such entries, so an emulator's catalogue lacks them. */
   readonly isCustom: boolean;
-  /** The warning if the cloud surely lacks the value, and `unknown` if the read fails. */
-  ask(): Promise<Diagnostic | 'unknown' | null>;
+  /** The warning if the cloud surely lacks the value. */
+  ask(): Promise<Diagnostic | Unanswered | null>;
+}
+
+export interface Unanswered {
+  /** Why the read has failed. Null if nothing failed, as when the project or its API does not exist yet. */
+  readonly failure: Diagnostic | null;
 }
 
 export interface NameFindings {

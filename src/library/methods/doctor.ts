@@ -32,7 +32,7 @@ export async function doctor(call: Call, { nodeVersion }: { readonly nodeVersion
   const asked = call.flags.credential === null || call.flags.emulator ? call : await withProviderOfCredential(call);
   const providers = asked.flags.provider === null ? CLOUD_NAMES : [asked.flags.provider];
   for (const provider of providers) findings.push(...(await checkCloud(asked, workspace, provider, applied)));
-  const checks = findings.map(({ name, status, detail }) => ({ name, status, detail: completeAdvice(call, detail) }));
+  const checks = findings.map(({ why: _, detail, ...check }) => ({ ...check, detail: completeAdvice(call, detail) }));
   const problems = findings.flatMap(({ why }) => why ?? []);
   const diagnostics = [...workspace.config.notices, ...completeHints(call, problems)];
   return { format_version: FORMAT_VERSION, command: 'doctor', checks, diagnostics };

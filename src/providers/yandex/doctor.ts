@@ -1,5 +1,5 @@
 import { type Code, diagnostic } from '../../core/diagnostics.ts';
-import { codeOf, type DoctorCheck, failed, identityOf, ok, type Probe, skipped, warned } from '../doctor.ts';
+import { codeOf, type DoctorCheck, failed, identityOf, ok, type Probe, prevented, skipped, warned } from '../doctor.ts';
 import type { InventoryProvider } from '../lifecycle-provider.ts';
 import { checkProgram, findMovedTrees, type OpenYandexRequest, openYandexReader } from './open-provider.ts';
 
@@ -38,7 +38,7 @@ async function checkTrees(request: OpenYandexRequest): Promise<DoctorCheck> {
     return warned(what, diagnostic('UNSUPPORTED', detail, { hint }));
   }
   if (unread.length > 0 || expected.length === 0)
-    return skipped(what, `yc shows no help for ${unread.join(', ') || 'its services'}.`);
+    return prevented(what, `yc shows no help for ${unread.join(', ') || 'its services'}.`);
   return ok(what, `None of ${expected.length} services has another default command tree than v0.`);
 }
 

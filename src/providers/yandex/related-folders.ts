@@ -1,6 +1,8 @@
 // A step's own resource lies in the step's folder. The resources that it uses, and its users, may lie in others.
+
 import { causeOf } from '../../core/diagnostics.ts';
 import type { Declaration } from '../../core/steps/action-spec.ts';
+import type { Unanswered } from '../../core/steps/name-checks.ts';
 import { mapAt, textAt, type ValueObject } from '../../core/values/value.ts';
 import type { Target } from '../read-records.ts';
 import type { KindDefinition } from './kind-types.ts';
@@ -47,12 +49,13 @@ export async function getUsed(kind: KindDefinition, id: string, reads: Reads): P
 }
 
 /** One read. `yc` finds an id in any folder, and a response from another one shows that the resource exists. */
-export async function isMissing(kind: KindDefinition, id: string, reads: Reads): Promise<boolean | 'unknown'> {
+export async function isMissing(kind: KindDefinition, id: string, reads: Reads): Promise<boolean | Unanswered> {
   if (id === reads.yc.settings.folderId) return false;
   try {
     return (await reads.get(kind, id).catch(nullIfGone)) === null;
   } catch (error) {
-    return causeOf(error).code === 'SCOPE_MISMATCH' ? false : 'unknown';
+    const failure = causeOf(error);
+    return failure.code === 'SCOPE_MISMATCH' ? false : { failure };
   }
 }
 

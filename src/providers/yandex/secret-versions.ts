@@ -32,7 +32,8 @@ export async function withStaleVersions(
   for (const [id, ofSecret] of groupBy(variables, (one) => textAt(one, 'id'))) {
     const secret = await discovery(() => readUsed(secrets, id, reads));
     const current = secret.kind === 'failed' ? undefined : secret.found?.currentItem;
-    if (current === undefined) omitted.push({ reason: 'unread_versions', path: VARIABLES });
+    const why = secret.kind === 'failed' ? secret.why : undefined;
+    if (current === undefined) omitted.push({ reason: 'unread_versions', path: VARIABLES, why });
     else warnings.push(...ofSecret.flatMap((variable) => staleWarning(variable, current) ?? []));
   }
   return { ...seen, warnings, omitted: async () => omitted };

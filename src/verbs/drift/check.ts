@@ -133,6 +133,7 @@ async function checkSubject(request: CheckRequest, subject: DriftSubject, around
       .map((omission) => ({
         ...omission,
         path: filter.path(shownPath(omission.path, expected.sensitive)),
+        why: omission.why && shownRemark(omission.why, filter),
         urn,
         step: subject.declaredBy?.address ?? subject.owned?.step ?? undefined,
       })),

@@ -2,7 +2,7 @@ import { LEFT_OUT, LONGEST_LOGIN_MS } from '../../core/changes/ignored-by-drift.
 import { FORMAT_VERSION } from '../../core/documents/enums.ts';
 import type { LeftOut } from '../../core/documents/inventory.ts';
 import { countVerdicts, type DriftEntry, type DriftReport } from '../../core/documents/reports.ts';
-import { type Gap, type GapReason, gapsOf } from '../../core/documents/unchecked-reasons.ts';
+import { causesOf, type Gap, type GapReason, gapsOf } from '../../core/documents/unchecked-reasons.ts';
 import { compareText, groupBy } from '../../core/graph.ts';
 import { secretsGap } from '../../core/secrets/uncompared-secrets.ts';
 import { nameInUrn } from '../../core/steps/address.ts';
@@ -78,6 +78,7 @@ function countOmissions(
   );
   const gaps = counted.map((gap) => {
     if (gap.reason === 'undeclared_values') return { ...gap, items };
+    if (gap.failed) return { ...gap, causes: causesOf(groups.get(gap.reason)?.map(({ why }) => why) ?? []) };
     return OF_INPUTS.includes(gap.reason) ? { ...gap, names: pathsOf(gap.reason) } : gap;
   });
   return { gaps, leftOut };

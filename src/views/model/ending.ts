@@ -25,6 +25,8 @@ export interface Ending {
   /** A text is a whole sentence that claims no all-clear, as in `Drift: 1 modified, 28 in sync.` */
   readonly summary: string | AllClear;
   readonly gaps?: readonly Gap[] | undefined;
+  /** Further words for "Not checked", of limits that are no gaps in the JSON. Escaped. */
+  readonly limits?: readonly string[];
   /** Further results, such as each stack's counts or the list price. They give no advice. */
   readonly facts?: readonly Line[];
   readonly digest?: string | null;
@@ -32,15 +34,21 @@ export interface Ending {
 }
 
 export function ending(
-  { summary, gaps = [], facts = [], digest = null, next = [] }: Ending,
+  { summary, gaps = [], limits = [], facts = [], digest = null, next = [] }: Ending,
   detail: { readonly verbose: boolean },
 ): Pick<View, 'failures' | 'summary' | 'closing'> {
-  const limits = notCheckedWords(gaps, detail.verbose);
+  const unchecked = [...notCheckedWords(gaps, detail.verbose), ...limits].join(detail.verbose ? '; ' : ', ');
   return {
-    failures: failureWarnings(gaps),
-    summary: `${sentenceOf(summary, gaps)}${limits === '' ? '' : ` ${NOT_CHECKED} ${limits}.`}`,
+    failures: failureWarnings(gaps, detail.verbose),
+    summary: `${sentenceOf(summary, gaps)}${unchecked === '' ? '' : ` ${NOT_CHECKED} ${unchecked}.`}`,
     closing: [...distinct(facts), ...(digest === null ? [] : [`Digest: ${digest}`]), ...nextLines(next)],
   };
+}
+
+/** The warnings and the summary, for an output that is no view. */
+export function endingTexts(parts: Pick<Ending, 'summary' | 'gaps'>): readonly string[] {
+  const { failures = [], summary } = ending(parts, { verbose: false });
+  return [...failures.map(({ text }) => `warning: ${text}`), summary ?? ''];
 }
 
 const INCOMPLETE = 'Incomplete';

@@ -131,7 +131,7 @@ const FEW_WORDS: Readonly<Partial<Record<GapReason, Wording>>> = {
   unidentified_types: (number, names) => named(count(number, 'unidentified Terraform resource'), names),
   unchecked_orphans: (_, names) => `orphans of ${shortList(names)} (--stack)`,
   not_searched: (_, names) => (names.length === 0 ? 'some kinds' : kindsText(names)),
-  no_log: () => 'owners (no event log)',
+  no_log: () => 'what infra manages (no event log)',
   not_imported: (number) => `${count(number, 'resource')} not imported`,
   added_rules: (number) => `added rules of ${count(number, 'firewall policy', 'firewall policies')}`,
   project_metadata: (number) => `${count(number, 'item')} of project metadata`,
@@ -171,10 +171,10 @@ const FAILURES: Readonly<Record<FailureReason, Wording>> = {
   unread_references: (_, names) => `${shortList(names)} could not be read, and may not exist.`,
   unread_catalogues: (_, names) => `The catalogue for ${shortList(names)} could not be read.`,
   unread_assets: () => 'The search could not read all resources.',
-  not_searched: (_, names) => `The search left out ${names.length === 0 ? 'some kinds' : kindsText(names)}.`,
+  not_searched: () => 'The search could not list everything.',
   no_log: () => 'There is no event log, or it is empty, so nothing that was applied is checked.',
   unread_log: () => 'A part of the event log could not be read.',
-  skipped_checks: (number) => `${count(number, 'check')} could not run.`,
+  skipped_checks: (number, names) => `${named(count(number, 'check'), names)} could not run.`,
   unread_versions: (number) => `The current version of ${count(number, 'Lockbox secret')} could not be read.`,
   foreign_versions: (number) =>
     `Somebody added a version that may have replaced ${count(number, 'Lockbox entry', 'Lockbox entries')}.`,
@@ -190,6 +190,10 @@ const TOLD_BY: Readonly<Partial<Record<GapReason, (diagnostic: Diagnostic) => bo
   unread_metadata: withCode('METADATA_UNCHECKED'),
   unread_policies: withCode('GRANTS_UNCHECKED'),
   unread_assets: withCode('PARTIAL_SEARCH'),
+  unread_log: ({ unread }) => unread?.hidesFacts === true,
+  skipped_states: withCode('STATE_SKIPPED'),
+  // A refused list has the code of its refusal.
+  not_searched: () => true,
 };
 
 function withCode(wanted: Code) {
@@ -210,19 +214,19 @@ export function toldGaps(gaps: readonly Gap[]): readonly Gap[] {
 }
 
 /** What follows "Not checked:". Without `verbose` it leaves out the failures, which have their warnings. */
-export function notCheckedWords(gaps: readonly Gap[], verbose: boolean): string {
+export function notCheckedWords(gaps: readonly Gap[], verbose: boolean): readonly string[] {
   const told = toldGaps(gaps);
-  if (verbose) return told.map((gap) => (gap.items ? escapeText(gap.items.join(', ')) : gapText(gap))).join('; ');
+  if (verbose) return told.map((gap) => (gap.items ? escapeText(gap.items.join(', ')) : gapText(gap)));
   const limits = told
     .flatMap(limitIn)
     .toSorted((a, b) => Number(b.reason === 'grants') - Number(a.reason === 'grants'));
-  return [...new Set(limits.map(fewWords))].join(', ');
+  return [...new Set(limits.map(fewWords))];
 }
 
-/** Some secrets may lack their value, while the cloud never returns the others. */
+/** The part of a gap that is no failure. A failed search also names what it left out. */
 function limitIn(gap: Gap): Gap | [] {
-  if (!gap.failed) return gap;
-  const { reason, names = [] } = gap;
+  const { reason, failed, names = [] } = gap;
+  if (!failed || reason === 'not_searched') return gap;
   return reason === 'secrets' && names.length > 0 ? { ...gap, count: names.length, linked: 0 } : [];
 }
 
@@ -231,19 +235,24 @@ function fewWords(gap: Gap): string {
 }
 
 export interface FailureWarning {
-  readonly reason: GapReason;
   readonly text: string;
+  /** Whether that warning of the report says the same. */
+  isToldBy(warning: Diagnostic): boolean;
 }
 
-export function failureWarnings(gaps: readonly Gap[]): readonly FailureWarning[] {
+const CAUSES_SHOWN = 2;
+
+export function failureWarnings(gaps: readonly Gap[], verbose: boolean): readonly FailureWarning[] {
   const wordings: Readonly<Partial<Record<GapReason, Wording>>> = FAILURES;
-  return gaps.flatMap((gap) => {
-    const { reason, failed, causes = [] } = gap;
-    const sentences = failed ? [worded(wordings[reason] ?? WORDS[reason], gap), ...causes.map(escapeText)] : [];
-    return failed ? { reason, text: sentences.join(' ') } : [];
-  });
-}
-
-export function isToldBy({ reason }: FailureWarning, diagnostics: readonly Diagnostic[]): boolean {
-  return diagnostics.some((one) => one.severity === 'warning' && TOLD_BY[reason]?.(one) === true);
+  return gaps
+    .filter(({ failed }) => failed)
+    .map((gap) => {
+      const { reason, causes = [] } = gap;
+      const shown = verbose ? causes : causes.slice(0, CAUSES_SHOWN);
+      const more = shown.length < causes.length ? [`-v has ${count(causes.length - shown.length, 'more cause')}.`] : [];
+      return {
+        text: [worded(wordings[reason] ?? WORDS[reason], gap), ...shown.map(escapeText), ...more].join(' '),
+        isToldBy: (warning) => causes.length === 0 && TOLD_BY[reason]?.(warning) === true,
+      };
+    });
 }

@@ -14,7 +14,3 @@ export function verdictLine(verdict: Verdict | string, gaps: readonly Gap[] = []
   const { whole, partial } = typeof verdict === 'string' ? { whole: verdict, partial: verdict } : verdict;
   return ending({ summary: toldGaps(gaps).length === 0 ? whole : partial, gaps }, { verbose }).summary ?? '';
 }
-
-export function withGapTexts(line: string, texts: readonly string[]): string {
-  return texts.length === 0 ? line : `${line} Not checked: ${texts.join(', and ')}.`;
-}

@@ -7,7 +7,7 @@ import type { PlanStep } from '../../core/documents/plan.ts';
 import type { Json } from '../../core/values/value.ts';
 import type { DangerLine } from './danger-kinds.ts';
 import type { EntryDetail } from './details.ts';
-import { type FailureWarning, isToldBy } from './gap-words.ts';
+import type { FailureWarning } from './gap-words.ts';
 import type { OrphanCells } from './orphan-cells.ts';
 import type { PlaceNames } from './place-names.ts';
 
@@ -215,7 +215,8 @@ export const NOT_CHECKED = 'Not checked:';
 
 /** The warnings of the failures that no diagnostic of the view gives already. */
 export function failureTexts({ failures = [], diagnostics }: View): readonly string[] {
-  return failures.filter((failure) => !isToldBy(failure, diagnostics)).map(({ text }) => text);
+  const warnings = diagnostics.filter(({ severity }) => severity === 'warning');
+  return failures.filter(({ isToldBy }) => !warnings.some(isToldBy)).map(({ text }) => text);
 }
 
 export function entry(name: string, parts: Partial<Entry> = {}): Entry {

@@ -3,9 +3,10 @@ import { hintText } from '../../core/command-hints.ts';
 import { isError } from '../../core/diagnostics.ts';
 import type { ImportTarget, UnmanagedEntry } from '../../core/documents/authors-and-unmanaged.ts';
 import { type OrphansReport, orphansGaps, whyTerraformMayOwn } from '../../core/documents/reports.ts';
+import { isIncomplete } from '../../core/documents/unchecked-reasons.ts';
 import { compareText } from '../../core/graph.ts';
 import { countMarks } from '../../core/values/redaction-marks.ts';
-import { gapText, toldGaps } from '../model/gap-words.ts';
+import { failureWarnings, gapText, toldGaps } from '../model/gap-words.ts';
 import { count } from '../text.ts';
 import { hclComments, hclString } from './hcl.ts';
 
@@ -27,12 +28,14 @@ export function renderImportBlocks(
     else unsure.push(`No sure type and id: ${name}${kind === null ? '' : ` (${kind})`}`);
   }
   const doubts = whyTerraformMayOwn(report);
-  const otherGaps = toldGaps(orphansGaps(report)).filter((gap) => !doubts.includes(gap));
+  const gaps = toldGaps(orphansGaps(report));
+  const otherGaps = gaps.filter((gap) => !doubts.includes(gap));
   const paragraphs = [
     hclComments(doubts.map((gap) => `Warning: Terraform may own some of these resources already: ${gapText(gap)}.`)),
+    hclComments(failureWarnings(otherGaps, true).map(({ text }) => `Warning: ${text}`)),
     hclComments(report.diagnostics.filter(isError).map(({ detail, code }) => `Error: ${hintText(detail)} [${code}]`)),
     hclComments([
-      `infra orphans found ${count(blocks.size + unsure.length, 'unmanaged resource')}.`,
+      `infra orphans found ${count(blocks.size + unsure.length, 'unmanaged resource')}.${isIncomplete(gaps) ? ' Incomplete.' : ''}`,
       ...(blocks.size === 0 ? [] : [NEXT_STEP]),
     ]),
     ...[...blocks].sort(compareText),

@@ -1,10 +1,10 @@
 // `ci drift` and `ci orphans`. Findings go into the issue, so the job fails only if its check did.
 import { failure } from '../../../core/diagnostics.ts';
-import { listAt, objectOf, textAt } from '../../../core/values/value.ts';
+import { listAt } from '../../../core/values/value.ts';
 import { DRIFT, FindingsIssue, type IssueTopic, UNOWNED } from '../../../forge/findings-issue.ts';
 import { EXIT, type ExitCode } from '../../../library/exit-codes.ts';
 import { renderMarkdown } from '../../../views/markdown/render.ts';
-import { withGapTexts } from '../../../views/model/verdict-line.ts';
+import { endingTexts } from '../../../views/model/ending.ts';
 import { commentView, issueView } from '../../../views/model/watching/nightly-issue.ts';
 import type { NightReport } from '../../command.ts';
 import type { Job } from './job-flags.ts';
@@ -37,10 +37,6 @@ async function check(job: Job, subject: IssueTopic, words: readonly string[]): P
     body: (lives, room) => renderMarkdown(issueView(report, lives), { command, room }),
     comment: (lives, untold) => renderMarkdown(commentView(report, lives, untold), { command }),
   });
-  const gaps = listAt(json, 'not_checked')
-    .map((gap) => objectOf(gap))
-    .filter((gap) => gap['routine'] !== true)
-    .map((gap) => textAt(gap, 'text'));
-  job.runner.say(withGapTexts(done, gaps));
+  for (const line of endingTexts({ summary: done, gaps: report.gaps })) job.runner.say(line);
   return isComplete(code) ? EXIT.done : code;
 }

@@ -1,7 +1,7 @@
 // Turns a write's new values into questions for Google's catalogues. Only a sure "no" becomes a warning.
 
 import type { Diagnostic } from '../../../core/diagnostics.ts';
-import type { CatalogueQuestion, NamingStep } from '../../../core/steps/name-checks.ts';
+import type { CatalogueQuestion, NamingStep, Unanswered } from '../../../core/steps/name-checks.ts';
 import type { Keys } from '../../../core/value-paths.ts';
 import type { JsonObject } from '../../../core/values/value.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
@@ -50,17 +50,20 @@ function askedValues(step: NamingStep, all: readonly NamingStep[]): Asked[] {
   );
 }
 
-function verdictOn(asked: Asked, answer: Answer<JsonObject>): Diagnostic | 'unknown' | null {
+function verdictOn(asked: Asked, answer: Answer<JsonObject>): Diagnostic | Unanswered | null {
   const { catalogue, value } = asked;
   if (answer.kind === 'failed') {
     const message = answer.status === 404 ? (answer.refusal?.message ?? '') : '';
     const isSureNo = catalogue.notFound?.test(message) === true && message.includes(lastId(value));
-    return isSureNo ? lacks(asked, catalogue.known?.(asked) ?? []) : 'unknown';
+    if (isSureNo) return lacks(asked, catalogue.known?.(asked) ?? []);
+    // The plan may create the project, or enable the API. If it does not, it has a diagnostic for that.
+    const isTooEarly = answer.status === 404 || answer.why.code === 'API_DISABLED';
+    return { failure: isTooEarly ? null : answer.why };
   }
   const offered = catalogue.offered?.(answer.value, asked);
   if (offered === undefined) return misfitIn(asked, answer.value);
   if (offered.some((one) => catalogue.fits?.(value, one) ?? one === value)) return null;
-  return offered.length === 0 ? 'unknown' : lacks(asked, offered);
+  return offered.length === 0 ? { failure: null } : lacks(asked, offered);
 }
 
 function lacks(asked: Asked, known: readonly string[]): Diagnostic {

@@ -7,6 +7,7 @@ import {
   identityReason,
   ok,
   type Probe,
+  prevented,
   skipped,
   warned,
 } from '../../doctor.ts';
@@ -49,7 +50,7 @@ export async function diagnoseGoogle(
   const identity = isShutOut && who.why ? failed(who.name, who.why) : who;
   const reach = available.available
     ? ok(what, "Google's APIs respond.")
-    : skipped(what, 'No API can be called without a token.');
+    : prevented(what, 'No API can be called without a token.');
   return [reach, identity, ...accessFindings(setup, scope)];
 }
 

@@ -35,5 +35,5 @@ async function isMissing({ resourceType, name }: UndeclaredReference, reads: Rea
   const earlier = [request, unrepeated].find((one) => reads.isCached(JSON.stringify(one)));
   const answer = await (earlier === undefined ? aside().get(unrepeated) : reads.get(earlier));
   if (answer.kind !== 'failed') return false;
-  return answer.status === 404 ? true : 'unknown';
+  return answer.status === 404 ? true : { failure: answer.why };
 }

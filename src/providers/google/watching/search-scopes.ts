@@ -87,6 +87,7 @@ function failedList({ kind, place, why, disabled, usedKinds }: RefusedList): Fai
     kind: kind ?? 'assets',
     place: home,
     why: isUntold ? null : detailText(why),
+    hasDiagnostic: !isUntold,
     isOfUnusedApi: isUntold || (home !== null && disabled?.project === idOf(home)),
     usedKinds,
     remedy: kind === null ? searchRemedy(disabled) : undefined,

@@ -1,7 +1,7 @@
 import type { CheckStatus, DoctorReport } from '../../../core/documents/reports.ts';
 import { judgedGap } from '../../../core/documents/unchecked-reasons.ts';
 import { count, escapeHint, escapeText } from '../../text.ts';
-import { verdictLine } from '../verdict-line.ts';
+import { ending } from '../ending.ts';
 import { entry, type Ink, type Status, type View, view } from '../view.ts';
 
 const INKS: Readonly<Record<CheckStatus, Ink>> = { ok: 'add', warn: 'warning', fail: 'error', skipped: 'dim' };
@@ -27,12 +27,17 @@ export function doctorView({ checks }: DoctorReport): View {
     ...(bad === 0 ? [] : [`${count(bad, 'check')} failed`]),
     ...(doubtful === 0 ? [] : [count(doubtful, 'warning')]),
   ];
-  const gaps = judgedGap(
-    'skipped_checks',
-    checks.filter(({ status }) => status === 'skipped').map(({ name }) => name),
-    false,
-  );
-  const allClear = { whole: 'All is well.', partial: 'No check failed.' };
-  const summary = words.length === 0 ? verdictLine(allClear, gaps) : `${words.join(', ')}.`;
-  return view({ sections: [{ layout: 'checks', title: 'Checks', entries }], summary });
+  const skipped = checks.filter(({ status }) => status === 'skipped');
+  const gapOf = (failed: boolean) =>
+    judgedGap(
+      'skipped_checks',
+      skipped.filter(({ isPrevented = false }) => isPrevented === failed).map(({ name }) => name),
+      failed,
+    );
+  const allClear = { verdict: skipped.length === 0 ? 'All is well' : 'No check failed', counts: '' };
+  const end =
+    words.length === 0
+      ? { summary: allClear, gaps: [...gapOf(true), ...gapOf(false)] }
+      : { summary: `${words.join(', ')}.`, gaps: gapOf(true) };
+  return view({ sections: [{ layout: 'checks', title: 'Checks', entries }], ...ending(end, { verbose: false }) });
 }

@@ -2,7 +2,7 @@ import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { type LeftOut, partialListLines } from '../../../core/documents/inventory.ts';
 import type { Gap } from '../../../core/documents/unchecked-reasons.ts';
 import { count } from '../../text.ts';
-import { verdictLine } from '../verdict-line.ts';
+import { endingTexts } from '../ending.ts';
 
 export interface ImportReport {
   readonly provider: string;
@@ -62,6 +62,9 @@ function terraformNotes(steps: number, { path, resources, unmanaged, plan }: Ter
   return [
     ...summary,
     ...plan.differing.map(({ address, change }) => `${address}: the plan says ${change}.`),
-    verdictLine(`${plan.steps - plan.differing.length} of ${plan.steps} steps are as declared.`, plan.gaps),
+    ...endingTexts({
+      summary: `${plan.steps - plan.differing.length} of ${plan.steps} steps are as declared.`,
+      gaps: plan.gaps,
+    }),
   ];
 }

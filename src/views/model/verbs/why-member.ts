@@ -1,8 +1,8 @@
 import type { Access, AccessReport } from '../../../core/documents/access-report.ts';
 import { objectOf } from '../../../core/values/value.ts';
 import { count, escapeText } from '../../text.ts';
+import { ending } from '../ending.ts';
 import { valueText } from '../values.ts';
-import { gapText, withGapTexts } from '../verdict-line.ts';
 import { type Entry, type EntrySection, entry, list, type View, view } from '../view.ts';
 import { targetWords } from '../words.ts';
 
@@ -17,7 +17,7 @@ export function accessView(report: AccessReport): View {
     title: `Access of ${escapeText(member)} on ${targetWords(target)}${stack === null ? '' : `, stack ${escapeText(stack)}`}`,
     sections: [section('Groups', memberships), section('Roles', roles), list('Searched', 'dim', places)],
     diagnostics,
-    summary: withGapTexts(verdictOf(report), gapTexts(report)),
+    ...ending({ summary: verdictOf(report), gaps: report.gaps, limits: limitsOf(report) }, { verbose: false }),
   });
 }
 
@@ -41,12 +41,11 @@ function verdictOf({ roles, memberships, searched }: AccessReport): string {
   return `Found ${found}${all.length === 0 ? '' : `, ${unowned} of them owned by no stack`}.`;
 }
 
-function gapTexts({ gaps, searched, unsearchedGroups, memberships }: AccessReport): readonly string[] {
+function limitsOf({ searched, unsearchedGroups, memberships }: AccessReport): readonly string[] {
   const nameless = memberships.filter(({ group }) => group === null).map(({ resource }) => resource);
   return [
-    ...gaps.map(gapText),
-    ...(searched === null ? [] : ['the grants on resources that are not listed as searched']),
-    ...(unsearchedGroups.length === 0 ? [] : [`the members of ${escapeText(unsearchedGroups.join(', '))}`]),
-    ...(nameless.length === 0 ? [] : [`the roles of ${escapeText(nameless.join(', '))}, whose address is not known`]),
+    ...(searched === null ? [] : ['grants on other resources']),
+    ...(unsearchedGroups.length === 0 ? [] : [`members of ${escapeText(unsearchedGroups.join(', '))}`]),
+    ...(nameless.length === 0 ? [] : [`roles of ${escapeText(nameless.join(', '))} (address unknown)`]),
   ];
 }

@@ -69,7 +69,8 @@ async function keysOfProject(
   reads: Reads,
 ): Promise<readonly Setting[]> {
   const baseline = history?.memory?.baseline;
-  const items = checksUndeclared || (isWritten && baseline === undefined) ? await projectItems(project, reads) : null;
+  const items =
+    checksUndeclared || (isWritten && baseline === undefined) ? (await projectItems(project, reads)).items : null;
   return SSH_ITEMS.flatMap((name) => {
     const path = `project.metadata[${name}]`;
     const item = items?.find(({ key }) => key === name) ?? {};

@@ -1,5 +1,7 @@
 // The settings of other resources that can override those of a machine, or of a firewall policy's rule.
+
 import type { Omission } from '../../../../core/changes/ignored-by-drift.ts';
+import type { Diagnostic } from '../../../../core/diagnostics.ts';
 import { valueAt } from '../../../../core/value-paths.ts';
 import { type JsonObject, listOf, objectOf, textAt, type ValueObject } from '../../../../core/values/value.ts';
 import { isEntryOfStep } from '../../generic/model/guarding-lists.ts';
@@ -26,20 +28,23 @@ const ITEMS = 'commonInstanceMetadata.items';
 /** The items that run code on every machine of a project, or open its serial console. */
 const OPENS_MACHINES = /(startup|shutdown|specialize)-script|^serial-port-enable$/;
 
-/** Null if they can't be read. */
-export async function projectItems(project: string, reads: Reads): Promise<readonly JsonObject[] | null> {
+/** The items are null if they can't be read. */
+export async function projectItems(
+  project: string,
+  reads: Reads,
+): Promise<{ readonly items: readonly JsonObject[] | null; readonly why?: Diagnostic }> {
   const path = `compute/v1/projects/${segment(project)}`;
   const answer = await reads.get({ service: 'compute.googleapis.com', method: 'GET', path });
-  if (answer.kind === 'ok') return listOf(valueAt(answer.value, ITEMS)).map(objectOf);
+  if (answer.kind === 'ok') return { items: listOf(valueAt(answer.value, ITEMS)).map(objectOf) };
   // The same host has just served the machine, so only an endpoint that lacks this method responds like that.
-  return answer.status === 404 || answer.isErrorPage ? [] : null;
+  return answer.status === 404 || answer.isErrorPage ? { items: [] } : { items: null, why: answer.why };
 }
 
 /** The metadata items of the machine's project that can let somebody in, and that its baseline does not have. */
 export async function itemsOfProject({ name }: Live, reads: Reads): Promise<readonly Omission[]> {
   const project = projectOf(name);
-  const items = await projectItems(project, reads);
-  if (items === null) return [{ reason: 'unread_metadata', path: ITEMS }];
+  const { items, why } = await projectItems(project, reads);
+  if (items === null) return [{ reason: 'unread_metadata', path: ITEMS, why }];
   return items
     .map((item) => textAt(item, 'key'))
     .filter((key) => OPENS_MACHINES.test(key))
