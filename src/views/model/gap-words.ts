@@ -86,7 +86,7 @@ const WORDS: Readonly<Record<GapReason, Wording>> = {
   other_providers: (number, names, gap) =>
     `${count(number, 'resource')} of other providers (${[names.join(', '), ...otherCloudWords(gap)].join('; ')})`,
   leaving_instances: (number, names) => `${count(number, 'tainted or deposed instance')} (${names.join(', ')})`,
-  grants: () => 'unmanaged IAM grants (--grants reads them)',
+  grants: () => 'grants that others made (--grants reads them)',
 };
 
 function unknownAgentWords(number: number, list: string): string {

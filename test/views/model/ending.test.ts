@@ -17,7 +17,7 @@ test('limits leave the all-clear, and have a few words each', () => {
 
 test('-v has the whole words', () => {
   expect(summaryOf([SECRET, plainGap('grants', 1)], true)).toBe(
-    'No drift: 29 in sync. Not checked: the secret of step key (a new value is sent only with a new revision); unmanaged IAM grants (--grants reads them).',
+    'No drift: 29 in sync. Not checked: the secret of step key (a new value is sent only with a new revision); grants that others made (--grants reads them).',
   );
 });
 
