@@ -148,7 +148,7 @@ async function unansweredIn(
 
 export function emitSummary(ports: EnginePorts, plan: Plan): void {
   const { summary, digest, undeclared, output_changes, deferred, gaps } = plan;
-  ports.emit({ type: 'plan_summary', summary, digest, undeclared, output_changes, deferred, gaps });
+  ports.emit({ type: 'plan_summary', summary, digest, undeclared, output_changes, deferred, gaps, run: plan });
 }
 
 function gapsOfPlan({ prepared, logGap, ownership, ports }: Planning, { steps, excluded }: PlanRun): readonly Gap[] {

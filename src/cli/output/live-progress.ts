@@ -4,7 +4,7 @@ import { progressLine } from '../../views/human/progress.ts';
 import { outcomeRow } from '../../views/human/sections.ts';
 import { fitted, visibleWidth } from '../../views/human/wrap-lines.ts';
 import { outcomeClass } from '../../views/model/plan/outcome.ts';
-import { finishedEntry, withoutSteps } from '../../views/model/verbs/apply.ts';
+import { applyTitle, finishedEntry, withoutSteps } from '../../views/model/verbs/apply.ts';
 import { block } from '../../views/text.ts';
 import type { Invocation } from '../command.ts';
 import { type Host, hostWith, type OutputStream, styleOf } from '../host/host.ts';
@@ -15,7 +15,11 @@ const FIRST_FRAME_MS = 300;
 const MOST_ROWS = 12;
 
 /** Progress on a terminal: finished steps scroll past, and the running ones are redrawn below them. */
-export async function liveProgress({ host: outer, flags }: Invocation, activity: Activity): Promise<Progress> {
+export async function liveProgress(
+  { host: outer, flags, operands }: Invocation,
+  command: string,
+  activity: Activity,
+): Promise<Progress> {
   const terminal = outer.stderr;
   const style = () => styleOf(terminal, outer.env, flags);
   // The cursor can't go back to lines that have scrolled out of the window.
@@ -24,11 +28,13 @@ export async function liveProgress({ host: outer, flags }: Invocation, activity:
   const host = hostSharing(outer, area);
   const log = await openStderrLog(host, flags);
   const finished = new Set<string>();
+  let title = '';
 
   const scrollPast = (step: AppliedStep): void => {
     if (outcomeClass(step) !== 'done') return;
     const entry = finishedEntry(step);
     const options = { ...style(), verbose: false, showReads: false };
+    if (finished.size === 0) host.stderr.write(fitted(block([title]), options));
     finished.add(entry.name);
     const name = flags.verbose ? entry.name : activity.nameOf(step.address);
     host.stderr.write(fitted(block([outcomeRow({ ...entry, name }, options)]), options));
@@ -39,6 +45,8 @@ export async function liveProgress({ host: outer, flags }: Invocation, activity:
     log,
     show: (event) => {
       activity.observe(event, host.now());
+      if (event.type === 'plan_summary' && event.run !== undefined)
+        title = applyTitle(command, event.run, { namesPlaybooks: operands.length > 0 });
       if (event.type === 'step_outcome') scrollPast(event.step);
       // A failure is told at once. Its cause follows in the report.
       const isFailure =

@@ -16,7 +16,7 @@ export async function openProgress(invocation: Invocation, command: string, isSt
   const readsTerminal = command === 'console';
   const hasScreen = host.stderr.isTTY && host.env['TERM'] !== 'dumb' && flags.logFormat === 'pretty';
   if (hasScreen && !flags.quiet && !isStreaming && !readsTerminal)
-    return (await import('./live-progress.ts')).liveProgress(invocation, activity);
+    return (await import('./live-progress.ts')).liveProgress(invocation, command, activity);
 
   const log = await openStderrLog(host, flags);
   const isShort = flags.logFormat === 'pretty' && !flags.verbose && !isStreaming;

@@ -4,7 +4,7 @@ import type { Words } from '../steps/action-spec.ts';
 import type { DeferredStack } from '../steps/step.ts';
 import type { SearchCoverage, UnmanagedEntry } from './authors-and-unmanaged.ts';
 import type { LeftOut } from './inventory.ts';
-import type { AppliedStep, Outcome, OutputChange, PlanStep, PlanSummary } from './plan.ts';
+import type { AppliedStep, Outcome, OutputChange, PlanStep, PlanSummary, RunHead } from './plan.ts';
 import type { DriftEntry, OrphanEntry, UncoveredGrant } from './reports.ts';
 import type { PrintedEvent } from './schemas/events.ts';
 import type { Printed } from './schemas/parts.ts';
@@ -18,6 +18,8 @@ export type EngineEvent =
   | (Omit<PrintedEvent<'plan_summary'>, 'summary' | 'not_checked'> & {
       readonly summary: PlanSummary;
       readonly gaps?: readonly Gap[] | undefined;
+      /** For the title that a terminal shows before the first step ends. */
+      readonly run?: RunHead;
     })
   | (PrintedEvent<'step_start'> & { readonly words?: Words | undefined })
   | { readonly type: 'step_outcome'; readonly step: AppliedStep }

@@ -134,6 +134,9 @@ export interface AppliedStep extends PlanStep, Omit<Printed<typeof OUTCOME_KEYS>
   readonly asPlanned?: Pick<PlanStep, 'dangers' | 'diagnostics'>;
 }
 
+/** The subject of a run, which its title names. */
+export type RunHead = Pick<Plan, 'stacks' | 'playbook' | 'playbooks' | 'target' | 'mode' | 'replay'>;
+
 /** The confirmed plan, with each step's outcome. */
 export interface ApplyReport
   extends Omit<Plan, 'steps' | 'summary'>,

@@ -9,7 +9,7 @@ import { briefPlan } from './brief-plan.ts';
 import { diagnosticsBlock } from './diagnostics.ts';
 import { folded } from './fold-entries.ts';
 import { withSharedDoubtsOnce, withSharedNotesOnce } from './group-by-cause.ts';
-import { sectionLines } from './sections.ts';
+import { sectionLines, withOneOutcomeTable } from './sections.ts';
 import { type HumanOptions, paint } from './style.ts';
 import { commandLines, fitted, pasteLine, type Room, sentenceLines, summaryLines } from './wrap-lines.ts';
 
@@ -17,7 +17,8 @@ const SCREEN_LINES = 24;
 
 /** A terminal shows the end of a long output, so the dangers stand next to the summary. */
 export function renderText(whole: View, options: HumanOptions): string {
-  const view = withStepNames(shortened(whole, options), options.names);
+  const named = withStepNames(shortened(whole, options), options.names);
+  const view = { ...named, sections: withOneOutcomeTable(named.sections) };
   const leading = view.sections.filter((section) => section.layout !== 'steps' && section.followsTitle);
   const title = view.title === null ? [] : [view.title];
   const ending = [

@@ -23,7 +23,6 @@ function headingLines(section: Section, options: HumanOptions): readonly string[
     case 'list':
       return [paint(options, section.ink ?? 'bold', counted)];
     case 'names':
-    case 'outcomes':
       return [paint(options, section.ink ?? 'bold', `${counted}:`)];
     case 'table':
       return [paint(options, 'bold', section.title.toUpperCase())];
@@ -90,19 +89,60 @@ function foldLines(item: Entry, options: HumanOptions): readonly string[] {
   return [head, ...bodyLines(item, '    ', options)];
 }
 
-const ADDRESS_COLUMN = 32;
+/** The widths of the names and of the outcomes. A longer cell moves only the rest of its own row. */
+interface Columns {
+  readonly name: number;
+  readonly outcome: number;
+}
+
+/** For a row that is printed before the others are known. */
+const USUAL_COLUMNS: Columns = { name: 32, outcome: 'created'.length };
+const WIDEST: Columns = { name: 40, outcome: 'not started'.length };
+const NARROWEST_NAMES = 16;
+const ROW_MARGINS = '  + '.length + 2 + 2;
+
+/** In text, the outcomes of an apply are one table below the title: each row has its own outcome. */
+export function withOneOutcomeTable(sections: readonly Section[]): readonly Section[] {
+  const [first, ...others] = sections.filter((one): one is EntrySection => one.layout === 'outcomes');
+  if (first === undefined) return sections;
+  const table = { ...first, followsTitle: true, entries: [first, ...others].flatMap(({ entries }) => entries) };
+  return [table, ...sections.filter(({ layout }) => layout !== 'outcomes')];
+}
 
 function outcomeLines(entries: readonly Entry[], options: HumanOptions): readonly string[] {
+  const columns = columnsOf(entries, options);
+  return entries.flatMap((item) => [outcomeRow(item, options, columns), ...bodyLines(item, INDENT, options)]);
+}
+
+/** In a window, the names leave room for the kinds. */
+function columnsOf(entries: readonly Entry[], { hasWindow, width }: HumanOptions): Columns {
+  const widest = (texts: readonly string[], limit: number) =>
+    columnWidth(
+      texts.filter((text) => displayWidth(text) <= limit),
+      limit,
+    );
+  const cells = entries.flatMap((item) => item.cells ?? []);
+  const outcome = widest(
+    cells.map((one) => one.outcome),
+    WIDEST.outcome,
+  );
+  const kinds = cells.flatMap(({ subjects }) => subjects.slice(1, 2));
+  const room = hasWindow ? width - ROW_MARGINS - outcome - widest(kinds, width) : WIDEST.name;
+  const limit = cells.length === 0 ? USUAL_COLUMNS.name : Math.max(NARROWEST_NAMES, room);
   const names = entries.map(({ name }) => name);
-  const column = columnWidth(names, ADDRESS_COLUMN);
-  return entries.flatMap((item) => [outcomeRow(item, options, column), ...bodyLines(item, INDENT, options)]);
+  return { name: widest(names, limit), outcome };
 }
 
 /** One row, with as much of the text as the window takes. A log gets all of it. */
-export function outcomeRow(item: Entry, options: HumanOptions, column = ADDRESS_COLUMN): string {
-  const rows = [item.text, ...(item.briefs ?? [])].map((text) => `${pad(item.name, column)}  ${text}`);
+export function outcomeRow(item: Entry, options: HumanOptions, columns = USUAL_COLUMNS): string {
+  const { cells, text, briefs = [] } = item;
+  const texts = cells?.subjects.map((one) => `${pad(cells.outcome, columns.outcome)}  ${one}`.trimEnd()) ?? [
+    text,
+    ...briefs,
+  ];
+  const rows = texts.map((one) => `${pad(item.name, columns.name)}  ${one}`);
   const fits = (row: string) => !options.hasWindow || displayWidth(`    ${row}`) <= options.width;
-  return `  ${paint(options, item.ink, item.sign)} ${rows.find(fits) ?? `${item.name}  ${item.briefs?.at(-1) ?? item.text}`}`;
+  return `  ${paint(options, item.ink, item.sign)} ${rows.find(fits) ?? `${item.name}  ${texts.at(-1)}`}`;
 }
 
 const STATUS_COLUMN = 8;

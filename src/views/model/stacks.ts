@@ -1,6 +1,6 @@
 // How a view names its stacks: in the title, and in the parts that only `--all` and `--stacks` have.
 import { shortList } from '../../core/diagnostics.ts';
-import { hasDeferred, type Plan, type PlanStep } from '../../core/documents/plan.ts';
+import { hasDeferred, type Plan, type PlanStep, type RunHead } from '../../core/documents/plan.ts';
 import type { DriftReport } from '../../core/documents/reports.ts';
 import { escapeText, stackPhrase } from '../text.ts';
 import { type Detail, type EntrySection, entry, type Line, list } from './view.ts';
@@ -38,7 +38,7 @@ const MODES = { live: '', offline: ', offline', mixed: ', partly offline' } as c
 /** The title of a plan, or of the report of its apply: `Plan of stack dev on the emulator`. */
 export function runTitle(
   verb: keyof typeof TITLES,
-  run: Pick<Plan, 'stacks' | 'playbook' | 'playbooks' | 'target' | 'mode' | 'replay'>,
+  run: RunHead,
   { namesPlaybooks = false }: Pick<Detail, 'namesPlaybooks'>,
 ): string {
   const [word, ...preposition] = TITLES[verb];

@@ -77,6 +77,8 @@ export interface Entry {
   readonly separator?: string | undefined;
   /** Ever shorter forms of the text, for a row that must fit a window. */
   readonly briefs?: readonly string[] | undefined;
+  /** Its cells in the table of an apply: the outcome, and ever shorter forms of the subject. */
+  readonly cells?: { readonly outcome: string; readonly subjects: readonly string[] } | undefined;
   /** Ever shorter forms of the first detail, for a long list in a narrow window. */
   readonly briefDetails?: readonly string[] | undefined;
   /** A mark before the name: `+`, `fail`. */

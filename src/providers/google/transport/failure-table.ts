@@ -274,7 +274,7 @@ const TABLE: readonly FailureRule[] = [
   {
     when: [{ status: 500 }, { status: 502 }, { status: 503 }],
     code: 'UNAVAILABLE',
-    cause: 'The API returned a server error.',
+    cause: ({ call }) => (call === null ? '' : 'The API returned a server error.'),
   },
 ];
 

@@ -127,5 +127,7 @@ function explain(details: Details): Pick<ApiFailure, 'diagnostic' | 'concerns'> 
     hint: typeof hint === 'function' ? hint(details) : hint,
     retryable: RETRYABLE.includes(code),
   });
-  return { diagnostic: why, concerns: concernOf(details, code) };
+  // Google answers INTERNAL for a container that does not start, too. The cloud itself is then available.
+  const summary = code === 'UNAVAILABLE' && details.call === null ? 'The operation failed' : why.summary;
+  return { diagnostic: { ...why, summary }, concerns: concernOf(details, code) };
 }

@@ -61,7 +61,7 @@ export function partlyDone(
     address: result.why.address,
     urn: result.why.urn,
     hint,
-    ...(succeeded.length > 0 && { cause: 'between_requests' }),
+    cause: succeeded.length > 0 ? 'between_requests' : 'failed_operation',
   });
   const stopped = result.kind === 'stale' ? { kind: 'failed' as const, why: result.why } : result;
   return { ...stopped, partly, ...(reached === null ? {} : { reached }) };

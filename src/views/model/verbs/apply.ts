@@ -2,18 +2,21 @@ import { type Diagnostic, detailText, isError, problemKey } from '../../../core/
 import {
   type AppliedStep,
   type ApplyReport,
+  type ChangeKind,
   hasDeferred,
   isPending,
   type Outcome,
+  type RunHead,
   summarizeOutcomes,
   unprunedIn,
 } from '../../../core/documents/plan.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { pendingWords } from '../../../core/steps/readiness.ts';
-import { count, escapeText, nonZero } from '../../text.ts';
+import { escapeText, nonZero } from '../../text.ts';
 import { type DangerLine, dangerGroups } from '../danger-kinds.ts';
 import { otherStacksSentence, stepDangerLines, withoutQuoted, withoutValuesIn } from '../dangers.ts';
 import { type EntryDetail, fieldDetail } from '../details.ts';
+import { ending, type NextStep } from '../ending.ts';
 import { countedOutputs, outputChangeSections, outputCounts, outputsSection } from '../outputs.ts';
 import { type PlaceNames, titled, titledDiagnostics, titledWords, valuesOf } from '../place-names.ts';
 import {
@@ -32,8 +35,7 @@ import { forbiddenLines, heldLines, holdRemedies, stoppedLines } from '../plan/s
 import { formerAddresses, knownAs, undeclaredResources, undeclaredSection } from '../plan/undeclared.ts';
 import { namedText } from '../resource-names.ts';
 import { stepResource } from '../resources.ts';
-import { deferredNames, deferredSection, deferredSentence, playbookPaths, stackLines, stackWords } from '../stacks.ts';
-import { verdictLine } from '../verdict-line.ts';
+import { deferredNames, deferredSection, deferredSentence, runTitle, stackLines } from '../stacks.ts';
 import {
   type Detail,
   type Entry,
@@ -46,7 +48,7 @@ import {
   view,
   wantsEverything,
 } from '../view.ts';
-import { duration, kindOf, MARKS, subjectSentence, targetWords } from '../words.ts';
+import { duration, kindOf, MARKS, subjectSentence } from '../words.ts';
 import type { PlanOptions } from './plan.ts';
 
 const INKS: Readonly<Record<OutcomeClass, Ink>> = { done: 'add', idle: 'dim', undone: 'error', open: 'warning' };
@@ -56,13 +58,12 @@ const DONE = 'Done';
 interface ApplyOptions extends PlanOptions {
   /** `infra recover` with the flags of this run. */
   readonly recoverCommand: string;
-  /** `infra plan` with the flags of this run, for its deferred stacks. */
-  readonly planCommand?: string;
+  /** `infra plan` with the flags of this run. */
+  readonly planCommand: string;
 }
 
 export function applyView(report: ApplyReport, given: ApplyOptions): View {
   const options = { ...given, places: report.place_names };
-  const title = `${TITLES[report.command]} ${playbookPaths(report)} on ${targetWords(report.target)}`;
   const run = wantsEverything(options) ? [escapeText(`run ${report.execution_id}`)] : [];
   const doubtOf = (step: AppliedStep) => (statusOf(step) === 'failed' ? doneWords(step) : null);
   const dangersOf = (all: readonly AppliedStep[]) =>
@@ -75,15 +76,14 @@ export function applyView(report: ApplyReport, given: ApplyOptions): View {
     title: heading,
     entries: steps.filter((step) => outcomeClass(step) === wanted).map((step) => outcomeEntry(step, options)),
   });
-  const done = section(DONE, 'done');
   const named = knownAs(steps, report, options);
   const outputs = [outputsSection(report), ...outputChangeSections(report)];
   return view({
-    title: [escapeText(title), ...stackWords(report), ...run].join(', '),
+    title: [applyTitle(report.command, report, options), ...run].join(', '),
     dangers,
     plannedDangers: () => dangersOf(report.steps.map((step) => ({ ...step, ...step.asPlanned }))),
     sections: [
-      { ...done, followsTitle: !options.verbose && done.entries.length === listed },
+      section(DONE, 'done'),
       section('Not done', 'undone'),
       section('Uncertain or still running', 'open'),
       ...(options.verbose ? [section('Unchanged', 'idle')] : []),
@@ -94,24 +94,31 @@ export function applyView(report: ApplyReport, given: ApplyOptions): View {
     resources: () => [...steps.map(stepResource), ...undeclaredResources(report)],
     labels: formerAddresses(report),
     diagnostics: report.diagnostics.filter(({ code }) => options.verbose || code !== 'ROLLBACK_ON_FAILURE'),
-    summary:
-      verdictLine(`Result: ${outcomeCounts(report)}.`, report.gaps, options) +
-      pendingSentence(report.steps) +
-      otherStacksSentence(report.steps.filter(mayHaveHappened), 'changed') +
-      deferredSentence(report),
-    closing: [
-      ...stackLines(report, options, (own) =>
-        outcomeCounts({ ...report, ...own, summary: summarizeOutcomes(own.steps) }),
-      ),
-      ...(options.verbose ? [] : unlistedWaits(report.steps, options)),
-      ...preflightSummary(report.steps),
-      ...(report.head === null || !wantsEverything(options) ? [] : [`Last log row: ${escapeText(report.head)}`]),
-      ...heldLines(named, listed, options),
-      ...stoppedLines(named, listed, options),
-      ...forbiddenLines(named, options),
-      ...continuation(report, options),
-      ...deferredLines(report, options),
-    ],
+    ...ending(
+      {
+        summary:
+          `Result: ${outcomeCounts(report)}.` +
+          pendingSentence(report.steps) +
+          otherStacksSentence(report.steps.filter(mayHaveHappened), 'changed') +
+          deferredSentence(report),
+        // The plan has shown the limits.
+        gaps: report.gaps?.filter(({ failed }) => failed || options.verbose),
+        facts: [
+          ...stackLines(report, options, (own) =>
+            outcomeCounts({ ...report, ...own, summary: summarizeOutcomes(own.steps) }),
+          ),
+          ...(options.verbose ? [] : unlistedWaits(report.steps, options)),
+          ...preflightSummary(report.steps),
+          ...(report.head === null || !wantsEverything(options) ? [] : [`Last log row: ${escapeText(report.head)}`]),
+          ...heldLines(named, listed, options),
+          ...stoppedLines(named, listed, options),
+          ...forbiddenLines(named, options),
+          ...holdRemedies(report.steps),
+        ],
+        next: continuation(report, options),
+      },
+      options,
+    ),
   });
 }
 
@@ -144,18 +151,18 @@ export function finishedEntry(step: AppliedStep): Entry {
   return { ...outcomeEntry(step, { verbose: false, showReads: false }), diagnostics: [] };
 }
 
-/** The report without the finished steps of these names, unless they have a warning or were rolled back since. */
+/** The report without its title and the finished steps of these names, unless they have a warning or were rolled back. */
 export function withoutSteps(report: View, names: ReadonlySet<string>): View {
   const isTold = ({ name, status, diagnostics }: Entry) =>
     names.has(name) && status === 'changes' && diagnostics.length === 0;
   const told = new Set(report.sections.flatMap(({ entries }) => entries.filter(isTold).map(({ name }) => name)));
-  if (told.size === 0) return report;
+  if (names.size === 0) return report;
   const sections = report.sections.map((section) => {
     if (section.layout !== 'outcomes' || section.title !== DONE) return section;
     const entries = section.entries.filter(({ name }) => !told.has(name));
-    return { ...section, title: 'Done, with remarks', followsTitle: false, entries };
+    return { ...section, entries };
   });
-  return view({ ...report, sections });
+  return view({ ...report, title: null, sections });
 }
 
 /** The report without the warnings and dangers of the plan above it. After a failure, it keeps the dangers. */
@@ -206,18 +213,24 @@ function mayHaveHappened(step: AppliedStep): boolean {
   return kind !== 'undone' || hasScheduledDestruction(step) || (step.change === 'replace' && step.outcome === 'failed');
 }
 
-const TITLES = { plan: 'Apply of', apply: 'Apply of', adopt: 'Adoption of', destroy: 'Destruction of' } as const;
+export function applyTitle(command: string, run: RunHead, detail: Pick<Detail, 'namesPlaybooks'>): string {
+  return runTitle(command === 'destroy' || command === 'adopt' ? command : 'apply', run, detail);
+}
+
+/** A shorter time is shown only with `-v`. */
+const NOTABLE_MS = 10_000;
 
 function outcomeEntry(step: AppliedStep, { verbose, names, places }: Detail): Entry {
   const kind = outcomeClass(step);
-  const took = step.duration_ms > 0 ? `, ${duration(step.duration_ms)}` : '';
+  const took = step.duration_ms >= (verbose ? 1 : NOTABLE_MS) ? duration(step.duration_ms) : '';
+  const timed = (text: string) => [text, took].filter(Boolean).join(', ');
   const subject = titled(places, (titleOf) => subjectSentence(step, titleOf));
-  const diagnostics = step.diagnostics.filter(
+  const diagnostics = withoutWaysOn(step).filter(
     (item) => verbose || item.severity !== 'note' || (kind !== 'done' && !isRoutineNote(step, item)),
   );
   return entry(escapeText(step.address), {
-    text: `${doneWords(step)}: ${namedText(subject, names)}${took}`,
-    briefs: [`${doneWords(step)}: ${kindOf(step)}${took}`, `${doneWords(step)}${took}`],
+    text: `${doneWords(step)}: ${timed(namedText(subject, names))}`,
+    cells: { outcome: doneWords(step), subjects: [namedText(subject, names), kindOf(step), ''].map(timed) },
     sign: signOf(step),
     ink: INKS[kind],
     status: statusOf(step),
@@ -230,6 +243,12 @@ function outcomeEntry(step: AppliedStep, { verbose, names, places }: Detail): En
     tally: step.outcome === 'deleted' ? 'deleted' : undefined,
     ...keeping(step),
   });
+}
+
+/** The report's ending has the one way on for a step that is partly done. */
+function withoutWaysOn(step: AppliedStep): readonly Diagnostic[] {
+  const retry = needsNewPlan(step) ? { retryable: null } : {};
+  return step.diagnostics.map((one) => ({ ...one, ...retry, hint: one.code === 'PARTLY_DONE' ? null : one.hint }));
 }
 
 const STATUSES: Readonly<Record<OutcomeClass, Status>> = {
@@ -275,21 +294,20 @@ function outcomeCounts(report: ApplyReport): string {
   const isRecorded = (step: AppliedStep) => isPending(step) && step.change === 'none' && doubtAbout(step) === null;
   const recorded = steps.filter((step) => step.outcome === 'noop' && isRecorded(step) && !staysForOthers(step)).length;
   const counts = nonZero({
-    changed: summary.changed,
-    deleted: summary.deleted,
+    ...changeCounts(steps),
     [`gone with ${carried === 1 ? 'its' : 'their'} container`]: carried,
     adopted: summary.adopted,
-    'recorded in the log only': recorded,
-    'already as declared': summary.noop - recorded - doubted.length - left,
+    'recorded with no cloud change': recorded,
+    unchanged: summary.noop - recorded - doubted.length - left,
     'left to another stack': left,
     ...countDoubts(doubted),
     'already gone': summary.absent - absent - carried,
     read: summary.read,
     held: summary.held,
-    blocked: summary.blocked,
     'scheduled for destruction': scheduled,
     failed: summary.failed - scheduled,
     refused: summary.refused,
+    blocked: summary.blocked,
     'rolled back': summary.rolled_back,
     'still running': summary.pending,
     uncertain: summary.uncertain,
@@ -301,13 +319,31 @@ function outcomeCounts(report: ApplyReport): string {
   return [...counts, ...outputCounts(report)].join(', ') || 'nothing to do';
 }
 
+const DONE_AS: Readonly<Partial<Record<ChangeKind, string>>> = {
+  create: 'created',
+  move: 'moved',
+  undelete: 'undeleted',
+  replace: 'replaced',
+  delete: 'deleted',
+};
+
+/** By the plan's verbs, and in its order. */
+function changeCounts(steps: readonly AppliedStep[]): Readonly<Record<string, number>> {
+  const counts: Record<string, number> = { created: 0, changed: 0, moved: 0, undeleted: 0, replaced: 0, deleted: 0 };
+  for (const { outcome, change } of steps) {
+    const words = outcome === 'changed' ? (DONE_AS[change] ?? outcome) : outcome;
+    if (outcome === 'changed' || outcome === 'deleted') counts[words] = (counts[words] ?? 0) + 1;
+  }
+  return counts;
+}
+
 /** Confirming the same digest again retries these. Other outcomes need a new plan. */
 const RESUMABLE: ReadonlySet<Outcome> = new Set<Outcome>(['failed', 'rolled_back', 'pending', 'uncertain']);
 
-/** The rest of such a create is an update, which the confirmed digest does not cover. */
+/** The resource exists now. Its repair is an update, which the confirmed digest does not cover. */
 function isHalfCreated({ change, outcome, diagnostics }: AppliedStep): boolean {
   const stays = (change === 'create' || change === 'replace') && outcome !== 'rolled_back';
-  return stays && diagnostics.some(({ cause }) => cause === 'between_requests');
+  return stays && diagnostics.some(({ cause }) => cause === 'between_requests' || cause === 'failed_operation');
 }
 
 /** The same digest would fail again, and an edit of the template changes the digest. */
@@ -315,31 +351,34 @@ function hasFailedTemplate({ outcome, diagnostics }: AppliedStep): boolean {
   return outcome === 'failed' && diagnostics.some((found) => isError(found) && found.code.startsWith('TEMPLATE_'));
 }
 
-function continuation({ steps, summary, digest }: ApplyReport, options: ApplyOptions): readonly Line[] {
-  if (steps.some((step) => RESUMABLE.has(step.outcome) || isNotStarted(step))) {
-    const recovery = `The next run first reads the cloud to learn how the uncertain requests ended; \`${options.recoverCommand}\` does only that.`;
-    const uncertain = summary.uncertain > 0 ? [recovery] : [];
-    if (digest === null) return uncertain;
-    const isHalfway = steps.some(isHalfCreated);
-    if (isHalfway || steps.some(hasFailedTemplate)) {
-      const fix = isHalfway ? 'A create stopped halfway. Fix the cause' : 'Fix the template';
-      const plan = options.planCommand === undefined ? [] : [{ command: options.planCommand }];
-      return ['', ...uncertain, `${fix}, plan again, and confirm the new digest.`, ...plan];
-    }
-    const command = `${options.applyCommand} --confirm ${digest}`;
-    return ['', ...uncertain, 'To go on with the remaining steps, if nothing else has changed:', { command }];
-  }
-  if (summary.blocked > 0 || summary.refused > 0)
-    return [
-      '',
-      'The remaining steps were refused or are blocked. Fix the cause, plan again, and confirm the new digest.',
-    ];
-  return summary.held === 0
-    ? []
-    : [`${count(summary.held, 'step')} held: an apply leaves held steps alone.`, ...holdRemedies(steps)];
+function needsNewPlan(step: AppliedStep): boolean {
+  return isHalfCreated(step) || hasFailedTemplate(step);
 }
 
-function deferredLines(report: ApplyReport, { planCommand: command }: ApplyOptions): readonly Line[] {
-  if (!hasDeferred(report) || command === undefined) return [];
-  return ['', `Deferred, and not applied: ${deferredNames(report)}. To go on, review a new plan:`, { command }];
+const FIX_AND_PLAN = 'Fix the cause, then plan again:';
+
+function continuation(report: ApplyReport, options: ApplyOptions): readonly NextStep[] {
+  const { steps, summary, digest } = report;
+  // `destroy` and `adopt` print their own plan.
+  const isOwnPlan = report.command === 'destroy' || report.command === 'adopt';
+  const planAgain = (label: string) => ({
+    label,
+    lines: [{ command: isOwnPlan ? options.applyCommand : options.planCommand }],
+  });
+  if (steps.some((step) => RESUMABLE.has(step.outcome) || isNotStarted(step))) {
+    const recovery = {
+      label: 'To learn only how the uncertain requests ended:',
+      lines: [{ command: options.recoverCommand }],
+    };
+    const uncertain = summary.uncertain > 0 ? [recovery] : [];
+    if (digest === null) return uncertain;
+    if (steps.some(needsNewPlan)) return [planAgain(FIX_AND_PLAN), ...uncertain];
+    const command = `${options.applyCommand} --confirm ${digest}`;
+    return [
+      { label: 'To go on with the remaining steps, if nothing else has changed:', lines: [{ command }] },
+      ...uncertain,
+    ];
+  }
+  if (summary.blocked > 0 || summary.refused > 0) return [planAgain(FIX_AND_PLAN)];
+  return hasDeferred(report) ? [planAgain(`To apply ${deferredNames(report)}, review a new plan:`)] : [];
 }
