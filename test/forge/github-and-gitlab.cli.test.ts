@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { FORGES } from '../support/ci/forge.ts';
 import { ended, openPull } from '../support/ci/pull.ts';
 
-const APPLIED = ended(0, '2 changed');
+const APPLIED = ended(0, '2 created');
 
 describe.each(FORGES)('%s', (kind) => {
   async function merged(plans = 1) {

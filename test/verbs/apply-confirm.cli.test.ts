@@ -14,7 +14,7 @@ it('applies a stored plan by its digest, once', async () => {
   const digest = await planned(cwd);
   const first = await infraInside(['apply', '--emulator', '--confirm', digest], { cwd });
   expect(first.code).toBe(0);
-  expect(first.stdout).toContain('Result: 1 changed.');
+  expect(first.stdout).toContain('Result: 1 created.');
   const again = await infraInside(['apply', '--emulator', '--confirm', digest, '--format', 'json'], { cwd });
   expect(again.code).toBe(0);
   expect(JSON.parse(again.stdout)).toMatchObject({ command: 'apply', summary: { changed: 0, noop: 1 } });

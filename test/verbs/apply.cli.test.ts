@@ -20,7 +20,7 @@ describe('apply on a terminal without a digest', () => {
     expect(code).toBe(0);
     expect(host.questions).toHaveLength(1);
     expect(stdout).toContain('1 to create');
-    expect(stdout).toContain('1 changed.');
+    expect(stdout).toContain('1 created.');
     expect(stdout).not.toMatch(/[0-9a-f]{64}|--confirm/);
   });
 

@@ -29,12 +29,17 @@ export async function liveProgress(
   const log = await openStderrLog(host, flags);
   const finished = new Set<string>();
   let title = '';
+  let hasTitle = false;
 
+  const showTitle = (): void => {
+    if (!hasTitle) host.stderr.write(fitted(block([title]), style()));
+    hasTitle = true;
+  };
   const scrollPast = (step: AppliedStep): void => {
     if (outcomeClass(step) !== 'done') return;
     const entry = finishedEntry(step);
     const options = { ...style(), verbose: false, showReads: false };
-    if (finished.size === 0) host.stderr.write(fitted(block([title]), options));
+    showTitle();
     finished.add(entry.name);
     const name = flags.verbose ? entry.name : activity.nameOf(step.address);
     host.stderr.write(fitted(block([outcomeRow({ ...entry, name }, options)]), options));
@@ -51,13 +56,15 @@ export async function liveProgress(
       // A failure is told at once. Its cause follows in the report.
       const isFailure =
         event.type === 'step_outcome' && event.step.duration_ms > 0 && outcomeClass(event.step) !== 'done';
+      if (isFailure) showTitle();
       const line =
         isFailure || (flags.verbose && event.type === 'operation') ? progressLine(event, flags, activity.nameOf) : null;
       if (line !== null) log.progress(event, line);
     },
     awaitAuthors: (change) => activity.awaitAuthors(change),
     unseen: (view) => {
-      if (finished.size > 0) host.stderr.write('\n');
+      if (!hasTitle) return view;
+      host.stderr.write('\n');
       return withoutSteps(view, finished);
     },
     stop: () => area.stop(),

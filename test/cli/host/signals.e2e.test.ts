@@ -70,7 +70,7 @@ describe('an interrupted apply', () => {
     const { code, stderr, stdout } = await running.ended;
     expect(stderr).toContain('Interrupted: nothing new starts; waiting for f1.');
     expect(code).toBe(expected);
-    expect(stdout).toMatch(/Done \(2\):[\s\S]*f1[\s\S]*Not done \(2\):[\s\S]*f2 +not started[\s\S]*f3 +not started/);
+    expect(stdout).toMatch(/f1 +created[\s\S]*f2 +not started[\s\S]*f3 +not started/);
     expect(stdout).toContain(`infra apply --confirm ${digest}`);
     expect(locks()).toEqual([]);
     const again = await infraInside(['apply', '--confirm', digest], settings());
@@ -86,7 +86,7 @@ describe('an interrupted apply', () => {
     child.kill('SIGINT');
     const { code, stdout } = await ended;
     expect(code).toBe(7);
-    expect(stdout).toContain('Uncertain or still running');
+    expect(stdout).toMatch(/\? f1 +(uncertain|still running)/);
     expect(locks()).toEqual([]);
     const again = await infraInside(['apply', '--confirm', digest], settings());
     expect(again.code).toBe(0);

@@ -52,8 +52,10 @@ describe('progress on a terminal', () => {
     const screen = await text();
     for (const id of ['one', 'two', 'three', 'slow0'])
       expect(screen.match(new RegExp(`\\+ ${id}\\b`, 'g'))).toHaveLength(1);
-    expect(screen).not.toMatch(/creating|applying|planning|Done \(/);
-    expect(screen).toContain('Result: 4 changed.');
+    expect(screen).not.toMatch(/creating|applying|planning/);
+    expect(screen.match(/^Apply /gm)).toHaveLength(1);
+    expect(screen.indexOf('Apply ')).toBeLessThan(screen.search(/\+ \w+ +created/));
+    expect(screen).toContain('Result: 4 created.');
   });
 
   it('keeps its live lines within a low window', async () => {
@@ -67,7 +69,7 @@ describe('progress on a terminal', () => {
   it('lists the finished steps in the report under --quiet', async () => {
     const { ended, text } = await slowApply(0, 24, '--quiet');
     await ended;
-    expect((await text()).match(/created: /g)).toHaveLength(3);
+    expect((await text()).match(/ {2}created {2}/g)).toHaveLength(3);
   });
 });
 
@@ -90,7 +92,7 @@ it.each([
   const flags = way === 'with --confirm' ? ['--confirm', await cloud.digestOf('plan')] : [];
   const { host, text } = terminal(cloud.folder, environment(cloud.folder, cloud.env()), 120);
   await runCli(['apply', 'playbook.yaml', ...flags], host);
-  const [, report = ''] = (await text()).split(/^Apply of .*, stack prod$/m);
+  const [, report = ''] = (await text()).split(/^Apply of stack prod .*$/m);
   expect(report).toContain('Result:');
   expect(report.split('Roles gained')).toHaveLength(times + 1);
   expect(host.questions).toEqual(flags.length > 0 ? [] : [expect.stringContaining('This changes stack prod.')]);

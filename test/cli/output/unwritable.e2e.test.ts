@@ -21,7 +21,7 @@ it('an apply reports a full disk for --out once, and not as a usage error', asyn
   const { cwd, apply } = await planned();
   const ended = await infra([...apply, '-q', '--out', 'json=/dev/full'], { cwd });
   expect(ended.code).toBe(6);
-  expect(ended.stdout).toContain('1 changed.');
+  expect(ended.stdout).toContain('1 created.');
   expect(ended.stderr.match(/ENOSPC/g)).toHaveLength(1);
   expect(ended.stderr).toContain('OUTPUT_WRITE');
   expect(await infraInside(apply, { cwd })).toMatchObject({ code: 0 });

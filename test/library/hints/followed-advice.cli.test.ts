@@ -164,7 +164,7 @@ test('a create that stopped halfway is advised a new plan, and not its stale dig
     action: { kind: 'fail', failure: { code: 'PermissionDenied', message: 'denied' } },
   });
   const text = await printed(`apply --stack prod --confirm ${digest}`);
-  expect(text).toContain('confirm the new digest. infra plan --stack prod');
+  expect(text).toContain('then plan again: infra plan --stack prod');
   expect(text).not.toContain(`--confirm ${digest}`);
   cloud.fake.clearFaults();
   await cloud.confirm('apply --stack prod');

@@ -29,7 +29,7 @@ test('one digest builds all lasting stacks, with an output that only the apply k
   });
   const { code, output } = await stacks.runFlat(`apply --confirm ${plan.digest}`);
   expect(code, output).toBe(0);
-  expect(output).toContain('dev: 2 changed org: 1 changed, 2 outputs published prod: 2 changed');
+  expect(output).toContain('dev: 2 created org: 1 created, 2 outputs published prod: 2 created');
   expect(stacks.cloud.readText('.infra/eventlog.jsonl')).not.toMatch(/"(org|dev|prod):/);
 
   stacks.cloud.resetRequests();
@@ -140,7 +140,7 @@ test('a failure stops only its dependants, and the same digest does the rest', a
     'dev:project': 'failed',
   });
   stacks.cloud.emulator.clearFaults();
-  expect(await stacks.runFlat(`apply --all --confirm ${digest}`)).toMatchObject(ended(0, '2 changed'));
+  expect(await stacks.runFlat(`apply --all --confirm ${digest}`)).toMatchObject(ended(0, '2 created'));
 });
 
 test('an address starts with its stack, and a URN stays one', async () => {

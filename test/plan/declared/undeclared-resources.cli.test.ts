@@ -127,7 +127,7 @@ it('the report of a prune lists a resource that is still there once, as held', a
     '--confirm',
     plan.digest ?? '',
   ]);
-  expect(stdout).toMatch(/Not done \(1\):\n.*media +held/);
+  expect(stdout).toMatch(/media +held/);
   expect(stdout).toContain('1 deleted, 1 held.');
   expect(stdout).not.toContain('No longer declared');
 });

@@ -109,5 +109,5 @@ test('a create whose resource was deleted before a run saw its operation end nam
   const [, abandon = ''] =
     /infra (recover .*?--abandon \S+)/.exec(await stacks.confirmFlat('apply --stack dev', 7)) ?? [];
   expect((await stacks.runFlat(abandon)).code).toBe(0);
-  expect(await stacks.confirmFlat('apply --stack dev')).toContain('1 changed');
+  expect(await stacks.confirmFlat('apply --stack dev')).toContain('1 created');
 });

@@ -59,7 +59,7 @@ test('a stored plan needs only its digest, and a plan that is not stored only it
   stacks.writeWorkflow([bucket()]);
   expect((await stacks.runFlat('plan --stack dev --no-save')).output).toContain('infra apply --stack dev --confirm');
   const { digest } = await stacks.cloud.json('plan --stack dev');
-  expect(await stacks.runFlat(`apply --confirm ${digest}`)).toMatchObject(ended(0, '1 changed'));
+  expect(await stacks.runFlat(`apply --confirm ${digest}`)).toMatchObject(ended(0, '1 created'));
 });
 
 test.each([

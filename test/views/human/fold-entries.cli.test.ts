@@ -38,7 +38,7 @@ describe('a failed step', () => {
     const apply = ['apply', 'playbook.yaml', '--confirm', (await cloud.plan()).plan.digest ?? ''];
     const { stdout } = await cloud.run(apply);
     expect(timesIn(stdout, 'error[')).toBe(1);
-    expect(stdout).toContain('Not done (2)');
+    expect(stdout).toMatch(/Result: .*1 failed, 1 blocked/);
     expect(stdout).toContain('It blocks 1 step [BLOCKED]: last');
     expect((await cloud.run([...apply, '-v'])).stdout).toContain('error[BLOCKED]: The step is blocked (dependency)');
   });

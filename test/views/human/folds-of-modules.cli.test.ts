@@ -123,7 +123,7 @@ test('the counts of a fold, the summary and the result agree, and progress has t
   const { plan, report, progress } = await reports(cloud, 'plan', '--prune');
   expect(plan).toContain('- red: delete 1 resource, and 7 go with their container (-v lists them)');
   expect(plan).toContain('0 to change, 1 to delete, 7 to go with their container; 1 already as declared.');
-  expect(report).toContain('Result: 1 deleted, 7 gone with their container, 1 already as declared.');
+  expect(report).toContain('Result: 1 deleted, 7 gone with their container, 1 unchanged.');
   expect(progress).toContain('red/home: deleted');
   expect(progress).not.toMatch(/^google:|already gone/m);
 });
@@ -133,7 +133,7 @@ test('a step that is only recorded counts alike in the plan and in the result', 
   write(cloud, project, team('red', { protect: false }));
   const { plan, report } = await reports(cloud, 'plan');
   expect(plan).toContain('8 to record in the log only; 1 already as declared.');
-  expect(report).toContain('Result: 8 recorded in the log only, 1 already as declared.');
+  expect(report).toContain('Result: 8 recorded with no cloud change, 1 unchanged.');
 });
 
 test('the dangers name each lost data store once, and -v has the whole warning', async () => {

@@ -63,7 +63,7 @@ test('an apply leaves a row for each resource, and a new image plans as one chan
   const playbook = base + callers('{{ steps.app.outputs.url }}/events');
   const { plan, apply, write, run } = shop(playbook);
   const rows = /^Apply of .*\n((?:.+\n)+)/m.exec((await apply({ COLUMNS: '80' })).stdout)?.[1]?.trimEnd() ?? '';
-  expect(rows.split('\n').filter((row) => /^ {2}\+ \S+ .*\d m?s$/.test(row))).toHaveLength(23);
+  expect(rows.split('\n').filter((row) => /^ {2}\+ \S+ +(created|enabled|added|set)\b/.test(row))).toHaveLength(23);
   expect(widerThan(80, rows)).toEqual([]);
 
   write(playbook.replace(IMAGE, `${IMAGE}:v2`));

@@ -24,6 +24,7 @@ export const PLAIN = {
   showReads: false,
   applyCommand: 'infra apply org.yaml',
   recoverCommand: 'infra recover',
+  planCommand: 'infra plan org.yaml',
 };
 
 const BASE: PlanStep = {

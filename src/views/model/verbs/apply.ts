@@ -156,7 +156,6 @@ export function withoutSteps(report: View, names: ReadonlySet<string>): View {
   const isTold = ({ name, status, diagnostics }: Entry) =>
     names.has(name) && status === 'changes' && diagnostics.length === 0;
   const told = new Set(report.sections.flatMap(({ entries }) => entries.filter(isTold).map(({ name }) => name)));
-  if (names.size === 0) return report;
   const sections = report.sections.map((section) => {
     if (section.layout !== 'outcomes' || section.title !== DONE) return section;
     const entries = section.entries.filter(({ name }) => !told.has(name));

@@ -83,7 +83,7 @@ test.each(FORGES)('%s: a pull request gets its preview and one comment, until it
   const topic = 'projects/acme-shop-preview/topics/events-pr-1';
   const pull = forge.open();
   const first = await push(pull);
-  expect(first).toMatchObject(ended(0, '2 changed'));
+  expect(first).toMatchObject(ended(0, '2 created'));
   expect(first.output).toMatch(/This was run \d+\. Last log row: \d+:[0-9a-f]{64}/);
   pull.head = forge.commit();
   expect(await push(pull)).toMatchObject({ code: 0 });

@@ -79,7 +79,7 @@ test.each(RELEASED)(
       return stdout + stderr;
     };
     await run({ name: 'pull_request', pull });
-    expect(await run(forge.merge(pull))).toContain('3 changed');
+    expect(await run(forge.merge(pull))).toContain('3 created');
     expect(await run({ name: 'schedule' })).toContain('No drift issue is open');
   },
 );

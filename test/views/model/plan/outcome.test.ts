@@ -10,7 +10,7 @@ test.each<[string, string, AppliedStep]>([
   ['not started', 'undone', appliedStep('skipped', { change: 'create' })],
   ['already gone', 'idle', appliedStep('absent', { change: 'none' })],
   ['not there, not adopted', 'undone', appliedStep('absent', { reconcile: 'adopt', present: false })],
-  ['blocked, not tried', 'undone', appliedStep('blocked', {})],
+  ['blocked', 'undone', appliedStep('blocked', {})],
   ['partly done', 'undone', appliedStep('blocked', { diagnostics: [diagnostic('PARTLY_DONE', 'One of two.')] })],
   ['uncertain: sent, but not confirmed', 'open', appliedStep('uncertain', {})],
   [

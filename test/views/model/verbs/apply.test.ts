@@ -1,5 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { diagnostic } from '../../../../src/core/diagnostics.ts';
+import { gapsOf } from '../../../../src/core/documents/unchecked-reasons.ts';
+import { failureOfOperationError } from '../../../../src/providers/google/transport/failures.ts';
+import { partlyDone } from '../../../../src/providers/google/write-kit/results.ts';
 import { appliedStep, DIGEST, PLAIN, planOf, reportOf } from '../../support/plans.ts';
 import { renderApply } from '../../support/render.ts';
 
@@ -111,14 +114,12 @@ test('partly done', () => {
 });
 
 test('verbose also lists unchanged steps', () => {
-  expect(renderApply(reportOf(IDLE), { ...PLAIN, verbose: true })).toContain(
-    'Unchanged (3):\n  + same  already as declared: project',
-  );
+  expect(renderApply(reportOf(IDLE), { ...PLAIN, verbose: true })).toMatch(/same +unchanged +project/);
 });
 
 test('prints the reason instead of a command when only held steps remain', () => {
   const text = renderApply(reportOf([appliedStep('held', { held: 'dry_run' })]), PLAIN);
-  expect(text).toContain('1 step held: an apply leaves held steps alone.');
+  expect(text).toMatch(/held.*dry_run.*Result: 1 held\./s);
   expect(text).not.toContain('--confirm');
 });
 
@@ -160,7 +161,7 @@ test('a finished step omits its notes, and stays on one row', () => {
     desired: { folder: 'folders/1', role: 'roles/viewer', member },
     diagnostics: [diagnostic('RECORD_MISMATCH', 'told before')],
   });
-  expect(renderApply(reportOf([step]), PLAIN)).toContain(`  + admins  added: grant of roles/viewer to `);
+  expect(renderApply(reportOf([step]), PLAIN)).toContain(`  + admins  added  grant of roles/viewer to `);
   expect(renderApply(reportOf([step]), PLAIN)).not.toContain('told before');
   expect(renderApply(reportOf([step]), { ...PLAIN, verbose: true })).toContain('told before');
 });
@@ -189,7 +190,7 @@ describe('the hint to resume', () => {
       ]),
       PLAIN,
     );
-    expect(text).toMatch(/Not done \(1\):\n {2}\+ next {2}not started: /);
+    expect(text).toMatch(/\n {2}\+ next +not started {2}/);
     expect(text).toContain('1 not started, 1 skipped.');
     expect(text).toContain('To go on with the remaining steps');
     expect(text).toContain(`--confirm ${DIGEST}`);
@@ -199,8 +200,24 @@ describe('the hint to resume', () => {
   test("does not offer the same digest after a template's error", () => {
     const diagnostics = [diagnostic('TEMPLATE_UNDEFINED', 'The result of step topic has no "resource.size".')];
     const text = renderApply(reportOf([...DONE, appliedStep('failed', { address: 'copy', diagnostics })]), PLAIN);
-    expect(text).toContain('Fix the template, plan again, and confirm the new digest.');
+    expect(text).toContain('Fix the cause, then plan again:\n  infra plan org.yaml\n');
     expect(text).not.toContain('--confirm');
+  });
+
+  test('after a failed deploy is one: a new plan', () => {
+    const why = failureOfOperationError('run', { code: 13, message: 'The container failed to start.' }).diagnostic;
+    const { partly } = partlyDone({ kind: 'failed', why }, [], null);
+    const step = appliedStep('failed', { address: 'app', change: 'create', diagnostics: [why, partly] });
+    const text = renderApply(reportOf([step]), PLAIN);
+    expect(text).toContain('error[UNAVAILABLE]: The operation failed\n');
+    expect(text.match(/again|--confirm/g)).toEqual(['again']);
+    expect(text).toMatch(/then plan again:\n {2}infra plan org.yaml\n$/);
+  });
+
+  test('after a blocked destroy is its own plan, which creates nothing', () => {
+    const report = { ...reportOf([appliedStep('blocked', { change: 'blocked' })]), command: 'destroy' };
+    const text = renderApply(report, { ...PLAIN, applyCommand: 'infra destroy org.yaml' });
+    expect(text).toMatch(/then plan again:\n {2}infra destroy org.yaml\n$/);
   });
 
   test('does not offer the same digest when all remaining steps are refused or blocked', () => {
@@ -212,4 +229,10 @@ describe('the hint to resume', () => {
     expect(text).not.toContain('To go on');
     expect(text).toContain('plan again');
   });
+});
+
+test('an apply repeats no limit of its plan, but a failure', () => {
+  const [limit, failure] = [gapsOf({ unselected_steps: 2 }), gapsOf({ unread_log: 1 })];
+  expect(renderApply(reportOf(DONE, { gaps: limit }), PLAIN)).not.toContain('Not checked');
+  expect(renderApply(reportOf(DONE, { gaps: failure }), PLAIN)).toMatch(/warning: .*Result: .*Incomplete/s);
 });
