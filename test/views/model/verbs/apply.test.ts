@@ -56,59 +56,53 @@ const TROUBLE = [
 
 test('all done', () => {
   expect(renderApply(reportOf([...DONE, ...IDLE]), PLAIN)).toMatchInlineSnapshot(`
-    "Apply of org.yaml on the real cloud, stack foundation
-      + folders[a]  created: folder "a", 3.1 s
-      + apis        enabled: API dns.googleapis.com of project p, 1 min 1 s
-      - old         deleted: project acme-dns-prod "Acme DNS Prod", 812 ms
-      ⊕ taken       adopted: project acme-dns-prod "Acme DNS Prod"
+    "Apply of stack foundation on the real cloud
+      + folders[a]  created  folder "a"
+      + apis        enabled  API dns.googleapis.com of project p, 1 min 1 s
+      - old         deleted  project acme-dns-prod "Acme DNS Prod"
+      ⊕ taken       adopted  project acme-dns-prod "Acme DNS Prod"
 
-    Result: 2 changed, 1 deleted, 1 adopted, 1 already as declared, 1 already gone, 1 read.
+    Result: 2 created, 1 deleted, 1 adopted, 1 unchanged, 1 already gone, 1 read.
     "
   `);
 });
 
 test('partly done', () => {
   expect(renderApply(reportOf([...DONE, ...TROUBLE]), PLAIN)).toMatchInlineSnapshot(`
-    "Apply of org.yaml on the real cloud, stack foundation
-
-    Done (4):
-      + folders[a]  created: folder "a", 3.1 s
-      + apis        enabled: API dns.googleapis.com of project p, 1 min 1 s
-      - old         deleted: project acme-dns-prod "Acme DNS Prod", 812 ms
-      ⊕ taken       adopted: project acme-dns-prod "Acme DNS Prod"
-
-    Not done (5):
-      ! link    failed: project acme-dns-prod "Acme DNS Prod", 400 ms
+    "Apply of stack foundation on the real cloud
+      + folders[a]  created  folder "a"
+      + apis        enabled  API dns.googleapis.com of project p, 1 min 1 s
+      - old         deleted  project acme-dns-prod "Acme DNS Prod"
+      ⊕ taken       adopted  project acme-dns-prod "Acme DNS Prod"
+      ! link        failed   project acme-dns-prod "Acme DNS Prod"
           error[BILLING_CAP]: The billing account's project cap is reached
             billingAccounts/X is linked to 5 projects.
             hint: ask for a higher cap
-      ! child   blocked, not tried: project acme-dns-prod "Acme DNS Prod"
+      ! child       blocked  project acme-dns-prod "Acme DNS Prod"
           error[BLOCKED]: The step is blocked
             It needs link, which failed.
-      + later   held, not changed: project acme-dns-prod "Acme DNS Prod"
+      + later       held     project acme-dns-prod "Acme DNS Prod"
           held: dry_run
-      ! moved   refused, not changed: project acme-dns-prod "Acme DNS Prod"
+      ! moved       refused  project acme-dns-prod "Acme DNS Prod"
           error[STALE]: The resource changed since the plan
             Its etag is another one now.
-      + undone  created, then rolled back: project acme-dns-prod "Acme DNS Prod"
-
-    Uncertain or still running (2):
-      ? slow  still running: project acme-dns-prod "Acme DNS Prod", 2 min 0 s
+      + undone      created, then rolled back  project acme-dns-prod "Acme DNS Prod"
+      ? slow        still running  project acme-dns-prod "Acme DNS Prod", 2 min 0 s
           operation: operations/cp.1
-      ? lost  uncertain: sent, but not confirmed: project acme-dns-prod "Acme DNS Prod"
+      ? lost        uncertain: sent, but not confirmed  project acme-dns-prod "Acme DNS Prod"
           error[OUTCOME_UNKNOWN]: It is not known whether the write happened
             The connection was reset after the request was sent.
             operation: operations/cp.2
 
-    Result: 2 changed, 1 deleted, 1 adopted, 1 held, 1 blocked, 1 failed, 1 refused, 1 rolled back, 1 still running, 1 uncertain.
+    Result: 2 created, 1 deleted, 1 adopted, 1 held, 1 failed, 1 refused, 1 blocked, 1 rolled back, 1 still running, 1 uncertain.
     Held (dry_run): later
     Stopped by BILLING_CAP: link
     Stopped by STALE: moved
     Stopped by OUTCOME_UNKNOWN: lost
-
-    The next run first reads the cloud to learn how the uncertain requests ended; \`infra recover\` does only that.
     To go on with the remaining steps, if nothing else has changed:
       infra apply org.yaml --confirm 3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a
+    To learn only how the uncertain requests ended:
+      infra recover
     "
   `);
 });
