@@ -43,7 +43,7 @@ const SORTS = {
   foreign_versions: 'failure',
   default_pools: 'limit',
   managed_resources: 'limit',
-  empty_states: 'either',
+  empty_states: 'limit',
   unread_states: 'failure',
   excluded_states: 'limit',
   skipped_states: 'either',

@@ -171,11 +171,10 @@ async function compareClaims(request: CheckRequest, claims: TerraformClaims): Pr
     ...report,
     states: claims.states.map(({ name }) => name),
     gaps: [
-      // A state that was read and is empty hides nothing. One that was not read has a gap of its own.
-      ...(resources.length === 0 && !isTargeted(request)
-        ? [{ reason: 'empty_states', count: 1, failed: false } as const]
-        : []),
-      ...gapsOf({ deploys: resources.filter(isUncountedDeploy).length }),
+      ...gapsOf({
+        empty_states: Number(resources.length === 0 && !isTargeted(request)),
+        deploys: resources.filter(isUncountedDeploy).length,
+      }),
       ...report.gaps.map(
         (gap): Gap => (gap.reason === 'secrets' ? { ...gap, ...plainGap('sensitive_values', gap.count) } : gap),
       ),

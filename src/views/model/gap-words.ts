@@ -139,8 +139,8 @@ const FEW_WORDS: Readonly<Partial<Record<GapReason, Wording>>> = {
   assigned_values: (number) => count(number, 'assigned value'),
   unrecorded_keys: (number) => `${count(number, 'list')} of SSH keys (adopt --baseline)`,
   unrecorded_fields: (_, names) => `${shortList(names)} (adopt --baseline)`,
-  unrecorded_code: (number) => `code of ${count(number, 'function')} (until its next update)`,
-  expiring_keys: (number) => count(number, 'long-lived SSH key'),
+  unrecorded_code: (number) => `code of ${count(number, 'function')} (until the next update)`,
+  expiring_keys: (number) => count(number, 'expiring SSH key'),
   default_pools: (number) => count(number, 'default-pool'),
   managed_resources: () => 'resources that Google manages',
   empty_states: () => 'anything (no state has a resource to compare)',
@@ -178,7 +178,6 @@ const FAILURES: Readonly<Record<FailureReason, Wording>> = {
   unread_versions: (number) => `The current version of ${count(number, 'Lockbox secret')} could not be read.`,
   foreign_versions: (number) =>
     `Somebody added a version that may have replaced ${count(number, 'Lockbox entry', 'Lockbox entries')}.`,
-  empty_states: () => 'No state that was read has a resource to compare.',
   unread_states: (number, names) => `${named(count(number, 'state'), names)} could not be read.`,
   skipped_states: (number, names) =>
     `${named(count(number, 'skipped state'), names)} may have resources that no other state has.`,

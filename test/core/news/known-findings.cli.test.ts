@@ -170,7 +170,7 @@ test("a further change of a hidden value can't be seen, and the report says so",
   expect((await cloud.drift(...SAVE)).code).toBe(2);
   await setMetadata(cloud, { 'startup-script': 'echo second' });
   const { code, stdout } = await cloud.drift(...KNOWN);
-  expect([code, stdout.replace(/\s+/g, ' ')]).toEqual([0, expect.stringContaining("a further change can't be seen")]);
+  expect([code, stdout.replace(/\s+/g, ' ')]).toEqual([0, expect.stringContaining('hidden values of 1 known finding')]);
 });
 
 test("a finding with a state's secret is compared as the JSON shows it", async () => {

@@ -19,10 +19,7 @@ test('orphans without a stack keeps to the default one, and names the others', a
   stacks.writeWorkflow([topic('of-{{ infra.stack }}', { enabled: "{{ infra.stack == 'dev' }}" })]);
   for (const line of ['orphans', 'orphans app.yaml']) {
     const { code, output } = await stacks.runFlat(line);
-    expect([code, output]).toEqual([
-      0,
-      expect.stringContaining('Not checked: 1 other stack of infra.yaml (prod; --all checks it too)'),
-    ]);
+    expect([code, output]).toEqual([0, expect.stringContaining('Not checked: prod (--all)')]);
   }
   expect(await stacks.cloud.report('orphans --all')).toMatchObject({ code: 2, not_checked: [] });
   for (const line of ['orphans --stack dev', 'orphans --stacks dev'])

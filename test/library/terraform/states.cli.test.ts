@@ -32,6 +32,17 @@ test('a backup is not checked, and Terraform may own the orphans', async () => {
   expect((await beside(cloud, ORPHANS)).stdout).toMatch(WARNING);
 });
 
+test.each([
+  ['an older copy with a further resource', having('abx', { lineage: 'one' }), true],
+  ['an older copy without one', having('ab', { lineage: 'one' }), false],
+  ['a file of zero bytes', '', true],
+])('whether drift is incomplete after it has skipped %s', async (_, state, failed) => {
+  const cloud = await withOldState(state, 'ab');
+  expect((await reportBeside(cloud, DRIFT)).not_checked[0]).toMatchObject({ reason: 'skipped_states', failed });
+  const { stdout } = await beside(cloud, DRIFT);
+  expect([stdout.includes('Incomplete'), stdout.match(/^warning/gm)?.length]).toEqual([failed, 1]);
+});
+
 test('drift fails on unreadable states and reports the others; orphans and import refuse', async () => {
   const cloud = await withOldState(VERSION_3, 'ax');
   symlinkSync('nowhere', join(cloud.folder, 'tf/link.tfstate'));

@@ -93,6 +93,7 @@ test('below an s3:// prefix, an object of another name counts as skipped, unless
   expect(all.not_checked).toContainEqual({
     reason: 'skipped_states',
     count: 1,
+    failed: true,
     text: '1 skipped state (s3://states/shop/b)',
   });
   expect(all.diagnostics).toMatchObject([{ code: 'STATE_SKIPPED' }]);
@@ -113,7 +114,7 @@ test("an s3:// prefix's workspaces count as skipped, unless another source has t
   };
   const search = await searchIn(objects);
   const text = '1 skipped state (s3://states/env:/prod/shop/a.tfstate)';
-  expect((await search('shop')).not_checked).toContainEqual({ reason: 'skipped_states', count: 1, text });
+  expect((await search('shop')).not_checked).toContainEqual({ reason: 'skipped_states', count: 1, failed: true, text });
   for (const both of [
     'shop --from-terraform s3://states/env:/prod/shop',
     'env:/prod/shop --from-terraform s3://states/shop',

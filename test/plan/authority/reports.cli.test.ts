@@ -54,7 +54,7 @@ describe("a removal's address", () => {
     await cloud.applied(...exclude);
     expect(live(cloud)).toEqual([`${EDITOR} ${BO}`]);
     const { stdout } = await cloud.run(['plan', 'playbook.yaml', ...exclude]);
-    expect(stdout).toContain('1 step that --target or --exclude left out');
+    expect(stdout).toContain('1 step (--target or --exclude)');
   });
 
   test('is refused under --exclude if it is misspelt', async () => {

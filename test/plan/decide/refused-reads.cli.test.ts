@@ -26,7 +26,7 @@ test('the create of an owned resource that the caller may not see has a warning'
   expect(stdout).toContain('Plan: 2 to create');
   expect(stdout.match(/warning\[NOT_VISIBLE]/g)).toHaveLength(1);
   expect(stdout).toContain('The log has it as owned, but its read was refused');
-  expect(stdout).toContain('Not checked: 1 resource that could not be read.');
+  expect(stdout).toMatch(/^warning: 1 resource could not be read\.$.*Incomplete/ms);
 });
 
 test('the warning about unchecked grants names its step', async () => {

@@ -20,7 +20,7 @@ import { FAST } from './support/services.ts';
 const CODE = { runtime: 'nodejs22', entrypoint: 'index.handler' };
 const PACKAGE = { package_bucket_name: 'code', package_object_name: 'job.zip', package_sha256: 'a'.repeat(64) };
 const VARIABLES = { MODE: 'live', REGION: 'north' };
-const UNCHECKED = /DEPLOYMENT_UNCHECKED.*Not checked:.*the variables of 1 function/;
+const UNCHECKED = /DEPLOYMENT_UNCHECKED.*Not checked:.*variables of 1 function/;
 const DEPLOY = 'serverless function version create';
 
 const job = (input: object = {}): Steps => ({

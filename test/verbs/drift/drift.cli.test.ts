@@ -55,8 +55,8 @@ it('a resource that answers 403 is reported as unchecked, and the others are sti
   expectExit(found, 2);
   expect(found.document.summary).toMatchObject({ in_sync: 4, unchecked: 1, missing: 0 });
   expect(found.document.resources.find(({ drift: verdict }) => verdict === 'unchecked')?.why).toMatch(/./);
-  expect((await cloud.run(['drift', 'playbook.yaml'])).stdout).toContain(
-    'Not checked: 1 resource that could not be read',
+  expect((await cloud.run(['drift', 'playbook.yaml'])).stdout).toMatch(
+    /^warning: 1 resource could not be read.*Incomplete/ms,
   );
 });
 

@@ -104,7 +104,9 @@ test('a value of which the baseline has only the name is not checked', async () 
     code: 0,
     not_checked: [{ reason: 'undeclared_values', count: 1 }],
   });
-  expect((await cloud.run(['drift'])).stdout).toContain("Not checked: vm's metadata.items[startup-script]");
+  expect((await cloud.run(['drift'])).stdout).toContain(
+    "Not checked: IAM (--grants), vm's metadata.items[startup-script]",
+  );
 });
 
 test("create_only fields, unknown fields and other people's list elements are counted", async () => {

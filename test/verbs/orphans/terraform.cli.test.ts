@@ -38,6 +38,13 @@ test.each(['', ' playbook.yaml'])('--grants%s lists only the grants that no stat
   expect(grants).toMatchObject([{ member: members[1] }]);
 });
 
+test('a search without a stack needs no event log', async () => {
+  const cloud = await shop();
+  cloud.writeText('none.jsonl', '');
+  const report = await reportBeside(cloud, `orphans --unmanaged --from ${SHOP} --eventlog none.jsonl`);
+  expect(gapOf(report, 'no_log')).toMatchObject({ failed: false });
+});
+
 test('a state without resources is fine, and is no all-clear unless --from names a place', async () => {
   const cloud = await shop();
   cloud.writeText('tf.json', stateOf([]));

@@ -29,8 +29,13 @@ test('a search names the kinds that exist without their API, and advises no API 
   disable(cloud, '/environments', 'composer.googleapis.com', 'acme-shop');
   expect(hints(await cloud.report('orphans playbook.yaml --unmanaged'))).toEqual([]);
   expect((await cloud.run(['orphans', 'playbook.yaml', '--unmanaged'])).stdout).toMatch(/Not checked.*apikeys\.keys/s);
+  expect((await cloud.report('orphans playbook.yaml --unmanaged')).not_checked).toMatchObject([{ failed: false }]);
   disable(cloud, 'searchAll', 'cloudasset.googleapis.com', 'acme-ci');
   const report = await cloud.report('orphans playbook.yaml --unmanaged');
+  expect(report.not_checked).toMatchObject([
+    { reason: 'unread_assets', failed: true },
+    { reason: 'not_searched', failed: true },
+  ]);
   expect(hints(report)).toEqual([atEndpoint('gcloud services enable cloudasset --project=acme-ci')]);
   expect(report.not_searched).toContain('apikeys.keys');
   expect(report.not_searched).not.toContain('composer.environments');

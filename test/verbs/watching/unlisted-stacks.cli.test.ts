@@ -12,10 +12,7 @@ it('names a lasting stack that owns something and has left infra.yaml', async ()
   stacks.cloud.writeText('infra.yaml', stacks.cloud.readText('infra.yaml').replace(/ {2}dev: .*\n/, ''));
   for (const line of ['plan --all --detailed-exitcode', 'drift --all --grants', 'orphans --all']) {
     const { code, output } = await stacks.runFlat(line);
-    expect([code, output]).toEqual([
-      0,
-      expect.stringContaining('Not checked: 1 stack that infra.yaml does not list (dev; another repository on'),
-    ]);
+    expect([code, output]).toEqual([0, expect.stringContaining('Not checked: stack dev (not in infra.yaml)')]);
   }
   expect((await stacks.runFlat('drift --all --strict')).code).toBe(2);
   expect((await stacks.cloud.json('drift --stacks prod --grants --strict')).not_checked).toEqual([]);

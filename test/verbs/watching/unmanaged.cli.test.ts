@@ -91,7 +91,7 @@ test('a search that fails is named as not searched, and no policy is blamed', as
   });
   const { code, stdout } = await cloud.run(['orphans', 'playbook.yaml', '--unmanaged']);
   expect(code).toBe(6);
-  expect(stdout).toContain('The search gave no resources. Not checked: projects/acme-shop (not searched).');
+  expect(stdout).toMatch(/Incomplete.* Not checked: projects\/acme-shop\./);
 });
 
 test('import --unmanaged writes exactly those resources, and after adopt none is left', async () => {

@@ -8,20 +8,37 @@ import { ROOT } from '../../support/program/cli-process.ts';
 
 const topic = (id: string) => google(id, 'pubsub.topics.ensure', { name: `${PROJECT}/topics/${id}` });
 const FORMATS = ['human', 'markdown', 'html', 'github', 'sarif', 'junit'];
-const ALL_CLEAR = /No drift(?! of fields)|No orphans|everything is as/i;
+const ALL_CLEAR = /No drift|No orphans|Nothing to do/;
 
-/** Runs the verb once, and expects the gap in each format. */
-async function expectGap(cloud: Cloud, argv: string[], reason: string, words: string): Promise<void> {
+async function inEachFormat(cloud: Cloud, argv: string[]) {
   const outs = [...FORMATS, 'json', 'ndjson'].flatMap((format) => ['--out', `${format}=out-${format}`]);
   expectExit(await cloud.run([...argv, ...outs]), 0);
-  for (const format of FORMATS) {
-    const text = cloud.readText(`out-${format}`).replaceAll('\\', '');
-    expect(text, format).toMatch(new RegExp(`Not checked: .*${words}`));
+  const { not_checked: gaps } = JSON.parse(cloud.readText('out-json'));
+  expect(summaryIn(cloud.readText('out-ndjson')).not_checked).toEqual(gaps);
+  return {
+    gaps,
+    texts: FORMATS.map((format) => [format, cloud.readText(`out-${format}`).replaceAll('\\', '')] as const),
+  };
+}
+
+async function expectFailure(cloud: Cloud, argv: string[], reason: string, words: string): Promise<void> {
+  const { gaps, texts } = await inEachFormat(cloud, argv);
+  expect(gaps).toContainEqual(expect.objectContaining({ reason, failed: true }));
+  for (const [format, text] of texts) {
+    expect(text, format).toMatch(new RegExp(`warning.*${words}`, 'is'));
+    expect(text, format).toContain('Incomplete');
     expect(text, format).not.toMatch(ALL_CLEAR);
   }
-  const { not_checked: gaps } = JSON.parse(cloud.readText('out-json'));
-  expect(gaps).toMatchObject([{ reason, count: 1 }]);
-  expect(summaryIn(cloud.readText('out-ndjson')).not_checked).toEqual(gaps);
+}
+
+/** Runs the verb once, and expects the limit in each format. */
+async function expectGap(cloud: Cloud, argv: string[], reason: string, words: string): Promise<void> {
+  const { gaps, texts } = await inEachFormat(cloud, argv);
+  expect(gaps).toMatchObject([{ reason, count: 1, failed: false }]);
+  for (const [format, text] of texts) {
+    expect(text, format).toMatch(new RegExp(`Not checked: .*${words}`));
+    expect(text, format).not.toContain('Incomplete');
+  }
 }
 
 function summaryIn(ndjson: string) {
@@ -41,16 +58,21 @@ test('a whole check gives the plain all-clear', async () => {
 test('each verb counts what --target or --exclude left out', async () => {
   const cloud = await openProjectWith([topic('orders'), topic('refunds')]);
   for (const verb of ['plan', 'adopt', 'destroy'])
-    await expectGap(cloud, [verb, 'playbook.yaml', '--target', 'orders'], 'unselected_steps', '1 step that');
+    await expectGap(cloud, [verb, 'playbook.yaml', '--target', 'orders'], 'unselected_steps', '1 step .--target');
   await expectGap(
     cloud,
     ['drift', 'playbook.yaml', '--grants', '--target', 'orders'],
     'unselected_resources',
-    '1 resource that',
+    '1 resource .--target',
   );
   await applySteps(cloud, [topic('orders')]);
   const orphan = `google:pubsub:topics:${PROJECT}/topics/refunds`;
-  await expectGap(cloud, ['orphans', 'playbook.yaml', '--exclude', orphan], 'unselected_resources', '1 resource that');
+  await expectGap(
+    cloud,
+    ['orphans', 'playbook.yaml', '--exclude', orphan],
+    'unselected_resources',
+    '1 resource .--target',
+  );
 });
 
 const SECRET = `${PROJECT}/secrets/payment`;
@@ -63,12 +85,25 @@ test('plan and drift name the step of a supplied secret that they cannot compare
     google('key', 'secretmanager.secrets.versions.ensure', { secret: SECRET, data }),
   ]);
   for (const line of ['plan playbook.yaml', 'drift --grants playbook.yaml', 'drift --grants --stack prod'])
-    await expectGap(
-      cloud,
-      line.split(' '),
-      'secrets',
-      'secret of step key .a new value is sent only with a new revision',
-    );
+    await expectGap(cloud, line.split(' '), 'secrets', '1 secret value');
+  const { stdout } = await cloud.run(['plan', 'playbook.yaml', '-v']);
+  expect(stdout).toContain('the secret of step key (a new value is sent only with a new revision)');
+});
+
+test('a secret that the cloud returns is a failure if the run lacks its value', async () => {
+  const cloud = await openProject();
+  const containers = [{ image: 'gcr.io/shop/api', env: [{ name: 'DSN', value: '{{ env.DSN | secret }}' }] }];
+  const name = `${PROJECT}/locations/europe-west1/services/api`;
+  cloud.write({
+    steps: [google('api', 'run.services.ensure', { name, template: { containers } })],
+    defaults: { stack: 'prod' },
+  });
+  const env = { DSN: 'a-long-dsn' };
+  const { digest } = JSON.parse((await cloud.run(['plan', 'playbook.yaml', '--format', 'json'], env)).stdout);
+  expectExit(await cloud.run(['apply', 'playbook.yaml', '--confirm', digest], env), 0);
+  expect((await cloud.run(['drift', 'playbook.yaml'], env)).stdout).not.toMatch(/secret|Incomplete/);
+  for (const verb of ['plan', 'drift'])
+    await expectFailure(cloud, [verb, 'playbook.yaml'], 'secrets', 'secret of step api could not be compared');
 });
 
 test('an update names the supplied secret that it does not send, unless the revision is new', async () => {
@@ -97,8 +132,9 @@ test('drift without the step asks for no revision for a secret that the cloud re
   const cloud = await openProjectWith([google('api', 'run.services.ensure', { name, template: { containers } })]);
   expect((await cloud.run(['plan', 'playbook.yaml'])).stdout).not.toContain('Not checked');
   cloud.write({ steps: [topic('orders')], defaults: { stack: 'prod' } });
-  const { stdout } = await cloud.run(['drift', 'playbook.yaml']);
+  const { stdout } = await cloud.run(['drift', 'playbook.yaml', '-v']);
   expect(stdout).toContain('the secret of step api (this run lacks the value to compare)');
+  expect(stdout).not.toContain('Incomplete');
 });
 
 test("the README's service has short all-clears, and only JSON counts its generated password", async () => {
@@ -109,23 +145,24 @@ test("the README's service has short all-clears, and only JSON counts its genera
   const { digest } = await cloud.json('plan', 'playbook.yaml');
   expectExit(await cloud.run(['apply', 'playbook.yaml', '--confirm', digest]), 0);
   const endings = {
-    'plan playbook.yaml': /^Nothing to do: everything is as playbook.yaml declares. No apply is needed.$/,
-    'drift playbook.yaml': /^No drift of fields: \d+ in sync. Not checked: others' grants \(--grants\).$/,
+    'plan playbook.yaml': /^Nothing to do: \d+ unchanged.$/,
+    'drift playbook.yaml': /^No drift: \d+ in sync. Not checked: IAM \(--grants\).$/,
     'drift --stack shop --grants': /^No drift: \d+ in sync.$/,
   };
   for (const [line, ending] of Object.entries(endings)) {
     const { stdout } = await cloud.run([...line.split(' '), '--out', 'json=out.json']);
     const lines = stdout.trimEnd().split('\n');
-    expect(lines.length, stdout).toBeLessThanOrEqual(3);
+    expect(lines.length, stdout).toBe(2);
     expect(lines.at(-1)).toMatch(ending);
     expect(JSON.parse(cloud.readText('out.json')).not_checked[0]).toMatchObject({ reason: 'secrets', routine: true });
   }
 });
 
-test('orphans without an event log says so, and keeps its exit code', async () => {
+test('a check of a stack is incomplete without an event log, and keeps its exit code', async () => {
   const cloud = await openProject();
   cloud.write({ steps: [topic('orders')], defaults: { stack: 'prod' } });
-  await expectGap(cloud, ['orphans', 'playbook.yaml'], 'no_log', 'no event log');
+  for (const verb of ['orphans', 'drift'])
+    await expectFailure(cloud, [verb, '--stack', 'prod'], 'no_log', 'no event log');
 });
 
 test('drift without --grants says that it read no grants', async () => {

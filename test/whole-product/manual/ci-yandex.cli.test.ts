@@ -161,7 +161,7 @@ test('clones of the Compose and YDB recipes are planned, applied, edited, watche
     const pull = forge.open();
     cloud.resetRequests();
     for (const job of jobsFor(cwd, forge, { name: 'pull_request', pull }))
-      expect(await pass(job, checkOut(cloud))).not.toMatch(/could not|UNCHECKED|Not checked/);
+      expect(await pass(job, checkOut(cloud))).not.toMatch(/could not|UNCHECKED|Not checked|Incomplete/);
     await runInOrder(jobsFor(cwd, forge, forge.merge(pull)), (job) => pass(job, checkOut(cloud)).then(() => 0));
     outputs.push(...cloud.fake.commands().flatMap(({ argv }) => argv));
     return writesOf(cloud).filter((words) => !words.endsWith('-labels'));

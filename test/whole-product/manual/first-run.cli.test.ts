@@ -237,7 +237,7 @@ describe('in a company that has enabled only the APIs that it uses', () => {
     for (const id of ids) expect(cloud.readText('shop.yaml')).toMatch(new RegExp(`^[^#]*name: \\S*${id}`, 'm'));
     expect(await run(first)).toMatchObject(refused);
     // Composer keeps a cluster and a bucket of its own.
-    expect(output).toMatch(/: \d+ in sync. Not checked: resources that Google manages/);
+    expect(output).toMatch(/: \d+ in sync. Not checked: .*resources that Google manages/);
   });
 });
 

@@ -57,6 +57,14 @@ it('checks the identity and read access with a working yc', async () => {
   ]);
 });
 
+it('is incomplete if yc shows no help, but not for a check that has nothing to look at', async () => {
+  const cloud = await openYcCloudInside();
+  const text = async () => (await cloud.run(['doctor', '--provider', 'yandex', ...ALL])).stdout;
+  expect(await text()).toMatch(/^No check failed\. Not checked: \d skipped checks?\.$/m);
+  cloud.fake.addFaults({ match: 'vpc --help', action: { kind: 'exit' } });
+  expect(await text()).toMatch(/^warning: 1 check \(yandex commands\) could not run\.\n\nIncomplete\./m);
+});
+
 it('names a service whose default command tree has moved, and the command that moves it back', async () => {
   expect((await doctor(await openYcCloudInside())).said['yandex commands']).toMatch(/^ok /);
   const { code, said } = await doctor(await openYcCloudInside({ knobs: { movedTrees: ['vpc', 'cloud-registry'] } }));

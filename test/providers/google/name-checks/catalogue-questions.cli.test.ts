@@ -34,12 +34,13 @@ async function review(cloud: Cloud, steps: readonly Step[], defaults = {}) {
   const planned = await cloud.plan();
   expectExit(planned, 0);
   const all = planned.plan.steps.flatMap(({ diagnostics }) => diagnostics);
-  const gaps: { reason: string; text: string }[] = JSON.parse(planned.stdout).not_checked;
+  const gaps: { reason: string; failed: boolean; text: string }[] = JSON.parse(planned.stdout).not_checked;
   const unread = gaps.find(({ reason }) => reason === 'unread_catalogues');
   return {
     digest: planned.plan.digest,
     stdout: planned.stdout,
     warnings: all.filter(({ code }) => code === 'DOUBTFUL_VALUE').map(({ detail, hint }) => `${detail} ${hint}`),
+    failed: unread?.failed,
     unread: /\((.*)\)/.exec(unread?.text ?? '')?.[1]?.split(', ') ?? [],
   };
 }
@@ -137,8 +138,22 @@ test.each([
       : [grant('roles/storage.objectReader'), '/v1/roles/', 'storage.objectReader'];
   cloud.emulator.addFault({ path, action: { kind: 'respond', status, body } });
   const reviewed = await review(cloud, [step]);
-  expect(reviewed).toMatchObject({ warnings: [], unread: [value] });
+  expect(reviewed).toMatchObject({ warnings: [], unread: [value], failed: false });
   expect(reviewed.stdout).not.toContain('services enable');
+});
+
+test('a refused catalogue makes the plan incomplete, and the warning has the cause', async () => {
+  const cloud = await openProject();
+  const body = { error: { code: 403, status: 'PERMISSION_DENIED', message: "Permission 'iam.roles.get' denied." } };
+  cloud.emulator.addFault({ path: '/v1/roles/', action: { kind: 'respond', status: 403, body } });
+  expect(await review(cloud, [grant('roles/storage.admin')])).toMatchObject({
+    unread: ['storage.admin'],
+    failed: true,
+  });
+  const { stdout } = await cloud.run(['plan', 'playbook.yaml']);
+  expect(stdout).toMatch(
+    /^warning: The catalogue for storage.admin could not be read\. .*iam\.roles\.get.*Incomplete/ms,
+  );
 });
 
 test('no catalogue is read outside a guard, or in a project that the plan creates', async () => {
@@ -147,6 +162,7 @@ test('no catalogue is read outside a guard, or in a project that the plan create
   expect([guarded.unread, readsOf(cloud)]).toEqual([['debian-12'], [expect.stringContaining('/machineTypes/')]]);
   const created = project('new', { project_id: 'acme-new', parent: ORG });
   const early = await review(cloud, [created, machine('e2-micro')], { project: 'acme-new' });
+  expect([guarded.failed, early.failed]).toEqual([false, false]);
   expect([early.unread, readsOf(cloud)]).toEqual([['e2-micro'], [`/compute/v1/${DEBIAN}`]]);
 });
 

@@ -110,13 +110,13 @@ describe('an undeclared reference', () => {
     expect(readsOf(cloud, 'networks/vpc')).toBe(1);
   });
 
-  test('stands under "Not checked" if its read fails', async () => {
+  test('makes the plan incomplete if its read fails', async () => {
     const cloud = await openProject();
     cloud.deny('networks/mian');
     cloud.declare([subnet('mian'), router('mian')], KEYS);
     const { code, stdout } = await cloud.run(['plan', 'playbook.yaml']);
     expect(code).toBe(0);
-    expect(stdout).toMatch(/Not checked.*1 reference.*networks\/mian/s);
+    expect(stdout).toMatch(/^warning: \S*networks\/mian could not be read, and may not exist\. \w.*Incomplete/ms);
   });
 
   test.each<[string, object]>([

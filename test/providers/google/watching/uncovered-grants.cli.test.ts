@@ -34,5 +34,5 @@ it('names an unreadable policy and lists the other policies\' grants, instead of
   deny();
   const human = await cloud.run(['orphans', 'playbook.yaml', '--grants']);
   expectExit(human, 4);
-  expect(human.stdout).toContain('1 grant that the log does not record. Not checked: the grants of 1 resource');
+  expect(human.stdout).toMatch(/^warning: The grants of 1 resource .*could not be read.*Incomplete/ms);
 });

@@ -68,6 +68,7 @@ test('a further list that fails is not checked, and changes no exit code', async
   cloud.fake.addFaults({ match: 'managed-kafka cluster list', action: { kind: 'exit' } });
   const ended = await cloud.run(SEARCH.split(' '));
   expectExit(ended, 0);
+  expect(ended.stdout).toMatch(/^warning: The search could not list everything\. \w.*Incomplete/ms);
   expect(ended.stdout).toMatch(/Not checked:.*Kafka\s+clusters\s+\(COMMAND_FAILED\)/s);
 });
 

@@ -73,7 +73,7 @@ describe('fields', () => {
       Public access (1):
         google:compute:firewalls:projects/acme-shop/global/firewalls/ssh: sourceRanges
 
-      Drift: 1 in sync, 1 missing, 1 modified. Not checked: 1 unsure field, and others' grants (--grants).
+      Drift: 1 in sync, 1 missing, 1 modified. Not checked: IAM (--grants), 1 unsure field.
       infra can't see a change that Terraform has since refreshed into its state.
       To undo the changes, run this in the folder of the state's configuration:
         terraform plan -target=google_compute_firewall.ssh -target=google_pubsub_topic.gone
@@ -163,7 +163,7 @@ describe('fields', () => {
       items: [{ key: 'ssh-keys', value: 'bob:ssh-rsa BBBB bob' }],
     });
     const { stdout } = await beside(cloud, `${DRIFT} --grants`);
-    expect(stdout).toMatch(/Partly checked.*Not checked.*1\s+item\s+of\s+project\s+metadata/s);
+    expect(stdout).toMatch(/Not checked.*1\s+item\s+of\s+project\s+metadata/s);
     expect(stdout).not.toContain('No drift');
   });
 

@@ -41,7 +41,7 @@ test("a template's release of one field shows that field, in at most 25 lines", 
   expect(plan).not.toMatch(/e2-small|networks\/main/);
   expect(plan.split('\n').filter(Boolean).length).toBeLessThanOrEqual(25);
   expect(await text('plan', '-v')).toContain('machineType: e2-small');
-  expect(await text('drift')).toContain("Not checked: group's instanceTemplate");
+  expect(await text('drift')).toContain("warning: The results of other steps in group's instanceTemplate");
 });
 
 test('a successor hides no danger, no removed field, and no live value that its predecessor takes along', async () => {

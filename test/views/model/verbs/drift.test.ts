@@ -29,7 +29,9 @@ Ignored (1)
   u:known  (stack prod)
       modified: cost centre
 
-Drift: 1 in sync, 1 missing, 1 modified, 1 unchecked, 1 ignored. Not checked: 1 resource that could not be read.
+warning: 1 resource could not be read.
+
+Drift: 1 in sync, 1 missing, 1 modified, 1 unchecked, 1 ignored. Incomplete.
 `);
   expect(renderDrift(report, VERBOSE)).toContain('In sync (1)');
   expect(renderDrift(driftReport([]), PLAIN)).toContain('Nothing is owned here');

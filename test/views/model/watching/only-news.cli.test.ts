@@ -52,7 +52,7 @@ test('the kinds that no search covers are left to -v, unless a list has failed',
   const cloud = await edited([topic('jobs')], [topic('jobs')]);
   const orphans = async (...flags: string[]) =>
     (await cloud.run(['orphans', 'playbook.yaml', '--unmanaged', ...flags])).stdout;
-  expect(await orphans()).toMatch(/Not checked: some kinds that were not searched \(-v lists them\)\./);
+  expect(await orphans()).toMatch(/Not checked: some kinds\./);
   expect(await orphans('-v')).toMatch(/Not checked: .*storage.buckets.objects/);
 
   const body = { error: { code: 403, status: 'PERMISSION_DENIED', message: 'Denied.' } };

@@ -11,6 +11,7 @@ import { Breach, type Command, declaredLabel, namesField, thingsLabelled } from 
 export function judgeDrift(ledger: Ledger, drift: Command<DriftReport>): void {
   const { document, stack, files, things, exitCode } = drift;
   if (!document?.resources) return;
+  judgeFailures(document);
   const untouched = new Set<DriftEntry>();
   for (const applied of [...ledger.applied.values()].filter((one) => one.stack === stack)) {
     const label = labelOf(applied.thing);
@@ -44,6 +45,16 @@ export function judgeDrift(ledger: Ledger, drift: Command<DriftReport>): void {
     !document.violations?.length;
   if (isQuiet && exitCode !== 0) throw new Breach(5, 'an untouched stack is not quiet', `exit ${exitCode}`);
   if (drift.argv.includes('--grants')) judgeGrants(ledger, drift);
+}
+
+/** Without a gap that is `failed`, a report without findings says "No drift". */
+function judgeFailures({ resources, diagnostics, not_checked = [] }: DriftReport): void {
+  const unread = [
+    ...resources.filter((entry) => entry.drift === 'unchecked' && entry.ignored === null).map(({ urn }) => urn),
+    ...diagnostics.filter(({ code }) => /^(GRANTS|METADATA)_UNCHECKED$/.test(code)).map(({ detail }) => detail),
+  ];
+  if (unread.length > 0 && !not_checked.some(({ failed }) => failed))
+    throw new Breach(5, 'a read has failed, and drift is not incomplete', unread.join(', '));
 }
 
 /** Another stack's record of a deleted thing stays in the log, and its successor differs from that record. */
@@ -90,7 +101,9 @@ function judgeFields(applied: Applied, thing: Thing, entry: DriftEntry, report: 
 }
 
 function judgeGrants(ledger: Ledger, { document, things, stack }: Command<DriftReport>): void {
-  const isUnchecked = document?.not_checked?.some(({ reason }) => /grants|policies|unread$/.test(reason));
+  const isUnchecked = document?.not_checked?.some(
+    ({ reason, failed }) => /grants$/.test(reason) || (failed && /policies|unread$/.test(reason)),
+  );
   for (const grant of [...things.values()].filter((one) => isAccess(one) && one.name.endsWith('hand'))) {
     const holder = things.get(grant.parent ?? '');
     const applied = holder && ledger.applied.get(`${stack} ${labelOf(holder)}`);

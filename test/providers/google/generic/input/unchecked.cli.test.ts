@@ -331,7 +331,7 @@ test.each([false, 0])('a newer %j is sent, missed and cleared, if Google returns
   expect((await applySteps(cloud, [step(null)])).writes).toMatchObject([{ body: { warmth: null } }]);
 });
 
-const NOT_CHECKED = /Not checked: 1 unchecked value that Google does not return \(warmth\)/;
+const NOT_CHECKED = /Not checked: (IAM \(--grants\), )?1 unreturned value \(warmth\)/;
 
 test.each([false, '0', {}])(
   'a newer %j that Google omits is sent once with a warning, and is not checked',

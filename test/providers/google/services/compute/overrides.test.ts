@@ -18,7 +18,7 @@ test("a project's scripts and serial console reach its machines, and other items
 });
 
 test.each([
-  [403, [{ reason: 'unread_metadata' }]],
+  [403, [{ reason: 'unread_metadata', why: expect.anything() }]],
   [404, []],
 ])("a %i for the project's metadata gives %j", async (status, omissions) => {
   expect(
