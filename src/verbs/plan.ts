@@ -157,14 +157,16 @@ function gapsOfPlan({ prepared, logGap, ownership, ports }: Planning, { steps, e
   const unlisted = all ? unlistedStacks(ownership.model, stacks, ports.isEphemeral) : [];
   const unselected = prepared.skipped.filter(({ why }) => why.reason === 'unselected').length + excluded.length;
   const staying = runs.filter(({ kind, change }) => kind === 'ensure' && change !== 'replace');
+  const unread = runs.filter(isUnread).length + uncheckedIn(prepared.playbook);
   const unreturned = staying.flatMap(({ live }) => live?.unreturned ?? []);
   return [
     ...unlisted,
     ...gapsOf({ unselected_steps: unselected }),
     ...secretsGap(isConverging(prepared) ? runs.flatMap(unsentSecrets) : []),
     ...gapsOf({ unreturned_values: unreturned.length }).map((gap) => ({ ...gap, names: [...new Set(unreturned)] })),
+    // An offline plan was asked to read nothing.
+    ...gapsOf({ unread }).map((gap) => ({ ...gap, failed: !prepared.options.offline })),
     ...gapsOf({
-      unread: runs.filter(isUnread).length + uncheckedIn(prepared.playbook),
       unread_variables: runs.filter(({ live }) => live?.warnings.some(({ code }) => code === 'DEPLOYMENT_UNCHECKED'))
         .length,
       unread_log: Number(logGap !== null),

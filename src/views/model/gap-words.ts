@@ -122,6 +122,7 @@ const FEW_WORDS: Readonly<Partial<Record<GapReason, Wording>>> = {
   other_stacks: (_, names) => `${shortList(names)} (--all)`,
   secrets: (number, _, { linked = 0 }) => count(number - linked, 'secret value'),
   no_baseline: (number) => `undeclared fields of ${count(number, 'resource')} (adopt --baseline)`,
+  unread: (number) => `${count(number, 'resource')} (offline)`,
   unread_variables: (number) => `variables of ${count(number, 'function')}`,
   unread_members: (number) => count(number, 'list of members', 'lists of members'),
   unread_catalogues: (_, names) => `whether ${shortList(names)} ${names.length === 1 ? 'exists' : 'exist'}`,

@@ -102,7 +102,10 @@ test('a plan that has left a loop unchecked has no digest, and says so', async (
   writeBase(stacks, { zones: ['one'] });
   stacks.writeWorkflow([LOOP]);
   const plan = await stacks.cloud.json(`plan --stack app --offline ${SHARED}`);
-  expect(plan).toMatchObject({ digest: null, steps: [], not_checked: [{ reason: 'unread', count: 1 }] });
+  expect(plan).toMatchObject({ digest: null, steps: [], not_checked: [{ reason: 'unread', count: 1, failed: false }] });
+  expect((await stacks.runFlat(`plan --stack app --offline ${SHARED}`)).output).toContain(
+    'Not checked: 1 resource (offline).',
+  );
 });
 
 test('a local log is read offline, from stdin, and in a replay', async () => {

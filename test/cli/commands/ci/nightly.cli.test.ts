@@ -143,11 +143,13 @@ test('an issue lists 500 long names with their author', async () => {
 
 test('an unread policy keeps the issue of its grant open', async () => {
   const cloud = await shop();
-  const { forge, night } = await openNights('gitlab', cloud);
+  const { forge, night, log } = await openNights('gitlab', cloud);
   await byHand(cloud, 'bob', `PUT ${BUCKET}/iam`, PUBLIC);
   await night();
+  expect(log()).not.toContain('Incomplete');
   cloud.deny('acme-files/iam');
   expect(await night()).toEqual(QUIET);
+  expect(log()).toMatch(/^warning: The grants of 1 resource .* could not be read\.\n.*Nothing new\. Incomplete\./m);
   expect(forge.issues).toMatchObject([{ isOpen: true, body: expect.stringContaining('allUsers') }]);
 });
 

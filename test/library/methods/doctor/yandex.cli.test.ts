@@ -59,8 +59,8 @@ it('checks the identity and read access with a working yc', async () => {
 
 it('is incomplete if yc shows no help, but not for a check that has nothing to look at', async () => {
   const cloud = await openYcCloudInside();
-  const text = async () => (await cloud.run(['doctor', '--provider', 'yandex', ...ALL])).stdout;
-  expect(await text()).toMatch(/^No check failed\. Not checked: \d skipped checks?\.$/m);
+  const text = async (flags = ALL) => (await cloud.run(['doctor', '--provider', 'yandex', ...flags])).stdout;
+  expect(await text(['--credential', 'sandbox'])).toMatch(/^No check failed\. Not checked: 1 skipped check\.$/m);
   cloud.fake.addFaults({ match: 'vpc --help', action: { kind: 'exit' } });
   expect(await text()).toMatch(/^warning: 1 check \(yandex commands\) could not run\.\n\nIncomplete\./m);
 });

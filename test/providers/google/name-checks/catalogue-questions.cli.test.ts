@@ -146,13 +146,13 @@ test('a refused catalogue makes the plan incomplete, and the warning has the cau
   const cloud = await openProject();
   const body = { error: { code: 403, status: 'PERMISSION_DENIED', message: "Permission 'iam.roles.get' denied." } };
   cloud.emulator.addFault({ path: '/v1/roles/', action: { kind: 'respond', status: 403, body } });
-  expect(await review(cloud, [grant('roles/storage.admin')])).toMatchObject({
-    unread: ['storage.admin'],
+  expect(await review(cloud, [grant('roles/storage.objectReader')])).toMatchObject({
+    unread: ['storage.objectReader'],
     failed: true,
   });
   const { stdout } = await cloud.run(['plan', 'playbook.yaml']);
   expect(stdout).toMatch(
-    /^warning: The catalogue for storage.admin could not be read\. .*iam\.roles\.get.*Incomplete/ms,
+    /^warning: The catalogue for storage.objectReader could not be read\. .*iam\.roles\.get.*Incomplete/ms,
   );
 });
 
