@@ -22,7 +22,7 @@ export async function openGithub(env: EnvVars, http: HttpClient, clock: Clock): 
     graphql: env['GITHUB_GRAPHQL_URL'],
     token: requireVariable(env, 'GITHUB_TOKEN'),
     headers: { accept: 'application/vnd.github+json', 'x-github-api-version': '2022-11-28' },
-    accessHint: "check the job's permissions: plan writes pull-requests, apply reads them, and drift writes issues",
+    accessHint: "check the job's permissions: plan and apply write pull-requests, and drift writes issues",
   };
   const api = new ForgeApi(http, clock, settings);
   const actionsApi = new ForgeApi(http, clock, { ...settings, accessHint: ACTIONS_HINT });
@@ -30,6 +30,7 @@ export async function openGithub(env: EnvVars, http: HttpClient, clock: Clock): 
   const queued = QUEUE_BRANCH.exec(textAt(mapAt(event, 'merge_group'), 'head_ref'))?.[1];
   return {
     actor: env['GITHUB_ACTOR'] || BOT,
+    jobUrl: runUrl(env),
     pullRequest: 'pull_request' in event ? pullRequestOf(objectOf(event['pull_request'])) : null,
     isFromFork: mapAt(mapAt(mapAt(event, 'pull_request'), 'head'), 'repo')['full_name'] !== env['GITHUB_REPOSITORY'],
     queued: queued === undefined ? null : Number(queued),
@@ -71,6 +72,13 @@ export async function openGithub(env: EnvVars, http: HttpClient, clock: Clock): 
     checkEnvironments: (names, branch) => checkEnvironments(actionsApi, names, branch),
     label: (name) => openLabel(api, '/labels', name, 'ededed'),
   };
+}
+
+/** A job does not know its own id, so this is the page of its run's attempt. */
+function runUrl(env: EnvVars): string | null {
+  const { GITHUB_SERVER_URL: server, GITHUB_RUN_ID: run, GITHUB_RUN_ATTEMPT: attempt } = env;
+  if (!server || !run) return null;
+  return `${server}/${env['GITHUB_REPOSITORY']}/actions/runs/${run}${attempt ? `/attempts/${attempt}` : ''}`;
 }
 
 async function readEvent(path: string): Promise<JsonObject> {

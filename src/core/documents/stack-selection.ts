@@ -1,4 +1,5 @@
 // The stacks that a pull request changes, as the jobs of `infra ci` hold them. Paths start at the job's folder.
+import { closureOf, groupBy } from '../graph.ts';
 
 /** How a stack differs between two checkouts. For its entry and the other settings, `path` is infra.yaml. */
 export interface StackDifference {
@@ -41,4 +42,35 @@ export interface StackSelection {
 /** The stacks that the job plans or applies. */
 export function selectedForJob({ stacks }: StackSelection): readonly ComparedStack[] {
   return stacks.filter(({ isOfJob, reason }) => isOfJob && reason !== null);
+}
+
+/** The YAML files whose edit selects all the `wanted` stacks, and few others. */
+export function filesSelecting({ stacks }: StackSelection, wanted: readonly ComparedStack[]): readonly string[] {
+  const neededBy = new Map(stacks.map((stack) => [stack.name, stack.neededBy]));
+  const reads = stacks.flatMap(({ name, files }) => files.map((file) => ({ name, file })));
+  const readers = groupBy(reads, ({ file }) => file);
+  const candidates = [...new Set(wanted.flatMap(({ sources }) => sources))]
+    .filter((file) => /\.ya?ml$/.test(file))
+    .map((file) => ({ file, selects: [...closureOf(readers.get(file)?.map(({ name }) => name) ?? [], neededBy)] }));
+  const missing = new Set(wanted.map(({ name }) => name));
+  const selected = new Set(missing);
+  const chosen: string[] = [];
+  for (const { name } of wanted) {
+    if (!missing.has(name)) continue;
+    const [best] = candidates
+      .filter(({ selects }) => selects.includes(name))
+      .map((one) => ({
+        ...one,
+        extra: one.selects.filter((stack) => !selected.has(stack)).length,
+        gain: one.selects.filter((stack) => missing.has(stack)).length,
+      }))
+      .sort((a, b) => a.extra - b.extra || b.gain - a.gain);
+    if (best === undefined) continue;
+    chosen.push(best.file);
+    for (const stack of best.selects) {
+      missing.delete(stack);
+      selected.add(stack);
+    }
+  }
+  return chosen;
 }

@@ -58,7 +58,7 @@ function underlyingCode({ code, reason }: JsonObject) {
 }
 
 /** A replacement has one `PARTLY_DONE` for its delete alone, after which the same digest still works. */
-function hasHalfCreated(report: JsonObject): boolean {
+export function hasHalfCreated(report: JsonObject): boolean {
   return listAt(report, 'steps')
     .map(objectOf)
     .some((step) => {

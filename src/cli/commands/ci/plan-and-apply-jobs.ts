@@ -4,6 +4,7 @@ import { type JsonObject, listAt, mapAt, objectOf, textAt } from '../../../core/
 import { publishPlan, requireSameInQueue, reviewedDigest } from '../../../forge/plan-comment.ts';
 import { EXIT, type ExitCode } from '../../../library/exit-codes.ts';
 import { count, escapeText } from '../../../views/text.ts';
+import { endOfError, endOfReport, type JobEnd, tellOutcome } from './apply-outcome.ts';
 import { requireAppliable, runSelected, selectionNotices, withSelection } from './changed-stacks.ts';
 import { earlierChange } from './earlier-jobs.ts';
 import { clockOf, type Job } from './job-flags.ts';
@@ -52,7 +53,19 @@ export function exitOfPlanJob({ code, json }: VerbResult): ExitCode {
 }
 
 export async function apply(given: Job): Promise<ExitCode> {
-  const job = await withSelection(given, 'apply');
+  const tellFailure =
+    (job: Job) =>
+    async (error: unknown): Promise<never> => {
+      await tellOutcome(job, endOfError(error));
+      throw error;
+    };
+  const job = await withSelection(given, 'apply').catch(tellFailure(given));
+  const end = await applyReviewed(job).catch(tellFailure(job));
+  await tellOutcome(job, end);
+  return end.exit;
+}
+
+async function applyReviewed(job: Job): Promise<JobEnd> {
   const digest = job.flags.confirm ?? (await reviewedDigest(job.forge, job.name, clockOf(job)));
   requireAppliable(job, digest);
   const { code, json } = await runSelected(job, 'apply', ['--confirm', digest, '--actor', job.forge.actor]);
@@ -60,7 +73,7 @@ export async function apply(given: Job): Promise<ExitCode> {
   const deferred = deferredIn(json);
   if (deferred.length > 0)
     job.runner.say(`Deferred, and not applied: ${deferred.join(', ')}. Open another pull request to review that plan.`);
-  return code === EXIT.pending && deferred.length === 0 ? exitOfHeldApply(job, json) : code;
+  return endOfReport(code === EXIT.pending && deferred.length === 0 ? exitOfHeldApply(job, json) : code, json);
 }
 
 /** A prune may be held for months, and a failed job would keep every later environment from being applied. */

@@ -1,0 +1,173 @@
+// Words the end of an apply job for the merged pull request. The cloud's answers stay in the job's log.
+import { DiagnosticError, diagnosticsOf, isError } from '../../../core/diagnostics.ts';
+import { type ComparedStack, filesSelecting, selectedForJob } from '../../../core/documents/stack-selection.ts';
+import { closureOf } from '../../../core/graph.ts';
+import { type JsonObject, listAt, objectOf, textAt } from '../../../core/values/value.ts';
+import { publishOutcome } from '../../../forge/apply-comment.ts';
+import { EXIT, type ExitCode, exitOfDiagnostics } from '../../../library/exit-codes.ts';
+import { hasSeveralStacks } from '../../../library/flags.ts';
+import { readConfiguration } from '../../../library/workspace/configuration.ts';
+import { selectedNames } from '../../../library/workspace/selected-stack-names.ts';
+import { orderOfStacks } from '../../../playbook/config/stacks.ts';
+import { code } from '../../../views/markdown/escape.ts';
+import { escapeText } from '../../../views/text.ts';
+import { type JobGroup, jobGroups } from '../init/job-groups.ts';
+import { flagsOfCommand, hasFlag, type Job } from './job-flags.ts';
+import { hasHalfCreated } from './missing-access.ts';
+
+export interface JobEnd {
+  readonly exit: ExitCode;
+  /** The codes of its errors, the causes first. */
+  readonly codes: readonly string[];
+  /** The apply's report. Empty if the job ended before it. */
+  readonly report: JsonObject;
+}
+
+export function endOfReport(exit: ExitCode, report: JsonObject): JobEnd {
+  const errors = [report, ...listAt(report, 'steps').map(objectOf)]
+    .flatMap((part) => listAt(part, 'diagnostics').map(objectOf))
+    .filter(({ severity }) => severity === 'error');
+  return { exit, codes: errors.map((one) => textAt(one, 'code')), report };
+}
+
+export function endOfError(error: unknown): JobEnd {
+  if (!(error instanceof DiagnosticError)) return { exit: EXIT.bug, codes: ['INTERNAL'], report: {} };
+  const codes = error.diagnostics.filter(isError).map((one) => one.code);
+  return { exit: exitOfDiagnostics(error.diagnostics), codes, report: {} };
+}
+
+/** A failure to post changes no exit code: the job of an older pipeline may only read pull requests. */
+export async function tellOutcome(job: Job, end: JobEnd): Promise<void> {
+  const hasFailed = end.exit !== EXIT.done;
+  const markdown = hasFailed ? failureText(job, end, await surroundingsOf(job)) : successText(job);
+  try {
+    const number = await publishOutcome(job.forge, job.name, { hasFailed, markdown });
+    if (number !== null) job.runner.say(`The outcome is in a comment on pull request ${number}.`);
+  } catch (error) {
+    const codes = diagnosticsOf(error).map((one) => one.code);
+    if (hasFailed) job.runner.say(`The pull request was not told of this failure (${escapeText(codes.join(', '))}).`);
+  }
+}
+
+interface Surroundings {
+  /** The stacks of the job, selected or not. */
+  readonly stacks: readonly string[];
+  /** The jobs that don't start unless this one succeeds. */
+  readonly waiting: readonly JobGroup[];
+  readonly playbook: string | undefined;
+}
+
+/** Only the job's own words are known if infra.yaml is what has failed. */
+async function surroundingsOf(job: Job): Promise<Surroundings> {
+  const flags = flagsOfCommand(job);
+  const named = job.words.find((word, at) => isYaml(word) && !job.words[at - 1]?.startsWith('-'));
+  try {
+    const config = await readConfiguration({ host: job.host, flags });
+    const stacks =
+      job.selection?.stacks.flatMap(({ name, isOfJob }) => (isOfJob ? name : [])) ??
+      (hasSeveralStacks(flags) ? selectedNames(flags, config) : [flags.stack ?? config.stack ?? []].flat());
+    if (config.project === null) return { stacks, waiting: [], playbook: named };
+    const { stacks: settings, playbooks } = config.project;
+    const groups = jobGroups(orderOfStacks(settings), settings);
+    const own = groups.filter((group) => group.stacks.some((one) => stacks.includes(one))).map(({ name }) => name);
+    const later = closureOf(own, {
+      get: (name) => groups.flatMap((one) => (one.after.includes(name) ? one.name : [])),
+    });
+    const waiting = groups.filter(({ name }) => later.has(name) && !own.includes(name));
+    return { stacks, waiting, playbook: named ?? (settings.get(stacks[0] ?? '')?.playbooks ?? playbooks).find(isYaml) };
+  } catch (error) {
+    diagnosticsOf(error);
+    return { stacks: flags.stack === null ? flags.stacks : [flags.stack], waiting: [], playbook: named };
+  }
+}
+
+function isYaml(path: string): boolean {
+  return /^[^-].*\.ya?ml$/.test(path);
+}
+
+function successText({ name, forge }: Job): string {
+  return `**The apply of ${code(name)} has now succeeded.**${logLink(forge.jobUrl)}`;
+}
+
+function failureText(job: Job, end: JobEnd, around: Surroundings): string {
+  const stacks = job.selection ? selectedForJob(job.selection).map(({ name }) => name) : around.stacks;
+  const waiting = around.waiting.map(({ name }) => name);
+  return [
+    `**The apply of ${code(job.name)} has not succeeded${causeOf(end)}.**${logLink(job.forge.jobUrl)}`,
+    ...(stacks.length === 0 ? [] : [`${stacks.length === 1 ? 'Stack' : 'Stacks'}: ${codeList(stacks)}`]),
+    ...(waiting.length === 0 ? [] : [`This merge is not applied to ${codeList(waiting)} before this job succeeds.`]),
+    wayOn(job, end, around),
+  ].join('\n\n');
+}
+
+/** A comment has a size limit, and nobody reads more names. */
+const MOST_NAMES = 100;
+
+function codeList(names: readonly string[]): string {
+  const more = names.length > MOST_NAMES ? ` and ${names.length - MOST_NAMES} more` : '';
+  return names.slice(0, MOST_NAMES).map(code).join(', ') + more;
+}
+
+function logLink(url: string | null): string {
+  return url !== null && /^https?:\/\/[\w.:/~%-]+$/.test(url) ? ` See [the job's log](${url}).` : '';
+}
+
+/** These only follow from another error. */
+const SEQUELS: readonly string[] = ['BLOCKED', 'PARTLY_DONE'];
+
+function causeOf({ codes, report, exit }: JobEnd): string {
+  const causes = codes.filter((one) => !SEQUELS.includes(one));
+  const shown = [...new Set(causes.length > 0 ? causes : codes)].filter((one) => /^[A-Z_]+$/.test(one));
+  if (shown.length > 0) return `: \`${shown.join('`, `')}\``;
+  if (listAt(report, 'deferred').length > 0) return ': a stack is deferred';
+  return exit === EXIT.pending ? ': a step is held' : '';
+}
+
+/** After these, the reviewed digest may still hold. */
+const PASSING_EXITS: readonly ExitCode[] = [
+  EXIT.bug,
+  EXIT.auth,
+  EXIT.provider,
+  EXIT.uncertain,
+  EXIT.sigint,
+  EXIT.sigterm,
+];
+const PASSING_REFUSALS: readonly string[] = ['LOCKED', 'LEASE_LOST', 'PREFLIGHT_REFUSED'];
+
+function canRunAgain({ exit, codes, report }: JobEnd): boolean {
+  if (hasHalfCreated(report) || codes.some((one) => one.startsWith('TEMPLATE_'))) return false;
+  return PASSING_EXITS.includes(exit) || codes.some((one) => PASSING_REFUSALS.includes(one));
+}
+
+function wayOn(job: Job, end: JobEnd, around: Surroundings): string {
+  const unapplied = unappliedStacks(job, around);
+  const isLate = end.codes.includes('DIGEST_STALE') && unapplied.some((one) => one.isOfJob && one.isCoveredLater);
+  if (isLate) {
+    const left = unapplied.filter(({ isCoveredLater }) => !isCoveredLater);
+    const lead =
+      'A later merge has changed these stacks again, so this job wrote nothing. Approve the job of that merge.';
+    if (left.length === 0) return lead;
+    return `${lead} No later merge covers ${codeList(left.map(({ name }) => name))}: ${newPullRequest(job, left, around)}`;
+  }
+  const request = newPullRequest(job, unapplied, around);
+  return canRunAgain(end)
+    ? `Fix the cause, and run the job again. If the fix changes the plan, ${request}`
+    : `To go on, fix any cause that the log names, and ${request}`;
+}
+
+/** The selected stacks of this job, and of the jobs that are skipped after it. */
+function unappliedStacks({ selection }: Job, { waiting }: Surroundings): readonly ComparedStack[] {
+  const skipped = new Set(waiting.flatMap(({ stacks }) => stacks));
+  return (
+    selection?.stacks.filter(({ name, isOfJob, reason }) => reason !== null && (isOfJob || skipped.has(name))) ?? []
+  );
+}
+
+function newPullRequest(job: Job, stacks: readonly ComparedStack[], { playbook }: Surroundings): string {
+  const lead = 'open a new pull request';
+  if (hasFlag(job.words, '--changed-from')) return `${lead} that touches the same files as this one.`;
+  const files = job.selection === undefined ? [playbook ?? []].flat() : filesSelecting(job.selection, stacks);
+  if (files.length === 0) return `${lead}.`;
+  const list = files.map((file) => `- ${code(file)}`).join('\n');
+  return `${lead} that touches ${files.length === 1 ? 'this file' : 'each of these files'}. A new comment line is enough.\n\n${list}`;
+}
