@@ -31,7 +31,7 @@ export function endOfReport(exit: ExitCode, report: JsonObject): JobEnd {
 }
 
 export function endOfError(error: unknown): JobEnd {
-  if (!(error instanceof DiagnosticError)) return { exit: EXIT.bug, codes: ['INTERNAL'], report: {} };
+  if (!(error instanceof DiagnosticError)) return { exit: EXIT.bug, codes: ['BUG'], report: {} };
   const codes = error.diagnostics.filter(isError).map((one) => one.code);
   return { exit: exitOfDiagnostics(error.diagnostics), codes, report: {} };
 }
@@ -132,7 +132,7 @@ const PASSING_EXITS: readonly ExitCode[] = [
   EXIT.sigint,
   EXIT.sigterm,
 ];
-const PASSING_REFUSALS: readonly string[] = ['LOCKED', 'LEASE_LOST', 'PREFLIGHT_REFUSED'];
+const PASSING_REFUSALS: readonly string[] = ['LOCK_HELD', 'LOCK_STALE', 'LEASE_LOST'];
 
 function canRunAgain({ exit, codes, report }: JobEnd): boolean {
   if (hasHalfCreated(report) || codes.some((one) => one.startsWith('TEMPLATE_'))) return false;

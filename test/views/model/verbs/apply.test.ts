@@ -200,7 +200,7 @@ describe('the hint to resume', () => {
 
   test('after a failed deploy is one: a new plan', () => {
     const why = failureOfOperationError('run', { code: 13, message: 'The container failed to start.' }).diagnostic;
-    const { partly } = partlyDone({ kind: 'failed', why }, [], null);
+    const { partly = why } = partlyDone({ kind: 'failed', why }, [], null);
     const step = appliedStep('failed', { address: 'app', change: 'create', diagnostics: [why, partly] });
     const text = renderApply(reportOf([step]), PLAIN);
     expect(text).toContain('error[UNAVAILABLE]: The operation failed\n');
@@ -209,7 +209,7 @@ describe('the hint to resume', () => {
   });
 
   test('after a blocked destroy is its own plan, which creates nothing', () => {
-    const report = { ...reportOf([appliedStep('blocked', { change: 'blocked' })]), command: 'destroy' };
+    const report = { ...reportOf([appliedStep('blocked', { change: 'blocked' })]), command: 'destroy' as const };
     const text = renderApply(report, { ...PLAIN, applyCommand: 'infra destroy org.yaml' });
     expect(text).toMatch(/then plan again:\n {2}infra destroy org.yaml\n$/);
   });

@@ -1,0 +1,169 @@
+import { appendFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { CONFIG, openCompany, playbook, RULES } from '../../../support/ci/company.ts';
+import { type CiEvent, FORGES, type ForgeKind } from '../../../support/ci/forge.ts';
+import { edit } from '../../../support/ci/repository.ts';
+
+const LINKS = {
+  GITHUB_SERVER_URL: 'https://git.acme.example',
+  GITHUB_RUN_ID: '7',
+  GITHUB_RUN_ATTEMPT: '2',
+  CI_JOB_URL: 'https://git.acme.example/acme/shop/-/jobs/7',
+};
+
+/** `job` runs the plan job of an open pull request, or the apply job of a merge. */
+async function openJobs(files = {}, kind: ForgeKind = 'github', selects = true) {
+  const company = await openCompany(files, kind);
+  const job = (environment: string, event: CiEvent & { latest?: true }) => {
+    const [verb, base] = event.name === 'push' ? ['apply', '.infra-rules'] : ['plan', '.infra-base'];
+    const selection = selects ? ` --changed-from ${base}${event.latest ? ' --latest .infra-latest' : ''}` : '';
+    return company.ci(`${verb} --name ${environment} -- --env ${environment} ${RULES}${selection}`, event, LINKS);
+  };
+  const merged = async (pull = company.pull) => {
+    for (const environment of ['dev', 'prod']) await job(environment, { name: 'pull_request', pull });
+    return company.forge.merge(pull);
+  };
+  const outcomes = (pull = company.pull) =>
+    pull.comments.map(({ body }) => body).filter((body) => !body.startsWith('<!-- infra plan'));
+  const refuse = (path: string, status = 403, message = 'Denied.') =>
+    company.cloud.addFault({
+      method: 'PATCH',
+      path,
+      action: { kind: 'respond', status, body: { error: { code: status, message } } },
+    });
+  return { ...company, job, merged, outcomes, refuse };
+}
+
+const filesIn = (comment = '') => [...comment.matchAll(/^- <code>(.*)<\/code>$/gm)].map(([, file]) => file);
+
+test.each(FORGES)('%s: a failure adds one comment, and its later success one more', async (kind) => {
+  const { pull, release, job, merged, outcomes, refuse, cloud } = await openJobs({}, kind);
+  release('cart.yaml');
+  const merge = await merged();
+  const plans = pull.comments.map(({ body }) => body);
+  refuse('dev-cart', 403, 'Ask @admins about hunter2.');
+  expect((await job('dev', merge)).code).not.toBe(0);
+  const link = kind === 'github' ? 'actions/runs/7/attempts/2' : '-/jobs/7';
+  expect(outcomes()).toEqual([
+    [
+      '<!-- infra apply failed: dev -->',
+      `**The apply of <code>dev</code> has not succeeded: \`PERMISSION_DENIED\`.** See [the job's log](https://git.acme.example/acme/shop/${link}).`,
+      'Stack: <code>dev-cart</code>',
+      'This merge is not applied to <code>prod</code> before this job succeeds.',
+      'Fix the cause, and run the job again. If the fix changes the plan, open a new pull request that touches this file. A new comment line is enough.',
+      '- <code>cart.yaml</code>',
+    ].join('\n\n'),
+  ]);
+
+  cloud.clearFaults();
+  for (const environment of ['dev', 'dev', 'prod']) expect(await job(environment, merge)).toMatchObject({ code: 0 });
+  expect(outcomes().slice(1)).toEqual([expect.stringContaining('The apply of <code>dev</code> has now succeeded.')]);
+  expect(pull.comments.slice(0, 2).map(({ body }) => body)).toEqual(plans);
+});
+
+test('after a refusal in dev, the files of the comment bring the change to dev and to prod', async () => {
+  const shared = 'owner: all\n';
+  const config = `${CONFIG}  prod-ads: { playbooks: [ads.yaml] }\n`.replaceAll(
+    '.yaml] }',
+    '.yaml], workload: [all.yaml] }',
+  );
+  const files = { 'infra.yaml': config, 'ads.yaml': playbook('ads'), 'all.yaml': shared };
+  const { forge, cloud, cwd, release, job, merged, outcomes, checkOut, writes } = await openJobs(files);
+  release('cart.yaml');
+  release('pay.yaml');
+  const merge = await merged();
+  await fetch(`${cloud.url}/v1/projects/acme-shop/topics/dev-cart`, {
+    method: 'PATCH',
+    headers: { authorization: 'Bearer fake' },
+    body: JSON.stringify({ topic: { labels: { release: 'v0' } }, updateMask: 'labels' }),
+  });
+  expect((await job('dev', merge)).code).toBe(5);
+  const [comment] = outcomes();
+  expect(comment).toContain('`DIGEST_STALE`');
+  expect(comment).not.toContain('run the job again');
+  expect(filesIn(comment)).toEqual(['cart.yaml', 'pay.yaml']);
+
+  checkOut('.infra-base');
+  checkOut('.infra-rules');
+  for (const file of filesIn(comment)) appendFileSync(join(cwd, file), '# Again.\n');
+  cloud.resetRequests();
+  const pull = forge.open();
+  const second = await merged(pull);
+  for (const environment of ['dev', 'prod']) expect(await job(environment, second)).toMatchObject({ code: 0 });
+  const written = writes().map(({ path }) => path.replace(/.*topics\/([\w-]+).*/, '$1'));
+  expect(written.sort()).toEqual(['dev-cart', 'prod-cart', 'prod-pay']);
+  expect(outcomes(pull)).toEqual([]);
+});
+
+test('a late job names the stacks that no later merge covers, of the skipped jobs too', async () => {
+  const { cwd, release, job, merged, outcomes, checkOut } = await openJobs();
+  release('cart.yaml');
+  release('pay.yaml');
+  const merge = await merged();
+  checkOut('.infra-latest');
+  edit(cwd, '.infra-latest/cart.yaml', 'v2', 'v1');
+  expect((await job('dev', { ...merge, latest: true })).code).toBe(5);
+  const [comment] = outcomes();
+  expect(comment).toMatch(
+    /DIGEST_STALE.*Approve the job of that merge\. No later merge covers <code>prod-pay<\/code>:/s,
+  );
+  expect(filesIn(comment)).toEqual(['pay.yaml']);
+});
+
+test('a pipeline without a selection names all stacks of the job, and one playbook', async () => {
+  const { release, job, merged, outcomes, refuse } = await openJobs({}, 'github', false);
+  release('pay.yaml');
+  const merge = await merged();
+  refuse('prod-pay');
+  await job('prod', merge);
+  const [comment] = outcomes();
+  expect(comment).toContain('Stacks: <code>prod-cart</code>, <code>prod-pay</code>');
+  expect(comment).not.toContain('This merge is not applied to');
+  expect(filesIn(comment)).toEqual(['cart.yaml']);
+});
+
+test('a job that fails before its selection, or has no reviewed plan, tells that too', async () => {
+  const { forge, pull, ci, job, outcomes } = await openJobs();
+  const merge = forge.merge(pull);
+  expect((await ci('apply --name prod -- --env prod --changed-from missing', merge)).code).toBe(3);
+  expect((await job('prod', merge)).code).not.toBe(0);
+  expect(outcomes()).toEqual([
+    expect.stringMatching(/`USAGE`.*touches the same files as this one/s),
+    expect.stringContaining('`CONFIRM_REQUIRED`'),
+  ]);
+});
+
+test.each(FORGES)('%s: a token that may only read changes no exit code', async (kind) => {
+  const { forge, release, job, merged, outcomes, refuse, cloud } = await openJobs({}, kind);
+  release('pay.yaml');
+  const merge = await merged();
+  refuse('prod-pay');
+  forge.faults.push({ method: 'POST', status: 403 });
+  expect(await job('prod', merge)).toMatchObject({ code: 4, output: expect.stringContaining('was not told') });
+  expect(outcomes()).toEqual([]);
+
+  refuse('prod-pay');
+  await job('prod', merge);
+  cloud.clearFaults();
+  forge.faults.push({ method: 'POST', status: 403 });
+  expect(await job('prod', merge)).toMatchObject({ code: 0 });
+  expect(outcomes()).toHaveLength(1);
+});
+
+test('no path or link can put markup or a mention into the comment', async () => {
+  const path = '@admins_<b>`#1.yaml';
+  const files = {
+    'infra.yaml': CONFIG.replace('[pay.yaml]', `["${path}"]`),
+    [path]: playbook('pay'),
+  };
+  const { release, ci, merged, outcomes, refuse } = await openJobs(files);
+  release(path);
+  const merge = await merged();
+  refuse('prod-pay');
+  const link = { ...LINKS, GITHUB_RUN_ID: '7) @admins [x](y' };
+  await ci(`apply --name prod -- --env prod ${RULES} --changed-from .infra-rules`, merge, link);
+  const [comment] = outcomes();
+  expect(filesIn(comment)).toHaveLength(1);
+  expect(comment).not.toMatch(/@|<b>|\]\(|#1\b|`#/);
+});
