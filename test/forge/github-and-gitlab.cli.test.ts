@@ -50,7 +50,7 @@ describe.each(FORGES)('%s', (kind) => {
 
   test('a merge that no list has yet is waited for, and then the job can be run again', async () => {
     const { forge, apply, waits } = await merged();
-    Object.assign(forge.lag, { byCommit: 7, latest: 7 });
+    Object.assign(forge.lag, { byCommit: 8, latest: 8 });
     expect(await apply()).toMatchObject(ended(5, 'run the job again'));
     expect(await apply()).toMatchObject(APPLIED);
     expect(waits).toEqual([1, 2, 4, 8, 1, 2]);

@@ -35,7 +35,7 @@ async function openJobs(files = {}, kind: ForgeKind = 'github', selects = true) 
   return { ...company, job, merged, outcomes, refuse };
 }
 
-const filesIn = (comment = '') => [...comment.matchAll(/^- <code>(.*)<\/code>$/gm)].map(([, file]) => file);
+const filesIn = (comment = '') => [...comment.matchAll(/^- <code>(.*)<\/code>$/gm)].map(([, file = '']) => file);
 
 test.each(FORGES)('%s: a failure adds one comment, and its later success one more', async (kind) => {
   const { pull, release, job, merged, outcomes, refuse, cloud } = await openJobs({}, kind);
