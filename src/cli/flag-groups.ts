@@ -12,7 +12,7 @@ export const FLAG_GROUPS: Readonly<Record<string, readonly FlagName[]>> = {
     'confirm', 'stack', 'all', 'environments', 'sets', 'targets', 'prune', 'brief', 'emulator', 'format', 'out',
     'retired', 'write', 'strict', 'baseline', 'grants', 'who', 'known', 'unapplied', 'unmanaged', 'planDestroy',
     'provider', 'from', 'folder', 'kinds', 'leaveOut', 'fromTerraform', 'live', 'short',
-    'project', 'folderId', 'ci', 'previews', 'access', 'repositoryId', 'subject', 'parent', 'billingAccount', 'location', 'branch', 'source', 'issuer', 'yes', 'name', 'changedFrom', 'latest',
+    'project', 'folderId', 'ci', 'previews', 'changedOnly', 'access', 'repositoryId', 'subject', 'parent', 'billingAccount', 'location', 'branch', 'source', 'issuer', 'yes', 'name', 'changedFrom', 'latest',
     'rollbackInterrupted', 'abandon', 'since', 'until', 'limit', 'head', 'at', 'force',
     'port', 'state', 'seed', 'latencyMs', 'realistic', 'services', 'apiVersion', 'docs', 'check', 'full',
   ],

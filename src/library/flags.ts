@@ -242,6 +242,10 @@ export const FLAGS = {
   source: single('--source <tarball>', 'the path or URL from which jobs install infra (default ./vendor/infra.tgz)'),
   access: toggle('--access', "derive the pipeline's access from the playbooks, and add it to pipeline-access.yaml"),
   previews: toggle('--previews', 'also apply a stack for each pull request, and destroy it on close'),
+  changedOnly: toggle(
+    '--changed-only',
+    'write a pipeline that plans and applies only the stacks that a pull request changes',
+  ),
   issuer: single('--issuer <url>', 'the issuer of ID tokens, for a GitHub or GitLab that you host'),
   yes: toggle('-y, --yes', 'ask nothing, and take the defaults'),
   name: single('--name <name>', "a title for the pull request's comment and the drift issue; give each stack its own"),

@@ -23,6 +23,7 @@ export const command: CommandSpec = {
     ),
     'ci',
     'previews',
+    'changedOnly',
     'access',
     'repositoryId',
     'subject',
@@ -41,6 +42,7 @@ export const command: CommandSpec = {
     'infra init --ci github --project acme-ci --parent organizations/123456789012 --repository-id 4711',
     'infra init --ci github --provider yandex --folder-id b1gexamplefolder0001 --repository-id 456 --subject repo:acme@123/shop@456',
     'infra init --ci gitlab --previews',
+    'infra init --ci github --changed-only',
     'infra init --access',
   ],
   run: runInit,
@@ -48,6 +50,7 @@ export const command: CommandSpec = {
 
 const DISTINCT_STACKS =
   'Repositories that share one log need distinct stacks. If yours will, rename them in infra.yaml.';
+const MANY_TEAMS = 'Many teams? With --changed-only, a merge applies only the stacks it changes.';
 
 async function runInit(invocation: Invocation): Promise<ExitCode> {
   const { host, flags } = invocation;
@@ -100,6 +103,7 @@ function resultText(result: Initialised, room: Room, listsAccess: boolean): stri
     ...written.map((path) => `Wrote ${path}`),
     ...kept.map((path) => `Kept ${path}: it already exists`),
     ...(written.includes('infra.yaml') ? ['', ...wrapped(DISTINCT_STACKS, '', room)] : []),
+    ...(result.sharesPlans ? ['', ...wrapped(MANY_TEAMS, '', room)] : []),
     ...(madeUp.length === 0 ? [] : ['', ...madeUp]),
     ...(access === null ? [] : accessLines(access, (text, indent) => wrapped(text, indent, room), listsAccess)),
     ...warnings.flatMap((warning) => ['', ...wrapped(`Warning: ${warning}`, '', room)]),

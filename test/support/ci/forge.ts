@@ -47,11 +47,22 @@ interface Fault {
   readonly body?: object;
 }
 
-export type CiEvent =
-  | { readonly name: 'merge_group'; readonly pull: Pull }
-  | { readonly name: 'pull_request'; readonly pull: Pull }
-  | { readonly name: 'push'; readonly commit: string }
-  | { readonly name: 'schedule' };
+/** An event's commits, if the test has a real repository. */
+interface Commits {
+  readonly commit?: string;
+  /** The parent of a test merge or of a queue's entry, or the branch before a push. */
+  readonly base?: string;
+  /** The last commit that a pull request has in common with main. */
+  readonly forkPoint?: string;
+}
+
+export type CiEvent = Commits &
+  (
+    | { readonly name: 'merge_group'; readonly pull: Pull }
+    | { readonly name: 'pull_request'; readonly pull: Pull }
+    | { readonly name: 'push'; readonly commit: string }
+    | { readonly name: 'schedule' }
+  );
 
 /** An environment's deployment branches. A list has the patterns of its rules; that of a tag starts with `tag:`. */
 export type Admitted = 'any' | 'protected' | readonly string[];
@@ -117,8 +128,11 @@ export class FakeForge {
   }
 
   /** A rebase makes no merge commit. GitHub gives the commits new ids, and GitLab moves the branch to the last one. */
-  merge(pull: Pull, isRebase = false): CiEvent {
-    const commit = isRebase && this.kind === 'gitlab' ? pull.head : this.commit();
+  merge(
+    pull: Pull,
+    isRebase = false,
+    commit = isRebase && this.kind === 'gitlab' ? pull.head : this.commit(),
+  ): CiEvent {
     pull.merge = { commit, at: this.now(), isRebase };
     return { name: 'push', commit };
   }
@@ -143,15 +157,16 @@ export class FakeForge {
   /** The variables that the forge gives every job, without tokens. */
   variables(event: CiEvent): Fields {
     const pull = event.name === 'pull_request' ? event.pull : undefined;
-    const commit = event.name === 'push' ? event.commit : this.commit();
+    const commit = event.commit ?? this.commit();
     if (this.kind === 'gitlab') {
       return {
         GITLAB_CI: 'true',
         GITLAB_USER_LOGIN: 'ann',
         CI_API_V4_URL: `${this.url}/v4`,
         CI_PROJECT_ID: '4711',
-        CI_COMMIT_SHA: pull?.head ?? commit,
-        ...(pull ? mergeRequestVariables(pull) : { CI_PIPELINE_SOURCE: event.name, CI_COMMIT_BRANCH: 'main' }),
+        CI_COMMIT_SHA: event.commit ?? pull?.head ?? commit,
+        CI_COMMIT_BEFORE_SHA: (event.name === 'push' && event.base) || '0'.repeat(40),
+        ...(pull ? mergeRequestVariables(pull, event) : { CI_PIPELINE_SOURCE: event.name, CI_COMMIT_BRANCH: 'main' }),
       };
     }
     const eventPath = join(temporaryFolder(), 'event.json');
@@ -183,7 +198,7 @@ export class FakeForge {
     const path = pathname
       .replace('/v4', '')
       .replace(this.kind === 'github' ? '/repos/acme/shop' : '/projects/4711', '~');
-    const route = `${method} ${path.replace(/\/c*\d+/g, '/#')}`;
+    const route = `${method} ${path.replace(/\/([\da-f]{40}|\d+)/g, '/#')}`;
     this.requests.push(route);
     const fault = this.faults[0]?.method === method ? this.faults.shift() : undefined;
     if (fault !== undefined) return fault;
@@ -192,7 +207,7 @@ export class FakeForge {
     if (path.startsWith('~/labels')) return this.#label(method, path.split('/')[2], fields);
     if ((fields['body']?.length ?? 0) > 65_536 && this.kind === 'github') return { status: 422 };
     const routes = this.kind === 'github' ? this.#github() : this.#gitlab();
-    const body = routes[route]?.(path.match(/c*\d+/g)?.at(-1) ?? '', {
+    const body = routes[route]?.(path.match(/[\da-f]{40}|\d+/g)?.at(-1) ?? '', {
       ...Object.fromEntries(searchParams),
       ...fields,
     });
@@ -321,8 +336,8 @@ export class FakeForge {
 
 export function githubPayload(event: CiEvent): object {
   if (event.name === 'pull_request') return { pull_request: githubPull(event.pull) };
-  if (event.name !== 'merge_group') return {};
-  return { merge_group: { head_ref: queueRef(event.pull) } };
+  if (event.name !== 'merge_group') return { before: event.base };
+  return { merge_group: { head_ref: queueRef(event.pull), base_sha: event.base } };
 }
 
 function queueRef({ number }: Pull): string {
@@ -339,8 +354,12 @@ function githubEnvironment([name, admitted]: readonly [string, Admitted]): objec
   return { name, deployment_branch_policy: admitted === 'any' ? null : policy };
 }
 
-function mergeRequestVariables({ number, isFork }: Pull): Fields {
+function mergeRequestVariables({ number, isFork, head }: Pull, { base, forkPoint }: Commits): Fields {
   return {
+    // Only a pipeline for a merged result, or for a train, has these two.
+    CI_MERGE_REQUEST_TARGET_BRANCH_SHA: base ?? '',
+    CI_MERGE_REQUEST_SOURCE_BRANCH_SHA: base === undefined ? '' : head,
+    ...(forkPoint !== undefined && { CI_MERGE_REQUEST_DIFF_BASE_SHA: forkPoint }),
     CI_PIPELINE_SOURCE: 'merge_request_event',
     CI_MERGE_REQUEST_IID: String(number),
     CI_MERGE_REQUEST_PROJECT_ID: '4711',

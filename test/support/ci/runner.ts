@@ -10,6 +10,9 @@ import { type CiEvent, type FakeForge, FORGE_TOKEN, githubPayload, type Pull } f
 
 type Texts = Readonly<Record<string, string>>;
 
+/** The inputs of actions/checkout, or a script. */
+export type Step = { readonly checkout: Texts } | { readonly run: string };
+
 export interface Job {
   /** Its key in the file, which all lines of a matrix share. */
   readonly key: string;
@@ -19,6 +22,8 @@ export interface Job {
   readonly name: string;
   /** The steps of the repository's other actions that run first. */
   readonly tools: readonly { readonly run: string; readonly env: Texts }[];
+  /** On GitHub, the checkouts and scripts before those. */
+  readonly steps: readonly Step[];
   readonly install: string;
   readonly script: string;
   readonly env: Texts;
@@ -104,7 +109,9 @@ function githubJobs(
   const context: Record<string, unknown> = {
     github: {
       event_name: event.name,
-      event: { ...githubPayload(event), action },
+      // GitHub's expressions take a member of a missing object for null.
+      event: { merge_group: {}, pull_request: { base: {}, head: { repo: {} } }, ...githubPayload(event), action },
+      base_ref: event.name === 'pull_request' ? 'main' : '',
       repository: 'acme/shop',
       token: FORGE_TOKEN,
     },
@@ -113,9 +120,17 @@ function githubJobs(
     contains: (text: string, part: string) => text.includes(part),
   };
   // The expressions are JavaScript too, except for names with a hyphen.
-  const evaluate = (expression: string) => runInNewContext(expression.replace(/\.(\w+-[\w-]+)/g, "['$1']"), context);
+  const evaluate = (expression: string) =>
+    runInNewContext(expression.replace(/(?<!')\.(\w+-[\w-]+)/g, "['$1']"), context);
   const expand = (texts: Texts) =>
-    mapTexts(texts, (text) => text.replace(/\$\{\{(.*?)\}\}/g, (_all, expression) => evaluate(expression) ?? ''));
+    mapTexts(texts, (text) =>
+      String(text).replace(/\$\{\{(.*?)\}\}/g, (_all, expression) => evaluate(expression) ?? ''),
+    );
+  const asStep = (step: { if?: string; uses?: string; with?: Texts; run?: string }): Step[] => {
+    if (!evaluate(step.if ?? 'true')) return [];
+    if (step.run !== undefined) return [{ run: step.run }];
+    return step.uses?.startsWith('actions/checkout@') ? [{ checkout: expand(step.with ?? {}) }] : [];
+  };
 
   const started = Object.keys(jobs).filter((name) => evaluate(jobs[name].if ?? 'true'));
   const lines = started.flatMap((key) =>
@@ -136,6 +151,7 @@ function githubJobs(
       tools: earlier.flatMap((uses) =>
         uses.startsWith('./') ? readYaml(repository, uses, 'action.yml').runs.steps : [],
       ),
+      steps: job.steps.flatMap(asStep),
       permissions: job.permissions,
       install: install.run,
       script: run.run,
@@ -165,6 +181,7 @@ function gitlabJobs(repository: string, forge: FakeForge, event: CiEvent): Job[]
       needs: job.needs ?? [],
       name,
       tools: [],
+      steps: [],
       permissions: {},
       install,
       script: job.script.join('\n'),

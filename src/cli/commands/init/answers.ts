@@ -183,7 +183,7 @@ export async function collectAnswers(flags: Flags, cloud: CloudName, ask: Ask): 
   return { answers: answers as Answers, placeholders };
 }
 
-function addPipelineHint(cloud: CloudName): string {
+export function addPipelineHint(cloud: CloudName): string {
   return pipelineParts(cloud).pipelineJobs.refusals.gitlab ? 'add --ci github' : 'add --ci github or --ci gitlab';
 }
 

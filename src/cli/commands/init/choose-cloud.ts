@@ -35,7 +35,11 @@ export function chooseCloud({ provider, folderId, project }: Flags, playbooks: P
 }
 
 /** The value of `--ci`; null if a terminal may be asked. Throws DiagnosticError for a pipeline that could not work. */
-export function choosePipeline({ ci, previews }: Flags, cloud: CloudName, playbooks: PlaybookByCloud): string | null {
+export function choosePipeline(
+  { ci, previews, changedOnly }: Flags,
+  cloud: CloudName,
+  playbooks: PlaybookByCloud,
+): string | null {
   const { title } = VOCABULARIES[cloud];
   const { refusals } = pipelineParts(cloud).pipelineJobs;
   if (ci === 'gitlab' && refusals.gitlab)
@@ -48,7 +52,7 @@ export function choosePipeline({ ci, previews }: Flags, cloud: CloudName, playbo
     throw failure('USAGE', `init writes no previews for ${title}. ${refusals.previews}`, 'leave --previews out');
   const other = CLOUD_NAMES.find((name) => name !== cloud && playbooks[name]);
   if (other === undefined) return ci;
-  if (!previews && (ci ?? 'none') === 'none') return 'none';
+  if (!previews && !changedOnly && (ci ?? 'none') === 'none') return 'none';
   const detail = `This pipeline would sign in to ${title} only, and ${playbooks[other]} is a playbook for ${VOCABULARIES[other].title}.`;
   const hint = playbooks[cloud]
     ? "keep each cloud's playbooks in a repository of their own"

@@ -5,7 +5,7 @@ import { packageRoot } from '../../../library/system/package-root.ts';
 export const TEMPLATES = 'src/cli/commands/init/templates';
 
 export type Texts = Readonly<Record<string, string>>;
-/** A list is for a name that has a line to itself. Each element becomes a line with that indent. */
+/** A list is for a name that has a line to itself: each element becomes a line with that indent. An empty one also fits within a line. */
 export type Values = Readonly<Record<string, string | readonly string[]>>;
 
 /** A template writes a value as `__name__`, because playbooks and pipelines have their own use for braces. */

@@ -34,6 +34,8 @@ export interface Pipeline {
   readonly settings: readonly string[];
   /** The next step that leads to that list. */
   readonly settingsStep: string;
+  /** What `--changed-only` adds to both. */
+  readonly changedOnly: { readonly settings: readonly string[]; readonly step: readonly string[] };
   /** Where the bootstrap's output goes. */
   readonly variable: string;
 }
@@ -47,6 +49,8 @@ const INCLUDE_SETTINGS = [
   `Include this file in ${GITLAB_FILE}. If that lists its stages, they need test and deploy.`,
   `Check your own jobs: from now on, only the merge request pipeline decides a merge. The workflow rules below put jobs without rules into it. Your own workflow rules, and tests with rules, only or except, must admit merge_request_event.`,
 ];
+const EVERY_MERGE =
+  'Approve the apply jobs of every merge: they apply only the stacks that it changes. See docs/guides/many-teams.md of infra.';
 /** Starts another item of `conditions` in the bootstrap playbook. */
 const NEXT_CONDITION = '\n        - ';
 
@@ -106,6 +110,13 @@ export function githubPipeline(
       ...guard.settings,
     ],
     settingsStep: `On GitHub, protect the branch ${branch}, and ${guard.step} The top of ${GITHUB_FILE} has the details.`,
+    changedOnly: {
+      settings: [
+        EVERY_MERGE,
+        'Give those jobs no concurrency group, which cancels a waiting job. Let a merge queue merge one pull request at a time.',
+      ],
+      step: [],
+    },
     variable: `the repository's variable ${names.variable}`,
   };
 }
@@ -212,6 +223,13 @@ export function gitlabPipeline(
       'Turn ci_allow_fork_pipelines_to_run_in_parent_project off.',
     ],
     settingsStep: `${hasOtherJobs ? INCLUDE_STEP : ''}On GitLab, protect the branch ${branch}, and make the settings that the top of ${file} lists. Above all, set "Minimum role to use pipeline variables" to "No one allowed".`,
+    changedOnly: {
+      settings: [
+        'Under Settings > CI/CD > General pipelines, turn "Prevent outdated deployment jobs" off. Otherwise an older merge is never applied once a newer one is.',
+        EVERY_MERGE,
+      ],
+      step: ['Turn "Prevent outdated deployment jobs" off.'],
+    },
     variable: `the variable ${variable}, with "Protect variable" off,`,
   };
 }

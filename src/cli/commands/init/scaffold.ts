@@ -10,6 +10,7 @@ import { shellQuote } from '../../../views/shell.ts';
 import { type Answers, vendoredPath } from './answers.ts';
 import { type ApplyJob, applyJobs } from './apply-jobs.ts';
 import { existingText } from './bootstrap-name.ts';
+import { ALL_STACKS, changedOnlyValues, refuseOlderPipeline } from './changed-only.ts';
 import { SCAFFOLDS } from './cloud-scaffolds.ts';
 import { fill, TEMPLATES, type Texts, type Values } from './fill-templates.ts';
 import { jobGroups, matrixValues } from './job-groups.ts';
@@ -20,6 +21,8 @@ export interface Scaffold {
   /** The text of each file, by its path. */
   readonly files: Readonly<Record<string, string>>;
   readonly nextSteps: readonly Hint[];
+  /** The pipeline's file, if it plans several stacks of one environment for every change. */
+  readonly sharedPipeline: string | null;
 }
 
 /** The state of the folder before `init` writes to it. */
@@ -30,6 +33,8 @@ interface Existing {
   readonly playbooks: readonly string[];
   /** Its infra.yaml names no stack, or another one than the answers. */
   readonly hasOtherStack: boolean;
+  /** Its infra.yaml lacks `exclusive: true`. */
+  readonly sharesResources: boolean;
   readonly eventlog: string;
 }
 
@@ -40,6 +45,7 @@ interface Request {
   /** The stack of a command without `--stack`. */
   readonly defaultStack: string;
   readonly hasPreviews: boolean;
+  readonly isChangedOnly: boolean;
   readonly existing: Existing;
   /** The name of the pipeline's own playbook and stack. */
   readonly bootstrap: string;
@@ -71,12 +77,14 @@ export async function scaffoldOf(request: Request): Promise<Scaffold> {
     const values = { name: stack.key, place: ofCloud.placeOf(stack, answers) };
     Object.assign(files, await fill({ [stack.file]: `${TEMPLATES}/workload.yaml` }, values));
   }
+  if (request.isChangedOnly) await refuseOlderPipeline(request.cwd, files);
   const setStack =
     existing.hasOtherStack && existing.stacks?.size === 0
       ? [`Set stack: ${stackValue} in infra.yaml, unless the playbooks name it in defaults.stack.`]
       : [];
   const [first, ...rest] = part.nextSteps;
-  return { files, nextSteps: [joinHints([...setStack, ...part.configEdits, first], ' '), ...rest] };
+  const nextSteps = [joinHints([...setStack, ...part.configEdits, first], ' '), ...rest];
+  return { files, nextSteps, sharedPipeline: part.sharedPipeline };
 }
 
 function configLines(stacks: readonly NewStack[]) {
@@ -92,7 +100,7 @@ async function newSettings(answers: Answers): Promise<ReadonlyMap<string, StackS
   return (await parseProjectConfig(CONFIG_NAME, text)).config?.stacks ?? new Map();
 }
 
-interface Part {
+interface Part extends Pick<Scaffold, 'sharedPipeline'> {
   readonly templates: Texts;
   readonly values: Values;
   /** The edits that an existing infra.yaml needs. They are part of the first step. */
@@ -106,6 +114,7 @@ function withoutPipeline({ cloud, answers }: Request, playbooks: readonly string
     templates: {},
     values: { logUrl: pipelineParts(cloud).pipelineJobs.logUrl('BUCKET') },
     configEdits: [],
+    sharedPipeline: null,
     nextSteps: [tryOut(playbooks), check],
   };
 }
@@ -135,7 +144,10 @@ async function withPipeline(request: Request, playbooks: readonly string[]): Pro
     answers.ci === 'github'
       ? githubPipeline(answers, names, pipelineJobs, hasPreviews)
       : gitlabPipeline(answers, names, await hasOtherGitlabJobs(cwd));
-  const { file, files, trust, settings, settingsStep, variable } = pipeline;
+  const { file, files, trust, variable } = pipeline;
+  const selection = await selectionPart(request, pipeline, typedPlaybooks === null);
+  const settings = [...pipeline.settings, ...selection.settings];
+  const sharesPlans = matrix.some((group) => group.environment !== null && group.stacks.length > 1);
   await requireAppliers(request, file, applying);
   const bucket = `${names.home}-infra-${answers.repositoryId}`;
   const previews = await previewPart(request, trust);
@@ -147,25 +159,38 @@ async function withPipeline(request: Request, playbooks: readonly string[]): Pro
       ...trust,
       ...pipeline.values,
       ...previews.values,
+      ...selection.values,
       ...matrixValues(matrix, typedPlaybooks),
-      ...(await applyPart(request, applying, pipeline)),
+      ...(await applyPart(request, applying, pipeline, selection.values)),
       bootstrap,
       bucket,
       logUrl,
       pipelineFile: file,
       settings: settings.map((setting) => `# - ${setting}`).join('\n'),
     },
-    configEdits: previews.configEdits,
+    configEdits: [...previews.configEdits, ...selection.configEdits],
+    sharedPipeline: sharesPlans && !request.isChangedOnly ? file : null,
     nextSteps: [
       // Existing playbooks may still declare the bootstrap's project and APIs.
       tryOut([bootstrapFile, ...(hasOwnPlaybooks ? [] : playbooks)]),
-      settingsStep,
+      [pipeline.settingsStep, ...selection.step].join(' '),
       ...bootstrapSteps(answers, bootstrapFile, hasOwnPlaybooks),
       ...shareSteps(existing.eventlog, logUrl),
       advice`Set ${variable} to the result of: ${finished(`infra output ${bootstrapFile} ${handover.output}`)}`,
       commitStep(answers),
     ],
   };
+}
+
+/** Which stacks the jobs plan. Throws DiagnosticError. */
+async function selectionPart({ answers, existing, isChangedOnly }: Request, pipeline: Pipeline, hasStacks: boolean) {
+  if (!isChangedOnly) return { values: ALL_STACKS, configEdits: [], settings: [], step: [] };
+  if (!hasStacks) {
+    const hint = 'list them under stacks: there, as docs/guides/environments.md of infra shows';
+    throw failure('USAGE', '--changed-only selects among the stacks of infra.yaml, which lists none.', hint);
+  }
+  const configEdits = existing.sharesResources ? ['Set exclusive: true in infra.yaml, or the plan jobs fail.'] : [];
+  return { values: await changedOnlyValues(answers), configEdits, ...pipeline.changedOnly };
 }
 
 function shareSteps(present: string, logUrl: string): readonly Hint[] {
@@ -182,9 +207,14 @@ function commitStep(answers: Answers): Hint {
 }
 
 /** The apply jobs for the pipeline, and their identities for the bootstrap. */
-async function applyPart({ cloud, answers }: Request, jobs: readonly ApplyJob[], pipeline: Pipeline): Promise<Texts> {
+async function applyPart(
+  { cloud, answers }: Request,
+  jobs: readonly ApplyJob[],
+  pipeline: Pipeline,
+  selection: Values,
+): Promise<Texts> {
   const templates = { job: pipeline.applyJob, applier: `${TEMPLATES}/${SCAFFOLDS[cloud].templates.applier}` };
-  const shared = { ...answers, ...pipeline.trust, ...pipeline.values };
+  const shared = { ...answers, ...pipeline.trust, ...pipeline.values, ...selection };
   const texts = await Promise.all(
     jobs.map(({ applier, values }) =>
       fill(templates, { ...shared, ...applier, ...values, applySignIn: pipeline.signIn(applier.identity) }),

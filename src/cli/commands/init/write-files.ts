@@ -13,7 +13,15 @@ import { ACCESS_FILE } from '../../../playbook/config/pipeline-access.ts';
 import type { Invocation } from '../../command.ts';
 import { playbookSchemaText } from '../schema/playbook.ts';
 import { type AccessUpdate, updateAccess } from './access.ts';
-import { ANSWER_KEYS, type Ask, answerWarnings, collectAnswers, type Placeholder, vendoredPath } from './answers.ts';
+import {
+  ANSWER_KEYS,
+  type Ask,
+  addPipelineHint,
+  answerWarnings,
+  collectAnswers,
+  type Placeholder,
+  vendoredPath,
+} from './answers.ts';
 import {
   bootstrapName,
   readsAccessFile,
@@ -35,6 +43,8 @@ export interface Initialised {
   readonly warnings: readonly string[];
   readonly access: AccessUpdate | null;
   readonly nextSteps: readonly Hint[];
+  /** The new pipeline plans several stacks of one environment for every change. */
+  readonly sharesPlans?: boolean;
 }
 
 const DEFAULT_LOG = '.infra/eventlog.jsonl';
@@ -43,7 +53,7 @@ const tarball = lazily(() => ownTarball(packageRoot()));
 
 /** `init --access`. Throws DiagnosticError. */
 export async function initAccess({ host, flags }: Pick<Invocation, 'host' | 'flags'>): Promise<Initialised> {
-  const [idle] = flagWords(flags, ...ANSWER_KEYS, 'provider', 'previews');
+  const [idle] = flagWords(flags, ...ANSWER_KEYS, 'provider', 'previews', 'changedOnly');
   if (idle !== undefined)
     throw failure('USAGE', `--access takes its values from the bootstrap, not from ${idle}.`, `leave ${idle} out`);
   const bootstrap = await requireBootstrap(host.cwd);
@@ -70,17 +80,23 @@ export async function init(request: Pick<Invocation, 'host' | 'flags'>, ask: Ask
   const stacks = config?.project?.stacks ?? null;
   const names = [answers.stack, ...(stacks?.keys() ?? [])];
   const bootstrap = answers.ci === 'none' ? USUAL_BOOTSTRAP : await bootstrapName(host.cwd, names, playbooks);
-  const { files: scaffold, nextSteps } = await scaffoldOf({
+  const {
+    files: scaffold,
+    nextSteps,
+    sharedPipeline,
+  } = await scaffoldOf({
     cwd: host.cwd,
     cloud,
     answers,
     defaultStack: flags.stack ?? DEV,
     hasPreviews: flags.previews,
+    isChangedOnly: flags.changedOnly,
     bootstrap,
     existing: {
       stacks,
       playbooks,
       hasOtherStack: config !== null && config.stack !== answers.stack,
+      sharesResources: config?.project?.isExclusive === false,
       eventlog: presentLog(host, config),
     },
   });
@@ -107,6 +123,7 @@ export async function init(request: Pick<Invocation, 'host' | 'flags'>, ask: Ask
     ],
     access: written.length > 0 || flags.access ? access : null,
     nextSteps,
+    sharesPlans: sharedPipeline !== null && created.includes(sharedPipeline),
   };
 }
 
@@ -142,8 +159,10 @@ async function checkedAnswers(
   const collected = await collectAnswers({ ...flags, ci }, cloud, ask);
   if (collected === null) return null;
   refuseFolderAsProject(collected.answers.project, flags);
+  const [forPipeline] = flagWords(flags, 'previews', 'changedOnly');
   if (collected.answers.ci !== 'none') await requireRepositoryRoot(host.cwd);
-  else if (flags.previews) throw failure('USAGE', '--previews is for a pipeline.', 'add --ci github or --ci gitlab');
+  else if (forPipeline !== undefined)
+    throw failure('USAGE', `${forPipeline} is for a pipeline.`, addPipelineHint(cloud));
   return { ...collected, cloud };
 }
 

@@ -23,6 +23,7 @@ test.each([
   ['init --billing-account 0A1B2C-3D4E5F-6A7B8C', 'playbook.yaml'],
   ['init --ci github', 'bootstrap.yaml'],
   ['init --ci github --previews', 'bootstrap.yaml'],
+  ['init --ci gitlab --changed-only', 'bootstrap.yaml'],
   ['init --ci gitlab --billing-account 0A1B2C-3D4E5F-6A7B8C', 'bootstrap.yaml'],
 ])('after %s, %s is formatted, applies on the emulator and then has no changes', async (line, playbook) => {
   const { written, placeholders } = JSON.parse(await succeed(`${line} --format json`, { cwd }));

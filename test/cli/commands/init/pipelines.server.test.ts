@@ -47,6 +47,25 @@ test('the workflow for stacks that need each other passes actionlint', async () 
   expectNoFindings('actionlint', [], cwd);
 });
 
+test.each(['--previews', '--provider yandex'])('the workflows of --changed-only %s pass actionlint', async (more) => {
+  const cwd = temporaryFolder();
+  await succeed(`init --ci github --changed-only ${more} --source ./../infra.tgz`, { cwd });
+  execFileSync('git', ['init', '--quiet'], { cwd });
+  expectNoFindings('actionlint', [], cwd);
+});
+
+test("the checkouts of --changed-only in GitLab's jobs pass shellcheck", async () => {
+  const [cwd, forge] = [temporaryFolder(), new FakeForge('gitlab')];
+  await succeed('init --ci gitlab --changed-only --source ./../infra.tgz', { cwd });
+  const pull = forge.open();
+  for (const event of [{ name: 'pull_request', pull } as const, forge.merge(pull)]) {
+    const { script } = jobFor(cwd, forge, event);
+    expect(script).toContain('git worktree add');
+    // $SELECT is a flag and its value.
+    expectNoFindings('shellcheck', ['--shell=sh', '-'], cwd, script.replace('$SELECT', '--env prod'));
+  }
+});
+
 test('the workflows for Yandex Cloud pass actionlint, and the install of yc passes shellcheck', async () => {
   const cwd = temporaryFolder();
   await succeed('init --ci github --provider yandex --source ./../infra.tgz', { cwd });

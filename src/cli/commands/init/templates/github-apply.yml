@@ -1,10 +1,11 @@
   # infra apply --confirm, with the digest of that comment. The log's lease keeps two applies apart.
+  # If it fails, it says so on the merged pull request.
   __job__:
     name: apply (__githubName__)
     if: github.event_name == 'push'
     # Only jobs of this environment can sign in as its service account. Give the environment required reviewers, if your plan has them.
     environment: __forgeEnvironment__
-    permissions: { contents: read, id-token: write, pull-requests: read }__githubKeys__
+    permissions: { contents: read, id-token: write, pull-requests: write }__githubKeys__
     timeout-minutes: 180
     runs-on: ubuntu-latest
     steps:
@@ -12,11 +13,12 @@
         with: { persist-credentials: false }
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
         with: { ref: "${{ github.event.before }}", path: .infra-rules, persist-credentials: false }
+      __checkOutLatest__
       __installTools__
       - uses: ./.github/actions/infra
         with:
           command: apply
-          args: __githubToPlan__ __applyFlags__ --lock-timeout 30m --rules-from .infra-rules/infra.yaml
+          args: __githubToPlan__ __applyFlags__ __applySelection__ --lock-timeout 30m --rules-from .infra-rules/infra.yaml
           name: "__githubName__"
           source: ${{ env.INFRA_SOURCE }}
           __applySignIn__

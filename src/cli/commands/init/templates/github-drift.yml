@@ -40,7 +40,7 @@ jobs:
       - uses: ./.github/actions/infra
         with:
           command: drift
-          args: __githubToCheck__ --who
+          args: __githubToCheck__ __driftFlags__
           name: ${{ matrix.stack }}
           source: ${{ env.INFRA_SOURCE }}
           __watchSignIn__

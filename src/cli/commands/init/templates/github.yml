@@ -69,14 +69,15 @@ jobs:
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
-        with: { persist-credentials: false }
+        with: { __planCheckout__ }
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
         with: { ref: "${{ github.event.merge_group.base_sha || github.base_ref }}", path: .infra-rules, persist-credentials: false }
+      __checkOutBase__
       __installTools__
       - uses: ./.github/actions/infra
         with:
           command: plan
-          args: __githubToPlan__ --prune --rules-from .infra-rules/infra.yaml
+          args: __githubToPlan__ --prune __planSelection__ --rules-from .infra-rules/infra.yaml
           name: ${{ matrix.stack }}
           source: ${{ env.INFRA_SOURCE }}
           __planSignIn__

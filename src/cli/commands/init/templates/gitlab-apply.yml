@@ -1,4 +1,5 @@
 # infra apply --confirm, with the digest of that comment. The log's lease keeps two applies apart.
+# If it fails, it says so on the merged request, with GITLAB_TOKEN.
 infra-__job__:
   extends: .infra__gitlabKeys__
   # It waits for infra-settings and your tests, which are in the stage test. A job with needs does so through those jobs.
@@ -24,4 +25,5 @@ infra-__job__:
     - *infra-modules
   timeout: 3h
   script:
-    - infra ci apply --name "__gitlabName__" -- __gitlabToPlan__ --prune --preflight --lock-timeout 30m --rules-from .infra-rules/infra.yaml
+    __checkOutLatest__
+    - infra ci apply --name "__gitlabName__" -- __gitlabToPlan__ --prune --preflight __applySelection__ --lock-timeout 30m --rules-from .infra-rules/infra.yaml

@@ -7,9 +7,13 @@ __settings__
 # Once a merge request has a pipeline of its own, GitLab checks only that one.
 # These rules put the jobs that have no rules into it, so that your tests still decide the merge.
 workflow:
+  __noCancelling__
   rules:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
+      __usualCancelling__
+    __branchRule__
     - when: always
+      __usualCancelling__
 
 .infra:
   image: node:24
@@ -134,7 +138,8 @@ infra-plan:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event" && $CI_MERGE_REQUEST_SOURCE_PROJECT_ID == $CI_MERGE_REQUEST_PROJECT_ID
   interruptible: true
   script:
-    - infra ci plan --name "$STACK" -- __gitlabToPlan__ --prune --rules-from .infra-rules/infra.yaml
+    __checkOutBase__
+    - infra ci plan --name "$STACK" -- __gitlabToPlan__ --prune __planSelection__ --rules-from .infra-rules/infra.yaml
 
 __applyJobs__
 # Only a schedule for the protected branch can sign in as the nightly jobs' service account.
@@ -161,7 +166,7 @@ infra-drift:
   parallel: *infra-matrix
   resource_group: infra-drift-$STACK
   script:
-    - infra ci drift --name "$STACK" -- __gitlabToCheck__ --who
+    - infra ci drift --name "$STACK" -- __gitlabToCheck__ __driftFlags__
 
 # Runs infra orphans --unmanaged, once for all stacks. It keeps an issue open while their projects have resources that no stack owns.
 infra-orphans:

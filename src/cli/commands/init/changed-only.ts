@@ -1,0 +1,63 @@
+// What `--changed-only` adds to a pipeline: the checkouts that the jobs compare, and the flags that name them.
+import { failure } from '../../../core/diagnostics.ts';
+import type { Answers } from './answers.ts';
+import { existingText } from './bootstrap-name.ts';
+import { fill, TEMPLATES, type Texts, type Values } from './fill-templates.ts';
+
+/** A cancelled pipeline loses its merge. The default is set outside the rules, since an including file replaces those. */
+const NO_CANCELLING = [
+  "# A newer merge does not apply an older one's stacks, so a new commit cancels no pipeline of the protected branch.",
+  'auto_cancel: { on_new_commit: none }',
+];
+const USUAL_CANCELLING = 'auto_cancel: { on_new_commit: conservative }';
+
+/** A merge queue's `.infra-rules` is the commit that its entry was made on. */
+const GITHUB_BASE = `\${{ github.event_name == 'merge_group' && '.infra-rules' || '.infra-base' }}`;
+
+/** The templates' values for a pipeline that plans whole environments. */
+export const ALL_STACKS: Values = {
+  planCheckout: 'persist-credentials: false',
+  checkOutBase: [],
+  checkOutLatest: [],
+  planSelection: [],
+  applySelection: [],
+  driftFlags: '--who',
+  noCancelling: [],
+  usualCancelling: [],
+  branchRule: [],
+};
+
+export async function changedOnlyValues({ ci, branch }: Answers): Promise<Values> {
+  const { base = '', latest = '' } = await fill(
+    { base: `${TEMPLATES}/${ci}-base.yml`, latest: `${TEMPLATES}/${ci}-latest.yml` },
+    { branch },
+  );
+  return {
+    planCheckout: 'fetch-depth: 2, persist-credentials: false',
+    checkOutBase: linesOf(base),
+    checkOutLatest: linesOf(latest),
+    planSelection: `--changed-from ${ci === 'github' ? GITHUB_BASE : '.infra-base'}`,
+    applySelection: '--changed-from .infra-rules --latest .infra-latest',
+    driftFlags: '--who --unapplied',
+    noCancelling: NO_CANCELLING,
+    usualCancelling: USUAL_CANCELLING,
+    branchRule: `- if: $CI_COMMIT_BRANCH == "${branch}"`,
+  };
+}
+
+function linesOf(text: string): readonly string[] {
+  return text.trimEnd().split(/\r?\n/);
+}
+
+/** Each flag is unsafe without the others, so no older file may stay beside the new ones. Throws DiagnosticError. */
+export async function refuseOlderPipeline(cwd: string, files: Texts): Promise<void> {
+  const older: string[] = [];
+  for (const [path, text] of Object.entries(files)) {
+    const flags = text.match(/--(changed-from|latest|unapplied)\b/g) ?? [];
+    const written = flags.length === 0 ? null : await existingText(cwd, path);
+    if (written !== null && !flags.every((flag) => written.includes(flag))) older.push(path);
+  }
+  if (older.length === 0) return;
+  const detail = `The pipeline in ${older.join(' and ')} was written without --changed-only, and init never changes a file.`;
+  throw failure('USAGE', detail, 'move it away, run this again, and bring your own changes back');
+}

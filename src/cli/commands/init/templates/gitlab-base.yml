@@ -1,0 +1,10 @@
+# The base is the commit that this pipeline builds on. The branch's tip may have gained another team's merge.
+- |
+  base=${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-${CI_MERGE_REQUEST_DIFF_BASE_SHA:-}}
+  if [ -z "$base" ]; then
+    echo 'GitLab names no base for this merge request, so the changed stacks are unknown. Push a commit to it.' >&2
+    exit 1
+  fi
+  git fetch --quiet --depth 1 origin "$base"
+  rm -rf .infra-base
+  git worktree add --quiet --force --detach .infra-base FETCH_HEAD
