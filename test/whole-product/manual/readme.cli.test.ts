@@ -22,6 +22,11 @@ test('the README quotes the plan of its service as the program prints it', async
   expectQuoted(stdout, quote);
 });
 
+test("the README quotes the explanation of Terraform's type as the program prints it", async () => {
+  const [, command = '', quote = ''] = /<!-- explain:begin -->\n```text\n\$ infra (.*?)\n(.*?)```/s.exec(README) ?? [];
+  expectQuoted((await infraInside(command.split(' '), { cwd: temporaryFolder() })).stdout, quote);
+});
+
 test('the README quotes the resources that nobody owns as the program prints them', async () => {
   const [, quote = ''] = /<!-- orphans:begin -->\n```text\n(.*?)```/s.exec(README) ?? [];
   const cloud = await openShop(STEPS.slice(0, 1));
