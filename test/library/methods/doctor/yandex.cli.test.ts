@@ -61,7 +61,7 @@ it('is incomplete if yc shows no help, but not for a check that has nothing to l
   const cloud = await openYcCloudInside();
   const text = async (flags = ALL) => (await cloud.run(['doctor', '--provider', 'yandex', ...flags])).stdout;
   expect(await text(['--credential', 'sandbox'])).toMatch(/^No check failed\. Not checked: 1 skipped check\.$/m);
-  cloud.fake.addFaults({ match: 'vpc --help', action: { kind: 'exit' } });
+  cloud.fake.addFaults({ argv: '^vpc --help', action: { kind: 'exit' } });
   expect(await text()).toMatch(/^warning: 1 check \(yandex commands\) could not run\.\n\nIncomplete\./m);
 });
 
