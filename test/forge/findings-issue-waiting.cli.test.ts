@@ -93,23 +93,21 @@ test('a comment is a short list with each author and the next steps, and the iss
       - <code>by ci@acme.example with infra, just now</code>
       - The state is locked, so Terraform may be running.
 
-    To undo the changes, run this in the folder of the state's configuration:
+    To undo it, in the folder of the configuration:
 
     <pre>terraform plan -target=google_storage_bucket.files</pre>
 
     <pre>terraform apply -target=google_storage_bucket.files</pre>
 
-    If the plan has no changes, an apply only stores the live value. Set the field in the configuration first.
+    If the plan is empty, set the field in the configuration before you apply.
 
-    After an apply, plan again until the plan is empty: one apply may leave a part of the change.
+    After the apply, plan again: it may have left a part of the change.
 
-    To accept them, edit the configuration to match, and run:
+    To accept it, edit the configuration to match, then:
 
     <pre>terraform apply -refresh-only -target=google_storage_bucket.files</pre>
 
-    An ignore entry in infra.yaml hides later changes too, and one for a whole resource even hides public access.
-
-    To ignore a change, such as one under ignore_changes, paste its entry into infra.yaml:
+    To ignore a change, paste its entry into infra.yaml (hides later changes too):
 
     <pre>ignore:
       - { urn: 'google_storage_bucket.files', field: 'labels.team', reason: expected }</pre>

@@ -186,7 +186,8 @@ describe.each(['markdown drift', 'markdown orphans', 'markdown failure'])('%s', 
 
   test.each(MARKUP)('treats %j as plain text', (name) => {
     // Strip the renderer's own markup; no other markup may remain.
-    const strip = (text: string) => text.replaceAll(/<\/?code>|<br>/g, '').replaceAll(/&#\d+;/g, '·');
+    const strip = (text: string) =>
+      text.replaceAll(/<\/?code>|<br>|^⚠️ \*\*Warning:\*\*/gm, '').replaceAll(/&#\d+;/g, '·');
     // A <pre> block knows no Markdown, so only a tag could leave it.
     const text = strip(render(name).replaceAll(/^<pre>[^<>]*<\/pre>$/gm, ''));
     expect(text).not.toMatch(/[<>`*~$[\]]/);

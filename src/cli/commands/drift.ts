@@ -1,15 +1,14 @@
 import type { DriftReport } from '../../core/documents/reports.ts';
 import { driftGaps } from '../../core/documents/reports.ts';
-import { driftToTell, driftWithoutKnown, onlyNewDrift } from '../../core/news/known-findings.ts';
+import { driftToTell, onlyNewDrift } from '../../core/news/known-findings.ts';
 import { nightOfDrift, spentIgnoresOf } from '../../core/news/nightly-report.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics, strongest } from '../../library/exit-codes.ts';
 import { METHOD_FLAGS } from '../../library/flags.ts';
 import type { ResultOf } from '../../library/methods.ts';
 import { driftDocument } from '../../views/json/reports.ts';
 import { withOwned } from '../../views/model/resources.ts';
-import { driftView, withWaysOut } from '../../views/model/verbs/drift.ts';
+import { driftView, newDriftView } from '../../views/model/verbs/drift.ts';
 import type { Detail } from '../../views/model/view.ts';
-import { foldedDriftView } from '../../views/model/watching/new-findings.ts';
 import type { CommandSpec } from '../command.ts';
 import { OUTPUT_FLAGS } from '../formats.ts';
 import { asPlaybooks, calling, type MethodRun } from '../run-method.ts';
@@ -40,18 +39,15 @@ async function show(
   { report, owned, waysOut, hasFindings }: ResultOf<'drift'>,
   { output, host, flags, watch }: MethodRun,
 ): Promise<ExitCode> {
-  const now = host.now();
+  const options = { now: host.now(), waysOut };
   const view = (detail: Detail) => {
-    const shown =
-      flags.known === null
-        ? withWaysOut(driftView(report, detail, now), waysOut(report), detail)
-        : withWaysOut(foldedDriftView(report, detail, now), waysOut(driftWithoutKnown(report)), detail);
+    const shown = (flags.known === null ? driftView : newDriftView)(report, detail, options);
     return withOwned(shown, owned.model, owned.dependencies);
   };
   await output.result(report, { view, json: () => driftDocument(report) });
   const markdown = (part: DriftReport) =>
     output.viewIn('markdown', {
-      view: (detail) => withWaysOut(driftView(part, detail, now), waysOut(part), detail),
+      view: (detail) => driftView(part, detail, { ...options, whole: report }),
       diagnostics: part.diagnostics,
     });
   watch?.take({

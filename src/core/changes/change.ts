@@ -100,6 +100,8 @@ export interface Change {
   readonly fixed: readonly string[];
   /** The errors that say why no update can make this change. */
   readonly refusals: readonly Diagnostic[];
+  /** A step that allows a restart can change all the `fixed` fields. The log does not say whether its step does. */
+  readonly needsOnlyRestart?: true;
   readonly dangers: readonly Danger[];
   /**
    * The observation's `actual`, but with the declared value wherever the live value satisfies the step. For example, it

@@ -44,6 +44,13 @@ export interface DriftEntry
   readonly hasStaleResult?: boolean;
   /** It is a missing data store or secret that the cloud can't undelete. Not part of the JSON. */
   readonly hasLostData?: boolean;
+  /**
+   * `immutable`: no update can put the changed fields back. `blocked`: the update needs more, such as consent to a
+   * restart. `data-loss`: it loses data. Not part of the JSON.
+   */
+  readonly undoObstacle?: 'immutable' | 'blocked' | 'data-loss' | undefined;
+  /** Beside a state: only its existence was checked. Not part of the JSON. */
+  readonly isUncompared?: boolean;
   /** `--revert` would put back a value that the report leaves out, such as an autoscaler's. Not part of the JSON. */
   readonly hasUnlistedChange?: boolean | undefined;
   /** The `unmanaged_fields` that `--revert` can't put back. Not part of the JSON. */
@@ -104,12 +111,16 @@ export interface TerraformRemedies {
   readonly ignores: readonly { readonly urn: string; readonly field?: string }[];
 }
 
-/** The numbers of findings that the command which undoes a report's changes leaves as they are. */
-export type NotUndone = Readonly<
-  Record<'data' | 'grants' | 'unenforced' | 'fields' | 'others' | 'violations', number>
-> & {
-  readonly providersOfGrants: readonly string[];
-};
+/** The findings that the command which undoes a report's changes leaves as they are. */
+export interface NotUndone {
+  /** `fault`: it does not work, though no field differs. `fields`: `--revert` can't put back all of its fields. */
+  readonly resources: readonly {
+    readonly entry: DriftEntry;
+    readonly why: 'immutable' | 'unenforced' | 'fields' | 'untracked' | 'fault';
+  }[];
+  readonly grants: number;
+  readonly violations: number;
+}
 
 /** A step of the playbook, as the commands that undo and accept a change see it. */
 export interface PlaybookStep {
@@ -142,8 +153,12 @@ export interface AppliedDependency {
 
 /** Where work that nobody has applied yet gets in the undo's way. Steps are named by their addresses. */
 export interface WaitingWork {
-  /** The drifted steps that the undo leaves out, each with the steps that it needs and that are not created yet. */
-  readonly stranded: readonly { readonly step: string; readonly needs: readonly string[] }[];
+  /** The drifted steps that the undo leaves out, each with the steps that it needs: uncreated ones, or else immutable ones. */
+  readonly stranded: readonly {
+    readonly step: string;
+    readonly needs: readonly string[];
+    readonly areImmutable: boolean;
+  }[];
   /** The drifted steps whose edit the undo applies too. */
   readonly edited: readonly string[];
 }
@@ -177,6 +192,8 @@ export interface DriftReport
    * The live grants that no stack owns. Present only under `--grants`, or if the playbook has an authoritative step.
    */
   readonly grants?: readonly UncoveredGrant[] | undefined;
+  /** The grants of `--known` that their policy has lost, or that were accepted since. Not part of the JSON. */
+  readonly endedGrants?: readonly string[];
   /** The grants that an authoritative step removes. This key and the next two are not part of the JSON. */
   readonly unallowed?: readonly Removal[];
   /** Set if there is anything to undo. */
@@ -201,6 +218,15 @@ export function hasDrift(report: DriftReport): boolean {
     violations.some(forbids) ||
     resources.some((entry) => entry.drift !== 'in_sync' && entry.ignored === null)
   );
+}
+
+export function isDangerousDrift({ dangers = [] }: DriftEntry): boolean {
+  return dangers.some(({ kind }) => kind !== 'dropped-field');
+}
+
+/** Nobody should be led to accept a dangerous change, unless its undo is blocked or loses data. */
+export function isOnlyToUndo(entry: DriftEntry): boolean {
+  return isDangerousDrift(entry) && entry.undoObstacle === undefined;
 }
 
 export type OrphanEntry = Omit<Printed<typeof orphan>, 'price'> & Priced;

@@ -23,6 +23,7 @@ import {
   findingsOfUnmanaged,
   findingsOfViolation,
 } from './findings.ts';
+import { sightMark } from './how-findings-end.ts';
 import { grantName, nightOfDrift, nightOfOrphans } from './nightly-report.ts';
 
 /** `shown` is the same report without its secrets, if it still has any. `whole` has the run's other stacks too. */
@@ -46,8 +47,17 @@ export function markKnownDrift(
     }),
     grants: report.grants && marker.mark(report.grants, shown.grants, findingsOfGrant, grantName),
     violations: report.violations && marker.mark(report.violations, shown.violations, findingsOfViolation, urnOf),
+    endedGrants: endedGrants(lives, whole),
     gaps: [...marker.gaps, ...(report.gaps ?? [])],
   };
+}
+
+/** Without `--grants`, an authoritative step may have read a policy for only some of its roles. */
+function endedGrants(lives: readonly Life[], { sighted = [], gaps = [] }: DriftReport): readonly string[] {
+  const ended = findingsIn(lives, 'unknown').filter(({ sort }) => sort === undefined);
+  if (ended.length === 0 || gaps.some(({ reason }) => reason === 'grants')) return [];
+  const read = new Set(sighted.map(sightMark));
+  return ended.flatMap(({ name = [], place = '' }) => (read.has(place) ? name : []));
 }
 
 export function markKnownOrphans(report: OrphansReport, known: KnownFindings, shown = report): OrphansReport {

@@ -39,7 +39,7 @@ const metadataRead = (urn: string) => METADATA + urn;
 const listRead = ({ kind, place }: Pick<FailedList, 'kind' | 'place'>) =>
   place === null ? kind : `${kind} in ${place}`;
 
-export function grantName({ resource, role, member }: UncoveredGrant): string {
+export function grantName({ resource, role, member }: Pick<UncoveredGrant, 'resource' | 'role' | 'member'>): string {
   return `${role} to ${member} on ${resource}`;
 }
 

@@ -12,7 +12,7 @@ import { stacksOfPlaybooks } from '../../plan/declared/in-playbook.ts';
 import { DEFAULT_OPTIONS } from '../../plan/engine-ports.ts';
 import { nextCommands, stacksToUndo } from '../../verbs/drift/next-commands.ts';
 import { hasFindings, runDrift } from '../../verbs/drift/run.ts';
-import type { WaysOut } from '../../views/model/verbs/drift.ts';
+import type { WaysOut } from '../../views/model/watching/drift-steps.ts';
 import { SILENT_LISTENER } from '../caller.ts';
 import { hasSeveralStacks } from '../flags.ts';
 import { completeCommands } from '../hints/next-command.ts';

@@ -17,7 +17,8 @@ import {
   findingsOfUnmanaged,
   findingsOfViolation,
 } from '../../core/news/findings.ts';
-import { trackedInEntry } from '../../core/news/nightly-report.ts';
+import { sightMark } from '../../core/news/how-findings-end.ts';
+import { grantName, trackedInEntry } from '../../core/news/nightly-report.ts';
 import { exceededLimit } from '../../core/text/json-limits.ts';
 import { decodeText } from '../../core/text/text-encoding.ts';
 import { withoutPassword } from '../../core/text/urls.ts';
@@ -133,7 +134,13 @@ function driftFindings(document: JsonObject, isStrict: boolean): KnownFindings |
         const findings = findingsOfEntry({ ...one, deployedPaths: isStrict ? [] : one.deployed_fields }, isStrict);
         return findings.map((finding) => trackedInEntry(one, finding));
       }),
-      ...report.grants.flatMap((one) => tracked(findingsOfGrant(one), one)),
+      ...report.grants.flatMap((one) =>
+        tracked(findingsOfGrant(one), one).map((finding) => ({
+          ...finding,
+          name: grantName(one),
+          place: sightMark(one.resource),
+        })),
+      ),
       ...report.violations.flatMap((one) => tracked(findingsOfViolation(one))),
     ]
   );

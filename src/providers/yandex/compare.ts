@@ -79,6 +79,7 @@ export function compare(
   const restart = restartOf(live, target, Object.keys(change.diff));
   const notes = updateNotesOf(live, desired, Object.keys(change.diff));
   const refusal = change.refusals[0] ?? refusalOf(fields, change.diff) ?? notes.find(isError);
+  const isOfRestart = (key: string) => fields.some((field) => field.change === 'restart' && fieldKey(field) === key);
   const warnings: string[] = [];
   if (state === 'assumed')
     warnings.push(`yc does not show the ${hiddenNoun} of this ${noun}; it is taken to be as declared.`);
@@ -91,6 +92,7 @@ export function compare(
       ...change,
       fixed: [...hiddenFields, ...change.fixed],
       refusals: refusal === undefined ? [] : [refusal],
+      ...(change.fixed.length > 0 && change.fixed.every(isOfRestart) && { needsOnlyRestart: true }),
       since: (applied) => ({ diff: compare(live, { ...target, desired: withLiveDigest(applied, live) }).change.diff }),
     },
     warnings: [

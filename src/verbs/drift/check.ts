@@ -1,10 +1,10 @@
 import { isAtOrBelow } from '../../core/changes/baseline.ts';
-import type { Differing, UnmanagedField } from '../../core/changes/change.ts';
+import type { Change, Differing, UnmanagedField } from '../../core/changes/change.ts';
 import { dangersOfPastChange } from '../../core/changes/dangers.ts';
 import { comparableSides, driftFrom, driftVerdict } from '../../core/changes/diff.ts';
 import { differencesOf } from '../../core/changes/differences.ts';
 import type { Omission } from '../../core/changes/ignored-by-drift.ts';
-import { type Diagnostic, detailText } from '../../core/diagnostics.ts';
+import { type Diagnostic, detailText, hasErrors } from '../../core/diagnostics.ts';
 import type { DriftEntry } from '../../core/documents/reports.ts';
 import { groupBy } from '../../core/graph.ts';
 import type { Violation } from '../../core/policies/findings.ts';
@@ -215,6 +215,7 @@ function compare(
     actual: live?.actual ?? null,
     why: 'why' in seen ? detailText(seen.why) : reasons.join(' ') || null,
     hasStaleResult: stale.length > 0,
+    undoObstacle: ofDeclared === 'modified' && live !== null ? obstacleTo(live.change) : undefined,
     ignored,
     ignored_fields: { ...ignored_fields, ...excused },
     unmanaged_fields: unmanaged,
@@ -236,6 +237,12 @@ function compare(
   const shown = shownEntry(judged, filter, expected.sensitive);
   request.onResult?.(shown);
   return shown;
+}
+
+/** `undo` leads from the live resource to its recorded values. */
+function obstacleTo(undo: Change): DriftEntry['undoObstacle'] {
+  if (hasErrors(undo.refusals)) return undo.needsOnlyRestart ? 'blocked' : 'immutable';
+  return undo.dangers.some(({ kind }) => kind === 'data-loss' || kind === 'data-expiry') ? 'data-loss' : undefined;
 }
 
 /** A report only counts SSH keys, so their fingerprints stand for them. */

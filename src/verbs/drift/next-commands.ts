@@ -5,6 +5,7 @@ import {
   type DriftEntry,
   type DriftReport,
   hasDrift,
+  isOnlyToUndo,
   type NotUndone,
   type Removal,
   type WaitingWork,
@@ -74,13 +75,18 @@ export function nextCommands(listed: DriftReport, run: DriftRun) {
   if (removals.length === 0 && !open.some(isPlanned)) return null;
   const commands = new Commands({ ...run, whole }, open, removals);
   const undoing = commands.undoing();
+  const left = notUndone(listed, open, removals, commands);
+  const waiting = commands.waitingWork();
+  const isUndoAlone =
+    waiting.stranded.length === 0 &&
+    open.filter(hasChange).every((one) => isOnlyToUndo(one) && !left.resources.some(({ entry }) => entry === one));
   return {
     undo: undoing.map(({ command }) => command),
-    accept: commands.accepting(),
+    accept: isUndoAlone ? [] : commands.accepting(),
     recheck: commands.rechecking(),
     dependencies: [...new Map(undoing.flatMap((one) => one.dependencies).map((one) => [one.urn, one])).values()],
-    notUndone: notUndone(listed, open, removals),
-    waiting: commands.waitingWork(),
+    notUndone: left,
+    waiting,
   };
 }
 
@@ -113,8 +119,9 @@ class Commands {
   readonly #removals: readonly Removal[];
   /** The steps of all playbooks that were read. */
   readonly #steps: readonly Member[];
-  /** The steps that are not created yet, and those that need one. No undo plans them. */
+  /** The steps that are not created yet or that no update can put back, and those that need one. No undo plans them. */
   readonly #unplannable: ReadonlySet<string>;
+  readonly #immutable: ReadonlySet<string>;
 
   /** The commands are for the `open` entries and for the `removals`. */
   constructor(run: DriftRun, open: readonly DriftEntry[], removals: readonly Removal[]) {
@@ -123,8 +130,13 @@ class Commands {
     this.#openKeys = new Set(open.map(keyOf));
     this.#removals = removals;
     this.#steps = [null, ...run.rechecked.keys()].flatMap((scope) => this.#membersOf(scope));
-    const uncreated = this.#steps.filter(isUncreated).map(({ name }) => name);
-    this.#unplannable = closureOf(uncreated, reversed(edgesOf(this.#steps)));
+    const stuck = this.#steps.filter((step) => isUncreated(step) || isImmutable(step));
+    this.#unplannable = closureOf(namesOf(stuck), reversed(edgesOf(this.#steps)));
+    this.#immutable = new Set(stuck.flatMap((step) => (step.entry && isImmutable(step) ? keyOf(step.entry) : [])));
+  }
+
+  isImmutable(entry: DriftEntry): boolean {
+    return this.#immutable.has(keyOf(entry));
   }
 
   waitingWork(): WaitingWork {
@@ -132,13 +144,14 @@ class Commands {
     const planned = this.#open.filter(isPlanned);
     const targets = new Set(this.#targetsOf(planned, this.#removals));
     const drifted = members.filter(({ name, entry }) => targets.has(name) && entry?.isEnforced !== false);
-    const needsOf = (name: string) =>
-      reachedFrom([name], members)
-        .filter(isUncreated)
-        .map((one) => one.name);
+    const strandedBy = ({ name: step }: Member) => {
+      const needed = reachedFrom([step], members);
+      const areImmutable = !needed.some(isUncreated);
+      return { step, needs: namesOf(needed.filter(areImmutable ? isImmutable : isUncreated)), areImmutable };
+    };
     const isStranded = ({ name }: Member) => this.#unplannable.has(name);
     return {
-      stranded: drifted.filter(isStranded).map(({ name }) => ({ step: name, needs: needsOf(name) })),
+      stranded: drifted.filter((one) => isStranded(one) && !isImmutable(one)).map(strandedBy),
       edited: drifted
         .filter((one) => one.isEdited === true && this.#isOpen(one) && !isStranded(one))
         .map(({ name }) => name),
@@ -211,10 +224,10 @@ class Commands {
       targets.length === 0 ? members.filter(({ name }) => !this.#unplannable.has(name)) : reachedFrom(targets, members);
     const names = new Set(reached.map(({ name }) => name));
     const spared = this.#hiddenRemovals(scope).filter(({ steps }) => steps.some((step) => names.has(step)));
-    const uncreated = targets.length === 0 ? members.filter(isUncreated) : [];
+    const stuck = targets.length === 0 ? members.filter((one) => isUncreated(one) || isImmutable(one)) : [];
     // An authoritative step revokes a grant that the playbook has dropped, also under `--no-prune`.
     const dropped = reached.some(({ isAuthoritative }) => isAuthoritative) ? this.#undeclared(scope) : [];
-    const excludes = [...[...spared, ...dropped].map(({ urn }) => urn), ...uncreated.map(({ name }) => name)];
+    const excludes = [...[...spared, ...dropped].map(({ urn }) => urn), ...namesOf(stuck)];
     return {
       command: infra(
         'plan',
@@ -233,7 +246,8 @@ class Commands {
       this.#hiddenRemovals(scope).length > 0 ||
       this.#undeclared(scope).length > 0 ||
       this.#membersOf(scope).some(
-        (one) => isUncreated(one) || this.#isBystander(one) || (!this.#isUndone(one) && isChanged(one)),
+        (one) =>
+          isUncreated(one) || isImmutable(one) || this.#isBystander(one) || (!this.#isUndone(one) && isChanged(one)),
       )
     );
   }
@@ -319,6 +333,15 @@ function isUncreated({ entry, isNew = false }: Member): boolean {
   return entry === undefined ? isNew : entry.drift === 'not_managed';
 }
 
+/** An edit of the step may have ended the obstacle, as by declaring a table's new column. */
+function isImmutable({ entry, isEdited }: Member): boolean {
+  return entry?.undoObstacle === 'immutable' && entry.isEnforced !== false && isEdited !== true;
+}
+
+function namesOf(members: readonly Member[]): readonly string[] {
+  return members.map(({ name }) => name);
+}
+
 function edgesOf(members: readonly Member[]): Edges {
   return new Map(members.map(({ name, dependsOn }) => [name, dependsOn]));
 }
@@ -343,29 +366,33 @@ function stackWords(scope: Scope, { isListed, stacks }: DriftRun): readonly Word
   return [...(isListed(scope) ? [] : [playbook]), '--stack', scope];
 }
 
-/** The report's findings, less those that the undo deals with. */
+/** The report's findings, less those that the undo deals with. A resource that was not read is no finding. */
 function notUndone(
   { grants = [], violations = [] }: DriftReport,
   open: readonly DriftEntry[],
   removals: readonly Removal[],
+  commands: Commands,
 ): NotUndone {
-  const planned = open.filter(isPlanned);
-  const undone = new Set(planned.filter(({ isEnforced }) => isEnforced !== false).map(({ urn }) => urn));
+  const whyLeft = (entry: DriftEntry) => {
+    if (!isPlanned(entry)) return entry.drift === 'untracked' ? 'untracked' : 'fault';
+    if (entry.isEnforced === false) return 'unenforced';
+    return commands.isImmutable(entry) ? 'immutable' : null;
+  };
+  const found = open.filter(({ drift }) => drift !== 'unchecked');
+  const undone = new Set(found.filter((entry) => whyLeft(entry) === null).map(({ urn }) => urn));
   const removed = new Set(removals.map(({ urn }) => urn));
-  const staying = grants.filter(({ urn }) => !removed.has(urn));
   return {
-    data: open.filter(({ hasLostData }) => hasLostData).length,
-    grants: staying.length,
-    providersOfGrants: [...new Set(staying.map(({ urn }) => urn.slice(0, urn.indexOf(':'))))],
-    unenforced: planned.filter(({ urn }) => !undone.has(urn)).length,
-    fields: planned
-      .filter(({ urn }) => undone.has(urn))
-      .flatMap(({ irreversible = [], ignored_fields }) =>
-        irreversible.flatMap(({ paths }) => paths).filter((path) => !Object.hasOwn(ignored_fields, path)),
-      ).length,
-    others: open.length - planned.length,
+    resources: found.flatMap((entry) => {
+      const why = whyLeft(entry) ?? (hasIrreversibleField(entry) ? 'fields' : null);
+      return why === null ? [] : { entry, why };
+    }),
+    grants: grants.filter(({ urn }) => !removed.has(urn)).length,
     violations: violations.filter((one) => forbids(one) && !undone.has(one.urn ?? '')).length,
   };
+}
+
+function hasIrreversibleField({ irreversible = [], ignored_fields }: DriftEntry): boolean {
+  return irreversible.some(({ paths }) => paths.some((path) => !Object.hasOwn(ignored_fields, path)));
 }
 
 function isPlanned(entry: DriftEntry): boolean {

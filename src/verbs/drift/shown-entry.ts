@@ -262,6 +262,8 @@ const ENTRY = record<DriftEntry>({
   isEnforced: plain,
   hasStaleResult: plain,
   hasLostData: plain,
+  undoObstacle: plain,
+  isUncompared: plain,
   hasUnlistedChange: plain,
   omittedChanges: plain,
   isBilledByUse: plain,

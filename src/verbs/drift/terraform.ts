@@ -161,7 +161,7 @@ async function compareClaims(request: CheckRequest, claims: TerraformClaims): Pr
     if (!entry) return [];
     const remedies = remediesOf(entry, claim, claims.soleNameOf(claim), request);
     const reported = claim.isOfParent ? atChangedPart(claim, entry) : claim;
-    return { ...entry, terraform: claims.placeOf(entry.urn, reported), remedies };
+    return { ...entry, terraform: claims.placeOf(entry.urn, reported), remedies, isUncompared: !claim.stored };
   });
   const resources = [...groupBy(entries, ({ urn }) => ownership.keyOf(urn)).values()].flatMap(
     (same) => same.toSorted((a, b) => weightOf(b) - weightOf(a))[0] ?? [],

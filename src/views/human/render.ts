@@ -37,17 +37,16 @@ export function renderText(whole: View, options: HumanOptions): string {
   ];
   const filled = paragraphs.filter((text) => text !== '');
   // A plan with nothing to list is three lines: its title, its counts and its verdict.
-  const isBare = view.sections.length === 0 && filled.length === 2 && ending.length === 2 && view.title !== null;
-  if (view.worst !== undefined) return withWorst(filled, view.worst, options);
-  return fitted(filled.join(isBare ? '' : '\n'), options);
+  const isBare = view.sections.length === 0 && filled.length === 2 && ending.length <= 2 && view.title !== null;
+  const text = fitted(filled.join(isBare ? '' : '\n'), options);
+  const needsScrolling = text.trimEnd().split('\n').length > SCREEN_LINES;
+  return view.worst !== undefined && needsScrolling ? withWorst(filled, view.worst, options) : text;
 }
 
-/** The worst is the last line. A text that needs scrolling also has it below its title. */
+/** Below the title, and as the last line. */
 function withWorst([title = '', ...rest]: readonly string[], worst: string, options: HumanOptions): string {
   const line = block([paint(options, 'warning', worst)]);
-  const textBelow = (head: string) => fitted([head, ...rest, line].join('\n'), options);
-  const text = textBelow(title);
-  return text.trimEnd().split('\n').length > SCREEN_LINES ? textBelow(title + line) : text;
+  return fitted([title + line, ...rest, line].join('\n'), options);
 }
 
 function shortened(whole: View, options: HumanOptions): View {

@@ -38,6 +38,8 @@ const WIDTH = 100;
 /** A section with more entries is folded, and so is a diff of more lines. */
 const OPEN_ROWS = 20;
 const OPEN_LINES = 150;
+/** So many can be read at a glance, and need no line that names the worst. */
+const FEW_DANGERS = 5;
 
 type Clip = (text: string) => string;
 const whole: Clip = (text) => text;
@@ -77,7 +79,7 @@ function headLines(view: View, command: string, clip: Clip): readonly string[] {
   return [
     `### ${heading.join('')}`,
     ...(headline === null || title === null ? [] : ['', plain(clip(title))]),
-    ...(worst === undefined ? [] : ['', `**${plain(clip(worst))}**`]),
+    ...(worst === undefined || view.dangers.length <= FEW_DANGERS ? [] : ['', `**${plain(clip(worst))}**`]),
     ...(summary === null ? [] : ['', plain(clip(summary).trim())]),
     ...failureTexts(view).flatMap((text) => ['', `${MARKS.warning} **Warning:** ${plain(clip(text))}`]),
   ];

@@ -235,6 +235,7 @@ function fewWords(gap: Gap): string {
 }
 
 export interface FailureWarning {
+  readonly reason: GapReason;
   readonly text: string;
   /** Whether that warning of the report says the same. */
   isToldBy(warning: Diagnostic): boolean;
@@ -251,6 +252,7 @@ export function failureWarnings(gaps: readonly Gap[], verbose: boolean): readonl
       const shown = verbose ? causes : causes.slice(0, CAUSES_SHOWN);
       const more = shown.length < causes.length ? [`-v has ${count(causes.length - shown.length, 'more cause')}.`] : [];
       return {
+        reason,
         text: [worded(wordings[reason] ?? WORDS[reason], gap), ...shown.map(escapeText), ...more].join(' '),
         isToldBy: (warning) => causes.length === 0 && TOLD_BY[reason]?.(warning) === true,
       };

@@ -199,7 +199,7 @@ export interface View {
   /** What the run should have read, and could not. `failureTexts` has those to show. */
   readonly failures?: readonly FailureWarning[];
   readonly summary: string | null;
-  /** Counts the worst findings. A text ends with it, and every long report also begins with it. */
+  /** The worst findings: a page's headline. A long report begins with it, and a long text also ends with it. */
   readonly worst?: string | undefined;
   /** A page has these below its title, and leaves them out of `closing`. */
   readonly opening?: readonly Line[];

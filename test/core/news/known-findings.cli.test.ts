@@ -31,7 +31,7 @@ test('known findings are counted, marked in JSON and in the library, and cost no
   await cloud.drift('--grants', ...SAVE);
   const { code, stdout } = await cloud.drift('--grants', ...KNOWN, ...SAVE);
   expect(code).toBe(0);
-  expect(stdout).toMatch(/Nothing new: .* \d known findings/);
+  expect(stdout).toMatch(/Nothing new: \d known findings, \d in sync/);
   expect(stdout).not.toMatch(/No drift|0\.0\.0\.0|eve@|To undo/);
   writeFileSync(join(cloud.folder, 'old.json'), `\ufeff${cloud.readText('old.json')}`, 'utf16le');
   const report = await cloud.report('drift playbook.yaml --grants --who', ...KNOWN);
@@ -142,7 +142,7 @@ test('a failed read never becomes known', async () => {
   const cloud = await shop();
   cloud.deny('firewalls');
   await cloud.drift(...SAVE);
-  expect(await cloud.drift(...KNOWN)).toMatchObject({ code: 2, stdout: expect.stringContaining('1 unchecked') });
+  expect(await cloud.drift(...KNOWN)).toMatchObject({ code: 2, stdout: expect.stringContaining('1 not read') });
 });
 
 test('a failed run leaves the known report as it is', async () => {

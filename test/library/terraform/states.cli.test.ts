@@ -71,5 +71,5 @@ test('--exclude refuses a path without a state, and is no all-clear if it leaves
     expect(codesOf((await reportBeside(cloud, `${line} --exclude tf/no.tfstate`)).diagnostics)).toEqual([
       'UNKNOWN_STEP',
     ]);
-  expect((await beside(cloud, `${DRIFT} --exclude *`)).stdout).toContain('Nothing was compared');
+  expect((await beside(cloud, `${DRIFT} --exclude *`)).stdout).toContain('Nothing compared');
 });

@@ -64,8 +64,8 @@ it.each<[string, () => Promise<AnyCloud>]>([
 ])('%s that was deleted outside starts empty, and nothing calls that undone', async (_, open) => {
   const cloud = await open();
   const drift = await textOf(cloud, 'drift playbook.yaml');
-  expect(drift).toContain(RESTORE);
-  expect(drift).toContain('The undo below does not cover the lost data');
+  expect(drift).toMatch(/A new one would not have its data.* missing \(\d data lost\)/s);
+  expect(drift).toMatch(/If there is a backup of .*, restore it before the undo/s);
   const { plan } = await cloud.plan();
   expect(stepAt(plan, 'it').dangers).toEqual(['starts-empty', 'outside-change']);
   for (const flags of ['', ' -v', ' --brief', ' --format markdown', ' --format html', ' --format json']) {
@@ -144,6 +144,6 @@ it("says the same of a bucket in Terraform's state", async () => {
   const bucket = { id: 'acme-gone', name: 'acme-gone', project: 'acme-shop', location: 'EU' };
   cloud.writeText('tf.json', stateOf([stored('storage_bucket.gone', bucket)]));
   const text = (await beside(cloud, DRIFT)).stdout.replace(/\s+/g, ' ');
-  expect(text).toContain(RESTORE);
-  expect(text).toContain('does not cover the lost data of 1 missing resource');
+  expect(text).toContain('A new one would not have its data. Drift: 1 missing (1 data lost).');
+  expect(text).toContain('If there is a backup of google_storage_bucket.gone, restore it before the undo.');
 });

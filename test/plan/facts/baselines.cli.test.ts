@@ -60,7 +60,9 @@ test('without a baseline a dangerous value is a warning, until adopt --baseline 
   expect(warned.diagnostics).toMatchObject([
     { code: 'DANGEROUS_VALUE', severity: 'warning', detail: expect.stringContaining('0.0.0.0/0') },
   ]);
-  expect((await cloud.run(['drift', 'playbook.yaml'])).stdout).not.toContain('No drift');
+  expect((await cloud.run(['drift', 'playbook.yaml'])).stdout).toMatch(
+    /DANGEROUS_VALUE.*Not checked: .*undeclared fields of 2/s,
+  );
   expect(warned.diagnostics[0].hint).toContain('adopt playbook.yaml --baseline');
   cloud.write({ steps: [bucket], defaults: { stack: 'prod' } });
   expect((await driftWithFields(cloud)).diagnostics).toContainEqual(

@@ -34,7 +34,7 @@ it('tells missing, modified and in sync apart, with the fields', async () => {
   expectExit(human, 2);
   expect(human.stdout).toContain('Missing: owned, but gone (1)');
   expect(human.stdout).toContain('labels.team: dns → other');
-  expect(human.stdout).toContain('Drift: 3 in sync, 1 missing, 1 modified.');
+  expect(human.stdout).toContain('Drift: 1 modified, 1 missing, 3 in sync.');
 });
 
 it('a deleted resource is missing, with its restore deadline', async () => {

@@ -168,7 +168,7 @@ test('the report says why --revert leaves a first empty object that no update cl
   });
   const { code, stdout } = await cloud.run(['drift', 'playbook.yaml']);
   expect([code, stdout]).toEqual([2, expect.stringMatching(/retryPolicy.*empty\s+object/s)]);
-  expect(stdout).toContain('The undo below does not cover 1 undeclared field');
+  expect(stdout).toContain('The undo leaves some changes of');
 });
 
 test('the log has an empty choice only under the key that 0.9.0 passes over', async () => {

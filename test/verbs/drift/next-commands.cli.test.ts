@@ -123,6 +123,58 @@ test("the undo keeps a table's first columns, and says so", async () => {
   expect(await cloud.drift()).toMatchObject({ code: 0, stdout: expect.stringContaining('schema.fields') });
 });
 
+test('a change that no update can put back gets no undo, and accepting it ends the drift', async () => {
+  const cloud = await shop();
+  const id = { name: 'id', type: 'STRING' };
+  const withColumns = (...fields: readonly object[]) =>
+    steps().with(
+      6,
+      google(
+        'rows',
+        'bigquery.datasets.tables.ensure',
+        { dataset: 'sales', name: 'rows', schema: { fields } },
+        { project: 'acme-shop' },
+      ),
+    );
+  cloud.declare(withColumns(id));
+  await cloud.applied();
+  const total = { name: 'total', type: 'INTEGER' };
+  await byHand(cloud, 'ann', `PATCH bigquery ${TABLE}`, {
+    schema: { fields: [id, total] },
+    expirationTime: '4102444800000',
+  });
+  const { text, undo, accept } = await printed(cloud);
+  expect([undo, text]).toEqual([[], expect.stringMatching(/Modified dangerously.*No update can put rows back/)]);
+  expect((await cloud.plan()).plan.summary).toMatchObject({ blocked: 1 });
+
+  await patchMail(cloud);
+  expect(await undone(cloud, (await printed(cloud)).undo)).toEqual(['mail']);
+
+  cloud.declare(withColumns(id, total));
+  expect((await printed(cloud)).undo).toHaveLength(1);
+
+  cloud.declare(withColumns(id));
+  await cloud.confirm(accept.join());
+  expect((await cloud.drift()).code).toBe(0);
+  expect((await cloud.plan()).plan.summary).toMatchObject({ blocked: 0, update: 0 });
+});
+
+test('a dangerous change gets the undo alone, unless the undo makes data expire', async () => {
+  const cloud = await shop();
+  await open(cloud);
+  expect(await printed(cloud)).toMatchObject({ undo: ['plan playbook.yaml --revert'], accept: [] });
+
+  const lifecycle = { rule: [{ action: { type: 'Delete' }, condition: { age: 30 } }] };
+  const input = { name: 'acme-logs', project: 'acme-shop', lifecycle, versioning: { enabled: true } };
+  cloud.declare([...steps(), google('logs', 'storage.buckets.ensure', input)]);
+  await cloud.applied();
+  const patchLogs = (body: object) => byHand(cloud, 'ann', 'PATCH storage storage/v1/b/acme-logs', body);
+  await patchLogs({ versioning: { enabled: false } });
+  expect((await printed(cloud)).accept).toEqual([]);
+  await patchLogs({ lifecycle: { rule: [] } });
+  expect((await printed(cloud)).accept).toEqual(['adopt playbook.yaml --write']);
+});
+
 test('a hidden finding of a dependency is not accepted, and the report says that the undo puts it back', async () => {
   const cloud = await shop();
   await labelTopic(cloud);
@@ -367,7 +419,7 @@ describe('in another stack than the default one', () => {
     const { undo, text } = await printed(cloud, 'drift');
     for (const report of [text, told.join()])
       expect(report).toMatch(
-        /No undo is printed for prod:events: it needs prod:fresh.*prod --target audit --no-prune/s,
+        /prod --target audit --no-prune.*No undo is printed for prod:events: it needs prod:fresh/s,
       );
     expect(await undone(cloud, undo)).toEqual(['audit']);
   });
@@ -377,7 +429,7 @@ describe('in another stack than the default one', () => {
     cloud.writeText('infra.yaml', cloud.readText('infra.yaml').replace('prod.yaml]', 'prod.yaml, lost.yaml]'));
     expect(await printed(cloud, 'drift')).toMatchObject({
       undo: [],
-      text: expect.stringContaining('To get an undo that spares them: infra drift --stack prod'),
+      text: expect.stringContaining('To get an undo, run drift with the playbook: infra drift --stack prod'),
     });
   });
 });

@@ -54,7 +54,7 @@ test("--grants counts default grants, agents and ignored grants, and lists anoth
   );
   const printed = async (...flags: string[]) =>
     (await cloud.run(['drift', 'playbook.yaml', '--grants', ...flags])).stdout;
-  expect(await printed()).toContain('Left out on purpose: 3 (see -v)');
+  expect(await printed()).toContain('3 details left out (-v)');
   expect(await printed('-v')).toContain('default grants of buckets and datasets (1)');
   expect(await printed('-v')).toContain(agent);
   const summary = JSON.parse((await printed('--format', 'ndjson')).trim().split('\n').at(-1) ?? '');

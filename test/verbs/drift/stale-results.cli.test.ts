@@ -223,12 +223,12 @@ describe('drift', () => {
   it('says what its undo does not cover', async () => {
     const { cloud, stacks, relabel } = await open();
     await relabel('user', { to: 'elsewhere' });
-    expect((await stacks.runFlat('drift --stack base --grants')).output).not.toContain('does not cover');
+    expect((await stacks.runFlat('drift --stack base --grants')).output).not.toMatch(/undo leaves|No step enforces/);
     const policy = { bindings: [{ role: 'roles/pubsub.admin', members: ['user:bo@acme.example'] }] };
     await cloud.outOfBand('POST', '/v1/projects/acme-dev/topics/user:setIamPolicy', { policy }, 'pubsub');
     cloud.writeText('app.yaml', cloud.readText('app.yaml').replace('enforce', 'report'));
     expect((await stacks.runFlat('drift --stack base --grants')).output).toMatch(
-      /does not cover 1 unrecorded grant \(.*\), nor 1 resource that no step enforces\./,
+      /No step enforces \S*user, so no plan undoes that\. The undo leaves 1 unmanaged grant\./,
     );
   });
 

@@ -33,7 +33,7 @@ export function grantsSection(
       remarks: terraformRemarks(terraform).map(escapeText),
     });
   });
-  const title = isBesideTerraform ? 'Grants that no state has' : 'Grants that the log does not record';
+  const title = isBesideTerraform ? 'IAM grants that no state has' : 'Unmanaged IAM grants';
   return { ...list(title, 'bold', entries), separator: ': ' };
 }
 

@@ -5,7 +5,7 @@ import type { CloudName } from '../../../core/cloud-names.ts';
 import type { DriftReport, Removal, TerraformRemedies, UncoveredGrant } from '../../../core/documents/reports.ts';
 import { isHiddenExtraMember } from '../../../core/news/findings.ts';
 import { escapeText } from '../../text.ts';
-import type { Line } from '../view.ts';
+import type { NextStep } from '../ending.ts';
 
 type IgnoreEntry = TerraformRemedies['ignores'][number];
 
@@ -15,17 +15,34 @@ export function ignoreLine({ urn, field }: IgnoreEntry): string {
   return `  - { urn: ${quoted(urn)}, ${field === undefined ? '' : `field: ${quoted(field)}, `}reason: expected }`;
 }
 
-/** Nobody should accept a public grant in passing. Nor does an entry save a grant that an authoritative step removes. */
+/**
+ * Nobody should accept a public grant in passing. Nor does an entry save a grant that an authoritative step removes.
+ * The administrators come last, each with a mark.
+ */
 export function grantIgnores(grants: readonly UncoveredGrant[], unallowed: readonly Removal[] = []): readonly string[] {
   const removed = new Set(unallowed.map(({ urn }) => urn));
-  return grants.filter((one) => !one.isPublic && !isHiddenExtraMember(one) && !removed.has(one.urn)).map(ignoreLine);
+  const offered = grants.filter((one) => !one.isPublic && !isHiddenExtraMember(one) && !removed.has(one.urn));
+  return [
+    ...offered.filter(({ administers }) => !administers).map(ignoreLine),
+    ...offered.filter(({ administers }) => administers).map((one) => `${ignoreLine(one)} # administrator`),
+  ];
 }
 
-/** YAML refuses a second key `ignore`, so the block fits the list that infra.yaml has. */
-export function ignoreBlock(lead: string, lines: readonly string[], ignoreLength: number | undefined): readonly Line[] {
-  if (ignoreLength) return [`${lead} into the ignore list of infra.yaml:`, { snippet: lines.join('\n') }];
-  const place = ignoreLength === 0 ? 'infra.yaml, in place of its empty list' : 'infra.yaml';
-  return [`${lead} into ${place}:`, { snippet: ['ignore:', ...lines].join('\n') }];
+/** YAML refuses a second key `ignore`, so the block fits the list that infra.yaml has. None without entries. */
+export function ignoreSteps(
+  purpose: string,
+  entries: readonly string[],
+  ignoreLength: number | undefined,
+): readonly NextStep[] {
+  if (entries.length === 0) return [];
+  const paste = (place: string, lines: readonly string[]) => [
+    {
+      label: `${purpose}, paste its entry ${place} (hides later changes too):`,
+      lines: [{ snippet: lines.join('\n') }],
+    },
+  ];
+  if (ignoreLength) return paste('into the ignore list of infra.yaml', entries);
+  return paste(ignoreLength === 0 ? "in place of infra.yaml's empty list" : 'into infra.yaml', ['ignore:', ...entries]);
 }
 
 const REVOKING: Readonly<Record<CloudName, string>> = {
@@ -41,10 +58,10 @@ export function revokeLinesFor(urns: readonly string[]): readonly string[] {
 }
 
 /** The report's undo already revokes the `unallowed` grants, and the extra members of Terraform's bindings. */
-export function revokeGrantsLines(
+export function revokeGrantsSteps(
   grants: readonly UncoveredGrant[],
   unallowed: readonly Removal[] = [],
-): readonly string[] {
+): readonly NextStep[] {
   const removed = new Set(unallowed.map(({ urn }) => urn));
   const staying = grants.filter(({ urn, isExtraMember }) => !removed.has(urn) && !isExtraMember);
   const roles = staying.filter(({ membership }) => membership === undefined);
@@ -53,14 +70,21 @@ export function revokeGrantsLines(
     ...(roles.length < staying.length
       ? ["To revoke a group's access from a member, remove the member from the group."]
       : []),
-  ];
+  ].map((label) => ({ label }));
 }
 
 export const IGNORE_HIDES =
   'An ignore entry in infra.yaml hides later changes too, and one for a whole resource even hides public access.';
 
-export function acceptGrantsLines(report: Pick<DriftReport, 'grants' | 'unallowed' | 'ignoreLength'>): readonly Line[] {
-  const lines = grantIgnores(report.grants ?? [], report.unallowed);
-  const lead = 'To accept the grants that you expect, paste their entries';
-  return lines.length === 0 ? [] : [IGNORE_HIDES, ...ignoreBlock(lead, lines, report.ignoreLength)];
+export function acceptGrantsSteps({
+  grants = [],
+  unallowed,
+  ignoreLength,
+}: Pick<DriftReport, 'grants' | 'unallowed' | 'ignoreLength'>): readonly NextStep[] {
+  return ignoreSteps('To ignore a grant', grantIgnores(grants, unallowed), ignoreLength);
 }
+
+const linesOf = (steps: readonly NextStep[]) => steps.flatMap(({ label, lines = [] }) => [label, ...lines]);
+export const revokeGrantsLines = (grants: readonly UncoveredGrant[]) => linesOf(revokeGrantsSteps(grants));
+export const acceptGrantsLines = (report: Parameters<typeof acceptGrantsSteps>[0]) =>
+  linesOf(acceptGrantsSteps(report));

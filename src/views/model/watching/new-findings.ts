@@ -1,38 +1,14 @@
-// The reports of `--known`.
+// The report of `orphans --known`.
 import { isError } from '../../../core/diagnostics.ts';
-import {
-  type DriftReport,
-  driftGaps,
-  hasDrift,
-  hasOrphans,
-  type OrphansReport,
-  orphansGaps,
-} from '../../../core/documents/reports.ts';
-import { countKnown, driftWithoutKnown, orphansWithoutKnown } from '../../../core/news/known-findings.ts';
+import { type DriftReport, hasOrphans, type OrphansReport, orphansGaps } from '../../../core/documents/reports.ts';
+import { countKnown, orphansWithoutKnown } from '../../../core/news/known-findings.ts';
 import { count } from '../../text.ts';
-import { driftCounts, driftView } from '../verbs/drift.ts';
 import { orphansView, shortGaps, type WrittenRemoval } from '../verbs/orphans.ts';
 import { verdictLine } from '../verdict-line.ts';
 import type { Detail, View } from '../view.ts';
 import { orphansNewsView } from './new-dangers.ts';
 
 /** The known findings are only counted. */
-export function foldedDriftView(report: DriftReport, detail: Detail, now: number): View {
-  const whole = driftView(report, detail, now);
-  if (report.resources.length === 0 && !hasDrift(report)) return whole;
-  const rest = driftWithoutKnown(report);
-  const read = rest.resources.filter(({ drift }) => drift !== 'unchecked');
-  const hasFailed = read.length < rest.resources.length || report.diagnostics.some(isError);
-  const verdict = hasDrift({ ...rest, resources: read }) ? 'New drift' : nothingNew(hasFailed);
-  const counts = [driftCounts(rest), knownWords(countKnown(report.resources, report.grants, report.violations))];
-  return {
-    ...driftView({ ...rest, stacks: stacksWith(rest, rest.resources) }, detail, now),
-    title: whole.title,
-    headline: [verdict],
-    summary: verdictLine(`${verdict}: ${counts.filter(Boolean).join(', ')}.`, driftGaps(report), detail),
-  };
-}
-
 export function foldedOrphansView(
   report: OrphansReport,
   removal: WrittenRemoval | null,

@@ -6,7 +6,6 @@ import type { SpentIgnores } from '../../../core/news/nightly-report.ts';
 import { count, escapeText } from '../../text.ts';
 import { briefAuthor } from '../authors.ts';
 import { type Entry, entry, list, type Section, type View, view } from '../view.ts';
-import { REFRESH_LIMIT } from './terraform-drift.ts';
 
 export interface NightViews {
   readonly spentIgnores: SpentIgnores;
@@ -45,9 +44,7 @@ export function commentView(views: NightViews, lives: readonly Life[], { failure
       list('Could not be checked twice in a row', 'warning', unread),
       spentSection(ignores),
     ]),
-    closing: closing.filter(
-      (line) => hasNew && line !== REFRESH_LIMIT && !(typeof line === 'object' && 'stack' in line),
-    ),
+    closing: closing.filter((line) => hasNew && !(typeof line === 'object' && 'stack' in line)),
   });
 }
 

@@ -1,20 +1,26 @@
 // The words of a drift report that compares with Terraform's states.
 
-import type { DriftEntry, DriftReport, InTerraform, TerraformPlace } from '../../../core/documents/reports.ts';
+import { shortList } from '../../../core/diagnostics.ts';
+import {
+  type DriftEntry,
+  type DriftReport,
+  type InTerraform,
+  isDangerousGrant,
+  isOnlyToUndo,
+  type TerraformPlace,
+} from '../../../core/documents/reports.ts';
 import type { GapReason } from '../../../core/documents/unchecked-reasons.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { addressBeforeHiddenKey } from '../../../core/secrets/instance-keys.ts';
 import { withoutPositions } from '../../../core/value-paths.ts';
 import { shellCommand, shellQuote } from '../../shell.ts';
 import { count, escapeText } from '../../text.ts';
-import type { Line } from '../view.ts';
-import { acceptGrantsLines, grantIgnores, IGNORE_HIDES, ignoreBlock, ignoreLine } from './ignore-entries.ts';
+import type { NextStep } from '../ending.ts';
+import { acceptGrantsSteps, grantIgnores, ignoreLine, ignoreSteps, revokeGrantsSteps } from './ignore-entries.ts';
 
 const MOST_TARGETS = 3;
 const MOST_IGNORES = 20;
 const UNREAD_STATES: readonly GapReason[] = ['excluded_states', 'skipped_states', 'unread_states'];
-
-export const REFRESH_LIMIT = "infra can't see a change that Terraform has since refreshed into its state.";
 
 export function statesWords(states: readonly string[]): string {
   const [only = ''] = states;
@@ -43,42 +49,64 @@ export function oldCopyRemarks({ remedies, unmanaged_fields }: DriftEntry): read
   );
 }
 
-/** The limit of the comparison, and the ways to undo, accept or ignore its findings. */
-export function terraformClosing(report: DriftReport, verbose = false): readonly Line[] {
-  const { states, resources, grants = [] } = report;
-  if (states === undefined || resources.length + grants.length === 0) return [];
+/** The ways to undo, accept or ignore the findings. */
+export function terraformSteps(report: DriftReport, verbose = false): readonly NextStep[] {
+  const { resources, grants = [] } = report;
   const changed = resources.filter(({ drift, ignored }) => ignored === null && ['missing', 'modified'].includes(drift));
-  const places = [...changed, ...grants.filter(({ isExtraMember }) => isExtraMember)].flatMap(
-    ({ terraform }) => terraform ?? [],
-  );
-  const strangers = grants.some(({ isExtraMember }) => !isExtraMember)
-    ? ['Terraform leaves a grant alone that no binding or policy covers. Revoke it, or add an _iam_member for it.']
-    : [];
-  const lacksState = report.gaps?.some(({ reason }) => UNREAD_STATES.includes(reason));
-  const entries = changed.some(({ remedies }) => remedies?.hasStranger)
-    ? ['Terraform leaves an entry of a list alone that none of its resources has. Remove it, or add a resource for it.']
-    : [];
-  const lost = changed.filter(({ hasLostData }) => hasLostData).length;
+  const extra = grants.filter(({ isExtraMember }) => isExtraMember);
+  const places = [...changed, ...extra].flatMap(({ terraform }) => terraform ?? []);
   const parts = changed.flatMap(({ remedies }) => remedies?.parts ?? []);
-  const byState = [...groupBy([...places, ...parts], ({ state }) => state)];
+  const ofStates = [...groupBy([...places, ...parts], ({ state }) => state)].map(([state, own]) =>
+    stepsInState(state, own, report),
+  );
+  const isUndoAlone = changed.every(isOnlyToUndo) && extra.every(isDangerousGrant);
   return [
-    REFRESH_LIMIT,
-    ...strangers,
-    ...(strangers.length > 0 && lacksState
-      ? ['First look at the states that were not read: one may have the grant.']
-      : []),
-    ...entries,
-    ...(lost === 0 ? [] : [`The undo below does not cover the lost data of ${count(lost, 'missing resource')}.`]),
-    ...byState.flatMap(([state, own]) => commandLines(state, own, report)),
-    ...ignoreLines(report, verbose),
+    ...ofStates.map(({ undo }) => undo),
+    ...(ofStates.length === 0 ? [] : undoCautions(changed)).map((label) => ({ label })),
+    ...(isUndoAlone ? [] : ofStates.map(({ accept }) => accept)),
+    ...strangerSteps(report),
+    ...ignoreChangeSteps(report, verbose),
   ];
 }
 
-function commandLines(
+function undoCautions(changed: readonly DriftEntry[]): readonly string[] {
+  const lost = changed.filter(({ hasLostData }) => hasLostData).flatMap(({ terraform }) => terraform?.address ?? []);
+  const ofFields = [
+    'If the plan is empty, set the field in the configuration before you apply.',
+    'After the apply, plan again: it may have left a part of the change.',
+  ];
+  return [
+    ...(lost.length === 0 ? [] : [restoreFirst(escapeText(shortList(lost)))]),
+    ...(changed.some(({ drift }) => drift === 'modified') ? ofFields : []),
+    ...(changed.some(({ remedies }) => remedies?.hasStranger)
+      ? [
+          'Terraform leaves an entry of a list alone that none of its resources has. Remove it, or add a resource for it.',
+        ]
+      : []),
+  ];
+}
+
+export function restoreFirst(resources: string): string {
+  return `If there is a backup of ${resources}, restore it before the undo.`;
+}
+
+/** For the grants that no binding or policy covers, which Terraform leaves alone. */
+function strangerSteps({ grants = [], gaps = [] }: DriftReport): readonly NextStep[] {
+  const revoking = revokeGrantsSteps(grants);
+  if (revoking.length === 0) return [];
+  const lacksState = gaps.some(({ reason }) => UNREAD_STATES.includes(reason));
+  return [
+    ...(lacksState ? [{ label: 'First look at the states that were not read: one may have the grant.' }] : []),
+    ...revoking,
+    { label: 'To keep a grant, add an _iam_member for it.' },
+  ];
+}
+
+function stepsInState(
   state: string,
   places: readonly TerraformPlace[],
   { states = [], target, changedPlaces = [], gaps = [] }: DriftReport,
-): readonly Line[] {
+): Readonly<Record<'undo' | 'accept', NextStep>> {
   const addresses = [...new Set(places.map(({ address }) => address))];
   const others = changedPlaces.filter((place) => place.state === state && !addresses.includes(place.address));
   const mustSpareOthers = others.length > 0 || gaps.some(({ reason }) => reason === 'unselected_resources');
@@ -96,19 +124,23 @@ function commandLines(
   });
   // An apply would act on the real cloud.
   const mayApply = target !== 'emulator';
-  return [
+  const where = states.length > 1 ? `the configuration of ${escapeText(state)}` : 'the configuration';
+  const alsoCovered = [
     ...(dependencies.length === 0
       ? []
-      : [`Terraform can't leave out a dependency, so the commands below also cover ${dependencies.join(', ')}.`]),
-    ...blocks.map((block) => `A key of ${block} is hidden, so the commands below cover all its instances.`),
-    `To undo the changes${states.length > 1 ? ` of ${escapeText(state)}` : ''}, run this in the folder of the state's configuration:`,
-    terraform('plan'),
-    ...(mayApply ? [terraform('apply')] : []),
-    'If the plan has no changes, an apply only stores the live value. Set the field in the configuration first.',
-    'After an apply, plan again until the plan is empty: one apply may leave a part of the change.',
-    'To accept them, edit the configuration to match, and run:',
-    terraform(mayApply ? 'apply' : 'plan', '-refresh-only'),
+      : [`Terraform can't leave out a dependency, so its commands also cover ${dependencies.join(', ')}.`]),
+    ...blocks.map((block) => `A key of ${block} is hidden, so the commands cover all its instances.`),
   ];
+  return {
+    undo: {
+      label: `To undo it, in the folder of ${where}:`,
+      lines: [terraform('plan'), ...(mayApply ? [terraform('apply')] : []), ...alsoCovered],
+    },
+    accept: {
+      label: `To accept it, edit ${where} to match, then:`,
+      lines: [terraform(mayApply ? 'apply' : 'plan', '-refresh-only')],
+    },
+  };
 }
 
 /** As the backends local, s3 and gcs lay out their states. Null if the path does not tell. */
@@ -119,11 +151,10 @@ function workspaceOf(state: string): string | null {
 }
 
 /** The entries of grants are never cut: an old project has many, and the nightly issue has no `-v`. */
-function ignoreLines({ resources, grants = [], ignoreLength }: DriftReport, verbose: boolean): readonly Line[] {
+function ignoreChangeSteps({ resources, grants = [], ignoreLength }: DriftReport, verbose: boolean) {
   const all = resources.flatMap(({ remedies }) => remedies?.ignores ?? []).map(ignoreLine);
-  if (all.length === 0) return acceptGrantsLines({ grants, ignoreLength });
+  if (all.length === 0) return acceptGrantsSteps({ grants, ignoreLength });
   const shown = verbose ? all : all.slice(0, MOST_IGNORES);
   const more = shown.length < all.length ? [`  # -v prints ${all.length - shown.length} more`] : [];
-  const lead = 'To ignore a change, such as one under ignore_changes, paste its entry';
-  return [IGNORE_HIDES, ...ignoreBlock(lead, [...shown, ...grantIgnores(grants), ...more], ignoreLength)];
+  return ignoreSteps('To ignore a change', [...shown, ...grantIgnores(grants), ...more], ignoreLength);
 }

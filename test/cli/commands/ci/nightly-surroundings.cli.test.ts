@@ -58,7 +58,7 @@ async function play(kind: ForgeKind, { cloud, words, sent, mostInQuietNight, cha
     return told;
   };
 
-  expect(await bothJobs()).toEqual({ drift: [expect.stringMatching(/in sync, 1 unrecorded grant\..*founder/s)] });
+  expect(await bothJobs()).toEqual({ drift: [expect.stringMatching(/Drift: 1 unmanaged grant.* in sync.*founder/s)] });
   cloud.resetRequests();
   expect(await bothJobs()).toEqual({});
   expect(sent()).toBeLessThanOrEqual(mostInQuietNight);

@@ -38,6 +38,7 @@ type Entry = { readonly urn: string; readonly drift: string; readonly known?: tr
 type Problem = { readonly severity: string; readonly code: string; readonly detail: string };
 type Step = {
   readonly urn: string;
+  readonly change?: string;
   readonly outcome?: string;
   readonly held: string | null;
   readonly diagnostics: readonly Problem[];
@@ -69,7 +70,7 @@ export async function expectEachUndo(name: string): Promise<void> {
   for (const change of kinds.values()) {
     rewindLog();
     fixture.setState(structuredClone(edited(state, change.edit)));
-    results[change.kind] = await undo(cloud, `${drift} --known known.json`, change);
+    results[change.kind] = await undo(cloud, selectionOf(name), change);
   }
   const faults = Object.entries(results).filter(([, result]) => !/^(ended|explained)/.test(result));
   expect(Object.fromEntries(faults)).toEqual({});
@@ -93,14 +94,17 @@ function savedLog({ folder }: AnyCloud): () => void {
 }
 
 /** Returns `ended`, `explained`, or the fault. */
-async function undo(cloud: AnyCloud, drift: string, { urn }: Change): Promise<string> {
+async function undo(cloud: AnyCloud, selection: string, { urn }: Change): Promise<string> {
+  const drift = `drift ${selection} --strict --known known.json`;
   const { text, undo: commands } = await printed(cloud, `${drift} --out before.json`);
   const before = newsIn(JSON.parse(cloud.readText('before.json')));
   if (!before.includes(urn)) return 'the report does not list it';
-  // Lost data is no excuse for a resource that stays missing.
-  let why = /(No command undoes|The undo below does not cover)(?! the lost data of \d+ missing resources?\.)/.exec(
-    text,
-  )?.[0];
+  let why = /The undo (leaves|does not repair)|No step enforces|No update can put|No undo is printed/.exec(text)?.[0];
+  if (text.includes('No update can put')) {
+    const plan: Outcome = await cloud.json(`plan ${selection}`);
+    const step = plan.steps?.find((one) => one.urn === urn);
+    if (step?.change === 'update' && !objectionTo(urn, plan)) return 'it gets no undo, though an update puts it back';
+  }
   for (const command of commands) {
     const plan: Outcome & { digest?: string | null } = await cloud.json(command);
     why ??= objectionTo(urn, plan);

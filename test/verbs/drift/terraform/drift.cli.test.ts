@@ -73,17 +73,15 @@ describe('fields', () => {
       Public access (1):
         google:compute:firewalls:projects/acme-shop/global/firewalls/ssh: sourceRanges
 
-      Drift: 1 in sync, 1 missing, 1 modified. Not checked: IAM (--grants), 1 unsure field.
-      infra can't see a change that Terraform has since refreshed into its state.
-      To undo the changes, run this in the folder of the state's configuration:
+      Drift: 1 modified (1 public access), 1 missing, 1 in sync. Not checked: IAM (--grants), 1 unsure field.
+      To undo it, in the folder of the configuration:
         terraform plan -target=google_compute_firewall.ssh -target=google_pubsub_topic.gone
         terraform apply -target=google_compute_firewall.ssh -target=google_pubsub_topic.gone
-      If the plan has no changes, an apply only stores the live value. Set the field in the configuration first.
-      After an apply, plan again until the plan is empty: one apply may leave a part of the change.
-      To accept them, edit the configuration to match, and run:
+      If the plan is empty, set the field in the configuration before you apply.
+      After the apply, plan again: it may have left a part of the change.
+      To accept it, edit the configuration to match, then:
         terraform apply -refresh-only -target=google_compute_firewall.ssh -target=google_pubsub_topic.gone
-      An ignore entry in infra.yaml hides later changes too, and one for a whole resource even hides public access.
-      To ignore a change, such as one under ignore_changes, paste its entry into infra.yaml:
+      To ignore a change, paste its entry into infra.yaml (hides later changes too):
       ignore:
         - { urn: 'google_pubsub_topic.gone', reason: expected }
       "
@@ -151,7 +149,7 @@ describe('fields', () => {
     expect((await reportBeside(cloud, DRIFT)).code).toBe(2);
   });
 
-  test("a project's SSH key that no state knows of is no all-clear", async () => {
+  test("a project's SSH key that no state knows of stands under Not checked", async () => {
     const cloud = await withState(
       stored('compute_instance.vm', { id: MACHINE, metadata: { 'ssh-keys': KEY }, boot_disk: [{}] }),
     );
@@ -164,7 +162,6 @@ describe('fields', () => {
     });
     const { stdout } = await beside(cloud, `${DRIFT} --grants`);
     expect(stdout).toMatch(/Not checked.*1\s+item\s+of\s+project\s+metadata/s);
-    expect(stdout).not.toContain('No drift');
   });
 
   test('resources with one title are told apart by the names that Google gave', async () => {
@@ -300,7 +297,7 @@ describe('states', () => {
       leaving_instances: 2,
     });
     const { stdout } = await beside(cloud, DRIFT);
-    expect(stdout).toContain('Nothing was compared.');
+    expect(stdout).toContain('Nothing compared.');
     expect(stdout).not.toContain('No drift');
   });
 

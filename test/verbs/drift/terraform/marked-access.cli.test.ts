@@ -132,7 +132,7 @@ test.each(['inline', 'separate'])('on Yandex, marks on an %s rule and on a bindi
   const night = nightly(await openNightsOf('github', cloud, '--from-terraform tf --credential yc_profile'));
   const stranger = form === 'separate' ? /tcp 22 \S+ \(.*not in the state/ : /rules: /;
   const [told] = await night();
-  expect(told).toMatch(/1 unrecorded grant.*Public access/s);
+  expect(told).toMatch(/1 unmanaged grant.*Public access/s);
   expect(told).toMatch(stranger);
   expect(await night()).toEqual([]);
 });

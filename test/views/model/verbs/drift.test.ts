@@ -11,28 +11,28 @@ test('drift is grouped by verdict, and lists in-sync resources only on request',
     driftEntry({ urn: 'u:dark', drift: 'unchecked', why: 'The caller has no permission.', actual: null }),
     driftEntry({ urn: 'u:known', drift: 'modified', ignored: 'cost centre' }),
   ]);
-  expect(renderDrift(report, PLAIN)).toBe(`Drift on the real cloud
+  expect(renderDrift(report, PLAIN)).toBe(`Drift of stack prod on the real cloud
 
 Missing: owned, but gone (1)
-  u:gone  (stack prod)
+  u:gone
       deleted; it can be restored until 2026-02-01T00:00:00Z
 
 Modified: last applied → live (1)
-  u:changed  (stack prod)
+  u:changed
       a: x → y
 
-Unchecked: could not be read (1)
-  u:dark  (stack prod)
+Not read (1)
+  u:dark
       The caller has no permission.
 
 Ignored (1)
-  u:known  (stack prod)
+  u:known
       modified: cost centre
 
 warning: 1 resource could not be read.
 
-Drift: 1 in sync, 1 missing, 1 modified, 1 unchecked, 1 ignored. Incomplete.
+Drift: 1 modified, 1 missing, 1 in sync, 1 not read, 1 ignored. Incomplete.
 `);
   expect(renderDrift(report, VERBOSE)).toContain('In sync (1)');
-  expect(renderDrift(driftReport([]), PLAIN)).toContain('Nothing is owned here');
+  expect(renderDrift(driftReport([]), PLAIN)).toContain('Nothing compared: nothing is owned here.');
 });

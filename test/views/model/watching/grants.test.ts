@@ -18,7 +18,7 @@ const NAMES: ResourceNames = {
 
 test('a grant deviates, and has its role, member and condition under its resource', () => {
   expect(grantsSection([uncoveredGrant({ condition: { title: 'temporary' } })], 0)).toMatchObject({
-    title: 'Grants that the log does not record',
+    title: 'Unmanaged IAM grants',
     entries: [
       {
         name: 'projects/acme-web',
@@ -38,7 +38,7 @@ test("beside Terraform, a grant is on a state's resource, or is not in its bindi
   const terraform = { state: 'tf.json', address: 'x.main' };
   const grants = [uncoveredGrant({ terraform }), uncoveredGrant({ terraform, isExtraMember: true })];
   expect(grantsSection(grants, 0, true)).toMatchObject({
-    title: 'Grants that no state has',
+    title: 'IAM grants that no state has',
     entries: [{ details: ['on x.main in tf.json'] }, { details: ['not in x.main in tf.json'] }],
   });
 });

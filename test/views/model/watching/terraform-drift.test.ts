@@ -1,16 +1,15 @@
 import { expect, test } from 'vitest';
 import type { DriftEntry, DriftReport } from '../../../../src/core/documents/reports.ts';
-import {
-  statesWords,
-  terraformClosing,
-  terraformRemarks,
-} from '../../../../src/views/model/watching/terraform-drift.ts';
+import { statesWords, terraformRemarks, terraformSteps } from '../../../../src/views/model/watching/terraform-drift.ts';
 import { driftEntry, driftReport, uncoveredGrant } from '../../support/reports.ts';
 
 const changed = (address: string, state = 'tf.json') =>
   driftEntry({ drift: 'modified', terraform: { state, address } });
 const closingOf = (resources: readonly DriftEntry[], parts: Partial<DriftReport> = {}) =>
-  terraformClosing(driftReport(resources, { states: ['tf.json'], ...parts }));
+  terraformSteps(driftReport(resources, { states: ['tf.json'], ...parts })).flatMap(({ label, lines = [] }) => [
+    label,
+    ...lines,
+  ]);
 const commandsOf = (...report: Parameters<typeof closingOf>) =>
   closingOf(...report).flatMap((line) => Object(line).command ?? []);
 
@@ -39,21 +38,29 @@ test.each([
   ['gs://acme/net/default.tfstate', 'pulled/net.tfstate', '', ''],
 ])('%s and %s get an undo each, in their workspaces', (one, other, first, second) => {
   const commands = commandsOf([changed('x.a', one), changed('x.b', other)], { states: [one, other] });
-  expect([commands[0], commands[3]]).toEqual([
+  expect([commands[0], commands[2]]).toEqual([
     `${first}terraform plan -target=x.a`,
     `${second}terraform plan -target=x.b`,
   ]);
 });
 
-test('an ignored change gets no command, and a report without states no closing', () => {
-  expect(closingOf([{ ...changed('x.a'), ignored: 'a trial' }])).toEqual([expect.stringContaining('refreshed')]);
-  expect(terraformClosing(driftReport([changed('x.a')]))).toEqual([]);
+test('an ignored change gets no advice', () => {
+  expect(closingOf([{ ...changed('x.a'), ignored: 'a trial' }])).toEqual([]);
 });
 
 test('Terraform undoes a grant only if a binding or policy covers it', () => {
   const grant = uncoveredGrant({ terraform: { state: 'tf.json', address: 'x.a' } });
-  expect(closingOf([], { grants: [grant] })[1]).toContain('Revoke it');
+  expect(closingOf([], { grants: [grant] }).join()).toMatch(/^To revoke a grant.*add an _iam_member/);
   expect(commandsOf([], { grants: [{ ...grant, isExtraMember: true }] })[0]).toBe('terraform plan -target=x.a');
+});
+
+test('a dangerous change gets the undo alone, unless that is blocked or loses data', () => {
+  const open = { ...changed('x.a'), dangers: [{ kind: 'public-access', path: 'a', text: 'a is open' }] } as const;
+  const accepts = (...resources: readonly DriftEntry[]) => commandsOf(resources).join().includes('-refresh-only');
+  expect(accepts(open)).toBe(false);
+  expect(accepts(open, changed('x.b'))).toBe(true);
+  expect(accepts({ ...open, undoObstacle: 'blocked' })).toBe(true);
+  expect(accepts({ ...open, undoObstacle: 'data-loss' })).toBe(true);
 });
 
 test('one state is named, and several are counted', () => {

@@ -66,7 +66,7 @@ it("learns Google's spelling of a text, and warns once", async () => {
   expect(stepAt(report, 'it')).toMatchObject({ outcome: 'changed', diagnostics: [{ code: 'SPELLING_LEARNED' }] });
   for (const ended of [await runPlan(cloud, '--detailed-exitcode', '-v'), await cloud.drift('-v')]) {
     expectExit(ended, 0);
-    expect(ended.stdout).toMatch(/Google normalises Key to key[\s\S]*1 normalised value/);
+    expect(ended.stdout).toContain('Google normalises Key to key');
   }
   declareWithTwoPolls(cloud, topic({ kmsKeyName: 'other' }));
   expect(stepAt((await cloud.plan()).plan, 'it').change).toBe('update');

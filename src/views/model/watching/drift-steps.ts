@@ -1,0 +1,114 @@
+// The next steps of a drift report that compares with the log.
+
+import { mention, sentence } from '../../../core/command-hints.ts';
+import { shortList } from '../../../core/diagnostics.ts';
+import type {
+  AppliedDependency,
+  DriftEntry,
+  DriftReport,
+  NotUndone,
+  WaitingWork,
+} from '../../../core/documents/reports.ts';
+import { groupBy } from '../../../core/graph.ts';
+import { count, escapeText } from '../../text.ts';
+import type { NextStep } from '../ending.ts';
+import { namedText } from '../resource-names.ts';
+import type { ResourceNames } from '../view.ts';
+import { acceptGrantsSteps, revokeGrantsSteps } from './ignore-entries.ts';
+import { restoreFirst } from './terraform-drift.ts';
+
+export interface WaysOut {
+  readonly undo: readonly string[];
+  readonly accept: readonly string[];
+  /** For each drifted stack whose playbook was not read, the `drift` that reads it. */
+  readonly recheck: readonly string[];
+  readonly dependencies: readonly AppliedDependency[];
+  readonly notUndone: NotUndone;
+  readonly waiting: WaitingWork;
+}
+
+/** Its step, if it has one. Escaped. */
+export function briefName({ urn, stack, terraform }: DriftEntry, names: ResourceNames | undefined): string {
+  return escapeText(terraform?.address ?? names?.of(urn, stack)?.step ?? urn);
+}
+
+export function driftSteps(report: DriftReport, ways: WaysOut | null, names?: ResourceNames): readonly NextStep[] {
+  return [
+    ...(ways === null ? [] : commandSteps(report, ways, names)),
+    ...revokeGrantsSteps(report.grants ?? [], report.unallowed),
+    ...acceptGrantsSteps(report),
+  ];
+}
+
+function commandSteps(
+  { resources }: DriftReport,
+  ways: WaysOut,
+  names: ResourceNames | undefined,
+): readonly NextStep[] {
+  const step = (label: string, commands: readonly string[]) =>
+    commands.length === 0 ? [] : [{ label, lines: commands.map((command) => ({ command })) }];
+  const lost = resources.filter(({ hasLostData, ignored }) => hasLostData && ignored === null);
+  const cautions = [
+    ...(lost.length === 0 ? [] : [restoreFirst(shortList(lost.map((one) => briefName(one, names))))]),
+    ...notUndoneSentences(ways, names),
+    ...waitingSentences(ways.waiting).map(escapeText),
+    ...ways.dependencies.map((one) => escapeText(namedText(dependencySentence(one), names))),
+  ];
+  return [
+    ...step('To undo it:', ways.undo),
+    ...step('To get an undo, run drift with the playbook:', ways.recheck),
+    ...cautions.map((label) => ({ label })),
+    ...step('To accept it:', ways.accept),
+  ];
+}
+
+const WHY_LEFT: Readonly<Record<NotUndone['resources'][number]['why'], (resources: string) => string>> = {
+  immutable: (resources) => `No update can put ${resources} back. A plan shows the other ways.`,
+  unenforced: (resources) => `No step enforces ${resources}, so no plan undoes that.`,
+  fields: (resources) => `The undo leaves some changes of ${resources}.`,
+  untracked: (resources) => `The undo leaves out ${resources} (not adopted).`,
+  fault: (resources) => `The undo does not repair ${resources}.`,
+};
+
+function notUndoneSentences({ notUndone, undo }: WaysOut, names: ResourceNames | undefined): readonly string[] {
+  const { resources, grants, violations } = notUndone;
+  const told = resources.filter(({ why }) => undo.length > 0 || why === 'immutable' || why === 'unenforced');
+  const others = [
+    ...(grants === 0 ? [] : [count(grants, 'unmanaged grant')]),
+    ...(violations === 0 ? [] : [count(violations, 'policy violation')]),
+  ];
+  return [
+    ...[...groupBy(told, ({ why }) => why)].map(([why, alike]) =>
+      WHY_LEFT[why](shortList(alike.map(({ entry }) => briefName(entry, names)))),
+    ),
+    ...(undo.length === 0 || others.length === 0 ? [] : [`The undo leaves ${others.join(' and ')}.`]),
+  ];
+}
+
+function waitingSentences({ stranded, edited }: WaitingWork): readonly string[] {
+  const needsOf = ({ needs, areImmutable }: WaitingWork['stranded'][number]) =>
+    areImmutable
+      ? `${shortList(needs)}.`
+      : `${shortList(needs)}, which ${needs.length === 1 ? 'is' : 'are'} not created yet. Run drift with the playbook of your last apply.`;
+  return [
+    ...[...groupBy(stranded, needsOf)].map(
+      ([needs, alike]) => `No undo is printed for ${shortList(alike.map(({ step }) => step))}: it needs ${needs}`,
+    ),
+    ...(edited.length === 0
+      ? []
+      : [`The undo also applies your edit of ${shortList(edited)}, which is not applied yet.`]),
+  ];
+}
+
+const WHY_APPLIED: Readonly<Record<AppliedDependency['why'], string>> = {
+  modified: 'and puts back',
+  edited: 'whose values differ from the last apply',
+  missing: 'which is missing',
+  untracked: 'which no stack owns yet',
+  unchecked: 'which was not checked',
+};
+
+function dependencySentence({ urn, why, fields }: AppliedDependency) {
+  const reason = fields.length === 0 ? WHY_APPLIED[why] : `${WHY_APPLIED[why]} ${shortList(fields)}`;
+  return sentence`The undo can't leave out ${mention(urn)}, ${reason}.`;
+}
