@@ -39,9 +39,11 @@ export interface StackSelection {
   readonly removed: readonly string[];
 }
 
+type SelectedStack = ComparedStack & { readonly reason: SelectionReason };
+
 /** The stacks that the job plans or applies. */
-export function selectedForJob({ stacks }: StackSelection): readonly ComparedStack[] {
-  return stacks.filter(({ isOfJob, reason }) => isOfJob && reason !== null);
+export function selectedForJob({ stacks }: StackSelection): readonly SelectedStack[] {
+  return stacks.filter((stack): stack is SelectedStack => stack.isOfJob && stack.reason !== null);
 }
 
 /** The YAML files whose edit selects all the `wanted` stacks, and few others. */

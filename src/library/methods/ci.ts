@@ -1,7 +1,7 @@
 // The library's part of `infra ci --changed-from`: it compares what each stack reads in two checkouts, offline.
 import { statSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
-import { diagnosticsOf, failure } from '../../core/diagnostics.ts';
+import { failure } from '../../core/diagnostics.ts';
 import type {
   ComparedStack,
   SelectionReason,
@@ -13,10 +13,12 @@ import { jsonEquals } from '../../core/values/value.ts';
 import { realPathOf } from '../../playbook/files/allowed-paths.ts';
 import { isInside } from '../../playbook/files/globs.ts';
 import { hasSeveralStacks } from '../flags.ts';
+import { inStack } from '../playbooks/resolve-stack-flag.ts';
 import type { Call } from '../run/call.ts';
+import { openPolicies } from '../run/policies.ts';
 import { type Configuration, readConfiguration } from '../workspace/configuration.ts';
 import { selectedNames } from '../workspace/selected-stack-names.ts';
-import { type Checkout, type FileStates, ONLY_LISTED, readCheckout } from './ci/read-checkout.ts';
+import { type Checkout, type FileStates, nullIfExpected, ONLY_LISTED, readCheckout } from './ci/read-checkout.ts';
 
 interface SelectionRequest {
   /** The folder of `--changed-from`. */
@@ -34,38 +36,53 @@ export async function selectChanged(given: Call, request: SelectionRequest): Pro
   const flags = { ...given.flags, rulesFrom: rulesFrom && resolve(jobFolder, rulesFrom) };
   const call = { ...given, flags, host: { ...given.host, cwd: jobFolder } };
   const config = await readConfiguration(call);
-  const own = new Set(stacksOfJob(call, config));
+  const own = new Set(await stacksOfJob(call, config));
   const configPath = exclusiveConfig(jobFolder, config);
   const baseFolder = otherCheckout(jobFolder, configPath, '--changed-from', request.base);
   const tipFolder = request.tip === null ? null : otherCheckout(jobFolder, configPath, '--latest', request.tip);
 
   const shared = { jobFolder, pipelineFiles: request.pipelineFiles };
-  const readOther = async (cwd: string): Promise<Checkout | null> => {
+  const readOther = (cwd: string): Promise<Checkout | null> => {
     const there = { ...call, host: { ...call.host, cwd }, flags: { ...flags, config: configPath } };
-    try {
-      return await readCheckout({ ...shared, call: there, config: await readConfiguration(there) });
-    } catch (error) {
-      diagnosticsOf(error);
-      return null;
-    }
+    return readConfiguration(there)
+      .then((found) => readCheckout({ ...shared, call: there, config: found }))
+      .catch(nullIfExpected);
   };
   const change = await readCheckout({ ...shared, call, config });
   const base = await readOther(baseFolder);
   const tip = tipFolder === null ? change : await readOther(tipFolder);
+  const stacks = compareStacks({ base, change, tip, configPath }, own);
+  // No plan reads the policies of an unselected stack. A broken one would fail its next pull request instead of this one.
+  const unselected = stacks.flatMap(({ name, isOfJob, reason }) => (isOfJob && reason === null ? name : []));
+  await openPolicies(call, { ...config, rules: config.project }, unselected);
+  return { stacks, removed: removedStacks(base, stacks) };
+}
 
-  const needs = [...change.stacks.keys()].flatMap((stack) =>
-    [...new Set(config.project?.stacks.get(stack)?.needs.values())].map((need) => ({ stack, need })),
-  );
-  const [needsOf, usersOf] = [groupBy(needs, ({ stack }) => stack), groupBy(needs, ({ need }) => need)];
-  const neededBy = (name: string) => usersOf.get(name)?.map(({ stack }) => stack) ?? [];
+interface Checkouts {
+  /** Null, like `tip`, if it has no valid infra.yaml. */
+  readonly base: Checkout | null;
+  readonly change: Checkout;
+  readonly tip: Checkout | null;
+  readonly configPath: string;
+}
+
+function compareStacks(
+  { base, change, tip, configPath }: Checkouts,
+  own: ReadonlySet<string>,
+): readonly ComparedStack[] {
+  const edges = [...change.stacks].flatMap(([stack, { needs }]) => needs.map((need) => ({ stack, need })));
+  const users = groupBy(edges, ({ need }) => need);
   const stacks = new Map<string, ComparedStack>();
-  for (const [name, { environment, files, sources, doubt }] of change.stacks) {
-    const needed = needsOf.get(name)?.flatMap(({ need }) => stacks.get(need) ?? []) ?? [];
+  for (const [name, { environment, needs, files, sources, doubt }] of change.stacks) {
+    const needed = needs.flatMap((need) => stacks.get(need) ?? []);
     const changedNeed = needed.find(({ reason }) => reason !== null);
+    const failsOnlyIn = (other: Checkout | null) =>
+      other === null || (other.stacks.get(name)?.doubt === 'fails' && doubt !== 'fails');
     const reason: SelectionReason | null =
-      compare(name, { from: base, to: change, configPath }, 'base_fails') ??
+      (base && differenceOf(name, base, change, configPath)) ??
+      (failsOnlyIn(base) ? { kind: 'base_fails' } : null) ??
       (changedNeed ? { kind: 'needs', stack: changedNeed.name } : doubt && { kind: doubt });
-    const atTip = compare(name, { from: change, to: tip, configPath }, 'tip_fails');
+    const later = tip && differenceOf(name, change, tip, configPath);
     stacks.set(name, {
       name,
       environment,
@@ -73,22 +90,29 @@ export async function selectChanged(given: Call, request: SelectionRequest): Pro
       reason,
       files: [...files].flatMap(([path, state]) => (state === ONLY_LISTED ? [] : path)),
       sources,
-      neededBy: neededBy(name),
-      atTip,
-      isCoveredLater: (atTip !== null && atTip.kind !== 'tip_fails') || needed.some((one) => one.isCoveredLater),
+      neededBy: users.get(name)?.map(({ stack }) => stack) ?? [],
+      atTip: later ?? (failsOnlyIn(tip) ? { kind: 'tip_fails' } : null),
+      isCoveredLater: later !== null || needed.some(({ isCoveredLater }) => isCoveredLater),
     });
   }
-  const all = [...stacks.values()];
-  const elsewhere = new Set(all.map(({ environment }) => environment).filter((name) => name !== null));
-  for (const { environment, isOfJob } of all) if (isOfJob && environment !== null) elsewhere.delete(environment);
-  const removed = [...(base?.stacks ?? [])].flatMap(([name, { environment }]) =>
-    stacks.has(name) || elsewhere.has(environment ?? '') ? [] : name,
-  );
-  return { stacks: all, removed };
+  return [...stacks.values()];
 }
 
-function stacksOfJob({ flags }: Call, config: Configuration): readonly string[] {
-  if (hasSeveralStacks(flags)) return selectedNames(flags, config);
+/** A stack whose environment is gone, or that had none, may have no job left. So every job names it. */
+function removedStacks(base: Checkout | null, stacks: readonly ComparedStack[]): readonly string[] {
+  const kept = new Set(stacks.map(({ name }) => name));
+  const ofEnvironment = groupBy(stacks, ({ environment }) => environment);
+  const isOfOtherJob = (environment: string | null) =>
+    environment !== null && ofEnvironment.get(environment)?.every(({ isOfJob }) => !isOfJob);
+  return [...(base?.stacks ?? [])].flatMap(([name, { environment }]) =>
+    kept.has(name) || isOfOtherJob(environment) ? [] : name,
+  );
+}
+
+/** Throws DiagnosticError. */
+async function stacksOfJob(call: Call, config: Configuration): Promise<readonly string[]> {
+  const { flags } = call;
+  if (hasSeveralStacks(flags)) return selectedNames((await inStack(call)).flags, config);
   const stack = flags.stack ?? config.stack;
   if (stack !== null) return selectedNames({ ...flags, stacks: [stack] }, config);
   throw failure('USAGE', '--changed-from chooses among the stacks of infra.yaml.', 'add --env, --stacks or --all');
@@ -126,28 +150,12 @@ function isFolder(path: string): boolean {
   }
 }
 
-interface Comparison {
-  /** Null if the checkout has no valid infra.yaml. */
-  readonly from: Checkout | null;
-  readonly to: Checkout | null;
-  readonly configPath: string;
-}
-
-/** The first difference of a stack. `failed` is the answer if only the other checkout than the job's can't load it. */
-function compare<Failed extends 'base_fails' | 'tip_fails'>(
-  stack: string,
-  { from, to, configPath: path }: Comparison,
-  failed: Failed,
-): StackDifference | { readonly kind: Failed } | null {
-  if (from === null || to === null) return { kind: failed };
+function differenceOf(stack: string, from: Checkout, to: Checkout, path: string): StackDifference | null {
   const [before, after] = [from.stacks.get(stack), to.stacks.get(stack)];
   if (before === undefined || after === undefined) return { kind: before ? 'removed_stack' : 'new_stack', path };
   if (!jsonEquals(before.settings, after.settings)) return { kind: 'settings', path };
-  const [own, other] = failed === 'base_fails' ? [after, before] : [before, after];
   const isWhole = before.doubt !== 'fails' && after.doubt !== 'fails';
-  const difference =
-    firstDifference(before.files, after.files, isWhole) ?? firstDifference(from.pipeline, to.pipeline, true);
-  return difference ?? (other.doubt === 'fails' && own.doubt !== 'fails' ? { kind: failed } : null);
+  return firstDifference(before.files, after.files, isWhole) ?? firstDifference(from.pipeline, to.pipeline, true);
 }
 
 /** An edited file comes first, because it may be why another is read. A failed load has not come to all its files. */

@@ -12,6 +12,7 @@ import { archive } from './support/archive.mjs';
 import { authoritative } from './support/authoritative.mjs';
 import { baselines } from './support/baselines.mjs';
 import { bindings } from './support/bindings.mjs';
+import { changedStacks } from './support/changed-stacks.mjs';
 import { coldJob } from './support/cold-job.mjs';
 import { dataFile } from './support/data-file.mjs';
 import { fileset } from './support/fileset.mjs';
@@ -62,6 +63,7 @@ const SUITES = {
   team,
   'cold-job': coldJob,
   doubling,
+  'changed-stacks': changedStacks,
   terraform,
   'terraform-folders': terraformFolders,
   'terraform-service': terraformService,

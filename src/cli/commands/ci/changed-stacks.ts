@@ -1,12 +1,8 @@
 // `--changed-from` and `--latest`: a job plans and applies only the stacks that its pull request changes.
 import { Command } from 'commander';
 import { failure } from '../../../core/diagnostics.ts';
-import {
-  type ComparedStack,
-  type SelectionReason,
-  type StackSelection,
-  selectedForJob,
-} from '../../../core/documents/stack-selection.ts';
+import { type SelectionReason, type StackSelection, selectedForJob } from '../../../core/documents/stack-selection.ts';
+import { groupBy } from '../../../core/graph.ts';
 import { type EnvVars, sha256Hex } from '../../../core/values/value.ts';
 import { SILENT_LISTENER } from '../../../library/caller.ts';
 import { EXIT } from '../../../library/exit-codes.ts';
@@ -22,8 +18,9 @@ import { runVerb, showResult, type VerbResult } from './run-verb.ts';
 const EMPTY_DIGEST = sha256Hex('infra ci: no stack is selected');
 
 const SELECTION_FLAGS = ['changedFrom', 'latest'] as const;
-/** A comment has a size limit, and the plan needs most of it. */
-const MOST_LISTED = 50;
+/** GitHub refuses a comment of more than 65,536 characters, and the job adds further paragraphs. */
+const COMMENT_ROOM = 63_500;
+const MOST_REMOVED = 20;
 
 /** The job with its `selection`, and with words that name only the selected stacks. Throws DiagnosticError. */
 export async function withSelection(job: Job, verb: 'plan' | 'apply'): Promise<Job> {
@@ -34,6 +31,8 @@ export async function withSelection(job: Job, verb: 'plan' | 'apply'): Promise<J
   const { flags, rest } = parse(words, [...command.flags, ...SELECTION_FLAGS]);
   const { changedFrom: base, latest: tip } = flags;
   if (base === null) throw failure('USAGE', '--latest needs --changed-from.');
+  const unknown = rest.find((word) => word.startsWith('-'));
+  if (unknown !== undefined) throw failure('USAGE', `infra ${verb} has no flag ${unknown.split('=')[0]}.`);
   const [other] = [...rest, ...flagWords(flags, 'sets', 'workloads')];
   if (other !== undefined) {
     const detail = `${other} can't be used with --changed-from, which takes each stack's playbooks and variables from infra.yaml.`;
@@ -107,40 +106,45 @@ export function requireAppliable({ selection }: Job, digest: string): void {
   }
 }
 
-/** The paragraphs that go above the plan. */
-export function selectionNotices({ selection }: Job): readonly string[] {
+/** The paragraphs that go above the plan's `markdown`. A list that does not fit beside it is cut. */
+export function selectionNotices({ selection }: Job, markdown: string): readonly string[] {
   if (selection === undefined) return [];
-  const selected = selectedForJob(selection);
-  const lines = selected.slice(0, MOST_LISTED).map((stack) => `- ${stackLine(stack, code)}`);
-  if (selected.length > MOST_LISTED) lines.push(`- ${selected.length - MOST_LISTED} more, which the job's log lists`);
-  return [
-    ...selection.removed.map((stack) => `**${removedLine(stack, code)}**`),
-    ...(selected.length === 0 ? [] : [`Selected stacks:\n${lines.join('\n')}`]),
-    ...uncheckedLine(selection),
-  ];
+  const warnings = removedLines(selection, code).map((line) => `**${line}**`);
+  let room = COMMENT_ROOM - markdown.length - warnings.join().length;
+  const all = reasonLines(selection, code);
+  const shown = all.filter(({ length }) => {
+    room -= length + '\n- '.length;
+    return room > 0;
+  });
+  const items = shown.length < all.length ? [...shown, "The job's log lists the others."] : shown;
+  const list = items.length === 0 ? [] : [['Selected stacks:', ...items.map((item) => `- ${item}`)].join('\n')];
+  return [...warnings, ...list, ...uncheckedLines(selection)];
 }
 
 function logLines(selection: StackSelection): readonly string[] {
-  return [
-    ...selection.removed.map((stack) => removedLine(stack, escapeText)),
-    ...selectedForJob(selection).map((stack) => `Selected ${stackLine(stack, escapeText)}`),
-    ...uncheckedLine(selection),
-  ];
+  const selected = reasonLines(selection, escapeText).map((line) => `Selected ${line}`);
+  return [...removedLines(selection, escapeText), ...selected, ...uncheckedLines(selection)];
 }
 
 type Quote = (text: string) => string;
 
-function removedLine(stack: string, quote: Quote): string {
-  return `The stack ${quote(stack)} leaves infra.yaml. Whatever it owns stays, and no job watches it.`;
+function removedLines({ removed }: StackSelection, quote: Quote): readonly string[] {
+  if (removed.length === 0) return [];
+  const names = removed.slice(0, MOST_REMOVED).map(quote).join(', ');
+  const more = removed.length > MOST_REMOVED ? ` and ${removed.length - MOST_REMOVED} more` : '';
+  const [noun, owner] = removed.length === 1 ? ['stack', 'it owns'] : ['stacks', 'they own'];
+  return [`This change removes the ${noun} ${names}${more} from infra.yaml. Whatever ${owner} stays, unwatched.`];
 }
 
-function uncheckedLine({ stacks }: StackSelection): readonly string[] {
+function uncheckedLines({ stacks }: StackSelection): readonly string[] {
   const { length } = stacks.filter(({ isOfJob, reason }) => isOfJob && reason === null);
   return length === 0 ? [] : [`Not checked: ${count(length, 'unchanged stack')}.`];
 }
 
-function stackLine({ name, reason }: ComparedStack, quote: Quote): string {
-  return `${quote(name)}: ${reason === null ? '' : reasonWords(reason, quote)}`;
+/** Stacks with the same reason share a line. */
+function reasonLines(selection: StackSelection, quote: Quote): readonly string[] {
+  const byReason = groupBy(selectedForJob(selection), ({ reason }) => reasonWords(reason, quote));
+  return [...byReason].map(([words, stacks]) => `${stacks.map(({ name }) => quote(name)).join(', ')}: ${words}`);
 }
 
 function reasonWords(reason: SelectionReason, quote: Quote): string {
@@ -148,21 +152,21 @@ function reasonWords(reason: SelectionReason, quote: Quote): string {
     case 'changed':
       return `${quote(reason.path)} has changed`;
     case 'added':
-      return `it now reads ${quote(reason.path)}`;
+      return `${quote(reason.path)} is added`;
     case 'removed':
-      return `it no longer reads ${quote(reason.path)}`;
+      return `${quote(reason.path)} is no longer read`;
     case 'settings':
     case 'removed_stack':
-      return `its settings in ${quote(reason.path)} have changed`;
+      return `settings in ${quote(reason.path)} have changed`;
     case 'new_stack':
-      return 'it is new';
+      return `new in ${quote(reason.path)}`;
     case 'needs':
-      return `it needs ${quote(reason.stack)}`;
+      return `the needed stack ${quote(reason.stack)} is selected`;
     case 'fails':
-      return 'it does not load offline';
+      return 'failed to load offline';
     case 'base_fails':
-      return 'it does not load in the base';
+      return 'failed to load in the base';
     case 'files_unknown':
-      return "another stack's outputs decide which files it reads";
+      return "may read further files, depending on another stack's outputs";
   }
 }

@@ -20,10 +20,10 @@ export async function plan(given: Job, jobNotices: readonly string[] = []): Prom
     throw error;
   };
   const job = await withSelection(given, 'plan').catch(publishFailure);
-  const notices = [...jobNotices, ...selectionNotices(job)];
   // The job's machine is discarded. Without a saved plan, the command in the comment names the playbooks.
   const result = await runSelected(job, 'plan', ['--no-save']).catch(publishFailure);
   const { code, markdown, digest } = result;
+  const notices = [...jobNotices, ...selectionNotices(job, markdown)];
   const earlier = await earlierChange(job, result);
   const lacking = await missingReads(job, result.json);
   const denied = lacking === null ? await deniedReads(job, result.json) : null;

@@ -1,10 +1,11 @@
 // Loads each stack of one checkout offline, and keeps what it has read.
 import { existsSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
-import { diagnosticsOf } from '../../../core/diagnostics.ts';
+import { DiagnosticError } from '../../../core/diagnostics.ts';
 import { uncheckedIn } from '../../../core/steps/needed-outputs.ts';
 import type { Output } from '../../../core/steps/step.ts';
 import { matchesName } from '../../../core/text/pattern.ts';
+import { withDeclared } from '../../../core/values/declared-results.ts';
 import {
   type JsonObject,
   listAt,
@@ -31,6 +32,7 @@ import { openSource, optionsOf } from '../../playbooks/open.ts';
 import type { Call } from '../../run/call.ts';
 import { withPorts } from '../../wiring/providers.ts';
 import { type Configuration, refuseMissedPlaybooks, selectStack } from '../../workspace/configuration.ts';
+import type { LoadedPlaybook } from '../../workspace/workspace.ts';
 
 /** A checksum with the executable bit for each file, by its path in the checkout. */
 export type FileStates = ReadonlyMap<string, string>;
@@ -40,6 +42,7 @@ export const ONLY_LISTED = 'listed';
 
 export interface StackReading {
   readonly environment: string | null;
+  readonly needs: readonly string[];
   /** The values of infra.yaml that can change its resources. */
   readonly settings: ValueObject;
   /** After a failure, only those that were read until then. */
@@ -65,6 +68,7 @@ export interface CheckoutRequest {
 }
 
 const LOCK_FILES = ['package-lock.json', 'npm-shrinkwrap.json', 'yarn.lock', 'pnpm-lock.yaml'];
+const FILE_INPUT = /\b(?:(?:\w+_)?file|archive|source_path)["']?\s*:/;
 const OWNER_EXECUTES = 0o100;
 
 export async function readCheckout(request: CheckoutRequest): Promise<Checkout> {
@@ -73,14 +77,8 @@ export async function readCheckout(request: CheckoutRequest): Promise<Checkout> 
   if (file !== null && project !== null) {
     const { root } = new ConfigFile(CONFIG_NAME, PROJECT_KEYS, file, (await readTextFile(file)).text);
     const written = objectOf(root && literalValue(root));
-    for (const name of orderOfStacks(project.stacks)) {
-      const environment = project.stacks.get(name)?.environment ?? null;
-      stacks.set(name, {
-        environment,
-        settings: settingsOf(written, name),
-        ...(await readStack(request, name, stacks)),
-      });
-    }
+    for (const name of orderOfStacks(project.stacks))
+      stacks.set(name, { settings: settingsOf(written, name), ...(await readStack(request, name, stacks)) });
   }
   const pipeline = new Recording(request);
   await pipeline.addExisting(request.pipelineFiles);
@@ -102,43 +100,74 @@ function settingsOf(written: JsonObject, stack: string): ValueObject {
 }
 
 async function readStack(request: CheckoutRequest, stack: string, earlier: Checkout['stacks']) {
+  // As `validate` loads it: without a cloud, a log or a secret.
+  const flags = { ...request.call.flags, stack, offline: true, emulator: false };
+  const call: Call = { ...request.call, command: 'validate', flags, standInLog: skippedLog('', 'validate') };
+  const config = selectStack(request.config, stack);
+  const needed = await foreseenNeeds(config, { stackRows: [] }, async (need) => earlier.get(need)?.outputs ?? []);
   const recording = new Recording(request);
-  const loaded = await readRecorder
-    .run(recording, () => loadStack(request, stack, earlier))
-    .catch((error: unknown) => {
-      diagnosticsOf(error);
-      return { sources: [], doubt: 'fails', outputs: [] } as const;
+  let sources: readonly string[] = [];
+  const load = async () => {
+    await refuseMissedPlaybooks(config);
+    const source = await readStackSource(call, config);
+    sources = [...source.files, ...source.workloads].map(({ path }) => withSlashes(path));
+    // A bystander does not ask the playbooks of other stacks which variables they take.
+    const loaded = await openSource(call, {
+      config,
+      source,
+      options: optionsOf(flags, config),
+      needed,
+      isBystander: true,
     });
+    await openProvidersFiles(call, loaded);
+    return loaded;
+  };
+  const loaded = await readRecorder.run(recording, load).catch(nullIfExpected);
   await recording.addExisting([...recording.lockFiles]);
-  return { ...loaded, files: recording.files };
+  const doubt: StackReading['doubt'] = loaded === null ? 'fails' : mayReadMore(loaded) ? 'files_unknown' : null;
+  const { environment = null, needs = new Map<string, string>() } = config.selected ?? {};
+  return {
+    environment,
+    needs: [...new Set(needs.values())],
+    files: recording.files,
+    sources,
+    doubt,
+    // A name that a step declares is known before its apply.
+    outputs: (loaded?.playbook.outputs ?? []).map((output) => ({ ...output, value: withDeclared(output.value) })),
+  };
 }
 
-/** As `validate` loads it, but without its policies and the playbooks of other stacks. Throws DiagnosticError. */
-async function loadStack({ call: given, config: all }: CheckoutRequest, stack: string, earlier: Checkout['stacks']) {
-  const flags = { ...given.flags, stack, offline: true, emulator: false };
-  const call: Call = { ...given, command: 'validate', flags, standInLog: skippedLog('', 'validate') };
-  const config = selectStack(all, stack);
-  await refuseMissedPlaybooks(config);
-  const source = await readStackSource(call, config);
-  const needed = await foreseenNeeds(config, { stackRows: [] }, async (need) => earlier.get(need)?.outputs ?? []);
-  const loaded = await openSource(call, {
-    config,
-    source,
-    options: optionsOf(flags, config),
-    needed,
-    isBystander: true,
-  });
-  const { playbook, options } = loaded;
-  // Some providers open a step's files themselves.
+/** Rethrows a bug. */
+export function nullIfExpected(error: unknown): null {
+  if (error instanceof DiagnosticError) return null;
+  throw error;
+}
+
+/** A provider opens some of a step's files itself, such as a machine's user data. Throws DiagnosticError. */
+async function openProvidersFiles(call: Call, loaded: LoadedPlaybook): Promise<void> {
+  const prepared = prepare(call, loaded.playbook, loaded.options, 'plan');
   const context = { call, workspace: loaded, playbooks: [loaded], mayWrite: false, readOnly: true };
-  await withPorts({ ...context, signal: call.deadline }, (ports) =>
-    checkLocally(ports, prepare(call, playbook, options, 'plan')),
-  );
-  return {
-    sources: [...source.files, ...source.workloads].map(({ path }) => withSlashes(path)),
-    doubt: uncheckedIn(playbook) > 0 ? ('files_unknown' as const) : null,
-    outputs: playbook.outputs ?? [],
-  };
+  await withPorts({ ...context, signal: call.deadline }, async (ports) => {
+    await checkLocally(ports, prepared);
+    // A live plan checks these once it knows their identities. Their paths are known already.
+    for (const { step, spec, declaration, awaitedReads } of prepared.steps.values()) {
+      if (awaitedReads === undefined || spec.kind !== 'ensure') continue;
+      const texts = Object.entries(step.input).flatMap(([key, one]) => (typeof one === 'string' ? [[key, one]] : []));
+      await ports.checkLocally?.({
+        ...declaration,
+        options: Object.fromEntries(texts),
+        desired: Object.fromEntries(texts),
+      });
+    }
+  });
+}
+
+/** Offline, a step is left out if an unknown output decides its loop or condition. Only a step's input names further files. */
+function mayReadMore({ playbook, fullSource }: LoadedPlaybook): boolean {
+  if (uncheckedIn(playbook) === 0) return false;
+  const owners = fullSource.files.flatMap((file) => [file, ...Object.values(file.modules ?? {})]);
+  const data = owners.flatMap((owner) => Object.values(owner.data ?? {}).flat());
+  return [...owners, ...data, ...fullSource.workloads].some(({ text }) => FILE_INPUT.test(text ?? ''));
 }
 
 class Recording implements ReadRecorder {
@@ -171,14 +200,14 @@ class Recording implements ReadRecorder {
     for (const lock of LOCK_FILES) this.lockFiles.add(lock).add(join(below, lock));
     // A workspace's package is a link to a folder of the repository, of which each checkout has its own.
     const target = realPathOf(installed);
-    const isWorkspace = isInside(target, this.#jobFolder) && !isInstalled(relative(this.#jobFolder, target));
-    if (!isWorkspace) return installed;
-    return existsSync(own) ? target : join(this.#root, relative(this.#jobFolder, target));
+    const owner = [this.#root, this.#jobFolder].find((checkout) => isInside(target, checkout));
+    const inCheckout = owner === undefined ? null : relative(owner, target);
+    return inCheckout === null || isInstalled(inCheckout) ? installed : join(this.#root, inCheckout);
   }
 
   async addExisting(paths: readonly string[]): Promise<void> {
     for (const path of paths)
-      await readRecorder.run(this, () => readBytes(resolve(this.#root, path), path).catch(diagnosticsOf));
+      await readRecorder.run(this, () => readBytes(resolve(this.#root, path), path).catch(nullIfExpected));
   }
 
   #nameOf(path: string): string {

@@ -44,7 +44,7 @@ function timed(args, { cwd, env = {}, expect = [0] } = {}) {
       clearInterval(watch);
       const ms = performance.now() - start;
       const stdout = Buffer.concat(out).toString('utf8');
-      if (expect.includes(code)) done({ ms, memory, stdout, code });
+      if (expect.includes(code)) done({ ms, memory, stdout, stderr: Buffer.concat(err).toString('utf8'), code });
       else
         fail(new Error(`${args.join(' ')} ended with ${code}: ${Buffer.concat(err).toString('utf8').slice(0, 2000)}`));
     });
