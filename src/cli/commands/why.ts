@@ -27,7 +27,7 @@ export const command: CommandSpec = {
 };
 
 async function show({ report }: ResultOf<'why'>, { output }: MethodRun): Promise<ExitCode> {
-  const view = (detail: Detail) => ('member' in report ? accessView(report) : whyView(report, detail));
+  const view = (detail: Detail) => ('member' in report ? accessView(report, detail) : whyView(report, detail));
   await output.result(report, { view, json: () => whyDocument(report) });
   return 'member' in report ? exitOfDiagnostics(report.diagnostics) : EXIT.done;
 }

@@ -1,4 +1,5 @@
 // The declared secrets that a run could not compare with their live values.
+import { shortList } from '../diagnostics.ts';
 import type { Gap } from '../documents/unchecked-reasons.ts';
 import type { PresentObservation } from '../steps/action-spec.ts';
 import type { Step } from '../steps/step.ts';
@@ -30,8 +31,8 @@ export interface UncomparedSecret {
   /** The top-level field that has it. */
   readonly field: string;
   readonly sort: 'linked' | 'supplied' | 'unset';
-  /** Of an `unset` one: the run has its step, so it could have been given the value. */
-  readonly isMissed?: boolean;
+  /** Of an `unset` one whose value the run could have been given: its sources, such as `env.DSN`. */
+  readonly missed?: readonly string[] | undefined;
 }
 
 /** Without the step, as in a drift check from the log alone, the recorded sources tell a linked secret. */
@@ -45,9 +46,8 @@ export function uncomparedSecretsOf(
     const hasSources = listAt(objectOf(desired), SOURCES).some((one) => textAt(objectOf(one), 'name') === place);
     if (secret === undefined ? hasSources : isFromSteps(secret)) return { address, field, sort: 'linked' };
     const isUnset = memberAt(live.resource, keys) !== undefined && !hasSources && secret?.reveal() === undefined;
-    return isUnset
-      ? { address, field, sort: 'unset', isMissed: secret?.refs.length === 0 }
-      : { address, field, sort: 'supplied' };
+    if (!isUnset) return { address, field, sort: 'supplied' };
+    return { address, field, sort: 'unset', missed: secret?.refs.length === 0 ? secret.sources : undefined };
   });
 }
 
@@ -62,6 +62,10 @@ export function secretsGap(secrets: readonly UncomparedSecret[]): readonly Gap[]
   ];
   const [names, unset] = [stepsOf('supplied'), stepsOf('unset')];
   const linked = secrets.filter(({ sort }) => sort === 'linked').length;
-  const failed = secrets.some(({ isMissed }) => isMissed);
-  return secrets.length === 0 ? [] : [{ reason: 'secrets', count: secrets.length, failed, names, unset, linked }];
+  const failed = secrets.some(({ missed }) => missed !== undefined);
+  const sources = [...new Set(secrets.flatMap(({ missed = [] }) => missed))];
+  const causes = sources.length === 0 ? [] : [`It needs ${shortList(sources)}.`];
+  return secrets.length === 0
+    ? []
+    : [{ reason: 'secrets', count: secrets.length, failed, causes, names, unset, linked }];
 }

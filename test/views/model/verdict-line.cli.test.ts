@@ -103,7 +103,12 @@ test('a secret that the cloud returns is a failure if the run lacks its value', 
   expectExit(await cloud.run(['apply', 'playbook.yaml', '--confirm', digest], env), 0);
   expect((await cloud.run(['drift', 'playbook.yaml'], env)).stdout).not.toMatch(/secret|Incomplete/);
   for (const verb of ['plan', 'drift'])
-    await expectFailure(cloud, [verb, 'playbook.yaml'], 'secrets', 'secret of step api could not be compared');
+    await expectFailure(
+      cloud,
+      [verb, 'playbook.yaml'],
+      'secrets',
+      'secret of step api could not be compared.*It needs env.DSN',
+    );
 });
 
 test('an update names the supplied secret that it does not send, unless the revision is new', async () => {

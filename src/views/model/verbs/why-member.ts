@@ -3,10 +3,10 @@ import { objectOf } from '../../../core/values/value.ts';
 import { count, escapeText } from '../../text.ts';
 import { ending } from '../ending.ts';
 import { valueText } from '../values.ts';
-import { type Entry, type EntrySection, entry, list, type View, view } from '../view.ts';
+import { type Detail, type Entry, type EntrySection, entry, list, type View, view } from '../view.ts';
 import { targetWords } from '../words.ts';
 
-export function accessView(report: AccessReport): View {
+export function accessView(report: AccessReport, detail: Detail): View {
   const { member, target, stack, roles, memberships, searched, diagnostics } = report;
   const section = (title: string, all: readonly Access[]): EntrySection => ({
     ...list(title, 'bold', all.map(accessEntry)),
@@ -17,7 +17,7 @@ export function accessView(report: AccessReport): View {
     title: `Access of ${escapeText(member)} on ${targetWords(target)}${stack === null ? '' : `, stack ${escapeText(stack)}`}`,
     sections: [section('Groups', memberships), section('Roles', roles), list('Searched', 'dim', places)],
     diagnostics,
-    ...ending({ summary: verdictOf(report), gaps: report.gaps, limits: limitsOf(report) }, { verbose: false }),
+    ...ending({ summary: verdictOf(report), gaps: report.gaps, limits: limitsOf(report) }, detail),
   });
 }
 
