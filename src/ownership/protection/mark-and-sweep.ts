@@ -37,7 +37,8 @@ export class Sweep {
   mark(): void {
     const { ownership, graph } = this.#deletion;
     const going = [...this.#candidates].flatMap(([key, { owned }]) => (this.#marks.reasons.has(key) ? [] : owned));
-    if (going.length === 0) return;
+    // If all are kept already, their hints still need the further reasons.
+    if (this.#candidates.size === 0) return;
     const goingAlong = new Set(contentsAtAnyDepth(ownership, going).map(({ urn }) => ownership.keyOf(urn)));
     const kept = this.#kept();
     const guarded = lazily(() => this.#guarded(kept));
