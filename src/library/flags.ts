@@ -94,7 +94,7 @@ const COMMON_FLAGS = {
   emulator: toggle('--emulator', 'use the built-in emulator, with its own log and plans'),
   credential: single(
     '--credential <name>',
-    "a credential from your config.yaml, gcp_adc for your gcloud login, or yc_profile for your yc login (default: the stack's, or the playbook's)",
+    "a credential from ~/.config/infra/config.yaml, gcp_adc for your gcloud login, or yc_profile for your yc login (default: the stack's, or the playbook's)",
   ),
   impersonate: single(
     '--impersonate <account>',

@@ -27,7 +27,7 @@ export const COMMAND_LINE = {
   CONFIG_INVALID: entry(
     'usage',
     'The configuration is not valid',
-    'infra.yaml or your personal config.yaml has an invalid key or value. Credentials are valid only in config.yaml, because anybody who can edit the repository can edit infra.yaml.',
+    'infra.yaml or ~/.config/infra/config.yaml has an invalid key or value. Credentials are valid only in config.yaml, because anybody who can edit the repository can edit infra.yaml.',
   ),
   OTHER_RELEASE: entry(
     'usage',

@@ -24,7 +24,7 @@ export const CREDENTIALS = {
   UNKNOWN_CREDENTIAL: entry(
     'usage',
     'The credential is unknown',
-    '`auth` or `--credential` names a credential that your config.yaml does not have.',
+    '`auth` or `--credential` names a credential that ~/.config/infra/config.yaml does not have.',
   ),
   ENDPOINT_NOT_ALLOWED: entry(
     'refused',

@@ -153,7 +153,7 @@ export const PLAYBOOK = {
   ),
   CREDENTIAL_NAME_UNUSED: note(
     'A credential name is not configured',
-    '`auth` names a credential, but your config.yaml defines no credentials at all. infra ignores the name, and signs in as `auth.type` says.',
+    '`auth` names a credential, but ~/.config/infra/config.yaml defines no credentials at all. infra ignores the name, and signs in as `auth.type` says.',
   ),
   MODULE_OVERRULED: note(
     "The caller's setting overrules a module's",

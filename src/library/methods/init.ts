@@ -81,12 +81,12 @@ async function load(given: Call, selection: Partial<Pick<Flags, 'stack' | 'stack
         gaps:
           uncheckedIn(playbook) === 0
             ? []
-            : [`No answer for the steps of ${subject} that depend on another stack's outputs.`],
+            : [`No role is derived for the steps of ${subject} that depend on another stack's outputs.`],
       }),
     );
   } catch (error) {
     const errors = diagnosticsOf(error).filter(isError);
-    const gap = `No answer for ${subject}: ${hintText(errors[0]?.detail ?? '')} Once infra validate passes, run infra init --access.`;
+    const gap = `No role is derived for ${subject}: ${hintText(errors[0]?.detail ?? '')} Once infra validate passes, run infra init --access.`;
     return { steps: [], deferred: [], usedEnv: [], errors, gaps: [gap] };
   }
 }

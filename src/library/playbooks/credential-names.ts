@@ -8,7 +8,11 @@ import type { Call } from '../run/call.ts';
 import { tokenInFile } from '../wiring/google.ts';
 
 /** An unknown credential name is an error. If the caller has no credentials at all, it is reported once as unused. */
-export function checkCredentialNames({ steps }: Playbook, configured: readonly string[]): readonly Diagnostic[] {
+export function checkCredentialNames(
+  { steps }: Playbook,
+  configured: readonly string[],
+  file: string,
+): readonly Diagnostic[] {
   const named = steps.flatMap(({ skip, auth, address, source, positions }) => {
     const name = auth?.credential ?? null;
     if (skip !== null || auth === null || name === null || configured.includes(name)) return [];
@@ -16,16 +20,16 @@ export function checkCredentialNames({ steps }: Playbook, configured: readonly s
   });
   if (configured.length > 0) {
     return named.map(({ name, address, source }) => {
-      const detail = `The credential ${name} is not in your config.yaml: there are ${configured.join(', ')}.`;
+      const detail = `The credential ${name} is not in ${file}: there are ${configured.join(', ')}.`;
       return diagnostic('UNKNOWN_CREDENTIAL', detail, { address, source, hint: didYouMean(name, configured) });
     });
   }
   const firstUses = new Map(named.toReversed().map((use) => [use.name, use]));
   return [...firstUses].reverse().map(([name, { auth, source }]) => {
-    const detail = `Your own config.yaml has no credentials, so the name ${name} has no effect. infra uses ${loginOf(auth)}.`;
+    const detail = `${file} has no credentials, so the name ${name} has no effect. infra uses ${loginOf(auth)}.`;
     return diagnostic('CREDENTIAL_NAME_UNUSED', detail, {
       source,
-      hint: `to use another login, add credentials.${name} to your config.yaml`,
+      hint: `to use another login, add credentials.${name} to ${file}`,
     });
   });
 }

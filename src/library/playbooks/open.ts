@@ -143,7 +143,9 @@ export async function openSource(call: Call, inputs: PlaybookInputs, storedDiges
   const notices = [...config.notices, ...diagnostics];
   if (RUNS_STEPS.has(command)) {
     const usesNoCredential = options.emulator || command === 'validate';
-    const credentials = usesNoCredential ? [] : checkCredentialNames(playbook, Object.keys(config.credentials));
+    const credentials = usesNoCredential
+      ? []
+      : checkCredentialNames(playbook, Object.keys(config.credentials), config.envListing.file);
     throwErrors(credentials);
     if (storedDigest === undefined) notices.push(...overruledByPlaybook(call, { playbook, options }));
     notices.push(...(options.offline ? offlineEmulatorNote(flags, options) : credentials));

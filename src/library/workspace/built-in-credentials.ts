@@ -121,12 +121,12 @@ function credentialSpec(name: string, { config }: Workspace, forOwnEndpoint: boo
     const builtIn = builtInCredential(name);
     if (builtIn !== null) return builtIn;
     const known = names.length === 0 ? 'none is configured' : `there are ${names.join(', ')}`;
-    const detail = `The credential ${name} is not in your config.yaml: ${known}.`;
+    const detail = `The credential ${name} is not in ${config.envListing.file}: ${known}.`;
     throw failure(
       'UNKNOWN_CREDENTIAL',
       detail,
       didYouMean(name, [...names, ...logins()]) ??
-        `add it under credentials in ~/.config/infra/config.yaml, such as ${name}: { type: gcp_adc }, or { type: yc_profile } for Yandex`,
+        `add it under credentials in that file, such as ${name}: { type: gcp_adc }, or { type: yc_profile } for Yandex`,
     );
   }
   const tokenEnv = forOwnEndpoint ? (credential.token_env ?? null) : null;
@@ -189,7 +189,7 @@ export function endpointText(endpoint: EndpointSpec): JsonObject {
 }
 
 export function credentialWays(provider: string): string {
-  const named = '--credential <name> of your own config.yaml';
+  const named = '--credential <name> of ~/.config/infra/config.yaml';
   if (!isCloudName(provider)) return named;
   const { type, summary } = VOCABULARIES[provider].login;
   return `--credential ${type} for ${summary}, ${named}`;

@@ -194,7 +194,7 @@ function readIgnores(file: ProjectFile): readonly DriftIgnore[] {
 
 function readDefaults(file: ProjectFile): MapNode | null {
   const defaults = file.map(child(file.root, 'defaults'), 'defaults');
-  const hint = 'it belongs in the playbook or in your own config.yaml';
+  const hint = 'it belongs in the playbook or in ~/.config/infra/config.yaml';
   for (const entry of REFUSED_DEFAULTS.flatMap((key) => entryOf(defaults, key) ?? []))
     file.findings.add('CONFIG_INVALID', `defaults.${entry.key} is not accepted in ${CONFIG_NAME}.`, entry, { hint });
   checkDefaultsKeys(defaults, file.findings);
@@ -209,7 +209,7 @@ async function readEventlog(file: ProjectFile, folder: string): Promise<string |
   const path = eventlogPath(value, folder);
   if (path !== null && isInside(path, folder) && (await staysInside(path, folder))) return path;
   const detail = `eventlog in ${CONFIG_NAME} must be a file inside its folder, or a gs:// or s3:// bucket without user or query.`;
-  const hint = 'give PostgreSQL and other logs with --eventlog, INFRA_EVENTLOG or your own config.yaml';
+  const hint = 'give PostgreSQL and other logs with --eventlog, INFRA_EVENTLOG or ~/.config/infra/config.yaml';
   return file.findings.add('CONFIG_INVALID', detail, child(file.root, 'eventlog'), { hint });
 }
 

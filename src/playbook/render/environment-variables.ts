@@ -26,7 +26,7 @@ export class ExposedEnv {
   constructor(
     exposed: JsonObject,
     needsSecrets: boolean,
-    listing: EnvListing | null = { file: 'your config.yaml', names: [] },
+    listing: EnvListing | null = { file: '~/.config/infra/config.yaml', names: [] },
   ) {
     this.exposed = exposed;
     this.needsSecrets = needsSecrets;

@@ -107,7 +107,7 @@ export class SecretInput {
     renderer.findings.invalid(
       `"${placeText(this.#input, keys)}" is a secret, so its value must come from the environment or from a secret version.`,
       nodeAt(node, keys),
-      'write "{{ env.NAME }}", and list NAME under expose_env in your config.yaml',
+      'write "{{ env.NAME }}", and list NAME under expose_env in ~/.config/infra/config.yaml',
     );
   }
 

@@ -48,7 +48,8 @@ export function readAuth({ key, value, node, findings }: Field, provider: string
   const forbidden = CALLERS_KEYS.filter((name) => Object.hasOwn(written, name));
   for (const name of forbidden) {
     const detail = `auth.${name} chooses whose authority is used. A playbook may not set it.`;
-    const hint = 'put it under credentials.<name> in your own config.yaml and name that with `credential: <name>`';
+    const hint =
+      'put it under credentials.<name> in ~/.config/infra/config.yaml and name that with `credential: <name>`';
     findings.invalid(detail, entryOf(node, name) ?? node, hint);
   }
   if (forbidden.length > 0) return null;
@@ -66,7 +67,7 @@ export function readAuth({ key, value, node, findings }: Field, provider: string
 function checkAuth(auth: AuthSpec, { node, findings }: Field): AuthSpec | null {
   const { type, token, tokenEnv } = auth;
   if (!TYPES.includes(type)) {
-    const hint = `${TYPES_HINT}; others come from your own config.yaml under a credential's name`;
+    const hint = `${TYPES_HINT}; others come from ~/.config/infra/config.yaml under a credential's name`;
     return findings.invalid(`There is no auth type "${type}" in a playbook.`, node, didYouMean(type, TYPES) ?? hint);
   }
   if (type !== 'bearer' && (token !== null || tokenEnv !== null))

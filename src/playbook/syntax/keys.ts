@@ -202,7 +202,10 @@ export const TOOL_KEYS = {
     TEXTS,
     'Input fields whose edit deletes the resource and creates it again, such as `["metadata.items[startup-script]"]`.',
   ),
-  auth: optional(AUTH, 'How the step signs in: `{ type: gcp_adc }`, or the name of a credential in your config.yaml.'),
+  auth: optional(
+    AUTH,
+    'How the step signs in: `{ type: gcp_adc }`, or the name of a credential in ~/.config/infra/config.yaml.',
+  ),
   guard: optional(
     GUARD,
     'Refuses the step if it would act outside this organisation, billing account or Yandex folder: `{ require_org: "123456789012" }`.',

@@ -3,7 +3,7 @@ import { codeOf, type DoctorCheck, failed, identityOf, ok, type Probe, prevented
 import type { InventoryProvider } from '../lifecycle-provider.ts';
 import { checkProgram, findMovedTrees, type OpenYandexRequest, openYandexReader } from './open-provider.ts';
 
-const NO_FOLDER = 'No folder: give --folder, or stacks.<stack>.settings.folder_id of your config.yaml.';
+const NO_FOLDER = 'No folder: give --folder, or stacks.<stack>.settings.folder_id of ~/.config/infra/config.yaml.';
 
 // Fixed messages: the output of a program may hold secrets.
 const YC_REASONS: Partial<Record<Code, string>> = {

@@ -166,7 +166,7 @@ function needsAdmin(declaration: Declaration): boolean {
 /** Null if the step's roles may be derived or proposed. */
 function whyUnderived({ declaration }: AccessStep, needs: readonly Need[], bootstrap: BootstrapValues): string | null {
   const definition = kindOfStep(declaration);
-  if (definition === undefined) return 'No answer: the pipeline signs in only to Yandex Cloud.';
+  if (definition === undefined) return 'No role is derived: the pipeline signs in only to Yandex Cloud.';
   if (needs.some(({ place }) => place === bootstrap.project))
     return `On the pipeline's own folder ${bootstrap.project}, no role is derived, since it could reach the log and the identities. Move these steps to another folder: set each environment's own in envs/, and run infra init --access.`;
   const readsOneFolder = ACTIONS.get(declaration.action.name)?.verb === 'get';
@@ -175,7 +175,9 @@ function whyUnderived({ declaration }: AccessStep, needs: readonly Need[], boots
     (definition?.child?.cloudField ?? '') in declaration.desired
   )
     return `No role on the whole cloud is derived, since it would reach the pipeline's own folder. Move these steps to ${bootstrap.file}, which an administrator applies.`;
-  return needs.every(({ place }) => isId(place)) ? null : "No answer: the playbooks don't give the id of the folder.";
+  return needs.every(({ place }) => isId(place))
+    ? null
+    : "No role is derived: the playbooks don't give the id of the folder.";
 }
 
 /**

@@ -75,6 +75,7 @@ function textLines(text: string): readonly string[] {
 /** A field's path in the playbook's words. */
 export function fieldName(path: string): string {
   if (path === SOURCE_CONTENT) return 'the checksum of its source';
+  if (path === '@options') return 'request options';
   return escapeText(isModifier(path) ? `the step's ${path.slice(1)}` : path);
 }
 

@@ -90,7 +90,7 @@ async function followPage(kind: ForgeKind, hasProject: boolean, workflow?: strin
   edit(cwd, 'playbook.yaml', 'auth: { type: gcp_adc }', `${auth}, endpoint: "${cloud.url}"`);
 
   const grantAccess = async () => {
-    expect(await succeed(onPage(/`infra (init --access)`/), admin)).not.toMatch(/No answer|not derived/);
+    expect(await succeed(onPage(/`infra (init --access)`/), admin)).not.toMatch(/No role is derived|not derived/);
     await planAndApply('bootstrap.yaml', admin);
     // New APIs and roles take minutes to work, and a preflight does not wait for them.
     await timing.sleep(600_000);

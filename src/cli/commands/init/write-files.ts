@@ -119,7 +119,7 @@ export async function init(request: Pick<Invocation, 'host' | 'flags'>, ask: Ask
     warnings: [
       ...answerWarnings(answers),
       ...(await branchWarnings(host.cwd, answers.branch, withBranch)),
-      ...variableWarnings(created.length > 0 ? access?.usedEnv : []),
+      ...variableWarnings(created.length > 0 || flags.access ? access?.usedEnv : []),
     ],
     access: written.length > 0 || flags.access ? access : null,
     nextSteps,
@@ -131,7 +131,7 @@ export async function init(request: Pick<Invocation, 'host' | 'flags'>, ask: Ask
 function variableWarnings(names: readonly string[] = []): readonly string[] {
   if (names.length === 0) return [];
   return [
-    `The playbooks read ${names.map((name) => `env.${name}`).join(', ')}, which the pipeline's jobs lack. Give the jobs each variable, and a config.yaml that lists it under expose_env: docs/ci.md of infra shows how.`,
+    `The playbooks read ${names.map((name) => `env.${name}`).join(', ')}. The pipeline's jobs need each variable, and a config.yaml that lists it under expose_env: docs/ci.md of infra shows how.`,
   ];
 }
 

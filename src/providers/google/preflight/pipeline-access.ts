@@ -127,7 +127,7 @@ class EnvironmentAccess {
 
   derive(): void {
     const unknown = this.#environment.steps.filter((step) => !hasKnownNeeds(step));
-    this.#noAnswer('infra does not know the permissions', unknown);
+    this.#deriveNone(this.#unknownPermissions, unknown);
     this.#add(['projects'], this.#projects.map(idOf));
     this.#enableApis();
     this.#grantWrites();
@@ -145,11 +145,11 @@ class EnvironmentAccess {
   /** Whether anything can be derived for this place. If not, it says why. */
   #admits(place: string | null, steps: readonly AccessStep[]): place is string {
     const { newProjects, bootstrap } = this.#pipeline;
-    if (place === null) this.#noAnswer("the playbooks don't give the id of the project or folder", steps);
+    if (place === null) this.#deriveNone("the playbooks don't give the id of the project or folder", steps);
     else if (this.#previewProject !== null && place !== this.#previewProject)
-      this.#noAnswer(`previews get access only in ${this.#previewProject}, not on ${place}`, steps);
+      this.#deriveNone(`previews get access only in ${this.#previewProject}, not on ${place}`, steps);
     else if (newProjects.get(place) === null)
-      this.#noAnswer(
+      this.#deriveNone(
         `the playbooks don't give the id of ${idOf(place)}'s parent. Once the project exists, list it under existing_projects in ${bootstrap.file}`,
         steps,
       );
@@ -203,7 +203,7 @@ class EnvironmentAccess {
     if (!GRANTED_ABOVE_PROJECTS.test(permission) || isOrganization(need.place ?? '')) return need;
     if (organization !== null) return { permission, place: organization };
     const why = `${smallestRole(permission)} is granted on the organisation. Set organization in ${bootstrap.file}`;
-    this.#noAnswer(why, [step]);
+    this.#deriveNone(why, [step]);
     return null;
   }
 
@@ -219,10 +219,10 @@ class EnvironmentAccess {
         [step],
       );
     else if (permission === undefined && isUse) this.#nameUnknownUse(step, place);
-    else if (permission === undefined) this.#noAnswer('infra does not know the permissions', [step]);
-    else if (!isDerivable(permission)) this.#noAnswer(`no role that infra may derive has ${permission}`, [step]);
+    else if (permission === undefined) this.#deriveNone(this.#unknownPermissions, [step]);
+    else if (!isDerivable(permission)) this.#deriveNone(`no role that infra may derive has ${permission}`, [step]);
     else if (newProjects.has(place))
-      this.#noAnswer(
+      this.#deriveNone(
         `another environment creates ${idOf(place)}. Once it exists, list it under existing_projects in ${bootstrap.file}`,
         [step],
       );
@@ -257,7 +257,7 @@ class EnvironmentAccess {
     if (bucket === null) return;
     const { logBucket, file } = this.#pipeline.bootstrap;
     if (lastId(bucket.name) === logBucket) {
-      this.#noAnswer(`the pipeline gets no further role on its event log. Move these steps to ${file}`, [step]);
+      this.#deriveNone(`the pipeline gets no further role on its event log. Move these steps to ${file}`, [step]);
       return;
     }
     const writes = step.writes.flatMap(({ permission, holder }) => (holder === bucket.name && permission) || []);
@@ -271,7 +271,7 @@ class EnvironmentAccess {
     const added = additions.filter(({ identity }) => identity === this.#environment.applier);
     if (this.#projects.includes(project) || added.some(({ place }) => `${place}/`.includes(`${project}/`))) return;
     const why = `the applier may need a role to use a resource of ${project}. Grant it under additions in ${file}`;
-    this.#noAnswer(why, [step]);
+    this.#deriveNone(why, [step]);
   }
 
   /** The applier gets the planner's reads, because it plans again. */
@@ -327,7 +327,7 @@ class EnvironmentAccess {
 
   #nameUnreadable(step: StepNeeds): void {
     const { mainRead, holder: place } = step;
-    if (mainRead === undefined) this.#noAnswer('infra does not know the permissions', [step]);
+    if (mainRead === undefined) this.#deriveNone(this.#unknownPermissions, [step]);
     if (mainRead === undefined || !READS_DATA.test(mainRead) || this.#previewProject !== null) return;
     const role = BUCKET_READERS[mainRead];
     if (role !== undefined && place !== undefined) {
@@ -338,7 +338,7 @@ class EnvironmentAccess {
       if (lacking.length === 0) return;
       this.#pipeline.proposals.push(...lacking);
     }
-    this.#noAnswer(
+    this.#deriveNone(
       `the planner and the watcher would need ${mainRead}, which reads data. Grant it on that resource alone, once it exists, under additions in ${this.#pipeline.bootstrap.file}`,
       [step],
     );
@@ -364,8 +364,12 @@ class EnvironmentAccess {
     for (const role of roles) this.#pipeline.propose({ place, identity, role }, steps);
   }
 
-  #noAnswer(why: string, steps: readonly AccessStep[]): void {
-    this.#pipeline.warn(`No answer: ${why}.`, steps);
+  get #unknownPermissions(): string {
+    return `infra does not know which permissions these steps need. Add their roles under additions in ${this.#pipeline.bootstrap.file}`;
+  }
+
+  #deriveNone(why: string, steps: readonly AccessStep[]): void {
+    this.#pipeline.warn(`No role is derived: ${why}.`, steps);
   }
 }
 

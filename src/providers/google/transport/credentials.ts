@@ -168,7 +168,10 @@ async function findLogin(environment: EnvVars, auth: AuthSpec, caller?: CallerCr
   if (type !== 'service_account')
     throw unusable('AUTHENTICATION', `auth of type ${type} does not work for Google. Use gcp_adc or bearer.`);
   if (caller === undefined)
-    throw unusable('AUTHENTICATION', "A playbook can't name a key file. Add a credential to your config.yaml.");
+    throw unusable(
+      'AUTHENTICATION',
+      "A playbook can't name a key file. Add a credential to ~/.config/infra/config.yaml.",
+    );
   if (caller.key_file === undefined)
     throw unusable('AUTHENTICATION', 'A credential of type service_account needs key_file.');
   return { description: 'service account key', file: await readKeyFile(caller.key_file) };

@@ -145,7 +145,8 @@ const MARKERS: readonly Marker[] = [
     statuses: [null],
     pattern: /\bprofile ["'].*["'] (was )?not found/,
     code: 'COMMAND_FAILED',
-    detail: 'yc has no such profile. Unless a credential of config.yaml names another, it is "default".',
+    detail:
+      'yc has no such profile. Unless a credential of ~/.config/infra/config.yaml names another, it is "default".',
     hint: 'yc config profile list',
   },
   {

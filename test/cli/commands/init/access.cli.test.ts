@@ -90,14 +90,15 @@ test('of a new file, only the powerful roles are printed, unless -v is given', a
 test('a new pipeline names the environment variables that its jobs will lack', async () => {
   const data = "{{ env.VENDOR_TOKEN if infra.stack == 'prod' else env.TEST_TOKEN }}";
   const labels = { build: "{{ env.BUILD | default('none') }}" };
-  const { printed } = await repository([
+  const { printed, derive } = await repository([
     step('box', 'secretmanager.secrets.ensure', { name: 'box', replication: { automatic: {} }, labels }),
     step('value', 'secretmanager.secrets.versions.ensure', { secret: 'box', data }),
   ]);
   expect(printed).toContain(
-    "Warning: The playbooks read env.TEST_TOKEN, env.VENDOR_TOKEN, which the pipeline's jobs lack.",
+    "Warning: The playbooks read env.TEST_TOKEN, env.VENDOR_TOKEN. The pipeline's jobs need each variable",
   );
-  expect((await repository([TOPIC])).printed).not.toContain('jobs lack');
+  expect(await derive()).toContain('The playbooks read env.TEST_TOKEN');
+  expect((await repository([TOPIC])).printed).not.toContain('The playbooks read');
 });
 
 test("in the pipeline's own project, only Pub/Sub is written", async () => {
@@ -162,12 +163,12 @@ test('the access to a bucket that no step declares is printed', async () => {
   expect((await grants()).match(/.*(?= \S+acme-old)/g)).toEqual(
     expect.arrayContaining(['apply-dev roles/storage.admin', 'plan roles/iam.securityReviewer']),
   );
-  expect(await derive()).not.toMatch(/No answer|not derived/);
+  expect(await derive()).not.toMatch(/No role is derived|not derived/);
 });
 
 test("no role on the log's bucket is proposed", async () => {
   const { printed } = await repository([TOPIC, grantOn('gs://acme-ci-infra-4711', 'roles/storage.objectViewer')]);
-  expect(printed).toMatch(/No answer.*event log.*dev:grant/);
+  expect(printed).toMatch(/No role is derived.*event log.*dev:grant/);
   expect(printed).not.toContain('storage.admin');
 });
 
@@ -183,7 +184,7 @@ test('a link that only a read will tell is named, and so is a grant that may be 
     }),
     runService('gcr.io/some-vendor/app:1'),
   ]);
-  expect(printed).toMatch(/No answer.*acme-host.*dev:zone/);
+  expect(printed).toMatch(/No role is derived.*acme-host.*dev:zone/);
   expect(printed).toMatch(/some-vendor may be needless.*public.*dev:app/);
 });
 
@@ -231,7 +232,7 @@ test("the right to use another project's resource is printed for that resource a
     }),
   ]);
   const printed = await derive();
-  expect(printed.match(/No answer.*/g)).toEqual([expect.stringMatching(/acme-vault.*dev:share/)]);
+  expect(printed.match(/No role is derived.*/g)).toEqual([expect.stringMatching(/acme-vault.*dev:share/)]);
   expect(printed).not.toContain('plain');
   const foreignGrants = async () => (await grants()).match(/(?<=apply-dev )roles\/\w+\..* .*acme-(?!dev).*/g)?.sort();
   expect(await foreignGrants()).toBeUndefined();
@@ -277,7 +278,7 @@ test("an object's readers are only printed, for its bucket", async () => {
   expect(await grants()).not.toContain('objectViewer');
   accept(cwd, await derive());
   expect(await grants()).toMatch(/plan roles.storage.objectViewer \S+buckets.acme-dev/);
-  expect(await derive()).not.toMatch(/No answer|not derived/);
+  expect(await derive()).not.toMatch(/No role is derived|not derived/);
 });
 
 test('for a project in a new folder, the grants on the nearest known folder are only printed', async () => {
@@ -289,7 +290,7 @@ test('for a project in a new folder, the grants on the nearest known folder are 
   expect(await grants()).not.toContain('folders/7');
   accept(cwd, await derive());
   expect(await grants()).toContain('apply-dev roles/resourcemanager.projectCreator folders/7');
-  expect(await derive()).not.toMatch(/No answer|not derived/);
+  expect(await derive()).not.toMatch(/No role is derived|not derived/);
 });
 
 test("a project's custom role has no permission that Google refuses there, and none that returns a client's secret", async () => {
@@ -403,7 +404,7 @@ test.each([
     ],
     '--parent folders/1',
   );
-  expect(await derive()).toMatch(/No answer: roles.orgpolicy.policyAdmin.*Set organization.*dev:policy/);
+  expect(await derive()).toMatch(/No role is derived: roles.orgpolicy.policyAdmin.*Set organization.*dev:policy/);
   edit(cwd, 'bootstrap.yaml', 'organization: null', 'organization: 42');
   accept(cwd, await derive());
   expect(read()).not.toMatch(/policyAdmin|xpnAdmin/);
@@ -430,7 +431,8 @@ test('each step without an answer is named, and a step that only reads or report
     step('apis', 'serviceusage.services.list_enabled', {}),
     step('policy', 'cloudresourcemanager.projects.iam.get_policy', {}),
   ]);
-  for (const name of ['page', 'gone', 'numbered']) expect(printed).toMatch(new RegExp(`No answer.*dev:${name}`));
+  for (const name of ['page', 'gone', 'numbered'])
+    expect(printed).toMatch(new RegExp(`No role is derived.*dev:${name}`));
   expect(printed).toMatch(/folders\/7 is only printed.*dev:team/);
   expect(read()).toContain('pubsub.topics.list');
   expect(read()).not.toMatch(/debian|admin|editor|deleter|objects|folders\//i);

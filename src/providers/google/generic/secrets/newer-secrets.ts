@@ -13,7 +13,7 @@ import type { Field } from '../model/field.ts';
 import { isBookkeeping, TOP_IDS } from '../model/profile.ts';
 import type { Resource } from '../model/resource.ts';
 
-export const FROM_ENVIRONMENT = 'write "{{ env.NAME }}", and list NAME under expose_env in your config.yaml';
+export const FROM_ENVIRONMENT = 'write "{{ env.NAME }}", and list NAME under expose_env in ~/.config/infra/config.yaml';
 
 const HOLDS_SECRETS = /(secret|credential|password)s?$/i;
 
