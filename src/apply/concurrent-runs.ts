@@ -82,7 +82,7 @@ export class Races {
       return stale(this.#claims.find(names), () => 'has taken ownership of this resource since the plan');
     // If two stacks left a resource to each other, nobody would own it.
     const left = fact.shared === true && fact.forgotten === true ? this.#releases.find(names) : undefined;
-    return stale(left, () => 'has given up its ownership of this resource since the plan');
+    return stale(left, () => 'has stopped managing this resource since the plan');
   }
 
   /** Why the run may not rely on the resource: another run deletes it, its container, or a resource that it needs. */

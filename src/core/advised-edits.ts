@@ -1,8 +1,8 @@
 // Edits that a hint advises. Like a command of command-hints.ts, an edit is data, and only this file words it.
 // plan/advice/place-edits.ts finds an edit's place, and the other stacks that read it:
 //
-//   To delete it, write protect: false in the step db, and apply that first; you lose its data. Keep protect: false until
-//   the step is removed or destroyed. Stack dev reads that step too. For prod alone, write this in the step db of app.yaml:
+//   To delete it, write protect: false in the step db, and apply that first; you lose its data. To leave stack dev
+//   unchanged, write this in the step db of app.yaml:
 //     protect: "{{ false if infra.stack == 'prod' else omit }}"
 //
 // Only a lifted protection gets such a template. A lasting value, such as a size or a name, becomes a variable.
@@ -51,7 +51,8 @@ export interface Remedy {
   readonly edits: readonly AdvisedEdit[];
   readonly sequel?: Hint | undefined;
   readonly loses?: string | undefined;
-  readonly afterwards?: 'keep' | 'restore' | undefined;
+  /** The resource, or its replacement, stays and needs its protection back. */
+  readonly isTemporary?: boolean | undefined;
 }
 
 export const RELEASE: PlainEdit = { key: 'protect', value: false, isForOneStack: true, liftsProtection: true };
@@ -64,7 +65,7 @@ export const NEW_LOGICAL_ID: PlainEdit = { key: 'logical_id', value: null, isFor
 
 export const TO_DELETE = 'To delete it, ';
 export const TO_KEEP_LIVE = 'Keep the live value: ';
-export const RESTORE_LINES = 'Restore the former lines afterwards.';
+export const FOR_ONE_APPLY = ' for one apply';
 export const PUT_STEP_BACK = 'If you did not mean to remove its step, put it back.';
 export const PUT_STEPS_BACK = 'If you did not mean to remove the steps of protected resources, put them back.';
 
@@ -116,6 +117,16 @@ export function editsOfMovingSteps(field: string, ...edits: readonly PlainEdit[]
   return [{ words: editWords(...edits), edits, movedField: field }];
 }
 
+/** Adds an edit of the step at `address` to the lines to paste of the hint's former edit. The hint words it itself. */
+export function editAlong(address: string, edit: PlainEdit): Advice {
+  return [{ words: '', edits: [edit], address, isAlong: true }];
+}
+
+/** Words about `--prune`, which the plan leaves out if its playbook prunes by default. */
+export function unlessPruning(words: string): Advice {
+  return [{ words, edits: [], isAboutPrune: true }];
+}
+
 export const NEW_REVISION = editInWords('"revision"');
 export const ANOTHER_NAME = stepEdit(NEW_NAME);
 export const UNIQUE_LOGICAL_ID: Advice = [
@@ -128,12 +139,10 @@ export function keepRisenValues(live: readonly (readonly [path: string, value: E
   return { hint: advice`${TO_KEEP_LIVE}write ${stepEdit(...edits)}.`, replacement: { lead: 'Or', isLowered: true } };
 }
 
-export function wordRemedy({ lead, verb, edits, sequel = '', loses, afterwards }: Remedy): Hint {
+export function wordRemedy({ lead, verb, edits, sequel = '', loses, isTemporary }: Remedy): Hint {
   const loss = loses === undefined ? '' : `; you lose ${loses}`;
-  const isKept = afterwards === 'keep' && edits.some(({ key }) => key === RELEASE.key);
-  const keeping = isKept ? ` Keep ${editWords(RELEASE)} until the step is removed or destroyed.` : '';
-  const lasting = afterwards === 'restore' ? ` ${RESTORE_LINES}` : keeping;
-  return sentence`${lead}${clausesOf(verb, edits)}${sequel}${loss}.${lasting}${wordSharing(edits)}`;
+  const restoring = isTemporary ? ' Turn the protection back on afterwards.' : '';
+  return sentence`${lead}${clausesOf(verb, edits)}${sequel}${loss}.${restoring}${wordSharing(edits)}`;
 }
 
 const REACH = { module: ' (for all the steps of its module)', loop: ' (for all the elements of its loop)' };
@@ -172,19 +181,17 @@ export function wordSharing(edits: readonly AdvisedEdit[]): Hint {
   const shared = edits.filter(({ otherStacks }) => otherStacks.length > 0);
   const stacks = [...new Set(shared.flatMap(({ otherStacks }) => otherStacks))];
   if (stacks.length === 0) return '';
-  const [who, them] =
-    stacks.length === 1 ? [`Stack ${stacks[0]} reads`, 'it'] : [`Stacks ${shortList(stacks)} read`, 'them'];
-  const readers = ` ${who} ${new Set(shared.map(({ step }) => step)).size === 1 ? 'that step' : 'those steps'} too`;
+  const others = `${stacks.length === 1 ? 'stack' : 'stacks'} ${shortList(stacks)}`;
   // A variable for half of an edit, such as a new name without its logical_id, would spare nobody.
   const isHalf = shared.some(({ isForOneStack, alone }) => isForOneStack && alone === undefined);
   const sparing = shared.filter(({ alone }) => alone !== undefined && !(isHalf && 'variable' in alone));
-  if (sparing[0] === undefined) return `${readers}, so the edit changes ${them} as well.`;
-  const { stack } = sparing[0];
-  // The lifted protection alone would replace nothing.
+  const steps = new Set(shared.map(({ step }) => step)).size === 1 ? 'that step' : 'those steps';
+  if (sparing.length === 0) return ` An edit of ${steps} reaches ${others} too.`;
+  // Without these, the lines would replace nothing.
   const replacing = shared.filter(({ key }) => key === REPLACE.key || key === replaceOnFields([]).key);
   const blocks = blocksOf([...sparing, ...replacing].flatMap(linesOf));
-  if (replacing.length === 0) return sentence`${readers}. For ${stack} alone, write this ${blocks}`;
-  return sentence`${readers}, and will get ${editWords(...replacing)}. To unprotect ${stack} alone, write this ${blocks}`;
+  if (replacing.length === 0) return sentence` To leave ${others} unchanged, write this ${blocks}`;
+  return sentence` Only ${[...new Set(replacing.map((edit) => editWords(edit)))].join(' and ')} reaches ${others} if you write this ${blocks}`;
 }
 
 /** A line to paste, and its place. Without a step, that is the file's own keys. */

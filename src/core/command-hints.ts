@@ -92,6 +92,10 @@ export interface UnplacedEdits {
   readonly address?: string;
   /** They are also for the stack's other steps that change this field to the same value. */
   readonly movedField?: string;
+  /** They complete the edits before them. */
+  readonly isAlong?: true;
+  /** The words advise `--prune`, and have no edits. */
+  readonly isAboutPrune?: true;
 }
 
 export type Advice = readonly (string | Command | FinishedCommand | Mention | UnplacedEdits)[];

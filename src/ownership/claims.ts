@@ -39,7 +39,7 @@ export async function overtakenClaims(
 /**
  * The warning's words for a shared grant. Two stacks can't undo each other's changes there: a grant has no settings.
  */
-const SHARED_GRANT = 'The grant stays until each stack has given it up.';
+const SHARED_GRANT = 'The grant stays until no stack manages it.';
 
 /** Each stack in a project declares the APIs and service identities that it needs, so several may claim one. */
 export function isSharedByDesign(ownership: Ownership, urn: string): boolean {
@@ -54,7 +54,7 @@ export function contestedWarning(state: LogState, ownership: Ownership, urn: str
   const isGrant = ownership.ownedAs(urn).some((owned) => ownership.hasTrait(owned, 'isGrant'));
   const effect = isGrant ? SHARED_GRANT : "They will undo each other's changes.";
   const detail = sentence`The stacks ${stacks.join(' and ')} each own ${mention(urn)}. ${effect}`;
-  const hint = advice`Remove it from one stack's playbook. Then plan the other with --take-over <stack>, or give it up: ${infra('forget', urn, '--stack', { placeholder: '<stack>' })}`;
+  const hint = advice`Remove it from one stack's playbook. Then plan the other with --take-over <stack>, or stop managing it: ${infra('forget', urn, '--stack', { placeholder: '<stack>' })}`;
   return [diagnostic('OTHER_STACK', detail, { urn, hint })];
 }
 
@@ -126,7 +126,7 @@ export function leftToOthersNote(why: Hint): Diagnostic {
 
 /** The stacks of a project are meant to share some resources, such as its enabled APIs, so that is no warning. */
 export function sharingNote(claimants: Hint, urn: string | null): Diagnostic {
-  return diagnostic('OTHER_STACK', sentence`${claimants} It stays until each stack has given it up.`, {
+  return diagnostic('OTHER_STACK', sentence`${claimants} It stays until no stack manages it.`, {
     urn,
     severity: 'note',
   });

@@ -45,7 +45,7 @@ export function forgetAdvice(managers: ReadonlyMap<Owned, string>): readonly Dia
     const urns = own.map(([{ urn }]) => urn).sort(compareText);
     const counts = [...groupBy(own, ([, manager]) => manager)].map(([manager, { length }]) => `${manager} (${length})`);
     const detail = `Stack ${JSON.stringify(stack)} owns resources that are managed by ${shortList(counts)}.`;
-    const hint = advice`Remove any step of theirs, and give them up. This deletes nothing: ${infra('forget', ...urns, '--stack', stack)}`;
+    const hint = advice`Remove any step of theirs, and stop managing them. This deletes nothing: ${infra('forget', ...urns, '--stack', stack)}`;
     return diagnostic('MANAGED_ELSEWHERE', detail, { hint });
   });
 }

@@ -171,7 +171,7 @@ export function blockUnresolved(prepared: Prepared, { ownership, unresolved }: A
       if (item.spec.kind !== 'delete' || item.verdict !== null || other === undefined || !urns.includes(urn ?? ''))
         continue;
       const detail = sentence`${mention(other)} is protected, and may be this resource or part of it. The read that would tell failed: ${why.detail}`;
-      const hint = advice`Use a credential that can read it, or give it up: ${infra('forget', other)}`;
+      const hint = advice`Use a credential that can read it, or stop managing it: ${infra('forget', other)}`;
       const blocked = blockedBy('unreadable_resource', detail, { address, urn, source: item.step.source, hint });
       steps.set(address, { ...item, verdict: { kind: 'blocked', why: blocked } });
     }

@@ -314,7 +314,7 @@ async function withAliases(request: OrphansRequest, logged: Ownership, declared:
     const other = urn === urns[0] ? urns[1] : urns[0];
     if (urn === undefined || (suspects.has(other) && !hasProtectTrue(other))) return [];
     const detail = sentence`it looks orphaned, but may be or contain ${mention(other)}, which must stay. The read that would tell failed: ${why.detail}`;
-    const hint = advice`Use a credential that can read it, or give it up: ${infra('forget', urn)}`;
+    const hint = advice`Use a credential that can read it, or stop managing it: ${infra('forget', urn)}`;
     return [blockedBy('unreadable_resource', detail, { urn, hint })];
   });
   throwErrors(errors);

@@ -79,7 +79,10 @@ function completeCommand(run: HintContext, { verb, words: given }: Command): Com
   const stack = given.includes('--stack') ? [] : flagWords(run.flags, 'stack', ...STACKS_FLAGS);
   const playbook = run.loaded && [...typedWords(run.loaded), ...stack];
   const isPlaybook = (word: Word) => typeof word !== 'string' && word.placeholder === PLAYBOOK.placeholder;
-  const words = given.flatMap<Word>((word) => (isPlaybook(word) ? (playbook ?? word) : word));
+  const isPruning = verb === 'plan' && given.some(isPlaybook) && run.loaded?.playbook.prune === true;
+  const words = given
+    .filter((word) => !(isPruning && word === '--prune'))
+    .flatMap<Word>((word) => (isPlaybook(word) ? (playbook ?? word) : word));
   const [first] = words;
   // A stack of infra.yaml stands for its playbooks.
   const hasOperand =

@@ -1,8 +1,8 @@
 // Says why an undeclared resource stays, and how to get it deleted.
 
-import { PUT_STEP_BACK } from '../../core/advised-edits.ts';
+import { PUT_STEP_BACK, wordSharing } from '../../core/advised-edits.ts';
 import { listingWords, NO_LISTING } from '../../core/advised-listings.ts';
-import { advice, type Hint, infra, joinHints, PLAYBOOK, sentence } from '../../core/command-hints.ts';
+import { advice, type Hint, hintText, infra, joinHints, PLAYBOOK, sentence } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { mentions, type Phrase, phraseSentence } from '../../core/steps/reason-phrases.ts';
@@ -12,11 +12,11 @@ import type { Reason } from '../../ownership/protection/retention-reason.ts';
 import type { Planning } from '../context.ts';
 import { handOverHint } from '../declared/in-other-stacks.ts';
 import { endOfRollout, endOfUse } from '../deletion/remaining-users.ts';
-import { wayToKeep } from '../deletion/rename-suggestions.ts';
+import { formerUseOf, wayToKeep } from '../deletion/rename-suggestions.ts';
 import type { PreparedStep } from '../prepare/link-steps.ts';
 import { isConverging } from '../prepare/prepare.ts';
 import { type AdvisedReason, goesOnlyIfEmpty, lift, wayPast } from './past-protection.ts';
-import { furtherStep, stepOfOwned } from './place-edits.ts';
+import { furtherStep, placeReturn, stepOfOwned } from './place-edits.ts';
 
 export const NAME_SERVER = 'Delete it with a delete step that has the endpoint of its former step.';
 
@@ -45,8 +45,8 @@ export function notPruned(
   const way =
     wayForFormer(reason, context, item) ??
     release ??
-    (byConsent && advice`${byConsent} To keep it unmanaged: ${infra('forget', address)}`) ??
-    (mentions(why, 'user_pinned') ? hintToUnpin(ownership, item) : hintToDelete(reason, context, item)) ??
+    (byConsent && advice`${byConsent}${wayToLeave(reason, context, item)}`) ??
+    (mentions(why, 'user_pinned') ? UNPIN : hintToDelete(reason, context, item)) ??
     null;
   const lasting = kind === 'protected' && release === undefined ? whyNotDisposable(ownership, item) : '';
   const naming =
@@ -60,6 +60,19 @@ export function notPruned(
   const hint = parts.length === 0 ? null : joinHints(parts, ' ');
   const detail = kind === 'found' ? NOT_OURS : sentence`It stays: ${phraseSentence(why)}.${lasting}`;
   return diagnostic('NOT_PRUNED', detail, { address, urn: address, source, hint });
+}
+
+/** The old resources of a renamed module get the same advice. The returned function leaves it to the first of them. */
+export function hintsOncePerUse(context: Planning): (owned: Owned, found: Diagnostic) => Diagnostic {
+  const firsts = new Map<string, string>();
+  return (owned, found) => {
+    if (found.hint === null || formerUseOf(context, owned) === undefined) return found;
+    const key = `${owned.stack} ${hintText(found.hint)}`;
+    const first = firsts.get(key);
+    if (first !== undefined) return { ...found, hint: `See the hint for the old resource of ${first}.` };
+    firsts.set(key, owned.step ?? owned.urn);
+    return found;
+  };
 }
 
 /** Whether a protected resource's step has left the playbook, and no other step may be meant for the resource. */
@@ -82,7 +95,7 @@ export function furtherGuards({ further = [] }: Reason, { ownership }: Planning,
   const ofReasons = further.map(({ kind, why }) =>
     kind === 'found'
       ? ' It existed before this stack, so also pass --include-found.'
-      : sentence` It is also ${phraseSentence(why)}.`,
+      : sentence` It is also ${phraseSentence(why)}.${kind === 'needed' ? ' End that use first.' : ''}`,
   );
   const isNotEnforced = held?.reason === 'report' || held?.reason === 'adopt';
   return joinHints(
@@ -98,7 +111,7 @@ export function emptyingHint(ownership: Ownership, item: PreparedStep): string {
   if (!ownership.hasTrait(spec, 'mustBeEmpty') || ownership.isDisposable(urn)) return '';
   return goesOnlyIfEmpty(ownership, item)
     ? ' The cloud deletes it only if it is empty.'
-    : ' With its options, the delete also removes all its contents, even those that no step declares.';
+    : ' Its step has options that also delete all its contents, even those that no step declares.';
 }
 
 function ownHint(reason: AdvisedReason, context: Planning, item: PreparedStep): Hint | undefined {
@@ -110,7 +123,15 @@ function ownHint(reason: AdvisedReason, context: Planning, item: PreparedStep): 
 
 /** Follows the advice on how to end a protection. */
 function afterProtection(reason: Reason, context: Planning, item: PreparedStep): Hint {
-  return advice`${furtherGuards(reason, context, item)} To keep it unmanaged: ${infra('forget', item.step.address)}`;
+  return advice`${furtherGuards(reason, context, item)}${wayToLeave(reason, context, item)}`;
+}
+
+/** The safe way for a found resource, and for one without a step to put back. Starts with a blank. */
+function wayToLeave(reason: Reason, context: Planning, item: PreparedStep): Hint {
+  const isFound = [reason, ...(reason.further ?? [])].some(({ kind }) => kind === 'found');
+  return !isFound && hasLostStep(reason, context, item)
+    ? ''
+    : advice` To keep it unmanaged: ${infra('forget', item.step.address)}`;
 }
 
 const LIST_IT = 'list its URN under unprotect';
@@ -134,10 +155,11 @@ export function wayByConsent(reason: Reason, context: Planning, item: PreparedSt
   if (kind !== 'protected') return null;
   const { reason: next } = withConsent;
   const isTold = further.some((one) => one.kind === next.kind);
-  const rest = isTold ? '' : sentence` That alone is not enough, as it would still stay: ${phraseSentence(next.why)}.`;
   const { address, source } = item.step;
-  const way = nameToCheck === undefined ? `To delete it, ${LIST_IT}${loss}.` : wayWithoutBlock(address, source.file);
-  return sentence`${way}${rest}${guards}`;
+  const rest = isTold ? '' : sentence`It would stay without its protection too: ${phraseSentence(next.why)}. `;
+  const lead = isTold ? 'To delete it' : 'Once that has ended';
+  const way = nameToCheck === undefined ? `${lead}, ${LIST_IT}${loss}.` : wayWithoutBlock(address, source.file);
+  return sentence`${rest}${way}${guards}`;
 }
 
 /** A report would word a mention as kind and name, and the entry needs the exact URN. */
@@ -156,11 +178,18 @@ function wayForFormer(reason: AdvisedReason, context: Planning, item: PreparedSt
   if (!isOfProtection(reason) || owned === null) return null;
   const keep = wayToKeep(context, owned);
   if (keep === null) return null;
+  const use = formerUseOf(context, owned);
   const remove =
     (reason.awaitsCreate === 'listed' ? wayAfterCreate(reason, item) : null) ??
     wayByConsent(reason, context, item) ??
-    wayToDeleteFormer(reason, context, item, owned);
-  return advice`${keep} ${remove} To keep it unmanaged: ${infra('forget', owned.urn)}`;
+    (use === undefined ? wayToDeleteFormer(reason, context, item, owned) : wayToMoveData(context, owned, use));
+  return advice`${keep} ${remove}`;
+}
+
+/** The same for all the old resources of a shipped module, whose steps nobody can declare one by one. */
+function wayToMoveData(context: Planning, owned: Owned, use: string): Hint {
+  const copy = furtherStep({ ...stepOfOwned(context, owned), address: use });
+  return sentence`To move their data, add the former step again as ${copy.address}, and remove it when you are done.${wordSharing(placeReturn(context, copy))}`;
 }
 
 function wayToDeleteFormer(reason: Reason, context: Planning, item: PreparedStep, owned: Owned): Hint {
@@ -182,12 +211,6 @@ function wayToDeleteFormer(reason: Reason, context: Planning, item: PreparedStep
   return sentence`${hint}${id && ` That step needs${id}.`}${furtherGuards(reason, context, item)}`;
 }
 
-/** A delete step would waive the protection too. */
-function hintToUnpin(ownership: Ownership, { step, stack }: PreparedStep): Hint {
-  const owned = ownership.entryOf(step.address, stack);
-  return owned === null || isProtected(protectionOf(ownership, owned)) ? UNPIN : advice`${UNPIN} Or use a delete step.`;
-}
-
 function hintToDelete(reason: Reason, context: Planning, item: PreparedStep): Hint | undefined {
   const { kind, why } = reason;
   const { step, catalogue, declaration } = item;
@@ -202,7 +225,7 @@ function hintToDelete(reason: Reason, context: Planning, item: PreparedStep): Hi
   if (kind === 'protected' || kind === 'contained')
     return advice`${hintToUnprotect(reason, context, item)}${afterProtection(reason, context, item)}`;
   if (kind === 'found')
-    return advice`To leave it in the cloud, give it up: \`${infra('forget', step.address)}\`. Pass --include-found to delete it.${furtherGuards(reason, context, item)}`;
+    return advice`To keep it unmanaged: \`${infra('forget', step.address)}\`. Pass --include-found to delete it.${furtherGuards(reason, context, item)}`;
   return kind === 'part' ? 'It is deleted with its container, once no other resource needs that.' : undefined;
 }
 

@@ -21,7 +21,7 @@ import {
   TO_DELETE,
   wordRemedy,
 } from '../../core/advised-edits.ts';
-import { type Hint, joinHints, mention, sentence } from '../../core/command-hints.ts';
+import { type Hint, mention, sentence } from '../../core/command-hints.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { outermostUse } from '../../core/steps/address.ts';
 import { displayObject, type Json, objectOf } from '../../core/values/value.ts';
@@ -153,11 +153,10 @@ function liftingOf(owned: Owned, protection: Protection): Lifting {
   return { owned, guard, release: guard === null || isExplicit(withoutGuard(protection)) };
 }
 
-/** The resource's own release comes first, where it works, because the container's frees all the contents. */
+/** The resource's own release, where it works, because the container's frees all the contents. */
 function wayPastContainer(context: Advising, kept: Kept, container: Owned, protection: Protection): WayPast {
   const { ownership } = context;
   const { owned, way } = kept;
-  const forAll = lift(context, { ...kept, lead: 'To release all the contents, ' }, liftingOf(container, protection));
   const isLocked = isLock(protection);
   const cause =
     protection.guard === null
@@ -166,6 +165,7 @@ function wayPastContainer(context: Advising, kept: Kept, container: Owned, prote
   const isInherited = protection.guard !== null && ownership.hasTrait(owned, 'inheritsGuard');
   const step = way === 'delete step' && kept.item ? editedStep(kept.item) : stepOf(context, kept, owned);
   if (isLocked && (isInherited || way === 'destroy' || !isEditable(step))) {
+    const forAll = lift(context, { ...kept, lead: 'To release all the contents, ' }, liftingOf(container, protection));
     const needsEntry = way === 'prune' && levelOf(protectionOf(ownership, owned)) === 'data';
     const rest = needsEntry ? ' An entry under unprotect then deletes it, with its data.' : '';
     return { ...forAll, hint: sentence`${cause} ${forAll.hint}${rest}` };
@@ -175,15 +175,7 @@ function wayPastContainer(context: Advising, kept: Kept, container: Owned, prote
     way === 'delete step'
       ? releaseDeleteStep(context, one, true)
       : lift(context, one, { owned, release: isLocked ? 'own' : true });
-  // Two sets of lines to paste could be taken for one.
-  const hasSecond =
-    way !== 'replacement' &&
-    forAll.remedy?.verb === 'write' &&
-    forAll.remedy.edits.every(({ otherStacks }) => otherStacks.length === 0);
-  const second =
-    hasSecond && forAll.remedy ? sentence` ${wordRemedy({ ...forAll.remedy, afterwards: undefined })}` : '';
-  const both = { ...alone, hint: joinHints([alone.hint, second], '') };
-  return isLocked ? after(cause, both) : both;
+  return isLocked ? after(cause, alone) : alone;
 }
 
 /** A delete step's own word counts in the same plan. */
@@ -255,7 +247,7 @@ function editPresentStep(kept: Kept, { lifting, step, edits }: EarlierApply): Re
     verb: 'write',
     edits,
     sequel,
-    afterwards: way === 'replacement' || unguardsSurvivor ? 'restore' : 'keep',
+    isTemporary: way === 'replacement' || unguardsSurvivor,
   };
 }
 
@@ -271,7 +263,6 @@ function declareAgain(context: Advising, kept: Kept, apply: EarlierApply): Remed
     lead: sentence`${lead}declare ${isItself ? 'it' : mention(lifting.owned.urn)} ${step.isFurther ? 'in a new step' : 'again'}${place} `,
     verb: 'with',
     sequel: `${returnsInOwnStep(apply) ? ' in its own step' : ''}, apply that${inOtherStack(kept, step)}, then ${ending}`,
-    afterwards: 'keep',
     edits: [...edits, ...placeReturn(context, step)],
   };
 }

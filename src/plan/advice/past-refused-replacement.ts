@@ -2,8 +2,10 @@
 
 import {
   ANOTHER_NAME,
+  editAlong,
   editOfStep,
   editWords,
+  FOR_ONE_APPLY,
   inputEdit,
   NEW_LOGICAL_ID,
   NEW_NAME,
@@ -11,9 +13,19 @@ import {
   replaceOnFields,
   stepEdit,
   TO_KEEP_LIVE,
+  unlessPruning,
   wordRemedy,
 } from '../../core/advised-edits.ts';
-import { advice, type Hint, mention, type PlainEdit, quoteArgument, sentence } from '../../core/command-hints.ts';
+import {
+  type Advice,
+  advice,
+  type Hint,
+  joinHints,
+  mention,
+  type PlainEdit,
+  quoteArgument,
+  sentence,
+} from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, resourceList, shortList } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import { isMade, type Owned } from '../../core/log/fold.ts';
@@ -53,12 +65,11 @@ export function refusalFor(context: PlanContext, run: StepRun, owned: Owned, rea
   const detail = destroyWouldKeep(reason);
   // A reason hides those after it, so its hint names their remedies too.
   const lifting = isProtected(withoutGuard(protectionOfStep(run)))
-    ? sentence` ${wordRemedy({ lead: 'In that apply, also ', verb: 'write', edits: placeRelease(context, editedStep(item)), afterwards: 'restore' })}`
+    ? sentence` ${wordRemedy({ lead: 'In that apply, also ', verb: 'write', edits: placeRelease(context, editedStep(item)), isTemporary: true })}`
     : '';
   const flags = `--replace ${quoteArgument(address)}${isMade(owned) ? '' : ' --include-found'}`;
-  const isEdited = hasImmutableEdit(run);
-  const ways = isEdited && isMade(owned) ? `${editWords(REPLACE)} in ${placeOfKeys(item)}, or ${flags},` : flags;
-  const then = ` Only then can ${ways} delete it and create it again${withoutData(run)}.${emptyingHint(ownership, item)}`;
+  const byEdit = hasImmutableEdit(run) && isMade(owned) ? `${replaceInWords(context, item)}, or ` : '';
+  const then = ` Then, to replace it${withoutData(run)}, ${byEdit}plan with ${flags}.${emptyingHint(ownership, item)}`;
   const undoing = Object.keys(run.live?.change.diff ?? {}).length === 0 ? '' : 'undo this edit, ';
   const past =
     wayPast(context, reason, { way: 'replacement', owned, item, lead: `To replace it, ${undoing}` })?.hint ?? '';
@@ -89,14 +100,18 @@ export function refusalFor(context: PlanContext, run: StepRun, owned: Owned, rea
       replacement: { hasCompleteHint: true, advisesSuccessor: isStore },
     });
   }
-  const isAlone =
-    reason.kind === 'contained' && reason.shield?.protection.guard == null && item.step.module === undefined;
-  const container = isAlone ? ' Its container needs no change, and stays protected.' : '';
-  const hint = sentence`${address} is protected. ${keeping ?? sentence`${past}${then}${container}`}`;
+  const hint = sentence`It is protected. ${keeping ?? sentence`${past}${then}`}`;
   return diagnostic('PROTECTED', detail, {
     hint,
     replacement: { hasCompleteHint: true, advisesSuccessor: keeping !== null },
   });
+}
+
+/** For a hint whose lines to paste belong to an earlier apply. */
+function replaceInWords(context: PlanContext, item: PreparedStep): string {
+  const stacks = placeEdit(context, editedStep(item), REPLACE)[0]?.otherStacks ?? [];
+  const reach = stacks.length === 0 ? '' : ` (it reaches ${shortList(stacks)} too)`;
+  return `add ${editWords(REPLACE)} to ${placeOfKeys(item)}${FOR_ONE_APPLY}${reach}`;
 }
 
 /**
@@ -106,7 +121,7 @@ export function refusalFor(context: PlanContext, run: StepRun, owned: Owned, rea
 function wayPastDefault(context: PlanContext, run: StepRun, owned: Owned): Hint | null {
   const { address, item, ownership, deletion } = run;
   if (!ownership.hasTrait(owned, 'takesOthersAlong'))
-    return sentence`${address} holds data, so it is protected. ${oldNameHint(run, owned) ?? renameHint(context, run)} ${OLD_ONE_STAYS}`;
+    return sentence`It holds data, so it is protected. ${oldNameHint(run, owned) ?? renameHint(context, run)} ${OLD_ONE_STAYS}`;
   if (item.step.module?.isShipped) return null;
   const isAsked = deletion !== null;
   const isImmutable = hasImmutableEdit(run);
@@ -119,8 +134,14 @@ function wayPastDefault(context: PlanContext, run: StepRun, owned: Owned): Hint 
     ...(isMade(owned) || context.prepared.options.includeFound ? [] : ['--include-found']),
   ];
   const planning = flags.length === 0 ? '' : `, and plan with ${flags.join(' ')}`;
-  const [lead, loses] = [`${address} is protected. To replace it, `, item.spec.words?.loss ?? 'its data'];
-  return wordRemedy({ lead, verb: 'add', edits, sequel: planning, loses, afterwards: 'restore' });
+  const loses = item.spec.words?.loss ?? 'its data';
+  return wordRemedy({
+    lead: 'It is protected. To replace it, ',
+    verb: 'add',
+    edits,
+    sequel: `${FOR_ONE_APPLY}${planning}`,
+    loses,
+  });
 }
 
 /** Where the logical id ties a step to its resource, an edited name that can't change may be a typo. */
@@ -178,18 +199,27 @@ function renameHint({ prepared }: PlanContext, run: StepRun): Hint {
   // Replacing a secret's version or a database's part would delete it from the old store, which is meant to stay.
   const others = run.ownership.hasTrait(run.item.spec, 'isDatabaseOrSecret') ? [] : [...prepared.declared.values()];
   const tied = others.flatMap((item) => wayToFollow(item, run) ?? []);
-  const replacing = [...groupBy(tied, ({ way }) => way)]
-    .map(([way, own]) => `, and ${way} ${shortList([...new Set(own.map(({ step }) => step))])}`)
-    .join('');
-  const pruning = prepared.playbook.prune ? '' : ', and use --prune';
+  const replacing = joinHints([...groupBy(tied, ({ way }) => way).values()].map(wordFollowers), '');
   const fate = isProtected(protectionOfStep(run))
     ? '; it starts without the data'
     : '; a prune deletes the old one with its data';
-  const keys = [...new Set(tied.flatMap(({ key }) => key ?? []))];
-  const restoring = keys.length === 0 ? '' : ` Take ${keys.join(' and ')} out again afterwards.`;
   const blocked = others.filter((item) => isBlockedBySuccessor(item, run)).map(({ step }) => step.address);
   const following = blocked.length === 0 ? '' : ` The next plan says how ${shortList(blocked)} can follow.`;
-  return advice`To create the new resource first, give it ${another}${replacing}${pruning}${withoutData(run) && fate}.${besidesName(run)}${restoring}${following}`;
+  return advice`To create the new resource first, give it ${another}${replacing}${unlessPruning(', and use --prune')}${withoutData(run) && fate}.${besidesName(run)}${following}`;
+}
+
+/** How a step follows the successor of a resource that it uses. */
+interface Follower {
+  readonly way: string;
+  readonly step: string;
+  readonly edit?: Advice;
+}
+
+/** They all have the same `way`. */
+function wordFollowers(followers: readonly Follower[]): Hint {
+  const steps = shortList([...new Set(followers.map(({ step }) => step))]);
+  const edits = followers.flatMap(({ edit = [] }) => edit);
+  return advice`, and ${followers[0]?.way ?? ''} ${steps}${edits.length === 0 ? '' : FOR_ONE_APPLY}${edits}`;
 }
 
 /** For a kind without field rules, only the step's own plan can tell whether a replacement is possible. */
@@ -201,10 +231,7 @@ function isBlockedBySuccessor({ spec, declaration }: PreparedStep, run: StepRun)
 }
 
 /** Null unless the step takes a result of `run` in an immutable field, so that only a replacement follows a successor. */
-function wayToFollow(
-  item: PreparedStep,
-  run: StepRun,
-): { readonly way: string; readonly step: string; readonly key?: string } | null {
+function wayToFollow(item: PreparedStep, run: StepRun): Follower | null {
   const { step, spec, declaration, catalogue } = item;
   const traits = catalogue.traitsOf(spec.resourceType);
   // `replace: true` does nothing for a grant, and a data store's protection would block it.
@@ -219,7 +246,7 @@ function wayToFollow(
   const adding = (edit: PlainEdit) => ({
     way: `add ${editWords(edit)} to`,
     step: step.module?.isShipped ? placeOfKeys(item) : step.address,
-    key: edit.key,
+    edit: editAlong(step.address, edit),
   });
   // `replace: true` ignores a field that a person can change in place.
   if (fields.some((one) => !declaration.changedByHand?.includes(one))) return step.replace ? null : adding(REPLACE);

@@ -229,13 +229,20 @@ export function hasUnplacedEdits({ detail, hint }: Diagnostic): boolean {
 export function withPlacedEdits(context: Advising, item: PreparedStep, found: Diagnostic): Diagnostic {
   if (!hasUnplacedEdits(found)) return found;
   const remedies: (readonly AdvisedEdit[])[] = [];
-  const wordsOf = ({ words, edits, address, movedField }: UnplacedEdits) => {
+  const wordsOf = ({ words, edits, address, movedField, isAlong, isAboutPrune }: UnplacedEdits) => {
+    if (isAboutPrune) return context.prepared?.playbook.prune ? '' : words;
     const step = editedStep(context.prepared?.declared.get(address ?? '') ?? item);
     const placed = edits.flatMap((edit) =>
       edit === RELEASE ? placeRelease(context, step) : placeEdit(context, step, edit),
     );
     const along = movedField === undefined ? [] : stepsMovingWith(context, item, movedField);
-    remedies.push([...placed, ...along.flatMap((other) => edits.flatMap((edit) => placeEdit(context, other, edit)))]);
+    const former = (isAlong && remedies.pop()) || [];
+    remedies.push([
+      ...former,
+      ...placed,
+      ...along.flatMap((other) => edits.flatMap((edit) => placeEdit(context, other, edit))),
+    ]);
+    if (isAlong) return words;
     if (placed.length < edits.length) return `${words} (through the inputs of the step ${step.chain[0]?.name})`;
     return placed.some(({ under }) => under?.[0] === 'with') ? wordsAtUse(placed, edits[0]?.value === null) : words;
   };

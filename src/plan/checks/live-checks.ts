@@ -1,6 +1,6 @@
 // The checks that rest on the cloud's answers: the read of the resource, and the assessment of the write.
 
-import { NEW_LOGICAL_ID, stepEdit } from '../../core/advised-edits.ts';
+import { NEW_LOGICAL_ID, stepEdit, unlessPruning } from '../../core/advised-edits.ts';
 import { advice } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, hasErrors, isError } from '../../core/diagnostics.ts';
 import { failureOf, readinessErrors } from '../../core/steps/readiness.ts';
@@ -38,7 +38,7 @@ export function judgeDelete({ assessment, live }: StepRun): readonly Diagnostic[
  */
 function offeringReplacement(run: StepRun, errors: readonly Diagnostic[]): readonly Diagnostic[] {
   const hint = run.ownership.hasTrait(run.item.spec, 'isGrant')
-    ? advice`Give the step ${stepEdit(NEW_LOGICAL_ID)}, and plan with --prune: the new role then comes first.`
+    ? advice`Give the step ${stepEdit(NEW_LOGICAL_ID)}${unlessPruning(', and plan with --prune')}: the new role then comes first.`
     : KEEP_LIVE_VALUE;
   return errors.map((found) =>
     found.code === 'UNSUPPORTED' && found.hint === null ? { ...found, hint, replacement: { lead: 'Or' } } : found,

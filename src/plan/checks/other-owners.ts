@@ -17,6 +17,6 @@ export function whyOfOtherStack(run: StepRun, takeOver: readonly string[]): read
   // The step may name the resource by its id, and the owner's entry by its name.
   const claim = otherClaims(run).find(({ stack }) => stack === other);
   const forget = infra('forget', claim?.urn ?? run.urn ?? SOME_URN, '--stack', other);
-  const hint = advice`Delete it in that stack, or give it up there (${forget}).${byFlag}`;
+  const hint = advice`Delete it in that stack, or stop managing it there (${forget}).${byFlag}`;
   return [diagnostic('NOT_OURS', `stack ${JSON.stringify(other)} owns it, so this one does not delete it.`, { hint })];
 }

@@ -380,7 +380,7 @@ function waysOutOfFailure({ ownership, item, live, urn }: StepRun) {
     return { hint: "Mend it with the cloud's own tools.", replacement: { lead: "If it can't be mended," } };
   // By then the step names two resources, so no report may put it in the URN's place.
   const failed = urn === null ? SOME_URN : { placeholder: quoteArgument(urn) };
-  const hint = advice`It can't be replaced while ${guard} is on, and the cloud may refuse to turn that off now. Give the resource ${anotherName(item)} and apply that. Then have the failed one deleted in the cloud, and give it up: \`${infra('forget', failed)}\`.`;
+  const hint = advice`It can't be replaced while ${guard} is on, and the cloud may refuse to turn that off now. Give the resource ${anotherName(item)} and apply that. Then have the failed one deleted in the cloud, and stop managing it: \`${infra('forget', failed)}\`.`;
   return { hint };
 }
 
@@ -432,7 +432,7 @@ function decideDelete({ verb }: Prepared, run: Deciding, seen: Observation): voi
   // that was recreated with another id, and only a different UID stops the delete.
   const namesake = verb === 'exec' && !hasOtherMark(run.owned, seen) ? null : namesakeWarning(run);
   if (namesake !== null) {
-    const hint = advice`To delete the new resource, give up the old one first: ${forgetByAll(run)}`;
+    const hint = advice`To delete the new resource, stop managing the old one first: ${forgetByAll(run)}`;
     run.present = verb !== 'destroy' && !run.item.isPruned;
     if (run.present) block(run, { ...namesake, severity: 'error', hint });
     else decide(run, 'none', namesake);

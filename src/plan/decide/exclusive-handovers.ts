@@ -97,7 +97,7 @@ function whyNotPruned(context: PlanContext, { taker, holder }: Handover): Handov
   const declared = new Set([...prepared.declared.values()].map(({ declaration }) => declaration.urn));
   const owned = ownership.withBareId(holder.id).find(({ stack, urn }) => stack === taker.stack && !declared.has(urn));
   const noStep = 'this plan has no step for it';
-  if (owned === undefined) return [noStep, 'Apply the step that gives it up first, or in the same plan.'];
+  if (owned === undefined) return [noStep, 'Apply the step that releases it first, or in the same plan.'];
   const protection = protectionOf(ownership, owned);
   if (isProtected(withoutGuard(protection))) {
     const first = advice`delete it first: ${pruneAlone([owned.urn], prepared.options)}`;
@@ -118,9 +118,9 @@ function whyNotPruned(context: PlanContext, { taker, holder }: Handover): Handov
         : advice`To rename it in place, add ${editOfStep(taker.address, line)} to this step. Otherwise save`;
     return [LOSES_DATA, advice`${save} the data, and delete it first: ${pruneAlone([owned.urn], prepared.options)}`];
   }
-  return isPruning(prepared, owned)
-    ? null
-    : [noStep, 'If no playbook declares it any more, plan with --prune, which deletes it first.'];
+  if (isPruning(prepared, owned)) return null;
+  const plan = prepared.playbook.prune ? 'plan the whole stack' : 'plan with --prune';
+  return [noStep, `If no playbook declares it any more, ${plan}, which deletes it first.`];
 }
 
 const LOSES_DATA = 'is not deleted first, because it holds data';
@@ -129,7 +129,7 @@ const LOSES_DATA = 'is not deleted first, because it holds data';
 function whyKept(giver: StepRun, { what, taker }: Handover): HandoverRefusal | null {
   const { address, change, held, assessment } = giver;
   if (held !== null || change === 'blocked')
-    return [`its step ${address} is ${held === null ? 'blocked' : 'held'}`, `Let ${address} give it up first.`];
+    return [`its step ${address} is ${held === null ? 'blocked' : 'held'}`, `Let ${address} release it first.`];
   if (change === 'delete' && losesData(giver) && !taker.item.dependsOn.includes(address))
     return [LOSES_DATA, `Save the data, and add ${address} to this step's depends_on.`];
   const { declared = [], released = [] } = assessment.exclusiveUses ?? {};

@@ -112,7 +112,7 @@ function whyOldKeyStays(run: StepRun): readonly Diagnostic[] {
 
 /** It can't be adopted: a step that stores its key's secret never takes a key that exists. */
 function leaveFoundKey({ urn }: Owned) {
-  return advice`Give the old key up: \`${infra('forget', urn)}\`. The step then makes a key of its own. Delete the old one yourself, once nothing uses it.`;
+  return advice`Stop managing the old key: \`${infra('forget', urn)}\`. The step then makes a key of its own. Delete the old one yourself, once nothing uses it.`;
 }
 
 function secretIsGone(key: string): Diagnostic {

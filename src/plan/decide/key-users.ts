@@ -1,6 +1,6 @@
 // An old key works for its users until their own updates give them the new key. So it is deleted only after them.
 
-import { ANOTHER_NAME, NEW_REVISION } from '../../core/advised-edits.ts';
+import { ANOTHER_NAME, NEW_REVISION, unlessPruning } from '../../core/advised-edits.ts';
 import { advice, distinctHints, type Hint, infra, joinHints, PLAYBOOK, sentence } from '../../core/command-hints.ts';
 import { blockedBy, type Diagnostic, diagnostic, resourceList, shortList } from '../../core/diagnostics.ts';
 import { type Owned, stackName } from '../../core/log/fold.ts';
@@ -67,7 +67,7 @@ function whyNotReplaced({ prepared, ownership }: PlanContext, { address, item }:
   const detail = `A replacement would delete the key before ${shortList(names)} has the new one.`;
   const isNamed = item.declaration.replacedBy?.desired['name'] !== undefined;
   const hint = isNamed
-    ? advice`Give the key ${ANOTHER_NAME}, and apply with --prune.`
+    ? advice`Give the key ${ANOTHER_NAME}${unlessPruning(', and apply with --prune')}.`
     : advice`Change the step's ${NEW_REVISION} instead.`;
   return [diagnostic('NOT_REPLACEABLE', detail, { hint })];
 }

@@ -2,7 +2,7 @@
 // only marks a diagnostic with `replacement.lead`. Where the replacement would be refused, the hint gets the way past that
 // refusal instead.
 
-import { REPLACE, RESTORE_LINES, stepEdit } from '../../core/advised-edits.ts';
+import { FOR_ONE_APPLY, REPLACE, stepEdit, unlessPruning } from '../../core/advised-edits.ts';
 import { advice, distinctHints, type Hint, joinHints, quoteArgument } from '../../core/command-hints.ts';
 import { type Diagnostic, isError } from '../../core/diagnostics.ts';
 import {
@@ -40,9 +40,12 @@ export async function offerReplacement(context: PlanContext, run: StepRun): Prom
             hint: hintWith(context, await waysPastRefusals(context, run), run, found),
           })
         : found;
-  if (!run.diagnostics.some(asksForOffer) || wantsReplacement(context, run)) return;
+  // One replacement ends them all, so a step gets one offer.
+  const asking = run.diagnostics.filter(asksForOffer);
+  const first = asking.find(isError) ?? asking[0];
+  if (first === undefined || wantsReplacement(context, run)) return;
   const ways = await waysPastRefusals(context, run);
-  improveHints(run, (found) => (asksForOffer(found) ? hintWith(context, ways, run, found) : null));
+  improveHints(run, (found) => (found === first ? hintWith(context, ways, run, found) : null));
 }
 
 /** The ways past a replacement's refusals. */
@@ -64,37 +67,27 @@ function hintWith(context: PlanContext, { hints, sort }: Ways, run: StepRun, fou
   const need = `This change needs a new ${noun}, unless you keep the live value.`;
   const leads =
     own === KEEP_LIVE_VALUE
-      ? { complete: [], bare: [need], instead: [own] }
+      ? { complete: [own], bare: [need], instead: [own] }
       : { complete: [own], bare: [own, REFUSED], instead: [own] };
   if (hints.length > 0) return joinHints([...leads[sort], ...hints], ' ');
   const warmUp = warmUpOf(run);
   const downtime = warmUp === null ? [] : [warmUp.reason, adviseBoth(warmUp)];
-  return joinHints([...offersAfter(context, own, run, found.replacement?.lead), ...downtime], ' ');
+  return joinHints([own, offerAfter(own, run, found.replacement?.lead), ...downtime], ' ');
 }
 
-/** A pipeline passes no flag, so the edit comes before it. */
-function offersAfter(context: PlanContext, own: Hint, run: StepRun, replaceLead = 'Or'): readonly Hint[] {
-  const flag = `plan with --replace ${quoteArgument(run.address)}`;
-  if (!hasImmutableEdit(run)) {
-    const line = replaceOnEdit(run);
-    const byFlag = `${replaceLead} ${flag} to delete the resource and create it again${withoutData(run)}.`;
-    const renaming = own === KEEP_LIVE_VALUE ? newNameOffer(context, run) : null;
-    if (line === null) return renaming === null ? [own, byFlag] : [renaming, byFlag, 'Otherwise keep the live value.'];
-    const adding = advice`${replaceLead} add ${stepEdit(line)} to the step, to delete the resource and create it again${withoutData(run)}.`;
-    return [own, adding, RESTORE_LINES, `Or ${flag} to do so once.`];
-  }
-  const edit = advice`${stepEdit(REPLACE)} to ${placeOfKeys(run.item)}, to delete the resource and create it again${withoutData(run)}.`;
-  return own === KEEP_LIVE_VALUE
-    ? [advice`Add ${edit}`, RESTORE_LINES, `Or ${flag} to do so once. Otherwise keep the live value.`]
-    : [own, advice`${replaceLead} add ${edit}`, RESTORE_LINES, `Or ${flag} to do so once.`];
-}
-
-/** The edit for a difference that the playbook did not cause, which `replace: true` ignores. */
-function newNameOffer({ prepared }: PlanContext, run: StepRun): Hint | null {
+/** A pipeline passes no flag, so an edit comes before it. */
+function offerAfter(own: Hint, run: StepRun, lead = 'Or'): Hint {
   const { item, desired } = run;
-  if (item.step.module?.isShipped || desired['name'] === undefined) return null;
-  const pruning = prepared.playbook.prune ? '' : ', and use --prune';
-  return advice`To get a new one in its place${withoutData(run)}, give it ${anotherName(item)}${pruning}.${besidesName(run)}`;
+  const isPlain = own === KEEP_LIVE_VALUE;
+  const flag = `plan with --replace ${quoteArgument(run.address)}`;
+  const edit = hasImmutableEdit(run) ? REPLACE : replaceOnEdit(run);
+  // No key replaces for a difference that the playbook did not cause.
+  if (edit === null && isPlain && !item.step.module?.isShipped && desired['name'] !== undefined)
+    return advice`To get a new one${withoutData(run)}, give it ${anotherName(item)}${unlessPruning(' and use --prune')}, or ${flag}.${besidesName(run)}`;
+  const way = edit === null ? flag : advice`add ${stepEdit(edit)} to ${placeOfKeys(item)}${FOR_ONE_APPLY}, or ${flag}`;
+  return isPlain
+    ? advice`To replace it${withoutData(run)}, ${way}.`
+    : advice`${lead} ${way}, to delete the resource and create it again${withoutData(run)}.`;
 }
 
 async function waysPastRefusals(context: PlanContext, run: StepRun): Promise<Ways> {

@@ -198,7 +198,7 @@ function waysOut(ownership: Ownership, claims: readonly Owned[], { stack, file, 
     );
   if (shared.length > 0)
     hints.push(
-      advice`Another stack owns ${firstOf(shared)} too. To give up this stack's ownership: \`${infra('forget', ...shared.map(({ urn }) => urn), '--stack', stack)}\``,
+      advice`Another stack owns ${firstOf(shared)} too. To stop managing it in this stack: \`${infra('forget', ...shared.map(({ urn }) => urn), '--stack', stack)}\``,
     );
   return hints;
 }

@@ -23,7 +23,7 @@ import type { Reason } from '../../ownership/protection/retention-reason.ts';
 import { useGraph } from '../../ownership/uses/use-graph.ts';
 import { answersFor, type Heir, hasMovedToList, heirsOfPruned, wayToKnow, whyStays } from '../access/moved-grants.ts';
 import { gainedBy } from '../access/step-access.ts';
-import { AFTER_DEFERRAL, hasLostStep, notPruned } from '../advice/not-pruned.ts';
+import { AFTER_DEFERRAL, hasLostStep, hintsOncePerUse, notPruned } from '../advice/not-pruned.ts';
 import type { AdvisedReason } from '../advice/past-protection.ts';
 import type { Planning } from '../context.ts';
 import { declaredAlong } from '../declared/in-cascading-deletes.ts';
@@ -107,6 +107,7 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
     planned,
   );
 
+  const oncePerUse = hintsOncePerUse(within);
   async function keptWithRemedy(owned: Owned, item: PreparedStep, kept: Reason): Promise<PreparedStep> {
     const reason = await withJointPrune(context, withWayToKnow(context, kept, owned, heirs.get(owned.urn)));
     const advised = withWayPast(context.prepared, item, withBlockedUser(reason, owned, planned), stuck.get(owned.urn));
@@ -118,12 +119,8 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
     const isWaiting =
       takesEntry && ['protected', 'contained'].includes(kept.kind) && freeable.has(owned) && !guardedParents.has(owned);
     const waiting = isWaiting && ({ awaitsCreate: isListed(owned) ? 'listed' : 'unlisted' } as const);
-    return keptStep(
-      within,
-      item,
-      reason,
-      notPruned(within, item, { ...advised, ...waiting }, undeletable.get(owned.urn)),
-    );
+    const why = notPruned(within, item, { ...advised, ...waiting }, undeletable.get(owned.urn));
+    return keptStep(within, item, reason, kept.kind === 'protected' ? oncePerUse(owned, why) : why);
   }
 
   const going: PreparedStep[] = [];

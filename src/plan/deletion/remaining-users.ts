@@ -177,7 +177,8 @@ export function endOfUse({ ports, prepared, ownership, openIntents }: Planning, 
     return advice`Find out whether ${mention(urn)} exists: \`${infra('recover', '--stack', open.intent.stack)}\`.`;
   const edit = sentence`Point ${mention(urn)} elsewhere or remove it, and apply that`;
   if (author === null || recordedBy([playbook], options)(author)) {
-    if (prunesUndeclared(prepared)) return advice`${edit}: \`${infra('plan', PLAYBOOK, '--prune')}\`.`;
+    if (prunesUndeclared(prepared) || playbook.prune)
+      return advice`${edit}: \`${infra('plan', PLAYBOOK, '--prune')}\`.`;
     return advice`${edit}: \`${infra('plan', PLAYBOOK)}\`. ${WITH_PRUNE}`;
   }
   const refresh = author.resultsOf === undefined ? '' : ' Apply it even if the plan has no changes.';

@@ -6,7 +6,7 @@ import { type Hint, mention, sentence } from '../../core/command-hints.ts';
 import { diagnostic, shortList } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import { type Owned, stackName } from '../../core/log/fold.ts';
-import { withoutKeys } from '../../core/steps/address.ts';
+import { outermostUse, withoutKeys } from '../../core/steps/address.ts';
 import { localAddress } from '../../core/steps/step.ts';
 import {
   display,
@@ -71,20 +71,47 @@ export function wayToKeep(run: Run & Advising, owned: Owned): Hint | null {
   const address = formerStepOf(run.prepared, owned);
   if (address === undefined) return wayBackFromNewStep(run, owned);
   const item = run.prepared.declared.get(address);
-  // Without the key, a short report can fold the elements of a loop.
-  const meaning = `Step ${withoutKeys(owned.step ?? '')} now means another resource.`;
+  const use = formerUseOf(run, owned);
+  // Without the key, a short report can fold the elements of a loop. A module's resources all get the same words.
+  const [step, what, old] =
+    use === undefined
+      ? [withoutKeys(owned.step ?? ''), 'another resource', 'the old one']
+      : [use, 'other resources', 'the old ones'];
+  const meaning = `Step ${step} now means ${what}.`;
+  // A plan has advised the new name, and the way back would undo that advice.
+  const together = use === undefined ? [owned] : (ownedByUse(run.ownership).get(useOf(owned)) ?? []);
+  if (together.some((one) => hasSuccessor(run, one))) return meaning;
   const name = item && formerName(item, owned);
-  const immutable = item === undefined ? [] : editedImmutables(item, owned);
-  // A name that a hint has advised is no typo, and the way back would undo that advice.
-  const isAdvised = name !== undefined && item?.step.input['name'] === successorOf(name);
-  if (isAdvised && immutable.length > 0) return `${meaning} This is its old one.`;
   const identity = run.ownership.catalogueOf(owned.urn)?.labels ? 'folder and logical_id' : 'name and place';
-  // The former name alone would block the step again.
+  const immutable = item === undefined || use !== undefined ? [] : editedImmutables(item, owned);
+  // The former place alone would block the step again.
   const others = immutable.length === 0 ? '' : `, with its former ${shortList(immutable)}`;
-  const hasLine = item !== undefined && name !== undefined && !isAdvised && others === '';
-  const edits = hasLine ? placeEdit(run, editedStep(item), inputEdit('name', name)) : [];
+  const edits = item && name !== undefined ? placeEdit(run, editedStep(item), inputEdit('name', name)) : [];
   const sharing = wordSharing(edits.length > 0 || item === undefined ? edits : placeUndo(run, item));
-  return sentence`${meaning} To keep ${mention(owned.urn)}, give the step its former ${identity} again${others}.${sharing}`;
+  const former = name === undefined ? identity : `name ${name}`;
+  return sentence`${meaning} To keep ${old}, give the step its former ${former} again${others}.${sharing}`;
+}
+
+/** The step that uses a shipped module, if a step of that module has declared `owned` and is still there. */
+export function formerUseOf({ prepared }: Run, owned: Owned): string | undefined {
+  const item = prepared.declared.get(formerStepOf(prepared, owned) ?? '');
+  return (item?.step.module?.isShipped && outermostUse(localAddress(item.step))) || undefined;
+}
+
+const useOf = ({ stack, playbook, step }: Owned) => `${stack} ${playbook}/${outermostUse(step ?? '')}`;
+const ownedByUse = onceWeakly(({ model }: Run['ownership']) => groupBy([...model.owned.values()], useOf));
+
+/** Whether the step of `owned` has the name that a hint advises, or a new one for an edit that no update can make. */
+function hasSuccessor({ prepared }: Run, owned: Owned): boolean {
+  const item = prepared.declared.get(formerStepOf(prepared, owned) ?? '');
+  const urn = item?.declaration.urn;
+  if (item === undefined || urn == null || urn === owned.urn) return false;
+  const name = formerName(item, owned);
+  if (name !== undefined && item.step.input['name'] === successorOf(name)) return true;
+  const { labels } = item.catalogue;
+  const placeOf = (one: string) => one.slice(0, one.lastIndexOf('/'));
+  const isRenamed = labels === null ? placeOf(urn) === placeOf(owned.urn) : !labels.areApart(urn, owned.urn);
+  return isRenamed && editedImmutables(item, owned).length > 0;
 }
 
 /** An edit of the step as a whole. Empty if the step, or its use, takes its name from the stack's own file. */
@@ -111,9 +138,9 @@ function editedImmutables({ declaration, spec, catalogue }: PreparedStep, owned:
   const applied = objectOf(owned.lastDesired);
   const isInUrn = (former: Json) => catalogue.labels === null && `${owned.urn}/`.includes(`${String(former)}/`);
   return Object.entries(declaration.desired).flatMap(([field, value]) => {
-    const former = applied[field];
+    const former = applied[field] ?? null;
     const isFixed = declaration.fields[field] === 'fixed' || spec.fieldMarks?.isFixed?.([field]);
-    const isEdited = former !== undefined && isKnown(value) && !jsonEquals(display(value), former);
+    const isEdited = isKnown(value) && !jsonEquals(display(value), former);
     return isFixed && isEdited && !isInUrn(former) ? field : [];
   });
 }

@@ -139,14 +139,14 @@ function isFixed(rule: FieldRule | undefined, { desired, actual }: FieldDiff): b
   return rule === undefined || rule === 'fixed';
 }
 
-const NEVER_REPLACED = "can't be changed in place, and infra never replaces a resource as a side effect";
+const IMMUTABLE = "can't be changed in place";
 
 function immutableFields(
   keys: readonly string[],
   { fields, hindrances }: Pick<Declaration, 'fields' | 'hindrances'>,
   diff: Diff,
 ): Diagnostic {
-  const byReason = [...groupBy(keys, (key) => hindrances?.[key] ?? NEVER_REPLACED)];
+  const byReason = [...groupBy(keys, (key) => hindrances?.[key] ?? IMMUTABLE)];
   const detail = joinHints(
     byReason.map(([reason, names]) => sentence`${names.join(', ')} ${reason}.`),
     ' ',

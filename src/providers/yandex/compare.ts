@@ -35,7 +35,7 @@ import { isReservedLabel, unsendableLabels } from './inputs/labels.ts';
 import { declaredItems, METADATA_ITEMS } from './inputs/machine-settings.ts';
 import type { Field } from './kind-types.ts';
 import { type Live, SPEC_LABEL } from './live-resource.ts';
-import { LOGIN_INPUTS, losesKey, NEEDS_NEW_DISK, REVOKE_KEY } from './machine-logins.ts';
+import { CHANGE_KEY, LOGIN_INPUTS, losesKey, NEEDS_NEW_DISK, REVOKE_KEY } from './machine-logins.ts';
 import { withKeyRing } from './machine-metadata.ts';
 import { managedLabels, NONCE_LABEL } from './ownership-labels.ts';
 import { specDigest, specOf } from './spec.ts';
@@ -121,20 +121,25 @@ function withLiveDigest(applied: JsonObject, { labels }: Live): JsonObject {
 
 const KEEP_OR_REPLACE = { hint: 'Keep the live value.', replacement: { lead: 'Or' } };
 
-/** A file's version stands for its variables. A replacement alone revokes no key, so none is offered for that. */
+/** A file's version stands for its variables. `awaitsReplacement` has the remedy for a removed key. */
 function unsentOfMachine({ recorded, desired }: Compared) {
   const logins = losesKey(objectOf(recorded), desired) ? LOGIN_INPUTS : [];
-  const kept = logins.map((key) => [key, { ...USED_AT_CREATION, remedy: REVOKE_KEY }] as const);
+  const kept = logins.map((key) => [key, { ...USED_AT_CREATION, remedy: 'The old key still works.' }] as const);
   return { [VARIABLES]: null, [COMPOSE_OFFSETS]: null, ...Object.fromEntries(kept) };
 }
 
 function awaitsReplacement({ kind }: Live, { recorded, desired }: Compared): Diagnostic {
-  const { noun, hiddenNoun, isMachine } = kindOf(kind);
+  const { noun, hidden, hiddenNoun, isMachine } = kindOf(kind);
   const detail = `This ${noun} was created with another ${hiddenNoun}. The declared one takes effect on a new ${noun} only.`;
   if (!isMachine) return diagnostic('ACTION_NEEDED', detail, KEEP_OR_REPLACE);
   if (losesKey(objectOf(recorded), desired)) return diagnostic('ACTION_NEEDED', detail, { hint: REVOKE_KEY });
-  // The user data may have lost a key, or an apply may have recorded the loss.
-  return diagnostic('ACTION_NEEDED', `${detail} ${REVOKE_KEY}`, KEEP_OR_REPLACE);
+  const applied = objectOf(recorded);
+  // The user data may have lost a key.
+  if (hidden.some((key) => !jsonEquals(applied[key], desired[key])))
+    return diagnostic('ACTION_NEEDED', `${detail} ${REVOKE_KEY}`, KEEP_OR_REPLACE);
+  // An apply has recorded the edit, which may have removed a key.
+  const forUserData = desired['user_data_sha256'] != null && { replacement: { lead: 'For new user data alone,' } };
+  return diagnostic('ACTION_NEEDED', detail, { hint: CHANGE_KEY, ...forUserData });
 }
 
 /** The declared sizes that the cloud's autoscaling has left behind. Such a size is only the least one. */

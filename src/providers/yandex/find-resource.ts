@@ -209,7 +209,7 @@ export class Search {
       ...(unlabel === null ? [] : [advice`take this stack's labels off it: \`${unlabel}\``]),
       ...(claims.length === 0
         ? []
-        : [advice`give it up in the log: \`${infra('forget', ...claims, '--stack', this.#owner.stack)}\``]),
+        : [advice`stop managing it: \`${infra('forget', ...claims, '--stack', this.#owner.stack)}\``]),
     ];
     return advice`To switch to ${given} and leave ${old.id} unmanaged, ${joinHints(steps, ', and ')}`;
   }

@@ -13,6 +13,9 @@ export const LOGIN_INPUTS = [...KEY_INPUTS, 'user_data_sha256'];
 export const REVOKE_KEY =
   'To revoke a key, remove it from authorized_keys inside the machine, or replace the machine with a new boot disk.';
 
+export const CHANGE_KEY =
+  'To add or revoke a key, edit authorized_keys inside the machine, or replace the machine with a new boot disk.';
+
 /** The old machine has its boot disk until it is deleted, and a removed key would stay on that disk. */
 export const NEEDS_NEW_DISK = "It needs a new boot disk too, which starts without the old one's data.";
 

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { RESTORE_LINES } from '../../../src/core/advised-edits.ts';
 import { BARE } from '../../providers/yandex/support/postgresql.ts';
 import { stepAt } from '../../support/cloud/google.ts';
 import { google } from '../../support/cloud/playbooks.ts';
@@ -57,7 +56,9 @@ test("the prune of a guarded cluster's user is advised to turn the guard on agai
   const { owner: _owner, ...rest } = guarded;
   declareServices(cloud, rest);
   const text = (await cloud.run(['plan', 'playbook.yaml', '--prune'])).stdout.replaceAll(/\s+/g, ' ');
-  expect(text).toContain(`turn deletion_protection off in the step pg, and apply that first. ${RESTORE_LINES}`);
+  expect(text).toContain(
+    'turn deletion_protection off in the step pg, and apply that first. Turn the protection back on',
+  );
 });
 
 test("a cluster's successor is not advised to take the users of the old one", async () => {

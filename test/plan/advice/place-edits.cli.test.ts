@@ -69,7 +69,7 @@ const prose = (text: string) => text.replace(/\s+/g, ' ');
 test("the line for protect keeps dev's value, and is not advised twice", async () => {
   const { cloud, printed, changes, paste } = await openRepository([disk({ protect: true })]);
   const text = await printed('destroy');
-  expect(text).toContain('you lose its data. Keep protect: false until the step is removed or destroyed. Stack dev');
+  expect(text).toContain('you lose its data. To leave stack dev unchanged');
   expect(text).toContain(`\n  protect: "{{ false if infra.stack == 'prod' else true }}"\n`);
   paste(text);
   expect(await printed('destroy')).toContain('apply the step store first, which has the edit already');
@@ -103,7 +103,7 @@ test('a lasting value becomes a variable, whose present value stays for dev', as
   const { printed, changes, paste } = await withGrownDisk(20);
   const text = await printed('plan');
   expect(prose(text)).toContain(
-    'For prod alone, write this under workload in playbook.yaml: store_size_gib: 20 ' +
+    'To leave stack dev unchanged, write this under workload in playbook.yaml: store_size_gib: 20 ' +
       'And this under input in the step store of playbook.yaml: size_gib: "{{ workload.store_size_gib }}" ' +
       'And this in prod.yaml: store_size_gib: 120 ',
   );
@@ -119,7 +119,7 @@ test.each([
   const { cloud, printed } = await withGrownDisk(20);
   cloud.writeText(file, content);
   const text = prose(await printed('plan'));
-  expect(text).toMatch(/write size_gib: 120\..* Stack dev reads that step too, so the edit changes it as well\./);
+  expect(text).toMatch(/write size_gib: 120\..* An edit of that step reaches stack dev too\./);
   expect(text).not.toContain('{{');
 });
 
@@ -178,10 +178,6 @@ test("a used subnet's successor unblocks prod, and leaves dev alone", async () =
   const text = await printed('plan');
   expect(prose(text)).toContain('add replace_on: [subnet_id] to vm');
   paste(text);
-  cloud.writeText(
-    'playbook.yaml',
-    cloud.readText('playbook.yaml').replace('"step": "vm",', '$& "replace_on": ["subnet_id"],'),
-  );
   await cloud.applied('--stack', 'prod');
   expect([await changes('plan', 'prod'), await changes('plan', 'dev')]).toEqual([[], []]);
 });
@@ -299,6 +295,9 @@ test('the advice to close a protected public grant unprotects it in prod alone',
     { step: 'public', action: 'yandex.iam.grant.ensure', input, protect: true },
   ]);
   expect((await cloud.json('destroy --stack prod')).diagnostics).toMatchObject([
-    { code: 'STAYS_PUBLIC', hint: expect.stringMatching(/Stack dev reads.*false if infra.stack == 'prod' else true/) },
+    {
+      code: 'STAYS_PUBLIC',
+      hint: expect.stringMatching(/leave stack dev unchanged.*false if infra.stack == 'prod' else true/),
+    },
   ]);
 });

@@ -102,7 +102,7 @@ test('two stacks with one grant are told that it stays for the other', async () 
   }
   for (const verb of ['plan', 'drift']) {
     const { stdout } = await cloud.run([verb, 'playbook.yaml', '--format', 'json']);
-    expect(stdout).toContain('The grant stays until each stack has given it up.');
+    expect(stdout).toContain('The grant stays until no stack manages it.');
     expect(stdout).not.toContain('undo');
   }
 });

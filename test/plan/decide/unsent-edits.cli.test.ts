@@ -84,7 +84,7 @@ describe('a container that once had protect: true', () => {
     const cloud = await formerly();
     cloud.write({ steps: [data()], defaults: { stack: 'prod' } });
     expect(await hints(cloud, '--prune')).toMatch(
-      /declare it again with protect: false.*protect: false in the step it, and apply/,
+      /To delete it alone, declare it again with protect: false, apply that/,
     );
     await applySteps(cloud, [data(), inside({ protect: false })]);
     cloud.write({ steps: [data()], defaults: { stack: 'prod' } });
@@ -96,7 +96,7 @@ describe('a container that once had protect: true', () => {
   it('lets a resource inside it be replaced in the way of the hint', async () => {
     const cloud = await formerly();
     expect(await hints(cloud, '--replace', 'inside')).toMatch(
-      /inside is protected.*protect: false in the step inside, and apply that first.*container needs no change/,
+      /It is protected.*protect: false in the step inside, and apply that first/,
     );
     await applySteps(cloud, [data(), inside({ protect: false })]);
     expect(stepAt((await cloud.plan('--replace', 'inside')).plan, 'inside').change).toBe('replace');

@@ -59,6 +59,20 @@ test('the hint for a protected resource names the declared resource that needs i
   expect(saidIn(await cloud.json('plan --prune'))).toMatch(/protect: false.*It is also needed by \S+worker/);
 });
 
+test.each([
+  ['alone', []],
+  ['beside another', [google('spare', 'pubsub.topics.ensure', { name: `${PROJECT}/topics/spare` })]],
+])('the hint for a protected resource that is pruned %s names a service that mentions it', async (_, others) => {
+  const env = [{ name: 'TOPIC', value: `${PROJECT}/topics/orders` }];
+  const app = google('app', 'run.services.ensure', {
+    name: `${PROJECT}/locations/europe-west1/services/app`,
+    template: { containers: [{ image: 'acme/app', env }] },
+  });
+  const cloud = await openProjectWith([topic({ protect: true }), app, ...others]);
+  cloud.declare([app]);
+  expect(saidIn(await cloud.json('plan --prune'))).toMatch(/It is also needed by \S+app\b.* End that use first\./);
+});
+
 test('an edit that needs a new resource names both flags for one that is older than its stack', async () => {
   const cloud = await withFound([topic(), subscription()]);
   cloud.declare([topic(), subscription({ enableMessageOrdering: true })]);
@@ -87,7 +101,7 @@ test('the hint for a dataset with deleteContents says that its contents go too',
   const ofDestroy = saidIn(await cloud.json('destroy playbook.yaml'));
   cloud.declare([topic()]);
   for (const said of [ofDestroy, saidIn(await cloud.json('plan --prune'))]) {
-    expect(said).toContain('also removes all its contents');
+    expect(said).toContain('also delete all its contents');
     expect(said).not.toContain('only if it is empty');
   }
 });

@@ -216,16 +216,14 @@ describe('the unprotect block', () => {
 });
 
 describe('a step that now means another resource', () => {
-  const OTHERS_READ = 'Stacks prod, pr-* read that step too, so the edit changes them as well. ';
+  const OTHERS_READ = 'An edit of that step reaches stacks prod, pr-* too. ';
 
   it.each([{ name: 'shop' }, { zone: 'europe-west1-c' }])(
     'offers the old name first, then unprotect: %o',
     async (edit) => {
       const team = await onGoogle(WEB);
       team.edit('machine', 'name' in edit ? edit : {}, 'zone' in edit ? edit : {});
-      const between = /its former name and place again\. (.*?)To delete it, list its URN/.exec(
-        await team.follow(),
-      )?.[1];
+      const between = /its former name .*? again\. (.*?)To delete it, list its URN/.exec(await team.follow())?.[1];
       // The previews read dev's file too, so no variable can spare them.
       expect(between).toBe(OTHERS_READ);
       expect(await team.apply()).toEqual([machineIn('dev')]);
@@ -303,7 +301,7 @@ describe('an immutable field', () => {
   it('is changed by replace: true, which comes before the flag', async () => {
     const team = await onGoogle({ worker: google('pubsub.subscriptions', { name: 'worker', topic: 'anchor' }) });
     team.edit('worker', { filter: 'attributes:urgent' });
-    expect(await team.follow('worker')).toMatch(/hint: Add replace: true.* Or plan with --replace worker/);
+    expect(await team.follow('worker')).toMatch(/To replace it.*, add replace: true.*, or plan with --replace worker/);
     expect(await team.apply()).toEqual([expect.stringContaining('subscriptions/worker')]);
   });
 
@@ -397,7 +395,7 @@ describe('on Yandex Cloud', () => {
     team.remove('database');
     const text = await team.read();
     expect(blockIn(text)).toBe('');
-    expect(text.replace(/\s+/g, ' ')).toContain('it would still stay: cluster is blocked');
+    expect(text.replace(/\s+/g, ' ')).toContain('would stay without its protection too: cluster is blocked');
   });
 
   it.each([

@@ -29,8 +29,10 @@ function rename(person: Person, advice: ShownAdvice, step = advice.step): void {
   const name = `second-${step}`;
   const input = /(another|a new) name/.test(hint) ? { name } : {};
   write(person, advice, step, input, hint.includes('logical_id') ? { logical_id: name } : {});
-  for (const tied of /, and add replace: true to (\w+)/.exec(hint)?.slice(1) ?? [])
+  for (const tied of /, and add replace: true to (\w+)/.exec(hint)?.slice(1) ?? []) {
+    if (hint.includes('write this')) expect(linesToPaste(advice, tied).inStep).toMatchObject({ replace: true });
     write(person, advice, tied, {}, { replace: true });
+  }
   person.flags = hint.includes('--prune') ? ['--prune'] : [];
 }
 
@@ -39,7 +41,7 @@ function unprotect(person: Person, advice: ShownAdvice): void {
   const { hint } = advice;
   const guard = /[Tt]urn (\w+) off|(\w+): false under with/.exec(hint)?.slice(1).find(Boolean);
   const named = /(?:off|false|with) in the steps? (\w+(?:, (?!and\b)\w+)*)/.exec(hint)?.[1] ?? advice.step;
-  const keys = /(?<!Keep )protect: false/.test(hint) ? { protect: false } : {};
+  const keys = hint.includes('protect: false') ? { protect: false } : {};
   for (const step of named.split(', ')) write(person, advice, step, guard ? { [guard]: false } : {}, keys);
 }
 
@@ -61,7 +63,8 @@ async function runCommands(person: Person, advice: ShownAdvice): Promise<void> {
 }
 
 function replaceIfAnnounced(person: Person, advice: ShownAdvice): void {
-  if (/Only then can replace: true/.test(advice.hint)) write(person, advice, advice.step, {}, { replace: true });
+  if (/Then, to replace it.*, add replace: true/.test(advice.hint))
+    write(person, advice, advice.step, {}, { replace: true });
 }
 
 function listPlaybook(person: Person, text: string, file: string): void {
@@ -80,8 +83,8 @@ const WAYS_BACK: readonly (readonly [RegExp, Way])[] = [
   ],
   [/go back to name: ([\w-]+)/, (person, advice, name) => write(person, advice, advice.step, { name })],
   [
-    /"(?:[^"]*\/)?([^"]+)" \(from step (\w+)\), give the step its former name/,
-    (person, advice, name, step) => write(person, advice, step, { name }),
+    /Step (\w+) now means .* its former name ([\w-]+) again/,
+    (person, advice, step, name) => write(person, advice, step, { name }),
   ],
   [/put (?:it|them) back|give the step its former|[Cc]heck the name/, putBack],
 ];
@@ -138,7 +141,7 @@ const WAYS: readonly (readonly [RegExp, Way])[] = [
   ],
   [/[Gg]ive [\w ]+ (?:another (?:name|logical_id)|a new name)|A new one needs another name/, rename],
   [
-    /(?:^A|To replace it, a)dd replace: true( and protect: false|)/,
+    /To replace it(?:, without [^,]+)?, add replace: true( and protect: false|)/,
     (person, advice, frees) =>
       write(person, advice, advice.step, {}, { replace: true, ...(frees && { protect: false }) }),
   ],
@@ -147,7 +150,7 @@ const WAYS: readonly (readonly [RegExp, Way])[] = [
     (person, advice, paths) => write(person, advice, advice.step, {}, { replace_on: parse(paths) }),
   ],
   [
-    /plan with (--(?:replace|take-over) \w+(?: --include-found)?)/,
+    /(?<!Then, to replace it.*)plan with (--(?:replace|take-over) \w+(?: --include-found)?)/,
     (person, _, flags) => person.flags.push(...flags.split(' ')),
   ],
   [/(--take-over) (\w+) deletes it from here/, (person, _, ...flags) => person.flags.push(...flags)],
@@ -160,7 +163,7 @@ const WAYS: readonly (readonly [RegExp, Way])[] = [
     },
   ],
   [
-    /take the step out and use --prune/,
+    /take the step out/,
     (person, { step }) => {
       person.remove(step);
       person.flags = ['--prune'];
@@ -201,7 +204,7 @@ const WAYS: readonly (readonly [RegExp, Way])[] = [
     },
   ],
   [
-    /Step (\w+) now means another resource.* old_/,
+    /Step (\w+) now means another resource.* old_/s,
     async (person, advice, step) => {
       const { steps } = person;
       const further = `old_${step}`;
@@ -220,7 +223,7 @@ const WAYS: readonly (readonly [RegExp, Way])[] = [
       }),
   ],
   [
-    /apply that first(?!, or give)|[Aa]pply protect: false/,
+    /apply that first(?!, or stop)|[Aa]pply protect: false/,
     async (person, advice) => {
       await withAppliedSteps(person, () => {
         unprotect(person, advice);

@@ -74,7 +74,7 @@ async function play<Cloud extends AnyCloud>(person: Person<Cloud>, scene: Scene<
   else expect(lost, 'lost after a mistake').toEqual([]);
 
   const hasReplaced = screen.steps.some(({ change }) => change === 'replace');
-  if (hasReplaced && followed.some(({ hint }) => hint.includes('Restore the former lines')))
+  if (hasReplaced && followed.some(({ hint }) => /(?<!another name.*)for one apply|protection back on/.test(hint)))
     await restore(person, steps, owned);
   if (person.line.startsWith('apply') || reports !== undefined)
     expectExit(await person.look(['plan', '--stack', 'prod', '--detailed-exitcode']), 0);
@@ -94,7 +94,7 @@ async function watchDev(person: Person, followed: readonly Advice[]): Promise<()
     const now = await stateOfDev(person);
     expect(now.owned, "dev's ownership").toEqual(before.owned);
     const text = followed.map(textOf).join('');
-    const isSaid = /Stack dev reads .* changes it as well/.test(text);
+    const isSaid = /An edit of .* reaches stack dev too/.test(text);
     const isOfProtectOrName = /protect: false|(another|new|former) (name|logical_id)/.test(text);
     if (!isSaid || isOfProtectOrName) expect(now, "dev's plans").toEqual(before);
   };

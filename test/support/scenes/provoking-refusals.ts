@@ -177,14 +177,14 @@ export function onBothClouds(plain: [Steps, Keys], store: [Steps, Keys], renamin
     'the destroy of a store': { provoke: appliedThen(store[0], destroying), deletes },
     'the destroy of a resource with protect: true': {
       provoke: appliedThen(locked, destroying),
-      says: 'Keep protect: false until',
+      says: 'and apply that first',
       deletes,
     },
     'the prune of a store': { provoke: appliedThen({ ...store[0], ...bystander }, removing), deletes },
     'the prune of a resource with protect: true': { provoke: appliedThen({ ...locked, ...other }, removing), deletes },
     'an immutable field under protect: true': {
       provoke: edited(locked, plain[1]),
-      says: 'Restore the former lines',
+      says: 'Turn the protection back on',
       deletes,
     },
     'the lost step of a store': { provoke: appliedThen({ ...store[0], ...bystander }), mistake: removing },

@@ -27,7 +27,8 @@ export function copied({ shown }: ShownAdvice, text: string): string {
 
 const FOREBODING = ['CONFLICT', 'STILL_OWNED', 'NOT_PRUNED', 'FIXED_FIELD_UNKNOWN', 'KEY_STAYS', 'NO_PLAYBOOK'];
 const DIAGNOSTIC = /^( *)(?:error|warning|note)\[(\w+)\].*\n((?:\1 .*\n)*)/gm;
-const CLOSING_REMEDY = /^(?:To (?!\w+ exactly)|If |Stacks? \w+ .*reads? |And this ).*\n(?:\n?(?: +|unprotect:).*\n)*/gm;
+const CLOSING_REMEDY =
+  /^(?:To (?!\w+ exactly)|If |An edit of |Only .* reaches |And this ).*\n(?:\n?(?: +|unprotect:).*\n)*/gm;
 
 /** The advice for a step that is blocked or held, a plan that fails, or a write that won't happen. */
 export function adviceOn(screen: Screen, wantedCode?: string): Advice | undefined {

@@ -244,7 +244,7 @@ const scenes: Record<string, Scene<Cloud>> = {
       written(accountKey),
       rotating,
     ),
-    says: 'Give the old key up',
+    says: 'Stop managing the old key',
   },
   'an immutable field of a KMS key': {
     provoke: edited(kms(), { destroyScheduledDuration: '86400s' }),
@@ -274,7 +274,7 @@ const scenes: Record<string, Scene<Cloud>> = {
   },
   "the prune of a member that its perimeter's step lists": {
     provoke: appliedThen(perimeter, pruning, passing('--include-found')),
-    says: 'give it up here',
+    says: 'stop managing it here',
   },
   'the replacement of a grant': {
     provoke: appliedThen({ topic, it: viewer('user:ann@acme.example') }, replacing),
@@ -283,12 +283,12 @@ const scenes: Record<string, Scene<Cloud>> = {
   },
   'an immutable field of an undeletable kind': {
     provoke: edited({ it: quota }, { dimensions: { region: 'us-west1' } }),
-    announces: 'give the old one up',
+    announces: 'stop managing the old one',
     says: "can't delete",
   },
   'the replacement of an undeletable kind': {
     provoke: appliedThen({ it: quota }, replacing),
-    announces: 'give the old one up',
+    announces: 'stop managing the old one',
     says: "can't delete",
   },
   'the prune of an undeletable kind': {
@@ -369,7 +369,7 @@ const scenes: Record<string, Scene<Cloud>> = {
       refuseOnce(person.cloud, 'PUT', '/topics/second');
       return person.failToApply('PREDECESSOR_STAYS');
     }),
-    says: '--prune --target',
+    says: '--target google:pubsub',
     deletes,
   },
   'the prune of a BI reservation': {
@@ -413,7 +413,7 @@ const scenes: Record<string, Scene<Cloud>> = {
   },
   'the delete of a namesake': {
     provoke: appliedThen(address, ...remaking, byDeleteStep),
-    says: 'give up the old one',
+    says: 'stop managing the old one',
     deletes,
   },
   'an immutable field of a namesake': {
@@ -626,7 +626,7 @@ const scenes: Record<string, Scene<Cloud>> = {
       written({ ann: viewer(`user:${ANN}`) }),
       (person) => Object.assign(person.topKeys, { metadata: { name: 'store' } }),
     ),
-    says: "give up this stack's ownership",
+    says: 'stop managing it in this stack',
   },
   'a resource that another one manages': {
     provoke: appliedThen(
@@ -697,7 +697,7 @@ const scenes: Record<string, Scene<Cloud>> = {
   "a typo in a bucket's name": {
     provoke: appliedThen(bucket),
     mistake: editing({ name: 'acme-flies' }),
-    says: 'For prod alone, write this in envs/prod.yaml',
+    says: 'To leave stack dev unchanged, write this in envs/prod.yaml',
   },
   "a typo in a secret's name": { provoke: appliedThen({ it: secret }), mistake: editing({ name: 'logni' }) },
   "a disk's reverted growth": {
@@ -829,30 +829,38 @@ it('offers no replacement after a refused update, if that would lose contents', 
   expect(hints).not.toContain('--replace');
 });
 
-it.each([
-  ['acme-logs-files-2', /now means another resource\. This is its old one\. To delete it/],
-  ['acme-logs-american', /its former name and place again, with its former location\./],
-])("never leads back to a bucket's blocked location from the new name %s", async (name, words) => {
-  const person = await openPerson();
-  await edited(bucket, { location: 'US', name })(person);
-  const hint = adviceOn(await person.plan())?.hint;
-  expect(hint).toMatch(words);
-  expect(hint).not.toContain('it_name');
-});
+it.each(['acme-logs-files-2', 'acme-logs-american'])(
+  "never leads back to a bucket's blocked location from the new name %s",
+  async (name) => {
+    const person = await openPerson();
+    await edited(bucket, { location: 'US', name })(person);
+    const hint = adviceOn(await person.plan())?.hint;
+    expect(hint).toMatch(/now means another resource\. To delete it/);
+    expect(hint).not.toMatch(/former|it_name/);
+  },
+);
 
 it.each([
-  ['in the playbook', 'edit', /place again\. Stack dev reads that step too, so the edit changes it as well\. To /],
-  ["in prod's file", 'vary', /place again\. To /],
-] as const)('says beside the way back whether dev reads a database that is renamed %s', async (_, how, words) => {
+  ['in the playbook', 'edit', /place again\. An edit of that step reaches stack dev too\. To move/],
+  ["in prod's file", 'vary', /place again\. To move/],
+] as const)('advises once for a database that is renamed %s, and says whether dev reads it', async (_, how, words) => {
   const person = await openPerson();
   await person.start({ ...postgres, it: { ...postgres.it, with: { name: 'main' } } }, 'prod');
   person[how]('it', { name: 'other' });
-  const hints = (await person.plan()).stdout.match(/hint: Step it\/.*/g) ?? [];
-  expect(hints).toHaveLength(3);
-  for (const hint of hints) {
-    expect(hint).toMatch(words);
-    expect(hint).not.toMatch(/infra forget.*Stack dev/);
-  }
+  const { stdout } = await person.plan();
+  expect(stdout.match(/Step it\S* now means .*/g)).toEqual([expect.stringMatching(words)]);
+});
+
+it.each([
+  ['in a command', appliedThen({ it: net, subnet }, removing)],
+  ['in words', appliedThen(namedKey, rotating)],
+])('advises --prune %s only to a playbook that does not prune', async (_, provoke) => {
+  const person = await openPerson();
+  await provoke(person);
+  expect(adviceOn(await person.plan())?.hint).not.toContain('--prune');
+  await withoutPrune(person);
+  person.flags = ['--prune'];
+  expect(adviceOn(await person.plan())?.hint).toContain('--prune');
 });
 
 it('gives all the lines that replace a protected machine', async () => {
@@ -860,6 +868,6 @@ it('gives all the lines that replace a protected machine', async () => {
   const web = step('compute.instances', { name: 'web', ...machine, ...bootingFrom('debian-12') });
   await edited({ it: web }, bootingFrom('debian-13'))(person);
   expect(adviceOn(await person.plan())?.hint).toMatch(
-    /too, and will get replace: true\. To unprotect prod alone, write this .*:\n +protect: "\{\{ false .*\n +replace: true\n/,
+    /Only replace: true reaches stack dev if you write this .*:\n +protect: "\{\{ false .*\n +replace: true\n/,
   );
 });

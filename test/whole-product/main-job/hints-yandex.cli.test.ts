@@ -1,7 +1,7 @@
 // Provokes a finding in prod, beside dev, and does what its advice says. `follow` has the conditions.
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { it } from 'vitest';
+import { expect, it } from 'vitest';
 import type { FakeYcFaultTime } from '../../../src/emulator/yc/options.ts';
 import { KEY } from '../../providers/yandex/support/steps.ts';
 import { copying } from '../../support/cloud/shared-set-up.ts';
@@ -313,6 +313,16 @@ const openRepository = copying(async () => {
   rmSync(join(cloud.folder, 'playbook.yaml'));
   expectExit(await cloud.run(['init', '--provider', 'yandex', '--folder-id', PLACES.dev, '--yes']), 0);
   return cloud;
+});
+
+it("gives the lines for a boot disk's new image once, with those of its machine", async () => {
+  const person = new Person(await openRepository(), PLACES);
+  const boot = disk('boot', { image_family: 'ubuntu-2204-lts' });
+  const web = step('compute.instance', { ...machine('it').input, secondary_disks: undefined });
+  await edited({ ...network, it: boot, web }, { image_family: 'ubuntu-2404-lts' })(person);
+  const { stdout } = await person.plan();
+  expect(stdout.match(/it_name: boot2/g)).toHaveLength(1);
+  expect(stdout).toMatch(/in the step web of playbook.yaml:\n +replace: true\n/);
 });
 
 it.each(Object.entries(scenes))('%s', async (_, scene) => follow(new Person(await openRepository(), PLACES), scene));

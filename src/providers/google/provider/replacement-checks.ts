@@ -1,4 +1,4 @@
-import { ANOTHER_NAME, editInWords } from '../../../core/advised-edits.ts';
+import { ANOTHER_NAME, editInWords, unlessPruning } from '../../../core/advised-edits.ts';
 import { advice, type Hint, sentence } from '../../../core/command-hints.ts';
 import { type Diagnostic, detailText, diagnostic, shortList } from '../../../core/diagnostics.ts';
 import type { Declaration, PresentObservation, Replacement } from '../../../core/steps/action-spec.ts';
@@ -86,7 +86,7 @@ export function insteadOfReplacement(
   if (!(next instanceof Resource)) return sentence`It can't be replaced. ${next.hint ?? ''}`;
   if (next.rules.secrets.issued !== undefined && next.name === '') return CHANGE_REVISION;
   if (!hasDelete(next))
-    return sentence`Google can't delete this resource, so it can't be replaced.${next.isSingleton ? '' : advice` A new one needs ${ANOTHER_NAME}. A prune then asks you to give the old one up.`}`;
+    return sentence`Google can't delete this resource, so it can't be replaced.${next.isSingleton ? '' : advice` A new one needs ${ANOTHER_NAME}. A prune then asks you to stop managing the old one.`}`;
   const known = { next, live: objectOf(seen.resource) };
   const [why] = [...kindsOwnRefusal(known, seen.change.leaves), ...liveUsers(known)];
   return why && sentence`${why.detail} ${why.hint ?? ''}`;
@@ -99,7 +99,7 @@ function successorOf(declaration: Declaration, desired: ValueObject): Resource |
   const generic = GENERIC_KINDS.named(kind.type);
   const next = generic === kind ? Resource.find(generic.api, desired) : null;
   if (next !== null) return reservesName(next) ? reservedName(kind.noun, 'afterwards') : next;
-  const hint = advice`Edit the step instead. To remove it, ${editInWords('take the step out')} and use --prune.`;
+  const hint = advice`Edit the step instead. To remove it, ${editInWords('take the step out')}${unlessPruning(' and use --prune')}.`;
   return refusal(`infra does not replace resources of this kind (${kind.noun}).`, hint);
 }
 

@@ -11,7 +11,7 @@ export const CHANGES = {
   grow: { rule: 'growOnly', refusal: 'can grow in place, but not shrink: keep the live value, or make another NOUN' },
   replace: {
     rule: 'fixed',
-    refusal: 'can only be changed by replacing the NOUN, and infra replaces nothing as a side effect',
+    refusal: 'can only be changed by replacing the NOUN',
   },
   stop: {
     rule: 'fixed',

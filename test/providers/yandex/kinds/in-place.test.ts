@@ -9,8 +9,7 @@ type Edit = readonly [from: string, to: string];
 
 const STOP = 'can only be changed while the machine is stopped';
 const INTERFACE = "is a change of the machine's network interface, which infra does not make";
-const another = (noun: string) =>
-  `can only be changed by replacing the ${noun}, and infra replaces nothing as a side effect`;
+const another = (noun: string) => `can only be changed by replacing the ${noun}`;
 const OTHER = (step: string, action: string, input: string): Edit => [
   '  - step: instance',
   `  - step: ${step}\n    tool: { kind: provider, action: yandex.${action}.ensure, input: { ${input} } }\n  - step: instance`,

@@ -159,12 +159,14 @@ const BASE = machine().slice(0, -1);
 const FRESH = ensure('fresh', 'compute.disk', DISK);
 const next = (disk: string) => ensure('next', 'compute.instance', { ...MACHINE, boot_disk_dependency: disk });
 
-test('a removed key is advised no new name without a new boot disk, also after an apply', async () => {
+test('a removed key is advised no new machine without a new boot disk, also after an apply', async () => {
   const cloud = await openConverged(machine({ ssh_public_key: null, ssh_public_keys: KEYS }));
   const fewer = { ssh_public_key: null, ssh_public_keys: KEYS.slice(1) };
   expect(await planned(cloud, fewer)).not.toContain('another name');
   await cloud.applied();
-  expect(await planned(cloud, fewer)).toMatch(/another name and logical_id[^.]*\. It needs a new boot disk too/);
+  const advice = await planned(cloud, fewer);
+  expect(advice).toContain('or replace the machine with a new boot disk');
+  expect(advice).not.toMatch(/another name|--replace/);
   declareWorkflow(cloud, [...BASE, FRESH, next('fresh')]);
   await cloud.applied('--prune');
   expect(Object.values(cloud.fake.state().resources.instance)).toMatchObject([{ name: 'next' }]);

@@ -50,7 +50,7 @@ interface BlockedStep extends Block {
 
 /** By the words that offer them. Where a message offers several, the team tries them in this order, one a round. */
 const REMEDIES: readonly (readonly [RegExp, (block: BlockedStep) => unknown])[] = [
-  [/with (--replace) '?([^\s'.]+)/, applyWith],
+  [/(?<!Then, to replace it.*)with (--replace) '?([^\s'.]+)/, applyWith],
   [/(--take-over) (dev|prod|pr1)/, applyWith],
   [/is protected\. To replace it, |so it is protected|This status is final/, releaseAndReplace],
   [/Replace it in stack (\w+)/, replaceThere],
@@ -85,7 +85,7 @@ const REMEDIES: readonly (readonly [RegExp, (block: BlockedStep) => unknown])[] 
   // The playbook is shared, and has got the live subnets of another stack's cluster.
   [/Correct the id, or the value beside it/, ({ resource }) => delete resource.edits['input.hosts']],
   [/(Delete|Remove|Empty) [^.]*first|the resource is in use, not empty|FAILED_PRECONDITION \(/, deleteObstacles],
-  [/give it up there/, forgetThere],
+  [/stop managing it there/, forgetThere],
   [/give (?:this step|the step in (\S+)) a logical_id|Give the step another logical_id/i, giveLogicalId],
   [/Change the "revision" of (\w+)|Change "revision"/, revise],
   [/runExecutionToken/, ({ resource, nextNumber }) => renewToken(resource, nextNumber)],

@@ -1,6 +1,6 @@
 // Compares a key with its step, and says whether the step has to make a new key.
 
-import { ANOTHER_NAME } from '../../../../core/advised-edits.ts';
+import { ANOTHER_NAME, unlessPruning } from '../../../../core/advised-edits.ts';
 import type { Diff } from '../../../../core/changes/change.ts';
 import { withDiff } from '../../../../core/changes/diff.ts';
 import { advice } from '../../../../core/command-hints.ts';
@@ -200,7 +200,7 @@ async function observeNamed(resource: Resource, target: Target, reads: Reads): P
     ? 'A new revision needs a new key'
     : "The key's secret may not be stored, so a new key is needed";
   const detail = `${reason}, and two keys of one name can't exist together.`;
-  const hint = advice`Give the key ${ANOTHER_NAME}, and apply with --prune: the old key then goes after the new one is stored.`;
+  const hint = advice`Give the key ${ANOTHER_NAME}${unlessPruning(', and apply with --prune')}: the old key then goes after the new one is stored.`;
   return refusedOnlyFor(
     shown,
     diagnostic('UNSUPPORTED', detail, { hint, replacement: { lead: 'If the old key may go first,' } }),

@@ -110,7 +110,7 @@ function deleteObstacles(resource: Resource, live: JsonObject): Diagnostic[] {
   if (!hasDelete(resource))
     return [
       diagnostic('UNSUPPORTED', 'Google has no way to delete this resource.', {
-        hint: advice`Remove its delete step, if it has one. To give it up: ${infra('forget', urn ?? SOME_URN)}`,
+        hint: advice`Remove its delete step, if it has one. To stop managing it: ${infra('forget', urn ?? SOME_URN)}`,
       }),
     ];
   const { alsoDeletes, breaks = alsoDeletes && `Deleting it also deletes ${alsoDeletes}.` } = rules.deletion;

@@ -1,4 +1,4 @@
-import { ANOTHER_NAME } from '../../../../core/advised-edits.ts';
+import { ANOTHER_NAME, unlessPruning } from '../../../../core/advised-edits.ts';
 import { isAtOrBelow } from '../../../../core/changes/baseline.ts';
 import { advice, sentence } from '../../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
@@ -134,7 +134,7 @@ export function keptFromFormerUrn(resource: Resource, live: Live, { recorded, ur
     .filter((key) => key in live.body && !isAbsent(live.body[key], resource.schema.at(key)));
   if (kept.length === 0) return [];
   const detail = `The step no longer declares ${kept.join(', ')}, and still finds ${live.name}, which stays as it is.`;
-  const hint = 'For a new resource without such a field, declare the field as null, and plan with --prune.';
+  const hint = advice`For a new resource without such a field, declare the field as null${unlessPruning(', and plan with --prune')}.`;
   return [diagnostic('FIELD_DROPPED', detail, { hint })];
 }
 

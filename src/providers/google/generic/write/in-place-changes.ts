@@ -236,7 +236,7 @@ function keepLiveParts({ rules, schema }: Resource, path: string, { merged }: De
 function isFixed(resource: Resource, path: string, decided: Decided): Diagnostic {
   if (path === REVISION)
     return diagnostic('UNSUPPORTED', 'A new revision has nothing to send, because Google has no update for this kind.');
-  const detail = `${path} can't be changed in place, and infra never replaces a resource by itself.`;
+  const detail = `${path} can't be changed in place.`;
   const risen = risenValue(resource, path, decided);
   if (risen !== undefined) return diagnostic('UNSUPPORTED', detail, keepRisenValues([[path, risen]]));
   const hint = keepLiveParts(resource, path, decided);

@@ -251,7 +251,7 @@ class Element {
     const listed = this.#elementsIn(objectOf(owner?.lastDesired), desired).some((one) => names.includes(keyOf(one)));
     if (owner === undefined || !listed) return [];
     const detail = `The perimeter's own step, in stack ${JSON.stringify(owner.stack)}, declares it too.`;
-    const hint = advice`Remove it from that step and apply that first, or give it up here: ${infra('forget', declaration.urn ?? SOME_URN)}`;
+    const hint = advice`Remove it from that step and apply that first, or stop managing it here: ${infra('forget', declaration.urn ?? SOME_URN)}`;
     return [diagnostic('NOT_OURS', detail, { hint })];
   }
 

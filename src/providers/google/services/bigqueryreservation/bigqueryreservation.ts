@@ -23,7 +23,7 @@ const biEngine = refine('bigqueryreservation.biReservation', {
         ? null
         : {
             detail: 'Google has no way to delete a BI reservation, and bills it while it has a size.',
-            hint: advice`Apply its step with ${editInWords('size: 0')}. Then remove the step, and give the reservation up: ${infra('forget', urn ?? SOME_URN)}`,
+            hint: advice`Apply its step with ${editInWords('size: 0')}. Then remove the step, and stop managing the reservation: ${infra('forget', urn ?? SOME_URN)}`,
           },
   },
 });

@@ -115,7 +115,7 @@ function withLostVersions(usual: Assessment, live: PresentObservation, target: T
 /** Such a delete could never end, so it must not begin by destroying the versions. */
 function neverDeleted(version: JsonObject, { declaration }: Target): Diagnostic {
   const detail = `Version ${numberOf(version)} was imported. Google never deletes an imported version, or its key.`;
-  const hint = advice`To destroy its material, run \`${versionCommand('destroy', version)}\`. Remove the delete step, if there is one. To give the resource up: ${infra('forget', declaration.urn ?? SOME_URN)}`;
+  const hint = advice`To destroy its material, run \`${versionCommand('destroy', version)}\`. Remove the delete step, if there is one. To stop managing the resource: ${infra('forget', declaration.urn ?? SOME_URN)}`;
   return diagnostic('UNSUPPORTED', detail, { hint });
 }
 

@@ -1,4 +1,4 @@
-import { editWords, NEW_NAME, REPLACE, RESTORE_LINES, stepEdit } from '../../../../core/advised-edits.ts';
+import { editWords, FOR_ONE_APPLY, NEW_NAME, REPLACE, stepEdit } from '../../../../core/advised-edits.ts';
 import { advice } from '../../../../core/command-hints.ts';
 import { shortList } from '../../../../core/diagnostics.ts';
 import { valueAt } from '../../../../core/value-paths.ts';
@@ -399,6 +399,6 @@ function reusedBootDisk(declared: JsonObject, live: JsonObject, differing: reado
   if (!(hasNewSource || isSmaller) || old['autoDelete'] === true || lastId(textAt(old, 'source')) !== name) return null;
   return {
     detail: `The boot disk ${name} outlasts the machine, and Google would attach it again instead of creating a new one.`,
-    hint: advice`Give the new disk ${editWords(NEW_NAME)} in initializeParams.diskName, and the step ${stepEdit(REPLACE)}. ${RESTORE_LINES}`,
+    hint: advice`Give the new disk ${editWords(NEW_NAME)} in initializeParams.diskName, and the step ${stepEdit(REPLACE)}${FOR_ONE_APPLY}.`,
   };
 }

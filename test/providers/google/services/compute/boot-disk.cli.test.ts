@@ -87,7 +87,7 @@ it.each([
   await cloud.applied();
   expect(await cloud.outOfBand('GET', `/compute/v1/${DISK}`)).toMatchObject({ sizeGb: 20 });
   expect((await plan(withDisk(20), edited)).change).toBe('none');
-  expect(text).toContain('Restore the former lines afterwards');
+  expect(text).toContain('for one apply');
 });
 
 it('advises another name for a smaller boot disk if the old one outlasts the machine', async () => {
