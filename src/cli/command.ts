@@ -32,6 +32,8 @@ export interface Invocation {
 /** Joins a nightly job of `infra ci` to the `drift` or `orphans` that it runs. */
 export interface Watch {
   readonly known: KnownFindings;
+  /** `--unapplied` is given. */
+  readonly findsUnapplied: boolean;
   /** Not called if the command ends without a report. */
   take(report: NightReport): void;
 }

@@ -9,10 +9,9 @@ import {
   hasDeferred,
   type Outcome,
   type Plan,
-  type PlanStep,
 } from '../core/documents/plan.ts';
+import { isPlanningFailure } from '../core/documents/planning-failures.ts';
 import { append, closureOf } from '../core/graph.ts';
-import { isPolicyError } from '../core/policies/findings.ts';
 import {
   EXIT,
   type ExitCode,
@@ -37,19 +36,6 @@ export function exitOfPlan(plan: Plan, detailed: boolean, signal: SignalName | n
   // Released scripts expect 0 once a `protect: false` is removed and nothing else has changed.
   const steps = plan.steps.filter(({ endsOptOut, record }) => !(endsOptOut && record === 'protect'));
   return strongest([failed, detailed && hasChanges({ ...plan, steps }) ? EXIT.pending : EXIT.done]);
-}
-
-/**
- * Whether the diagnostic means that planning failed. Obstacles that a read found (a lien, a folder's contents, an open
- * request) do not. A refusal before any read (a `yc` in an unsafe folder) does, and so does a policy's.
- */
-function isPlanningFailure(step: PlanStep, item: Diagnostic): boolean {
-  const fault = faultOf(item);
-  if (fault === 'refused') return step.change === 'unknown' || isPolicyError(item);
-  if (item.code === 'OUTCOME_UNKNOWN') return false;
-  // A missing, ambiguous or foreign resource blocks the step. Only `apply` fails on it.
-  if (['NOT_FOUND', 'CONFLICT', 'NAMESAKE'].includes(item.code)) return step.change !== 'blocked';
-  return !(fault === 'provider' && step.change === 'blocked' && step.present !== 'unknown');
 }
 
 /** For an apply whose digest was accepted. */

@@ -47,6 +47,7 @@ export function calling<Name extends MethodName>(
       listener: output,
       prompter,
       known: invocation.watch?.known,
+      findsUnapplied: invocation.watch?.findsUnapplied,
       listenForInterrupts: (awaitsSteps, waitingFor) => {
         const interrupts = listenForInterrupts(host, awaitsSteps, waitingFor);
         listening.push(interrupts);

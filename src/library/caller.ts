@@ -15,6 +15,8 @@ export interface Caller {
   readonly prompter?: Prompter;
   /** The findings that `drift` or `orphans` has reported before. `--known` sets them too. */
   readonly known?: KnownFindings | undefined;
+  /** `drift` also plans each stack. Only a nightly job asks for that. */
+  readonly findsUnapplied?: boolean | undefined;
   /**
    * With `awaitsSteps`, an interrupted run waits for its running steps, which `waitingFor` lists. Otherwise it just
    * ends. The caller stops listening once it has shown the result, so that a signal can't cut off an apply's report.

@@ -16,6 +16,7 @@ import type { LeftOut } from './inventory.ts';
 import { countEach, type PlanStep, type Verdict } from './plan.ts';
 import type { Printed, SEARCHED } from './schemas/parts.ts';
 import type { drifted, grant, inTerraform, orphan, owned, Report, request } from './schemas/reports.ts';
+import type { Unapplied } from './unapplied.ts';
 import { type Gap, type GapReason, gapsOf, judgedGap, namedGap } from './unchecked-reasons.ts';
 
 /** The keys that a report of the engine shares with its JSON, without the `Derived` ones. */
@@ -42,6 +43,8 @@ export interface DriftEntry
   readonly isEnforced?: boolean | undefined;
   /** A field or an output was written with another step's result, which has changed since. Not part of the JSON. */
   readonly hasStaleResult?: boolean;
+  /** Those fields, and those outputs as `outputs.NAME`. Not part of the JSON. */
+  readonly stalePaths?: readonly string[];
   /** It is a missing data store or secret that the cloud can't undelete. Not part of the JSON. */
   readonly hasLostData?: boolean;
   /**
@@ -202,19 +205,22 @@ export interface DriftReport
   readonly changedPlaces?: readonly ChangedPlace[];
   /** The number of entries under `ignore`, if infra.yaml has that key. Not part of the JSON. */
   readonly ignoreLength?: number | undefined;
+  /** Under `infra ci drift --unapplied`. Not part of the JSON. */
+  readonly unapplied?: Unapplied | undefined;
   /** As in a plan. Not part of the JSON. */
   readonly place_names?: Readonly<Record<string, string>>;
 }
 
 /**
  * Whether the report has a resource that is neither in sync nor ignored (an unreadable resource counts too), a live
- * grant that no stack owns, or a violation of a policy of severity `error`. Warnings and exempted violations don't
+ * grant that no stack owns, an unapplied change, or a violation of a policy of severity `error`. Warnings and exempted violations don't
  * count.
  */
 export function hasDrift(report: DriftReport): boolean {
   const { resources, grants = [], violations = [] } = report;
   return (
     grants.length > 0 ||
+    Boolean(report.unapplied?.changes.length) ||
     violations.some(forbids) ||
     resources.some((entry) => entry.drift !== 'in_sync' && entry.ignored === null)
   );

@@ -45,6 +45,7 @@ const SORTS = {
   managed_resources: 'limit',
   empty_states: 'limit',
   unread_states: 'failure',
+  unread_plans: 'failure',
   excluded_states: 'limit',
   skipped_states: 'either',
   deploys: 'limit',

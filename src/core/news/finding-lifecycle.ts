@@ -8,8 +8,8 @@ import { shortHash } from './findings.ts';
 
 /** The sorts of finding that an entry of `drift` has. Together they are one unit of news. */
 const OF_RESOURCE = ['modified', 'missing', 'untracked', 'not_managed'] as const;
-/** `unowned` is a live grant or resource that no stack or state has. */
-export const FINDING_SORTS = [...OF_RESOURCE, 'violation', 'orphan', 'unowned'] as const;
+/** `unowned` is a live grant or resource that no stack or state has. `unapplied` is a step or an output of a plan. */
+export const FINDING_SORTS = [...OF_RESOURCE, 'violation', 'orphan', 'unowned', 'unapplied'] as const;
 
 /** A finding as one run leaves it for the next. Only `hash` is sure: a full issue and an older release keep less. */
 export interface TrackedFinding {
@@ -22,7 +22,7 @@ export interface TrackedFinding {
   readonly sort?: (typeof FINDING_SORTS)[number] | undefined;
   /** The resource's URN. For an orphan and anything unowned, a mark of its URN or id. */
   readonly subject?: string | undefined;
-  /** A mark of its address in Terraform, or of the place in which a search has found it. */
+  /** A mark of its address in Terraform, of the place in which a search has found it, or of the stack that must apply it. */
   readonly place?: string | undefined;
   /** Set for a changed field. */
   readonly path?: string | undefined;

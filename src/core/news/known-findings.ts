@@ -148,6 +148,7 @@ export function driftWithoutKnown(report: DriftReport): DriftReport {
     ...withEntries(report, report.resources.filter(isNew)),
     grants: report.grants?.filter(isNew),
     violations: report.violations?.filter(isNew),
+    unapplied: report.unapplied && { ...report.unapplied, changes: report.unapplied.changes.filter(isNew) },
   };
 }
 

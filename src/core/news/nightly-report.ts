@@ -29,6 +29,7 @@ import {
   marksOfViolation,
   sightMark,
 } from './how-findings-end.ts';
+import { withUnappliedFindings } from './unapplied-findings.ts';
 
 /** The reads that stand for many. */
 const [WHOLE_CHECK, ALL_GRANTS, ANY_STATE, RESULTS] = ['the check', 'grants', 'states', 'results'];
@@ -72,7 +73,8 @@ export function nightOfDrift(report: DriftReport, isStrict: boolean): Night {
     ...gaps.flatMap((gap) => failuresOfGap(gap, isStrict)),
     ...report.diagnostics.flatMap((one) => failuresOfDiagnostic(one, report.error === true)),
   ];
-  return { ...withFailures(findings, failures), ...endsOfDrift(report, isStrict) };
+  const night = { ...withFailures(findings, failures), ...endsOfDrift(report, isStrict) };
+  return withUnappliedFindings(night, WHOLE_CHECK, report.unapplied);
 }
 
 export function nightOfOrphans(report: OrphansReport): Night {

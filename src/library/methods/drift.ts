@@ -46,8 +46,12 @@ interface DriftResult {
 
 export async function drift(given: Call): Promise<DriftResult> {
   if (given.flags.fromTerraform.length > 0) return besideTerraform(given);
-  const { call, loaded, workspace, report, owned, stacks, hasFindings } = await checkStacks(given);
+  const { call, loaded, workspace, owned, stacks, ...checked } = await checkStacks(given);
   const { flags } = call;
+  const report = given.findsUnapplied
+    ? await (await import('./drift/unapplied.ts')).withUnapplied({ ...call, loaded }, workspace, checked.report)
+    : checked.report;
+  const hasNews = hasFindings(flags.known === null ? report : driftWithoutKnown(report), flags.strict);
   // If --stack has not led to the stack's playbook, a printed --stack won't either.
   const isListed = (stack: string) => stack !== flags.stack && listsPlaybooks(selectStack(workspace.config, stack));
   const unread = stacksToUndo(report).filter((stack) => !stacks.has(stack) && isListed(stack));
@@ -65,7 +69,7 @@ export async function drift(given: Call): Promise<DriftResult> {
     const next = nextCommands(listed, run);
     return next && { ...next, undo: typed(next.undo), accept: typed(next.accept), recheck: typed(next.recheck) };
   };
-  return { report, owned, waysOut, hasFindings };
+  return { report, owned, waysOut, hasFindings: hasNews };
 }
 
 /** JSON has no commands. The nightly job, which sets `known`, puts them into its issue. */
@@ -157,7 +161,6 @@ async function checkStacks(given: Call) {
   const report = { ...found, ...pruning, diagnostics: [...notices, ...found.diagnostics] };
   listener.names?.addSteps(report.resources.flatMap(declaredStep));
   streamRest(call, report, isStreamedLast ? report.resources : []);
-  const open = flags.known === null ? report : driftWithoutKnown(report);
   const ofPlaybook = loaded ? stacksOfPlaybooks([loaded.playbook], loaded.options) : [];
   return {
     call,
@@ -166,7 +169,6 @@ async function checkStacks(given: Call) {
     report,
     owned: ownedResources(catalogues, state.model),
     stacks: new Set(isOfStacks ? named : ofPlaybook),
-    hasFindings: hasFindings(open, flags.strict),
   };
 }
 

@@ -63,7 +63,7 @@ async function loadWithNeeds(
     needsFilesets: NEEDS_FILESETS.includes(command) || (command === 'destroy' && isBystander === true),
     env: config.env,
     envListing: config.envListing,
-    needsSecrets: NEEDS_SECRETS.includes(command),
+    needsSecrets: NEEDS_SECRETS.includes(command) && !call.mayLackSecrets,
     project: config.project,
     rules: config.rules,
     stack: options.stack,

@@ -44,6 +44,8 @@ export interface Call extends Caller {
   readonly deadline: AbortSignal;
   /** The playbooks are those of the stack in infra.yaml; nobody typed them. */
   readonly hasStackPlaybooks?: boolean;
+  /** The plan is only read, and never applied. So, like `drift`, it needs no secret's variable. */
+  readonly mayLackSecrets?: boolean;
   /** Under `--record` and `--replay`. */
   readonly tape?: Tape;
   /** Under `--replay` and `validate`, it stands in for every event log. */

@@ -215,6 +215,7 @@ function compare(
     actual: live?.actual ?? null,
     why: 'why' in seen ? detailText(seen.why) : reasons.join(' ') || null,
     hasStaleResult: stale.length > 0,
+    ...(stale.length > 0 && { stalePaths: pathsOf(stale) }),
     undoObstacle: ofDeclared === 'modified' && live !== null ? obstacleTo(live.change) : undefined,
     ignored,
     ignored_fields: { ...ignored_fields, ...excused },

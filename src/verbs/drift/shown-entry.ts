@@ -261,6 +261,7 @@ const ENTRY = record<DriftEntry>({
   known: plain,
   isEnforced: plain,
   hasStaleResult: plain,
+  stalePaths: list(path),
   hasLostData: plain,
   undoObstacle: plain,
   isUncompared: plain,

@@ -66,6 +66,7 @@ const WORDS: Readonly<Record<GapReason, Wording>> = {
     `the resources that Google manages (${names.join('; ')}; any others that an import has left out)`,
   empty_states: () => 'anything, because no state has a resource that infra can compare',
   unread_states: (number, names) => `${count(number, 'state')} that could not be read (${shortList(names)})`,
+  unread_plans: (_, names) => `the unapplied changes of ${shortList(names)}, which could not be planned`,
   excluded_states: (number, names) => `${count(number, 'state')} that --exclude left out (${shortList(names)})`,
   skipped_states: (number, names) => `${count(number, 'skipped state')} (${shortList(names)})`,
   sensitive_values: (number) => count(number, 'sensitive value'),
@@ -180,6 +181,7 @@ const FAILURES: Readonly<Record<FailureReason, Wording>> = {
   foreign_versions: (number) =>
     `Somebody added a version that may have replaced ${count(number, 'Lockbox entry', 'Lockbox entries')}.`,
   unread_states: (number, names) => `${named(count(number, 'state'), names)} could not be read.`,
+  unread_plans: (_, names) => `The plan of ${shortList(names)} failed.`,
   skipped_states: (number, names) =>
     `${named(count(number, 'skipped state'), names)} may have resources that no other state has.`,
   unread_dangers: (_, names) => `The dangers of ${shortList(names)} are unknown: fields or grants could not be read.`,

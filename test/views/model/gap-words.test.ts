@@ -66,6 +66,7 @@ const LIMITS: Readonly<Record<GapReason, string | null>> = {
   managed_resources: 'resources that Google manages',
   empty_states: 'anything (no state has a resource to compare)',
   unread_states: null,
+  unread_plans: null,
   excluded_states: 'a, b (--exclude)',
   skipped_states: '2 skipped states (a, b)',
   deploys: '2 deploys (--strict)',
@@ -99,6 +100,7 @@ const FAILURES: Readonly<Record<FailureReason, string>> = {
   unread_versions: 'The current version of 2 Lockbox secrets could not be read.',
   foreign_versions: 'Somebody added a version that may have replaced 2 Lockbox entries.',
   unread_states: '2 states (a, b) could not be read.',
+  unread_plans: 'The plan of a, b failed.',
   skipped_states: '2 skipped states (a, b) may have resources that no other state has.',
   unread_dangers: 'The dangers of a, b are unknown: fields or grants could not be read.',
 };

@@ -39,6 +39,13 @@ test.each(['drift', 'orphans'] as const)('%s has no false news and no false end,
   expect(told.join()).not.toMatch(/deleted:|person-|SSH|Ended|No longer/);
 });
 
+test("--unapplied finds no false news in a release's issue", async () => {
+  const { forge, night, log } = await openNightsOf('github', await project(), 'playbook.yaml --unapplied');
+  forge.post(forge.issues, readFileSync(join(FOLDER, 'drift-with-leavers.md'), 'utf8'));
+  expect(await night(), log()).toEqual(QUIET);
+  expect(forge.issues).toMatchObject([{ isOpen: true }]);
+});
+
 test('an unread policy keeps its last dangers, without those of deleted members', async () => {
   const cloud = await project();
   cloud.deny('acme-open/iam');

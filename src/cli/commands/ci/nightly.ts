@@ -12,20 +12,29 @@ import { isComplete, runVerb } from './run-verb.ts';
 
 export function drift(job: Job): Promise<ExitCode> {
   const words = job.words.filter((word) => word !== '--unapplied');
-  return check(job, DRIFT, words.includes('--grants') ? words : ['--grants', ...words]);
+  const findsUnapplied = words.length < job.words.length;
+  if (findsUnapplied && words.some((word) => /^--from-terraform(=|$)/.test(word)))
+    throw failure('USAGE', "--unapplied plans playbooks, and can't plan Terraform's states.", 'leave --unapplied out');
+  return check(job, DRIFT, words.includes('--grants') ? words : ['--grants', ...words], findsUnapplied);
 }
 
 export function orphans(job: Job): Promise<ExitCode> {
   return check(job, UNOWNED, job.words);
 }
 
-async function check(job: Job, subject: IssueTopic, words: readonly string[]): Promise<ExitCode> {
+async function check(
+  job: Job,
+  subject: IssueTopic,
+  words: readonly string[],
+  findsUnapplied = false,
+): Promise<ExitCode> {
   const { command } = subject;
   if (words.some((word) => /^--known(=|$)/.test(word)))
     throw failure('USAGE', `infra ci ${command} keeps the known findings in its issue.`, 'leave --known out');
   const issue = await FindingsIssue.find(job.forge, subject, job.name);
   const reports: NightReport[] = [];
-  const { code, json } = await runVerb(job, command, words, { known: issue.known, take: (one) => reports.push(one) });
+  const watch = { known: issue.known, findsUnapplied, take: (one: NightReport) => reports.push(one) };
+  const { code, json } = await runVerb(job, command, words, watch);
   const [report] = reports;
   if (report === undefined) return code;
   if (subject === DRIFT && isComplete(code) && listAt(json, 'resources').length === 0)

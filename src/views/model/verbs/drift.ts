@@ -39,6 +39,7 @@ import {
   terraformRemarks,
   terraformSteps,
 } from '../watching/terraform-drift.ts';
+import { unappliedOfStack, unappliedSections, unappliedSteps, withoutUnappliedPrunes } from '../watching/unapplied.ts';
 import { leftOutSections } from '../watching/unmanaged.ts';
 import { exemptSection, violationsSection } from '../watching/violations.ts';
 import { targetWords } from '../words.ts';
@@ -115,7 +116,7 @@ function viewOf(
     ...driftDangerLines(report, now, names),
     ...dangerousGrantLines(grants, now, names, report.place_names),
   ]);
-  const undeclared = undeclaredSection(report, detail);
+  const undeclared = undeclaredSection(withoutUnappliedPrunes(report), detail);
   const gaps = driftGaps(whole);
   const [noun, stackNames] = stackPhrase(stacks);
   const hasStacks = stacks.length > 0 && !stacks.includes(UNSCOPED);
@@ -133,7 +134,7 @@ function viewOf(
         ...priceLines(report.resources),
         ...violationLines(violations, report.resources.length, detail),
       ],
-      next: hasAdvice ? nextSteps() : [],
+      next: hasAdvice ? [...nextSteps(), ...unappliedSteps(report)] : [],
     },
     detail,
   );
@@ -146,6 +147,7 @@ function viewOf(
       ...(dangerous ? [dangerous] : []),
       violationsSection(violations, names),
       grantsSection(grants, now, states !== undefined, names, report.place_names),
+      ...unappliedSections(report, names),
       ...lists,
       hasAdvice ? undeclared : { ...undeclared, note: undefined },
       exemptSection(violations, names),
@@ -204,6 +206,7 @@ function ofStack(report: DriftReport, name: string): DriftReport {
     grants,
     violations,
     undeclared: report.undeclared.filter(isOwn),
+    unapplied: unappliedOfStack(report, name),
     leftOut: [],
   };
 }

@@ -16,6 +16,7 @@ import { DANGERS } from '../danger-kinds.ts';
 import { type AllClear, noDrift } from '../ending.ts';
 import type { ResourceNames } from '../view.ts';
 import { briefName } from './drift-steps.ts';
+import { unappliedCounts } from './unapplied.ts';
 
 export type Group = Verdict | 'ignored' | 'dangerous' | 'deploy' | 'unsure' | 'unmanaged_fields';
 
@@ -69,7 +70,14 @@ function isUnsure({ ignored, ignored_fields, unmanaged_fields }: DriftEntry): bo
 /** The findings first: `1 modified (1 public access), 28 in sync`. */
 export function driftCounts(report: DriftReport, known: readonly string[] = []): string {
   const inSync = nonZero({ 'in sync': report.summary.in_sync });
-  return [...findingCounts(report), ...known, ...inSync, ...harmlessCounts(report), ...otherCounts(report)].join(', ');
+  return [
+    ...findingCounts(report),
+    ...unappliedCounts(report),
+    ...known,
+    ...inSync,
+    ...harmlessCounts(report),
+    ...otherCounts(report),
+  ].join(', ');
 }
 
 function findingCounts({ resources, grants = [], violations = [] }: DriftReport): readonly string[] {
