@@ -56,7 +56,7 @@ it('a resource that answers 403 is reported as unchecked, and the others are sti
   expect(found.document.summary).toMatchObject({ in_sync: 4, unchecked: 1, missing: 0 });
   expect(found.document.resources.find(({ drift: verdict }) => verdict === 'unchecked')?.why).toMatch(/./);
   expect((await cloud.run(['drift', 'playbook.yaml'])).stdout).toMatch(
-    /^warning: 1 resource could not be read.*Incomplete/ms,
+    /^warning: billing could not be read: .*Incomplete: 4 in sync, 1 not read/ms,
   );
 });
 
