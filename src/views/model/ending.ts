@@ -3,7 +3,7 @@
 import { type Gap, type GapReason, isIncomplete } from '../../core/documents/unchecked-reasons.ts';
 import { groupBy } from '../../core/graph.ts';
 import { failureWarnings, notCheckedWords } from './gap-words.ts';
-import { type Line, lineText, NOT_CHECKED, type View } from './view.ts';
+import { type Detail, type Line, lineText, NOT_CHECKED, type View, wantsEverything } from './view.ts';
 
 /** A run that found nothing, as in `No drift: 29 in sync.` */
 export interface AllClear {
@@ -35,11 +35,12 @@ export interface Ending {
 
 export function ending(
   { summary, gaps = [], limits = [], facts = [], digest = null, next = [] }: Ending,
-  detail: { readonly verbose: boolean },
+  detail: Pick<Detail, 'verbose' | 'names'>,
 ): Pick<View, 'failures' | 'summary' | 'closing'> {
-  const unchecked = [...notCheckedWords(gaps, detail.verbose), ...limits].join(detail.verbose ? '; ' : ', ');
+  const verbose = wantsEverything(detail);
+  const unchecked = [...notCheckedWords(gaps, verbose), ...limits].join(verbose ? '; ' : ', ');
   return {
-    failures: failureWarnings(gaps, detail.verbose),
+    failures: failureWarnings(gaps, verbose),
     summary: `${sentenceOf(summary, gaps)}${unchecked === '' ? '' : ` ${NOT_CHECKED} ${unchecked}.`}`,
     closing: [...distinct(facts), ...(digest === null ? [] : [`Digest: ${digest}`]), ...nextLines(next)],
   };

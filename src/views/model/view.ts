@@ -61,7 +61,7 @@ export interface Detail {
 }
 
 /** `-v` is given, or programs read the format. A picture has the unchanged steps without that. */
-export function wantsEverything({ names, verbose }: Detail): boolean {
+export function wantsEverything({ names, verbose }: Pick<Detail, 'names' | 'verbose'>): boolean {
   return names?.showsUrns ?? verbose;
 }
 
