@@ -315,6 +315,8 @@ export interface OrphansReport
   readonly grants: readonly UncoveredGrant[];
   /** The live resources that no stack owns. Present only under `--unmanaged`. */
   readonly unmanaged?: UnmanagedReport | undefined;
+  /** The URNs or names of the resources of `--known` that no longer exist. Not part of the JSON. */
+  readonly gone?: readonly string[] | undefined;
 }
 
 export function hasOrphans({ orphans, grants, unmanaged }: OrphansReport): boolean {

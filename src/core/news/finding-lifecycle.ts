@@ -39,7 +39,13 @@ export interface TrackedFinding {
   readonly dangersSoFar?: readonly OrphanDanger[] | undefined;
   /** Of an unmanaged resource, for the nights that don't look for all of its users. */
   readonly users?: readonly ResourceUser[] | undefined;
+  /** Of an orphan or an unmanaged resource in the file of `--known`. An issue does not store it. */
+  readonly listedAs?: ListedResource | undefined;
 }
+
+export type ListedResource =
+  | { readonly urn: string; readonly stack: string }
+  | { readonly urn: string | null; readonly name: string; readonly kind: string | null };
 
 export type KnownFindings = readonly TrackedFinding[];
 

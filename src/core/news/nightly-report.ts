@@ -32,7 +32,8 @@ import {
 import { withUnappliedFindings } from './unapplied-findings.ts';
 
 /** The reads that stand for many. */
-const [WHOLE_CHECK, ALL_GRANTS, ANY_STATE, RESULTS] = ['the check', 'grants', 'states', 'results'];
+export const WHOLE_CHECK = 'the check';
+const [ALL_GRANTS, ANY_STATE, RESULTS] = ['grants', 'states', 'results'];
 const INHERITED = 'the metadata that machines inherit';
 const METADATA = 'the metadata of ';
 const grantsRead = (resource: string) => `the grants on ${resource}`;
@@ -222,7 +223,7 @@ function readsOfGrant({ resource, holder, terraform }: UncoveredGrant): readonly
 }
 
 /** A kind is listed through the kinds that it lies in. */
-function readsOfUnmanaged({ kind, home }: UnmanagedEntry): readonly string[] {
+export function readsOfUnmanaged({ kind, home }: Pick<UnmanagedEntry, 'kind' | 'home'>): readonly string[] {
   const kinds = kind?.split('.').map((_, at, parts) => parts.slice(0, at + 1).join('.')) ?? [];
   return ['everything', 'assets', ...kinds].flatMap((one) =>
     [null, home ?? null].map((place) => listRead({ kind: one, place })),

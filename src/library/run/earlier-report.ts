@@ -156,7 +156,12 @@ function orphansFindings(document: JsonObject): KnownFindings | undefined {
     report.unread_dangers === undefined || (hasUncompared && known && unread.has(name));
   const lasting = lastingUsers(report.unmanaged);
   return [
-    ...report.orphans.flatMap((one) => tracked(findingsOfOrphan(one), one)),
+    ...report.orphans.flatMap((one) =>
+      tracked(findingsOfOrphan(one), one).map((finding) => ({
+        ...finding,
+        listedAs: { urn: one.urn, stack: one.stack },
+      })),
+    ),
     ...report.grants.flatMap((one) => tracked(findingsOfGrant(one), one)),
     ...report.unmanaged.flatMap((one) => {
       const dangers = lacksDangers(one) ? undefined : one.danger_details;
@@ -164,6 +169,7 @@ function orphansFindings(document: JsonObject): KnownFindings | undefined {
         ...finding,
         dangers,
         users: lasting(one.used_by),
+        listedAs: { urn: one.urn, name: one.name, kind: one.kind },
       }));
     }),
   ];

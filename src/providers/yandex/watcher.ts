@@ -197,7 +197,9 @@ async function findUnmanaged(yc: Yc, query: UnmanagedQuery, latest: () => Reads)
   const resources = unmanaged.map((live) => foundResource(live, folder));
   const failedLists = (listed.found.failedLists ?? []).map((list) => ({ ...list, place: scope }));
   // An earlier report that had a maker's proven part was mistaken. Nobody has kept that finding, so its end is no news.
-  const sighted = [scope, ...listed.found.lives.map(({ id }) => id).filter((id) => !listed.found.provenIds.has(id))];
+  const ids = listed.found.lives.map(({ id }) => id).filter((id) => !listed.found.provenIds.has(id));
+  // The file of `--known` has URNs and no ids.
+  const sighted = [scope, ...ids, ...listed.found.lives.flatMap((live) => [urnOf(live), urnById(live)])];
   const owners = new Map(query.owned.map(({ resourceId, urn }) => [resourceId, urn]));
   const listedOwned = listed.found.lives.flatMap((live) => {
     const urn = owners.get(live.id);

@@ -5,6 +5,7 @@ import type { ForeignClaims } from '../../core/documents/inventory.ts';
 import type { OrphansReport } from '../../core/documents/reports.ts';
 import { type Gap, namedGap } from '../../core/documents/unchecked-reasons.ts';
 import { forStack, type OwnershipModel, stacksOf } from '../../core/log/fold.ts';
+import { goneOrphans } from '../../core/news/gone-orphans.ts';
 import { markKnownOrphans } from '../../core/news/known-findings.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
 import type { LogState } from '../../eventlog/event-log.ts';
@@ -97,7 +98,8 @@ export async function runOrphans(run: OrphansRun): Promise<{ report: OrphansRepo
   const removal = cleanUp && (await planRemoval(request, cleanUp, { report: found, own, uses: search?.uses, secrets }));
   const remarks = run.completeHints(withOneEnableCommand([found, removal].flatMap((part) => part?.diagnostics ?? [])));
   const diagnostics = [...(opening?.diagnostics ?? []), ...remarks];
-  return { report: withoutStateSecrets({ ...found, diagnostics }, secrets), removal };
+  const gone = run.known && goneOrphans(found, run.known);
+  return { report: withoutStateSecrets({ ...found, diagnostics, gone }, secrets), removal };
 }
 
 function openingRemarks({ state, stacks = [], isOfAllStacks, otherStacks, terraform, notices }: OrphansRun) {
