@@ -37,6 +37,8 @@ export type Known = Printed<typeof KNOWN>;
 export interface OrphanDanger extends Pick<DescribedDanger, 'kind' | 'text'>, Authored {
   /** Set for a grant of a policy that this run has read. `isOrdinary`: `drift` would not call it dangerous. */
   readonly grant?: PlainGrant & { readonly isOrdinary: boolean };
+  /** For a grant that may be old, as in `user:ann has roles/owner`. `text` says "gains", and earlier reports have that. */
+  readonly standing?: string;
   /** Its kind is `public-access`, but it lets in only the key's holder. */
   readonly isSshKey?: true;
   /** The last report lacked this danger. Set only in a report that is narrowed to its news. */

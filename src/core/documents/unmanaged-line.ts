@@ -9,13 +9,15 @@ interface Wording {
   readonly isShort?: boolean;
   /** With 0, a short line only counts the grants. It still names one user that is a resource. */
   readonly mostNames?: number;
+  /** No total follows, so the line itself says that its price is a list price. */
+  readonly hasOnlyPrice?: boolean;
 }
 
-/** `2000 GB pd-ssd; made 2023-11-02; owner=bob; no user found`. Empty if nothing is known. It is not escaped. */
+/** `2000 GB pd-ssd; made 2023-11-02; owner=bob; no dependents found`. Empty if nothing is known. It is not escaped. */
 export function unmanagedLine(resource: UnmanagedEntry, wording: Wording = {}): string {
   const { summary, created_at, labels = {} } = resource;
   const parts = [
-    orphanPriceText(resource),
+    orphanPriceText(resource, wording.hasOnlyPrice),
     summary,
     created_at && `made ${created_at.slice(0, 10)}`,
     labelsText(labels),
@@ -24,16 +26,16 @@ export function unmanagedLine(resource: UnmanagedEntry, wording: Wording = {}): 
   return parts.filter(Boolean).join('; ');
 }
 
-export const NO_USER = 'no user found';
+export const NO_DEPENDENTS = 'no dependents found';
 export const MOST_USERS = 3;
 
 export function usersText(resource: UnmanagedEntry, wording: Wording): string {
   const { used_by, hasUncheckedUsers, canBeUsed, cloudKnowsUsers, access } = resource;
   const users = used_by ?? [];
   const ofAccess = canBeUsed && access ? accessTexts(access, wording) : [];
-  if (users.length === 0 && hasUncheckedUsers) return [...ofAccess, 'users not checked'].join('; ');
-  if (users.length === 0) return ofAccess.join('; ') || (cloudKnowsUsers ? NO_USER : '');
-  const unchecked = hasUncheckedUsers ? '; other users not checked' : '';
+  if (users.length === 0 && hasUncheckedUsers) return [...ofAccess, 'dependents not checked'].join('; ');
+  if (users.length === 0) return ofAccess.join('; ') || (cloudKnowsUsers ? NO_DEPENDENTS : '');
+  const unchecked = hasUncheckedUsers ? '; other dependents not checked' : '';
   return `used by ${userList(users, wording)}${unchecked}`;
 }
 
@@ -51,12 +53,14 @@ function firstOf(names: readonly string[], most = MOST_USERS, total = names.leng
   return named.join(', ') + (total > named.length ? ` and ${total - named.length} more` : '');
 }
 
-/** `has 2 roles, 1 key` and `granted to checkout`. */
+/** `has 2 roles, 1 key`, `granted to checkout`, and who may act as an account by a role on its project or folder. */
 function accessTexts({ roles, keys, grants }: OrphanAccess, wording: Wording): readonly string[] {
   const own = [counted(roles.length, 'role'), counted(keys, 'key')].flat();
+  const [direct, inherited] = [grants.filter((one) => !one.isInherited), grants.filter((one) => one.isInherited)];
   return [
     ...(own.length === 0 ? [] : [`has ${own.join(', ')}`]),
-    ...(grants.length === 0 ? [] : [`granted to ${membersText(grants, wording)}`]),
+    ...(direct.length === 0 ? [] : [`granted to ${membersText(direct, wording)}`]),
+    ...(inherited.length === 0 ? [] : [`usable by ${membersText(inherited, wording)} (inherited role)`]),
   ];
 }
 

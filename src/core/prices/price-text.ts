@@ -29,15 +29,16 @@ export function priceRemarks({ assumes, unpriced }: Price): readonly string[] {
   ];
 }
 
-export function priceText(price: Price): string {
+export function priceText(price: Price, saysList = false): string {
   const { unpriced, monthly, monthly_before: before } = price;
   if (isWithoutFigure(price))
     return monthly === null || before === null ? 'not priced' : `not priced (${unpriced.join(', ')})`;
-  return [`${amountText(price)} a month`, ...priceRemarks(price).map((remark) => `(${remark})`)].join(' ');
+  const remarks = [...(saysList ? ['list price'] : []), ...priceRemarks(price)];
+  return [`${amountText(price)} a month`, ...remarks.map((remark) => `(${remark})`)].join(' ');
 }
 
 /** Empty for an orphan that costs nothing by being there. */
-export function orphanPriceText({ price, isBilledByUse }: Priced): string {
+export function orphanPriceText({ price, isBilledByUse }: Priced, saysList = false): string {
   if (price === undefined) return isBilledByUse ? 'billed by use' : '';
-  return priceText(price);
+  return priceText(price, saysList);
 }

@@ -204,7 +204,9 @@ class NamedRules {
         this.#whyClaimed(one.owned) ??
         this.#whyPartIsClaimed(one) ??
         this.#request.uses.whyUnsearched(one) ??
-        (this.#request.uses.areUsersChecked(one) ? null : 'users not checked, because a list or a read has failed') ??
+        (this.#request.uses.areUsersChecked(one)
+          ? null
+          : 'dependents not checked, because a list or a read has failed') ??
         this.#whyUndeletable(one),
     );
   }

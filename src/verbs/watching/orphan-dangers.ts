@@ -95,14 +95,24 @@ export function withoutListedGrants(entry: UnmanagedEntry, grants: readonly Unco
 function shownDangers(dangers: readonly Danger[], fields: Json, filter: ReportFilter): readonly OrphanDanger[] {
   if (dangers.length > 0) filter.value(fields);
   // A variable may equal a member or a role, and those are always shown.
-  return dangers.map((one) => ('text' in one ? { ...one, text: filter.sentence(one.text) } : described(one)));
+  return dangers.map((one) => {
+    if ('text' in one) return { ...one, text: filter.sentence(one.text) };
+    return 'grant' in one ? { ...described(one), standing: standingText(one.grant) } : described(one);
+  });
 }
+
+const standingText = ({ member, role }: Pick<FieldGrant, 'member' | 'role'>) => `${member} has ${role}`;
 
 function dangerOfGrant(found: UncoveredGrant): OrphanDanger {
   const { resource, member, role, condition, isPublic } = found;
   const kind = isPublic ? 'public-access' : 'role-gained';
   const { text } = described({ kind, grant: { member, role, condition, isPublic, resource: null } });
-  return { kind, text, grant: { resource, member, role, isOrdinary: !isDangerousGrant(found) } };
+  return {
+    kind,
+    text,
+    standing: standingText(found),
+    grant: { resource, member, role, isOrdinary: !isDangerousGrant(found) },
+  };
 }
 
 function distinct(dangers: readonly OrphanDanger[]): readonly OrphanDanger[] {

@@ -1,6 +1,6 @@
 import { compareText, groupBy } from '../../core/graph.ts';
 import { kindNames } from '../graph/drawing.ts';
-import { DANGERS, type DangerHeading, type DangerLine, headingOf } from '../model/danger-kinds.ts';
+import { DANGERS, type DangerHeading, type DangerLine, headingOf, totalOf } from '../model/danger-kinds.ts';
 import type { View } from '../model/view.ts';
 import { plural } from '../model/words.ts';
 import { count } from '../text.ts';
@@ -24,6 +24,7 @@ const MEANINGS: Readonly<Record<DangerHeading, string>> = {
   'protection-off': 'A safeguard no longer applies.',
   move: 'Other grants and policies apply.',
   'role-gained': 'Somebody gets new access.',
+  'role-granted': 'Somebody has this access.',
   'role-lost': 'Somebody loses access.',
   'dropped-field': 'Still live, but not declared.',
   'outside-change': 'Edits by others are overwritten.',
@@ -48,12 +49,12 @@ export function dangersSection({ dangers, sections }: View, rows: Rows, id = 'da
   }
   const kinds = [...groupBy(dangers, headingOf)];
   const tiles = kinds.map(
-    ([kind, { length }]) =>
-      html`<li><a class="tile ${dangerTone(kind)}" href="#${kind}"><b>${length}</b> ${DANGERS[kind].title}</a></li>`,
+    ([kind, members]) =>
+      html`<li><a class="tile ${dangerTone(kind)}" href="#${kind}"><b>${totalOf(members)}</b> ${DANGERS[kind].title}</a></li>`,
   );
   const groups = kinds.map(
     ([kind, members]) => html`<div class="danger ${dangerTone(kind)}" id="${kind}">
-      <div class="sort"><h3><b>${members.length}</b> ${DANGERS[kind].title}</h3><p>${MEANINGS[kind]}</p></div>
+      <div class="sort"><h3><b>${totalOf(members)}</b> ${DANGERS[kind].title}</h3><p>${MEANINGS[kind]}</p></div>
       <ul>${dangerItems(members, rows)}</ul>
     </div>`,
   );

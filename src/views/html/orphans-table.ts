@@ -10,8 +10,14 @@ import { detailElements, filterAttributes } from './entries.ts';
 import { type Content, html, type Markup } from './markup.ts';
 import type { Row, Rows } from './rows.ts';
 
-/** The dangers that rank a resource above the dearest. */
-export const OPEN: readonly DangerHeading[] = ['public-access', 'ssh-keys', 'protection-off'];
+/** The dangers that rank a resource above the dearest, gravest first. */
+export const ACCESS_DANGERS: readonly DangerHeading[] = [
+  'public-access',
+  'role-gained',
+  'role-granted',
+  'ssh-keys',
+  'protection-off',
+];
 
 type Orphan = OrphanCells & { readonly row: Row };
 
@@ -42,11 +48,11 @@ const AGE: Column = {
   cell: ({ age, users }) => age && html`${age.text} <small>${users === null ? 'since' : 'made'} ${age.day}</small>`,
 };
 
-/** "No user found" comes first. Unchecked users, roles and keys come before the first known user. */
+/** "No dependents found" comes first. Unchecked users, roles and keys come before the first known user. */
 const usersWeight = ({ users }: Orphan) => (users?.isNoneFound ? -1 : (users?.all.length ?? 0));
 
 const USERS: Column = {
-  title: 'Users',
+  title: 'Dependents',
   order: 'ascending',
   hasValue: ({ users }) => Boolean(users?.text),
   compare: (a, b) => usersWeight(a) - usersWeight(b),
@@ -64,9 +70,12 @@ export function orphansTable(rows: Rows): Content {
   if (orphans.length === 0) return null;
   const ranks = new Map(COLUMNS.map((column) => [column, ranksBy(column, orphans)]));
   const byPrice = (one: Orphan) => ranks.get(PRICE)?.get(one) ?? orphans.length;
-  const isOpen = ({ row }: Orphan) => Number(row.dangers.some((kind) => OPEN.includes(kind)));
+  const byDanger = ({ row }: Orphan) => {
+    const at = ACCESS_DANGERS.findIndex((heading) => row.dangers.includes(heading));
+    return at === -1 ? ACCESS_DANGERS.length : at;
+  };
   const lines = orphans
-    .toSorted((a, b) => isOpen(b) - isOpen(a) || byPrice(a) - byPrice(b))
+    .toSorted((a, b) => byDanger(a) - byDanger(b) || byPrice(a) - byPrice(b))
     .map((orphan) => {
       const { row } = orphan;
       const cells = COLUMNS.map((column) => {
@@ -83,7 +92,7 @@ export function orphansTable(rows: Rows): Content {
   );
   const titles = new Set(orphans.map(({ row }) => row.section.title));
   return html`<section class="group" id="orphans">
-    <h2>${titles.size === 1 ? [...titles] : 'Orphans'} <span class="count">${orphans.length}</span></h2>
+    <h2>${titles.size === 1 ? [...titles] : 'Orphaned and unmanaged'} <span class="count">${orphans.length}</span></h2>
     <div class="card"><table><thead><tr><th scope="col">Resource</th>${headings}</tr></thead><tbody>${lines}</tbody></table></div>
   </section>`;
 }

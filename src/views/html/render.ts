@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto';
 import { isError } from '../../core/diagnostics.ts';
 import { tally } from '../graph/drawing.ts';
+import { type DangerLine, headingOf } from '../model/danger-kinds.ts';
 import { failureTexts, headlineText, type Line, lineText, type View } from '../model/view.ts';
 import type { RunContext } from '../pipeline/findings.ts';
 import { count } from '../text.ts';
@@ -16,14 +17,12 @@ import { dependenciesSection } from './dependencies.ts';
 import { diagnosticList } from './diagnostics.ts';
 import { otherSection } from './entries.ts';
 import { type Content, html, Markup } from './markup.ts';
-import { OPEN, orphansTable } from './orphans-table.ts';
+import { ACCESS_DANGERS, orphansTable } from './orphans-table.ts';
 import { Rows } from './rows.ts';
 import { treeSection } from './tree.ts';
 
 const STYLE = [PAGE_STYLE, LIST_STYLE, ORPHANS_STYLE, DRAWING_STYLE, MEDIA_STYLE].join('\n');
 
-/** Only the dangers of access stand above the table of orphans. */
-const ABOVE_TABLE = [...OPEN, 'role-gained'];
 const OTHER_DANGERS = 'Further dangers';
 
 /** A browser hashes the text after it has normalised its line ends, which a checkout on Windows may have changed. */
@@ -44,8 +43,9 @@ export function renderHtml(view: View, { command, version }: Pick<RunContext, 'c
   const opening = view.opening ?? [];
   const closing = view.closing.filter((line) => line !== '' && !opening.map(lineText).includes(lineText(line)));
   const hasTable = rows.all.some(({ entry }) => entry.orphan);
-  const first = view.dangers.filter(({ kind }) => !hasTable || ABOVE_TABLE.includes(kind));
-  const later = view.dangers.filter(({ kind }) => hasTable && !ABOVE_TABLE.includes(kind));
+  // Only the dangers of access stand above the table of orphans.
+  const isLater = (danger: DangerLine) => hasTable && !ACCESS_DANGERS.includes(headingOf(danger));
+  const [first, later] = [view.dangers.filter((one) => !isLater(one)), view.dangers.filter(isLater)];
   const parts: readonly (readonly [id: string, title: string, content: Content])[] = [
     ['dangers', 'Dangers', first.length > 0 && dangersSection({ ...view, dangers: first }, rows)],
     titled('errors', 'Errors', diagnosticList(errors, rows)),

@@ -1,5 +1,5 @@
 import { joinHints } from '../../core/command-hints.ts';
-import { type DangerLine, dangerGroups } from '../model/danger-kinds.ts';
+import { type DangerLine, dangerGroups, totalOf } from '../model/danger-kinds.ts';
 import { withStepNames } from '../model/resource-names.ts';
 import { withAbsentAuthorsOnce, withSharedDangersOnce, withSharedLinesOnce } from '../model/shared-sentences.ts';
 import { failureTexts, type Line, lineText, type StepEntry, type View } from '../model/view.ts';
@@ -90,10 +90,6 @@ function dangerLines(dangers: readonly DangerLine[], options: HumanOptions): rea
     const rest = listed.length < members.length ? [`  … and ${total - totalOf(listed)} more: see above`] : [];
     return [heading, ...listed.flatMap((danger) => wrappedDanger(danger, '  ', options)), ...rest];
   });
-}
-
-function totalOf(dangers: readonly DangerLine[]): number {
-  return dangers.reduce((sum, { count = 1 }) => sum + count, 0);
 }
 
 function wrappedDanger(

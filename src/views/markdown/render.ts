@@ -4,7 +4,7 @@ import { groupBy } from '../../core/graph.ts';
 import { diagnosticKey, sortDiagnostics } from '../human/diagnostics.ts';
 import { withSharedDoubtsOnce, withSharedNotesOnce } from '../human/group-by-cause.ts';
 import { entryLines } from '../human/sections.ts';
-import { type DangerLine, dangerGroups } from '../model/danger-kinds.ts';
+import { type DangerLine, dangerGroups, totalOf } from '../model/danger-kinds.ts';
 import {
   changeDetail,
   detailTexts,
@@ -124,7 +124,7 @@ function dangerParts(dangers: readonly DangerLine[]): readonly Part[] {
       ],
       abbreviated: () =>
         tree(members.map(({ parts }) => withShortPath(parts.map(withShortAccounts).map(clipped)))).map(preformatted),
-      frame: (lines) => `#### ⚠️ ${title} (${members.length})\n\n${body(lines)}`,
+      frame: (lines) => `#### ⚠️ ${title} (${totalOf(members)})\n\n${body(lines)}`,
     };
   });
 }

@@ -3,8 +3,11 @@ import type { Hint } from '../../core/command-hints.ts';
 import type { Diagnostic, SourcePosition } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 
-/** A key is `public-access` for programs, but people would take that for access by everybody. */
-export type DangerHeading = DangerKind | 'ssh-keys';
+/**
+ * A key is `public-access` for programs, but people would take that for access by everybody. A grant that a search
+ * finds is `role-gained`, but may be years old.
+ */
+export type DangerHeading = DangerKind | 'ssh-keys' | 'role-granted';
 
 /**
  * `isKept`: it names deletions or grants, so a shortened report cuts it last. `isPlain`: the step's own
@@ -26,6 +29,7 @@ export const DANGERS = {
   'new-code': { title: 'Code deployed outside infra', isKept: true, isPlain: false },
   move: { title: 'Moves', isKept: false, isPlain: true },
   'role-gained': { title: 'Roles gained', isKept: true, isPlain: true },
+  'role-granted': { title: 'Roles granted', isKept: true, isPlain: false },
   'role-lost': { title: 'Roles lost', isKept: true, isPlain: true },
   'dropped-field': { title: 'Dropped fields', isKept: false, isPlain: true },
   'outside-change': { title: 'Outside changes undone', isKept: false, isPlain: false },
@@ -56,7 +60,7 @@ export interface DangerLine {
   readonly halves?: { readonly subject: string; readonly reason: string } | undefined;
   /** The sentence without the contents that have a line of their own, for a short report. */
   readonly brief?: Hint | undefined;
-  /** Of a line that a short report has joined: the number of its dangers, and their resources. */
+  /** Of a line that stands for several dangers: their number, and their resources. */
   readonly count?: number;
   readonly items?: readonly string[];
   /** The step's own line does not say it, so it is listed even among many of its kind. */
@@ -68,6 +72,10 @@ export interface DangerLine {
 }
 
 export const headingOf = ({ kind, heading = kind }: DangerLine): DangerHeading => heading;
+
+export function totalOf(dangers: readonly DangerLine[]): number {
+  return dangers.reduce((sum, { count = 1 }) => sum + count, 0);
+}
 
 export function dangerGroups(dangers: readonly DangerLine[]) {
   return [...groupBy(dangers, headingOf)].map(([heading, members]) => ({ ...DANGERS[heading], members }));

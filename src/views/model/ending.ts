@@ -42,7 +42,7 @@ export function ending(
   return {
     failures: failureWarnings(gaps, verbose),
     summary: `${sentenceOf(summary, gaps)}${unchecked === '' ? '' : ` ${NOT_CHECKED} ${unchecked}.`}`,
-    closing: [...distinct(facts), ...(digest === null ? [] : [`Digest: ${digest}`]), ...nextLines(next)],
+    closing: [...distinctFacts(facts), ...(digest === null ? [] : [`Digest: ${digest}`]), ...nextLines(next)],
   };
 }
 
@@ -94,6 +94,12 @@ function nextLines(next: readonly NextStep[]): readonly Line[] {
     label,
     ...distinct(steps.flatMap(({ lines = [] }) => lines)),
   ]);
+}
+
+/** An indented line is an item below the line before it, and two lists may have the same item. */
+function distinctFacts(facts: readonly Line[]): readonly Line[] {
+  const texts = facts.map(lineText);
+  return facts.filter((_, at) => texts[at]?.startsWith(' ') || texts.indexOf(texts[at] ?? '') === at);
 }
 
 function distinct(lines: readonly Line[]): readonly Line[] {

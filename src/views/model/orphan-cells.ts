@@ -1,6 +1,6 @@
 // An orphan as a row of a page's table: each cell's words, and the value by which it sorts.
 import type { UnmanagedEntry } from '../../core/documents/authors-and-unmanaged.ts';
-import { labelsText, NO_USER, usersText, userText } from '../../core/documents/unmanaged-line.ts';
+import { labelsText, NO_DEPENDENTS, usersText, userText } from '../../core/documents/unmanaged-line.ts';
 import type { Priced } from '../../core/prices/price.ts';
 import { amountText, isWithoutFigure, orphanPriceText, priceRemarks } from '../../core/prices/price-text.ts';
 import { count, escapeText } from '../text.ts';
@@ -36,7 +36,7 @@ export function unmanagedCells(resource: UnmanagedEntry, now: number): OrphanCel
     users: {
       text: escapeText(text),
       all: (used_by ?? []).map((user) => escapeText(userText(user))),
-      isNoneFound: text === NO_USER,
+      isNoneFound: text === NO_DEPENDENTS,
     },
   };
 }

@@ -1,7 +1,7 @@
 // A sentence that is true of many findings is said once.
 import { groupBy } from '../../core/graph.ts';
 import { ABSENT_AUTHORS } from './authors.ts';
-import type { DangerLine } from './danger-kinds.ts';
+import { type DangerLine, totalOf } from './danger-kinds.ts';
 import type { EntryDetail } from './details.ts';
 import type { Entry, Section, View } from './view.ts';
 
@@ -14,7 +14,7 @@ export function withSharedDangersOnce(dangers: readonly DangerLine[]): readonly 
     const [first] = members;
     if (first === undefined || members.length < MANY) return members;
     const text = `${first.text}: ${members.map(({ shortName }) => shortName).join(', ')}`;
-    return { ...first, name: `${members.length} resources`, text, sentence: text, count: members.length };
+    return { ...first, name: `${members.length} resources`, text, sentence: text, count: totalOf(members) };
   });
 }
 

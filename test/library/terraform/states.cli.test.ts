@@ -9,7 +9,7 @@ import { having, openShop, SHOP } from '../support/topic-states.ts';
 
 const [DRIFT, ORPHANS] = ['drift --from-terraform tf', 'orphans --unmanaged --from-terraform tf'];
 const VERSION_3 = '{"version":3,"modules":[]}';
-const WARNING = /Terraform may own.*tf\/old\/x\.tfstate.*Live, and in no state/s;
+const WARNING = /Terraform may own.*tf\/old\/x\.tfstate.*Unmanaged \(/s;
 const shop = rewinding(openShop);
 
 async function withOldState(old: string, topics = 'a') {

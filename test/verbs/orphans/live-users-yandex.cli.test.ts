@@ -56,8 +56,8 @@ test("a function's version, a federated credential and a grant are users, which 
   expect(text).toMatch(/\(token\) [^:]*used by serverless_function\/hook/);
   expect(text).toMatch(/\(reader\) [^:]*has 1 role/);
   expect(text).toContain('(idle)');
-  expect(text).not.toMatch(/\(idle\) [^:]*(no user found|users not checked)/);
-  expect(text).not.toMatch(/\(hook\) [^:]*no user found/);
+  expect(text).not.toMatch(/\(idle\) [^:]*(no dependents found|dependents not checked)/);
+  expect(text).not.toMatch(/\(hook\) [^:]*no dependents found/);
 
   cloud.fake.addFaults({
     match: 'serverless function version list',
@@ -101,7 +101,7 @@ test("a container of another searched folder uses its image's registry and its a
     `resource-manager folder add-access-binding --id ${FOLDER} --role iam.serviceAccounts.user --subject serviceAccount:${runner.id}`,
   ).catch((error) => expect(String(error)).toContain('done'));
   expect(flat((await cloud.run(ORPHANS.split(' '))).stdout)).toMatch(
-    new RegExp(`${caller.id} \\(caller\\) [^:]*granted to runner`),
+    new RegExp(`${caller.id} \\(caller\\) [^:]*usable by runner \\(inherited role\\)`),
   );
 
   cloud.fake.addFaults({

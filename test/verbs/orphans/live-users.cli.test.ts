@@ -220,7 +220,7 @@ test('without the asset search a clean-up takes nothing, and a closed region is 
   expect((await cloud.report(ORPHANS))['unmanaged']).toContainEqual(
     expect.objectContaining({ urn: spare, used_by: [] }),
   );
-  expect(await textOf(cloud)).not.toMatch(/topics\/spare [^:]*(no user found|users not checked)/);
+  expect(await textOf(cloud)).not.toMatch(/topics\/spare [^:]*(no dependents found|dependents not checked)/);
   const { file, reasons } = await cleanUp(cloud, [spare]);
   expect(file).toBeNull();
   expect(reasons).toContain('gcloud services enable cloudasset.googleapis.com --project=acme-shop');
@@ -253,7 +253,7 @@ test('the machines of a manager are not its users, and go with it', async () => 
   const report = await cloud.report(ORPHANS);
   expect(usersIn(report)).toEqual({ base: 'web' });
   expect((await cleanUp(cloud, urnIn(report, 'base', 'web'))).file?.match(/action: .*/g)).toHaveLength(2);
-  expect(await textOf(cloud)).not.toMatch(/clusters\/apps [^:]*no user found/);
+  expect(await textOf(cloud)).not.toMatch(/clusters\/apps [^:]*no dependents found/);
 });
 
 const granted = rewinding(async () => {
@@ -401,8 +401,8 @@ test("an account's grant on the project holds no account, and is named unless it
     [SHOP]: policy('roles/iam.serviceAccountUser', deployer, ...agents),
   });
   const text = await textOf(cloud);
-  expect(text).toMatch(/runner@\S+ [^:]*granted to deployer(?!,)/);
-  expect(text.match(/granted to/g)).toHaveLength(1);
+  expect(text).toMatch(/runner@\S+ [^:]*usable by deployer \(inherited role\)/);
+  expect(text.match(/granted to|usable by/g)).toHaveLength(1);
   const { file } = await cleanUp(cloud, urnIn(await cloud.report(ORPHANS), email('runner')));
   expect(file?.match(/Grants .*/g)).toEqual([`Grants roles/iam.serviceAccountUser to ${deployer} on ${SHOP}`]);
 });
@@ -413,6 +413,6 @@ test.each([email('deployer'), 'forge', email('target')])(
     const { cloud, report } = await granted();
     const { reasons } = await cleanUp(cloud, urnIn(report, id));
     expect(reasons).toContain('used by a grant');
-    expect(reasons).not.toContain('could go too');
+    expect(reasons).not.toMatch(/could go too|dependents too/);
   },
 );

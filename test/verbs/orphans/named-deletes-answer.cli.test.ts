@@ -33,7 +33,7 @@ test('the text has only the answer, and JSON, a page and -v keep the whole repor
   const { stdout, code } = await cloud.run(lineOf([urn], ' --out x.json --out x.html').split(' '));
   expect(code).toBe(2);
   expect(stdout).toMatch(
-    /To be deleted \(1\)\n.*disks\/data\n.*\$340 a month.*1 to delete\..*of these: \$340.*unseen.*infra plan x.yaml/s,
+    /To be deleted \(1\)\n.*disks\/data\n.*\$340 a month \(list price\).*1 to delete\..*unseen.*infra plan x.yaml/s,
   );
   expect(stdout).not.toMatch(/another|topics\/old|left out/);
   for (const file of ['x.json', 'x.html']) expect(cloud.readText(file)).toContain('another');

@@ -88,7 +88,7 @@ test('keeps what a step uses that was never applied', async () => {
 test('keeps a resource whose users were not checked', async () => {
   const { cloud } = await shop();
   cloud.deny('serviceAccounts');
-  await expectKept(cloud, OLD, 'users not checked');
+  await expectKept(cloud, OLD, 'dependents not checked');
 });
 
 test("keeps an instance that contains a stack's database", async () => {

@@ -147,7 +147,7 @@ it('streams one line per orphan, and reports in Markdown and in text', async () 
   const events = linesOf(ended.stdout).map((line) => eventSchema.parse(JSON.parse(line)));
   expect(events.map(({ type }) => type)).toEqual(['version', 'orphan_result', 'orphan_result', 'summary']);
   expect(cloud.readText('orphans.md')).toContain('### Orphans (2) in stack <code>prod</code>');
-  expect(cloud.readText('orphans.txt')).toContain('2 orphans.');
+  expect(cloud.readText('orphans.txt')).toContain('2 orphaned.');
 });
 
 it("--grants lists grants without a fact, except those of Google's service agents", async () => {

@@ -16,7 +16,7 @@ test('orphans lists those of each stack', async () => {
   stacks.writeWorkflow([PROJECT, topic('events')]);
   expect((await stacks.cloud.json('orphans --all')).orphans.map(stackAndName)).toEqual(['dev old', 'prod old']);
   expect(await stacks.runFlat('orphans --all --unmanaged')).toMatchObject(
-    ended(2, 'dev: 1 orphan org: 0 orphans prod: 1 orphan'),
+    ended(2, 'dev: 1 orphaned org: 0 orphaned prod: 1 orphaned'),
   );
   expect(await stacks.runFlat('orphans --all --plan-destroy x.yaml')).toMatchObject(ended(3, 'one stack at a time'));
 });
@@ -27,7 +27,7 @@ test('a report of unmanaged resources does not end in a count of no orphans', as
   await stacks.cloud.outOfBand('PUT', '/v1/projects/acme-prod/topics/by-hand', {});
   const { output } = await stacks.runFlat('orphans --all --unmanaged');
   expect(output).toContain('by-hand');
-  expect(output).not.toContain('0 orphans');
+  expect(output).not.toContain('0 orphaned');
 });
 
 test('orphans needs no published output for a stack that owns nothing', async () => {
@@ -45,7 +45,7 @@ test('orphans needs no published output for a stack that owns nothing', async ()
   expect(await stacks.runFlat('orphans --all')).toMatchObject({ code: 0 });
   await stacks.confirmFlat('apply --all');
   await stacks.confirmFlat('destroy --all');
-  expect(await stacks.runFlat('orphans --all --unmanaged')).toMatchObject(ended(0, 'dev: 0 orphans'));
+  expect(await stacks.runFlat('orphans --all --unmanaged')).toMatchObject(ended(0, 'No orphans'));
 });
 
 test('orphans does not guess at a stack that owns resources and lacks an output', async () => {
@@ -62,10 +62,10 @@ test("the advice on orphans keeps the run's stack and selection, and offers no p
   await stacks.confirmFlat('apply --all');
   stacks.writeWorkflow([PROJECT]);
   const { stdout } = await cloud.run(['orphans', '--stack', 'prod', '--target', 'old']);
-  expect(stdout).toContain('To keep one:\n  infra forget STEP --stack prod');
-  await cloud.confirm(`apply ${/To delete these:\s+infra plan (.*)/.exec(stdout)?.[1]}`);
+  expect(stdout).toContain('To keep it, and stop managing it:\n  infra forget old --stack prod');
+  await cloud.confirm(`apply ${/To delete it:\s+infra plan (.*)/.exec(stdout)?.[1]}`);
   expect((await cloud.json('orphans --all')).orphans.map(stackAndName)).toEqual(['dev old', 'dev older', 'prod older']);
 
   stacks.writeWorkflow([PROJECT], { metadata: { name: 'renamed' } });
-  expect(await stacks.runFlat('orphans --stack prod')).toMatchObject(ended(2, 'To delete these, add --plan-destroy'));
+  expect(await stacks.runFlat('orphans --stack prod')).toMatchObject(ended(2, 'To delete it, add: --plan-destroy'));
 });

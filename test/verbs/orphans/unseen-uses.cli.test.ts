@@ -27,14 +27,14 @@ async function written(cloud: AnyCloud, ...urns: readonly string[]) {
 
 const deletes = ({ emulator }: Cloud) => emulator.requests.filter(({ method }) => method === 'DELETE');
 
-test('"no user found" is said only where the cloud knows the users, in each format', async () => {
+test('"no dependents found" is said only where the cloud knows the users, in each format', async () => {
   const cloud = await openShop([ORDERS]);
   const leave = leaving(cloud);
   await Promise.all([leave.bucket('acme-old'), leave.topic('spare'), leave.sql('old')]);
   const claims = async (format: string) => {
     const { stdout } = await cloud.run(['orphans', 'playbook.yaml', '--unmanaged', '--format', format]);
     expect(stdout).toContain('acme-old');
-    return flat(stdout).split('no user found').length - 1;
+    return flat(stdout).split('no dependents found').length - 1;
   };
   for (const format of ['human', 'markdown', 'html']) expect(await claims(format)).toBe(0);
   await Promise.all([leave.disk('old'), leave.compute(GLOBAL, 'addresses', 'old')]);
@@ -186,7 +186,7 @@ test('on Yandex, the way to delete an unmanaged secret has the warning too', asy
     await yc.run([...line.split(' '), '--folder-id', FOLDER], 20);
   const search = ['orphans', 'playbook.yaml', '--unmanaged'];
   const { stdout: report } = await cloud.run(search);
-  expect(report).toMatch(/destroy --include-found.*\n.*take its access away, and wait a week/);
+  expect(report).toMatch(/destroy --include-found.*take its access away, and wait a week/);
   const [urn = ''] = /yandex:lockbox\S+/.exec(report) ?? [];
   const answer = flat((await cloud.run([...search, '--plan-destroy', 'clean-up.yaml', '--target', urn])).stdout);
   expect(answer).toContain(`on folder ${FOLDER}: app (${id}): lockbox.payloadViewer `);

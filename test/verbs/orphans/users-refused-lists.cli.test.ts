@@ -38,7 +38,7 @@ test.each([
     report.unmanaged.map(({ urn }: { urn: string }) => urn),
   );
   expect(file).toContain(stray.replace(/.*:/, ''));
-  expect(reasons.match(/users not checked/g) ?? []).toHaveLength(held.length);
+  expect(reasons.match(/dependents not checked/g) ?? []).toHaveLength(held.length);
 });
 
 test.each(['/sinks', 'hmacKeys|/functions'])('any other refused list holds everything: %s', async (path) => {

@@ -25,7 +25,7 @@ test('a line has the telling fields, the age, three labels without free text, an
   await machine('vm');
   await byHand(cloud, 'bob', `POST compute compute/v1/${ZONE}/instances/vm/stop`);
   const { stdout } = await cloud.run(ORPHANS.split(' '));
-  expect(stdout).toMatch(/2000 GB pd-ssd; made [\d-]{10}; owner=bob, a=\*\*\*redacted\*\*\*, b; no user found\n/);
+  expect(stdout).toMatch(/2000 GB pd-ssd; made [\d-]{10}; owner=bob, a=\*\*\*redacted\*\*\*, b; no dependents found\n/);
   expect(stdout).toMatch(/e2-standard-2, stopped; made [\d-]{10}\n/);
   expectExit(await cloud.run(printedImport(stdout)), 0);
 });
@@ -253,7 +253,7 @@ test('after a failed read in the project, users are not checked', async () => {
   await subscription('hidden', 'old');
   cloud.deny('subscriptions/hidden');
   expect(usersIn(await cloud.report(ORPHANS))).toMatchObject({ old: 'not checked' });
-  expect((await cloud.run(ORPHANS.split(' '))).stdout).toMatch(/topics\/old\n +users not checked\n/);
+  expect((await cloud.run(ORPHANS.split(' '))).stdout).toMatch(/topics\/old\n +dependents not checked\n/);
 });
 
 test.each([
@@ -277,7 +277,7 @@ test('--from needs neither a playbook nor a state, and names the log', async () 
   const line = `orphans --unmanaged --from ${SHOP} --credential reader --endpoint ${cloud.emulator.url}`.split(' ');
   rmSync(`${cloud.folder}/playbook.yaml`);
   const { stdout } = await cloud.run(line);
-  expect(stdout).toMatch(/knew of no state.*eventlog\.jsonl/s);
+  expect(stdout).toMatch(/No Terraform state was read.*eventlog\.jsonl/s);
   expect(stdout).not.toContain('topics/orders');
   expect((await cloud.report(line.join(' '))).diagnostics).toMatchObject([
     { code: 'NO_STATE_READ', severity: 'note', detail: expect.stringContaining('eventlog.jsonl') },
@@ -303,7 +303,7 @@ test('on Yandex Cloud a resource has its line, and goes by the printed way throu
     '--target',
     unmanaged[0].urn,
   ]);
-  expect(stdout).toMatch(/50 GB network-hdd; made [\d-]{10}; owner=bob; no user found/);
+  expect(stdout).toMatch(/50 GB network-hdd; made [\d-]{10}; owner=bob; no dependents found/);
   expect(stdout).toMatch(/\(old\)\n.*used by subnet\/stray/);
   expect(stdout).toMatch(/import it first.*x.yaml was not written/s);
   expectExit(await cloud.run([...printedImport(stdout), '--out', 'found.yaml']), 0);

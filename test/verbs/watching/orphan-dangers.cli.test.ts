@@ -140,7 +140,7 @@ test('the issue has the dangers each night, and the next steps', async () => {
   expect((await night('orphans')).told).toEqual([expect.stringMatching(loud)]);
   expect((await night('orphans')).told).toEqual([]);
   expect(readable(forge.issues[0]?.body)).toMatch(loud);
-  expect(readable(forge.issues[0]?.body)).toMatch(/ingress; made [\d-]+<.*users not checked/s);
+  expect(readable(forge.issues[0]?.body)).toMatch(/ingress; made [\d-]+<.*dependents not checked/s);
 });
 
 test.each(['', 'data'])("a hand-made machine's boot disk %j is no second orphan", async (diskName) => {

@@ -71,7 +71,7 @@ test.each(['array', 'object'] as const)(
       { urn: `yandex:iam:iam_service_account_api_key:${FOLDER}/${id}`, summary: `of the service account ${account}` },
     ]);
     expect(JSON.stringify(found)).not.toContain('Zq9_Kx');
-    expect((await cloud.run(ORPHANS.split(' '))).stdout).not.toContain('To delete some');
+    expect((await cloud.run(ORPHANS.split(' '))).stdout).not.toContain('To delete');
 
     cloud.writeText('tf.json', stateText({ 'yandex_iam_service_account_api_key.app': { id } }));
     expect(await cloud.report(`${ORPHANS} --from-terraform tf.json`)).toMatchObject({ unmanaged: [] });

@@ -65,7 +65,7 @@ test('one search finds what nobody owns, and a live read drops what is gone', as
     1, 1, 0,
   ]);
   const { stdout } = await cloud.run(['orphans', 'playbook.yaml', '--unmanaged', '-v']);
-  expect(stdout).toContain('\n2 unmanaged resources. 7 of 9 resources are managed');
+  expect(stdout).toContain('\n2 unmanaged, 7 managed');
   expect(stdout).toContain('global/networks/default');
 
   cloud.writeText('infra.yaml', 'ignore: [{ urn: "google:sqladmin:*", reason: a trial }]');

@@ -178,10 +178,10 @@ describe('the page of 200 orphans', () => {
   const ids = (page: Page) => page.locator('#orphans tbody tr:visible code b').allTextContents();
   const sortBy = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
 
-  it('begins with the total and the warning, and ranks only an open resource above the dearest', async () => {
+  it('begins with the worst and has the total below it, and ranks only an open resource above the dearest', async () => {
     const page = await open(await manyOrphans(), { javaScriptEnabled: false });
     expect(await page.locator('header').textContent()).toMatch(
-      /List price: \$19,\d{3} a month.*may use a resource unseen/s,
+      /Look first at b\/acme-public \(public\).*List price: \$19,\d{3} a month/s,
     );
     expect(await page.locator('#next').textContent()).not.toMatch(/List price|unseen/);
     const all = await ids(page);
@@ -190,7 +190,7 @@ describe('the page of 200 orphans', () => {
     expect(await page.locator('#dangers').textContent()).not.toContain('acme-shared');
     expect(await page.locator('#orphans tr', { hasText: 'acme-shared' }).textContent()).toContain('1 grant');
     expect((await page.locator('#orphans thead').allInnerTexts()).join().replace(/\s+/g, ' ').trim()).toBe(
-      'Resource Price Age Users',
+      'Resource Price Age Dependents',
     );
   });
 
@@ -213,9 +213,9 @@ describe('the page of 200 orphans', () => {
 
     // Equals keep the order that they had.
     await sortBy(page, 'Price');
-    await sortBy(page, 'Users');
-    expect(await page.locator('#orphans tbody tr').first().textContent()).toMatch(/disk-150.*no user found/s);
-    await sortBy(page, 'Users');
+    await sortBy(page, 'Dependents');
+    expect(await page.locator('#orphans tbody tr').first().textContent()).toMatch(/disk-150.*no dependents found/s);
+    await sortBy(page, 'Dependents');
     expect((await ids(page))[0]).toBe('topic-1');
     expect(await page.locator('[aria-sort]').count()).toBe(1);
 

@@ -102,7 +102,9 @@ test('a warning names other resources by their steps, and its command works as i
   const [, command = ''] = /infra (forget orders(?: --\w+ \S+)*)/.exec(text) ?? [];
   expect(await printed(cloud, command)).toContain(`orders: ${ORDERS}`);
   expect(JSON.stringify(await cloud.report('plan playbook.yaml --prune'))).toContain('infra forget google:pubsub');
-  expect(await printed(cloud, 'orphans playbook.yaml')).toMatch(/ orders: Pub\/Sub topic "\S+" since \S+Z 1 orphan/);
+  expect(await printed(cloud, 'orphans playbook.yaml')).toMatch(
+    / orders: Pub\/Sub topic "\S+" managed since [\d-]+ 1 orphaned/,
+  );
 });
 
 test('a command keeps the URN where the step now means another resource', async () => {

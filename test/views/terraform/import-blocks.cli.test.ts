@@ -14,7 +14,7 @@ test('a .tf file has the blocks, and stdout the usual report', async () => {
   const cloud = await shop();
   const { code, stdout } = await beside(cloud, `${ORPHANS} --out imports.tf`);
   const written = readFileSync(join(cloud.folder, 'imports.tf'), 'utf8');
-  expect([code, stdout]).toEqual([2, expect.stringContaining('2 unmanaged resources')]);
+  expect([code, stdout]).toEqual([2, expect.stringContaining('2 unmanaged, ')]);
   expect(written).toContain(`import {\n  to = google_pubsub_topic.stray_fadc4524\n  id = "${SHOP}/topics/stray"\n}\n`);
   expect(await beside(cloud, BLOCKS)).toMatchObject({ code: 2, stdout: written });
   const asJson = await beside(cloud, `${ORPHANS} --out again.tf --format json`);

@@ -25,7 +25,7 @@ test('a finding of 0.11.0 that its maker lists ends in silence, and one that onl
   forge.post(forge.issues, readFileSync(new URL('yandex-issue-of-0.11.0.txt', import.meta.url), 'utf8'));
   expect(await night('orphans')).toEqual({ code: 0, told: [] });
   expect(readable(forge.issues[0]?.body).match(/stray|connection-/g)).toEqual(['stray']);
-  expect(readable(forge.issues[0]?.body)).toContain('billed by use; users not checked');
+  expect(readable(forge.issues[0]?.body)).toContain('billed by use; dependents not checked');
 
   const [id, cluster_id] = ['cl1group000000000001', 'c9qspark000000000001'];
   plant(cloud, 'dataproc cluster', { id: cluster_id });

@@ -63,7 +63,7 @@ function stackWords(owners: readonly string[], ofRun: readonly string[]): readon
   return stack === UNSCOPED ? [] : ['--stack', stack];
 }
 
-/** The commands that delete the report's orphans, or give one up. */
+/** The commands that delete the report's orphans, or stop managing one. */
 function orphanCommands(run: OpenedCall, { orphans, gaps = [] }: OrphansReport, model: OwnershipModel) {
   const isPrunable = [...run.byStack].every(([stack, playbooks]) => {
     const names = playbooks.flatMap(({ playbook }) => playbooksIn(playbook)).map(({ name }) => name);
@@ -73,12 +73,14 @@ function orphanCommands(run: OpenedCall, { orphans, gaps = [] }: OrphansReport, 
   const isNarrowed = gaps.some(({ reason }) => reason === 'unselected_resources');
   const targets = isNarrowed ? orphans.flatMap(({ urn }) => ['--target', urn]) : [];
   const pruning = prunesByDefault(run.opened) ? [] : ['--prune'];
+  const only = orphans.length === 1 ? orphans[0] : undefined;
   const stackWords = hasSeveralStacks(run.flags)
-    ? ['--stack', { placeholder: 'STACK' }]
+    ? ['--stack', only?.stack ?? { placeholder: 'STACK' }]
     : flagWords(run.flags, 'stack');
+  const operand = only && (run.listener.names?.operandOf(only.urn, 'forget', only.stack) ?? only.urn);
   return {
     prune: isPrunable ? completeCommands(run, infra('plan', ...pruning, ...targets)) : null,
-    forget: completeCommands(run, infra('forget', { placeholder: 'STEP' }, ...stackWords)),
+    forget: completeCommands(run, infra('forget', operand ?? { placeholder: 'STEP' }, ...stackWords)),
   };
 }
 

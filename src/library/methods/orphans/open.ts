@@ -79,7 +79,7 @@ export async function openWithoutPlaybook(call: Call): Promise<OpenedCall> {
 }
 
 function noStateRead(log: string): Diagnostic {
-  const detail = `infra knew of no state of Terraform (--from-terraform names them), and read the event log ${log}.`;
+  const detail = `No Terraform state was read (--from-terraform), only the event log ${log}.`;
   return diagnostic('NO_STATE_READ', detail);
 }
 

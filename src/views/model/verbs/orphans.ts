@@ -1,4 +1,3 @@
-import { ranked } from '../../../core/changes/dangers.ts';
 import { type Hint, hintText } from '../../../core/command-hints.ts';
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { KINDS_WITHOUT_ASSETS } from '../../../core/documents/inventory.ts';
@@ -10,16 +9,18 @@ import {
 } from '../../../core/documents/reports.ts';
 import type { Gap } from '../../../core/documents/unchecked-reasons.ts';
 import { UNSEEN_USERS } from '../../../core/documents/unmanaged-line.ts';
-import { orphanPriceText } from '../../../core/prices/price-text.ts';
+import { countedPrices, type PricedEntry } from '../../../core/prices/price.ts';
+import { isWithoutFigure, orphanPriceText } from '../../../core/prices/price-text.ts';
 import { shellCommand } from '../../shell.ts';
 import { count, escapeHint, escapeText } from '../../text.ts';
 import { authorTexts, briefAuthor } from '../authors.ts';
+import { type AllClear, type Ending, ending, headlineVerdict, type NextStep } from '../ending.ts';
+import { gapText } from '../gap-words.ts';
 import { agedCells, pricedCells } from '../orphan-cells.ts';
 import { priceLines } from '../prices.ts';
 import { namedEntry, namedText, nameOf } from '../resource-names.ts';
 import { urnResource } from '../resources.ts';
 import { stackLine, stacksOf } from '../stacks.ts';
-import { gapText, verdictLine } from '../verdict-line.ts';
 import {
   type Detail,
   type Entry,
@@ -32,18 +33,25 @@ import {
   view,
 } from '../view.ts';
 import { dangerousGrantLines, grantsSection } from '../watching/grants.ts';
-import { acceptGrantsLines, revokeGrantsLines } from '../watching/ignore-entries.ts';
+import { acceptGrantsSteps, revokeGrantsSteps } from '../watching/ignore-entries.ts';
 import {
-  leftOutOfSearch,
+  DELETE_AFTER_IMPORT,
+  idleVolumeLines,
+  importSteps,
+  KEEP_WATCHING,
   leftOutSections,
-  managedText,
+  searchCounts,
   unmanagedEntry,
   unmanagedSection,
   unmanagedWaysOut,
-  WAIT_A_WEEK,
 } from '../watching/unmanaged.ts';
-import { isPublicResource, ordinaryGrantsLines, unmanagedDangerLines } from '../watching/unmanaged-dangers.ts';
-import { worstLine } from '../watching/worst-findings.ts';
+import {
+  isPublicResource,
+  ordinaryGrantsLines,
+  rankedDangers,
+  unmanagedDangerLines,
+} from '../watching/unmanaged-dangers.ts';
+import { worstCounts, worstOrphans } from '../watching/worst-orphans.ts';
 import { targetWords } from '../words.ts';
 
 /** The playbook that `--plan-destroy` wrote. */
@@ -58,40 +66,35 @@ export interface WrittenRemoval {
   readonly named?: readonly string[];
 }
 
-interface OrphansDetail extends Partial<Detail> {
+export interface OrphansDetail extends Partial<Detail> {
   readonly now?: number;
   /** The run has `--known`, or is a nightly job. */
   readonly isWatched?: boolean;
+  /** The report has only what is new since an earlier one. */
+  readonly isNews?: boolean;
 }
 
-export function orphansView(
-  report: OrphansReport,
-  removal: WrittenRemoval | null,
-  { verbose = false, now = 0, names: steps, isWatched = false }: OrphansDetail = {},
-): View {
+export function orphansView(report: OrphansReport, removal: WrittenRemoval | null, detail: OrphansDetail = {}): View {
+  const { verbose = false, now = 0, names: steps, isNews = false } = detail;
   const { orphans, grants, unmanaged, diagnostics } = report;
   const { noun, names } = stacksOf(report) ?? { noun: 'stack', names: '' };
-  const orphansOf = (name: string) => count(orphans.filter(({ stack }) => stack === name).length, 'orphan');
-  // Unmanaged resources belong to no stack, and each stack's "0 orphans" would read as an all-clear.
-  const isOnlyUnmanaged = orphans.length === 0 && Boolean(unmanaged?.resources.length);
   const states = count(report.states?.length ?? 0, 'Terraform state');
   const place = report.byLogAlone ? `in ${escapeText(report.byLogAlone.scope)}` : `beside ${states}`;
   const subject = hasNoStack(report) ? `Unmanaged resources ${place}` : `Orphans of ${noun} ${names}`;
   const found = unmanaged?.resources ?? [];
-  const total = priceLines([...orphans, ...found]);
-  const isShort = steps?.showsUrns === false;
-  const isNewsOfGrants = isWatched && grants.length > 0 && found.length === 0;
-  const ofStacks = ownedSections(report, now, steps);
+  const hasOnlyPrice = isOnlyPrice([...orphans, ...found], detail);
+  const ofStacks = ownedSections(report, { now, hasOnlyPrice }, steps);
   const doubts = list('Warning: Terraform may own some of the findings below', 'warning', doubtsOf(report));
   const ofGrants = grantsSection(grants, now, hasNoStack(report) && !report.byLogAlone, steps);
-  const ofSearch = unmanagedSection(found, { isShort, now, hasStates: 'states' in report });
+  const ofSearch = unmanagedSection(found, { isShort: steps?.showsUrns === false, now, hasOnlyPrice });
+  const dangers = [...dangerousGrantLines(grants, now, steps), ...unmanagedDangerLines(found, steps === undefined)];
   return view({
     title: `${subject} on ${targetWords(report.target)}`,
     headline: hasNoStack(report)
       ? [headlineOf(report), ` ${place}`]
       : [headlineOf(report), ` in ${noun} `, { code: names }],
-    dangers: ranked([...dangerousGrantLines(grants, now, steps), ...unmanagedDangerLines(found, steps === undefined)]),
-    worst: worstLine({ grants, unmanaged: found }),
+    dangers: rankedDangers(dangers, isNews || steps === undefined),
+    worst: worstOrphans(report),
     sections: [
       ...(found.some(isPublicResource)
         ? [doubts, ofSearch, ofGrants, ...ofStacks]
@@ -100,31 +103,63 @@ export function orphansView(
     ],
     resources: () => orphans.map(({ urn, last_desired }) => urnResource(urn, last_desired)),
     diagnostics: diagnostics.filter((one) => !isInClosingLines(one)),
-    summary: verdictLine(summaryLine(report), verbose ? orphansGaps(report) : shortGaps(report), { verbose }),
-    opening: orphans.length > 0 || unmanaged?.resources.length ? [...total, { warning: UNSEEN_USERS }] : [],
-    closing: [
-      ...(isOnlyUnmanaged ? [] : (report.stacks ?? [])).map((stack) => stackLine(stack, orphansOf(stack))),
-      ...total,
-      ...(unmanaged === undefined || isNewsOfGrants ? [] : leftOutOfSearch(unmanaged, verbose)),
-      ...(isShort && !verbose ? ordinaryGrantsLines(found) : []),
-      ...noStateLines(report),
-      ...(unmanaged?.resources.length ? [UNSEEN_USERS] : []),
-      ...(removal === null
-        ? new Set([...revokeGrantsLines(grants), ...waysOut(report, isWatched), ...acceptGrantsLines(report)])
-        : removalLines(report, removal, steps)),
-    ],
+    opening: totalLines([...orphans, ...found], detail),
+    ...ending(orphansEnding(report, removal, detail), { verbose }),
   });
 }
 
-function ownedSections(report: OrphansReport, now: number, steps: ResourceNames | undefined): readonly EntrySection[] {
+export function orphansEnding(report: OrphansReport, removal: WrittenRemoval | null, detail: OrphansDetail): Ending {
+  const { verbose = false, names, isWatched = false } = detail;
+  const { orphans, grants, unmanaged, stacks = [] } = report;
+  const found = unmanaged?.resources ?? [];
+  const orphansOf = (name: string) => `${orphans.filter(({ stack }) => stack === name).length} orphaned`;
+  const isNewsOfGrants = isWatched && grants.length > 0 && found.length === 0;
+  return {
+    summary: summaryOf(report, verbose),
+    gaps: verbose ? orphansGaps(report) : shortGaps(report),
+    facts: [
+      ...(orphans.length === 0 ? [] : stacks.map((stack) => stackLine(stack, orphansOf(stack)))),
+      ...totalLines([...orphans, ...found], detail),
+      ...(unmanaged === undefined || isNewsOfGrants ? [] : idleVolumeLines(unmanaged)),
+      ...(names?.showsUrns === false && !verbose ? ordinaryGrantsLines(found) : []),
+      ...(found.length === 0 ? [] : noStateLines(report)),
+      ...(removal === null ? [] : removalFacts(report, removal, names)),
+    ],
+    next:
+      removal === null
+        ? [...revokeGrantsSteps(grants), ...waysOut(report, isWatched), ...acceptGrantsSteps(report)]
+        : removalSteps(report, removal),
+  };
+}
+
+/** A total of one price would repeat its entry. */
+function isOnlyPrice(entries: readonly PricedEntry[], { verbose }: OrphansDetail): boolean {
+  const [only, ...others] = countedPrices(entries);
+  return !verbose && only !== undefined && others.length === 0 && !isWithoutFigure(only);
+}
+
+function totalLines(entries: readonly PricedEntry[], detail: OrphansDetail): readonly string[] {
+  return isOnlyPrice(entries, detail) ? [] : priceLines(entries);
+}
+
+interface EntryWording {
+  readonly now: number;
+  readonly hasOnlyPrice: boolean;
+}
+
+function ownedSections(
+  report: OrphansReport,
+  wording: EntryWording,
+  steps: ResourceNames | undefined,
+): readonly EntrySection[] {
   const { orphans, conflicts, aliases } = report;
   return [
     list(
-      'Owned, and declared by no playbook',
+      'Orphaned: no longer in a playbook',
       'bold',
       orphans.map((orphan) =>
         namedEntry(steps, orphan, {
-          ...orphanEntry(orphan, now, steps?.showsUrns ?? true),
+          ...orphanEntry(orphan, wording, steps?.showsUrns ?? true),
           text: report.stacks ? `(stack ${escapeText(orphan.stack)})` : '',
         }),
       ),
@@ -143,78 +178,77 @@ function ownedSections(report: OrphansReport, now: number, steps: ResourceNames 
 
 /** The answer to `--plan-destroy` with named resources: what goes, what stays, and why. The rest of the search is left out. */
 export function namedRemovalView(report: OrphansReport, removal: WrittenRemoval, detail: Detail, now: number): View {
-  const { file, steps, kept, named } = removal;
+  const { steps, kept, named } = removal;
   const [going, staying] = [new Set<string | null>(named), new Set(kept.map(({ urn }) => urn))];
   const resources = report.unmanaged?.resources.filter(({ urn }) => going.has(urn)) ?? [];
   const orphans = report.orphans.filter(({ urn }) => !staying.has(urn));
+  const wording = { now, hasOnlyPrice: isOnlyPrice([...resources, ...orphans], detail) };
   const entries = [
-    ...resources.map((resource) => unmanagedEntry(resource, now)),
-    ...orphans.map((orphan) => namedEntry(detail.names, orphan, orphanEntry(orphan, now, false))),
+    ...resources.map((resource) => unmanagedEntry(resource, wording)),
+    ...orphans.map((orphan) => namedEntry(detail.names, orphan, orphanEntry(orphan, wording, false))),
   ];
   const counts = [`${steps} to delete`, ...(kept.length === 0 ? [] : [`${kept.length} not to be deleted`])];
-  // The orphans that were not named are not the question.
-  const gaps = shortGaps(report).filter(({ reason }) => reason !== 'unselected_resources');
   return view({
     title: `Clean-up on ${targetWords(report.target)}`,
     headline: [counts.join(', ')],
     sections: [list('To be deleted', 'bold', entries)],
     diagnostics: report.diagnostics.filter((one) => !isInClosingLines(one)),
-    summary: verdictLine(`${counts.join(', ')}.`, gaps, detail),
-    closing: [
-      ...priceLines([...resources, ...orphans], 'List price of these'),
-      ...noStateLines(report),
-      ...(steps === 0 ? [] : [UNSEEN_USERS]),
-      ...cautionLines(removal),
-      ...keptLines(removal, detail.names),
-      '',
-      ...(steps === 0
-        ? [`All of these stay, so ${escapeText(file)} was not written.`]
-        : reviewLines(removal, kept.length > 0)),
-      ...(steps === 0 ? importsToDelete(report, staying) : []),
-    ],
+    ...ending(
+      {
+        summary: `${counts.join(', ')}.`,
+        // The orphans that were not named are not the question.
+        gaps: shortGaps(report).filter(({ reason }) => reason !== 'unselected_resources'),
+        facts: [
+          ...totalLines([...resources, ...orphans], detail),
+          ...noStateLines(report),
+          ...removalFacts(report, removal, detail.names),
+        ],
+        next: [...cleanUpSteps(removal), ...(steps === 0 ? importsToDelete(report, staying) : [])],
+      },
+      detail,
+    ),
   });
 }
 
 /** Where the cloud allows a delete only after an import, the answer has that way. Its cautions already say to wait. */
-function importsToDelete({ unmanaged, states }: OrphansReport, urns: ReadonlySet<string | null>): readonly Line[] {
-  const needsImport = unmanaged?.resources.some((one) => one.needsImport && urns.has(one.urn));
-  return unmanaged && needsImport
-    ? unmanagedWaysOut(unmanaged, states !== undefined).filter((line) => line !== WAIT_A_WEEK)
-    : [];
-}
-
-function noStateLines({ diagnostics }: OrphansReport): readonly Line[] {
-  return diagnostics.flatMap(({ code, detail }) => (code === 'NO_STATE_READ' ? escapeText(hintText(detail)) : []));
+function importsToDelete({ unmanaged }: OrphansReport, urns: ReadonlySet<string | null>): readonly NextStep[] {
+  const needsImport = unmanaged?.resources.some((one) => one.needsImport && !one.isUndeletable && urns.has(one.urn));
+  return unmanaged && needsImport ? [...importSteps(unmanaged), { label: DELETE_AFTER_IMPORT }] : [];
 }
 
 function isInClosingLines({ code, severity }: Diagnostic): boolean {
   return code === 'NO_STATE_READ' || (code === 'NOT_PRUNED' && severity === 'note');
 }
 
-function waysOut(
-  { orphans, commands, unmanaged, states, diagnostics }: OrphansReport,
-  isWatched: boolean,
-): readonly Line[] {
-  const mayBeOthers = diagnostics.some(({ code }) => code === 'NO_PLAYBOOK');
+function waysOut(report: OrphansReport, isWatched: boolean): readonly NextStep[] {
+  const { unmanaged, states } = report;
   return [
-    ...(orphans.length === 0 || mayBeOthers || !commands
-      ? []
-      : commandLines(commands, Boolean(unmanaged?.resources.length))),
-    ...(unmanaged === undefined ? [] : unmanagedWaysOut(unmanaged, states !== undefined, isWatched)),
+    ...ownedWaysOut(report),
+    ...(unmanaged === undefined ? [] : unmanagedWaysOut(unmanaged, states !== undefined)),
+    ...(unmanaged?.resources.length && !isWatched ? [KEEP_WATCHING] : []),
   ];
 }
 
-function commandLines(
-  { prune, forget }: NonNullable<OrphansReport['commands']>,
-  hasUnmanaged: boolean,
-): readonly Line[] {
-  const these = hasUnmanaged ? 'those that a stack owns' : 'these';
+function ownedWaysOut({ orphans, commands, unmanaged, diagnostics }: OrphansReport): readonly NextStep[] {
+  const mayBeOthers = diagnostics.some(({ code }) => code === 'NO_PLAYBOOK');
+  if (orphans.length === 0 || mayBeOthers || !commands) return [];
+  const { prune, forget } = commands;
+  const [alone, beside] =
+    orphans.length === 1
+      ? [
+          ['it', 'it'],
+          ['the orphan', 'the orphan'],
+        ]
+      : [
+          ['them', 'one'],
+          ['the orphans', 'an orphan'],
+        ];
+  const [all, one] = unmanaged?.resources.length ? beside : alone;
   return [
-    ...(prune === null
-      ? [`To delete ${these}, add --plan-destroy clean-up.yaml.`]
-      : [`To delete ${these}:`, { command: prune }]),
-    'To keep one:',
-    { command: forget },
+    prune === null
+      ? { label: `To delete ${all}, add: --plan-destroy clean-up.yaml` }
+      : { label: `To delete ${all}:`, lines: [{ command: prune }] },
+    { label: `To keep ${one}, and stop managing it:`, lines: [{ command: forget }] },
   ];
 }
 
@@ -233,7 +267,7 @@ const KIND = /^\w+(\.\w+)+$/;
 const FEWEST_KINDS_COUNTED = 3;
 
 /** Leaves the kinds that no search covers to `-v`. After a failed list or a warning, every kind is named. */
-export function shortGaps(report: OrphansReport): readonly Gap[] {
+function shortGaps(report: OrphansReport): readonly Gap[] {
   const gaps = orphansGaps(report);
   if (report.unmanaged?.failedLists?.length || report.diagnostics.some(({ severity }) => severity !== 'note'))
     return gaps;
@@ -246,11 +280,11 @@ export function shortGaps(report: OrphansReport): readonly Gap[] {
   });
 }
 
-function orphanEntry(orphan: OrphanEntry, now: number, hasRun: boolean): Entry {
-  const since = orphan.since === null ? [] : [`since ${orphan.since}`];
+function orphanEntry(orphan: OrphanEntry, { now, hasOnlyPrice }: EntryWording, hasRun: boolean): Entry {
+  const since = orphan.since === null ? [] : [`managed since ${hasRun ? orphan.since : orphan.since.slice(0, 10)}`];
   const run = hasRun ? [`run ${orphan.last_execution_id}`] : [];
   const facts = [...since, ...run, ...(orphan.protected ? ['protected'] : [])];
-  const line = [orphanPriceText(orphan), facts.join(', ')].filter(Boolean).join('; ');
+  const line = [orphanPriceText(orphan, hasOnlyPrice), facts.join(', ')].filter(Boolean).join('; ');
   const details = [escapeText(line), ...authorTexts(orphan, now, 'fact')].filter(Boolean);
   return entry(escapeText(orphan.urn), {
     status: 'deviates',
@@ -262,9 +296,7 @@ function orphanEntry(orphan: OrphanEntry, now: number, hasRun: boolean): Entry {
       ...pricedCells(orphan),
       ...agedCells(orphan.since, now),
       about: [
-        escapeText(
-          `Owned by stack ${orphan.stack}, and declared by no playbook${orphan.protected ? '; protected' : ''}`,
-        ),
+        escapeText(`Orphaned in stack ${orphan.stack}${orphan.protected ? '; protected' : ''}`),
         ...authorTexts(orphan, now, 'fact'),
       ],
       users: null,
@@ -285,69 +317,85 @@ function headlineOf(report: OrphansReport): string {
   const { orphans, grants, unmanaged } = report;
   if (orphans.length > 0) return `Orphans (${orphans.length})`;
   if (unmanaged?.resources.length) return `Unmanaged resources (${unmanaged.resources.length})`;
-  return grants.length > 0 ? `Unrecorded grants (${grants.length})` : orphanCount(report);
+  if (grants.length > 0) return `Unmanaged IAM grants (${grants.length})`;
+  return whyUnsure(report) ?? headlineVerdict({ verdict: allClear(report), counts: '' }, orphansGaps(report));
 }
 
-function summaryLine(report: OrphansReport): string {
+function summaryOf(report: OrphansReport, verbose: boolean): string | AllClear {
   const { orphans, conflicts, grants, unmanaged } = report;
-  const strangers = unmanaged?.resources.length ?? 0;
-  const counts = [
-    ...(orphans.length > 0 || strangers === 0 ? [orphanCount(report)] : []),
-    ...(strangers === 0 ? [] : [count(strangers, 'unmanaged resource')]),
-    ...(conflicts.length === 0 ? [] : [count(conflicts.length, 'conflict')]),
-    ...(grants.length === 0 ? [] : [`${count(grants.length, 'grant')} that the log does not record`]),
-  ];
+  const found = unmanaged?.resources ?? [];
   const protectedOnes = orphans.filter((orphan) => orphan.protected).length;
-  const kept = protectedOnes === 0 ? '' : `; ${protectedOnes} protected`;
-  return `${counts.join(', ')}${kept}.${unmanaged === undefined ? '' : ` ${managedText(unmanaged)}.`}`;
-}
-
-function removalLines(
-  { unmanaged, states }: OrphansReport,
-  removal: WrittenRemoval,
-  names: ResourceNames | undefined,
-): readonly Line[] {
-  const { file, steps, kept } = removal;
-  const unwritten = `so ${escapeText(file)} was not written.`;
-  const without = unmanaged?.resources.length
-    ? [
-        `${kept.length === 0 ? 'No --target names a resource to delete' : 'All of these stay'}, ${unwritten}`,
-        ...unmanagedWaysOut(unmanaged, states !== undefined),
-      ]
-    : [`There is nothing to delete, ${unwritten}`];
-  return [
-    ...cautionLines(removal),
-    ...keptLines(removal, names),
-    '',
-    ...(steps === 0 ? without : reviewLines(removal)),
+  const findings = [
+    orphans.length > 0 && `${orphans.length} orphaned${protectedOnes === 0 ? '' : ` (${protectedOnes} protected)`}`,
+    found.length > 0 && `${found.length} unmanaged${worstCounts(found, [])}`,
+    grants.length > 0 && count(grants.length, 'unmanaged IAM grant') + worstCounts([], grants),
+  ].filter((part) => part !== false);
+  const others = [
+    ...(conflicts.length === 0 ? [] : [count(conflicts.length, 'conflict')]),
+    ...(unmanaged === undefined ? [] : searchCounts(unmanaged, verbose)),
   ];
+  const unsure = orphans.length + found.length === 0 ? whyUnsure(report) : null;
+  if (unsure === null && findings.length === 0) return { verdict: allClear(report), counts: others.join(', ') };
+  return `${[...(unsure === null ? [] : [unsure]), ...findings, ...others].join(', ')}.`;
 }
 
-const cautionLines = ({ cautions = [] }: WrittenRemoval): readonly Line[] => cautions.map(escapeText);
-
-function keptLines({ kept }: WrittenRemoval, names: ResourceNames | undefined): readonly Line[] {
-  const lines = kept.flatMap(({ urn, why, couldGoToo = [] }): readonly Line[] => {
-    const targets = couldGoToo.map((one) => `      ${escapeText(shellCommand(['--target', one]))}`);
-    const offer = `    ${targets.length === 1 ? 'This' : 'These'} could go too, if you add:`;
-    return [
-      `  ${nameOf(names, { urn })}: ${namedText(escapeHint(why), names)}`,
-      ...(targets.length === 0 ? [] : [offer, { snippet: targets.join('\n') }]),
-    ];
-  });
-  return lines.length === 0 ? [] : ['', 'Not to be deleted:', ...lines];
-}
-
-function reviewLines({ steps, command }: WrittenRemoval, isRest = false): readonly Line[] {
-  const which = isRest ? 'the rest' : steps === 1 ? 'it' : `these ${steps}`;
-  return [`To delete ${which}, review the playbook that was written:`, { command }];
-}
-
-function orphanCount(report: OrphansReport): string {
-  const { orphans, diagnostics } = report;
-  if (orphans.length > 0) return count(orphans.length, 'orphan');
+/** Null unless a run without findings may not claim that there are none. */
+function whyUnsure({ diagnostics }: OrphansReport): string | null {
   if (diagnostics.some(({ code }) => code === 'OTHER_TARGET')) return 'Nothing to check at this target';
   if (diagnostics.some(({ code }) => code === 'OPEN_INTENT')) return 'An unfinished create may have left an orphan';
-  if (hasNoStack(report))
-    return orphansGaps(report).length === 0 ? 'Nothing is unmanaged' : 'Nothing unmanaged among what was checked';
-  return orphansGaps(report).length === 0 ? 'No orphans' : 'Nothing orphaned among what was checked';
+  return null;
+}
+
+function allClear(report: OrphansReport): string {
+  if (hasNoStack(report)) return 'Nothing unmanaged';
+  // Only orphans are counted as unselected, so there are some.
+  const isNarrowed = orphansGaps(report).some(({ reason }) => reason === 'unselected_resources');
+  return isNarrowed ? 'None of the selected resources is orphaned' : 'No orphans';
+}
+
+function noStateLines({ diagnostics }: OrphansReport): readonly Line[] {
+  return diagnostics.flatMap(({ code, detail }) => (code === 'NO_STATE_READ' ? escapeText(hintText(detail)) : []));
+}
+
+/** The cautions of a clean-up, and the resources that it leaves. */
+function removalFacts(
+  { unmanaged }: OrphansReport,
+  { named = [], cautions = [], kept }: WrittenRemoval,
+  names: ResourceNames | undefined,
+): readonly Line[] {
+  // The cautions name those that programs may use.
+  const needsCaution = unmanaged?.resources.some(
+    ({ urn, mayBeUsedUnseen }) => named.includes(urn ?? '') && !mayBeUsedUnseen,
+  );
+  return [
+    ...(needsCaution ? [{ warning: UNSEEN_USERS }] : []),
+    ...cautions.filter(Boolean).map(escapeText),
+    ...(kept.length === 0 ? [] : ['Not to be deleted:']),
+    ...kept.map(({ urn, why }) => `  ${nameOf(names, { urn })}: ${namedText(escapeHint(why), names)}`),
+  ];
+}
+
+function removalSteps({ unmanaged, states }: OrphansReport, removal: WrittenRemoval): readonly NextStep[] {
+  const { file, steps, kept } = removal;
+  const hasUnmanaged = unmanaged !== undefined && unmanaged.resources.length > 0;
+  if (steps > 0) return cleanUpSteps(removal);
+  const why = hasUnmanaged ? 'No --target names a resource to delete' : 'There is nothing to delete';
+  return [
+    ...(kept.length > 0 ? cleanUpSteps(removal) : [{ label: `${why}, so ${escapeText(file)} was not written.` }]),
+    ...(hasUnmanaged ? unmanagedWaysOut(unmanaged, states !== undefined) : []),
+  ];
+}
+
+function cleanUpSteps({ file, steps, kept, command }: WrittenRemoval): readonly NextStep[] {
+  const users = [...new Set(kept.flatMap(({ couldGoToo = [] }) => couldGoToo))];
+  const targets = users.map((urn) => `  ${escapeText(shellCommand(['--target', urn]))}`);
+  const which = kept.length > 0 ? 'the rest' : steps === 1 ? 'it' : `these ${steps}`;
+  return [
+    steps === 0
+      ? { label: `All of these stay, so ${escapeText(file)} was not written.` }
+      : { label: `To delete ${which}, review the playbook that was written:`, lines: [{ command }] },
+    ...(users.length === 0
+      ? []
+      : [{ label: 'To delete their dependents too, add:', lines: [{ snippet: targets.join('\n') }] }]),
+  ];
 }

@@ -73,9 +73,6 @@ export function revokeGrantsSteps(
   ].map((label) => ({ label }));
 }
 
-export const IGNORE_HIDES =
-  'An ignore entry in infra.yaml hides later changes too, and one for a whole resource even hides public access.';
-
 export function acceptGrantsSteps({
   grants = [],
   unallowed,
@@ -83,8 +80,3 @@ export function acceptGrantsSteps({
 }: Pick<DriftReport, 'grants' | 'unallowed' | 'ignoreLength'>): readonly NextStep[] {
   return ignoreSteps('To ignore a grant', grantIgnores(grants, unallowed), ignoreLength);
 }
-
-const linesOf = (steps: readonly NextStep[]) => steps.flatMap(({ label, lines = [] }) => [label, ...lines]);
-export const revokeGrantsLines = (grants: readonly UncoveredGrant[]) => linesOf(revokeGrantsSteps(grants));
-export const acceptGrantsLines = (report: Parameters<typeof acceptGrantsSteps>[0]) =>
-  linesOf(acceptGrantsSteps(report));

@@ -9,7 +9,8 @@ import { groupBy } from '../../../core/graph.ts';
 import { count, escapeText } from '../../text.ts';
 import { authorTexts } from '../authors.ts';
 import { DANGERS } from '../danger-kinds.ts';
-import { orphansView, type WrittenRemoval } from '../verbs/orphans.ts';
+import { type Ending, ending } from '../ending.ts';
+import { orphansEnding, orphansView, type WrittenRemoval } from '../verbs/orphans.ts';
 import type { Detail, Entry, Section, View } from '../view.ts';
 import { revokeLinesFor } from './ignore-entries.ts';
 import { isOrdinaryGrant, isPublicAccess } from './unmanaged-dangers.ts';
@@ -18,15 +19,17 @@ const ADMINISTERS = ' (can grant roles)';
 
 const isKnown = ({ knownDangers }: UnmanagedEntry) => knownDangers !== undefined;
 
-/** `news` is a report without its known findings. */
+/** `news` is a report without its known findings. `verdict` takes the place of its own summary. */
 export function orphansNewsView(
   news: OrphansReport,
   removal: WrittenRemoval | null,
-  detail: Detail,
+  given: Detail,
   now: number,
+  verdict: Partial<Pick<Ending, 'summary'>> = {},
 ): View {
-  const viewOf = (report: OrphansReport) => orphansView(report, removal, { ...detail, now, isWatched: true });
-  const whole = viewOf(news);
+  const detail = { ...given, now, isWatched: true, isNews: true };
+  const own = { ...orphansEnding(news, removal, detail), ...verdict };
+  const whole = { ...orphansView(news, removal, detail), ...ending(own, detail) };
   const { unmanaged } = news;
   if (!unmanaged?.resources.some(isKnown)) return withSingleGrantOnce(whole, news);
   const known = unmanaged.resources.filter(isKnown);
@@ -40,7 +43,8 @@ export function orphansNewsView(
     ...news,
     unmanaged: { ...unmanaged, resources: unmanaged.resources.filter((one) => !isKnown(one)) },
   };
-  const { opening = [], closing = [] } = hasOrphans(others) || removal !== null ? viewOf(others) : {};
+  const { facts = [], next = [] } =
+    hasOrphans(others) || removal !== null ? orphansEnding(others, removal, detail) : {};
   const granted = known.filter(({ dangers }) => dangers?.some(({ grant }) => grant)).flatMap(({ urn }) => urn ?? []);
   const isSingle = !hasOrphans(others) && known.flatMap(({ dangers = [] }) => dangers).length === 1;
   return {
@@ -48,8 +52,8 @@ export function orphansNewsView(
     dangers: whole.dangers.map((line) => (byName.has(line.name) ? { ...line, isInEntry: true } : line)),
     worst: isSingle ? undefined : whole.worst,
     sections: mapEntries(whole, retold),
-    opening,
-    closing: [...revokeLinesFor(granted).filter((line) => !closing.includes(line)), ...closing],
+    opening: [],
+    ...ending({ ...own, facts, next: [...revokeLinesFor(granted).map((label) => ({ label })), ...next] }, detail),
   };
 }
 

@@ -1,12 +1,14 @@
 // The report of `orphans --known`.
 import { isError } from '../../../core/diagnostics.ts';
-import { type DriftReport, hasOrphans, type OrphansReport, orphansGaps } from '../../../core/documents/reports.ts';
+import { hasOrphans, type OrphansReport, orphansGaps } from '../../../core/documents/reports.ts';
 import { countKnown, orphansWithoutKnown } from '../../../core/news/known-findings.ts';
-import { count } from '../../text.ts';
-import { orphansView, shortGaps, type WrittenRemoval } from '../verbs/orphans.ts';
-import { verdictLine } from '../verdict-line.ts';
-import type { Detail, View } from '../view.ts';
+import { count, escapeText } from '../../text.ts';
+import { headlineVerdict } from '../ending.ts';
+import { namedEntry } from '../resource-names.ts';
+import { orphansView, type WrittenRemoval } from '../verbs/orphans.ts';
+import { type Detail, entry, list, type View, view } from '../view.ts';
 import { orphansNewsView } from './new-dangers.ts';
+import { worstCounts } from './worst-orphans.ts';
 
 /** The known findings are only counted. */
 export function foldedOrphansView(
@@ -17,23 +19,25 @@ export function foldedOrphansView(
 ): View {
   const rest = orphansWithoutKnown(report);
   const { orphans, grants, unmanaged } = rest;
-  const verdict = hasOrphans(rest)
-    ? count(orphans.length + grants.length + (unmanaged?.resources.length ?? 0), 'new finding')
-    : nothingNew(report.diagnostics.some(isError));
-  const known = knownWords(countKnown(report.orphans, report.grants, report.unmanaged?.resources));
-  const gaps = detail.verbose ? orphansGaps(report) : shortGaps(report);
-  return {
-    ...orphansNewsView({ ...rest, stacks: stacksWith(rest, orphans) }, removal, detail, now),
+  const found = unmanaged?.resources ?? [];
+  const gone = (report.gone ?? []).map((name) => namedEntry(detail.names, { urn: name }, entry(escapeText(name))));
+  const known = countKnown(report.orphans, report.grants, report.unmanaged?.resources);
+  const counts = [
+    known > 0 || gone.length === 0 ? count(known, 'known finding') : [],
+    gone.length > 0 ? `${gone.length} gone` : [],
+  ]
+    .flat()
+    .join(', ');
+  const news = count(orphans.length + grants.length + found.length, 'new finding');
+  const allClear = { verdict: report.diagnostics.some(isError) ? null : 'Nothing new', counts };
+  const summary = hasOrphans(rest) ? `${news}${worstCounts(found, grants)}, ${counts}.` : allClear;
+  // The line of a stack whose orphans are all known would read as an all-clear.
+  const stacks = rest.stacks?.filter((name) => orphans.some(({ stack }) => stack === name));
+  const shown = orphansNewsView({ ...rest, stacks }, removal, detail, now, { summary });
+  return view({
+    ...shown,
     title: orphansView(rest, null).title,
-    headline: [verdict],
-    summary: verdictLine(`${verdict}${hasOrphans(rest) ? ',' : ':'} ${known}.`, gaps, detail),
-  };
-}
-
-const knownWords = (known: number) => count(known, 'known finding');
-const nothingNew = (hasFailed: boolean) => (hasFailed ? 'Nothing new among what was checked' : 'Nothing new');
-
-/** The line of a stack whose findings are all known would read as an all-clear. */
-function stacksWith({ stacks }: Pick<DriftReport, 'stacks'>, items: readonly { readonly stack: string }[]) {
-  return stacks?.filter((name) => items.some(({ stack }) => stack === name));
+    headline: [hasOrphans(rest) ? news : headlineVerdict(allClear, orphansGaps(report))],
+    sections: [...shown.sections, list('Known, and now gone', 'info', gone)],
+  });
 }

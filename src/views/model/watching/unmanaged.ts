@@ -3,46 +3,46 @@ import type { LeftOut } from '../../../core/documents/inventory.ts';
 import { unmanagedLine } from '../../../core/documents/unmanaged-line.ts';
 import { count, escapeText } from '../../text.ts';
 import { authorTexts, briefAuthor } from '../authors.ts';
+import type { NextStep } from '../ending.ts';
 import { unmanagedCells } from '../orphan-cells.ts';
 import { sumText } from '../prices.ts';
-import { type Entry, type EntrySection, entry, type Line, list } from '../view.ts';
-import { IGNORE_HIDES } from './ignore-entries.ts';
+import { type Entry, type EntrySection, entry, list } from '../view.ts';
 import { isPublicResource, ordinaryGrantTexts, worstFirst } from './unmanaged-dangers.ts';
 
-/** With `isShort`, the ordinary grants are only counted. */
-export function unmanagedSection(
-  resources: readonly UnmanagedEntry[],
-  { isShort, now, hasStates }: { readonly isShort: boolean; readonly now: number; readonly hasStates: boolean },
-): EntrySection {
-  const title = hasStates ? 'Live, and in no state or stack' : 'Live, and owned by no stack';
+interface Wording {
+  readonly now: number;
+  /** The ordinary grants are only counted. */
+  readonly isShort?: boolean;
+  readonly hasOnlyPrice?: boolean;
+}
+
+export function unmanagedSection(resources: readonly UnmanagedEntry[], wording: Wording): EntrySection {
   const sorted = worstFirst(resources);
-  if (!isShort || resources.length < LONG_LIST)
-    return list(
-      title,
-      'bold',
-      sorted.map((resource) => unmanagedEntry(resource, now, isShort)),
-    );
+  const listOf = (entries: readonly Entry[]) => list('Unmanaged', 'bold', entries);
+  if (!wording.isShort || resources.length < LONG_LIST)
+    return listOf(sorted.map((resource) => unmanagedEntry(resource, wording)));
   const unchecked = resources.filter(hasUnknownUsers).length;
   const isSaidOnce = unchecked >= LONG_LIST;
   const entries = sorted.map((resource): Entry => {
-    const item = unmanagedEntry(resource, now, isShort);
+    const item = unmanagedEntry(resource, wording);
     const told = isSaidOnce && hasUnknownUsers(resource) ? { ...resource, ...SILENT_ON_USERS } : resource;
-    const briefDetails = [1, 0].map((mostNames) => escapeText(unmanagedLine(told, { isShort, mostNames })));
-    const { details } = told === resource ? item : unmanagedEntry(told, now, isShort);
+    const briefDetails = [1, 0].map((mostNames) => escapeText(unmanagedLine(told, { ...wording, mostNames })));
+    const { details } = told === resource ? item : unmanagedEntry(told, wording);
     return { ...item, details, briefDetails: briefDetails.filter(Boolean) };
   });
-  const note = `The users of ${unchecked} of these resources were not checked.`;
-  return { ...list(title, 'bold', entries), ...(isSaidOnce && { note }) };
+  const note = `The dependents of ${unchecked} of these resources were not checked.`;
+  return { ...listOf(entries), ...(isSaidOnce && { note }) };
 }
 
 const LONG_LIST = 20;
 const SILENT_ON_USERS = { hasUncheckedUsers: false, cloudKnowsUsers: false };
 const hasUnknownUsers = ({ hasUncheckedUsers, used_by }: UnmanagedEntry) => hasUncheckedUsers && !used_by?.length;
 
-export function unmanagedEntry(resource: UnmanagedEntry, now: number, isShort = false): Entry {
+export function unmanagedEntry(resource: UnmanagedEntry, wording: Wording): Entry {
+  const { now, isShort } = wording;
   const { urn, name } = resource;
   const aside = urn === null ? '(infra has no kind for it)' : urn.endsWith(name) ? '' : `(${escapeText(name)})`;
-  const line = escapeText(unmanagedLine(resource, { isShort }));
+  const line = escapeText(unmanagedLine(resource, wording));
   const grants = ordinaryGrantTexts(resource);
   return entry(escapeText(urn ?? name), {
     status: 'deviates',
@@ -57,40 +57,56 @@ export function unmanagedEntry(resource: UnmanagedEntry, now: number, isShort = 
 const MOST_IMPORTS = 3;
 
 /** Each run saves the file again. Otherwise a finding that ends and comes back is still known. */
-const KEEP_WATCHING =
-  'To keep them and go on watching, add --out known.json now, and --known known.json --out known.json from then on.';
+export const KEEP_WATCHING: NextStep = {
+  label: 'To see only what changes, run once with --out known.json, and from then on with:',
+  lines: [{ snippet: '  --known known.json --out known.json' }],
+};
 
-const IMPORT_LACKS_GRANTS = 'This import leaves out their grants, even public ones. Watch those with drift --grants.';
-
-/** A `destroy` has none of a clean-up's cautions. */
-export const WAIT_A_WEEK = 'First disable a data store or an account, or take its access away, and wait a week.';
-
-/** The ways to deal with the unmanaged resources. `isWatched`: the run compares them with an earlier report. */
-export function unmanagedWaysOut(report: UnmanagedReport, hasStates: boolean, isWatched = false): readonly Line[] {
-  const { resources, importCommands = [] } = report;
+/** The ways to manage the unmanaged resources, and to delete them. */
+export function unmanagedWaysOut(report: UnmanagedReport, hasStates: boolean): readonly NextStep[] {
+  const { resources } = report;
   if (resources.length === 0) return [];
-  const hasImports = importCommands.length > 0 && (!hasStates || resources.some(({ needsImport }) => needsImport));
-  const further = importCommands.length - MOST_IMPORTS;
-  const imports = [
-    'To give them steps, this writes the playbook:',
-    ...importCommands.slice(0, MOST_IMPORTS).map((command) => ({ command })),
-    ...(further > 0 ? [`Do the same for ${count(further, 'more scope')}.`] : []),
-    ...(resources.some(({ dangers }) => dangers?.some(({ grant }) => grant)) ? [IMPORT_LACKS_GRANTS] : []),
-  ];
+  const them = resources.length === 1 ? 'it' : 'them';
   return [
-    ...new Set(resources.filter(({ isUndeletable }) => !isUndeletable).map(wayToDelete)),
-    ...(resources.some((one) => one.needsImport && one.mayBeUsedUnseen) ? [WAIT_A_WEEK] : []),
-    ...(isWatched ? [] : [KEEP_WATCHING]),
-    IGNORE_HIDES,
-    ...(hasStates ? ['To import them into Terraform, add --out imports.tf, which writes the import blocks.'] : []),
-    ...(hasImports ? imports : []),
+    ...(hasStates ? [{ label: `To import ${them} into Terraform, add: --out imports.tf` }] : []),
+    ...(!hasStates || resources.some(({ needsImport }) => needsImport) ? importSteps(report) : []),
+    ...deleteSteps(resources),
   ];
 }
 
-function wayToDelete({ needsImport }: UnmanagedEntry): string {
-  return needsImport
-    ? 'To delete some, import them, keep only their steps, apply those, and run infra destroy --include-found on that playbook.'
-    : 'To delete some, add --plan-destroy clean-up.yaml, and --target URN for each.';
+export function importSteps({ resources, importCommands = [] }: UnmanagedReport): readonly NextStep[] {
+  if (importCommands.length === 0) return [];
+  const [them, their] = resources.length === 1 ? ['it', 'its'] : ['them', 'their'];
+  const hasGrants = resources.some(({ dangers }) => dangers?.some(({ grant }) => grant));
+  const further = importCommands.length - MOST_IMPORTS;
+  return [
+    {
+      label: `To manage ${them}${hasGrants ? `, but not ${their} grants (drift --grants watches those)` : ''}:`,
+      lines: [
+        ...importCommands.slice(0, MOST_IMPORTS).map((command) => ({ command })),
+        ...(further > 0 ? [`  … and the same for ${count(further, 'more scope')}`] : []),
+      ],
+    },
+  ];
+}
+
+export const DELETE_AFTER_IMPORT =
+  'To delete one, import it, apply a playbook with only its step, and run infra destroy --include-found on that playbook.';
+
+/** A `destroy` has none of a clean-up's cautions. */
+const WAIT_A_WEEK = 'First disable a data store or an account, or take its access away, and wait a week.';
+
+function deleteSteps(resources: readonly UnmanagedEntry[]): readonly NextStep[] {
+  const deletable = resources.filter(({ isUndeletable }) => !isUndeletable);
+  const toImport = deletable.filter(({ needsImport }) => needsImport);
+  const caution = toImport.some(({ mayBeUsedUnseen }) => mayBeUsedUnseen) ? ` ${WAIT_A_WEEK}` : '';
+  const which = resources.length === 1 ? 'it' : 'one';
+  return [
+    ...(toImport.length < deletable.length
+      ? [`To delete ${which}, add: --plan-destroy clean-up.yaml --target URN`]
+      : []),
+    ...(toImport.length > 0 ? [DELETE_AFTER_IMPORT + caution] : []),
+  ].map((label) => ({ label }));
 }
 
 export function leftOutSections(leftOut: readonly LeftOut[], verbose: boolean): readonly EntrySection[] {
@@ -103,27 +119,19 @@ export function leftOutSections(leftOut: readonly LeftOut[], verbose: boolean): 
   );
 }
 
-/** `212 of 230 resources are managed`. */
-export function managedText({ resources, managed }: UnmanagedReport): string {
-  if (managed + resources.length === 0) return 'The search gave no resources';
-  return `${managed} of ${managed + resources.length} resources are managed`;
+/** `27 managed`, `7 left out (-v)`. */
+export function searchCounts({ managed, leftOut }: UnmanagedReport, verbose: boolean): readonly string[] {
+  const total = leftOut.reduce((sum, { what }) => sum + what.length, 0);
+  return [`${managed} managed`, ...(total === 0 ? [] : [`${total} left out${verbose ? '' : ' (-v)'}`])];
 }
 
-/** The line of what a search has left out. Volumes that nothing has attached cost money, although they are no findings. */
-export function leftOutOfSearch({ leftOut, idleVolumes = [] }: UnmanagedReport, verbose: boolean): readonly string[] {
-  const lines = leftOutLines(leftOut, verbose);
-  if (idleVolumes.length === 0) return lines;
+/** Volumes that nothing has attached cost money, although they are no findings. */
+export function idleVolumeLines({ idleVolumes = [] }: UnmanagedReport): readonly string[] {
+  if (idleVolumes.length === 0) return [];
   const volumes = count(
     idleVolumes.length,
     'unattached volume of a living cluster',
     'unattached volumes of living clusters',
   );
-  return [[...lines, `What is left out includes ${volumes}: ${sumText(idleVolumes)}.`].join(' ')];
-}
-
-export function leftOutLines(leftOut: readonly LeftOut[], verbose: boolean): readonly string[] {
-  const total = leftOut.reduce((sum, { what }) => sum + what.length, 0);
-  if (total === 0 || verbose) return [];
-  const reasons = leftOut.map(({ why, what }) => `${why} (${what.length})`).join('; ');
-  return [`${count(total, 'more is', 'more are')} left out, and -v lists them: ${reasons}.`];
+  return [`What is left out includes ${volumes}: ${sumText(idleVolumes)}.`];
 }

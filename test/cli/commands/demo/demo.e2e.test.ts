@@ -39,7 +39,7 @@ it('the full demo plans, applies and finds nothing left to do, and leaves nothin
   ]);
   const visit = stdout.slice(stdout.indexOf('In the console'));
   expect(visit).toMatch(
-    /sourceRanges.*0\.0\.0\.0\/0[\s\S]*by ann@acme.example in the console[\s\S]*quick-test\s+\$14 a month; /,
+    /sourceRanges.*0\.0\.0\.0\/0[\s\S]*by ann@acme.example in the console[\s\S]*quick-test\s+\$14 a month[ ;]/,
   );
   expect(visit).toMatch(/\+.*labels: \{ team: platform \} # who pays/);
   expect(stdout.match(/^Nothing to do/gm)).toHaveLength(3);

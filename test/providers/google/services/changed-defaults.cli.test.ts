@@ -117,9 +117,9 @@ test('the report advises a clean-up only if that can delete some finding', async
   const printed = async () => (await cloud.run(ORPHANS.split(' '))).stdout;
   await edit.sink({ disabled: true });
   await edit.logBucket({ retentionDays: 1 });
-  expect((await printed()).match(/To (delete some|keep them)/g)).toEqual(['To keep them']);
+  expect((await printed()).match(/To (delete|see only)/g)).toEqual(['To see only']);
   await edit.metadata({ 'enable-oslogin': 'FALSE' });
-  expect(await printed()).toContain('To delete some');
+  expect(await printed()).toContain('To delete one, add');
 });
 
 test('a further change is news, a failed list ends nothing, and an undo ends in silence', async () => {

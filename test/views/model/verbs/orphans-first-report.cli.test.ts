@@ -8,7 +8,8 @@ import { byHand, SHOP } from '../../../support/scenes/watching.ts';
 import { NET, openConverged } from '../../../support/scenes/yandex.ts';
 
 const crowded = rewinding(() => openCrowdedProject());
-const WORST = 'Look first at 17 public resources; 1 grant of roles/iam.securityAdmin; 4 SSH keys.';
+const WORST =
+  'Look first at b/acme-releases-1, b/acme-releases-10, b/acme-releases-11, b/acme-releases-12 and 13 more (public); user:mallory@acme.example (administrator).';
 
 async function textOf(cloud: AnyCloud, line: string, env = {}): Promise<string> {
   return (await cloud.run(line.split(' '), env)).stdout;
@@ -22,10 +23,11 @@ test.each([{}, { COLUMNS: '80' }])('the worst is on the first and the last scree
   expect(unwrapped(lines.slice(0, 24))).toContain(WORST);
   expect(lines.slice(0, 24)).toContain('  google:storage:buckets:b/acme-releases-1  is public');
   expect(unwrapped(lines).slice(-WORST.length)).toBe(WORST);
-  expect(unwrapped(lines.slice(-24))).toContain('user:mallory@acme.example gains roles/iam.securityAdmin');
+  expect(unwrapped(lines.slice(-24))).toContain('user:mallory@acme.example has roles/iam.securityAdmin');
   expect(text.match(/[\w-]+(?= +is public)/g)).toEqual(PUBLIC_BUCKETS.toSorted());
   expect(text.match(/allUsers/g)).toHaveLength(1);
-  expect(text).toContain('252 grants that only -v lists');
+  expect(text).toContain('Not listed: 252 ordinary grants (-v)');
+  expect(text).toContain('80 unmanaged (17 public, 1 administrator, 4 SSH keys)');
   expect(text).not.toContain('person-');
   expect(text.indexOf('disks/build-18')).toBeLessThan(text.indexOf('topics/feed-1'));
 });
@@ -65,14 +67,14 @@ test('after a quiet night, the issue says once that users were not checked', asy
   const { night, forge } = await openNightsOf('github', await crowded(), `playbook.yaml --from ${SHOP}`);
   await night('orphans');
   await night('orphans');
-  expect(forge.issues[0]?.body.match(/.*users .*not checked.*/g)).toEqual([
-    expect.stringMatching(/^The users of \d\d of/),
+  expect(forge.issues[0]?.body.match(/.*dependents .*not checked.*/g)).toEqual([
+    expect.stringMatching(/^The dependents of \d\d of/),
   ]);
 });
 
 test('the advice to import says which command then watches the public buckets', async () => {
   const cloud = await crowded();
-  expect(await textOf(cloud, SEARCH)).toMatch(/import leaves out their grants, even public ones.* drift --grants/);
+  expect(await textOf(cloud, SEARCH)).toMatch(/but not their grants \(drift --grants.*\n +infra import/);
 });
 
 test('-v, JSON and SARIF have every grant', async () => {
@@ -92,7 +94,7 @@ test('a public bucket comes before one whose danger a plan ranks higher', async 
   await byHand(cloud, 'bob', `PATCH logging v2/${logs}?updateMask=retentionDays`, { retentionDays: 1 });
   const text = await textOf(cloud, SEARCH);
   expect(text.indexOf('b/acme-releases-9')).toBeLessThan(text.indexOf(logs));
-  expect(text).toContain('4 SSH keys; 1 other danger.');
+  expect(text).toContain('4 SSH keys, 1 other danger)');
 });
 
 test.each(['', ' -v'])('the page%s marks only the dangerous rows, and calls no key public', async (flag) => {
@@ -107,7 +109,7 @@ test.each(['', ' -v'])('the page%s marks only the dangerous rows, and calls no k
 test('the nightly issue begins with the worst, and only counts the other grants', async () => {
   const { night } = await openNightsOf('github', await crowded(), `playbook.yaml --from ${SHOP}`);
   const [issue = ''] = (await night('orphans')).told;
-  expect(issue.split('\n').slice(0, 10).join('\n')).toContain('Look first at 17 public resources');
+  expect(issue.split('\n').slice(0, 10).join('\n')).toContain(WORST);
   expect(issue.match(/is public/g)).toHaveLength(17);
   expect(issue.match(/allUsers/g)).toHaveLength(1);
   expect(issue).not.toMatch(/person-|--known/);
@@ -116,8 +118,8 @@ test('the nightly issue begins with the worst, and only counts the other grants'
 test('the advised way to keep the resources still tells when one becomes public, also a second time', async () => {
   const cloud = await crowded();
   const first = await textOf(cloud, SEARCH);
-  expect(first).toMatch(/ignore .*hides later changes too.*public access/);
-  const [, now, later] = /add (--out \S+) now, and (--known .*?) from then on/.exec(first) ?? [];
+  expect(first).not.toMatch(/ignore|unseen/);
+  const [, now, later] = /once with (--out \S+), and from then on with:\n +(.*)/.exec(first) ?? [];
   await textOf(cloud, `${SEARCH} ${now}`);
   expect(await textOf(cloud, `${SEARCH} ${later}`)).toContain('Nothing new');
   const bindings = [{ role: 'roles/storage.objectViewer', members: ['allUsers'] }];
@@ -137,8 +139,8 @@ test('drift has the dangerous one of many grants first and last, and tells their
   expect((await cloud.drift('--grants', '--who')).stdout.match(/by bob/g)).toHaveLength(1);
   cloud.emulator.addFault({ method: 'POST', path: 'entries:list', action: refusal(403) });
   const text = await textOf(cloud, 'drift playbook.yaml --grants --who');
-  expect(text).toMatch(/does not record \(41\)\n.*securityAdmin/);
-  expect(text).toMatch(/\nLook first at 1 grant of roles\/iam.securityAdmin.\n$/);
+  expect(text).toMatch(/Unmanaged IAM grants \(41\)\n.*securityAdmin/);
+  expect(text).toMatch(/\nLook first at user:mallory\S+ \(roles\/iam.securityAdmin on \S+\).\n$/);
   expect(text.match(/.*unknown: the cloud's log.*/g)).toEqual([expect.stringContaining('of 41 findings')]);
 });
 
@@ -168,7 +170,7 @@ test('on Yandex Cloud, a public grant and an administrator are listed, and a vie
     );
   }
   const text = await textOf(cloud, 'orphans playbook.yaml --unmanaged');
-  expect(text).toMatch(/\(hook\) is public.*\(batch\)\n.*\(audit\)\n.*gains admin.*1 grant that only -v lists/s);
+  expect(text).toMatch(/\(hook\) is public.*\(batch\)\n.*\(audit\)\n.*has admin.*1 ordinary grant/s);
   expect(text).not.toContain('viewer');
-  expect(text).toMatch(/\nLook first at 1 public resource; 1 grant of admin.\n$/);
+  expect(text).toContain('3 unmanaged (1 public, 1 administrator)');
 });

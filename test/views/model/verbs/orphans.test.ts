@@ -13,19 +13,17 @@ test('orphans are listed with the start of their ownership and any reason to kee
     ),
   ).toBe(`Orphans of stack prod on the real cloud
 
-Owned, and declared by no playbook (1)
+Orphaned: no longer in a playbook (1)
   google:cloudresourcemanager:project:acme-old
-      since 2026-01-01T00:00:00.000Z, run 7, protected
+      managed since 2026-01-01T00:00:00.000Z, run 7, protected
 
 Owned by several stacks (1)
   u:c: a, b
 
-1 orphan, 1 conflict; 1 protected.
-
+1 orphaned (1 protected), 1 conflict.
 Not to be deleted:
   u:k: protected
-
-There is nothing to delete, so x.yaml was not written.
+All of these stay, so x.yaml was not written.
 `);
   expect(renderOrphans(orphansReport(), null, PLAIN)).toContain('No orphans.');
 });

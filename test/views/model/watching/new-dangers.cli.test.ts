@@ -40,7 +40,7 @@ test.each(['roles/editor', 'roles/owner'])('one new %s among 270 grants is named
   expect(text.includes('can grant roles')).toBe(role === 'roles/owner');
   for (const shown of [text, cloud.readText('news.md'), cloud.readText('news.html')]) {
     expect(shown).toMatch(new RegExp(`new: user:max\\S+ gains ${role}.*41 known grants.*To revoke`, 's'));
-    expect(shown).toContain('1 new finding, 79 known findings');
+    expect(shown).toContain(`1 new finding${role === 'roles/owner' ? ' (1 administrator)' : ''}, 79 known findings`);
     expect(shown).not.toMatch(/person-|mallory/);
   }
 });
@@ -49,6 +49,7 @@ const DEPLOYER = 'serviceAccount:github-actions-deployer@northwind-build-trusted
 
 test('a long member and role fit in 15 lines too', async () => {
   const cloud = await project();
+  await cloud.applied();
   const bindings = [...PROJECT_BINDINGS, { role: 'roles/resourcemanager.projectIamAdmin', members: [DEPLOYER] }];
   await byHand(cloud, 'bob', `POST cloudresourcemanager v3/${SHOP}:setIamPolicy`, { policy: { bindings } });
   const text = await newsOf(cloud, `${SEARCH} --who`);
@@ -105,7 +106,8 @@ test('several pieces of news come worst first, and JSON keeps all dangers', asyn
   expect(text).toMatch(/staging-1 +is public.*Public access.*roles\/owner.*roles\/browser.*releases-1 +is public/s);
   expect(text).toMatch(/new: SSH key \S+\s+4 known SSH keys/);
   expect(text).toMatch(/fay@acme.example\s+gains/);
-  expect(text).toMatch(/Look first at 1 public resource; 1 grant of roles\/owner; 1 SSH key.\n$/);
+  expect(text).toContain('5 new findings (1 public, 1 administrator, 1 SSH key)');
+  expect(text).toMatch(/Look first at b\/acme-staging-1 \(public\); user:max\S+\s+\(administrator\).\n$/);
   expect(cloud.readText('next.json')).toContain('mallory');
   expect(cloud.readText('next.json')).not.toMatch(/isNew|knownDangers/);
 });
