@@ -114,7 +114,7 @@ test('the prune of the contents of a protected project gives its reason once, an
   write(cloud, red, project);
   const plan = (await reports(cloud, 'plan', '--prune')).plan.replace(/\s+/g, ' ');
   expect(plan).toContain('To delete it alone, declare it again with protect: false');
-  expect(plan).toContain('write protect: false in the step red (for all the steps of its module), and apply');
+  expect(plan).toContain('To delete it alone, declare it again with protect: false, apply that');
 });
 
 test('the counts of a fold, the summary and the result agree, and progress has the former addresses', async () => {
