@@ -20,7 +20,7 @@ test('the commands that drift prints lead to each stack that has drifted', async
     );
   const commands = async (...flags: string[]) => {
     const { stdout } = await cloud.run(['drift', ...flags]);
-    expect(stdout).not.toContain('does not cover');
+    expect(stdout).not.toMatch(/undo leaves|No step enforces/);
     return stdout.match(/(?<=^ +infra ).*/gm);
   };
   const undoProd = 'plan --stack prod';

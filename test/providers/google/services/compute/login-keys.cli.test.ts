@@ -186,8 +186,8 @@ test("a refused read of the project's metadata is named as not checked", async (
 test('drift says that its undo leaves a key that has joined others', async () => {
   const cloud = await standing();
   await setMetadata(cloud, { 'ssh-keys': ADA });
-  expect((await cloud.run(['drift', 'playbook.yaml'])).stdout).not.toContain('does not cover');
+  expect((await cloud.run(['drift', 'playbook.yaml'])).stdout).not.toContain('undo leaves');
   await adopt(cloud);
   await setMetadata(cloud, { 'ssh-keys': `${ADA}\n${EVE}` });
-  expect((await cloud.run(['drift', 'playbook.yaml'])).stdout).toContain('does not cover 1 undeclared field');
+  expect((await cloud.run(['drift', 'playbook.yaml'])).stdout).toContain('The undo leaves some changes of vm.');
 });
