@@ -21,7 +21,7 @@ test.each(['drift', 'orphans --unmanaged'])(
     await setOwners(cloud, DELETED);
     const { code, stdout } = await cloud.run(command.split(' '));
     expect([code, stdout]).toEqual([2, expect.stringContaining(`roles/owner to ${DELETED}`)]);
-    expect(stdout).not.toContain('Roles gained');
+    expect(stdout).not.toMatch(/Roles (gained|granted)/);
     const known = await cloud.report(`${command} --known old.json --out old.json`);
     expect(known).toMatchObject({ code: 0, grants: [{ member: DELETED, known: true }] });
     await setOwners(cloud, BOB);

@@ -78,7 +78,8 @@ test('another table makes no news', async () => {
 test('a missing resource saves its last applied price', async () => {
   const cloud = await openProjectWith([disk()]);
   await cloud.outOfBand('DELETE', `/compute/v1/${ZONE}/disks/data`);
-  expect((await cloud.drift()).stdout).toMatch(/list price: -\$17 a month.*List price: -\$17 a month \(prices of/s);
+  expect((await cloud.drift()).stdout.match(/\$17/g)).toHaveLength(1);
+  expect((await cloud.drift('-v')).stdout).toMatch(/list price: -\$17 a month.*List price: -\$17 a month \(prices of/s);
 });
 
 test('a disk that has grown on Yandex has its price in roubles', async () => {
@@ -87,7 +88,7 @@ test('a disk that has grown on Yandex has its price in roubles', async () => {
   const { steps } = await cloud.applied();
   const { id } = Object(steps.find(({ address }) => address === 'boot_disk')?.resource);
   await cloud.yc('compute', 'disk', 'update', '--id', id, '--size', '120');
-  expect((await cloud.drift()).stdout).toContain('List price: +346 ₽ a month (prices of July 2026;');
+  expect((await cloud.drift('-v')).stdout).toContain('List price: +346 ₽ a month (prices of July 2026;');
 });
 
 test('beside Terraform a resize has its price, unless the state marks the size as sensitive', async () => {

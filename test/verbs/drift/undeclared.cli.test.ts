@@ -117,7 +117,7 @@ test('an owner that no stack has granted is among the dangers', async () => {
   const bindings = ['owner', 'viewer'].map((role) => ({ role: `roles/${role}`, members: ['user:eve@other.example'] }));
   await byHand(cloud, 'ann', `POST cloudresourcemanager v3/${SHOP}:setIamPolicy`, { policy: { bindings } });
   const { stdout } = await cloud.run(['drift', 'playbook.yaml', '--grants']);
-  expect(stdout).toMatch(/Roles gained \(1\):\n.*eve@other.example has roles\/owner/);
+  expect(stdout).toMatch(/Roles granted \(1\):\n.*eve@other.example has roles\/owner/);
 });
 
 test('a guard that is turned off or removed, and a rule that deletes data, are dangerous', async () => {

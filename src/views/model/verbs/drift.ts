@@ -9,7 +9,7 @@ import { countKnown, driftWithoutKnown } from '../../../core/news/known-findings
 import { stackPrefix } from '../../../core/steps/address.ts';
 import { count, escapeText, stackPhrase } from '../../text.ts';
 import { authorTexts, briefAuthor } from '../authors.ts';
-import { notQuotedBy } from '../danger-kinds.ts';
+import { type DangerLine, notQuotedBy } from '../danger-kinds.ts';
 import { driftDangerLines } from '../dangers.ts';
 import { diffDetails, spellingDetails, unmanagedDetails } from '../diff.ts';
 import { ending, headlineVerdict } from '../ending.ts';
@@ -114,7 +114,7 @@ function viewOf(
   );
   const dangers = ranked([
     ...driftDangerLines(report, now, names),
-    ...dangerousGrantLines(grants, now, names, report.place_names),
+    ...dangerousGrantLines(grants, now, names, report.place_names).map(asStanding),
   ]);
   const undeclared = undeclaredSection(withoutUnappliedPrunes(report), detail);
   const gaps = driftGaps(whole);
@@ -131,7 +131,8 @@ function viewOf(
       limits: states && (verbose || claimsSync) ? [REFRESHED] : [],
       facts: [
         ...stackLines(report, whole, verbose),
-        ...priceLines(report.resources),
+        // An only price stands in its entry.
+        ...(verbose || report.resources.flatMap(priceDetails).length > 1 ? priceLines(report.resources) : []),
         ...violationLines(violations, report.resources.length, detail),
       ],
       next: hasAdvice ? [...nextSteps(), ...unappliedSteps(report)] : [],
@@ -140,7 +141,8 @@ function viewOf(
   );
   return view({
     title: `Drift${source} on ${targetWords(report.target)}`,
-    headline: hasStacks ? [`${heading} in ${noun} `, { code: stackNames }] : [heading],
+    // The title says "Drift" already.
+    headline: heading === 'Drift' ? null : hasStacks ? [`${heading} in ${noun} `, { code: stackNames }] : [heading],
     dangers,
     worst: worstDrift(report, names),
     sections: [
@@ -158,6 +160,11 @@ function viewOf(
     ...end,
     failures: failures.flatMap((one) => (one.reason === 'unread' && unread.length > 0 ? unread : one)),
   });
+}
+
+/** A grant that no stack owns may be years old. */
+function asStanding(line: DangerLine): DangerLine {
+  return line.kind === 'role-gained' ? { ...line, heading: 'role-granted' } : line;
 }
 
 /** More failed reads get a list, and one warning that counts them. */

@@ -184,7 +184,7 @@ test('grants, and the runs that know them', async () => {
       project: project acme-shop: roles/owner to user:ann@acme.example
       project: project acme-shop: roles/viewer to user:bob@acme.example
 
-    Roles gained (1):
+    Roles granted (1):
       project: user:ann@acme.example has roles/owner on project acme-shop
 
     Drift: 2 unmanaged grants (1 administrator), 6 in sync, 6 details left out (-v).
