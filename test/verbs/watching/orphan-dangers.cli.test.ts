@@ -136,7 +136,7 @@ test('the dangers of an orphan that 0.10.0 knew are no news, even after a failed
 test('the issue has the dangers each night, and the next steps', async () => {
   const cloud = await shop();
   const { forge, night } = await openNightsOf('github', cloud);
-  const loud = /⚠️ Public access \(2\).*0\.0\.0\.0\/0.*allUsers.*ignore.*import --unmanaged/s;
+  const loud = /⚠️ Public access \(2\).*0\.0\.0\.0\/0.*allUsers.*import --unmanaged.*--plan-destroy/s;
   expect((await night('orphans')).told).toEqual([expect.stringMatching(loud)]);
   expect((await night('orphans')).told).toEqual([]);
   expect(readable(forge.issues[0]?.body)).toMatch(loud);

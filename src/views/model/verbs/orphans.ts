@@ -31,6 +31,7 @@ import {
   type ResourceNames,
   type View,
   view,
+  wantsEverything,
 } from '../view.ts';
 import { dangerousGrantLines, grantsSection } from '../watching/grants.ts';
 import { acceptGrantsSteps, revokeGrantsSteps } from '../watching/ignore-entries.ts';
@@ -104,7 +105,7 @@ export function orphansView(report: OrphansReport, removal: WrittenRemoval | nul
     resources: () => orphans.map(({ urn, last_desired }) => urnResource(urn, last_desired)),
     diagnostics: diagnostics.filter((one) => !isInClosingLines(one)),
     opening: totalLines([...orphans, ...found], detail),
-    ...ending(orphansEnding(report, removal, detail), { verbose }),
+    ...ending(orphansEnding(report, removal, detail), { verbose, names: steps }),
   });
 }
 
@@ -116,7 +117,7 @@ export function orphansEnding(report: OrphansReport, removal: WrittenRemoval | n
   const isNewsOfGrants = isWatched && grants.length > 0 && found.length === 0;
   return {
     summary: summaryOf(report, verbose),
-    gaps: verbose ? orphansGaps(report) : shortGaps(report),
+    gaps: wantsEverything({ verbose, names }) ? orphansGaps(report) : shortGaps(report),
     facts: [
       ...(orphans.length === 0 ? [] : stacks.map((stack) => stackLine(stack, orphansOf(stack)))),
       ...totalLines([...orphans, ...found], detail),

@@ -117,6 +117,7 @@ test('the nightly issue begins with the worst, and only counts the other grants'
 
 test('the advised way to keep the resources still tells when one becomes public, also a second time', async () => {
   const cloud = await crowded();
+  await cloud.applied();
   const first = await textOf(cloud, SEARCH);
   expect(first).not.toMatch(/ignore|unseen/);
   const [, now, later] = /once with (--out \S+), and from then on with:\n +(.*)/.exec(first) ?? [];
@@ -150,7 +151,7 @@ test.each(['drift', 'orphans'])("%s prints entries that can be appended to infra
   const line = `${command} playbook.yaml --grants`;
   for (const config of ['stack: prod\n', 'ignore:\n  - { urn: "google:dns:*", reason: theirs }\n']) {
     cloud.writeText('infra.yaml', config);
-    const [, block] = /infra\.yaml:\n(.*?\n)\n/s.exec(await textOf(cloud, line)) ?? [];
+    const [, block] = /infra\.yaml \(hides later changes too\):\n(.*?\n)\n/s.exec(await textOf(cloud, line)) ?? [];
     cloud.writeText('infra.yaml', config + block);
     expect(await cloud.report(line)).toMatchObject({ code: 0, grants: [] });
   }
