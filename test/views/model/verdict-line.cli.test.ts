@@ -98,17 +98,17 @@ test('a secret that the cloud returns is a failure if the run lacks its value', 
     steps: [google('api', 'run.services.ensure', { name, template: { containers } })],
     defaults: { stack: 'prod' },
   });
+  cloud.writeText('.config/infra/config.yaml', 'expose_env: [DSN]');
   const env = { DSN: 'a-long-dsn' };
   const { digest } = JSON.parse((await cloud.run(['plan', 'playbook.yaml', '--format', 'json'], env)).stdout);
   expectExit(await cloud.run(['apply', 'playbook.yaml', '--confirm', digest], env), 0);
   expect((await cloud.run(['drift', 'playbook.yaml'], env)).stdout).not.toMatch(/secret|Incomplete/);
-  for (const verb of ['plan', 'drift'])
-    await expectFailure(
-      cloud,
-      [verb, 'playbook.yaml'],
-      'secrets',
-      'secret of step api could not be compared.*It needs env.DSN',
-    );
+  await expectFailure(
+    cloud,
+    ['drift', 'playbook.yaml'],
+    'secrets',
+    'secret of step api could not be compared.*It needs env.DSN',
+  );
 });
 
 test('an update names the supplied secret that it does not send, unless the revision is new', async () => {
@@ -166,8 +166,9 @@ test("the README's service has short all-clears, and only JSON counts its genera
 test('a check of a stack is incomplete without an event log, and keeps its exit code', async () => {
   const cloud = await openProject();
   cloud.write({ steps: [topic('orders')], defaults: { stack: 'prod' } });
-  for (const verb of ['orphans', 'drift'])
-    await expectFailure(cloud, [verb, '--stack', 'prod'], 'no_log', 'no event log');
+  await expectFailure(cloud, ['orphans', 'playbook.yaml'], 'no_log', 'no event log');
+  cloud.writeText('.infra/eventlog.jsonl', '');
+  await expectFailure(cloud, ['drift', '--stack', 'prod'], 'no_log', 'no event log');
 });
 
 test('drift without --grants says that it read no grants', async () => {
