@@ -3,7 +3,6 @@
 import { EXIT, type ExitCode } from '../library/exit-codes.ts';
 import type { ResultOf } from '../library/methods.ts';
 import { planOrApplyDocument } from '../views/json/plan.ts';
-import { withPruneOffer } from '../views/model/plan/undeclared.ts';
 import { applyView } from '../views/model/verbs/apply.ts';
 import { planView } from '../views/model/verbs/plan.ts';
 import type { Detail, View } from '../views/model/view.ts';
@@ -55,14 +54,12 @@ function isTypedByPerson({ host, flags }: MethodRun): boolean {
 }
 
 function viewOf(result: PlannedOrApplied, detail: Detail): View {
-  const options = { ...detail, applyCommand: result.applyCommand };
-  const view =
-    result.kind === 'planned'
-      ? planView(result.report, options)
-      : applyView(result.report, {
-          ...options,
-          recoverCommand: result.recoverCommand,
-          planCommand: result.planCommand,
-        });
-  return result.pruneCommand === null ? view : withPruneOffer(view, result.pruneCommand);
+  const options = { ...detail, applyCommand: result.applyCommand, pruneCommand: result.pruneCommand };
+  return result.kind === 'planned'
+    ? planView(result.report, options)
+    : applyView(result.report, {
+        ...options,
+        recoverCommand: result.recoverCommand,
+        planCommand: result.planCommand,
+      });
 }

@@ -166,7 +166,7 @@ function rollbackNotes({ options }: Prepared, runs: readonly StepRun[]): readonl
  * An output that reads no step is new in each run that creates something. `withEditedOutputs` finds the edited ones.
  */
 function unchangedOutputs(known: readonly Output[], runs: ReadonlyMap<string, StepRun>): readonly string[] {
-  const stays = (run?: StepRun) => run?.kind === 'ensure' && (run.change === 'none' || run.change === 'update');
+  const stays = (run?: StepRun) => run?.kind === 'ensure' && ['none', 'update', 'blocked'].includes(run.change);
   const declaring = [...runs.values()].filter(({ kind }) => kind === 'ensure');
   const isBuilt = declaring.length > 0 && declaring.every(stays);
   const isUnchanged = ({ value }: Output) => {

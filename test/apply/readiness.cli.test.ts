@@ -47,7 +47,7 @@ describe('a resource in progress', () => {
 
     const planned = flat(await cloud.run(['plan', 'playbook.yaml']));
     expect(planned).toContain('Its state is CREATING');
-    expect(planned).not.toContain('everything is as');
+    expect(planned).not.toContain('Nothing to do');
     const drifted = await cloud.drift('--stack', 'shop');
     expectExit(drifted, 0);
     expect(flat(drifted)).toContain('1 not known to be ready');

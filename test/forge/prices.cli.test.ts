@@ -9,7 +9,7 @@ const END_OF_FORMULA = /\$(?!\d)/;
 
 function expectPrices(body: string | undefined, each: readonly string[], sum: string) {
   for (const amount of each) expect(body?.split('List price')[0]).toContain(`${amount} a month`);
-  expect(body).toContain(`List price: ${sum} a month (prices of April 2026; without usage and discounts).`);
+  expect(body).toContain(`List price: ${sum} a month.`);
   expect(body).not.toMatch(END_OF_FORMULA);
 }
 

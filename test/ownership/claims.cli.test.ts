@@ -54,7 +54,7 @@ test("the maker's destroy leaves the resource to the other stack, which then del
   expect((await cloud.json('log', 'owned', '--stack', 'prod')).owned).toMatchObject([{ stack: 'prod' }]);
   cloud.write({ steps: topic('prod'), defaults: { stack: 'prod' } });
   const { stdout } = await cloud.run(['destroy', 'playbook.yaml']);
-  expect(stdout).toContain("stays for another stack, give up this stack's ownership");
+  expect(stdout).toContain('stays for another stack, stop managing it');
   expectExit(await destroyed(cloud, 'prod', topic('prod')), 0);
   expect((await cloud.json('log', 'owned')).owned).toMatchObject([{ stack: 'dev' }]);
   expectExit(await destroyed(cloud, 'dev', topic('dev')), 0);

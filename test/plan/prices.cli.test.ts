@@ -44,9 +44,7 @@ test('a create has its price, and an unpriced one is counted', async () => {
   const sum = { currency: 'USD', as_of: '2026-04-30', monthly: 34, priced: 1, not_priced: 1 };
   expect((await cloud.json('plan playbook.yaml')).prices).toEqual([{ ...sum, monthly_before: 0 }]);
   for (const format of ['human', 'markdown', 'html'])
-    expect(await textOf(cloud, '--format', format)).toContain(
-      'List price: +$34 a month (prices of April 2026; without usage and discounts). 1 resource is not priced.',
-    );
+    expect(await textOf(cloud, '--format', format)).toContain('List price: +$34 a month. 1 resource is not priced.');
   expect((await cloud.json('plan playbook.yaml --offline')).prices).toEqual([sum]);
   expect(await textOf(cloud, '--offline', '--reconcile', 'report')).toContain('Declared resources: $34 a month');
 });

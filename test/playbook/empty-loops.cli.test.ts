@@ -15,7 +15,7 @@ it('an authoritative step whose loop is empty is named by plan and drift, and it
   for (const verb of ['plan', 'drift']) {
     const { stdout, stderr } = await cloud.run([verb, 'playbook.yaml']);
     expect(stdout + stderr).toContain('COVERS_NOTHING');
-    expect(stdout + stderr).not.toMatch(/everything is as|AUTH_REQUIRED/);
+    expect(stdout + stderr).not.toMatch(/Nothing to do|AUTH_REQUIRED/);
   }
 });
 

@@ -25,11 +25,11 @@ test.each([
   ]);
 });
 
-test("a plan's folded hold has its keeper's URN", () => {
+test("a plan's folded hold names its keeper", () => {
   const text = sentence`needed by ${mention(KEEPER)}`;
   const steps = ['a', 'b'].map((address) =>
     planStep({ address, change: 'delete', held: hintText(text), hold: { reason: 'retained', text } }),
   );
   const options = { ...PLAIN, names };
-  expect(renderText(planView(planOf(steps), options), options)).toContain(`2 steps: held: needed by ${KEEPER}`);
+  expect(renderText(planView(planOf(steps), options), options)).toMatch(/2 steps: held: needed by .*\(step jobs\)/);
 });

@@ -5,7 +5,6 @@ import type { ResultOf } from '../../library/methods.ts';
 import { adoptDocument } from '../../views/json/adopt.ts';
 import { withPlaybookEdit } from '../../views/model/plan/playbook-edit.ts';
 import { acceptedTexts } from '../../views/model/verbs/adopt.ts';
-import { withClosing } from '../../views/model/view.ts';
 import type { CommandSpec } from '../command.ts';
 import { PLAN_OUTPUT_FLAGS } from '../formats.ts';
 import { asPlaybooks, calling, type MethodRun } from '../run-method.ts';
@@ -31,7 +30,7 @@ async function show(result: ResultOf<'adopt'>, run: MethodRun): Promise<ExitCode
   const code = await showPlanOrApply(result, run, {
     addTo: (view, { isBeforePrompt }) =>
       edit === null
-        ? withClosing(view, acceptedTexts(differs))
+        ? { ...view, closing: [...acceptedTexts(differs), ...view.closing] }
         : withPlaybookEdit(view, edit, isBeforePrompt ? null : editCommand),
     json: () => adoptDocument(result),
     question: result.kind === 'planned' && (hasWork(result.report) || hasEdit) ? 'Adopt exactly this?' : null,

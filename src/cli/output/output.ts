@@ -235,7 +235,14 @@ export class Output implements Listener {
   viewIn(format: Format, result: Viewed & Diagnosed): View {
     const options = this.#optionsFor(FILE);
     const names = WITH_URNS.includes(format) ? undefined : this.#shownNames;
-    const detail = { ...options, names, color: false, verbose: options.verbose || WITH_UNCHANGED.includes(format) };
+    const verbose = options.verbose || WITH_UNCHANGED.includes(format);
+    const detail = {
+      ...options,
+      names,
+      color: false,
+      verbose,
+      isAnnotated: format === 'github' || names === undefined,
+    };
     const view = 'view' in result ? result.view(detail) : verbatimView(result.human(detail));
     // These formats are read without stderr, so they carry its warnings too.
     const diagnostics = [...notQuotedBy(result.diagnostics, view.dangers), ...this.#earlyWarnings];

@@ -122,6 +122,8 @@ export interface Plan extends Omit<Printed<typeof PLAN_KEYS>, DerivedPlanKeys> {
   readonly place_names?: Readonly<Record<string, string>>;
   /** The names of the outputs that no change of the plan affects. Not part of the JSON. */
   readonly unchanged_outputs?: readonly string[];
+  /** A plan of its playbooks prunes without `--prune`. Not part of the JSON. */
+  readonly prunesByDefault?: boolean;
   /** Under `--replay`: the recording that served the plan's reads in place of the cloud. */
   readonly replay?: { readonly file: string; readonly recorded_at: string; readonly target: string } | undefined;
   /** The diagnostics about the whole run. A step's diagnostics are in that step. */

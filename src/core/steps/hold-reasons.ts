@@ -21,6 +21,14 @@ export interface UnprotectOffer {
   readonly mustBeEmpty?: boolean;
 }
 
+/** A resource's own protection, where that is all that its hold has to tell. No digest covers it. */
+export interface PlainProtection {
+  /** The cloud's deletion protection, a `protect: true`, the resource's data, or the default of its kind. */
+  readonly by: 'cloud' | 'word' | 'data' | 'kind';
+  /** The address of a resource that would keep it even without the protection. */
+  readonly alsoKeptBy?: string | undefined;
+}
+
 /** Why a step's change is shown but not made, although the step is not blocked. */
 export type Hold =
   | PlainHold
@@ -32,6 +40,7 @@ export type Hold =
       readonly remedy?: Remedy | undefined;
       readonly hasLostStep?: boolean;
       readonly unprotect?: UnprotectOffer;
+      readonly protection?: PlainProtection | undefined;
     };
 
 /** A hold as a shown or stored plan has it, with its phrase put into words. */
@@ -44,6 +53,7 @@ export type ShownHold =
       readonly remedy?: Remedy | undefined;
       readonly hasLostStep?: boolean;
       readonly unprotect?: UnprotectOffer;
+      readonly protection?: PlainProtection | undefined;
       /** The address or URN of the resource that stays, and that contains or needs this one. */
       readonly keeper?: string | undefined;
       /** A group's old machines use the resource until a person updates them. */

@@ -7,7 +7,7 @@ import { applyPlaybook } from '../../verbs/apply.ts';
 import { MethodFailure } from '../caller.ts';
 import { flagWords, hasSeveralStacks } from '../flags.ts';
 import { applyCommandFor, completeCommands, completeHints, completeReport } from '../hints/next-command.ts';
-import { pruneCommandFor } from '../hints/prune-command.ts';
+import { pruneCommandFor, prunesByDefault } from '../hints/prune-command.ts';
 import { openSelected } from '../playbooks/load-joined-stacks.ts';
 import { noteApply } from '../playbooks/no-op-applies.ts';
 import { inStack } from '../playbooks/resolve-stack-flag.ts';
@@ -97,7 +97,8 @@ export async function applyPlan(run: PlaybookRun, confirmed: Confirmed, check?: 
       run.interruptedBy(),
     );
   const diagnostics = [...loaded.notices, ...result.report.diagnostics];
-  const report = completeReport(run, withEditedOutputs(loaded.folder, { ...result.report, diagnostics }));
+  const applied = { ...result.report, diagnostics, prunesByDefault: prunesByDefault([loaded]) };
+  const report = completeReport(run, withEditedOutputs(loaded.folder, applied));
   const isIdle = report.steps.every(({ provider_fact }) => provider_fact === null);
   if (report.command === 'apply') noteApply(loaded, report, isIdle ? host.now() : null);
   // A preview's comment replaces the one before, and must still have the URL.

@@ -14,7 +14,7 @@ import { planPlaybook } from '../../verbs/plan.ts';
 import { MethodFailure } from '../caller.ts';
 import type { SignalName } from '../exit-codes.ts';
 import { applyCommandFor, completeEvent, completeHints, completeReport } from '../hints/next-command.ts';
-import { pruneCommandFor } from '../hints/prune-command.ts';
+import { pruneCommandFor, prunesByDefault } from '../hints/prune-command.ts';
 import { fileReadersOf } from '../playbooks/file-readers.ts';
 import { withMovedSteps } from '../playbooks/moved-step-hint.ts';
 import { keepPlan, keepSharedPlan, reviewedPlan } from '../playbooks/stored-plan.ts';
@@ -220,7 +220,7 @@ export async function planAndStore(run: PlaybookRun): Promise<Planned> {
   const result = await makePlan(run);
   if (share) await keepSharedPlan(run, result, 'plan');
   if (save) await keepPlan(run.loaded, result, run.host.now());
-  const report = completeReport(run, result.plan);
+  const report = completeReport(run, { ...result.plan, prunesByDefault: prunesByDefault([run.loaded]) });
   const applyCommand = applyCommandFor(report.command, run, save || share);
   return { kind: 'planned', report, applyCommand, pruneCommand: pruneCommandFor(run, report) };
 }

@@ -1,5 +1,6 @@
 // The log has only the outputs that other stacks need. To tell a new or edited output from a repeated one, `.infra`
-// keeps hashes of the outputs that the last apply reported. Without that file, a report only shows more.
+// keeps hashes of the outputs that the last apply reported. Without that file, as in a pipeline, a plan
+// goes by the resources that each output reads, and an apply shows them all.
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { DiagnosticError } from '../../core/diagnostics.ts';
@@ -12,10 +13,12 @@ type Report = Plan | ApplyReport;
 
 /** Leaves in `unchanged_outputs` only those that the last apply reported with the same value. */
 export function withEditedOutputs<Given extends Report>(folder: InfraFolder, report: Given): Given {
-  const { unchanged_outputs: unaffected = [] } = report;
-  if (unaffected.length === 0) return report;
+  const isPlan = !('execution_id' in report);
+  const candidates = isPlan ? Object.keys(report.outputs ?? {}) : (report.unchanged_outputs ?? []);
+  if (candidates.length === 0) return report;
   const reported = readHashes(pathOf(folder, report));
-  return { ...report, unchanged_outputs: unaffected.filter((name) => reported.has(hashOf(report, name))) };
+  if (reported === null && isPlan) return report;
+  return { ...report, unchanged_outputs: candidates.filter((name) => reported?.has(hashOf(report, name))) };
 }
 
 /** Never fails an apply that has already made its changes. */
@@ -24,20 +27,20 @@ export function rememberOutputs(folder: InfraFolder, report: ApplyReport): void 
   const lines = Object.keys(report.outputs ?? {}).map((name) => `${hashOf(report, name)}\n`);
   try {
     rmSync(path, { force: true });
-    if (lines.length > 0) writeNewFile(path, lines, false);
+    writeNewFile(path, lines, false);
   } catch (error) {
     if (!isFileError(error)) throw error;
   }
 }
 
-function readHashes(path: string): ReadonlySet<string> {
+function readHashes(path: string): ReadonlySet<string> | null {
   let file: ReturnType<typeof openForReading> = null;
   try {
     file = openForReading(path);
-    return new Set(file?.read(0, file.stat().size).toString().split('\n'));
+    return file && new Set(file.read(0, file.stat().size).toString().split('\n'));
   } catch (error) {
     if (!isFileError(error)) throw error;
-    return new Set();
+    return null;
   } finally {
     file?.close();
   }

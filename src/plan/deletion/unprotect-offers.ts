@@ -1,12 +1,12 @@
 // The one place that offers `unprotect`. It plans the deletion again as if the entries were there, and offers only those
 // that would get their resources deleted. The report joins them into one block.
 
-import type { UnprotectOffer } from '../../core/steps/hold-reasons.ts';
-import { phrase } from '../../core/steps/reason-phrases.ts';
+import type { PlainProtection, UnprotectOffer } from '../../core/steps/hold-reasons.ts';
+import { keeperIn, phrase } from '../../core/steps/reason-phrases.ts';
 import { once } from '../../core/values/value.ts';
 import type { ReadOwned } from '../../ownership/already-deleted.ts';
 import type { Candidate, Deletion } from '../../ownership/protection/deletion-candidates.ts';
-import { isProtected, protectionOf, takesWord } from '../../ownership/protection/protection.ts';
+import { isProtected, type Level, levelOf, protectionOf, takesWord } from '../../ownership/protection/protection.ts';
 import type { Reason } from '../../ownership/protection/retention-reason.ts';
 import { enclosing } from '../../ownership/uses/containment.ts';
 import { goesOnlyIfEmpty } from '../advice/past-protection.ts';
@@ -95,7 +95,32 @@ function offerFor({ prepared }: Planning, { owned }: Candidate): UnprotectOffer 
 }
 
 /** For the hold of a kept resource. */
-export function offerIn({ withConsent }: Reason, { ownership }: Planning, item: PreparedStep) {
-  if (withConsent?.kind !== 'offered') return {};
-  return { unprotect: { ...withConsent.offer, mustBeEmpty: goesOnlyIfEmpty(ownership, item) } };
+export function offerIn(reason: Reason, context: Planning, item: PreparedStep) {
+  const { withConsent } = reason;
+  const mustBeEmpty = goesOnlyIfEmpty(context.ownership, item);
+  const takesContents = !mustBeEmpty && context.ownership.hasTrait(item.spec, 'mustBeEmpty');
+  const hasMoreToTell = takesContents || item.held !== null || context.prepared.playbook.isFromLog;
+  const protection = hasMoreToTell ? undefined : plainProtection(reason);
+  return { protection, ...(withConsent?.kind === 'offered' && { unprotect: { ...withConsent.offer, mustBeEmpty } }) };
+}
+
+const PROTECTED_BY: Readonly<Record<Level, PlainProtection['by']>> = {
+  cloud: 'cloud',
+  applied: 'word',
+  written: 'word',
+  data: 'data',
+  key: 'kind',
+  hierarchy: 'kind',
+};
+
+/** Undefined if only the resource's own warning can say how to delete it. */
+function plainProtection(reason: Reason): PlainProtection | undefined {
+  const { kind, protection, obstacle, further = [], nameToCheck, withConsent } = reason;
+  const level = kind === 'protected' && protection ? levelOf(protection) : null;
+  const isOwnGuard = typeof obstacle === 'object' && obstacle.sort === 'guard' && obstacle.isManaged;
+  if (level === null || (obstacle && !isOwnGuard) || further.length > 0 || nameToCheck) return undefined;
+  const by = PROTECTED_BY[level];
+  if (withConsent === undefined || withConsent.kind === 'offered') return { by };
+  const alsoKeptBy = withConsent.kind === 'stays' ? keeperIn(withConsent.reason.why) : undefined;
+  return alsoKeptBy === undefined ? undefined : { by, alsoKeptBy };
 }

@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { isError } from '../../core/diagnostics.ts';
 import { tally } from '../graph/drawing.ts';
 import { type DangerLine, headingOf } from '../model/danger-kinds.ts';
+import { worstOfPlan } from '../model/plan/worst-dangers.ts';
 import { failureTexts, headlineText, type Line, lineText, type View } from '../model/view.ts';
 import type { RunContext } from '../pipeline/findings.ts';
 import { count } from '../text.ts';
@@ -84,12 +85,13 @@ export function renderHtml(view: View, { command, version }: Pick<RunContext, 'c
 }
 
 /** The worst findings are the headline, and the summary follows them. Without any, the summary is the headline. */
-function heading({ worst, title }: View, verdict: string): Markup {
+function heading(view: View, verdict: string): Markup {
+  const { title, worst = worstOfPlan(view).join(' ') } = view;
   // After the semicolon a summary counts what does not change. The list of what was not checked can be long.
   const [, main = verdict, rest = ''] = /^(.*?(?:;|(?= Not checked:)))( .*)$/.exec(verdict) ?? [];
   const summary = html`${main}${rest !== '' && html`<span class="rest">${rest}</span>`}`;
   const subtitle = title !== null && title !== verdict && html`<p class="subtitle">${title}</p>`;
-  if (worst === undefined) return html`<h1>${summary}</h1>${subtitle}`;
+  if (worst === '') return html`<h1>${summary}</h1>${subtitle}`;
   return html`<h1 class="worst">${worst}</h1><p class="summary">${summary}</p>${subtitle}`;
 }
 

@@ -2,7 +2,6 @@
 import { differencesOf } from '../../core/changes/differences.ts';
 import { type Diagnostic, shortList } from '../../core/diagnostics.ts';
 import { OUTPUTS } from '../model/outputs.ts';
-import { holdSentence } from '../model/plan/step.ts';
 import { namedText } from '../model/resource-names.ts';
 import { fieldName } from '../model/values.ts';
 import { type Detail, type Entry, entry, type Section, type StepEntry, type View } from '../model/view.ts';
@@ -39,11 +38,10 @@ function rowOf({ step, act, text, sign, ink }: StepEntry, name: string, names: D
   const differing = step.present === true ? differencesOf(step).map(({ path }) => path) : [];
   const paths = [...differing, ...(step.followed ?? [])].map((path) => fieldName(path));
   const fields = paths.length === 0 ? '' : `: ${shortList(paths)}`;
-  const hold = step.held === null ? '' : ` (${namedText(holdSentence(step), names)})`;
   const { byUrn } = subjectOf(step);
   const head = byUrn === undefined ? text : `${act} ${namedText(byUrn, names)}`;
   const withoutName = `${act} ${kindOf(step)}`;
-  return entry(name, { sign, ink, text: head + fields + hold, briefs: [withoutName + fields + hold, withoutName] });
+  return entry(name, { sign, ink, text: head + fields, briefs: [withoutName + fields, withoutName] });
 }
 
 /** Steps with one cause all get the words of the first, so that they print as one message. */

@@ -1,17 +1,17 @@
 import type { Severity } from '../../core/codes/entry.ts';
 import { type Hint, hintText, joinHints } from '../../core/command-hints.ts';
-import { type Diagnostic, detailWithUses, inOwnFile, type SourcePosition } from '../../core/diagnostics.ts';
+import { type Diagnostic, detailWithUses, inOwnFile, isError, type SourcePosition } from '../../core/diagnostics.ts';
 import type { Difference } from '../../core/documents/events.ts';
 import { groupBy } from '../../core/graph.ts';
 import { isUrn } from '../../core/steps/address.ts';
 import { jsonEquals } from '../../core/values/value.ts';
 import { changeDetail } from '../model/details.ts';
 import type { Ink } from '../model/view.ts';
-import { alignColumns, block, count, displayWidth, escapeText, position, truncate } from '../text.ts';
+import { alignColumns, block, count, displayWidth, escapeHint, escapeText, position, truncate } from '../text.ts';
 import { detailLines } from './details.ts';
 import { excerptLines, pointerLines } from './excerpt.ts';
 import { paint, type Style } from './style.ts';
-import { fitted, paragraph, pasteLine } from './wrap-lines.ts';
+import { fitted, hangingSentence, paragraph, pasteLine } from './wrap-lines.ts';
 
 const ORDER: readonly Severity[] = ['error', 'warning', 'note'];
 const INKS: Readonly<Record<Severity, Ink>> = { error: 'error', warning: 'warning', note: 'info' };
@@ -31,40 +31,48 @@ function compareSources(a: SourcePosition | null, b: SourcePosition | null): num
   return a.line - b.line || a.column - b.column;
 }
 
-/** Diagnostics under their step, without the step's address and position. */
+/** Diagnostics under their step, without the step's address and position. Its heading has the summary of `cause`. */
 export function stepDiagnostics(
   step: Pick<Diagnostic, 'address' | 'source'>,
   items: readonly Diagnostic[],
   indent: string,
   style: Style,
+  cause?: Diagnostic['code'],
 ): readonly string[] {
   return items.flatMap((item) => {
     const address = item.address === step.address ? null : item.address;
     const source = jsonEquals(item.source && inOwnFile(item.source), step.source && inOwnFile(step.source))
       ? null
       : item.source;
-    return diagnosticLines(
-      [{ ...item, detail: source ? item.detail : detailWithUses(item), address, source, urn: null }],
-      indent,
-      style,
-    );
+    const shown = { ...item, detail: source ? item.detail : detailWithUses(item), address, source, urn: null };
+    return diagnosticLines([shown], indent, style, item.code === cause && isError(item) && item.detail !== '');
   });
 }
 
 /** One diagnostic, with the positions of its repeats. */
-function diagnosticLines([item, ...repeats]: readonly Diagnostic[], indent: string, style: Style): readonly string[] {
+function diagnosticLines(
+  [item, ...repeats]: readonly Diagnostic[],
+  indent: string,
+  style: Style,
+  leadsWithDetail = false,
+): readonly string[] {
   if (item === undefined) return [];
   const inner = `${indent}  `;
-  const label = paint(style, INKS[item.severity], `${item.severity}[${escapeText(item.code)}]`);
+  const tag = `${item.severity}[${escapeText(item.code)}]`;
+  const label = paint(style, INKS[item.severity], tag);
   const reason = item.reason === undefined ? '' : ` (${escapeText(item.reason)})`;
-  const lines = [`${indent}${label}: ${escapeText(item.summary)}${reason}`];
+  const lead = escapeHint(joinHints([`${tag}:`, detailWithUses(item)], ' '));
+  const [first = '', ...rest] = leadsWithDetail
+    ? hangingSentence(joinHints([lead, reason], ''), indent, inner, style)
+    : [`${indent}${tag}: ${escapeText(item.summary)}${reason}`];
+  const lines = [indent + label + first.slice(indent.length + tag.length), ...rest];
   if (item.source !== null) lines.push(`${inner}--> ${position(item.source)}`, ...excerptLines(item, inner, style));
   const subject = item.address ?? item.urn;
   if (subject !== null) lines.push(`${inner}at ${escapeText(subject)}`);
   // People must find each of these entries in their file, so none is only counted.
   if (item.code === 'IGNORE_DONE') lines.push(...repeats.map(({ urn }) => `${inner}at ${escapeText(urn ?? '')}`));
   else if (repeats.length > 0) lines.push(`${inner}and ${placesOf(repeats, item.source)}`);
-  if (item.detail !== '') lines.push(...paragraph(detailWithUses(item), inner, style));
+  if (item.detail !== '' && !leadsWithDetail) lines.push(...paragraph(detailWithUses(item), inner, style));
   if (item.operation !== null) lines.push(...paragraph(`operation: ${item.operation}`, inner, style));
   // Only this hint ends with a line to copy; any other line break may come from outside, and is escaped.
   const [hint, ...toCopy]: readonly [(Hint | null)?, ...string[]] =

@@ -14,6 +14,8 @@ import { count, escapeText } from '../text.ts';
 import { joinedDangers } from './danger-folds.ts';
 import { diagnosticKey } from './diagnostics.ts';
 import { causeOfStop, causeOfUnchecked, FEWEST_WITH_ONE_CAUSE, problemsOf, withOneCause } from './group-by-cause.ts';
+import { protectedAmong, protectedTable } from './protected-table.ts';
+import type { HumanOptions } from './style.ts';
 
 /** Fewer entries are as quickly read as their fold. */
 const FEWEST_FOLDED = 3;
@@ -28,12 +30,15 @@ interface Fold {
 /** Gives the name by which a person knows an entry or a danger. */
 type Label = (named: { readonly name: string }) => string;
 
-export function folded(view: View, names: Detail['names']): View {
+export function folded(view: View, options: HumanOptions): View {
+  const { names } = options;
   const labelOf: Label = ({ name }) => view.labels?.get(name) ?? name;
   const steps = view.sections.flatMap<Entry>((section) => (listsSteps(section) ? section.entries : []));
   const stopped = followersByRoot(steps, blockerOf);
   const kept = followersByRoot(steps.filter(isHeld), (item) => (isOnlyHeld(item) ? item.keeper : undefined));
   const hidden = new Set([...stopped.values(), ...kept.values()].flat());
+  const tabled = protectedAmong(steps);
+  for (const item of tabled) hidden.add(item);
   const others = steps.filter((item) => !hidden.has(item) && !stopped.has(item) && !kept.has(item));
   const ofModules = moduleFolds(others, labelOf);
   const done = steps.some(({ status }) => status === 'failed') ? doneFolds(others) : [];
@@ -70,6 +75,11 @@ export function folded(view: View, names: Detail['names']): View {
     return [
       { ...section, entries: shown(section.entries) },
       { layout: 'folds', title: section.title, entries: own },
+      protectedTable(
+        tabled.map((item) => ({ ...item, name: labelOf(item), sequel: sequelOf(item) })),
+        (name) => labelOf({ name }),
+        options,
+      ),
     ];
   });
   const listed = new Set(steps.filter((item) => !hidden.has(item)).map(({ name }) => name));
@@ -242,9 +252,7 @@ function holdFolds(entries: readonly Entry[], labelOf: Label, names: Detail['nam
   return foldsBy(entries, keyOf, FEWEST_WITH_ONE_HOLD, (first, members) => {
     const { sign, ink, keptBy = '' } = first;
     const [remarks, diagnostics] = [[addressList(members.map(labelOf))], sharedProblems(first)];
-    const isOfPlan = 'step' in first;
-    const why = isOfPlan ? hintText(keptBy) : namedText(keptBy, names);
-    const text = diagnostics.length === 0 ? `held: ${why}` : 'held';
+    const text = diagnostics.some(({ detail }) => detail !== '') ? 'held' : `held: ${namedText(keptBy, names)}`;
     const sequel = whoseMessage(first, members, labelOf);
     return entry(count(members.length, 'step'), { text, sign, ink, remarks, diagnostics, sequel });
   });

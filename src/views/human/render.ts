@@ -1,5 +1,6 @@
 import { joinHints } from '../../core/command-hints.ts';
 import { type DangerLine, dangerGroups, totalOf } from '../model/danger-kinds.ts';
+import { isWorst, worstOfPlan } from '../model/plan/worst-dangers.ts';
 import { withStepNames } from '../model/resource-names.ts';
 import { withAbsentAuthorsOnce, withSharedDangersOnce, withSharedLinesOnce } from '../model/shared-sentences.ts';
 import { failureTexts, type Line, lineText, type StepEntry, type View } from '../model/view.ts';
@@ -11,7 +12,15 @@ import { folded } from './fold-entries.ts';
 import { withSharedDoubtsOnce, withSharedNotesOnce } from './group-by-cause.ts';
 import { sectionLines, withOneOutcomeTable } from './sections.ts';
 import { type HumanOptions, paint } from './style.ts';
-import { commandLines, fitted, pasteLine, type Room, sentenceLines, summaryLines } from './wrap-lines.ts';
+import {
+  commandLines,
+  fitted,
+  hangingSentence,
+  pasteLine,
+  type Room,
+  sentenceLines,
+  summaryLines,
+} from './wrap-lines.ts';
 
 const SCREEN_LINES = 24;
 
@@ -21,10 +30,14 @@ export function renderText(whole: View, options: HumanOptions): string {
   const view = { ...named, sections: withOneOutcomeTable(named.sections) };
   const leading = view.sections.filter((section) => section.layout !== 'steps' && section.followsTitle);
   const title = view.title === null ? [] : [view.title];
-  const ending = [
-    ...(view.summary === null ? [] : summaryLines(view.summary, options).map((line) => paint(options, 'bold', line))),
-    ...view.closing.flatMap((line) => closingLines(line, options)),
-  ];
+  const summary = view.summary === null ? [] : summaryLines(view.summary, options);
+  const closing = view.closing.flatMap((line) => closingLines(line, options));
+  const ending = withWorstNamed(
+    summary.map((line) => paint(options, 'bold', line)),
+    closing,
+    { whole, view },
+    options,
+  );
   const paragraphs = [
     block([...title, ...leading.flatMap((section) => sectionLines(section, options))]),
     ...view.sections
@@ -36,11 +49,26 @@ export function renderText(whole: View, options: HumanOptions): string {
     block(ending),
   ];
   const filled = paragraphs.filter((text) => text !== '');
-  // A plan with nothing to list is three lines: its title, its counts and its verdict.
+  // A clean run has no blank line.
   const isBare = view.sections.length === 0 && filled.length === 2 && ending.length <= 2 && view.title !== null;
   const text = fitted(filled.join(isBare ? '' : '\n'), options);
   const needsScrolling = text.trimEnd().split('\n').length > SCREEN_LINES;
   return view.worst !== undefined && needsScrolling ? withWorst(filled, view.worst, options) : text;
+}
+
+/** A plan's ending names its worst dangers again if their list has left the last screen. */
+function withWorstNamed(
+  summary: readonly string[],
+  closing: readonly string[],
+  { whole, view }: { readonly whole: View; readonly view: View },
+  options: HumanOptions,
+): readonly string[] {
+  const fits = (lines: readonly string[]) => fitted(lines.join('\n'), options).split('\n').length <= SCREEN_LINES;
+  const named = worstOfPlan(whole).map((line) => paint(options, 'warning', line));
+  if (named.length === 0) return [...summary, ...closing];
+  const fromWorst = view.dangers.slice(Math.max(0, view.dangers.findIndex(isWorst)));
+  if (fits([...dangerLines(fromWorst, options), '', ...summary, ...closing])) return [...summary, ...closing];
+  return fits([...named, ...closing]) ? [...summary, ...named, ...closing] : [...summary, ...closing, ...named];
 }
 
 /** Below the title, and as the last line. */
@@ -53,7 +81,7 @@ function shortened(whole: View, options: HumanOptions): View {
   if (options.brief) return briefPlan(whole, options.names);
   if (options.verbose) return whole;
   const once = withSharedNotesOnce(withSharedDoubtsOnce(withGrantsOnce(withAbsentAuthorsOnce(whole))));
-  const short = withSharedLinesOnce(folded(once, options.names));
+  const short = withSharedLinesOnce(folded(once, options));
   return { ...short, dangers: withSharedDangersOnce(short.dangers.filter(({ isInEntry }) => !isInEntry)) };
 }
 
@@ -97,13 +125,14 @@ function wrappedDanger(
   indent: string,
   room: Room,
 ): readonly string[] {
-  const [first = '', ...rest] = sentenceLines(joinHints([name, sentence], ': '), `${indent}    `, room);
-  return [indent + first.trimStart(), ...rest, ...items.map((item) => `${indent}    ${item}`)];
+  const lines = hangingSentence(joinHints([name, sentence], ': '), indent, `${indent}    `, room);
+  return [...lines, ...items.map((item) => `${indent}    ${item}`)];
 }
 
 function closingLines(line: Line, options: HumanOptions): readonly string[] {
   if (typeof line === 'string' || 'stack' in line) return [lineText(line)];
   if ('snippet' in line) return line.snippet.split('\n').map((one) => pasteLine(one, options));
+  if ('advice' in line) return sentenceLines(line.advice, '', options);
   if ('command' in line) return commandLines(`  ${line.command}`, options);
   return [paint(options, 'warning', line.warning)];
 }

@@ -1,3 +1,4 @@
+import { inOwnFile } from '../../core/diagnostics.ts';
 import { withoutKeys } from '../../core/steps/address.ts';
 import { detailTexts } from '../model/details.ts';
 import type { StepEntry } from '../model/view.ts';
@@ -44,15 +45,13 @@ function groupLines(group: StepGroup, options: HumanOptions): readonly string[] 
 
 function singleLines(item: StepEntry, options: HumanOptions): readonly string[] {
   const { step } = item;
-  const address = item.name;
-  const words = item.text;
-  const head = `${paint(options, item.ink, item.sign)} ${paint(options, 'bold', address)}:`;
-  const fits = displayWidth(`${item.sign} ${address}: ${words}`) <= options.width;
+  const head = `${paint(options, item.ink, item.sign)} ${paint(options, 'bold', item.name)}:`;
+  const fits = displayWidth(`${item.sign} ${item.name}: ${item.text}`) <= options.width;
   return [
-    ...(fits ? [`${head} ${words}`] : foldedHead(head, words, options.width)),
-    ...placeLines([item], step.desc, options),
+    ...withPlace(fits ? [`${head} ${item.text}`] : foldedHead(head, item.text, options.width), [item], options),
+    ...descLines(step.desc, options),
     ...detailLines(item.details, '    ', options.width),
-    ...stepDiagnostics(step, step.diagnostics, '    ', options),
+    ...stepDiagnostics(step, step.diagnostics, '    ', options, item.cause),
     ...sequelLines(item, '    ', options),
   ];
 }
@@ -69,10 +68,19 @@ function foldedHead(head: string, words: string, width: number): readonly string
   return [`${head} ${first}`, ...hanging(rest.join(' '), '    ', width)];
 }
 
-function placeLines(items: readonly StepEntry[], desc: string | null, options: HumanOptions): readonly string[] {
+/** The step's place in its playbook ends the last line of the heading that has room for it. */
+function withPlace(head: readonly string[], items: readonly StepEntry[], options: HumanOptions): readonly string[] {
   const placed = items.find(({ showsPosition, step }) => showsPosition || step.diagnostics.length > 0);
-  const parts = [...(placed ? [position(placed.step.source)] : []), ...(desc === null ? [] : [escapeText(desc)])];
-  return parts.length === 0 ? [] : [`    ${paint(options, 'dim', parts.join('  '))}`];
+  if (placed === undefined) return head;
+  const place = paint(options, 'dim', `(${position(placed.step.source)})`);
+  const at = head.findLastIndex((line) => visibleWidth(`${line} ${place}`) <= options.width);
+  if (at >= 0) return head.with(at, `${head[at]} ${place}`);
+  // A removed step has only its file, which is not worth a line.
+  return inOwnFile(placed.step.source).isWholeFile && !options.verbose ? head : [...head, `    ${place}`];
+}
+
+function descLines(desc: string | null, options: HumanOptions): readonly string[] {
+  return desc === null ? [] : [`    ${paint(options, 'dim', escapeText(desc))}`];
 }
 
 function loopLines(first: StepEntry, group: StepGroup, options: HumanOptions): readonly string[] {
@@ -81,14 +89,17 @@ function loopLines(first: StepEntry, group: StepGroup, options: HumanOptions): r
   const head = `${paint(options, first.ink, first.sign)} ${paint(options, 'bold', escapeText(name))}: ${first.act} ${group.steps.length} ${plural(kindOf(step))}`;
   const shared = step.diagnostics.filter((item) => group.commonDiagnostics.has(diagnosticKey(item)));
   const details = first.details.filter((detail) => group.common.has(detailKey(detail)));
-  const common = [...detailLines(details, '    ', options.width), ...stepDiagnostics(step, shared, '    ', options)];
+  const common = [
+    ...detailLines(details, '    ', options.width),
+    ...stepDiagnostics(step, shared, '    ', options, first.cause),
+  ];
   const listed = listedSteps(group, options.verbose);
   const column = columnOf(listed, options.width);
   const lines = listed.flatMap((item) => instanceLines(item, group, column, options));
   const hidden = group.steps.length - listed.length;
   const rest = hidden === 0 ? [] : [`    … and ${hidden} more like these (-v lists them all)`];
   const desc = group.steps.every((item) => item.step.desc === step.desc) ? step.desc : null;
-  return [head, ...placeLines(group.steps, desc, options), ...common, ...lines, ...rest];
+  return [...withPlace([head], group.steps, options), ...descLines(desc, options), ...common, ...lines, ...rest];
 }
 
 /** The width of the address column. Null if some instance does not fit on one line. */
@@ -121,6 +132,6 @@ function instanceLines(
   const room = options.width - 10 - displayWidth(item.subject) - (column ?? options.width);
   const inline = only !== undefined && further.length === 0 && displayWidth(only) <= room;
   const lines = inline ? [`${head}  ${only}`] : [head, ...subject, ...detailLines(own, '        ', options.width)];
-  const diagnostics = stepDiagnostics(item.step, ownDiagnostics(group, item), '        ', options);
+  const diagnostics = stepDiagnostics(item.step, ownDiagnostics(group, item), '        ', options, item.cause);
   return [...lines, ...diagnostics, ...sequelLines(item, '        ', options)];
 }

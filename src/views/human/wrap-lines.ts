@@ -58,6 +58,12 @@ export function sentenceLines(sentence: Hint, indent: string, room: Room): reado
   );
 }
 
+/** The same, with the first line less indented than the others. */
+export function hangingSentence(sentence: Hint, indent: string, deeper: string, room: Room): readonly string[] {
+  const [first = '', ...rest] = sentenceLines(sentence, deeper, room);
+  return [indent + first.trimStart(), ...rest];
+}
+
 /** Escapes, wraps and indents. Line breaks are escaped too, so that foreign text can't forge a line of output. */
 export function paragraph(sentence: Hint, indent: string, room: Room): readonly string[] {
   return sentenceLines(escapeHint(sentence), indent, room);

@@ -1,4 +1,4 @@
-import { hintText } from '../../core/command-hints.ts';
+import { type Advice, hintText } from '../../core/command-hints.ts';
 import { type Diagnostic, detailWithUses, isError, shortList } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import { diagnosticKey, sortDiagnostics } from '../human/diagnostics.ts';
@@ -20,6 +20,7 @@ import {
   type EntrySection,
   entryHead,
   failureTexts,
+  headlineText,
   type Line,
   lineText,
   type Section,
@@ -68,6 +69,15 @@ export function renderMarkdown(
   return joinWithinLimit(parts, room);
 }
 
+/** For a comment whose last line has the digest, and whose merge applies it. */
+export function withoutConfirmation(markdown: string, digest: string): string {
+  const paragraphs = markdown.trim().split('\n\n');
+  const isCommand = (text = '') => text.endsWith(` --confirm ${digest}</pre>`);
+  const isLeftOut = (text: string, at: number) =>
+    text === `Digest: ${digest}` || isCommand(text) || isCommand(paragraphs[at + 1]);
+  return paragraphs.filter((text, at) => !isLeftOut(text, at)).join('\n\n');
+}
+
 function prose(name: string, priority: number, linesOf: (clip: Clip) => readonly string[]): Part {
   return { name, priority, lines: linesOf(whole), shorter: () => [linesOf(clipped)], frame: joined };
 }
@@ -78,7 +88,7 @@ function headLines(view: View, command: string, clip: Clip): readonly string[] {
   const heading = spans.map((span) => (typeof span === 'string' ? plain(clip(span)) : code(clip(span.code))));
   return [
     `### ${heading.join('')}`,
-    ...(headline === null || title === null ? [] : ['', plain(clip(title))]),
+    ...(headline === null || title === null || headlineText(view)?.startsWith(title) ? [] : ['', plain(clip(title))]),
     ...(worst === undefined || view.dangers.length <= FEW_DANGERS ? [] : ['', `**${plain(clip(worst))}**`]),
     ...(summary === null ? [] : ['', plain(clip(summary).trim())]),
     ...failureTexts(view).flatMap((text) => ['', `${MARKS.warning} **Warning:** ${plain(clip(text))}`]),
@@ -86,10 +96,12 @@ function headLines(view: View, command: string, clip: Clip): readonly string[] {
 }
 
 function closingPart(lines: readonly Line[]): Part {
-  const paragraph = (line: Line, clip: Clip) =>
-    typeof line === 'object' && ('command' in line || 'snippet' in line)
+  const paragraph = (line: Line, clip: Clip) => {
+    if (typeof line === 'object' && 'advice' in line) return `${withCodeSpans(line.advice, clip)}\n`;
+    return typeof line === 'object' && ('command' in line || 'snippet' in line)
       ? `<pre>${lineText(line).split('\n').map(preformatted).join('\n')}</pre>\n`
       : `${plain(clip(lineText(line).trim()))}\n`;
+  };
   return {
     name: 'Next steps',
     priority: PRIORITY.verdict,
@@ -103,6 +115,19 @@ function closingPart(lines: readonly Line[]): Part {
     ],
     frame: joined,
   };
+}
+
+/** Commands and names can be copied only from code spans. */
+function withCodeSpans(advice: Advice, clip: Clip): string {
+  const runs: (string | Advice)[] = [];
+  for (const part of advice) {
+    const last = runs.at(-1);
+    if (typeof part === 'string' && typeof last === 'string') runs[runs.length - 1] = last + part;
+    else runs.push(typeof part === 'string' ? part : [part]);
+  }
+  return runs
+    .map((run) => (typeof run === 'string' ? plain(clip(run.replace(/^`|`$/g, ''))) : code(hintText(run))))
+    .join('');
 }
 
 /** A list. Only the forms that must save room are preformatted. */

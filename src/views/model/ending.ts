@@ -1,7 +1,9 @@
 // Builds the ending of every report from data: the failures, the summary, its facts, the digest and the next steps, in that order.
 
+import { type Advice, type Hint, splitAtLines } from '../../core/command-hints.ts';
 import { type Gap, type GapReason, isIncomplete } from '../../core/documents/unchecked-reasons.ts';
 import { groupBy } from '../../core/graph.ts';
+import { escapeHint } from '../text.ts';
 import { failureWarnings, notCheckedWords } from './gap-words.ts';
 import { type Detail, type Line, lineText, NOT_CHECKED, type View, wantsEverything } from './view.ts';
 
@@ -16,7 +18,7 @@ export interface AllClear {
 /** One way on. Steps with the same label are shown as one. */
 export interface NextStep {
   /** Ends with a colon if lines follow. */
-  readonly label: string;
+  readonly label: string | { readonly advice: Advice };
   /** Commands to type, or text to paste. */
   readonly lines?: readonly Line[];
 }
@@ -89,9 +91,31 @@ export function noDrift(
   return { verdict: isWhole ? 'No drift' : null, counts: [synced, ...others].join(', ') };
 }
 
+/** A step for each run of sentences, with the lines to paste that follow it. */
+export function hintSteps(hint: Hint): readonly NextStep[] {
+  const steps: { prose: Hint; lines: string[] }[] = [];
+  for (const piece of splitAtLines(escapeHint(hint))) {
+    if ('prose' in piece) steps.push({ prose: piece.prose, lines: [] });
+    else steps.at(-1)?.lines.push(`  ${piece.line}`);
+  }
+  return steps.map(({ prose, lines }) => ({
+    label: { advice: trimmed(prose) },
+    lines: lines.length === 0 ? [] : [{ snippet: lines.join('\n') }],
+  }));
+}
+
+function trimmed(prose: Hint): Advice {
+  const parts = [prose].flat().filter((part) => part !== '');
+  return parts.map((part, at) => {
+    if (typeof part !== 'string') return part;
+    const start = at === 0 ? part.trimStart() : part;
+    return at === parts.length - 1 ? start.trimEnd() : start;
+  });
+}
+
 function nextLines(next: readonly NextStep[]): readonly Line[] {
-  return [...groupBy(next, ({ label }) => label)].flatMap(([label, steps]) => [
-    label,
+  return [...groupBy(next, ({ label }) => lineText(label))].flatMap(([text, steps]) => [
+    steps[0]?.label ?? text,
     ...distinct(steps.flatMap(({ lines = [] }) => lines)),
   ]);
 }

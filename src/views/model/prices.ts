@@ -26,7 +26,11 @@ export function sumText(entries: readonly PricedEntry[]): string {
 }
 
 /** One closing line, or none if no price changes. */
-export function priceLines(entries: readonly PricedEntry[], lead = 'List price'): readonly string[] {
+export function priceLines(
+  entries: readonly PricedEntry[],
+  lead = 'List price',
+  { verbose = false } = {},
+): readonly string[] {
   const all = countedPrices(entries);
   if (!all.some(isWorthTelling)) return [];
   const sums = sumPrices(all.filter((price) => differenceOf(price) !== 0));
@@ -35,5 +39,6 @@ export function priceLines(entries: readonly PricedEntry[], lead = 'List price')
   if (sums.length === 0) return [`List price:${rest}`];
   const dates = new Set(sums.map(({ as_of }) => `${MONTHS[Number(as_of.slice(5, 7)) - 1]} ${as_of.slice(0, 4)}`));
   const amounts = sums.map((sum) => `${amountText(sum)} a month`).join(' and ');
-  return [`${lead}: ${amounts} (prices of ${[...dates].join(' and ')}; without usage and discounts).${rest}`];
+  const basis = verbose ? ` (prices of ${[...dates].join(' and ')}; without usage and discounts)` : '';
+  return [`${lead}: ${amounts}${basis}.${rest}`];
 }

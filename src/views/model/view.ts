@@ -1,6 +1,6 @@
 // A command's result, apart from any format. Every text in a view has passed `escapeText`; diagnostics have not.
 
-import type { Hint } from '../../core/command-hints.ts';
+import { type Advice, type Hint, hintText } from '../../core/command-hints.ts';
 import type { Diagnostic, SourcePosition } from '../../core/diagnostics.ts';
 import type { HierarchyNode, Locatable } from '../../core/documents/hierarchy.ts';
 import type { PlanStep } from '../../core/documents/plan.ts';
@@ -49,6 +49,8 @@ export interface Detail {
   readonly isBeforePrompt?: boolean;
   /** The command line has operands. */
   readonly namesPlaybooks?: boolean;
+  /** Each entry becomes an annotation of its own. */
+  readonly isAnnotated?: boolean;
   /** `--brief`: the steps have no values. */
   readonly brief?: boolean;
   /** Unset for a format that programs read: it names resources by URN. */
@@ -109,6 +111,10 @@ export interface Entry {
   readonly isInBlock?: true;
   /** The name of that resource. */
   readonly keeper?: string | undefined;
+  /** Why it is protected, if a table of the held resources can stand for its entry. */
+  readonly protectedFor?: string | undefined;
+  /** The name of a resource that would keep it even without its protection. */
+  readonly alsoKeptBy?: string | undefined;
   /** Its own kind, for the sentence in which the keeper's entry names it. */
   readonly keptKind?: string | undefined;
   /** Its resource is deleted with its container, and needs no request. */
@@ -138,6 +144,8 @@ export interface StepEntry extends Entry {
   /** The verb phrase: `create`, `held, would create`. */
   readonly act: string;
   readonly subject: string;
+  /** The error that blocks it. `act` has its summary. */
+  readonly cause?: Diagnostic['code'] | undefined;
   /** Its place in the playbook is printed even if no diagnostic stands below it. */
   readonly showsPosition?: boolean;
 }
@@ -177,6 +185,8 @@ export type Line =
   | string
   | { readonly command: string }
   | { readonly snippet: string }
+  /** Sentences with commands in them, which a layout must not break. */
+  | { readonly advice: Advice }
   | { readonly warning: string }
   | { readonly stack: string; readonly counts: string };
 
@@ -243,6 +253,7 @@ export function lineText(line: Line): string {
   if (typeof line === 'string') return line;
   if ('stack' in line) return `  ${line.stack}: ${line.counts}`;
   if ('snippet' in line) return line.snippet;
+  if ('advice' in line) return hintText(line.advice);
   return 'command' in line ? line.command : line.warning;
 }
 

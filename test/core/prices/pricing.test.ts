@@ -77,7 +77,7 @@ test('currencies are not added, and a resource of two stacks counts once', async
     urn: 'b',
     price: await priceOf(liveSubject('yandex', 'disk', 'b', { zone_id: 'ru-central1-a', size_gib: 100 })),
   };
-  expect(priceLines([dollars, dollars, roubles])).toEqual([
+  expect(priceLines([dollars, dollars, roubles], undefined, { verbose: true })).toEqual([
     'List price: 346 ₽ a month and $2,000 a month (prices of July 2026 and April 2026; without usage and discounts).',
   ]);
 });

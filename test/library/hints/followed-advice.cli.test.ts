@@ -105,10 +105,10 @@ describe.each([
     await cloud.confirm('apply --stack prod');
     write('app', [step('main', { step: 'core', ...sameResource })]);
     const text = await printed('plan --stack prod');
-    expect(text).not.toContain('No apply is needed');
+    expect(text).not.toContain('Nothing to do');
     expect(await cloud.report('plan --stack prod --detailed-exitcode')).toMatchObject({ code: 0 });
     await printed(/1 renamed step in the log \(core\): infra (.*?--confirm \w+)/.exec(text)?.[1] ?? '');
-    expect(await printed('plan --stack prod')).toContain('No apply is needed');
+    expect(await printed('plan --stack prod')).toContain('Nothing to do');
   });
 
   test('an import into prod is listed for prod alone', async () => {

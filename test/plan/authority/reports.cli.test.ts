@@ -85,7 +85,7 @@ describe('a step that names nobody', () => {
       `${(await cloud.plan()).plan.digest}`,
     ]);
     expect(applied.stdout).toContain('Result: 2 deleted, 1 with no member to add.');
-    expect(stdout + applied.stdout + applied.stderr).not.toContain('already as declared');
+    expect(stdout + applied.stdout + applied.stderr).not.toContain('unchanged');
   });
 
   test.each(['destroy', 'adopt'])('is skipped by %s because it has no grant', async (verb) => {

@@ -30,7 +30,7 @@ describe('protection', () => {
     expect(stepAt(planned.plan, 'it')).toMatchObject({ change: 'none', record: null });
     const text = await printed(cloud);
     expect(text).toContain('The protection holds until protect: false is applied.');
-    expect(text).not.toMatch(/everything is as|already as declared/);
+    expect(text).not.toMatch(/Nothing to do|unchanged/);
 
     await applySteps(cloud, [topic({ labels: { team: 'a' } })]);
     expect(await named(cloud)).toMatchObject([{ code: 'PROTECTION_UNCHANGED', severity: 'warning' }]);

@@ -43,7 +43,7 @@ describe('until', () => {
     expectExit(await cloud.apply(plan.digest), 6);
     await openGate(cloud);
     await cloud.applied();
-    expect(flat(await cloud.run(['plan', 'playbook.yaml']))).toContain('everything is as');
+    expect(flat(await cloud.run(['plan', 'playbook.yaml']))).toContain('Nothing to do');
   });
 
   it.each([

@@ -32,7 +32,7 @@ describe('a resource whose step has moved to another stack', () => {
     'orphans --stack old --plan-destroy clean.yaml',
   ])('stays under %s, until the hint hands it over', async (line) => {
     const stacks = await afterMoving();
-    expect((await stacks.runFlat(line)).output).toContain(`It stays: ${DECLARED}`);
+    expect((await stacks.runFlat(line)).output).toContain(DECLARED);
     expect(() => stacks.cloud.readText('clean.yaml')).toThrow('ENOENT');
     await followHints(stacks, await stacks.cloud.json(line));
     expect((await stacks.cloud.json('destroy --stack new')).summary.delete).toBe(1);

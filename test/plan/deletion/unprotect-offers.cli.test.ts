@@ -77,7 +77,7 @@ class Team {
 }
 
 const blockIn = (text: string) =>
-  /^To delete the protected .*:\n((?:unprotect:\n)?(?: {2}[#-] .*\n)+)/m.exec(text)?.[1] ?? '';
+  /^To delete .*, add this to .*:\n((?:unprotect:\n)?(?: {2}[#-] .*\n)+)/m.exec(text)?.[1] ?? '';
 
 async function onGoogle(steps: Steps): Promise<Team> {
   const { cloud } = await openStacks();

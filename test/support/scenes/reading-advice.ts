@@ -26,9 +26,10 @@ export function copied({ shown }: ShownAdvice, text: string): string {
 }
 
 const FOREBODING = ['CONFLICT', 'STILL_OWNED', 'NOT_PRUNED', 'FIXED_FIELD_UNKNOWN', 'KEY_STAYS', 'NO_PLAYBOOK'];
-const DIAGNOSTIC = /^( *)(?:error|warning|note)\[(\w+)\].*\n((?:\1 .*\n)*)/gm;
-const CLOSING_REMEDY =
-  /^(?:To (?!\w+ exactly)|If |An edit of |Only .* reaches |And this ).*\n(?:\n?(?: +|unprotect:).*\n)*/gm;
+const DIAGNOSTIC = /^( *)(?:error|warning|note)\[(\w+)\]:(.*\n(?:\1 .*\n)*)/gm;
+/** The steps after a plan's digest, but for the command that confirms it. */
+const CLOSING = /^(?:Digest: |No digest: ).*\n((?:(?!To \w+ exactly).*\n)*)/m;
+const CLOSING_HINT = /hint: (.*\n(?:(?!.*hint: ).*\n)*)/;
 
 /** The advice for a step that is blocked or held, a plan that fails, or a write that won't happen. */
 export function adviceOn(screen: Screen, wantedCode?: string): Advice | undefined {
@@ -41,15 +42,19 @@ export function adviceOn(screen: Screen, wantedCode?: string): Advice | undefine
     wantedCode === undefined
       ? stopping.find(({ code, severity, hint }) => severity !== 'note' && code !== 'ACTION_NEEDED' && hint !== null)
       : all.find(({ code }) => code === wantedCode);
-  const closing = stdout.match(CLOSING_REMEDY)?.join('') ?? '';
+  const closing = CLOSING.exec(stdout)?.[1] ?? '';
   if (found === undefined && stdout !== '') {
     const [held] = stopped;
     return held && { step: held.address, urn: held.urn, detail: '', hint: closing, closing };
   }
-  const printed = [...`${stdout}${stderr}`.matchAll(DIAGNOSTIC)].find(
-    ([, , code, body]) => code === (found?.code ?? code) && body?.includes('hint: '),
-  );
-  const [detail = '', hint] = printed?.[3]?.split('hint: ') ?? [];
+  const bodiesIn = (text: string) =>
+    [...text.matchAll(DIAGNOSTIC)].flatMap(([, , code, body = '']) => (code === (found?.code ?? code) ? body : []));
+  // A plan ends with the hint of its stopped step. stderr repeats a warning, but a terminal does not show that.
+  const isAtEnd = closing !== '' && stopped.some((step) => step.diagnostics.some((one) => one === found));
+  const bodies = bodiesIn(isAtEnd ? stdout : stdout + stderr);
+  const inEntry = bodies.find((body) => body.includes('hint: '));
+  const [, atEnd = closing] = CLOSING_HINT.exec(closing) ?? [];
+  const [detail = '', hint] = inEntry?.split('hint: ') ?? (isAtEnd ? [bodies[0], atEnd] : []);
   if (hint === undefined) throw new Error(`The text has no hint of ${found?.code}:\n${stdout}${stderr}`);
   return { step: found?.address ?? '', urn: found?.urn ?? null, detail, hint, closing };
 }

@@ -137,7 +137,7 @@ describe("a Lockbox secret's entries", () => {
       change: 'none',
       diagnostics: expect.arrayContaining([expect.objectContaining({ code: 'ENTRY_LOST' })]),
     });
-    expect((await cloud.run(['plan', 'playbook.yaml'])).stdout).not.toContain('everything is as');
+    expect((await cloud.run(['plan', 'playbook.yaml'])).stdout).toMatch(/^Plan: |^Left alone: /m);
     declareServices(cloud, edited(steps, { [step]: { revision: 2 } }));
     await settled(cloud);
   });

@@ -117,7 +117,7 @@ describe('the prune of a project with many grants', () => {
     const { stdout } = await cloud.run(['plan', 'playbook.yaml', '--prune']);
     expect(stdout).toContain('11 resources stay too');
     expect(timesIn(stdout, 'warning[NOT_PRUNED]')).toBe(1);
-    expect(stdout).toContain('Held (protected): old\n');
+    expect(stdout).toContain('\nold: hint: ');
     expect(timesIn(stdout, 'google:iam:binding:')).toBe(0);
   });
 });

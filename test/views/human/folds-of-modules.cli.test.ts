@@ -88,9 +88,10 @@ test('a held prune is the protected resource, with those that it keeps', async (
   const cloud = await openTeam(project, team('red'));
   write(cloud, project, team('blue'));
   const { plan, report } = await reports(cloud, 'plan', '--prune');
+  expect(plan).toContain('\nred/home: hint: ');
+  expect(report).toContain('Held (protected): red/home\nHeld because those stay: 5 more.');
   for (const text of [plan, report]) {
     expect(text).toContain('5 resources stay too: red/queues[a],');
-    expect(text).toContain('Held (protected): red/home\nHeld because those stay: 5 more.');
     expect(text).not.toMatch(/google:|no longer declared/i);
     expect(text.match(/NOT_PRUNED/g)).toHaveLength(1);
   }
@@ -100,9 +101,7 @@ test('a held destroy', async () => {
   const cloud = await openTeam(team('red'), team('blue', { protect: false }));
   const { plan } = await reports(cloud, 'destroy');
   expect(plan).toContain('7 resources stay too: red (7 steps)');
-  expect(plan).toContain(
-    'the protected project, write protect: false in the step red (for all the steps of its module)',
-  );
+  expect(plan).toContain('To delete red/home, write protect: false in the step red (for all the steps of its module)');
 });
 
 test('the prune of the contents of a protected project gives its reason once, and says what to write', async () => {
@@ -122,7 +121,7 @@ test('the counts of a fold, the summary and the result agree, and progress has t
   write(cloud, project);
   const { plan, report, progress } = await reports(cloud, 'plan', '--prune');
   expect(plan).toContain('- red: delete 1 resource, and 7 go with their container (-v lists them)');
-  expect(plan).toContain('0 to change, 1 to delete, 7 to go with their container; 1 already as declared.');
+  expect(plan).toContain('0 to change, 1 to delete (1 loses data), 7 to go with their container; 1 unchanged.');
   expect(report).toContain('Result: 1 deleted, 7 gone with their container, 1 unchanged.');
   expect(progress).toContain('red/home: deleted');
   expect(progress).not.toMatch(/^google:|already gone/m);
@@ -132,7 +131,7 @@ test('a step that is only recorded counts alike in the plan and in the result', 
   const cloud = await openTeam(project, team('red'));
   write(cloud, project, team('red', { protect: false }));
   const { plan, report } = await reports(cloud, 'plan');
-  expect(plan).toContain('8 to record in the log only; 1 already as declared.');
+  expect(plan).toContain('8 to record (no cloud change); 1 unchanged.');
   expect(report).toContain('Result: 8 recorded with no cloud change, 1 unchanged.');
 });
 

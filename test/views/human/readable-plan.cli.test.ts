@@ -71,7 +71,7 @@ test('an apply leaves a row for each resource, and a new image plans as one chan
   expect(widerThan(100, edit)).toEqual([]);
   expect(edit).toContain(`    template.containers[app].image:\n        ${IMAGE}\n      → ${IMAGE}:v2\n`);
   expect(edit).not.toContain('live: id');
-  expect(edit).toContain('Plan: 0 to create, 1 to change, 0 to delete; 22 already as declared.');
+  expect(edit).toContain('Plan: 0 to create, 1 to change, 0 to delete; 22 unchanged.');
   expect(JSON.parse(await plan('--format', 'json')).summary.update).toBe(1);
 
   write(playbook.replace(IMAGE, `${IMAGE}:v2`).replace('/events', '/other'));
@@ -208,7 +208,7 @@ test('a record that only the log gets is counted, unless it changes the protecti
   const { plan, apply, write } = shop(short('', topic('orders')));
   await apply();
   write(short('', topic('orders', 'labels: {}')));
-  expect(await plan()).toContain('1 to record in the log only');
+  expect(await plan()).toContain('1 to record (no cloud change)');
   expect(await plan()).not.toContain('= orders');
   expect(await plan('-v')).toContain('record the edited step');
   write(short('', topic('orders', 'labels: {}', 'protect: true')));

@@ -298,5 +298,5 @@ test('the shipped load balancer applies with the derived access', async () => {
   ];
   const { merge } = await followPage('gitlab', true, modules.map((one) => `  - ${one}\n`).join(''));
   await merge(/web\/\S+: created/);
-  await merge(/already as declared/);
+  await merge(/unchanged/);
 });

@@ -3,6 +3,7 @@ import { isUrn } from '../../../core/steps/address.ts';
 import { type JsonObject, listAt, mapAt, objectOf, textAt } from '../../../core/values/value.ts';
 import { publishPlan, requireSameInQueue, reviewedDigest } from '../../../forge/plan-comment.ts';
 import { EXIT, type ExitCode } from '../../../library/exit-codes.ts';
+import { withoutConfirmation } from '../../../views/markdown/render.ts';
 import { count, escapeText } from '../../../views/text.ts';
 import { endOfError, endOfReport, type JobEnd, tellOutcome } from './apply-outcome.ts';
 import { requireAppliable, runSelected, selectionNotices, withSelection } from './changed-stacks.ts';
@@ -22,7 +23,8 @@ export async function plan(given: Job, jobNotices: readonly string[] = []): Prom
   const job = await withSelection(given, 'plan').catch(publishFailure);
   // The job's machine is discarded. Without a saved plan, the command in the comment names the playbooks.
   const result = await runSelected(job, 'plan', ['--no-save']).catch(publishFailure);
-  const { code, markdown, digest } = result;
+  const { code, digest } = result;
+  const markdown = isComplete(code) && digest !== null ? withoutConfirmation(result.markdown, digest) : result.markdown;
   const notices = [...jobNotices, ...selectionNotices(job, markdown)];
   const earlier = await earlierChange(job, result);
   const lacking = await missingReads(job, result.json);

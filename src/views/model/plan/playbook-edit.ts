@@ -43,7 +43,7 @@ export function withPlaybookEdit(shown: View, edit: PlaybookEdit, confirmation: 
         edit,
         ofSteps.filter((value) => value.leftAlone !== null && value.leftAlone !== 'pending').length,
       ),
-      ...(isOnlyEdit ? ['', 'To make exactly this edit:', { command: confirmation }] : shown.closing),
+      ...(isOnlyEdit ? ['To make exactly this edit:', { command: confirmation }] : shown.closing),
     ],
   };
 }

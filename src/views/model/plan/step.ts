@@ -1,5 +1,5 @@
 import type { Hint } from '../../../core/command-hints.ts';
-import type { Diagnostic } from '../../../core/diagnostics.ts';
+import { type Diagnostic, isError } from '../../../core/diagnostics.ts';
 import {
   goesWithContainer,
   isPending,
@@ -25,6 +25,7 @@ import {
   valuesOf,
 } from '../place-names.ts';
 import { priceDetails } from '../prices.ts';
+import { namedText } from '../resource-names.ts';
 import { valueDetails } from '../values.ts';
 import { type Detail, type Entry, type Status, type StepEntry, wantsEverything } from '../view.ts';
 import { kindOf, MARKS, subjectOf, subjectTells, verbOf } from '../words.ts';
@@ -37,7 +38,7 @@ const RECORDS: Readonly<Record<RecordKind, string>> = {
   protect: 'record its changed protection',
   tombstone: 'record that it is gone',
   rename: 'record its new identity',
-  release: "give up this stack's ownership",
+  release: 'stop managing it',
   offer: 'offer its ownership to another stack',
 };
 
@@ -53,7 +54,7 @@ const VERDICTS: Readonly<Record<Verdict, EntryDetail | null>> = {
   in_sync: null,
   missing: fieldDetail('drift', 'owned, but gone'),
   modified: fieldDetail('drift', 'differs from the values recorded in the log'),
-  untracked: fieldDetail('drift', 'it is live, but no stack owns it yet'),
+  untracked: fieldDetail('drift', 'it is live, but not adopted'),
   not_managed: null,
   unchecked: fieldDetail('drift', 'unchecked, the resource could not be read'),
 };
@@ -65,7 +66,7 @@ export function stepEntry(step: PlanStep, options: Detail, succession?: Successi
     titlesIn(places, () => subjectOf(step).text),
   );
   const { sign, ink } = MARKS[step.change];
-  const act = actOf(step);
+  const act = actOf(step, options);
   return {
     name: escapeText(step.address),
     text: `${act} ${subject}`,
@@ -88,6 +89,7 @@ export function stepEntry(step: PlanStep, options: Detail, succession?: Successi
     goesWithContainer: goesWithContainer(step),
     ...keeping(step),
     step,
+    cause: causeOf(step)?.code,
     act,
     subject,
   };
@@ -172,44 +174,66 @@ export function countDoubts(steps: readonly PlanStep[]): Readonly<Record<string,
   return Object.fromEntries([...groups].map(([words, { length }]) => [words, length]));
 }
 
-function actOf(step: PlanStep): string {
-  const { change, held } = step;
+function actOf(step: PlanStep, { names, places }: Detail): string {
+  const { change } = step;
   if (change === 'none') return `${unchangedWords(step)}:`;
-  if (change === 'blocked' || change === 'skipped') return `${change}:`;
-  if (change === 'unknown') return `${held === null ? '' : 'held, '}not read, so its change is not known:`;
-  if (change === 'delete' && step.present === false) return 'already gone, nothing to delete:';
+  if (change === 'blocked') return `${blockedWords(step, names)}:`;
+  const why = step.held === null ? null : namedText(titledProse(holdSentence(step), places, valuesOf(step)), names);
+  const held = why === null ? '' : `held (${why}), `;
+  if (change === 'skipped') return `${held}skipped:`;
+  if (change === 'unknown') return `${held}not read, so its change is not known:`;
+  if (change === 'delete' && step.present === false) return `${held}already gone, nothing to delete:`;
   const { base } = verbOf(change, step.words);
-  return held === null ? base : `held, would ${base}`;
+  return why === null ? base : `${held}would ${base}`;
+}
+
+function causeOf({ change, diagnostics }: PlanStep): Diagnostic | undefined {
+  return change === 'blocked' ? diagnostics.find(isError) : undefined;
+}
+
+function blockedWords(step: PlanStep, names: Detail['names']): string {
+  const cause = causeOf(step);
+  if (cause === undefined) return 'blocked';
+  const blocker = cause.code === 'BLOCKED' ? cause.blocker?.step : undefined;
+  if (blocker !== undefined) return `blocked by ${escapeText(names?.of(blocker)?.step ?? blocker)}`;
+  const isImmutable = step.leaves?.some(({ changeable }) => changeable === 'no');
+  if (cause.code === 'UNSUPPORTED' && isImmutable) return 'requires replacement';
+  return `blocked (${escapeText(cause.summary.replace(/^(?!Google|Yandex|Terraform)[A-Z](?![A-Z])/, (first) => first.toLowerCase()))})`;
 }
 
 function unchangedWords(step: PlanStep): string {
   const { present, record, reconcile } = step;
   if (reconcile === 'adopt' && record === null) {
     if (present === false) return 'not there';
-    return step.found === 'leaves' ? 'found, and not adopted' : 'already owned as it is';
+    return step.found === 'leaves' ? 'found, and not adopted' : 'already owned, and unchanged';
   }
   const isDelete = reconcile === null;
   const recording = record === null ? '' : `, ${recordWords(step, record)}`;
   if (staysForOthers(step)) return `stays for another stack${recording}`;
   if (goesWithContainer(step)) return `deleted with its container${recording}`;
-  return `${isDelete || present === false ? 'already gone' : (doubtAbout(step) ?? 'already as declared')}${recording}`;
+  return `${isDelete || present === false ? 'already gone' : (doubtAbout(step) ?? 'unchanged')}${recording}`;
 }
 
 function recordWords(step: PlanStep, record: RecordKind): string {
-  const { isOwned, recordsProtection, endsOptOut, diagnostics, found } = step;
+  const { isOwned, recordsProtection, endsOptOut, found } = step;
   const ofFound = found && FOUND[found];
   if (ofFound) return ofFound;
   if (endsOptOut && record === 'protect') return ENDS_OPT_OUT;
-  if (record === 'own' && diagnostics.some(({ code }) => code === 'DRIFT_ACCEPTED'))
-    return "record the live values as this stack's";
+  if (acceptsDrift(step)) return 'accept the live values';
   const words = isOwned ? 'record the edited step' : RECORDS[record];
   return recordsProtection && (isOwned || record === 'rename') ? `${words} and its changed protection` : words;
+}
+
+function acceptsDrift({ record, diagnostics }: PlanStep): boolean {
+  return record === 'own' && diagnostics.some(({ code }) => code === 'DRIFT_ACCEPTED');
 }
 
 function recordRemark(step: PlanStep, { verbose }: Detail): EntryDetail | null {
   if (step.endsOptOut && step.record === null) return fieldDetail('the log', ENDS_OPT_OUT);
   if (step.change !== 'none' && step.found === 'records') return fieldDetail('the log', recordWords(step, 'own'));
   if (step.change === 'none' || step.record === null || (step.isRoutineRecord && !verbose)) return null;
+  // Its note says so.
+  if (acceptsDrift(step) && step.found !== 'adopts') return null;
   return fieldDetail('the log', recordWords(step, step.record));
 }
 
@@ -292,7 +316,8 @@ function withoutResting({ words }: PlanStep, fields: JsonObject | null): JsonObj
 function remarksOf(step: PlanStep, options: Detail): readonly EntryDetail[] {
   const { places } = options;
   const remarks: (EntryDetail | null)[] = [
-    ...holdDetails(step, places),
+    // The heading of any other change has the reason.
+    ...(step.change === 'none' || step.change === 'blocked' ? holdDetails(step, places) : []),
     archiveRemark(step, options),
     presenceRemark(step),
     idRemark(step, places),

@@ -1,7 +1,7 @@
 // A terminal shows the end of a long report, so the steps that can't go on are named there.
 
-import { editWords, PUT_STEPS_BACK, type Remedy, TO_DELETE, wordRemedy } from '../../../core/advised-edits.ts';
-import { type Hint, hintText, mentionAll, sentence, splitAtLines } from '../../../core/command-hints.ts';
+import { PUT_STEP_BACK, PUT_STEPS_BACK, type Remedy, TO_DELETE, wordRemedy } from '../../../core/advised-edits.ts';
+import { type Hint, hintText, mentionAll, sentence } from '../../../core/command-hints.ts';
 import { type Diagnostic, isError } from '../../../core/diagnostics.ts';
 import { isHeldChange, type PlanStep } from '../../../core/documents/plan.ts';
 import { groupBy } from '../../../core/graph.ts';
@@ -9,6 +9,7 @@ import { forbids, isPolicyError, type Violation } from '../../../core/policies/f
 import { isUrn, outermostUse, withoutKeys } from '../../../core/steps/address.ts';
 import type { Hold } from '../../../core/steps/hold-reasons.ts';
 import { escapeText } from '../../text.ts';
+import { hintSteps, type NextStep } from '../ending.ts';
 import { namedText } from '../resource-names.ts';
 import type { Detail, Line } from '../view.ts';
 import { holdSentence } from './step.ts';
@@ -85,14 +86,26 @@ export function stoppedLines(steps: readonly Stopped[], listed: number, detail: 
   );
 }
 
-/** A line for each reason for which a change is held. Without `-v`, it only counts those that a held step keeps. */
-export function heldLines(steps: readonly PlanStep[], listed: number, detail: Detail): readonly Line[] {
+/**
+ * A line for each reason for which a change is held. Without `-v`, it only counts the steps that a held one keeps, and
+ * leaves out those that a next step names, such as the `hinted` ones.
+ */
+export function heldLines(
+  steps: readonly PlanStep[],
+  listed: number,
+  detail: Detail,
+  hinted?: ReadonlySet<string>,
+): readonly Line[] {
   const held = steps.filter(isHeldChange);
   if (listed <= SHORT_REPORT || held.length === listed) return [];
-  const causes = detail.verbose ? held : firstHolds(held);
-  const kept = held.length - causes.length;
+  if (detail.verbose) return holdReasonLines(held, detail);
+  const isNamed = ({ address, hold }: PlanStep) =>
+    hinted?.has(address) || hold?.remedy !== undefined || (hold?.reason === 'retained' && hold.unprotect !== undefined);
+  const causes = firstHolds(held);
+  const unnamed = causes.filter((step) => !isNamed(step));
+  const kept = unnamed.length === 0 ? 0 : held.length - causes.length;
   const rest = kept === 0 ? [] : [{ warning: `Held because those stay: ${kept} more. -v names them.` }];
-  return [...holdReasonLines(causes, detail), ...rest];
+  return [...holdReasonLines(unnamed, detail), ...rest];
 }
 
 /** Without the steps that are held only because another of them stays. */
@@ -123,48 +136,45 @@ const HOLD_REMEDIES: Readonly<Partial<Record<Hold['reason'], string>>> = {
   dry_run: 'To end the dry run, set dry_run: false under defaults, or in the step.',
 };
 
-/** Says how to lift the holds that a key of the playbook causes. */
-export function holdRemedies(steps: readonly PlanStep[]): readonly Line[] {
+/** Says how to lift the holds that a key of the playbook causes, in the order of the applies. */
+export function holdRemedies(steps: readonly PlanStep[], labelOf = (address: string) => address): readonly NextStep[] {
   const held = steps.filter(isHeldChange);
   // A prune has a hint of its own, and its former step may now mean another resource.
   const ofSteps = held.filter(({ address }) => !isUrn(address));
   const reasons = new Set(held.flatMap(({ hold }) => hold?.reason ?? []));
-  return [
+  const lost = held.filter(({ hold }) => hold?.reason === 'retained' && hold.hasLostStep);
+  const hasFound = ofSteps.some(({ hold }) => hold?.reason === 'retained' && hold.isFound);
+  const labels = [
     ...[...reasons].flatMap((reason) => HOLD_REMEDIES[reason] ?? []),
-    ...(held.some(({ hold }) => hold?.reason === 'retained' && hold.hasLostStep) ? [PUT_STEPS_BACK] : []),
+    ...(lost.length === 0 ? [] : [steps.length === 1 ? PUT_STEP_BACK : PUT_STEPS_BACK]),
+    ...(hasFound ? ['To delete a resource that is older than this stack, pass --include-found.'] : []),
+  ];
+  return [
+    ...labels.map((label) => ({ label })),
     ...protectionRemedies(ofSteps),
-    ...foundRemedy(ofSteps),
-    ...unprotectBlocks(held),
+    ...unprotectBlocks(held, steps.length === 1 ? () => 'it' : labelOf),
   ];
 }
 
-function foundRemedy(held: readonly PlanStep[]): readonly string[] {
-  const hasFound = held.some(({ hold }) => hold?.reason === 'retained' && hold.isFound);
-  return hasFound ? ['To delete a resource that is older than this stack, pass --include-found.'] : [];
+/** The steps' own remedies. Those that take the same applies share a sentence, and a block for each place. */
+function protectionRemedies(held: readonly PlanStep[]): readonly NextStep[] {
+  const remedies = held.flatMap(({ address, hold }) => (hold?.remedy === undefined ? [] : { address, ...hold.remedy }));
+  const formOf = (one: Remedy) =>
+    `${one.edits[0]?.stack} ${hintText(wordRemedy({ ...one, edits: [], loses: one.loses && '' }))}`;
+  return [...groupBy(remedies, formOf).values()].flatMap((alike) => {
+    const [first] = alike;
+    if (first === undefined) return [];
+    const names = addressList(alike.map(({ address }) => address));
+    const lead = first.lead === TO_DELETE ? sentence`To delete ${names}, ` : sentence`${names}: ${first.lead}`;
+    const loses = alike.length === 1 ? first.loses : sharedLoss(alike.flatMap((one) => one.loses ?? []));
+    return hintSteps(wordRemedy({ ...first, lead, loses, edits: alike.flatMap(({ edits }) => edits) }));
+  });
 }
 
-/** The steps' own remedies. Those that differ only in their steps are said once. */
-function protectionRemedies(held: readonly PlanStep[]): readonly Line[] {
-  const remedies = held.flatMap(({ address, hold, words }) =>
-    hold?.remedy === undefined ? [] : { address, noun: words?.noun, ...hold.remedy },
-  );
-  const formOf = (one: Remedy) =>
-    `${one.edits[0]?.stack} ${editWords(...one.edits)} ${hintText(wordRemedy({ ...one, edits: [] }))}`;
-  return [...groupBy(remedies, formOf).values()].flatMap((alike) => {
-    const [first, second] = alike;
-    if (first === undefined) return [];
-    const what =
-      second === undefined ? `the protected ${first.noun ?? 'resource'}` : `${alike.length} protected resources`;
-    const lead =
-      first.lead === TO_DELETE
-        ? `To delete ${what}, `
-        : sentence`${addressList(alike.map(({ address }) => address))}: ${first.lead}`;
-    const loses = second === undefined ? first.loses : first.loses && 'their data';
-    return splitAtLines(wordRemedy({ ...first, lead, loses, edits: alike.flatMap(({ edits }) => edits) })).map(
-      (piece) =>
-        'line' in piece ? { snippet: `  ${escapeText(piece.line)}` } : escapeText(hintText(piece.prose).trim()),
-    );
-  });
+/** `their contents and their data`, for `its data` and `its contents and their data`. */
+function sharedLoss(losses: readonly string[]): string | undefined {
+  const all = [...new Set(losses.map((loss) => loss.replace(/\bits\b/g, 'their').replace(/\bit\b/g, 'they')))];
+  return all.filter((loss) => !all.some((other) => other !== loss && other.includes(loss))).join(', and ') || undefined;
 }
 
 /** The live resources that break a policy, in a report about `listed` resources. */

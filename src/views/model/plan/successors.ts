@@ -57,7 +57,9 @@ export function successorDetails(
 ): readonly EntryDetail[] {
   const name = nameInUrn(formerUrn);
   const newName = urn === null ? null : nameInUrn(urn);
-  const isRenaming = (one: LeafDiff) => one.actual === name && one.desired === newName;
+  // The names show a new parent too.
+  const starts = (whole: string | null, part: Json) => typeof part === 'string' && `${whole}/`.startsWith(`${part}/`);
+  const isRenaming = (one: LeafDiff) => starts(name, one.actual) && starts(newName, one.desired);
   const differences = differencesBetween(applied, desired).filter((one) => !isRenaming(one));
   const names = escapeText(name + ARROW + (newName === null ? 'a new one' : shortenedBeside(name, newName)));
   if (differences.length === 0) return [`${names}, with the same fields`];

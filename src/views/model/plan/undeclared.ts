@@ -4,11 +4,15 @@ import { isJsonObject } from '../../../core/values/value.ts';
 import { shellCommand } from '../../shell.ts';
 import { escapeText } from '../../text.ts';
 import { fieldDetail } from '../details.ts';
+import type { NextStep } from '../ending.ts';
 import { urnDetails } from '../resource-names.ts';
 import { urnResource } from '../resources.ts';
-import { type Detail, entry, type Resource, type Section, type View, wantsEverything } from '../view.ts';
+import { type Detail, entry, type Resource, type Section, wantsEverything } from '../view.ts';
 
-const UNDECLARED = 'No longer declared';
+export interface Pruning {
+  /** The command that plans the deletion of the undeclared resources, if the report's ending offers it. */
+  readonly pruneCommand?: string | null;
+}
 
 /** The section of a plan, an apply, a destroy or a drift report that lists what the playbook no longer declares. */
 export function undeclaredSection(
@@ -18,7 +22,7 @@ export function undeclaredSection(
       readonly prunesByDefault?: boolean;
       readonly stacks?: readonly string[] | undefined;
     },
-  { names }: Detail,
+  { names, pruneCommand }: Detail & Pruning,
 ): Section {
   const { undeclared, steps = [], stacks = [], command } = report;
   const labels = formerAddresses({ undeclared, stacks });
@@ -37,7 +41,9 @@ export function undeclaredSection(
       text: [identity, stateOf(item).map(escapeText), removal].flat().join(', '),
       details: [
         ...(step ? urnDetails(names, item.urn) : []),
-        ...(operand === undefined ? [] : [fieldDetail('to give it up', shellCommand(['infra', 'forget', operand]))]),
+        ...(operand === undefined
+          ? []
+          : [fieldDetail('to stop managing it', shellCommand(['infra', 'forget', operand]))]),
       ],
       status: 'doubtful',
       rule: 'undeclared',
@@ -46,11 +52,13 @@ export function undeclaredSection(
       isRepeat: !left.has(item),
     });
   });
-  const pruning = report.prunesByDefault ? 'Run a plan' : `${command === 'destroy' ? 'Destroy' : 'Plan'} with --prune`;
+  const pruning =
+    command === 'destroy' ? 'Destroy with --prune' : report.prunesByDefault ? 'Run a plan' : 'Plan with --prune';
   const owned = left.size === undeclared.length ? 'these' : 'those without a step';
   const forget = operands.size === 0 ? 'infra forget <step>' : 'infra forget';
-  const note = isPruning ? undefined : `The stack still owns ${owned}. ${wayOut([...left], pruning, forget)}`;
-  return { layout: 'names', title: UNDECLARED, ink: 'warning', separator: ': ', entries, note };
+  const note =
+    isPruning || pruneCommand ? undefined : `The stack still owns ${owned}. ${wayOut([...left], pruning, forget)}`;
+  return { layout: 'names', title: 'No longer declared', ink: 'warning', separator: ': ', entries, note };
 }
 
 /** The operand of `forget`, if the note advises that, and the step would not do: it may have a new resource too. */
@@ -64,11 +72,11 @@ function wayOut(left: readonly UndeclaredEntry[], pruning: string, forget: strin
   const rest = left.filter(({ declared_by }) => declared_by === undefined);
   if (rest.length === left.length) return wayToEnd(left, pruning, forget);
   if (rest.length === 0) return `${pruning} to hand them over.`;
-  const adopted = rest.some((item) => item.adopted)
-    ? `To leave an adopted one in the cloud, give it up with ${forget}. `
-    : '';
+  const adopted = rest.some((item) => item.adopted) ? `${toLeaveOlder(forget)} ` : '';
   return `${adopted}${pruning} to hand over those that another stack declares, and to delete the rest.`;
 }
+
+const toLeaveOlder = (forget: string) => `To leave one that is older than the stack in the cloud, run ${forget}.`;
 
 function wayToEnd(left: readonly UndeclaredEntry[], pruning: string, forget: string): string {
   const managed = left.filter(({ managed_by }) => managed_by !== undefined);
@@ -78,12 +86,11 @@ function wayToEnd(left: readonly UndeclaredEntry[], pruning: string, forget: str
     return `They are protected. ${pruning} to see how to delete each.`;
   if (adopted.length === 0)
     return `${pruning} to delete them${kept.length === 0 ? '' : ', except the protected ones'}.`;
-  if (managed.length === left.length) return 'Other resources manage them, so give them up with infra forget.';
+  if (managed.length === left.length) return 'Other resources manage them, so stop managing them with infra forget.';
   if (adopted.length === left.length && managed.length === 0)
-    return `It adopted them: ${forget} gives one up, and leaves it in the cloud. ${pruning} to delete them.`;
-  if (adopted.length > managed.length)
-    return `To leave an adopted one in the cloud, give it up with ${forget}. ${pruning} to delete the rest.`;
-  return `Give the managed ones up with infra forget first. ${pruning} to delete the rest.`;
+    return `To stop managing one and leave it in the cloud, run ${forget}. ${pruning} to see which it can delete.`;
+  if (adopted.length > managed.length) return `${toLeaveOlder(forget)} ${pruning} to delete the rest.`;
+  return `First run infra forget for those that other resources manage. ${pruning} to delete the rest.`;
 }
 
 /** See `View.labels`. A held resource is marked if its step now has another, so that no advice seems to be about that. */
@@ -122,15 +129,10 @@ export function undeclaredResources(plan: Pick<Plan, 'undeclared' | 'steps'>): r
   return unprunedIn(plan).map(({ urn, last_desired }) => urnResource(urn, last_desired));
 }
 
-/**
- * The offer replaces the advice below the list. It follows the summary's lines of the stacks, so that the command which
- * confirms the plan stays last.
- */
-export function withPruneOffer(report: View, command: string): View {
-  const stacks = report.closing.filter((line) => typeof line === 'object' && 'stack' in line);
-  const offer = ['To destroy the resources that are no longer declared too, review this plan:', { command }];
-  const sections = report.sections.map((one) => (one.title === UNDECLARED ? { ...one, note: undefined } : one));
-  return { ...report, sections, closing: [...stacks, ...offer, ...report.closing.slice(stacks.length)] };
+/** It replaces the note below the list. */
+export function pruneOffer({ pruneCommand: command }: Pruning): readonly NextStep[] {
+  const label = 'To destroy the resources that are no longer declared too, review this plan:';
+  return command ? [{ label, lines: [{ command }] }] : [];
 }
 
 /** The display name and the declaring step, which the URN does not show. */
@@ -147,7 +149,11 @@ function stateOf(item: UndeclaredEntry): readonly string[] {
   const { condition } = isJsonObject(item.last_desired) ? item.last_desired : {};
   return [
     ...(isJsonObject(condition) ? [`condition ${JSON.stringify(condition['title'] ?? '')}`] : []),
-    ...(item.managed_by === undefined ? (item.adopted ? ['adopted'] : []) : [`managed by ${item.managed_by}`]),
+    ...(item.managed_by === undefined
+      ? item.adopted
+        ? ['older than this stack']
+        : []
+      : [`managed by ${item.managed_by}`]),
     ...(item.protected ? ['protected'] : []),
     ...(item.declared_by === undefined ? [] : [`declared by stack ${JSON.stringify(item.declared_by)}`]),
   ];

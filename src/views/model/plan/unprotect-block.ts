@@ -1,23 +1,24 @@
 // The entries of `unprotect` that a plan offers, as one block to paste for each playbook.
 
+import { shortList } from '../../../core/diagnostics.ts';
 import type { PlanStep } from '../../../core/documents/plan.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { escapeText } from '../../text.ts';
-import type { Line } from '../view.ts';
+import type { NextStep } from '../ending.ts';
 
-export function unprotectBlocks(steps: readonly PlanStep[]): readonly Line[] {
-  const offers = steps.flatMap(({ hold, words }) =>
-    hold?.reason === 'retained' && hold.unprotect !== undefined ? { ...hold.unprotect, words } : [],
+export function unprotectBlocks(steps: readonly PlanStep[], labelOf: (address: string) => string): readonly NextStep[] {
+  const offers = steps.flatMap(({ address, hold, words }) =>
+    hold?.reason === 'retained' && hold.unprotect !== undefined ? { ...hold.unprotect, address, words } : [],
   );
   return [...groupBy(offers, ({ file }) => file)].flatMap(([file, own]) => {
     const hasKey = own.some((offer) => offer.hasKey);
     const entries = [...groupBy(own, ({ words, mustBeEmpty }) => lossOf(words, mustBeEmpty))].flatMap(
       ([loss, alike]) => [`  # ${escapeText(loss)}`, ...new Set(alike.map(({ urn }) => `  - ${yamlScalar(urn)}`))],
     );
-    const what = own.length === 1 ? 'the protected resource' : 'the protected resources';
+    const what = escapeText(shortList(own.map(({ address }) => labelOf(address))));
     const where = `${hasKey ? 'the list unprotect in ' : ''}${escapeText(file)}`;
     const snippet = [...(hasKey ? [] : ['unprotect:']), ...entries].join('\n');
-    return [`To delete ${what}, add this to ${where}:`, { snippet }];
+    return { label: `To delete ${what}, add this to ${where}:`, lines: [{ snippet }] };
   });
 }
 

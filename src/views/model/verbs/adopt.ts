@@ -17,5 +17,5 @@ export function acceptedTexts(lines: readonly Line[]): readonly string[] {
   const rows = lines.flatMap(({ address, field, source, declared, accepted }) => [
     `  ${position(source)}  ${escapeText(address)}: ${escapeText(field)} is ${valueText(accepted)} live, and ${valueText(declared)} here`,
   ]);
-  return ['', 'These lines of the playbook differ from the live values; an apply would change them back:', ...rows];
+  return ['These lines of the playbook differ from the live values; an apply would change them back:', ...rows];
 }

@@ -32,7 +32,7 @@ import {
 import { preflightSummary } from '../plan/preflight.ts';
 import { countDoubts, doubtAbout, holdDetails, isRoutineNote, keeping, staysForOthers, urnOf } from '../plan/step.ts';
 import { forbiddenLines, heldLines, holdRemedies, stoppedLines } from '../plan/stopped-steps.ts';
-import { formerAddresses, knownAs, undeclaredResources, undeclaredSection } from '../plan/undeclared.ts';
+import { formerAddresses, knownAs, pruneOffer, undeclaredResources, undeclaredSection } from '../plan/undeclared.ts';
 import { namedText } from '../resource-names.ts';
 import { stepResource } from '../resources.ts';
 import { deferredNames, deferredSection, deferredSentence, runTitle, stackLines } from '../stacks.ts';
@@ -113,9 +113,12 @@ export function applyView(report: ApplyReport, given: ApplyOptions): View {
           ...heldLines(named, listed, options),
           ...stoppedLines(named, listed, options),
           ...forbiddenLines(named, options),
-          ...holdRemedies(report.steps),
         ],
-        next: continuation(report, options),
+        next: [
+          ...holdRemedies(report.steps, (address) => formerAddresses(report).get(address) ?? address),
+          ...pruneOffer(options),
+          ...continuation(report, options),
+        ],
       },
       options,
     ),

@@ -132,7 +132,9 @@ function viewOf(
       facts: [
         ...stackLines(report, whole, verbose),
         // An only price stands in its entry.
-        ...(verbose || report.resources.flatMap(priceDetails).length > 1 ? priceLines(report.resources) : []),
+        ...(verbose || report.resources.flatMap(priceDetails).length > 1
+          ? priceLines(report.resources, undefined, detail)
+          : []),
         ...violationLines(violations, report.resources.length, detail),
       ],
       next: hasAdvice ? [...nextSteps(), ...unappliedSteps(report)] : [],

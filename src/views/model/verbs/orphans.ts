@@ -140,7 +140,7 @@ function isOnlyPrice(entries: readonly PricedEntry[], { verbose }: OrphansDetail
 }
 
 function totalLines(entries: readonly PricedEntry[], detail: OrphansDetail): readonly string[] {
-  return isOnlyPrice(entries, detail) ? [] : priceLines(entries);
+  return isOnlyPrice(entries, detail) ? [] : priceLines(entries, undefined, detail);
 }
 
 interface EntryWording {

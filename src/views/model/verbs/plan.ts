@@ -5,7 +5,6 @@ import {
   hasChanges,
   hasDeferred,
   hasWork,
-  isHeldChange,
   isPending,
   type Plan,
   type PlanStep,
@@ -20,61 +19,40 @@ import { omit } from '../../../core/values/value.ts';
 import { count, escapeText, nonZero } from '../../text.ts';
 import { otherStacksSentence, stepDangerLines, withoutQuoted, withoutValuesIn } from '../dangers.ts';
 import { spellingCount } from '../diff.ts';
+import { type AllClear, type Ending, ending, type NextStep } from '../ending.ts';
 import { countedOutputs, outputChangeSections, outputCounts, outputsSection } from '../outputs.ts';
+import { closingAdvice } from '../plan/closing-advice.ts';
 import { keptLines, keptSections } from '../plan/kept-grants.ts';
 import { preflightSummary } from '../plan/preflight.ts';
-import {
-  countDoubts,
-  doubtAbout,
-  holdSentence,
-  isRoutineNote,
-  NO_MEMBER,
-  staysForOthers,
-  stepEntry,
-} from '../plan/step.ts';
-import {
-  firstHolds,
-  forbiddenLines,
-  heldLines,
-  holdRemedies,
-  inUseLines,
-  stoppedLines,
-} from '../plan/stopped-steps.ts';
+import { countDoubts, doubtAbout, isRoutineNote, NO_MEMBER, staysForOthers, stepEntry } from '../plan/step.ts';
+import { forbiddenLines, heldLines, holdRemedies, inUseLines, stoppedLines } from '../plan/stopped-steps.ts';
 import { type Succession, successionsIn, withShortFormerLinks } from '../plan/successors.ts';
-import { formerAddresses, knownAs, undeclaredResources, undeclaredSection } from '../plan/undeclared.ts';
+import {
+  formerAddresses,
+  knownAs,
+  type Pruning,
+  pruneOffer,
+  undeclaredResources,
+  undeclaredSection,
+} from '../plan/undeclared.ts';
+import { lossRemark, worstCounts } from '../plan/worst-dangers.ts';
 import { priceLines } from '../prices.ts';
-import { namedText } from '../resource-names.ts';
 import { stepResource } from '../resources.ts';
-import { deferredNames, deferredSection, deferredSentence, playbookPaths, runTitle, stackLines } from '../stacks.ts';
-import { type Verdict, verdictLine } from '../verdict-line.ts';
+import { deferredNames, deferredSection, deferredSentence, runTitle, stackLines } from '../stacks.ts';
 import { type Detail, type Line, type StepEntry, type View, view, wantsEverything } from '../view.ts';
 
-export interface PlanOptions extends Detail {
+export interface PlanOptions extends Detail, Pruning {
   /** The command that applies this plan, without ` --confirm <digest>`. */
   readonly applyCommand: string;
 }
 
 /** By the command that confirms the plan. */
 const WORDS = {
-  apply: {
-    unchanged: 'already as declared',
-    nothing: (path: string) => `Nothing to do: everything is as ${path} declares. No apply is needed.`,
-    partly: 'Nothing to do in what was checked.',
-  },
-  adopt: {
-    unchanged: 'left unchanged',
-    nothing: (path: string) =>
-      `Nothing to adopt: each resource in ${path} is either already owned as it is, or does not exist.`,
-    partly: 'Nothing to adopt in what was checked.',
-  },
-  destroy: {
-    unchanged: 'already gone',
-    nothing: (path: string) => `Nothing to destroy: the stack owns none of the resources in ${path}.`,
-    partly: 'Nothing to destroy in what was checked.',
-  },
+  apply: { unchanged: 'unchanged', nothing: 'Nothing to do' },
+  adopt: { unchanged: 'unchanged', nothing: 'Nothing to adopt' },
+  destroy: { unchanged: 'already gone', nothing: 'Nothing to destroy' },
 };
 const confirmingVerb = ({ command }: Plan) => (command === 'plan' ? 'apply' : command);
-const verbWording = (plan: Plan) => WORDS[confirmingVerb(plan)];
 
 export function planView(plan: Plan, given: PlanOptions): View {
   const options = { ...given, places: plan.place_names };
@@ -84,18 +62,30 @@ export function planView(plan: Plan, given: PlanOptions): View {
     ({ change }) => (change === 'unknown' ? 'unless it is so already' : null),
     options,
   );
+  const labels = formerAddresses(plan);
+  const labelOf = (address: string) => (wantsEverything(options) ? undefined : labels.get(address)) ?? address;
   const shown = withoutQuoted(plan.steps, dangers).filter((step) => isShown(step, options));
+  // An annotation or a test's result is read alone, so it keeps its hint.
+  const advice =
+    wantsEverything(options) || options.isAnnotated ? undefined : closingAdvice(shown, { ...options, labelOf });
   const warned = new Set(dangers.filter(({ quotes }) => quotes?.length).map(({ resource }) => resource));
-  const entries = shown.map((step) => {
+  const entries = (advice?.steps ?? shown).map((step) => {
     const succession = successions?.get(step.address);
     const showsPosition = wantsEverything(options) || warned.has(step.address);
-    const item = { ...stepEntry(withShortFormerLinks(step, successions), options, succession), showsPosition };
+    const listed = stepEntry(withShortFormerLinks(step, successions), options, succession);
+    const item = { ...listed, ...advice?.protections.get(step.address), showsPosition };
     return options.verbose ? item : withoutRoutineNotes(item, succession);
   });
   const named = knownAs(plan.steps, plan, options);
-  const outputs = [outputsSection(plan)];
+  const title = runTitle(plan.command === 'apply' ? 'plan' : plan.command, plan, options);
+  // Only an apply changes outputs.
+  const outputs = confirmingVerb(plan) === 'apply' || wantsEverything(options) ? [outputsSection(plan)] : [];
+  // A page has the unchanged steps without `-v` too.
+  const asked = { verbose: wantsEverything(options) };
+  const verdict = verdictOn(plan, options);
   return view({
-    title: runTitle(plan.command === 'apply' ? 'plan' : plan.command, plan, options),
+    title,
+    headline: hasChanges(plan) ? [`${title}: ${briefCounts(plan)}`] : null,
     dangers,
     sections: [
       { layout: 'steps', title: 'Steps', entries },
@@ -106,25 +96,40 @@ export function planView(plan: Plan, given: PlanOptions): View {
       ...outputChangeSections(plan),
     ],
     resources: () => [...plan.steps.map(stepResource), ...undeclaredResources(plan)],
-    labels: formerAddresses(plan),
+    labels,
     diagnostics: plan.diagnostics,
-    summary: `Plan: ${changeCounts(plan)}.${otherStacksSentence(plan.steps, 'changes')}${deferredSentence(plan)}`,
-    closing: [
-      ...stackLines(plan, options, (own) => changeCounts({ ...plan, ...own, summary: summarize(own.steps) })),
-      ...priceLines(plan.steps, plan.mode === 'offline' && !plan.replay ? 'Declared resources' : 'List price'),
-      ...keptLines(plan, options.verbose),
-      ...gapLines(plan, options),
-      ...preflightSummary(plan.steps),
-      ...(options.verbose ? batchLines(plan) : []),
-      ...spellingCount(plan.steps),
-      ...stacklessLines(plan),
-      ...heldLines(named, entries.length, options),
-      ...(hasWork(plan) ? holdRemedies(plan.steps) : []),
-      ...(plan.command === 'plan' ? inUseLines(plan.steps, options) : []),
-      ...stoppedLines(named, entries.length, options),
-      ...forbiddenLines(named, options),
-      ...nextStepLines(plan, options),
-    ],
+    ...ending(
+      {
+        summary: verdict.allClear ?? summaryOf(plan),
+        gaps: plan.gaps,
+        facts: [
+          ...stackLines(plan, options, (own) => changeCounts({ ...plan, ...own, summary: summarize(own.steps) })),
+          ...priceLines(
+            plan.steps,
+            plan.mode === 'offline' && !plan.replay ? 'Declared resources' : 'List price',
+            asked,
+          ),
+          ...keptLines(plan, options.verbose),
+          ...preflightSummary(plan.steps),
+          ...(options.verbose ? batchLines(plan) : []),
+          ...spellingCount(plan.steps),
+          ...stacklessLines(plan),
+          ...heldLines(named, entries.length, options, advice?.hinted),
+          ...(plan.command === 'plan' ? inUseLines(plan.steps, options) : []),
+          ...stoppedLines(named, entries.length, options),
+          ...forbiddenLines(named, options),
+          ...(verdict.facts ?? []),
+        ],
+        digest: verdict.hasDigest && !options.isBeforePrompt ? plan.digest : null,
+        next: [
+          ...(advice?.hints ?? []),
+          ...holdRemedies(advice?.steps ?? shown, labelOf),
+          ...pruneOffer(options),
+          ...(verdict.next ?? []),
+        ],
+      },
+      asked,
+    ),
   });
 }
 
@@ -150,42 +155,66 @@ function withoutRoutineNotes(item: StepEntry, succession: Succession | undefined
   return { ...item, step: { ...step, diagnostics: step.diagnostics.filter((one) => !isRoutine(one)) } };
 }
 
+function summaryOf(plan: Plan): string {
+  const worst = worstCounts(plan.steps, deletesIn(plan));
+  const dangers = worst.length === 0 ? '' : ` Dangers: ${worst.join(', ')}.`;
+  return `Plan: ${changeCounts(plan)}.${dangers}${otherStacksSentence(plan.steps, 'changes')}${deferredSentence(plan)}`;
+}
+
+/** Scripts match the first three counts, so no remark stands between them. */
 function changeCounts(plan: Plan): string {
-  const { create, update, move, undelete, replace, adopt, none, read, held, blocked, unknown, skipped } = plan.summary;
-  const recorded = plan.steps.filter((step) => step.change === 'none' && isPending(step)).length;
-  const carried = plan.steps.filter((step) => goesWithContainer(step) && isPending(step)).length;
-  const doubted = plan.steps.filter((step) => doubtAbout(step) !== null && !isPending(step));
-  const left = plan.steps.filter((step) => staysForOthers(step) && !isPending(step)).length;
-  const changes = [
+  const rest = [...stoppedCounts(plan), ...otherCounts(plan)];
+  return `${writeCounts(plan).join(', ')}${rest.length === 0 ? '' : `; ${rest.join(', ')}`}`;
+}
+
+/** For a heading. */
+function briefCounts(plan: Plan): string {
+  const writes = writeCounts(plan).filter((words) => !words.startsWith('0 '));
+  return [...writes, ...stoppedCounts(plan), ...worstCounts(plan.steps, deletesIn(plan))].join(', ') || 'no changes';
+}
+
+function deletesIn({ steps }: Plan): readonly PlanStep[] {
+  return steps.filter((step) => isPending(step) && (step.change === 'delete' || goesWithContainer(step)));
+}
+
+function recordedIn({ steps }: Plan): number {
+  return steps.filter((step) => step.change === 'none' && isPending(step)).length;
+}
+
+function writeCounts(plan: Plan): readonly string[] {
+  const { create, update, move, undelete, replace, adopt } = plan.summary;
+  const deletes = deletesIn(plan);
+  const carried = deletes.filter(goesWithContainer);
+  return [
     `${create} to create`,
     `${update} to change`,
     ...nonZero({ 'to move': move, 'to undelete': undelete, 'to replace': replace }),
-    `${plan.summary.delete} to delete`,
+    `${plan.summary.delete} to delete${lossRemark(deletes.filter((step) => !goesWithContainer(step)))}`,
     ...nonZero({
-      [`to go with ${carried === 1 ? 'its' : 'their'} container`]: carried,
+      [`to go with ${carried.length === 1 ? 'its' : 'their'} container${lossRemark(carried)}`]: carried.length,
       'to adopt': adopt,
-      'to record in the log only': recorded - carried,
+      'to record (no cloud change)': recordedIn(plan) - carried.length,
     }),
     ...outputCounts(plan),
   ];
-  const rest = nonZero({
-    [verbWording(plan).unchanged]: none - recorded - doubted.length - left,
+}
+
+function stoppedCounts({ summary: { blocked, held, unknown } }: Plan): readonly string[] {
+  return nonZero({ blocked, held, 'not read': unknown });
+}
+
+function otherCounts(plan: Plan): readonly string[] {
+  const { none, read, skipped } = plan.summary;
+  const doubted = plan.steps.filter((step) => doubtAbout(step) !== null && !isPending(step));
+  const left = plan.steps.filter((step) => staysForOthers(step) && !isPending(step)).length;
+  return nonZero({
+    [WORDS[confirmingVerb(plan)].unchanged]: none - recordedIn(plan) - doubted.length - left,
     'left to another stack': left,
     ...countDoubts(doubted),
     'to read': read,
-    held,
-    blocked,
-    'not read': unknown,
     skipped: skipped - plan.steps.filter(({ isRoutineSkip }) => isRoutineSkip).length,
     'no longer declared': unprunedIn(plan).length,
   });
-  return `${changes.join(', ')}${rest.length === 0 ? '' : `; ${rest.join(', ')}`}`;
-}
-
-/** A plan without changes has its gaps in the last line, and one without a digest explains them there. */
-function gapLines(plan: Plan, detail: Detail): readonly Line[] {
-  const line = hasChanges(plan) && plan.digest !== null ? verdictLine('', plan.gaps, detail).trim() : '';
-  return line === '' ? [] : [line];
 }
 
 function stacklessLines({ steps }: Plan): readonly Line[] {
@@ -208,33 +237,35 @@ function batchLines(plan: Plan): readonly Line[] {
   return [text];
 }
 
-/** The closing lines: the command that applies the plan, or why there is none. */
-function nextStepLines(plan: Plan, options: PlanOptions): readonly Line[] {
+/** Whether the plan can be applied, and how. */
+interface Verdict extends Pick<Ending, 'facts' | 'next'> {
+  readonly allClear?: AllClear | undefined;
+  readonly hasDigest?: boolean;
+}
+
+function verdictOn(plan: Plan, options: PlanOptions): Verdict {
   if (plan.replay)
-    return [
-      verdictLine(
-        `No digest: this plan is replayed from ${escapeText(plan.replay.file)}, so it can't be applied.`,
-        plan.gaps,
-        options,
-      ),
-    ];
+    return {
+      facts: [`No digest: this plan is replayed from ${escapeText(plan.replay.file)}, so it can't be applied.`],
+    };
   const forbidden = new Set(policyErrorsOf(plan.steps).map(({ address }) => address)).size;
   if (forbidden > 0)
-    return [{ warning: `Policies forbid ${count(forbidden, 'step')}, so this plan can't be applied.` }];
-  if (!hasChanges(plan)) return [...logOnlyLines(plan, options), verdictLine(idleVerdict(plan), plan.gaps, options)];
-  if (plan.digest === null) return noDigestLines(plan);
-  const digest = options.isBeforePrompt ? [] : [`Digest: ${plan.digest}`];
-  if (!hasWork(plan)) return [...digest, ...idleLines(plan, options)];
-  const blocked =
-    plan.summary.blocked > 0 ? ['Blocked steps and their dependants are left out; the rest can be applied.'] : [];
-  const deferred = hasDeferred(plan)
+    return { facts: [{ warning: `Policies forbid ${count(forbidden, 'step')}, so this plan can't be applied.` }] };
+  if (!hasChanges(plan)) return idleVerdict(plan, options);
+  if (plan.digest === null) return withoutDigest(plan);
+  if (!hasWork(plan)) return { hasDigest: true };
+  const facts = hasDeferred(plan)
     ? [
         `This ${options.isBeforePrompt ? 'plan' : 'digest'} does not cover ${deferredNames(plan)}. Plan again after the apply.`,
       ]
     : [];
-  const command = `${options.applyCommand} --confirm ${plan.digest}`;
-  const offer = options.isBeforePrompt ? [] : [`To ${confirmingVerb(plan)} exactly this:`, { command }];
-  return [...digest, ...blocked, ...deferred, '', ...offer];
+  if (plan.summary.blocked > 0) facts.push('Blocked steps and their dependants are left out; the rest can be applied.');
+  const offer = { label: `To ${confirmingVerb(plan)} exactly this:`, lines: [confirmation(plan, options)] };
+  return { hasDigest: true, facts, next: options.isBeforePrompt ? [] : [offer] };
+}
+
+function confirmation({ digest }: Plan, { applyCommand }: PlanOptions): Line {
+  return { command: `${applyCommand} --confirm ${digest}` };
 }
 
 /** The log names only one of the steps that share a resource, so the others are not renamed. */
@@ -244,52 +275,51 @@ function renamedSteps({ command, steps }: Plan): readonly PlanStep[] {
 }
 
 /** The records that confirming a plan without changes still writes, with its command. */
-function logOnlyLines(plan: Plan, { applyCommand, isBeforePrompt }: PlanOptions): readonly Line[] {
-  const named = (steps: readonly PlanStep[], noun: string, where = '') =>
-    steps.length === 0
-      ? []
-      : `${count(steps.length, noun)}${where} (${shortList(steps.map(({ address }) => address))})`;
+function recordOffer(plan: Plan, options: PlanOptions): readonly NextStep[] {
+  const named = (steps: readonly PlanStep[], noun: string) =>
+    steps.length === 0 ? [] : `${count(steps.length, noun)} (${shortList(steps.map(({ address }) => address))})`;
   const records = [
-    named(renamedSteps(plan), 'renamed step', ' in the log'),
+    named(renamedSteps(plan), 'renamed step'),
     named(interruptedSteps(plan), 'interrupted request'),
   ].flat();
   if (records.length === 0 || plan.digest === null) return [];
-  const effect = escapeText(
-    `${plan.command === 'plan' ? 'An apply' : 'A confirmed run'} records ${records.join(', and ')}`,
-  );
-  return isBeforePrompt ? [`${effect}.`] : [`${effect}:`, { command: `${applyCommand} --confirm ${plan.digest}` }];
+  const what = escapeText(`${records.join(', and ')}, with no cloud change`);
+  return options.isBeforePrompt
+    ? [{ label: `This records ${what}.` }]
+    : [{ label: `To record ${what}:`, lines: [confirmation(plan, options)] }];
 }
 
 function interruptedSteps({ steps }: Plan): readonly PlanStep[] {
   return steps.filter(({ recordsOutcome }) => recordsOutcome);
 }
 
-/** The verdict on a plan without changes. */
-function idleVerdict(plan: Plan): Verdict | string {
-  if (plan.undeclared.length > 0 && plan.command !== 'destroy')
-    return 'An apply would leave the undeclared resources in place, and no step needs a change.';
-  const doubts = nonZero(omit(countDoubts(plan.steps), [NO_MEMBER])).join(', ');
-  const leftAlone = leftAloneText(plan);
-  if (doubts !== '') return `An apply would change nothing. See the warnings above: ${doubts}.${leftAlone}`;
+/** A plan without changes is an all-clear only if its counts hide no doubt, and nothing is left over. */
+function idleVerdict(plan: Plan, options: PlanOptions): Verdict {
+  const reservation = reservationAbout(plan);
+  const hasDoubts = Object.keys(omit(countDoubts(plan.steps), [NO_MEMBER])).length > 0;
+  const isClear = reservation === null && !hasDoubts && plan.undeclared.length === 0;
+  const counts = [...otherCounts(plan), ...stoppedCounts(plan)].join(', ');
+  return {
+    allClear: isClear ? { verdict: WORDS[confirmingVerb(plan)].nothing, counts } : undefined,
+    facts: [...(reservation === null ? [] : [reservation]), ...leftAloneLines(plan)],
+    next: recordOffer(plan, options),
+  };
+}
+
+function reservationAbout(plan: Plan): string | null {
+  const { command, diagnostics, undeclared } = plan;
   if (
-    plan.command !== 'destroy' &&
-    plan.diagnostics.some(({ code, severity }) => code === 'OPEN_INTENT' && severity === 'warning')
+    command !== 'destroy' &&
+    diagnostics.some(({ code, severity }) => code === 'OPEN_INTENT' && severity === 'warning')
   )
-    return `No step needs a change, but an earlier run left a request unfinished. See above.${leftAlone}`;
+    return 'No step needs a change, but an earlier run left a request unfinished. See above.';
   if (interruptedSteps(plan).length > 0)
-    return `No step needs a change, but the log lacks the outcome of an earlier run.${leftAlone}`;
-  if (plan.diagnostics.some(({ code }) => code === 'FOUND_NOT_ADOPTED'))
+    return 'No step needs a change, but the log lacks the outcome of an earlier run.';
+  if (diagnostics.some(({ code }) => code === 'FOUND_NOT_ADOPTED'))
     return 'Nothing to adopt without --include-found. See above.';
-  const { nothing, partly } = verbWording(plan);
-  const paths = escapeText(playbookPaths(plan));
-  const allClear =
-    renamedSteps(plan).length > 0
-      ? {
-          whole: `Nothing to do in the cloud: everything is as ${paths} declares.`,
-          partial: 'Nothing to do in the cloud, in what was checked.',
-        }
-      : { whole: nothing(paths), partial: partly };
-  return heldDestroyLine(plan) ?? leftoverLine(plan) ?? (leftAlone === '' ? allClear : `Nothing to do.${leftAlone}`);
+  // The summary counts them, and their section says what to do.
+  if (undeclared.length > 0 && command !== 'destroy') return null;
+  return heldDestroyLine(plan) ?? leftoverLine(plan);
 }
 
 /** The diagnostics that name a difference which no apply removes, each with its words for one and for several. */
@@ -311,16 +341,15 @@ const LEFT_ALONE: Readonly<Partial<Record<Code, readonly [string, string]>>> = {
   COVERS_NOTHING: ['authoritative step that covers nothing', 'authoritative steps that cover nothing'],
 };
 
-/** A further sentence for the verdict, or ''. */
-function leftAloneText(plan: Plan): string {
-  if (confirmingVerb(plan) !== 'apply') return '';
+function leftAloneLines(plan: Plan): readonly string[] {
+  if (confirmingVerb(plan) !== 'apply') return [];
   const all = [...plan.diagnostics, ...plan.steps.flatMap(({ diagnostics }) => diagnostics)];
   const named = Object.entries(LEFT_ALONE).flatMap(([wanted, words]) => {
     const { length } = all.filter(({ code }) => code === wanted);
     return length === 0 ? [] : count(length, ...words);
   });
   if (all.some(({ code }) => code === 'SKIPPED_BUT_OWNED')) named.push('the resources of skipped steps');
-  return named.length === 0 ? '' : ` Left alone: ${named.join(', ')}.`;
+  return named.length === 0 ? [] : [`Left alone: ${named.join(', ')}.`];
 }
 
 function leftoverLine({ diagnostics, undeclared }: Plan): string | null {
@@ -344,24 +373,13 @@ function heldDestroyLine({ command, steps }: Plan): string | null {
   return `Nothing to destroy: ${holds.length} ${are} held (${why.join('; ')})${hint}.`;
 }
 
-function idleLines(plan: Plan, { names }: Detail): readonly Line[] {
-  const held = plan.steps.filter(isHeldChange);
-  const first = firstHolds(held);
-  const causes = first.length === 0 ? held : first;
-  const kept = causes.length === held.length ? [] : [`${held.length - causes.length} of them because the others stay`];
-  const why = [...new Set(causes.map((step) => namedText(holdSentence(step), names))), ...kept].join('; ');
-  const reasons = held.length === 0 ? [] : [`${count(held.length, 'step')} held (${why})`];
-  if (plan.summary.blocked > 0) reasons.push(`${count(plan.summary.blocked, 'step')} blocked, see above`);
-  if (hasDeferred(plan)) reasons.push(`${deferredNames(plan)} deferred, see above`);
-  return [...reasons.map((reason) => `An apply would change nothing: ${reason}.`), ...holdRemedies(plan.steps)];
-}
-
-function noDigestLines(plan: Plan): readonly string[] {
+function withoutDigest(plan: Plan): Verdict {
   const unread = plan.steps.filter((step) => step.change === 'unknown' && step.held === null);
-  return [
-    `No digest: ${unread.length === 0 ? 'some steps' : count(unread.length, 'step')} could not be compared with the cloud, so this plan can't be applied.`,
-    `To get one: ${waysToDigest(plan, unread).join('; ')}, and plan again.`,
-  ];
+  const steps = unread.length === 0 ? 'some steps' : count(unread.length, 'step');
+  return {
+    facts: [`No digest: ${steps} could not be compared with the cloud, so this plan can't be applied.`],
+    next: [{ label: `To get one: ${waysToDigest(plan, unread).join('; ')}, and plan again.` }],
+  };
 }
 
 function waysToDigest({ mode }: Plan, unread: readonly PlanStep[]): readonly string[] {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { bucket, openEmptyShop } from '../../../support/scenes/policies.ts';
 import { grant, TOPICS, topic } from '../../../support/scenes/topics-and-grants.ts';
 
-const ending = (text: string) => text.trimEnd().split('\n').slice(-8).join('\n');
+const ending = (text: string) => text.trimEnd().split('\n').slice(-12).join('\n');
 
 test.each(['human', 'markdown'])('a plan in %s ends with the forbidden steps, by policy', async (format) => {
   const cloud = await openEmptyShop();
@@ -16,7 +16,7 @@ test('a long report ends with the steps that are blocked or held, and adopt list
   const cloud = await openEmptyShop();
   cloud.write({ steps: [bucket('files', {}, { protect: true }), ...TOPICS] });
   await cloud.converge();
-  expect(ending((await cloud.run(['destroy', 'playbook.yaml'])).stdout)).toContain('Held (protected): files');
+  expect(ending((await cloud.run(['destroy', 'playbook.yaml'])).stdout)).toContain('To delete files, ');
   await cloud.outOfBand('PATCH', '/storage/v1/b/acme-files', { labels: { by: 'hand' } });
   const { stdout } = await cloud.run(['adopt', 'playbook.yaml']);
   expect(['acme-files', 'acme-queue'].map((name) => stdout.includes(name))).toEqual([true, false]);

@@ -41,7 +41,7 @@ test('a held deletion on Yandex has the name that the log knows', async () => {
     ...Object.fromEntries(steps.map(([name, [kind, input]]) => [name, [kind, input, kept] as const])),
   });
   const destroy = await cloud.run(['destroy', 'playbook.yaml']);
-  expect(destroy.stdout).toContain('held, would delete Lockbox secret "app"\n');
+  expect(destroy.stdout).toContain('  secret   protect: true  Lockbox secret "app"\n');
   declareServices(cloud, { other: ['vpc.network', { name: 'other' }] });
   for (const form of [['--brief'], ['--format', 'markdown'], ['--format', 'html']]) {
     const { stdout } = await cloud.run(['plan', 'playbook.yaml', '--prune', ...form]);
@@ -50,7 +50,7 @@ test('a held deletion on Yandex has the name that the log knows', async () => {
     expect(stdout.match(/.{0,80}yandex:\w+:.*/)?.[0]).toBeUndefined();
   }
   const { stdout } = await cloud.run(['plan', 'playbook.yaml', '--prune', '--brief']);
-  expect(stdout).toContain('held, would delete Lockbox secret "app" (protected)');
+  expect(stdout).toContain('held (protected), would delete Lockbox secret "app"');
 });
 
 test("the hints give up an adopted resource whose step has another one now, and show's list marks it", async () => {
@@ -115,8 +115,8 @@ test('a removed step has no line in its file, and its hold has its reason once',
   for (const format of ['human', 'markdown', 'html', 'github']) {
     const { stdout } = await run('plan', '--prune', '--format', format);
     expect(stdout, format).not.toMatch(/:1:1|line=1,/);
-    if (format !== 'github') expect(stdout, format).not.toContain('held: protected');
-    expect(stdout, format).toContain('It stays: protected');
+    expect(stdout, format).toContain('held (protected), would delete');
+    if (format !== 'github') expect(stdout, format).not.toMatch(/(held|It stays): protected/);
   }
   const { steps } = JSON.parse((await run('plan', '--prune', '--format', 'json')).stdout);
   expect(steps.at(-1).source).toEqual({ file: 'playbook.yaml', line: 1, column: 1 });

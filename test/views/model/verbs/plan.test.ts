@@ -49,7 +49,6 @@ test('a whole foundation to be created', () => {
 
     Plan: 14 to create, 0 to change, 0 to delete.
     Digest: 3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a
-
     To apply exactly this:
       infra apply org.yaml --confirm 3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a
     "
@@ -105,24 +104,19 @@ test('one step of every kind', () => {
         display_name: declared "Acme Web", live "Old Web"
         live: id projects/415104041262, state ACTIVE
 
-    = recorded:
-        already as declared, record as owned by this stack: project acme-dns-prod "Acme DNS Prod"
+    = recorded: unchanged, record as owned by this stack: project acme-dns-prod "Acme DNS Prod"
 
-    ~ reported: held, would change project acme-dns-prod "Acme DNS Prod"
+    ~ reported: held (reconcile is report), would change project acme-dns-prod "Acme DNS Prod"
         display_name: "Old Web" → "Acme Web"
-        held: reconcile is report
         live: id projects/415104041262, state ACTIVE
         drift: differs from the values recorded in the log
 
-    ! blocked: blocked: project acme-dns-prod "Acme DNS Prod"
-        org.yaml:12:5
+    ! blocked: blocked (the parent was deleted): project acme-dns-prod "Acme DNS Prod" (org.yaml:12:5)
         parent: folders/1
-        error[PARENT_DELETED]: The parent was deleted
-          folders/1 was deleted on 2026-07-01.
-          hint: undelete the folder first
+        error[PARENT_DELETED]: folders/1 was deleted on 2026-07-01.
 
     ? undecided: not read, so its change is not known: project acme-dns-prod "Acme DNS Prod"
-        org.yaml:12:5
+        (org.yaml:12:5)
         parent: folders/1
         note[UNDECIDED]: Planned without reading the cloud
           No credential could be obtained.
@@ -137,13 +131,13 @@ test('one step of every kind', () => {
       moved: project acme-dns-prod "Acme DNS Prod": moves from folders/1 to folders/2, and inherits
           other grants and policies
 
-    Plan: 1 to create, 1 to change, 1 to move, 1 to undelete, 1 to delete, 1 to adopt, 1 to record in the log only; 1 already as declared, 1 to read, 1 held, 1 blocked, 1 not read, 1 skipped.
+    Plan: 1 to create, 1 to change, 1 to move, 1 to undelete, 1 to delete, 1 to adopt, 1 to record (no cloud change); 1 blocked, 1 held, 1 not read, 1 unchanged, 1 to read, 1 skipped.
     Preflight: 0 yes, 1 no, 0 can't tell. An apply would fail until each "no" is fixed.
     Held (reconcile is report): reported
     Stopped by PARENT_DELETED: blocked
-    Digest: 3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a
     Blocked steps and their dependants are left out; the rest can be applied.
-
+    Digest: 3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a
+    blocked: hint: undelete the folder first
     To apply exactly this:
       infra apply org.yaml --confirm 3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a
     "
@@ -165,27 +159,22 @@ test('verbose also lists unchanged steps and the requests', () => {
     planStep({ address: 'd', change: 'skipped', diagnostics: [diagnostic('STEP_SKIPPED', 'It was not selected.')] }),
   ];
   expect(planBody(steps, VERBOSE)).toMatchInlineSnapshot(`
-    "+ a: create project acme-dns-prod "Acme DNS Prod"
-        org.yaml:12:5
+    "+ a: create project acme-dns-prod "Acme DNS Prod" (org.yaml:12:5)
         parent: folders/1
         sends: POST https://cloud.example/v3/projects
         runs: yc vpc network create --name 'my net'
 
-    = b: already as declared: project acme-dns-prod "Acme DNS Prod"
-        org.yaml:12:5
+    = b: unchanged: project acme-dns-prod "Acme DNS Prod" (org.yaml:12:5)
 
-    · c: read services of project acme-web
-        org.yaml:12:5
+    · c: read services of project acme-web (org.yaml:12:5)
         page: 1
 
-    · d: skipped: project acme-dns-prod "Acme DNS Prod"
-        org.yaml:12:5
+    · d: skipped: project acme-dns-prod "Acme DNS Prod" (org.yaml:12:5)
         note[STEP_SKIPPED]: A step is skipped
           It was not selected.
 
-    Plan: 1 to create, 0 to change, 0 to delete; 1 already as declared, 1 to read, 1 skipped.
+    Plan: 1 to create, 0 to change, 0 to delete; 1 unchanged, 1 to read, 1 skipped.
     Digest: 3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a
-
     To apply exactly this:
       infra apply org.yaml --confirm 3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a3f9a
     "
@@ -196,8 +185,7 @@ describe("the plan's closing advice", () => {
   test('nothing to do', () => {
     expect(renderPlan(planOf([planStep({ change: 'none', present: true })]), PLAIN)).toMatchInlineSnapshot(`
       "Plan of stack foundation on the real cloud
-      Plan: 0 to create, 0 to change, 0 to delete; 1 already as declared.
-      Nothing to do: everything is as org.yaml declares. No apply is needed.
+      Nothing to do: 1 unchanged.
       "
     `);
   });
@@ -231,7 +219,7 @@ describe("the plan's closing advice", () => {
       "Plan of stack foundation on the real cloud, partly offline
 
       ? project: not read, so its change is not known: project acme-dns-prod "Acme DNS Prod"
-          org.yaml:12:5
+          (org.yaml:12:5)
           parent: folders/1
           error[AUTHENTICATION]: Authentication failed
             No application default credentials.
@@ -265,13 +253,13 @@ describe("the plan's closing advice", () => {
       planStep({ held: 'dry_run' }),
       planStep({ address: 'b', step: 'b', held: 'reconcile is report' }),
     ]);
-    expect(text).toContain('An apply would change nothing: 2 steps held (dry_run; reconcile is report).');
+    expect(text).toMatch(/held \(dry_run\).*held \(reconcile is report\).*0 to delete; 2 held\./s);
     expect(text).not.toContain('infra apply');
   });
 
   test('everything blocked', () => {
     const text = planBody([planStep({ change: 'blocked' })]);
-    expect(text).toContain('An apply would change nothing: 1 step blocked, see above.');
+    expect(text).toContain('0 to delete; 1 blocked.');
     expect(text).not.toContain('infra apply');
   });
 

@@ -80,7 +80,7 @@ describe('an empty object', () => {
     await applySteps(cloud, template({ description: 'web' }));
     const steps = template({ description: 'web', sourceInstanceParams: {} });
     expect(await planned(cloud, steps)).toEqual(['none', 'EMPTY_NOT_SENT']);
-    expect((await cloud.run(['plan', 'playbook.yaml'])).stdout).not.toContain('everything is as');
+    expect((await cloud.run(['plan', 'playbook.yaml'])).stdout).toMatch(/^Plan: |^Left alone: /m);
   });
 
   it('that no update can set costs a clean plan no request for its hint', async () => {

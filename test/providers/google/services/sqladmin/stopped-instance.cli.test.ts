@@ -15,7 +15,7 @@ it('goes on past the databases of a stopped instance, and says that they were no
   cloud.clock.advance(30 * MINUTE);
   const idle = await cloud.run(['plan', 'playbook.yaml']);
   expect(idle.stdout).toContain('1 not checked');
-  expect(idle.stdout).not.toContain('everything is as');
+  expect(idle.stdout).not.toContain('Nothing to do');
 
   writeShop(cloud, instance(), database('app'), database('reports'), using('shop/app:2'));
   const { report } = await cloud.converge();

@@ -1,0 +1,250 @@
+// Whole screens at 80 columns, so that a new sentence gets noticed.
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { infraInside } from '../../support/program/cli-host.ts';
+import { expectExit } from '../../support/program/cli-process.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+const TWO_STACKS = 'stack: dev\nplaybooks: [playbook.yaml]\nstacks: { dev: {}, prod: {} }\n';
+
+const SHOP = `apiVersion: infra/v1
+metadata: { name: shop }
+defaults: { project: "acme-{{ infra.stack }}", region: europe-west1, zone: europe-west1-b, reconcile: enforce, prune: true }
+workflow:
+  - step: project
+    use: infra/project
+    with: { project: "{{ infra.project }}", parent: organizations/42, billing_account: 0A1B2C-3D4E5F-6A7B8C, services: [compute, pubsub, secretmanager, servicenetworking, sqladmin, storage] }
+  - { step: network, use: infra/network }
+  - { step: db, use: infra/postgres }
+  - { step: topic, action: google.pubsub.topics.ensure, input: { name: events, labels: { team: web } } }
+  - { step: orders, action: google.pubsub.subscriptions.ensure, input: { name: orders, topic: events } }
+  - { step: uploads, action: google.storage.buckets.ensure, input: { name: "uploads-{{ infra.stack }}", location: EU } }
+  - { step: machine, action: google.compute.instances.ensure, input: { name: worker, machineType: e2-small, networkInterfaces: [{ subnetwork: main }], disks: [{ boot: true, autoDelete: true, initializeParams: { sourceImage: projects/debian-cloud/global/images/family/debian-12 } }] } }
+outputs:
+  topic: "{{ steps.topic.resource.name }}"
+`;
+
+const YANDEX = `apiVersion: infra/v1
+metadata: { name: shop }
+defaults: { reconcile: enforce, auth: { type: yc_profile }, settings: { folder_id: b1gexamplefolder0001 }, identity: { project: app, owner: web } }
+workflow:
+  - { step: disk, action: yandex.compute.disk.ensure, input: { zone_id: ru-central1-a, name: boot, size_gib: 20, image_family: ubuntu-2204-lts } }
+  - { step: assets, action: yandex.storage.bucket.ensure, input: { name: acme-shop-assets } }
+`;
+
+/** Applies the playbook in dev. The result shows a command's screen after an edit of that playbook. */
+async function applied(playbook: string) {
+  const cwd = temporaryFolder();
+  writeFileSync(join(cwd, 'infra.yaml'), TWO_STACKS);
+  const run = async (line: string, edit = (text: string) => text) => {
+    writeFileSync(join(cwd, 'playbook.yaml'), edit(playbook));
+    const ended = await infraInside([...line.split(' '), '--emulator'], { cwd, env: { COLUMNS: '80' } });
+    expectExit(ended, 0);
+    return ended.stdout;
+  };
+  await run(`apply --confirm ${JSON.parse(await run('plan --format json')).digest}`);
+  return async (...given: Parameters<typeof run>) => (await run(...given)).replace(/\b[0-9a-f]{64}\b/g, '<digest>');
+}
+
+let shop: ReturnType<typeof applied> | undefined;
+async function screen(line: string, edit?: (text: string) => string): Promise<string> {
+  shop ??= applied(SHOP);
+  return (await shop)(line, edit);
+}
+
+const relabel = (text: string) => text.replace('team: web', 'team: shop');
+const without = (steps: string) => (text: string) => text.replace(new RegExp(`.*step: (${steps}),.*\\n`, 'g'), '');
+
+test('a clean plan', async () => {
+  expect(await screen('plan')).toMatchInlineSnapshot(`
+    "Plan of stack dev on the emulator
+    Nothing to do: 21 unchanged.
+    "
+  `);
+});
+
+test('one field', async () => {
+  expect(await screen('plan', relabel)).toMatchInlineSnapshot(`
+    "Plan of stack dev on the emulator
+
+    ~ topic: change Pub/Sub topic "projects/acme-dev/topics/events"
+        labels.team: web → shop
+
+    Plan: 0 to create, 1 to change, 0 to delete; 20 unchanged.
+    Digest: <digest>
+    To apply exactly this:
+      infra apply --emulator --confirm \\
+        <digest>
+    "
+  `);
+});
+
+test('a replacement', async () => {
+  expect(await screen('plan', (text) => text.replace('debian-12', 'debian-13'))).toMatchInlineSnapshot(`
+    "Plan of stack dev on the emulator
+
+    ! machine: requires replacement: Compute Engine instance (playbook.yaml:13:5)
+        "projects/acme-dev/zones/europe-west1-b/instances/worker"
+        disks[0].initializeParams.sourceImage:
+            projects/debian-cloud/global/images/family/debian-12
+          → projects/debian-cloud/global/images/family/debian-13
+        error[UNSUPPORTED]: This field can't be changed in place.
+
+    Plan: 0 to create, 0 to change, 0 to delete; 1 blocked, 20 unchanged.
+    Digest: <digest>
+    hint: Keep the live value. It is protected. To replace it, add replace: true and
+    protect: false to the step machine for one apply; you lose the data on its disks
+    with autoDelete. Only replace: true reaches stack prod if you write this in the
+    step machine of playbook.yaml:
+      protect: "{{ false if infra.stack == 'dev' else omit }}"
+      replace: true
+    "
+  `);
+});
+
+test('a protected resource without its step', async () => {
+  expect(await screen('plan', without('uploads'))).toMatchInlineSnapshot(`
+    "Plan of stack dev on the emulator
+
+    - uploads: held (protected), would delete Cloud Storage bucket "b/uploads-dev"
+        warning[NOT_PRUNED]: An undeclared resource is not pruned
+
+    Plan: 0 to create, 0 to change, 0 to delete; 1 held, 20 unchanged.
+    Digest: <digest>
+    If you did not mean to remove its step, put it back.
+    To delete it, add this to playbook.yaml:
+    unprotect:
+      # Deletes the Cloud Storage bucket, if it is empty.
+      - google:storage:buckets:b/uploads-dev
+    "
+  `);
+});
+
+test('a held destroy', async () => {
+  expect(await screen('destroy')).toMatchInlineSnapshot(`
+    "Destroy stack dev on the emulator
+
+    Held, because they are protected (6):
+      db/databases[app]  holds data           Cloud SQL database app
+      db/instance        deletion protection  Cloud SQL instance main
+      db/secret          holds data           Secret Manager secret main-db-password
+      machine            holds data           Compute Engine instance worker
+      project/project    by default           project acme-dev
+          15 resources stay too: orders, db/user, db/password, topic, network (4
+          steps), project (7 steps)
+      uploads            holds data           Cloud Storage bucket uploads-dev
+    db/instance also keeps db/databases[app]. project/project also keeps db/secret.
+
+    Plan: 0 to create, 0 to change, 0 to delete; 21 held.
+    Digest: <digest>
+    To delete db/instance, project/project, write deletion_protection: false under
+    with and protect: false in the step db (for all the steps of its module), and
+    write protect: false in the step project (for all the steps of its module), and
+    apply that first; you lose their contents and their data. To leave stack prod
+    unchanged, write this under with in the step db of playbook.yaml:
+      deletion_protection: "{{ false if infra.stack == 'dev' else omit }}"
+    And this in the steps db, project of playbook.yaml:
+      protect: "{{ false if infra.stack == 'dev' else omit }}"
+    To delete machine, uploads, add this to playbook.yaml:
+    unprotect:
+      # Deletes the Compute Engine instance, and the data on its disks with autoDelete.
+      - google:compute:instances:projects/acme-dev/zones/europe-west1-b/instances/worker
+      # Deletes the Cloud Storage bucket, if it is empty.
+      - google:storage:buckets:b/uploads-dev
+    "
+  `);
+});
+
+test('a comment', async () => {
+  expect(await screen('plan --format markdown', without('orders'))).toMatchInlineSnapshot(`
+    "### Plan of stack dev on the emulator: 1 to delete (1 loses data)
+
+    Plan: 0 to create, 0 to change, 1 to delete (1 loses data); 20 unchanged.
+
+    #### ⚠️ Data lost (1)
+
+    - <code>orders</code>: delete Pub/Sub subscription "projects/acme-dev/subscriptions/orders". Deleting it also deletes the messages that it has not delivered. &#91;CONTENTS&#95;GO&#93;
+
+    #### Steps (1)
+
+    <pre lang="diff">
+    - orders: delete Pub/Sub subscription "projects/acme-dev/subscriptions/orders" (playbook.yaml)
+        topic: projects/acme-dev/topics/events
+    </pre>
+
+    Digest: <digest>
+
+    To apply exactly this:
+
+    <pre>infra apply --emulator --confirm <digest></pre>
+    "
+  `);
+});
+
+test('a destroy on Yandex Cloud', async () => {
+  const text = await (await applied(YANDEX))('destroy');
+  expect(text.replace(/\b(fhm|fd8)\w{17}/g, '<id>')).toMatchInlineSnapshot(`
+    "Destroy stack dev on the emulator
+
+    - assets: held (protected), would delete Object Storage bucket
+        "acme-shop-assets"
+
+    - disk: delete Compute Cloud disk "boot"
+        zone_id: ru-central1-a
+        image_id: <id>
+        size_gib: 20
+        type: network-hdd
+        list price: -69 ₽ a month
+        live: id <id>, state READY
+
+    Data lost (1):
+      disk: delete Compute Cloud disk "boot"
+
+    Plan: 0 to create, 0 to change, 1 to delete (1 loses data); 1 held.
+    List price: -69 ₽ a month.
+    Digest: <digest>
+    To delete assets, add this to playbook.yaml:
+    unprotect:
+      # Deletes the Object Storage bucket, if it is empty.
+      - yandex:storage:storage_bucket:b1gexamplefolder0001/app/dev/assets
+    To destroy exactly this:
+      infra destroy --stack dev --emulator --confirm \\
+        <digest>
+    "
+  `);
+});
+
+test('the last screen of a long plan, and the headline of its page, name the lost data', async () => {
+  const grants = Array.from(
+    { length: 9 },
+    (_, at) =>
+      `  - { step: grant${at}, action: google.cloudresourcemanager.projects.iam.ensure_binding, input: { role: roles/pubsub.viewer, member: "user:u${at}@acme.example" } }\n`,
+  );
+  const edit = (text: string) => without('orders')(text).replace('outputs:', `${grants.join('')}outputs:`);
+  const last = (await screen('plan', edit)).trimEnd().split('\n').slice(-24).join('\n');
+  expect(last).not.toContain('Data lost (1):');
+  expect(last).toContain('1 to delete (1 loses data)');
+  expect(last).toContain('\nData lost: orders.\n');
+  expect(await screen('plan --format html', edit)).toContain('<h1 class="worst">Data lost: orders.</h1>');
+  expect(await screen('plan', without('orders'))).not.toContain('Data lost: ');
+});
+
+test('the title names a playbook only if the command line does', async () => {
+  expect(await screen('plan playbook.yaml --stack dev')).toMatch(
+    /^Plan of stack dev \(playbook.yaml\) on the emulator\n/,
+  );
+});
+
+test('an output is shown only if it changes, or with -v', async () => {
+  expect(await screen('adopt')).not.toContain('Outputs');
+  expect(await screen('plan -v')).toContain('Outputs (1)');
+  const extended = await screen('plan', (text) => `${text}  team: web\n`);
+  expect(extended).toContain('Outputs (1)\n  team  web\n');
+});
+
+test('a playbook that prunes by default is not advised --prune', async () => {
+  const text = await screen('plan --no-prune', without('orders'));
+  expect(text).toContain('Run a plan to delete them.');
+  expect(text).not.toContain('--prune');
+});
