@@ -73,8 +73,18 @@ export function unappliedOfStack({ unapplied }: DriftReport, name: string): Drif
 }
 
 export function unappliedSteps(report: DriftReport): readonly NextStep[] {
+  if (report.unapplied === undefined) return [];
   const isStuck = ({ step, isHeld }: UnappliedChange) => isHeld || step?.change === 'blocked';
-  const [stuck, ready] = [changesIn(report).filter(isStuck), changesIn(report).filter((one) => !isStuck(one))];
+  const stuck = changesIn(report).filter(isStuck);
+  const stuckAddresses = new Set<string | undefined>(stuck.map(({ address }) => address));
+  // `drift` itself reports a new step, which waits for the same apply.
+  const newSteps = report.resources.filter(
+    ({ drift, ignored, step }) => drift === 'not_managed' && ignored === null && !stuckAddresses.has(step?.address),
+  );
+  const ready = [
+    ...changesIn(report).filter((one) => !isStuck(one)),
+    ...newSteps.filter(({ isEnforced }) => isEnforced),
+  ];
   const labels = [
     ready.length > 0 &&
       `To apply what is merged, approve its waiting apply job, or merge a pull request that touches ${stacksOf(ready)}.`,
@@ -84,7 +94,7 @@ export function unappliedSteps(report: DriftReport): readonly NextStep[] {
   return labels.filter((label) => label !== false).map((label) => ({ label }));
 }
 
-function stacksOf(changes: readonly UnappliedChange[]): string {
+function stacksOf(changes: readonly { readonly stack: string }[]): string {
   const stacks = [...new Set(changes.map(({ stack }) => stack))];
   if (stacks.includes(UNSCOPED)) return 'the playbook';
   return `${stacks.length === 1 ? 'stack' : 'each of the stacks'} ${escapeText(shortList(stacks))}`;

@@ -296,6 +296,7 @@ test('a change that drift reports is not told twice', async () => {
   await cloud.outOfBand('POST', `/v1/${DEV}/topics/orders:setIamPolicy`, { policy: { bindings: [] } }, 'pubsub');
   merge(stacks, 'pay', { fresh: topic('fresh'), stray: topic('stray'), ann: undefined });
   expect(await night(), log()).toEqual(telling(/terms.*worker.*stray.*fresh/s));
+  expect(issue()).toContain('waiting apply job, or merge a pull request that touches stack pay.');
   expect(issue()).not.toMatch(/not applied|plan of/i);
 
   merge(stacks, 'pay', { worker: worker({ labels: { team: 'web' } }) });
@@ -488,7 +489,7 @@ test('on Yandex Cloud, a change by hand is not told twice', async () => {
 test('on Yandex Cloud, a night lacks no secret, and names the member of a removed grant', async () => {
   const cloud = await openYcWithKnobs({ operationPolls: 0 });
   cloud.writeText('.config/infra/config.yaml', 'expose_env: [DB_PASSWORD]\n');
-  const declare = (revision: number, grants: YandexSteps) =>
+  const mergeShop = (revision: number, grants: YandexSteps) =>
     declareServices(cloud, {
       secret: ['lockbox.secret', { name: 'app' }],
       password: [
@@ -498,14 +499,14 @@ test('on Yandex Cloud, a night lacks no secret, and names the member of a remove
       ],
       ...grants,
     });
-  declare(1, {
+  mergeShop(1, {
     ann: ['iam.grant', { role: 'viewer', subject: 'userAccount:ajeann00000000000001', folder_id: FOLDER }],
   });
   await applyAll(cloud, 'playbook.yaml');
   const { night, log } = await openNightsOf('github', cloud, 'playbook.yaml --unapplied');
   expect(await night(), log()).toEqual(QUIET);
   expect(log()).not.toMatch(/not applied|plan of/i);
-  declare(2, {});
+  mergeShop(2, {});
   expect(await night(), log()).toEqual(telling(/2 not applied.*revision.*ajeann00000000000001/s));
   await applyAll(cloud, 'playbook.yaml');
   expect(await night()).toEqual(QUIET);
