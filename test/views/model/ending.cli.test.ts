@@ -31,7 +31,7 @@ async function expectFailure(cloud: Cloud, argv: string[], reason: string, words
   }
 }
 
-/** Runs the verb once, and expects the limit in each format. */
+/** Runs the verb once, and expects the limit in each format. JUnit has its whole words. */
 async function expectGap(cloud: Cloud, argv: string[], reason: string, words: string): Promise<void> {
   const { gaps, texts } = await inEachFormat(cloud, argv);
   expect(gaps).toMatchObject([{ reason, count: 1, failed: false }]);
@@ -58,12 +58,12 @@ test('a whole check gives the plain all-clear', async () => {
 test('each verb counts what --target or --exclude left out', async () => {
   const cloud = await openProjectWith([topic('orders'), topic('refunds')]);
   for (const verb of ['plan', 'adopt', 'destroy'])
-    await expectGap(cloud, [verb, 'playbook.yaml', '--target', 'orders'], 'unselected_steps', '1 step .--target');
+    await expectGap(cloud, [verb, 'playbook.yaml', '--target', 'orders'], 'unselected_steps', '1 step .*--target');
   await expectGap(
     cloud,
     ['drift', 'playbook.yaml', '--grants', '--target', 'orders'],
     'unselected_resources',
-    '1 resource .--target',
+    '1 resource .*--target',
   );
   await applySteps(cloud, [topic('orders')]);
   const orphan = `google:pubsub:topics:${PROJECT}/topics/refunds`;
@@ -71,7 +71,7 @@ test('each verb counts what --target or --exclude left out', async () => {
     cloud,
     ['orphans', 'playbook.yaml', '--exclude', orphan],
     'unselected_resources',
-    '1 resource .--target',
+    '1 resource .*--target',
   );
 });
 
@@ -85,7 +85,7 @@ test('plan and drift name the step of a supplied secret that they cannot compare
     google('key', 'secretmanager.secrets.versions.ensure', { secret: SECRET, data }),
   ]);
   for (const line of ['plan playbook.yaml', 'drift --grants playbook.yaml', 'drift --grants --stack prod'])
-    await expectGap(cloud, line.split(' '), 'secrets', '1 secret value');
+    await expectGap(cloud, line.split(' '), 'secrets', '(1 secret value|secret of step key)');
   const { stdout } = await cloud.run(['plan', 'playbook.yaml', '-v']);
   expect(stdout).toContain('the secret of step key (a new value is sent only with a new revision)');
 });
