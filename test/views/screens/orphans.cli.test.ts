@@ -151,7 +151,7 @@ test('a first report with dangers', async () => {
     5 unmanaged (1 public, 2 administrators, 3 SSH keys), 1 managed, 1 left out
         (-v).
     Not checked: some kinds.
-    List price: $680 a month (prices of April 2026; without usage and discounts).
+    List price: $680 a month.
     Not listed: 1 ordinary grant (-v).
     To manage them, but not their grants (drift --grants watches those):
       infra import --unmanaged --from projects/acme-shop --provider google --stack \\

@@ -140,7 +140,8 @@ function isOnlyPrice(entries: readonly PricedEntry[], { verbose }: OrphansDetail
 }
 
 function totalLines(entries: readonly PricedEntry[], detail: OrphansDetail): readonly string[] {
-  return isOnlyPrice(entries, detail) ? [] : priceLines(entries, undefined, detail);
+  const verbose = wantsEverything({ verbose: false, ...detail });
+  return isOnlyPrice(entries, detail) ? [] : priceLines(entries, undefined, { verbose });
 }
 
 interface EntryWording {
