@@ -92,7 +92,10 @@ function orderingOf(stacks: ReadonlyMap<string, StackSettings>) {
 
 /** The names and patterns of the stacks that need this one themselves, sorted. */
 export function stacksNeeding(stacks: ReadonlyMap<string, StackSettings>, stack: string): readonly string[] {
-  return [...stacks].flatMap(([key, { needs }]) => ([...needs.values()].includes(stack) ? key : [])).sort(compareText);
+  const found = new Set<string>();
+  // Each stack of a run asks this, so the loop copies nothing.
+  for (const [key, { needs }] of stacks) for (const need of needs.values()) if (need === stack) found.add(key);
+  return [...found].sort(compareText);
 }
 
 /** The stacks that this one needs, directly or through others. */

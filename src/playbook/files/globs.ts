@@ -1,5 +1,5 @@
-import { type Dirent, readdirSync, type Stats } from 'node:fs';
-import { isAbsolute, join, relative, sep } from 'node:path';
+import { type Dirent, lstatSync, readdirSync, realpathSync, type Stats } from 'node:fs';
+import { basename, isAbsolute, join, relative, sep } from 'node:path';
 import { failure } from '../../core/diagnostics.ts';
 import { after, matchesFile, mayMatchInside, naming, type Patterns, segmentsOf } from './path-patterns.ts';
 
@@ -45,7 +45,7 @@ async function expand(folder: string, at: string, patterns: Patterns, walk: Walk
   walk.folders += 1;
   if (walk.folders > MOST_FOLDERS)
     throw failure('CONFIG_INVALID', `The patterns lead through more than ${MOST_FOLDERS} folders.`);
-  for (const entry of entriesOf(join(folder, at), walk)) {
+  for (const entry of namedEntries(join(folder, at), patterns) ?? entriesOf(join(folder, at), walk)) {
     const remaining = after(patterns, entry.name);
     if (remaining.length === 0) continue;
     const path = at === '' ? entry.name : `${at}/${entry.name}`;
@@ -53,6 +53,27 @@ async function expand(folder: string, at: string, patterns: Patterns, walk: Walk
     if (target.isDirectory()) await expand(folder, path, remaining, walk);
     else if (target.isFile() && matchesFile(remaining)) walk.found.push(path);
   }
+}
+
+type Entry = Pick<Dirent, 'name' | 'isFile' | 'isDirectory' | 'isSymbolicLink'>;
+
+/**
+ * Hundreds of stacks may each name one file of the same folder, and listing it for each would take their square. Null
+ * if only a listing can tell: for a wildcard, a link, a missing name, or a file system that ignores case.
+ */
+function namedEntries(folder: string, patterns: Patterns): readonly Entry[] | null {
+  const entries: Entry[] = [];
+  for (const name of new Set(patterns.flatMap(({ rest }) => rest.slice(0, 1)))) {
+    if (/[*?]/.test(name)) return null;
+    try {
+      const info = lstatSync(join(folder, name));
+      if (info.isSymbolicLink() || basename(realpathSync.native(join(folder, name))) !== name) return null;
+      entries.push(Object.assign(info, { name }));
+    } catch {
+      return null;
+    }
+  }
+  return entries;
 }
 
 /** Synchronous, because a trip through the thread pool takes longer than listing a folder. */

@@ -35,6 +35,11 @@ describe('globs', () => {
     [['.hidden/*.yaml'], ['.hidden/e.yaml']],
     [['root/**', 'link.yaml', '**'], []],
     [['none/*.yaml'], []],
+    [['link.yaml', 'root/etc/passwd'], []],
+    [
+      ['a.yaml', 'A.yaml', 'a.yaml/b', 'x', 'x/y/c.yaml'],
+      ['a.yaml', 'x/y/c.yaml'],
+    ],
   ])('%j', async (globs, expected) => {
     expect(await expand(...globs)).toEqual(expected);
   });
