@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { median, round, run } from './measure.mjs';
 import { JOBS } from './sizes.mjs';
 
-const [ROUNDS, STACKS] = [5, 400];
+const [ROUNDS, STACKS] = [3, 400];
 /** Nothing listens there, and no run sends a request. */
 const ORIGIN = 'http://127.0.0.1:9';
 const NOTE_CPU_TIME = `process.on('exit', () => {
