@@ -112,7 +112,6 @@ test('the prune of the contents of a protected project gives its reason once, an
   const cloud = await openTeam(red, ...topics);
   write(cloud, red, project);
   const plan = (await reports(cloud, 'plan', '--prune')).plan.replace(/\s+/g, ' ');
-  expect(plan).toContain('To delete it alone, declare it again with protect: false');
   expect(plan).toContain('To delete it alone, declare it again with protect: false, apply that');
 });
 
