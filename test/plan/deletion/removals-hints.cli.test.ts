@@ -62,11 +62,11 @@ test('the hint for a protected resource names the declared resource that needs i
 test.each([
   ['alone', []],
   ['beside another', [google('spare', 'pubsub.topics.ensure', { name: `${PROJECT}/topics/spare` })]],
-])('the hint for a protected resource that is pruned %s names a service that mentions it', async (_, others) => {
-  const env = [{ name: 'TOPIC', value: `${PROJECT}/topics/orders` }];
-  const app = google('app', 'run.services.ensure', {
-    name: `${PROJECT}/locations/europe-west1/services/app`,
-    template: { containers: [{ image: 'acme/app', env }] },
+])('the hint for a protected resource that is pruned %s names a job that mentions it', async (_, others) => {
+  const app = google('app', 'cloudscheduler.jobs.ensure', {
+    name: `${PROJECT}/locations/europe-west1/jobs/app`,
+    schedule: '0 3 * * *',
+    httpTarget: { uri: 'https://shop.acme.example/run', headers: { 'X-Topic': `${PROJECT}/topics/orders` } },
   });
   const cloud = await openProjectWith([topic({ protect: true }), app, ...others]);
   cloud.declare([app]);
