@@ -197,7 +197,9 @@ function blockedWords(step: PlanStep, names: Detail['names']): string {
   const blocker = cause.code === 'BLOCKED' ? cause.blocker?.step : undefined;
   if (blocker !== undefined) return `blocked by ${escapeText(names?.of(blocker)?.step ?? blocker)}`;
   const isImmutable = step.leaves?.some(({ changeable }) => changeable === 'no');
-  if (cause.code === 'UNSUPPORTED' && isImmutable) return 'requires replacement';
+  // Some immutable fields, such as tags, have another way than a replacement.
+  if (cause.code === 'UNSUPPORTED' && isImmutable && cause.replacement?.lead !== undefined)
+    return 'requires replacement';
   return `blocked (${escapeText(cause.summary.replace(/^(?!Google|Yandex|Terraform)[A-Z](?![A-Z])/, (first) => first.toLowerCase()))})`;
 }
 
