@@ -52,10 +52,13 @@ export function markKnownDrift(
   };
 }
 
-/** Without `--grants`, an authoritative step may have read a policy for only some of its roles. */
-function endedGrants(lives: readonly Life[], { sighted = [], gaps = [] }: DriftReport): readonly string[] {
+/**
+ * Without `--grants`, an authoritative step may have read a policy for only some of its roles. A state may have marked
+ * the member as sensitive since, so its grant would seem to have ended, and its name must not be shown.
+ */
+function endedGrants(lives: readonly Life[], { sighted = [], gaps = [], states }: DriftReport): readonly string[] {
   const ended = findingsIn(lives, 'unknown').filter(({ sort }) => sort === undefined);
-  if (ended.length === 0 || gaps.some(({ reason }) => reason === 'grants')) return [];
+  if (ended.length === 0 || states || gaps.some(({ reason }) => reason === 'grants')) return [];
   const read = new Set(sighted.map(sightMark));
   return ended.flatMap(({ name = [], place = '' }) => (read.has(place) ? name : []));
 }
