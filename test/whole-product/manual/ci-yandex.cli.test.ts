@@ -3,7 +3,8 @@ import { execFileSync } from 'node:child_process';
 import { appendFileSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { FakeForge, SUBJECT_PREFIX } from '../../support/ci/forge.ts';
+import { type CiEvent, FakeForge, SUBJECT_PREFIX } from '../../support/ci/forge.ts';
+import { History } from '../../support/ci/history.ts';
 import { readable } from '../../support/ci/nights.ts';
 import { edit, succeed } from '../../support/ci/repository.ts';
 import {
@@ -39,7 +40,7 @@ function onPage(pattern: RegExp): string {
 }
 
 /** A repository after the guide's `init`. */
-async function openRepository() {
+async function openRepository(flags = '') {
   const cloud = await openYcCloudInside({ folders: [HOME, FOLDER, OTHER_FOLDER].map((id) => ({ id })) });
   const forge = await new FakeForge('github').start();
   const yandex = await startYandexServices(cloud.fake);
@@ -67,12 +68,12 @@ async function openRepository() {
     return output;
   };
   remove('playbook.yaml', '.config');
-  await asPerson(`${onPage(/```sh\ninfra (init [^`]*)\n```/)} --source ./../infra.tgz`);
+  await asPerson(`${onPage(/```sh\ninfra (init [^`]*)\n```/)} --source ./../infra.tgz${flags}`);
   return { cloud, cwd, forge, yandex, outputs, remove, asPerson, applyBootstrap, run, pass };
 }
 
-async function followGuide(writePlaybooks?: (cloud: YcCloud) => void) {
-  const repository = await openRepository();
+async function followGuide(writePlaybooks?: (cloud: YcCloud) => void, flags = '') {
+  const repository = await openRepository(flags);
   const { cwd, forge, asPerson } = repository;
   for (const [name] of onPage(/create the environments (.*?)\./).matchAll(/infra[\w-]+/g))
     forge.environments.set(name, ['main']);
@@ -211,6 +212,44 @@ test('clones of the Compose and YDB recipes are planned, applied, edited, watche
   expect(census(cloud)).toEqual(ofBootstrap);
   const traces = [...outputs, ...yandex.objects.values(), JSON.stringify(forge.pulls)].join();
   expect(traces).not.toMatch(/swap\.img|x-yc-disks|\/mnt\/data/);
+});
+
+test('with --changed-only, a merge applies its stack alone, and the watcher finds a merge that waits', async () => {
+  const { cloud, cwd, forge, run } = await followGuide(undefined, ' --changed-only');
+  const history = new History(cwd, forge, async (_argv, checkout, job) => {
+    const { code, output } = await run(
+      job,
+      new YcCloud(checkout, cloud.tools, cloud.executable, cloud.fake, cloud.runs),
+    );
+    return { code, stdout: output, stderr: '' };
+  });
+  const pass = async (event: CiEvent) => {
+    for (const job of history.jobs(event)) {
+      const { code, stdout, stderr } = await history.play(event, job);
+      expect(code, stdout + stderr).toBe(0);
+      expect(stdout).not.toMatch(INCOMPLETE);
+    }
+  };
+  const reviewedMerge = async (change: (folder: string) => void) => {
+    const pull = history.open(change);
+    await pass(history.pushed(pull));
+    return history.merge(pull, 'squash');
+  };
+  const workers = () => [...new Set(JSON.stringify(cloud.fake.state()).match(/worker-\w+/g))].sort();
+
+  await pass(await reviewedMerge((folder) => appendFileSync(join(folder, 'envs/dev.yaml'), '# Apply it.\n')));
+  expect(workers()).toEqual(['worker-dev']);
+  await pass(await reviewedMerge((folder) => appendFileSync(join(folder, 'envs/prod.yaml'), '# Apply it.\n')));
+  expect(workers()).toEqual(['worker-dev', 'worker-prod']);
+  await pass(NIGHT);
+  expect(forge.issues).toEqual([]);
+
+  const waiting = await reviewedMerge((folder) => edit(folder, 'playbook.yaml', 'team: platform', 'team: shop'));
+  await pass(NIGHT);
+  expect(forge.issues.map(({ isOpen }) => isOpen)).toEqual([true, true]);
+  await pass(waiting);
+  await pass(NIGHT);
+  expect(forge.issues.map(({ isOpen }) => isOpen)).toEqual([false, false]);
 });
 
 test("the guide's checks of the pipeline's folder find an added credential, key and role", async () => {

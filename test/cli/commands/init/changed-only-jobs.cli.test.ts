@@ -29,7 +29,8 @@ stacks:
 const CART = ['dev-cart', 'prod-cart'];
 const PAY = ['dev-pay', 'prod-pay'];
 
-const release = (team: string, to: string) => (folder: string) => edit(folder, `${team}.yaml`, /\bv\d\b/, to);
+const release = (team: string, to: string) => (folder: string) =>
+  edit(folder, `${team}.yaml`, /(?<=release\W+)v\d/, to);
 const editReadme = (folder: string) => appendFileSync(join(folder, 'README.md'), 'More words.\n');
 
 const appliedCompany = rewinding(async () => {
