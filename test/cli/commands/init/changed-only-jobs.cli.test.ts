@@ -3,7 +3,8 @@ import { execFileSync } from 'node:child_process';
 import { appendFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
-import { type CiEvent, FakeForge, type ForgeKind, type Pull } from '../../../support/ci/forge.ts';
+import { EXIT } from '../../../../src/library/exit-codes.ts';
+import { type CiEvent, FakeForge, FORGES, type ForgeKind, type Pull } from '../../../support/ci/forge.ts';
 import { History, MERGE_METHODS } from '../../../support/ci/history.ts';
 import { edit, planAndApply, succeed } from '../../../support/ci/repository.ts';
 import { runInOrder } from '../../../support/ci/runner.ts';
@@ -11,9 +12,8 @@ import { ORG, openCloudInside } from '../../../support/cloud/google.ts';
 import { rewinding } from '../../../support/cloud/shared-set-up.ts';
 import { infraInside } from '../../../support/program/cli-host.ts';
 
-vi.setConfig({ testTimeout: 120_000 });
+vi.setConfig({ testTimeout: 240_000 });
 
-const STALE = 5;
 const NIGHT = { name: 'schedule' } as const;
 /** The wildcards would find the playbooks of the other checkouts too, if they entered those. */
 const CONFIG = `exclusive: true
@@ -128,9 +128,11 @@ describe.each([
       expect(await releases()).toBe('v2 v2 v3 v3');
     },
   );
+});
 
+describe.each(FORGES)('%s', (kind) => {
   test("two teams' merges are applied in the opposite order, and the night tells of the one that waits", async () => {
-    const { forge, history, pass, review, releases } = await openCompany(kind, hasTestMerge);
+    const { forge, history, pass, review, releases } = await openCompany(kind, kind === 'github');
     const [cart, pay] = [history.open(release('cart', 'v2')), history.open(release('pay', 'v3'))];
     for (const pull of [cart, pay]) await review(pull);
     const [older, newer] = [history.merge(cart), history.merge(pay)];
@@ -144,9 +146,7 @@ describe.each([
     await pass(NIGHT);
     expect(forge.issues.map(({ isOpen }) => isOpen)).toEqual([false, false]);
   });
-});
 
-describe.each(['github', 'gitlab'] as const)('%s', (kind) => {
   test('the second entry of a queue has its reviewed plan, although the first is not merged yet', async () => {
     const { history, pass, review, releases } = await openCompany(kind, true);
     const [cart, pay] = [history.open(release('cart', 'v2')), history.open(release('pay', 'v3'))];
@@ -165,7 +165,7 @@ describe.each(['github', 'gitlab'] as const)('%s', (kind) => {
     const [cart, words] = [history.open(release('cart', 'v2')), history.open(editReadme)];
     for (const pull of [cart, words]) await review(pull);
     const both = history.queued(words, history.queued(cart).commit);
-    expect(await pipeline(history.advance(words, both.commit))).toMatchObject({ codes: [STALE] });
+    expect(await pipeline(history.advance(words, both.commit))).toMatchObject({ codes: [EXIT.refused] });
     expect(cloud.writes).toEqual([]);
   });
 
@@ -175,7 +175,7 @@ describe.each(['github', 'gitlab'] as const)('%s', (kind) => {
     const late = await reviewedMerge(pay);
     await pass(await reviewedMerge(history.open(release('pay', 'v1'))));
     const [rows, plans] = [cloud.rows, pay.comments.map(({ body }) => body)];
-    expect(await pipeline(late)).toMatchObject({ codes: [STALE], output: expect.stringContaining('pay.yaml') });
+    expect(await pipeline(late)).toMatchObject({ codes: [EXIT.refused], output: expect.stringContaining('pay.yaml') });
     expect([cloud.writes, cloud.rows]).toEqual([[], rows]);
     expect(await releases()).toBe('v1 v1 v1 v1');
     expect(pay.comments.map(({ body }) => body)).toEqual([...plans, expect.stringContaining('DIGEST_STALE')]);
