@@ -1,5 +1,5 @@
 # infra apply --confirm, with the digest of that comment. The log's lease keeps two applies apart.
-# If it fails, it says so on the merged request, with GITLAB_TOKEN.
+# If it fails, it says so on the merge request, with GITLAB_TOKEN.
 infra-__job__:
   extends: .infra__gitlabKeys__
   # It waits for infra-settings and your tests, which are in the stage test. A job with needs does so through those jobs.
