@@ -18,7 +18,8 @@ const NEEDS = /^( *)needs:(.*(?:\r?\n\1[ -].*)*)/m;
 const ENV_FLAG = /--env[ =]([\w.,-]+)/g;
 const STACK_FLAG = /--stacks?[ =][\w.,-]+|--all\b/g;
 const COMMENT = /#.*/g;
-const INIT_AGAIN = "move the pipeline's files and its bootstrap away, and run infra init --ci again, with the same flags";
+const INIT_AGAIN =
+  "move the pipeline's files and its bootstrap away, and run infra init --ci again, with the same flags";
 
 interface Pipeline {
   readonly file: string;
