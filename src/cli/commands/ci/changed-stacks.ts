@@ -14,7 +14,7 @@ import { addFlags, readFlags } from '../../parse-flags.ts';
 import { hasFlag, type Job } from './job-flags.ts';
 import { runVerb, showResult, type VerbResult } from './run-verb.ts';
 
-/** The digest of a job that selects no stack. The plan job and the apply job may be of different releases. */
+/** The digest of a job that selects no stack. Posted comments have it, so it must not change. */
 const EMPTY_DIGEST = sha256Hex('infra ci: no stack is selected');
 
 const SELECTION_FLAGS = ['changedFrom', 'latest'] as const;
