@@ -1,11 +1,11 @@
 // The daily screens of `orphans`, at 80 columns. Whoever adds a sentence to one must change its snapshot.
 import { expect, test } from 'vitest';
-import type { AnyCloud } from '../../support/cloud/any-cloud.ts';
-import { rewinding } from '../../support/cloud/shared-set-up.ts';
-import { sshKeyLine } from '../../support/scenes/crowded-project.ts';
-import { leaving, ORDERS } from '../../support/scenes/old-project.ts';
-import { byHand, openShop, SHOP, STEPS, setOwners } from '../../support/scenes/watching.ts';
-import { NET, openConverged } from '../../support/scenes/yandex.ts';
+import type { AnyCloud } from '../../../support/cloud/any-cloud.ts';
+import { rewinding } from '../../../support/cloud/shared-set-up.ts';
+import { sshKeyLine } from '../../../support/scenes/crowded-project.ts';
+import { leaving, ORDERS } from '../../../support/scenes/old-project.ts';
+import { byHand, openShop, SHOP, STEPS, setOwners } from '../../../support/scenes/watching.ts';
+import { NET, openConverged } from '../../../support/scenes/yandex.ts';
 
 const shop = rewinding(() => openShop([...STEPS.slice(0, 1), ORDERS]));
 

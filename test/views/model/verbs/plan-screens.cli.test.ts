@@ -2,9 +2,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { infraInside } from '../../support/program/cli-host.ts';
-import { expectExit } from '../../support/program/cli-process.ts';
-import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { infraInside } from '../../../support/program/cli-host.ts';
+import { expectExit } from '../../../support/program/cli-process.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 const TWO_STACKS = 'stack: dev\nplaybooks: [playbook.yaml]\nstacks: { dev: {}, prod: {} }\n';
 
