@@ -90,7 +90,9 @@ export function editWords(...edits: readonly PlainEdit[]): string {
     if (edit.turnsOff) return `${pathOf(edit)} off`;
     return `${pathOf(edit)}: ${edit.value}${edit.under?.[0] === 'with' ? ' under with' : ''}`;
   });
-  return `${edits[0]?.value === null ? 'another ' : ''}${words.join(' and ')}`;
+  // Without the comma, "under with and" can't be read.
+  const and = edits.slice(0, -1).some(({ under }) => under?.[0] === 'with') ? ', and ' : ' and ';
+  return `${edits[0]?.value === null ? 'another ' : ''}${words.join(and)}`;
 }
 
 function pathOf({ under = [], key }: PlainEdit): string {
@@ -145,6 +147,16 @@ export function wordRemedy({ lead, verb, edits, sequel = '', loses, isTemporary 
   return sentence`${lead}${clausesOf(verb, edits)}${sequel}${loss}.${restoring}${wordSharing(edits)}`;
 }
 
+/** For the edits of several resources. If lines to paste stand for them all, the sentence does not spell them out. */
+export function wordJointRemedy(remedy: Remedy): Hint {
+  const { lead, edits, sequel = '', loses, isTemporary } = remedy;
+  const isPasted = edits.every(({ alone, otherStacks }) => otherStacks.length > 0 && alone && 'otherwise' in alone);
+  if (!isPasted || isTemporary) return wordRemedy(remedy);
+  const reach = edits.find((edit) => edit.reach !== undefined)?.reach;
+  const loss = loses === undefined ? '' : `; you lose ${loses}`;
+  return sentence`${lead}make each edit below${reach === undefined ? '' : REACH[reach]}${sequel}${loss}.${wordSharing(edits)}`;
+}
+
 const REACH = { module: ' (for all the steps of its module)', loop: ' (for all the elements of its loop)' };
 
 function clausesOf(verb: Remedy['verb'], all: readonly AdvisedEdit[]): string {
@@ -191,7 +203,9 @@ export function wordSharing(edits: readonly AdvisedEdit[]): Hint {
   const replacing = shared.filter(({ key }) => key === REPLACE.key || key === replaceOnFields([]).key);
   const blocks = blocksOf([...sparing, ...replacing].flatMap(linesOf));
   if (replacing.length === 0) return sentence` To leave ${others} unchanged, write this ${blocks}`;
-  return sentence` Only ${[...new Set(replacing.map((edit) => editWords(edit)))].join(' and ')} reaches ${others} if you write this ${blocks}`;
+  const reaching = [...new Set(replacing.map((edit) => editWords(edit)))].join(' and ');
+  const kept = sparing.some(({ liftsProtection }) => liftsProtection) ? 'it protected' : 'all else as it is';
+  return sentence` ${reaching} reaches ${others} too. To keep ${kept} there, write this ${blocks}`;
 }
 
 /** A line to paste, and its place. Without a step, that is the file's own keys. */

@@ -8,7 +8,7 @@ test('forget gives up a whole stack under one digest, and touches no resource', 
   const sent = stacks.cloud.emulator.requests.length;
   const { digest: stale } = await stacks.cloud.json('forget --stack old');
   expect((await stacks.runFlat('forget jobs mail --stack old')).output).toContain(
-    'Stack old would give up 2 resources',
+    'Stack old would stop managing 2 resources',
   );
   const mail = 'forget google:pubsub:topics:projects/acme-dev/topics/mail';
   await stacks.runFlat(`${mail} --confirm ${(await stacks.cloud.json(mail)).digest}`);

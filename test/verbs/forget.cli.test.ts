@@ -34,7 +34,7 @@ it('forget ends ownership without a cloud call, once its digest is confirmed', a
   // Confirming a completed digest again writes nothing.
   const again = await cloud.run([...forget, '--confirm', digest]);
   expectExit(again, 0);
-  expect(again.stdout).toContain('already given up');
+  expect(again.stdout).toContain('already forgotten');
   expectExit(await cloud.fail([...forget, '--confirm', digest, '--eventlog', 'https://noetl.example']), 3);
   expect((await verify(cloud)).document.ok).toBe(true);
 });

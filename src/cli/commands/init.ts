@@ -49,7 +49,7 @@ export const command: CommandSpec = {
 };
 
 const DISTINCT_STACKS =
-  'Repositories that share one log need distinct stacks. If yours will, rename them in infra.yaml.';
+  'If another repository will use the same event log, give your stacks distinct names in infra.yaml.';
 const MANY_TEAMS = 'Many teams? With --changed-only, a merge applies only the stacks it changes.';
 
 async function runInit(invocation: Invocation): Promise<ExitCode> {

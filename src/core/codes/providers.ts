@@ -151,7 +151,7 @@ export const PROVIDERS = {
     'The cloud makes this change in one direction only, as with a major version of a database. Reverting the playbook does not bring the old value back.',
   ),
   NOT_IN_EFFECT: warn(
-    'The change does not reach what is running',
+    'The change takes more than an apply to be in effect',
     "The cloud stores the new value, but uses it only later. For example, a new startup script runs at the machine's next boot. `apply` does not wait for that. See docs/reference/readiness.md.",
   ),
   REQUEST_OPTION: note(

@@ -154,7 +154,7 @@ export const REFUSALS = {
     "The stack owns these resources, but infra can't find the playbook that applied them, so `--prune` does not delete them. That playbook may be in another repository that uses the same log and stack. It may also have been renamed or removed, or be missing from infra.yaml. Or it is another stack's playbook, in which one step named this `stack`.",
   ),
   NOT_PRUNED: warn(
-    'An undeclared resource is not pruned',
+    'The undeclared resource is not deleted',
     'The resource is no longer in the playbook, but `--prune` keeps it, for example because it is protected. See docs/reference/deletion.md.',
   ),
   STAYS_PUBLIC: warn(

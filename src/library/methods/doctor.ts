@@ -57,7 +57,9 @@ function checkLog(call: Call, workspace: Workspace): Promise<readonly DoctorChec
     await (shared === null
       ? checkLocks(call, workspace)
       : checkLeases(shared).catch((error: unknown) => failed('locks', causeOf(error)))),
-    notKept === undefined ? ok('log kept', `Facts go to ${logName(workspace)}.`) : warned('log kept', notKept),
+    notKept === undefined
+      ? ok('log kept', `Applies are recorded in ${logName(workspace)}.`)
+      : warned('log kept', notKept),
   ]);
   // Signing in to a store can fail before any check runs.
   if (workspace.eventlog.kind !== 'shared') return checks;
@@ -84,8 +86,9 @@ function logName({ eventlog }: Workspace): string {
 async function checkReadable(call: Call, log: OpenedLogs['log']): Promise<DoctorCheck> {
   const { model, openIntents } = (await readTargetState(call, log)).state;
   const { length } = openIntents.filter(({ isRunning }) => !isRunning);
-  const running = openIntents.length === 0 ? 'nothing' : `${count(openIntents.length, 'request')} of running commands`;
-  if (length === 0) return ok('log readable', `${model.owned.size} owned, ${running} open.`);
+  const running =
+    openIntents.length === 0 ? 'no unfinished request' : `${count(openIntents.length, 'request')} of running commands`;
+  if (length === 0) return ok('log readable', `${model.owned.size} owned, ${running}.`);
   const detail = `${count(length, 'request')} of interrupted runs ${length === 1 ? 'is' : 'are'} open.`;
   return warned('log readable', diagnostic('OUTCOME_UNKNOWN', detail, { hint: infra('recover') }));
 }
@@ -106,7 +109,7 @@ async function checkWriteAccess({ eventlog }: Workspace): Promise<DoctorCheck> {
 async function checkChain(chained: OpenedLogs['chained']): Promise<DoctorCheck> {
   if (chained === null) return skipped('log chain', 'A log on a server has no chain.');
   const { rows, firstBad } = await chained.walk(null);
-  if (firstBad === null) return ok('log chain', rows === 0 ? 'The log is empty.' : `${rows} rows, each as written.`);
+  if (firstBad === null) return ok('log chain', rows === 0 ? 'The log is empty.' : `${rows} rows, none altered.`);
   return failed('log chain', brokenChain(firstBad, chained.url));
 }
 

@@ -156,7 +156,7 @@ export function wayByConsent(reason: Reason, context: Planning, item: PreparedSt
   const { reason: next } = withConsent;
   const isTold = further.some((one) => one.kind === next.kind);
   const { address, source } = item.step;
-  const rest = isTold ? '' : sentence`It would stay without its protection too: ${phraseSentence(next.why)}. `;
+  const rest = isTold ? '' : sentence`Its protection is not all that keeps it: ${phraseSentence(next.why)}. `;
   const lead = isTold ? 'To delete it' : 'Once that has ended';
   const way = nameToCheck === undefined ? `${lead}, ${LIST_IT}${loss}.` : wayWithoutBlock(address, source.file);
   return sentence`${rest}${way}${guards}`;

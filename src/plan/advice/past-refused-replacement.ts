@@ -100,7 +100,7 @@ export function refusalFor(context: PlanContext, run: StepRun, owned: Owned, rea
       replacement: { hasCompleteHint: true, advisesSuccessor: isStore },
     });
   }
-  const hint = sentence`It is protected. ${keeping ?? sentence`${past}${then}`}`;
+  const hint = sentence`The resource is protected. ${keeping ?? sentence`${past}${then}`}`;
   return diagnostic('PROTECTED', detail, {
     hint,
     replacement: { hasCompleteHint: true, advisesSuccessor: keeping !== null },
@@ -136,7 +136,7 @@ function wayPastDefault(context: PlanContext, run: StepRun, owned: Owned): Hint 
   const planning = flags.length === 0 ? '' : `, and plan with ${flags.join(' ')}`;
   const loses = item.spec.words?.loss ?? 'its data';
   return wordRemedy({
-    lead: 'It is protected. To replace it, ',
+    lead: 'The resource is protected. To replace it, ',
     verb: 'add',
     edits,
     sequel: `${FOR_ONE_APPLY}${planning}`,

@@ -158,7 +158,7 @@ function keptSentence(kept: readonly Entry[], labelOf: Label): Hint | undefined 
   const [first] = kept;
   if (first === undefined) return undefined;
   const names = addressList(kept.map(labelOf));
-  if (kept.length > 1) return sentence`${count(kept.length, 'resource')} stay too: ${names}`;
+  if (kept.length > 1) return sentence`${count(kept.length, 'more resource')} stay with it: ${names}`;
   return sentence`The ${first.keptKind ?? 'resource'} ${names} stays too.`;
 }
 

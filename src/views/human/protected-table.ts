@@ -1,7 +1,7 @@
 // Several held resources share one table. The report's ending has the edits that let them go.
 
 import { hintText } from '../../core/command-hints.ts';
-import { compareText, groupBy } from '../../core/graph.ts';
+import { compareText } from '../../core/graph.ts';
 import { addressList } from '../model/plan/stopped-steps.ts';
 import { WIDEST_STEP } from '../model/resource-names.ts';
 import { type Entry, type EntrySection, entry, type StepEntry } from '../model/view.ts';
@@ -27,12 +27,15 @@ export function protectedTable(
   const whole = withSubjects(({ subject }) => subject);
   const fits = !room.hasWindow || whole.every(({ name, text }) => displayWidth(`  ${name}  ${text}`) <= room.width);
   const entries = fits ? whole : withSubjects(({ subject }) => subject.replace(/"[^" ]*\/([^" ]+)"/, '$1'));
-  const keepers = [...groupBy(rows, ({ alsoKeptBy }) => alsoKeptBy)].flatMap(([keeper, own]) =>
-    keeper === undefined ? [] : `${labelOf(keeper)} also keeps ${hintText(addressList(own.map(({ name }) => name)))}.`,
-  );
+  const waiting = rows.filter(({ alsoKeptBy }) => alsoKeptBy !== undefined);
+  const keepers = [...new Set(waiting.map(({ alsoKeptBy = '' }) => labelOf(alsoKeptBy)))];
+  const later = `${hintText(addressList(waiting.map(({ name }) => name)))} can only go with ${keepers.join(', ')}. A later plan has that edit.`;
   const undeclared = rows.filter(({ diagnostics }) => diagnostics.some(({ code }) => code === 'NOT_PRUNED'));
   const which = undeclared.length === rows.length ? 'them' : hintText(addressList(undeclared.map(({ name }) => name)));
-  const notes = [...keepers, ...(undeclared.length === 0 ? [] : [`No step declares ${which} any more [NOT_PRUNED].`])];
+  const notes = [
+    ...(waiting.length === 0 ? [] : [later]),
+    ...(undeclared.length === 0 ? [] : [`No step declares ${which} any more [NOT_PRUNED].`]),
+  ];
   const title = 'Held, because they are protected';
   return { layout: 'names', ink: 'warning', title, entries, note: notes.join(' ') || undefined };
 }

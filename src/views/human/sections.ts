@@ -99,6 +99,8 @@ interface Columns {
 const USUAL_COLUMNS: Columns = { name: 32, outcome: 'created'.length };
 const WIDEST: Columns = { name: 40, outcome: 'not started'.length };
 const NARROWEST_NAMES = 16;
+/** A longer kind gives way to its bare noun. */
+const WIDEST_KIND = 24;
 const ROW_MARGINS = '  + '.length + 2 + 2;
 
 /** In text, the outcomes of an apply are one table below the title: each row has its own outcome. */
@@ -127,7 +129,7 @@ function columnsOf(entries: readonly Entry[], { hasWindow, width }: HumanOptions
     WIDEST.outcome,
   );
   const kinds = cells.flatMap(({ subjects }) => subjects.slice(1, 2));
-  const room = hasWindow ? width - ROW_MARGINS - outcome - widest(kinds, width) : WIDEST.name;
+  const room = hasWindow ? width - ROW_MARGINS - outcome - widest(kinds, WIDEST_KIND) : WIDEST.name;
   const limit = cells.length === 0 ? USUAL_COLUMNS.name : Math.max(NARROWEST_NAMES, room);
   const names = entries.map(({ name }) => name);
   return { name: widest(names, limit), outcome };

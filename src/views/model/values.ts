@@ -76,7 +76,7 @@ function textLines(text: string): readonly string[] {
 export function fieldName(path: string): string {
   if (path === SOURCE_CONTENT) return 'the checksum of its source';
   if (path === '@options') return 'request options';
-  return escapeText(isModifier(path) ? `the step's ${path.slice(1)}` : path);
+  return escapeText(isModifier(path) ? `step option ${path.slice(1)}` : path);
 }
 
 /** The results that each secret is made from, by the secret's place in the input. */

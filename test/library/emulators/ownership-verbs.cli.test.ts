@@ -55,7 +55,7 @@ describe('against the embedded emulator', () => {
     expect(given.stdout).toContain('the resource was not touched');
     const rows = (await jsonOnEmulator(['log', 'verify'])).document.rows;
     const again = await run(['forget', FOLDER, '--confirm', document.digest]);
-    expect(again).toMatchObject({ code: 0, stdout: expect.stringContaining('already given up under this digest') });
+    expect(again).toMatchObject({ code: 0, stdout: expect.stringContaining('already forgotten under this digest') });
     expect((await jsonOnEmulator(['log', 'verify'])).document.rows).toBe(rows);
     expect((await run(['forget', FOLDER, '--confirm', '0'.repeat(64)])).code).toBe(5);
     expect(await jsonOnEmulator(['orphans', 'p.yaml'])).toMatchObject({ code: 0 });

@@ -195,7 +195,7 @@ test("a shipped module's resource is advised its inputs", async () => {
   cloud.writeText('prod.yaml', '{}');
   const text = await printed('destroy');
   expect(text).toContain(
-    'protect_disk: false under with and protect: false in the step vm (for all the steps of its module)',
+    'protect_disk: false under with, and protect: false in the step vm (for all the steps of its module)',
   );
   paste(text);
   await cloud.applied('--stack', 'prod');

@@ -96,7 +96,7 @@ describe('a container that once had protect: true', () => {
   it('lets a resource inside it be replaced in the way of the hint', async () => {
     const cloud = await formerly();
     expect(await hints(cloud, '--replace', 'inside')).toMatch(
-      /It is protected.*protect: false in the step inside, and apply that first/,
+      /is protected.*protect: false in the step inside, and apply that first/,
     );
     await applySteps(cloud, [data(), inside({ protect: false })]);
     expect(stepAt((await cloud.plan('--replace', 'inside')).plan, 'inside').change).toBe('replace');

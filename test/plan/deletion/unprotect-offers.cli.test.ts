@@ -395,7 +395,7 @@ describe('on Yandex Cloud', () => {
     team.remove('database');
     const text = await team.read();
     expect(blockIn(text)).toBe('');
-    expect(text.replace(/\s+/g, ' ')).toContain('would stay without its protection too: cluster is blocked');
+    expect(text.replace(/\s+/g, ' ')).toContain('not all that keeps it: cluster is blocked');
   });
 
   it.each([

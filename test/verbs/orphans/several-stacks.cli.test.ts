@@ -63,9 +63,11 @@ test("the advice on orphans keeps the run's stack and selection, and offers no p
   stacks.writeWorkflow([PROJECT]);
   const { stdout } = await cloud.run(['orphans', '--stack', 'prod', '--target', 'old']);
   expect(stdout).toContain('To keep it, and stop managing it:\n  infra forget old --stack prod');
-  await cloud.confirm(`apply ${/To delete it:\s+infra plan (.*)/.exec(stdout)?.[1]}`);
+  await cloud.confirm(`apply ${/To delete it, apply this plan:\s+infra plan (.*)/.exec(stdout)?.[1]}`);
   expect((await cloud.json('orphans --all')).orphans.map(stackAndName)).toEqual(['dev old', 'dev older', 'prod older']);
 
   stacks.writeWorkflow([PROJECT], { metadata: { name: 'renamed' } });
-  expect(await stacks.runFlat('orphans --stack prod')).toMatchObject(ended(2, 'To delete it, add: --plan-destroy'));
+  expect(await stacks.runFlat('orphans --stack prod')).toMatchObject(
+    ended(2, 'To delete it, rerun orphans with: --plan-destroy'),
+  );
 });

@@ -115,7 +115,7 @@ describe('the prune of a project with many grants', () => {
     const agents = MEMBERS.map((_, at) => `serviceAccount:service-10000000${at}@gcp-sa-pubsub.iam.gserviceaccount.com`);
     const cloud = await retiring(true, agents);
     const { stdout } = await cloud.run(['plan', 'playbook.yaml', '--prune']);
-    expect(stdout).toContain('11 resources stay too');
+    expect(stdout).toContain('11 more resources stay with it');
     expect(timesIn(stdout, 'warning[NOT_PRUNED]')).toBe(1);
     expect(stdout).toContain('\nold: hint: ');
     expect(timesIn(stdout, 'google:iam:binding:')).toBe(0);

@@ -91,7 +91,7 @@ test('a held prune is the protected resource, with those that it keeps', async (
   expect(plan).toContain('\nred/home: hint: ');
   expect(report).toContain('Held (protected): red/home\nHeld because those stay: 5 more.');
   for (const text of [plan, report]) {
-    expect(text).toContain('5 resources stay too: red/queues[a],');
+    expect(text).toContain('5 more resources stay with it: red/queues[a],');
     expect(text).not.toMatch(/google:|no longer declared/i);
     expect(text.match(/NOT_PRUNED/g)).toHaveLength(1);
   }
@@ -100,7 +100,7 @@ test('a held prune is the protected resource, with those that it keeps', async (
 test('a held destroy', async () => {
   const cloud = await openTeam(team('red'), team('blue', { protect: false }));
   const { plan } = await reports(cloud, 'destroy');
-  expect(plan).toContain('7 resources stay too: red (7 steps)');
+  expect(plan).toContain('7 more resources stay with it: red (7 steps)');
   expect(plan).toContain('To delete red/home, write protect: false in the step red (for all the steps of its module)');
 });
 

@@ -86,7 +86,7 @@ test('an apply leaves a row for each resource, and a new image plans as one chan
   expect(await history('reads')).toEqual(await history('app/reads[main-db-password]'));
   expect((await run(['why', 'service'], { COLUMNS: '80' })).stdout).toMatch(/^ {4}stack shop, step app\/service/m);
   expect((await run(['destroy', 'shop.yaml'])).stdout).toContain(
-    'write deletion_protection: false under with and protect: false in the step db',
+    'write deletion_protection: false under with, and protect: false in the step db',
   );
   expect((await run(['why', 'db'])).stdout).toMatch(/step db\/instance.*step db\/user/s);
 });

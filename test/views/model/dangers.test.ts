@@ -32,9 +32,9 @@ test("a plan names the keys beside a step's input in the playbook's words", () =
   const created = planStep({ desired: { '@create_only': ['size'], ...sources('versions/1') } });
   const changed = planStep(update({}, sources('versions/1'), { '@revision': 2, ...sources('versions/2') }));
   const text = renderPlan(planOf([created, changed]), PLAIN);
-  expect(text).toContain("the step's create_only: [size]");
+  expect(text).toContain('step option create_only: [size]');
   expect(text).toContain('the secret in password comes from versions/1');
-  expect(text).toContain("the step's revision: (not set) → 2");
+  expect(text).toContain('step option revision: (not set) → 2');
   expect(text).toContain('the source of the secret in password: versions/1 → versions/2');
   expect(text).not.toContain('@');
 });

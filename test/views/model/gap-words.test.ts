@@ -55,7 +55,7 @@ const LIMITS: Readonly<Record<GapReason, string | null>> = {
   added_rules: 'added rules of 2 firewall policies',
   project_metadata: '2 items of project metadata',
   undeclared_values: '2 undeclared values',
-  assigned_values: '2 assigned values',
+  assigned_values: '2 values set by Yandex',
   unrecorded_keys: '2 lists of SSH keys (adopt --baseline)',
   unrecorded_fields: 'a, b (adopt --baseline)',
   unrecorded_code: 'code of 2 functions (until the next update)',

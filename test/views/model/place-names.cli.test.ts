@@ -64,5 +64,5 @@ test('a move names each folder beside its number', async () => {
   await cloud.outOfBand('POST', '/v3/projects/acme-shop:move', { destinationParent: dev });
   const drift = (await cloud.run(['drift', 'playbook.yaml'])).stdout;
   expect(drift).toMatch(/\(prod\)\s+→ folders\/\d+ \(dev\)/);
-  expect(drift).toMatch(/To undo it:\n +infra plan .*\nTo accept it:\n +infra adopt /);
+  expect(drift).toMatch(/To undo it, apply this plan:\n +infra plan .*\nTo accept it:\n +infra adopt /);
 });

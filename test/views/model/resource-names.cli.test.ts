@@ -88,9 +88,9 @@ test('a renamed step has its new name, which forget takes, also when it is confi
   expect(await printed(cloud, 'log owned')).toContain(`queue: ${ORDERS}`);
   const [, confirm = ''] = /infra (forget queue .*\w{64})/.exec(await printed(cloud, 'forget queue')) ?? [];
   const done = await printed(cloud, confirm);
-  expect(done).toContain('Its ownership was given up');
+  expect(done).toContain('The stack has stopped managing it');
   expect(done).not.toContain('Last log row');
-  expect(await printed(cloud, confirm)).toContain('already given up');
+  expect(await printed(cloud, confirm)).toContain('already forgotten');
 });
 
 test('a warning names other resources by their steps, and its command works as it is printed', async () => {

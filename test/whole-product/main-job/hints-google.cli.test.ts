@@ -868,6 +868,6 @@ it('gives all the lines that replace a protected machine', async () => {
   const web = step('compute.instances', { name: 'web', ...machine, ...bootingFrom('debian-12') });
   await edited({ it: web }, bootingFrom('debian-13'))(person);
   expect(adviceOn(await person.plan())?.hint).toMatch(
-    /Only replace: true reaches stack dev if you write this .*:\n +protect: "\{\{ false .*\n +replace: true\n/,
+    /replace: true reaches stack dev too\. To keep it protected there, write this .*:\n +protect: "\{\{ false .*\n +replace: true\n/,
   );
 });

@@ -40,7 +40,7 @@ const google: CloudScaffold = {
   bootstrapSteps: ({ project, stack }, bootstrapFile, hasOwnPlaybooks) => {
     const ofOwnPlaybooks = `If your playbooks declare ${project} or its APIs, as infra/project does, remove those steps, and add --take-over ${stack} to this command. `;
     return [
-      advice`After each edit of your playbooks or their projects, run infra init --access. Read ${bootstrapFile} and ${ACCESS_FILE}. ${hasOwnPlaybooks ? ofOwnPlaybooks : ''}Apply them as an administrator: ${finished(`infra apply ${bootstrapFile} --preflight`)}`,
+      advice`Read ${bootstrapFile} and its roles in ${ACCESS_FILE}, which infra init --access renews after each edit of a playbook. ${hasOwnPlaybooks ? ofOwnPlaybooks : ''}Then apply it as an administrator: ${finished(`infra apply ${bootstrapFile} --preflight`)}`,
     ];
   },
   handover: { output: 'project_number', variable: 'INFRA_PROJECT_NUMBER' },

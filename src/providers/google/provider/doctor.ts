@@ -67,5 +67,8 @@ function accessFindings(setup: Setup, scope: string | null): readonly DoctorChec
     return [...findings, skipped(access, 'No scope: give --from projects/<id> or organizations/<number>.')];
   const { asked, unanswered, missing } = permissions;
   if (unanswered !== null) return [...findings, failed(access, unanswered)];
-  return [...findings, missing === null ? ok(access, `All of ${asked} on ${scope}.`) : warned(access, missing)];
+  return [
+    ...findings,
+    missing === null ? ok(access, `All ${asked} that were asked for, on ${scope}.`) : warned(access, missing),
+  ];
 }

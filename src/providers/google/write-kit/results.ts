@@ -55,7 +55,7 @@ export function partlyDone(
   hint = 'Plan again: the plan shows what is left.',
 ): Extract<WriteResult, { kind: 'failed' | 'uncertain' | 'pending' }> {
   const requests = succeeded.map(({ method, path }) => `${method} ${path}`).join(', ');
-  const kept = 'Google kept the resource with the new values, although its operation failed. The log records that.';
+  const kept = 'Google kept the resource with the new values, although its operation failed. The stack manages it.';
   const detail = succeeded.length === 0 ? kept : `These requests succeeded before the failure: ${requests}.`;
   const partly = diagnostic('PARTLY_DONE', detail, {
     address: result.why.address,

@@ -77,10 +77,10 @@ function whyLeftAlone(value: EditedValue, obstacle: EditObstacle): string {
 function sharedWords({ sharedWith: stacks, accepted, lacksOwnFile }: EditedValue): string {
   const names = escapeText(stacks.join(', '));
   if (accepted === null) return `Removing it would remove it for ${names} too.`;
-  const readers = stacks.length === 1 ? `The stack ${names} reads` : `The stacks ${names} read`;
+  const readers = stacks.length === 1 ? `Stack ${names} uses` : `Stacks ${names} use`;
   if (lacksOwnFile)
-    return `${readers} its source too, and this stack shares its files of variables. Give it a file of its own, which then takes the override.`;
-  return `${readers} its source too. Give this field a variable of its own, and set it in this stack's file of variables.`;
+    return `${readers} this line too, and this stack shares its files of variables. Give it a file of its own, which then takes the override.`;
+  return `${readers} this line too, so infra does not edit it. Make the value a variable, and set it in this stack's file of variables.`;
 }
 
 /** Several values of a step may cause one danger. */
@@ -102,7 +102,11 @@ function closingLines({ files, isWritten, secretAt }: PlaybookEdit, leftAlone: n
     ...(hidesLines ? [`The edited lines are not shown, because the playbook may hold a secret${place}.`] : []),
     ...(leftAlone === 0
       ? []
-      : [{ warning: `${count(leftAlone, 'value')} left alone: edit by hand, or the next apply reverts the cloud.` }]),
+      : [
+          {
+            warning: `${count(leftAlone, 'value')} left alone: edit by hand too, or the next apply reverts the cloud.`,
+          },
+        ]),
   ];
 }
 

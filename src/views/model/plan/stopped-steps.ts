@@ -1,6 +1,13 @@
 // A terminal shows the end of a long report, so the steps that can't go on are named there.
 
-import { PUT_STEP_BACK, PUT_STEPS_BACK, type Remedy, TO_DELETE, wordRemedy } from '../../../core/advised-edits.ts';
+import {
+  PUT_STEP_BACK,
+  PUT_STEPS_BACK,
+  type Remedy,
+  TO_DELETE,
+  wordJointRemedy,
+  wordRemedy,
+} from '../../../core/advised-edits.ts';
 import { type Hint, hintText, mentionAll, sentence } from '../../../core/command-hints.ts';
 import { type Diagnostic, isError } from '../../../core/diagnostics.ts';
 import { isHeldChange, type PlanStep } from '../../../core/documents/plan.ts';
@@ -167,7 +174,8 @@ function protectionRemedies(held: readonly PlanStep[]): readonly NextStep[] {
     const names = addressList(alike.map(({ address }) => address));
     const lead = first.lead === TO_DELETE ? sentence`To delete ${names}, ` : sentence`${names}: ${first.lead}`;
     const loses = alike.length === 1 ? first.loses : sharedLoss(alike.flatMap((one) => one.loses ?? []));
-    return hintSteps(wordRemedy({ ...first, lead, loses, edits: alike.flatMap(({ edits }) => edits) }));
+    const word = alike.length === 1 ? wordRemedy : wordJointRemedy;
+    return hintSteps(word({ ...first, lead, loses, edits: alike.flatMap(({ edits }) => edits) }));
   });
 }
 

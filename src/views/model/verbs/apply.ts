@@ -48,7 +48,7 @@ import {
   view,
   wantsEverything,
 } from '../view.ts';
-import { duration, kindOf, MARKS, subjectSentence } from '../words.ts';
+import { briefSubjects, duration, MARKS, subjectSentence } from '../words.ts';
 import type { PlanOptions } from './plan.ts';
 
 const INKS: Readonly<Record<OutcomeClass, Ink>> = { done: 'add', idle: 'dim', undone: 'error', open: 'warning' };
@@ -232,7 +232,10 @@ function outcomeEntry(step: AppliedStep, { verbose, names, places }: Detail): En
   );
   return entry(escapeText(step.address), {
     text: `${doneWords(step)}: ${timed(namedText(subject, names))}`,
-    cells: { outcome: doneWords(step), subjects: [namedText(subject, names), kindOf(step), ''].map(timed) },
+    cells: {
+      outcome: doneWords(step),
+      subjects: [namedText(subject, names), ...briefSubjects(step).slice(1), ''].map(timed),
+    },
     sign: signOf(step),
     ink: INKS[kind],
     status: statusOf(step),

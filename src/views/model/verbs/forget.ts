@@ -31,15 +31,15 @@ export function forgetView(
   const summary = nameOf(names, owned);
   const facts = [...urnDetails(names, owned.urn).map(firstLine), owner].map((line) => `  ${line}`);
   if (fact === null) {
-    const effect = 'Its ownership would be given up; the resource itself would not be touched.';
+    const effect = 'The stack would stop managing it; the resource itself would not be touched.';
     return view({
       summary,
       closing: [...facts, '', effect, `Digest: ${digest}`, '', 'To do exactly this:', { command }],
     });
   }
   const effect = already
-    ? 'Its ownership was already given up under this digest; nothing was written.'
-    : 'Its ownership was given up; the resource was not touched.';
+    ? 'It was already forgotten under this digest; nothing was written.'
+    : 'The stack has stopped managing it; the resource was not touched.';
   return view({ summary, closing: [...facts, '', effect, ...lastRowLines(head, names)] });
 }
 
@@ -55,7 +55,7 @@ export function forgetStackView(
   { names }: Partial<Detail> = {},
 ): View {
   const isDone = facts.length > 0;
-  const summary = `Stack ${escapeText(stack)} ${isDone ? 'has given up' : 'would give up'} ${count(urns.length, 'resource')} on ${targetWords(target)}:`;
+  const summary = `Stack ${escapeText(stack)} ${isDone ? 'has stopped managing' : 'would stop managing'} ${count(urns.length, 'resource')} on ${targetWords(target)}:`;
   const linesOf = (urn: string) => [
     `  ${nameOf(names, { urn, stack })}`,
     ...urnDetails(names, urn)

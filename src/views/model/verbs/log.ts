@@ -174,7 +174,7 @@ function factWords(fact: ProviderFact, context: RowContext): readonly string[] {
 }
 
 function factVerb({ verb, outcome, forgotten, renamed_to, offered_to, origin }: ProviderFact): string {
-  if (forgotten === true) return 'given up';
+  if (forgotten === true) return 'forgotten';
   if (offered_to !== undefined) return `offered to stack ${offered_to}:`;
   if (renamed_to !== undefined) return 'renamed';
   if (outcome === 'planned') return `planned: ${verb}`;
@@ -196,7 +196,7 @@ export function ownedView(
     ),
   );
   const title = `Owned on ${targetWords(target)}${at === null ? '' : ` at ${escapeText(at)}`}`;
-  const summary = `${count(owned.length, 'resource')} owned, ${tombstoned} deleted or given up.`;
+  const summary = `${count(owned.length, 'resource')} owned, ${tombstoned} deleted or forgotten.`;
   const resources = () =>
     owned.map(({ urn, last_desired, resource_id }) => urnResource(urn, last_desired, resource_id));
   return view({ title, sections, resources, diagnostics, summary });

@@ -248,8 +248,8 @@ function ownedWaysOut({ orphans, commands, unmanaged, diagnostics }: OrphansRepo
   const [all, one] = unmanaged?.resources.length ? beside : alone;
   return [
     prune === null
-      ? { label: `To delete ${all}, add: --plan-destroy clean-up.yaml` }
-      : { label: `To delete ${all}:`, lines: [{ command: prune }] },
+      ? { label: `To delete ${all}, rerun orphans with: --plan-destroy clean-up.yaml` }
+      : { label: `To delete ${all}, apply this plan:`, lines: [{ command: prune }] },
     { label: `To keep ${one}, and stop managing it:`, lines: [{ command: forget }] },
   ];
 }

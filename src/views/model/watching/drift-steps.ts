@@ -55,7 +55,7 @@ function commandSteps(
     ...ways.dependencies.map((one) => escapeText(namedText(dependencySentence(one), names))),
   ];
   return [
-    ...step('To undo it:', ways.undo),
+    ...step('To undo it, apply this plan:', ways.undo),
     ...step('To get an undo, run drift with the playbook:', ways.recheck),
     ...cautions.map((label) => ({ label })),
     ...step('To accept it:', ways.accept),

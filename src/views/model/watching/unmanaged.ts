@@ -103,7 +103,7 @@ function deleteSteps(resources: readonly UnmanagedEntry[]): readonly NextStep[] 
   const which = resources.length === 1 ? 'it' : 'one';
   return [
     ...(toImport.length < deletable.length
-      ? [`To delete ${which}, add: --plan-destroy clean-up.yaml --target URN`]
+      ? [`To delete ${which}, rerun orphans with: --plan-destroy clean-up.yaml --target URN`]
       : []),
     ...(toImport.length > 0 ? [DELETE_AFTER_IMPORT + caution] : []),
   ].map((label) => ({ label }));

@@ -57,7 +57,7 @@ test('a second repository on the same log is led to no delete, even with a step 
   const other = temporaryFolder();
   await succeed('init', { cwd: other });
   await planAndApply('--all --emulator', { cwd: other });
-  expect(await succeed('init', { cwd })).toContain('distinct stacks');
+  expect(await succeed('init', { cwd })).toContain('same event log');
   edit(cwd, 'playbook.yaml', /worker-/, 'mailer-');
   cpSync(join(other, '.infra'), join(cwd, '.infra'), { recursive: true });
   const text = await succeed('plan --all --emulator', { cwd });

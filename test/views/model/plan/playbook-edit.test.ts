@@ -54,7 +54,7 @@ test('neither a secret nor the lines that may hold one are shown', () => {
 
 test.each<[Partial<EditedValue>, string, boolean]>([
   [{ leftAlone: 'template' }, 'A template computes it', true],
-  [{ leftAlone: 'shared', sharedWith: ['prod'] }, 'The stack prod reads its source too. Give this field', true],
+  [{ leftAlone: 'shared', sharedWith: ['prod'] }, 'Stack prod uses this line too, so infra does not edit it.', true],
   [{ leftAlone: 'shared', sharedWith: ['a', 'b'], lacksOwnFile: true }, 'Give it a file of its own', true],
   [{ leftAlone: 'shared', sharedWith: ['prod'], accepted: null }, 'would remove it for prod too', true],
   [{ leftAlone: 'pending' }, 'never applied', false],

@@ -84,7 +84,7 @@ test('one field', async () => {
           labels.team: web → ops
 
     Drift: 1 modified, 5 in sync. Not checked: IAM (--grants).
-    To undo it:
+    To undo it, apply this plan:
       infra plan playbook.yaml
     To accept it:
       infra adopt playbook.yaml --write
@@ -107,7 +107,7 @@ test('a dangerous change', async () => {
           "projects/acme-shop/global/firewalls/ssh": sourceRanges
 
     Drift: 1 modified (1 public access), 5 in sync. Not checked: IAM (--grants).
-    To undo it:
+    To undo it, apply this plan:
       infra plan playbook.yaml
     "
   `);
@@ -165,7 +165,7 @@ test('a column that the step lacks, beside a dangerous change', async () => {
           "projects/acme-shop/global/firewalls/ssh": sourceRanges
 
     Drift: 2 modified (1 public access), 4 in sync. Not checked: IAM (--grants).
-    To undo it:
+    To undo it, apply this plan:
       infra plan playbook.yaml --target ssh
     No update can put rows back. A plan shows the other ways.
     To accept it:
@@ -299,7 +299,7 @@ test('one field on Yandex Cloud', async () => {
           description: ours → mine
 
     Drift: 1 modified. Not checked: IAM (--grants).
-    To undo it:
+    To undo it, apply this plan:
       infra plan playbook.yaml
     To accept it:
       infra adopt playbook.yaml --write
@@ -320,7 +320,7 @@ test('a long report ends with its worst findings, which are the headline of the 
 test('a run with nothing new has no advice, even for a harmless change', async () => {
   const cloud = await shop();
   await editFirewall(cloud, { description: 'by hand' });
-  expect(await screen(cloud, '--out known.json')).toContain('To undo it:');
+  expect(await screen(cloud, '--out known.json')).toContain('To undo it, apply this plan:');
   expect(await screen(cloud, '--known known.json')).toMatch(/description.*\nNothing new: [^\n]*\n(Not checked.*\n)?$/s);
 });
 

@@ -45,7 +45,7 @@ test('one orphan', async () => {
           managed since 2026-01-31
 
     1 orphaned.
-    To delete it:
+    To delete it, apply this plan:
       infra plan --prune playbook.yaml
     To keep it, and stop managing it:
       infra forget orders --endpoint http://127.0.0.1:8089
@@ -69,7 +69,7 @@ test('one unmanaged disk, its clean-up, and the later runs', async () => {
     To manage it:
       infra import --unmanaged --from projects/acme-shop --provider google --stack \\
         prod --short
-    To delete it, add: --plan-destroy clean-up.yaml --target URN
+    To delete it, rerun orphans with: --plan-destroy clean-up.yaml --target URN
     To see only what changes, run once with --out known.json, and from then on with:
       --known known.json --out known.json
     "
@@ -156,7 +156,7 @@ test('a first report with dangers', async () => {
     To manage them, but not their grants (drift --grants watches those):
       infra import --unmanaged --from projects/acme-shop --provider google --stack \\
         prod --short
-    To delete one, add: --plan-destroy clean-up.yaml --target URN
+    To delete one, rerun orphans with: --plan-destroy clean-up.yaml --target URN
     To see only what changes, run once with --out known.json, and from then on with:
       --known known.json --out known.json
 

@@ -131,7 +131,7 @@ test('a held destroy', async () => {
       db/secret          holds data           Secret Manager secret main-db-password
       machine            holds data           Compute Engine instance worker
       project/project    by default           project acme-dev
-          15 resources stay too: orders, db/user, db/password, topic, network (4
+          15 more resources stay with it: orders, db/user, db/password, topic, network (4
           steps), project (7 steps)
       uploads            holds data           Cloud Storage bucket uploads-dev
     db/instance also keeps db/databases[app]. project/project also keeps db/secret.
