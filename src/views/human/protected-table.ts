@@ -29,7 +29,8 @@ export function protectedTable(
   const entries = fits ? whole : withSubjects(({ subject }) => subject.replace(/"[^" ]*\/([^" ]+)"/, '$1'));
   const waiting = rows.filter(({ alsoKeptBy }) => alsoKeptBy !== undefined);
   const keepers = [...new Set(waiting.map(({ alsoKeptBy = '' }) => labelOf(alsoKeptBy)))];
-  const later = `${hintText(addressList(waiting.map(({ name }) => name)))} can only go with ${keepers.join(', ')}. A later plan has that edit.`;
+  const names = hintText(addressList(waiting.map(({ name }) => name)));
+  const later = `Once ${keepers.join(', ')} can go, the next plan has the edit for ${names}.`;
   const undeclared = rows.filter(({ diagnostics }) => diagnostics.some(({ code }) => code === 'NOT_PRUNED'));
   const which = undeclared.length === rows.length ? 'them' : hintText(addressList(undeclared.map(({ name }) => name)));
   const notes = [

@@ -93,10 +93,10 @@ test('a replacement', async () => {
 
     Plan: 0 to create, 0 to change, 0 to delete; 1 blocked, 20 unchanged.
     Digest: <digest>
-    hint: Keep the live value. It is protected. To replace it, add replace: true and
-    protect: false to the step machine for one apply; you lose the data on its disks
-    with autoDelete. Only replace: true reaches stack prod if you write this in the
-    step machine of playbook.yaml:
+    hint: Keep the live value. The resource is protected. To replace it, add
+    replace: true and protect: false to the step machine for one apply; you lose the
+    data on its disks with autoDelete. replace: true reaches stack prod too. To keep
+    it protected there, write this in the step machine of playbook.yaml:
       protect: "{{ false if infra.stack == 'dev' else omit }}"
       replace: true
     "
@@ -108,7 +108,7 @@ test('a protected resource without its step', async () => {
     "Plan of stack dev on the emulator
 
     - uploads: held (protected), would delete Cloud Storage bucket "b/uploads-dev"
-        warning[NOT_PRUNED]: An undeclared resource is not pruned
+        warning[NOT_PRUNED]: The undeclared resource is not deleted
 
     Plan: 0 to create, 0 to change, 0 to delete; 1 held, 20 unchanged.
     Digest: <digest>
@@ -131,18 +131,18 @@ test('a held destroy', async () => {
       db/secret          holds data           Secret Manager secret main-db-password
       machine            holds data           Compute Engine instance worker
       project/project    by default           project acme-dev
-          15 more resources stay with it: orders, db/user, db/password, topic, network (4
-          steps), project (7 steps)
+          15 more resources stay with it: orders, db/user, db/password, topic,
+          network (4 steps), project (7 steps)
       uploads            holds data           Cloud Storage bucket uploads-dev
-    db/instance also keeps db/databases[app]. project/project also keeps db/secret.
+    Once db/instance, project/project can go, the next plan has the edit for
+        db/databases[app], db/secret.
 
     Plan: 0 to create, 0 to change, 0 to delete; 21 held.
     Digest: <digest>
-    To delete db/instance, project/project, write deletion_protection: false under
-    with and protect: false in the step db (for all the steps of its module), and
-    write protect: false in the step project (for all the steps of its module), and
-    apply that first; you lose their contents and their data. To leave stack prod
-    unchanged, write this under with in the step db of playbook.yaml:
+    To delete db/instance, project/project, make each edit below (for all the steps
+    of its module), and apply that first; you lose their contents and their data. To
+    leave stack prod unchanged, write this under with in the step db of
+    playbook.yaml:
       deletion_protection: "{{ false if infra.stack == 'dev' else omit }}"
     And this in the steps db, project of playbook.yaml:
       protect: "{{ false if infra.stack == 'dev' else omit }}"
