@@ -18,6 +18,7 @@ const signed = (stack: string, credential: string, fields: Partial<Step> = {}) =
 
 const CONFIG = {
   project: null,
+  envListing: { file: 'config.yaml' },
   credentials: { mine: { type: 'bearer', token_env: 'TOKEN' }, profile: { type: 'yc_profile' } },
   stacks: new Map([['own', { credential: 'profile', settings: { folder_id: 'of-caller' } }]]),
 };

@@ -38,7 +38,9 @@ describe("a step's description", () => {
     ['yandex.vpc.address.ensure', { name: 'front' }, 'create address "front"'],
     ['yandex.compute.instance.ensure', {}, 'create instance urn:x'],
   ])('%s', (action, desired, words) => {
-    expect(planBody([planStep({ action, desired, urn: 'urn:x' })], VERBOSE)).toContain(`+ project: ${words}\n`);
+    expect(planBody([planStep({ action, desired, urn: 'urn:x' })], VERBOSE)).toContain(
+      `+ project: ${words} (org.yaml:12:5)\n`,
+    );
   });
 
   test.each([

@@ -1,90 +1,17 @@
 // The jobs under `--changed-from` and `--latest`, with folders for the checkouts.
-import {
-  appendFileSync,
-  cpSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
-import { dirname, join } from 'node:path';
+import { appendFileSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { selectionNotices } from '../../../../src/cli/commands/ci/changed-stacks.ts';
 import type { Job } from '../../../../src/cli/commands/ci/job-flags.ts';
 import { inGroups } from '../../../../src/cli/flag-groups.ts';
 import { VERBS } from '../../../../src/cli/program.ts';
-import { startGoogleEmulator } from '../../../../src/emulator/google/server.ts';
-import { type CiEvent, FakeForge, FORGE_TOKEN, FORGES, type ForgeKind } from '../../../support/ci/forge.ts';
+import { CONFIG, openCompany, playbook, RULES } from '../../../support/ci/company.ts';
+import { FORGES } from '../../../support/ci/forge.ts';
 import { ended } from '../../../support/ci/pull.ts';
-import { edit, planAndApply } from '../../../support/ci/repository.ts';
-import { closeAfterwards } from '../../../support/opened.ts';
+import { edit } from '../../../support/ci/repository.ts';
 import { infraInside } from '../../../support/program/cli-host.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
-
-const CONFIG = `exclusive: true
-environments:
-  dev: { stacks: ["dev-*"] }
-  prod: { stacks: ["prod-*"], after: [dev] }
-stacks:
-  dev-cart: { playbooks: [cart.yaml] }
-  prod-cart: { playbooks: [cart.yaml] }
-  prod-pay: { playbooks: [pay.yaml] }
-`;
-const playbook = (name: string, more = '') => `apiVersion: infra/v1
-metadata: { name: ${name} }
-defaults: { project: acme-shop, reconcile: enforce, endpoint: "ENDPOINT", auth: { type: bearer, token_env: INFRA_TOKEN } }
-workflow:
-  - { step: topic, action: google.pubsub.topics.ensure, input: { name: "{{ infra.stack }}", labels: { release: v1 } } }
-${more}`;
-const RULES = '--prune --rules-from .infra-rules/infra.yaml';
-
-/** An applied repository, whose present state is also the base and has the rules. */
-async function openCompany(files: Readonly<Record<string, string>> = {}, kind: ForgeKind = 'github') {
-  const forge = await new FakeForge(kind).start();
-  const projects = [{ projectId: 'acme-shop', services: ['pubsub.googleapis.com'] }];
-  const cloud = closeAfterwards(await startGoogleEmulator({ seed: { projects } }));
-  const cwd = temporaryFolder();
-  const write = (path: string, text: string) => {
-    mkdirSync(dirname(join(cwd, path)), { recursive: true });
-    writeFileSync(join(cwd, path), text.replace('ENDPOINT', cloud.url));
-  };
-  const usual = { 'infra.yaml': CONFIG, 'cart.yaml': playbook('cart'), 'pay.yaml': playbook('pay'), 'README.md': '' };
-  for (const [path, text] of Object.entries({ ...usual, ...files })) write(path, text);
-  const checkOut = (folder: string) => {
-    rmSync(join(cwd, folder), { recursive: true, force: true });
-    for (const name of readdirSync(cwd).filter((one) => !one.startsWith('.infra')))
-      cpSync(join(cwd, name), join(cwd, folder, name), { recursive: true });
-  };
-  const access = { INFRA_ALLOW_ENDPOINT: cloud.url, INFRA_TOKEN: 'fake' };
-  await planAndApply('--all', { cwd, env: access });
-  checkOut('.infra-base');
-  checkOut('.infra-rules');
-  cloud.resetRequests();
-  const pull = forge.open();
-  const ci = async (line: string, event: CiEvent = { name: 'pull_request', pull }, more: object = {}) => {
-    const env = { ...forge.variables(event), [`${kind.toUpperCase()}_TOKEN`]: FORGE_TOKEN, ...access, ...more };
-    const { code, stdout, stderr } = await infraInside(['ci', ...line.split(' ')], { cwd, env });
-    return { code, output: (stdout + stderr).replace(/\s+/g, ' ') };
-  };
-  const comment = () => pull.comments.find(({ body }) => body.startsWith('<!-- infra plan: prod -->'))?.body ?? '';
-  return {
-    forge,
-    cloud,
-    cwd,
-    pull,
-    write,
-    checkOut,
-    ci,
-    comment,
-    release: (file: string) => edit(cwd, file, 'release: v1', 'release: v2'),
-    plan: (more = '') => ci(`plan --name prod -- --env prod ${RULES} --changed-from .infra-base${more}`),
-    apply: (merge: CiEvent, more = '') =>
-      ci(`apply --name prod -- --env prod ${RULES} --changed-from .infra-rules${more}`, merge),
-    writes: () => cloud.requests.filter(({ method }) => ['PUT', 'PATCH', 'DELETE'].includes(method)),
-  };
-}
 
 test.each(FORGES)('%s: both jobs work on the changed stack alone', async (kind) => {
   const { forge, cloud, pull, release, plan, apply, comment, writes } = await openCompany({}, kind);
