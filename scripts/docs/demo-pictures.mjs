@@ -16,7 +16,7 @@ const pictures = {
   'docs/demo.svg': picture({ title: 'infra demo', description: 'The whole output of infra demo', lines }),
   'docs/demo-drift.svg': picture({
     title: 'infra demo, steps 3 to 5',
-    description: 'infra names who opened a firewall, and finds a machine that nobody owns',
+    description: 'infra names who opened a firewall, and finds an unmanaged machine',
     lines: lines.slice(startOf(3), startOf(6) - 1),
   }),
 };

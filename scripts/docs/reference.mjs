@@ -103,7 +103,7 @@ function errorsPage({ BLOCK_REASONS, CODES, REMEDIES, RETIRED_CODES, EXIT }) {
     [
       "- `--prune` keeps an old instance template, and what it needs, because [a group's machines still run on it](readiness.md#managed-instance-groups).",
       '- A rotation keeps the old key, because this run does not give the new key to every resource that uses it ([`KEY_STAYS`](#key_stays)).',
-      '- [Another stack owns the resource too](ownership.md#several-stacks-one-resource), so your stack only gives it up.',
+      '- [Another stack owns the resource too](ownership.md#several-stacks-one-resource), so your stack only stops managing it.',
       '- A pipeline runs `infra ci apply`, and the only changes held back are deletes of resources that no step declares.',
     ].join('\n'),
     'A plan without its credential does not exit 4. It reads nothing, has no digest, and exits 0, like a dry run.',

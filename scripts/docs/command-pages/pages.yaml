@@ -122,7 +122,7 @@ exec:
       run: [exec shop.yaml --target orders --emulator]
 
 ci:
-  purpose: Runs in a job of GitHub Actions or GitLab CI. It posts the plan on a pull request, applies that plan after the merge, and keeps an issue open while there is drift, or a resource that nobody owns. [`infra init --ci`](init.md) writes the jobs for you.
+  purpose: Runs in a job of GitHub Actions or GitLab CI. It posts the plan on a pull request, applies that plan after the merge, and keeps an issue open while there is drift, or an unmanaged resource. [`infra init --ci`](init.md) writes the jobs for you.
   see: "[pipelines](../ci.md)"
   exits:
     {
