@@ -8,7 +8,7 @@ const COLUMNS = 104;
 /** The author of a change, and the lines of the playbook's diff. */
 const MARKS = { violet: /^ +by \S+@/, red: /^- {2}/, green: /^\+ {2}/ };
 /** These differ in every run, and make no picture out of date. */
-const OF_ONE_RUN = /\b[\d.]+ m?s\b|\brun \d+|\b\d+:[0-9a-f]{64}/g;
+const OF_ONE_RUN = /\b[\d.]+ m?s\b|\brun \d+|\b\d+:[0-9a-f]{64}|\bmade [\d-]{10}/g;
 
 const lines = await demoLines();
 const picture = (parts) => terminalPicture({ columns: COLUMNS, marks: MARKS, ...parts });

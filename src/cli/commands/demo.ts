@@ -89,23 +89,23 @@ const RESULT = /^.*Result: [\s\S]*/m;
 /** The README's pictures show this story. `npm run docs:pictures` draws them again. */
 async function tellStory(session: Session, folder: string): Promise<void> {
   await addOpsPlaybook(folder);
-  session.say('1. Plan a small stack. The cloud is an emulator: no account, no network.');
+  session.say('1. Plan three resources. The cloud is an emulator: no account, no network.');
   const digest = await session.run('plan ops.yaml --emulator');
-  session.say('2. Apply exactly that plan. If it no longer holds, apply refuses.');
+  session.say('2. Apply that plan, by its digest. If the plan is out of date, apply refuses.');
   await session.run(`apply --emulator --confirm ${digest}`);
 
   await workInConsole(folder);
   session.say('3. In the console, Ann opens the firewall, edits a label and starts a machine.');
   session.say('4. What has changed, and who changed it?');
-  await session.run('drift ops.yaml --emulator --stack ops --who', EXIT.pending);
-  session.say('5. What runs here that nobody owns?');
+  await session.run('drift ops.yaml --emulator --who', EXIT.pending);
+  session.say('5. What is unmanaged, and what does it cost?');
   await session.run('orphans ops.yaml --emulator --unmanaged --who', EXIT.pending);
 
   session.say("6. Ann's label is right. Accept it, and let infra edit the playbook.");
   const adopt = 'adopt ops.yaml --emulator --target logs --write';
   await session.abridge(`${adopt} --confirm ${await session.abridge(adopt, REVIEW)}`, RESULT);
 
-  session.say('7. The open firewall is wrong. Close it.');
+  session.say('7. The open firewall is wrong. --revert also resets undeclared fields.');
   const revert = await session.abridge('plan ops.yaml --emulator --revert', REVIEW);
   await session.abridge(`apply --emulator --confirm ${revert}`, RESULT);
 }
