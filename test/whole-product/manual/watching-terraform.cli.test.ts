@@ -44,7 +44,7 @@ test('the guide quotes both reports as the program prints them', async () => {
   for (const [, line = '', quote = ''] of quotes) {
     const ended = await beside(cloud, withoutLogin(line));
     expectExit(ended, 2);
-    expectQuoted(ended.stdout, quote);
+    expectQuoted(ended.stdout.replaceAll(/\d+ minutes? ago/g, 'just now'), quote);
   }
 });
 
