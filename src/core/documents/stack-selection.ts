@@ -46,14 +46,20 @@ export function selectedForJob({ stacks }: StackSelection): readonly SelectedSta
   return stacks.filter((stack): stack is SelectedStack => stack.isOfJob && stack.reason !== null);
 }
 
-/** The YAML files whose edit selects all the `wanted` stacks, and few others. */
+export function isYamlFile(path: string): boolean {
+  return /\.ya?ml$/.test(path);
+}
+
+/** The files whose edit selects all the `wanted` stacks, and few others. They are YAML, unless a stack has only JSON. */
 export function filesSelecting({ stacks }: StackSelection, wanted: readonly ComparedStack[]): readonly string[] {
   const neededBy = new Map(stacks.map((stack) => [stack.name, stack.neededBy]));
   const reads = stacks.flatMap(({ name, files }) => files.map((file) => ({ name, file })));
   const readers = groupBy(reads, ({ file }) => file);
-  const candidates = [...new Set(wanted.flatMap(({ sources }) => sources))]
-    .filter((file) => /\.ya?ml$/.test(file))
-    .map((file) => ({ file, selects: [...closureOf(readers.get(file)?.map(({ name }) => name) ?? [], neededBy)] }));
+  const toTouch = wanted.flatMap(({ sources }) => (sources.some(isYamlFile) ? sources.filter(isYamlFile) : sources));
+  const candidates = [...new Set(toTouch)].map((file) => ({
+    file,
+    selects: [...closureOf(readers.get(file)?.map(({ name }) => name) ?? [], neededBy)],
+  }));
   const missing = new Set(wanted.map(({ name }) => name));
   const selected = new Set(missing);
   const chosen: string[] = [];

@@ -1,6 +1,11 @@
 // Words the end of an apply job for the merged pull request. The cloud's answers stay in the job's log.
 import { DiagnosticError, diagnosticsOf, isError } from '../../../core/diagnostics.ts';
-import { type ComparedStack, filesSelecting, selectedForJob } from '../../../core/documents/stack-selection.ts';
+import {
+  type ComparedStack,
+  filesSelecting,
+  isYamlFile,
+  selectedForJob,
+} from '../../../core/documents/stack-selection.ts';
 import { closureOf } from '../../../core/graph.ts';
 import { type JsonObject, listAt, objectOf, textAt } from '../../../core/values/value.ts';
 import { publishOutcome } from '../../../forge/apply-comment.ts';
@@ -39,14 +44,18 @@ export function endOfError(error: unknown): JobEnd {
 /** A failure to post changes no exit code: the job of an older pipeline may only read pull requests. */
 export async function tellOutcome(job: Job, end: JobEnd): Promise<void> {
   const hasFailed = end.exit !== EXIT.done;
-  const markdown = hasFailed ? failureText(job, end, await surroundingsOf(job)) : successText(job);
-  try {
-    const number = await publishOutcome(job.forge, job.name, { hasFailed, markdown });
-    if (number !== null) job.runner.say(`The outcome is in a comment on pull request ${number}.`);
-  } catch (error) {
+  const around = hasFailed ? await surroundingsOf(job) : null;
+  const markdown = around ? failureText(job, end, around) : successText(job);
+  const number = await publishOutcome(job.forge, job.name, { hasFailed, markdown }).catch((error: unknown) => {
     const codes = diagnosticsOf(error).map((one) => one.code);
     if (hasFailed) job.runner.say(`The pull request was not told of this failure (${escapeText(codes.join(', '))}).`);
-  }
+    return null;
+  });
+  if (number !== null) job.runner.say(`The outcome is in a comment on pull request ${number}.`);
+  // Without a comment, as after a direct push, nothing else says that just any pull request would apply nothing.
+  const files =
+    number === null && around && job.selection ? filesSelecting(job.selection, unappliedStacks(job, around)) : [];
+  if (files.length > 0) job.runner.say(`A new pull request must touch ${escapeText(files.join(', '))}.`);
 }
 
 interface Surroundings {
@@ -82,7 +91,7 @@ async function surroundingsOf(job: Job): Promise<Surroundings> {
 }
 
 function isYaml(path: string): boolean {
-  return /^[^-].*\.ya?ml$/.test(path);
+  return !path.startsWith('-') && isYamlFile(path);
 }
 
 function successText({ name, forge }: Job): string {
@@ -92,8 +101,13 @@ function successText({ name, forge }: Job): string {
 function failureText(job: Job, end: JobEnd, around: Surroundings): string {
   const stacks = job.selection ? selectedForJob(job.selection).map(({ name }) => name) : around.stacks;
   const waiting = around.waiting.map(({ name }) => name);
+  const heading = `**The apply of ${code(job.name)} has not succeeded${causeOf(end)}.**${logLink(job.forge.jobUrl)}`;
+  // Such as a fork's edit of the README.
+  const isIdle = job.selection && end.codes.includes('CONFIRM_REQUIRED') && unappliedStacks(job, around).length === 0;
+  if (isIdle)
+    return `${heading}\n\nThis merge changes no stack of this job or a later one, so there is nothing to apply.`;
   return [
-    `**The apply of ${code(job.name)} has not succeeded${causeOf(end)}.**${logLink(job.forge.jobUrl)}`,
+    heading,
     ...(stacks.length === 0 ? [] : [`${stacks.length === 1 ? 'Stack' : 'Stacks'}: ${codeList(stacks)}`]),
     ...(waiting.length === 0 ? [] : [`This merge is not applied to ${codeList(waiting)} before this job succeeds.`]),
     wayOn(job, end, around),
@@ -165,9 +179,12 @@ function unappliedStacks({ selection }: Job, { waiting }: Surroundings): readonl
 
 function newPullRequest(job: Job, stacks: readonly ComparedStack[], { playbook }: Surroundings): string {
   const lead = 'open a new pull request';
-  if (hasFlag(job.words, '--changed-from')) return `${lead} that touches the same files as this one.`;
   const files = job.selection === undefined ? [playbook ?? []].flat() : filesSelecting(job.selection, stacks);
+  // The selection has failed, or has found nothing.
+  if (hasFlag(job.words, '--changed-from') || (job.selection && files.length === 0))
+    return `${lead} that touches the same files as this one.`;
   if (files.length === 0) return `${lead}.`;
+  const line = files.every(isYamlFile) ? 'comment' : 'blank';
   const list = files.map((file) => `- ${code(file)}`).join('\n');
-  return `${lead} that touches ${files.length === 1 ? 'this file' : 'each of these files'}. A new comment line is enough.\n\n${list}`;
+  return `${lead} that touches ${files.length === 1 ? 'this file' : 'each of these files'}. A new ${line} line is enough.\n\n${list}`;
 }

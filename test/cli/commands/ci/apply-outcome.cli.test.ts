@@ -1,6 +1,7 @@
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { CONFIG, openCompany, playbook, RULES } from '../../../support/ci/company.ts';
 import { type CiEvent, FORGES, type ForgeKind } from '../../../support/ci/forge.ts';
 import { edit } from '../../../support/ci/repository.ts';
@@ -132,6 +133,45 @@ test('a job that fails before its selection, or has no reviewed plan, tells that
     expect.stringMatching(/`USAGE`.*touches the same files as this one/s),
     expect.stringContaining('`CONFIRM_REQUIRED`'),
   ]);
+});
+
+test('a direct push has no pull request to tell, so its log names the files to touch', async () => {
+  const { release, job } = await openJobs();
+  release('cart.yaml');
+  release('pay.yaml');
+  const { code, output } = await job('dev', { name: 'push', commit: 'f'.repeat(40) });
+  expect([code, output]).toEqual([5, expect.stringContaining('A new pull request must touch cart.yaml, pay.yaml.')]);
+});
+
+test('a stack without a YAML file is named by its JSON playbook', async () => {
+  const files = {
+    'infra.yaml': CONFIG.replace('pay.yaml', 'pay.json'),
+    'pay.json': JSON.stringify(parse(playbook('pay'))),
+  };
+  const { cwd, release, job, merged, outcomes, refuse } = await openJobs(files);
+  release('cart.yaml');
+  edit(cwd, 'pay.json', '"v1"', '"v2"');
+  const merge = await merged();
+  refuse('dev-cart');
+  await job('dev', merge);
+  expect(filesIn(outcomes()[0])).toEqual(['cart.yaml', 'pay.json']);
+  expect(outcomes()[0]).toContain('A new blank line is enough.');
+});
+
+test('an unreviewed merge that changes no stack asks for no new pull request', async () => {
+  const { forge, pull, job, outcomes } = await openJobs();
+  expect((await job('dev', forge.merge(pull))).code).toBe(5);
+  expect(outcomes()).toEqual([expect.stringMatching(/CONFIRM_REQUIRED.*changes no stack/s)]);
+  expect(outcomes()[0]).not.toMatch(/new pull request|not applied to/);
+});
+
+test('a job whose base hides the change asks for the files of its pull request', async () => {
+  const { release, job, merged, outcomes, checkOut } = await openJobs();
+  release('cart.yaml');
+  const merge = await merged();
+  checkOut('.infra-rules');
+  await job('dev', merge);
+  expect(outcomes()).toEqual([expect.stringMatching(/DIGEST_STALE.*touches the same files as this one/s)]);
 });
 
 test.each(FORGES)('%s: a token that may only read changes no exit code', async (kind) => {
