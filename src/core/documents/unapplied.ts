@@ -41,6 +41,8 @@ export interface Unplanned {
   readonly address: string | null;
   /** Null if another finding or failed read has the cause. */
   readonly why: string | null;
+  /** Its playbooks don't load, so the drift report lacks the stack too. */
+  readonly isUnloaded?: true;
 }
 
 export function unplannedName({ stack, address }: Pick<Unplanned, 'stack' | 'address'>): string {

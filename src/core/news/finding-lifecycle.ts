@@ -98,6 +98,8 @@ export interface Night {
   readonly failures: readonly FailedRead[];
   /** For an earlier finding that `findings` lacks, and that no failed read hides. */
   endOf(finding: TrackedFinding): End;
+  /** Whether a failure hides an earlier finding, although none of its `reads` has failed. */
+  isOutOfSight?(finding: TrackedFinding): boolean;
   /** For an earlier finding that had no room for its name. */
   nameOf(finding: TrackedFinding): string | undefined;
 }
@@ -125,7 +127,8 @@ export function livesOf(
   const earlierOf = (one: FoundTonight) => (one.isRewritten ? undefined : byHash.get(one.hash));
   const found = new Set(night.findings.flatMap(({ hash, formerHash }) => [hash, formerHash]));
   const failed = new Set(night.failures.map(({ read }) => read));
-  const isHidden = ({ reads }: TrackedFinding) => reads?.some((read) => failed.has(read)) ?? failed.size > 0;
+  const isHidden = (one: TrackedFinding) =>
+    (one.reads?.some((read) => failed.has(read)) ?? failed.size > 0) || night.isOutOfSight?.(one);
   const absent = known
     .filter(({ hash }) => !found.has(hash))
     .map((one) => ({ ...one, name: one.name ?? night.nameOf(one) }))

@@ -75,7 +75,7 @@ export function nightOfDrift(report: DriftReport, isStrict: boolean): Night {
     ...report.diagnostics.flatMap((one) => failuresOfDiagnostic(one, report.error === true)),
   ];
   const night = { ...withFailures(findings, failures), ...endsOfDrift(report, isStrict) };
-  return withUnappliedFindings(night, WHOLE_CHECK, report.unapplied);
+  return withUnappliedFindings(night, WHOLE_CHECK, report);
 }
 
 export function nightOfOrphans(report: OrphansReport): Night {

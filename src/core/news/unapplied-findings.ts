@@ -1,6 +1,7 @@
 // The unapplied changes of a drift report, as the nightly job tracks them.
+import type { DriftReport } from '../documents/reports.ts';
 import { type Unapplied, type UnappliedChange, type Unplanned, unplannedName } from '../documents/unapplied.ts';
-import type { End, FoundTonight, Night, TrackedFinding } from './finding-lifecycle.ts';
+import { type End, type FoundTonight, isOfResource, type Night, type TrackedFinding } from './finding-lifecycle.ts';
 import { sightMark } from './how-findings-end.ts';
 
 const NOT_ASKED: Unapplied = { stacks: [], changes: [], ignored: [], unplanned: [] };
@@ -8,8 +9,8 @@ const NOT_ASKED: Unapplied = { stacks: [], changes: [], ignored: [], unplanned: 
 const planRead = (part: Pick<Unplanned, 'stack' | 'address'>) => `the plan of ${unplannedName(part)}`;
 
 /** `wholeCheck` is the read that every finding depends on. */
-export function withUnappliedFindings(night: Night, wholeCheck: string, unapplied = NOT_ASKED): Night {
-  const { stacks, changes, ignored, unplanned } = unapplied;
+export function withUnappliedFindings(night: Night, wholeCheck: string, report: DriftReport): Night {
+  const { stacks, changes, ignored, unplanned } = report.unapplied ?? NOT_ASKED;
   const failures = unplanned.map((one) => ({ read: planRead(one), why: one.why, counts: one.why !== null }));
   const planned = new Set(stacks.map(sightMark));
   const endOf = ({ hash, place = '' }: TrackedFinding): End => {
@@ -17,7 +18,14 @@ export function withUnappliedFindings(night: Night, wholeCheck: string, unapplie
     // It was applied, reverted, or edited again.
     return ignored.includes(hash) ? 'kept' : 'undone';
   };
+  const checked = new Set(report.resources.map(({ urn }) => urn));
+  // A finding of `drift` does not name its stack. Any that tonight's check has not met may be of the missing one.
+  const isOutOfSight = (finding: TrackedFinding) =>
+    isOfResource(finding)
+      ? !checked.has(finding.subject ?? '')
+      : finding.sort !== 'unapplied' && night.endOf(finding) === 'unknown';
   return {
+    ...(unplanned.some(({ isUnloaded }) => isUnloaded) && { isOutOfSight }),
     findings: [...night.findings, ...changes.map((change) => tracked(change, wholeCheck))],
     failures: [...night.failures, ...failures],
     endOf: (finding) => (finding.sort === 'unapplied' ? endOf(finding) : night.endOf(finding)),

@@ -1,5 +1,5 @@
 import type { Advice } from '../../core/command-hints.ts';
-import { DiagnosticError } from '../../core/diagnostics.ts';
+import { type Diagnostic, DiagnosticError } from '../../core/diagnostics.ts';
 import { type DriftEntry, type DriftReport, driftGaps } from '../../core/documents/reports.ts';
 import { stackName } from '../../core/log/fold.ts';
 import { driftWithoutKnown } from '../../core/news/known-findings.ts';
@@ -17,7 +17,7 @@ import { SILENT_LISTENER } from '../caller.ts';
 import { hasSeveralStacks } from '../flags.ts';
 import { completeCommands } from '../hints/next-command.ts';
 import { prunesByDefault } from '../hints/prune-command.ts';
-import { openEachStack } from '../playbooks/load-joined-stacks.ts';
+import { openEachStack, openLoadableStacks } from '../playbooks/load-joined-stacks.ts';
 import { publishedNeeds } from '../playbooks/needed-outputs.ts';
 import { openSource } from '../playbooks/open.ts';
 import { openIfFound } from '../playbooks/optional-playbooks.ts';
@@ -46,10 +46,15 @@ interface DriftResult {
 
 export async function drift(given: Call): Promise<DriftResult> {
   if (given.flags.fromTerraform.length > 0) return besideTerraform(given);
-  const { call, loaded, workspace, owned, stacks, ...checked } = await checkStacks(given);
+  const { call, loaded, workspace, owned, stacks, unloaded, ...checked } = await checkStacks(given);
   const { flags } = call;
   const report = given.findsUnapplied
-    ? await (await import('./drift/unapplied.ts')).withUnapplied({ ...call, loaded }, workspace, checked.report)
+    ? await (await import('./drift/unapplied.ts')).withUnapplied(
+        { ...call, loaded },
+        workspace,
+        checked.report,
+        unloaded,
+      )
     : checked.report;
   const hasNews = hasFindings(flags.known === null ? report : driftWithoutKnown(report), flags.strict);
   // If --stack has not led to the stack's playbook, a printed --stack won't either.
@@ -107,7 +112,7 @@ async function recheck(given: Call, stacks: readonly string[]): Promise<Readonly
 async function checkStacks(given: Call) {
   const isOfStacks = hasSeveralStacks(given.flags);
   const catalogues = await given.catalogues.loadAll();
-  const { call, loaded, each } = await openToCheck(given);
+  const { call, loaded, each, unloaded } = await openToCheck(given);
   const { flags, listener, known } = call;
   const workspace = loaded ?? (await openWorkspace(call));
   const { target, state, checks, written } = await withLogs(call, workspace, async ({ log, parts }) => {
@@ -139,7 +144,7 @@ async function checkStacks(given: Call) {
   const found = await withReaders(call, workspace, loaded === null ? [] : [loaded], async (readers) =>
     runDrift({
       ...(await watchOptions({ ...call, loaded }, workspace)),
-      ...(isOfStacks && { stacks }),
+      ...(isOfStacks && { stacks, unloadedStacks: [...unloaded.keys()] }),
       toCheck: checks,
       excludes: flags.excludes,
       state: withEphemeralStacks(state, workspace.config),
@@ -167,6 +172,7 @@ async function checkStacks(given: Call) {
     loaded,
     workspace,
     report,
+    unloaded,
     owned: ownedResources(catalogues, state.model),
     stacks: new Set(isOfStacks ? named : ofPlaybook),
   };
@@ -192,14 +198,16 @@ function streamRest({ listener }: Call, report: DriftReport, resources: readonly
   listener.stream({ type: 'summary', summary, gaps: driftGaps(report), leftOut: report.leftOut });
 }
 
+/** Only `--unapplied` goes on without a stack, because it reports the stack as a failed read. */
 async function openToCheck(given: Call) {
+  const unloaded: ReadonlyMap<string, readonly Diagnostic[]> = new Map();
   if (hasSeveralStacks(given.flags)) {
     const call = await inStack(given);
-    return { call, ...(await openEachStack(call)) };
+    return { call, unloaded, ...(await (call.findsUnapplied ? openLoadableStacks : openEachStack)(call)) };
   }
   const { call, loaded } = await openIfFound(given);
   if (loaded === null) warnOfPlaybookFlags(call, 'without a playbook');
-  return { call, loaded, each: new Map([[call.flags.stack, loaded]]) };
+  return { call, loaded, unloaded, each: new Map([[call.flags.stack, loaded]]) };
 }
 
 async function withPublishedNeeds(call: Call, loaded: LoadedPlaybook, log: LogState) {

@@ -15,12 +15,14 @@ type OfStack = 'stack' | 'authOf' | 'playbook' | 'options';
 interface StacksRun extends WatchOptions, Omit<DriftRequest, OfStack> {
   /** For each stack, the rest of its request. */
   readonly toCheck: readonly Pick<DriftRequest, OfStack>[];
+  /** Selected, but left out because they don't load. */
+  readonly unloadedStacks?: readonly string[];
   /** By URN, the writes since the `known` findings. */
   readonly written: ReadonlyMap<string, Written> | undefined;
 }
 
 export async function runDrift(run: StacksRun): Promise<DriftReport> {
-  const { state, stacks, grantSearch, written, now } = run;
+  const { state, stacks, unloadedStacks = [], grantSearch, written, now } = run;
   const knownWords = new Set<string>();
   const [sessionOf, providers] = [readSessions(), new Set<Parameters<Sessions>[0]>()];
   const sessions: Sessions = (provider) => {
@@ -45,7 +47,10 @@ export async function runDrift(run: StacksRun): Promise<DriftReport> {
   if (stacks) refuseUnknown(run, (word) => knownWords.has(word));
   return {
     ...found,
-    gaps: [...(run.isOfAllStacks ? unlistedStacks(state.model, stacks ?? []) : []), ...(found.gaps ?? [])],
+    gaps: [
+      ...(run.isOfAllStacks ? unlistedStacks(state.model, [...(stacks ?? []), ...unloadedStacks]) : []),
+      ...(found.gaps ?? []),
+    ],
     place_names: placeNames(state.model.owned.values(), providers),
     diagnostics: run.completeHints(withOneEnableCommand(found.diagnostics)),
   };

@@ -59,6 +59,13 @@ export function unappliedIn(comparison: Comparison, { stack, plan, diagnostics }
   };
 }
 
+export function unloadedStack(stack: string, diagnostics: readonly Diagnostic[]): Unapplied {
+  const cause = diagnostics.filter(isError).slice(0, 1).map(causeText);
+  const lead = `The stack ${stack} does not load, so none of its resources was checked.`;
+  const why = [lead, ...cause, `For details, run infra validate --stack ${stack}.`].join(' ');
+  return { stacks: [stack], changes: [], ignored: [], unplanned: [{ stack, address: null, why, isUnloaded: true }] };
+}
+
 /** Adds the results of all stacks to the report, and marks the changes that the issue has already. */
 export function withChanges(report: DriftReport, found: readonly Unapplied[], known: KnownFindings): DriftReport {
   const told = new Set(known.map(({ hash }) => hash));

@@ -1,10 +1,16 @@
 // `infra ci drift --unapplied`. Each stack is planned by itself, so that one failed plan hides no other stack.
-import { diagnosticsOf, failure } from '../../../core/diagnostics.ts';
+import { type Diagnostic, diagnosticsOf, failure } from '../../../core/diagnostics.ts';
 import type { DriftReport } from '../../../core/documents/reports.ts';
 import { lazily } from '../../../core/values/value.ts';
 import { isTargeted } from '../../../ownership/identity/target-selection.ts';
 import { allNeedsOf } from '../../../playbook/config/stacks.ts';
-import { type Comparison, type StackPlan, unappliedIn, withChanges } from '../../../verbs/drift/unapplied.ts';
+import {
+  type Comparison,
+  type StackPlan,
+  unappliedIn,
+  unloadedStack,
+  withChanges,
+} from '../../../verbs/drift/unapplied.ts';
 import { SILENT_LISTENER } from '../../caller.ts';
 import type { HintContext } from '../../hints/next-command.ts';
 import { openSelected } from '../../playbooks/load-joined-stacks.ts';
@@ -18,6 +24,7 @@ export async function withUnapplied(
   call: Call & HintContext,
   workspace: Workspace,
   report: DriftReport,
+  unloaded: ReadonlyMap<string, readonly Diagnostic[]>,
 ): Promise<DriftReport> {
   if (hasLogOnStdin(workspace))
     throw failure('USAGE', "--unapplied reads the log once for each stack, so it can't be on stdin.");
@@ -28,7 +35,7 @@ export async function withUnapplied(
   if (report.stacks === undefined)
     return withChanges(report, [unappliedIn(comparison, await tryPlan(planning, flags.stack))], known);
   const selected = report.stacks;
-  const found = [];
+  const found = [...unloaded].map(([stack, errors]) => unloadedStack(stack, errors));
   // One at a time, so that `--parallelism` holds for the whole job.
   for (const stack of selected) {
     const planOf = (stacks: readonly string[]) =>

@@ -16,7 +16,7 @@ import { DANGERS } from '../danger-kinds.ts';
 import { type AllClear, noDrift } from '../ending.ts';
 import type { ResourceNames } from '../view.ts';
 import { briefName } from './drift-steps.ts';
-import { unappliedCounts } from './unapplied.ts';
+import { unappliedCounts, withoutUnappliedPrunes } from './unapplied.ts';
 
 export type Group = Verdict | 'ignored' | 'dangerous' | 'deploy' | 'unsure' | 'unmanaged_fields';
 
@@ -119,7 +119,7 @@ function harmlessCounts({ resources }: DriftReport): readonly string[] {
 const ALWAYS_LEFT_OUT: readonly string[] = [LEFT_OUT.moved_fields, LEFT_OUT.create_only, LEFT_OUT.shared_elements];
 
 function otherCounts(report: DriftReport): readonly string[] {
-  const { summary, undeclared, resources, violations = [], leftOut = [] } = report;
+  const { summary, undeclared, resources, violations = [], leftOut = [] } = withoutUnappliedPrunes(report);
   const urns = new Set(resources.map(({ urn }) => urn));
   const unready = report.diagnostics.filter((one) => pendingWords(one) !== undefined && urns.has(one.urn ?? ''));
   const isRoutine = leftOut.every(({ why }) => ALWAYS_LEFT_OUT.includes(why));

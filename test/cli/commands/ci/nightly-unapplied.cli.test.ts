@@ -243,7 +243,7 @@ test.each<[string, Steps, RegExp]>([
   merge(stacks, 'pay', edits);
   expect(await night(), log()).toEqual(telling(words));
   expect(issue()).toContain('1 not applied');
-  expect(issue()).not.toContain('No longer declared');
+  expect(issue()).not.toMatch(/no longer declared/i);
   expect(await night()).toEqual(QUIET);
   await applyAll(cloud);
   expect(await night()).toEqual(QUIET);
@@ -406,6 +406,55 @@ test.each(FORGES)(
     expect(issue()).toMatch(/1 not applied.*cart:hours/s);
   },
 );
+
+test.each<[string, (stacks: Stacks) => void, RegExp]>([
+  ['broken YAML', ({ cloud }) => cloud.writeText('cart.yaml', 'workflow: [{ canary'), /cart\.yaml:1.*YAML_INVALID/s],
+  ['a missing playbook', ({ cloud }) => rmSync(join(cloud.folder, 'cart.yaml')), /CONFIG_INVALID/],
+  [
+    'a missing module',
+    (stacks) => stacks.writeWorkflow([{ step: 'site', use: './site.yaml' }], {}, 'cart.yaml'),
+    /site\.yaml does not exist/,
+  ],
+])('a stack that does not load for %s keeps all its findings, and hides no other', async (_, spoil, cause) => {
+  const { stacks, cloud, patch, night, log, issue } = await openCompany();
+  const fresh = { fresh: topic('fresh') };
+  merge(stacks, 'cart', fresh);
+  cloud.writeText('hours.txt', 'Open.');
+  await patch('subscriptions/inbox', { labels: { of: 'hand' } });
+  await cloud.outOfBand('DELETE', '/storage/v1/b/acme-site/o/terms.txt');
+  const bindings = [{ role: 'roles/storage.admin', members: ['user:eve@acme.example'] }];
+  await cloud.outOfBand('PUT', '/storage/v1/b/acme-site/iam', { bindings });
+  await patch('subscriptions/worker', { ackDeadlineSeconds: 30 });
+  await night();
+
+  spoil(stacks);
+  await patch('subscriptions/worker', { ackDeadlineSeconds: 20 });
+  expect(await night(), log()).toEqual(QUIET);
+  expect(log()).toMatch(/stack cart failed.*none of its resources was checked.*Incomplete/s);
+  expect(log()).toMatch(cause);
+  expect(log() + issue()).not.toMatch(/canary|does not list|Revoked|owns nothing/);
+  for (const name of ['fresh', 'hours', 'inbox', 'terms', 'eve'])
+    expect(issue()).toMatch(RegExp(`Found earlier.*${name}`, 's'));
+  expect(issue()).not.toContain('worker');
+  expect(await night()).toEqual(telling(/twice in a row.*the plan of stack cart/s));
+
+  merge(stacks, 'pay', { ann: undefined });
+  await patch('subscriptions/worker', { ackDeadlineSeconds: 40 });
+  expect(await night(), log()).toEqual(telling(/ann@acme.example.*20 → 40/s));
+  merge(stacks, 'cart', fresh);
+  expect(await night(), log()).toEqual(QUIET);
+  expect(issue()).not.toContain('Found earlier');
+});
+
+test('a stack is checked although the one that it needs does not load, and the job fails if none loads', async () => {
+  const { cloud, night, log } = await openCompany();
+  cloud.writeText('pay.yaml', 'workflow: [{');
+  cloud.writeText('hours.txt', 'Open.');
+  expect(await night(), log()).toEqual(telling(/cart:hours/));
+  expect(log()).not.toMatch(/unmanaged grant|not listed|does not list/);
+  cloud.writeText('cart.yaml', 'workflow: [{');
+  expect(await night()).toEqual({ code: 3, told: [] });
+});
 
 test('a resource that drift could not read keeps its finding, and fails only once', async () => {
   const { stacks, cloud, night, log, issue } = await openCompany();
