@@ -237,7 +237,9 @@ describe('in a company that has enabled only the APIs that it uses', () => {
     for (const id of ids) expect(cloud.readText('shop.yaml')).toMatch(new RegExp(`^[^#]*name: \\S*${id}`, 'm'));
     expect(await run(first)).toMatchObject(refused);
     // Composer keeps a cluster and a bucket of its own.
-    expect(output).toMatch(/: \d+ in sync. Not checked: .*resources that Google manages/);
+    expect(output).toMatch(
+      /No drift: \d+ in sync, 1 detail left out \(-v\). Not checked: resources that Google manages/,
+    );
   });
 });
 

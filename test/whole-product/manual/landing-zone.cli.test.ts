@@ -95,7 +95,7 @@ it('retires a team, and reports a failed step, in 50 lines each', SLOW, async ()
   cloud.emulator.addFault({ method: 'POST', path: '/v3/folders$', nth: 1, action });
   const { report: first } = await planAndApplyText('--all');
   expect(first.split('\n').length, first).toBeLessThanOrEqual(50);
-  expect(first).toMatch(/^Done \(\d+\):\n {2}\+ \d+ steps {2}done as planned \(-v lists them\)\n\n/m);
+  expect(first).toMatch(/^ {2}\+ \d+ steps {2,}done as planned \(-v lists them\)$/m);
   expect(first).toMatch(/Not published, because their steps did not succeed: .*org:folders/s);
   for (const role of ['compute.xpnAdmin', 'resourcemanager.folderAdmin', 'orgpolicy.policyAdmin'])
     expect(first).toContain(`roles/${role}`);
