@@ -34,7 +34,7 @@ export function priceText(price: Price, saysList = false): string {
   if (isWithoutFigure(price))
     return monthly === null || before === null ? 'not priced' : `not priced (${unpriced.join(', ')})`;
   const remarks = [...(saysList ? ['list price'] : []), ...priceRemarks(price)];
-  return [`${amountText(price)} a month`, ...remarks.map((remark) => `(${remark})`)].join(' ');
+  return `${amountText(price)} a month${remarks.length === 0 ? '' : ` (${remarks.join('; ')})`}`;
 }
 
 /** Empty for an orphan that costs nothing by being there. */

@@ -205,7 +205,7 @@ test.each([
   cloud.deny(collection);
   expect(await orphans(...KNOWN)).toMatchObject({
     code: 0,
-    stdout: expect.stringMatching(/PARTIAL_SEARCH.*Nothing new/s),
+    stdout: expect.stringMatching(/PARTIAL_SEARCH.*Incomplete: 1 known finding\./s),
   });
 });
 

@@ -133,6 +133,7 @@ test("the old resources of a loop's many elements share one hint", async () => {
   await cloud.applied();
   write(cloud, folders('squad'));
   const { stdout } = await cloud.run(['plan', 'playbook.yaml', '--prune']);
-  expect(stdout).toContain('- 6 steps: held');
-  expect(timesIn(stdout, 'warning[NOT_PRUNED]')).toBe(1);
+  expect(stdout).toContain('Held, because they are protected (6)');
+  expect(timesIn(stdout, '[NOT_PRUNED]')).toBe(1);
+  expect(timesIn(stdout, 'hint: Step teams now means')).toBe(1);
 });
