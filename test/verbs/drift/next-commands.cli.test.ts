@@ -218,6 +218,21 @@ test('the commands of a run with --exclude leave what it has not checked', async
   expect(text).toMatch(/can't leave out .*orders.*, which was not checked/);
 });
 
+test('the dependencies that were not checked share one sentence', async () => {
+  const cloud = await shop();
+  const dead = google('dead', 'pubsub.topics.ensure', { name: `${SHOP}/topics/dead` });
+  const deadLetterPolicy = { deadLetterTopic: `${SHOP}/topics/dead` };
+  const input = { name: MAIL, topic: TOPIC, ackDeadlineSeconds: 20, deadLetterPolicy };
+  const mail = google('mail', 'pubsub.subscriptions.ensure', input);
+  cloud.declare([...steps().filter(({ step }) => step !== 'mail'), dead, mail]);
+  await cloud.applied();
+  await patchMail(cloud);
+  const { text } = await printed(cloud, 'drift playbook.yaml --target mail');
+  expect(text.match(/can't leave out .*/g)).toEqual([
+    expect.stringMatching(/(?=.*orders)(?=.*dead).*, which were not checked\./),
+  ]);
+});
+
 test('with several stacks, each command names the steps of one', async () => {
   const stacks = await openOrganisation([topic('events', 'events', { labels: { team: 'shop' } }), topic('audit')]);
   await stacks.confirmFlat('apply --all');

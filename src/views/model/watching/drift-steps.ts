@@ -1,6 +1,6 @@
 // The next steps of a drift report that compares with the log.
 
-import { mention, sentence } from '../../../core/command-hints.ts';
+import { type Hint, mentionAll, sentence } from '../../../core/command-hints.ts';
 import { shortList } from '../../../core/diagnostics.ts';
 import type {
   AppliedDependency,
@@ -52,7 +52,7 @@ function commandSteps(
     ...(lost.length === 0 ? [] : [restoreFirst(shortList(lost.map((one) => briefName(one, names))))]),
     ...notUndoneSentences(ways, names),
     ...waitingSentences(ways.waiting).map(escapeText),
-    ...ways.dependencies.map((one) => escapeText(namedText(dependencySentence(one), names))),
+    ...dependencySentences(ways.dependencies).map((one) => escapeText(namedText(one, names))),
   ];
   return [
     ...step('To undo it, apply this plan:', ways.undo),
@@ -100,15 +100,22 @@ function waitingSentences({ stranded, edited }: WaitingWork): readonly string[] 
   ];
 }
 
-const WHY_APPLIED: Readonly<Record<AppliedDependency['why'], string>> = {
-  modified: 'and puts back',
-  edited: 'whose values differ from the last apply',
-  missing: 'which is missing',
-  untracked: 'which no stack owns yet',
-  unchecked: 'which was not checked',
+/** For one and for several. */
+const WHY_APPLIED: Readonly<Record<AppliedDependency['why'], readonly [string, string]>> = {
+  modified: ['and puts back', 'and puts back'],
+  edited: ['whose values differ from the last apply', 'whose values differ from the last apply'],
+  missing: ['which is missing', 'which are missing'],
+  untracked: ['which no stack owns yet', 'which no stack owns yet'],
+  unchecked: ['which was not checked', 'which were not checked'],
 };
 
-function dependencySentence({ urn, why, fields }: AppliedDependency) {
-  const reason = fields.length === 0 ? WHY_APPLIED[why] : `${WHY_APPLIED[why]} ${shortList(fields)}`;
-  return sentence`The undo can't leave out ${mention(urn)}, ${reason}.`;
+function dependencySentences(dependencies: readonly AppliedDependency[]): readonly Hint[] {
+  const reasonOf = ({ why, fields }: AppliedDependency, isSeveral = false) =>
+    `${WHY_APPLIED[why][isSeveral ? 1 : 0]}${fields.length === 0 ? '' : ` ${shortList(fields)}`}`;
+  return [...groupBy(dependencies, (one) => reasonOf(one)).values()].flatMap((alike) => {
+    const resources = mentionAll(alike.map(({ urn }) => urn));
+    return alike
+      .slice(0, 1)
+      .map((first) => sentence`The undo can't leave out ${resources}, ${reasonOf(first, alike.length > 1)}.`);
+  });
 }
