@@ -38,7 +38,7 @@ function verdictOf({ roles, memberships, searched }: AccessReport): string {
   const found = `${count(roles.length, 'role')} and ${count(memberships.length, 'membership')}`;
   if (searched === null) return `The stacks give ${found}.`;
   const unowned = all.filter(({ stack }) => stack === null).length;
-  return `Found ${found}${all.length === 0 ? '' : `, ${unowned} of them owned by no stack`}.`;
+  return `Found ${found}${all.length === 0 ? '' : `, ${unowned} of them unmanaged`}.`;
 }
 
 function limitsOf({ searched, unsearchedGroups, memberships }: AccessReport): readonly string[] {
