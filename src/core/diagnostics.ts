@@ -124,6 +124,8 @@ interface InReport {
   readonly field?: string;
   /** For a note: the step's own fields say as much, so only `-v` has it. */
   readonly isRoutine?: boolean;
+  /** For `NOT_PRUNED`: its hint only points at that of the prune step with this URN. */
+  readonly hintAt?: string;
   /** For an offer to another stack: its step there, and the detail without it, which several offers may share. */
   readonly offer?: { readonly step: string; readonly sharedDetail: string };
 }

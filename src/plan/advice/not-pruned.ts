@@ -64,14 +64,17 @@ export function notPruned(
 
 /** The old resources of a renamed module get the same advice. The returned function leaves it to the first of them. */
 export function hintsOncePerUse(context: Planning): (owned: Owned, found: Diagnostic) => Diagnostic {
-  const firsts = new Map<string, string>();
+  const firsts = new Map<string, Owned>();
   return (owned, found) => {
     if (found.hint === null || formerUseOf(context, owned) === undefined) return found;
     const key = `${owned.stack} ${hintText(found.hint)}`;
     const first = firsts.get(key);
-    if (first !== undefined) return { ...found, hint: `See the hint for the old resource of ${first}.` };
-    firsts.set(key, owned.step ?? owned.urn);
-    return found;
+    if (first === undefined) {
+      firsts.set(key, owned);
+      return found;
+    }
+    const hint = `See the hint for the old resource of ${first.step ?? first.urn}.`;
+    return { ...found, hint, inReport: { hintAt: first.urn } };
   };
 }
 

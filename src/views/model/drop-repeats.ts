@@ -23,8 +23,8 @@ export function saidOnce(shown: View): View {
   });
 }
 
-/** The warning `NOT_PRUNED` has the reason of the hold. */
+/** The detail of the warning `NOT_PRUNED` has the reason of the hold. */
 export function unrepeatedDetails({ details, diagnostics }: Entry): readonly EntryDetail[] {
-  const isExplained = diagnostics.some(({ code }) => code === 'NOT_PRUNED');
+  const isExplained = diagnostics.some(({ code, detail }) => code === 'NOT_PRUNED' && detail !== '');
   return isExplained ? details.filter((detail) => !isHold(detail)) : details;
 }

@@ -105,9 +105,13 @@ describe.each([
     await cloud.confirm('apply --stack prod');
     write('app', [step('main', { step: 'core', ...sameResource })]);
     const text = await printed('plan --stack prod');
-    expect(text).toContain('To record 1 renamed step');
+    expect(text).toContain('This plan records 1 renamed step');
     expect(await cloud.report('plan --stack prod --detailed-exitcode')).toMatchObject({ code: 0 });
-    await printed(/1 renamed step \(core\), with no cloud change: infra (.*?--confirm \w+)/.exec(text)?.[1] ?? '');
+    await printed(
+      /1 renamed step \(core\), with no cloud change\. To apply exactly this: infra (.*?--confirm \w+)/.exec(
+        text,
+      )?.[1] ?? '',
+    );
     expect(await printed('plan --stack prod')).toMatch(/Nothing to do: 1 unchanged\.\s*$/);
   });
 

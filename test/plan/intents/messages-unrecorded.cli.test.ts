@@ -21,7 +21,10 @@ const SCENES: Readonly<Record<string, () => Promise<AnyCloud>>> = {
 
 describe.each(Object.entries(SCENES))('a run was killed after %s had landed', (_, open) => {
   test.each([
-    ['plan', /but the log lacks .*\nTo record 1 interrupted request \(it\), with no cloud change:\n\s*infra (.*)\n/],
+    [
+      'plan',
+      /but the log lacks .*\nThis plan records 1 interrupted request \(it\), with no cloud change\.\nTo apply exactly this:\n\s*infra (.*)\n/,
+    ],
     ['drift', /OPEN_INTENT.*infra (recover[^\n]*)/s],
   ])('the command that %s prints ends the drift', async (verb, advice) => {
     const cloud = await open();

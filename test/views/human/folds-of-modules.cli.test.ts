@@ -88,9 +88,8 @@ test('a held prune is the protected resource, with those that it keeps', async (
   const cloud = await openTeam(project, team('red'));
   write(cloud, project, team('blue'));
   const { plan, report } = await reports(cloud, 'plan', '--prune');
-  expect(plan).toContain('\nred/home: hint: ');
-  expect(report).toContain('Held (protected): red/home\nHeld because those stay: 5 more.');
   for (const text of [plan, report]) {
+    expect(text).toContain('\nred/home: hint: ');
     expect(text).toContain('5 more resources stay with it: red/queues[a],');
     expect(text).not.toMatch(/google:|no longer declared/i);
     expect(text.match(/NOT_PRUNED/g)).toHaveLength(1);

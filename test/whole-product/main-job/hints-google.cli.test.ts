@@ -849,6 +849,7 @@ it.each([
   person[how]('it', { name: 'other' });
   const { stdout } = await person.plan();
   expect(stdout.match(/Step it\S* now means .*/g)).toEqual([expect.stringMatching(words)]);
+  expect(stdout.match(/^.*hint: /gm)).toEqual([expect.stringMatching(/secret \(old\), .*instance \(old\)/)]);
 });
 
 it.each([

@@ -35,13 +35,13 @@ export interface ClosingAdvice {
   readonly hinted: ReadonlySet<string>;
 }
 
-interface Options extends Detail {
+export interface AdviceOptions extends Detail {
   /** The name by which people know a step. */
   labelOf(address: string): string;
 }
 
 /** Takes the hints of the blocked and held steps out of their entries. */
-export function closingAdvice(shown: readonly PlanStep[], options: Options): ClosingAdvice {
+export function closingAdvice(shown: readonly PlanStep[], options: AdviceOptions): ClosingAdvice {
   const held = new Map(shown.filter(isHeldChange).map((step) => [step.address, step]));
   const roots = new Set(firstHolds([...held.values()]));
   const advised = shown
@@ -49,7 +49,9 @@ export function closingAdvice(shown: readonly PlanStep[], options: Options): Clo
     .flatMap((step) =>
       step.diagnostics.flatMap((one) => hintOf(step, one, options).map((hint) => ({ step, one, hint }))),
     );
-  const groups = groupBy(advised, ({ hint }) => hintText(hint));
+  const hintAt = (urn?: string) => urn && advised.find(({ step }) => step.address === urn)?.hint;
+  const shared = advised.map((item) => ({ ...item, hint: hintAt(item.one.inReport?.hintAt) || item.hint }));
+  const groups = groupBy(shared, ({ hint }) => hintText(hint));
   const isBrief = groups.size <= MOST.hints && [...groups.keys()].join('').length <= MOST.characters;
   const moved = groups.size === 1 || isBrief ? [...groups.values()] : [];
   const told = new Set(moved.flat().map(({ one }) => one));

@@ -19,6 +19,7 @@ import { type EntryDetail, fieldDetail } from '../details.ts';
 import { ending, type NextStep } from '../ending.ts';
 import { countedOutputs, outputChangeSections, outputCounts, outputsSection } from '../outputs.ts';
 import { type PlaceNames, titled, titledDiagnostics, titledWords, valuesOf } from '../place-names.ts';
+import { type AdviceOptions, closingAdvice } from '../plan/closing-advice.ts';
 import {
   awaitsDestruction,
   doneWords,
@@ -69,7 +70,9 @@ export function applyView(report: ApplyReport, given: ApplyOptions): View {
   const dangersOf = (all: readonly AppliedStep[]) =>
     stepDangerLines(withoutValuesIn(all.filter(mayHaveHappened), options), doubtOf, options);
   const dangers = dangersOf(report.steps);
-  const steps = withoutQuoted(report.steps, dangers);
+  const labels = formerAddresses(report);
+  const labelOf = (address: string) => labels.get(address) ?? address;
+  const { steps, hints, hinted } = withHoldAdviceMoved(withoutQuoted(report.steps, dangers), { ...options, labelOf });
   const listed = steps.filter((step) => outcomeClass(step) !== 'idle').length;
   const section = (heading: string, wanted: OutcomeClass): EntrySection => ({
     layout: 'outcomes',
@@ -92,7 +95,7 @@ export function applyView(report: ApplyReport, given: ApplyOptions): View {
       ...(report.deferred !== undefined && report.summary.failed > 0 ? countedOutputs(outputs, report) : outputs),
     ],
     resources: () => [...steps.map(stepResource), ...undeclaredResources(report)],
-    labels: formerAddresses(report),
+    labels,
     diagnostics: report.diagnostics.filter(({ code }) => options.verbose || code !== 'ROLLBACK_ON_FAILURE'),
     ...ending(
       {
@@ -110,19 +113,24 @@ export function applyView(report: ApplyReport, given: ApplyOptions): View {
           ...(options.verbose ? [] : unlistedWaits(report.steps, options)),
           ...preflightSummary(report.steps),
           ...(report.head === null || !wantsEverything(options) ? [] : [`Last log row: ${escapeText(report.head)}`]),
-          ...heldLines(named, listed, options),
+          ...heldLines(named, listed, options, hinted),
           ...stoppedLines(named, listed, options),
           ...forbiddenLines(named, options),
         ],
-        next: [
-          ...holdRemedies(report.steps, (address) => formerAddresses(report).get(address) ?? address),
-          ...pruneOffer(options),
-          ...continuation(report, options),
-        ],
+        next: [...hints, ...holdRemedies(steps, labelOf), ...pruneOffer(options), ...continuation(report, options)],
       },
       options,
     ),
   });
+}
+
+/** As in a plan, the ending has the way on for a held step. A blocked one keeps its hint, beside its error. */
+function withHoldAdviceMoved(steps: readonly AppliedStep[], options: ApplyOptions & AdviceOptions) {
+  if (wantsEverything(options) || options.isAnnotated) return { steps, hints: [], hinted: undefined };
+  const listed = steps.filter((step) => outcomeClass(step) !== 'idle' && step.change !== 'blocked');
+  const advice = closingAdvice(listed, options);
+  const advised = new Map(advice.steps.map((step) => [step.address, step]));
+  return { ...advice, steps: steps.map((step): AppliedStep => ({ ...step, ...advised.get(step.address) })) };
 }
 
 /** The warnings of the steps that have ended well, and whose resources are not in effect. */
@@ -360,6 +368,18 @@ function needsNewPlan(step: AppliedStep): boolean {
   return isHalfCreated(step) || hasFailedTemplate(step);
 }
 
+/** Its own hint has a plain `infra recover`. */
+function advisesRecovery({ diagnostics }: AppliedStep): boolean {
+  return diagnostics
+    .flatMap(({ hint }) => hint ?? [])
+    .some((part) => {
+      const command = typeof part === 'object' && 'command' in part ? part.command : undefined;
+      return (
+        command?.verb === 'recover' && !command.words.some((word) => word === '--abandon' || word === '--rollback')
+      );
+    });
+}
+
 const FIX_AND_PLAN = 'Fix the cause, then plan again:';
 
 function continuation(report: ApplyReport, options: ApplyOptions): readonly NextStep[] {
@@ -375,7 +395,7 @@ function continuation(report: ApplyReport, options: ApplyOptions): readonly Next
       label: 'To learn only how the uncertain requests ended:',
       lines: [{ command: options.recoverCommand }],
     };
-    const uncertain = summary.uncertain > 0 ? [recovery] : [];
+    const uncertain = steps.some((step) => step.outcome === 'uncertain' && !advisesRecovery(step)) ? [recovery] : [];
     if (digest === null) return uncertain;
     if (steps.some(needsNewPlan)) return [planAgain(FIX_AND_PLAN), ...uncertain];
     const command = `${options.applyCommand} --confirm ${digest}`;

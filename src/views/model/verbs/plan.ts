@@ -260,12 +260,12 @@ function verdictOn(plan: Plan, options: PlanOptions): Verdict {
       ]
     : [];
   if (plan.summary.blocked > 0) facts.push('Blocked steps and their dependants are left out; the rest can be applied.');
-  const offer = { label: `To ${confirmingVerb(plan)} exactly this:`, lines: [confirmation(plan, options)] };
-  return { hasDigest: true, facts, next: options.isBeforePrompt ? [] : [offer] };
+  return { hasDigest: true, facts, next: confirmationSteps(plan, options) };
 }
 
-function confirmation({ digest }: Plan, { applyCommand }: PlanOptions): Line {
-  return { command: `${applyCommand} --confirm ${digest}` };
+function confirmationSteps(plan: Plan, { applyCommand, isBeforePrompt }: PlanOptions): readonly NextStep[] {
+  const command = `${applyCommand} --confirm ${plan.digest}`;
+  return isBeforePrompt ? [] : [{ label: `To ${confirmingVerb(plan)} exactly this:`, lines: [{ command }] }];
 }
 
 /** The log names only one of the steps that share a resource, so the others are not renamed. */
@@ -284,9 +284,8 @@ function recordOffer(plan: Plan, options: PlanOptions): readonly NextStep[] {
   ].flat();
   if (records.length === 0 || plan.digest === null) return [];
   const what = escapeText(`${records.join(', and ')}, with no cloud change`);
-  return options.isBeforePrompt
-    ? [{ label: `This records ${what}.` }]
-    : [{ label: `To record ${what}:`, lines: [confirmation(plan, options)] }];
+  // A pipeline's comment drops the command with its label.
+  return [{ label: `This plan records ${what}.` }, ...confirmationSteps(plan, options)];
 }
 
 function interruptedSteps({ steps }: Plan): readonly PlanStep[] {

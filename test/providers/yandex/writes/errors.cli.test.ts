@@ -146,6 +146,13 @@ describe('the printed recover works as it is', () => {
     expect(await changes(cloud, ...flags)).toEqual({ sub: 'create' });
   });
 
+  test('only once', async () => {
+    const cloud = await withStacks();
+    const lost = { kind: 'exit', when: 'after' } as const;
+    const report = await failing(cloud, 'vpc network create', lost, ['apply', '--stack', 'prod']);
+    expect(report.match(/infra recover(?! --rollback)/g)).toHaveLength(1);
+  });
+
   test('and rolls back no other stack', async () => {
     const cloud = await withStacks();
     const lost = { kind: 'exit', when: 'after' } as const;

@@ -2,6 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { withoutConfirmation } from '../../../../src/views/markdown/render.ts';
 import { infraInside } from '../../../support/program/cli-host.ts';
 import { expectExit } from '../../../support/program/cli-process.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
@@ -33,14 +34,22 @@ workflow:
   - { step: assets, action: yandex.storage.bucket.ensure, input: { name: acme-shop-assets } }
 `;
 
-/** Applies the playbook in dev. The result shows a command's screen after an edit of that playbook. */
+/**
+ * Applies the playbook in dev. The result shows a command's screen after an edit of that playbook. `<digest>` stands
+ * for the last one shown.
+ */
 async function applied(playbook: string) {
   const cwd = temporaryFolder();
   writeFileSync(join(cwd, 'infra.yaml'), TWO_STACKS);
-  const run = async (line: string, edit = (text: string) => text) => {
+  let digest = '';
+  const run = async (line: string, edit = (text: string) => text, code = 0) => {
     writeFileSync(join(cwd, 'playbook.yaml'), edit(playbook));
-    const ended = await infraInside([...line.split(' '), '--emulator'], { cwd, env: { COLUMNS: '80' } });
-    expectExit(ended, 0);
+    const ended = await infraInside([...line.replace('<digest>', digest).split(' '), '--emulator'], {
+      cwd,
+      env: { COLUMNS: '80' },
+    });
+    expectExit(ended, code);
+    digest = /^Digest: (\w+)$/m.exec(ended.stdout)?.[1] ?? digest;
     return ended.stdout;
   };
   await run(`apply --confirm ${JSON.parse(await run('plan --format json')).digest}`);
@@ -152,6 +161,56 @@ test('a held destroy', async () => {
       - google:compute:instances:projects/acme-dev/zones/europe-west1-b/instances/worker
       # Deletes the Cloud Storage bucket, if it is empty.
       - google:storage:buckets:b/uploads-dev
+    "
+  `);
+});
+
+test('a comment without its command still names the renamed steps', async () => {
+  const comment = await screen('plan --format markdown', (text) => text.replace('step: orders', 'step: sales'));
+  const digest = /--confirm (.*)<\/pre>/.exec(comment)?.[1] ?? '';
+  expect(withoutConfirmation(comment, digest)).toMatch(/records 1 renamed step \(sales\), with no cloud change\.$/);
+});
+
+test('the apply of a held prune has its remedy once', async () => {
+  const run = await applied(SHOP);
+  const edit = (text: string) => relabel(without('uploads')(text));
+  await run('plan', edit);
+  const report = await run('apply --confirm <digest>', edit, 2);
+  expect(report.match(/put \w+ back|unprotect/g)).toEqual(['put them back', 'unprotect']);
+  expect(report).toMatchInlineSnapshot(`
+    "Apply of stack dev on the emulator
+      ~ topic    changed  Pub/Sub topic "projects/acme-dev/topics/events"
+      - uploads  held     Cloud Storage bucket "b/uploads-dev"
+          held: protected
+          warning[NOT_PRUNED]: The undeclared resource is not deleted
+
+    Result: 1 changed, 19 unchanged, 1 held.
+    If you did not mean to remove the steps of protected resources, put them back.
+    To delete uploads, add this to playbook.yaml:
+    unprotect:
+      # Deletes the Cloud Storage bucket, if it is empty.
+      - google:storage:buckets:b/uploads-dev
+    "
+  `);
+});
+
+test('a confirmed destroy has the remedy of a held resource once', async () => {
+  const run = await applied(YANDEX);
+  await run('destroy');
+  const report = await run('destroy --confirm <digest>', undefined, 2);
+  expect(report.match(/unprotect/g)).toHaveLength(1);
+  expect(report).toMatchInlineSnapshot(`
+    "Destroy stack dev on the emulator
+      - disk    deleted  Compute Cloud disk "boot"
+      - assets  held     Object Storage bucket "acme-shop-assets"
+          held: protected
+
+    Result: 1 deleted, 1 held.
+    As planned: data lost (1).
+    To delete assets, add this to playbook.yaml:
+    unprotect:
+      # Deletes the Object Storage bucket, if it is empty.
+      - yandex:storage:storage_bucket:b1gexamplefolder0001/app/dev/assets
     "
   `);
 });
