@@ -30,7 +30,7 @@ export function protectedTable(
   const waiting = rows.filter(({ alsoKeptBy }) => alsoKeptBy !== undefined);
   const keepers = [...new Set(waiting.map(({ alsoKeptBy = '' }) => labelOf(alsoKeptBy)))];
   const names = hintText(addressList(waiting.map(({ name }) => name)));
-  const later = `Once ${keepers.join(', ')} can go, the next plan has the edit for ${names}.`;
+  const later = `${names} can't go before ${keepers.join(', ')}, so plan again after the edits below.`;
   const undeclared = rows.filter(({ diagnostics }) => diagnostics.some(({ code }) => code === 'NOT_PRUNED'));
   const which = undeclared.length === rows.length ? 'them' : hintText(addressList(undeclared.map(({ name }) => name)));
   const notes = [

@@ -132,7 +132,7 @@ function wrappedDanger(
 function closingLines(line: Line, options: HumanOptions): readonly string[] {
   if (typeof line === 'string' || 'stack' in line) return [lineText(line)];
   if ('snippet' in line) return line.snippet.split('\n').map((one) => pasteLine(one, options));
-  if ('advice' in line) return sentenceLines(line.advice, '', options);
+  if ('advice' in line) return sentenceLines(line.advice, '', options.hasWindow ? options : { width: Infinity });
   if ('command' in line) return commandLines(`  ${line.command}`, options);
   return [paint(options, 'warning', line.warning)];
 }

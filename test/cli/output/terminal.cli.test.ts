@@ -152,7 +152,9 @@ describe.each([60, 80, 140])('in %i columns', (columns) => {
   it('plans, reports and errors fit, and lose no character', async () => {
     const cwd = temporaryFolder();
     copyFileSync('fixtures/playbooks/small-service/playbook.yaml', `${cwd}/shop.yaml`);
-    const bare = (text: string) => text.replace(/ \\\n|\s/g, '');
+    // In a narrow window, a step's position stands before its resource's name.
+    const position = /\(shop\.yaml:\d+:\d+\)/g;
+    const bare = (text: string) => text.replace(position, '').replace(/ \\\n|\s/g, '') + text.match(position);
     const commands = [
       ['plan', 'shop.yaml', '--emulator', '-v'],
       ['plan', 'shop.yaml', '--offline', '--target', 'x'.repeat(200)],

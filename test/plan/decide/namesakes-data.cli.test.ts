@@ -66,7 +66,7 @@ describe('a bucket that somebody made again under its name', () => {
   test('stays a namesake after an apply has updated it', async () => {
     const stacks = await previewsOwn();
     await makeAgain(stacks, {});
-    expect(await stacks.confirmFlat('apply --stack pr-1')).toContain('1 created');
+    expect(await stacks.confirmFlat('apply --stack pr-1')).toContain('1 changed');
     await expectNoWrite(stacks, 'destroy --stack pr-1 --include-found');
   });
 

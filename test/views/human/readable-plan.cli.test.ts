@@ -154,7 +154,7 @@ workflow:
 
 test("an apply's report leaves out the normal notes of a held step", async () => {
   const { stdout } = await shop(SERVICE.replace('step: db,', 'step: db, dry_run: true,')).apply();
-  expect(stdout).toContain('held: dry_run');
+  expect(stdout).toContain('held (dry_run)');
   expect(stdout).not.toContain('WRITE_ONLY');
 });
 

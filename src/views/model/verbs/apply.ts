@@ -18,7 +18,7 @@ import { otherStacksSentence, stepDangerLines, withoutQuoted, withoutValuesIn } 
 import { type EntryDetail, fieldDetail } from '../details.ts';
 import { ending, type NextStep } from '../ending.ts';
 import { countedOutputs, outputChangeSections, outputCounts, outputsSection } from '../outputs.ts';
-import { type PlaceNames, titled, titledDiagnostics, titledWords, valuesOf } from '../place-names.ts';
+import { type PlaceNames, titled, titledDiagnostics, titledProse, titledWords, valuesOf } from '../place-names.ts';
 import { type AdviceOptions, closingAdvice } from '../plan/closing-advice.ts';
 import {
   awaitsDestruction,
@@ -31,7 +31,7 @@ import {
   wentWithContainer,
 } from '../plan/outcome.ts';
 import { preflightSummary } from '../plan/preflight.ts';
-import { countDoubts, doubtAbout, holdDetails, isRoutineNote, keeping, staysForOthers, urnOf } from '../plan/step.ts';
+import { countDoubts, doubtAbout, holdSentence, isRoutineNote, keeping, staysForOthers, urnOf } from '../plan/step.ts';
 import { forbiddenLines, heldLines, holdRemedies, stoppedLines } from '../plan/stopped-steps.ts';
 import { formerAddresses, knownAs, pruneOffer, undeclaredResources, undeclaredSection } from '../plan/undeclared.ts';
 import { namedText } from '../resource-names.ts';
@@ -234,21 +234,24 @@ function outcomeEntry(step: AppliedStep, { verbose, names, places }: Detail): En
   const kind = outcomeClass(step);
   const took = step.duration_ms >= (verbose ? 1 : NOTABLE_MS) ? duration(step.duration_ms) : '';
   const timed = (text: string) => [text, took].filter(Boolean).join(', ');
+  const why =
+    step.outcome === 'held' && step.held !== null ? titledProse(holdSentence(step), places, valuesOf(step)) : null;
+  const outcome = why === null ? doneWords(step) : `held (${namedText(why, names)})`;
   const subject = titled(places, (titleOf) => subjectSentence(step, titleOf));
   const diagnostics = withoutWaysOn(step).filter(
     (item) => verbose || item.severity !== 'note' || (kind !== 'done' && !isRoutineNote(step, item)),
   );
   return entry(escapeText(step.address), {
-    text: `${doneWords(step)}: ${timed(namedText(subject, names))}`,
+    text: `${outcome}: ${timed(namedText(subject, names))}`,
     cells: {
-      outcome: doneWords(step),
+      outcome,
       subjects: [namedText(subject, names), ...briefSubjects(step).slice(1), ''].map(timed),
     },
     sign: signOf(step),
     ink: INKS[kind],
     status: statusOf(step),
     rule: step.outcome,
-    details: [...urnOf(step, names), ...reasonDetails(step, places)],
+    details: [...urnOf(step, names), ...operationDetails(step, places)],
     diagnostics: titledDiagnostics(diagnostics, places, valuesOf(step)),
     source: step.source,
     resource: step.address,
@@ -281,11 +284,10 @@ function signOf(step: AppliedStep): string {
   return step.outcome === 'uncertain' || step.outcome === 'pending' ? '?' : MARKS[step.change].sign;
 }
 
-function reasonDetails(step: AppliedStep, places: PlaceNames): readonly EntryDetail[] {
-  const held = step.outcome === 'held' ? holdDetails(step, places) : [];
+function operationDetails(step: AppliedStep, places: PlaceNames): readonly EntryDetail[] {
   const isMentioned = step.diagnostics.some((item) => item.operation === step.operation);
   const running = outcomeClass(step) === 'open' && step.operation !== null && !isMentioned;
-  return running ? [...held, fieldDetail('operation', titledWords([step.operation ?? ''], escapeText, places))] : held;
+  return running ? [fieldDetail('operation', titledWords([step.operation ?? ''], escapeText, places))] : [];
 }
 
 /** Without the resources that are gone after the run. */

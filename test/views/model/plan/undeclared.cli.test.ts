@@ -30,7 +30,7 @@ test('no report advises --prune to a playbook that prunes by default', async () 
   cloud.declare(steps('orders'), { prune: true });
   const printed = async (verb: string) => (await cloud.run([verb, 'playbook.yaml'])).stdout;
   expect(await printed('drift')).toContain('The stack still owns these. Run a plan to delete them.');
-  expect(await printed('orphans')).toMatch(/To delete (it|them):\n +infra plan (?!.*--prune)/);
+  expect(await printed('orphans')).toMatch(/To delete (it|them), apply this plan:\n +infra plan (?!.*--prune)/);
 });
 
 test('a held deletion on Yandex has the name that the log knows', async () => {

@@ -81,8 +81,7 @@ test('partly done', () => {
       ! child       blocked  project acme-dns-prod "Acme DNS Prod"
           error[BLOCKED]: The step is blocked
             It needs link, which failed.
-      + later       held     project acme-dns-prod "Acme DNS Prod"
-          held: dry_run
+      + later       held (dry_run)  project acme-dns-prod "Acme DNS Prod"
       ! moved       refused  project acme-dns-prod "Acme DNS Prod"
           error[STALE]: The resource changed since the plan
             Its etag is another one now.

@@ -143,8 +143,8 @@ test('a held destroy', async () => {
           15 more resources stay with it: orders, db/user, db/password, topic,
           network (4 steps), project (7 steps)
       uploads            holds data           Cloud Storage bucket uploads-dev
-    Once db/instance, project/project can go, the next plan has the edit for
-        db/databases[app], db/secret.
+    db/databases[app], db/secret can't go before db/instance, project/project, so
+        plan again after the edits below.
 
     Plan: 0 to create, 0 to change, 0 to delete; 21 held.
     Digest: <digest>
@@ -180,8 +180,7 @@ test('the apply of a held prune has its remedy once', async () => {
   expect(report).toMatchInlineSnapshot(`
     "Apply of stack dev on the emulator
       ~ topic    changed  Pub/Sub topic "projects/acme-dev/topics/events"
-      - uploads  held     Cloud Storage bucket "b/uploads-dev"
-          held: protected
+      - uploads  held (protected)  Cloud Storage bucket "b/uploads-dev"
           warning[NOT_PRUNED]: The undeclared resource is not deleted
 
     Result: 1 changed, 19 unchanged, 1 held.
@@ -202,8 +201,7 @@ test('a confirmed destroy has the remedy of a held resource once', async () => {
   expect(report).toMatchInlineSnapshot(`
     "Destroy stack dev on the emulator
       - disk    deleted  Compute Cloud disk "boot"
-      - assets  held     Object Storage bucket "acme-shop-assets"
-          held: protected
+      - assets  held (protected)  Object Storage bucket "acme-shop-assets"
 
     Result: 1 deleted, 1 held.
     As planned: data lost (1).
