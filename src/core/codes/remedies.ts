@@ -160,7 +160,7 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   DEPLOYMENT_UNCHECKED: 'Apply, or run the command as an editor. Never give a planner `functions.editor`, which deploys code.',
   SCOPE_MISMATCH: 'Check the folder or project of the step, the credential and the `yc` profile.',
   UNAVAILABLE: "Check your network, your proxy and the cloud's status page, and run the command again.",
-  UNSUPPORTED: 'infra never replaces a resource by itself. For an immutable field, undo the edit, or follow the hint. There are three ways to a new resource: `replace: true` in the step for one apply, `--replace <step>`, or another name, which creates the new one first. Otherwise remove the field or flag that the message names, or make the change by hand.',
+  UNSUPPORTED: 'No resource is replaced unless you ask for it. For an immutable field, undo the edit, or follow the hint. There are three ways to a new resource: `replace: true` in the step for one apply, `--replace <step>`, or another name, which creates the new one first. Otherwise remove the field or flag that the message names, or make the change by hand.',
   NOT_EMULATED: 'Leave the step out with `--exclude`. `infra plan --offline` still checks the step\'s input.',
   NOT_EMPTY: 'Delete or move the contents first.',
   IN_USE: 'Delete the dependent resources that the message names, or point them elsewhere. If the cloud itself still uses the resource, as Cloud Run does a subnet, try again later.',

@@ -125,7 +125,7 @@ test.each(['has no labels', 'refuses a label'])('a forge that %s hears of a fail
   else forge.faults.push({ method: 'POST', status: 403 });
   expect(await night()).toEqual(QUIET);
   cloud.deny('firewalls');
-  expect([await night(), await night()]).toEqual([telling(/firewalls\/ssh/), QUIET]);
+  expect([await night(), await night()]).toEqual([telling(/firewall\.ssh could not be read/), QUIET]);
   expect(forge.requests.includes('POST ~/labels')).toBe(forge.labels !== null);
 });
 
