@@ -7,9 +7,10 @@ import { database, disk, ZONE } from '../support/scenes/prices.ts';
 /** Neither forge ends a formula at a `$` before a digit. */
 const END_OF_FORMULA = /\$(?!\d)/;
 
-function expectPrices(body: string | undefined, each: readonly string[], sum: string) {
+function expectPrices(body: string | undefined, each: readonly string[], sum?: string) {
   for (const amount of each) expect(body?.split('List price')[0]).toContain(`${amount} a month`);
-  expect(body).toContain(`List price: ${sum} a month.`);
+  // An only price needs no total.
+  expect(/List price: (\S+) a month\./.exec(body ?? '')?.[1]).toBe(sum);
   expect(body).not.toMatch(END_OF_FORMULA);
 }
 
@@ -27,12 +28,12 @@ test.each(FORGES)("on %s, a pull request's comment and the nightly issues have p
   cloud.declare([database()]);
   await cloud.outOfBand('PATCH', `/v1/${PROJECT}/instances/db`, { settings: { tier: 'db-custom-2-7680' } }, 'sqladmin');
   await night('drift');
-  expectPrices(forge.issues[0]?.body, ['+$49'], '+$49');
+  expectPrices(forge.issues[0]?.body, ['+$49']);
 
   for (const sizeGb of [500, 1000]) {
     await cloud.outOfBand('POST', `/compute/v1/${ZONE}/disks`, { name: `stray-${sizeGb}`, sizeGb });
     await night('orphans');
   }
   expectPrices(forge.issues[1]?.body, ['$20', '$40'], '$60');
-  expectPrices(forge.issueComments[0]?.body, ['$40'], '$40');
+  expectPrices(forge.issueComments[0]?.body, ['$40']);
 });

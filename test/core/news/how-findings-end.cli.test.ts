@@ -52,7 +52,7 @@ test.each(FORGES)('on %s, a paused job that a refresh has stored is told once, a
   await byHand(cloud, 'terraform', `POST cloudscheduler v1/${SHOP}/locations/europe-west1/jobs`, body);
   const toggle = (verb: string) => byHand(cloud, 'ann', `POST cloudscheduler v1/${name}:${verb}`);
   await toggle('pause');
-  expect((await night()).told).toEqual([expect.stringContaining('If the plan has no changes')]);
+  expect((await night()).told).toEqual([expect.stringContaining('If the plan is empty')]);
   await toggle('resume');
   expect([await night(), log()]).toEqual([QUIET, expect.stringContaining('The drift is gone')]);
   await toggle('pause');

@@ -211,8 +211,8 @@ test("GitHub's jobs get only the permissions that they use, and no script holds 
   expect(Object.keys(jobs).map((name) => [name, jobs[name].permissions])).toEqual([
     ['fork', { contents: 'read' }],
     ['plan', { ...signedIn, 'pull-requests': 'write' }],
-    ['apply-dev', { ...signedIn, 'pull-requests': 'read' }],
-    ['apply-prod', { ...signedIn, 'pull-requests': 'read' }],
+    ['apply-dev', { ...signedIn, 'pull-requests': 'write' }],
+    ['apply-prod', { ...signedIn, 'pull-requests': 'write' }],
     ['drift', { ...signedIn, issues: 'write' }],
     ['orphans', { ...signedIn, issues: 'write' }],
   ]);

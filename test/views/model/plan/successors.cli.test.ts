@@ -29,7 +29,7 @@ test("a template's release of one field shows that field, in at most 25 lines", 
   const text = async (...words: string[]) => (await cloud.run([...words, 'playbook.yaml'])).stdout;
   cloud.declare([template('web-v1', 'two'), group, network], DEFAULTS);
   expect(await text('plan')).toContain(
-    "hint: Templates can't be edited. Give this one a new name, and group moves to it.",
+    "hint: Keep the live value. Templates can't be edited. Give this one a new name, and group moves to it.",
   );
 
   cloud.declare([template('web-v2', 'two'), group, network], DEFAULTS);

@@ -50,6 +50,6 @@ it('offers no replacement of a quota preference, which has no delete', async () 
   const steps = ensure('cloudquotas.quotaPreferences', { ...QUOTA, dimensions: { region: 'us-west1' } });
   cloud.write({ steps, defaults: { stack: 'prod' } });
   expect(stepAt((await cloud.plan()).plan, 'it').diagnostics[0]?.hint).toBe(
-    "Keep the live value. Google can't delete this resource, so it can't be replaced. A new one needs another name. A prune then asks you to give the old one up.",
+    "Keep the live value. Google can't delete this resource, so it can't be replaced. A new one needs another name. A prune then asks you to stop managing the old one.",
   );
 });
