@@ -8,11 +8,11 @@ import { declareServices, edited, openServices, type Steps, stored } from '../..
 const bucket = (name: string, keys = {}) =>
   google(name, 'storage.buckets.ensure', { name: `acme-${name}`, location: 'EU' }, { project: 'acme-logs', ...keys });
 
-test('a held destroy names each of 20 buckets once, and does not say that they go with their data', async () => {
+test('a held destroy has each of 20 buckets once in its table and once in its block, and does not say that they go with their data', async () => {
   const cloud = await openProjectWith(Array.from({ length: 20 }, (_, index) => bucket(`store${index}`)));
   const { stdout } = await cloud.run(['destroy', 'playbook.yaml']);
-  expect(stdout.match(/acme-store\d+/g)).toHaveLength(20);
-  expect(stdout.split('\n').length).toBeLessThan(45);
+  for (const part of stdout.split('\nPlan:')) expect(part.match(/acme-store\d+/g)).toHaveLength(20);
+  expect(stdout.split('\n').length).toBeLessThan(55);
   expect(stdout).toContain('# Deletes the Cloud Storage bucket, if it is empty.');
   expect(stdout).not.toContain('its data');
 });
