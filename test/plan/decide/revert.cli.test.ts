@@ -28,7 +28,7 @@ const patchBucket = (cloud: Cloud, body: object) => byHand(cloud, 'ann', 'PATCH 
 const OPEN = { sourceRanges: ['0.0.0.0/0'] };
 const planOf = (cloud: Cloud, flags = '--revert') => cloud.report(`plan playbook.yaml ${flags}`.trim());
 
-test('a plan warns of a dangerous change, drift names both ways out, and a revert closes the firewall', async () => {
+test('a plan warns of a dangerous change, drift offers the undo alone, and a revert closes the firewall', async () => {
   const cloud = await shop();
   const clean = await planOf(cloud, '');
   expect((await planOf(cloud)).digest).toBe(clean.digest);
@@ -38,9 +38,7 @@ test('a plan warns of a dangerous change, drift names both ways out, and a rever
   expect(warned.steps[0].diagnostics).toMatchObject([
     { code: 'DANGEROUS_DRIFT', hint: expect.stringContaining('infra plan playbook.yaml --revert --target ssh') },
   ]);
-  expect((await cloud.run(['drift', 'playbook.yaml'])).stdout).toMatch(
-    /infra plan playbook.yaml --revert.*\n.*infra adopt playbook.yaml/,
-  );
+  expect((await cloud.run(['drift', 'playbook.yaml'])).stdout).toMatch(/infra plan playbook.yaml --revert\n$/);
 
   const [step] = (await revert(cloud)).steps;
   expect(step).toMatchObject({ change: 'update', diagnostics: [], dangers: ['outside-change'] });

@@ -25,7 +25,7 @@ it.each<[string, Files, readonly string[]]>([
 ])('leaves alone %s, and names the stack', async (_, files, stacks) => {
   const { review, values, edited } = await accepted(files, '--stack=dev');
   expect(values).toMatchObject([{ left_alone: 'shared', shared_with: stacks }]);
-  expect(review).toContain(`${stacks.join(', ')} read`);
+  expect(review).toContain(`${stacks.join(', ')} use`);
   expect(edited).toEqual([]);
 });
 

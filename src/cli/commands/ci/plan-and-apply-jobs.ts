@@ -21,7 +21,7 @@ export async function plan(given: Job, jobNotices: readonly string[] = []): Prom
     throw error;
   };
   const job = await withSelection(given, 'plan').catch(publishFailure);
-  // The job's machine is discarded. Without a saved plan, the command in the comment names the playbooks.
+  // The job's machine is discarded, so a saved plan would serve nobody.
   const result = await runSelected(job, 'plan', ['--no-save']).catch(publishFailure);
   const { code, digest } = result;
   const markdown = isComplete(code) && digest !== null ? withoutConfirmation(result.markdown, digest) : result.markdown;

@@ -196,7 +196,7 @@ async function selectionPart({ answers, existing, isChangedOnly }: Request, pipe
 function shareSteps(present: string, logUrl: string): readonly Hint[] {
   if (present === logUrl) return [];
   return [
-    advice`Set eventlog: ${logUrl} in infra.yaml, once you have copied the log there: ${finished(`infra log copy ${shellQuote(present)} ${logUrl}`)}`,
+    advice`Copy the log to the bucket with this command, and then set eventlog: ${logUrl} in infra.yaml: ${finished(`infra log copy ${shellQuote(present)} ${logUrl}`)}`,
   ];
 }
 

@@ -119,7 +119,7 @@ export async function init(request: Pick<Invocation, 'host' | 'flags'>, ask: Ask
     warnings: [
       ...answerWarnings(answers),
       ...(await branchWarnings(host.cwd, answers.branch, withBranch)),
-      ...variableWarnings(created.length > 0 || flags.access ? access?.usedEnv : []),
+      ...variableWarnings(created.length > 0 ? access?.usedEnv : []),
     ],
     access: written.length > 0 || flags.access ? access : null,
     nextSteps,

@@ -31,10 +31,10 @@ describe.each(FORGES)('%s', (kind) => {
     expect(pull.comments[0]?.body).toContain('blocked');
   });
 
-  test("the comment's command needs nothing from the job's machine", async () => {
+  test('the comment has its digest once, and no command', async () => {
     const { pull, ci } = await openPull(kind);
     await ci('plan -- p.yaml --emulator --prune');
-    expect(pull.comments[0]?.body).toContain('infra apply p.yaml --prune --emulator --confirm');
+    expect(pull.comments[0]?.body.match(/[0-9a-f]{64}|infra apply/g)).toEqual([expect.stringMatching(/^[0-9a-f]+$/)]);
   });
 });
 

@@ -90,14 +90,13 @@ test('of a new file, only the powerful roles are printed, unless -v is given', a
 test('a new pipeline names the environment variables that its jobs will lack', async () => {
   const data = "{{ env.VENDOR_TOKEN if infra.stack == 'prod' else env.TEST_TOKEN }}";
   const labels = { build: "{{ env.BUILD | default('none') }}" };
-  const { printed, derive } = await repository([
+  const { printed } = await repository([
     step('box', 'secretmanager.secrets.ensure', { name: 'box', replication: { automatic: {} }, labels }),
     step('value', 'secretmanager.secrets.versions.ensure', { secret: 'box', data }),
   ]);
   expect(printed).toContain(
     "Warning: The playbooks read env.TEST_TOKEN, env.VENDOR_TOKEN. The pipeline's jobs need each variable",
   );
-  expect(await derive()).toContain('The playbooks read env.TEST_TOKEN');
   expect((await repository([TOPIC])).printed).not.toContain('The playbooks read');
 });
 
