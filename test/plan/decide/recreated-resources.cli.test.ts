@@ -8,7 +8,7 @@ describe('a service that somebody made again under its name', () => {
     const stacks = await openWeb();
     await makeAgain(stacks);
     stacks.writeWorkflow([web('2')]);
-    expect(await stacks.confirmFlat('apply --stack dev')).toContain('1 created');
+    expect(await stacks.confirmFlat('apply --stack dev')).toContain('1 changed');
     expect(await deletesOf(stacks, 'apply --stack dev --replace web --include-found', 5)).toBe(0);
     const [{ change, diagnostics }] = (await stacks.cloud.json('plan --stack dev')).steps;
     expect([change, diagnostics[0].code]).toEqual(['none', 'NAMESAKE']);

@@ -119,7 +119,7 @@ test('the report advises a clean-up only if that can delete some finding', async
   await edit.logBucket({ retentionDays: 1 });
   expect((await printed()).match(/To (delete|see only)/g)).toEqual(['To see only']);
   await edit.metadata({ 'enable-oslogin': 'FALSE' });
-  expect(await printed()).toContain('To delete one, add');
+  expect(await printed()).toContain('To delete one, rerun');
 });
 
 test('a further change is news, a failed list ends nothing, and an undo ends in silence', async () => {
