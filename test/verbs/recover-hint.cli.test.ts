@@ -17,7 +17,7 @@ test('a write that Google answers with 500 is told so, and the printed recover s
   cloud.emulator.clearFaults();
   expect((await cloud.plan(...FLAGS)).stdout).toContain('an earlier run got the error HTTP 500');
 
-  const printed = /`infra (recover .*?)`/.exec(applied.stdout)?.[1] ?? '';
+  const printed = /^ +infra (recover .*)$/m.exec(applied.stdout)?.[1] ?? '';
   expect(printed).toBe('recover playbook.yaml --set name=orders --stack dev --eventlog own.jsonl');
   const recovered = await cloud.run(printed.split(' '));
   expectExit(recovered, 0);

@@ -241,10 +241,6 @@ export function list(title: string, ink: Ink, entries: readonly Entry[]): EntryS
   return { layout: 'list', title, ink, entries };
 }
 
-export function withClosing(shown: View, lines: readonly Line[]): View {
-  return { ...shown, closing: [...shown.closing, ...lines] };
-}
-
 export function headlineText({ headline }: View): string | null {
   return headline?.map((span) => (typeof span === 'string' ? span : span.code)).join('') ?? null;
 }
