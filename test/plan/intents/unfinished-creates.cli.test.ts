@@ -33,7 +33,7 @@ test('without an answer to its create, that resource only counts as found', asyn
   const { stacks } = await killedAndEdited();
   await stacks.runFlat('recover --stack dev');
   stacks.cloud.resetRequests();
-  expect(await stacks.confirmFlat('destroy --stack dev', 2)).toContain('held: it existed before this stack');
+  expect(await stacks.confirmFlat('destroy --stack dev', 2)).toContain('held (it existed before this stack)');
   expect(stacks.cloud.writes).toEqual([]);
 });
 
