@@ -96,9 +96,8 @@ function withEntries({ report, catalogues }: Comparison, steps: readonly PlanSte
 
 /** The first rule that fits decides. Null if the step is no finding. */
 function judgeStep(comparison: Comparison, compared: Compared): Verdict | null {
-  const { step, stack, entries, filter } = compared;
+  const { step, stack, filter } = compared;
   const { address, change } = step;
-  const has = (...verdicts: readonly DriftEntry['drift'][]) => entries.some(({ drift }) => verdicts.includes(drift));
   const revoked = revokedBy(comparison.catalogues, step);
   const errors = step.diagnostics.filter(isError);
   const failure = errors.find((one) => isPlanningFailure(step, one) && !isPolicyError(one));
@@ -107,13 +106,9 @@ function judgeStep(comparison: Comparison, compared: Compared): Verdict | null {
 
   // The filter must have met all values before it can find them in a path or a sentence.
   for (const values of [step.desired, step.actual, step.recorded]) filter.value(values);
-  if (failure !== undefined || change === 'unknown') {
-    const cause = failure ?? step.diagnostics[0];
-    const why = cause === undefined ? 'The resource could not be read.' : filter.sentence(causeText(cause));
-    return { unplanned: { stack, address, why: has('unchecked') ? null : why } };
-  }
+  if (failure !== undefined || change === 'unknown') return failedToPlan(compared, failure ?? step.diagnostics[0]);
   if (revoked) {
-    const isInDrift = has('missing') || isUnownedGrant(comparison, compared);
+    const isInDrift = hasDrift(compared, 'missing') || isUnownedGrant(comparison, compared);
     return isInDrift ? null : { change: { ...found(compared, [], errors).change, revoked } };
   }
   const own = errors.filter((one) => !isBehindOther(one) && !isInReport(comparison.report, compared, one));
@@ -121,9 +116,20 @@ function judgeStep(comparison: Comparison, compared: Compared): Verdict | null {
   // A policy leaves the change as it is, and refuses the whole apply.
   if (isBlocked || own.some(isPolicyError))
     return found({ ...compared, step: { ...step, change: 'blocked' } }, unexplainedDifferences(compared), own);
-  if (change === 'blocked' || has('unchecked')) return { unplanned: { stack, address, why: null } };
-  if (has('missing', 'not_managed', 'untracked') && change !== 'delete') return null;
+  if (change === 'blocked' || hasDrift(compared, 'unchecked')) return { unplanned: { stack, address, why: null } };
+  if (hasDrift(compared, 'missing', 'not_managed', 'untracked') && change !== 'delete') return null;
   return judgeWork(comparison, compared);
+}
+
+function hasDrift({ entries }: Compared, ...verdicts: readonly DriftEntry['drift'][]): boolean {
+  return entries.some(({ drift }) => verdicts.includes(drift));
+}
+
+/** It gets no cause if `drift` reports the resource as unread already. */
+function failedToPlan(compared: Compared, cause: Diagnostic | undefined): Verdict {
+  const { step, stack, filter } = compared;
+  const why = cause === undefined ? 'The resource could not be read.' : filter.sentence(causeText(cause));
+  return { unplanned: { stack, address: step.address, why: hasDrift(compared, 'unchecked') ? null : why } };
 }
 
 function judgeWork(comparison: Comparison, compared: Compared): Verdict | null {

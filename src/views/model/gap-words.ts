@@ -215,7 +215,7 @@ export function toldGaps(gaps: readonly Gap[]): readonly Gap[] {
   return gaps.filter((gap) => !isRoutineGap(gap));
 }
 
-/** What follows "Not checked:". Without `verbose` it leaves out the failures, which have their warnings. */
+/** The words after "Not checked:". Without `verbose` it leaves out the failures, which have their warnings. */
 export function notCheckedWords(gaps: readonly Gap[], verbose: boolean): readonly string[] {
   const told = toldGaps(gaps);
   if (verbose) return told.map((gap) => (gap.items ? escapeText(gap.items.join(', ')) : gapText(gap)));

@@ -206,7 +206,7 @@ export interface View {
   readonly labels?: ReadonlyMap<string, string>;
   /** About the whole run. */
   readonly diagnostics: readonly Diagnostic[];
-  /** What the run should have read, and could not. `failureTexts` has those to show. */
+  /** The warnings of the reads that have failed. `failureTexts` has those to show. */
   readonly failures?: readonly FailureWarning[];
   readonly summary: string | null;
   /** The worst findings: a page's headline. A long report begins with it, and a long text also ends with it. */

@@ -7,7 +7,7 @@ import {
   selectedForJob,
 } from '../../../core/documents/stack-selection.ts';
 import { closureOf } from '../../../core/graph.ts';
-import { type JsonObject, listAt, objectOf, textAt } from '../../../core/values/value.ts';
+import { type JsonObject, listAt, textAt } from '../../../core/values/value.ts';
 import { publishOutcome } from '../../../forge/apply-comment.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics } from '../../../library/exit-codes.ts';
 import { hasSeveralStacks } from '../../../library/flags.ts';
@@ -19,19 +19,18 @@ import { escapeText } from '../../../views/text.ts';
 import { type JobGroup, jobGroups } from '../init/job-groups.ts';
 import { flagsOfCommand, hasFlag, type Job } from './job-flags.ts';
 import { hasHalfCreated } from './missing-access.ts';
+import { diagnosticsIn } from './run-verb.ts';
 
 export interface JobEnd {
   readonly exit: ExitCode;
-  /** The codes of its errors, the causes first. */
+  /** The codes of its errors. */
   readonly codes: readonly string[];
   /** The apply's report. Empty if the job ended before it. */
   readonly report: JsonObject;
 }
 
 export function endOfReport(exit: ExitCode, report: JsonObject): JobEnd {
-  const errors = [report, ...listAt(report, 'steps').map(objectOf)]
-    .flatMap((part) => listAt(part, 'diagnostics').map(objectOf))
-    .filter(({ severity }) => severity === 'error');
+  const errors = diagnosticsIn(report).filter(({ severity }) => severity === 'error');
   return { exit, codes: errors.map((one) => textAt(one, 'code')), report };
 }
 

@@ -8,6 +8,7 @@ import { ACCESS_FILE } from '../../../playbook/config/pipeline-access.ts';
 import { escapeText } from '../../../views/text.ts';
 import { readsAccessFile, writtenBootstrap } from '../init/bootstrap-name.ts';
 import type { JobRequest } from './job-flags.ts';
+import { diagnosticsIn } from './run-verb.ts';
 
 const CANNOT_READ = "The apply would refuse this plan, because the job can't read all of its resources.";
 
@@ -46,8 +47,7 @@ export function uncheckedDeletes(plan: JsonObject): string | null {
 }
 
 function detailsOf(report: JsonObject, code: Code): readonly string[] {
-  return [report, ...listAt(report, 'steps')]
-    .flatMap((part) => listAt(objectOf(part), 'diagnostics').map(objectOf))
+  return diagnosticsIn(report)
     .filter((found) => underlyingCode(found) === code)
     .map((found) => textAt(found, 'detail'));
 }

@@ -7,13 +7,13 @@ import { renderMarkdown } from '../../../views/markdown/render.ts';
 import { endingTexts } from '../../../views/model/ending.ts';
 import { commentView, issueView } from '../../../views/model/watching/nightly-issue.ts';
 import type { NightReport } from '../../command.ts';
-import type { Job } from './job-flags.ts';
+import { hasFlag, type Job } from './job-flags.ts';
 import { isComplete, runVerb } from './run-verb.ts';
 
 export function drift(job: Job): Promise<ExitCode> {
   const words = job.words.filter((word) => word !== '--unapplied');
   const findsUnapplied = words.length < job.words.length;
-  if (findsUnapplied && words.some((word) => /^--from-terraform(=|$)/.test(word)))
+  if (findsUnapplied && hasFlag(words, '--from-terraform'))
     throw failure('USAGE', "--unapplied plans playbooks, and can't plan Terraform's states.", 'leave --unapplied out');
   return check(job, DRIFT, words.includes('--grants') ? words : ['--grants', ...words], findsUnapplied);
 }

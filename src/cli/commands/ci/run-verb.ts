@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { hintText } from '../../../core/command-hints.ts';
 import type { JobAccess } from '../../../core/job-sign-in.ts';
-import { type JsonObject, objectOf, omit, scalarText, textAt } from '../../../core/values/value.ts';
+import { type JsonObject, listAt, objectOf, omit, scalarText, textAt } from '../../../core/values/value.ts';
 import { jobIdentity } from '../../../forge/job-identity.ts';
 import type { ShownPlan } from '../../../forge/plan-comment.ts';
 import { HttpClient } from '../../../http/client.ts';
@@ -93,6 +93,11 @@ async function signIn(job: JobRequest, folder: string): Promise<JobAccess> {
   } finally {
     await http.close();
   }
+}
+
+/** The report's own diagnostics, and then those of its steps. */
+export function diagnosticsIn(report: JsonObject): readonly JsonObject[] {
+  return [report, ...listAt(report, 'steps')].flatMap((part) => listAt(objectOf(part), 'diagnostics').map(objectOf));
 }
 
 /** Stands for the report of a command that has none. */

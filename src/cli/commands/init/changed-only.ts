@@ -1,4 +1,4 @@
-// What `--changed-only` adds to a pipeline: the checkouts that the jobs compare, and the flags that name them.
+// The additions of `--changed-only` to a pipeline: the checkouts that the jobs compare, and the flags that name them.
 import { failure } from '../../../core/diagnostics.ts';
 import type { Answers } from './answers.ts';
 import { existingText } from './bootstrap-name.ts';

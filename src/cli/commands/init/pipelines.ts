@@ -34,7 +34,7 @@ export interface Pipeline {
   readonly settings: readonly string[];
   /** The next step that leads to that list. */
   readonly settingsStep: string;
-  /** What `--changed-only` adds to both. */
+  /** The additions of `--changed-only` to both. */
   readonly changedOnly: { readonly settings: readonly string[]; readonly step: readonly string[] };
   /** Where the bootstrap's output goes. */
   readonly variable: string;
