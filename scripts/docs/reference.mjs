@@ -20,7 +20,7 @@ export { keysByInput, keysOf, shortStep } from './src/providers/google/describe/
 export { showPattern } from './src/providers/google/tables/names.ts';
 export { ACTIONS as YANDEX_ACTIONS, ALL_KINDS as YANDEX_KINDS, kindName } from './src/providers/yandex/actions.ts';
 export { CHANGES as YANDEX_CHANGES } from './src/providers/yandex/inputs/change-modes.ts';
-export { explainYandex } from './src/providers/yandex/explain.ts';
+export { explainYandex } from './src/providers/yandex/describe/explain.ts';
 `;
 
 const USUAL_VERBS = { google: ['ensure', 'delete', 'describe', 'list'], yandex: ['ensure', 'delete', 'list', 'get'] };

@@ -3,12 +3,12 @@ import { stringify } from 'yaml';
 
 export const KIND_EXPORTS = `
 export { explain as explainGoogle } from './src/providers/google/describe/explain.ts';
-export { explainYandex } from './src/providers/yandex/explain.ts';
+export { explainYandex } from './src/providers/yandex/describe/explain.ts';
 export { fieldInWords, isResult, longEnum } from './src/views/human/explanation.ts';
 export { googleCatalogue } from './src/providers/google/catalogue.ts';
 export { yandexCatalogue } from './src/providers/yandex/catalogue.ts';
 export { googleDictionary } from './src/providers/google/terraform/explain/resource-types.ts';
-export { yandexDictionary } from './src/providers/yandex/import/terraform-explain.ts';
+export { yandexDictionary } from './src/providers/yandex/terraform/explain.ts';
 `;
 
 /** How many levels of an object's fields a page lists. `infra explain` has the deeper ones. */

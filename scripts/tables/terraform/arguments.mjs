@@ -12,7 +12,7 @@ import { folded, generatedResources, handwrittenResources } from './provider-sou
 const USAGE =
   'node scripts/tables/terraform/arguments.mjs <schema.json> <checkout of magic-modules> <checkout of terraform-provider-yandex>';
 const GOOGLE = new URL('../../../src/providers/google/terraform/arguments.json', import.meta.url);
-const YANDEX = new URL('../../../src/providers/yandex/import/terraform-arguments.json', import.meta.url);
+const YANDEX = new URL('../../../src/providers/yandex/terraform/arguments.json', import.meta.url);
 /** Every type has these, and neither is a value of the resource. */
 const OF_EVERY_TYPE = ['id', 'timeouts'];
 

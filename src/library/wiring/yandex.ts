@@ -6,8 +6,8 @@ import { readRecorder } from '../../playbook/files/read-recorder.ts';
 import { ConcurrencyLimit } from '../../providers/kit/concurrency-limit.ts';
 import { KeyedMutex } from '../../providers/kit/keyed-mutex.ts';
 import type { OpenedProvider, ProviderRequest } from '../../providers/lifecycle-provider.ts';
+import type { UserDataPlace } from '../../providers/yandex/machine/user-data-file.ts';
 import type { OpenYandexRequest } from '../../providers/yandex/open-provider.ts';
-import type { UserDataPlace } from '../../providers/yandex/user-data/file.ts';
 import type { ResolvedExecutable } from '../../providers/yandex/yc/executable.ts';
 import type { EmulatedYc } from '../emulators/yc.ts';
 import { claimOf, removeLeftCopies } from '../system/leftover-temp-files.ts';
@@ -18,15 +18,16 @@ export const yandex: CloudDefinition = {
   vocabulary: VOCABULARIES.yandex,
   catalogue: async () => (await import('../../providers/yandex/catalogue.ts')).yandexCatalogue,
   open: yandexCloud,
-  pipelineSignIn: async (request) => (await import('../../providers/yandex/job-sign-in.ts')).signInJob(request),
-  scopes: async () => (await import('../../providers/yandex/scopes.ts')).yandexScopes,
+  pipelineSignIn: async (request) =>
+    (await import('../../providers/yandex/pipeline/job-sign-in.ts')).signInJob(request),
+  scopes: async () => (await import('../../providers/yandex/watching/scopes.ts')).yandexScopes,
   policies: async () => (await import('../../providers/yandex/policies.ts')).yandexPolicies,
   prices: async () => (await import('../../providers/yandex/prices/catalogue.ts')).yandexPrices,
   hierarchy: async () => (await import('../../providers/yandex/locate-in-hierarchy.ts')).locateYandex,
   pipelineAccess: {
     homeKey: 'folder_id',
     lists: { grants: 'the roles, by folder and identity' },
-    derivation: async () => (await import('../../providers/yandex/pipeline-access.ts')).deriveAccess,
+    derivation: async () => (await import('../../providers/yandex/pipeline/pipeline-access.ts')).deriveAccess,
   },
   pipelineJobs: {
     logUrl: (bucket) => `s3://${bucket}/infra`,
@@ -47,22 +48,22 @@ export const yandex: CloudDefinition = {
     },
   },
   descriptions: {
-    explain: async (name) => (await import('../../providers/yandex/explain.ts')).explainYandex(name),
+    explain: async (name) => (await import('../../providers/yandex/describe/explain.ts')).explainYandex(name),
     commonKinds: async () => [(await yandex.descriptions.explain('yandex', null)).facts['kinds']].flat().map(String),
-    schema: async () => (await import('../../providers/yandex/json-schema.ts')).yandexSchema(),
+    schema: async () => (await import('../../providers/yandex/describe/json-schema.ts')).yandexSchema(),
   },
   terraform: {
-    dictionary: async () => (await import('../../providers/yandex/import/terraform-explain.ts')).yandexDictionary,
+    dictionary: async () => (await import('../../providers/yandex/terraform/explain.ts')).yandexDictionary,
     translator: async (request) =>
-      (await import('../../providers/yandex/import/terraform.ts')).yandexTranslator(request),
+      (await import('../../providers/yandex/terraform/translator.ts')).yandexTranslator(request),
     authorityFor: ({ auth, settings }, resources, folder) => {
       const id = folder ?? resources.map(({ values }) => textAt(values, 'folder_id')).find(Boolean) ?? '';
       return { auth, endpoint: null, settings: { ...settings, folder_id: id } };
     },
     records: async (states) => (await import('../../providers/yandex/terraform/records.ts')).yandexRecords(states),
     needsAllStates: true,
-    claims: async (state) => (await import('../../providers/yandex/import/terraform-claims.ts')).yandexClaims(state),
-    importTargets: async () => (await import('../../providers/yandex/import/import-targets.ts')).importTargetOf,
+    claims: async (state) => (await import('../../providers/yandex/terraform/claims.ts')).yandexClaims(state),
+    importTargets: async () => (await import('../../providers/yandex/terraform/import-targets.ts')).importTargetOf,
   },
 };
 
@@ -113,7 +114,7 @@ function yandexCloud(context: CloudContext): OpenedCloud {
     diagnose: async (probe) =>
       (await import('../../providers/yandex/doctor.ts')).diagnoseYandex(probe, requestOf(probe.request)),
     checkLocally: async (declaration) => {
-      const { machineFileProblems } = await import('../../providers/yandex/user-data/machine-files.ts');
+      const { machineFileProblems } = await import('../../providers/yandex/machine/machine-files.ts');
       const { fileProblems } = await import('../../providers/yandex/local-files.ts');
       // An untrusted playbook must not learn which files the caller has.
       const place = call.flags.untrusted ? null : userDataPlace(context);

@@ -27,24 +27,24 @@ import {
 import { fieldDangers, isJudged } from '../kit/dangers.ts';
 import { PLACEHOLDERS } from '../kit/placeholders.ts';
 import { ACTIONS, actionName, actionNamed, BASIC_KINDS, CHILD_KINDS, findKind, kindOf } from './actions.ts';
+import { checkGuardOffline, placesOf } from './checks/guard.ts';
+import { checkNames } from './checks/name-checks.ts';
 import { AT_REST, argvOfCommand, isChild } from './children/child.ts';
 import { childCommands } from './children/commands.ts';
 import { declaredParent, parentsOf } from './children/identity.ts';
 import { alternativesTo, peerIds, sendsUserData } from './define-kind.ts';
-import { emptyingWords } from './empty-before-delete.ts';
+import { emptyingWords } from './deletion/empty-before-delete.ts';
 import { accessOfGrant, grantsOf, scopeOf } from './grants.ts';
-import { checkGuardOffline, placesOf } from './guard.ts';
 import { isReservedLabel } from './inputs/labels.ts';
 import type { KindDefinition, Words } from './kind-types.ts';
 import { placeKeysUsedBy } from './link/drafts.ts';
 import { complete, defer, validateResolved } from './link/inputs-from-results.ts';
 import { link } from './link/link.ts';
 import { AUTO_DELETED, SPEC_LABEL } from './live-resource.ts';
-import { checkNames } from './name-checks.ts';
 import { NONCE_LABEL, ownerOf, ownerOfUrn, ownerOptions, ownershipLabels } from './ownership-labels.ts';
-import { specLabel, withSpec } from './spec.ts';
+import { specLabel, withSpec } from './read/spec.ts';
 import { resultShape } from './step-results.ts';
-import { uses } from './use-graph-facts.ts';
+import { uses } from './uses/use-graph-facts.ts';
 import { flagNotes } from './yc/added-flags.ts';
 import {
   asSent,

@@ -23,7 +23,7 @@ import { plainName } from './inputs/names.ts';
 import { watchedSettingsOf } from './inputs/watched-settings.ts';
 import type { Field, KindDefinition, KindSpec, KindTraits, LinkedStep } from './kind-types.ts';
 import type { Live } from './live-resource.ts';
-import { usedIdsIn } from './used-ids.ts';
+import { usedIdsIn } from './uses/used-ids.ts';
 import { type BaseRow, creationTimeOf, lastUseOf } from './yc/response-schemas.ts';
 
 /** The cloud can make these changes in place, so they never call for a replacement. */

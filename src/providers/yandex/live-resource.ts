@@ -61,7 +61,7 @@ export interface Live {
   readonly autoscaled?: readonly string[];
   /** The key of its current child, such as a secret's version. */
   readonly currentItem?: string | undefined;
-  /** The outline that `machine-metadata.ts` makes. It enters only the baseline. */
+  /** The outline that `machine/metadata.ts` makes. It enters only the baseline. */
   readonly metadata?: JsonObject | undefined;
   /** A node group's metadata without its SSH keys. It may hold secrets, and is only compared with a Terraform state. */
   readonly nodeMetadata?: Readonly<Record<string, string>>;

@@ -4,8 +4,8 @@ import type { JsonObject } from '../../core/values/value.ts';
 import type { CommandRunner, Program } from '../command-runner.ts';
 import { ConcurrencyLimit } from '../kit/concurrency-limit.ts';
 import type { InventoryProvider, LifecycleProvider } from '../lifecycle-provider.ts';
+import type { UserDataPlace } from './machine/user-data-file.ts';
 import { checkVersion, createYandexProvider, createYandexReader, type YandexOptions } from './provider.ts';
-import type { UserDataPlace } from './user-data/file.ts';
 import { type CommandTrees, readTrees } from './yc/command-versions.ts';
 import {
   fewReadsAtOnce,

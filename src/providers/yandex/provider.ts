@@ -14,19 +14,19 @@ import { declaredParent, parseChildId } from './children/identity.ts';
 import { findCreatedChild } from './children/observe.ts';
 import { writeChild } from './children/write.ts';
 import { withArticle } from './define-kind.ts';
-import { Search } from './find-resource.ts';
 import { isPerson } from './grants.ts';
 import { draftFolder } from './import/steps.ts';
 import { surveyNamed } from './import/survey-folder.ts';
 import type { KindDefinition } from './kind-types.ts';
 import type { Live } from './live-resource.ts';
-import { traceLostWrite, whyUndecided, withCompletion } from './lost-writes.ts';
-import { openSessionWithAhead } from './read-ahead.ts';
-import { readsOfStep } from './related-folders.ts';
+import type { UserDataPlace } from './machine/user-data-file.ts';
+import { Search } from './read/find-resource.ts';
+import { openSessionWithAhead } from './read/read-ahead.ts';
+import { readsOfStep } from './read/related-folders.ts';
 import { summaryOf } from './step-results.ts';
-import type { UserDataPlace } from './user-data/file.ts';
-import { yandexWatcher } from './watcher.ts';
+import { yandexWatcher } from './watching/watcher.ts';
 import { create } from './writes/create.ts';
+import { traceLostWrite, whyUndecided, withCompletion } from './writes/lost-writes.ts';
 import { remove } from './writes/remove.ts';
 import { revealSecrets } from './writes/secrets.ts';
 import { update } from './writes/update.ts';
@@ -77,7 +77,7 @@ export function createYandexReader(yc: YandexOptions): InventoryProvider {
     draftSteps: (request) => partial(() => draftFolder(yc, request)),
     watcher: yandexWatcher(yc, () => (latest ??= openReads(yc))),
     translateLive: (request) =>
-      discovery(async () => (await import('./import/terraform.ts')).liveTranslator(request, yc)),
+      discovery(async () => (await import('./terraform/translator.ts')).liveTranslator(request, yc)),
     close: () => Promise.resolve(),
   };
 }

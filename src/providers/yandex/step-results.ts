@@ -3,9 +3,9 @@
 import type { ResultShape } from '../../core/steps/result-shape.ts';
 import { REDACTED } from '../../core/values/redaction-marks.ts';
 import { mapMembers } from '../../core/values/value.ts';
-import { isCredential } from './credentials.ts';
 import type { KindDefinition } from './kind-types.ts';
 import type { Live } from './live-resource.ts';
+import { isCredential } from './read/credentials.ts';
 
 /** The value of `steps.<step>.resource`. */
 export function resourceOf(live: Live) {

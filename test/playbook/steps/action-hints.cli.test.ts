@@ -4,7 +4,7 @@ import type { Diagnostic } from '@stateless-infra/infra';
 import { expect, test } from 'vitest';
 import { explanationOf } from '../../../src/library/wiring/catalogues.ts';
 import { googleDictionary } from '../../../src/providers/google/terraform/explain/resource-types.ts';
-import { yandexDictionary } from '../../../src/providers/yandex/import/terraform-explain.ts';
+import { yandexDictionary } from '../../../src/providers/yandex/terraform/explain.ts';
 import { yamlText } from '../../support/cloud/playbooks.ts';
 import { infraInside } from '../../support/program/cli-host.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';

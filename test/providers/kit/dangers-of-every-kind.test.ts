@@ -12,8 +12,8 @@ import { Reads } from '../../../src/providers/google/read-kit/cached-reads.ts';
 import { type DangerRule, type DangerRules, fieldDangers } from '../../../src/providers/kit/dangers.ts';
 import { ALL_KINDS } from '../../../src/providers/yandex/actions.ts';
 import { yandexCatalogue } from '../../../src/providers/yandex/catalogue.ts';
-import { undeclaredOf } from '../../../src/providers/yandex/compare.ts';
 import { watchedSettingsOf } from '../../../src/providers/yandex/inputs/watched-settings.ts';
+import { undeclaredOf } from '../../../src/providers/yandex/read/compare.ts';
 
 /** The kinds without a dangerous field, by reason. */
 const HARMLESS: Readonly<Record<string, string>> = {

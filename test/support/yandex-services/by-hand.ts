@@ -4,10 +4,10 @@ import { baselineOf, changesSince, isAtOrBelow, omissionsOf } from '../../../src
 import { type Json, mapMembers } from '../../../src/core/values/value.ts';
 import { kindOf } from '../../../src/providers/yandex/actions.ts';
 import { yandexCatalogue } from '../../../src/providers/yandex/catalogue.ts';
-import { undeclaredOf } from '../../../src/providers/yandex/compare.ts';
 import { fieldKey } from '../../../src/providers/yandex/define-kind.ts';
 import { METADATA_ITEMS } from '../../../src/providers/yandex/inputs/machine-settings.ts';
-import { outlineOf } from '../../../src/providers/yandex/machine-metadata.ts';
+import { outlineOf } from '../../../src/providers/yandex/machine/metadata.ts';
+import { undeclaredOf } from '../../../src/providers/yandex/read/compare.ts';
 import type { YcCloud } from '../cloud/yandex.ts';
 
 export const LOG = '.infra/eventlog.jsonl';

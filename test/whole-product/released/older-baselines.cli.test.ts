@@ -7,7 +7,7 @@ import type { ProviderFact } from '../../../src/core/log/facts.ts';
 import { withUnrecordedFields } from '../../../src/eventlog/fold/older-baselines.ts';
 import { encodeRow } from '../../../src/eventlog/rows/encode.ts';
 import { yandexCatalogue } from '../../../src/providers/yandex/catalogue.ts';
-import { undeclaredOf } from '../../../src/providers/yandex/compare.ts';
+import { undeclaredOf } from '../../../src/providers/yandex/read/compare.ts';
 import { json, leftFolder } from './left-folder.ts';
 
 const STACK = ['--stack', 'yc-pr-12', '--emulator'];

@@ -4,7 +4,7 @@ import { CLOUD_KIND } from '../cloud-kind.ts';
 import { isId } from '../inputs/formats.ts';
 import type { KindDefinition, Parent } from '../kind-types.ts';
 import type { Item, Live } from '../live-resource.ts';
-import { readUsed } from '../related-folders.ts';
+import { readUsed } from '../read/related-folders.ts';
 import type { Reads } from '../yc/reads.ts';
 import { NO_FOLDER } from '../yc/settings.ts';
 import { isChild } from './child.ts';

@@ -5,7 +5,7 @@ import { kindOf } from '../actions.ts';
 import { type ChildKind, isChild } from '../children/child.ts';
 import { parentsOf } from '../children/identity.ts';
 import { type Live, RESOURCE_LABEL } from '../live-resource.ts';
-import { withCheckedMarks } from '../made-by-cloud.ts';
+import { withCheckedMarks } from '../read/made-by-cloud.ts';
 import { listAll, listOrCause, type Reads } from '../yc/reads.ts';
 import { findOtherKind, type OtherKind } from '../yc/undeclarable-kinds.ts';
 import { isDeclarable, type Listed, listMade, type OtherResource } from '../yc/undeclarable-reads.ts';

@@ -2,11 +2,11 @@ import { holdsHidden, REDACTED } from '../../../core/values/redaction-marks.ts';
 import { isMap, type Json, type JsonObject, listAt, mapMembers, omit, textAt } from '../../../core/values/value.ts';
 import { type InputField, type LinkProblem, readInput } from '../../kit/inputs.ts';
 import { kindOf } from '../actions.ts';
-import { withoutCredentials } from '../credentials.ts';
 import { checkValues, fieldKey, isUsual } from '../define-kind.ts';
 import type { KindDefinition } from '../kind-types.ts';
 import { type Live, SPEC_LABEL } from '../live-resource.ts';
-import { specDigest } from '../spec.ts';
+import { withoutCredentials } from '../read/credentials.ts';
+import { specDigest } from '../read/spec.ts';
 
 /** The input that declares a live resource, without its dependencies. */
 export interface ImportedInput {

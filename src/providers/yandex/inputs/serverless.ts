@@ -28,7 +28,7 @@ import {
 import { reference } from '../define-kind.ts';
 import type { Field, KindDefinition, Words } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
-import { usedIdsIn } from '../used-ids.ts';
+import { usedIdsIn } from '../uses/used-ids.ts';
 import { mapArgument, properties, quotableRule, repeated } from '../yc/flag-values.ts';
 import { id, int, listOf, seconds, word } from '../yc/response-schemas.ts';
 import { objectsAt, setField, sorted } from './fields.ts';

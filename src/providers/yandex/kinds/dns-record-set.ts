@@ -8,11 +8,11 @@ import { choiceField, numberField, problem, textField } from '../../kit/inputs.t
 import { stepDiagnostic } from '../../kit/linking.ts';
 import { defineChild } from '../children/child.ts';
 import { markerOf } from '../children/identity.ts';
-import { isCredential } from '../credentials.ts';
 import { isSameReference, reference } from '../define-kind.ts';
 import { setField, sorted, without } from '../inputs/fields.ts';
 import { domainRule, matches, quoted } from '../inputs/formats.ts';
 import type { ChildChange, ChildCommands, Inspected, Inspection, LinkedStep, Words } from '../kind-types.ts';
+import { isCredential } from '../read/credentials.ts';
 import { repeated } from '../yc/flag-values.ts';
 import { freeText, int, listOf, word } from '../yc/response-schemas.ts';
 import { dnsZone } from './dns-zone.ts';

@@ -17,9 +17,9 @@ import { checkValues } from '../define-kind.ts';
 import { isReservedLabel } from '../inputs/labels.ts';
 import type { KindDefinition } from '../kind-types.ts';
 import { SPEC_LABEL } from '../live-resource.ts';
+import { awaitsVariable, VARIABLES } from '../machine/file-variables.ts';
 import { ownerOf, ownershipLabels } from '../ownership-labels.ts';
-import { withSpec } from '../spec.ts';
-import { awaitsVariable, VARIABLES } from '../user-data/variables.ts';
+import { withSpec } from '../read/spec.ts';
 import { readWithUnchecked } from './unchecked.ts';
 
 function lateFields({ action, desired }: Declaration): readonly InputField[] {

@@ -26,7 +26,7 @@ import {
   stackPath,
   urnFor,
 } from '../ownership-labels.ts';
-import { withSpec } from '../spec.ts';
+import { withSpec } from '../read/spec.ts';
 import { checkResultForms } from './check-result-formats.ts';
 import { checkNeighbours, stepFinder } from './cross-step-checks.ts';
 import { circularPermissions } from './database-permission-cycles.ts';

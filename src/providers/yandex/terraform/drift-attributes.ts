@@ -2,8 +2,8 @@
 import { isJsonObject, type Json, type JsonObject, objectOf, textAt } from '../../../core/values/value.ts';
 import { type Argument, parseArguments } from '../../kit/terraform/arguments.ts';
 import { objectsIn } from '../../kit/terraform/json.ts';
-import PROVIDER from '../import/terraform-arguments.json' with { type: 'json' };
-import { blockOf, USUAL } from '../import/terraform-rows.ts';
+import PROVIDER from './arguments.json' with { type: 'json' };
+import { blockOf, USUAL } from './rows.ts';
 
 type Paths = Readonly<Record<string, string>>;
 

@@ -18,10 +18,10 @@ import { memberOrNull } from '../../kit/terraform/json.ts';
 import { allMarkedIn } from '../../kit/terraform/sensitive.ts';
 import { kindOf } from '../actions.ts';
 import { fieldKey, isUsual } from '../define-kind.ts';
-import type { Stored } from '../import/terraform-state.ts';
 import type { Field } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
 import { attributesOf, hasValue, lacks, storedCode, unknownAttributes } from './drift-attributes.ts';
+import type { Stored } from './state.ts';
 import { machineSettings, watchedFieldsOf } from './watched-fields.ts';
 
 /** A shorter text may be part of another one by chance. */

@@ -2,9 +2,9 @@
 import { type FindUndeclared, fingerprint, type Setting } from '../../../core/changes/baseline.ts';
 import { isHidden } from '../../../core/values/redaction-marks.ts';
 import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
-import { undeclaredOf } from '../compare.ts';
 import type { Live } from '../live-resource.ts';
-import { outlineOf } from '../machine-metadata.ts';
+import { outlineOf } from '../machine/metadata.ts';
+import { undeclaredOf } from '../read/compare.ts';
 
 export type Metadata = Readonly<Record<string, string>>;
 

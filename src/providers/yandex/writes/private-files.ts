@@ -10,7 +10,7 @@ import { fieldKey } from '../define-kind.ts';
 import { ANSWER_FILE, fileFlag } from '../inputs/fields.ts';
 import { COMPOSE_FLAG } from '../inputs/machine-settings.ts';
 import type { KindDefinition, Words } from '../kind-types.ts';
-import { privateCopy, type UserDataPlace } from '../user-data/file.ts';
+import { privateCopy, type UserDataPlace } from '../machine/user-data-file.ts';
 
 interface Sending {
   readonly definition: KindDefinition;

@@ -27,11 +27,10 @@ import { kindOf } from '../actions.ts';
 import type { KindDefinition, Words } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
 import { withFiles } from '../local-files.ts';
-import { mayBlock } from '../lost-writes.ts';
+import { COMPOSE, contentToSend } from '../machine/machine-files.ts';
+import type { YcWithFiles } from '../machine/user-data-file.ts';
 import { type Owner, ownerOf } from '../ownership-labels.ts';
-import { readsOfStep } from '../related-folders.ts';
-import type { YcWithFiles } from '../user-data/file.ts';
-import { COMPOSE, contentToSend } from '../user-data/machine-files.ts';
+import { readsOfStep } from '../read/related-folders.ts';
 import { asSent, lookupCommands } from '../yc/commands.ts';
 import {
   answerOf,
@@ -46,6 +45,7 @@ import { operationOf, readOperation } from '../yc/operations.ts';
 import { openReads, type Reads, runYc, withCloud } from '../yc/reads.ts';
 import { refusalOf, type YcRefusal } from '../yc/refusals.ts';
 import { oneDocument, operationInAnswer } from '../yc/response-schemas.ts';
+import { mayBlock } from './lost-writes.ts';
 import { runWithPrivateFile } from './private-files.ts';
 import { Pauses, type Sleep } from './waiting.ts';
 

@@ -24,7 +24,7 @@ import { isReservedLabel } from '../inputs/labels.ts';
 import type { CreateExtras, Field, KindDefinition, Words } from '../kind-types.ts';
 import { type Labels, RESOURCE_LABEL } from '../live-resource.ts';
 import { hasLabels, NONCE_LABEL, ownerOf, ownerOfUrn, ownershipLabels, STACK_LABELS } from '../ownership-labels.ts';
-import { specLabel } from '../spec.ts';
+import { specLabel } from '../read/spec.ts';
 import { listArgument, pairsArgument } from './flag-values.ts';
 import { lateFlags } from './flags-with-unknowns.ts';
 import { OPERATION_ID } from './response-schemas.ts';

@@ -11,7 +11,7 @@ import { isId } from '../inputs/formats.ts';
 import { plainName } from '../inputs/names.ts';
 import type { KindDefinition, Parent, Words } from '../kind-types.ts';
 import type { Item, Live } from '../live-resource.ts';
-import { usedIdsIn } from '../used-ids.ts';
+import { usedIdsIn } from '../uses/used-ids.ts';
 import { CLOUD, getWords, limitFlags, listWords, suffix } from './commands.ts';
 import {
   type Asked,

@@ -7,7 +7,7 @@ import { together } from '../../kit/reader-support.ts';
 import { isId } from '../inputs/formats.ts';
 import type { Words } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
-import { usedIdsIn } from '../used-ids.ts';
+import { usedIdsIn } from '../uses/used-ids.ts';
 import { isRefusal, OTHER_NOT_FOUND, YcError } from './errors.ts';
 import { nullIfGone, readDocument, requireFolder, type Yc } from './reads.ts';
 import { creationTimeOf, id, int, lastUseOf, word } from './response-schemas.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { explainYandex } from '../../../../src/providers/yandex/explain.ts';
+import { explainYandex } from '../../../../src/providers/yandex/describe/explain.ts';
 import { complaintsOf, emulatedFolder } from '../../../support/cloud/emulated-life.ts';
 import { yamlText } from '../../../support/cloud/playbooks.ts';
 import { infraInside } from '../../../support/program/cli-host.ts';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { ALL_KINDS, CHILD_KINDS, kindName } from '../../../../src/providers/yandex/actions.ts';
 import { fieldKey } from '../../../../src/providers/yandex/define-kind.ts';
-import { explainYandex } from '../../../../src/providers/yandex/explain.ts';
+import { explainYandex } from '../../../../src/providers/yandex/describe/explain.ts';
 import type { KindDefinition } from '../../../../src/providers/yandex/kind-types.ts';
 import { isUpdatable } from '../support/fields.ts';
 

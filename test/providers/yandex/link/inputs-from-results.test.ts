@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { unknownOf } from '../../../../src/core/values/value.ts';
 import { yandexCatalogue } from '../../../../src/providers/yandex/catalogue.ts';
-import { withSpec } from '../../../../src/providers/yandex/spec.ts';
+import { withSpec } from '../../../../src/providers/yandex/read/spec.ts';
 import { declared, gateway, instance, linked, network } from '../support/steps.ts';
 
 describe("an input from another step's result", () => {

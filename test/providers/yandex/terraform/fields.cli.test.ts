@@ -8,9 +8,9 @@ import { type Argument, parseArguments, sampleOf } from '../../../../src/provide
 import { readDocument } from '../../../../src/providers/kit/terraform/document.ts';
 import { ALL_KINDS, kindOf } from '../../../../src/providers/yandex/actions.ts';
 import { fieldKey } from '../../../../src/providers/yandex/define-kind.ts';
-import ARGUMENTS from '../../../../src/providers/yandex/import/terraform-arguments.json' with { type: 'json' };
-import { kindOfType, storedIn } from '../../../../src/providers/yandex/import/terraform-state.ts';
 import { METADATA_ITEMS } from '../../../../src/providers/yandex/inputs/machine-settings.ts';
+import ARGUMENTS from '../../../../src/providers/yandex/terraform/arguments.json' with { type: 'json' };
+import { kindOfType, storedIn } from '../../../../src/providers/yandex/terraform/state.ts';
 import { FOLDER, type YcCloud } from '../../../support/cloud/yandex.ts';
 import {
   EVERYTHING,

@@ -5,7 +5,7 @@ import { accepted, mapField } from '../../../../src/providers/kit/inputs.ts';
 import { PLACEHOLDERS } from '../../../../src/providers/kit/placeholders.ts';
 import { ANSWER_FILE } from '../../../../src/providers/yandex/inputs/fields.ts';
 import type { KindDefinition, Words } from '../../../../src/providers/yandex/kind-types.ts';
-import type { UserDataPlace } from '../../../../src/providers/yandex/user-data/file.ts';
+import type { UserDataPlace } from '../../../../src/providers/yandex/machine/user-data-file.ts';
 import { runWithPrivateFile } from '../../../../src/providers/yandex/writes/private-files.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { kindOf, LISTED_KINDS } from '../../../../src/providers/yandex/actions.ts';
 import { canUse } from '../../../../src/providers/yandex/define-kind.ts';
 import type { KindDefinition } from '../../../../src/providers/yandex/kind-types.ts';
-import { USES, usedIdsIn } from '../../../../src/providers/yandex/used-ids.ts';
+import { USES, usedIdsIn } from '../../../../src/providers/yandex/uses/used-ids.ts';
 import { beforeFlags } from '../../../../src/providers/yandex/yc/errors.ts';
 import { messageOf } from './support/commands.ts';
 import { messageNamed, type ProtoType } from './support/messages.ts';

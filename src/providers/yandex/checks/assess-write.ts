@@ -1,0 +1,81 @@
+// The obstacles and losses that a write would meet. children/assess-write.ts does the same for a resource without labels.
+
+import type { Change } from '../../../core/changes/change.ts';
+import { type Diagnostic, diagnosticsOf } from '../../../core/diagnostics.ts';
+import type { PresentObservation } from '../../../core/steps/action-spec.ts';
+import { failureOf, readinessErrors } from '../../../core/steps/readiness.ts';
+import { type Assessment, bySeverity } from '../../../core/steps/write-assessment.ts';
+import { objectOf, textAt } from '../../../core/values/value.ts';
+import type { Target } from '../../read-records.ts';
+import { kindOf } from '../actions.ts';
+import { deletionBlockers, heldWarnings, logWriterWarnings } from '../deletion/delete-obstacles.ts';
+import { furtherUsers } from '../deletion/users-outside-run.ts';
+import type { KindDefinition } from '../kind-types.ts';
+import type { Live } from '../live-resource.ts';
+import { Search } from '../read/find-resource.ts';
+import { readinessOf } from '../read/readiness.ts';
+import { listInStack } from '../read/related-folders.ts';
+import type { Reads } from '../yc/reads.ts';
+import { checkLiveNeighbours } from './check-live-references.ts';
+import { effectsOfUpdate } from './edit-effects.ts';
+import { readClaims } from './exclusive-uses.ts';
+import { lostGrants } from './lost-grants.ts';
+import { triggersLeftBehind } from './tagged-versions.ts';
+
+/** The resource that the create `replaces` is deleted first, so it is no obstacle. */
+export async function assessCreate(
+  replaces: PresentObservation | null,
+  target: Target,
+  reads: Reads,
+): Promise<Assessment> {
+  const { createNotes } = kindOf(target.declaration.action.resourceType);
+  const search = new Search(reads, target);
+  const old = replaces && { id: replaces.id ?? '', name: textAt(objectOf(replaces.resource), 'name') };
+  // For any other create, the search has shown that the name is free.
+  const namesakes = old === null ? [] : await search.renameBlockers(old);
+  const { blocker, exclusiveUses } = (await readClaims(target, null, reads, old?.id)) ?? {};
+  const found = (await search.createBlocker(old?.id ?? null)) ?? blocker ?? (await misfit(null, target, reads));
+  const { obstacles, warnings } = bySeverity(found === null ? [] : [found]);
+  return {
+    obstacles: [...namesakes, ...obstacles],
+    warnings: [...(createNotes?.(target, replaces) ?? []), ...warnings],
+    exclusiveUses,
+  };
+}
+
+export async function assessUpdate(live: Live, change: Change, target: Target, reads: Reads): Promise<Assessment> {
+  const { blocker, exclusiveUses } = (await readClaims(target, live, reads)) ?? {};
+  const namesakes = await new Search(reads, target).renameBlockers(live).catch(diagnosticsOf);
+  const found = blocker ?? (await misfit(live, target, reads));
+  const { obstacles, warnings } = bySeverity(found === null ? [] : [found]);
+  const ofStatus = readinessErrors(failureOf({ readiness: readinessOf(live) }));
+  const effects = [...effectsOfUpdate(live, change), ...(await triggersLeftBehind(live, change, target, reads))];
+  return { obstacles: [...namesakes, ...obstacles, ...ofStatus], warnings: [...effects, ...warnings], exclusiveUses };
+}
+
+export async function assessDelete(live: Live, target: Target, reads: Reads): Promise<Assessment> {
+  const definition = kindOf(live.kind);
+  const blockers = await deletionBlockers(live, target, reads).catch(diagnosticsOf);
+  const held = await heldWarnings(live, target, reads);
+  // Among the obstacles, so that the planner drops the writers that it deletes first.
+  const writers = await logWriterWarnings(live, target, reads);
+  const further = await furtherUsers(live, [live.id], target, reads);
+  const grants = await lostGrants(live, target, reads);
+  const notes = definition.deleteNotes?.(live, target.declaration.replacedBy?.desired) ?? [];
+  const lostParts = definition.lostParts?.(live) ?? [];
+  return {
+    obstacles: [...blockers, ...further.obstacles, ...writers],
+    warnings: [...further.warnings, ...held, ...notes, ...grants],
+    ...(lostParts.length > 0 && { lostParts }),
+  };
+}
+
+/** Why the step's values don't fit other live resources. If those can't be read, the cloud itself still refuses. */
+async function misfit(live: Live | null, target: Target, reads: Reads): Promise<Diagnostic | null> {
+  const { obstacle } = kindOf(target.declaration.action.resourceType);
+  const listOf = (kind: KindDefinition) => listInStack(kind, reads, target);
+  return (
+    (await obstacle?.(target, live, listOf).catch(() => null)) ??
+    (await checkLiveNeighbours(target, live, listOf).catch(() => null))
+  );
+}

@@ -1,0 +1,60 @@
+import type { Diagnostic } from '../../../core/diagnostics.ts';
+import { type LostGrant, phrase } from '../../../core/steps/reason-phrases.ts';
+import { displayObject, textAt } from '../../../core/values/value.ts';
+import { grantsLost } from '../../kit/lost-grants.ts';
+import { discovery, together } from '../../kit/reader-support.ts';
+import type { Target } from '../../read-records.ts';
+import { kindOf } from '../actions.ts';
+import { childId, parentsOf } from '../children/identity.ts';
+import { subjectOf } from '../grants.ts';
+import type { Parent } from '../kind-types.ts';
+import type { Live } from '../live-resource.ts';
+import { grantKind } from '../watching/uncovered-grants.ts';
+import type { Reads } from '../yc/reads.ts';
+
+type LiveGrant = LostGrant & { readonly id: string };
+
+const HINT = 'To keep a grant, declare it in a step of this plan.';
+
+/**
+ * Warns of the grants that end with a replaced resource, and that no step of the plan makes again. The warning is soft,
+ * because released plans lack it.
+ */
+export async function lostGrants(live: Live, target: Target, reads: Reads): Promise<readonly Diagnostic[]> {
+  if (target.declaration.replacedBy === undefined) return [];
+  const read = await discovery(() => grantsEndingWith(live, reads));
+  if (read.kind === 'failed') return [soft(grantsLost(phrase('grants_unread', read.why.code)))];
+  const lost = read.found.filter((grant) => !isMadeAgain(grant, target));
+  return lost.length === 0 ? [] : [soft(grantsLost(phrase('grants_lost', lost), HINT))];
+}
+
+/** The grants on the resource, and an account's own roles on its folder. No command lists its roles elsewhere. */
+async function grantsEndingWith(live: Live, reads: Reads): Promise<readonly LiveGrant[]> {
+  const grantsOn = async (isPlace: (place: Omit<Parent, 'id'>) => boolean, id: string) => {
+    const place = parentsOf(grantKind()).find(isPlace);
+    if (place === undefined) return [];
+    const parent = { ...place, id };
+    return (await reads.items(grantKind(), parent)).map(({ key, fields }) => ({
+      id: childId(parent, key),
+      role: textAt(fields, 'role'),
+      member: textAt(fields, 'subject'),
+      hasCondition: false,
+    }));
+  };
+  const [own, ofFolder] = await together([
+    grantsOn(({ kind }) => kind.kind === live.kind, live.id),
+    kindOf(live.kind).isAccount ? grantsOn(({ field }) => field === 'folder_id', live.folderId) : Promise.resolve([]),
+  ]);
+  return [...own, ...ofFolder.filter(({ member }) => member === `serviceAccount:${live.id}`)];
+}
+
+/** A step's account is not known yet if another step gives it. Then the log tells whether the grant is that step's. */
+function isMadeAgain({ id, role, member }: LiveGrant, { declaration, peers = [], urnsOf }: Target): boolean {
+  const alike = declaration.replacedBy?.grants.filter((desired) => desired['role'] === role) ?? [];
+  return (
+    alike.some((desired) => subjectOf(displayObject(desired)) === member) ||
+    peers.some(({ urn, desired }) => alike.includes(desired) && urnsOf?.(id).includes(urn ?? ''))
+  );
+}
+
+const soft = (warning: Diagnostic): Diagnostic => ({ ...warning, inDigest: { ...warning.inDigest, isSoft: true } });

@@ -1,0 +1,42 @@
+// The users of a deleted resource among the kinds that no step can declare, such as a snapshot of a key.
+
+import { sentence } from '../../../core/command-hints.ts';
+import { type Diagnostic, shortList } from '../../../core/diagnostics.ts';
+import { once } from '../../../core/values/value.ts';
+import { discovery } from '../../kit/reader-support.ts';
+import { kindOf } from '../actions.ts';
+import { ANSWERED_FOR_BY, UNDECLARABLE_USERS } from '../uses/used-ids.ts';
+import { listAll, type Reads, type Yc } from '../yc/reads.ts';
+import { OTHER_KINDS, type OtherKind } from '../yc/undeclarable-kinds.ts';
+import { listOther, type OtherResource } from '../yc/undeclarable-reads.ts';
+import { type Used, usedBy, usersUnknown } from './delete-obstacles.ts';
+
+/** An error for each user, and one warning for each folder with lists that failed. A log group's writer only warns. */
+export async function undeclarableUsers(used: Used, folders: readonly Reads[]): Promise<readonly Diagnostic[]> {
+  const kinds = OTHER_KINDS.filter(({ kind }) => UNDECLARABLE_USERS[used.kind]?.includes(kind));
+  const severity = kindOf(used.kind).logWriters === undefined ? 'error' : 'warning';
+  const searches = folders.map(async (reads): Promise<readonly Diagnostic[]> => {
+    const lists = await Promise.all(kinds.map((kind) => discovery(() => usersAmong(kind, used, reads))));
+    const users = lists.flatMap((list) => (list.kind === 'failed' ? [] : list.found));
+    const found = users.map((user): Diagnostic => ({ ...usedBy(user, used), severity }));
+    const [why] = lists.flatMap((list) => (list.kind === 'failed' ? list.why : []));
+    if (why === undefined) return found;
+    const [, ...further] = kinds.filter((_, at) => lists[at]?.kind === 'failed').map(({ plural }) => plural);
+    const detail = further.length === 0 ? why.detail : sentence`${why.detail} Nor can it list ${shortList(further)}.`;
+    return [...found, usersUnknown(used, reads, { ...why, detail, severity: 'warning' })];
+  });
+  return (await Promise.all(searches)).flat();
+}
+
+/** The reads of each phase and folder have a `Yc` of their own, so the deletes of one plan share their lists. */
+const LISTS = new WeakMap<Yc, (kind: OtherKind) => Promise<readonly OtherResource[]>>();
+
+async function usersAmong(kind: OtherKind, used: Used, reads: Reads): Promise<readonly OtherResource[]> {
+  const list = LISTS.get(reads.yc) ?? once((one: OtherKind) => listOther(reads.yc, one));
+  LISTS.set(reads.yc, list);
+  const users = (await list(kind)).filter(({ uses }) => uses.includes(used.id));
+  const maker = ANSWERED_FOR_BY[kind.kind];
+  if (users.length === 0 || maker === undefined) return users;
+  const made = (await listAll(reads, [kindOf(maker)])).flatMap(({ partIds = [] }) => partIds);
+  return users.filter(({ id }) => !made.includes(id));
+}

@@ -1,0 +1,373 @@
+// Compares a live resource with its step.
+
+import { type FindUndeclared, isEmptyMark } from '../../../core/changes/baseline.ts';
+import type { Diff } from '../../../core/changes/change.ts';
+import { droppedKeys } from '../../../core/changes/diff.ts';
+import { USED_AT_CREATION } from '../../../core/changes/edits-since-apply.ts';
+import type { Omission } from '../../../core/changes/ignored-by-drift.ts';
+import { listedLateFields } from '../../../core/changes/late-fields.ts';
+import { type Diagnostic, diagnostic, isError } from '../../../core/diagnostics.ts';
+import { isHeldBack } from '../../../core/secrets/credential-texts.ts';
+import { withoutOption } from '../../../core/secrets/env-and-header-values.ts';
+import type { Rendered } from '../../../core/secrets/secret.ts';
+import { hideLike } from '../../../core/secrets/secret-keys.ts';
+import type { PresentObservation } from '../../../core/steps/action-spec.ts';
+import { type Keys, mapLeaves, memberAt } from '../../../core/value-paths.ts';
+import { isHidden, OTHER_SECRET, REDACTED } from '../../../core/values/redaction-marks.ts';
+import {
+  display,
+  displayObject,
+  isUnknown,
+  type Json,
+  type JsonObject,
+  jsonEquals,
+  mapAt,
+  objectOf,
+  omit,
+  type ValueObject,
+} from '../../../core/values/value.ts';
+import { changeOfFields, undeclaredAmong } from '../../kit/build-change.ts';
+import type { Target } from '../../read-records.ts';
+import { kindOf } from '../actions.ts';
+import { fieldKey, isUsual, usualAt } from '../define-kind.ts';
+import { isReservedLabel, unsendableLabels } from '../inputs/labels.ts';
+import { declaredItems, METADATA_ITEMS } from '../inputs/machine-settings.ts';
+import type { Field } from '../kind-types.ts';
+import { type Live, SPEC_LABEL } from '../live-resource.ts';
+import { COMPOSE_OFFSETS, VARIABLES } from '../machine/file-variables.ts';
+import { CHANGE_KEY, LOGIN_INPUTS, losesKey, NEEDS_NEW_DISK, REVOKE_KEY } from '../machine/logins.ts';
+import { withKeyRing } from '../machine/metadata.ts';
+import { managedLabels, NONCE_LABEL } from '../ownership-labels.ts';
+import { undoOf } from '../watching/undo-drift.ts';
+import { withoutCredentials } from './credentials.ts';
+import { specDigest, specOf } from './spec.ts';
+
+/** The number of loop positions to try for a digest that was made before the elements had keys. */
+const POSITIONS = 100;
+
+type Compared = Pick<Target, 'declaration' | 'desired' | 'recorded' | 'interrupted' | 'history' | 'mayShow'> & {
+  /** The plan knew the digest, so `recorded` has the live label only if the hidden inputs are unchanged. */
+  readonly isPlanned?: boolean;
+};
+
+/** The fields of a live resource and its change, with warnings about what no diff can show. */
+export function compare(
+  live: Live,
+  target: Compared,
+): Pick<
+  PresentObservation,
+  'actual' | 'change' | 'warnings' | 'restart' | 'undeclared' | 'asRecorded' | 'unsentFields' | 'successorNeeds'
+> {
+  const { declaration, desired } = target;
+  const { fields, noun, hidden, hiddenNoun } = kindOf(live.kind);
+  const unset = fields.filter((field) => field.onlyIfSet && !(fieldKey(field) in desired)).map(fieldKey);
+  const state = hiddenState(live, target);
+  // The live label is left as it is, so that later plans can still warn.
+  const keepsLabel = (state === 'changed' || state === 'undeclared') && specOf(desired) !== '';
+  const known = [displayObject(desired), target.recorded ?? null];
+  const actual = {
+    ...withoutCredentials({ ...omit(spelledAsDeclared(live, desired), unset), ...narrowed(live, desired) }, known),
+    ...concealed(live, target),
+    labels: comparedLabels(live, target),
+  };
+  const labels = keepsLabel ? { ...actual.labels, [SPEC_LABEL]: specOf(desired) } : actual.labels;
+  const outgrown = outgrownSizes(live, desired);
+  const normalized = { ...actual, ...outgrown, labels };
+  const adopted = asAdopted(target, actual);
+  const change = adopted?.change ?? changeOfFields({ declaration, desired }, actual, normalized);
+  const hiddenFields = state === 'changed' ? hidden.filter((key) => key in desired) : [];
+  const restart = restartOf(live, target, Object.keys(change.diff));
+  const notes = updateNotesOf(live, desired, Object.keys(change.diff));
+  const refusal = change.refusals[0] ?? refusalOf(fields, change.diff) ?? notes.find(isError);
+  const isOfRestart = (key: string) => fields.some((field) => field.change === 'restart' && fieldKey(field) === key);
+  const warnings: string[] = [];
+  if (state === 'assumed')
+    warnings.push(`yc does not show the ${hiddenNoun} of this ${noun}; it is taken to be as declared.`);
+  const staysStopped = restart === 'interrupted' ? '' : ' infra does not start a resource that somebody has stopped.';
+  if (['STOPPED', 'STOPPING'].includes(live.status)) warnings.push(`Its status is ${live.status}.${staysStopped}`);
+  return {
+    actual,
+    undeclared: undeclaredOf(live),
+    change: {
+      ...change,
+      fixed: [...hiddenFields, ...change.fixed],
+      refusals: refusal === undefined ? [] : [refusal],
+      ...(change.fixed.length > 0 && change.fixed.every(isOfRestart) && { needsOnlyRestart: true }),
+      since: (applied) => ({ diff: compare(live, { ...target, desired: withLiveDigest(applied, live) }).change.diff }),
+    },
+    warnings: [
+      ...warnings.map((detail) => diagnostic('UNSUPPORTED', detail, { severity: 'warning' })),
+      ...(state === 'changed' ? [awaitsReplacement(live, target)] : []),
+      ...live.warnings,
+      ...Object.keys(outgrown).map((key) =>
+        diagnostic('FIELD_MOVED', `Autoscaling has raised ${key} to ${live.fields[key]}, and infra keeps that.`),
+      ),
+      ...notes.filter((note) => !isError(note)),
+      ...(restart === 'needed' ? [restartWarning(live, desired)] : []),
+    ],
+    ...(restart === null ? {} : { restart }),
+    ...(kindOf(live.kind).isMachine && { unsentFields: unsentOfMachine(target), successorNeeds: NEEDS_NEW_DISK }),
+    ...(adopted && { asRecorded: adopted.recorded }),
+  };
+}
+
+/** An adoption leaves the digest of the former inputs on the resource, so another digest is nobody's change. */
+function withLiveDigest(applied: JsonObject, { labels }: Live): JsonObject {
+  const digest = labels[SPEC_LABEL];
+  return digest === undefined
+    ? applied
+    : { ...applied, labels: { ...objectOf(applied['labels']), [SPEC_LABEL]: digest } };
+}
+
+const KEEP_OR_REPLACE = { hint: 'Keep the live value.', replacement: { lead: 'Or' } };
+
+/** A file's version stands for its variables. `awaitsReplacement` has the remedy for a removed key. */
+function unsentOfMachine({ recorded, desired }: Compared) {
+  const logins = losesKey(objectOf(recorded), desired) ? LOGIN_INPUTS : [];
+  const kept = logins.map((key) => [key, { ...USED_AT_CREATION, remedy: 'The old key still works.' }] as const);
+  return { [VARIABLES]: null, [COMPOSE_OFFSETS]: null, ...Object.fromEntries(kept) };
+}
+
+function awaitsReplacement({ kind }: Live, { recorded, desired }: Compared): Diagnostic {
+  const { noun, hidden, hiddenNoun, isMachine } = kindOf(kind);
+  const detail = `This ${noun} was created with another ${hiddenNoun}. The declared one takes effect on a new ${noun} only.`;
+  if (!isMachine) return diagnostic('ACTION_NEEDED', detail, KEEP_OR_REPLACE);
+  if (losesKey(objectOf(recorded), desired)) return diagnostic('ACTION_NEEDED', detail, { hint: REVOKE_KEY });
+  const applied = objectOf(recorded);
+  // The user data may have lost a key.
+  if (hidden.some((key) => !jsonEquals(applied[key], desired[key])))
+    return diagnostic('ACTION_NEEDED', `${detail} ${REVOKE_KEY}`, KEEP_OR_REPLACE);
+  // An apply has recorded the edit, which may have removed a key.
+  const forUserData = desired['user_data_sha256'] != null && { replacement: { lead: 'For new user data alone,' } };
+  return diagnostic('ACTION_NEEDED', detail, { hint: CHANGE_KEY, ...forUserData });
+}
+
+/** The declared sizes that the cloud's autoscaling has left behind. Such a size is only the least one. */
+function outgrownSizes({ fields, autoscaled = [] }: Live, desired: ValueObject): JsonObject {
+  const sizes = autoscaled.map((key) => [key, Number(display(desired[key] ?? null))] as const);
+  return Object.fromEntries(sizes.filter(([key, size]) => key in desired && size < Number(fields[key])));
+}
+
+function updateNotesOf(live: Live, desired: ValueObject, changed: readonly string[]): readonly Diagnostic[] {
+  const { fields, updateNotes } = kindOf(live.kind);
+  const changes = (change: Field['change']) =>
+    fields.some((field) => field.change === change && changed.includes(fieldKey(field)));
+  const ofLabels = changed.includes('labels') ? unsendableLabels(live.labels, desired) : [];
+  return [...ofLabels, ...(updateNotes?.({ live, desired, changed, changes }) ?? [])];
+}
+
+/**
+ * An adoption writes nothing to the cloud, so `infra-spec` keeps the digest of the former inputs. That is no change
+ * while the step, the log and the resource agree on everything else.
+ */
+function asAdopted(target: Compared, actual: JsonObject) {
+  const { declaration, desired } = target;
+  const recorded = objectOf(target.recorded);
+  const isOutdated = specOf(recorded) !== '' && specOf(desired) !== '' && specOf(recorded) !== specOf(desired);
+  if (!isOutdated || !hasBaseline(target)) return null;
+  const relabelled = { ...desired, labels: { ...mapAt(desired, 'labels'), [SPEC_LABEL]: specOf(recorded) } };
+  // A step that declares an empty string, such as a description, may have no such field.
+  const blanks = Object.keys(recorded).filter((key) => recorded[key] === '' && !(key in desired));
+  if (!jsonEquals(relabelled, omit(recorded, blanks))) return null;
+  const change = changeOfFields({ declaration, desired: relabelled }, actual);
+  return change.kind === 'none' ? { change, recorded } : null;
+}
+
+/** An older fact has no baseline. A plan that was stored then goes by the label alone, and must still apply. */
+function hasBaseline({ history }: Compared): boolean {
+  return history?.memory?.baseline !== undefined;
+}
+
+/** For the baseline: the fields that a step can set, the other settings, other people's labels, and a machine's metadata. */
+export function undeclaredOf(
+  live: Pick<
+    Live,
+    'kind' | 'fields' | 'labels' | 'otherSettings' | 'watchedSettings' | 'metadata' | 'isMetadataPresumed'
+  >,
+  watched?: (desired: JsonObject) => JsonObject,
+): FindUndeclared {
+  const { kind, fields, labels, metadata, watchedSettings = {} } = live;
+  const late = listedLateFields('yandex', kind);
+  return (desired) => {
+    const all = kindOf(kind).fields;
+    // A list of ids shows the same as the field of one id, so only one of them is watched.
+    const listed = all.filter(({ input }) => input.key in objectOf(desired)).map(({ isListOf }) => isListOf);
+    const settable = all.filter(
+      (field) =>
+        field.change !== null &&
+        field.isListOf === undefined &&
+        fieldKey(field) in fields &&
+        !(fieldKey(field) in METADATA_ITEMS) &&
+        !listed.includes(fieldKey(field)),
+    );
+    const values = settable.map((field) => {
+      const value = isUsual(field, fields) ? null : (fields[fieldKey(field)] ?? null);
+      return [fieldKey(field), mayBeSecret(field, value) ? mapLeaves(value, () => REDACTED) : value];
+    });
+    const foreign = omit(labels, Object.keys(labels).filter(isReservedLabel));
+    const choices = settable.filter(({ input }) => input.isChoice).map(fieldKey);
+    const keyed = settable.filter(({ comparesDeclaredKeys }) => comparesDeclaredKeys).map(fieldKey);
+    const others = {
+      ...live.otherSettings,
+      ...watchedSettings,
+      labels: foreign,
+      ...(metadata && { metadata }),
+      ...watched?.(objectOf(desired)),
+    };
+    const watchedFields = withoutCredentials({ ...Object.fromEntries(values), ...others });
+    const fieldAt = (key?: string) => settable.find((field) => fieldKey(field) === key);
+    const defaultAt = ([key = '', ...inner]: Keys) => (key in others ? null : usualAt(fieldAt(key), inner));
+    const items = Object.fromEntries(declaredItems(objectOf(desired)).map((item) => [item, true]));
+    const find = undeclaredAmong(watchedFields, choices, [...keyed, 'metadata'], defaultAt);
+    return {
+      ...withKeyRing(find({ ...objectOf(desired), metadata: items })),
+      lateFields: Object.keys(watchedFields).filter((key) => late.includes(key)),
+      withoutInput: Object.keys(watchedSettings),
+      onUnlessSet: settable.filter(({ isOnUnlessSet }) => isOnUnlessSet).map(fieldKey),
+      differsFromUnset: (keys) => !isEmptyMark(defaultAt(keys) ?? null),
+      undo: undoOf(all, watchedFields),
+      omitted: unwatchedParts(live, objectOf(desired)),
+      ...(live.isMetadataPresumed && { presumed: ['metadata'] }),
+    };
+  };
+}
+
+/** An empty string stands for a field that is not set. */
+function mayBeSecret({ mayHoldSecrets, secret }: Field, value: Json | undefined): boolean {
+  return (mayHoldSecrets === true || secret !== undefined) && value !== '';
+}
+
+function unwatchedParts({ kind }: Pick<Live, 'kind'>, desired: JsonObject): readonly Omission[] {
+  const assigned = kindOf(kind).assignedInputs?.(desired) ?? [];
+  return assigned.map((path) => ({ reason: 'assigned_values', path }));
+}
+
+/** These fields are not marked `fixed`, so that no plan suggests a replacement where another value will do. */
+function refusalOf(fields: readonly Field[], diff: Diff): Diagnostic | null {
+  const reasons = fields.flatMap((field) => {
+    const sides = diff[fieldKey(field)];
+    const why = sides && field.refusal?.(sides.desired, sides.actual);
+    return why ? { field, text: `${fieldKey(field)} ${why}.` } : [];
+  });
+  if (reasons.length === 0) return null;
+  const ways = reasons.some(({ field }) => field.isReplacedIfRefused) ? KEEP_OR_REPLACE : {};
+  return diagnostic('UNSUPPORTED', reasons.map(({ text }) => text).join(' '), ways);
+}
+
+/** The live fields, with the declared form of each value that the cloud has normalised. */
+export function spelledAsDeclared({ kind, fields, folderId }: Live, desired: ValueObject): JsonObject {
+  const respelled = kindOf(kind).fields.flatMap((field) => {
+    const [key, { asDeclared }] = [fieldKey(field), field];
+    const live = fields[key];
+    if (asDeclared === undefined || live === undefined) return [];
+    return [[key, asDeclared(live, display(desired[key] ?? null), folderId)] as const];
+  });
+  return { ...fields, ...Object.fromEntries(respelled) };
+}
+
+/** The live maps of which only the declared keys are compared, cut down to those keys. */
+function narrowed({ kind, fields }: Live, desired: ValueObject): JsonObject {
+  const keys = kindOf(kind)
+    .fields.filter((field) => field.comparesDeclaredKeys && fieldKey(field) in desired)
+    .map(fieldKey);
+  const declaredPart = (key: string) =>
+    Object.fromEntries(Object.entries(objectOf(fields[key])).filter(([name]) => name in mapAt(desired, key)));
+  return Object.fromEntries(keys.map((key) => [key, declaredPart(key)]));
+}
+
+/** infra's own labels without the nonce, and those that the step declares or has just dropped. */
+function comparedLabels({ labels }: Live, { declaration, desired }: Compared): JsonObject {
+  // An unknown map may turn out to have any key, and the read before the write must show the same keys as the plan's.
+  const wanted = isUnknown(declaration.desired['labels']) ? omit(labels, [NONCE_LABEL]) : mapAt(desired, 'labels');
+  const keys = [...Object.keys(wanted), ...droppedKeys(declaration.fields, 'labels')];
+  return {
+    ...managedLabels(labels),
+    ...Object.fromEntries(Object.entries(labels).filter(([key]) => keys.includes(key))),
+  };
+}
+
+/** The fields that may hold secrets, with every value hidden that the step neither declares nor has last applied. */
+function concealed({ kind, fields }: Live, { desired, recorded, mayShow }: Compared): JsonObject {
+  const keys = kindOf(kind)
+    .fields.filter((field) => field.mayHoldSecrets && mayBeSecret(field, fields[fieldKey(field)]))
+    .map(fieldKey);
+  const isDeclared = (leaf: Rendered, path: Keys) =>
+    [desired, objectOf(recorded)].some((values) => memberAt(values, path) === leaf);
+  const suspects = Object.fromEntries(Object.entries(fields).filter(([key]) => keys.includes(key)));
+  // A fact lacks the value of a variable such as TOKEN_URL, or of a route such as /token, so drift can't compare it.
+  const isHarmless = (leaf: Rendered, path: Keys) =>
+    memberAt(desired, path) !== undefined &&
+    mayShow?.(withoutOption(String(leaf))) === true &&
+    !isHeldBack(leaf, suspects, path);
+  const shown = (leaf: Rendered, path: Keys) =>
+    isDeclared(leaf, path) || isHarmless(leaf, path) ? leaf : OTHER_SECRET;
+  return objectOf(
+    mapLeaves(hideLike(suspects, [displayObject(desired)]), (leaf, path) =>
+      isHidden(memberAt(desired, path)) ? REDACTED : shown(leaf, path),
+    ),
+  );
+}
+
+function restartOf({ kind, status }: Live, { declaration, interrupted }: Compared, changed: readonly string[]) {
+  if (interrupted?.wasRestarting && ['STOPPED', 'STOPPING'].includes(status)) return 'interrupted';
+  const needsStop = kindOf(kind).fields.some(
+    (field) => field.change === 'restart' && changed.includes(fieldKey(field)),
+  );
+  return needsStop && declaration.options['allow_restart'] === true && status === 'RUNNING' ? 'needed' : null;
+}
+
+function restartWarning({ publicAddresses }: Live, desired: ValueObject): Diagnostic {
+  const losesAddress = publicAddresses.length > 0 && !('address_id' in desired);
+  return diagnostic(
+    'RESTARTS',
+    `The update stops the machine and starts it again.${losesAddress ? ' It gets another public address.' : ''}`,
+  );
+}
+
+type HiddenState = 'same' | 'changed' | 'assumed' | 'undeclared';
+
+/** Checks the `create only` inputs: hashed with the live fields, they must give the digest in the label. */
+function hiddenState(live: Live, target: Compared): HiddenState {
+  const {
+    declaration: { options },
+    desired,
+    recorded,
+  } = target;
+  const definition = kindOf(live.kind);
+  const label = live.labels[SPEC_LABEL];
+  if (!definition.hidden.some((key) => key in desired)) {
+    // An imported step, and its fact, can't know the digest: they accept any while the fields agree.
+    const mayOmit = definition.hidden.length > 0 && ('resource_id' in options || !('dependencies' in options));
+    const fields = { ...live.fields, ...narrowed(live, desired) };
+    const agrees = (key: string) =>
+      key === 'labels' || definition.fieldRules[key] === 'identity' || jsonEquals(desired[key], fields[key]);
+    return mayOmit && label !== undefined && Object.keys(desired).every(agrees) ? 'undeclared' : 'same';
+  }
+  if (label === undefined) return 'assumed';
+  if (specOf(desired) === '' || specOf(desired) === label) return 'same';
+  const shown = Object.fromEntries(Object.entries(desired).map(([key, value]) => [key, live.fields[key] ?? value]));
+  const moved = Object.keys(desired).filter((key) => !jsonEquals(desired[key], shown[key]));
+  const matches = (spec: ValueObject) =>
+    logicalIdHistory(options).some((ids) => specDigest(definition, spec, omit(ids, moved)) === label);
+  // An interrupted update or an adoption has changed the fields, but not the label yet.
+  const applied = objectOf(recorded);
+  const isAsApplied =
+    specOf(applied) === label && definition.hidden.every((key) => jsonEquals(applied[key], desired[key]));
+  const trustsLog = options['allow_restart'] === true || target.isPlanned || hasBaseline(target);
+  if (matches(shown) || (isAsApplied && trustsLog)) return 'same';
+  return matches(omit(shown, definition.hidden)) ? 'assumed' : 'changed';
+}
+
+/** The logical ids of the dependencies, followed by their possible former ids as loop positions. */
+function logicalIdHistory(options: ValueObject): readonly ValueObject[] {
+  const current = mapAt(options, 'dependencies');
+  const looped = Object.entries(mapAt(options, 'positional_dependencies'));
+  const history = [current];
+  for (let position = 0; position < POSITIONS; position += 1) {
+    const variants = [current];
+    for (const [field, form] of looped)
+      variants.push(...variants.map((ids) => ({ ...ids, [field]: String(form).replace('#', String(position)) })));
+    history.push(...variants.slice(1));
+  }
+  return history;
+}

@@ -1,0 +1,158 @@
+import { type DraftedScope, linkedInput, type StepDraft } from '../../../core/documents/inventory.ts';
+import type { Translation, TranslationStep, Translator } from '../../../core/documents/terraform-import.ts';
+import { append, groupBy } from '../../../core/graph.ts';
+import { type JsonObject, objectOf, unknownOf } from '../../../core/values/value.ts';
+import { Configuration } from '../../kit/terraform/configuration.ts';
+import type { Instance, LiveImport, TerraformDocument } from '../../kit/terraform/document.ts';
+import { nonEmptyTextsIn } from '../../kit/terraform/json.ts';
+import { originOf, resourceAt, stepKey } from '../../kit/terraform/step-origins.ts';
+import { BASIC_KINDS, kindOf } from '../actions.ts';
+import { isChild } from '../children/child.ts';
+import { CLOUD_KIND } from '../cloud-kind.ts';
+import { withoutSecretStrings } from '../import/inputs.ts';
+import { givenOwner } from '../import/owner.ts';
+import { draftLives } from '../import/steps.ts';
+import { asLive, wholeLives } from '../import/survey-folder.ts';
+import type { Live } from '../live-resource.ts';
+import { listAll, openReads, type Yc } from '../yc/reads.ts';
+import { RULE_TYPE } from './rows.ts';
+import { SECRET_TYPES } from './service-types.ts';
+import { BOOT_DISK, hasCounterpart, type Stored, storedIn } from './state.ts';
+
+const NO_KIND = 'Yandex resources that have no counterpart';
+const NO_STEP = 'Yandex resources that a playbook cannot declare';
+const NO_SECRET = "Yandex secrets' versions, of which a step would make new ones";
+const NO_FIELD = 'Yandex settings that have no counterpart';
+/** An apply leaves these settings alone, so they never block an imported step. */
+const UNMANAGED = ['labels', 'tags', 'metadata', 'password', 'permission', 'output_to_lockbox'];
+
+const isYandexResource = ({ type, isData }: Instance) => type.startsWith('yandex_') && !isData;
+
+function storedOf(document: TerraformDocument): readonly Stored[] {
+  const instances = document.instances.filter(isYandexResource);
+  return instances.filter(hasCounterpart).flatMap((one) => storedIn(one, instances));
+}
+
+/** Reads the basic kinds, and of the others only those that the state has. */
+export async function liveTranslator(request: LiveImport, yc: Yc): Promise<Translator> {
+  const [stored, reads] = [storedOf(request.document), openReads(yc)];
+  const { folderId } = yc.settings;
+  const parents = stored.flatMap(({ parent }) =>
+    parent?.kind.scope === 'cloud' || parent?.kind === CLOUD_KIND ? [] : (parent?.kind ?? []),
+  );
+  const kinds = new Set([...BASIC_KINDS, ...stored.map(({ kind }) => kindOf(kind)), ...parents]);
+  const listed = await listAll(
+    reads,
+    [...kinds].filter((kind) => !isChild(kind)),
+  );
+  const keys = new Set(stored.map(draftKey));
+  const lives = [
+    ...(await wholeLives(
+      reads,
+      listed.filter(({ kind, id }) => keys.has(`${kind}/${id}`)),
+    )),
+  ];
+  for (const { kind, parent } of stored) {
+    const definition = kindOf(kind);
+    const isAbove =
+      parent?.id === folderId || (parent?.kind === CLOUD_KIND && parent.id === (await reads.folder()).cloud_id);
+    const name = isAbove ? 'here' : listed.find(({ id }) => id === parent?.id)?.name;
+    if (parent === undefined || name === undefined || !isChild(definition)) continue;
+    const items = await reads.items(definition, parent);
+    lives.push(...items.map((item) => asLive(definition, item, { parent, name, folderId })));
+  }
+  // A subnet outside the state still tells a node group's zones.
+  return yandexTranslator(request, [...lives, ...listed.filter(({ kind, id }) => !keys.has(`${kind}/${id}`))]);
+}
+
+/** Without the folder's `listed` resources, the values are the state's. */
+export function yandexTranslator(request: LiveImport, listed: readonly Live[] | null = null): Translator {
+  const { document } = request;
+  const instances = document.instances.filter(isYandexResource);
+  const all = storedOf(document);
+  // A member and a binding may be the same grant.
+  const stored = [
+    ...groupBy(all, (one) => (one.id === '' ? stepKey(one.instance, one.suffix) : draftKey(one))).values(),
+  ].flatMap((same) => same.slice(0, 1));
+  const configuration = new Configuration(document);
+  const keys = new Map(stored.map((one) => [draftKey(one), stepKey(one.instance, one.suffix)]));
+
+  return (refusals): Translation => {
+    const leftOut = new Map<string, string[]>();
+    const lives = stored.flatMap((one) => {
+      const key = stepKey(one.instance, one.suffix);
+      const live = refusals.get(key) ?? liveOf(one, listed, document);
+      if (typeof live === 'string') append(leftOut, NO_STEP, `${key}: ${live}`);
+      return typeof live === 'string' ? [] : [live];
+    });
+    const nameOf = ({ kind, id }: Live) => keys.get(`${kind}/${id}`) ?? id;
+    const folders = [...groupBy(lives, ({ folderId }) => folderId)].map(([id, own]) =>
+      draftLives(own, id, givenOwner(request), nameOf, listed ?? lives),
+    );
+    const steps = folders.flatMap((folder, index) =>
+      folder.steps.flatMap((draft) => stepOf(draft, index === 0 ? {} : settingsOf(folder))),
+    );
+    for (const { origin, losses } of steps) for (const loss of losses) append(leftOut, NO_FIELD, `${origin}: ${loss}`);
+    const resources = instances.map((instance) => {
+      const holder =
+        stored.find(({ id }) => instance.type === RULE_TYPE && id === instance.values['security_group_binding'])
+          ?.instance ?? instance;
+      if (!hasCounterpart(holder))
+        append(leftOut, SECRET_TYPES.has(holder.type) ? NO_SECRET : NO_KIND, instance.address);
+      const own = all
+        .filter((one) => one.instance === holder && one.suffix !== BOOT_DISK)
+        .map((one) => keys.get(draftKey(one)) ?? '');
+      const isWhole = own.length > 0 && own.every((key) => steps.some((step) => step.key === key));
+      return resourceAt(instance.address, isWhole ? own : null, document);
+    });
+    const reasons = [
+      ...[...leftOut].map(([why, what]) => ({ why, what })),
+      ...folders.flatMap((folder) => folder.leftOut),
+    ];
+    return {
+      steps,
+      resources,
+      leftOut: reasons.map(({ why, what }) => ({ why, what: what.map(document.secrets.redact) })),
+      defaults: folders[0] === undefined ? {} : settingsOf(folders[0]),
+      remarks: folders[0]?.remarks ?? [],
+    };
+  };
+
+  function stepOf(draft: StepDraft, settings: JsonObject): TranslationStep | [] {
+    const source = stored.find((one) => draftKey(one) === draft.key);
+    if (source === undefined) return [];
+    const input = linkedInput(draft, ({ key }) => unknownOf([{ address: keys.get(key) ?? key, path: '' }]));
+    const { undeclared, values } = source;
+    const isLive = listed !== null;
+    const restart = values['allow_stopping_for_update'] === true && { allow_restart: true };
+    const untouched = UNMANAGED.filter((key) => nonEmptyTextsIn(values[key] ?? null).length > 0);
+    return {
+      ...originOf(source.instance, document, source.suffix),
+      tool: { action: draft.action, ...settings, ...draft.tool, input: { ...objectOf(input), ...restart } },
+      after: configuration.dependenciesOf(source.instance).map((group) => group.map(({ address }) => address)),
+      notes: [...draft.notes, ...[...untouched, ...(isLive ? undeclared : [])].map((path) => `Left as it is: ${path}`)],
+      losses: isLive ? [] : undeclared.map((path) => `no input declares ${path}`),
+    };
+  }
+}
+
+function settingsOf({ stack, defaults }: DraftedScope): JsonObject {
+  return { stack, ...defaults };
+}
+
+function draftKey({ kind, id }: Stored): string {
+  return `${kind}/${id}`;
+}
+
+/** The resource, or the reason why there is none. */
+function liveOf(stored: Stored, listed: readonly Live[] | null, { secrets }: TerraformDocument): Live | string {
+  const { kind, id, instance } = stored;
+  if (id === '') return 'it does not exist yet; import the state after terraform apply';
+  const found = listed === null ? stored.live : listed.find((one) => one.kind === kind && one.id === id);
+  if (found === null) return "its attributes are not those of Terraform's Yandex provider";
+  if (found === undefined) return 'it is not in the folder that was read';
+  const unshown = stored.fromState.map((key) => [key, found.fields[key] || (stored.live?.fields[key] ?? '')]);
+  const live = withoutSecretStrings({ ...found, fields: { ...found.fields, ...Object.fromEntries(unshown) } });
+  const isSensitive = nonEmptyTextsIn(live.fields).some((text) => secrets.areIn(text, instance));
+  return isSensitive ? 'a Yandex step takes no sensitive value' : live;
+}
