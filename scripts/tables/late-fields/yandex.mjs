@@ -2,12 +2,15 @@
 // baseline records.
 import { refuse } from '../inputs.mjs';
 
-const [COMPARE, WATCHED] = ['compare', 'inputs/watched-settings'].map((name) => `./src/providers/yandex/${name}.ts`);
+const inProvider = (name) => `./src/providers/yandex/${name}.ts`;
+/** The files that have had `undeclaredOf`, newest first. */
+const COMPARE = ['read/compare', 'compare', 'spec'].map(inProvider);
+const WATCHED = inProvider('inputs/watched-settings');
 
 /** `has` tells whether the release has a file. */
 export const yandexExports = (has) => `
   export { ALL_KINDS } from './src/providers/yandex/actions.ts';
-  export { undeclaredOf } from '${has(COMPARE) ? COMPARE : './src/providers/yandex/spec.ts'}';
+  export { undeclaredOf } from '${COMPARE.find((path) => has(path))}';
   ${has(WATCHED) ? `export { watchedSettingsOf } from '${WATCHED}';` : ''}`;
 
 const NEVER_READ = ['create only', 'unreadable'];
@@ -67,7 +70,8 @@ function watchedBy({ ALL_KINDS, undeclaredOf, watchedSettingsOf }, kind) {
     kind,
     fields: Object.fromEntries(returned.map(({ input, needs }) => [needs?.field ?? input.key, 'sample'])),
     labels: {},
-    metadata: definition.hasMetadata && {},
+    // Up to 0.14.0, a kind's rules had no groups.
+    metadata: (definition.requests ?? definition).hasMetadata && {},
     otherSettings: otherSettingsOf(definition),
     watchedSettings: watchedSettingsOf?.(kind, {}),
   };

@@ -82,10 +82,10 @@ function defineAction(
     resourceType,
     converge: { ensure: `ensure_${resourceType}`, delete: 'destroy', read: 'single' }[kind],
     inputKeys: inputKeysOf(input),
-    fileInputs: verb === 'ensure' && definition?.archive !== undefined ? ['archive'] : undefined,
-    fileField: definition?.archive?.digestKey,
+    fileInputs: verb === 'ensure' && definition?.input.archive !== undefined ? ['archive'] : undefined,
+    fileField: definition?.input.archive?.digestKey,
     member: definition?.isAccount && verb !== 'list' && verb !== 'delete' ? ACCOUNT_AS_MEMBER : undefined,
-    stableResults: { ...SET_AT_CREATION, ...definition?.stableResults },
+    stableResults: { ...SET_AT_CREATION, ...definition?.results.stable },
     ...(definition === null ? {} : { words: planWordsFor(definition, verb === 'ensure') }),
     ...(definition !== null && kind !== 'read' ? writeTraits(definition, input) : {}),
   };
@@ -121,19 +121,21 @@ function planWordsFor(definition: KindDefinition, hasFields: boolean): Words {
 }
 
 function writeTraits(
-  { isListedByDefault, isSlow, fields, hasPayload }: KindDefinition,
+  { isListedByDefault, fields, requests, results }: KindDefinition,
   input: readonly InputField[],
 ): Partial<ActionSpec> {
   const modifiers = ['revision', 'allow_restart'].filter((key) => input.some((field) => field.key === key));
   if (fields.some((field) => field.knownIds && input.includes(field.input))) modifiers.push('unchecked');
   const secrets = fields.flatMap(secretPathsOf);
   // As on Google, only a secret's own payload may be a literal.
-  const refuseLiteral = hasPayload ? [] : secrets;
+  const refuseLiteral = results.hasPayload ? [] : secrets;
   return {
     ...(isListedByDefault && modifiers.length === 0 ? {} : { modifiers }),
     desiredKeys: Object.fromEntries(fields.map((field) => [field.input.key, desiredKeyOf(field)])),
-    ...(isSlow ? { waitsLong: true } : {}),
-    ...(secrets.length === 0 ? {} : { secrets: { inputs: secrets, refuseLiteral, hasPayload: hasPayload === true } }),
+    ...(requests.isSlow ? { waitsLong: true } : {}),
+    ...(secrets.length === 0
+      ? {}
+      : { secrets: { inputs: secrets, refuseLiteral, hasPayload: results.hasPayload === true } }),
   };
 }
 
@@ -150,7 +152,7 @@ function actionsOf(definition: KindDefinition): readonly YandexAction[] {
   return [
     ...writes,
     defineAction(definition, 'list', []),
-    defineAction(definition, 'get', [textField('id', { required: true, rule: definition.nameAsId ?? idRule })]),
+    defineAction(definition, 'get', [textField('id', { required: true, rule: definition.naming.asId ?? idRule })]),
   ];
 }
 

@@ -196,26 +196,20 @@ function overlapOf(read: Pick<PlannedUpdate, 'declaration' | 'desired'>, update:
   if (definition === null ? !updated.isListedByDefault : updated !== definition) return unrelated;
   if (verb !== 'get')
     return read.declaration.options['folder_id'] === update.declaration.options['folder_id'] ? 'some' : unrelated;
-  const names = [update.id, ...(updated.nameAsId === undefined ? [] : [update.desired['name']])];
+  const names = [update.id, ...(updated.naming.asId === undefined ? [] : [update.desired['name']])];
   return names.includes(textAt(read.desired, 'id')) ? 'same' : unrelated;
 }
 
 function traitsOf(resourceType: string): ResourceTraits {
   const {
     data = 'none',
-    isContainer = false,
     isGrant = false,
     isAccount = false,
-    hasFirmProtection = false,
-    ignoresConsent = false,
-    isProjectOrFolder = false,
-    deservesProtection,
-    takesOthersAlong = false,
-    mustBeEmpty = false,
-    lastingUses,
     fields = [],
+    traits = {},
     child,
   } = findKind(resourceType) ?? {};
+  const { isContainer = false, isProjectOrFolder = false, mustBeEmpty = false } = traits;
   return {
     protectedByDefault: false,
     takesContents: false,
@@ -232,6 +226,9 @@ function traitsOf(resourceType: string): ResourceTraits {
     isElement: false,
     isProjectWide: false,
     isUpkeep: false,
+    hasFirmProtection: false,
+    ignoresConsent: false,
+    takesOthersAlong: false,
     holdsData: data === 'protected',
     // Buckets and registries are the ones that must be empty.
     isDatabaseOrSecret: data === 'protected' && !mustBeEmpty,
@@ -239,19 +236,14 @@ function traitsOf(resourceType: string): ResourceTraits {
     mayBeUsedUnseen: isAccount || (data === 'protected' && !isProjectOrFolder),
     isContainer,
     isGrant,
-    hasFirmProtection,
-    ignoresConsent,
     isProjectOrFolder,
-    deservesProtection,
     canBeGuarded: isContainer && fields.some(({ input }) => input.key === 'deletion_protection'),
-    takesOthersAlong,
-    passesDataOn: findKind(resourceType)?.passesDataOn,
     isDatabaseOrTable: data === 'protected' && child?.inheritsProtection === true,
     inheritsGuard: child?.inheritsProtection === true,
-    accessIn: findKind(resourceType)?.isGrant ? accessOfGrant : undefined,
+    accessIn: isGrant ? accessOfGrant : undefined,
     mustBeEmpty,
-    lastingUses,
     isKey: child?.keys !== undefined,
+    ...traits,
   };
 }
 
@@ -368,7 +360,7 @@ function writeRequests(context: ChangeContext): readonly PlannedRequest[] {
       userDataPath: sendsUserData(desired) ? PLACEHOLDERS.userData : null,
     });
     const completion = completionWords(declaration, shown, id).map((command) => planned(command));
-    return [planned([...words, ...(definition.builtInFlags ?? [])], words), ...completion];
+    return [planned([...words, ...(definition.create.builtInFlags ?? [])], words), ...completion];
   }
   if (observation === null) return [];
   // Other tools' labels and the other settings are sent back, but are not in the logical form: a change to them does

@@ -21,18 +21,34 @@ import { descriptionRule, idRule, zoneRule } from './inputs/formats.ts';
 import { labelsReader } from './inputs/labels.ts';
 import { plainName } from './inputs/names.ts';
 import { watchedSettingsOf } from './inputs/watched-settings.ts';
-import type { Field, KindDefinition, KindSpec, KindTraits, LinkedStep } from './kind-types.ts';
+import type { Field, KindDefinition, KindSpec, KindTraits, LinkedStep, RuleGroups } from './kind-types.ts';
 import type { Live } from './live-resource.ts';
 import { usedIdsIn } from './uses/used-ids.ts';
 import { type BaseRow, creationTimeOf, lastUseOf } from './yc/response-schemas.ts';
 
+export const NO_RULES: RuleGroups = {
+  naming: {},
+  input: {},
+  results: {},
+  links: {},
+  uses: {},
+  requests: {},
+  health: {},
+  create: {},
+  update: {},
+  deletion: {},
+  traits: {},
+  watching: {},
+  import: {},
+};
+
 /** The cloud can make these changes in place, so they never call for a replacement. */
 const BY_HAND: readonly Field['change'][] = ['stop', 'restart', 'interface', 'public address', 'by hand'];
 
-function nameField({ nameAsId, nameRule = plainName }: KindTraits): Field {
+function nameField({ naming = {} }: KindTraits): Field {
   return {
-    input: textField('name', { required: true, isStatic: true, rule: nameAsId ?? nameRule }),
-    change: nameAsId === undefined ? 'in place' : 'replace',
+    input: textField('name', { required: true, isStatic: true, rule: naming.asId ?? naming.rule ?? plainName }),
+    change: naming.asId === undefined ? 'in place' : 'replace',
     flag: '--name',
     updateFlag: '--new-name',
   };
@@ -129,7 +145,7 @@ export function usualAt(field: Field | undefined, keys: Keys): Json | undefined 
 
 /** A kind with labels. `children/child.ts` defines the others. */
 export function defineKind<Row extends BaseRow>({ row, live, ...traits }: KindSpec<Row>): KindDefinition {
-  const labels: Field = { input: mapField('labels', labelsReader(traits)), change: 'labels' };
+  const labels: Field = { input: mapField('labels', labelsReader(traits.input)), change: 'labels' };
   return {
     ...completeKind(traits, [nameField(traits), ...traits.fields, labels]),
     parse: (value) => {
@@ -150,11 +166,12 @@ export function completeKind(traits: KindTraits, fields: readonly Field[]): Kind
     fieldRules[fieldKey(field)] = CHANGES[field.change].rule;
     if ('refusal' in CHANGES[field.change]) hindrances[fieldKey(field)] = changeText(field, traits);
   }
-  const { derivedKeys = [] } = traits;
+  const { derivedKeys = [] } = traits.input ?? {};
   for (const key of derivedKeys) fieldRules[key] = 'identity';
   const isListedByDefault = traits.order !== undefined;
   const keysOf = (matches: (field: Field) => boolean) => fields.filter(matches).map(fieldKey);
   return {
+    ...NO_RULES,
     ...traits,
     fields,
     isListedByDefault,
@@ -249,7 +266,7 @@ export function liveOf(
 
 /** Checks that a step names each dependency in one way, and has one key of each `oneOf` group. */
 export function checkChoices(
-  { dependencies, fields, oneOf = [], atMostOneOf = [] }: KindDefinition,
+  { dependencies, fields, input: { oneOf = [], atMostOneOf = [] } }: KindDefinition,
   values: ValueObject,
 ): readonly InputProblem[] {
   const spellings = (key: string) => [
@@ -275,20 +292,18 @@ export function checkChoices(
 }
 
 /** The fields that exclude this one: those of its `oneOf` groups, and the input for one id or for a list of ids. */
-export function alternativesTo(
-  { fields, oneOf = [], atMostOneOf = [] }: KindDefinition,
-  key: string,
-): readonly string[] {
+export function alternativesTo({ fields, input }: KindDefinition, key: string): readonly string[] {
+  const { oneOf = [], atMostOneOf = [] } = input;
   const lists = fields.flatMap((field) => (field.isListOf === undefined ? [] : [[fieldKey(field), field.isListOf]]));
   return [...oneOf, ...atMostOneOf, ...lists].filter((keys) => keys.includes(key)).flat();
 }
 
 /** Checks valid inputs against each other. */
-export function checkValues({ together = [], check }: KindDefinition, values: ValueObject): readonly InputProblem[] {
-  const unpaired = together
+export function checkValues({ input }: KindDefinition, values: ValueObject): readonly InputProblem[] {
+  const unpaired = (input.together ?? [])
     .filter(([one, other]) => (values[one] === undefined) !== (values[other] === undefined))
     .map(([one, other]) => problem([], `"${one}" and "${other}" are given together or not at all.`, 'MISSING_KEY'));
-  return [...unpaired, ...(check?.(values) ?? [])];
+  return [...unpaired, ...(input.check?.(values) ?? [])];
 }
 
 export function withArticle({ noun }: KindDefinition): string {
@@ -333,14 +348,14 @@ export function protectionObstacle(isOn: boolean): Live['deletionObstacle'] {
 }
 
 /** How a field changes, for `explain` and the docs. */
-export function changeText({ input, change, file, secret }: Field, { noun, archive }: KindTraits): string {
-  if (archive !== undefined && input.key === 'archive') return 'a fileset, which is packed and deployed';
+export function changeText({ input, change, file, secret }: Field, kind: KindTraits): string {
+  if (kind.input?.archive !== undefined && input.key === 'archive') return 'a fileset, which is packed and deployed';
   if (file !== undefined) return `the path of a local ${file.noun}`;
   if (change === null) return 'an option of the step, not a field of the resource';
   // The log has no secret to compare with.
   if (secret !== undefined) return "infra can't tell that a secret value has changed: a new revision sends it";
   const way = CHANGES[change];
-  return 'text' in way ? way.text : way.refusal.replace('NOUN', noun);
+  return 'text' in way ? way.text : way.refusal.replace('NOUN', kind.noun);
 }
 
 /** For each item of the kind's `peers` list, the id that it refers to, or the empty string. */

@@ -125,7 +125,7 @@ export interface Example {
   readonly values: ValueObject;
 }
 
-export interface KindTraits {
+interface KindBasics {
   /** The kind's name in URNs. Its actions have it without a leading `<service>_`. */
   readonly kind: string;
   readonly service: string;
@@ -143,20 +143,6 @@ export interface KindTraits {
   readonly subject?: string;
   /** The words before a verb of `yc`, if they are not those of its actions. */
   readonly command?: Words;
-  readonly createVerb?: (desired: JsonObject) => string;
-  /** The word that follows `create` and `update`. */
-  readonly subcommand?: (desired: JsonObject) => string;
-  readonly getFlags?: Words;
-  readonly deleteFlags?: Words;
-  readonly labelsFlag?: string;
-  /** The rule for the resource's name. Default: `plainName`. */
-  readonly nameRule?: Rule;
-  /** Where no second resource can have its name. Left out: in its folder. */
-  readonly nameScope?: 'a cloud' | 'all clouds';
-  /** Its labels may have ".", "/" and "@" too. */
-  readonly hasWideLabels?: true;
-  /** The resource's name is its id, and obeys this rule. */
-  readonly nameAsId?: Rule;
   /** For a kind without a folder of its own: it is in the folder's cloud, or in the folder of that dependency. */
   readonly scope?: 'cloud' | { readonly through: string };
   /** A further list that has some of its fields. `read` gives null where the rows have another shape. */
@@ -168,84 +154,15 @@ export interface KindTraits {
   };
   /** The command that lists the resources that it makes by itself, its flag for the maker, and a row's path to their id. */
   readonly makes?: { readonly list: string; readonly flag: string; readonly idPaths: readonly string[] };
-  /** A folder's delete does not ask for it. */
-  readonly holdsNothing?: true;
-  /** The oldest `yc` that has the commands for these values. */
-  readonly needsVersion?: (desired: ValueObject) => string | null;
-  /** Its writes take minutes, so they are sent with `--async`, logged, and polled. */
-  readonly isSlow?: true;
-  /** The keys of `Live.outputs` or `Item.outputs` that other steps may use. */
-  readonly outputs?: readonly string[];
-  /** The results that an update leaves as they are, unless it changes one of the fields listed with them. */
-  readonly stableResults?: Readonly<Record<string, readonly string[]>>;
-  /** `steps.<step>.value` is the resource's secret. */
-  readonly hasPayload?: true;
-  /** Why a step with these inputs has no `value` all the same, or null. */
-  readonly lacksPayload?: (values: ValueObject) => string | null;
   /** Only the six basic kinds have this, because their digests depend on it. Lower numbers come first. */
   readonly order?: Order;
-  /** A member of another kind's input that takes this kind's id. The plan checks a result that stands there. */
-  readonly namedIn?: { readonly input: string; readonly key: string };
   readonly isGrant?: true;
   /** It holds its disks even if a cluster made it, and having no user does not make it unused. */
   readonly isMachine?: true;
-  /** The cloud makes the folder's default one on first use. A step of that name takes it over. */
-  readonly hasDefault?: true;
-  /** The kinds that can send their logs to it, each with the field that has the `log_group_id`. */
-  readonly logWriters?: Readonly<Record<string, string>>;
-  /** See `ResourceTraits.mustBeEmpty`. */
-  readonly mustBeEmpty?: true;
-  /** See `ResourceTraits.lastingUses`. */
-  readonly lastingUses?: string;
-  /** The uses in its row of a list that block a delete, whoever owns it. Default: all that its inputs can have. */
-  readonly blockingUses?: (live: Live) => readonly string[];
   /** The resource is a service account: other resources act as it. */
   readonly isAccount?: true;
-  /** The status in which other resources can use it. */
-  readonly readyStatus?: string;
-  /** Why it is not ready, where its status alone says too little. `desired` is a step's or a fact's. */
-  readonly readiness?: (live: Live, desired: ValueObject) => Readiness | undefined;
-  /** Its dependants are its contents: protecting it protects them. */
-  readonly isContainer?: true;
-  /** Even a delete step respects its default protection, because data elsewhere is lost with it. */
-  readonly hasFirmProtection?: true;
-  /** See `ResourceTraits.ignoresConsent`. */
-  readonly ignoresConsent?: true;
-  readonly isProjectOrFolder?: true;
-  /** See `ResourceTraits.deservesProtection`. */
-  readonly deservesProtection?: (desired: ValueObject) => boolean;
-  /** Its result may have `AUTO_DELETED`. */
-  readonly takesOthersAlong?: true;
-  /** How a disposable resource is emptied before its delete. `obstacle` is the remedy for contents that stay. */
-  readonly emptying?: {
-    readonly words: (id: string) => Words;
-    readonly effect: string;
-    readonly obstacle: (live: Live) => string | null;
-  };
   /** Its dangerous values and changes, by field. */
   readonly dangers?: DangerRules;
-  /** Its dependants refer to it by its IP address, not by its id. */
-  readonly isUsedByIp?: true;
-  /** Only `get --full` shows its metadata. */
-  readonly hasMetadata?: true;
-  /** `yc` has no `list-operations` for it. */
-  readonly lacksOperations?: true;
-  /** `yc` has no `add-labels` for it, so the whole map is sent. */
-  readonly replacesLabels?: true;
-  /** Inputs that are given together or not at all. */
-  readonly together?: readonly (readonly [string, string])[];
-  /** A step needs one of these inputs, and not as `false`, unless `resource_id` says that the resource exists. */
-  readonly neededToCreate?: readonly string[];
-  /** Desired keys that follow from the inputs, and that are not compared. */
-  readonly derivedKeys?: readonly string[];
-  /** See `ResourceTraits.passesDataOn`. */
-  readonly passesDataOn?: ResourceTraits['passesDataOn'];
-  /** Names its `create only` fields in messages. */
-  readonly hiddenNoun?: string;
-  /** Groups of desired keys, of which a step has exactly one. */
-  readonly oneOf?: readonly (readonly string[])[];
-  /** Groups of which it may also have none. */
-  readonly atMostOneOf?: readonly (readonly string[])[];
   /** Items of the input `list` may name a step of `kind`, by default this one. `self` replaces a step's own name. */
   readonly peers?: {
     readonly list: string;
@@ -256,8 +173,60 @@ export interface KindTraits {
     /** The order of deletion among peers enters no digest. A newer input needs this to keep older digests. */
     readonly hasSoftOrder?: true;
   };
-  /** Whether another ensure step, which does not name this one, must wait for it. */
-  readonly precedes?: (self: LinkedStep, other: LinkedStep) => boolean;
+  readonly succession?: Succession;
+  /** The edits that interrupt it, can't be undone, or are not in effect at once. */
+  readonly effects?: readonly EditEffect[];
+  /** In the order of their flags, which is part of a plan's digest. A kind with labels has `name` and `labels` as well. */
+  readonly fields: readonly Field[];
+}
+
+/** A kind's rules by subject. Every key is optional. */
+export interface RuleGroups {
+  readonly naming: NamingRules;
+  readonly input: InputRules;
+  readonly results: ResultRules;
+  readonly links: LinkRules;
+  readonly uses: UseRules;
+  readonly requests: RequestRules;
+  readonly health: HealthRules;
+  readonly create: CreateRules;
+  readonly update: UpdateRules;
+  readonly deletion: DeletionRules;
+  /** The traits that the engine reads, and that follow from no other rule. */
+  readonly traits: Partial<ResourceTraits>;
+  readonly watching: WatchingRules;
+  readonly import: ImportRules;
+}
+
+/** A kind as its file gives it. */
+export interface KindTraits extends KindBasics, Partial<RuleGroups> {}
+
+interface NamingRules {
+  /** The rule for the resource's name. Default: `plainName`. */
+  readonly rule?: Rule;
+  /** Where no second resource can have its name. Left out: in its folder. */
+  readonly uniqueIn?: 'a cloud' | 'all clouds';
+  /** The resource's name is its id, and obeys this rule. */
+  readonly asId?: Rule;
+  /** The cloud makes the folder's default one on first use. A step of that name takes it over. */
+  readonly hasDefault?: true;
+}
+
+export interface InputRules {
+  /** Its labels may have ".", "/" and "@" too. */
+  readonly hasWideLabels?: true;
+  /** Inputs that are given together or not at all. */
+  readonly together?: readonly (readonly [string, string])[];
+  /** A step needs one of these inputs, and not as `false`, unless `resource_id` says that the resource exists. */
+  readonly neededToCreate?: readonly string[];
+  /** Desired keys that follow from the inputs, and that are not compared. */
+  readonly derivedKeys?: readonly string[];
+  /** Names its `create only` fields in messages. */
+  readonly hiddenNoun?: string;
+  /** Groups of desired keys, of which a step has exactly one. */
+  readonly oneOf?: readonly (readonly string[])[];
+  /** Groups of which it may also have none. */
+  readonly atMostOneOf?: readonly (readonly string[])[];
   readonly defaults?: (values: ValueObject) => ValueObject;
   /** Checks several inputs against each other. */
   readonly check?: (values: ValueObject) => readonly InputProblem[];
@@ -274,57 +243,130 @@ export interface KindTraits {
       values: ValueObject,
     ) => { readonly values: ValueObject; readonly problems: readonly InputProblem[] };
   };
+}
+
+interface ResultRules {
+  /** The keys of `Live.outputs` or `Item.outputs` that other steps may use. */
+  readonly outputs?: readonly string[];
+  /** The results that an update leaves as they are, unless it changes one of the fields listed with them. */
+  readonly stable?: Readonly<Record<string, readonly string[]>>;
+  /** `steps.<step>.value` is the resource's secret. */
+  readonly hasPayload?: true;
+  /** Why a step with these inputs has no `value` all the same, or null. */
+  readonly lacksPayload?: (values: ValueObject) => string | null;
+  /** Examples of the results that the cloud chooses, with which a plan checks the inputs that wait for them. */
+  readonly examples?: (example: Example) => JsonObject;
+}
+
+/** How its steps relate to other steps and resources. */
+export interface LinkRules {
+  /** A member of another kind's input that takes this kind's id. The plan checks a result that stands there. */
+  readonly namedIn?: { readonly input: string; readonly key: string };
+  /** Its dependants refer to it by its IP address, not by its id. */
+  readonly isUsedByIp?: true;
+  /** Whether another ensure step, which does not name this one, must wait for it. */
+  readonly precedes?: (self: LinkedStep, other: LinkedStep) => boolean;
   /** Checks all ensure steps of the kind against each other and against their dependencies. */
-  readonly checkLinks?: (steps: readonly LinkedStep[]) => readonly Diagnostic[];
+  readonly check?: (steps: readonly LinkedStep[]) => readonly Diagnostic[];
   /** Why these values don't fit the declared ones of a step that they name, or null. `holder` may be a list's item. */
   readonly misfitWith?: (used: LinkedStep, holder: ValueObject) => string | null;
   /** The resource and all that it names must belong to one network. */
   readonly isInOneNetwork?: true;
   /** The things that only one resource of the kind can have, in words, such as `the queue <id>`. Takes live fields too. */
   readonly claims?: (values: JsonObject) => readonly string[];
-  /** Examples of the results that the cloud chooses, with which a plan checks the inputs that wait for them. */
-  readonly exampleResults?: (example: Example) => JsonObject;
-  readonly succession?: Succession;
-  /** Flags of `create` that combine several fields. They follow the fields' own flags. */
-  readonly createFlags?: (desired: JsonObject, extras: CreateExtras) => Words;
-  /** For a create that the real `yc` may refuse: what it would then lack, and the command that has it. */
-  readonly ifRefused?: { readonly complaint: string; readonly words: (create: Words) => Words };
   /** Why the cloud would refuse the declared values, where that takes further reads. `live` is null for a create. A warning blocks nothing. */
   readonly obstacle?: (
     target: Target,
     live: Live | null,
     list: (kind: KindDefinition) => Promise<readonly Live[]>,
   ) => Promise<Diagnostic | null>;
-  /** Notes that a plan shows with a create. The resource that it `replaces` is deleted first. */
-  readonly createNotes?: (target: Target, replaces: PresentObservation | null) => readonly Diagnostic[];
+}
+
+interface UseRules {
+  /** The uses in its row of a list that block a delete, whoever owns it. Default: all that its inputs can have. */
+  readonly blocking?: (live: Live) => readonly string[];
+  /** The kinds that can send their logs to it, each with the field that has the `log_group_id`. */
+  readonly logWriters?: Readonly<Record<string, string>>;
+}
+
+/** Where its commands differ from the usual ones of `yc`. */
+interface RequestRules {
+  /** The word that follows `create` and `update`. */
+  readonly subcommand?: (desired: JsonObject) => string;
+  readonly getFlags?: Words;
+  /** Only `get --full` shows its metadata. */
+  readonly hasMetadata?: true;
+  readonly labelsFlag?: string;
+  /** `yc` has no `add-labels` for it, so the whole map is sent. */
+  readonly replacesLabels?: true;
+  /** `yc` has no `list-operations` for it. */
+  readonly lacksOperations?: true;
+  /** The oldest `yc` that has the commands for these values. */
+  readonly needsVersion?: (desired: ValueObject) => string | null;
+  /** Its writes take minutes, so they are sent with `--async`, logged, and polled. */
+  readonly isSlow?: true;
+}
+
+interface HealthRules {
+  /** The status in which other resources can use it. */
+  readonly readyStatus?: string;
+  /** Why it is not ready, where its status alone says too little. `desired` is a step's or a fact's. */
+  readonly readiness?: (live: Live, desired: ValueObject) => Readiness | undefined;
+}
+
+interface CreateRules {
+  readonly verb?: (desired: JsonObject) => string;
+  /** Flags of `create` that combine several fields. They follow the fields' own flags. */
+  readonly flags?: (desired: JsonObject, extras: CreateExtras) => Words;
   /** Flags of `create` for parts that no step declares, and without which `yc` may refuse. No digest covers them. */
   readonly builtInFlags?: Words;
-  /** The edits that interrupt it, can't be undone, or are not in effect at once. */
-  readonly effects?: readonly EditEffect[];
-  /** The paths of the inputs that this step leaves to the cloud, and that no baseline has. */
-  readonly assignedInputs?: (desired: JsonObject) => readonly string[];
+  /** For a create that the real `yc` may refuse: what it would then lack, and the command that has it. */
+  readonly ifRefused?: { readonly complaint: string; readonly words: (create: Words) => Words };
+  /** Notes that a plan shows with a create. The resource that it `replaces` is deleted first. */
+  readonly notes?: (target: Target, replaces: PresentObservation | null) => readonly Diagnostic[];
+}
+
+interface UpdateRules {
+  /** All commands of an update, for a kind with changes that `update` can't make. */
+  readonly commands?: (update: Update) => readonly Words[];
+  /** Flags that each `update` gets beyond `given`, since it may reset a field without a flag. No digest covers them. */
+  readonly resentFlags?: (values: JsonObject, given: Words) => Words;
   /** The further consequences of an update. An error refuses the update. */
-  readonly updateNotes?: (update: PlannedUpdate) => readonly Diagnostic[];
+  readonly notes?: (update: PlannedUpdate) => readonly Diagnostic[];
+}
+
+export interface DeletionRules {
+  readonly flags?: Words;
+  /** A folder's delete does not ask for it. */
+  readonly holdsNothing?: true;
+  /** How a disposable resource is emptied before its delete. `obstacle` is the remedy for contents that stay. */
+  readonly emptying?: {
+    readonly words: (id: string) => Words;
+    readonly effect: string;
+    readonly obstacle: (live: Live) => string | null;
+  };
   /** The names of the parts that a delete ends. A part that appears after the plan makes the plan stale. */
   readonly lostParts?: (live: Live) => readonly string[];
   /** Describes what a delete takes along. `successor` has the desired values of the resource that replaces it. */
-  readonly deleteNotes?: (live: Live, successor?: ValueObject) => readonly Diagnostic[];
-  /** Flags that each `update` gets beyond `given`, since it may reset a field without a flag. No digest covers them. */
-  readonly resentFlags?: (values: JsonObject, given: Words) => Words;
+  readonly notes?: (live: Live, successor?: ValueObject) => readonly Diagnostic[];
   /**
    * The cloud refuses the delete for a while after a resource of these kinds has used this one. `text` says how long.
    */
   readonly heldAfter?: { readonly kinds: readonly string[]; readonly text: string };
-  /** All commands of an update, for a kind with changes that `update` can't make. */
-  readonly updateCommands?: (update: Update) => readonly Words[];
+}
+
+interface WatchingRules {
+  /** The paths of the inputs that this step leaves to the cloud, and that no baseline has. */
+  readonly assignedInputs?: (desired: JsonObject) => readonly string[];
+}
+
+interface ImportRules {
   /** Why no step can declare a resource with these live fields, or null. */
-  readonly importObstacle?: (fields: JsonObject) => string | null;
+  readonly obstacle?: (fields: JsonObject) => string | null;
   /** The live fields as a step has them, where that takes the `others` that an import has read. Or why no step can. */
-  readonly importedFields?: (live: Live, others: readonly Live[]) => JsonObject | string;
+  readonly fields?: (live: Live, others: readonly Live[]) => JsonObject | string;
   /** Adjusts an imported input. `linked` are the dependency fields that lead to steps. */
-  readonly forImport?: (input: JsonObject, linked: readonly string[]) => JsonObject;
-  /** In the order of their flags, which is part of a plan's digest. A kind with labels has `name` and `labels` as well. */
-  readonly fields: readonly Field[];
+  readonly input?: (input: JsonObject, linked: readonly string[]) => JsonObject;
 }
 
 /** A kind is imported after its dependencies, and deleted before them. */
@@ -341,7 +383,7 @@ export interface KindSpec<Row> extends KindTraits {
 }
 
 /** A kind with the tables that follow from its fields. */
-export interface KindDefinition extends KindTraits {
+export interface KindDefinition extends KindBasics, RuleGroups {
   /**
    * One of the six basic kinds, which `inventory` and `import` list by default. Released plans also fix their order,
    * labels and requests, so rules that would change a digest apply only to the other kinds.

@@ -89,7 +89,8 @@ async function checkedPaths(step: FileStep, place: FilePlace): Promise<ReadonlyM
     paths.set(wanted.input, path);
     contents.set(wanted.input, content);
   }
-  const [wrong] = paths.size === 0 ? [] : (kindOf(step.action.resourceType).checkFiles?.(contents, step.desired) ?? []);
+  const [wrong] =
+    paths.size === 0 ? [] : (kindOf(step.action.resourceType).input.checkFiles?.(contents, step.desired) ?? []);
   if (wrong !== undefined) throw new FileError(wrong);
   return paths;
 }

@@ -133,7 +133,9 @@ async function findLive(target: Target, reads: Reads): Promise<Live | null> {
   if (found.status === 'DELETING' && target.purpose !== 'delete' && !found.isDeleted)
     throw failure('CONFLICT', `The ${definition.noun} ${found.id} is being deleted.`, 'Plan again when it is gone.');
   const whole = await withAddressId(await reads.whole(definition, found), target.desired, reads);
-  return definition.hasMetadata ? await withMetadata(whole, target, reads.yc) : withLoggedVariables(whole, target);
+  return definition.requests.hasMetadata
+    ? await withMetadata(whole, target, reads.yc)
+    : withLoggedVariables(whole, target);
 }
 
 function isBeingCreated(target: Target): boolean {
@@ -164,7 +166,7 @@ async function observe(target: Target, lookup: Lookup): Promise<Observation> {
   const seen = withVersion(found, live, target);
   if (target.purpose === 'delete') return seen;
   const readiness =
-    definition.readiness?.(live, target.desired) ?? readinessOf(live) ?? waitingEdit(live, target.desired);
+    definition.health.readiness?.(live, target.desired) ?? readinessOf(live) ?? waitingEdit(live, target.desired);
   return withReadiness(await withStaleVersions(seen, live, target, lookup.reads), readiness);
 }
 
@@ -190,7 +192,7 @@ async function assess(
 
 /** A machine shows only its IP address. This adds the id of the address resource, where the step declares one. */
 async function withAddressId(live: Live, desired: ValueObject, reads: Reads): Promise<Live> {
-  const needed = kindOf(live.kind).dependencies.find(({ kind, field }) => kind.isUsedByIp && field in desired);
+  const needed = kindOf(live.kind).dependencies.find(({ kind, field }) => kind.links.isUsedByIp && field in desired);
   if (needed === undefined) return live;
   const { found } = await reads.list(needed.kind);
   const declared = textAt(desired, needed.field);

@@ -31,6 +31,6 @@ const SUMMARY = {
 
 /** The shape of a step's result. A null `definition` stands for the kinds of an inventory. */
 export function resultShape(definition: KindDefinition | null): ResultShape {
-  const own = Object.fromEntries((definition?.outputs ?? []).map((key) => [key, 'any'] as const));
+  const own = Object.fromEntries((definition?.results.outputs ?? []).map((key) => [key, 'any'] as const));
   return { keys: { ...(definition?.child === undefined ? SUMMARY : { id: 'value', kind: 'value' }), ...own } };
 }

@@ -88,8 +88,8 @@ test.each([
 
 test("no free text of a Yandex kind shows a token, and no field of it shows a URL's query", () => {
   const free = /^serverless.* environment$| (variables|args|command|payload|spec|policy|metadata)$/;
-  const tried = ALL_KINDS.flatMap(({ kind, fields, hasMetadata }) =>
-    [...fields.map(({ input }) => input.key), ...(hasMetadata ? ['metadata'] : [])]
+  const tried = ALL_KINDS.flatMap(({ kind, fields, requests }) =>
+    [...fields.map(({ input }) => input.key), ...(requests.hasMetadata ? ['metadata'] : [])]
       .filter((path) => !/description|cron|^(role|subject|member)$/.test(path))
       .map((path) => ({ kind, path, text: free.test(`${kind} ${path}`) ? TOKEN : `https://acme.example/?v=${TOKEN}` })),
   );

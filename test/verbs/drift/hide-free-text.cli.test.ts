@@ -344,9 +344,11 @@ test("beside a state, Yandex's free texts are compared and never shown", async (
       "yandex_storage_bucket policy.Statement",
     ]
   `);
-  const free = ALL_KINDS.flatMap(({ kind, fields, hasMetadata }) => {
+  const free = ALL_KINDS.flatMap(({ kind, fields, requests }) => {
     const keys = fields.filter(({ mayHoldSecrets }) => mayHoldSecrets).map(({ input }) => input.key);
-    return [...keys, ...(hasMetadata ? ['metadata'] : [])].map((key) => `${kind.replace(/^serverless/, '')} ${key}`);
+    return [...keys, ...(requests.hasMetadata ? ['metadata'] : [])].map(
+      (key) => `${kind.replace(/^serverless/, '')} ${key}`,
+    );
   });
   expect(
     free.filter((field) => !differences.some((one) => one.includes(field))),

@@ -79,13 +79,12 @@ test('the fake takes no command or flag that the reference lacks', () => {
 });
 
 test('the reference and the fake have the commands that follow from our tables of kinds', () => {
-  const ofKinds = LISTED_KINDS.flatMap(({ command, replacesLabels, lacksOperations, nameAsId, subcommand }) => {
-    const labels = replacesLabels ? [] : ['add-labels', 'remove-labels'];
-    const operations = lacksOperations || nameAsId ? [] : ['list-operations'];
-    return ['list', 'get', ...(subcommand ? [] : ['update']), 'delete', ...labels, ...operations].map((verb) => [
-      ...command,
-      verb,
-    ]);
+  const ofKinds = LISTED_KINDS.flatMap(({ command, requests, naming }) => {
+    const labels = requests.replacesLabels ? [] : ['add-labels', 'remove-labels'];
+    const operations = requests.lacksOperations || naming.asId ? [] : ['list-operations'];
+    return ['list', 'get', ...(requests.subcommand ? [] : ['update']), 'delete', ...labels, ...operations].map(
+      (verb) => [...command, verb],
+    );
   });
   const ofChildren = CHILD_KINDS.flatMap((kind) =>
     parentsOf(kind).flatMap((parent) => [

@@ -28,7 +28,7 @@ export async function assessCreate(
   target: Target,
   reads: Reads,
 ): Promise<Assessment> {
-  const { createNotes } = kindOf(target.declaration.action.resourceType);
+  const { create } = kindOf(target.declaration.action.resourceType);
   const search = new Search(reads, target);
   const old = replaces && { id: replaces.id ?? '', name: textAt(objectOf(replaces.resource), 'name') };
   // For any other create, the search has shown that the name is free.
@@ -38,7 +38,7 @@ export async function assessCreate(
   const { obstacles, warnings } = bySeverity(found === null ? [] : [found]);
   return {
     obstacles: [...namesakes, ...obstacles],
-    warnings: [...(createNotes?.(target, replaces) ?? []), ...warnings],
+    warnings: [...(create.notes?.(target, replaces) ?? []), ...warnings],
     exclusiveUses,
   };
 }
@@ -61,8 +61,8 @@ export async function assessDelete(live: Live, target: Target, reads: Reads): Pr
   const writers = await logWriterWarnings(live, target, reads);
   const further = await furtherUsers(live, [live.id], target, reads);
   const grants = await lostGrants(live, target, reads);
-  const notes = definition.deleteNotes?.(live, target.declaration.replacedBy?.desired) ?? [];
-  const lostParts = definition.lostParts?.(live) ?? [];
+  const notes = definition.deletion.notes?.(live, target.declaration.replacedBy?.desired) ?? [];
+  const lostParts = definition.deletion.lostParts?.(live) ?? [];
   return {
     obstacles: [...blockers, ...further.obstacles, ...writers],
     warnings: [...further.warnings, ...held, ...notes, ...grants],
@@ -72,7 +72,7 @@ export async function assessDelete(live: Live, target: Target, reads: Reads): Pr
 
 /** Why the step's values don't fit other live resources. If those can't be read, the cloud itself still refuses. */
 async function misfit(live: Live | null, target: Target, reads: Reads): Promise<Diagnostic | null> {
-  const { obstacle } = kindOf(target.declaration.action.resourceType);
+  const { obstacle } = kindOf(target.declaration.action.resourceType).links;
   const listOf = (kind: KindDefinition) => listInStack(kind, reads, target);
   return (
     (await obstacle?.(target, live, listOf).catch(() => null)) ??

@@ -18,7 +18,7 @@ type List = (kind: KindDefinition) => Promise<readonly Live[]>;
 export async function checkLiveNeighbours(target: Target, live: Live | null, list: List): Promise<Diagnostic | null> {
   const { declaration, desired } = target;
   const definition = kindOf(declaration.action.resourceType);
-  if (!definition.isInOneNetwork) return null;
+  if (!definition.links.isInOneNetwork) return null;
   const written = declaration.desired;
   if (textAt(written, 'network_id') === '' && namedIn(definition, written).length === 0) return null;
   const lookups = namedIn(definition, desired).map(async ({ kind, id, holder }) =>

@@ -24,7 +24,8 @@ export async function readClaims(
   own = live?.id,
 ): Promise<Claims | null> {
   const definition = kindOf(target.declaration.action.resourceType);
-  const { claims, noun } = definition;
+  const { noun } = definition;
+  const { claims } = definition.links;
   if (claims === undefined) return null;
   const desired = displayObject(target.desired);
   const unknown = unknownsIn(target.desired).map((one) => String(display(one.unknown)));

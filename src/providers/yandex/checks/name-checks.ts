@@ -42,7 +42,7 @@ export function checkNames(steps: readonly NamingStep[]): NameFindings {
     steps.filter(({ spec }) => spec.kind === 'ensure' && spec.resourceType === kind),
   );
   const declaredIds = once(
-    (kind: KindDefinition) => new Set(ofKind(kind).map(kind.nameAsId === undefined ? idOf : nameOf)),
+    (kind: KindDefinition) => new Set(ofKind(kind).map(kind.naming.asId === undefined ? idOf : nameOf)),
   );
   const undeclared = steps.flatMap((step) =>
     newIds(step)

@@ -50,7 +50,7 @@ export async function checkRollback({ declaration, desired, nonce }: UndoneCreat
 type UndoneCreate = Pick<WriteOperation, 'declaration' | 'desired' | 'nonce'>;
 
 async function versionsOf(desired: ValueObject, reads: Reads): Promise<readonly Item[]> {
-  const versions = CHILD_KINDS.find(({ hasPayload }) => hasPayload);
+  const versions = CHILD_KINDS.find(({ results }) => results.hasPayload);
   return versions === undefined ? [] : await itemsIn(versions, textAt(desired, 'lockbox_id'), reads);
 }
 

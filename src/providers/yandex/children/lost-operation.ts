@@ -48,7 +48,9 @@ export async function findLostOperation(
 ): Promise<TracedOperation | null> {
   const { change, fact } = request;
   if (!isChild(definition))
-    return definition.isSlow && change === 'update' ? await findRunning(yc, definition, fact.resource_id ?? '') : null;
+    return definition.requests.isSlow && change === 'update'
+      ? await findRunning(yc, definition, fact.resource_id ?? '')
+      : null;
   const { apiName, isWrittenBy, keyOf } = definition.child;
   const isNewGrant = definition.isGrant === true && change === 'create';
   const isTraceable = apiName !== undefined || isNewGrant || (change === 'delete' && keyOf !== undefined);
@@ -151,7 +153,7 @@ function placeOf(definition: ChildKind, fact: LostRequest['fact']): { parent: Pa
 
 /** Null unless the list is complete. An empty list is not, because it lacks the parent's own create. */
 async function readOperations(yc: Yc, parent: Omit<Parent, 'field'>): Promise<readonly OperationRow[] | null> {
-  if (parent.kind.lacksOperations) return null;
+  if (parent.kind.requests.lacksOperations) return null;
   const words = [...operationsWords(parent.kind, parent.id), '--limit', String(API_LIMIT)];
   const { data = [] } = operationRows.safeParse(await readOrNull(yc, words));
   return data.length > 0 && data.length < API_LIMIT ? data : null;

@@ -9,8 +9,8 @@ import type {
   ChildTraits,
   Field,
   KindDefinition,
-  KindTraits,
   PlannedChildChange,
+  RuleGroups,
   Words,
 } from '../kind-types.ts';
 import { AT_REST } from './child.ts';
@@ -37,19 +37,23 @@ export function entryNameFields({ entryNames }: StoredKey): readonly Field[] {
   }));
 }
 
-export function storedKeyTraits(
-  key: StoredKey,
-): Pick<KindTraits, 'defaults' | 'check' | 'neededToCreate' | 'importObstacle'> {
+export function storedKeyTraits(key: StoredKey): Pick<RuleGroups, 'input' | 'import'> {
   return {
-    defaults: () => ({ revision: '1', ...AT_REST }),
-    neededToCreate: ['lockbox_dependency', 'lockbox_id'],
-    importObstacle: (fields) =>
-      markerOf({ description: textAt(fields, 'description') }) &&
-      'a step has made it, and only that step knows its secret.',
-    check: (values) => {
-      const names = namesOf(key, values);
-      const given = Object.keys(key.entryNames).filter((input) => input in values);
-      return new Set(names).size === names.length ? [] : [problem(given.slice(-1), 'Two entries have the same name.')];
+    input: {
+      defaults: () => ({ revision: '1', ...AT_REST }),
+      neededToCreate: ['lockbox_dependency', 'lockbox_id'],
+      check: (values) => {
+        const names = namesOf(key, values);
+        const given = Object.keys(key.entryNames).filter((input) => input in values);
+        return new Set(names).size === names.length
+          ? []
+          : [problem(given.slice(-1), 'Two entries have the same name.')];
+      },
+    },
+    import: {
+      obstacle: (fields) =>
+        markerOf({ description: textAt(fields, 'description') }) &&
+        'a step has made it, and only that step knows its secret.',
     },
   };
 }

@@ -27,7 +27,7 @@ export async function writeChild(write: YcWrite, definition: ChildKind): Promise
   if (change === 'create') await checkDependencies(write);
   const parent = parseChildId(definition, id)?.parent ?? declaredParent(definition, desired);
   if (parent === null) return { kind: 'noop', id, resource: null };
-  if (parent.kind.isSlow) await write.whenIdle(() => getUsed(parent.kind, parent.id, write.openReads()));
+  if (parent.kind.requests.isSlow) await write.whenIdle(() => getUsed(parent.kind, parent.id, write.openReads()));
 
   if (afterIssue !== undefined) return await deleteOldKeys(write, definition, afterIssue);
 

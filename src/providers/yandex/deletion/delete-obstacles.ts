@@ -47,7 +47,7 @@ export async function usersOf(
 ): Promise<{ users: Live[]; problems: Diagnostic[] }> {
   const definition = kindOf(live.kind);
   const isUser = (other: Live) =>
-    definition.isUsedByIp ? addressIdOf(other, [live]) !== '' : blocksDeleteOf(other, live);
+    definition.links.isUsedByIp ? addressIdOf(other, [live]) !== '' : blocksDeleteOf(other, live);
   const users: Live[] = [];
   const problems: Diagnostic[] = [];
   const lists = searchedKinds(definition, declared)
@@ -64,7 +64,7 @@ export async function usersOf(
 
 export function blocksDeleteOf(user: Live, used: Used): boolean {
   const definition = kindOf(user.kind);
-  return canUse(definition, kindOf(used.kind)) && (definition.blockingUses?.(user) ?? user.uses).includes(used.id);
+  return canUse(definition, kindOf(used.kind)) && (definition.uses.blocking?.(user) ?? user.uses).includes(used.id);
 }
 
 /** A node's use of a subnet ends with its group. If that group can't be found, the node itself counts. */
@@ -188,7 +188,7 @@ function isInFolder(urn: string, { yc }: Reads): boolean {
 
 /** Only warnings, because the same plan may give a writer another destination. */
 export async function logWriterWarnings(live: Live, target: Target, reads: Reads): Promise<readonly Diagnostic[]> {
-  const { logWriters = {} } = kindOf(live.kind);
+  const { logWriters = {} } = kindOf(live.kind).uses;
   const hint = 'Unless this plan gives it another destination, declare one first. A removed input stays live.';
   return (await neighboursOf(Object.keys(logWriters), target, reads))
     .filter(({ kind, fields }) => mapAt(fields, logWriters[kind] ?? '')['log_group_id'] === live.id)
@@ -208,7 +208,8 @@ const DAY_MS = 24 * 3600 * 1000;
 
 /** Warns of the resources that keep this one in use for a while after their own deletion. */
 export async function heldWarnings(live: Live, target: Target, reads: Reads): Promise<readonly Diagnostic[]> {
-  const { heldAfter, noun } = kindOf(live.kind);
+  const { noun, deletion } = kindOf(live.kind);
+  const { heldAfter } = deletion;
   if (heldAfter === undefined) return [];
   const { stack } = ownerOf(target.declaration);
   const isNear = (fact: ProviderFact) => fact.stack === stack || isInFolder(fact.urn, reads);
@@ -243,7 +244,7 @@ export async function folderContents(yc: Yc, folderId: string): Promise<readonly
         hint: 'Set settings.folder_id to another folder of the cloud.',
       }),
     ];
-  const kinds = LISTED_KINDS.filter(({ scope, holdsNothing }) => scope !== 'cloud' && !holdsNothing);
+  const kinds = LISTED_KINDS.filter(({ scope, deletion }) => scope !== 'cloud' && !deletion.holdsNothing);
   const inside = inFolder(yc, folderId);
   const reads = openReads(inside);
   const known = (await withCheckedMarks(reads, await listAll(reads, kinds))).filter(({ isBuiltIn }) => !isBuiltIn);

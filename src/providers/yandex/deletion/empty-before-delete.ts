@@ -2,11 +2,11 @@
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { Declaration } from '../../../core/steps/action-spec.ts';
 import { kindOf } from '../actions.ts';
-import type { KindTraits, Words } from '../kind-types.ts';
+import type { DeletionRules, Words } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
 
-function emptyingOf({ action, isDisposable }: Declaration): KindTraits['emptying'] {
-  return isDisposable === true ? kindOf(action.resourceType).emptying : undefined;
+function emptyingOf({ action, isDisposable }: Declaration): DeletionRules['emptying'] {
+  return isDisposable === true ? kindOf(action.resourceType).deletion.emptying : undefined;
 }
 
 /** The commands to send before the delete. */

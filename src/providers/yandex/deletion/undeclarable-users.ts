@@ -14,7 +14,7 @@ import { type Used, usedBy, usersUnknown } from './delete-obstacles.ts';
 /** An error for each user, and one warning for each folder with lists that failed. A log group's writer only warns. */
 export async function undeclarableUsers(used: Used, folders: readonly Reads[]): Promise<readonly Diagnostic[]> {
   const kinds = OTHER_KINDS.filter(({ kind }) => UNDECLARABLE_USERS[used.kind]?.includes(kind));
-  const severity = kindOf(used.kind).logWriters === undefined ? 'error' : 'warning';
+  const severity = kindOf(used.kind).uses.logWriters === undefined ? 'error' : 'warning';
   const searches = folders.map(async (reads): Promise<readonly Diagnostic[]> => {
     const lists = await Promise.all(kinds.map((kind) => discovery(() => usersAmong(kind, used, reads))));
     const users = lists.flatMap((list) => (list.kind === 'failed' ? [] : list.found));

@@ -75,7 +75,8 @@ function isLeftToEngine(user: Live, used: Ending, target: Target): boolean {
   if (user.madeFor !== undefined && plan?.stepFor(user.madeFor.id) === 'delete') return true;
   const isRead = declaration.replacedBy === undefined && plan?.stepFor(user.id) !== undefined;
   // Released plans order another stack's user by its obstacle, if an input can name the resource.
-  const isOrderedByObstacle = canUse(kindOf(user.kind), kindOf(used.kind)) || kindOf(used.kind).namedIn !== undefined;
+  const isOrderedByObstacle =
+    canUse(kindOf(user.kind), kindOf(used.kind)) || kindOf(used.kind).links.namedIn !== undefined;
   // A version has no labels, so its delete step does not know the label `infra-owner`.
   const isSibling = standingOf(user.labels, { ...ownerOf(declaration), owner: '' }) === 'sibling';
   if (isStrangers(user, target) && !(isSibling && kindOf(used.kind).child)) return isRead && !isOrderedByObstacle;

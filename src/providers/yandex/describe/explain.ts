@@ -42,7 +42,9 @@ export function explainYandex(name: string): Explanation {
 }
 
 function explainKind(definition: KindDefinition): Explanation {
-  const { data, isSlow, outputs = [], fields } = definition;
+  const { data, fields } = definition;
+  const { isSlow } = definition.requests;
+  const { outputs = [] } = definition.results;
   const facts = {
     actions: [...ACTIONS.values()].filter((action) => action.definition === definition).map(({ spec }) => spec.name),
     traits: [

@@ -17,7 +17,7 @@ export interface ImportedInput {
 /** The input, or the reason why there is none. An optional value that infra would refuse is left out, with a note. */
 export function inputOf(definition: KindDefinition, { fields, undeclarable }: Live): ImportedInput | string {
   if (undeclarable !== undefined) return `it is a ${undeclarable.noun}.`;
-  const obstacle = definition.importObstacle?.(fields) ?? null;
+  const obstacle = definition.import.obstacle?.(fields) ?? null;
   if (obstacle !== null) return obstacle;
   const inputs = visibleInputs(definition);
   const required = inputs.filter((field) => field.required).map(({ key }) => key);
@@ -28,7 +28,7 @@ export function inputOf(definition: KindDefinition, { fields, undeclarable }: Li
   const shown = inputs.map(({ key }) => [key, chosen[key] ?? ''] as const);
   let input: JsonObject = Object.fromEntries(shown.filter(([, value]) => !isUnset(value)));
   // A step without one of these would reset it.
-  const defaulted = Object.keys(definition.defaults?.({}) ?? {});
+  const defaulted = Object.keys(definition.input.defaults?.({}) ?? {});
   const lacking = required.find((key) => !(key in input));
   if (lacking !== undefined) return `it has no ${lacking}.`;
   const hidden = Object.keys(input).filter((key) => holdsHidden(input[key]));
@@ -51,7 +51,7 @@ export function inputOf(definition: KindDefinition, { fields, undeclarable }: Li
     .slice(0, 1)
     .map(String)
     .filter((key) => !required.includes(key));
-  input = omit(input, [...optional, ...(definition.together?.flat() ?? [])]);
+  input = omit(input, [...optional, ...(definition.input.together?.flat() ?? [])]);
   const [left] = problemsOf(input);
   if (left !== undefined) return left.detail;
   return { input, notes: [...notes, `Left as it is: ${misfit.detail}`] };
@@ -79,8 +79,8 @@ function visibleInputs({ fields }: KindDefinition): readonly InputField[] {
     .map(({ input }) => input);
 }
 
-function togetherWith({ together = [] }: KindDefinition, key: string): readonly string[] {
-  return [key, ...together.filter((pair) => pair.includes(key)).flat()];
+function togetherWith({ input }: KindDefinition, key: string): readonly string[] {
+  return [key, ...(input.together ?? []).filter((pair) => pair.includes(key)).flat()];
 }
 
 /** Names an item of a list by its content, because a live list has no order. */

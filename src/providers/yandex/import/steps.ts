@@ -97,7 +97,7 @@ export function draftLives(
   const lives = inPlaybookOrder(resources);
   const owner = ownerOfFolder(lives, folderId, given);
   const liveIds = new Set(lives.map(({ id }) => id));
-  const addresses = lives.filter(({ kind, isBuiltIn }) => kindOf(kind).isUsedByIp && !isBuiltIn);
+  const addresses = lives.filter(({ kind, isBuiltIn }) => kindOf(kind).links.isUsedByIp && !isBuiltIn);
   const drafting: Drafting = { owner, nameOf, liveIds, addresses, known, drafted: new Map(), leftOut: new Map() };
 
   const candidates = lives.flatMap((live) => candidateOf(drafting, live));
@@ -147,7 +147,7 @@ function candidateOf(drafting: Drafting, listed: Live): Candidate | [] {
   if (live.status === 'DELETING') return skip('resources that are being deleted');
   if (standing === 'foreign')
     return skip('resources whose labels name another owner', ` (${describeOwner(live.labels)})`);
-  const fields = kindOf(live.kind).importedFields?.(live, drafting.known) ?? live.fields;
+  const fields = kindOf(live.kind).import.fields?.(live, drafting.known) ?? live.fields;
   const found = typeof fields === 'string' ? fields : inputOf(kindOf(live.kind), { ...live, fields });
   if (typeof found === 'string') return skip('resources that a playbook cannot declare', `: ${found}`);
   return { live, isOurs: standing === 'ours' || kindOf(live.kind).child !== undefined, ...found };
@@ -160,8 +160,8 @@ function draftStep(drafting: Drafting, { live, isOurs, input, notes }: Candidate
     return leaveOut(drafting, live, 'resources with a dependency that is not imported', `: ${needs}`);
   const specified = isOurs ? asSpecified(live, input, needs.logicalIds) : undefined;
   const own = { ...(specified ?? input), ...needs.ids, ...(isOurs ? declaredLabels(live) : {}) };
-  const peers = linkPeers(drafting, definition, definition.forImport?.(own, Object.keys(needs.logicalIds)) ?? own);
-  const lacksInputs = definition.neededToCreate !== undefined || (definition.hidden.length > 0 && !specified);
+  const peers = linkPeers(drafting, definition, definition.import.input?.(own, Object.keys(needs.logicalIds)) ?? own);
+  const lacksInputs = definition.input.neededToCreate !== undefined || (definition.hidden.length > 0 && !specified);
   const ownId = (isChild(definition) && parseChildId(definition, live.id)?.key) || live.id;
   drafting.drafted.set(live.id, logicalId);
   return {
@@ -178,7 +178,7 @@ function draftStep(drafting: Drafting, { live, isOurs, input, notes }: Candidate
 
 /** A step without the labels that its stack has applied would remove them. */
 function declaredLabels(live: Live): JsonObject {
-  const readLabels = labelsReader(kindOf(live.kind));
+  const readLabels = labelsReader(kindOf(live.kind).input);
   const own = Object.entries(live.labels).filter(
     ([key, value]) => readLabels({ [key]: value }, []).problems.length === 0,
   );
@@ -195,7 +195,7 @@ function linkDependencies(drafting: Drafting, live: Live, given: JsonObject) {
   const ids: Record<string, string> = {};
   for (const dependency of kindOf(live.kind).dependencies) {
     const { kind, field, input } = dependency;
-    const id = kind.isUsedByIp ? addressIdOf(live, drafting.addresses) : textAt(live.fields, field);
+    const id = kind.links.isUsedByIp ? addressIdOf(live, drafting.addresses) : textAt(live.fields, field);
     if (listed.includes(field) || needsNoInput(dependency, id)) continue;
     const obstacle = whyNotNameable(drafting, dependency, id);
     if (obstacle !== null) return obstacle;

@@ -14,7 +14,7 @@ import { gainedIn, widening } from '../../kit/access-widening.ts';
 import type { DangerRules } from '../../kit/dangers.ts';
 import { problem, textField } from '../../kit/inputs.ts';
 import { PLACEHOLDERS } from '../../kit/placeholders.ts';
-import type { Field, KindDefinition, KindTraits, LinkedStep, Words } from '../kind-types.ts';
+import type { Field, KindDefinition, LinkedStep, LinkRules, Words } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
 import { freeText, id, listOf, word } from '../yc/response-schemas.ts';
 import type { Update } from './change-modes.ts';
@@ -106,7 +106,7 @@ export function lostDomains({ fields }: Live, successor?: ValueObject): readonly
 /** Yandex's manual says to wait until a certificate is issued. It does not say what happens otherwise. */
 export async function unissuedCertificates(
   certificate: KindDefinition,
-  ...[target, live, list]: Parameters<NonNullable<KindTraits['obstacle']>>
+  ...[target, live, list]: Parameters<NonNullable<LinkRules['obstacle']>>
 ): Promise<Diagnostic | null> {
   const added = without(objectsAt(displayObject(target.desired), 'domains'), objectsAt(live?.fields ?? {}, 'domains'));
   if (added.length === 0) return null;

@@ -1,7 +1,7 @@
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { isUnknown, mapAt, mapMembers, type Value, type ValueObject } from '../../../core/values/value.ts';
 import { type InputPath, problem, type Reading, scalar } from '../../kit/inputs.ts';
-import type { KindTraits } from '../kind-types.ts';
+import type { InputRules } from '../kind-types.ts';
 import type { Labels } from '../live-resource.ts';
 import { pairRule } from '../yc/flag-values.ts';
 import { quoted } from './formats.ts';
@@ -21,7 +21,7 @@ const ALPHABETS = {
 };
 
 /** Reads a step's own labels. */
-export function labelsReader({ hasWideLabels }: Pick<KindTraits, 'hasWideLabels'>) {
+export function labelsReader({ hasWideLabels }: InputRules = {}) {
   const { label, signs } = ALPHABETS[hasWideLabels ? 'wide' : 'narrow'];
   const flawOf = (key: string, value: Value) => {
     if (isReservedLabel(key)) return `The label ${quoted(key)} is reserved: infra marks its resources with it.`;

@@ -1,4 +1,4 @@
-// The names that each service takes. A kind without a `nameRule` has `plainName`.
+// The names that each service takes. A kind without a `naming.rule` has `plainName`.
 import { matches } from './formats.ts';
 
 export const plainName = matches(

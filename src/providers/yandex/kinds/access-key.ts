@@ -30,8 +30,6 @@ export const accessKey = defineChild(
     plural: 'static keys',
     data: 'none',
     subject: 'of {service_account_id}',
-    outputs: ['key_id', 'lockbox_id', 'version_id'],
-    exampleResults: (example) => ({ lockbox_id: example.id, version_id: example.id }),
     fields: [
       reference('service_account', serviceAccount, 'replace', { required: true }),
       reference('lockbox', lockboxSecret, 'unreadable'),
@@ -39,6 +37,10 @@ export const accessKey = defineChild(
       REVISION,
     ],
     ...storedKeyTraits(KEY),
+    results: {
+      outputs: ['key_id', 'lockbox_id', 'version_id'],
+      examples: (example) => ({ lockbox_id: example.id, version_id: example.id }),
+    },
   },
   {
     ...storedKeyChild(KEY),

@@ -24,18 +24,19 @@ export const address = defineKind({
   dangers: { deletion_protection: protects() },
   plural: 'addresses',
   data: 'none',
-  nameRule: vpcName,
   order: { inventory: 5, import: 4, delete: 2 },
-  isUsedByIp: true,
-  stableResults: { public_addresses: [] },
-  exampleResults: ({ ip }) => ({ public_addresses: [ip] }),
-  replacesLabels: true,
-  obstacle: async (_, live) => (live?.watchedSettings?.['dynamic'] ? notReserved(live.id, 'error') : null),
   fields: [
     { ...ZONE, flag: (zone) => ['--external-ipv4', `zone=${zone}`] },
     { ...DELETION_PROTECTION, updateFlag: (isOn) => [`--deletion-protection=${isOn}`] },
     added(DESCRIPTION),
   ],
+  naming: { rule: vpcName },
+  results: { stable: { public_addresses: [] }, examples: ({ ip }) => ({ public_addresses: [ip] }) },
+  links: {
+    isUsedByIp: true,
+    obstacle: async (_, live) => (live?.watchedSettings?.['dynamic'] ? notReserved(live.id, 'error') : null),
+  },
+  requests: { replacesLabels: true },
   row,
   live: (found) => {
     const { address: ip, zone_id: zone } = found.external_ipv4_address ?? {};

@@ -37,13 +37,6 @@ export const authorizedKey = defineChild(
     plural: 'authorized keys',
     data: 'none',
     subject: 'of {service_account_id}',
-    outputs: ['key_id', 'public_key', 'lockbox_id', 'version_id'],
-    exampleResults: (example) => ({
-      key_id: example.id,
-      public_key: `-----BEGIN PUBLIC KEY-----\n${example.id}\n-----END PUBLIC KEY-----\n`,
-      lockbox_id: example.id,
-      version_id: example.id,
-    }),
     fields: [
       reference('service_account', serviceAccount, 'replace', { required: true }),
       reference('lockbox', lockboxSecret, 'unreadable'),
@@ -52,7 +45,19 @@ export const authorizedKey = defineChild(
       REVISION,
     ],
     ...TRAITS,
-    defaults: (values) => ({ ...TRAITS.defaults?.(values), key_algorithm: 'RSA_2048' }),
+    input: {
+      ...TRAITS.input,
+      defaults: (values) => ({ ...TRAITS.input.defaults?.(values), key_algorithm: 'RSA_2048' }),
+    },
+    results: {
+      outputs: ['key_id', 'public_key', 'lockbox_id', 'version_id'],
+      examples: (example) => ({
+        key_id: example.id,
+        public_key: `-----BEGIN PUBLIC KEY-----\n${example.id}\n-----END PUBLIC KEY-----\n`,
+        lockbox_id: example.id,
+        version_id: example.id,
+      }),
+    },
   },
   {
     ...storedKeyChild(KEY),

@@ -33,12 +33,7 @@ export const disk = defineKind({
   plural: 'disks',
   // Released scripts prune disks, so they get no default protection.
   data: 'lost',
-  deservesProtection: ({ blank, snapshot_id: snapshot }) => blank === true || Boolean(snapshot),
-  nameRule: computeName,
-  hasWideLabels: true,
   order: { inventory: 2, import: 5, delete: 2 },
-  readyStatus: 'READY',
-  hiddenNoun: 'image family',
   fields: [
     ZONE,
     { input: choiceField('type', TYPES), knownIds: TYPES, change: 'replace', flag: '--type' },
@@ -69,11 +64,18 @@ export const disk = defineKind({
       hint: "A boot disk's file system grows when its machine restarts. Grow any other inside the machine.",
     },
   ],
-  check: (values) => [
-    ...checkSource(values),
-    ...checkBlockSize(values),
-    ...checkDiskStep('type', values['type'], values['size_gib']),
-  ],
+  naming: { rule: computeName },
+  input: {
+    hasWideLabels: true,
+    hiddenNoun: 'image family',
+    check: (values) => [
+      ...checkSource(values),
+      ...checkBlockSize(values),
+      ...checkDiskStep('type', values['type'], values['size_gib']),
+    ],
+  },
+  health: { readyStatus: 'READY' },
+  traits: { deservesProtection: ({ blank, snapshot_id: snapshot }) => blank === true || Boolean(snapshot) },
   row,
   live: (found) => ({
     status: statusOf(found.status, STATUSES),

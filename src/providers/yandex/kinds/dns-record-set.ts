@@ -57,9 +57,6 @@ export const dnsRecordSet = defineChild(
     noun: 'record set',
     plural: 'record sets',
     data: 'none',
-    outputs: ['name', 'type'],
-    // The first version whose records have descriptions.
-    needsVersion: () => '0.197.0',
     fields: [
       reference('dns_zone', dnsZone, 'replace', { required: true }),
       {
@@ -81,9 +78,6 @@ export const dnsRecordSet = defineChild(
         change: 'in place',
       },
     ],
-    defaults: () => ({ ttl: 600 }),
-    check: checkData,
-    checkLinks: besideAlias,
     succession: {
       clashes: [
         {
@@ -91,6 +85,13 @@ export const dnsRecordSet = defineChild(
           between: (old, next) => old['dns_zone_id'] === next['dns_zone_id'] && excludeEachOther(old, next),
         },
       ],
+    },
+    input: { defaults: () => ({ ttl: 600 }), check: checkData },
+    results: { outputs: ['name', 'type'] },
+    links: { check: besideAlias },
+    requests: {
+      // The first version whose records have descriptions.
+      needsVersion: () => '0.197.0',
     },
   },
   {

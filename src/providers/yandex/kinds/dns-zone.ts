@@ -32,9 +32,6 @@ export const dnsZone = defineKind({
   dangers: { deletion_protection: protects() },
   plural: 'DNS zones',
   data: 'none',
-  hasWideLabels: true,
-  isContainer: true,
-  outputs: ['zone'],
   fields: [
     DESCRIPTION,
     {
@@ -55,7 +52,9 @@ export const dnsZone = defineKind({
     ...references('network', network, '--network-ids', '--clear-network-ids'),
     DELETION_PROTECTION,
   ],
-  check: checkZone,
+  input: { hasWideLabels: true, check: checkZone },
+  results: { outputs: ['zone'] },
+  traits: { isContainer: true },
   row,
   live: ({ name, description, zone, public_visibility: outside, private_visibility: inside, deletion_protection }) => ({
     madeFor: networkOfServiceZone(name, inside?.network_ids ?? []),

@@ -31,8 +31,6 @@ export const federatedCredential = defineChild(
     command: COMMAND,
     data: 'none',
     subject: 'for {external_subject_id}',
-    outputs: ['credential_id'],
-    exampleResults: (example) => ({ credential_id: example.id }),
     dangers: { external_subject_id: admitsSubject },
     fields: [
       reference('service_account', serviceAccount, 'replace', { required: true }),
@@ -42,6 +40,7 @@ export const federatedCredential = defineChild(
         change: 'replace',
       },
     ],
+    results: { outputs: ['credential_id'], examples: (example) => ({ credential_id: example.id }) },
   },
   {
     parents: ['service_account_id'],

@@ -22,7 +22,6 @@ export const federation = defineKind({
   plural: 'federations',
   command: ['iam', 'workload-identity', 'oidc', 'federation'],
   data: 'none',
-  lacksOperations: true,
   dangers: {
     issuer: trusts,
     jwks_url: trusts,
@@ -49,6 +48,7 @@ export const federation = defineKind({
       updateFlag: (isOff) => [isOff === 'true' ? '--disable' : '--enable'],
     },
   ],
+  requests: { lacksOperations: true },
   row: z.object({
     ...base,
     issuer: z.string(),

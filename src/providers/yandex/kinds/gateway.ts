@@ -9,8 +9,8 @@ export const gateway = defineKind({
   noun: 'gateway',
   plural: 'gateways',
   data: 'none',
-  hasWideLabels: true,
   fields: [DESCRIPTION],
+  input: { hasWideLabels: true },
   row: z.object(base),
   live: ({ description }) => ({ fields: { description } }),
 });

@@ -59,7 +59,6 @@ export const grant = defineChild(
     data: 'none',
     subject: 'of {role}',
     isGrant: true,
-    outputs: ['role', 'subject'],
     fields: [
       { input: textField('role', { required: true, rule: roleRule }), change: 'replace' },
       reference('service_account', serviceAccount, 'replace'),
@@ -67,10 +66,13 @@ export const grant = defineChild(
       ...TARGETS,
       { input: textField('cloud_id', { rule: idRule }), change: 'replace' },
     ],
-    oneOf: [['service_account_id', 'subject'], PARENTS],
-    precedes: enables,
-    forImport: ({ subject, ...rest }) =>
-      String(subject).startsWith('serviceAccount:') ? rest : { ...rest, subject: subject ?? '' },
+    input: { oneOf: [['service_account_id', 'subject'], PARENTS] },
+    results: { outputs: ['role', 'subject'] },
+    links: { precedes: enables },
+    import: {
+      input: ({ subject, ...rest }) =>
+        String(subject).startsWith('serviceAccount:') ? rest : { ...rest, subject: subject ?? '' },
+    },
   },
   {
     parents: PARENTS,

@@ -129,16 +129,10 @@ export const instance = defineKind({
     'metadata.ssh-keys': gainsSshKey,
     'metadata.serial-port-enable': opensWith(true),
   },
-  hasMetadata: true,
-  takesOthersAlong: true,
   plural: 'machines',
   data: 'lost',
   isMachine: true,
-  nameRule: computeName,
-  hasWideLabels: true,
   order: { inventory: 1, import: 6, delete: 1 },
-  readyStatus: 'RUNNING',
-  hiddenNoun: 'SSH key, SSH user or user data',
   fields: [
     ZONE,
     {
@@ -204,8 +198,6 @@ export const instance = defineKind({
     { input: asStatic(booleanField('allow_restart')), change: null },
   ],
   peers: { list: 'secondary_disks', input: 'disk_dependency', field: 'disk_id', kind: disk },
-  updateCommands,
-  updateNotes: (update) => [...detachedWhileRunning(update), ...strandedGpus(update), ...lastLoginLost(update)],
   effects: [
     {
       sort: 'restart',
@@ -213,32 +205,55 @@ export const instance = defineKind({
       consequence: 'recreates the changed containers, and deletes those that the file no longer has',
     },
   ],
-  passesDataOn: ({ actual, resource }, desired) =>
-    actual['boot_disk_id'] === desired['boot_disk_id'] &&
-    ![AUTO_DELETED, 'local_disks'].some((key) => key in objectOf(resource)),
-  derivedKeys: [COMPOSE_OFFSETS],
-  outputs: ['ipv4_address'],
-  stableResults: { ipv4_address: [] },
-  together: [
-    ['platform_id', 'core_fraction'],
-    ['user_data_file', 'user_data_sha256'],
-    ['docker_compose_file', 'docker_compose_sha256'],
-  ],
-  neededToCreate: ['ssh_public_key', 'ssh_public_keys', 'user_data_file', 'os_login'],
-  // Recorded, so that a public address that somebody adds later shows as drift.
-  defaults: (values) => ('address_dependency' in values || 'nat' in values ? {} : { nat: false }),
-  assignedInputs: (desired) => (desired['nat'] === true && !('address_id' in desired) ? ['address_id'] : []),
-  check: (values) => [...contradictions(values), ...checkMachineSize(values), ...checkDiskCount(values)],
-  isInOneNetwork: true,
-  claims: (desired) => diskIdsOf(desired).map((diskId) => `the disk ${diskId}`),
-  exampleResults: ({ ip, values }) => ({ public_addresses: values['nat'] === false ? [] : [ip] }),
-  createFlags: (desired, extras) => [...interfaceFlags(desired, extras), ...metadataFlags(desired, extras)],
-  createNotes: (target, replaces) => [...unusedUsername(target.desired), ...keptLogins(target, replaces)],
-  forImport: (input, linked) =>
-    omit(withoutUsualOptions(input), ['ipv4_address', ...(linked.includes('address_id') ? ['nat'] : [])]),
-  // A node's account is a setting of its cluster.
-  blockingUses: ({ uses, madeFor, fields }) =>
-    madeFor?.kind === 'kubernetes_node_group' ? uses.filter((one) => one !== fields['service_account_id']) : uses,
+  naming: { rule: computeName },
+  input: {
+    hasWideLabels: true,
+    hiddenNoun: 'SSH key, SSH user or user data',
+    derivedKeys: [COMPOSE_OFFSETS],
+    together: [
+      ['platform_id', 'core_fraction'],
+      ['user_data_file', 'user_data_sha256'],
+      ['docker_compose_file', 'docker_compose_sha256'],
+    ],
+    neededToCreate: ['ssh_public_key', 'ssh_public_keys', 'user_data_file', 'os_login'],
+    // Recorded, so that a public address that somebody adds later shows as drift.
+    defaults: (values) => ('address_dependency' in values || 'nat' in values ? {} : { nat: false }),
+    check: (values) => [...contradictions(values), ...checkMachineSize(values), ...checkDiskCount(values)],
+  },
+  results: {
+    outputs: ['ipv4_address'],
+    stable: { ipv4_address: [] },
+    examples: ({ ip, values }) => ({ public_addresses: values['nat'] === false ? [] : [ip] }),
+  },
+  links: { isInOneNetwork: true, claims: (desired) => diskIdsOf(desired).map((diskId) => `the disk ${diskId}`) },
+  uses: {
+    // A node's account is a setting of its cluster.
+    blocking: ({ uses, madeFor, fields }) =>
+      madeFor?.kind === 'kubernetes_node_group' ? uses.filter((one) => one !== fields['service_account_id']) : uses,
+  },
+  requests: { hasMetadata: true },
+  health: { readyStatus: 'RUNNING' },
+  create: {
+    flags: (desired, extras) => [...interfaceFlags(desired, extras), ...metadataFlags(desired, extras)],
+    notes: (target, replaces) => [...unusedUsername(target.desired), ...keptLogins(target, replaces)],
+  },
+  update: {
+    commands: updateCommands,
+    notes: (update) => [...detachedWhileRunning(update), ...strandedGpus(update), ...lastLoginLost(update)],
+  },
+  traits: {
+    takesOthersAlong: true,
+    passesDataOn: ({ actual, resource }, desired) =>
+      actual['boot_disk_id'] === desired['boot_disk_id'] &&
+      ![AUTO_DELETED, 'local_disks'].some((key) => key in objectOf(resource)),
+  },
+  watching: {
+    assignedInputs: (desired) => (desired['nat'] === true && !('address_id' in desired) ? ['address_id'] : []),
+  },
+  import: {
+    input: (input, linked) =>
+      omit(withoutUsualOptions(input), ['ipv4_address', ...(linked.includes('address_id') ? ['nat'] : [])]),
+  },
   row,
   live: (found) => {
     const interfaces = found.network_interfaces;

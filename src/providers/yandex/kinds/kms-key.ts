@@ -19,9 +19,6 @@ export const kmsKey = defineKind({
   dangers: { deletion_protection: protects(), rotation_period_hours: protects() },
   plural: 'KMS keys',
   data: 'protected',
-  nameRule: freeName,
-  hasFirmProtection: true,
-  replacesLabels: true,
   fields: [
     descriptionUpTo(1024),
     {
@@ -44,7 +41,10 @@ export const kmsKey = defineKind({
       hint: 'Rotate the key to get a version with that algorithm. A rotation takes effect within three hours.',
     },
   ],
-  resentFlags: keptRotation,
+  naming: { rule: freeName },
+  requests: { replacesLabels: true },
+  update: { resentFlags: keptRotation },
+  traits: { hasFirmProtection: true },
   row: z.object({
     ...base,
     status: z.optional(word),

@@ -75,12 +75,6 @@ export const kubernetesCluster = defineKind({
   },
   plural: 'Kubernetes clusters',
   data: 'protected',
-  isContainer: true,
-  isSlow: true,
-  replacesLabels: true,
-  outputs: ['internal_endpoint', 'external_endpoint'],
-  exampleResults: () => ({ internal_endpoint: 'https://10.0.0.3' }),
-  isInOneNetwork: true,
   fields: [
     DESCRIPTION,
     reference('network', network, 'replace', { required: true, flag: '--network-id' }),
@@ -139,8 +133,15 @@ export const kubernetesCluster = defineKind({
     },
     { sort: 'irreversible', fields: ['version'] },
   ],
-  check: checkRanges,
   peers: { list: 'master_locations', input: 'subnet_dependency', field: 'subnet_id', kind: subnet },
+  input: { check: checkRanges },
+  results: {
+    outputs: ['internal_endpoint', 'external_endpoint'],
+    examples: () => ({ internal_endpoint: 'https://10.0.0.3' }),
+  },
+  links: { isInOneNetwork: true },
+  requests: { isSlow: true, replacesLabels: true },
+  traits: { isContainer: true },
   row,
   live: ({ master, ip_allocation_policy: ranges, ...found }) => {
     const { network_id, service_account_id, node_service_account_id } = found;

@@ -159,10 +159,7 @@ export const kubernetesNodeGroup = defineKind({
   dangers: { nat: externalAddress, security_group_id: restricts(), other_ssh_keys: GAINS_SSH_KEY },
   plural: 'node groups',
   data: 'none',
-  hasWideLabels: true,
   scope: { through: 'cluster_id' },
-  isSlow: true,
-  replacesLabels: true,
   fields: [
     DESCRIPTION,
     reference('cluster', kubernetesCluster, 'replace', { required: true, flag: '--cluster-id' }),
@@ -214,25 +211,30 @@ export const kubernetesNodeGroup = defineKind({
     CONTAINER_RUNTIME,
     ...NODE_FIELDS,
   ],
-  together: [['ssh_username', 'ssh_public_key']],
-  updateCommands: (change) => [...change.update, ...nodeCommands(COMMAND, change)],
-  updateNotes: lostWithInterface,
-  checkLinks: (groups) => groups.flatMap(farFromDeclaredMaster),
-  obstacle: farFromLiveMaster,
-  oneOf: [
-    ['zone_id', 'locations'],
-    ['fixed_size', 'auto_scale'],
-  ],
   peers: { list: 'locations', input: 'subnet_dependency', field: 'subnet_id', kind: subnet },
-  importedFields: withImportedLocations,
-  check: (values) => [
-    ...checkLocations(values),
-    ...checkSize(values),
-    ...checkDiskStep('disk_type_id', values['disk_type_id'], values['disk_size_gib']),
-  ],
-  isInOneNetwork: true,
   effects: EFFECTS,
-  createFlags: interfaceFlags,
+  input: {
+    hasWideLabels: true,
+    together: [['ssh_username', 'ssh_public_key']],
+    oneOf: [
+      ['zone_id', 'locations'],
+      ['fixed_size', 'auto_scale'],
+    ],
+    check: (values) => [
+      ...checkLocations(values),
+      ...checkSize(values),
+      ...checkDiskStep('disk_type_id', values['disk_type_id'], values['disk_size_gib']),
+    ],
+  },
+  links: {
+    check: (groups) => groups.flatMap(farFromDeclaredMaster),
+    obstacle: farFromLiveMaster,
+    isInOneNetwork: true,
+  },
+  requests: { isSlow: true, replacesLabels: true },
+  create: { flags: interfaceFlags },
+  update: { commands: (change) => [...change.update, ...nodeCommands(COMMAND, change)], notes: lostWithInterface },
+  import: { fields: withImportedLocations },
   row,
   live: ({ node_template: template, scale_policy: scale, ...found }) => {
     const [nic] = template.network_interface_specs;

@@ -8,20 +8,20 @@ import { kmsKey } from './kms-key.ts';
 
 export const lockboxSecret = defineKind({
   kind: 'lockbox_secret',
-  namedIn: { input: 'lockbox_variables', key: 'id' },
   service: 'lockbox',
   noun: 'secret',
   dangers: { deletion_protection: protects() },
   plural: 'secrets',
   data: 'protected',
-  nameRule: freeName,
-  isContainer: true,
-  replacesLabels: true,
   fields: [
     descriptionUpTo(1024),
     reference('kms_key', kmsKey, 'replace', { flag: '--kms-key-id' }),
     NEGATABLE_PROTECTION,
   ],
+  naming: { rule: freeName },
+  links: { namedIn: { input: 'lockbox_variables', key: 'id' } },
+  requests: { replacesLabels: true },
+  traits: { isContainer: true },
   row: z.object({
     ...base,
     status: z.optional(word),

@@ -72,9 +72,6 @@ export const lockboxVersion: KindDefinition = defineChild(
     plural: 'secret versions',
     data: 'lost',
     subject: 'of {lockbox_id}',
-    hasPayload: true,
-    outputs: ['name', 'lockbox_id', 'version_id', 'key'],
-    exampleResults: (example) => ({ lockbox_id: example.id, version_id: example.id }),
     fields: [
       reference('lockbox', lockboxSecret, 'replace', { required: true }),
       { input: KEY, change: 'unreadable' },
@@ -88,12 +85,20 @@ export const lockboxVersion: KindDefinition = defineChild(
       },
       REVISION,
     ],
-    oneOf: [
-      ['key', 'entries'],
-      ['generate', 'data', 'entries'],
-    ],
-    lacksPayload: (values) => ('entries' in values ? 'it has several entries. Give this one a step of its own.' : null),
-    defaults: () => ({ revision: '1' }),
+    input: {
+      oneOf: [
+        ['key', 'entries'],
+        ['generate', 'data', 'entries'],
+      ],
+      defaults: () => ({ revision: '1' }),
+    },
+    results: {
+      hasPayload: true,
+      outputs: ['name', 'lockbox_id', 'version_id', 'key'],
+      examples: (example) => ({ lockbox_id: example.id, version_id: example.id }),
+      lacksPayload: (values) =>
+        'entries' in values ? 'it has several entries. Give this one a step of its own.' : null,
+    },
   },
   {
     parents: ['lockbox_id'],

@@ -17,21 +17,11 @@ const streamRule = matches(
 
 export const loggingGroup = defineKind({
   kind: 'logging_group',
-  namedIn: { input: 'log_options', key: 'log_group_id' },
   service: 'logging',
   noun: 'log group',
   plural: 'log groups',
   data: 'protected',
-  nameRule: logGroupName,
   dangers: { retention_period_hours: keepsFor },
-  hasDefault: true,
-  logWriters: {
-    serverless_container: 'log_options',
-    serverless_function: 'log_options',
-    serverless_api_gateway: 'log_options',
-    kubernetes_cluster: 'master_logging',
-  },
-  replacesLabels: true,
   fields: [
     DESCRIPTION,
     {
@@ -42,6 +32,17 @@ export const loggingGroup = defineKind({
     },
     { input: textField('data_stream', { rule: streamRule }), change: 'in place', flag: '--data-stream' },
   ],
+  naming: { rule: logGroupName, hasDefault: true },
+  links: { namedIn: { input: 'log_options', key: 'log_group_id' } },
+  uses: {
+    logWriters: {
+      serverless_container: 'log_options',
+      serverless_function: 'log_options',
+      serverless_api_gateway: 'log_options',
+      kubernetes_cluster: 'master_logging',
+    },
+  },
+  requests: { replacesLabels: true },
   row: z.object({ ...base, status: z.optional(word), retention_period: z.optional(seconds), data_stream: freeText }),
   live: ({ name, labels, description, status, retention_period: period, data_stream }) => ({
     status: statusOf(status, ['CREATING', 'ACTIVE', 'DELETING', 'ERROR']),

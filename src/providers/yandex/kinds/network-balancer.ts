@@ -120,15 +120,6 @@ export const networkBalancer = defineKind({
   dangers: { deletion_protection: protects() },
   plural: 'network balancers',
   data: 'none',
-  nameRule: longName,
-  replacesLabels: true,
-  outputs: ['addresses'],
-  exampleResults: ({ ip, values }) => ({
-    ...(values['type'] === 'internal' && { public_addresses: [] }),
-    ...(values['type'] === 'external' && {
-      addresses: Object.fromEntries(objectsAt(displayObject(values), 'listeners').map(({ name }) => [name, ip])),
-    }),
-  }),
   fields: [
     DESCRIPTION,
     {
@@ -153,31 +144,48 @@ export const networkBalancer = defineKind({
     DELETION_PROTECTION,
   ],
   peers: { list: 'target_groups', input: 'target_group_dependency', field: 'target_group_id', kind: targetGroup },
-  check: (values) => {
-    const type = textAt(values, 'type');
-    const fits = listAt(values, 'listeners')
-      .filter(isMap)
-      .every((one) => 'subnet_id' in one === (type === 'internal'));
-    return fits || type === ''
-      ? []
-      : [
-          problem(
-            ['listeners'],
-            'Each listener of an internal balancer has a subnet_id, and those of an external one have none.',
-          ),
-        ];
+  naming: { rule: longName },
+  input: {
+    check: (values) => {
+      const type = textAt(values, 'type');
+      const fits = listAt(values, 'listeners')
+        .filter(isMap)
+        .every((one) => 'subnet_id' in one === (type === 'internal'));
+      return fits || type === ''
+        ? []
+        : [
+            problem(
+              ['listeners'],
+              'Each listener of an internal balancer has a subnet_id, and those of an external one have none.',
+            ),
+          ];
+    },
   },
-  assignedInputs: (desired) =>
-    objectsAt(desired, 'listeners')
-      .filter((one) => !('address' in one))
-      .map(({ name }) => `listeners[${name}].address`),
-  obstacle: async ({ desired }, live) => slowCheck(displayObject(desired), live),
-  // A listener's address may be one that goes with the balancer, and an update keeps the options of a check.
-  forImport: (input) => ({
-    ...input,
-    listeners: objectsAt(input, 'listeners').map((one) => omit(one, LISTENER_OPTIONS)),
-    target_groups: objectsAt(input, 'target_groups').map((one) => omit(one, CHECK_OPTIONS)),
-  }),
+  results: {
+    outputs: ['addresses'],
+    examples: ({ ip, values }) => ({
+      ...(values['type'] === 'internal' && { public_addresses: [] }),
+      ...(values['type'] === 'external' && {
+        addresses: Object.fromEntries(objectsAt(displayObject(values), 'listeners').map(({ name }) => [name, ip])),
+      }),
+    }),
+  },
+  links: { obstacle: async ({ desired }, live) => slowCheck(displayObject(desired), live) },
+  requests: { replacesLabels: true },
+  watching: {
+    assignedInputs: (desired) =>
+      objectsAt(desired, 'listeners')
+        .filter((one) => !('address' in one))
+        .map(({ name }) => `listeners[${name}].address`),
+  },
+  import: {
+    // A listener's address may be one that goes with the balancer, and an update keeps the options of a check.
+    input: (input) => ({
+      ...input,
+      listeners: objectsAt(input, 'listeners').map((one) => omit(one, LISTENER_OPTIONS)),
+      target_groups: objectsAt(input, 'target_groups').map((one) => omit(one, CHECK_OPTIONS)),
+    }),
+  },
   row,
   live: ({ listeners, attached_target_groups: groups, ...found }) => ({
     status: statusOf(found.status, STATUSES),

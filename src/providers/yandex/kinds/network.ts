@@ -9,14 +9,16 @@ export const network = defineKind({
   noun: 'network',
   plural: 'networks',
   data: 'none',
-  nameRule: vpcName,
   order: { inventory: 3, import: 1, delete: 3 },
-  isContainer: true,
-  heldAfter: {
-    kinds: ['serverless_container', 'serverless_function', 'serverless_api_gateway'],
-    text: 'Yandex Cloud holds a network for 15 minutes to 24 hours after its last container, function or API gateway is gone.',
-  },
   fields: [DESCRIPTION],
+  naming: { rule: vpcName },
+  deletion: {
+    heldAfter: {
+      kinds: ['serverless_container', 'serverless_function', 'serverless_api_gateway'],
+      text: 'Yandex Cloud holds a network for 15 minutes to 24 hours after its last container, function or API gateway is gone.',
+    },
+  },
+  traits: { isContainer: true },
   row: z.object(base),
   live: ({ description }) => ({ fields: { description } }),
 });

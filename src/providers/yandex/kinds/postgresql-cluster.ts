@@ -100,12 +100,6 @@ export const postgresqlCluster = defineKind({
   },
   plural: 'PostgreSQL clusters',
   data: 'protected',
-  nameRule: postgresNameRule,
-  isContainer: true,
-  isSlow: true,
-  isInOneNetwork: true,
-  outputs: ['host', 'port'],
-  exampleResults: (example) => endpointOf(example.id),
   fields: [
     DESCRIPTION,
     { input: choiceField('environment', ['production', 'prestable']), change: 'replace', flag: '--environment' },
@@ -143,17 +137,23 @@ export const postgresqlCluster = defineKind({
     },
     ...SERVICE_FIELDS,
   ],
-  updateCommands: (change) => [...upgrade(change), ...change.update, ...settingCommands(change)],
-  // The API's description and the how-to both require a user and a database. The declared ones have steps of their own.
-  builtInFlags: [
-    ...['--user', `name=${INITIAL},generate-password=true,conn-limit=10`],
-    ...['--database', `name=${INITIAL},owner=${INITIAL}`],
-  ],
-  createNotes: () => [COMES_WITH],
   effects: CLUSTER_EFFECTS,
-  check: checkDisks,
   peers: { list: 'hosts', input: 'subnet_dependency', field: 'subnet_id', kind: subnet },
-  defaults: () => ({ environment: 'production' }),
+  naming: { rule: postgresNameRule },
+  input: { check: checkDisks, defaults: () => ({ environment: 'production' }) },
+  results: { outputs: ['host', 'port'], examples: (example) => endpointOf(example.id) },
+  links: { isInOneNetwork: true },
+  requests: { isSlow: true },
+  create: {
+    // The API's description and the how-to both require a user and a database. The declared ones have steps of their own.
+    builtInFlags: [
+      ...['--user', `name=${INITIAL},generate-password=true,conn-limit=10`],
+      ...['--database', `name=${INITIAL},owner=${INITIAL}`],
+    ],
+    notes: () => [COMES_WITH],
+  },
+  update: { commands: (change) => [...upgrade(change), ...change.update, ...settingCommands(change)] },
+  traits: { isContainer: true },
   row,
   live: ({ config, ...found }) => ({
     status: statusOf(found.status, STATUSES),

@@ -23,8 +23,6 @@ export const postgresqlDatabase = defineChild(
     noun: 'database',
     plural: 'databases',
     data: 'protected',
-    isSlow: true,
-    outputs: ['name'],
     fields: [
       reference('cluster', postgresqlCluster, 'replace', { required: true }),
       { input: textField('name', { required: true, isStatic: true, rule: databaseNameRule }), change: 'replace' },
@@ -37,9 +35,13 @@ export const postgresqlDatabase = defineChild(
       { input: textField('lc_ctype', { rule: localeRule }), change: 'replace' },
       { input: textField('template_db', { rule: postgresNameRule }), change: 'replace' },
     ],
-    precedes: (self, other) =>
-      listAt(other.values, 'permissions').includes(self.values['name'] ?? null) &&
-      isSameReference(self, 'cluster_id', other, 'cluster_id'),
+    results: { outputs: ['name'] },
+    links: {
+      precedes: (self, other) =>
+        listAt(other.values, 'permissions').includes(self.values['name'] ?? null) &&
+        isSameReference(self, 'cluster_id', other, 'cluster_id'),
+    },
+    requests: { isSlow: true },
   },
   {
     parents: ['cluster_id'],

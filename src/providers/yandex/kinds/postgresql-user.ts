@@ -30,10 +30,6 @@ export const postgresqlUser = defineChild(
       grants: allowsEach(),
       login: loosens('role-gained', [false, true]),
     },
-    isSlow: true,
-    outputs: ['name'],
-    // The first version that takes a password on stdin.
-    needsVersion: (desired) => ('password' in desired ? '1.35.0' : null),
     fields: [
       reference('cluster', postgresqlCluster, 'replace', { required: true }),
       { input: textField('name', { required: true, isStatic: true, rule: userNameRule }), change: 'replace' },
@@ -47,14 +43,24 @@ export const postgresqlUser = defineChild(
       { input: booleanField('login'), change: 'in place', isOnUnlessSet: true },
       REVISION,
     ],
-    defaults: (values) => ('password' in values ? { revision: '1' } : {}),
-    assignedInputs: (desired) => ('password' in desired ? [] : ['password']),
-    // An import leaves the permissions out: they include the databases that the user owns, which can't exist before it.
-    forImport: (input) => omit(input, ['permissions']),
-    precedes: (self, other) =>
-      other.definition.kind === 'postgresql_database' &&
-      other.values['owner'] === self.values['name'] &&
-      isSameReference(self, 'cluster_id', other, 'cluster_id'),
+    input: { defaults: (values) => ('password' in values ? { revision: '1' } : {}) },
+    results: { outputs: ['name'] },
+    links: {
+      precedes: (self, other) =>
+        other.definition.kind === 'postgresql_database' &&
+        other.values['owner'] === self.values['name'] &&
+        isSameReference(self, 'cluster_id', other, 'cluster_id'),
+    },
+    requests: {
+      isSlow: true,
+      // The first version that takes a password on stdin.
+      needsVersion: (desired) => ('password' in desired ? '1.35.0' : null),
+    },
+    watching: { assignedInputs: (desired) => ('password' in desired ? [] : ['password']) },
+    import: {
+      // An import leaves the permissions out: they include the databases that the user owns, which can't exist before it.
+      input: (input) => omit(input, ['permissions']),
+    },
   },
   {
     parents: ['cluster_id'],

@@ -12,25 +12,25 @@ export const registry = defineKind({
   service: 'cloudregistry',
   // The service's default tree has moved to v1, where the same words mean something else.
   command: ['cloud-registry', 'v0', 'registry'],
-  needsVersion: () => '1.8.0',
   noun: 'registry',
   plural: 'registries',
   data: 'protected',
-  nameRule: longName,
-  mustBeEmpty: true,
-  replacesLabels: true,
-  lacksOperations: true,
   fields: [
     { ...descriptionUpTo(1024), updateFlag: '--new-description' },
     { input: choiceField('registry_kind', FORMATS, { required: true }), change: 'replace', flag: '--registry-kind' },
     { input: choiceField('registry_type', ['local']), change: 'replace', flag: '--registry-type' },
   ],
-  defaults: () => ({ registry_type: 'local' }),
-  ifRefused: {
-    complaint: 'refuses the kind or the type',
-    words: (create) =>
-      create.map((word, at) => (create[at - 1]?.startsWith('--registry-') ? word.toUpperCase() : word)),
+  naming: { rule: longName },
+  input: { defaults: () => ({ registry_type: 'local' }) },
+  requests: { needsVersion: () => '1.8.0', replacesLabels: true, lacksOperations: true },
+  create: {
+    ifRefused: {
+      complaint: 'refuses the kind or the type',
+      words: (create) =>
+        create.map((word, at) => (create[at - 1]?.startsWith('--registry-') ? word.toUpperCase() : word)),
+    },
   },
+  traits: { mustBeEmpty: true },
   row: z.object({ ...base, status: z.optional(word), kind: z._default(word, ''), type: z._default(word, '') }),
   live: ({ description, status, kind, type }) => ({
     status: statusOf(status, ['CREATING', 'ACTIVE', 'DELETING']),

@@ -10,16 +10,15 @@ export const folder = defineKind({
   noun: 'folder',
   plural: 'folders',
   data: 'protected',
-  ignoresConsent: true,
-  isProjectOrFolder: true,
   scope: 'cloud',
-  mustBeEmpty: true,
-  replacesLabels: true,
-  // The operation lasts as long as the delay, during which the console can still cancel the deletion.
-  deleteFlags: ['--delete-after', '24h', '--async'],
-  outputs: ['cloud_id'],
-  exampleResults: (example) => ({ cloud_id: example.id }),
   fields: [DESCRIPTION],
+  results: { outputs: ['cloud_id'], examples: (example) => ({ cloud_id: example.id }) },
+  requests: { replacesLabels: true },
+  deletion: {
+    // The operation lasts as long as the delay, during which the console can still cancel the deletion.
+    flags: ['--delete-after', '24h', '--async'],
+  },
+  traits: { ignoresConsent: true, isProjectOrFolder: true, mustBeEmpty: true },
   row: z.object({ ...base, folder_id: z._default(id, ''), cloud_id: id, status: z.optional(word) }),
   live: ({ description, status, cloud_id }) => ({
     status: statusOf(status, ['ACTIVE', 'DELETING', 'PENDING_DELETION']),

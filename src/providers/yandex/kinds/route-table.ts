@@ -33,7 +33,6 @@ export const routeTable = defineKind({
   noun: 'route table',
   plural: 'route tables',
   data: 'none',
-  nameRule: vpcName,
   fields: [
     DESCRIPTION,
     reference('network', network, 'replace', { required: true, flag: '--network-id' }),
@@ -47,10 +46,12 @@ export const routeTable = defineKind({
     },
   ],
   peers: { list: 'static_routes', input: 'gateway_dependency', field: 'gateway_id', kind: gateway },
-  defaults: () => ({ static_routes: [] }),
-  check: checkRoutes,
-  updateNotes: ({ live, changed }) =>
-    changed.includes('static_routes') ? settingsLost(Object.keys(live.otherSettings ?? {})) : [],
+  naming: { rule: vpcName },
+  input: { defaults: () => ({ static_routes: [] }), check: checkRoutes },
+  update: {
+    notes: ({ live, changed }) =>
+      changed.includes('static_routes') ? settingsLost(Object.keys(live.otherSettings ?? {})) : [],
+  },
   row: z.object({ ...base, network_id: id, static_routes: listOf(route) }),
   live: ({ description, network_id, static_routes: routes }) => ({
     otherSettings: routeLabels(routes),

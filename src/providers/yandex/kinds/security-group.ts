@@ -105,10 +105,7 @@ export const securityGroup = defineKind({
   dangers: { 'rules.cidr': OPEN_RULE, 'rules.cidrs': OPEN_RULE },
   plural: 'security groups',
   data: 'none',
-  nameRule: vpcName,
-  hasWideLabels: true,
   order: { inventory: 6, import: 3, delete: 2 },
-  readyStatus: 'ACTIVE',
   fields: [
     DESCRIPTION,
     reference('network', network, 'replace', { required: true, flag: '--network-id' }),
@@ -121,8 +118,11 @@ export const securityGroup = defineKind({
     },
   ],
   peers: { list: 'rules', input: 'security_group_dependency', field: 'security_group_id', self: { predefined: SELF } },
-  createFlags: (desired) => repeated('--rule', addsRulesLater(desired) ? [] : rulesOf(desired), ruleArgument),
-  updateCommands: updateRules,
+  naming: { rule: vpcName },
+  input: { hasWideLabels: true },
+  health: { readyStatus: 'ACTIVE' },
+  create: { flags: (desired) => repeated('--rule', addsRulesLater(desired) ? [] : rulesOf(desired), ruleArgument) },
+  update: { commands: updateRules },
   row,
   live: (found) => {
     const rules = found.rules.map(liveRule);

@@ -66,13 +66,7 @@ export const serverlessFunction = defineKind({
   noun: 'function',
   plural: 'functions',
   data: 'none',
-  nameRule: longName,
-  hasWideLabels: true,
   dangers: { ...LOG_DANGERS, service_account_id: runsAs },
-  isSlow: true,
-  replacesLabels: true,
-  outputs: ['url'],
-  exampleResults: ({ id }) => ({ url: `https://functions.yandexcloud.net/${id}` }),
   fields: [
     descriptionUpTo(600),
     { input: textField('runtime', { required: true, rule: wordRule }), change: 'deploy' },
@@ -85,20 +79,30 @@ export const serverlessFunction = defineKind({
     ...runtimeFields(serviceAccount, network),
     added({ input: setField(textField('tags', { rule: tagRule }), { min: 0, max: 100 }), change: 'deploy' }),
   ],
-  // Recorded, so that a move between a local archive and a bucket is a change.
-  defaults: () => ({ ...RUNTIME_DEFAULTS, package_bucket_name: '', package_object_name: '' }),
-  check: checkSource,
-  checkFiles: checkArchive,
-  archive: { sentAs: SOURCE, digestKey: 'package_sha256', read: readPacked },
-  updateCommands: ({ update, changes, ...change }) => (changes('deploy') ? [...update, createVersion(change)] : update),
-  updateNotes: versionNotes,
+  naming: { rule: longName },
+  input: {
+    hasWideLabels: true,
+    // Recorded, so that a move between a local archive and a bucket is a change.
+    defaults: () => ({ ...RUNTIME_DEFAULTS, package_bucket_name: '', package_object_name: '' }),
+    check: checkSource,
+    checkFiles: checkArchive,
+    archive: { sentAs: SOURCE, digestKey: 'package_sha256', read: readPacked },
+  },
+  results: { outputs: ['url'], examples: ({ id }) => ({ url: `https://functions.yandexcloud.net/${id}` }) },
+  requests: { isSlow: true, replacesLabels: true },
+  update: {
+    commands: ({ update, changes, ...change }) => (changes('deploy') ? [...update, createVersion(change)] : update),
+    notes: versionNotes,
+  },
+  traits: {
+    lastingUses: `${LASTING_SECRETS} An older version counts while it has a tag: add the tag to "tags", or remove it from that version.`,
+  },
   row: z.object({ ...base, status: z.optional(word), http_invoke_url: freeText }),
   live: ({ description, status, http_invoke_url: url }) => ({
     status: statusOf(status, ['CREATING', 'ACTIVE', 'DELETING', 'ERROR']),
     outputs: { url },
     fields: { description },
   }),
-  lastingUses: `${LASTING_SECRETS} An older version counts while it has a tag: add the tag to "tags", or remove it from that version.`,
   details: { words: (functionId) => [...VERSIONS, 'list', '--function-id', functionId], read: latestVersion },
 });
 

@@ -157,14 +157,22 @@ export const serverlessTrigger = defineKind({
   noun: 'trigger',
   plural: 'triggers',
   data: 'none',
-  nameRule: longName,
-  hasWideLabels: true,
-  subcommand: (desired) => textAt(desired, 'type').replace('_', '-'),
   fields: FIELDS,
-  oneOf: [['function_id', 'container_id']],
-  check,
-  checkLinks: (triggers) => triggers.flatMap(disputedBatch),
-  claims: (values) => (values['queue_id'] ? [`the queue ${values['queue_id']}`] : []),
+  naming: { rule: longName },
+  input: { hasWideLabels: true, oneOf: [['function_id', 'container_id']], check },
+  links: {
+    check: (triggers) => triggers.flatMap(disputedBatch),
+    claims: (values) => (values['queue_id'] ? [`the queue ${values['queue_id']}`] : []),
+  },
+  uses: {
+    // A dead letter queue's account is among the further uses, because released plans have no order for it.
+    blocking: ({ fields }) => FIELDS.flatMap(({ needs }) => (needs === undefined ? [] : textAt(fields, needs.field))),
+  },
+  requests: { subcommand: (desired) => textAt(desired, 'type').replace('_', '-') },
+  import: {
+    obstacle: ({ function_id, container_id }) =>
+      function_id || container_id ? null : 'it has a type or a target that no input declares.',
+  },
   row: z.object({ ...base, status: z.optional(word), rule: z._default(ruleRow, {}) }),
   live: ({ description, status, rule }) => {
     const fields: JsonObject = { description, type: '', ...liveSource(rule), ...liveAction(rule) };
@@ -173,10 +181,6 @@ export const serverlessTrigger = defineKind({
       fields,
     };
   },
-  // A dead letter queue's account is among the further uses, because released plans have no order for it.
-  blockingUses: ({ fields }) => FIELDS.flatMap(({ needs }) => (needs === undefined ? [] : textAt(fields, needs.field))),
-  importObstacle: ({ function_id, container_id }) =>
-    function_id || container_id ? null : 'it has a type or a target that no input declares.',
 });
 
 function check(values: ValueObject): readonly InputProblem[] {

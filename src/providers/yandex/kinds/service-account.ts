@@ -8,18 +8,18 @@ const TIME = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$/;
 
 export const serviceAccount = defineKind({
   kind: 'service_account',
-  namedIn: { input: 'dead_letter_queue', key: 'service_account_id' },
   service: 'iam',
   noun: 'service account',
   plural: 'service accounts',
   data: 'none',
   isAccount: true,
-  nameScope: 'a cloud',
-  needsVersion: (desired) => ('expires_at' in desired ? '1.19.0' : null),
   fields: [
     DESCRIPTION,
     { input: textField('expires_at', { rule: timeRule, normalize: inUtc }), change: 'replace', flag: '--expires-at' },
   ],
+  naming: { uniqueIn: 'a cloud' },
+  links: { namedIn: { input: 'dead_letter_queue', key: 'service_account_id' } },
+  requests: { needsVersion: (desired) => ('expires_at' in desired ? '1.19.0' : null) },
   row: z.object({ ...base, status: z.optional(word), expires_at: freeText }),
   live: ({ description, status, expires_at }) => ({
     status: statusOf(status, ['CREATING', 'ACTIVE', 'SUSPENDED', 'DELETING']),

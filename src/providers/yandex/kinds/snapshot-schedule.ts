@@ -40,9 +40,6 @@ export const snapshotSchedule: KindDefinition = defineKind({
   plural: 'snapshot schedules',
   // Its snapshots outlive it.
   data: 'none',
-  holdsNothing: true,
-  nameRule: computeName,
-  hasWideLabels: true,
   dangers: {
     snapshot_count: deletesSnapshots,
     retention_period_hours: deletesSnapshots,
@@ -81,12 +78,17 @@ export const snapshotSchedule: KindDefinition = defineKind({
       updateFlag: (_, changed) => ['--snapshot-labels', labelsIn(changed)],
     },
   ],
-  atMostOneOf: [['snapshot_count', 'retention_period_hours']],
   peers: { list: 'disks', input: 'disk_dependency', field: 'disk_id', kind: disk },
-  defaults: () => ({ disks: [] }),
   effects: [{ sort: 'default', fields: ['snapshot_description', 'snapshot_labels'] }],
-  readiness: whyIdle,
-  updateCommands: updateWithDisks,
+  naming: { rule: computeName },
+  input: {
+    hasWideLabels: true,
+    atMostOneOf: [['snapshot_count', 'retention_period_hours']],
+    defaults: () => ({ disks: [] }),
+  },
+  health: { readiness: whyIdle },
+  update: { commands: updateWithDisks },
+  deletion: { holdsNothing: true },
   makes: { list: 'compute snapshot-schedule list-snapshots', flag: '--id', idPaths: ['id'] },
   details: {
     words: (scheduleId) => [...COMMAND, 'list-disks', '--id', scheduleId],

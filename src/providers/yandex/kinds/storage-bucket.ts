@@ -64,21 +64,6 @@ export const storageBucket = defineKind({
   },
   plural: 'buckets',
   data: 'protected',
-  mustBeEmpty: true,
-  emptying: {
-    words: (name) => ['storage', 's3', 'rm', `s3://${name}`, '--recursive', '--only-show-errors'],
-    effect: 'the bucket is emptied first: every object is deleted',
-    obstacle: ({ fields }) =>
-      fields['versioning'] === 'disabled'
-        ? null
-        : "yc can't list versions of objects, and one that is left stops the delete. Remove those with an S3 client.",
-  },
-  nameAsId: bucketNameRule,
-  nameScope: 'all clouds',
-  labelsFlag: '--tags',
-  replacesLabels: true,
-  // Only `get --full` shows the tags.
-  getFlags: ['--full'],
   fields: [
     {
       input: choiceField('default_storage_class', ['STANDARD', 'COLD', 'ICE'], {
@@ -113,8 +98,6 @@ export const storageBucket = defineKind({
     },
     ...BUCKET_SETTINGS,
   ],
-  // Recorded, so that a bucket that somebody opens shows as drift.
-  defaults: () => ({ public_read: false, public_list: false }),
   effects: [
     { sort: 'default', fields: ['default_storage_class'] },
     defaultKey('kms_key_id'),
@@ -125,6 +108,28 @@ export const storageBucket = defineKind({
       holdsFor: ({ actual }) => actual === 'disabled',
     },
   ],
+  naming: { asId: bucketNameRule, uniqueIn: 'all clouds' },
+  input: {
+    // Recorded, so that a bucket that somebody opens shows as drift.
+    defaults: () => ({ public_read: false, public_list: false }),
+  },
+  requests: {
+    labelsFlag: '--tags',
+    replacesLabels: true,
+    // Only `get --full` shows the tags.
+    getFlags: ['--full'],
+  },
+  deletion: {
+    emptying: {
+      words: (name) => ['storage', 's3', 'rm', `s3://${name}`, '--recursive', '--only-show-errors'],
+      effect: 'the bucket is emptied first: every object is deleted',
+      obstacle: ({ fields }) =>
+        fields['versioning'] === 'disabled'
+          ? null
+          : "yc can't list versions of objects, and one that is left stops the delete. Remove those with an S3 client.",
+    },
+  },
+  traits: { mustBeEmpty: true },
   row,
   live: (found) => {
     const keyId = found.encryption?.rules[0]?.kms_master_key_id ?? '';

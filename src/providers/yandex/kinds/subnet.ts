@@ -44,7 +44,6 @@ export const subnet = defineKind({
   noun: 'subnet',
   plural: 'subnets',
   data: 'none',
-  nameRule: vpcName,
   order: { inventory: 4, import: 2, delete: 2 },
   fields: [
     DESCRIPTION,
@@ -71,9 +70,10 @@ export const subnet = defineKind({
       hint: 'Restart the machines that need the new values.',
     },
   ],
-  updateCommands: detachFirst,
-  isInOneNetwork: true,
   succession: { clashes: [{ reason: "The ranges of a network's subnets can't overlap.", between: sharesRange }] },
+  naming: { rule: vpcName },
+  links: { isInOneNetwork: true },
+  update: { commands: detachFirst },
   row,
   live: ({ name, description, zone_id, network_id, v4_cidr_blocks, route_table_id, dhcp_options }) => ({
     zoneId: zone_id,

@@ -58,11 +58,7 @@ export const ydbDatabase = defineKind({
   noun: 'YDB database',
   plural: 'YDB databases',
   data: 'protected',
-  readyStatus: 'RUNNING',
-  lacksOperations: true,
   dangers: { deletion_protection: protects(), throttling_rcu: refusesQueries, storage_size_gib: mayRefuseWrites },
-  outputs: RESULTS,
-  stableResults: Object.fromEntries(RESULTS.map((key) => [key, []])),
   fields: [
     DESCRIPTION,
     {
@@ -80,8 +76,11 @@ export const ydbDatabase = defineKind({
     { input: numberField('provisioned_rcu', UNITS), change: 'in place', flag: PROVISIONED, usual: 0, isResent: true },
     NEGATABLE_PROTECTION,
   ],
-  createFlags: () => ['--serverless'],
-  resentFlags: keptLimits,
+  results: { outputs: RESULTS, stable: Object.fromEntries(RESULTS.map((key) => [key, []])) },
+  requests: { lacksOperations: true },
+  health: { readyStatus: 'RUNNING' },
+  create: { flags: () => ['--serverless'] },
+  update: { resentFlags: keptLimits },
   row,
   live: (found) => ({
     status: statusOf(found.status, ['PROVISIONING', 'RUNNING', 'UPDATING', 'ERROR', 'DELETING', 'STARTING', 'STOPPED']),

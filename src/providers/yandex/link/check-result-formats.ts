@@ -79,12 +79,12 @@ function exampleOf(
   const definition = source?.action.definition;
   if (isPayload || !definition || !['ensure', 'get'].includes(source.action.verb)) return undefined;
   const example = { ...make(sha256Hex(address)), values: source.step.reconcile === 'enforce' ? source.values : {} };
-  const declared = ['name', 'zone_id', ...(definition.outputs ?? [])]
+  const declared = ['name', 'zone_id', ...(definition.results.outputs ?? [])]
     .map((key) => [key, textAt(example.values, key)])
     .filter(([, value]) => value !== '');
   const resource: Json = {
     ...exampleId(definition, example),
-    ...definition.exampleResults?.(example),
+    ...definition.results.examples?.(example),
     ...Object.fromEntries(declared),
   };
   const keys = pathKeys(path);
@@ -97,7 +97,7 @@ function exampleId(definition: KindDefinition, { id, values }: Example): JsonObj
     const [parent] = parentsOf(definition);
     return parent === undefined ? {} : { id: childId({ ...parent, id }, id) };
   }
-  if (definition.nameAsId === undefined) return { id };
+  if (definition.naming.asId === undefined) return { id };
   return 'name' in values ? { id: textAt(values, 'name') } : {};
 }
 

@@ -70,7 +70,7 @@ export function misfitsOf(draft: ResourceDraft, values: ValueObject, find: StepF
     const detail =
       otherKind(use) ??
       misplacement(draft, { name: use.used.step.address, values: use.used.values }, use.holder) ??
-      draft.definition.misfitWith?.(use.used, use.holder) ??
+      draft.definition.links.misfitWith?.(use.used, use.holder) ??
       null;
     return detail === null ? [] : problem([use.key], detail);
   });
@@ -109,7 +109,7 @@ function networkOf({ needs, values }: ResourceDraft, find: StepFinder) {
 }
 
 function severalNetworks(draft: ResourceDraft, uses: readonly Use[], find: StepFinder): readonly InputProblem[] {
-  if (!draft.definition.isInOneNetwork) return [];
+  if (!draft.definition.links.isInOneNetwork) return [];
   const placed = [{ used: draft, key: '' }, ...uses]
     .map(({ used, key }) => ({ key, address: used.step.address, ...networkOf(used, find) }))
     .filter(({ name }) => name !== '');
@@ -167,7 +167,7 @@ function overlappingRanges(ensures: readonly ResourceDraft[], find: StepFinder):
 /** Two steps that want what only one resource can have, such as a disk or a queue. */
 function rivals(creates: readonly ResourceDraft[], desiredOf: (draft: ResourceDraft) => ValueObject) {
   const claims = creates.flatMap((draft) =>
-    (draft.definition.claims?.(displayObject(desiredOf(draft))) ?? []).map((what) => ({ draft, what })),
+    (draft.definition.links.claims?.(displayObject(desiredOf(draft))) ?? []).map((what) => ({ draft, what })),
   );
   return [...groupBy(claims, ({ what }) => what).values()].flatMap(([first, ...others]) =>
     others

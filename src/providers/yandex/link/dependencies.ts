@@ -30,7 +30,7 @@ export function bindDependencies(drafts: readonly Draft[], steps: readonly Step[
     diagnostics.push(...misplaced(draft));
   }
   const ofKinds = ALL_KINDS.flatMap(
-    (kind) => kind.checkLinks?.(ensures.filter((draft) => draft.definition === kind)) ?? [],
+    (kind) => kind.links.check?.(ensures.filter((draft) => draft.definition === kind)) ?? [],
   );
   return [...diagnostics, ...ofKinds, ...ensures.flatMap((draft) => missingPayloads(draft, byAddress))];
 }
@@ -49,7 +49,7 @@ function missingPayloads({ step }: Draft, drafts: ReadonlyMap<string, Draft>): r
   return [...(step.secrets ?? [])].flatMap(([path, { refs }]) =>
     refs.flatMap(({ address, isPayload }) => {
       const source = isPayload ? drafts.get(address) : undefined;
-      const why = source?.action.definition?.lacksPayload?.(source.values);
+      const why = source?.action.definition?.results.lacksPayload?.(source.values);
       return why ? stepDiagnostic(step, problem(path.split('.'), `The step ${address} has no "value": ${why}`)) : [];
     }),
   );
@@ -166,10 +166,10 @@ export function inferredOrder(drafts: readonly ResourceDraft[]): ReadonlyMap<Dra
   const ensures = drafts.filter(isEnsure);
   const written = new Map(ensures.map(({ step }) => [step.address, step.dependsOn]));
   const order = new Map<Draft, string[]>();
-  for (const first of ensures.filter(({ definition }) => definition.precedes !== undefined)) {
+  for (const first of ensures.filter(({ definition }) => definition.links.precedes !== undefined)) {
     const earlier = closureOf([first.step.address], written);
     for (const other of ensures)
-      if (!earlier.has(other.step.address) && first.definition.precedes?.(first, other))
+      if (!earlier.has(other.step.address) && first.definition.links.precedes?.(first, other))
         append(order, other, first.step.address);
   }
   return order;
@@ -192,7 +192,7 @@ export function readOrder({ step, action, folderId }: Draft, writes: readonly Re
 export function readSources({ action, folderId, values }: Draft, writes: readonly ResourceDraft[]): readonly string[] {
   const { definition, verb } = action;
   const isRead = (other: ResourceDraft) =>
-    verb === 'get' && definition?.nameAsId !== undefined
+    verb === 'get' && definition?.naming.asId !== undefined
       ? other.values['name'] === values['id']
       : verb !== 'get' && other.folderId === folderId;
   return writes

@@ -102,14 +102,14 @@ function readValues(step: Step, action: YandexAction, report: Report): ValueObje
   if (verb !== 'ensure' || definition === null) return values;
   if (problems.length === 0) report('input', ...checkChoices(definition, values));
   if (problems.length === 0) report('input', ...checkValues(definition, values));
-  const needed = definition.neededToCreate;
+  const needed = definition.input.neededToCreate;
   if (step.resourceId === null && needed?.every((key) => (step.input[key] ?? '') === '' || values[key] === false)) {
     const hint = `A new ${definition.noun} needs one of ${needed.join(', ')}.`;
     report('input', problem([], `The input "${needed[0]}" is missing.`, 'MISSING_KEY', hint));
   }
-  const packed = 'archive' in values ? definition.archive?.read(step.file, values) : undefined;
+  const packed = 'archive' in values ? definition.input.archive?.read(step.file, values) : undefined;
   report('input', ...(packed?.problems ?? []));
-  return { ...definition.defaults?.(values), ...values, ...packed?.values };
+  return { ...definition.input.defaults?.(values), ...values, ...packed?.values };
 }
 
 function readOwner({ step, folderId, action }: Draft, stack: string | null, report: Report): Owner {
@@ -118,10 +118,10 @@ function readOwner({ step, folderId, action }: Draft, stack: string | null, repo
   report('stack', ...stackProblems(stack));
   const logicalId = step.logicalId ?? derivedLogicalId(step, kindOf(action.spec.resourceType));
   report('logical_id', ...logicalIdProblems(step, logicalId));
-  const { child, noun, nameAsId = idRule } = kindOf(action.spec.resourceType);
+  const { child, noun, naming } = kindOf(action.spec.resourceType);
   if (step.resourceId !== null && child !== undefined && !child.isAdoptable)
     report('resource_id', problem([], `A ${noun} has no resource_id: its inputs identify it.`));
-  else if (step.resourceId !== null && nameAsId(step.resourceId) !== null)
+  else if (step.resourceId !== null && (naming.asId ?? idRule)(step.resourceId) !== null)
     report('resource_id', problem([], 'resource_id must be the id of a resource.'));
   return {
     folderId,

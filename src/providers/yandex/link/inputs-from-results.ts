@@ -64,7 +64,7 @@ export function complete(declaration: Declaration, desired: ValueObject): ValueO
     desired[key] == null || (desired[key] === '' && read('', []).problems.length > 0);
   const leftOut = lateFields(declaration).flatMap((field) => (isLeftOut(field) ? field.key : []));
   const given = omit(desired, leftOut);
-  const defaults = Object.entries(actionNamed(declaration.action.name).definition?.defaults?.(given) ?? {});
+  const defaults = Object.entries(actionNamed(declaration.action.name).definition?.input.defaults?.(given) ?? {});
   return withSpec(declaration, {
     ...given,
     ...Object.fromEntries(defaults.filter(([key]) => leftOut.includes(key))),

@@ -106,7 +106,7 @@ function declareResource(draft: ResourceDraft, declaredIds: readonly string[], d
   const options = { ...optionsOf(draft, declaredIds), ...(mayHaveOtherUsers ? { declared_kinds: declaredKinds } : {}) };
   const desired = withSpec({ action: draft.action.spec, options }, desiredOf(draft));
   const targets = [...draft.needs.values(), ...draft.peers.values()].filter((target) => target !== draft);
-  const parent = isChild(definition) && definition.isSlow ? parentText(draft) : null;
+  const parent = isChild(definition) && definition.requests.isSlow ? parentText(draft) : null;
   return {
     urn: urnFor(definition, draft.owner),
     desired,
@@ -222,11 +222,11 @@ function sameNames(drafts: readonly ResourceDraft[]): readonly Diagnostic[] {
   );
   const nameOf = ({ definition, values }: ResourceDraft) => `${definition.kind}/${values['name']}`;
   const inFolder = duplicates(creates, (draft) => `${draft.folderId}/${nameOf(draft)}`);
-  const wide = creates.filter((one) => one.definition.nameScope && !inFolder.some(({ draft }) => draft === one));
+  const wide = creates.filter((one) => one.definition.naming.uniqueIn && !inFolder.some(({ draft }) => draft === one));
   return [...inFolder, ...duplicates(wide, nameOf)].flatMap(({ first, draft }): readonly Diagnostic[] => {
     if (logicalPath(first) === logicalPath(draft)) return [];
     const { step, definition, values } = draft;
-    const scope = first.folderId === draft.folderId ? 'a folder' : definition.nameScope;
+    const scope = first.folderId === draft.folderId ? 'a folder' : definition.naming.uniqueIn;
     const detail = `${placeOfName(first)} and ${placeOfName(draft)} both name their ${definition.kind.replaceAll('_', ' ')} "${values['name']}"; names must be unique in ${scope}.`;
     const error = stepDiagnostic(step, problem(['name'], detail, 'INVALID_VALUE', 'Give one of them another name.'));
     // Without a read, only the guards tell whether two folders lie in one cloud.

@@ -8,7 +8,9 @@ import { ALL_KINDS } from '../actions.ts';
 import { otherKind, type StepFinder } from './cross-step-checks.ts';
 import type { ResourceDraft } from './drafts.ts';
 
-const NESTED_IDS = ALL_KINDS.flatMap((kind) => (kind.namedIn === undefined ? [] : { ...kind.namedIn, kind }));
+const NESTED_IDS = ALL_KINDS.flatMap((kind) =>
+  kind.links.namedIn === undefined ? [] : { ...kind.links.namedIn, kind },
+);
 
 export function checkNestedResults(ensures: readonly ResourceDraft[], find: StepFinder): readonly Diagnostic[] {
   const writers = ensures.filter(({ definition }) => definition.child?.entryKeys !== undefined);

@@ -230,8 +230,8 @@ function sharedNames(environments: readonly PipelineEnvironment[]): readonly War
     .flatMap((step) => {
       const { declaration, mayWrite } = step;
       const [definition, name] = [kindOfStep(declaration), textAt(declaration.desired, 'name')];
-      if (!(definition?.nameScope && name && mayWrite) || declaration.action.kind === 'delete') return [];
-      const text = `The ${definition.noun} "${name}" is declared in several folders, but its name must be unique in ${definition.nameScope}. Put {{ infra.stack }} into the name.`;
+      if (!(definition?.naming.uniqueIn && name && mayWrite) || declaration.action.kind === 'delete') return [];
+      const text = `The ${definition.noun} "${name}" is declared in several folders, but its name must be unique in ${definition.naming.uniqueIn}. Put {{ infra.stack }} into the name.`;
       return { step, text };
     });
   return [...groupBy(named, ({ text }) => text).values()]

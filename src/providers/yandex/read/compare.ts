@@ -59,7 +59,7 @@ export function compare(
   'actual' | 'change' | 'warnings' | 'restart' | 'undeclared' | 'asRecorded' | 'unsentFields' | 'successorNeeds'
 > {
   const { declaration, desired } = target;
-  const { fields, noun, hidden, hiddenNoun } = kindOf(live.kind);
+  const { fields, noun, hidden, input } = kindOf(live.kind);
   const unset = fields.filter((field) => field.onlyIfSet && !(fieldKey(field) in desired)).map(fieldKey);
   const state = hiddenState(live, target);
   // The live label is left as it is, so that later plans can still warn.
@@ -82,7 +82,7 @@ export function compare(
   const isOfRestart = (key: string) => fields.some((field) => field.change === 'restart' && fieldKey(field) === key);
   const warnings: string[] = [];
   if (state === 'assumed')
-    warnings.push(`yc does not show the ${hiddenNoun} of this ${noun}; it is taken to be as declared.`);
+    warnings.push(`yc does not show the ${input.hiddenNoun} of this ${noun}; it is taken to be as declared.`);
   const staysStopped = restart === 'interrupted' ? '' : ' infra does not start a resource that somebody has stopped.';
   if (['STOPPED', 'STOPPING'].includes(live.status)) warnings.push(`Its status is ${live.status}.${staysStopped}`);
   return {
@@ -129,8 +129,8 @@ function unsentOfMachine({ recorded, desired }: Compared) {
 }
 
 function awaitsReplacement({ kind }: Live, { recorded, desired }: Compared): Diagnostic {
-  const { noun, hidden, hiddenNoun, isMachine } = kindOf(kind);
-  const detail = `This ${noun} was created with another ${hiddenNoun}. The declared one takes effect on a new ${noun} only.`;
+  const { noun, hidden, isMachine, input } = kindOf(kind);
+  const detail = `This ${noun} was created with another ${input.hiddenNoun}. The declared one takes effect on a new ${noun} only.`;
   if (!isMachine) return diagnostic('ACTION_NEEDED', detail, KEEP_OR_REPLACE);
   if (losesKey(objectOf(recorded), desired)) return diagnostic('ACTION_NEEDED', detail, { hint: REVOKE_KEY });
   const applied = objectOf(recorded);
@@ -149,11 +149,11 @@ function outgrownSizes({ fields, autoscaled = [] }: Live, desired: ValueObject):
 }
 
 function updateNotesOf(live: Live, desired: ValueObject, changed: readonly string[]): readonly Diagnostic[] {
-  const { fields, updateNotes } = kindOf(live.kind);
+  const { fields, update } = kindOf(live.kind);
   const changes = (change: Field['change']) =>
     fields.some((field) => field.change === change && changed.includes(fieldKey(field)));
   const ofLabels = changed.includes('labels') ? unsendableLabels(live.labels, desired) : [];
-  return [...ofLabels, ...(updateNotes?.({ live, desired, changed, changes }) ?? [])];
+  return [...ofLabels, ...(update.notes?.({ live, desired, changed, changes }) ?? [])];
 }
 
 /**
@@ -238,7 +238,7 @@ function mayBeSecret({ mayHoldSecrets, secret }: Field, value: Json | undefined)
 }
 
 function unwatchedParts({ kind }: Pick<Live, 'kind'>, desired: JsonObject): readonly Omission[] {
-  const assigned = kindOf(kind).assignedInputs?.(desired) ?? [];
+  const assigned = kindOf(kind).watching.assignedInputs?.(desired) ?? [];
   return assigned.map((path) => ({ reason: 'assigned_values', path }));
 }
 

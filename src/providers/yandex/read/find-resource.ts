@@ -124,8 +124,8 @@ export class Search {
 
   /** The resource in another of the stack's folders that has the name, if the name is unique beyond a folder. */
   async #namesakeElsewhere(): Promise<Live | undefined> {
-    const { nameScope } = this.#definition;
-    if (nameScope === undefined) return undefined;
+    const { naming } = this.#definition;
+    if (naming.uniqueIn === undefined) return undefined;
     const cloudOf = async (folderId: string) =>
       (
         await this.#reads
@@ -135,7 +135,7 @@ export class Search {
       )?.cloud_id;
     for (const live of await listInStack(this.#definition, this.#reads, this.#wanted)) {
       if (live.name !== this.#name || live.folderId === this.#owner.folderId) continue;
-      if (nameScope === 'all clouds') return live;
+      if (naming.uniqueIn === 'all clouds') return live;
       const own = await cloudOf(this.#owner.folderId);
       if (own !== undefined && own === (await cloudOf(live.folderId))) return live;
     }
@@ -143,8 +143,8 @@ export class Search {
   }
 
   #takenElsewhere({ id, name, folderId }: Live): Diagnostic {
-    const { noun, nameScope } = this.#definition;
-    const detail = `The ${noun} ${name} exists in the folder ${folderId}, and names must be unique in ${nameScope}.`;
+    const { noun, naming } = this.#definition;
+    const detail = `The ${noun} ${name} exists in the folder ${folderId}, and names must be unique in ${naming.uniqueIn}.`;
     const urn = this.#wanted.urnsOf?.(id).find((one) => this.#wanted.stackUrns?.().includes(one));
     const prune =
       urn &&
@@ -224,7 +224,7 @@ export class Search {
     if (resourceId !== null && id !== resourceId) await this.#checkGone(resourceId, id);
     const { found } = await this.#reads.list(this.#definition);
     const live =
-      found.find((item) => item.id === id && this.#definition.getFlags === undefined) ??
+      found.find((item) => item.id === id && this.#definition.requests.getFlags === undefined) ??
       (await this.#reads.get(this.#definition, id).catch(nullIfGone));
     if (live === null && given === null) return null;
     if (live === null)
@@ -269,7 +269,8 @@ export class Search {
   #byName(list: readonly Live[]): Live | null {
     const live = this.#atMostOne(
       list.filter(
-        ({ name, isBuiltIn }) => name !== '' && name === this.#name && (!isBuiltIn || this.#definition.hasDefault),
+        ({ name, isBuiltIn }) =>
+          name !== '' && name === this.#name && (!isBuiltIn || this.#definition.naming.hasDefault),
       ),
     );
     if (live === null || mayManage(live, this.#wanted.declaration)) return live;

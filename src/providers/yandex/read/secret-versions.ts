@@ -23,7 +23,7 @@ export async function withStaleVersions(
   target: Target,
   reads: Reads,
 ): Promise<PresentObservation> {
-  const secrets = ALL_KINDS.find(({ namedIn }) => namedIn?.input === VARIABLES);
+  const secrets = ALL_KINDS.find(({ links }) => links.namedIn?.input === VARIABLES);
   if (!target.checksUndeclared || secrets === undefined || !(VARIABLES in live.fields)) return seen;
   const unpinned = unpinnedNames(displayObject(target.desired)[VARIABLES] ?? null);
   const variables = objectsAt(live.fields, VARIABLES).filter((one) => unpinned.includes(one['environment_variable']));

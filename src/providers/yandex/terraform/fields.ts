@@ -61,7 +61,7 @@ export function comparedValuesOf(resource: Stored, copy: Live, around: Surroundi
     !around.isReserved(ip) && 'public_address',
   ].filter((path) => path !== false);
   const desired = { ...withoutPaths(declaredAmong({ ...copy, fields }), unsure), ...storedCode(kind, values) };
-  const { hasMetadata } = kindOf(kind);
+  const { hasMetadata } = kindOf(kind).requests;
   const further = { folder_id: copy.folderId, ...(hasMetadata && machineSettings(around.bootDisk, ip)) };
   const metadata = hasMetadata && mapMembers(objectOf(values['metadata']), (value) => String(value));
   const watched = watchedFieldsOf({ ...copy, fields }, further, metadata)(desired);
@@ -134,7 +134,7 @@ function hasAttributeFor(field: string, member: string, { resource, fields }: Kn
 /** As an import declares them, but without its checks: the cloud has accepted these values. */
 function declaredAmong({ kind, fields, labels, watchedSettings = {} }: Live): JsonObject {
   const definition = kindOf(kind);
-  const defaulted = Object.keys(definition.defaults?.({}) ?? {});
+  const defaulted = Object.keys(definition.input.defaults?.({}) ?? {});
   const lists = definition.fields.filter(({ isListOf, input }) => isListOf && listOf(fields[input.key]).length > 1);
   const isDeclared = (field: Field) => {
     const [key, value] = [fieldKey(field), fields[fieldKey(field)]];

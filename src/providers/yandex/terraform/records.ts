@@ -222,9 +222,9 @@ function convertStored(
   const { kind, id, live, values } = resource;
   const definition = kindOf(kind);
   // The id reaches a command.
-  const isFindable = isChild(definition) ? live !== null : (definition.nameAsId ?? idRule)(id) === null;
+  const isFindable = isChild(definition) ? live !== null : (definition.naming.asId ?? idRule)(id) === null;
   if (id === '' || !isFindable) return { isWhole: false };
-  if (live === null || definition.importObstacle?.(live.fields))
+  if (live === null || definition.import.obstacle?.(live.fields))
     return { resources: [existence(kind, id, folderId, values)], isWhole: false };
   const found = { kind, id, folderId: live.folderId };
   if (isIssued(definition)) return { resources: [found], isWhole: true };

@@ -27,11 +27,12 @@ export function urnById({ kind, folderId, id }: Listed): string {
   return `yandex:${service}:${kind}:${folderId}/${id}`;
 }
 
-const ownAddresses = (live: Listed) => (isDeclarable(live) && kindOf(live.kind).isUsedByIp ? live.publicAddresses : []);
+const ownAddresses = (live: Listed) =>
+  isDeclarable(live) && kindOf(live.kind).links.isUsedByIp ? live.publicAddresses : [];
 
 function namesUsedBy(live: Listed): readonly string[] {
   if (!isDeclarable(live)) return live.uses;
-  return [...allUses(live), ...(kindOf(live.kind).isUsedByIp ? [] : live.publicAddresses)];
+  return [...allUses(live), ...(kindOf(live.kind).links.isUsedByIp ? [] : live.publicAddresses)];
 }
 
 /** `lives` are all the folder's resources. */

@@ -16,7 +16,7 @@ type Side = 'before' | 'after';
 type User = Placed & LiveState;
 type Candidate = Identified & LiveState;
 
-const isVersion = (resourceType: string) => findKind(resourceType)?.hasPayload === true;
+const isVersion = (resourceType: string) => findKind(resourceType)?.results.hasPayload === true;
 
 export const uses: ProviderCatalogue['uses'] = {
   // Each reference is a whole id, so `containersOf` and `namesOf` find them all.
@@ -81,8 +81,9 @@ export function deploymentsAfter(live: Live, change: Change, desired: ValueObjec
 /** The live values that name a resource, and that do not have its id as a word. */
 function liveNameKeys(resourceType: string): readonly string[] {
   if (isVersion(resourceType)) return ['version_ids'];
-  const { outputs = [], isUsedByIp } = findKind(resourceType) ?? {};
-  return isUsedByIp ? ['public_addresses'] : outputs.filter((key) => ['url', 'host', 'key_id'].includes(key));
+  const { results, links } = findKind(resourceType) ?? {};
+  if (links?.isUsedByIp) return ['public_addresses'];
+  return (results?.outputs ?? []).filter((key) => ['url', 'host', 'key_id'].includes(key));
 }
 
 function namesOf({ resourceType, resourceId, live }: Candidate): readonly string[] {

@@ -152,9 +152,9 @@ function historyOf(type: string, id: string): History | string {
   if (other !== null && isId(id)) return { kind: other, id, counts: () => true };
   if (definition === null) return noId;
   if (!isChild(definition)) {
-    if (definition.lacksOperations || definition.nameAsId !== undefined) return unlisted(definition);
+    if (definition.requests.lacksOperations || definition.naming.asId !== undefined) return unlisted(definition);
     // The id or name may come from a log, and must not reach a command unchecked.
-    return isId(id) || (definition.nameRule ?? plainName)(id) === null
+    return isId(id) || (definition.naming.rule ?? plainName)(id) === null
       ? { kind: definition, id, counts: () => true }
       : noId;
   }
@@ -162,7 +162,7 @@ function historyOf(type: string, id: string): History | string {
   if (isWrittenBy === undefined) return unlisted(definition);
   if (child === null) return noId;
   const { parent, key } = child;
-  return parent.kind.lacksOperations
+  return parent.kind.requests.lacksOperations
     ? unlisted(parent.kind)
     : { ...parent, counts: (about) => isWrittenBy(about, key) };
 }
@@ -302,7 +302,7 @@ function urnOf(live: Listed): string {
 }
 
 export function whyBuiltIn({ kind }: Listed): string {
-  return findKind(kind)?.hasDefault ? DEFAULTS : BUILT_IN;
+  return findKind(kind)?.naming.hasDefault ? DEFAULTS : BUILT_IN;
 }
 
 /** A state may know a record set only by a name that is relative to a zone of another state. */

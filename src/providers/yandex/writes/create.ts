@@ -51,7 +51,7 @@ function done({ definition, operation }: YcWrite, live: Live, warnings: readonly
   const { diff } = compare(live, { declaration, desired, recorded: displayObject(desired), interrupted: null }).change;
   // A create's response lacks the fields that take a further read.
   const misread = Object.keys(diff).filter((field) => field in live.fields);
-  const undeclared = undeclaredOf({ ...live, metadata: definition.hasMetadata && sentMetadata(desired) });
+  const undeclared = undeclaredOf({ ...live, metadata: definition.requests.hasMetadata && sentMetadata(desired) });
   return {
     kind: 'done',
     id: live.id,
@@ -80,7 +80,7 @@ async function createOnce(write: YcWrite, paths: Pick<CreateExtras, 'userDataPat
   const labels = { ...ownershipLabels(owner), [SPEC_LABEL]: specOf(desired), [NONCE_LABEL]: nonce };
   const words = [
     ...createWords(definition, displayObject(desired), { labels, publicAddress, ...paths }),
-    ...(definition.builtInFlags ?? []),
+    ...(definition.create.builtInFlags ?? []),
   ];
   const live = definition.answersWithResource
     ? await write.sendForResource(words, 'a create')
@@ -121,7 +121,7 @@ export async function checkDependencies(write: YcWrite): Promise<string> {
     // A wait for this or an earlier dependency outdates the first read.
     const read = async () => (write.hasWaited ? undefined : seen[index]) ?? (await one.read());
     const live = await readUsable(write, { ...one, read }, logicalId);
-    if (one.kind.isUsedByIp) publicAddress = onlyAddressOf(live);
+    if (one.kind.links.isUsedByIp) publicAddress = onlyAddressOf(live);
   }
   return publicAddress;
 }
@@ -143,7 +143,7 @@ async function readUsable(
   const { owner } = write;
   const { desired } = write.operation;
   // A read may still show a status in progress after the operation has returned a ready resource.
-  const live = await (kind.readyStatus === undefined ? read() : write.whenIdle(read));
+  const live = await (kind.health.readyStatus === undefined ? read() : write.whenIdle(read));
   if (standingOf(live.labels, { ...owner, logicalId }) !== 'ours')
     throw failure(
       'NOT_OURS',
@@ -152,7 +152,7 @@ async function readUsable(
     );
   if (isInOtherZone(live, desired))
     throw failure('CONFLICT', `${subject} is in ${live.zoneId}, not in ${desired['zone_id']}.`);
-  if (kind.readyStatus === undefined || live.status === kind.readyStatus) return live;
+  if (kind.health.readyStatus === undefined || live.status === kind.health.readyStatus) return live;
   const hint =
     live.status === 'ERROR'
       ? 'This status is final. Delete the resource, then apply again.'

@@ -66,7 +66,8 @@ export function mayBlock(definition: KindDefinition, change: LostRequest['change
 
 /** Whether the write may have arrived although a read shows the resource as it was. A create has its nonce. */
 function needsOperation(definition: KindDefinition, { change }: Pick<LostRequest, 'change'>): boolean {
-  const { child, isSlow } = definition;
+  const { child } = definition;
+  const { isSlow } = definition.requests;
   // A slow update may still be running, or have set a password. An update of a version or key creates a new item, which
   // may still appear.
   if (change === 'update') return isSlow === true || isIssued(definition);

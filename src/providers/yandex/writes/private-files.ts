@@ -39,8 +39,8 @@ function privateFileOf({ definition, desired, archive, compose }: Sending): Priv
     const [flag, placeholder] = COMPOSE_FLAG;
     return { flag, placeholder, noun: 'Compose file', content: compose };
   }
-  if (definition.archive !== undefined && archive !== undefined) {
-    const [flag = '', placeholder = ''] = fileFlag(definition.archive.sentAs);
+  if (definition.input.archive !== undefined && archive !== undefined) {
+    const [flag = '', placeholder = ''] = fileFlag(definition.input.archive.sentAs);
     const content = () => archive.read().then((parts) => parts && Buffer.concat(parts));
     return { flag, placeholder, noun: 'archive', name: ARCHIVE_FILE, content };
   }

@@ -26,13 +26,13 @@ export async function remove(write: YcWrite): Promise<WriteResult> {
     const found = await readOne(yc, definition, id).catch(nullIfGone);
     return found?.isDeleted ? null : found;
   };
-  const live = await (definition.isSlow ? write.whenIdle(read) : read());
+  const live = await (definition.requests.isSlow ? write.whenIdle(read) : read());
   if (live === null)
     return write.isResumed ? { kind: 'done', id, resource: null, warnings: [] } : { kind: 'noop', id, resource: null };
 
   const stale = whyNamesake(write.operation, live.creationMark);
   if (stale !== null) throw new DiagnosticError([stale]);
-  checkLosses(write, { ...NO_OBJECTION, lostParts: definition.lostParts?.(live) ?? [] });
+  checkLosses(write, { ...NO_OBJECTION, lostParts: definition.deletion.lostParts?.(live) ?? [] });
   const subject = `The ${live.kind} ${live.id}`;
   if (standingOf(live.labels, owner) !== 'ours')
     throw failure('NOT_OURS', `${subject} lacks the ownership labels of this step; nothing was deleted.`);

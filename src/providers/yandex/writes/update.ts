@@ -31,7 +31,7 @@ export async function update(write: YcWrite): Promise<WriteResult> {
   // A late variable may spoil the file, and that must show before the first command.
   if (COMPOSE.digest in planned.change.diff) await contentToSend(COMPOSE, write.operation, yc.userData);
   const read = async () => withItems(write, await readWhole(yc, definition, id));
-  const before = await (definition.isSlow ? write.whenIdle(read) : read());
+  const before = await (definition.requests.isSlow ? write.whenIdle(read) : read());
   if (!mayManage(before, declaration))
     throw failure('NOT_OURS', `The ${definition.kind} ${id} has labels of another owner by now; nothing was changed.`);
   const seen = (live: Live) => asPlanRead(write, planned, live);
@@ -73,7 +73,7 @@ export async function update(write: YcWrite): Promise<WriteResult> {
   if (unchanged.length > 0) throw write.uncertain(`a read does not show the change of ${unchanged.join(', ')} yet.`);
   // An update changes only declared items, which no baseline has.
   const metadata =
-    definition.hasMetadata && rememberedMetadata(planned.undeclared ? baselineOf(planned.undeclared({})) : {});
+    definition.requests.hasMetadata && rememberedMetadata(planned.undeclared ? baselineOf(planned.undeclared({})) : {});
   return {
     kind: 'done',
     id,
@@ -102,7 +102,9 @@ export function notKept(fields: readonly string[]): readonly Diagnostic[] {
 function asPlanRead({ definition, operation }: YcWrite, planned: PresentObservation, live: Live): PresentObservation {
   const { declaration, desired } = operation;
   // The id of a machine's address is taken from the plan: no response shows it, and no update changes it.
-  const addresses = definition.dependencies.filter(({ kind, field }) => kind.isUsedByIp && field in planned.actual);
+  const addresses = definition.dependencies.filter(
+    ({ kind, field }) => kind.links.isUsedByIp && field in planned.actual,
+  );
   const unshown = Object.fromEntries(addresses.map(({ field }) => [field, planned.actual[field] ?? null]));
   // The values that the plan has shown are not secret. If the plan found the hidden inputs unchanged, they still are.
   const labels = planned.change.normalized['labels'] ?? {};

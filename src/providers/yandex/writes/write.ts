@@ -188,7 +188,7 @@ export class YcWrite {
       warn: (warning) => this.#warnings.push(warning),
     });
     const answer = oneDocument(text);
-    if (!this.definition.isSlow) return answer;
+    if (!this.definition.requests.isSlow) return answer;
     const started = operationOf(answer);
     if (started === null) throw this.uncertain('the response is no operation (INVALID_RESPONSE).');
     await this.#hooks.logOperation?.(this.operation.declaration.address, started.id);
@@ -246,14 +246,14 @@ export class YcWrite {
   }
 
   #whyHeld({ status }: YcFailure): string | null {
-    const { heldAfter } = this.definition;
+    const { heldAfter } = this.definition.deletion;
     if (heldAfter === undefined || this.operation.change !== 'delete' || status !== 'FAILED_PRECONDITION') return null;
     return `${heldAfter.text} If it had one, run the same command again later.`;
   }
 
   /** The command carries this write's labels, so the next plan finds its result by the nonce. */
   #createByHand(command: Words): Hint {
-    const { ifRefused } = this.definition;
+    const { ifRefused } = this.definition.create;
     if (ifRefused === undefined || this.operation.change !== 'create' || this.#hasSent) return '';
     const words = [
       ...ifRefused.words(command.filter((word) => word !== '--async')),

@@ -45,7 +45,7 @@ function command(definition: KindDefinition, verb: string, ...rest: Words): Word
 
 /** A command about one resource. */
 function commandOn(definition: KindDefinition, verb: string, id: string, ...rest: Words): Words {
-  return command(definition, verb, definition.nameAsId === undefined ? '--id' : '--name', id, ...rest);
+  return command(definition, verb, definition.naming.asId === undefined ? '--id' : '--name', id, ...rest);
 }
 
 function scopeFlags({ scope }: KindDefinition): Words {
@@ -53,8 +53,8 @@ function scopeFlags({ scope }: KindDefinition): Words {
 }
 
 /** A write's arguments as they are sent. */
-export function asSent({ isSlow }: KindDefinition, words: Words): Words {
-  return isSlow ? [...words, '--async'] : words;
+export function asSent({ requests }: KindDefinition, words: Words): Words {
+  return requests.isSlow ? [...words, '--async'] : words;
 }
 
 export function limitFlags(settings: YandexSettings): Words {
@@ -66,7 +66,7 @@ export function listWords(definition: KindDefinition, settings: YandexSettings):
 }
 
 export function getWords(definition: KindDefinition, value: string, by: 'id' | 'name' = 'id'): Words {
-  const { getFlags = [] } = definition;
+  const { getFlags = [] } = definition.requests;
   if (by === 'id') return commandOn(definition, 'get', value, ...getFlags);
   return command(definition, 'get', '--name', value, ...getFlags, ...scopeFlags(definition));
 }
@@ -76,7 +76,7 @@ export function operationsWords(kind: Pick<KindDefinition, 'command'>, id: strin
 }
 
 export function deleteWords(definition: KindDefinition, id: string): Words {
-  return commandOn(definition, 'delete', id, ...(definition.deleteFlags ?? []));
+  return commandOn(definition, 'delete', id, ...(definition.deletion.flags ?? []));
 }
 
 function labelText(labels: JsonObject): string {
@@ -85,16 +85,17 @@ function labelText(labels: JsonObject): string {
 }
 
 export function createWords(definition: KindDefinition, desired: JsonObject, extras: CreateExtras): Words {
-  const { fields, createFlags, createVerb, subcommand, labelsFlag = '--labels' } = definition;
+  const { fields } = definition;
+  const { subcommand, labelsFlag = '--labels' } = definition.requests;
   const given = Object.fromEntries(Object.entries(desired).filter(([, value]) => value !== ''));
   const own = fields.flatMap((field) => flagWords(field.flag, field, given));
   const labels = labelText({ ...ownLabels(desired), ...extras.labels });
   return command(
     definition,
-    createVerb?.(desired) ?? 'create',
+    definition.create.verb?.(desired) ?? 'create',
     ...(subcommand ? [subcommand(desired)] : []),
     ...own,
-    ...(createFlags?.(desired, extras) ?? []),
+    ...(definition.create.flags?.(desired, extras) ?? []),
     labelsFlag,
     labels,
     ...scopeFlags(definition),
@@ -144,7 +145,7 @@ interface UpdateBase extends Pick<Update, 'id' | 'actual' | 'rules' | 'status' |
 /** Ownership labels come first, then the fields. `infra-spec` is last, so that it never claims an unfinished change. */
 export function updateWords(declaration: Declaration, desired: ValueObject, base: UpdateBase): readonly Words[] {
   const definition = kindOf(declaration.action.resourceType);
-  const { replacesLabels, labelsFlag = '--labels' } = definition;
+  const { replacesLabels, labelsFlag = '--labels' } = definition.requests;
   const shown = displayObject(desired);
   const declared = { ...ownLabels(shown), ...ownershipLabels(ownerOf(declaration)) };
   const spec = specLabel(desired);
@@ -173,7 +174,8 @@ export function updateWords(declaration: Declaration, desired: ValueObject, base
 
 /** The form for a digest is made without `otherSettings`, and so gets none of these flags. */
 function withResentFlags(definition: KindDefinition, words: Words, desired: JsonObject, base: UpdateBase): Words {
-  const { resentFlags, fields, command: start } = definition;
+  const { fields, command: start } = definition;
+  const { resentFlags } = definition.update;
   if (resentFlags === undefined || base.otherSettings === undefined || words[start.length] !== 'update') return words;
   // A live value that no step declares may be a secret, and must not become an argument.
   const live = omit(
@@ -185,7 +187,8 @@ function withResentFlags(definition: KindDefinition, words: Words, desired: Json
 
 function changeWords(declaration: Declaration, desired: JsonObject, base: UpdateBase): readonly Words[] {
   const definition = kindOf(declaration.action.resourceType);
-  const { fields, updateCommands, subcommand } = definition;
+  const { fields } = definition;
+  const { subcommand } = definition.requests;
   const canChange = (key: string) => ['mutable', 'growOnly'].includes(declaration.fields[key] ?? '');
   const changed = Object.fromEntries(
     Object.entries(desired).filter(([key, wanted]) => canChange(key) && !jsonEquals(wanted, base.actual[key])),
@@ -200,7 +203,7 @@ function changeWords(declaration: Declaration, desired: JsonObject, base: Update
   const update = flags.length === 0 ? [] : [typed];
   const changes = (change: Field['change']) =>
     fields.some((field) => field.change === change && fieldKey(field) in changed);
-  return updateCommands?.({ ...base, desired, changed, changes, update }) ?? update;
+  return definition.update.commands?.({ ...base, desired, changed, changes, update }) ?? update;
 }
 
 /** A flag may replace its whole map, so it also has the live members that the step does not declare. */
@@ -241,7 +244,7 @@ export function lookupCommands(declaration: Declaration, interrupted: Interrupte
 export const unlabelCommand: LabelOwnership['unmarkingOf'] = ({ urn, resourceType, resourceId, lastDesired }) => {
   const [definition, owner] = [findKind(resourceType), ownerOfUrn(urn, {})];
   if (definition == null || isChild(definition) || owner === null || resourceId === null) return null;
-  const { replacesLabels, labelsFlag = '--labels' } = definition;
+  const { replacesLabels, labelsFlag = '--labels' } = definition.requests;
   const others = omit(objectOf(objectOf(lastDesired)['labels']), STACK_LABELS);
   const words = replacesLabels
     ? commandOn(definition, 'update', resourceId, labelsFlag, labelText(others))

@@ -321,7 +321,7 @@ function folderReads(yc: Yc) {
     /** A listed resource with the fields that its list lacks. */
     whole: (definition: KindDefinition, live: Live) =>
       remembered(wholes, `${live.kind} ${live.id}`, async () =>
-        withDetails(yc, definition, definition.getFlags === undefined ? live : await ids(definition)(live.id)),
+        withDetails(yc, definition, definition.requests.getFlags === undefined ? live : await ids(definition)(live.id)),
       ),
     items: (definition: ChildKind, parent: Parent) =>
       remembered(items, `${definition.kind} ${parent.id}`, () => withCurrent(definition, parent)),
@@ -344,13 +344,14 @@ export async function listWithName(reads: Reads, definition: KindDefinition, nam
   const plain = await reads.list(definition);
   // A bucket's row has no labels.
   const labelled = (live: Live) =>
-    definition.getFlags !== undefined && live.name === name ? reads.get(definition, live.id) : live;
+    definition.requests.getFlags !== undefined && live.name === name ? reads.get(definition, live.id) : live;
   const listed =
-    definition.getFlags === undefined ? plain : { ...plain, found: await Promise.all(plain.found.map(labelled)) };
+    definition.requests.getFlags === undefined
+      ? plain
+      : { ...plain, found: await Promise.all(plain.found.map(labelled)) };
   // A name may come from a log, and must not reach a command unchecked.
-  const { nameRule = plainName } = definition;
-  if (listed.cutOff === null || nameRule(name) !== null || listed.found.some((live) => live.name === name))
-    return listed;
+  const isValid = (definition.naming.rule ?? plainName)(name) === null;
+  if (listed.cutOff === null || !isValid || listed.found.some((live) => live.name === name)) return listed;
   const named = await reads.getByName(definition, name).catch(nullIfGone);
   return named === null ? listed : { ...listed, found: [...listed.found, named] };
 }
@@ -366,7 +367,7 @@ export async function listAll(reads: Reads, kinds: readonly KindDefinition[]): P
     await requireVersion(reads, definition, {});
     const { found, cutOff } = await reads.list(definition);
     if (cutOff !== null) throw new ReadFailed(cutOff);
-    return definition.getFlags === undefined
+    return definition.requests.getFlags === undefined
       ? found
       : await together(found.map((live) => reads.get(definition, live.id)));
   });
@@ -376,10 +377,10 @@ export async function listAll(reads: Reads, kinds: readonly KindDefinition[]): P
 /** Throws ReadFailed if `yc` is too old for the kind and these values. */
 export async function requireVersion(
   reads: Reads,
-  { needsVersion, plural }: KindDefinition,
+  { plural, requests }: KindDefinition,
   desired: ValueObject,
 ): Promise<void> {
-  const needed = needsVersion?.(desired) ?? null;
+  const needed = requests.needsVersion?.(desired) ?? null;
   const installed = needed === null ? null : await reads.version();
   if (needed === null || installed === null || installed.localeCompare(needed, 'en', { numeric: true }) >= 0) return;
   const detail = `yc ${installed} is too old: infra needs ${needed} or later for ${plural}.`;

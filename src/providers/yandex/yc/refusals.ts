@@ -186,7 +186,7 @@ function causeOf(failure: YcFailure, text: string, write: RefusedWrite): Cause |
   const [, known] = CAUSES.find(([pattern]) => pattern.test(text)) ?? [];
   if (known !== undefined) return known;
   if (failure.status === 'ALREADY_EXISTS' && definition.child === undefined)
-    return { detail: `the name is taken in ${definition.nameScope ?? 'the folder'}`, fields: ['name'] };
+    return { detail: `the name is taken in ${definition.naming.uniqueIn ?? 'the folder'}`, fields: ['name'] };
   if (failure.status === 'NOT_FOUND') return missingDependency(definition, text, write);
   if (failure.status === 'INVALID_ARGUMENT') return invalidField(definition, text);
   if (failure.status !== 'PERMISSION_DENIED') return null;
@@ -250,7 +250,8 @@ function inputsAmong(keys: readonly string[], { declaration, desired }: RefusedW
 /** The resource's operations, each with its error. */
 function history({ declaration, id }: RefusedWrite): Words | null {
   const definition = kindOf(declaration.action.resourceType);
-  const { child, lacksOperations, nameAsId } = definition;
-  const hasOperations = child === undefined && !lacksOperations && nameAsId === undefined;
+  const { child } = definition;
+  const { lacksOperations } = definition.requests;
+  const hasOperations = child === undefined && !lacksOperations && definition.naming.asId === undefined;
   return hasOperations && id !== null && isId(id) ? operationsWords(definition, id) : null;
 }

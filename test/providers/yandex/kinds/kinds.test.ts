@@ -4,10 +4,9 @@ import { ALL_KINDS } from '../../../../src/providers/yandex/actions.ts';
 
 const SOURCE = new URL('../../../../src/providers/yandex/', import.meta.url);
 const TABLES = [
-  ...['used-ids', 'unmanaged-usage', 'prices/formulas'],
-  ...['import/import-targets', 'import/auto-created', 'pipeline-access'],
+  ...['uses/used-ids', 'uses/unmanaged-usage', 'prices/formulas', 'import/auto-created', 'pipeline/pipeline-access'],
   // These relate Terraform's types to the kinds.
-  ...['import/terraform-rows', 'import/terraform-services', 'import/terraform-children'],
+  ...['terraform/rows', 'terraform/service-types', 'terraform/child-types', 'terraform/import-targets'],
   ...['terraform/drift-attributes', 'terraform/reads', 'terraform/records'],
 ];
 

@@ -68,7 +68,7 @@ test.each(TARGETS)('the target %j is %j', (shown, said) => {
 test('a rule is described with all its targets', () => {
   const rule = { direction: 'ingress', protocol: 'gre (47)', cidr: '10.0.0.0/8', security_group_id: GROUP };
   const base = { id: GROUP, desired: {}, changes: () => true, update: [], rules: null, status: '', restarts: false };
-  expect(securityGroup.updateCommands?.({ ...base, changed: { rules: [] }, actual: { rules: [rule] } })[0]).toContain(
+  expect(securityGroup.update.commands?.({ ...base, changed: { rules: [] }, actual: { rules: [rule] } })[0]).toContain(
     `<id of ingress gre (47) 10.0.0.0/8 and ${GROUP}>`,
   );
 });

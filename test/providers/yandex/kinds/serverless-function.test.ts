@@ -17,18 +17,18 @@ test.each<[ValueObject, string[]]>([
   [{ archive: {}, ...IN_BUCKET }, ['INPUT_CONFLICT']],
   [{ source_path: 'job', ...PINNED }, ['INVALID_VALUE']],
 ])('the code %j has the problems %j', (values, codes) => {
-  expect(serverlessFunction.check?.(values).map(({ code }) => code)).toEqual(codes);
+  expect(serverlessFunction.input.check?.(values).map(({ code }) => code)).toEqual(codes);
 });
 
 test('a local archive must have the declared checksum', () => {
   const problemsOf = (code: string) =>
-    serverlessFunction.checkFiles?.(new Map([['source_path', Buffer.from(code)]]), PINNED);
+    serverlessFunction.input.checkFiles?.(new Map([['source_path', Buffer.from(code)]]), PINNED);
   expect([problemsOf('code'), problemsOf('other')]).toMatchObject([[], [{ path: ['package_sha256'] }]]);
 });
 
 test('a packed archive gives the checksum, and has at most 3.5 MiB', () => {
   const read = (size: number, values = {}) =>
-    serverlessFunction.archive?.read({ size, sha256: DIGEST } as InputFile, values);
+    serverlessFunction.input.archive?.read({ size, sha256: DIGEST } as InputFile, values);
   expect(read(3.5 * 2 ** 20)).toEqual({ values: PINNED, problems: [] });
   expect(read(3.5 * 2 ** 20 + 1)?.problems).toMatchObject([{ path: ['archive'] }]);
   expect(read(1, { package_sha256: sha256Hex('other') })?.problems).toMatchObject([{ path: ['package_sha256'] }]);

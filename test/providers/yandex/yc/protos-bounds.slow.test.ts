@@ -128,7 +128,7 @@ const WITHOUT_BOUNDS: Readonly<Record<string, readonly string[]>> = {
 
 test.each(BOUNDS)('$reason ($source)', ({ edges }) => {
   for (const [kind, within, beyond] of edges) {
-    const problems = (values: ValueObject) => kindOf(kind).check?.(values);
+    const problems = (values: ValueObject) => kindOf(kind).input.check?.(values);
     expect(problems(within), `${kind} ${JSON.stringify(within)}`).toEqual([]);
     expect(problems({ ...within, ...beyond }), `${kind} ${JSON.stringify(beyond)}`).toHaveLength(1);
   }
@@ -139,9 +139,9 @@ test('each kind that has a check is listed', () => {
     ...BOUNDS.flatMap(({ edges }) => edges.map(([kind]) => kind)),
     ...Object.values(WITHOUT_BOUNDS).flat(),
   ];
-  expect(new Set(listed)).toEqual(new Set(ALL_KINDS.flatMap(({ kind, check }) => (check ? [kind] : []))));
+  expect(new Set(listed)).toEqual(new Set(ALL_KINDS.flatMap(({ kind, input }) => (input.check ? [kind] : []))));
 });
 
 test("a disk's least size is its image's min_disk_size, which only the cloud knows", () => {
-  expect(kindOf('disk').check?.({ image_id: 'fd8one', size_gib: 3 })).toEqual([]);
+  expect(kindOf('disk').input.check?.({ image_id: 'fd8one', size_gib: 3 })).toEqual([]);
 });

@@ -60,7 +60,9 @@ function countsAsUse(kind: string, path: string): boolean {
 }
 
 function isSearched(user: KindDefinition, used: KindDefinition): boolean {
-  return canUse(user, used) || USES[user.kind]?.further?.includes(used.kind) || user.kind in (used.logWriters ?? {});
+  return (
+    canUse(user, used) || USES[user.kind]?.further?.includes(used.kind) || user.kind in (used.uses.logWriters ?? {})
+  );
 }
 
 const IDS = LISTED_KINDS.flatMap((kind) => idPathsOf(kind).map((path) => ({ kind, path })));
