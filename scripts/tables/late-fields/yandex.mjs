@@ -73,7 +73,7 @@ function watchedBy({ ALL_KINDS, undeclaredOf, watchedSettingsOf }, kind) {
     // Up to 0.14.0, a kind's rules had no groups.
     metadata: (definition.requests ?? definition).hasMetadata && {},
     otherSettings: otherSettingsOf(definition),
-    watchedSettings: watchedSettingsOf?.(kind, {}),
+    watchedSettings: watchedSettingsOf?.(definition.watching ? definition : kind, {}),
   };
   return Object.keys(undeclaredOf(live)({}).live);
 }

@@ -151,7 +151,7 @@ export function defineKind<Row extends BaseRow>({ row, live, ...traits }: KindSp
     parse: (value) => {
       const { data } = row.safeParse(value);
       if (data === undefined) return null;
-      const [uses, watchedSettings] = [usedIdsIn(traits.kind, value), watchedSettingsOf(traits.kind, value)];
+      const [uses, watchedSettings] = [usedIdsIn(traits.uses ?? {}, value), watchedSettingsOf(traits, value)];
       const times = { createdAt: creationTimeOf(value), lastUsedAt: lastUseOf(value) };
       return liveOf(traits.kind, data, { ...live(data), uses, watchedSettings, ...times });
     },

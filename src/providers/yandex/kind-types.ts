@@ -282,7 +282,29 @@ export interface LinkRules {
   ) => Promise<Diagnostic | null>;
 }
 
-interface UseRules {
+type NoUse =
+  /** It is the resource itself. */
+  | 'own'
+  /** The resource was made from it, and no longer needs it. */
+  | 'history'
+  /** It comes and goes with the resource. */
+  | 'part'
+  /** It uses the resource, or has a role on it. */
+  | 'user';
+
+/** Each id in a response of `yc` is a use, also in a member that no input has, unless `noUse` lists it. */
+export interface UseRules {
+  /** By dotted path without list positions, the ids that are no use: in its own row, and in its `details`. */
+  readonly noUse?: Readonly<Record<string, NoUse>>;
+  /**
+   * The kinds that it can use, although its inputs or its row in a list don't show that. The cloud may delete such a
+   * resource from under its user.
+   */
+  readonly further?: readonly string[];
+  /** All the kinds that it can use. If its list fails, the users of the other kinds are still known. */
+  readonly only?: readonly string[];
+  /** The kinds that hold the image in its field `image`. */
+  readonly imageFrom?: readonly string[];
   /** The uses in its row of a list that block a delete, whoever owns it. Default: all that its inputs can have. */
   readonly blocking?: (live: Live) => readonly string[];
   /** The kinds that can send their logs to it, each with the field that has the `log_group_id`. */
@@ -355,7 +377,17 @@ export interface DeletionRules {
   readonly heldAfter?: { readonly kinds: readonly string[]; readonly text: string };
 }
 
+/** By a setting's name in reports, how it is read from `yc`'s JSON. */
+export type WatchedSettings = Readonly<Record<string, (row: JsonObject) => unknown>>;
+
 interface WatchingRules {
+  /** Its telling fields, for the line of an unmanaged resource, such as `{size_gib} GB {type}`. */
+  readonly summary?: string;
+  /**
+   * The settings that no input declares, and whose changes `drift` reports. Values that the cloud changes by itself,
+   * that can't change, or that may be secret don't belong here.
+   */
+  readonly settings?: WatchedSettings;
   /** The paths of the inputs that this step leaves to the cloud, and that no baseline has. */
   readonly assignedInputs?: (desired: JsonObject) => readonly string[];
 }

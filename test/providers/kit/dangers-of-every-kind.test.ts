@@ -1,4 +1,5 @@
 // Goes through every kind that is known in depth, so that a new one can't be forgotten.
+
 import { expect, test } from 'vitest';
 import { baselineOf, changesSince, type UndeclaredFields } from '../../../src/core/changes/baseline.ts';
 import type { DangerCatalogue } from '../../../src/core/changes/dangers.ts';
@@ -10,7 +11,7 @@ import type { Field } from '../../../src/providers/google/generic/model/field.ts
 import { Resource } from '../../../src/providers/google/generic/model/resource.ts';
 import { Reads } from '../../../src/providers/google/read-kit/cached-reads.ts';
 import { type DangerRule, type DangerRules, fieldDangers } from '../../../src/providers/kit/dangers.ts';
-import { ALL_KINDS } from '../../../src/providers/yandex/actions.ts';
+import { ALL_KINDS, kindOf } from '../../../src/providers/yandex/actions.ts';
 import { yandexCatalogue } from '../../../src/providers/yandex/catalogue.ts';
 import { watchedSettingsOf } from '../../../src/providers/yandex/inputs/watched-settings.ts';
 import { undeclaredOf } from '../../../src/providers/yandex/read/compare.ts';
@@ -182,7 +183,7 @@ const KINDS: readonly Kind[] = [
         metadata: objectOf(live['metadata']),
         watchedSettings: omit(
           live,
-          Object.keys(live).filter((key) => !(key in watchedSettingsOf(kind, {}))),
+          Object.keys(live).filter((key) => !(key in watchedSettingsOf(kindOf(kind), {}))),
         ),
       })({}),
   })),

@@ -5,11 +5,35 @@ import { type Diagnostic, shortList } from '../../../core/diagnostics.ts';
 import { once } from '../../../core/values/value.ts';
 import { discovery } from '../../kit/reader-support.ts';
 import { kindOf } from '../actions.ts';
-import { ANSWERED_FOR_BY, UNDECLARABLE_USERS } from '../uses/used-ids.ts';
 import { listAll, type Reads, type Yc } from '../yc/reads.ts';
 import { OTHER_KINDS, type OtherKind } from '../yc/undeclarable-kinds.ts';
 import { listOther, type OtherResource } from '../yc/undeclarable-reads.ts';
 import { type Used, usedBy, usersUnknown } from './delete-obstacles.ts';
+
+const clusters = (...engines: readonly string[]) => engines.map((engine) => `${engine}_cluster`);
+const ANALYTICS = clusters('airflow', 'dataproc', 'greenplum', 'metastore', 'spark', 'trino', 'ytsaurus');
+
+/**
+ * By the used kind, the undeclarable kinds whose messages have a member for it. Each list costs a process, so the parts
+ * of a network are left out: the cloud refuses to delete one that is in use.
+ */
+const UNDECLARABLE_USERS: Readonly<Record<string, readonly string[]>> = {
+  certificate: ['alb_load_balancer', 'cdn_resource'],
+  dns_zone: ['instance_group'],
+  kms_key: ['image', 'snapshot', ...clusters('clickhouse', 'kafka', 'mongodb', 'mysql', 'opensearch', 'redis')],
+  logging_group: ['alb_load_balancer', 'audit_trails_trail', ...ANALYTICS],
+  service_account: [
+    'audit_trails_trail',
+    'datatransfer_endpoint',
+    'instance_group',
+    ...clusters('clickhouse', 'opensearch'),
+    ...ANALYTICS,
+  ],
+  storage_bucket: ['alb_backend_group', 'audit_trails_trail', ...clusters('airflow', 'dataproc', 'metastore')],
+};
+
+/** By an undeclarable user's kind: the kind that answers for the uses of those which it has made. */
+const ANSWERED_FOR_BY: Readonly<Record<string, string>> = { instance_group: 'kubernetes_node_group' };
 
 /** An error for each user, and one warning for each folder with lists that failed. A log group's writer only warns. */
 export async function undeclarableUsers(used: Used, folders: readonly Reads[]): Promise<readonly Diagnostic[]> {

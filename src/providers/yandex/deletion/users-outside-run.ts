@@ -10,7 +10,6 @@ import type { KindDefinition } from '../kind-types.ts';
 import { allUses, type Deployment, type Live } from '../live-resource.ts';
 import { isStrangers, ownerOf, standingOf } from '../ownership-labels.ts';
 import { readsOfStack } from '../read/related-folders.ts';
-import { USES } from '../uses/used-ids.ts';
 import { listOrCause, type Reads } from '../yc/reads.ts';
 import { blocksDeleteOf, searchedKinds, type Used, usedBy, usersUnknown } from './delete-obstacles.ts';
 import { undeclarableUsers } from './undeclarable-users.ts';
@@ -46,7 +45,7 @@ type Ending = Used & { readonly ids: readonly string[] };
 
 async function search(used: Ending, step: InStack, reads: Reads, isLeft: (user: Live) => boolean) {
   const searches = searchedKinds(kindOf(used.kind), listAt(step.declaration.options, 'declared_kinds'))
-    .filter(({ kind }) => USES[kind]?.further?.includes(used.kind))
+    .filter(({ uses }) => uses.further?.includes(used.kind))
     .flatMap((kind) => readsOfStack(reads, step).map((one) => furtherUsersIn(one, kind, used, isLeft)));
   return (await Promise.all(searches)).flat();
 }

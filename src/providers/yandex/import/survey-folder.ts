@@ -12,7 +12,6 @@ import { LABEL_LENGTH } from '../inputs/formats.ts';
 import type { KindDefinition, Parent } from '../kind-types.ts';
 import type { Item, Live } from '../live-resource.ts';
 import { withCheckedMarks } from '../read/made-by-cloud.ts';
-import { USES } from '../uses/used-ids.ts';
 import { listAll, type Reads } from '../yc/reads.ts';
 import { API_KEYS, OTHER_KINDS, type OtherKind } from '../yc/undeclarable-kinds.ts';
 import { type Listed, listApiKeys, listOther } from '../yc/undeclarable-reads.ts';
@@ -90,7 +89,7 @@ async function surveyReadable(reads: Reads): Promise<Survey> {
   const surveyOf = async (kind: KindDefinition): Promise<Survey> =>
     kind.isGrant || !isListable(kind)
       ? { lives: [], notSearched: [kind.plural] }
-      : await surveyIfReadable(kind, () => livesOf(reads, kind), USES[kind.kind]?.only);
+      : await surveyIfReadable(kind, () => livesOf(reads, kind), kind.uses.only);
   const [basic, surveys] = await together([listAll(reads, BASIC_KINDS), together(further.map(surveyOf))]);
   const survey = joinSurveys([{ lives: basic, notSearched: [] }, ...surveys]);
   return { ...survey, lives: await withCheckedMarks(reads, survey.lives) };

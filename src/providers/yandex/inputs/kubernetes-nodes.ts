@@ -1,22 +1,27 @@
-// The inputs for what a node group gives each of its nodes, beyond their size.
+// The inputs for what a node group gives each of its nodes, beyond their size, and the settings that no input has.
+
 import * as z from 'zod/mini';
 import {
   isUnknown,
+  type Json,
   type JsonObject,
   listAt,
   mapAt,
   mapMembers,
+  objectOf,
   textAt,
   type ValueObject,
 } from '../../../core/values/value.ts';
 import { choiceField, type InputPath, mapField, problem, type Reading, scalar, textField } from '../../kit/inputs.ts';
+import { sshKeyMarks } from '../../kit/ssh-keys.ts';
 import { added } from '../define-kind.ts';
-import type { Field, Words } from '../kind-types.ts';
+import type { Field, WatchedSettings, Words } from '../kind-types.ts';
 import { listArgument, pairsArgument } from '../yc/flag-values.ts';
 import { freeText, listOf, word } from '../yc/response-schemas.ts';
 import type { Update } from './change-modes.ts';
-import { setField, sorted } from './fields.ts';
+import { objectsAt, setField, sorted } from './fields.ts';
 import { bareSshKey, matches, quoted, sshKeyRule, sshLoginOf, usernameRule } from './formats.ts';
+import { settingAt, valueAt } from './watched-settings.ts';
 
 const NAME = '[a-zA-Z0-9](?:[\\w.-]{0,61}[a-zA-Z0-9])?';
 const KEY = `(?:[a-z0-9](?:[-a-z0-9.]{0,251}[a-z0-9])?/)?${NAME}`;
@@ -149,4 +154,31 @@ function liveKey(keys: string): JsonObject {
   const login = sshLoginOf(keys);
   if (login !== null) return { ssh_username: login.user, ssh_public_key: login.key };
   return { ssh_username: '', ssh_public_key: keys === '' ? '' : `(${keys.split('\n').length} other keys)` };
+}
+
+export const WATCHED_SETTINGS: WatchedSettings = {
+  gpus: settingAt('node_template.resources_spec.gpus'),
+  machine_labels: settingAt('node_template.labels'),
+  network_acceleration: settingAt('node_template.network_settings.type', 'STANDARD'),
+  placement_policy: settingAt('node_template.placement_policy'),
+  ipv6_address: (row) => addressModeOf(nodeInterfaces(row)[0]?.['primary_v6_address_spec']),
+  dns_records: (row) =>
+    ['v4', 'v6'].flatMap(
+      (version) => valueAt(nodeInterfaces(row)[0] ?? {}, `primary_${version}_address_spec.dns_record_specs`) ?? [],
+    ),
+  further_interfaces: (row) => nodeInterfaces(row).slice(1),
+  other_ssh_keys: (row) => {
+    const item = String(valueAt(row, 'node_template.metadata.ssh-keys') ?? '');
+    return sshLoginOf(item) === null ? sshKeyMarks(item).toSorted() : null;
+  },
+};
+
+function nodeInterfaces(group: JsonObject): readonly JsonObject[] {
+  return objectsAt(objectOf(group['node_template']), 'network_interface_specs');
+}
+
+/** In the words of `--network-interface`. */
+function addressModeOf(spec: Json | undefined): string | null {
+  if (spec === undefined) return null;
+  return 'one_to_one_nat_spec' in objectOf(spec) ? 'nat' : 'auto';
 }

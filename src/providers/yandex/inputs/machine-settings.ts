@@ -1,9 +1,12 @@
-// A machine's inputs that become items of its metadata, and the options of its metadata service.
+// A machine's inputs that become items of its metadata, the options of its metadata service, and its watched settings.
+
 import { type JsonObject, mapMembers, objectOf, type ValueObject } from '../../../core/values/value.ts';
 import { booleanField, objectField } from '../../kit/inputs.ts';
 import { PLACEHOLDERS } from '../../kit/placeholders.ts';
-import type { Words } from '../kind-types.ts';
+import type { WatchedSettings, Words } from '../kind-types.ts';
 import { pairsArgument } from '../yc/flag-values.ts';
+import { objectsAt } from './fields.ts';
+import { settingAt, valueAt } from './watched-settings.ts';
 
 /** By input: the item, and its two values. */
 export const SWITCHES = {
@@ -32,7 +35,7 @@ export function switchItems(values: JsonObject): readonly (readonly [string, str
     .map(([key, { item, on, off }]) => [item, values[key] === true ? on : off]);
 }
 
-export const USUAL_METADATA_OPTIONS: JsonObject = {
+const USUAL_METADATA_OPTIONS: JsonObject = {
   gce_http_endpoint: 'ENABLED',
   gce_http_token: 'ENABLED',
   aws_v1_http_endpoint: 'ENABLED',
@@ -67,4 +70,29 @@ export function withoutUsualOptions({ metadata_options: options, ...input }: Jso
   const usual = liveOptions(USUAL_METADATA_OPTIONS);
   const chosen = Object.entries(objectOf(options)).filter(([key, isOn]) => isOn !== usual[key]);
   return chosen.length === 0 ? input : { ...input, metadata_options: Object.fromEntries(chosen) };
+}
+
+export const WATCHED_SETTINGS: WatchedSettings = {
+  metadata_options: (row) =>
+    mapMembers(objectOf(row['metadata_options']), (value, key) =>
+      value === USUAL_METADATA_OPTIONS[key] ? null : value,
+    ),
+  serial_port_authorization: settingAt('serial_port_settings.ssh_authorization', 'INSTANCE_METADATA'),
+  gpus: settingAt('resources.gpus'),
+  filesystems: settingAt('filesystems'),
+  auto_deleted_disks: (row) =>
+    [objectOf(row['boot_disk']), ...objectsAt(row, 'secondary_disks')]
+      .filter((disk) => disk['auto_delete'] === true)
+      .map((disk) => disk['disk_id']),
+  further_interfaces: (row) => objectsAt(row, 'network_interfaces').slice(1).map(interfaceOf),
+  dns_records: settingAt('network_interfaces.0.primary_v4_address.dns_records'),
+  network_acceleration: settingAt('network_settings.type', 'STANDARD'),
+  placement_policy: settingAt('placement_policy'),
+  maintenance_policy: settingAt('maintenance_policy'),
+};
+
+/** Without its addresses: a dynamic one changes with each start. */
+function interfaceOf(nic: JsonObject) {
+  const nat = valueAt(nic, 'primary_v4_address.one_to_one_nat') !== undefined;
+  return { subnet_id: nic['subnet_id'], security_group_ids: nic['security_group_ids'], nat };
 }

@@ -187,3 +187,5 @@ export function checkDiskStep(key: string, type: unknown, size: unknown) {
   if (!STEPPED_TYPES.includes(String(type)) || typeof size !== 'number' || size % STEP_GIB === 0) return [];
   return [problem([key], `The size of a ${type} disk is a multiple of ${STEP_GIB} GiB.`)];
 }
+
+export const MACHINE_SUMMARY = '{cores} cores, {memory_gib} GB, {platform_id}, {preemptible:flag}';

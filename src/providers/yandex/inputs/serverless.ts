@@ -26,7 +26,7 @@ import {
   textField,
 } from '../../kit/inputs.ts';
 import { reference } from '../define-kind.ts';
-import type { Field, KindDefinition, Words } from '../kind-types.ts';
+import type { Field, KindDefinition, UseRules, Words } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
 import { usedIdsIn } from '../uses/used-ids.ts';
 import { mapArgument, properties, quotableRule, repeated } from '../yc/flag-values.ts';
@@ -191,12 +191,21 @@ export function runtimeValues(
 
 export const LATEST = '$latest';
 
+export const USED_BY_DEPLOYMENTS = [
+  'service_account',
+  'network',
+  'subnet',
+  'lockbox_secret',
+  'lockbox_version',
+  'storage_bucket',
+];
+
 /**
  * The deployments among `rows`, which are parsed from `response`. An older one without a tag gets no calls. A resource
  * is busy while one is still being made.
  */
 export function deploymentsOf(
-  kind: string,
+  rules: UseRules,
   response: unknown,
   rows: readonly (RuntimeRow & { readonly tags?: readonly string[] })[],
   latest: RuntimeRow | undefined,
@@ -204,7 +213,7 @@ export function deploymentsOf(
   const deployments = rows.flatMap((row, at) => {
     const tags = row.tags?.filter((tag) => tag !== LATEST) ?? [];
     const getsCalls = row === latest || tags.length > 0 || row.status === 'CREATING';
-    return getsCalls ? { isLatest: row === latest, tags, uses: usedIdsIn(kind, Object(response)[at]) } : [];
+    return getsCalls ? { isLatest: row === latest, tags, uses: usedIdsIn(rules, Object(response)[at]) } : [];
   });
   return { deployments, ...(rows.some(({ status }) => status === 'CREATING') && { status: 'UPDATING' }) };
 }

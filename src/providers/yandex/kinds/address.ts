@@ -5,6 +5,7 @@ import { protects } from '../../kit/dangers.ts';
 import { added, DESCRIPTION, defineKind, protectionObstacle, ZONE } from '../define-kind.ts';
 import { DELETION_PROTECTION } from '../inputs/fields.ts';
 import { vpcName } from '../inputs/names.ts';
+import { settingAt } from '../inputs/watched-settings.ts';
 import type { Live } from '../live-resource.ts';
 import { base, bool, ipv4, word } from '../yc/response-schemas.ts';
 
@@ -36,7 +37,12 @@ export const address = defineKind({
     isUsedByIp: true,
     obstacle: async (_, live) => (live?.watchedSettings?.['dynamic'] ? notReserved(live.id, 'error') : null),
   },
+  uses: { further: ['subnet', 'dns_zone'] },
   requests: { replacesLabels: true },
+  watching: {
+    summary: '{address}',
+    settings: { dynamic: (row) => row['reserved'] !== true, dns_records: settingAt('dns_records') },
+  },
   row,
   live: (found) => {
     const { address: ip, zone_id: zone } = found.external_ipv4_address ?? {};

@@ -5,6 +5,7 @@ import { added, DESCRIPTION, defineKind, ZONE } from '../define-kind.ts';
 import { idRule, slugRule } from '../inputs/formats.ts';
 import { computeName } from '../inputs/names.ts';
 import { checkDiskStep, STEPPED_TYPES } from '../inputs/platforms.ts';
+import { settingAt } from '../inputs/watched-settings.ts';
 import type { Words } from '../kind-types.ts';
 import { base, GIB, id, int, listOf, statusOf, word } from '../yc/response-schemas.ts';
 
@@ -74,8 +75,13 @@ export const disk = defineKind({
       ...checkDiskStep('type', values['type'], values['size_gib']),
     ],
   },
+  uses: {
+    noUse: { source_image_id: 'history', source_snapshot_id: 'history', instance_ids: 'user' },
+    further: ['kms_key'],
+  },
   health: { readyStatus: 'READY' },
   traits: { deservesProtection: ({ blank, snapshot_id: snapshot }) => blank === true || Boolean(snapshot) },
+  watching: { summary: '{size_gib} GB {type}', settings: { placement_policy: settingAt('disk_placement_policy') } },
   row,
   live: (found) => ({
     status: statusOf(found.status, STATUSES),

@@ -55,6 +55,7 @@ export const dnsZone = defineKind({
   input: { hasWideLabels: true, check: checkZone },
   results: { outputs: ['zone'] },
   traits: { isContainer: true },
+  watching: { summary: '{zone}' },
   row,
   live: ({ name, description, zone, public_visibility: outside, private_visibility: inside, deletion_protection }) => ({
     madeFor: networkOfServiceZone(name, inside?.network_ids ?? []),

@@ -41,6 +41,8 @@ export const federatedCredential = defineChild(
       },
     ],
     results: { outputs: ['credential_id'], examples: (example) => ({ credential_id: example.id }) },
+    uses: { only: ['service_account', 'federation'] },
+    watching: { summary: 'for {external_subject_id}' },
   },
   {
     parents: ['service_account_id'],

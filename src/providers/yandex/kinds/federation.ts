@@ -48,7 +48,9 @@ export const federation = defineKind({
       updateFlag: (isOff) => [isOff === 'true' ? '--disable' : '--enable'],
     },
   ],
+  uses: { only: [] },
   requests: { lacksOperations: true },
+  watching: { summary: '{issuer}, {disabled:flag}' },
   row: z.object({
     ...base,
     issuer: z.string(),

@@ -26,10 +26,11 @@ import {
   optionFlags,
   optionUpdateFlags,
   switchItems,
+  WATCHED_SETTINGS,
   withoutUsualOptions,
 } from '../inputs/machine-settings.ts';
 import { computeName } from '../inputs/names.ts';
-import { checkDiskCount, checkMachineSize, MACHINE_PLATFORM_IDS } from '../inputs/platforms.ts';
+import { checkDiskCount, checkMachineSize, MACHINE_PLATFORM_IDS, MACHINE_SUMMARY } from '../inputs/platforms.ts';
 import type { CreateExtras, Words } from '../kind-types.ts';
 import { AUTO_DELETED } from '../live-resource.ts';
 import { COMPOSE_OFFSETS, VARIABLES, variablesField } from '../machine/file-variables.ts';
@@ -227,6 +228,8 @@ export const instance = defineKind({
   },
   links: { isInOneNetwork: true, claims: (desired) => diskIdsOf(desired).map((diskId) => `the disk ${diskId}`) },
   uses: {
+    noUse: { 'application.cloudbackup.backup_id': 'history' },
+    further: ['kms_key', 'dns_zone', 'lockbox_secret', 'lockbox_version'],
     // A node's account is a setting of its cluster.
     blocking: ({ uses, madeFor, fields }) =>
       madeFor?.kind === 'kubernetes_node_group' ? uses.filter((one) => one !== fields['service_account_id']) : uses,
@@ -248,6 +251,8 @@ export const instance = defineKind({
       ![AUTO_DELETED, 'local_disks'].some((key) => key in objectOf(resource)),
   },
   watching: {
+    summary: MACHINE_SUMMARY,
+    settings: WATCHED_SETTINGS,
     assignedInputs: (desired) => (desired['nat'] === true && !('address_id' in desired) ? ['address_id'] : []),
   },
   import: {

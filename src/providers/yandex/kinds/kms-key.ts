@@ -42,6 +42,7 @@ export const kmsKey = defineKind({
     },
   ],
   naming: { rule: freeName },
+  uses: { noUse: { 'primary_version.id': 'part', 'primary_version.key_id': 'own' } },
   requests: { replacesLabels: true },
   update: { resentFlags: keptRotation },
   traits: { hasFirmProtection: true },

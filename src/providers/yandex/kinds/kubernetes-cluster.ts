@@ -17,6 +17,7 @@ import {
   masterMaintenanceRow,
   minorOf,
 } from '../inputs/kubernetes.ts';
+import { settingAt } from '../inputs/watched-settings.ts';
 import type { Words } from '../kind-types.ts';
 import { properties, repeated } from '../yc/flag-values.ts';
 import { base, freeText, id, int, listOf, statusOf, word } from '../yc/response-schemas.ts';
@@ -142,6 +143,13 @@ export const kubernetesCluster = defineKind({
   links: { isInOneNetwork: true },
   requests: { isSlow: true, replacesLabels: true },
   traits: { isContainer: true },
+  watching: {
+    summary: 'version {version}',
+    settings: {
+      master_scale_policy: settingAt('master.scale_policy'),
+      workload_identity_federation: settingAt('workload_identity_federation.enabled'),
+    },
+  },
   row,
   live: ({ master, ip_allocation_policy: ranges, ...found }) => {
     const { network_id, service_account_id, node_service_account_id } = found;

@@ -29,7 +29,14 @@ import {
   minorOf,
   nodeMaintenanceRow,
 } from '../inputs/kubernetes.ts';
-import { liveNodes, NODE_FIELDS, nodeCommands, nodesRow, nodeTemplateRow } from '../inputs/kubernetes-nodes.ts';
+import {
+  liveNodes,
+  NODE_FIELDS,
+  nodeCommands,
+  nodesRow,
+  nodeTemplateRow,
+  WATCHED_SETTINGS,
+} from '../inputs/kubernetes-nodes.ts';
 import {
   checkLocations,
   LOCATIONS,
@@ -37,7 +44,7 @@ import {
   subnetsOf,
   withImportedLocations,
 } from '../inputs/node-locations.ts';
-import { checkDiskStep, checkSize, PLATFORM_IDS, STEPPED_TYPES } from '../inputs/platforms.ts';
+import { checkDiskStep, checkSize, MACHINE_SUMMARY, PLATFORM_IDS, STEPPED_TYPES } from '../inputs/platforms.ts';
 import { settingsLost } from '../inputs/undeclared-deploy-settings.ts';
 import type { KindDefinition, LinkedStep, Words } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
@@ -231,9 +238,11 @@ export const kubernetesNodeGroup = defineKind({
     obstacle: farFromLiveMaster,
     isInOneNetwork: true,
   },
+  uses: { noUse: { instance_group_id: 'part' }, further: ['dns_zone'] },
   requests: { isSlow: true, replacesLabels: true },
   create: { flags: interfaceFlags },
   update: { commands: (change) => [...change.update, ...nodeCommands(COMMAND, change)], notes: lostWithInterface },
+  watching: { summary: `size {fixed_size}, ${MACHINE_SUMMARY}`, settings: WATCHED_SETTINGS },
   import: { fields: withImportedLocations },
   row,
   live: ({ node_template: template, scale_policy: scale, ...found }) => {

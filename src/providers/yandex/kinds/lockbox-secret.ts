@@ -20,6 +20,7 @@ export const lockboxSecret = defineKind({
   ],
   naming: { rule: freeName },
   links: { namedIn: { input: 'lockbox_variables', key: 'id' } },
+  uses: { noUse: { 'current_version.id': 'part', 'current_version.secret_id': 'own' } },
   requests: { replacesLabels: true },
   traits: { isContainer: true },
   row: z.object({

@@ -17,6 +17,7 @@ import { DESCRIPTION, defineKind, protectionObstacle } from '../define-kind.ts';
 import { DELETION_PROTECTION, itemNaming, objectsAt, setField, sorted } from '../inputs/fields.ts';
 import { idRule, ipv4Rule, matches } from '../inputs/formats.ts';
 import { longName } from '../inputs/names.ts';
+import { settingAt } from '../inputs/watched-settings.ts';
 import type { Words } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
 import { properties, propertyRule, repeated } from '../yc/flag-values.ts';
@@ -171,8 +172,10 @@ export const networkBalancer = defineKind({
     }),
   },
   links: { obstacle: async ({ desired }, live) => slowCheck(displayObject(desired), live) },
+  uses: { further: ['subnet'] },
   requests: { replacesLabels: true },
   watching: {
+    settings: { allow_zonal_shift: settingAt('allow_zonal_shift') },
     assignedInputs: (desired) =>
       objectsAt(desired, 'listeners')
         .filter((one) => !('address' in one))

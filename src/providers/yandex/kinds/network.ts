@@ -12,6 +12,7 @@ export const network = defineKind({
   order: { inventory: 3, import: 1, delete: 3 },
   fields: [DESCRIPTION],
   naming: { rule: vpcName },
+  uses: { noUse: { default_security_group_id: 'part' } },
   deletion: {
     heldAfter: {
       kinds: ['serverless_container', 'serverless_function', 'serverless_api_gateway'],

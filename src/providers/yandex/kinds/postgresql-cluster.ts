@@ -29,6 +29,7 @@ import {
   serviceConfigRow,
 } from '../inputs/postgresql-service.ts';
 import { readSettings } from '../inputs/postgresql-settings.ts';
+import { settingAt, valueAt } from '../inputs/watched-settings.ts';
 import type { Words } from '../kind-types.ts';
 import { listArgument, properties, repeated } from '../yc/flag-values.ts';
 import { base, bool, GIB, id, int, listOf, statusOf, word } from '../yc/response-schemas.ts';
@@ -143,6 +144,7 @@ export const postgresqlCluster = defineKind({
   input: { check: checkDisks, defaults: () => ({ environment: 'production' }) },
   results: { outputs: ['host', 'port'], examples: (example) => endpointOf(example.id) },
   links: { isInOneNetwork: true },
+  uses: { noUse: { cluster_id: 'own' }, further: ['subnet', 'kms_key'] },
   requests: { isSlow: true },
   create: {
     // The API's description and the how-to both require a user and a database. The declared ones have steps of their own.
@@ -154,6 +156,13 @@ export const postgresqlCluster = defineKind({
   },
   update: { commands: (change) => [...upgrade(change), ...change.update, ...settingCommands(change)] },
   traits: { isContainer: true },
+  watching: {
+    summary: 'version {version}, {resource_preset_id}, {disk_size_gib} GB {disk_type_id}',
+    settings: {
+      autofailover_off: (row) => valueAt(row, 'config.autofailover') === false,
+      disk_size_autoscaling: settingAt('config.disk_size_autoscaling'),
+    },
+  },
   row,
   live: ({ config, ...found }) => ({
     status: statusOf(found.status, STATUSES),

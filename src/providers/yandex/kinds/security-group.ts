@@ -120,6 +120,7 @@ export const securityGroup = defineKind({
   peers: { list: 'rules', input: 'security_group_dependency', field: 'security_group_id', self: { predefined: SELF } },
   naming: { rule: vpcName },
   input: { hasWideLabels: true },
+  uses: { noUse: { 'rules.id': 'part' } },
   health: { readyStatus: 'ACTIVE' },
   create: { flags: (desired) => repeated('--rule', addsRulesLater(desired) ? [] : rulesOf(desired), ruleArgument) },
   update: { commands: updateRules },

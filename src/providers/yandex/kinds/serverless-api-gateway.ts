@@ -141,6 +141,7 @@ export const serverlessApiGateway: KindDefinition = defineKind({
     claims: (desired) => namesIn(desired).map((name) => `the domain ${name}`),
     obstacle: (...context) => unissuedCertificates(certificate, ...context),
   },
+  uses: { noUse: { 'attached_domains.domain_id': 'part' }, further: ['subnet'] },
   requests: { isSlow: true, replacesLabels: true },
   update: { commands: (change) => [...change.update, ...domainCommands(COMMAND, change)], resentFlags },
   deletion: { lostParts: ({ fields }) => namesIn(fields).toSorted(), notes: lostDomains },

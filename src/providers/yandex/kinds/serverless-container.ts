@@ -18,6 +18,7 @@ import {
   runtimeFlags,
   runtimeRow,
   runtimeValues,
+  USED_BY_DEPLOYMENTS,
   variables,
   wordsField,
 } from '../inputs/serverless.ts';
@@ -78,6 +79,11 @@ export const serverlessContainer = defineKind({
   input: { hasWideLabels: true, defaults: () => DEFAULTS, check: checkCores },
   results: { outputs: ['url'], examples: ({ id }) => ({ url: `https://${id}.containers.yandexcloud.net/` }) },
   links: { check: (containers) => containers.flatMap(overriddenVariables) },
+  uses: {
+    noUse: { container_id: 'own' },
+    further: USED_BY_DEPLOYMENTS,
+    imageFrom: ['container_registry', 'registry'],
+  },
   requests: { isSlow: true },
   update: {
     commands: ({ update, changes, ...change }) => (changes('deploy') ? [...update, deploy(change)] : update),
@@ -131,7 +137,7 @@ function activeRevision(rows: unknown, folderId: string): Partial<Live> | null {
   const { data } = revisionRows.safeParse(rows);
   const [active, ...more] = data?.filter(({ status }) => status === 'ACTIVE') ?? [];
   if (data === undefined || more.length > 0) return null;
-  const deployed = deploymentsOf('serverless_container', rows, data, active);
+  const deployed = deploymentsOf(serverlessContainer.uses, rows, data, active);
   if (active === undefined) return deployed;
   const { image, resources } = active;
   const fields = {

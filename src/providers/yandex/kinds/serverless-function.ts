@@ -20,6 +20,7 @@ import {
   runtimeFlags,
   runtimeRow,
   runtimeValues,
+  USED_BY_DEPLOYMENTS,
   variables,
 } from '../inputs/serverless.ts';
 import { lostByDeployment, otherSettingFlags, otherSettingsOf } from '../inputs/undeclared-deploy-settings.ts';
@@ -89,6 +90,7 @@ export const serverlessFunction = defineKind({
     archive: { sentAs: SOURCE, digestKey: 'package_sha256', read: readPacked },
   },
   results: { outputs: ['url'], examples: ({ id }) => ({ url: `https://functions.yandexcloud.net/${id}` }) },
+  uses: { noUse: { function_id: 'own' }, further: USED_BY_DEPLOYMENTS },
   requests: { isSlow: true, replacesLabels: true },
   update: {
     commands: ({ update, changes, ...change }) => (changes('deploy') ? [...update, createVersion(change)] : update),
@@ -177,7 +179,7 @@ function latestVersion(rows: unknown, folderId: string): Partial<Live> | null {
   const { data } = versionRows.safeParse(rows);
   if (data === undefined) return null;
   const latest = data.find(({ tags, status }) => tags.includes(LATEST) && status === 'ACTIVE');
-  const deployed = deploymentsOf('serverless_function', rows, data, latest);
+  const deployed = deploymentsOf(serverlessFunction.uses, rows, data, latest);
   if (latest === undefined) return deployed;
   const [, bucket = '', object = '', digest = ''] = PACKAGE.exec(latest.description) ?? [];
   const fields = {

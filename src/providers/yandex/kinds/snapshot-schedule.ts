@@ -86,9 +86,11 @@ export const snapshotSchedule: KindDefinition = defineKind({
     atMostOneOf: [['snapshot_count', 'retention_period_hours']],
     defaults: () => ({ disks: [] }),
   },
+  uses: { further: ['disk'], only: ['disk'] },
   health: { readiness: whyIdle },
   update: { commands: updateWithDisks },
   deletion: { holdsNothing: true },
+  watching: { summary: '{cron_expression}', settings: { disabled: (row) => row['status'] === 'INACTIVE' } },
   makes: { list: 'compute snapshot-schedule list-snapshots', flag: '--id', idPaths: ['id'] },
   details: {
     words: (scheduleId) => [...COMMAND, 'list-disks', '--id', scheduleId],

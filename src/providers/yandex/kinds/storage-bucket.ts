@@ -8,6 +8,7 @@ import { added, defineKind, reference } from '../define-kind.ts';
 import { BUCKET_SETTINGS, liveSettings, SETTING_DANGERS } from '../inputs/bucket-settings.ts';
 import { switchField } from '../inputs/fields.ts';
 import { matches } from '../inputs/formats.ts';
+import { settingAt } from '../inputs/watched-settings.ts';
 import { bool, freeText, GIB, id, int, listOf, timestamp, word } from '../yc/response-schemas.ts';
 import { kmsKey } from './kms-key.ts';
 
@@ -113,6 +114,10 @@ export const storageBucket = defineKind({
     // Recorded, so that a bucket that somebody opens shows as drift.
     defaults: () => ({ public_read: false, public_list: false }),
   },
+  uses: {
+    noUse: { resource_id: 'own', 'cors.id': 'part', 'lifecycle_rules.id': 'part', 'acl.grants.grantee_id': 'user' },
+    further: ['kms_key'],
+  },
   requests: {
     labelsFlag: '--tags',
     replacesLabels: true,
@@ -130,6 +135,14 @@ export const storageBucket = defineKind({
     },
   },
   traits: { mustBeEmpty: true },
+  watching: {
+    settings: {
+      access_logs: settingAt('logging'),
+      object_lock: settingAt('object_lock'),
+      allowed_private_endpoints: settingAt('allowed_private_endpoints'),
+      disabled_statickey_auth: settingAt('disabled_statickey_auth'),
+    },
+  },
   row,
   live: (found) => {
     const keyId = found.encryption?.rules[0]?.kms_master_key_id ?? '';

@@ -74,6 +74,7 @@ export const subnet = defineKind({
   naming: { rule: vpcName },
   links: { isInOneNetwork: true },
   update: { commands: detachFirst },
+  watching: { summary: '{ipv4_cidr}' },
   row,
   live: ({ name, description, zone_id, network_id, v4_cidr_blocks, route_table_id, dhcp_options }) => ({
     zoneId: zone_id,

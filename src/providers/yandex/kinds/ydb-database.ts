@@ -77,10 +77,15 @@ export const ydbDatabase = defineKind({
     NEGATABLE_PROTECTION,
   ],
   results: { outputs: RESULTS, stable: Object.fromEntries(RESULTS.map((key) => [key, []])) },
+  uses: {
+    // Only a dedicated database lies in a network.
+    further: ['network', 'subnet', 'security_group'],
+  },
   requests: { lacksOperations: true },
   health: { readyStatus: 'RUNNING' },
   create: { flags: () => ['--serverless'] },
   update: { resentFlags: keptLimits },
+  watching: { summary: 'up to {storage_size_gib} GB, {resource_preset_id}' },
   row,
   live: (found) => ({
     status: statusOf(found.status, ['PROVISIONING', 'RUNNING', 'UPDATING', 'ERROR', 'DELETING', 'STARTING', 'STOPPED']),

@@ -19,7 +19,7 @@ import { grantKind, policiesOn, policiesOnFolder } from '../watching/uncovered-g
 import type { Reads } from '../yc/reads.ts';
 import { isDeclarable, type Listed } from '../yc/undeclarable-reads.ts';
 import { urnById } from './unmanaged-usage.ts';
-import { databaseIdsIn, registryIdsIn, USES } from './used-ids.ts';
+import { databaseIdsIn, registryIdsIn } from './used-ids.ts';
 
 interface Folder {
   readonly lives: readonly Listed[];
@@ -63,7 +63,7 @@ export async function furtherUsers(reads: Reads, folder: Folder, due: readonly F
       async (live) => [await reads.whole(kindOf(live.kind), live)],
       ({ kind }) => ({
         what: `the ${kindOf(kind).plural}`,
-        usedKinds: USES[kind]?.further?.concat(USES[kind].imageFrom ?? []),
+        usedKinds: kindOf(kind).uses.further?.concat(kindOf(kind).uses.imageFrom ?? []),
       }),
     ),
     each(

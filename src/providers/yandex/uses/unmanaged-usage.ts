@@ -2,17 +2,18 @@
 import { append } from '../../../core/graph.ts';
 import { lazily } from '../../../core/values/value.ts';
 import type { Usage } from '../../watcher-port.ts';
-import { findKind, kindOf, kindsNamed } from '../actions.ts';
+import { ALL_KINDS, findKind, kindOf, kindsNamed } from '../actions.ts';
 import { allUses } from '../live-resource.ts';
 import { findOtherKind } from '../yc/undeclarable-kinds.ts';
 import { isDeclarable, type Listed } from '../yc/undeclarable-reads.ts';
-import { FURTHER_USED_KINDS } from './used-ids.ts';
 
+/** The kinds that others can use. */
 const usedKinds = lazily(
   () =>
     new Set([
       ...kindsNamed(['all']).flatMap(({ dependencies }) => dependencies.map(({ kind }) => kind.kind)),
-      ...FURTHER_USED_KINDS,
+      ...ALL_KINDS.flatMap(({ uses }) => uses.further ?? []),
+      ...['address', 'certificate', 'filesystem', 'gateway', 'image', 'snapshot', 'target_group'],
     ]),
 );
 

@@ -104,7 +104,7 @@ function grantsAmong(all: readonly Placed[]): (user: User) => readonly string[] 
   return ({ resourceType, lastDesired, live = null }) => {
     const definition = findKind(resourceType);
     if (definition === null || definition.isGrant || grants.length === 0) return [];
-    const named = usedIdsIn(resourceType, [lastDesired, live]);
+    const named = usedIdsIn(definition.uses, [lastDesired, live]);
     return named.flatMap((id) => byAccount.get(id) ?? []).map((grant) => grant.urn);
   };
 }

@@ -197,7 +197,7 @@ async function withDetails(yc: Yc, definition: KindDefinition, live: Live): Prom
 
 async function readDetails(
   yc: Yc,
-  { details, noun, kind }: KindDefinition,
+  { details, noun, uses: rules }: KindDefinition,
   value: string,
 ): Promise<(live: Live) => Live> {
   if (details === undefined) return (live) => live;
@@ -208,7 +208,7 @@ async function readDetails(
   return (live) => {
     const more = details.read(rows, live.folderId);
     if (more === null) throw badAnswer({ subject, words }, 'the response is no list of the known shape.');
-    const uses = more.deployments === undefined ? [...live.uses, ...(more.uses ?? usedIdsIn(kind, rows))] : live.uses;
+    const uses = more.deployments === undefined ? [...live.uses, ...(more.uses ?? usedIdsIn(rules, rows))] : live.uses;
     return { ...live, ...more, uses, fields: { ...live.fields, ...more.fields } };
   };
 }

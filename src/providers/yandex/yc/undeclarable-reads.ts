@@ -77,7 +77,7 @@ function resourceOf({ kind }: OtherKind, response: unknown, { settings }: Yc): O
     labels: found.labels,
     isBuiltIn: false,
     // A snapshot no longer needs its disk.
-    uses: usedIdsIn(kind, response).filter((one) => one !== found.source_disk_id && !partIds.includes(one)),
+    uses: usedIdsIn({}, response).filter((one) => one !== found.source_disk_id && !partIds.includes(one)),
     status: found.status ?? '',
     createdAt: creationTimeOf(found),
     lastUsedAt: lastUseOf(response),

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
+import { kindOf } from '../../../../src/providers/yandex/actions.ts';
 import { watchedSettingsOf } from '../../../../src/providers/yandex/inputs/watched-settings.ts';
 
 const chosen = (kind: string, row: object) =>
-  Object.fromEntries(Object.entries(watchedSettingsOf(kind, row)).filter(([, value]) => value !== null));
+  Object.fromEntries(Object.entries(watchedSettingsOf(kindOf(kind), row)).filter(([, value]) => value !== null));
 
 const MACHINE = {
   metadata_options: { gce_http_endpoint: 'ENABLED', aws_v1_http_token: 'DISABLED' },

@@ -4,7 +4,8 @@ import { ALL_KINDS } from '../../../../src/providers/yandex/actions.ts';
 
 const SOURCE = new URL('../../../../src/providers/yandex/', import.meta.url);
 const TABLES = [
-  ...['uses/used-ids', 'uses/unmanaged-usage', 'prices/formulas', 'import/auto-created', 'pipeline/pipeline-access'],
+  ...['uses/unmanaged-usage', 'prices/formulas', 'import/auto-created', 'pipeline/pipeline-access'],
+  ...['deletion/undeclarable-users', 'inputs/serverless'],
   // These relate Terraform's types to the kinds.
   ...['terraform/rows', 'terraform/service-types', 'terraform/child-types', 'terraform/import-targets'],
   ...['terraform/drift-attributes', 'terraform/reads', 'terraform/records'],

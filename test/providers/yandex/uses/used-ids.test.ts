@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { kindOf } from '../../../../src/providers/yandex/actions.ts';
 import { usedIdsIn } from '../../../../src/providers/yandex/uses/used-ids.ts';
 
 test('an id in a member that no release knows is a use, and nothing else of the response is kept', () => {
@@ -9,5 +10,5 @@ test('an id in a member that no release knows is a use, and nothing else of the 
     instance_ids: ['machine'],
     future: [{ vault_ids: ['vault'], nested: { id: 'nested', password: 'hunter2', client_id: 'Not An Id' } }],
   };
-  expect(usedIdsIn('disk', disk)).toEqual(['vault', 'nested']);
+  expect(usedIdsIn(kindOf('disk').uses, disk)).toEqual(['vault', 'nested']);
 });

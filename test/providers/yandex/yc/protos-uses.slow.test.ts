@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { kindOf, LISTED_KINDS } from '../../../../src/providers/yandex/actions.ts';
 import { canUse } from '../../../../src/providers/yandex/define-kind.ts';
 import type { KindDefinition } from '../../../../src/providers/yandex/kind-types.ts';
-import { USES, usedIdsIn } from '../../../../src/providers/yandex/uses/used-ids.ts';
+import { usedIdsIn } from '../../../../src/providers/yandex/uses/used-ids.ts';
 import { beforeFlags } from '../../../../src/providers/yandex/yc/errors.ts';
 import { messageOf } from './support/commands.ts';
 import { messageNamed, type ProtoType } from './support/messages.ts';
@@ -56,13 +56,11 @@ function idPathsOf({ command, details }: KindDefinition): readonly string[] {
 
 function countsAsUse(kind: string, path: string): boolean {
   const row = path.split('.').reduceRight<unknown>((inner, key) => ({ [key]: inner }), 'abc');
-  return usedIdsIn(kind, row).includes('abc');
+  return usedIdsIn(kindOf(kind).uses, row).includes('abc');
 }
 
 function isSearched(user: KindDefinition, used: KindDefinition): boolean {
-  return (
-    canUse(user, used) || USES[user.kind]?.further?.includes(used.kind) || user.kind in (used.uses.logWriters ?? {})
-  );
+  return canUse(user, used) || user.uses.further?.includes(used.kind) || user.kind in (used.uses.logWriters ?? {});
 }
 
 const IDS = LISTED_KINDS.flatMap((kind) => idPathsOf(kind).map((path) => ({ kind, path })));
@@ -78,8 +76,8 @@ test('each id that counts as a use leads to a known kind, whose delete searches 
   expect(uses.length).toBeGreaterThan(150);
 });
 
-test('only the table, a place or a catalogue makes an id no use', () => {
-  const unlisted = IDS.filter(({ kind, path }) => !countsAsUse(kind.kind, path) && !USES[kind.kind]?.noUse?.[path]);
+test('only `uses.noUse`, a place or a catalogue makes an id no use', () => {
+  const unlisted = IDS.filter(({ kind, path }) => !countsAsUse(kind.kind, path) && !kind.uses.noUse?.[path]);
   const keys = unlisted.map(({ path }) => path.replace(/.*\./, '**.'));
   expect([...new Set(keys)].sort()).toMatchInlineSnapshot(`
     [
@@ -105,8 +103,8 @@ test('only the table, a place or a catalogue makes an id no use', () => {
   `);
 });
 
-test('each row of the table is an id of the SDK', () => {
-  const rows = Object.entries(USES).flatMap(([kind, { noUse = {} }]) =>
+test('each path of `uses.noUse` is an id of the SDK', () => {
+  const rows = LISTED_KINDS.flatMap(({ kind, uses: { noUse = {} } }) =>
     Object.keys(noUse).map((path) => `${kind} ${path}`),
   );
   const known = IDS.map(({ kind, path }) => `${kind.kind} ${path}`);
