@@ -9,24 +9,12 @@ import { commandLine, namesIn, refuse, refuseLossIn } from './inputs.mjs';
 const USAGE = 'node scripts/tables/yandex-rules.mjs <checkout of cloudapi> <its commit>';
 const RULES = new URL('../../test/providers/yandex/yc/support/rules.json', import.meta.url);
 const SETTINGS = new URL('../../src/providers/yandex/inputs/postgresql-settings.json', import.meta.url);
+const MAPPED = new URL('../../test/providers/yandex/yc/support/requests.ts', import.meta.url);
 
-/** The table has these messages, and all that they contain. */
-const REQUESTS = `certificatemanager.v1.RequestNewCertificateRequest
-  cloudregistry.v1.CreateRegistryRequest compute.v1.CreateDiskRequest compute.v1.CreateInstanceRequest
-  dns.v1.CreateDnsZoneRequest dns.v1.UpsertRecordSetsRequest iam.v1.CreateKeyRequest iam.v1.CreateServiceAccountRequest
-  iam.v1.workload.CreateFederatedCredentialRequest iam.v1.workload.oidc.CreateFederationRequest
-  iam.v1.awscompatibility.CreateAccessKeyRequest k8s.v1.CreateClusterRequest k8s.v1.CreateNodeGroupRequest
-  kms.v1.CreateSymmetricKeyRequest loadbalancer.v1.CreateNetworkLoadBalancerRequest
-  loadbalancer.v1.CreateTargetGroupRequest lockbox.v1.AddVersionRequest lockbox.v1.CreateSecretRequest
-  logging.v1.CreateLogGroupRequest mdb.postgresql.v1.CreateClusterRequest mdb.postgresql.v1.CreateDatabaseRequest
-  mdb.postgresql.v1.CreateUserRequest access.UpdateAccessBindingsRequest resourcemanager.v1.CreateFolderRequest
-  serverless.apigateway.v1.AddDomainRequest serverless.apigateway.v1.CreateApiGatewayRequest
-  serverless.containers.v1.CreateContainerRequest serverless.containers.v1.DeployContainerRevisionRequest
-  serverless.functions.v1.CreateFunctionRequest serverless.functions.v1.CreateFunctionVersionRequest
-  serverless.triggers.v1.CreateTriggerRequest storage.v1.CreateBucketRequest storage.v1.UpdateBucketRequest
-  vpc.v1.CreateAddressRequest vpc.v1.CreateGatewayRequest vpc.v1.CreateNetworkRequest vpc.v1.CreateRouteTableRequest
-  vpc.v1.CreateSecurityGroupRequest vpc.v1.CreateSubnetRequest
-  compute.v1.CreateSnapshotScheduleRequest ydb.v1.CreateDatabaseRequest`.split(/\s+/);
+/** The table has the messages to which the tests map the kinds' inputs, and all that they contain. */
+const REQUESTS = [...readFileSync(MAPPED, 'utf8').matchAll(/([\w/]+)\/\w+\.(\w+Request)\b/g)].map(
+  ([, folder, message]) => `${folder.replaceAll('/', '.')}.${message}`,
+);
 
 /** The settings of the versions that a step may declare. */
 const CONFIG = /^mdb\.postgresql\.v1\.config\.PostgresqlConfig(1[3-9]|[2-9]\d)$/;
@@ -57,7 +45,7 @@ const [checkout, commit] = commandLine(USAGE, { least: 2 }).positionals;
 const types = readTypes(join(checkout, 'yandex/cloud'));
 const missing = REQUESTS.find((name) => !types.has(name));
 if (missing !== undefined)
-  refuse(`${checkout} has no message ${missing}. Name a complete checkout, or correct REQUESTS.`);
+  refuse(`${checkout} has no message ${missing}. Name a complete checkout, or correct requests.ts.`);
 const source = `https://github.com/yandex-cloud/cloudapi at ${commit}. Copyright (c) 2018 YANDEX LLC, MIT License.`;
 const tables = [
   [RULES, 'fields', rulesOfRequests()],

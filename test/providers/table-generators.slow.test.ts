@@ -18,7 +18,12 @@ const INPUTS = {
 let cwd: string;
 beforeAll(() => {
   cwd = temporaryFolder();
-  for (const path of ['scripts', 'src/providers', 'fixtures/terraform/web-service/main.tf'])
+  for (const path of [
+    'scripts',
+    'src/providers',
+    'test/providers/yandex/yc/support',
+    'fixtures/terraform/web-service/main.tf',
+  ])
     cpSync(join(ROOT, path), join(cwd, path), { recursive: true });
   symlinkSync(join(ROOT, 'node_modules'), join(cwd, 'node_modules'), 'junction');
   mkdirSync(join(cwd, 'empty'));

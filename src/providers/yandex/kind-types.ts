@@ -388,6 +388,8 @@ interface WatchingRules {
    * that can't change, or that may be secret don't belong here.
    */
   readonly settings?: WatchedSettings;
+  /** The kinds that it makes by itself. Those that `makes` or its `partIds` list are no orphans. */
+  readonly madeKinds?: readonly string[];
   /** The paths of the inputs that this step leaves to the cloud, and that no baseline has. */
   readonly assignedInputs?: (desired: JsonObject) => readonly string[];
 }

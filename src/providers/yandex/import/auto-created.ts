@@ -1,7 +1,7 @@
 // Clusters, groups and schedules make resources by themselves. While its maker exists, such a resource is no orphan.
 import { once } from '../../../core/values/value.ts';
 import { discovery, together } from '../../kit/reader-support.ts';
-import { kindOf } from '../actions.ts';
+import { kindOf, LISTED_KINDS } from '../actions.ts';
 import { type ChildKind, isChild } from '../children/child.ts';
 import { parentsOf } from '../children/identity.ts';
 import { type Live, RESOURCE_LABEL } from '../live-resource.ts';
@@ -50,9 +50,10 @@ const MAKINGS: readonly Making[] = [
     kinds: ['instance', 'instance_group'],
     markOf: ({ labels }) => ('subcluster_id' in labels ? labels['cluster_id'] : undefined),
   },
-  { maker: 'kubernetes_node_group', kinds: ['instance_group'] },
+  ...LISTED_KINDS.flatMap(({ kind, watching }) =>
+    watching.madeKinds ? { maker: kind, kinds: watching.madeKinds } : [],
+  ),
   { maker: 'instance_group', kinds: ['instance', 'target_group', 'alb_target_group'] },
-  { maker: 'snapshot_schedule', kinds: ['snapshot'] },
   ...['postgresql_user', 'mysql_cluster', 'clickhouse_cluster'].map(
     (maker): Making => ({ maker, kinds: ['lockbox_secret'], partIdOf: ({ name }) => PASSWORD_NAME.exec(name)?.[1] }),
   ),

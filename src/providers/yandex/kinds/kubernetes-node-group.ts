@@ -242,7 +242,11 @@ export const kubernetesNodeGroup = defineKind({
   requests: { isSlow: true, replacesLabels: true },
   create: { flags: interfaceFlags },
   update: { commands: (change) => [...change.update, ...nodeCommands(COMMAND, change)], notes: lostWithInterface },
-  watching: { summary: `size {fixed_size}, ${MACHINE_SUMMARY}`, settings: WATCHED_SETTINGS },
+  watching: {
+    madeKinds: ['instance_group'],
+    summary: `size {fixed_size}, ${MACHINE_SUMMARY}`,
+    settings: WATCHED_SETTINGS,
+  },
   import: { fields: withImportedLocations },
   row,
   live: ({ node_template: template, scale_policy: scale, ...found }) => {

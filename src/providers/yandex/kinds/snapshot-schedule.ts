@@ -90,7 +90,11 @@ export const snapshotSchedule: KindDefinition = defineKind({
   health: { readiness: whyIdle },
   update: { commands: updateWithDisks },
   deletion: { holdsNothing: true },
-  watching: { summary: '{cron_expression}', settings: { disabled: (row) => row['status'] === 'INACTIVE' } },
+  watching: {
+    madeKinds: ['snapshot'],
+    summary: '{cron_expression}',
+    settings: { disabled: (row) => row['status'] === 'INACTIVE' },
+  },
   makes: { list: 'compute snapshot-schedule list-snapshots', flag: '--id', idPaths: ['id'] },
   details: {
     words: (scheduleId) => [...COMMAND, 'list-disks', '--id', scheduleId],

@@ -3,9 +3,10 @@
 import { type JsonObject, listOf, objectOf, omit, textAt } from '../../../core/values/value.ts';
 import { objectsIn } from '../../kit/terraform/json.ts';
 import { oneDocument } from '../yc/response-schemas.ts';
+import type { ImportTraits } from './rows.ts';
 
 /** A resource that is one or more items of another one. */
-export interface ChildType {
+export interface ChildType extends ImportTraits {
   readonly kind: string;
   /** The child's field and Terraform's attribute that have the parent's id. */
   readonly parent: readonly [field: string, attribute: string];
@@ -41,6 +42,7 @@ export const CHILD_TYPES: ReadonlyMap<string, ChildType> = new Map<string, Child
     {
       kind: 'dns_record_set',
       parent: ['dns_zone_id', 'zone_id'],
+      idSeparator: '/',
       rows: (set, zone) => [{ ...set, name: fullName(textAt(set, 'name'), textAt(zone, 'zone')) }],
     },
   ],
@@ -49,6 +51,7 @@ export const CHILD_TYPES: ReadonlyMap<string, ChildType> = new Map<string, Child
     {
       kind: 'postgresql_user',
       parent: ['cluster_id', 'cluster_id'],
+      idSeparator: ':',
       rows: (user) => [{ ...withProtection(user), permissions: listOf(user['permission']) }],
       undeclarable: ['settings'],
     },
@@ -58,6 +61,7 @@ export const CHILD_TYPES: ReadonlyMap<string, ChildType> = new Map<string, Child
     {
       kind: 'postgresql_database',
       parent: ['cluster_id', 'cluster_id'],
+      idSeparator: ':',
       rows: (database) => [
         {
           ...withProtection(database),
@@ -67,8 +71,11 @@ export const CHILD_TYPES: ReadonlyMap<string, ChildType> = new Map<string, Child
       ],
     },
   ],
-  ['yandex_iam_service_account_key', { kind: 'authorized_key', parent: OF_ACCOUNT, rows: keyRows }],
-  ['yandex_iam_service_account_static_access_key', { kind: 'access_key', parent: OF_ACCOUNT, rows: keyRows }],
+  ['yandex_iam_service_account_key', { kind: 'authorized_key', parent: OF_ACCOUNT, rows: keyRows, lacksImport: true }],
+  [
+    'yandex_iam_service_account_static_access_key',
+    { kind: 'access_key', parent: OF_ACCOUNT, rows: keyRows, lacksImport: true },
+  ],
   [
     'yandex_iam_workload_identity_federated_credential',
     { kind: 'federated_credential', parent: OF_ACCOUNT, rows: (credential) => [omit(credential, ['created_at'])] },

@@ -2,7 +2,15 @@ import { type Json, type JsonObject, listOf, mapMembers, objectOf, textAt } from
 import { objectsIn } from '../../kit/terraform/json.ts';
 import { GIB } from '../yc/response-schemas.ts';
 
-export interface TerraformType {
+/** How Terraform imports a resource of a type. */
+export interface ImportTraits {
+  /** Terraform's provider has no importer for it. */
+  readonly lacksImport?: true;
+  /** For a child: the sign between its parent's id and its key. */
+  readonly idSeparator?: string;
+}
+
+export interface TerraformType extends ImportTraits {
   readonly kind: string;
   /** Gives the members of `yc`'s JSON that Terraform has under other names or in another form. */
   readonly row?: (values: JsonObject) => JsonObject;

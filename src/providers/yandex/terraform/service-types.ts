@@ -101,6 +101,7 @@ export const SERVICE_TYPES: Readonly<Record<string, TerraformType>> = {
   },
   yandex_api_gateway: {
     kind: 'serverless_api_gateway',
+    lacksImport: true,
     row: apiGatewayRow,
     details: (gateway) => specificationIn({ openapi_spec: textAt(gateway, 'spec') }),
     undeclarable: ['canary'],

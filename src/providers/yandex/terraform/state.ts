@@ -9,7 +9,7 @@ import { asLive } from '../import/survey-folder.ts';
 import type { Parent } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
 import { CHILD_TYPES, type ChildType } from './child-types.ts';
-import { BASIC_TYPES, blockOf, DISK_TYPE, RULE_TYPE, rowOf, USUAL, withoutUnset } from './rows.ts';
+import { BASIC_TYPES, blockOf, DISK_TYPE, type ImportTraits, RULE_TYPE, rowOf, USUAL, withoutUnset } from './rows.ts';
 import { SECRET_TYPES, SERVICE_TYPES } from './service-types.ts';
 
 export const BOOT_DISK = 'boot disk';
@@ -37,8 +37,8 @@ export function kindOfType(type: string): string | undefined {
 }
 
 /** Of several types, the first. */
-export function typeOfKind(kind: string): string | undefined {
-  return [...TYPES, ...CHILD_TYPES].find(([, type]) => type.kind === kind)?.[0];
+export function typeOfKind(kind: string): readonly [type: string, rules: ImportTraits] | undefined {
+  return [...TYPES, ...CHILD_TYPES].find(([, type]) => type.kind === kind);
 }
 
 export function hasCounterpart({ type }: Instance): boolean {

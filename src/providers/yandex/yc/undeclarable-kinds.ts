@@ -11,6 +11,8 @@ export interface OtherKind extends Pick<KindTraits, 'makes'> {
   readonly command: Words;
   /** Its types in Terraform. An `import` block takes the first. */
   readonly types: readonly string[];
+  /** Terraform's provider has no importer for it. */
+  readonly lacksImport?: true;
   readonly lacksOperations?: true;
   /** The service's last day has passed. It is still asked, and any refusal means that it has nothing. */
   readonly isClosed?: true;
@@ -59,7 +61,11 @@ export const OTHER_KINDS: readonly OtherKind[] = [
   other('dataproc cluster', 'yandex_dataproc_cluster', 'Data Processing cluster'),
   other('datatransfer endpoint', 'yandex_datatransfer_endpoint', 'transfer endpoint', NO_HISTORY),
   other('datatransfer transfer', 'yandex_datatransfer_transfer', 'transfer', NO_HISTORY),
-  other('iot registry', 'yandex_iot_core_registry', 'IoT registry', { ...NO_HISTORY, plural: 'IoT registries' }),
+  other('iot registry', 'yandex_iot_core_registry', 'IoT registry', {
+    ...NO_HISTORY,
+    plural: 'IoT registries',
+    lacksImport: true,
+  }),
   other('kms asymmetric-encryption-key', 'yandex_kms_asymmetric_encryption_key', 'asymmetric encryption key'),
   other('kms asymmetric-signature-key', 'yandex_kms_asymmetric_signature_key', 'signature key'),
   other('managed-airflow cluster', 'yandex_airflow_cluster', 'Airflow cluster'),
@@ -89,7 +95,10 @@ export const OTHER_KINDS: readonly OtherKind[] = [
 ];
 
 /** `yc` lists them only by service account, and they go with their account. */
-export const API_KEYS = other('iam api-key', 'yandex_iam_service_account_api_key', 'API key', NO_HISTORY);
+export const API_KEYS = other('iam api-key', 'yandex_iam_service_account_api_key', 'API key', {
+  ...NO_HISTORY,
+  lacksImport: true,
+});
 
 /** No search lists these, since each list costs a process. `drift` gets those that a state has. */
 const UNSEARCHED_KINDS: readonly OtherKind[] = [

@@ -7,7 +7,7 @@ const TABLES = [
   ...['uses/unmanaged-usage', 'prices/formulas', 'import/auto-created', 'pipeline/pipeline-access'],
   ...['deletion/undeclarable-users', 'inputs/serverless'],
   // These relate Terraform's types to the kinds.
-  ...['terraform/rows', 'terraform/service-types', 'terraform/child-types', 'terraform/import-targets'],
+  ...['terraform/rows', 'terraform/service-types', 'terraform/child-types'],
   ...['terraform/drift-attributes', 'terraform/reads', 'terraform/records'],
 ];
 
