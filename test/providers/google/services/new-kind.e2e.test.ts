@@ -1,47 +1,21 @@
-import { cpSync, existsSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { execa } from 'execa';
 import { expect, test } from 'vitest';
-import { temporaryFolder } from '../../../support/temporary-folder.ts';
+import { ROOT } from '../../../support/program/cli-process.ts';
+import { nodeInCopy } from '../../support/repository-copy.ts';
 
-const ROOT = fileURLToPath(new URL('../../../..', import.meta.url));
-const COPIED = [
-  'src',
-  'scripts',
-  'test',
-  'fixtures',
-  '.gitignore',
-  'biome.json',
-  'package.json',
-  'tsconfig.json',
-  'vitest.config.ts',
-];
 const OWN_TEST = 'test/providers/google/services/pubsub/pubsub-schema.cli.test.ts';
 const CLASSING_TESTS = [
   'test/providers/google/effects-of-every-kind.test.ts',
   'test/providers/kit/dangers-of-every-kind.test.ts',
 ];
+/** A contributor who follows docs/adding-a-kind.md has these files already. */
 const WRITTEN = ['src/providers/google/services/pubsub/pubsub-schema.ts', 'fixtures/kinds/pubsub-schema.yaml'];
-
-/** Runs Node in a copy of the repository. */
-function nodeInCopy() {
-  const cwd = temporaryFolder();
-  for (const path of COPIED) cpSync(join(ROOT, path), join(cwd, path), { recursive: true });
-  symlinkSync(join(ROOT, 'node_modules'), join(cwd, 'node_modules'), 'junction');
-  // A contributor who follows docs/adding-a-kind.md has these files already.
-  for (const path of WRITTEN) rmSync(join(cwd, path), { force: true });
-  // The reference pages take seconds to write, and no test here reads them.
-  writeFileSync(join(cwd, 'scripts/docs/reference.mjs'), '');
-  // Node parses further certificates at every start.
-  const env = { NODE_EXTRA_CA_CERTS: '' };
-  return (...argv: string[]) => execa(process.execPath, argv, { cwd, env, timeout: 300_000 });
-}
 
 test('a kind as new:kind writes it passes its own test and the test of all examples', {
   timeout: 400_000,
 }, async () => {
-  const node = nodeInCopy();
+  const node = nodeInCopy(WRITTEN);
 
   const written = await node('scripts/scaffold/new-kind.mjs', 'google.pubsub.schemas');
 
@@ -56,7 +30,7 @@ test('a kind as new:kind writes it passes its own test and the test of all examp
 });
 
 test("new:kind writes a small service's kind into its entry of the table", { timeout: 200_000 }, async () => {
-  const node = nodeInCopy();
+  const node = nodeInCopy(WRITTEN);
   const table = 'src/providers/google/services/small-services.ts';
   // The entry has this kind, has only other kinds, and has no kinds.
   for (const kind of ['netapp.volumes.snapshots', 'netapp.hostGroups', 'modelarmor.templates']) {
