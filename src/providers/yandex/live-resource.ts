@@ -141,3 +141,6 @@ export const OWNER_LABELS = [MANAGER_LABEL, 'infra-project', 'infra-stack', 'inf
 
 /** The member of a machine's result that lists the disks which its delete takes along. */
 export const AUTO_DELETED = 'auto_deleted_disks';
+
+/** A `Live.undeclarable`. It has the kind, and so the URN and the list, of a serverless database. */
+export const DEDICATED_YDB = { noun: 'dedicated YDB database', type: 'yandex_ydb_database_dedicated' };

@@ -15,7 +15,6 @@ import { findCreatedChild } from './children/observe.ts';
 import { writeChild } from './children/write.ts';
 import { withArticle } from './define-kind.ts';
 import { isPerson } from './grants.ts';
-import { draftFolder } from './import/steps.ts';
 import { surveyNamed } from './import/survey-folder.ts';
 import type { KindDefinition } from './kind-types.ts';
 import type { Live } from './live-resource.ts';
@@ -74,7 +73,7 @@ export function createYandexReader(yc: YandexOptions): InventoryProvider {
         const { lives, notSearched } = await surveyNamed(openReads(yc), kinds);
         return { found: lives.map(entryOf), notSearched };
       }),
-    draftSteps: (request) => partial(() => draftFolder(yc, request)),
+    draftSteps: (request) => partial(async () => (await import('./import/steps.ts')).draftFolder(yc, request)),
     watcher: yandexWatcher(yc, () => (latest ??= openReads(yc))),
     translateLive: (request) =>
       discovery(async () => (await import('./terraform/translator.ts')).liveTranslator(request, yc)),

@@ -7,8 +7,8 @@ import { DESCRIPTION, defineKind, protectionObstacle } from '../define-kind.ts';
 import { NEGATABLE_PROTECTION } from '../inputs/fields.ts';
 import type { Words } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
+import { DEDICATED_YDB } from '../live-resource.ts';
 import { base, bool, freeText, GIB, int, statusOf, word } from '../yc/response-schemas.ts';
-import { DEDICATED_YDB } from '../yc/undeclarable-kinds.ts';
 
 const STORAGE = '--sls-storage-size';
 const THROTTLING = '--sls-throttling-rcu';

@@ -1,4 +1,5 @@
 // The import's conversion of Terraform's states, for `drift`. No step is made, so no rule for inputs costs a resource.
+
 import type {
   ListPart,
   ParentList,
@@ -18,11 +19,12 @@ import { isChild, isIssued } from '../children/child.ts';
 import { parentsOf } from '../children/identity.ts';
 import { isEverybody } from '../grants.ts';
 import { idRule, isId } from '../inputs/formats.ts';
+import { DEDICATED_YDB } from '../live-resource.ts';
 import { IN_STATE } from '../session.ts';
 import { formerUrns } from '../watching/former-urns.ts';
 import { grantKind } from '../watching/uncovered-grants.ts';
 import { NO_FOLDER } from '../yc/settings.ts';
-import { DEDICATED_YDB, findOtherKind, otherKindOfType } from '../yc/undeclarable-kinds.ts';
+import { findOtherKind, otherKindOfType } from '../yc/undeclarable-kinds.ts';
 import { CHILD_TYPES } from './child-types.ts';
 import { folderNamedBy } from './claims.ts';
 import { attributesOf } from './drift-attributes.ts';

@@ -42,9 +42,6 @@ function makingConnections(service: string): Traits {
 
 const NO_HISTORY = { lacksOperations: true } as const;
 
-/** It has the kind, and so the URN and the list, of the serverless database that a step can declare. */
-export const DEDICATED_YDB = { noun: 'dedicated YDB database', type: 'yandex_ydb_database_dedicated' };
-
 export const OTHER_KINDS: readonly OtherKind[] = [
   other('application-load-balancer backend-group', 'yandex_alb_backend_group', 'backend group', NO_HISTORY),
   other('application-load-balancer http-router', 'yandex_alb_http_router', 'HTTP router', NO_HISTORY),
