@@ -34,7 +34,7 @@ import {
   wantsEverything,
 } from '../view.ts';
 import { dangerousGrantLines, grantsSection } from '../watching/grants.ts';
-import { acceptGrantsSteps, revokeGrantsSteps } from '../watching/ignore-entries.ts';
+import { acceptGrantsSteps, acceptUnmanagedSteps, revokeGrantsSteps } from '../watching/ignore-entries.ts';
 import {
   DELETE_AFTER_IMPORT,
   idleVolumeLines,
@@ -110,10 +110,12 @@ export function orphansView(report: OrphansReport, removal: WrittenRemoval | nul
 }
 
 export function orphansEnding(report: OrphansReport, removal: WrittenRemoval | null, detail: OrphansDetail): Ending {
-  const { verbose = false, names, isWatched = false } = detail;
+  const { verbose = false, names, isWatched = false, isNews = false } = detail;
   const { orphans, grants, unmanaged, stacks = [] } = report;
   const found = unmanaged?.resources ?? [];
   const orphansOf = (name: string) => `${orphans.filter(({ stack }) => stack === name).length} orphaned`;
+  const isNightlyIssue = isWatched && !isNews;
+  const accepting = isNightlyIssue ? acceptUnmanagedSteps(report) : acceptGrantsSteps(report);
   const isNewsOfGrants = isWatched && grants.length > 0 && found.length === 0;
   return {
     summary: summaryOf(report, verbose),
@@ -128,7 +130,7 @@ export function orphansEnding(report: OrphansReport, removal: WrittenRemoval | n
     ],
     next:
       removal === null
-        ? [...revokeGrantsSteps(grants), ...waysOut(report, isWatched), ...acceptGrantsSteps(report)]
+        ? [...revokeGrantsSteps(grants), ...waysOut(report, isWatched), ...accepting]
         : removalSteps(report, removal),
   };
 }

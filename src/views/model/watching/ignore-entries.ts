@@ -2,10 +2,19 @@
 // to revoke it.
 
 import type { CloudName } from '../../../core/cloud-names.ts';
-import type { DriftReport, Removal, TerraformRemedies, UncoveredGrant } from '../../../core/documents/reports.ts';
+import type {
+  DriftReport,
+  OrphansReport,
+  Removal,
+  TerraformRemedies,
+  UncoveredGrant,
+} from '../../../core/documents/reports.ts';
 import { isHiddenExtraMember } from '../../../core/news/findings.ts';
 import { escapeText } from '../../text.ts';
 import type { NextStep } from '../ending.ts';
+import { isPublicResource } from './unmanaged-dangers.ts';
+
+export const MOST_IGNORES = 20;
 
 type IgnoreEntry = TerraformRemedies['ignores'][number];
 
@@ -79,4 +88,15 @@ export function acceptGrantsSteps({
   ignoreLength,
 }: Pick<DriftReport, 'grants' | 'unallowed' | 'ignoreLength'>): readonly NextStep[] {
   return ignoreSteps('To ignore a grant', grantIgnores(grants, unallowed), ignoreLength);
+}
+
+/** For the nightly issue, which stays open until each finding is dealt with. A public resource gets no entry. */
+export function acceptUnmanagedSteps(report: OrphansReport): readonly NextStep[] {
+  const offered = (report.unmanaged?.resources ?? []).filter((one) => !isPublicResource(one));
+  if (offered.length === 0) return acceptGrantsSteps(report);
+  // A long issue needs its room for the findings.
+  const examples = offered.length > MOST_IGNORES ? offered.slice(0, 1) : offered;
+  const shown = examples.map(({ urn, name }) => ignoreLine({ urn: urn ?? name }));
+  const more = shown.length < offered.length ? [`  # and likewise for ${offered.length - shown.length} more`] : [];
+  return ignoreSteps('To ignore a finding', [...shown, ...more, ...grantIgnores(report.grants)], report.ignoreLength);
 }

@@ -16,10 +16,16 @@ import { withoutPositions } from '../../../core/value-paths.ts';
 import { shellCommand, shellQuote } from '../../shell.ts';
 import { count, escapeText } from '../../text.ts';
 import type { NextStep } from '../ending.ts';
-import { acceptGrantsSteps, grantIgnores, ignoreLine, ignoreSteps, revokeGrantsSteps } from './ignore-entries.ts';
+import {
+  acceptGrantsSteps,
+  grantIgnores,
+  ignoreLine,
+  ignoreSteps,
+  MOST_IGNORES,
+  revokeGrantsSteps,
+} from './ignore-entries.ts';
 
 const MOST_TARGETS = 3;
-const MOST_IGNORES = 20;
 const UNREAD_STATES: readonly GapReason[] = ['excluded_states', 'skipped_states', 'unread_states'];
 
 export function statesWords(states: readonly string[]): string {
