@@ -162,7 +162,7 @@ function gapsOfPlan({ prepared, logGap, ownership, ports }: Planning, { steps, e
   return [
     ...unlisted,
     ...gapsOf({ unselected_steps: unselected }),
-    ...secretsGap(isConverging(prepared) ? runs.flatMap(unsentSecrets) : []),
+    ...secretsGap(isConverging(prepared) ? runs.flatMap(unsentSecrets) : []).map((gap) => ({ ...gap, isOfPlan: true })),
     ...gapsOf({ unreturned_values: unreturned.length }).map((gap) => ({ ...gap, names: [...new Set(unreturned)] })),
     // An offline plan was asked to read nothing.
     ...gapsOf({ unread }).map((gap) => ({ ...gap, failed: !prepared.options.offline })),

@@ -89,6 +89,8 @@ export interface Gap {
   readonly unset?: readonly string[];
   /** Under `secrets`: how many of them come from other steps, as a generated password does. */
   readonly linked?: number;
+  /** Under `secrets`: the report is a plan, whose reader may expect it to send a new value. */
+  readonly isOfPlan?: boolean;
   /** Under `other_providers`: some are of a cloud that takes another credential, and this command checks them. */
   readonly otherCloud?: { readonly title: string; readonly command: string };
 }

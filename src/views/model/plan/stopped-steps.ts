@@ -151,9 +151,14 @@ export function holdRemedies(steps: readonly PlanStep[], labelOf = (address: str
   const reasons = new Set(held.flatMap(({ hold }) => hold?.reason ?? []));
   const lost = held.filter(({ hold }) => hold?.reason === 'retained' && hold.hasLostStep);
   const hasFound = ofSteps.some(({ hold }) => hold?.reason === 'retained' && hold.isFound);
+  // The block for `unprotect` shows the URN. A found resource has the command in its own hint.
+  const showsUrn = lost.some(
+    ({ hold }) => hold?.reason === 'retained' && hold.unprotect !== undefined && !hold.isFound,
+  );
   const labels = [
     ...[...reasons].flatMap((reason) => HOLD_REMEDIES[reason] ?? []),
     ...(lost.length === 0 ? [] : [steps.length === 1 ? PUT_STEP_BACK : PUT_STEPS_BACK]),
+    ...(showsUrn ? [`To keep ${steps.length === 1 ? 'it' : 'one'} unmanaged, run infra forget with its URN.`] : []),
     ...(hasFound ? ['To delete a resource that is older than this stack, pass --include-found.'] : []),
   ];
   return [

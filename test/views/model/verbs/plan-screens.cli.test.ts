@@ -122,6 +122,7 @@ test('a protected resource without its step', async () => {
     Plan: 0 to create, 0 to change, 0 to delete; 1 held, 20 unchanged.
     Digest: <digest>
     If you did not mean to remove its step, put it back.
+    To keep it unmanaged, run infra forget with its URN.
     To delete it, add this to playbook.yaml:
     unprotect:
       # Deletes the Cloud Storage bucket, if it is empty.
@@ -185,6 +186,7 @@ test('the apply of a held prune has its remedy once', async () => {
 
     Result: 1 changed, 19 unchanged, 1 held.
     If you did not mean to remove the steps of protected resources, put them back.
+    To keep one unmanaged, run infra forget with its URN.
     To delete uploads, add this to playbook.yaml:
     unprotect:
       # Deletes the Cloud Storage bucket, if it is empty.
