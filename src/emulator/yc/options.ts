@@ -109,7 +109,7 @@ export interface ServiceKnobs {
   readonly grantsAreLate?: boolean;
   /** `--deletion-protection=false` has no effect. */
   readonly ignoresFalse?: boolean;
-  /** `update --labels` and `--tags` add to the map. */
+  /** `update --labels`, `--snapshot-labels` and `--tags` add to the map. */
   readonly mergesLabels?: boolean;
   /** `--registry-kind` and `--registry-type` take upper case only. */
   readonly upperCaseRegistry?: boolean;

@@ -1,6 +1,7 @@
-import { isObject, nonEmpty, objectAt } from '../../json.ts';
+import { isObject, type JsonObject, nonEmpty, objectAt } from '../../json.ts';
 import { invalidField, notFound, RpcFailure } from '../cli/failures.ts';
 import { Flags } from '../cli/flags.ts';
+import { message } from '../cli/output.ts';
 import { type Call, type Command, TARGET } from '../resources/command.ts';
 import { diskCommands } from '../resources/disk.ts';
 import { partOf } from '../world/services.ts';
@@ -40,6 +41,8 @@ const SCHEDULE: Service = {
   check(row, before, call) {
     if (!objectAt(row, 'schedule_policy')?.['expression']) throw invalidField('schedule_policy', 'Field is required');
     keepOneRetention(row, before, call);
+    if (call.world.knobs.services?.mergesLabels)
+      setSnapshotLabels(row, { ...snapshotLabels(before), ...snapshotLabels(row) });
   },
 };
 
@@ -57,6 +60,23 @@ function keepOneRetention(row: Row, before: Row, { flags, world }: Call): void {
   if (row['snapshot_count'] !== '0' && row['retention_period'] !== '0s') return;
   const { snapshot_count, retention_period }: Row = world.knobs.services?.keepsRetention ? before : {};
   Object.assign(row, { snapshot_count, retention_period });
+}
+
+function snapshotLabels(row: Row): JsonObject {
+  return objectAt(objectAt(row, 'snapshot_spec') ?? {}, 'labels') ?? {};
+}
+
+function setSnapshotLabels(row: Row, labels: JsonObject): void {
+  row['snapshot_spec'] = message({ ...objectAt(row, 'snapshot_spec'), labels: nonEmpty(labels) });
+}
+
+function addSnapshotLabels({ flags }: Call, { row }: Stored): void {
+  setSnapshotLabels(row, { ...snapshotLabels(row), ...flags.map('labels') });
+}
+
+function removeSnapshotLabels({ flags }: Call, { row }: Stored): void {
+  const kept = Object.entries(snapshotLabels(row)).filter(([key]) => !flags.list('labels').includes(key));
+  setSnapshotLabels(row, Object.fromEntries(kept));
 }
 
 function addDisks(call: Call, schedule: Stored): void {
@@ -93,7 +113,11 @@ function listCommand(part: string, view: (row: Row, call: Call) => Row = (row) =
 
 /** No time passes in the fake, so a schedule has only the snapshots that a test has put into the state. */
 export const snapshotScheduleCommands: readonly Command[] = [
-  ...serviceCommands(SCHEDULE),
+  ...serviceCommands(SCHEDULE).map((one) =>
+    one.words.endsWith(' update') ? { ...one, required: ['expression'] } : one,
+  ),
+  edit(SCHEDULE, 'add-snapshot-labels', { labels: 'map' }, addSnapshotLabels),
+  edit(SCHEDULE, 'remove-snapshot-labels', { labels: 'list' }, removeSnapshotLabels),
   edit(SCHEDULE, 'add-disks', { 'disk-id': 'list' }, addDisks),
   edit(SCHEDULE, 'remove-disks', { 'disk-id': 'list' }, removeDisks),
   edit(SCHEDULE, 'disable', {}, (_, { row }) => {

@@ -2,7 +2,14 @@ import * as z from 'zod/mini';
 import { ofField } from '../../../core/changes/field-dangers.ts';
 import { advice, onRealCloud } from '../../../core/command-hints.ts';
 import type { Readiness } from '../../../core/steps/readiness.ts';
-import { type JsonObject, listAt, objectOf, type ValueObject } from '../../../core/values/value.ts';
+import {
+  isJsonObject,
+  type JsonObject,
+  listAt,
+  objectOf,
+  textAt,
+  type ValueObject,
+} from '../../../core/values/value.ts';
 import { type DangerRule, expiresAfter, protectsEach, turnsOff } from '../../kit/dangers.ts';
 import { mapField, numberField, textField } from '../../kit/inputs.ts';
 import { DESCRIPTION, defineKind, peerIds } from '../define-kind.ts';
@@ -14,7 +21,7 @@ import { labelsReader } from '../inputs/labels.ts';
 import { computeName } from '../inputs/names.ts';
 import type { KindDefinition, Words } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
-import { pairsArgument, repeated } from '../yc/flag-values.ts';
+import { listArgument, pairsArgument, repeated } from '../yc/flag-values.ts';
 import { base, freeText, id, int, seconds, statusOf, word } from '../yc/response-schemas.ts';
 import { disk } from './disk.ts';
 
@@ -52,6 +59,7 @@ export const snapshotSchedule: KindDefinition = defineKind({
       input: textField('cron_expression', { required: true, rule: scheduleCronRule }),
       change: 'in place',
       flag: '--expression',
+      isResent: true,
       asDeclared: (live, declared) => (isSameSchedule(String(live), String(declared)) ? declared : live),
     },
     // No document says what a retention of 0 does to the snapshots, so none is ever sent.
@@ -75,7 +83,8 @@ export const snapshotSchedule: KindDefinition = defineKind({
       input: mapField('snapshot_labels', labelsReader({ hasWideLabels: true })),
       change: 'in place',
       flag: (_, desired) => (labelsIn(desired) === '' ? [] : ['--snapshot-labels', labelsIn(desired)]),
-      updateFlag: (_, changed) => ['--snapshot-labels', labelsIn(changed)],
+      updateFlag: (_, changed, { actual }) =>
+        setsLabel(changed, actual) ? ['--snapshot-labels', labelsIn(changed)] : [],
     },
   ],
   peers: { list: 'disks', input: 'disk_dependency', field: 'disk_id', kind: disk },
@@ -88,7 +97,10 @@ export const snapshotSchedule: KindDefinition = defineKind({
   },
   uses: { further: ['disk'], only: ['disk'] },
   health: { readiness: whyIdle },
-  update: { commands: updateWithDisks },
+  update: {
+    commands: (update) => [...labelRemoval(update), ...updateWithDisks(update)],
+    resentFlags: requiredExpression,
+  },
   deletion: { holdsNothing: true },
   watching: {
     madeKinds: ['snapshot'],
@@ -138,6 +150,26 @@ function whyIdle({ id: scheduleId, status, fields }: Live, desired: ValueObject)
 
 function labelsIn(values: JsonObject): string {
   return pairsArgument(Object.entries(objectOf(values['snapshot_labels'])).sort());
+}
+
+function setsLabel(changed: JsonObject, actual: JsonObject): boolean {
+  const live = objectOf(actual['snapshot_labels']);
+  return Object.entries(objectOf(changed['snapshot_labels'])).some(([key, value]) => live[key] !== value);
+}
+
+/** No document says that `--snapshot-labels` removes the labels that it lacks. */
+function labelRemoval({ id: scheduleId, changed, actual }: Update): readonly Words[] {
+  const wanted = changed['snapshot_labels'];
+  if (!isJsonObject(wanted)) return [];
+  const keys = without(Object.keys(objectOf(actual['snapshot_labels'])).sort(), Object.keys(wanted));
+  return keys.length === 0
+    ? []
+    : [[...COMMAND, 'remove-snapshot-labels', '--id', scheduleId, '--labels', listArgument(keys)]];
+}
+
+/** Yandex's manual calls the flag required in each update. */
+function requiredExpression(values: JsonObject, given: Words): Words {
+  return given.includes('--expression') ? [] : ['--expression', textAt(values, 'cron_expression')];
 }
 
 /** Adds before it removes, so that an interrupted update saves a disk too many, and none too few. */

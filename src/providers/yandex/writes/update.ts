@@ -190,8 +190,8 @@ async function sendOne(write: YcWrite, words: Words, id: string): Promise<Live> 
 }
 
 function setsLabels(words: Words): boolean {
-  // A node's labels and a version's tags have the same flags.
-  const isOfPart = words.some((word) => word.endsWith('-node-labels') || word === '--function-id');
+  // A node's or snapshot's labels and a version's tags have the same flags.
+  const isOfPart = words.some((word) => /-(node|snapshot)-labels$/.test(word) || word === '--function-id');
   return !isOfPart && (words.includes('--labels') || words.includes('--tags'));
 }
 

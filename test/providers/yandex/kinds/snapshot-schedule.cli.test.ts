@@ -91,7 +91,7 @@ test.each([false, true])('a dropped retention stays, and the plan says so (0 kee
   expect(await planText(cloud)).toContain('snapshot_count: The line left the playbook');
   await settled(cloud);
   expect(writesOf(cloud)).toEqual([]);
-  await byHand(cloud, 'update', '--snapshot-count', '0');
+  await byHand(cloud, 'update', '--expression', '@daily', '--snapshot-count', '0');
   declareServices(cloud, withInput({ snapshot_count: 7 }));
   expect((await planText(cloud)).includes('Data lost')).toBe(!keepsRetention);
 });
@@ -156,7 +156,7 @@ test('a disk that is taken out by hand, a first retention and a disabled schedul
   expectExit(await driftText(cloud), 2);
   await byHand(cloud, 'enable');
   expectExit(await driftText(cloud), 0);
-  await byHand(cloud, 'update', '--snapshot-count', '1');
+  await byHand(cloud, 'update', '--expression', '@daily', '--snapshot-count', '1');
   const { code, stdout } = await driftText(cloud);
   expect([code, stdout]).toEqual([2, expect.stringContaining('dangerous: data-loss')]);
 });
@@ -236,4 +236,30 @@ test('beside a state, a disabled schedule and a lost disk are drift', async () =
   await byHand(cloud, 'enable');
   await byHand(cloud, 'remove-disks', '--disk-id', disk_ids[0] ?? '');
   expect((await beside()).stdout).toContain('Protection turned off');
+});
+
+test.each([{ snapshot_count: 7 }, { description: 'Daily' }, { name: 'nightly' }, { cron_expression: '@weekly' }])(
+  'the update to %j has the expression once',
+  async (edit) => {
+    const cloud = await openServices(STEPS);
+    declareServices(cloud, withInput(edit));
+    expect((await planText(cloud, '-v')).match(/--expression/g)).toHaveLength(1);
+    await settled(cloud);
+  },
+);
+
+test.each([false, true])('a snapshot label is removed by its own verb (the flag merges: %s)', async (mergesLabels) => {
+  const cloud = await openServices(withInput({ snapshot_labels: { a: '1' } }), { services: { mergesLabels } });
+  await byHand(cloud, 'add-snapshot-labels', '--labels', 'b=2');
+  for (const [snapshot_labels, verbs] of [
+    [{ a: '1' }, ['remove-snapshot-labels']],
+    [{ a: '2', b: '2' }, ['update']],
+    [{ b: '2', c: '3' }, ['remove-snapshot-labels', 'update']],
+    [{}, ['remove-snapshot-labels']],
+  ] as const) {
+    cloud.fake.clearCommands();
+    declareServices(cloud, withInput({ snapshot_labels }));
+    await settled(cloud);
+    expect(writesOf(cloud)).toEqual(verbs.map((verb) => `${WORDS} ${verb}`));
+  }
 });

@@ -125,6 +125,8 @@ export const LOOKED_UP: Readonly<Record<string, readonly string[]>> = {
   'compute snapshot-schedule delete': CHANGE,
   'compute snapshot-schedule add-labels': [...CHANGE, 'labels'],
   'compute snapshot-schedule remove-labels': [...CHANGE, 'labels'],
+  'compute snapshot-schedule add-snapshot-labels': [...CHANGE, 'labels'],
+  'compute snapshot-schedule remove-snapshot-labels': [...CHANGE, 'labels'],
   'compute snapshot-schedule get': ['id', 'name'],
   'compute snapshot-schedule enable': CHANGE,
   'compute snapshot-schedule disable': CHANGE,
