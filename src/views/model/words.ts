@@ -72,9 +72,12 @@ export function subjectOf(step: Described, titleOf = NO_TITLE, textsOf = texts):
   if (step.words?.subject !== undefined) return filledSubject(`${kind} ${step.words.subject}`, values, titleOf);
   // A held delete is not read, and its input may have no more than a logical id.
   const logged = () => textsOf({ ...step, desired: objectOf(step.recorded) });
-  if (step.words?.loggedSubject !== undefined && step.resource_id === null && step.recorded != null)
-    return filledSubject(`${kind} ${step.words.loggedSubject}`, logged(), titleOf);
+  const template = step.words?.loggedSubject;
+  if (template !== undefined && step.resource_id === null && step.recorded != null)
+    return filledSubject(`${kind} ${template}`, logged(), titleOf);
   const name = ownName(step, values, titleOf) ?? ownName(step, logged(), titleOf);
+  if (template !== undefined && name === null && [...fieldsIn(template)].every((field) => logged()(field)))
+    return filledSubject(`${kind} ${template}`, logged(), titleOf);
   const place = placeOf(step, values, name, titleOf);
   if (name === null && place === null && step.urn !== null) {
     const byUrn = sentence`${kind} ${mention(short(step.urn))}`;

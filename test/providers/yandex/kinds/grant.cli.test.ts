@@ -121,3 +121,11 @@ test('a guard that pins a folder refuses a grant on its cloud', async () => {
   declareServices(cloud, { ...ON_CLOUD, auditor: [kind, input, { guard: { require_folder: FOLDER } }] });
   expect((await cloud.run(['plan', 'playbook.yaml'])).stderr).toContain('grants on a whole cloud');
 });
+
+test('no delete is titled by its folder, and that of a grant has its role', async () => {
+  const cloud = await openServices(EVERYTHING);
+  const { stdout } = await cloud.run(['destroy', 'playbook.yaml']);
+  const titles = stdout.split('\n').filter((line) => line.startsWith('- '));
+  expect(titles.filter((line) => line.includes(`of ${FOLDER}`) || line.includes('?'))).toEqual([]);
+  expect(titles.join('\n')).toMatch(/editor: .*delete grant of editor/);
+});
