@@ -90,7 +90,11 @@ export interface EnginePorts {
   /** Undefined if infra.yaml lists no playbook for the run's stacks. */
   readonly otherPlaybooks?: OtherPlaybooks;
   /** For the advice to list a playbook in infra.yaml. `fileOf` looks for a playbook by its name. */
-  readonly listings?: { of(stack: string | null): Listing; fileOf(playbook: string | null): Promise<string | null> };
+  readonly listings?: {
+    has(stack: string): boolean;
+    of(stack: string | null): Listing;
+    fileOf(playbook: string | null): Promise<string | null>;
+  };
   /** Loads the stacks of infra.yaml. Undefined if it has no `stacks`. */
   readonly listedStacks?: (query: ListedStacksQuery) => Promise<readonly ListedStack[]>;
   /** The policies that each write must satisfy. Undefined if the run has no policies. */

@@ -71,6 +71,8 @@ interface AskingPlan {
   readonly logged: OwnershipModel;
   /** The kind of the plan's step for the owned resource of a cloud id. A prune counts. */
   stepFor(id: string): Declaration['action']['kind'] | undefined;
+  /** Whether infra.yaml lists the stack, by name or by pattern. */
+  isListed(stack: string): boolean;
 }
 
 /** An earlier run's write whose intent is still open. */

@@ -174,6 +174,7 @@ export function listingsPort(loaded: LoadedPlaybook | null): Pick<EnginePorts, '
   const { config, fullSource } = loaded;
   return {
     listings: {
+      has: (stack) => settingsOfStack(config, stack) !== null,
       of: (stack) => listingOf(config, stack, fullSource.files),
       fileOf: (name) => findPlaybook(config, name),
     },

@@ -195,7 +195,10 @@ function isRejectedAuth({ kind, item }: DeclaredStep, why: Diagnostic): boolean 
   return why.code === 'AUTHENTICATION' && kind === 'ensure' && item.reconcile !== 'adopt';
 }
 
-export type TargetContext = Pick<PlanContext, 'prepared' | 'ownership' | 'openIntents' | 'readsAlone' | 'peers'>;
+export type TargetContext = Pick<
+  PlanContext,
+  'ports' | 'prepared' | 'ownership' | 'openIntents' | 'readsAlone' | 'peers'
+>;
 
 export function targetOf(context: TargetContext, run: StepRun, hasMoved: boolean): Target {
   const { prepared, ownership, openIntents, readsAlone, peers } = context;
@@ -213,7 +216,11 @@ export function targetOf(context: TargetContext, run: StepRun, hasMoved: boolean
     declaration: run.item.declaration,
     desired: run.desired,
     purpose: purposeOf(context, run),
-    plan: { logged: ownership.model, stepFor: (id) => stepFor(context, id)?.spec.kind },
+    plan: {
+      logged: ownership.model,
+      stepFor: (id) => stepFor(context, id)?.spec.kind,
+      isListed: (stack) => context.ports.listings?.has(stack) === true,
+    },
     readsAlone,
     peers,
     resourceId: owned?.resourceId ?? updated?.resource_id ?? null,

@@ -6,7 +6,16 @@ import {
   NEW_NAME,
   stepEdit,
 } from '../../../core/advised-edits.ts';
-import { advice, type Hint, infra, joinHints, PLAYBOOK, SOME_URN, sentence } from '../../../core/command-hints.ts';
+import {
+  advice,
+  type Hint,
+  infra,
+  inlineYaml,
+  joinHints,
+  PLAYBOOK,
+  SOME_URN,
+  sentence,
+} from '../../../core/command-hints.ts';
 import { type Diagnostic, DiagnosticError, diagnostic, failure } from '../../../core/diagnostics.ts';
 import { withoutKeys } from '../../../core/steps/address.ts';
 import { displayObject, isJsonObject, objectOf, textAt, type ValueObject } from '../../../core/values/value.ts';
@@ -20,12 +29,14 @@ import { isId } from '../inputs/formats.ts';
 import type { KindDefinition } from '../kind-types.ts';
 import { type Live, RESOURCE_LABEL, SPEC_LABEL } from '../live-resource.ts';
 import {
+  claimOf,
   isStrangers,
   lacksLabels,
   mayManage,
   NONCE_LABEL,
   type Owner,
   ownerOf,
+  ownerOfUrn,
   type Standing,
   standingOf,
   urnOfLive,
@@ -234,11 +245,11 @@ export class Search {
         'Correct resource_id, or remove it.',
       );
     if (!mayManage(live, declaration)) {
-      const detail = `The ${kind} ${id} has labels of another owner (infra-resource: ${live.labels[RESOURCE_LABEL] ?? 'nothing'}), not those of ${this.#owner.logicalId} in stack ${this.#owner.stack}.`;
+      const detail = `The ${kind} ${id} has labels of another owner (${stepInLabels(live) ?? `infra-resource: ${live.labels[RESOURCE_LABEL] ?? 'nothing'}`}), not those of ${this.#owner.logicalId} in stack ${this.#owner.stack}.`;
       // A bucket's id is its name, so the logged id may name a later bucket.
       const giveUp = advice` If it is no longer this stack's: ${infra('forget', declaration.urn ?? SOME_URN)}`;
       const hint = advice`Check who manages it. infra leaves it alone.${given === null ? giveUp : ' Correct resource_id, or remove it.'}`;
-      throw failure('CONFLICT', detail, hint);
+      throw failure('CONFLICT', detail, this.#wayFromFormerOwner(live, hint));
     }
     const [twin, ...more] = this.#ours(found).filter((item) => item.id !== id);
     if (twin !== undefined)
@@ -275,7 +286,8 @@ export class Search {
     );
     if (live === null || mayManage(live, this.#wanted.declaration)) return live;
     const why = nameConflict(live, this.#owner);
-    if (standingOf(live.labels, this.#owner) !== 'sibling') throw new NameTaken(live, why);
+    if (standingOf(live.labels, this.#owner) !== 'sibling')
+      throw new NameTaken(live, { ...why, hint: this.#wayFromFormerOwner(live, CHANGE_A_NAME) });
     if (this.#isPositional) throw new NameTaken(live, { ...why, hint: keyHint(live) });
     const isSameSpec = this.#definition.isListedByDefault && specOf(this.#wanted.desired) === live.labels[SPEC_LABEL];
     const guess = isSameSpec ? 'It is exactly what this step declares: was the step renamed?' : 'Was the step renamed?';
@@ -288,6 +300,30 @@ export class Search {
       : '';
     const hint = advice`If so, set ${stepEdit(logicalIdEdit(String(live.labels[RESOURCE_LABEL])))} beside input.${ofLoop}${ofUse}`;
     throw new NameTaken(live, { ...why, detail: sentence`${why.detail} ${guess}`, hint });
+  }
+
+  /** The same step may have made the resource under another stack or identity. If not, the hint is `otherwise` alone. */
+  #wayFromFormerOwner(live: Live, otherwise: Hint): Hint {
+    const { declaration, plan } = this.#wanted;
+    const [former, urn] = [claimOf(live.labels), urnOfLive(live)];
+    if (former === null || urn === null || live.labels[RESOURCE_LABEL] !== this.#owner.logicalId) return otherwise;
+    const owned = plan?.logged.owned.get(urn);
+    if (owned?.resourceId !== live.id) return otherwise;
+    if (former.stack === this.#owner.stack) {
+      // Labels that differ from the applied ones were changed in the cloud, and not in the playbook.
+      if (ownerOfUrn(urn, objectOf(owned.lastDesired))?.owner !== former.owner) return otherwise;
+      const identity = inlineYaml(`identity: { project: ${former.project}, owner: ${former.owner} }`);
+      return advice`If you edited the identity, restore \`${identity}\`. If not: ${otherwise}`;
+    }
+    const unlabel = unlabelCommand({
+      ...declaration.action,
+      urn,
+      resourceId: live.id,
+      lastDesired: { labels: live.labels },
+    });
+    if (unlabel === null || plan?.isListed(former.stack)) return otherwise;
+    const takeOver = infra('plan', PLAYBOOK, '--take-over', former.stack);
+    return advice`If you renamed stack ${former.stack}, restore its name, or run \`${unlabel}\` and then \`${takeOver}\`. If not: ${otherwise}`;
   }
 
   #ours(list: readonly Live[]): readonly Live[] {
@@ -319,13 +355,23 @@ function keyHint({ name }: Live): string {
   return `Give every element a key, such as "key: ${name}", or loop over a map without "| items". infra finds the resources again by their names.`;
 }
 
+const CHANGE_A_NAME = advice`Choose ${ANOTHER_NAME}, or rename the other resource.`;
+
+/** Null unless the resource has all the ownership labels. */
+function stepInLabels({ labels }: Pick<Live, 'labels'>): string | null {
+  const [claim, logicalId] = [claimOf(labels), labels[RESOURCE_LABEL]];
+  if (claim === null || logicalId === undefined) return null;
+  return `${logicalId} of stack ${claim.stack}, project ${claim.project}, owner ${claim.owner}`;
+}
+
 function nameConflict({ name, id, labels }: Live, owner: Owner): Diagnostic {
+  const step = stepInLabels({ labels });
   const holders: Partial<Record<Standing, string>> = {
-    foreign: `${id}, whose labels say that someone else manages it`,
+    foreign: `${id}, whose labels say that ${step === null ? 'someone else manages it' : `it is ${step}`}`,
     sibling: `${id}, which is ${labels[RESOURCE_LABEL]} of this stack`,
   };
   const detail = `The name ${name} belongs to ${holders[standingOf(labels, owner)] ?? id}.`;
-  return diagnostic('CONFLICT', detail, { hint: advice`Choose ${ANOTHER_NAME}, or rename the other resource.` });
+  return diagnostic('CONFLICT', detail, { hint: CHANGE_A_NAME });
 }
 
 export function isInOtherZone({ zoneId }: Live, desired: ValueObject): boolean {

@@ -39,7 +39,7 @@ describe('an existing resource', () => {
   it('of another owner keeps its name', async () => {
     const cloud = await cloudOf();
     await run(cloud, [network({}, { stack: 'theirs' })]);
-    expect(whyOf(await run(cloud, [network()]), 'network')).toMatch(/CONFLICT.*someone else/);
+    expect(whyOf(await run(cloud, [network()]), 'network')).toMatch(/CONFLICT.*of stack theirs/);
     unlabel(cloud, { 'managed-by': 'terraform' });
     expect(whyOf(await run(cloud, [network()]), 'network')).toMatch(/CONFLICT.*someone else/);
   });
