@@ -20,6 +20,7 @@ const services =
     .map((api) => `${api}.googleapis.com`);
 const PROJECT = { projectId: 'acme-shop', parent: ORG, billingAccountName: ACCOUNT, services };
 const OWN_NETWORK = '//compute/projects/acme-shop/global/networks/main';
+const FINAL_BACKUP = expect.stringContaining('-probe-final-');
 const refusal = {
   kind: 'respond',
   status: 400,
@@ -28,6 +29,7 @@ const refusal = {
 
 interface Report {
   readonly passed: boolean;
+  readonly answers: Readonly<Record<string, string>>;
   readonly left: readonly string[] | null;
   readonly stages: readonly {
     readonly stage: string;
@@ -137,11 +139,21 @@ it('the long run passes although Google holds the subnet and the connection, and
   expect(code, output).toBe(0);
   expect(stages?.at(-1)).toEqual(['destroy', null]);
   expect(report?.passed).toBe(true);
+  expect(Object.values(report?.answers ?? {})).toEqual(['deleted, and the backup is SUCCESSFUL']);
   const kinds = report?.left?.map((urn) => urn.split(':')[2]);
   expect(kinds?.sort()).toEqual(['addresses', 'networks', 'services.connections', 'subnetworks']);
   expect(output).toMatch(/subnetworks\/live-\w+: Google still holds it for Cloud Run/);
   expect(output).toMatch(/googleapis.com: Google still holds it for a service.*\n.*peerings delete/);
-  expect(resourcesOf(cloud).filter((key) => !/^\/\/(compute|servicenetworking)\//.test(key))).toEqual([]);
+  expect(resourcesOf(cloud).filter((key) => !/^\/\/(compute|servicenetworking)\//.test(key))).toEqual([FINAL_BACKUP]);
+});
+
+it("the long run takes a refused final backup as its question's answer", { timeout: SLOW }, async () => {
+  const cloud = await existingProject();
+  cloud.emulator.addFault({ method: 'DELETE', path: 'enableFinalBackup=true', action: refusal });
+  const { code, output, report } = await live([...on(cloud), '--long']);
+  expect(code, output).toBe(0);
+  expect(Object.values(report?.answers ?? {})).toEqual(['failed: REQUEST_REFUSED']);
+  expect(resourcesOf(cloud)).toEqual([OWN_NETWORK]);
 });
 
 it('the long run fails if the subnet stays for another reason', { timeout: SLOW }, async () => {
@@ -163,7 +175,7 @@ it('cleans up after a failure, and says what it could not delete', { timeout: SL
     ['clean-up', 'not everything was deleted'],
   ]);
   expect(report?.left).toEqual([expect.stringMatching(/networks\/live-/)]);
-  expect(resourcesOf(cloud)).toEqual([OWN_NETWORK, expect.stringMatching(/networks\/live-/)]);
+  expect(resourcesOf(cloud)).toEqual([OWN_NETWORK, expect.stringMatching(/networks\/live-/), FINAL_BACKUP]);
   expect(output).toMatch(
     /Left in project acme-shop:\n {2}google:compute:networks:.*\n.*\n {2}cd .* destroy service.yaml/,
   );

@@ -9,6 +9,8 @@ export const PLAYBOOK = 'service.yaml';
 const OUTSIDE = { playbook: 'outside.yaml', log: 'outside.jsonl' };
 /** The exit codes of a complete report, without and with findings. */
 const REPORTED = [0, 2];
+/** The exit code of a run whose only write the cloud refused. */
+const REFUSED = 6;
 /** The exit code of a run in which a step failed. */
 const PARTLY_DONE = 7;
 /** The network, its subnet, its reserved range and its private connection. None of them costs money. */
@@ -22,6 +24,8 @@ export class Life {
   hasWritten = false;
   /** The resources that stay after a good destroy, because Google holds them or their users: `{ urn, why, hint }`. */
   held = [];
+  /** By question that no document answers. Any answer passes. */
+  answers = {};
   #run;
   #commands;
   #firstPlan;
@@ -106,6 +110,20 @@ export class Life {
       this.#write(PRUNED);
       await this.#applyOne('delete', '--prune');
     },
+    'final backup': async () => {
+      const plan = (probe) => {
+        this.#write({ ...PRUNED, probe });
+        return this.#infra(['plan', PLAYBOOK, '--target', 'probe']);
+      };
+      await this.#apply(await plan('NEVER'));
+      const { digest } = await plan('deleted');
+      const { steps } = await this.#infra(['apply', '--confirm', digest], { exits: [0, REFUSED, PARTLY_DONE] });
+      const step = steps.find(({ address }) => address === 'probe');
+      const question = 'the delete of a stopped Cloud SQL instance with a final backup';
+      this.answers[question] =
+        step.outcome === 'deleted' ? await this.#finalBackup() : `${step.outcome}: ${errorOf(step)?.code}`;
+      console.log(`  ${question}: ${this.answers[question]}`);
+    },
     destroy: async () => {
       this.#write(FIRST);
       const { digest } = await this.#infra(['destroy', PLAYBOOK]);
@@ -137,6 +155,19 @@ export class Life {
   #writeOutside(steps) {
     const { folder, name } = this.#run;
     writeFileSync(join(folder, OUTSIDE.playbook), playbookText(this.#run, `${name}-outside`, steps));
+  }
+
+  /** A delete that succeeds may still have made no backup. */
+  async #finalBackup() {
+    const { name, project } = this.#run;
+    this.#writeOutside([{ step: 'backups', action: 'google.sqladmin.backups.list', input: { project } }]);
+    const read = async () => {
+      const { digest } = await this.#infra(['plan', OUTSIDE.playbook], OUTSIDE);
+      const { steps } = await this.#infra(['apply', '--confirm', digest], OUTSIDE);
+      return steps[0].resource.backups?.find(({ instance, type }) => instance === `${name}-probe` && type === 'FINAL');
+    };
+    const backup = await this.#eventually(read, (found) => found?.state === 'SUCCESSFUL');
+    return backup === undefined ? 'deleted without a backup' : `deleted, and the backup is ${backup.state}`;
   }
 
   #urnOf(address) {

@@ -50,15 +50,29 @@ export const SHORT_RUN = {
   outside: { address: 'topic', field: 'labels.team', step: ({ name }) => topic(name, 'media') },
 };
 
+/** An empty instance, to ask whether a stopped one can have a final backup. `state` is an activation policy, or `deleted`. */
+function probeStep(name, state) {
+  const step = { step: 'probe', protect: false };
+  const options = { enableFinalBackup: true, finalBackupTtlDays: '1' };
+  if (state === 'deleted') return { ...step, action: 'google.sqladmin.instances.delete', input: { name }, options };
+  const settings = { tier: 'db-f1-micro', edition: 'ENTERPRISE', activationPolicy: state };
+  return {
+    ...step,
+    action: 'google.sqladmin.instances.ensure',
+    input: { name, databaseVersion: 'POSTGRES_17', settings },
+  };
+}
+
 /** The README's service. */
 export const LONG_RUN = {
-  resources: 'a network, a Cloud SQL instance, a secret, a service account and a private Cloud Run service',
+  resources: 'a network, two Cloud SQL instances, a secret, a service account and a private Cloud Run service',
   cost: `less than 1 USD, for about an hour.
 Nearly all of it is the database, which costs about 2 USD a day if it is left behind. Google may hold the subnet for
-two hours and the private connection for four days. They are free, and the test passes with them left over.`,
+two hours and the private connection for four days. They are free, and the test passes with them left over.
+The final backup of an empty instance stays for one day.`,
   apis: [...COMMON_APIS, 'compute', 'servicenetworking', 'sqladmin'],
-  stages: ['APIs', 'plan', 'apply', 'clean plan', 'edit', 'drift', 'repair', 'prune', 'destroy'],
-  steps: ({ name, project, region }, { greeting, hasSpare }) => [
+  stages: ['APIs', 'plan', 'apply', 'clean plan', 'edit', 'drift', 'repair', 'prune', 'final backup', 'destroy'],
+  steps: ({ name, project, region }, { greeting, hasSpare, probe = 'ALWAYS' }) => [
     { step: 'network', use: 'infra/network', with: { name } },
     {
       step: 'db',
@@ -82,6 +96,7 @@ two hours and the private connection for four days. They are free, and the test 
         env: { GREETING: greeting },
       },
     },
+    probeStep(`projects/${project}/instances/${name}-probe`, probe),
   ],
   outside: {
     address: 'network/subnet',

@@ -35,6 +35,7 @@ test('each open question gets its answer, and the folder is left as it was', { t
     left: [],
     answers: {
       'a cluster with a generated password': 'created',
+      'a Compose file after update-container': 'stored byte for byte',
       'list-records': { record_sets: [{ name: 'string' }] },
       'a missing dns zone': expect.stringMatching(/DNS zone \w+ not found/),
       'the TTL after replacing 60 by 120': '60',

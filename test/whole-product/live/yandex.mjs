@@ -1,5 +1,6 @@
 // Asks a real `yc` the questions that no document answers. `infra` makes and deletes the resources.
 import { spawn } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,6 +9,11 @@ import { destroyAll, listed, PLAYBOOK } from './life.mjs';
 
 const ZONE = 'ru-central1-a';
 const YC_TIMEOUT_MS = 300_000;
+
+/** The machine has no way to the internet, so no container ever starts. */
+const COMPOSE = 'version: "3.7"\nservices:\n  app:\n    image: nginx\n';
+/** A `yc` that parses or trims the file would change its comment, order, quotes, blanks or line ends. */
+const ODD_COMPOSE = "# é \r\nservices:\n    app: { restart: 'no',  image: nginx }\n\nversion: '3.7'\n\n";
 
 /** For each kind: its command, and the prefix of an id to make up if the run does not create one. */
 const KINDS = {
@@ -33,7 +39,7 @@ const KINDS = {
 export function yandexNotice({ folderId, name, image, yc = 'yc' }) {
   return `This test runs ${yc} in the folder ${folderId} of Yandex Cloud, with the profile "default".
 It creates and deletes a network with a subnet, gateway and route table, a PostgreSQL cluster, a private DNS zone, a
-secret, a KMS key, a bucket, a registry, a target group${image ? ', a container' : ''} and a service account, all named ${name}.
+secret, a KMS key, a bucket, a registry, a machine with its disk, a target group${image ? ', a container' : ''} and a service account, all named ${name}.
 It changes nothing that the folder has.${image ? '' : ' Without --image it leaves out the question about containers.'}
 
 Cost, as a rough estimate: less than 20 RUB, for about half an hour. Nearly all of it is the cluster (2 vCPU, 8 GB,
@@ -41,7 +47,7 @@ Cost, as a rough estimate: less than 20 RUB, for about half an hour. Nearly all 
 `;
 }
 
-function playbook({ name, folderId, image }, hasCluster) {
+function playbook({ name, folderId, image }, { hasCluster, hasMachine }) {
   const step = (address, kind, input = {}) => ({
     step: address,
     action: `yandex.${kind}.ensure`,
@@ -51,6 +57,19 @@ function playbook({ name, folderId, image }, hasCluster) {
   const inNetwork = { network_dependency: 'network' };
   const hosts = [{ zone_id: ZONE, subnet_dependency: 'subnet' }];
   const size = { version: 17, resource_preset_id: 's3-c2-m8', disk_size_gib: 10, disk_type_id: 'network-ssd' };
+  const machine = [
+    step('boot', 'compute.disk', { zone_id: ZONE, size_gib: 30, image_family: 'container-optimized-image' }),
+    step('machine', 'compute.instance', {
+      zone_id: ZONE,
+      cores: 2,
+      memory_gib: 2,
+      boot_disk_dependency: 'boot',
+      subnet_dependency: 'subnet',
+      os_login: true,
+      docker_compose_file: 'compose.yml',
+      docker_compose_sha256: createHash('sha256').update(COMPOSE).digest('hex'),
+    }),
+  ];
   const workflow = [
     step('network', 'vpc.network'),
     step('subnet', 'vpc.subnet', { ...inNetwork, zone_id: ZONE, ipv4_cidr: '10.0.0.0/24' }),
@@ -68,6 +87,7 @@ function playbook({ name, folderId, image }, hasCluster) {
       ? [step('container', 'serverless.container', { image, memory_mib: 256, environment: { PROBE: 'yes' } })]
       : []),
     ...(hasCluster ? [released('cluster', 'postgresql.cluster', { ...inNetwork, hosts, ...size })] : []),
+    ...(hasMachine ? machine : []),
   ];
   const defaults = {
     provider: 'yandex',
@@ -96,6 +116,8 @@ export class YandexLife {
   #commands;
   /** The ids of the run's resources, by step. */
   #ids = {};
+  /** The costly parts that the playbook has so far. */
+  #parts = { hasCluster: false, hasMachine: false };
 
   constructor(run, commands) {
     this.#run = run;
@@ -104,7 +126,7 @@ export class YandexLife {
 
   stages = {
     apply: async () => {
-      const { exit } = await this.#converge(false);
+      const { exit } = await this.#converge({});
       if (exit !== 0) throw new Error(`infra apply ended with exit code ${exit}`);
     },
     grants: async () => {
@@ -150,7 +172,7 @@ export class YandexLife {
       return this.#answer(question, { memory: resources.memory, environment: image.environment ?? {} });
     },
     cluster: async () => {
-      const { steps = [] } = (await this.#converge(true)).result;
+      const { steps = [] } = (await this.#converge({ hasCluster: true })).result;
       const { outcome, urn, diagnostics = [] } = steps.find(({ address }) => address === 'cluster') ?? {};
       const question = 'a cluster with a generated password';
       if (outcome === 'changed') return this.#answer(question, 'created');
@@ -158,8 +180,21 @@ export class YandexLife {
       if (outcome !== 'uncertain' || clusters.some(({ name }) => name === this.#run.name))
         throw new Error(`the cluster's step ended as ${outcome}`);
       await this.#commands.run(['recover', PLAYBOOK, '--abandon', urn]);
-      this.#write(false);
+      this.#write({ hasCluster: false });
       return this.#answer(question, `not created: ${diagnostics.map(({ detail }) => detail).join(' ')}`);
+    },
+    compose: async () => {
+      const [first, odd] = ['compose.yml', 'odd.yml'].map((name) => join(this.#run.folder, name));
+      writeFileSync(first, COMPOSE, { mode: 0o600 });
+      writeFileSync(odd, ODD_COMPOSE);
+      const { exit } = await this.#converge({ hasMachine: true });
+      if (exit !== 0) throw new Error(`infra apply ended with exit code ${exit}`);
+      const machine = ['--id', this.#ids.machine];
+      const question = 'a Compose file after update-container';
+      const { error } = await this.#yc('compute instance update-container', ...machine, '--docker-compose-file', odd);
+      if (error !== null) return this.#answer(question, error);
+      const stored = (await this.#must('compute instance get', ...machine, '--full')).metadata?.['docker-compose'];
+      return this.#answer(question, stored === ODD_COMPOSE ? 'stored byte for byte' : { sent: ODD_COMPOSE, stored });
     },
     destroy: async () => {
       const left = await this.cleanUp();
@@ -201,13 +236,14 @@ export class YandexLife {
     console.log(`  ${question}: ${JSON.stringify(answer)}`);
   }
 
-  #write(hasCluster) {
-    writeFileSync(join(this.#run.folder, PLAYBOOK), playbook(this.#run, hasCluster));
+  #write(parts) {
+    Object.assign(this.#parts, parts);
+    writeFileSync(join(this.#run.folder, PLAYBOOK), playbook(this.#run, this.#parts));
   }
 
   /** Applies a plan that touches only new resources, or those that the run has made. */
-  async #converge(hasCluster) {
-    this.#write(hasCluster);
+  async #converge(parts) {
+    this.#write(parts);
     const { exit, result: plan } = await this.#commands.run(['plan', PLAYBOOK]);
     this.#checkInterrupt();
     if (exit !== 0) throw new Error(`infra plan ended with exit code ${exit}`);

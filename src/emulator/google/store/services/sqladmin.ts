@@ -357,6 +357,7 @@ export const CLOUD_SQL: Host = {
   },
   collections: {
     instances: INSTANCES,
+    backups: { items: 'backups' },
     databases: DATABASES,
     users: USERS,
     sslCerts: CLIENT_CERTIFICATES,
