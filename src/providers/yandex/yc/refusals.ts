@@ -191,11 +191,29 @@ function causeOf(failure: YcFailure, text: string, write: RefusedWrite): Cause |
   if (failure.status === 'INVALID_ARGUMENT') return invalidField(definition, text);
   if (failure.status !== 'PERMISSION_DENIED') return null;
   const folderId = textAt(write.declaration.options, 'folder_id');
+  const look = () => about(folderId, 'resource-manager folder list-access-bindings');
+  const accounts = actingAccounts(definition, write);
+  if (accounts.length > 0)
+    return {
+      detail: "the step's service account or the profile lacks a role",
+      fields: accounts,
+      hint: 'A new grant can take a minute to take effect. If none is new, check the roles of both.',
+      look,
+    };
   return {
     detail: failure.detail.replace(/\.$/, ''),
     hint: "The profile's account needs a role for this service, and for each resource that the step names.",
-    look: () => about(folderId, 'resource-manager folder list-access-bindings'),
+    look,
   };
+}
+
+/** The fields with the accounts whose roles the cloud may check in this write. A machine needs its roles only later. */
+function actingAccounts(
+  { child, isMachine, dependencies }: KindDefinition,
+  { desired }: RefusedWrite,
+): readonly string[] {
+  if (child !== undefined || isMachine) return [];
+  return dependencies.flatMap(({ kind, field }) => (kind.isAccount && textAt(desired, field) !== '' ? field : []));
 }
 
 function missingDependency({ fields }: KindDefinition, text: string, { desired }: RefusedWrite): Cause | null {

@@ -1,5 +1,6 @@
 // A refusal is told in our own words, with the input that it concerns or a command that shows the reason.
 import { expect, test } from 'vitest';
+import { CommandResult } from '../../../../src/providers/command-runner.ts';
 import { expectExit } from '../../../support/cloud/google.ts';
 import { copying } from '../../../support/cloud/shared-set-up.ts';
 import { everythingIn, FOLDER, type YcCloud } from '../../../support/cloud/yandex.ts';
@@ -143,4 +144,33 @@ test('a refusal by yc itself, which has no code, names its input too', async () 
   const input = { name: 'new', zone_id: SUBNET.zone_id, size_gib: 20, image_family: 'no-such-family' };
   declareServices(cloud, { disk: ['compute.disk', input] });
   expect((await cloud.converge()).stdout).toContain('the image does not exist; see \\"image_family\\"');
+});
+
+test.each([
+  ['serverless container revision deploy', true],
+  ['vpc subnet create', false],
+  ['compute instance create', false],
+])('a denied %s names a new grant as a possible cause: %s', async (match, isNamed) => {
+  const cloud = await copy();
+  const stderr = 'ERROR: rpc error: code = PermissionDenied desc = Permission denied';
+  const denial = new CommandResult({ end: 'exited', exitCode: 1, stdout: '', stderr, elapsedMs: 1 });
+  const denying = intercepted(
+    cloud,
+    (run) =>
+      async (words, ...rest) =>
+        words.join(' ').includes(match) ? denial : await run(words, ...rest),
+  );
+  expect((await reportOf(denying, match)).includes('A new grant')).toBe(isNamed);
+});
+
+test('a cluster that is refused just after its grant is created by following the hint', async () => {
+  const services = { grantsAreLate: true };
+  const cloud = await openServices(BASE, { services });
+  declareServices(cloud, { ...BASE, ...only(EVERYTHING, 'editor', 'k8s') });
+  const { stdout } = await cloud.converge();
+  expect(stdout).toContain('A new grant');
+  cloud.fake.change((state) => Object.assign(state.knobs, { services: {} }));
+  const [, words = ''] = /infra (recover [^"]*--abandon [^" ]+)/.exec(stdout) ?? [];
+  expectExit(await cloud.run(words.split(' ')), 0);
+  await cloud.applied();
 });
