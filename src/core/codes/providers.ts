@@ -191,6 +191,10 @@ export const PROVIDERS = {
     'A template in a file is not filled',
     "infra evaluates no `{{ }}` in a Yandex machine's user data or Compose file, so the machine gets the template's text.",
   ),
+  COMPOSE_IGNORED: warn(
+    'The machine ignores its Compose file',
+    'On Yandex Cloud, only the family `container-optimized-image`, or an image made from it, runs a Compose file.',
+  ),
   SSH_LOGIN: warn(
     'The SSH login may not work as declared',
     "Yandex Cloud's public images give `ssh_public_key` to their default user, and ignore `ssh_username`. If your cloud-init file has a `users` list, the default user is not created unless that list has the entry `default`. Users and keys stay on a boot disk, also under a new machine. Turning OS Login off locks you out of a machine without a key.",

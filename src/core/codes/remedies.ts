@@ -184,6 +184,7 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   DESTRUCTION_SCHEDULED: 'If you still need the version, restore it before that time, and then enable it.',
   VALUE_REMAINS: 'Change or revoke the password or token itself, so that the remaining copies are useless. To avoid such copies, give each entry a Lockbox secret of its own.',
   TEMPLATE_NOT_FILLED: 'Put the template into `file_variables`, and name that variable in the file.',
+  COMPOSE_IGNORED: 'Give the boot disk that family. Or remove the Compose file, and start the containers from the user data.',
   SSH_LOGIN: 'Declare the keys in `ssh_public_keys` in place of `ssh_public_key`. To add or revoke a key later, edit `authorized_keys` inside the machine.',
 
   // Google

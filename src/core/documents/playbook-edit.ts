@@ -22,6 +22,8 @@ export interface EditedValue {
   readonly dangers: readonly DescribedDanger[];
   /** No step declares the field, so no apply reverts it. Not part of the JSON. */
   readonly isUndeclared?: boolean;
+  /** The value describes a file, as its digest does. Not part of the JSON. */
+  readonly isOfFile?: boolean;
 }
 
 /** A run of whole lines of a file, before and after the edit. `line` is the number of the first line. */

@@ -44,6 +44,10 @@ export interface ActionSpec extends ResultSources {
   readonly fileInputs?: readonly FileInput[] | undefined;
   /** The desired field with the checksum of those files. It has a placeholder if they were not read. */
   readonly fileField?: string | undefined;
+  /** The inputs that pin a file's content, such as its digest. They change only with the file, so no edit writes them. */
+  readonly filePins?: readonly string[];
+  /** By input that refuses a secret: where the secret belongs. */
+  readonly secretHints?: ReadonlyMap<string, string>;
   /** The `MODIFIER_KEYS`, such as `revision`, that this action accepts. */
   readonly modifiers?: readonly string[] | undefined;
   /** The inputs that may list several values, which `expandInput` splits into one step each. */
@@ -605,7 +609,7 @@ export interface Words {
    * The words after the noun, in which `{field}` stands for a desired value: `of {role}`. Default: the id and the name.
    */
   readonly subject?: string;
-  /** The same for a delete, which has those fields only in the log. It stands if no read has given an id. */
+  /** The same for a delete, which has those fields from the log or a read. It stands if a read gives no name. */
   readonly loggedSubject?: string;
   /**
    * Internal fields that no input sets, with the values that they have when no run was interrupted. A plan hides such a

@@ -29,6 +29,8 @@ export interface StepDifference extends InputDiff {
   readonly step: Step;
   /** The declared value was never applied, so it must stay. */
   readonly isPending: boolean;
+  /** The value describes a file. An edit of the value alone would contradict that file. */
+  readonly isOfFile?: boolean;
 }
 
 interface Verdict {
@@ -170,9 +172,10 @@ function attemptFor(difference: StepDifference, input: JsonObject, editable: Rea
   return { source: named ? named.place : placeOfValue(step, nearestKeys(input, difference.path)), proposal, traces };
 }
 
-function obstacleOfValue({ desired, actual, isPending }: StepDifference): EditObstacle | null {
+function obstacleOfValue({ desired, actual, isPending, isOfFile }: StepDifference): EditObstacle | null {
   if (holdsSecret(desired) || holdsSecret(actual)) return 'secret';
   if (isPending) return 'pending';
+  if (isOfFile) return 'not_written';
   // A live text with braces would be read as a template.
   return JSON.stringify(actual).includes('{{') ? 'template' : null;
 }

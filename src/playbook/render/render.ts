@@ -181,9 +181,11 @@ export class Renderer implements Scope {
     return tracer.#render(node, true) ?? null;
   }
 
-  refuseSecret(node: TreeNode, what: string, value: Rendered): undefined {
+  refuseSecret(node: TreeNode, what: string, value: Rendered, wayOn?: string): undefined {
     const detail = `${what} can't use the secret from ${sourcesIn(value).join(', ')}: it would be shown and recorded.`;
-    this.findings.add('SECRET_MISPLACED', detail, node, { hint: wayToPublic(sourcesIn(value)) });
+    const toPublic = wayToPublic(sourcesIn(value));
+    const hint = wayOn === undefined ? toPublic : `${wayOn} Otherwise ${toPublic}.`;
+    this.findings.add('SECRET_MISPLACED', detail, node, { hint });
     return undefined;
   }
 

@@ -58,7 +58,12 @@ export class SecretInput {
     const place = `"${placeText(this.#input, keys)}"`;
     const { inputs = [], mayBeSecret = [] } = action.secrets ?? {};
     if (!action.traits?.findsSecretsByPlace && ![...inputs, ...mayBeSecret].includes(keys.join('.')))
-      renderer.refuseSecret(nodeAt(node, keys), `${place} of ${action.name}`, secret);
+      renderer.refuseSecret(
+        nodeAt(node, keys),
+        `${place} of ${action.name}`,
+        secret,
+        action.secretHints?.get(String(keys[0])),
+      );
     else if (secret.refs.length === 0 && secret.reveal() === '' && this.#of.environment.needsSecrets)
       renderer.findings.invalid(
         `${place} is a secret, and it is empty.`,

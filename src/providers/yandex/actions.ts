@@ -131,6 +131,8 @@ function writeTraits(
   const refuseLiteral = results.hasPayload ? [] : secrets;
   return {
     ...(isListedByDefault && modifiers.length === 0 ? {} : { modifiers }),
+    filePins: fields.filter(({ pinsFile }) => pinsFile).map(fieldKey),
+    secretHints: new Map(fields.flatMap((one) => (one.secretHint ? [[one.input.key, one.secretHint]] : []))),
     desiredKeys: Object.fromEntries(fields.map((field) => [field.input.key, desiredKeyOf(field)])),
     ...(requests.isSlow ? { waitsLong: true } : {}),
     ...(secrets.length === 0

@@ -66,6 +66,10 @@ export interface Field {
   readonly secretPaths?: readonly string[];
   /** People put secrets there by hand, so live values are shown only if the step declares them. */
   readonly mayHoldSecrets?: true;
+  /** Where a secret belongs, for the error that refuses one here. */
+  readonly secretHint?: string;
+  /** It is a file's digest, or must change together with one. */
+  readonly pinsFile?: true;
   /** Its strings may have the signs of `yc`'s syntax, and its commands depend on whether they do. */
   readonly takesAnyText?: true;
   /** Each update sends it again, as each deployment does with its own fields. */

@@ -114,7 +114,8 @@ export async function editPlaybook(run: PlaybookRun, shown: Plan | ApplyReport):
   const isConfirmed = flags.confirm !== null;
   if (isConfirmed) await writeFiles(files);
   else for (const file of files) await checkWritable(file.fullPath, file.path);
-  const ofSteps = values.map(({ step, path, source, desired, actual, obstacle, sharedWith, lacksOwnFile, dangers }) => {
+  const ofSteps = values.map((value) => {
+    const { step, path, source, desired, actual, obstacle, sharedWith, lacksOwnFile, isOfFile, dangers } = value;
     const [declared, accepted] = obstacle === 'secret' ? [null, null] : [desired, actual];
     return {
       address: step.address,
@@ -125,6 +126,7 @@ export async function editPlaybook(run: PlaybookRun, shown: Plan | ApplyReport):
       leftAlone: obstacle,
       sharedWith,
       lacksOwnFile,
+      isOfFile,
       dangers,
     };
   });
@@ -163,19 +165,20 @@ async function adoptedSteps(
 function valuesToWrite(step: Step, adopted: PlanStep, catalogue: ProviderCatalogue) {
   const { action, desired: declared, diff } = adopted;
   const live = Object.fromEntries(Object.entries(diff).map(([field, { actual }]) => [field, actual]));
-  const type = catalogue.findAction(action, null)?.resourceType ?? '';
+  const { resourceType: type = '', filePins = [], fileField } = catalogue.findAction(action, null) ?? {};
   const dangersWith = (fields: JsonObject) =>
     dangersOfPastChange(catalogue, type, [declared ?? {}, { ...declared, ...fields }]);
   return Object.entries(diff).flatMap(([field, sides]) => {
     const all = withWholeBlocks(differencesOf({ diff: { [field]: sides }, leaves: adopted.leaves }), declared);
     const differences = all.filter(({ path }) => !isModifier(path) && !isMark(path, step, catalogue));
+    const isOfFile = filePins.includes(field) || (field === fileField && step.file !== undefined);
     const caused = causedBy(field, live, dangersWith);
     // A danger may name another field than its cause: a port that is added to an open rule is one of `sourceRanges`.
     const namesNone = (danger: DescribedDanger) => !differences.some(({ path }) => overlap(danger.path, path));
     return differences.map(({ path, desired, actual, unsetPath }) => {
       const dangers = caused.filter((danger) => overlap(danger.path, path) || namesNone(danger));
       const spelled = (value: Json) => catalogue.shortForm?.spelledFor(step, path, value)?.written ?? value;
-      return { step, path, desired: spelled(desired), actual: spelled(actual), unsetPath, dangers };
+      return { step, path, desired: spelled(desired), actual: spelled(actual), unsetPath, isOfFile, dangers };
     });
   });
 }

@@ -82,7 +82,13 @@ export function runtimeFields(account: KindDefinition, network: KindDefinition):
     { input: numberField('concurrency', { min: 1, max: 16 }), change: 'deploy' },
     reference('service_account', account, 'deploy'),
     reference('network', network, 'deploy'),
-    { input: mapField('environment', readEnvironment), change: 'deploy', mayHoldSecrets: true, takesAnyText: true },
+    {
+      input: mapField('environment', readEnvironment),
+      change: 'deploy',
+      mayHoldSecrets: true,
+      secretHint: STORE_IT,
+      takesAnyText: true,
+    },
     { input: setField(SECRET, { min: 0, max: 100 }), change: 'deploy', asDeclared: withDeclaredVersions },
     { ...LOG_OPTIONS, change: 'deploy' },
   ];
@@ -105,7 +111,7 @@ export function wordsField(key: string): Field {
     const detail = `An entry of "${key}" looks like a secret, and would become an argument of yc.`;
     return at < 0 ? accepted(words) : rejected([...path, String(at)], detail, 'SECRET_MISPLACED', STORE_IT);
   });
-  return { input, change: 'deploy', mayHoldSecrets: true, takesAnyText: true };
+  return { input, change: 'deploy', mayHoldSecrets: true, secretHint: STORE_IT, takesAnyText: true };
 }
 
 /** Variables become arguments of `yc`, so none may be a secret. */

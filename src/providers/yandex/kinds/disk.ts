@@ -3,13 +3,13 @@ import { isUnknown, type JsonObject, textAt, type ValueObject } from '../../../c
 import { booleanField, choiceField, numberField, problem, textField } from '../../kit/inputs.ts';
 import { added, DESCRIPTION, defineKind, ZONE } from '../define-kind.ts';
 import { idRule, slugRule } from '../inputs/formats.ts';
+import { PUBLIC_IMAGES } from '../inputs/images.ts';
 import { computeName } from '../inputs/names.ts';
 import { checkDiskStep, STEPPED_TYPES } from '../inputs/platforms.ts';
 import { settingAt } from '../inputs/watched-settings.ts';
 import type { Words } from '../kind-types.ts';
 import { base, GIB, id, int, listOf, statusOf, word } from '../yc/response-schemas.ts';
 
-const PUBLIC_IMAGES = 'standard-images';
 const ATTACHED = { detail: 'It is attached to a machine: delete the machine first.', isUse: true };
 const TYPES = ['network-ssd', 'network-hdd', ...STEPPED_TYPES];
 const STATUSES = ['CREATING', 'READY', 'ERROR', 'DELETING'];

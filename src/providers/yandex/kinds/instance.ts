@@ -13,11 +13,13 @@ import {
 import { runsAs } from '../../kit/access-widening.ts';
 import { type DangerRule, externalAddress, opensWith, restricts } from '../../kit/dangers.ts';
 import { asStatic, booleanField, choiceField, listField, numberField, problem, textField } from '../../kit/inputs.ts';
+import { stepDiagnostic } from '../../kit/linking.ts';
 import { PLACEHOLDERS } from '../../kit/placeholders.ts';
 import { added, DESCRIPTION, defineKind, dependency, idList, liveReferences, reference, ZONE } from '../define-kind.ts';
 import type { PlannedUpdate, Update } from '../inputs/change-modes.ts';
 import { itemNaming, objectsAt, setField, sorted, switchField, without } from '../inputs/fields.ts';
 import { bareSshKey, digestRule, ipv4Rule, matches, pathRule, sshKeyRule, usernameRule } from '../inputs/formats.ts';
+import { publicFamilyOf } from '../inputs/images.ts';
 import {
   COMPOSE_FLAG,
   COMPOSE_ITEM,
@@ -31,9 +33,9 @@ import {
 } from '../inputs/machine-settings.ts';
 import { computeName } from '../inputs/names.ts';
 import { checkDiskCount, checkMachineSize, MACHINE_PLATFORM_IDS, MACHINE_SUMMARY } from '../inputs/platforms.ts';
-import type { CreateExtras, Words } from '../kind-types.ts';
+import type { CreateExtras, LinkedStep, Words } from '../kind-types.ts';
 import { AUTO_DELETED } from '../live-resource.ts';
-import { COMPOSE_OFFSETS, VARIABLES, variablesField } from '../machine/file-variables.ts';
+import { COMPOSE_OFFSETS, PASS_SECRET_ID, VARIABLES, variablesField } from '../machine/file-variables.ts';
 import { keptLogins, lastLoginLost } from '../machine/logins.ts';
 import { pairsArgument, properties, repeated } from '../yc/flag-values.ts';
 import { base, bool, GIB, id, int, ipv4, listOf, statusOf, word } from '../yc/response-schemas.ts';
@@ -168,7 +170,11 @@ export const instance = defineKind({
     { input: textField('ssh_public_key', SSH_KEY), change: 'create only' },
     { input: listField(textField('ssh_public_keys', SSH_KEY), { min: 1, max: 50 }), change: 'create only' },
     { input: textField('user_data_file', { isStatic: true, rule: pathRule }), change: null },
-    { input: textField('user_data_sha256', { isStatic: true, rule: digestRule }), change: 'create only' },
+    {
+      input: textField('user_data_sha256', { isStatic: true, rule: digestRule }),
+      change: 'create only',
+      pinsFile: true,
+    },
     added(DESCRIPTION),
     added(reference('service_account', serviceAccount, 'in place', { flag: '--service-account-id' })),
     added({ ...switchField('preemptible', '--preemptible'), change: 'restart' }),
@@ -194,8 +200,12 @@ export const instance = defineKind({
       updateFlag: (_, _changed, { desired, otherSettings }) => optionUpdateFlags(desired, otherSettings),
     }),
     { input: textField('docker_compose_file', { isStatic: true, rule: pathRule }), change: null },
-    added({ input: textField('docker_compose_sha256', { isStatic: true, rule: digestRule }), change: 'in place' }),
-    added({ input: asStatic(variablesField), change: 'in files' }),
+    added({
+      input: textField('docker_compose_sha256', { isStatic: true, rule: digestRule }),
+      change: 'in place',
+      pinsFile: true,
+    }),
+    added({ input: asStatic(variablesField), change: 'in files', secretHint: PASS_SECRET_ID }),
     { input: asStatic(booleanField('allow_restart')), change: null },
   ],
   peers: { list: 'secondary_disks', input: 'disk_dependency', field: 'disk_id', kind: disk },
@@ -226,7 +236,11 @@ export const instance = defineKind({
     stable: { ipv4_address: [] },
     examples: ({ ip, values }) => ({ public_addresses: values['nat'] === false ? [] : [ip] }),
   },
-  links: { isInOneNetwork: true, claims: (desired) => diskIdsOf(desired).map((diskId) => `the disk ${diskId}`) },
+  links: {
+    check: (machines) => machines.flatMap(ignoredCompose),
+    isInOneNetwork: true,
+    claims: (desired) => diskIdsOf(desired).map((diskId) => `the disk ${diskId}`),
+  },
   uses: {
     noUse: { 'application.cloudbackup.backup_id': 'history' },
     further: ['kms_key', 'dns_zone', 'lockbox_secret', 'lockbox_version'],
@@ -441,4 +455,17 @@ function importNotes({ boot_disk, network_interfaces }: z.infer<typeof row>): re
     ...(boot_disk?.auto_delete === true ? ['Its boot disk is deleted together with it (auto_delete).'] : []),
     ...(interfaces < 2 ? [] : [`It has ${interfaces} network interfaces; this step declares the first one.`]),
   ];
+}
+
+const COMPOSE_FAMILY = 'container-optimized-image';
+
+/** An image of one's own may be made from that family, so only the other public ones are known to ignore the file. */
+function ignoredCompose({ step, values, needs }: LinkedStep): readonly Diagnostic[] {
+  const boot = needs.get('boot_disk_id');
+  if (boot === undefined || !('docker_compose_file' in values)) return [];
+  const family = publicFamilyOf(boot.values);
+  if (family === '' || family.startsWith(COMPOSE_FAMILY)) return [];
+  const detail = `The boot disk has the image family ${family}, which does not run a Compose file.`;
+  const hint = `Set image_family: ${COMPOSE_FAMILY} in the step ${boot.step.address}. If that disk exists, this needs a new one, without its data.`;
+  return [stepDiagnostic(step, problem(['docker_compose_file'], detail, 'COMPOSE_IGNORED', hint))];
 }

@@ -67,6 +67,7 @@ const SPEC: Field = {
   input: { ...mapField('spec', readSpec), required: true },
   change: 'in place',
   mayHoldSecrets: true,
+  secretHint: NO_SECRETS,
   isSentAsFile: true,
   flag: () => ['--spec', PLACEHOLDERS.inputFile('spec')],
 };
@@ -75,6 +76,7 @@ const VARIABLES: Field = {
   input: mapField('variables', readVariables),
   change: 'in place',
   mayHoldSecrets: true,
+  secretHint: NO_SECRETS,
   isResent: true,
   flag: (_, values) => variableFlags(values),
   refusal: (desired) =>

@@ -15,6 +15,8 @@ import {
 } from '../../../core/values/value.ts';
 import { type InputPath, mapField, problem, scalar } from '../../kit/inputs.ts';
 
+export const PASS_SECRET_ID = "Pass a Lockbox secret's id as SECRET_ID, and let the machine read it.";
+
 export const VARIABLES = 'file_variables';
 
 /**
@@ -52,7 +54,7 @@ function variableProblem(name: string, value: Value, path: InputPath) {
       path,
       detail,
       'SECRET_MISPLACED',
-      "Pass a Lockbox secret's id as SECRET_ID, and let the machine read it. If it is no secret, rename the variable, or write the value into the file.",
+      `${PASS_SECRET_ID} If it is no secret, rename the variable, or write the value into the file.`,
     );
   }
   if (!/["'`$\p{Cc}\p{Cs}\p{Zl}\p{Zp}]/u.test(text)) return null;

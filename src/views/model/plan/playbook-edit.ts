@@ -71,6 +71,8 @@ function valueEntry(value: EditedValue): Entry {
 function whyLeftAlone(value: EditedValue, obstacle: EditObstacle): string {
   if (value.isUndeclared)
     return 'Once it is adopted, neither the playbook nor drift shows it. Declare it by hand to keep it in view.';
+  if (value.isOfFile && obstacle === 'not_written')
+    return "It describes a file, which infra does not edit. Copy the live change into the file, then update the step's digest if it has one.";
   return value.sharedWith.length > 0 ? sharedWords(value) : WHY_LEFT_ALONE[obstacle];
 }
 

@@ -208,3 +208,39 @@ test("a step's template in a file gets a warning, and other braces get none", as
     { code: 'TEMPLATE_NOT_FILLED', detail: expect.stringContaining('compose.yml') },
   ]);
 });
+
+test('adopt --write leaves the digest of a hotfixed Compose file, and its advice keeps the hotfix', async () => {
+  const cloud = await running();
+  cloud.fake.change(({ resources }) => {
+    for (const { metadata } of Object.values(resources.instance)) metadata['docker-compose'] += '# hotfix\n';
+  });
+  const [before, adopt] = [cloud.readText('playbook.yaml'), ['adopt', 'playbook.yaml', '--write'] as const];
+  const { stdout } = await cloud.run([...adopt, '--confirm', (await cloud.json(...adopt)).digest]);
+  expect(cloud.readText('playbook.yaml')).toBe(before);
+  expect(stdout).toContain('Copy the live change into the file');
+  withFiles(cloud, {}, { compose: `${COMPOSE}# hotfix\n` });
+  cloud.resetRequests();
+  await cloud.applied();
+  expect(cloud.writes).toEqual([]);
+});
+
+test.each([
+  [{ image_family: 'ubuntu-2404-lts' }, true],
+  [{ image_family: 'debian-12', image_folder_id: 'standard-images' }, true],
+  [{ image_family: 'container-optimized-image' }, false],
+  [{ image_family: 'container-optimized-image-gpu' }, false],
+  [{ image_family: 'ours', image_folder_id: 'b1gexamplefolder0002' }, false],
+  [{ snapshot_id: 'fd8examplesnapshot01' }, false],
+])('a Compose file on a boot disk with %j gets a warning: %s', async (source, warns) => {
+  const cloud = await openYcCloudInside();
+  const text = 'services: {}\n';
+  cloud.writeText('compose.yml', text, 0o644);
+  const isWarned = async (input: object) => {
+    declareWorkflow(cloud, machine(input, { image_id: undefined, ...source }));
+    const { stdout, stderr, code } = await cloud.run(['validate', 'playbook.yaml']);
+    expect(code, stderr).toBe(0);
+    return (stdout + stderr).includes('warning[COMPOSE_IGNORED]');
+  };
+  expect(await isWarned({ docker_compose_file: 'compose.yml', docker_compose_sha256: sha256Hex(text) })).toBe(warns);
+  expect(await isWarned({})).toBe(false);
+});

@@ -196,3 +196,14 @@ it('deletes only the generation that it has read, also in a resent request', asy
   expect(String(await download(cloud))).toBe('7');
   expectExit(ended, 0);
 });
+
+it.each([{ file: 'site.bin' }, { content: 'text' }])('adopt --write writes no checksum into %j', async (input) => {
+  const cloud = await openProject();
+  writeFileSync(join(cloud.folder, 'site.bin'), BYTES);
+  await applySteps(cloud, [object(input), bucket]);
+  await overwrite(cloud);
+  const { stdout } = await cloud.run(['adopt', 'playbook.yaml', '--write']);
+  expect(stdout).toContain('Left alone');
+  expect(stdout).not.toContain('To edit');
+  expect(stdout.includes('Copy the live change into the file')).toBe('file' in input);
+});
