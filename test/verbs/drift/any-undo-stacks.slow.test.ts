@@ -2,7 +2,7 @@ import { test } from 'vitest';
 import { expectEachUndo, FIXTURES } from './support/any-undo.ts';
 
 test.each(FIXTURES.stacks)(
-  'in %s, the undo of a change ends it or says why not, and writes only listed resources',
+  'in $name ($part of $parts), the undo of a change ends it or says why not, and writes only listed resources',
   { timeout: 1_800_000 },
   expectEachUndo,
 );

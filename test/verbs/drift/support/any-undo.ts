@@ -17,11 +17,21 @@ const ALL = readdirSync(join(ROOT, 'fixtures/playbooks')).filter((name) => !LEFT
 const WITH_STACKS = ['landing-zone', 'two-stages'];
 const ON_YANDEX = ALL.filter((name) => name.startsWith('yandex-'));
 
+/** These have about a thousand kinds of change, which on a busy machine outlast one test's time limit. */
+const LARGE = ['web-service', 'two-stages'];
+
+type Share = { readonly name: string; readonly part: number; readonly parts: number };
+
+function sharesOf(name: string): readonly Share[] {
+  const parts = LARGE.includes(name) ? 4 : 1;
+  return Array.from({ length: parts }, (_, at) => ({ name, part: at + 1, parts }));
+}
+
 /** Each group takes minutes, and has a test file of its own so that they run at once. */
 export const FIXTURES = {
-  google: ALL.filter((name) => ![...WITH_STACKS, ...ON_YANDEX].includes(name)),
-  stacks: WITH_STACKS,
-  yandex: ON_YANDEX,
+  google: ALL.filter((name) => ![...WITH_STACKS, ...ON_YANDEX].includes(name)).flatMap(sharesOf),
+  stacks: WITH_STACKS.flatMap(sharesOf),
+  yandex: ON_YANDEX.flatMap(sharesOf),
 };
 
 const NO_CHANGES = [
@@ -46,7 +56,7 @@ type Step = {
 type Outcome = { readonly steps?: readonly Step[]; readonly diagnostics: readonly Problem[] };
 
 /** Makes each kind of change by hand in a fixture's cloud, and runs the undo that `drift` prints. */
-export async function expectEachUndo(name: string): Promise<void> {
+export async function expectEachUndo({ name, part, parts }: Share): Promise<void> {
   const fixture = await (name.startsWith('yandex-') ? openYandexFixture : openGoogleFixture)(name);
   const { cloud } = fixture;
   await cloud.confirm(`apply ${selectionOf(name)}`);
@@ -67,7 +77,7 @@ export async function expectEachUndo(name: string): Promise<void> {
   const kinds = new Map(changes.filter((one) => one !== hidden).map((one) => [one.kind, one]));
   for (const kind of NO_CHANGES) kinds.delete(kind);
   const results: Record<string, string> = {};
-  for (const change of kinds.values()) {
+  for (const change of [...kinds.values()].filter((_, at) => at % parts === part - 1)) {
     rewindLog();
     fixture.setState(structuredClone(edited(state, change.edit)));
     results[change.kind] = await undo(cloud, selectionOf(name), change);

@@ -43,6 +43,13 @@ export const UNDRAWN: readonly Kind[] = [
     }),
     { needs: ['bucket', 'topic'] },
   ),
+  named(
+    'partition',
+    'spanner.instances.instancePartitions',
+    (names) => `${PROJECT}/instances/${names.of('spanner')}`,
+    ({ name }) => ({ config: `${PROJECT}/instanceConfigs/regional-${REGION}`, displayName: name, nodeCount: 1 }),
+    { needs: ['spanner'] },
+  ),
   named('tasks', 'cloudtasks.queues', LOCATION, nothing, {}),
   named(
     'attachment',
