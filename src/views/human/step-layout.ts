@@ -60,11 +60,13 @@ function sequelLines({ sequel }: StepEntry, indent: string, options: HumanOption
   return sequel === undefined ? [] : sentenceLines(sequel, indent, options);
 }
 
+const endsInsideName = (text: string) => text.split('"').length % 2 === 0;
+
 /** The verb and the kind stay beside the address, and a name goes to the next line. */
 function foldedHead(head: string, words: string, width: number): readonly string[] {
   const [first = '', ...rest] = wrap(words, width - visibleWidth(head) - 1);
-  const cutsName = first.split('"').length % 2 === 0;
-  if (cutsName || visibleWidth(`${head} ${first}`) > width) return [head, ...hanging(words, '    ', width)];
+  if (endsInsideName(first) || visibleWidth(`${head} ${first}`) > width)
+    return [head, ...hanging(words, '    ', width)];
   return [`${head} ${first}`, ...hanging(rest.join(' '), '    ', width)];
 }
 
@@ -73,7 +75,10 @@ function withPlace(head: readonly string[], items: readonly StepEntry[], options
   const placed = items.find(({ showsPosition, step }) => showsPosition || step.diagnostics.length > 0);
   if (placed === undefined) return head;
   const place = paint(options, 'dim', `(${position(placed.step.source)})`);
-  const at = head.findLastIndex((line) => visibleWidth(`${line} ${place}`) <= options.width);
+  const at = head.findLastIndex(
+    (line, index) =>
+      visibleWidth(`${line} ${place}`) <= options.width && !endsInsideName(head.slice(0, index + 1).join(' ')),
+  );
   if (at >= 0) return head.with(at, `${head[at]} ${place}`);
   // A removed step has only its file, which is not worth a line.
   return inOwnFile(placed.step.source).isWholeFile && !options.verbose ? head : [...head, `    ${place}`];
