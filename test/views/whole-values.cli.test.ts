@@ -96,6 +96,8 @@ function expectAll(text: string, values: readonly string[]): void {
 
 test.each(Array.from({ length: casesOf(10) }, (_, at) => at + 1))(
   'no format changes a value (seed %i)',
+  // In a fresh clone, the first case also transforms the source of each format.
+  { timeout: 240_000 },
   async (seed) => {
     const cloud = await openCloudInside();
     cloud.declare(BASE);

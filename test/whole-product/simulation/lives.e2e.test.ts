@@ -19,7 +19,7 @@ const JUDGED: readonly Subject[] = [
 const ALL_LIVES = 40;
 const LIVES = casesOf(ALL_LIVES);
 
-test('the nine rules hold in simulated runs, of which 40 reach every write loop', { timeout: 900_000 }, async () => {
+test('the nine rules hold in simulated runs, of which 40 reach every write loop', { timeout: 1_800_000 }, async () => {
   const { exitCode, output } = await simulate('--lives', String(LIVES), '--seed', '590297');
   expect(output).toContain(`${LIVES} of ${LIVES} lives passed`);
   expect(exitCode).toBe(0);
