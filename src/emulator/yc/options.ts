@@ -111,6 +111,12 @@ export interface ServiceKnobs {
   readonly ignoresFalse?: boolean;
   /** `update --labels`, `--snapshot-labels` and `--tags` add to the map. */
   readonly mergesLabels?: boolean;
+  /** `--acl private` keeps a bucket's grants to accounts. */
+  readonly privateKeepsGrants?: boolean;
+  /** A bucket's grants come back in another order than they were sent. */
+  readonly reordersGrants?: boolean;
+  /** An IAM binding of `viewer`, `editor` or `admin` on a bucket shows in its ACL, and ends when that is replaced. */
+  readonly bindingsAsGrants?: boolean;
   /** `--registry-kind` and `--registry-type` take upper case only. */
   readonly upperCaseRegistry?: boolean;
   /** A password's final line break is dropped. */

@@ -84,7 +84,7 @@ function runCommand({ host, line, faults }: Omit<Invocation, 'stateFile'>, state
     words: command.words,
     isChange: command.isChange === true,
     isFull: flags.has('full'),
-    setsVersioning: flags.has('versioning'),
+    administersBucket: flags.has('versioning') || (flags.has('grants') && command.words.startsWith('storage ')),
   };
   const world = new World(state, callerOf(state, host.env['YC_IAM_TOKEN'], request));
 

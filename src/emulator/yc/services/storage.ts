@@ -1,4 +1,5 @@
 // Object Storage and Cloud Registry.
+
 import { isList, isObject, type Json, type JsonObject, objectsAt, ownEntry } from '../../json.ts';
 import { denied, FakeFailure, invalidField, notFound, precondition, RpcFailure } from '../cli/failures.ts';
 import { type FlagTypes, parseProperties } from '../cli/flags.ts';
@@ -6,6 +7,7 @@ import { message } from '../cli/output.ts';
 import { type Call, type Command, folderOf, type Outcome } from '../resources/command.ts';
 import { partOf, storedOf } from '../world/services.ts';
 import type { Stored } from '../world/state.ts';
+import { ACL_FLAGS, aclAsRead, applyAcl, requestedGrants } from './bucket-acl.ts';
 import { applySettings, limited, type Service, type Setting, serviceCommands } from './define.ts';
 import { checkLongName, choice, each, existing } from './flag-values.ts';
 import { KEY } from './kms-lockbox-certificates.ts';
@@ -28,7 +30,6 @@ const SETTINGS: Readonly<Record<string, Setting>> = {
   },
   encryption: { type: 'string', path: 'encryption', value: encryption, only: 'update' },
   'remove-encryption': { type: 'bool', path: 'encryption', value: () => undefined, only: 'update' },
-  acl: { type: 'string', path: 'acl', value: aclOf },
   cors: { type: 'repeat', path: 'cors', value: (_, call) => corsRules(call), only: 'update' },
   'lifecycle-rules': jsonSetting('lifecycle_rules', (given) => asAnswered(given['lifecycle_rules'] ?? [])),
   'website-settings': jsonSetting('website_settings', (given) => ({ redirect_all_requests: {}, ...given })),
@@ -40,14 +41,6 @@ const SETTINGS: Readonly<Record<string, Setting>> = {
     ]),
   ),
 };
-
-function aclOf(name: string): JsonObject {
-  const [, group, writes] = /^(public|authenticated)-read(-write)?$/.exec(name) ?? [];
-  if (group === undefined && name !== 'private') throw invalidField('acl', `unknown value ${name}`);
-  const grant_type = group === 'public' ? 'GRANT_TYPE_ALL_USERS' : 'GRANT_TYPE_ALL_AUTHENTICATED_USERS';
-  const permissions = group === undefined ? [] : ['PERMISSION_READ', ...(writes ? ['PERMISSION_WRITE'] : [])];
-  return message({ grants: permissions.map((permission) => ({ permission, grant_type })) });
-}
 
 function corsRules(call: Call): readonly JsonObject[] {
   const lists = ['allowed-origins', 'allowed-headers', 'expose-headers'];
@@ -120,12 +113,18 @@ function basicView({ row }: Stored) {
   return message(Object.fromEntries(Object.entries(row).filter(([key]) => !ONLY_IN_FULL.includes(key))));
 }
 
+function fullView(call: Call, bucket: Stored) {
+  return message({ ...bucket.row, acl: aclAsRead(call, bucket) });
+}
+
 function bucketChange(verb: 'create' | 'update'): Command {
   const settings = Object.entries(SETTINGS).filter(([, { only = verb }]) => only === verb);
   const flags: FlagTypes = Object.fromEntries(settings.map(([flag, { type }]) => [flag, type]));
   const apply = (call: Call) => {
+    const grants = requestedGrants(call);
     const bucket = verb === 'create' ? newBucket(call) : bucketOf(call);
     applySettings(call, bucket.row, settings);
+    if (grants !== undefined) applyAcl(call, bucket, grants);
     const tags = call.flags.map('tags');
     const kept = call.world.knobs.services?.mergesLabels
       ? objectsAt(bucket.row, 'tags').filter(({ key }) => !(String(key) in (tags ?? {})))
@@ -137,7 +136,7 @@ function bucketChange(verb: 'create' | 'update'): Command {
   const words = `${BUCKET} ${verb}`;
   return {
     words,
-    flags: { name: 'string', tags: 'map', ...flags, async: 'bool' },
+    flags: { name: 'string', tags: 'map', ...flags, ...ACL_FLAGS, async: 'bool' },
     isChange: true,
     run: (call) => answer(call, words, () => apply(call)),
   };
@@ -202,7 +201,7 @@ export const storageCommands: readonly Command[] = [
   {
     words: `${BUCKET} get`,
     flags: { name: 'string', full: 'bool' },
-    run: (call) => ({ output: call.flags.bool('full') ? message(bucketOf(call).row) : basicView(bucketOf(call)) }),
+    run: (call) => ({ output: call.flags.bool('full') ? fullView(call, bucketOf(call)) : basicView(bucketOf(call)) }),
   },
   {
     words: 'storage s3 rm',

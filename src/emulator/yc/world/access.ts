@@ -30,7 +30,7 @@ interface Request {
   readonly isChange: boolean;
   /** It has `--full`. */
   readonly isFull: boolean;
-  readonly setsVersioning?: boolean;
+  readonly administersBucket?: boolean;
 }
 
 /** `token` is YC_IAM_TOKEN, which overrides the profile. */
@@ -65,8 +65,8 @@ function sufficientRoles(request: Request): readonly string[] {
   return LEVELS.slice(LEVELS.indexOf(levelOf(request))).flatMap((level) => [level, `${service}.${level}`]);
 }
 
-function levelOf({ words, isChange, isFull, setsVersioning }: Request): string {
-  if (words.endsWith('-access-binding') || words === 'kms symmetric-key delete' || setsVersioning) return 'admin';
+function levelOf({ words, isChange, isFull, administersBucket }: Request): string {
+  if (words.endsWith('-access-binding') || words === 'kms symmetric-key delete' || administersBucket) return 'admin';
   if (isChange) return 'editor';
   return HIDDEN_FROM_AUDITORS.test(words) || (words === 'compute instance get' && isFull) ? 'viewer' : 'auditor';
 }

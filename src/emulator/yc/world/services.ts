@@ -11,7 +11,7 @@ export function partOf({ parts }: Stored, name: string): Row[] {
   return parts[name];
 }
 
-/** Refuses to delete a resource that another one names. */
+/** Refuses to delete a resource that another one names. An ACL's grant holds its account no more than a binding does. */
 export function checkUnused(state: FakeYcState, id: string): void {
   const mentions = (value: JsonObject | object) => JSON.stringify(value).includes(`"${id}"`);
   const isLive = ({ status }: Row) => status !== 'OBSOLETE';
@@ -20,7 +20,7 @@ export function checkUnused(state: FakeYcState, id: string): void {
     (other) =>
       other.id !== id &&
       other.madeFor !== id &&
-      mentions([other.row, other.parts['hosts'], other.parts['deployments']?.filter(isLive)]),
+      mentions([{ ...other.row, acl: null }, other.parts['hosts'], other.parts['deployments']?.filter(isLive)]),
   );
   const { subnet, instance } = state.resources;
   const older = [

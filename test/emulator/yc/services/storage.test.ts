@@ -29,3 +29,32 @@ test('versioning needs an update, and lifecycle rules come back with numbers as 
   const { versioning, lifecycle_rules } = await done('storage bucket get --name files --full');
   expect([versioning, lifecycle_rules]).toEqual(['VERSIONING_ENABLED', [{ expiration: { days: '7' } }]]);
 });
+
+const grant = (id: string, permission: string) =>
+  `--grants grant-type=grant-type-account,grantee-id=${id},permission=permission-${permission}`;
+const row = (id: string, permission: string) => ({
+  permission: `PERMISSION_${permission}`,
+  grant_type: 'GRANT_TYPE_ACCOUNT',
+  grantee_id: id,
+});
+const [UPDATE, GET] = ['storage bucket update --name files', 'storage bucket get --name files --full'];
+
+test('--grants replaces the whole ACL, and --acl private empties it', async () => {
+  const { done } = await openFake();
+  await done('storage bucket create --name files --acl public-read');
+  await done(`${UPDATE} ${grant('ajeann', 'read')} ${grant('ajeann', 'write')}`);
+  expect((await done(GET)).acl).toEqual({ grants: [row('ajeann', 'READ'), row('ajeann', 'WRITE')] });
+  await done(`${UPDATE} --acl private`);
+  expect((await done(GET)).acl?.grants).toBeUndefined();
+});
+
+test.each([
+  ['without READ', `${grant('ajeann', 'write')} ${grant('ajebob', 'read')}`],
+  ['at most 100', Array.from({ length: 101 }, (_, at) => grant(`aje${at}`, 'read')).join(' ')],
+  ['unknown value', grant('ajeann', 'read-acp')],
+  ['conflicts', `--acl private ${grant('ajeann', 'read')}`],
+])('an ACL is refused: %s', async (why, flags) => {
+  const { done, refusal } = await openFake();
+  await done('storage bucket create --name files');
+  expect(await refusal(`${UPDATE} ${flags}`)).toContain(why);
+});
