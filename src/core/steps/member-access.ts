@@ -39,9 +39,12 @@ export function accessText({ role, member, resource }: Access): string {
   return `${role} for ${member} on ${resource}`;
 }
 
+export function accessKey(access: Access): string {
+  return access.urn ?? accessText(access);
+}
+
 /** The access in `some` that `others` lacks. */
 export function accessBeyond(some: readonly Access[], others: readonly Access[]): readonly Access[] {
-  const keyOf = (access: Access) => access.urn ?? accessText(access);
-  const keys = new Set(others.map(keyOf));
-  return some.filter((access) => !keys.has(keyOf(access)));
+  const keys = new Set(others.map(accessKey));
+  return some.filter((access) => !keys.has(accessKey(access)));
 }

@@ -1,7 +1,7 @@
 import { closureOf, type Edges, groupBy, reversed } from '../../core/graph.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import type { Identified } from '../../core/steps/action-spec.ts';
-import { objectOf, once } from '../../core/values/value.ts';
+import { objectOf, omit, once } from '../../core/values/value.ts';
 import type { Kind, Ownership, Placed, ResourceKey } from '../identity/resource-index.ts';
 
 /**
@@ -86,8 +86,9 @@ export class Containment {
   #containersAfterUpdate(placed: Placed): readonly string[] {
     const [before, update] = [this.#ownership.containersOf(placed), this.#updates.get(placed)];
     if (update === undefined) return before;
-    // A field that has left the step may keep its live value.
-    const lastDesired = { ...objectOf(placed.lastDesired), ...objectOf(update.lastDesired) };
+    // A field that has left the step may keep its live value. The entries of an access list are revoked.
+    const list = this.#ownership.catalogues.get(placed.provider)?.traitsOf(placed.resourceType).accessList?.field;
+    const lastDesired = { ...omit(objectOf(placed.lastDesired), [list ?? '']), ...objectOf(update.lastDesired) };
     const after = this.#ownership.containersOf({ ...placed, lastDesired });
     return before.filter((name) => after.includes(name));
   }

@@ -1,6 +1,6 @@
 // Finds the steps of a plan by which a member gains access, itself or through its groups.
 import { closureOf, groupBy } from '../../core/graph.ts';
-import { type Access, accessBeyond, typedMember } from '../../core/steps/member-access.ts';
+import { type Access, accessBeyond, accessKey, typedMember } from '../../core/steps/member-access.ts';
 import { isUnreadAddress } from '../../core/steps/needed-outputs.ts';
 import { isUnknown, objectOf, once, referencesIn, type Value, type ValueObject } from '../../core/values/value.ts';
 import { mayBecome } from '../../ownership/identity/grants-with-unknowns.ts';
@@ -87,11 +87,11 @@ export class Gains {
   readonly #resourcesOf = once((member: string) => new Set(this.#heldBy(member).map(({ resource }) => resource)));
 
   #declaredBy(run: StepRun): readonly Held[] {
-    const gained = new Set(gainedBy(run).map(({ urn }) => urn));
+    const gained = new Set(gainedBy(run).map(accessKey));
     const groups = this.#groupsJoinedBy(run);
     const late = isUnknown(memberOf(run)) && { mayBeFor: (lost: Access) => mayBeFor(run, lost) };
     return accessOf(run.item, run.desired).map((access) => {
-      return { ...access, ...late, stack: run.stack, groups, gain: gained.has(access.urn) ? run : undefined };
+      return { ...access, ...late, stack: run.stack, groups, gain: gained.has(accessKey(access)) ? run : undefined };
     });
   }
 

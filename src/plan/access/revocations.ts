@@ -14,7 +14,7 @@ import type { StepGraph } from '../graph/step-graph.ts';
 import { withSuccessors } from '../prepare/link-steps.ts';
 import { type Gain, isStep, type Mover, type StepRun } from '../step-run.ts';
 import { deferredGains, Gains } from './gained-access.ts';
-import { revokedBy } from './step-access.ts';
+import { accessListOf, revokedBy, revokedByReplacement } from './step-access.ts';
 import { stayingAccess, wayToRevoke } from './unsent-revocations.ts';
 
 /** Gives each revocation its successors. Returns the holds of those that have a held, blocked or deferred one. */
@@ -40,7 +40,25 @@ export async function awaitGains(context: Planning, graph: StepGraph): Promise<R
     if (stuck !== undefined)
       holds.set(run, { why: waitsFor(revokedBy(run), stuck), hint: wayToRevoke(context.prepared, run, stuck) });
   }
+  for (const run of runs) awaitBeforeReplacement(context, run, gains, graph);
   return holds;
+}
+
+/** A grant that is replaced by a narrower one waits for its member's new entries in lists, unless those need it. */
+function awaitBeforeReplacement({ prepared }: Planning, run: StepRun, gains: Gains, graph: StepGraph): void {
+  const [lost] = revokedByReplacement(run);
+  if (lost === undefined) return;
+  const later = graph.from([run]);
+  const lists = gains
+    .inPlaceOf(lost, run.stack)
+    .filter((gain) => isStep(gain) && accessListOf(gain.item) !== undefined && !later.has(gain.address));
+  if (lists.length === 0) return;
+  run.item = withSuccessors(run.item, stepAddresses(lists));
+  graph.add([run], [{ sort: 'order', to: stepAddresses(lists) }]);
+  const stuck = lists.find(isStuck);
+  if (stuck === undefined) return;
+  const detail = sentence`It will not be replaced: ${phraseSentence(waitsFor([lost], stuck))}.`;
+  run.note(blockedBy('still_needed', detail, { hint: wayToRevoke(prepared, run, stuck), severity: 'warning' }));
 }
 
 function stepAddresses(gains: readonly Gain[]): readonly string[] {

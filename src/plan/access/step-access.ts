@@ -2,7 +2,7 @@
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { claimsOn, stackName } from '../../core/log/fold.ts';
 import type { PresentObservation } from '../../core/steps/action-spec.ts';
-import { type Access, accessBeyond } from '../../core/steps/member-access.ts';
+import { type Access, accessBeyond, accessKey } from '../../core/steps/member-access.ts';
 import { displayObject, type Json, listOf, objectOf, type ValueObject } from '../../core/values/value.ts';
 import { type Ownership, soleAccessOf } from '../../ownership/identity/resource-index.ts';
 import type { LinkedStep } from '../../ownership/identity/step-resources.ts';
@@ -34,8 +34,8 @@ export function appliedAccess(ownership: Ownership, step: LinkedStep): readonly 
 
 /** The `entries` of the step's list that give any of this access. */
 export function entriesGiving(run: StepRun, entries: Json | undefined, access: readonly Access[]): readonly Json[] {
-  const urns = new Set(access.map(({ urn }) => urn));
-  return listOf(entries).filter((entry) => accessOfEntries(run, [entry]).some(({ urn }) => urns.has(urn)));
+  const keys = new Set(access.map(accessKey));
+  return listOf(entries).filter((entry) => accessOfEntries(run, [entry]).some((one) => keys.has(accessKey(one))));
 }
 
 /** Adds the last applied entries that give the `staying` access. The next fact has them, so a later plan revokes them. */
@@ -67,6 +67,12 @@ export function revokedBy(run: StepRun): readonly Access[] {
   if (!hasPendingWrite(run)) return [];
   if (run.kind === 'delete') return [soleAccessOf(run.ownership, resourceOfStep(run)) ?? []].flat();
   return run.live === null ? [] : droppedFromList(run, run.live);
+}
+
+/** The access that ends with the replacement of a grant whose step's name is its identity. */
+export function revokedByReplacement(run: StepRun): readonly Access[] {
+  if (run.deletion === null || !hasPendingWrite(run) || !run.ownership.hasTrait(run.item.spec, 'isGrant')) return [];
+  return accessBeyond(accessOf(run.item, objectOf(run.recorded)), accessOf(run.item, run.desired));
 }
 
 /** Whether the step's update does nothing but take members out of its resource's list. */

@@ -11,6 +11,7 @@ import { type LiveResources, liveFields, readLiveGuards } from '../../ownership/
 import type { Reason } from '../../ownership/protection/retention-reason.ts';
 import { enclosing } from '../../ownership/uses/containment.ts';
 import { useGraph } from '../../ownership/uses/use-graph.ts';
+import { accessListOf } from '../access/step-access.ts';
 import {
   advisesSuccessor,
   GIVE_KEYS,
@@ -104,6 +105,7 @@ async function whyRetained(context: PlanContext, run: StepRun, owned: Owned, liv
   const candidates = [{ owned, name: address, step: { protect, hasOwnRelease } }];
   const elsewhere = await declaredElsewhere(context);
   const undeclared = storesWithoutStep(context, owned).filter((store) => elsewhere?.(store) === undefined);
+  const lists = listsTakingBack(context, run);
   const { outcomes } = await planDeletions({
     way: 'replacement',
     ownership,
@@ -112,6 +114,8 @@ async function whyRetained(context: PlanContext, run: StepRun, owned: Owned, liv
     staying: {
       elsewhere,
       excluded: undeclared,
+      declared: lists,
+      updated: new Set(lists.map(({ urn }) => urn)),
       declaredAlong: await declaredAlong(context, { candidates, live }),
     },
     live,
@@ -123,6 +127,23 @@ async function whyRetained(context: PlanContext, run: StepRun, owned: Owned, liv
   const [store] = undeclared;
   const hasLostStore = reason.kind === 'contained' && store !== undefined;
   return [hasLostStore ? refusalForLostStore(context, store, reason) : refusalFor(context, run, owned, reason)];
+}
+
+/**
+ * The resources, as declared, whose access lists get the successor of `run` in this plan. Such a list has its members'
+ * ids, so only a result of the step gives it the new one.
+ */
+function listsTakingBack({ prepared }: PlanContext, run: StepRun): readonly Placed[] {
+  return [...prepared.steps.values()].flatMap((item) => {
+    const {
+      spec,
+      declaration: { urn, desired },
+    } = item;
+    if (urn === null || item.reconcile !== 'enforce' || item.held !== null) return [];
+    if (!run.ownership.isGroupOf(spec, run.item.spec)) return [];
+    const sources = referencesIn(desired[accessListOf(item) ?? ''] ?? null).map(({ address }) => address);
+    return sources.includes(run.address) ? { ...spec, urn, lastDesired: displayObject(desired) } : [];
+  });
 }
 
 /** The stack's data stores around `owned` that the run does not declare, such as a secret whose step has been renamed. */
@@ -152,6 +173,8 @@ function whyNeeded(
       ? !ownership.hasTrait(other, 'isGrant')
       : graph.usedBy(other, ['reference']).includes(key);
   const takesItBack = (other: Dependant) => {
+    if (ownership.hasTrait(other, 'accessList'))
+      return listsTakingBack(context, run).some(({ urn }) => urn === other.urn);
     const item = context.prepared.steps.get(other.step ?? '');
     const isEnforced = item?.declaration.urn === other.urn && item.reconcile === 'enforce' && item.held === null;
     return isEnforced && ownership.isGroupOf(other, owned);

@@ -2,7 +2,7 @@
 // derives the facts of each verdict.
 import { driftFrom, withCleared } from '../../core/changes/diff.ts';
 import type { Declaration, Observation } from '../../core/steps/action-spec.ts';
-import { displayObject, isJsonObject } from '../../core/values/value.ts';
+import { displayObject, isJsonObject, objectOf } from '../../core/values/value.ts';
 import type { OpenIntent } from '../../eventlog/event-log.ts';
 import { hasOtherMark } from '../../ownership/identity/resource-index.ts';
 import type { OperationState } from '../../providers/read-records.ts';
@@ -78,7 +78,9 @@ export function verdictOn(author: Author, open: OpenIntent, evidence: IntentEvid
     isOfKey: author.ownership.hasTrait(author.item.declaration.action, 'isKey'),
     search: finding,
     read: seen.kind,
-    showsEffect: isDelete ? isGone(seen) : isAsIntended(withDroppedLabels(author), open, seen),
+    showsEffect: isDelete
+      ? isGone(seen)
+      : !keepsDroppedList(author, open, seen) && isAsIntended(withDroppedLabels(author), open, seen),
     outlivesDelete: isDelete && isGone(seen) === false && !isSameResource(author, open, seen),
     isOthers: isMadeByOthers(open, seen),
     isLeftStopped: seen.kind === 'present' && seen.restart === 'interrupted',
@@ -111,6 +113,19 @@ export function isGone(seen: Observation): boolean | null {
   if (seen.kind === 'absent') return true;
   if (seen.kind !== 'present' || seen.state === 'DELETING') return null;
   return seen.softDeleted !== undefined;
+}
+
+/** An update that was to revoke the entries of a dropped access list has no value in its fact that would show them. */
+function keepsDroppedList(
+  { item: { declaration }, ownership }: Author,
+  { intent }: OpenIntent,
+  seen: Observation,
+): boolean {
+  const list = ownership.catalogueOf(intent.urn)?.traitsOf(declaration.action.resourceType).accessList?.field;
+  if (list === undefined || intent.operation !== 'update' || seen.kind !== 'present') return false;
+  return (
+    list in seen.change.diff && !(list in declaration.desired) && !(list in objectOf(intent.provider_fact.desired))
+  );
 }
 
 /** Whether the read shows the resource with the values that the intent's request sent. Null if the read can't tell. */
