@@ -13,7 +13,7 @@ export const yandexExports = (has) => `
   export { undeclaredOf } from '${COMPARE.find((path) => has(path))}';
   ${has(WATCHED) ? `export { watchedSettingsOf } from '${WATCHED}';` : ''}`;
 
-const NEVER_READ = ['create only', 'unreadable'];
+const NEVER_READ = ['create only', 'unreadable', 'in files'];
 const ID = 'b1gsample00000000000';
 const BASE = { id: ID, folder_id: ID, name: 'sample', description: 'sample', status: 'ACTIVE' };
 const DEPLOYMENT = {

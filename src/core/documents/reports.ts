@@ -272,6 +272,8 @@ export interface FoundGrants extends Sighted, WithSpentIgnores {
   }[];
   /** The number of owned resources whose grants were not searched. */
   readonly unsearched?: number;
+  /** The names of the buckets among them, which may have IAM bindings. */
+  readonly unsearchedBuckets?: readonly string[];
   /** The left-out grants of service agents, each with the number of the agent's own project. */
   readonly agents?: readonly { readonly urn: string; readonly member: string; readonly project: string }[];
   /** The numbers of the projects that the run knows. */
@@ -339,7 +341,8 @@ export function grantGaps(found: readonly FoundGrants[]): readonly Gap[] {
   const known = new Set(found.flatMap(({ knownProjects = [] }) => knownProjects));
   const agents = found.flatMap((one) => one.agents ?? []).filter(({ project }) => !known.has(project));
   const members = [...new Set(agents.map(({ member }) => member))].sort();
-  return [...gapsOf({ unsearched_grants }), ...namedGap('unknown_agents', members)];
+  const names = found.flatMap(({ unsearchedBuckets = [] }) => unsearchedBuckets);
+  return [...gapsOf({ unsearched_grants }).map((gap) => ({ ...gap, names })), ...namedGap('unknown_agents', members)];
 }
 
 export function driftGaps({ gaps = [], summary, diagnostics }: DriftReport): readonly Gap[] {

@@ -328,7 +328,7 @@ function checkInputKeys(entry: WorkflowEntry, { action, tool }: ChosenTool, rend
     const isIgnored = near === null && entry.context.executionId !== null;
     if (isIgnored) ignored.push(key);
     const detail = `The input of ${action.name} has no key "${key}"${isIgnored ? ': it has no effect' : ''}.`;
-    const hint = near ?? `keys: ${action.inputKeys.join(', ') || 'none'}`;
+    const hint = action.hintForKey?.(key) ?? near ?? `keys: ${action.inputKeys.join(', ') || 'none'}`;
     const fields = { hint, address: entry.address, inPlaybook: { unknownWord: { action: action.name, path: [key] } } };
     renderer.findings.add(isIgnored ? 'KEY_IGNORED' : 'UNKNOWN_KEY', detail, place, fields);
   }

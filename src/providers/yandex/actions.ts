@@ -82,6 +82,7 @@ function defineAction(
     resourceType,
     converge: { ensure: `ensure_${resourceType}`, delete: 'destroy', read: 'single' }[kind],
     inputKeys: inputKeysOf(input),
+    hintForKey: definition?.isGrant ? hintForBucket : undefined,
     fileInputs: verb === 'ensure' && definition?.input.archive !== undefined ? ['archive'] : undefined,
     fileField: definition?.input.archive?.digestKey,
     member: definition?.isAccount && verb !== 'list' && verb !== 'delete' ? ACCOUNT_AS_MEMBER : undefined,
@@ -90,6 +91,13 @@ function defineAction(
     ...(definition !== null && kind !== 'read' ? writeTraits(definition, input) : {}),
   };
   return { spec, verb, definition, input };
+}
+
+/** The nearest key would be `folder_dependency`, which opens every bucket of the folder. */
+function hintForBucket(key: string): string | null {
+  return key.includes('bucket')
+    ? "in the bucket's own step, write grants: [{ service_account_dependency: <step>, access: read }]"
+    : null;
 }
 
 /** Product names by service. The other services' nouns name their product already. */

@@ -1,4 +1,5 @@
 import { isSameRole } from '../../core/changes/dangers.ts';
+import type { FieldGrant } from '../../core/changes/field-dangers.ts';
 import type { UncoveredGrant } from '../../core/documents/reports.ts';
 import type {
   ChangeContext,
@@ -35,6 +36,7 @@ import { declaredParent, parentsOf } from './children/identity.ts';
 import { alternativesTo, peerIds, sendsUserData } from './define-kind.ts';
 import { emptyingWords } from './deletion/empty-before-delete.ts';
 import { accessOfGrant, grantsOf, scopeOf } from './grants.ts';
+import { hasAcl, rolesInAcl } from './inputs/bucket-acl.ts';
 import { isReservedLabel } from './inputs/labels.ts';
 import type { KindDefinition, Words } from './kind-types.ts';
 import { placeKeysUsedBy } from './link/drafts.ts';
@@ -42,6 +44,7 @@ import { complete, defer, validateResolved } from './link/inputs-from-results.ts
 import { link } from './link/link.ts';
 import { AUTO_DELETED, SPEC_LABEL } from './live-resource.ts';
 import { NONCE_LABEL, ownerOf, ownerOfUrn, ownerOptions, ownershipLabels } from './ownership-labels.ts';
+import { withPlannedGrants } from './read/bucket-grants.ts';
 import { specLabel, withSpec } from './read/spec.ts';
 import { resultShape } from './step-results.ts';
 import { uses } from './uses/use-graph-facts.ts';
@@ -86,10 +89,10 @@ export const yandexCatalogue: ProviderCatalogue = {
   traitsOf,
   checkNames,
   dangersOf: (resourceType, before, after) => fieldDangers(findKind(resourceType)?.dangers ?? {}, before, after),
-  includesGrant: isSameRole,
+  includesGrant: (held, grant) => isSameRole(held, grant) || held.role === 'full-control',
   restoresAccess: () => false,
   mayBeDangerous: (resourceType, path) => isJudged(findKind(resourceType)?.dangers ?? {}, path),
-  grantsIn: (resourceType, fields) => (findKind(resourceType)?.isGrant ? grantsOf(fields) : []),
+  grantsIn,
   namesField,
   requests,
   readRequests,
@@ -172,6 +175,12 @@ export const yandexCatalogue: ProviderCatalogue = {
     unmarkingOf: unlabelCommand,
   },
 };
+
+function grantsIn(resourceType: string, fields: JsonObject): readonly FieldGrant[] {
+  const definition = findKind(resourceType);
+  if (hasAcl(definition)) return rolesInAcl(fields);
+  return definition?.isGrant ? grantsOf(fields) : [];
+}
 
 /** The members of a bucket's policy that say who may do what, from where. Other conditions may have a secret. */
 const POLICY_TERM =
@@ -373,9 +382,10 @@ function writeRequests(context: ChangeContext): readonly PlannedRequest[] {
     status: observation.state ?? '',
     restarts: observation.restart !== undefined,
   };
-  const logical = updateWords(declaration, desired, { ...base, labels: {} });
+  const sent = withPlannedGrants(definition, desired, observation.change.diff);
+  const logical = updateWords(declaration, sent, { ...base, labels: {} });
   const otherSettings = observation.undeclared?.({}).live;
-  return updateWords(declaration, desired, { ...base, otherSettings }).map((words, at) => planned(words, logical[at]));
+  return updateWords(declaration, sent, { ...base, otherSettings }).map((words, at) => planned(words, logical[at]));
 }
 
 function readRequests(declaration: Declaration, desired: ValueObject, step: Step): readonly PlannedRequest[] {

@@ -321,8 +321,9 @@ export function writtenDependencies({ child, dependencies }: KindDefinition): Ki
   return dependencies.filter(({ field }) => isWritten(field));
 }
 
+/** The accounts in a list are its grantees. No list shows those, so a delete does not search for them. */
 export function canUse(user: KindDefinition, used: KindDefinition): boolean {
-  return peerKind(user) === used || user.dependencies.some(({ kind }) => kind === used);
+  return (peerKind(user) === used && !used.isAccount) || user.dependencies.some(({ kind }) => kind === used);
 }
 
 export function peerKind(definition: KindDefinition): KindDefinition | null {

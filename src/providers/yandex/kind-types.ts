@@ -89,6 +89,8 @@ export interface Field {
    * mixed.
    */
   readonly isUnkeyed?: true;
+  /** The only member that identifies an element of this list. Default: the first one that tells them apart. */
+  readonly keyedBy?: string;
   /** Why no update leads from `actual` to `desired`, or null. It continues a sentence that starts with the key. */
   readonly refusal?: (desired: Json, actual: Json) => string | null;
   /** No other value gets past the `refusal`, so its hint offers a replacement. */

@@ -18,14 +18,16 @@ import { assessChild } from './children/assess-write.ts';
 import { isChild } from './children/child.ts';
 import { observeChild } from './children/observe.ts';
 import { addressIdOf } from './deletion/delete-obstacles.ts';
+import { hasAcl } from './inputs/bucket-acl.ts';
 import { isId } from './inputs/formats.ts';
 import type { Live } from './live-resource.ts';
 import { fillErrors, withFileVersions } from './machine/machine-files.ts';
 import { withMetadata } from './machine/metadata.ts';
 import type { YcWithFiles } from './machine/user-data-file.ts';
 import { urnOfLive } from './ownership-labels.ts';
+import { withStayingGrants } from './read/bucket-grants.ts';
 import { leavesOf } from './read/changed-values.ts';
-import { compare } from './read/compare.ts';
+import { compare, undeclaredOf } from './read/compare.ts';
 import { NameTaken, Search } from './read/find-resource.ts';
 import { withLoggedVariables, withVersion } from './read/hidden-variables.ts';
 import { readinessOf } from './read/readiness.ts';
@@ -149,7 +151,7 @@ async function observe(target: Target, lookup: Lookup): Promise<Observation> {
   if (isChild(definition)) return await observeChild(definition, target, lookup.reads);
   const live = await lookup.live();
   if (live === null) return { kind: 'absent' };
-  const compared = compare(live, target);
+  const compared = hasAcl(definition) ? compareBucket(live, target) : compare(live, target);
   const found: PresentObservation = {
     kind: 'present',
     id: live.id,
@@ -168,6 +170,13 @@ async function observe(target: Target, lookup: Lookup): Promise<Observation> {
   const readiness =
     definition.health.readiness?.(live, target.desired) ?? readinessOf(live) ?? waitingEdit(live, target.desired);
   return withReadiness(await withStaleVersions(seen, live, target, lookup.reads), readiness);
+}
+
+function compareBucket(live: Live, target: Target) {
+  const { desired, unmanaged, warnings } = withStayingGrants(live, target);
+  const compared = compare(live, { ...target, desired });
+  const undeclared = undeclaredOf({ ...live, fields: { ...live.fields, ...unmanaged } });
+  return { ...compared, undeclared, warnings: [...compared.warnings, ...warnings] };
 }
 
 async function assess(

@@ -79,6 +79,7 @@ export async function findGrants(shares: readonly Share[], query: RunQuery): Pro
     leftOut: found.flatMap(({ leftOut = [] }) => leftOut),
     diagnostics: [...new Map(diagnostics.map((one) => [`${one.severity} ${detailText(one)}`, one])).values()],
     unsearched: found.reduce((sum, { unsearched = 0 }) => sum + unsearched, ofUnknownKinds),
+    unsearchedBuckets: found.flatMap(({ unsearchedBuckets = [] }) => unsearchedBuckets),
     agents: found.flatMap(({ agents = [] }) => agents),
     knownProjects: found.flatMap(({ knownProjects = [] }) => knownProjects),
   };

@@ -30,7 +30,8 @@ const WORDS: Readonly<Record<GapReason, Wording>> = {
     `${count(number, 'reference')} whose resource could not be read (${shortList(names)})`,
   unread_catalogues: (number, names) =>
     `${count(number, 'value')} whose catalogue could not be read (${shortList(names)})`,
-  unsearched_grants: (number) => `the grants on ${count(number, 'Yandex resource')} that no iam.grant step can name`,
+  unsearched_grants: (number, names) =>
+    `the grants on ${count(number, 'Yandex resource')} that no iam.grant step can name${bindingsOf(names)}`,
   unknown_agents: (number, names) => unknownAgentWords(number, names.join(', ')),
   authoritative_steps: (number, names) =>
     `the grants that authoritative steps of ${number === 1 ? 'stack' : 'stacks'} ${shortList(names)} would remove (give drift the playbooks)`,
@@ -112,6 +113,11 @@ function secretWords(number: number, supplied: readonly string[], unset: readonl
   );
 }
 
+function bindingsOf(buckets: readonly string[]): string {
+  const noun = buckets.length === 1 ? 'bucket' : 'buckets';
+  return buckets.length === 0 ? '' : ` (IAM bindings of ${noun} ${shortList(buckets)})`;
+}
+
 const named = (words: string, names: readonly string[]) =>
   names.length === 0 ? words : `${words} (${shortList(names)})`;
 
@@ -128,7 +134,7 @@ const FEW_WORDS: Readonly<Partial<Record<GapReason, Wording>>> = {
   unread_variables: (number) => `variables of ${count(number, 'function')}`,
   unread_members: (number) => count(number, 'list of members', 'lists of members'),
   unread_catalogues: (_, names) => `whether ${shortList(names)} ${names.length === 1 ? 'exists' : 'exist'}`,
-  unsearched_grants: (number) => `grants on ${count(number, 'Yandex resource')}`,
+  unsearched_grants: (number, names) => `grants on ${count(number, 'Yandex resource')}${bindingsOf(names)}`,
   unknown_agents: (number, names) => named(`grants of ${count(number, 'service agent')}`, names),
   authoritative_steps: (_, names) => `authoritative steps of ${shortList(names)} (give the playbooks)`,
   unidentified_types: (number, names) => named(count(number, 'unidentified Terraform resource'), names),

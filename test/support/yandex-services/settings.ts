@@ -24,6 +24,7 @@ export const SETTINGS: Steps = edited(
     },
     bucket: {
       kms_key_dependency: undefined,
+      grants: undefined,
       acl: 'authenticated-read',
       cors: [{ allowed_methods: ['put', 'GET'], allowed_origins: ['https://*.example.com'], max_age_seconds: 60 }],
       lifecycle_rules: [

@@ -91,7 +91,7 @@ export function storedServices(cloud: YcCloud): Resources {
       ...{
         id: 'acme.files',
         bucket: 'acme.files',
-        acl: 'private',
+        grant: [{ id: 'ajereader00000000001', type: 'CanonicalUser', permissions: ['READ'] }],
         max_size: 5 * 2 ** 30,
         versioning: [{ enabled: true }],
       },

@@ -41,7 +41,7 @@ const LIMITS: Readonly<Record<GapReason, string | null>> = {
   unread_policies: null,
   unread_references: null,
   unread_catalogues: 'whether a, b exist',
-  unsearched_grants: 'grants on 2 Yandex resources',
+  unsearched_grants: 'grants on 2 Yandex resources (IAM bindings of buckets a, b)',
   unknown_agents: 'grants of 2 service agents (a, b)',
   authoritative_steps: 'authoritative steps of a, b (give the playbooks)',
   unread_assets: null,

@@ -148,6 +148,24 @@ export class YandexLife {
       this.#answer('list-versions', shapeOf(await this.#must('lockbox secret list-versions', '--id', secret)));
       this.#answer('bucket get --full', shapeOf(await this.#must('storage bucket get', '--name', bucket, '--full')));
     },
+    acl: async () => {
+      const { account, bucket } = this.#ids;
+      const permissionsAfter = async (...flags) => {
+        await this.#must('storage bucket update', '--name', bucket, ...flags);
+        const { acl } = await this.#must('storage bucket get', '--name', bucket, '--full');
+        return (acl?.grants ?? []).map(({ permission }) => permission);
+      };
+      const grant = (name) => [
+        '--grants',
+        `grant-type=grant-type-account,grantee-id=${account},permission=permission-${name}`,
+      ];
+      this.#answer('grants sent as write, read', await permissionsAfter(...grant('write'), ...grant('read')));
+      this.#answer('grants after --acl private', await permissionsAfter('--acl', 'private'));
+      this.#answer(
+        "an IAM binding in a bucket's ACL",
+        'not asked: bind viewer in the console, and run bucket get --full',
+      );
+    },
     records: async () => {
       const stored = async (verb, name, ...records) => {
         const full = `${name}.${this.#run.name}.internal.`;

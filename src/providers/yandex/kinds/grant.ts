@@ -30,7 +30,7 @@ const subjectRule = matches(
   /[\w:.-]/,
 );
 
-/** A bucket has no commands for grants. */
+/** A bucket has no commands for bindings. Its own step has `grants`. */
 const TARGETS = [
   reference('folder', folder, 'replace'),
   reference('lockbox', lockboxSecret, 'replace'),

@@ -20,6 +20,7 @@ export const serviceAccount = defineKind({
   naming: { uniqueIn: 'a cloud' },
   links: { namedIn: { input: 'dead_letter_queue', key: 'service_account_id' } },
   requests: { needsVersion: (desired) => ('expires_at' in desired ? '1.19.0' : null) },
+  traits: { memberOf: ['storage_bucket'] },
   row: z.object({ ...base, status: z.optional(word), expires_at: freeText }),
   live: ({ description, status, expires_at }) => ({
     status: statusOf(status, ['CREATING', 'ACTIVE', 'SUSPENDED', 'DELETING']),

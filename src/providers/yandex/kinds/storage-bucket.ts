@@ -5,30 +5,28 @@ import { defaultKey } from '../../kit/edit-effects.ts';
 import { choiceField, numberField } from '../../kit/inputs.ts';
 import { PLACEHOLDERS } from '../../kit/placeholders.ts';
 import { added, defineKind, reference } from '../define-kind.ts';
+import {
+  ACL_TRAITS,
+  aclRow,
+  CUSTOM_PUBLIC_ACL,
+  GRANTS,
+  liveAcl,
+  PREDEFINED_ACLS,
+  withOneAclForm,
+} from '../inputs/bucket-acl.ts';
 import { BUCKET_SETTINGS, liveSettings, SETTING_DANGERS } from '../inputs/bucket-settings.ts';
 import { switchField } from '../inputs/fields.ts';
 import { matches } from '../inputs/formats.ts';
 import { settingAt } from '../inputs/watched-settings.ts';
 import { bool, freeText, GIB, id, int, listOf, timestamp, word } from '../yc/response-schemas.ts';
 import { kmsKey } from './kms-key.ts';
+import { serviceAccount } from './service-account.ts';
 
 const bucketNameRule = matches(
   /^(?!.*(\.[-.]|-\.))(?!(\d+\.){3}\d+$)[a-z0-9][-.a-z0-9]{1,61}[a-z0-9]$/,
   'The name %s must have 3 to 63 lower-case letters, digits, hyphens and dots, with a letter or digit at each end and on each side of a dot, and be no IP address.',
   /[-.a-z0-9]/,
 );
-
-/** The predefined ACLs, by the grants that they give to groups. */
-const ACLS: Readonly<Record<string, string>> = {
-  private: '',
-  'public-read': 'ALL_USERS READ',
-  'public-read-write': 'ALL_USERS READ,ALL_USERS WRITE',
-  'authenticated-read': 'ALL_AUTHENTICATED_USERS READ',
-};
-/** Live ACLs that are none of the predefined ones. No step can declare these two. */
-const [OTHER_ACL, OTHER_PUBLIC_ACL] = ['custom', 'custom-public'];
-
-const aclGrant = z.object({ grant_type: word, permission: word });
 
 const row = z.pipe(
   z.looseObject({
@@ -40,7 +38,7 @@ const row = z.pipe(
     max_size: z._default(int, 0),
     versioning: z._default(word, 'VERSIONING_DISABLED'),
     anonymous_access_flags: z.optional(z.object({ read: bool, list: bool, config_read: bool })),
-    acl: z.optional(z.object({ grants: listOf(aclGrant) })),
+    acl: z.optional(z.object({ grants: listOf(aclRow) })),
     encryption: z.optional(z.object({ rules: listOf(z.object({ kms_master_key_id: z._default(id, '') })) })),
   }),
   z.transform(({ tags, ...found }) => {
@@ -60,7 +58,7 @@ export const storageBucket = defineKind({
     versioning: protects('enabled'),
     kms_key_id: protects(),
     // Nobody knows how far another public list goes, so it is compared with none.
-    acl: [opensWith('authenticated-read', 'public-read', 'public-read-write'), opensWith(OTHER_PUBLIC_ACL)],
+    acl: [opensWith('authenticated-read', 'public-read', 'public-read-write'), opensWith(CUSTOM_PUBLIC_ACL)],
     ...SETTING_DANGERS,
   },
   plural: 'buckets',
@@ -84,7 +82,8 @@ export const storageBucket = defineKind({
     switchField('public_read', '--public-read'),
     switchField('public_list', '--public-list'),
     added(switchField('public_config_read', '--public-config-read')),
-    { input: choiceField('acl', Object.keys(ACLS)), change: 'in place', flag: '--acl' },
+    { input: choiceField('acl', [...PREDEFINED_ACLS.keys()]), change: 'in place', flag: '--acl' },
+    added(GRANTS),
     {
       input: choiceField('versioning', ['enabled', 'suspended', 'disabled']),
       change: 'in place',
@@ -99,6 +98,7 @@ export const storageBucket = defineKind({
     },
     ...BUCKET_SETTINGS,
   ],
+  peers: { list: 'grants', input: 'service_account_dependency', field: 'service_account_id', kind: serviceAccount },
   effects: [
     { sort: 'default', fields: ['default_storage_class'] },
     defaultKey('kms_key_id'),
@@ -111,6 +111,7 @@ export const storageBucket = defineKind({
   ],
   naming: { asId: bucketNameRule, uniqueIn: 'all clouds' },
   input: {
+    atMostOneOf: [['acl', 'grants']],
     // Recorded, so that a bucket that somebody opens shows as drift.
     defaults: () => ({ public_read: false, public_list: false }),
   },
@@ -134,7 +135,7 @@ export const storageBucket = defineKind({
           : "yc can't list versions of objects, and one that is left stops the delete. Remove those with an S3 client.",
     },
   },
-  traits: { mustBeEmpty: true },
+  traits: { mustBeEmpty: true, ...ACL_TRAITS },
   watching: {
     settings: {
       access_logs: settingAt('logging'),
@@ -143,6 +144,7 @@ export const storageBucket = defineKind({
       disabled_statickey_auth: settingAt('disabled_statickey_auth'),
     },
   },
+  import: { fields: ({ fields }) => withOneAclForm(fields) },
   row,
   live: (found) => {
     const keyId = found.encryption?.rules[0]?.kms_master_key_id ?? '';
@@ -156,15 +158,9 @@ export const storageBucket = defineKind({
         public_config_read: found.anonymous_access_flags?.config_read ?? false,
         versioning: found.versioning.replace('VERSIONING_', '').toLowerCase(),
         kms_key_id: keyId,
-        acl: aclOf(found.acl?.grants ?? []),
+        ...liveAcl(found.acl?.grants ?? []),
         ...liveSettings(found),
       },
     };
   },
 });
-
-function aclOf(grants: readonly z.infer<typeof aclGrant>[]): string {
-  const given = grants.map((one) => `${one.grant_type} ${one.permission}`.replace(/GRANT_TYPE_|PERMISSION_/g, ''));
-  const [name] = Object.entries(ACLS).find(([, known]) => known === given.toSorted().join()) ?? [];
-  return name ?? (given.some((one) => one.startsWith('ALL_')) ? OTHER_PUBLIC_ACL : OTHER_ACL);
-}

@@ -159,7 +159,7 @@ function needsAdmin(declaration: Declaration): boolean {
   const [definition, { action, desired }] = [kindOfStep(declaration), declaration];
   if (definition === kmsKey) return action.kind === 'delete';
   if (definition === storageBucket)
-    return ['acl', 'policy', 'public_read', 'public_list', 'public_config_read'].some((key) => desired[key]);
+    return ['acl', 'grants', 'policy', 'public_read', 'public_list', 'public_config_read'].some((key) => desired[key]);
   return definition?.isGrant === true;
 }
 

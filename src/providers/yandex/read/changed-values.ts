@@ -37,7 +37,8 @@ function differences(whole: PathDiff, field: Field): readonly PathDiff[] {
 }
 
 /** The members that may tell a list's elements apart, best first. */
-function namingMembers({ input, isUnkeyed }: Field): readonly string[] {
+function namingMembers({ input, isUnkeyed, keyedBy }: Field): readonly string[] {
+  if (keyedBy !== undefined) return [keyedBy];
   return isUnkeyed ? [] : (input.item?.members?.map(({ key }) => key) ?? []);
 }
 

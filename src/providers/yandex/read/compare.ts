@@ -30,6 +30,7 @@ import { changeOfFields, undeclaredAmong } from '../../kit/build-change.ts';
 import type { Target } from '../../read-records.ts';
 import { kindOf } from '../actions.ts';
 import { fieldKey, isUsual, usualAt } from '../define-kind.ts';
+import { hasAcl } from '../inputs/bucket-acl.ts';
 import { isReservedLabel, unsendableLabels } from '../inputs/labels.ts';
 import { declaredItems, METADATA_ITEMS } from '../inputs/machine-settings.ts';
 import type { Field } from '../kind-types.ts';
@@ -39,6 +40,7 @@ import { CHANGE_KEY, LOGIN_INPUTS, losesKey, NEEDS_NEW_DISK, REVOKE_KEY } from '
 import { withKeyRing } from '../machine/metadata.ts';
 import { managedLabels, NONCE_LABEL } from '../ownership-labels.ts';
 import { undoOf } from '../watching/undo-drift.ts';
+import { undoingAclOnce, watchedAcl, withReplacedGrants } from './bucket-grants.ts';
 import { withoutCredentials } from './credentials.ts';
 import { specDigest, specOf } from './spec.ts';
 
@@ -89,7 +91,7 @@ export function compare(
     actual,
     undeclared: undeclaredOf(live),
     change: {
-      ...change,
+      ...withReplacedGrants(change, live),
       fixed: [...hiddenFields, ...change.fixed],
       refusals: refusal === undefined ? [] : [refusal],
       ...(change.fixed.length > 0 && change.fixed.every(isOfRestart) && { needsOnlyRestart: true }),
@@ -214,18 +216,20 @@ export function undeclaredOf(
       ...(metadata && { metadata }),
       ...watched?.(objectOf(desired)),
     };
-    const watchedFields = withoutCredentials({ ...Object.fromEntries(values), ...others });
+    const acl = hasAcl(kindOf(kind)) ? watchedAcl(fields, objectOf(desired)) : null;
+    const watchedFields = withoutCredentials({ ...Object.fromEntries(values), ...acl?.values, ...others });
     const fieldAt = (key?: string) => settable.find((field) => fieldKey(field) === key);
     const defaultAt = ([key = '', ...inner]: Keys) => (key in others ? null : usualAt(fieldAt(key), inner));
     const items = Object.fromEntries(declaredItems(objectOf(desired)).map((item) => [item, true]));
     const find = undeclaredAmong(watchedFields, choices, [...keyed, 'metadata'], defaultAt);
     return {
-      ...withKeyRing(find({ ...objectOf(desired), metadata: items })),
+      ...withKeyRing(find({ ...objectOf(desired), ...acl?.declared, metadata: items })),
       lateFields: Object.keys(watchedFields).filter((key) => late.includes(key)),
-      withoutInput: Object.keys(watchedSettings),
+      // An older baseline's `acl` shows whether somebody has emptied `grants`.
+      withoutInput: Object.keys({ ...watchedSettings, ...acl?.values }),
       onUnlessSet: settable.filter(({ isOnUnlessSet }) => isOnUnlessSet).map(fieldKey),
       differsFromUnset: (keys) => !isEmptyMark(defaultAt(keys) ?? null),
-      undo: undoOf(all, watchedFields),
+      undo: undoingAclOnce(undoOf(all, watchedFields)),
       omitted: unwatchedParts(live, objectOf(desired)),
       ...(live.isMetadataPresumed && { presumed: ['metadata'] }),
     };

@@ -1,8 +1,10 @@
 // How far a state's attributes speak for a kind's live fields. The shapes are those that Terraform's provider stores.
-import { isJsonObject, type Json, type JsonObject, objectOf, textAt } from '../../../core/values/value.ts';
+
+import { isJsonObject, type Json, type JsonObject, objectOf } from '../../../core/values/value.ts';
 import { type Argument, parseArguments } from '../../kit/terraform/arguments.ts';
 import { objectsIn } from '../../kit/terraform/json.ts';
 import PROVIDER from './arguments.json' with { type: 'json' };
+import { aclRowsOf } from './bucket-grants.ts';
 import { blockOf, USUAL } from './rows.ts';
 
 type Paths = Readonly<Record<string, string>>;
@@ -150,12 +152,12 @@ const KINDS: Readonly<Record<string, KindAttributes>> = {
         ['read', 'list', 'config_read'].map((key) => [`public_${key}`, `anonymous_access_flags.0.${key}`]),
       ),
       labels: 'tags',
+      grants: 'grant',
     },
     unconverted: { access_logs: 'logging', object_lock: 'object_lock_configuration' },
     unset: { versioning: ['disabled', 'suspended'] },
-    fields: (bucket) => ({ acl: hasValue(bucket, 'grant') ? 'custom' : textAt(bucket, 'acl') || 'private' }),
     unsure: (bucket) => [
-      objectsIn(bucket['grant']).some(({ uri }) => uri) && 'acl',
+      aclRowsOf(bucket) === null && 'acl',
       ['routing_rules', 'redirect_all_requests_to'].some((key) => hasValue(bucket, `website.0.${key}`)) &&
         'website_settings',
       /"(date|tags?|newer_noncurrent_versions)":("\d|\[?\{"|[1-9])/.test(

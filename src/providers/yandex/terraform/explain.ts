@@ -1,5 +1,6 @@
 // Describes Terraform's Yandex types for `infra explain`. It imports sample resources, and sees which inputs each
 // argument changes.
+
 import {
   isJsonObject,
   type Json,
@@ -15,6 +16,7 @@ import { actionName, kindOf } from '../actions.ts';
 import { inputsOf } from '../define-kind.ts';
 import type { KindDefinition } from '../kind-types.ts';
 import PROVIDER from './arguments.json' with { type: 'json' };
+import { BUCKET_GRANT_TYPE, BUCKET_TYPE } from './bucket-grants.ts';
 import { DISK_TYPE, RULE_TYPE } from './rows.ts';
 import { SECRET_TYPES } from './service-types.ts';
 import { kindOfType, storedIn } from './state.ts';
@@ -51,7 +53,13 @@ const UNREAD: Readonly<Record<string, Readonly<Record<string, readonly string[]>
   kubernetes_cluster: { 'master.public_ip': ['public_ip'] },
   postgresql_user: { permission: ['permissions'] },
   serverless_function: { 'content.zip_filename': ['source_path'] },
-  storage_bucket: { tags: ['labels'] },
+  storage_bucket: {
+    tags: ['labels'],
+    acl: ['acl'],
+    'grant.id': ['grants.service_account_id'],
+    'grant.permissions': ['grants.access'],
+    'grant.uri': ['acl'],
+  },
   lockbox_version: { secret_id: ['lockbox_id'] },
   access_key: { 'output_to_lockbox.secret_id': ['lockbox_id'] },
   authorized_key: { 'output_to_lockbox.secret_id': ['lockbox_id'] },
@@ -60,7 +68,10 @@ const UNREAD: Readonly<Record<string, Readonly<Record<string, readonly string[]>
 export const yandexDictionary: Dictionary = {
   types: [...ARGUMENTS.keys()],
   listingOf: () => 'yandex',
-  counterpartOf: (type) => (type === RULE_TYPE ? ofRule() : ofType(type)),
+  counterpartOf: (type) => {
+    if (type === BUCKET_GRANT_TYPE) return ofBucketGrant();
+    return type === RULE_TYPE ? ofRule() : ofType(type);
+  },
   typesWith: (argument, action) =>
     [...ARGUMENTS]
       .filter(([type, row]) => row.split(/\W+/).includes(argument) && mayBecome(type, action))
@@ -108,6 +119,12 @@ function ofRule(): Counterpart | null {
   const keysOf = (path: readonly string[]) =>
     path.join('.') === 'direction' ? ['input.rules.direction'] : group.keysOf(['ingress', ...path]);
   return { ...group, arguments: argumentsOf(RULE_TYPE), notes: ["A rule is an element of its group's rules."], keysOf };
+}
+
+function ofBucketGrant(): Counterpart | null {
+  const bucket = ofType(BUCKET_TYPE);
+  const notes = ["Write the grants into their bucket's step. No step gives FULL_CONTROL."];
+  return bucket && { ...bucket, arguments: argumentsOf(BUCKET_GRANT_TYPE), notes };
 }
 
 /** The inputs that declare a field of a live resource. An id may be given by its step, too. */

@@ -1,5 +1,6 @@
 // Splits a state's copy of a resource as a step and its fact would: the values that are set are declared, and the
 // empty and default ones are the baseline.
+
 import { baselineOf, isAtOrBelow, KEY_MARKS, RECORDED, type Setting } from '../../../core/changes/baseline.ts';
 import type { StoredFields, Stored as StoredValue } from '../../../core/documents/terraform-records.ts';
 import { isCredentialText, isHeldBack } from '../../../core/secrets/credential-texts.ts';
@@ -18,6 +19,7 @@ import { memberOrNull } from '../../kit/terraform/json.ts';
 import { allMarkedIn } from '../../kit/terraform/sensitive.ts';
 import { kindOf } from '../actions.ts';
 import { fieldKey, isUsual } from '../define-kind.ts';
+import { hasAcl, hasCustomAcl } from '../inputs/bucket-acl.ts';
 import type { Field } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
 import { attributesOf, hasValue, lacks, storedCode, unknownAttributes } from './drift-attributes.ts';
@@ -60,7 +62,10 @@ export function comparedValuesOf(resource: Stored, copy: Live, around: Surroundi
     ...around.governed,
     !around.isReserved(ip) && 'public_address',
   ].filter((path) => path !== false);
-  const desired = { ...withoutPaths(declaredAmong({ ...copy, fields }), unsure), ...storedCode(kind, values) };
+  const desired = {
+    ...withoutPaths(declaredAmong({ ...copy, fields }), [...unsure, ...repeatedFields(copy, unsure)]),
+    ...storedCode(kind, values),
+  };
   const { hasMetadata } = kindOf(kind).requests;
   const further = { folder_id: copy.folderId, ...(hasMetadata && machineSettings(around.bootDisk, ip)) };
   const metadata = hasMetadata && mapMembers(objectOf(values['metadata']), (value) => String(value));
@@ -95,6 +100,12 @@ export function comparedValuesOf(resource: Stored, copy: Live, around: Surroundi
   return { desired, stored, secrets, unconverted };
 }
 
+/** A bucket's ACL is compared in one form: a custom one by its grants. */
+function repeatedFields({ kind, fields }: Live, unsure: readonly string[]): readonly string[] {
+  if (!hasAcl(kindOf(kind))) return [];
+  return hasCustomAcl(fields) && !unsure.includes('acl') ? ['acl'] : ['grants'];
+}
+
 interface Known extends Pick<Surroundings, 'closed'> {
   readonly resource: Stored;
   /** The state's copy of the live fields, and the marks of the undeclared ones. */
@@ -111,6 +122,8 @@ function storedValueOf({ path, keys, value }: Setting, known: Known): StoredValu
   const ofCopy = { mark: marks[path] ?? null };
   // A balancer's health checks are compared in its target groups.
   if (field === 'health_checks') return 'usual';
+  // An ACL that can't be compared is reported once, as `acl`.
+  if (field === 'grants' && unsure.includes('acl')) return 'usual';
   if (field === 'folder_id') return resource.instance.values['folder_id'] ? ofCopy : 'usual';
   if (field === 'boot_disk' && marks[path] === undefined) return 'usual';
   if (unsure.some((outer) => isAtOrBelow(path, outer))) return closed.includes(path) ? 'unknown' : 'unsure';

@@ -25,6 +25,7 @@ import { formerUrns } from '../watching/former-urns.ts';
 import { grantKind } from '../watching/uncovered-grants.ts';
 import { NO_FOLDER } from '../yc/settings.ts';
 import { findOtherKind, otherKindOfType } from '../yc/undeclarable-kinds.ts';
+import { BUCKET_BINDING_TYPE, BUCKET_GRANT_TYPE, BUCKET_TYPE, isAclComparable } from './bucket-grants.ts';
 import { CHILD_TYPES } from './child-types.ts';
 import { folderNamedBy } from './claims.ts';
 import { attributesOf } from './drift-attributes.ts';
@@ -39,7 +40,7 @@ const GROUP = 'security_group';
 
 /** These types write a field of a bucket, whose own attribute is then only a copy. */
 const BUCKET_POLICY = 'yandex_storage_bucket_policy';
-const BUCKET_GRANTS = ['yandex_storage_bucket_grant', 'yandex_storage_bucket_iam_binding'];
+const BUCKET_GRANTS = [BUCKET_GRANT_TYPE, BUCKET_BINDING_TYPE];
 
 const isYandex = ({ type }: Instance) => type.startsWith('yandex_');
 
@@ -166,8 +167,8 @@ function convert(instance: Instance, context: Context): Converted {
   const related = Object.values(values).flatMap(context.states.withId);
   const folderId = folderAmong([instance, ...related], context);
   if (type === RULE_TYPE) return convertRule(instance, folderId, context);
-  if (type === BUCKET_POLICY)
-    return { isWhole: related.some((one) => one.type === 'yandex_storage_bucket' && !one.isData) };
+  if (type === BUCKET_POLICY || type === BUCKET_GRANT_TYPE)
+    return { isWhole: isComparedInBucket(instance, related, context) };
   if (SECRET_TYPES.has(type)) {
     const version = { kind: 'lockbox_version', id: `lockbox_secret/${textAt(values, 'secret_id')}/${id}`, folderId };
     return { resources: [version], isWhole: false };
@@ -178,8 +179,13 @@ function convert(instance: Instance, context: Context): Converted {
   if (other !== null)
     return { resources: id === '' ? [] : [existence(other.kind, id, folderId, values)], isWhole: false };
   const neighbours = [...related, ...(context.home ? [context.home] : [])].filter((one) => one.type !== RULE_TYPE);
+  const grants = context.states.partsOf(id).filter((one) => one.type === BUCKET_GRANT_TYPE);
   const presumed = { folder_id: folderId, zone: ZONE_ORIGIN };
-  const stored = storedIn(withSeparatePolicy(instance, context.states.partsOf(id)), neighbours, presumed);
+  const stored = storedIn(
+    withSeparatePolicy(instance, context.states.partsOf(id)),
+    [...new Set([...neighbours, ...grants])],
+    presumed,
+  );
   const bootDisk = stored.find(({ suffix }) => suffix === BOOT_DISK);
   const isDiskOwn = bootDisk !== undefined && context.states.withId(bootDisk.id).every(({ isData }) => isData);
   const all = stored
@@ -191,6 +197,11 @@ function convert(instance: Instance, context: Context): Converted {
     isWhole:
       all.length === 0 ? CHILD_TYPES.has(type) && type.endsWith('_iam_binding') : all.every(({ isWhole }) => isWhole),
   };
+}
+
+function isComparedInBucket({ type, values }: Instance, related: readonly Instance[], { states }: Context): boolean {
+  if (!related.some((one) => one.type === BUCKET_TYPE && !one.isData)) return false;
+  return type === BUCKET_POLICY || isAclComparable(values, states.partsOf(textAt(values, 'bucket')));
 }
 
 function withSeparatePolicy(bucket: Instance, parts: readonly Instance[]): Instance {
@@ -247,7 +258,7 @@ function convertStored(
 
 function separateAcl(bucket: Instance, parts: readonly Instance[]): Pick<Surroundings, 'governed' | 'closed'> {
   const grants = parts.filter(({ type }) => BUCKET_GRANTS.includes(type));
-  const governed = grants.length === 0 ? [] : ['acl'];
+  const governed = grants.length === 0 || isAclComparable(bucket.values, parts) ? [] : ['acl'];
   return { governed, closed: [bucket, ...grants].some(opensBucket) ? [] : governed };
 }
 

@@ -1,9 +1,11 @@
 // Terraform's resources of the kinds beyond the basic ones, as `yc` would show them.
+
 import { type Json, type JsonObject, listOf, mapMembers, objectOf, textAt } from '../../../core/values/value.ts';
 import { memberOrNull, objectsIn } from '../../kit/terraform/json.ts';
 import { isChoice, normalised } from '../inputs/postgresql-settings.ts';
 import { specificationIn } from '../yc/gateway-specification.ts';
 import { GIB, oneDocument } from '../yc/response-schemas.ts';
+import { aclRowsOf } from './bucket-grants.ts';
 import { blockOf, inSeconds, type TerraformType } from './rows.ts';
 import { apiGatewayRow, maintenanceRow, optionalBlock, triggerRow } from './settings.ts';
 
@@ -177,8 +179,8 @@ function bucketSettings(bucket: JsonObject): JsonObject {
     routing_rules: rules,
   } = blockOf(bucket['website']);
   return {
-    // The state does not say which grants an ACL has by now, so a step declares none.
-    acl: { grants: [{ grant_type: 'unknown', permission: 'unknown' }] },
+    // No step declares an ACL of an unknown form.
+    acl: { grants: aclRowsOf(bucket) ?? [{ grant_type: 'unknown', permission: 'unknown' }] },
     cors: listOf(bucket['cors_rule']),
     lifecycle_rules: objectsIn(bucket['lifecycle_rule']).map(lifecycleRow),
     website_settings: rules ? null : { index, error },

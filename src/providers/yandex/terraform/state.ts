@@ -1,4 +1,5 @@
 // The resources of a Terraform state, each as the live resource that the state describes.
+
 import { isJsonObject, type JsonObject, jsonEquals, textAt } from '../../../core/values/value.ts';
 import type { Instance } from '../../kit/terraform/document.ts';
 import { memberOrNull, objectsIn } from '../../kit/terraform/json.ts';
@@ -8,6 +9,7 @@ import { parentsOf } from '../children/identity.ts';
 import { asLive } from '../import/survey-folder.ts';
 import type { Parent } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
+import { ACL_ATTRIBUTES, BUCKET_TYPE, hasBindings, isAclDeclarable, withSeparateGrants } from './bucket-grants.ts';
 import { CHILD_TYPES, type ChildType } from './child-types.ts';
 import { BASIC_TYPES, blockOf, DISK_TYPE, type ImportTraits, RULE_TYPE, rowOf, USUAL, withoutUnset } from './rows.ts';
 import { SECRET_TYPES, SERVICE_TYPES } from './service-types.ts';
@@ -30,6 +32,8 @@ export interface Stored {
   readonly fromState: readonly string[];
   /** The paths of its settings that no input declares. */
   readonly undeclared: readonly string[];
+  /** The fields that its step must leave alone, such as an ACL that may show IAM bindings. */
+  readonly notImported?: readonly string[];
 }
 
 export function kindOfType(type: string): string | undefined {
@@ -51,12 +55,23 @@ export function storedIn(instance: Instance, all: readonly Instance[], presumed:
   const childType = CHILD_TYPES.get(type);
   if (childType !== undefined) return childrenIn(instance, childType, all, presumed);
   const folder_id = folderOf(values, all) || textAt(presumed, 'folder_id');
+  if (type === BUCKET_TYPE) return bucketIn(instance, { ...withSeparateGrants(values, all), folder_id }, all);
   const own = withLabels(instance, type, { ...withSeparateRules(values, all), folder_id });
   const boot = blockOf(values['boot_disk']);
   const id = textAt(boot, 'disk_id');
   if (id === '' || all.some((other) => other.values['id'] === id)) return own;
   const disk = { ...blockOf(boot['initialize_params']), id, zone: textAt(values, 'zone'), folder_id };
   return [...withLabels(instance, DISK_TYPE, disk).map((one) => ({ ...one, suffix: BOOT_DISK })), ...own];
+}
+
+function bucketIn(instance: Instance, values: JsonObject, all: readonly Instance[]): readonly Stored[] {
+  const isBound = hasBindings(values, all);
+  const carried = isAclDeclarable(values, isBound) ? ACL_ATTRIBUTES : [];
+  return withLabels(instance, BUCKET_TYPE, values).map((one) => ({
+    ...one,
+    undeclared: one.undeclared.filter((path) => !carried.includes(path)),
+    notImported: isBound ? ['grants'] : [],
+  }));
 }
 
 /** A node group is in its cluster's folder. A resource whose folder the state does not tell counts as in its first. */

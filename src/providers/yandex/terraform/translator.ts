@@ -1,7 +1,7 @@
 import { type DraftedScope, linkedInput, type StepDraft } from '../../../core/documents/inventory.ts';
 import type { Translation, TranslationStep, Translator } from '../../../core/documents/terraform-import.ts';
 import { append, groupBy } from '../../../core/graph.ts';
-import { type JsonObject, objectOf, unknownOf } from '../../../core/values/value.ts';
+import { type JsonObject, objectOf, omit, unknownOf } from '../../../core/values/value.ts';
 import { Configuration } from '../../kit/terraform/configuration.ts';
 import type { Instance, LiveImport, TerraformDocument } from '../../kit/terraform/document.ts';
 import { nonEmptyTextsIn } from '../../kit/terraform/json.ts';
@@ -15,6 +15,7 @@ import { draftLives } from '../import/steps.ts';
 import { asLive, wholeLives } from '../import/survey-folder.ts';
 import type { Live } from '../live-resource.ts';
 import { listAll, openReads, type Yc } from '../yc/reads.ts';
+import { ACL_ATTRIBUTES, BUCKET_GRANT_TYPE, BUCKET_TYPE } from './bucket-grants.ts';
 import { RULE_TYPE } from './rows.ts';
 import { SECRET_TYPES } from './service-types.ts';
 import { BOOT_DISK, hasCounterpart, type Stored, storedIn } from './state.ts';
@@ -94,9 +95,7 @@ export function yandexTranslator(request: LiveImport, listed: readonly Live[] | 
     );
     for (const { origin, losses } of steps) for (const loss of losses) append(leftOut, NO_FIELD, `${origin}: ${loss}`);
     const resources = instances.map((instance) => {
-      const holder =
-        stored.find(({ id }) => instance.type === RULE_TYPE && id === instance.values['security_group_binding'])
-          ?.instance ?? instance;
+      const holder = stored.find((one) => isPartOf(instance, one))?.instance ?? instance;
       if (!hasCounterpart(holder))
         append(leftOut, SECRET_TYPES.has(holder.type) ? NO_SECRET : NO_KIND, instance.address);
       const own = all
@@ -136,6 +135,13 @@ export function yandexTranslator(request: LiveImport, listed: readonly Live[] | 
   }
 }
 
+/** Whether the step of `holder` declares this separate resource. */
+function isPartOf({ type, values }: Instance, holder: Stored): boolean {
+  if (type === RULE_TYPE) return holder.id === values['security_group_binding'];
+  if (type !== BUCKET_GRANT_TYPE || holder.instance.type !== BUCKET_TYPE) return false;
+  return holder.id === values['bucket'] && !holder.undeclared.some((path) => ACL_ATTRIBUTES.includes(path));
+}
+
 function settingsOf({ stack, defaults }: DraftedScope): JsonObject {
   return { stack, ...defaults };
 }
@@ -152,7 +158,10 @@ function liveOf(stored: Stored, listed: readonly Live[] | null, { secrets }: Ter
   if (found === null) return "its attributes are not those of Terraform's Yandex provider";
   if (found === undefined) return 'it is not in the folder that was read';
   const unshown = stored.fromState.map((key) => [key, found.fields[key] || (stored.live?.fields[key] ?? '')]);
-  const live = withoutSecretStrings({ ...found, fields: { ...found.fields, ...Object.fromEntries(unshown) } });
+  // A state without grants may be older than a bucket's ACL, which `acl: private` would empty.
+  const presumed = listed === null && found.fields['acl'] === 'private' ? ['acl'] : [];
+  const fields = omit(found.fields, [...presumed, ...(stored.notImported ?? [])]);
+  const live = withoutSecretStrings({ ...found, fields: { ...fields, ...Object.fromEntries(unshown) } });
   const isSensitive = nonEmptyTextsIn(live.fields).some((text) => secrets.areIn(text, instance));
   return isSensitive ? 'a Yandex step takes no sensitive value' : live;
 }

@@ -1,4 +1,5 @@
 // The further lists of a folder: the details that its lists lack, such as a function's versions, and its live grants.
+
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import type { PlainGrant } from '../../../core/documents/authors-and-unmanaged.ts';
 import { groupBy } from '../../../core/graph.ts';
@@ -14,6 +15,7 @@ import {
 } from '../../watcher-port.ts';
 import { findKind, kindOf } from '../actions.ts';
 import { parseChildId } from '../children/identity.ts';
+import { hasAcl, rolesInAcl } from '../inputs/bucket-acl.ts';
 import { allUses, type Live } from '../live-resource.ts';
 import { grantKind, policiesOn, policiesOnFolder } from '../watching/uncovered-grants.ts';
 import type { Reads } from '../yc/reads.ts';
@@ -74,7 +76,8 @@ export async function furtherUsers(reads: Reads, folder: Folder, due: readonly F
   ]);
   const names = new Map(lives.filter(isAccount).map(({ id, name }) => [subjectOf(id), `serviceAccount:${name}`]));
   const named = (grant: PlainGrant) => ({ ...grant, member: names.get(grant.member) ?? grant.member });
-  const [byMember, byResource] = [groupBy(grants, ({ member }) => member), groupBy(grants, ({ resource }) => resource)];
+  const byMember = groupBy([...grants, ...lives.filter(isDeclarable).flatMap(grantsInAcl)], ({ member }) => member);
+  const byResource = groupBy(grants, ({ resource }) => resource);
   const grantsOf = (live: Listed) => policiesOn(live).flatMap((policy) => byResource.get(policy) ?? []);
   // Nearly every folder has a deployer that may act as all its accounts, so a grant there holds none.
   const onFolder = policiesOnFolder(place).flatMap((policy) => byResource.get(policy) ?? []);
@@ -105,6 +108,11 @@ export async function grantsOn(resource: string, reads: Reads): Promise<readonly
   const parent = parseChildId(grantKind(), resource)?.parent;
   const items = parent === undefined ? [] : await reads.items(grantKind(), parent);
   return items.map(({ fields }) => ({ resource, role: textAt(fields, 'role'), member: textAt(fields, 'subject') }));
+}
+
+function grantsInAcl({ kind, id, fields }: Live): readonly PlainGrant[] {
+  const roles = hasAcl(kindOf(kind)) ? rolesInAcl(fields) : [];
+  return roles.map(({ role, member }) => ({ resource: `${kind}/${id}`, role, member }));
 }
 
 /** The registry of its image, and its variables, each of which may be an id or a database's path. */

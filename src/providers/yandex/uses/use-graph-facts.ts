@@ -1,4 +1,5 @@
 // The facts from which the engine's graph learns who uses what. used-ids.ts says which ids of a response count.
+
 import type { Change } from '../../../core/changes/change.ts';
 import { groupBy } from '../../../core/graph.ts';
 import type { Identified, Placed, PresentObservation } from '../../../core/steps/action-spec.ts';
@@ -7,6 +8,7 @@ import { textsIn } from '../../../core/value-paths.ts';
 import { type JsonObject, listAt, objectOf, omit, textAt, type ValueObject } from '../../../core/values/value.ts';
 import { findKind, kindOf } from '../actions.ts';
 import { alternativesTo, fieldKey } from '../define-kind.ts';
+import { hasAcl } from '../inputs/bucket-acl.ts';
 import { objectsAt } from '../inputs/fields.ts';
 import type { KindDefinition } from '../kind-types.ts';
 import { AUTO_DELETED, allUses, type Deployment, type Live } from '../live-resource.ts';
@@ -41,9 +43,10 @@ export const uses: ProviderCatalogue['uses'] = {
 };
 
 function liveValues({ undeclared, change, resource, usage }: PresentObservation, side: Side): JsonObject {
-  // The fields name the attached disks too, and follow an update.
-  const values = { ...omit(undeclared?.({}).live ?? {}, [AUTO_DELETED]), ...change[side], ...usage?.(side) };
   const definition = findKind(textAt(objectOf(resource), 'kind'));
+  // The fields name the attached disks too, and follow an update. A grant that no step declares keeps no account.
+  const noUses = hasAcl(definition) ? ['grants'] : [AUTO_DELETED];
+  const values = { ...omit(undeclared?.({}).live ?? {}, noUses), ...change[side], ...usage?.(side) };
   return side === 'before' || definition === null ? values : omit(values, outdatedBy(definition, change));
 }
 
@@ -94,7 +97,7 @@ function namesOf({ resourceType, resourceId, live }: Candidate): readonly string
   return [resourceId, ...version, ...addresses.map((address) => address.replace(/^https:\/\//, ''))];
 }
 
-/** A resource acts with the grants of its service accounts, and names only the accounts. */
+/** A resource acts with the grants of its service accounts, and names only the accounts. A bucket acts as nobody. */
 function grantsAmong(all: readonly Placed[]): (user: User) => readonly string[] {
   const grants = all.filter(({ resourceType }) => findKind(resourceType)?.isGrant);
   const byAccount = groupBy(grants, ({ lastDesired }) => {
@@ -103,7 +106,7 @@ function grantsAmong(all: readonly Placed[]): (user: User) => readonly string[] 
   });
   return ({ resourceType, lastDesired, live = null }) => {
     const definition = findKind(resourceType);
-    if (definition === null || definition.isGrant || grants.length === 0) return [];
+    if (definition === null || definition.isGrant || hasAcl(definition) || grants.length === 0) return [];
     const named = usedIdsIn(definition.uses, [lastDesired, live]);
     return named.flatMap((id) => byAccount.get(id) ?? []).map((grant) => grant.urn);
   };

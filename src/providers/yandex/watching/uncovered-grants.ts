@@ -1,4 +1,5 @@
 // `--grants`: the access bindings that no stack owns.
+
 import type { FoundGrants, UncoveredGrant } from '../../../core/documents/reports.ts';
 import { compareText } from '../../../core/graph.ts';
 import { UNSCOPED } from '../../../core/log/facts.ts';
@@ -13,6 +14,7 @@ import { childId, parentsOf, parseChildId } from '../children/identity.ts';
 import { readParent } from '../children/parents.ts';
 import { CLOUD_KIND } from '../cloud-kind.ts';
 import { isEverybody } from '../grants.ts';
+import { hasAcl } from '../inputs/bucket-acl.ts';
 import { isId } from '../inputs/formats.ts';
 import type { KindDefinition, Parent } from '../kind-types.ts';
 import type { Reads } from '../yc/reads.ts';
@@ -57,6 +59,9 @@ export async function findUncoveredGrants(reads: Reads, query: GrantsQuery): Pro
     searched: results.flatMap(({ searched = [] }) => searched),
     diagnostics: results.flatMap(({ diagnostics }) => diagnostics),
     unsearched: mine.filter(isUnsearched).length,
+    unsearchedBuckets: mine.flatMap(
+      ({ resourceType, resourceId }) => (hasAcl(findKind(resourceType)) && resourceId) || [],
+    ),
   };
 }
 

@@ -3,7 +3,7 @@ import { causeOf, diagnostic } from '../../../core/diagnostics.ts';
 import type { Author } from '../../../core/documents/authors-and-unmanaged.ts';
 import type { LeftOut, UnmanagedQuery } from '../../../core/documents/inventory.ts';
 import { groupBy } from '../../../core/graph.ts';
-import { type JsonObject, listAt, objectOf, once, textAt } from '../../../core/values/value.ts';
+import { type JsonObject, listAt, objectOf, omit, once, textAt } from '../../../core/values/value.ts';
 import { discovery } from '../../kit/reader-support.ts';
 import { reportedLabels } from '../../kit/summary.ts';
 import {
@@ -23,6 +23,7 @@ import { isChild } from '../children/child.ts';
 import { parseChildId } from '../children/identity.ts';
 import { isIdleVolume } from '../import/auto-created.ts';
 import { surveyAll } from '../import/survey-folder.ts';
+import { hasAcl } from '../inputs/bucket-acl.ts';
 import { isId } from '../inputs/formats.ts';
 import { plainName } from '../inputs/names.ts';
 import type { KindDefinition, OperationMetadata, Words } from '../kind-types.ts';
@@ -250,7 +251,8 @@ function foundResource(live: Listed, folder: SearchedFolder): FoundResource {
     cloudId: id,
     variant: variantOf(live),
     finding: { about: 'unmanaged', type: kind, id, scope },
-    fields: () => fields,
+    // `acl` has a bucket's danger, in the words that the nightly issue remembers.
+    fields: () => (hasAcl(findKind(kind)) ? omit(fields, ['grants']) : fields),
     billedFields: () => billedFieldsOf(live),
     parts: bootDisks.filter((disk) => disk.id === fields['boot_disk_id']).map((disk) => foundResource(disk, folder)),
     policies: policiesOn(live),

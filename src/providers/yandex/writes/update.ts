@@ -11,6 +11,7 @@ import type { Live } from '../live-resource.ts';
 import { COMPOSE, contentToSend } from '../machine/machine-files.ts';
 import { rememberedMetadata, withDeclaredItems } from '../machine/metadata.ts';
 import { mayManage } from '../ownership-labels.ts';
+import { withPlannedGrants } from '../read/bucket-grants.ts';
 import { compare, spelledAsDeclared, undeclaredOf } from '../read/compare.ts';
 import { versionMemory } from '../read/hidden-variables.ts';
 import { readinessOf } from '../read/readiness.ts';
@@ -26,8 +27,9 @@ const UNREADABLE = 'yc reported success, but the resource cannot be read now.';
 /** Sends the planned commands in order, checks each response against the plan, and confirms the result by a read. */
 export async function update(write: YcWrite): Promise<WriteResult> {
   const { yc, definition } = write;
-  const { id, declaration, desired, observation: planned } = write.operation;
+  const { id, declaration, observation: planned } = write.operation;
   if (id === null || planned == null) throw blockedFailure('unknown_value', 'The id of the resource is not known.');
+  const desired = withPlannedGrants(definition, write.operation.desired, planned.change.diff);
   // A late variable may spoil the file, and that must show before the first command.
   if (COMPOSE.digest in planned.change.diff) await contentToSend(COMPOSE, write.operation, yc.userData);
   const read = async () => withItems(write, await readWhole(yc, definition, id));
@@ -100,7 +102,8 @@ export function notKept(fields: readonly string[]): readonly Diagnostic[] {
 
 /** Compares a new read with the step, as the plan compared its own. */
 function asPlanRead({ definition, operation }: YcWrite, planned: PresentObservation, live: Live): PresentObservation {
-  const { declaration, desired } = operation;
+  const { declaration } = operation;
+  const desired = withPlannedGrants(definition, operation.desired, planned.change.diff);
   // The id of a machine's address is taken from the plan: no response shows it, and no update changes it.
   const addresses = definition.dependencies.filter(
     ({ kind, field }) => kind.links.isUsedByIp && field in planned.actual,

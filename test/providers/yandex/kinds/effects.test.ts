@@ -48,7 +48,7 @@ const AT_ONCE: Readonly<Record<string, string>> = {
     function_tag container_id container_path service_account_id retry_settings dead_letter_queue`,
   service_account: '',
   snapshot_schedule: 'cron_expression snapshot_count retention_period_hours disks',
-  storage_bucket: `max_size_gib public_read public_list public_config_read acl cors lifecycle_rules
+  storage_bucket: `max_size_gib public_read public_list public_config_read acl grants cors lifecycle_rules
     website_settings policy`,
   subnet: 'route_table_id',
   target_group: 'targets',

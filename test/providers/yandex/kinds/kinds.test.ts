@@ -8,7 +8,7 @@ const TABLES = [
   ...['deletion/undeclarable-users', 'inputs/serverless'],
   // These relate Terraform's types to the kinds.
   ...['terraform/rows', 'terraform/service-types', 'terraform/child-types'],
-  ...['terraform/drift-attributes', 'terraform/reads', 'terraform/records'],
+  ...['terraform/drift-attributes', 'terraform/reads', 'terraform/records', 'terraform/bucket-grants'],
 ];
 
 test('each file in kinds/ exports the kind of its name, and nothing else', () => {

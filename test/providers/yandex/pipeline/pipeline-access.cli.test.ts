@@ -117,6 +117,7 @@ test.each<[string, Steps, string[]]>([
   ["a key's delete step", { key: ['', {}, { action: 'yandex.kms.key.delete' }] }, ['editor', 'admin']],
   ['a private bucket', { files: ['storage.bucket', { name: 'files' }] }, ['editor']],
   ['a public bucket', { files: ['storage.bucket', { name: 'files', public_read: true }] }, ['editor', 'admin']],
+  ["a bucket's grants", { files: ['storage.bucket', { name: 'files', grants: [] }] }, ['editor', 'admin']],
   ['versioning', { files: ['storage.bucket', { name: 'files', versioning: 'enabled' }] }, ['editor', 'storage.admin']],
   ['no versioning', { files: ['storage.bucket', { name: 'files', versioning: 'disabled' }] }, ['editor']],
   ['a grant', grantOn(FOLDER), ['editor', 'admin']],

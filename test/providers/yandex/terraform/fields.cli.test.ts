@@ -131,7 +131,7 @@ const EDITS: readonly (readonly [inputs: RegExp, edit: Edit])[] = [
     /^postgresql_cluster\.maintenance_window$/,
     () => ({ maintenance_window: [{ type: 'WEEKLY', day: 'SAT', hour: 3 }] }),
   ],
-  [/^storage_bucket\.acl$/, () => ({ acl: 'public-read' })],
+  [/^storage_bucket\.acl$/, () => ({ acl: 'public-read', grant: [] })],
   [
     /^storage_bucket\.lifecycle_rules$/,
     () => ({ lifecycle_rule: [{ id: 'old', enabled: true, expiration: [{ days: 7 }] }] }),

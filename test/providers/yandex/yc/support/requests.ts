@@ -290,6 +290,9 @@ export const REQUESTS: Readonly<Record<string, Request>> = {
       ...under(BUCKET_UPDATE, 'versioning cors lifecycle_rules website_settings policy'),
       labels: 'tags',
       max_size_gib: 'max_size',
+      grants: `${BUCKET_UPDATE}acl.grants`,
+      'grants.service_account_id': `${BUCKET_UPDATE}acl.grants.grantee_id`,
+      'grants.access': `${BUCKET_UPDATE}acl.grants.permission`,
       public_read: 'anonymous_access_flags.read',
       public_list: 'anonymous_access_flags.list',
       public_config_read: 'anonymous_access_flags.config_read',
@@ -323,6 +326,8 @@ export const DELIBERATE: Readonly<Record<string, string>> = {
   'The protos have it since this release of the SDK was made.':
     'service_account.expires_at:unsent registry.registry_kind:more-choices',
   'An element may name a step in place of an id.': 'snapshot_schedule.disks:type',
+  'No step gives full control, and the other permissions are for objects.':
+    'storage_bucket.grants.access:fewer-choices',
   'Versions are compared as numbers.': 'postgresql_cluster.version:type',
   'A specification is compared value by value, and sent as a string.': 'serverless_api_gateway.spec:type',
   "The table of the platforms decides, and is newer than the protos' list.": `instance.cores:more-values

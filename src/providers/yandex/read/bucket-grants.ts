@@ -1,0 +1,99 @@
+// Compares a bucket's ACL, where that takes more than the declared and the live value of one input.
+
+import type { Change, Diff } from '../../../core/changes/change.ts';
+import { comparableSides } from '../../../core/changes/diff.ts';
+import type { Undo } from '../../../core/changes/reverts.ts';
+import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
+import {
+  type Json,
+  type JsonObject,
+  listAt,
+  listOf,
+  objectOf,
+  textAt,
+  type ValueObject,
+} from '../../../core/values/value.ts';
+import type { Target } from '../../read-records.ts';
+import { aclNameOf, granteeOf, hasAcl, hasCustomAcl, PREDEFINED_ACLS } from '../inputs/bucket-acl.ts';
+import { without } from '../inputs/fields.ts';
+import type { KindDefinition } from '../kind-types.ts';
+import type { Live } from '../live-resource.ts';
+
+const declaresAcl = (values: ValueObject) => 'acl' in values || 'grants' in values;
+
+/**
+ * The step's values with the ACL that its update must leave. A step that has dropped `grants` revokes those that its
+ * stack applied, and keeps the others. The fact has only the step's own values, so no later plan revokes those.
+ */
+export function withStayingGrants({ fields }: Live, target: Target) {
+  const { desired, recorded, history, purpose, sparedEntries } = target;
+  const live = listOf(fields['grants']);
+  const applied = listOf(objectOf(recorded)['grants']).map(granteeOf);
+  const others = live.filter((entry) => !applied.includes(granteeOf(entry)));
+  const hasDropped =
+    history?.isOurs === true && purpose !== 'adopt' && 'grants' in objectOf(recorded) && !declaresAcl(desired);
+  return {
+    desired: withEntries(hasDropped ? { ...desired, grants: others } : desired, sparedEntries?.entries ?? []),
+    /** The ACL after the update, if that enters the baseline. An intent has its baseline before the write. */
+    unmanaged: hasDropped ? { acl: aclNameOf(others), grants: others } : {},
+    warnings: hasDropped && others.length > 0 ? [othersStay(others)] : [],
+  };
+}
+
+function othersStay(entries: readonly Json[]): Diagnostic {
+  const names = entries.map((entry) => `${objectOf(entry)['access']} for ${granteeOf(entry)}`);
+  return diagnostic('NOT_PRUNED', `The stack has not applied these grants, so they stay: ${shortList(names)}.`, {
+    hint: 'To revoke them too, write grants: [].',
+  });
+}
+
+function withEntries(desired: ValueObject, entries: readonly Json[]): ValueObject {
+  const declared = listAt(desired, 'grants');
+  const further = without(entries, declared);
+  return further.length === 0 ? desired : { ...desired, grants: [...declared, ...further] };
+}
+
+/** The values that an update sends: the step's own, with the live grants that the planned `diff` keeps. */
+export function withPlannedGrants(definition: KindDefinition, desired: ValueObject, { grants }: Diff): ValueObject {
+  if (grants === undefined || !hasAcl(definition)) return desired;
+  const [planned, live] = [listOf(grants.desired), listOf(grants.actual)];
+  return withEntries({ grants: [], ...desired }, without(planned, without(planned, live)));
+}
+
+/** A new `acl` ends the grants of a custom list, which its diff does not name. This shows them to the dangers. */
+export function withReplacedGrants(change: Change, { fields }: Live): Change {
+  if (!('acl' in change.diff) || !hasCustomAcl(fields)) return change;
+  const live = listOf(fields['grants']);
+  const sides = (diff: Diff) => {
+    const [before, after] = comparableSides({ ...change, diff });
+    // The rule for `acl` reports a group that gains access.
+    const staying = PREDEFINED_ACLS.get(textAt(after, 'acl'))?.filter((entry) =>
+      live.map(granteeOf).includes(granteeOf(entry)),
+    );
+    return [
+      { ...before, grants: live },
+      { ...after, grants: staying ?? live },
+    ] as const;
+  };
+  return { ...change, sides };
+}
+
+/** For a baseline: `acl` says all of a predefined list, and a step that declares one form has declared both. */
+export function watchedAcl(fields: JsonObject, desired: JsonObject) {
+  return {
+    values: { grants: hasCustomAcl(fields) ? (fields['grants'] ?? []) : [] },
+    declared: declaresAcl(desired) ? { acl: true, grants: true } : {},
+  };
+}
+
+/** The former `acl` also puts `grants` back, and a command can't have both. */
+export function undoingAclOnce(undo: Undo): Undo {
+  return (formers, otherFields) => {
+    const isPredefined = formers.some(({ path, value }) => path === 'acl' && PREDEFINED_ACLS.has(String(value)));
+    const others = formers.filter(({ path }) => path !== 'grants');
+    if (!isPredefined || others.length === formers.length) return undo(formers, otherFields);
+    return undo(others, otherFields).map((one) =>
+      one.paths.includes('acl') ? { ...one, paths: [...one.paths, 'grants'] } : one,
+    );
+  };
+}
