@@ -132,7 +132,7 @@ yandex.storage.bucket:
   name: acme-shop-files
   versioning: enabled
   max_size_gib: 50
-  grants: [{ service_account_dependency: service_account, access: read }]
+  grants: [{ service_account_dependency: iam_service_account, access: read }]
 
 yandex.vpc.address: { name: web, zone_id: ru-central1-a }
 yandex.vpc.gateway: { name: egress }
