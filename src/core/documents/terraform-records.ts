@@ -120,6 +120,8 @@ export interface RecordedValues
     Pick<RecordedStep, 'address' | 'isCompared' | 'unconverted' | 'lists'> {
   /** The `parent` of its `ListPart`s. */
   readonly name: string;
+  /** The resources of its state that write some of its fields, as a bucket's separate policy does. */
+  readonly writers?: readonly { readonly address: string; readonly paths: readonly string[] }[] | undefined;
   /** Its URNs in older releases, by which `ignore` still names it. */
   readonly formerUrns?: readonly string[];
   readonly isOfParent?: boolean;

@@ -41,6 +41,10 @@ const GROUP = 'security_group';
 /** These types write a field of a bucket, whose own attribute is then only a copy. */
 const BUCKET_POLICY = 'yandex_storage_bucket_policy';
 const BUCKET_GRANTS = [BUCKET_GRANT_TYPE, BUCKET_BINDING_TYPE];
+const WRITTEN_FIELDS: Readonly<Record<string, readonly string[]>> = {
+  [BUCKET_POLICY]: ['policy'],
+  [BUCKET_GRANT_TYPE]: ['acl', 'grants'],
+};
 
 const isYandex = ({ type }: Instance) => type.startsWith('yandex_');
 
@@ -121,6 +125,10 @@ function recordsOf({ instances, deposed, secrets }: TerraformDocument, context: 
     const found = converted.resources?.filter(({ folderId }) => isId(folderId)) ?? [];
     const resources = found.map((one) => ({
       ...recordOf(one, { address: instance.address, isCompared }, context),
+      writers: context.states.partsOf(one.id).flatMap((part) => {
+        const paths = WRITTEN_FIELDS[part.type];
+        return paths && own.includes(part) ? { address: part.address, paths } : [];
+      }),
       formerUrns: formerUrns(one.kind, one.folderId, textAt(instance.values, 'id')),
     }));
     const parts = converted.parts?.map((part) => ({ ...part, isCheckedInParent: isCompared })) ?? [];

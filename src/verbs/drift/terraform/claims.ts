@@ -34,6 +34,7 @@ export interface StateClaim {
   readonly lists: readonly ParentList[];
   /** Those of the `lists` for which any state has a part. */
   readonly written: readonly WrittenList[];
+  readonly writers?: RecordedValues['writers'];
 }
 
 export interface PlacedPart extends ListPart, TerraformPlace {
@@ -176,11 +177,12 @@ export function joinClaims(one: StateClaims, other: StateClaims): StateClaims {
 }
 
 function claimOfValues(state: string, resource: RecordedValues, catalogue: ProviderCatalogue): StateClaim | [] {
-  const { address, urn, name, formerUrns = [], isCompared, isOfParent = false, stored, lists } = resource;
+  const { address, urn, name, formerUrns = [], isCompared, isOfParent = false, stored, lists, writers } = resource;
   const declaration = catalogue.declarationOf(resource.resourceType, urn, resource.lastDesired);
   if (declaration === null) return [];
   const owned = ownedOf(urn, declaration, resource);
-  return { owned, name, formerUrns, place: { state, address }, isCompared, isOfParent, stored, lists, written: [] };
+  const place = { state, address };
+  return { owned, name, formerUrns, place, isCompared, isOfParent, stored, lists, writers, written: [] };
 }
 
 function claimsOfExistence(

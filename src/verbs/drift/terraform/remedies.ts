@@ -13,7 +13,7 @@ import type { StateClaim, StateClaims } from './claims.ts';
 /** Undefined unless somebody has changed or deleted the resource. `name` is its address or its URN. */
 export function remediesOf(
   entry: DriftEntry,
-  { lists, written, owned }: StateClaim,
+  { lists, written, writers = [], owned, place }: StateClaim,
   name: string,
   { catalogues, strict }: CheckRequest,
 ): TerraformRemedies | undefined {
@@ -46,12 +46,16 @@ export function remediesOf(
   // An apply makes a missing resource again, and its entry then hides all its fields. Those of a grant can't change.
   const isGrant = catalogue?.traitsOf(owned.resourceType).isGrant;
   const ofResource = isGrant || Object.keys(objectOf(entry.desired)).every(isSafe) ? [{ urn: name }] : [];
+  const ofWriters = writers
+    .filter((one) => drift === 'missing' || one.paths.some((path) => fields.some((field) => isRelated(field, path))))
+    .map(({ address }) => ({ state: place.state, address }));
   return {
     shrunkLists: shrunk.map(({ path }) => path).filter((path) => fields.some((field) => isRelated(field, path))),
     parts: written
       .flatMap(({ path, parts }) => (differs(path) ? parts : []))
       .filter((part) => part.ignored === null)
-      .map(({ state, address }) => ({ state, address })),
+      .map(({ state, address }) => ({ state, address }))
+      .concat(ofWriters),
     hasStranger: counted.some(isElement),
     ignores: drift === 'missing' ? ofResource : ofFields,
   };

@@ -57,6 +57,15 @@ describe.each([
   });
 });
 
+test('the undo targets the separate resource only if its field has changed', async () => {
+  const cloud = await beside(separate(block('READ')), 'READ');
+  const undo = async () => (await cloud.run(DRIFT.split(' '))).stdout.match(/terraform apply .*/)?.[0];
+  await cloud.yc('storage', 'bucket', 'update', '--name', BUCKET, '--public-read');
+  expect(await undo()).toBe('terraform apply -target=yandex_storage_bucket.dumps');
+  grantByHand(cloud, 'ajebob READ');
+  expect(await undo()).toContain('-target=yandex_storage_bucket_grant.dumps');
+});
+
 test.each(IMPORTS)('a binding that shows in the ACL becomes no grant by %s', async (line) => {
   const cloud = await beside({ ...inline(block('READ', 'WRITE')), ...BINDING }, 'READ', 'WRITE');
   const { stdout } = await cloud.run(line.split(' '));
