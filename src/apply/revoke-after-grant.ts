@@ -55,7 +55,7 @@ function isGiven(gain: Gain): boolean {
 
 export function staysWithout({ prepared }: Execution, run: StepRun, missing: Gain, lost: readonly Access[]) {
   const fate = isStep(missing)
-    ? `${missing.address} was not created`
+    ? `${missing.address} was not ${missing.change === 'update' ? 'updated' : 'created'}`
     : `is in stack ${missing.stack}, which is deferred`;
   const detail = `${stayingAccess(lost)} stays, because its successor ${fate}.`;
   return run.locate(blockedBy('still_needed', detail, { hint: wayToRevoke(prepared, run, missing) }));

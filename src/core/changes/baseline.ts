@@ -331,7 +331,8 @@ export function dangerousValues(now: UndeclaredFields, judge: Judge): readonly U
 
 /** Whether the danger lies in a live value itself, whoever set it and whatever it was before. */
 export function isStandingDanger(danger: Danger): boolean {
-  return countsIfUndeclared(danger) && !described(danger).isRelative;
+  const isPlainGrant = danger.kind === 'role-gained' && 'grant' in danger && danger.grant.isOutsideIam;
+  return countsIfUndeclared(danger) && !isPlainGrant && !described(danger).isRelative;
 }
 
 /**
@@ -465,7 +466,7 @@ const UNDECLARED_DANGERS: readonly DangerKind[] = ['data-loss', 'data-expiry', '
  * member is left out too, because `--grants` reports it.
  */
 export function countsIfUndeclared(danger: Danger): boolean {
-  const isOfPolicy = 'grant' in danger && danger.grant.isMembership !== true;
+  const isOfPolicy = 'grant' in danger && !danger.grant.isMembership && !danger.grant.isOutsideIam;
   return UNDECLARED_DANGERS.includes(danger.kind) || (danger.kind === 'role-gained' && !isOfPolicy);
 }
 

@@ -51,4 +51,6 @@ export interface FieldGrant {
   readonly isPublic: boolean;
   /** The resource is a group, and the role is the member's role in it. */
   readonly isMembership?: true;
+  /** No IAM policy has it, so `--grants` does not report it. */
+  readonly isOutsideIam?: boolean;
 }

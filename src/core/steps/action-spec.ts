@@ -315,6 +315,8 @@ export type Observation =
        * The last applied values, if they still satisfy the step. The log then keeps them instead of the step's values.
        */
       readonly asRecorded?: JsonObject;
+      /** Live values that have left the step. An adoption records them, so that the next apply still removes them. */
+      readonly pendingRemovals?: JsonObject | undefined;
       /** The fields whose live values the cloud hides from some callers, and which the log can't tell. */
       readonly restrictedFields?: readonly string[];
       /** Set if the update makes a new key: the step's existing keys, which the write's intent records. */

@@ -24,8 +24,8 @@ export interface Assessment {
   /** For a delete: the contents and users because of which the cloud would refuse it. Unset if none were looked for. */
   readonly occupants?: readonly Occupant[];
   /**
-   * For a delete: the names of the parts that end with the resource, even if its step does not declare them, such as a
-   * gateway's domains. The digest covers them.
+   * The names of the parts that the write ends, even if its step does not declare them, such as a deleted gateway's
+   * domains. The digest covers them.
    */
   readonly lostParts?: readonly string[];
   readonly exclusiveUses?: ExclusiveUses | undefined;

@@ -14,5 +14,5 @@ export function withPendingRemovals(adopted: JsonObject, { live }: ObservedStep,
     const kept = Object.entries(objectOf(live?.change.before[field])).filter(([key]) => dropped.includes(key));
     return kept.length === 0 ? [] : [[field, { ...objectOf(adopted[field]), ...Object.fromEntries(kept) }] as const];
   });
-  return { ...adopted, ...Object.fromEntries(maps) };
+  return { ...adopted, ...live?.pendingRemovals, ...Object.fromEntries(maps) };
 }

@@ -173,10 +173,10 @@ async function observe(target: Target, lookup: Lookup): Promise<Observation> {
 }
 
 function compareBucket(live: Live, target: Target) {
-  const { desired, unmanaged, warnings } = withStayingGrants(live, target);
+  const { desired, baseline, pendingRemovals, warnings = [] } = withStayingGrants(live, target);
   const compared = compare(live, { ...target, desired });
-  const undeclared = undeclaredOf({ ...live, fields: { ...live.fields, ...unmanaged } });
-  return { ...compared, undeclared, warnings: [...compared.warnings, ...warnings] };
+  const undeclared = undeclaredOf({ ...live, fields: { ...live.fields, ...baseline } });
+  return { ...compared, undeclared, pendingRemovals, warnings: [...compared.warnings, ...warnings] };
 }
 
 async function assess(

@@ -10,8 +10,10 @@ import type { Target } from '../../read-records.ts';
 import { kindOf } from '../actions.ts';
 import { deletionBlockers, heldWarnings, logWriterWarnings } from '../deletion/delete-obstacles.ts';
 import { furtherUsers } from '../deletion/users-outside-run.ts';
+import { hasAcl } from '../inputs/bucket-acl.ts';
 import type { KindDefinition } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
+import { droppedRoles } from '../read/bucket-grants.ts';
 import { Search } from '../read/find-resource.ts';
 import { readinessOf } from '../read/readiness.ts';
 import { listInStack } from '../read/related-folders.ts';
@@ -50,7 +52,13 @@ export async function assessUpdate(live: Live, change: Change, target: Target, r
   const { obstacles, warnings } = bySeverity(found === null ? [] : [found]);
   const ofStatus = readinessErrors(failureOf({ readiness: readinessOf(live) }));
   const effects = [...effectsOfUpdate(live, change), ...(await triggersLeftBehind(live, change, target, reads))];
-  return { obstacles: [...namesakes, ...obstacles, ...ofStatus], warnings: [...effects, ...warnings], exclusiveUses };
+  const lostParts = hasAcl(kindOf(live.kind)) ? droppedRoles(live, change, target) : [];
+  return {
+    obstacles: [...namesakes, ...obstacles, ...ofStatus],
+    warnings: [...effects, ...warnings],
+    exclusiveUses,
+    ...(lostParts.length > 0 && { lostParts }),
+  };
 }
 
 export async function assessDelete(live: Live, target: Target, reads: Reads): Promise<Assessment> {

@@ -111,6 +111,11 @@ function grantFlags(entries: Json | undefined): Words {
   return rows.length === 0 ? ['--acl', 'private'] : rows.flatMap((row) => ['--grants', row]);
 }
 
+/** The remedy for a command without effect. No document says that `--acl` empties the list. */
+export function ifGrantsStay(sent: Words): string {
+  return sent.includes('--acl') ? " If the bucket's old grants stay, remove them in the console." : '';
+}
+
 /** The live values of both inputs. */
 export function liveAcl(rows: readonly AclRow[]): { readonly acl: string; readonly grants: readonly JsonObject[] } {
   const entries = rows.map((row) => entryOf(row, rows));
@@ -168,7 +173,7 @@ export function rolesInAcl(fields: JsonObject): readonly FieldGrant[] {
     .flatMap((entry) => {
       const member = granteeOf(entry);
       const grant = { member, resource: null, condition: null, isPublic: isEverybody(member) };
-      return permissionsOf(entry).map((role) => ({ ...grant, role }));
+      return permissionsOf(entry).map((role) => ({ ...grant, role, isOutsideIam: true }));
     });
 }
 

@@ -14,30 +14,47 @@ import {
   type ValueObject,
 } from '../../../core/values/value.ts';
 import type { Target } from '../../read-records.ts';
-import { aclNameOf, granteeOf, hasAcl, hasCustomAcl, PREDEFINED_ACLS } from '../inputs/bucket-acl.ts';
+import { granteeOf, hasAcl, hasCustomAcl, PREDEFINED_ACLS, rolesInAcl } from '../inputs/bucket-acl.ts';
 import { without } from '../inputs/fields.ts';
 import type { KindDefinition } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
 
-const declaresAcl = (values: ValueObject) => 'acl' in values || 'grants' in values;
+const declaresAcl = (values: ValueObject | Diff): boolean => 'acl' in values || 'grants' in values;
+
+const NO_GRANTS = { acl: 'private', grants: [] };
+
+const rolesIn = (grants: Json) => rolesInAcl({ grants }).map(({ role, member }) => `${role} for ${member}`);
 
 /**
  * The step's values with the ACL that its update must leave. A step that has dropped `grants` revokes those that its
- * stack applied, and keeps the others. The fact has only the step's own values, so no later plan revokes those.
+ * stack applied. It keeps the others, but its baseline does not accept them, so they stay drift.
  */
 export function withStayingGrants({ fields }: Live, target: Target) {
   const { desired, recorded, history, purpose, sparedEntries } = target;
-  const live = listOf(fields['grants']);
-  const applied = listOf(objectOf(recorded)['grants']).map(granteeOf);
-  const others = live.filter((entry) => !applied.includes(granteeOf(entry)));
-  const hasDropped =
-    history?.isOurs === true && purpose !== 'adopt' && 'grants' in objectOf(recorded) && !declaresAcl(desired);
+  const [live, spared] = [listOf(fields['grants']), sparedEntries?.entries ?? []];
+  const applied = objectOf(recorded)['grants'];
+  if (history?.isOurs !== true || applied === undefined || declaresAcl(desired))
+    return { desired: withEntries(desired, spared) };
+  if (purpose === 'adopt') return { desired: { ...desired, grants: live }, pendingRemovals: { grants: live } };
+  // The cloud takes no WRITE without READ, so an entry goes as a whole.
+  const own = new Set(rolesIn(applied));
+  const others = live.filter((entry) => !rolesIn([entry]).some((role) => own.has(role)));
   return {
-    desired: withEntries(hasDropped ? { ...desired, grants: others } : desired, sparedEntries?.entries ?? []),
-    /** The ACL after the update, if that enters the baseline. An intent has its baseline before the write. */
-    unmanaged: hasDropped ? { acl: aclNameOf(others), grants: others } : {},
-    warnings: hasDropped && others.length > 0 ? [othersStay(others)] : [],
+    desired: withEntries({ ...desired, grants: others }, spared),
+    baseline: NO_GRANTS,
+    warnings: others.length > 0 ? [othersStay(others)] : [],
   };
+}
+
+/** The fields that enter the baseline after an update. See `withStayingGrants`. */
+export function acceptedFields(definition: KindDefinition, { fields }: Live, desired: ValueObject, diff: Diff) {
+  return hasAcl(definition) && 'grants' in diff && !declaresAcl(desired) ? { ...fields, ...NO_GRANTS } : fields;
+}
+
+/** The roles that go with a dropped input. No declared field has them, so the digest must take them from here. */
+export function droppedRoles({ fields }: Live, { diff }: Change, { desired, recorded }: Target): readonly string[] {
+  if ('grants' in desired || !('grants' in objectOf(recorded)) || !declaresAcl(diff)) return [];
+  return without(rolesIn(fields['grants'] ?? []), rolesIn(diff['grants']?.desired ?? []));
 }
 
 function othersStay(entries: readonly Json[]): Diagnostic {
@@ -82,6 +99,7 @@ export function withReplacedGrants(change: Change, { fields }: Live): Change {
 export function watchedAcl(fields: JsonObject, desired: JsonObject) {
   return {
     values: { grants: hasCustomAcl(fields) ? (fields['grants'] ?? []) : [] },
+    choices: ['access', 'group'],
     declared: declaresAcl(desired) ? { acl: true, grants: true } : {},
   };
 }

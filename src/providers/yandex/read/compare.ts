@@ -221,7 +221,12 @@ export function undeclaredOf(
     const fieldAt = (key?: string) => settable.find((field) => fieldKey(field) === key);
     const defaultAt = ([key = '', ...inner]: Keys) => (key in others ? null : usualAt(fieldAt(key), inner));
     const items = Object.fromEntries(declaredItems(objectOf(desired)).map((item) => [item, true]));
-    const find = undeclaredAmong(watchedFields, choices, [...keyed, 'metadata'], defaultAt);
+    const find = undeclaredAmong(
+      watchedFields,
+      [...choices, ...(acl?.choices ?? [])],
+      [...keyed, 'metadata'],
+      defaultAt,
+    );
     return {
       ...withKeyRing(find({ ...objectOf(desired), ...acl?.declared, metadata: items })),
       lateFields: Object.keys(watchedFields).filter((key) => late.includes(key)),

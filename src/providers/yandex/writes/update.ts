@@ -5,13 +5,14 @@ import type { PresentObservation } from '../../../core/steps/action-spec.ts';
 import { displayObject, type JsonObject, omit } from '../../../core/values/value.ts';
 import type { WriteResult } from '../../write-records.ts';
 import { fieldKey } from '../define-kind.ts';
+import { ifGrantsStay } from '../inputs/bucket-acl.ts';
 import { unsendableLabels } from '../inputs/labels.ts';
 import type { KindDefinition, Words } from '../kind-types.ts';
 import type { Live } from '../live-resource.ts';
 import { COMPOSE, contentToSend } from '../machine/machine-files.ts';
 import { rememberedMetadata, withDeclaredItems } from '../machine/metadata.ts';
 import { mayManage } from '../ownership-labels.ts';
-import { withPlannedGrants } from '../read/bucket-grants.ts';
+import { acceptedFields, withPlannedGrants } from '../read/bucket-grants.ts';
 import { compare, spelledAsDeclared, undeclaredOf } from '../read/compare.ts';
 import { versionMemory } from '../read/hidden-variables.ts';
 import { readinessOf } from '../read/readiness.ts';
@@ -76,6 +77,7 @@ export async function update(write: YcWrite): Promise<WriteResult> {
   // An update changes only declared items, which no baseline has.
   const metadata =
     definition.requests.hasMetadata && rememberedMetadata(planned.undeclared ? baselineOf(planned.undeclared({})) : {});
+  const fields = acceptedFields(definition, after, write.operation.desired, planned.change.diff);
   return {
     kind: 'done',
     id,
@@ -83,7 +85,7 @@ export async function update(write: YcWrite): Promise<WriteResult> {
     memory: versionMemory(after, desired),
     readiness: readinessOf(after),
     warnings: notKept(differing.filter((field) => resentWith(definition, planned.change).includes(field))),
-    undeclared: undeclaredOf({ ...after, metadata }),
+    undeclared: undeclaredOf({ ...after, fields, metadata }),
   };
 }
 
@@ -161,7 +163,11 @@ async function sendAll(
     const [remaining, later] = [commandsFrom(live), commands.slice(index + 1)];
     const isExpected = (words: Words) => later.some((one) => isSameCommand(one, words));
     if (remaining.length > later.length || remaining.some((words) => repeats(words, sent) && !isExpected(words)))
-      throw write.uncertain('the response does not show the requested change (INVALID_RESPONSE).');
+      throw write.uncertain(
+        'the response does not show the requested change (INVALID_RESPONSE).',
+        null,
+        ifGrantsStay(sent),
+      );
   }
   return live;
 }

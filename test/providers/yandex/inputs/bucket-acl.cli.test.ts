@@ -10,6 +10,7 @@ import {
   withBucket,
 } from '../../../support/yandex-services/bucket-grants.ts';
 import {
+  appliedBesideDrift,
   changes,
   declareServices,
   destroy,
@@ -114,6 +115,7 @@ describe('a grant that somebody adds', () => {
       grantByHand(cloud, grant);
       const { code, stdout } = await cloud.drift();
       expect([code, stdout.includes('Public access')]).toEqual([2, isPublic]);
+      expect(stdout).toContain('Modified dangerously');
       expect(await textOf(cloud, 'plan', ...flags)).toContain(loss);
       await settled(cloud, ...flags);
       expect(aclOf(cloud)).toEqual(left);
@@ -128,6 +130,17 @@ describe('a grant that somebody adds', () => {
     expect([(await cloud.drift()).code, aclOf(cloud)]).toEqual([0, ['ajeann READ']]);
     grantByHand(cloud, 'ajebob READ');
     expectExit(await cloud.drift(), 2);
+    expect(await textOf(cloud, 'drift')).toContain('ajebob gains read');
+  });
+
+  test('is no danger when somebody takes it away again', async () => {
+    const cloud = await openServices(withBucket());
+    const [first, second] = ['ajeexample0000000001 READ', 'ajeexample0000000002 READ'];
+    grantByHand(cloud, first, second, second.replace('READ', 'WRITE'));
+    await cloud.confirm('adopt playbook.yaml');
+    await cloud.yc('storage', 'bucket', 'update', '--name', BUCKET, '--acl', 'private');
+    grantByHand(cloud, second);
+    expect(await textOf(cloud, 'drift')).toContain('Drift: 1 modified,');
   });
 
   test('is written into the step by adopt --write', async () => {
@@ -148,12 +161,37 @@ describe('a grant that somebody adds', () => {
 });
 
 describe('a removed input', () => {
-  test('revokes the applied grants, and keeps the others for good', async () => {
+  test('revokes the applied grants, and leaves the others as drift', async () => {
     const cloud = await editedTo(withBucket(WRITABLE), withBucket());
     grantByHand(cloud, 'ajeann FULL_CONTROL', 'ALL_USERS READ');
     expect(await textOf(cloud, 'plan')).toMatch(/they stay: full-control for serviceAccount:ajeann.*Roles lost \(2\)/);
-    await settled(cloud);
+    await appliedBesideDrift(cloud);
     expect(aclOf(cloud)).toEqual(['ALL_USERS READ', 'ajeann FULL_CONTROL']);
+    expect(await textOf(cloud, 'drift')).toContain('Public access');
+  });
+
+  test("leaves an applied grantee's full control", async () => {
+    const cloud = await editedTo(withBucket({ grants: [reader('ajeann')] }), withBucket());
+    grantByHand(cloud, 'ajeann FULL_CONTROL');
+    await cloud.applied();
+    expect(aclOf(cloud)).toEqual(['ajeann FULL_CONTROL']);
+  });
+
+  test.each([{}, { acl: 'private' }])('revokes no more than its plan has named: %j', async (input) => {
+    const cloud = await editedTo(withBucket({ grants: [reader('ajeann')] }), withBucket(input));
+    const { plan } = await cloud.plan();
+    grantByHand(cloud, 'ajeann WRITE');
+    expect(await textOf(cloud, 'apply', '--confirm', plan.digest ?? '')).toContain('STALE');
+    expect(writesOf(cloud)).toEqual([]);
+  });
+
+  test('is still revoked after an adoption', async () => {
+    const cloud = await editedTo(withBucket({ ...WRITABLE, max_size_gib: 1 }), withBucket({ max_size_gib: 1 }));
+    expect(await textOf(cloud, 'adopt')).not.toContain('drift of grants');
+    await cloud.yc('storage', 'bucket', 'update', '--name', BUCKET, '--max-size', String(2 ** 31));
+    await cloud.confirm('adopt playbook.yaml --write');
+    await settled(cloud);
+    expect(aclOf(cloud)).toEqual([]);
   });
 
   test('lets the same plan prune the account, without a warning', async () => {
@@ -166,7 +204,11 @@ describe('a removed input', () => {
   test.each([{}, { grants: [] }])('stays planned while --acl private keeps the grants: %j', async (input) => {
     const cloud = await openServices(withBucket(WRITABLE), { services: { privateKeepsGrants: true } });
     declareServices(cloud, withBucket(input));
-    for (const _ of [1, 2]) expect((await cloud.converge()).report.summary.uncertain).toBe(1);
+    for (const _ of [1, 2]) {
+      const { report } = await cloud.converge();
+      expect(report.summary.uncertain).toBe(1);
+      expect(JSON.stringify(report)).toContain('remove them in the console');
+    }
     await cloud.recover('playbook.yaml');
     expect(await changes(cloud)).toEqual({ dumps: 'update' });
   });
@@ -205,7 +247,7 @@ describe("an account's role on the folder", () => {
     test('stays if that grant fails', async () => {
       const cloud = await editedTo(BEFORE, withBucket(WRITABLE, others));
       cloud.fake.addFaults({ match: UPDATE, action: REFUSED });
-      await cloud.converge(...flags);
+      expect(JSON.stringify(await cloud.converge(...flags))).not.toContain('dumps was not created');
       expect(writesOf(cloud)).toEqual([UPDATE]);
     });
 
