@@ -613,7 +613,7 @@ export interface Words {
    * The words after the noun, in which `{field}` stands for a desired value: `of {role}`. Default: the id and the name.
    */
   readonly subject?: string;
-  /** The same for a delete, which has those fields from the log or a read. It stands if a read gives no name. */
+  /** The same for a delete, which has those fields from the log or a read. It stands if a read gives only a place. */
   readonly loggedSubject?: string;
   /**
    * Internal fields that no input sets, with the values that they have when no run was interrupted. A plan hides such a

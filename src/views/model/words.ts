@@ -76,9 +76,10 @@ export function subjectOf(step: Described, titleOf = NO_TITLE, textsOf = texts):
   if (template !== undefined && step.resource_id === null && step.recorded != null)
     return filledSubject(`${kind} ${template}`, logged(), titleOf);
   const name = ownName(step, values, titleOf) ?? ownName(step, logged(), titleOf);
-  if (template !== undefined && name === null && [...fieldsIn(template)].every((field) => logged()(field)))
-    return filledSubject(`${kind} ${template}`, logged(), titleOf);
   const place = placeOf(step, values, name, titleOf);
+  const hasOnlyPlace = name === null && place !== null && place.keys.length > 0;
+  if (template !== undefined && hasOnlyPlace && [...fieldsIn(template)].every((field) => logged()(field)))
+    return filledSubject(`${kind} ${template}`, logged(), titleOf);
   if (name === null && place === null && step.urn !== null) {
     const byUrn = sentence`${kind} ${mention(short(step.urn))}`;
     return { text: hintText(byUrn), byUrn, mentioned: new Set() };
