@@ -98,7 +98,7 @@ export function withReplacedGrants(change: Change, { fields }: Live): Change {
 /** For a baseline: `acl` says all of a predefined list, and a step that declares one form has declared both. */
 export function watchedAcl(fields: JsonObject, desired: JsonObject) {
   return {
-    values: { grants: hasCustomAcl(fields) ? (fields['grants'] ?? []) : [] },
+    values: { grants: PREDEFINED_ACLS.has(textAt(fields, 'acl')) ? [] : (fields['grants'] ?? []) },
     choices: ['access', 'group'],
     declared: declaresAcl(desired) ? { acl: true, grants: true } : {},
   };

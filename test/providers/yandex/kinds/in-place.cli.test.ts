@@ -36,7 +36,8 @@ const { reader, auditor, public: _, text, ...ONE_OF_EACH } = EVERYTHING;
 
 const STEPS: Steps = edited(
   {
-    ...ONE_OF_EACH,
+    ...edited(ONE_OF_EACH, { bucket: { grants: undefined } }),
+    dumps: ['storage.bucket', { name: 'acme-dumps', grants: [{ ...ROBOT, access: 'read' }] }],
     ...only(EVENTS, 'uploads', 'jobs', 'errors'),
     ...only(MACHINE, 'other', 'group', 'address', 'boot', 'data', 'machine'),
     system: ['compute.disk', { ...MACHINE['boot']?.[1], name: 'system' }],
@@ -141,6 +142,7 @@ const EDITS: Readonly<Record<string, readonly object[]>> = {
     lifecycle_rules: [{ id: 'old', expiration: { days: 7 } }],
     policy: { Statement: [{ Effect: 'Allow', Principal: '*', Action: 's3:GetObject' }] },
   }).concat({ kms_key_dependency: undefined, kms_key_id: '' }),
+  dumps: each({ grants: [{ ...ROBOT, access: 'write' }] }),
   tls: PROTECTION,
   imported: [pemOf('0a02')],
   container: each({ image: 'cr.yandex/x/app:2', core_fraction: 50, min_instances: 1, command: ['sh'], args: [] }),

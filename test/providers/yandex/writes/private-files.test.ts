@@ -17,7 +17,7 @@ async function send(words: Words, fields: readonly object[], run: (last: string)
   const tempFolder = temporaryFolder();
   try {
     return await runWithPrivateFile(words, {
-      definition: { noun: 'key', fields } as KindDefinition,
+      definition: { noun: 'key', fields, input: {} } as KindDefinition,
       desired: { spec: { b: 1, a: 2 } },
       archive: undefined,
       place: { tempFolder } as UserDataPlace,

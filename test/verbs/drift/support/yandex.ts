@@ -91,6 +91,7 @@ const CHANGES: Readonly<Record<string, Readonly<Record<string, Change>>>> = {
     versioning: ['versioning', 'VERSIONING_SUSPENDED'],
     kms_key_id: ['encryption.rules', [{ kms_master_key_id: ID }]],
     acl: ['acl.grants', [{ grant_type: 'GRANT_TYPE_ALL_USERS', permission: 'PERMISSION_READ' }]],
+    grants: ['acl.grants', [{ grant_type: 'GRANT_TYPE_ACCOUNT', grantee_id: ID, permission: 'PERMISSION_READ' }]],
     cors: ['cors', [{ allowed_origins: ['*'], allowed_methods: ['METHOD_GET'] }]],
     lifecycle_rules: ['lifecycle_rules', [{ enabled: true, expiration: { days: '1' } }]],
     website_settings: ['website_settings.index', 'index.html'],
