@@ -1,7 +1,7 @@
 // Access is revoked only once its successors exist, or in the request that creates them.
 import { blockedBy, type Diagnostic } from '../core/diagnostics.ts';
 import type { Access } from '../core/steps/member-access.ts';
-import { revokedBy, revokedByReplacement } from '../plan/access/step-access.ts';
+import { accessEndedBy } from '../plan/access/step-access.ts';
 import { stayingAccess, wayToRevoke } from '../plan/access/unsent-revocations.ts';
 import { type Gain, isStep, type StepEnd, type StepRun } from '../plan/step-run.ts';
 import { type Execution, ended, finish } from './execution-state.ts';
@@ -36,9 +36,7 @@ function whyUnreplaced(execution: Execution, run: StepRun, coming: ReadonlySet<s
   while (known < successors.length && exists(successors[known] ?? '')) known += 1;
   existingSuccessors.set(successors, known);
   const missing = steps.get(successors.slice(known).find((address) => !coming.has(address) && !exists(address)) ?? '');
-  return missing === undefined
-    ? null
-    : staysWithout(execution, run, missing, [...revokedBy(run), ...revokedByReplacement(run)]);
+  return missing === undefined ? null : staysWithout(execution, run, missing, accessEndedBy(run));
 }
 
 /** The entries that the update of a list must not revoke yet, each with a gain that its member lacks. */

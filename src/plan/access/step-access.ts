@@ -75,6 +75,11 @@ export function revokedByReplacement(run: StepRun): readonly Access[] {
   return accessBeyond(accessOf(run.item, objectOf(run.recorded)), accessOf(run.item, run.desired));
 }
 
+/** All the access that the step ends, by a delete, an update or a replacement. */
+export function accessEndedBy(run: StepRun): readonly Access[] {
+  return [...revokedBy(run), ...revokedByReplacement(run)];
+}
+
 /** Whether the step's update does nothing but take members out of its resource's list. */
 export function onlyDropsMembers(run: StepRun): boolean {
   if (run.change !== 'update' || revokedBy(run).length === 0) return false;

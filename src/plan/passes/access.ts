@@ -1,6 +1,6 @@
 // The passes that judge the playbook's steps, its revocations and its prunes together.
 
-import { revokedBy, revokedByReplacement } from '../access/step-access.ts';
+import { accessEndedBy } from '../access/step-access.ts';
 import { reviewAccess } from '../access-review.ts';
 import { holdRemovals, revise } from '../decide/set-decision.ts';
 import { withHeldDependants } from '../deletion/phases.ts';
@@ -17,11 +17,7 @@ export async function refuseLockouts(draft: PlanDraft): Promise<void> {
 
 /** Makes each revocation wait for what its member gains, and holds it if such a gain is held, blocked or deferred. */
 export async function revokeAfterGains({ context, runs, graph }: PlanDraft): Promise<void> {
-  if (
-    !isConverging(context.prepared) ||
-    !runs.some((run) => revokedBy(run).length + revokedByReplacement(run).length > 0)
-  )
-    return;
+  if (!isConverging(context.prepared) || !runs.some((run) => accessEndedBy(run).length > 0)) return;
   const { awaitGains } = await import('../access/revocations.ts');
   holdRemovals(withHeldDependants(await awaitGains(context, graph), runs));
 }

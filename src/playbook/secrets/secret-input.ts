@@ -76,7 +76,7 @@ export class SecretInput {
 
   /** Null if the value is public, or is a literal that the kind will refuse. */
   #secretByPlace(leaf: Value, keys: Keys): Secret | null {
-    const { traits, fileInputs, fieldMarks } = this.#of.action;
+    const { traits, fileInputs } = this.#of.action;
     // The keys of an archive are the names of files, and its values their paths.
     if (keys[0] === 'archive' && fileInputs?.includes('archive')) return null;
     if (isUnknown(leaf)) return this.#resultByPlace(leaf, keys);
@@ -86,14 +86,7 @@ export class SecretInput {
       return !traits?.findsSecretsByPlace || this.#isSecretPlace(this.#input, keys) || this.#refusesLiteral(keys)
         ? null
         : Secret.lookAlike();
-    const isSecret =
-      leaf === ''
-        ? this.#isSecretPlace(this.#input, keys)
-        : this.#isMarked(keys) ||
-          fieldMarks?.isNewerSecret?.(keys, leaf) ||
-          (traits?.findsSecretsByPlace && isSecretLeaf(leaf, this.#input, keys)) ||
-          this.#isVariableInWriteOnlyField(String(leaf), keys);
-    if (!isSecret) return null;
+    if (!this.#countsAsSecret(leaf, keys)) return null;
     const traced = memberAt(this.#traced, keys);
     if (traced instanceof Secret) {
       const isFallback = traced.reveal() === undefined;
@@ -103,6 +96,17 @@ export class SecretInput {
     if (leaf !== '' && !isFromVariable) this.#checkLiteral(keys);
     const isRefused = this.#refusesLiteral(keys) && !isFromVariable;
     return leaf === '' || isRefused ? null : Secret.of(String(leaf), WRITTEN);
+  }
+
+  #countsAsSecret(leaf: string | number, keys: Keys): boolean {
+    if (leaf === '') return this.#isSecretPlace(this.#input, keys);
+    const { traits, fieldMarks } = this.#of.action;
+    return (
+      this.#isMarked(keys) ||
+      fieldMarks?.isNewerSecret?.(keys, leaf) ||
+      (traits?.findsSecretsByPlace && isSecretLeaf(leaf, this.#input, keys)) ||
+      this.#isVariableInWriteOnlyField(String(leaf), keys)
+    );
   }
 
   /** A generic kind refuses a literal itself. */

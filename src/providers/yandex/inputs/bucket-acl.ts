@@ -25,7 +25,7 @@ import {
 import { accepted, choiceField, type InputPath, listField, type Reading, rejected } from '../../kit/inputs.ts';
 import { isEverybody } from '../grants.ts';
 import type { Field, KindDefinition, Words } from '../kind-types.ts';
-import { properties } from '../yc/flag-values.ts';
+import { properties, repeated } from '../yc/flag-values.ts';
 import { freeText, word } from '../yc/response-schemas.ts';
 import { itemNaming, sorted } from './fields.ts';
 
@@ -108,7 +108,7 @@ function grantFlags(entries: Json | undefined): Words {
   // Only a plan has a string here: the placeholder of an unknown list.
   if (typeof entries === 'string') return ['--grants', entries];
   const rows = rowsOf(entries);
-  return rows.length === 0 ? ['--acl', 'private'] : rows.flatMap((row) => ['--grants', row]);
+  return rows.length === 0 ? ['--acl', 'private'] : repeated('--grants', rows, String);
 }
 
 /** The remedy for a command without effect. No document says that `--acl` empties the list. */

@@ -1,6 +1,7 @@
 // The inputs for what a node group gives each of its nodes, beyond their size, and the settings that no input has.
 
 import * as z from 'zod/mini';
+import { valueAt } from '../../../core/value-paths.ts';
 import {
   isUnknown,
   type Json,
@@ -21,7 +22,7 @@ import { freeText, listOf, word } from '../yc/response-schemas.ts';
 import type { Update } from './change-modes.ts';
 import { objectsAt, setField, sorted } from './fields.ts';
 import { bareSshKey, matches, quoted, sshKeyRule, sshLoginOf, usernameRule } from './formats.ts';
-import { settingAt, valueAt } from './watched-settings.ts';
+import { settingAt } from './watched-settings.ts';
 
 const NAME = '[a-zA-Z0-9](?:[\\w.-]{0,61}[a-zA-Z0-9])?';
 const KEY = `(?:[a-z0-9](?:[-a-z0-9.]{0,251}[a-z0-9])?/)?${NAME}`;

@@ -1,12 +1,13 @@
 // A machine's inputs that become items of its metadata, the options of its metadata service, and its watched settings.
 
+import { valueAt } from '../../../core/value-paths.ts';
 import { type JsonObject, mapMembers, objectOf, type ValueObject } from '../../../core/values/value.ts';
 import { booleanField, objectField } from '../../kit/inputs.ts';
 import { PLACEHOLDERS } from '../../kit/placeholders.ts';
 import type { WatchedSettings, Words } from '../kind-types.ts';
 import { pairsArgument } from '../yc/flag-values.ts';
 import { objectsAt } from './fields.ts';
-import { settingAt, valueAt } from './watched-settings.ts';
+import { settingAt } from './watched-settings.ts';
 
 /** By input: the item, and its two values. */
 export const SWITCHES = {

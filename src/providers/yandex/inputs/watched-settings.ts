@@ -1,11 +1,9 @@
 // Reads the settings that a kind's `watching.settings` names from `yc`'s JSON.
 
-import { memberAt } from '../../../core/value-paths.ts';
+import { valueAt } from '../../../core/value-paths.ts';
 import { type Json, type JsonObject, objectOf } from '../../../core/values/value.ts';
 import type { KindTraits } from '../kind-types.ts';
 import { chosenPart } from './undeclared-deploy-settings.ts';
-
-export const valueAt = (row: JsonObject, path: string) => memberAt(row, path.split('.'));
 
 /** The value at a dotted path, unless it is the cloud's default. */
 export function settingAt(path: string, usual?: Json) {

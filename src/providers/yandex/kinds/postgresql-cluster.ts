@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import { diagnostic } from '../../../core/diagnostics.ts';
 import type { InputProblem } from '../../../core/steps/action-spec.ts';
+import { valueAt } from '../../../core/value-paths.ts';
 import { type Json, type JsonObject, mapMembers, objectOf, type ValueObject } from '../../../core/values/value.ts';
 import { allowsIfOn } from '../../kit/access-widening.ts';
 import { externalAddress, keepsFor, protects, restricts } from '../../kit/dangers.ts';
@@ -29,7 +30,7 @@ import {
   serviceConfigRow,
 } from '../inputs/postgresql-service.ts';
 import { readSettings } from '../inputs/postgresql-settings.ts';
-import { settingAt, valueAt } from '../inputs/watched-settings.ts';
+import { settingAt } from '../inputs/watched-settings.ts';
 import type { Words } from '../kind-types.ts';
 import { listArgument, properties, repeated } from '../yc/flag-values.ts';
 import { base, bool, GIB, id, int, listOf, statusOf, word } from '../yc/response-schemas.ts';
