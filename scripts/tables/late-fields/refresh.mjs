@@ -25,6 +25,7 @@ const RELEASES = {
   '0.12.0': '964b62c',
   '0.13.0': 'f3ff3e2',
   '0.14.0': 'ea81d50',
+  '0.15.0': '1035091',
 };
 
 function exportsOf(folder) {
