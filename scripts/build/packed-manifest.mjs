@@ -1,12 +1,19 @@
-// The bundle holds the dependencies, so the tarball must not ask npm to install them. npm packs package.json as it is on
-// disk, so the key has another name while npm packs.
+// An install of the tarball needs no dependencies, which the bundle holds, and no build. npm packs package.json as it is
+// on disk, so those keys have other names while npm packs.
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 
-export const hideDependencies = () => renameKey('dependencies', 'inlinedDependencies');
-export const restoreDependencies = () => renameKey('inlinedDependencies', 'dependencies');
+const PACKED_NAMES = [
+  ['dependencies', 'inlinedDependencies'],
+  ['prepare', 'prepare:clone'],
+];
 
-function renameKey(from, to) {
-  writeFileSync('package.json.next', readFileSync('package.json', 'utf8').replace(`"${from}":`, `"${to}":`));
+export const writePackedManifest = () => renameKeys(PACKED_NAMES);
+export const restoreManifest = () => renameKeys(PACKED_NAMES.map(([name, packed]) => [packed, name]));
+
+function renameKeys(names) {
+  let text = readFileSync('package.json', 'utf8');
+  for (const [from, to] of names) text = text.replace(`"${from}":`, `"${to}":`);
+  writeFileSync('package.json.next', text);
   // Node reads this file whenever a script of the repository starts, so it must never be half written.
   renameSync('package.json.next', 'package.json');
 }

@@ -1,3 +1,3 @@
-import { restoreDependencies } from './packed-manifest.mjs';
+import { restoreManifest } from './packed-manifest.mjs';
 
-restoreDependencies();
+restoreManifest();

@@ -2,7 +2,7 @@
 // first.
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { hideDependencies } from './packed-manifest.mjs';
+import { writePackedManifest } from './packed-manifest.mjs';
 
 if (!existsSync('node_modules/rolldown')) {
   const { status } = spawnSync('npm ci --include=dev --ignore-scripts', { shell: true, stdio: 'inherit' });
@@ -13,4 +13,4 @@ await import('./build.mjs');
 // Here and not in `prepack`, which runs before the build: a failed build would leave package.json changed.
 // npm 10 runs `prepare` even under --ignore-scripts, but no `postpack` to undo this.
 const { npm_command: command, npm_config_ignore_scripts: ignoresScripts } = process.env;
-if (['pack', 'publish'].includes(command) && ignoresScripts !== 'true') hideDependencies();
+if (['pack', 'publish'].includes(command) && ignoresScripts !== 'true') writePackedManifest();

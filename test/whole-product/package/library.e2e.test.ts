@@ -37,6 +37,11 @@ it('has no dependencies to install, and packing leaves package.json as it was', 
   expect(manifestIn(source)).toBe(manifestIn(ROOT));
 });
 
+it('has no script that an install would run, and no cache that only fits the folder of its build', () => {
+  expect.soft(JSON.parse(readFileSync(join(installed, 'package.json'), 'utf8')).scripts).not.toHaveProperty('prepare');
+  expect(existsSync(join(installed, 'dist/cache/v24.16.0-x64-cf738c9d-0/c3976b29'))).toBe(false);
+});
+
 const MISTAKES = `
 import { openInfra } from '@stateless-infra/infra';
 // @ts-expect-error
