@@ -51,9 +51,13 @@ export function acceptedFields(definition: KindDefinition, { fields }: Live, des
   return hasAcl(definition) && 'grants' in diff && !declaresAcl(desired) ? { ...fields, ...NO_GRANTS } : fields;
 }
 
-/** The roles that go with a dropped input. No declared field has them, so the digest must take them from here. */
+/**
+ * The roles that go with a dropped input, or with a custom list that `acl` ends. No declared field has them, so the
+ * digest must take them from here.
+ */
 export function droppedRoles({ fields }: Live, { diff }: Change, { desired, recorded }: Target): readonly string[] {
-  if ('grants' in desired || !('grants' in objectOf(recorded)) || !declaresAcl(diff)) return [];
+  const hasList = 'grants' in objectOf(recorded) || hasCustomAcl(fields);
+  if ('grants' in desired || !hasList || !declaresAcl(diff)) return [];
   return without(rolesIn(fields['grants'] ?? []), rolesIn(diff['grants']?.desired ?? []));
 }
 

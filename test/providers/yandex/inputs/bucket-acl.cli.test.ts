@@ -158,6 +158,15 @@ describe('a grant that somebody adds', () => {
     expect(await textOf(cloud, 'apply', '--confirm', plan.digest ?? '')).toContain('STALE');
     expect(writesOf(cloud)).toEqual([]);
   });
+
+  test('after the plan that ends a custom list with acl is not revoked unseen', async () => {
+    const cloud = await openServices(withBucket({ acl: 'private' }));
+    grantByHand(cloud, 'ajeann READ');
+    const { plan } = await cloud.plan();
+    grantByHand(cloud, 'ajebob READ');
+    expect(await textOf(cloud, 'apply', '--confirm', plan.digest ?? '')).toContain('STALE');
+    expect(aclOf(cloud)).toEqual(['ajeann READ', 'ajebob READ']);
+  });
 });
 
 describe('a removed input', () => {
