@@ -20,6 +20,8 @@ const NAMES = {
   step: 'TypedStep',
   action: 'ActionName',
   defaults: 'Defaults',
+  loop: 'Loop',
+  loopElement: 'LoopElement',
   template: 'Template',
   templateOrEmpty: 'Open',
   text: 'Scalar',
@@ -51,6 +53,9 @@ type Unspecified = \`${STRING}_UNSPECIFIED\`;
 type AnyCase<Word extends string> = Word | Uppercase<Word> | Capitalize<Word>;
 type Mapping<Value = unknown> = { readonly [key: string]: Value };
 type List<Item> = readonly (Item | Template | Built<Item>)[] | Open;
+
+/** A list in which an element has \`in\` or \`iterator\` is a list of nested loops. */
+type LoopElement = Scalar | ((Mapping | object) & { in?: never; iterator?: never });
 
 /** An element that \`$loop\` repeats, or that \`$when\` leaves out. */
 interface Built<Item> {
@@ -140,6 +145,7 @@ export async function playbookTypes(code) {
     '/** A playbook whose keys, actions and inputs the compiler checks. */\n' +
       `export ${declare('TypedPlaybook', typedRoot, [`[key: \`x-${STRING}\`]: unknown;`])}`,
     HEAD,
+    `type Loop = ${writer.typeOf(definitions.loop, '')};`,
     declare('Defaults', definitions.defaults),
     declare(
       'StepKeys',
@@ -277,7 +283,7 @@ function typeWriter(definitions) {
     }
   }
 
-  return { declare, definitions: written };
+  return { declare, typeOf, definitions: written };
 }
 
 /** Leaves out the options that another one covers. */

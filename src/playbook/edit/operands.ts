@@ -124,6 +124,11 @@ const paired: FilterRule = (call, [index, member, ...rest]) => {
   return key !== undefined && isValue ? partOf(call.operand, [key, ...rest]) : null;
 };
 
+const listed: FilterRule = (call, [index, ...rest]) => {
+  const key = Object.keys(call.value(call.operand) ?? {})[Number(index)];
+  return key === undefined ? null : partOf(call.operand, [key, ...rest]);
+};
+
 const unpaired: FilterRule = (call, [key, ...rest]) => {
   const [pairs, name] = [call.value(call.operand), call.memberName('key')];
   const index = Array.isArray(pairs) ? pairs.findLastIndex((pair) => String(childOf(pair, name)) === key) : -1;
@@ -178,6 +183,7 @@ const FILTER_RULES: Readonly<Record<string, FilterRule>> = {
   ternary: chosenByTernary,
   combine: combined,
   map: mapped,
+  values: listed,
   items: paired,
   dict2items: paired,
   items2dict: unpaired,

@@ -1,9 +1,11 @@
 // Evaluates parts of a loaded step again, with the variables and iterators that the step had.
+
 import type { Rendered } from '../../core/secrets/secret.ts';
 import { OMITTED } from '../../core/values/value.ts';
 import { expandElement, type Iterators, isForm } from '../render/list-element-loops.ts';
 import { Renderer } from '../render/render.ts';
 import type { PlaybookContext, WorkflowEntry } from '../steps/instances.ts';
+import { writtenLoops } from '../syntax/written-loops.ts';
 import { isTemplate, type Template } from '../template/compiler.ts';
 import { Budget } from '../template/cost-budget.ts';
 import { evaluateTemplate } from '../template/evaluator.ts';
@@ -27,7 +29,7 @@ export class StepScope {
   readonly loops: ReadonlyMap<string, TreeNode>;
 
   static of({ context, written }: WorkflowEntry, iter: Iterators): StepScope {
-    return new StepScope(context, iter, new Map(loopsIn(child(written.node, 'loop'))));
+    return new StepScope(context, iter, new Map(writtenLoops(written).flatMap(loopsIn)));
   }
 
   constructor(context: PlaybookContext, iter: Iterators, loops: StepScope['loops']) {
@@ -48,7 +50,8 @@ export class StepScope {
   /** Null for a node that is no template. Throws TemplateError. */
   templateOf(node: TreeNode): Template | null {
     const text = scalarOf(node);
-    return typeof text === 'string' && isTemplate(text) ? this.context.variables.compiler.compile(text) : null;
+    if (typeof text !== 'string' || !isTemplate(text)) return null;
+    return this.context.variables.compiler.compile(this.#renderer().speltOut(text));
   }
 
   /** Undefined if the value is missing, omitted or not known yet. */

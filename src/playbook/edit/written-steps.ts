@@ -4,6 +4,7 @@ import { type EditValue, templateLiteral } from '../../core/advised-edits.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { InstancePositions, SkippedPositions } from '../steps/build.ts';
 import type { WorkflowEntry } from '../steps/instances.ts';
+import { withItemSpeltOut } from '../template/compiler.ts';
 import { child, scalarOf, type TreeNode } from '../yaml/tree.ts';
 
 const EXPRESSION = /\{\{(.*?)\}\}(?!\})/s;
@@ -76,7 +77,7 @@ export class StepInFile {
     };
     const text = textOf(this.#nodeAt(keys));
     const key = inputIn(text);
-    if (key === undefined || /\biter\./.test(text)) return undefined;
+    if (key === undefined || /\biter\./.test(withItemSpeltOut(text))) return undefined;
     const present = variables.lookup('workload', [key]);
     if (typeof wanted !== 'string') return { key, present, value: wanted };
     const bare = wanted.slice(text.indexOf('{{'));

@@ -25,7 +25,7 @@ import { type Passed, PassedError, SkippedResult } from '../template/passed-temp
 import { Missing, type Path } from '../template/path-lookup.ts';
 import { awaitedBy, NeedsResult } from '../template/pending-values.ts';
 import { holdsSecret, redacted, revealed, secretsIn, sourcesIn } from '../template/secret-propagation.ts';
-import { undefinedVariable } from '../template/variable-names.ts';
+import { ITEM, undefinedVariable } from '../template/variable-names.ts';
 import { Findings } from '../yaml/diagnostic-collector.ts';
 import { type ListNode, type MapNode, mayOmit, positionText, scalarOf, type TreeNode } from '../yaml/tree.ts';
 import { defer, markedIn, outlineOf, pendingResult, reachedAt } from './deferred-templates.ts';
@@ -54,6 +54,8 @@ export interface LoopVariables {
   readonly sources: readonly TreeNode[];
   /** Whose known results `iter` has. */
   readonly iterSources?: Sources;
+  /** NoETL has no `item` without `iter.`. */
+  readonly isNoetl?: boolean;
 }
 
 /** Renders the YAML nodes of one step instance. Methods report errors to `findings` and return undefined. */
@@ -380,7 +382,15 @@ export class Renderer implements Scope {
     return value;
   }
 
-  #template(text: string, isUsedWhole: boolean): Rendered {
+  /** The template to compile for a written one: in a short loop, `item` means `iter.item`. Throws TemplateError. */
+  speltOut(written: string): string {
+    const { iter, isNoetl } = this.#loop;
+    const hasItem = iter !== null && ITEM in iter && !isNoetl && !this.isResult(ITEM);
+    return hasItem ? this.#context.variables.compiler.spellOutItem(written) : written;
+  }
+
+  #template(written: string, isUsedWhole: boolean): Rendered {
+    const text = this.speltOut(written);
     const template = this.#context.variables.compiler.compile(text);
     try {
       const value = evaluateTemplate(template, this);
@@ -443,7 +453,8 @@ export class Renderer implements Scope {
     if (variables.has(name) || name === 'infra' || name === 'needs') return variables.lookup(name, path);
     if (name === 'execution_id' && executionId !== null) return variables.read(executionId, name, path);
     if (name !== 'iter' || iter === null) throw undefinedVariable(name, results.names());
-    const value = variables.read(iter, name, path);
+    const item = path[0] === ITEM ? iter[ITEM] : undefined;
+    const value = item === undefined ? variables.read(iter, name, path) : variables.read(item, ITEM, path.slice(1));
     if (iterSources !== NO_SOURCES) this.#reads.addValue(value, () => sourcesAt(iterSources, path));
     // A map's key or a scalar element has no identity, so it is traced to its data file by its text.
     const text = asWritten(value);

@@ -36,7 +36,7 @@ export function readUntil(node: TreeNode, context: RenderContext, renderer: Rend
   return renderer.attempt(node, () => {
     if (node.kind !== 'scalar' || node.value === null) throw invalid('`until` must be a quoted expression.', EXAMPLE);
     const written = String(node.value).trim();
-    const text = isTemplate(written) ? written : `{{ ${written} }}`;
+    const text = renderer.speltOut(isTemplate(written) ? written : `{{ ${written} }}`);
     const template = context.variables.compiler.compile(text);
     // "{{ a }} == b" renders to a string, which would always count as true.
     if (!template.whole) throw invalid('`until` has text outside of {{ }}.', EXAMPLE);

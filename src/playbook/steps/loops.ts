@@ -9,22 +9,25 @@ import {
   sourcesAt,
 } from '../../core/steps/result-sources.ts';
 import type { Step } from '../../core/steps/step.ts';
+import { nearest } from '../../core/text/did-you-mean.ts';
 import { memberAt } from '../../core/value-paths.ts';
 import { canonicalJson } from '../../core/values/value.ts';
 import { type LoopVariables, type RenderContext, Renderer } from '../render/render.ts';
 import { checkStepKeys, LOOP_KEYS } from '../syntax/keys.ts';
 import { isOneLine } from '../syntax/scalars.ts';
 import type { WrittenStep } from '../syntax/workflow.ts';
+import { isLongLoop, isShortLoop, writtenLoops } from '../syntax/written-loops.ts';
 import { TemplateError, unlessFailing } from '../template/expression.ts';
 import { asWritten, isKnownMap, type Known, withoutDecimals } from '../template/known-values.ts';
 import { isScalar } from '../template/operators.ts';
 import { loopResultsIn } from '../template/path-lookup.ts';
 import { awaitedBy } from '../template/pending-values.ts';
 import { holdsSecret, secretsIn } from '../template/secret-propagation.ts';
+import { ITEM } from '../template/variable-names.ts';
 import type { Findings } from '../yaml/diagnostic-collector.ts';
 import { readLiteral } from '../yaml/key-table.ts';
-import { asMap, literalValue } from '../yaml/parse-with-schema.ts';
-import { child, type MapNode, nodeAt, type TreeNode } from '../yaml/tree.ts';
+import { literalValue } from '../yaml/parse-with-schema.ts';
+import { child, type MapNode, nodeAt, scalarOf, type TreeNode } from '../yaml/tree.ts';
 
 /** The most steps in a playbook after loops and list inputs. */
 export const MAX_STEPS = 250_000;
@@ -48,9 +51,10 @@ export interface Iteration extends LoopVariables {
 }
 
 interface Loop {
-  readonly step: string;
+  readonly step: WrittenStep;
   readonly iterator: string;
   readonly list: TreeNode;
+  readonly isShort: boolean;
   /** Equal elements without a key give different resources, because the step reads their position. */
   readonly usesIndex: boolean;
 }
@@ -88,20 +92,57 @@ export function iterationsOf(step: WrittenStep, context: LoopContext): readonly 
 
 function readLoops(node: TreeNode, step: WrittenStep, { defaults, findings }: LoopContext): readonly Loop[] | null {
   const what = `The loop of step "${step.name}"`;
-  const items = node.kind === 'list' && node.items.length > 0 ? node.items : [node];
+  const items = writtenLoops(step);
   const usesIndex = [step.node, defaults].some((map) => map && USES_INDEX.test(JSON.stringify(literalValue(map))));
   const loops: Loop[] = [];
-  for (const item of items) {
-    const map = asMap(item, what, findings);
-    if (map === null) return null;
+  for (const map of items) {
+    if (map.kind !== 'map' || !hasLoopKey(map)) return refuseForm(map, what, step, findings);
     checkStepKeys(map, LOOP_KEYS, what, step.name, findings);
     const [list, name] = [child(map, 'in'), child(map, 'iterator')];
     if (list === null) findings.missing(what, 'in', map, 'in: "{{ workload.<list> }}"');
     if (name === null) findings.missing(what, 'iterator', map, 'iterator: <name>, used as {{ iter.<name> }}');
     const iterator = name === null ? null : readIterator(name, loops, findings);
-    if (list !== null && iterator !== null) loops.push({ step: step.name, iterator, list, usesIndex });
+    if (list !== null && iterator !== null) loops.push({ step, iterator, list, isShort: list === node, usesIndex });
   }
   return loops.length === items.length ? loops : null;
+}
+
+const FOR_NOETL = 'the short form needs infra/v1; write loop: { in: <the list>, iterator: item }, and read iter.item';
+const OVER_A_MAP = 'to loop over this map, write loop: { in: <the map>, iterator: item }';
+const AMONG_LOOPS =
+  'a list in which an element has `in` or `iterator` nests loops; to loop over it, write loop: { in: <the list>, iterator: item }';
+
+/** A misspelt `iterator` counts, and is reported as such. */
+function hasLoopKey(map: MapNode): boolean {
+  return isLongLoop(map) || nearest('iterator', map.entries.keys()) !== null;
+}
+
+/** For a step's `loop`, or one of its nested loops, that has no valid form. */
+function refuseForm(node: TreeNode, what: string, { node: step, isNoetl }: WrittenStep, findings: Findings): null {
+  const mustBe = (expected: string, hint: string | null) => findings.mustBe(what, expected, node, hint);
+  const long = 'a mapping of `in` and `iterator`';
+  const isNested = node !== child(step, 'loop');
+  if (node.kind === 'map') return findings.missing(what, 'in', node, isNested ? AMONG_LOOPS : OVER_A_MAP);
+  if (isNested) return mustBe(long, AMONG_LOOPS);
+  if (isNoetl) return mustBe(long, isShortLoop(node) ? FOR_NOETL : null);
+  if (node.kind === 'list') return mustBe(long, 'for no elements, write loop: { in: [], iterator: item }');
+  const list = listMeantBy(node.value);
+  return mustBe(`a list, one template, or ${long}`, list && `write loop: ${list}`);
+}
+
+/** The template for a count, or for a variable without its braces. */
+function listMeantBy(value: Known): string | null {
+  if (Number.isInteger(value) && Number(value) >= 0) return `"{{ range(${value}) }}"`;
+  const isVariable = typeof value === 'string' && /^(workload|data|filesets|needs|steps|iter)\.[\w.]+$/.test(value);
+  return isVariable ? `"{{ ${value} }}"` : null;
+}
+
+/** How to get a list from a value that is none. */
+function wayToList(value: Known, written: TreeNode): string | null {
+  if (value === null) return 'write [] or add `| default([], true)`';
+  if (scalarOf(written) !== value) return Number.isInteger(value) ? 'put the number into range()' : null;
+  const list = listMeantBy(value);
+  return list && `write in: ${list}`;
 }
 
 function readIterator(node: TreeNode, outer: readonly Loop[], findings: Findings): string | null {
@@ -117,9 +158,8 @@ function iterate(loop: Loop, outer: Iteration, context: RenderContext): readonly
   if (value === undefined) return null;
   if (isSecretList(value)) return renderer.refuseSecret(loop.list, "A loop's list", value) ?? null;
   if (!isCollection(value)) {
-    const detail = `loop.in must be a list or a map, not ${JSON.stringify(value).slice(0, 60)}.`;
-    const hint = value === null ? 'write [] or add `| default([], true)`' : null;
-    return context.findings.invalid(detail, renderer.sourceOf(loop.list), hint);
+    const detail = `${loop.isShort ? 'loop' : 'loop.in'} must be a list or a map, not ${JSON.stringify(value).slice(0, 60)}.`;
+    return context.findings.invalid(detail, renderer.sourceOf(loop.list), wayToList(value, loop.list));
   }
   const sources = [...[...renderer.dataReads.values()].flat(), ...outer.sources];
   const dependencies = withoutResultsOf(value, [...outer.dependencies, ...renderer.dependencies]);
@@ -135,11 +175,13 @@ function iterate(loop: Loop, outer: Iteration, context: RenderContext): readonly
     const own = isKnownMap(value) ? sourcesOfEntry(ofList, element) : sourcesAt(ofList, [index]);
     return joinSources([ofOuter, placedAt([loop.iterator], own)]);
   };
+  const variable = loop.isShort && !renderer.isResult(ITEM) ? ITEM : `iter.${loop.iterator}`;
   return elements.map(({ key, element, index }) => ({
     keys: [...outer.keys, key?.text ?? String(index)],
-    keyExpressions: [...outer.keyExpressions, key === null ? INDEX : `iter.${loop.iterator}${key.path}`],
+    keyExpressions: [...outer.keyExpressions, key === null ? INDEX : variable + key.path],
     iter: { ...outer.iter, [loop.iterator]: element, index },
     isPositional: outer.isPositional || key === null,
+    isNoetl: loop.step.isNoetl,
     sources,
     iterSources: iterSources(element, index),
     dependencies: withOwnResults(dependencies, element),
@@ -218,9 +260,9 @@ function distinctElements(
     const earlier = byKey.get(text);
     if (earlier === undefined) byKey.set(text, { key, element, index });
     else if (contentOf(earlier.element) !== contentOf(element)) {
-      const detail = `Elements ${earlier.index} and ${index} of the loop of "${loop.step}" differ but have the same key "${text}".`;
+      const detail = `Elements ${earlier.index} and ${index} of the loop of "${loop.step.name}" differ but have the same key "${text}".`;
       const hint = 'give the elements distinct `key`, `id` or `name`';
-      return findings.add('DUPLICATE_STEP', detail, placeOf(index), { hint, address: loop.step });
+      return findings.add('DUPLICATE_STEP', detail, placeOf(index), { hint, address: loop.step.name });
     }
   }
   return [...byKey.values()];

@@ -22,8 +22,8 @@ import type { WorkflowEntry } from './instances.ts';
 /** `env != 'dev'` is meant for `workload.env`, and would always be true. */
 const BARE_ENV = /(?<![\w.]|\bin\s+)env\b(?!\s*[.[])/;
 const QUOTED = /'[^']*'|"[^"]*"/g;
-const ITER = /(?<![\w.])iter\b/;
-const PER_ELEMENT = "to leave elements out, filter the loop's `in`, with `selectattr` or `$when`";
+const LOOP_VARIABLE = /(?<![\w.])(?:iter|item)\b/;
+const PER_ELEMENT = "to leave elements out, filter the loop's list, with `selectattr` or `$when`";
 const BY_RESULT = 'It needs the result of a step, but the steps are chosen before any is read.';
 const BY_VALUE = 'decide by a variable; `infra output` can print the result for --set';
 const HINT =
@@ -173,8 +173,9 @@ function conditionValue(node: TreeNode, entry: WorkflowEntry): Known | undefined
   const [problem] = findings.list();
   if (problem?.code === 'SECRET_MISPLACED' || problem?.code === 'OUTPUT_NOT_PUBLISHED')
     return entry.context.findings.add(problem.code, problem.detail, node, { hint: problem.hint }) ?? undefined;
-  if (problem !== undefined && child(entry.written.node, 'loop') !== null && ITER.test(text.replace(QUOTED, '')))
-    return refuse(node, entry, "It is decided once for the whole step, so it can't read `iter`.", PER_ELEMENT);
+  const [ofLoop] = LOOP_VARIABLE.exec(text.replace(QUOTED, '')) ?? [];
+  if (problem !== undefined && child(entry.written.node, 'loop') !== null && ofLoop !== undefined)
+    return refuse(node, entry, `It is decided once for the whole step, so it can't read \`${ofLoop}\`.`, PER_ELEMENT);
   if (problem !== undefined) return refuse(node, entry, detailText(problem), problem.hint ?? HINT);
   // "{{ a }} == b" renders to a string, which would always count as true.
   if (!entry.context.variables.compiler.compile(text).whole)

@@ -5,7 +5,8 @@ import { didYouMean } from '../../core/text/did-you-mean.ts';
 import { eachLeaf, type Keys } from '../../core/value-paths.ts';
 import { isForm } from '../render/list-element-loops.ts';
 import type { WrittenStep } from '../syntax/workflow.ts';
-import { isTemplate } from '../template/compiler.ts';
+import { writtenLoops } from '../syntax/written-loops.ts';
+import { isTemplate, withItemSpeltOut } from '../template/compiler.ts';
 import type { Findings } from '../yaml/diagnostic-collector.ts';
 import { literalValue } from '../yaml/parse-with-schema.ts';
 import { child, childrenOf, type Entry, entryOf, type MapNode, scalarOf, type TreeNode } from '../yaml/tree.ts';
@@ -23,7 +24,8 @@ export function warnOfUnusedKeys(steps: readonly WrittenStep[], defaults: MapNod
   // Steps may share entries through a YAML alias, so a key is known by its place in the file.
   const used = new Set<number>();
   const unused = new Map<number, { step: string; entry: Entry; read: readonly string[] }>();
-  for (const { name: step, node } of steps) {
+  for (const writtenStep of steps) {
+    const { name: step, node } = writtenStep;
     const loop = entryOf(node, 'loop');
     if (loop === undefined) continue;
     const visit = (element: TreeNode, paths: readonly Path[]): void => {
@@ -40,7 +42,7 @@ export function warnOfUnusedKeys(steps: readonly WrittenStep[], defaults: MapNod
         }
       }
     };
-    for (const one of loop.value.kind === 'list' ? loop.value.items : [loop.value]) {
+    for (const one of writtenLoops(writtenStep)) {
       const list = child(one, 'in');
       if (list === null || list.kind === 'scalar' || isForm(list)) continue;
       const paths = below([node, defaults].flatMap(pathsIn), String(scalarOf(child(one, 'iterator'))));
@@ -64,7 +66,7 @@ function pathsIn(node: TreeNode | null): readonly Path[] {
   const paths: Path[] = [];
   eachLeaf(node && literalValue(node), (text, place) => {
     if (typeof text !== 'string' || !(isTemplate(text) || place.some((key) => CONDITIONS.includes(key)))) return;
-    for (const [, keys = ''] of text.matchAll(READ))
+    for (const [, keys = ''] of withItemSpeltOut(isTemplate(text) ? text : `{{ ${text} }}`).matchAll(READ))
       paths.push([...keys.matchAll(KEY)].map(([, plain, quoted = '']) => plain ?? quoted));
   });
   return paths;

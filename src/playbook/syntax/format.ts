@@ -7,6 +7,7 @@ import { literalValue } from '../yaml/parse-with-schema.ts';
 import { readYaml } from '../yaml/read.ts';
 import { LOOP_KEYS } from './keys.ts';
 import { BLOCK_WIDTH, padFlow, ROOT_ORDER, STEP_ORDER, TOOL_ORDER } from './layout.ts';
+import { LOOP_MARKS } from './written-loops.ts';
 
 /** Plain strings that YAML 1.2 or 1.1 (NoETL's Python) reads as another type. */
 const OTHER_TYPES = ['core', 'yaml-1.1'].flatMap((schema) =>
@@ -159,9 +160,14 @@ function sortKeys({ contents: root }: Document): void {
   sortMaps(root, ROOT_ORDER);
   sortMaps(root.get('defaults'), TOOL_ORDER);
   for (const step of sortMaps(root.get('workflow'), STEP_ORDER)) {
-    sortMaps(step.get('loop'), Object.keys(LOOP_KEYS));
+    if (hasLongLoop(step.get('loop'))) sortMaps(step.get('loop'), Object.keys(LOOP_KEYS));
     sortMaps(step.get('tool'), TOOL_ORDER);
   }
+}
+
+/** The elements of a short loop are the user's data, whose keys keep their order. */
+function hasLongLoop(node: unknown): boolean {
+  return (isSeq(node) ? node.items : [node]).some((one) => isMap(one) && LOOP_MARKS.some((key) => one.has(key)));
 }
 
 /** Sorts the keys of a map, or of each map in a list. Unknown keys go last, in their written order. */

@@ -111,7 +111,10 @@ export const STEP_KEYS = {
     STEP_NAMES,
     'The steps that must run before this step, by name or address: `[folders, "projects[web]"]`.',
   ),
-  loop: optional(COLLECTION, 'Repeats the step for each element of a list or map. A list of loops nests them.'),
+  loop: optional(
+    COLLECTION,
+    'Repeats the step for each element of a list, or of a template\'s list or map: `[web, ops]`, `"{{ workload.teams }}"`. Templates read `item`, or `item.key` and `item.value` of a map. `{ in: LIST, iterator: NAME }` calls the element `iter.NAME`, and a list of such loops nests them.',
+  ),
   timeout: optional(DURATION, 'The time limit of the step. A `timeout` under `tool` wins over it.'),
   until: UNTIL,
   spec: optional(

@@ -32,6 +32,7 @@ export interface WrittenStep extends Routing {
   readonly name: string;
   readonly node: MapNode;
   readonly tool: StepTool;
+  readonly isNoetl: boolean;
   /** The names in depends_on with their places. */
   readonly dependsOn: readonly { readonly name: string; readonly node: TreeNode }[];
 }
@@ -124,7 +125,7 @@ function readStep(item: TreeNode, { variables, isNoetl }: Dialect, findings: Fin
   if (node === null || name === null) return null;
   const tool = readAnyTool(node, name, isNoetl, findings);
   if (tool === null) return null;
-  return { name, node, tool, ...readRouting(node, name, findings), dependsOn: readDependsOn(node, findings) };
+  return { name, node, tool, isNoetl, ...readRouting(node, name, findings), dependsOn: readDependsOn(node, findings) };
 }
 
 function readName(step: MapNode, variables: readonly string[], findings: Findings): string | null {

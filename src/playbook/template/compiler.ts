@@ -1,5 +1,13 @@
 import type { Budget } from './cost-budget.ts';
-import { type Expression, exceeded, invalid, type Parse, parsePath, TemplateError } from './expression.ts';
+import {
+  type Expression,
+  exceeded,
+  invalid,
+  type Parse,
+  parsePath,
+  TemplateError,
+  unlessFailing,
+} from './expression.ts';
 
 /** Longest expression, in UTF-16 units; the library's tokenizer is quadratic in white space. */
 const MAX_EXPRESSION = 1024;
@@ -29,12 +37,21 @@ export class ParserNeeded extends Error {}
 /** Compiles each distinct text once. Most playbooks use only plain paths, so the parser is loaded on demand. */
 export class TemplateCompiler {
   readonly #compiled = new Map<string, Template | TemplateError>();
+  readonly #speltOut = new Map<string, string>();
   #parse: (text: string) => Expression = () => {
     throw new ParserNeeded();
   };
 
   async loadParser(): Promise<void> {
     this.#parse = (await import('./parser.ts')).parseExpression;
+  }
+
+  /** Like `withItemSpeltOut`, but throws as `compile` does, so that an error quotes the text as it is written. */
+  spellOutItem(text: string): string {
+    this.compile(text);
+    const speltOut = this.#speltOut.get(text) ?? withItemSpeltOut(text);
+    this.#speltOut.set(text, speltOut);
+    return speltOut;
   }
 
   /** Throws TemplateError or ParserNeeded. */
@@ -51,6 +68,21 @@ export class TemplateCompiler {
       throw error;
     }
   }
+}
+
+/** Also matches strings, members and filters, so that an `item` in them is passed over. `item=` names an argument. */
+const BARE_ITEM = /'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|[.|]\s*\w+|\bitem\b(?!\s*=(?!=))/gs;
+
+/** Writes `iter.item` for the variable `item`. Digests cover a template's text, and must be the same for both. */
+export function withItemSpeltOut(text: string): string {
+  let [done, rest] = ['', text];
+  for (let start = rest.indexOf('{{'); start !== -1; start = rest.indexOf('{{')) {
+    const end = unlessFailing(() => findClosing(rest, start + 2));
+    if (end === undefined) break;
+    const expression = rest.slice(start, end).replace(BARE_ITEM, (word) => (word === 'item' ? 'iter.item' : word));
+    [done, rest] = [done + rest.slice(0, start) + expression, rest.slice(end)];
+  }
+  return done + rest;
 }
 
 function compileValue(text: string, parse: Parse): Template {

@@ -12,7 +12,7 @@ import * as lists from './list-filters.ts';
 import { cidrHost, cidrSubnet } from './network-filters.ts';
 import { round, sum, toFloat, toInteger } from './number-filters.ts';
 import { isScalar, numberOf, SPACE, stripped, toText, truthy } from './operators.ts';
-import { dict, dictToItems, items, itemsToDict, product, zip } from './pair-filters.ts';
+import { dict, dictToItems, items, itemsToDict, product, valuesOf, zip } from './pair-filters.ts';
 import { regexReplace, regexSearch } from './regex-filters.ts';
 import { range, slice } from './sequences.ts';
 import { memberCount, STEPS_PER, shortestText, textLength, weightOf } from './value-size.ts';
@@ -62,12 +62,14 @@ export const FILTERS: ReadonlyMap<string, Filter> = new Map(
       "'Web' | upper",
       recased('upper', (text) => text.toUpperCase()),
     ),
+    capitalize: filter(TEXTS, "'web SHOP' | capitalize", recased('capitalize', capitalized)),
     trim: filter(TEXTS, "' web ' | trim", trim, ['chars']),
     replace: filter(TEXTS, "'a.b' | replace('.', '-')", replace, ['old', 'new', 'count']),
     regex_replace: filter(TEXTS, String.raw`'web-12' | regex_replace('-(\d+)$', '.\\1')`, regexReplace, REPLACEMENT),
     regex_search: filter(TEXTS, "'europe-west1-b' | regex_search('^[a-z]+')", regexSearch, null),
     format: filter(TEXTS, "'%s-%02d' | format('web', 7)", format, null),
     split: filter(TEXTS, "'folders/12' | split('/')", split, ['sep', 'maxsplit']),
+    basename: filter(TEXTS, "'projects/acme/topics/orders' | basename", basename),
     join: filter(ITEMS, "['web', 'dev'] | join('-')", lists.join, ['d', 'attribute']),
     length: filter(TEXTS, "['a', 'b'] | length", (value, _args, budget) => lengthOf(value, budget)),
     first: filter(FIXED, "['a', 'b'] | first", lists.first),
@@ -94,6 +96,7 @@ export const FILTERS: ReadonlyMap<string, Filter> = new Map(
       ...TEST,
     ]),
     list: filter(MEMBERS, "{'a': 1, 'b': 2} | list", lists.toList),
+    values: filter(MEMBERS, "{'a': 1, 'b': 2} | values", valuesOf),
     items: filter(MEMBERS, "{'a': 1} | items", items),
     dict: filter(MEMBERS, "[['a', 1]] | dict", dict, null),
     dict2items: filter(MEMBERS, "{'a': 1} | dict2items", dictToItems, MEMBER_NAMES),
@@ -205,6 +208,23 @@ function lengthOf(given: Known, budget: Budget): number {
 
 function recased(name: string, change: (text: string) => string): Apply {
   return (value, _args, budget) => budget.text(textLength(value), () => change(textArgument(value, name)));
+}
+
+/** Digraphs and Georgian letters, whose title case is not their upper case. */
+const OWN_TITLE_CASE = /[\u01c4-\u01cc\u01f1-\u01f3\u10d0-\u10ff]/;
+
+/** Jinja puts the first letter in title case, which JavaScript lacks. */
+function capitalized(text: string): string {
+  const [first = ''] = text;
+  const upper = first.toUpperCase();
+  if (upper.length !== first.length || OWN_TITLE_CASE.test(first))
+    throw invalid(`capitalize knows no capital for the letter "${first}".`);
+  return upper + text.toLowerCase().slice(first.toLowerCase().length);
+}
+
+function basename(value: Known): Known {
+  const path = textArgument(value, 'basename');
+  return path.slice(path.lastIndexOf('/') + 1);
 }
 
 function trim(value: Known, args: Arguments, budget: Budget): Known {

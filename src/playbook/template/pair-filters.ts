@@ -28,6 +28,12 @@ export const items: Apply = (value, _args, budget) => {
   return Object.entries(map);
 };
 
+export const valuesOf: Apply = (value, _args, budget) => {
+  const map = mapOf(value, 'values');
+  budget.keys(memberCount(map));
+  return Object.values(map);
+};
+
 export const dictToItems: Apply = (value, args, budget) => {
   const [keyName, valueName] = memberNames(args, 'dict2items');
   const entries = Object.entries(mapOf(value, 'dict2items'));

@@ -6,7 +6,7 @@ import { attributeOf } from './list-filters.ts';
 import { childOf } from './path-lookup.ts';
 import { awaitedBy, isPending } from './pending-values.ts';
 
-export const READS_OUTLINE = ['first', 'last', 'list', 'items', 'dict2items', 'length'];
+export const READS_OUTLINE = ['first', 'last', 'list', 'values', 'items', 'dict2items', 'length'];
 const READS_ATTRIBUTE = ['selectattr', 'rejectattr', 'sort', 'unique', 'min', 'max', 'join', 'sum'];
 
 const isSettled = (value: Rendered | undefined) => awaitedBy(value).length === 0;

@@ -72,6 +72,7 @@ const MOVES_ELEMENTS = [
   'first',
   'last',
   'list',
+  'values',
   'items',
   'dict',
   'dict2items',

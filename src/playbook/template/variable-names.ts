@@ -4,6 +4,9 @@ import { TemplateError } from './expression.ts';
 /** Variables of every playbook. No step can have these names. */
 export const RESERVED_NAMES: ReadonlySet<string> = new Set(['workload', 'iter', 'env', 'steps', 'execution_id']);
 
+/** The iterator of a short loop. Templates read it without `iter.`, unless a step has this name. */
+export const ITEM = 'item';
+
 const OUT_OF_SCOPE: ReadonlyMap<string, string> = new Map([
   ['iter', '`iter` is only available in a step with a loop.'],
   ['execution_id', '`execution_id` is only available under `infra exec` and in `desc`.'],

@@ -95,6 +95,17 @@ const LARGE = `{ "pad": "${'x'.repeat(300_000)}", "list": ${TWO} }`;
 
 it.each<[string, Files]>([
   ['a written loop', { playbook: step(CLASS, loop('[{ id: a, class: same }, { id: b, class: old }]')) }],
+  [
+    'a short loop',
+    { playbook: step('storageClass: "{{ item.class }}"', 'loop: [{ id: a, class: same }, { id: b, class: old }],') },
+  ],
+  [
+    "a short loop over a map's values",
+    {
+      playbook: step('storageClass: "{{ item.class }}"', 'loop: "{{ data.d | values }}",'),
+      data: '{ "a": { "id": "a", "class": "same" }, "b": { "id": "b", "class": "old" } }',
+    },
+  ],
   ['a sorted loop', { playbook: step(CLASS, loop(`"{{ data.d | sort(attribute='id') }}"`)), data: TWO }],
   ['joined lists', { playbook: step(CLASS, loop(`"{{ data.d[1:] + data.d[:1] }}"`)), data: TWO }],
   ['a large JSON file', { playbook: step(CLASS, loop(`"{{ data.d.list | sort(attribute='id') }}"`)), data: LARGE }],

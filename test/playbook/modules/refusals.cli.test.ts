@@ -135,7 +135,7 @@ it.each([
 });
 
 it.each([
-  [{ when: "{{ iter.tier == 'dev' }}" }, /decided once for the whole step.* filter the loop's `in`/],
+  [{ when: "{{ iter.tier == 'dev' }}" }, /decided once for the whole step.* filter the loop's list/],
   [{ depends_on: ['one[{{ iter.tier }}]'] }, /depends_on takes no template/],
   [{ logical_id: ['old'] }, /logical_id must be a string/],
 ])('says what to write instead of %j on a loop of uses', async (keys, message) => {

@@ -147,6 +147,7 @@ const MAP = Object.fromEntries(WORDS.map((word) => [word, 1]));
 
 // Each key takes a microsecond or more, so five million of them take seconds.
 it.each<[string, Known, ...Known[]]>([
+  ['values', MAP],
   ['items', MAP],
   ['dict2items', MAP],
   ['dict', MAP],

@@ -39,6 +39,8 @@ const ACCEPTED: Readonly<Record<string, string>> = {
   'a built list': step(
     `${BUCKET}, input: { cors: [{ $loop: { in: '{{ x }}', iterator: 'i' }, $value: { origin: ['a'] } }] }`,
   ),
+  'a short loop': step(`${TOPIC}, loop: ['a', 1, ['b'], { name: 'c' }]`),
+  'a template for a loop': step(`${TOPIC}, loop: '{{ x }}'`),
   'a generic action': step("action: 'google.aiplatform.datasets.ensure', version: 'v1beta1', input: { any: 1 }"),
   'a generic action of a curated service': step("action: 'google.compute.licenses.describe', input: { any: 1 }"),
   'a short generic action': step("service: 'aiplatform.googleapis.com', action: 'datasets.ensure', input: { any: 1 }"),
@@ -62,6 +64,10 @@ const REFUSED: Readonly<Record<string, readonly [line: string, message: RegExp]>
   'a key of the defaults': [playbook("defaults: { stak: 'a' }"), /'stak'.*Did you mean to write 'stack'/],
   'a key of a step': [step(`${TOPIC}, depend_on: ['a']`), /'depend_on'.*Did you mean to write 'depends_on'/],
   'a key of a tool': [step(`tool: { ${TOPIC}, recncile: 'report' }`), /'recncile' does not exist/],
+  'a nested loop without its iterator': [
+    step(`${TOPIC}, loop: [{ in: ['a'] }]`),
+    /is not assignable|'iterator' is missing/,
+  ],
   'a choice': [step(`${TOPIC}, reconcile: 'enforse'`), /Did you mean '"enforce"'/],
   'a kind': [
     step("action: 'google.pubsub.topic.ensure', input: { name: 'a' }"),

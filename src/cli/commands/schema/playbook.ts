@@ -25,6 +25,7 @@ import {
   TOOL_KEYS,
   takesKey,
 } from '../../../playbook/syntax/keys.ts';
+import { LOOP_MARKS } from '../../../playbook/syntax/written-loops.ts';
 import type { KeyTable } from '../../../playbook/yaml/key-table.ts';
 import { schemaText, tableSchema, withTemplates } from './convert.ts';
 import { shippedInputs } from './shipped-modules.ts';
@@ -58,13 +59,14 @@ export async function playbookSchemaText(services: readonly string[] = [], docs?
   const nested: Schemas = {
     ...Object.fromEntries(toolKeys.map(([key, schema]) => [key, orTemplate(schema)])),
     action: ref('action'),
-    loop: ref('loop'),
+    loop: { anyOf: [...longLoops(), { type: 'array', items: ref('loopElement'), minItems: 1 }, ref('template')] },
     tool: { ...when({ type: 'array' }, { type: 'array', items: ref('tool') }), else: ref('tool') },
   };
   const root = rootSchema();
   const definitions = {
     ...root.definitions,
     ...valueDefinitions(),
+    loopElement: { not: { anyOf: LOOP_MARKS.map((key) => has(key)) } },
     step: stepSchema(nested),
     tool: toolSchema(nested),
     defaults: renderedTable(DEFAULTS_KEYS, nested),
@@ -95,8 +97,13 @@ function renderedTable(table: KeyTable, nested: Schemas = {}) {
 }
 
 function valueDefinitions(): Schemas {
+  return { ...SCALAR_DEFINITIONS, loop: { anyOf: longLoops() } };
+}
+
+/** The only forms for `$loop`, and under noetl.io/v2. */
+function longLoops(): readonly JsonSchema[] {
   const loop = renderedTable(LOOP_KEYS);
-  return { ...SCALAR_DEFINITIONS, loop: { anyOf: [loop, { type: 'array', items: loop, minItems: 1 }] } };
+  return [loop, { type: 'array', items: loop, minItems: 1 }];
 }
 
 function rootSchema(): JsonSchema & { definitions?: Schemas } {
@@ -106,7 +113,7 @@ function rootSchema(): JsonSchema & { definitions?: Schemas } {
     if (key === 'unprotect') return orEmpty(schema);
     return schema.type === 'object' && key !== 'metadata' ? orEmpty(schema) : schema;
   });
-  const longSteps = where('workflow', { type: 'array', items: { not: has('action') } });
+  const longSteps = where('workflow', { type: 'array', items: { ...where('loop', ref('loop')), not: has('action') } });
   const noetl = when(has('apiVersion', { const: 'noetl.io/v2' }), { allOf: [has('kind'), longSteps] });
   const steps = { if: has('outputs'), else: has('workflow', { type: 'array', minItems: 1 }) };
   return { ...root, patternProperties: { '^x-': {} }, ...noetl, allOf: [steps] };

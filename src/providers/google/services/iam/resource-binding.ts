@@ -25,11 +25,18 @@ function resourceProblem(resource: string): string | null {
     : `Google's API has no getIamPolicy for "${resource}". Check the name, or grant the role on the project.`;
 }
 
+const ACCOUNT_NAME = /^projects\/[^/]+\/serviceAccounts\/[^/]+$/;
+
+/** An account's `name` is known before the plan, so it arrives here as text, and not as a reference to its step. */
+function grantedResource(written: string): string {
+  return policyResource(ACCOUNT_NAME.test(written) ? `//iam.googleapis.com/${written}` : written);
+}
+
 const grant = defineBinding({
   start: '//',
   actions: 'iam',
   permissions: '<service>.<collection>',
-  field: textField('resource', { required: true, normalize: policyResource, rule: resourceProblem }),
+  field: textField('resource', { required: true, normalize: grantedResource, rule: resourceProblem }),
   takesFolder: true,
 });
 
