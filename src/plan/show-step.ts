@@ -10,7 +10,7 @@ import type { Step } from '../core/steps/step.ts';
 import { display, displayObject, isKnown, type JsonObject, objectOf, referencesIn } from '../core/values/value.ts';
 import { hasOtherId } from '../ownership/identity/resource-index.ts';
 import { isProtected, protectionOf, withoutGuard } from '../ownership/protection/protection.ts';
-import { acceptedDriftNote, dangersOfAccepted } from './dangers/accepted-values.ts';
+import { acceptedDriftNote, dangersOfAccepted, unacceptedDriftWarning } from './dangers/accepted-values.ts';
 import { dangersOfLostData, deleteLosesData } from './dangers/lost-data.ts';
 import { type DangerContext, stepDangers } from './dangers/step-dangers.ts';
 import { formerResourceNote, startsEmpty } from './decide/former-resource.ts';
@@ -20,6 +20,7 @@ import { effectOnFound, foundAdoptedNote } from './facts/found-resources.ts';
 import { newestEntry, ownEntry } from './facts/log-entries.ts';
 import { endsOptOut, onlyEndsOptOut, releasesFromLock } from './facts/protection-opt-out.ts';
 import { onlyRecordsName, ownFact } from './facts/step-facts.ts';
+import { hasDisplacedValues, lastPlaybookValues, neverAppliedFields } from './facts/values-before-adoption.ts';
 import { reachedStacks } from './stack-isolation.ts';
 import type { PlannedStep } from './step-run.ts';
 
@@ -136,6 +137,8 @@ export function dangerContextOf(run: PlannedStep): DangerContext {
     ofLostData: dangersOfLostData(run),
     followsReplacement: dependencies.some((other) => other.change === 'replace'),
     gainsNothing: observation?.kind === 'absent' && observation.gainsNothing === true,
+    beforeAdoption: () =>
+      hasDisplacedValues(run) ? { values: lastPlaybookValues(run) ?? {}, neverApplied: neverAppliedFields(run) } : null,
     changedUndeclared: () => changesToAccept(run, newestEntry(run)).filter(({ isOfPresence }) => !isOfPresence),
     isSettingOfParent: catalogue.traitsOf(spec.resourceType).isSettingOfParent === true,
     otherStacks: reachedStacks(run),
@@ -215,7 +218,8 @@ export function showSkipped(step: Step, why: Skip, catalogues: Catalogues): Plan
 /** The step's own diagnostics, and its notes. Several requests may have the same note. */
 export function shownDiagnostics(run: PlannedStep): readonly Diagnostic[] {
   const ofRequests = [...(run.deletion?.requests ?? []), ...run.requests].flatMap(({ notes = [] }) => notes);
-  const notes = [...ofRequests, ...formerResourceNote(run), ...acceptedDriftNote(run), ...foundAdoptedNote(run)];
+  const ofAdoption = [...acceptedDriftNote(run), ...unacceptedDriftWarning(run), ...foundAdoptedNote(run)];
+  const notes = [...ofRequests, ...formerResourceNote(run), ...ofAdoption];
   if (notes.length === 0) return [...run.diagnostics];
   const { address, source } = run.item.step;
   const located = notes.map((note) => ({ ...note, address, urn: run.urn, source }));

@@ -1,5 +1,6 @@
 import type { Diff, UnmanagedField } from '../core/changes/change.ts';
 import { withoutReverted } from '../core/changes/reverts.ts';
+import { loggedValues, mayHavePlaceholders } from '../core/changes/unloggable.ts';
 import type { Hint } from '../core/command-hints.ts';
 import { type Diagnostic, DiagnosticError } from '../core/diagnostics.ts';
 import {
@@ -407,7 +408,11 @@ export class StepRun {
   get recorded(): Json {
     const { urn, item } = this;
     if (item.step.knownDesired === null) {
-      const logged = urn === null ? null : ((this.ownership.entryOf(urn) ?? this.owned)?.lastDesired ?? null);
+      const entry = urn === null ? undefined : (this.ownership.entryOf(urn) ?? this.owned);
+      const logged =
+        entry && this.kind === 'ensure' && mayHavePlaceholders(entry)
+          ? loggedValues(entry, this.desired, item.catalogue.traitsOf(item.spec.resourceType))
+          : (entry?.lastDesired ?? null);
       // An older fact may have a value in clear that the step now marks as a secret. Hide it, so that no plan prints
       // it.
       return item.step.secrets === undefined ? logged : hideLike(logged, [display(this.desired)]);

@@ -126,6 +126,10 @@ export const PLANS = {
     'The adoption accepts drift',
     'The resource has changed since the log last recorded it. `infra adopt` records the live values of every step that it covers, and `drift` then takes them for right.',
   ),
+  DRIFT_NOT_ACCEPTED: warn(
+    "The adoption can't accept a value",
+    "The log can't hold a live value that may be secret, such as a variable or a script, nor a custom ACL. It keeps the former value, so `drift` goes on reporting the change.",
+  ),
   FOUND_ADOPTED: note(
     'The adoption takes over a found resource',
     'The resource existed before its step, so `destroy` and `--prune` have left it so far. Once it is adopted, they may delete it.',

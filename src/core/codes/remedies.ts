@@ -291,6 +291,7 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   DANGEROUS_DRIFT: 'Undo the change with `infra plan --revert`, accept it with `infra adopt`, or name the field under `ignore` in infra.yaml, which hides its later changes too, public access among them.',
   FOUND_ADOPTED: 'To keep the resource safe from `destroy` and `--prune`, leave its step out with `--exclude`.',
   FOUND_NOT_ADOPTED: 'If the resource is yours, run `infra adopt --include-found --target STEP`.',
+  DRIFT_NOT_ACCEPTED: 'Declare the live value, then apply or adopt. `ignore` does not stop an apply from undoing it.',
   DRIFT_ACCEPTED: 'To keep the drift in view, leave its step out with `--exclude`.',
   NOT_REVERTED: "Declare the field with its former value and apply, or change it with the cloud's own tools.",
   DANGEROUS_VALUE: 'Declare the field with a safe value and apply, or accept the live value with `infra adopt --baseline`.',

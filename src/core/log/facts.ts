@@ -128,6 +128,13 @@ export type FieldMemory = {
   readonly former_accounts?: readonly string[];
   /** The playbook's values of the fields that were adopted with other values. Releases up to 0.7.0 lack it. */
   readonly before_adoption?: Json;
+  /** Beside `before_adoption`, and in each adoption that has a secret. Releases up to 0.15.0 lack it. */
+  readonly adoption?: {
+    /** The fields as earlier adoptions since the last apply had them, oldest first. */
+    readonly superseded?: readonly Json[];
+    /** The fields of `before_adoption` that no apply has sent, because an adoption took the resource over. */
+    readonly unapplied?: readonly string[];
+  };
   /** The undeclared fields that the cloud would derive, and that a person has set. Releases up to 0.8.0 lack it. */
   readonly chosen?: readonly string[];
   /** The derived fields whose live value may come from a secret. Releases up to 0.8.0 lack it. */

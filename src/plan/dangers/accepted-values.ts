@@ -3,9 +3,12 @@
 import { dangerousValues, isStandingDanger } from '../../core/changes/baseline.ts';
 import { type DescribedDanger, dangersBetween, dangersOfPastChange, described } from '../../core/changes/dangers.ts';
 import { comparableSides, driftFrom } from '../../core/changes/diff.ts';
+import { differencesOf } from '../../core/changes/differences.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
+import { omit } from '../../core/values/value.ts';
 import { changesToAccept, judgeOf } from '../facts/baselines.ts';
 import { newestEntry } from '../facts/log-entries.ts';
+import { unacceptedDifferences } from '../facts/unaccepted-values.ts';
 import type { PlannedStep } from '../step-run.ts';
 import { unmanagedDangers } from './step-dangers.ts';
 
@@ -21,7 +24,8 @@ export function acceptedDriftNote(run: PlannedStep): readonly Diagnostic[] {
   if (live === null || earlier === null) return [];
   const declared = recordsDeclared(run) ? driftFrom(earlier.lastDesired, live, item.declaration.fields) : {};
   const undeclared = changesToAccept(run, earlier).filter(({ isNoChange }) => !isNoChange);
-  const paths = new Set([...Object.keys(declared), ...undeclared.map(({ path }) => path)]);
+  const accepted = Object.keys(declared).flatMap((field) => acceptedPartsOf(run, field));
+  const paths = new Set([...accepted, ...undeclared.map(({ path }) => path)]);
   if (paths.size === 0) return [];
   return [
     diagnostic(
@@ -31,15 +35,39 @@ export function acceptedDriftNote(run: PlannedStep): readonly Diagnostic[] {
   ];
 }
 
+/** The field, or its single values if some of them stay drift. */
+function acceptedPartsOf(run: PlannedStep, field: string): readonly string[] {
+  const sides = run.diff[field];
+  const differences = sides ? differencesOf({ diff: { [field]: sides }, leaves: run.live?.change.leaves }) : [];
+  const staying = unacceptedDifferences(run).map(({ path }) => path);
+  const accepted = differences.map(({ path }) => path).filter((path) => !staying.includes(path));
+  return accepted.length === differences.length ? [field] : accepted;
+}
+
+/** Also for a step that has nothing else to adopt. */
+export function unacceptedDriftWarning(run: PlannedStep): readonly Diagnostic[] {
+  if (run.item.reconcile !== 'adopt' || run.item.held !== null || run.held !== null || run.change === 'blocked')
+    return [];
+  const paths = unacceptedDifferences(run).map(({ path }) => path);
+  if (paths.length === 0) return [];
+  const detail = `The log can't hold the live value of ${shortList(paths)}, so that stays drift.`;
+  const hint =
+    'To keep it, declare the live value, then apply or adopt. "ignore" in infra.yaml ends the finding, but does not stop an apply from undoing the value.';
+  return [diagnostic('DRIFT_NOT_ACCEPTED', detail, { hint })];
+}
+
 /**
  * The dangers of the live values that an adoption records: the declared fields that differ, and all fields of a resource
  * that is new to the log, since an import declares whatever it finds. Undeclared fields that have changed since a baseline
  * are the step's `unmanaged_fields`.
  */
 export function dangersOfAccepted(run: PlannedStep): readonly DescribedDanger[] {
-  const { live, item, diff } = run;
+  const { live, item } = run;
   if (!isAdopting(run) || live === null) return [];
   const { catalogue, spec } = item;
+  // A field that stays drift as a whole is not accepted, and nor are its dangers.
+  const staying = newestEntry(run) === null ? [] : unacceptedDifferences(run).map(({ path }) => path);
+  const diff = omit(run.diff, staying);
   const [now, declared] = comparableSides({ ...live.change, diff });
   const differs = recordsDeclared(run) && Object.keys(diff).length > 0;
   const ofDiffering = differs ? dangersOfPastChange(catalogue, spec.resourceType, [declared, now]) : [];

@@ -20,6 +20,8 @@ type Step = Omit<PlanStep, 'dangers'>;
 
 export interface OutsideContext {
   readonly change: Pick<Change, 'since'> | null;
+  /** The playbook's values, if an adoption has put others in their place, and the fields that no apply has sent. */
+  readonly beforeAdoption?: () => { readonly values: JsonObject; readonly neverApplied: readonly string[] } | null;
   /** The fields that the last apply did not set, and that differ from its baseline. */
   readonly changedUndeclared: () => readonly UnmanagedField[];
   /**
@@ -56,18 +58,33 @@ export function outsideChanges(step: Step, context: OutsideContext): readonly Da
     return wasApplied && present === false ? [undone('it was removed outside, and comes back')] : [];
   if (!['update', 'move', 'replace'].includes(change)) return [];
   const writes = differencesOf(step).filter(({ path, desired }) => !isModifier(path) && !isHidden(desired));
-  if (!wasApplied) {
-    const losses = context.isSettingOfParent ? [] : writes.filter(losesValue);
-    return losses.map((write) => overwritten(write, 'overwrites a value that this stack did not set'));
-  }
-  const outside = changesByOthers(recorded, context);
-  return writes
-    .flatMap((write) => (reverted.some((path) => isRelated(path, write.path)) ? write : partsUndoing(write, outside)))
-    .map((write) => overwritten(write));
+  if (!wasApplied) return writes.flatMap((write) => firstWrite(write, context));
+  const since = (values: JsonObject) => differencesOf(context.change?.since(values) ?? { diff: {} });
+  const { values, neverApplied = [] } = context.beforeAdoption?.() ?? {};
+  const accepted = values ? since(values).filter((one) => mayBePutBack(one, writes)) : [];
+  const isFirst = ({ path }: LeafDiff) => neverApplied.some((field) => isAtOrBelow(path, field));
+  const outside = changesByOthers([...since(recorded), ...accepted.filter((one) => !isFirst(one))], context);
+  const takenOver = accepted.filter(isFirst).map(located);
+  return writes.flatMap((write) => {
+    const undoing = reverted.some((path) => isRelated(path, write.path)) ? [write] : partsUndoing(write, outside);
+    if (undoing.length > 0) return undoing.map((part) => overwritten(part));
+    return partsUndoing(write, takenOver).flatMap((part) => firstWrite(part, context));
+  });
 }
 
-function changesByOthers(applied: JsonObject, context: OutsideContext): readonly Located[] {
-  const drifted = differencesOf(context.change?.since(applied) ?? { diff: {} });
+function firstWrite(write: LeafDiff, { isSettingOfParent }: OutsideContext): readonly Danger[] {
+  if (isSettingOfParent || !losesValue(write)) return [];
+  return [overwritten(write, 'overwrites a value that this stack did not set')];
+}
+
+/** A write of any other value than the one that an adoption has displaced is an edit. A list goes by its elements. */
+function mayBePutBack(accepted: LeafDiff, writes: readonly LeafDiff[]): boolean {
+  const { place, elements } = located(accepted);
+  const putsBack = (write: LeafDiff) => located(write).place === place && jsonEquals(write.desired, accepted.desired);
+  return elements !== undefined || writes.some(putsBack);
+}
+
+function changesByOthers(drifted: readonly LeafDiff[], context: OutsideContext): readonly Located[] {
   // The log lacks a secret's value, so only a secret that is gone counts.
   const isCertain = ({ desired, actual, elements }: LeafDiff) => actual === null || elements || !holdsHidden(desired);
   // A replaced resource leaves its groups, and the step only adds it again.

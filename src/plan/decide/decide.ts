@@ -2,6 +2,7 @@
 
 import type { Diff } from '../../core/changes/change.ts';
 import { driftFrom } from '../../core/changes/diff.ts';
+import { isModifier } from '../../core/changes/differences.ts';
 import { advice, type Hint, infra, joinHints, quoteArgument, SOME_URN, sentence } from '../../core/command-hints.ts';
 import { blockedBy, type Code, type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { ChangeKind } from '../../core/documents/plan.ts';
@@ -523,7 +524,9 @@ function decideBaseline(run: Deciding): void {
 function diffToAdopt({ item, desired, recorded }: ObservedStep, live: PresentObservation): Diff {
   if (item.step.knownDesired !== null && isJsonObject(recorded))
     return driftFrom(recorded, live, item.declaration.fields);
-  return Object.fromEntries(Object.entries(live.change.diff).filter(([field]) => field in desired));
+  return Object.fromEntries(
+    Object.entries(live.change.diff).filter(([field]) => field in desired && !isModifier(field)),
+  );
 }
 
 function isOnlyTarget({ steps, options: { targets } }: Prepared, item: PreparedStep): boolean {

@@ -1,6 +1,7 @@
 import { isHidden } from '../../core/values/redaction-marks.ts';
 import { displayObject, isJsonObject, type Json, jsonEquals, objectOf } from '../../core/values/value.ts';
 import { fieldsTakingNewNames } from '../checks/renamed-source.ts';
+import { lastPlaybookValues, memoryOfAdoption, neverAppliedFields } from '../facts/values-before-adoption.ts';
 import type { StepRun } from '../step-run.ts';
 
 /** Whether `replace: true` would replace the step's live resource. */
@@ -13,9 +14,12 @@ export function hasImmutableEdit(run: StepRun): boolean {
  * difference with another cause, such as the cloud's normalisation, would come back after every replacement.
  */
 function isEdited(run: StepRun, path: string): boolean {
-  let before: Json | undefined = run.recorded;
+  const keys = path.split(/[.[]/);
+  // A resource may be adopted so that it can be replaced. What differed then is still to be applied.
+  const hasAccepted = memoryOfAdoption(run).adoption !== undefined && !neverAppliedFields(run).includes(keys[0] ?? '');
+  let before: Json | undefined = hasAccepted ? lastPlaybookValues(run) : run.recorded;
   let now: Json | undefined = displayObject(run.desired);
-  for (const key of path.split(/[.[]/)) {
+  for (const key of keys) {
     if (!isJsonObject(before) || !isJsonObject(now) || !(key in before || key in now)) break;
     before = before[key];
     now = now[key];

@@ -9,6 +9,7 @@ import type { Declaration } from '../../core/steps/action-spec.ts';
 import type { LabelOwnership } from '../../core/steps/catalogue.ts';
 import { failureOf } from '../../core/steps/readiness.ts';
 import { localAddress } from '../../core/steps/step.ts';
+import { holdsHidden } from '../../core/values/redaction-marks.ts';
 import {
   displayObject,
   type Json,
@@ -53,7 +54,8 @@ import {
   withServingValues,
   withValuesOfOldMachines,
 } from './result-sources.ts';
-import { withValuesBeforeAdoption } from './values-before-adoption.ts';
+import { unacceptedDifferences, withoutUnaccepted } from './unaccepted-values.ts';
+import { hasDisplacedValues, withValuesBeforeAdoption } from './values-before-adoption.ts';
 
 // Builds the facts that the log records for a step. apply/journal.ts adds the run's id and digest to them, and writes
 // them.
@@ -291,7 +293,8 @@ function firstOrigin(run: DecidedStep): Origin {
 
 /**
  * Whether the fact changes a key of the claim that no digest covers: the resource stops being disposable, or its step
- * was renamed, or has gained or lost `authoritative` or a `protect: false`. A confirmed run records such a fact.
+ * was renamed, has caught up with an adoption, or has gained or lost `authoritative` or a `protect: false`. A confirmed
+ * run records such a fact.
  */
 function refreshesClaim(run: DecidedStep, fact: ProviderFact): boolean {
   const endsDisposability = !isInEphemeralStack(run) && wasMadeWhileEphemeral(run, entriesOfStep(run));
@@ -299,7 +302,8 @@ function refreshesClaim(run: DecidedStep, fact: ProviderFact): boolean {
     endsDisposability ||
     fact.authoritative !== run.owned?.authoritative ||
     changesOwnRelease(run) ||
-    hasOutdatedStep(run)
+    hasOutdatedStep(run) ||
+    (hasDisplacedValues(run) && run.item.spec.secrets?.issued === undefined)
   );
 }
 
@@ -382,13 +386,20 @@ function adoptionFacts(run: DecidedStep): readonly ProviderFact[] {
     return [withRemainingDrift(run, withFreshBaseline(adoptedAgain(run, ours), run.live?.undeclared), ours)];
   const adopted = stepFact(run, 'adopted', {
     verb: 'adopt',
-    desired: withPendingRemovals(run.edited ?? adoptedDesired(run), run, withDroppedLabels(run)),
+    desired: withPendingRemovals(
+      withoutUnaccepted(run, run.edited ?? adoptedDesired(run)),
+      run,
+      withDroppedLabels(run),
+    ),
     origin: 'adopted',
   });
   const fact =
     run.acceptance === null ? withKeptBaseline(run, adopted) : withFreshBaseline(adopted, run.live?.undeclared);
-  const withHistory = withValuesBeforeAdoption(run, withFormerSources(fact, newestEntry(run)));
-  return [...takeOverFacts(run), ...withRename(run, withHistory)];
+  const earlier = newestEntry(run);
+  const withHistory = withValuesBeforeAdoption(run, withFormerSources(fact, earlier));
+  const leavesDrift = earlier !== null && unacceptedDifferences(run).length > 0;
+  const whole = leavesDrift ? withRemainingDrift(run, withHistory, earlier) : withHistory;
+  return [...takeOverFacts(run), ...withRename(run, whole)];
 }
 
 /**
@@ -401,7 +412,12 @@ function adoptedAgain(run: DecidedStep, owned: Owned): ProviderFact {
   const desired = hideLike(lastDesired, [displayObject(run.desired)]);
   const fact = stepFact(run, 'adopted', { verb: 'adopt', desired, resourceId, origin: originOf(owned) });
   const deployed = fact.memory?.deployed;
-  return withFormerSources(memory ? { ...fact, memory: { ...memory, ...(deployed && { deployed }) } } : fact, owned);
+  const repeated = memory ? { ...fact, memory: { ...memory, ...(deployed && { deployed }) } } : fact;
+  const hasAppliedSecret = !owned.isAdoption && holdsHidden(desired);
+  return withFormerSources(
+    hasAppliedSecret ? { ...repeated, memory: { ...repeated.memory, adoption: {} } } : repeated,
+    owned,
+  );
 }
 
 /**
@@ -458,12 +474,13 @@ function protectionOfFailed(run: DecidedStep): readonly ProviderFact[] {
 /**
  * Whether the step's stack owns the resource, and the log's last values equal the live values of the fields that the
  * step declares. It does not matter whether the stack created, found or adopted the resource. Fields that the step does
- * not declare are not compared.
+ * not declare are not compared, and nor are the values that no adoption accepts.
  */
 export function isAdopted(run: DecidedStep): boolean {
   const ours = ownEntry(run);
   if (ours === null) return false;
-  const forms = [presentValues(run), adoptedDesired(run), ...(run.edited ? [run.edited] : [])];
+  const live = [presentValues(run), adoptedDesired(run), ...(run.edited ? [run.edited] : [])];
+  const forms = live.map((values) => withoutUnaccepted(run, values));
   const kept = ours.isAdoption ? forms.map((values) => withPendingRemovals(values, run, withDroppedLabels(run))) : [];
   return [...forms, ...kept].some((values) => jsonEquals(ours.lastDesired, values));
 }

@@ -1,21 +1,105 @@
-// An adoption records live values in the place of the applied ones. So afterwards an unedited playbook differs from the log.
+// An adoption records live values in the place of the applied ones. Its fact keeps those too, until an apply records the
+// step. So a plan can tell an edit from a playbook that has not caught up yet, whichever branch it runs on.
 
-import type { ProviderFact } from '../../core/log/facts.ts';
+import { sameElementIn } from '../../core/changes/same-element.ts';
+import type { FieldMemory, ProviderFact } from '../../core/log/facts.ts';
 import { hideLike } from '../../core/secrets/secret-keys.ts';
-import { isJsonObject, type JsonObject, mapMembers, objectOf } from '../../core/values/value.ts';
+import { holdsHidden } from '../../core/values/redaction-marks.ts';
+import {
+  isJsonObject,
+  type Json,
+  type JsonObject,
+  jsonEquals,
+  keysOfBoth,
+  listOf,
+  memberOf,
+  objectOf,
+} from '../../core/values/value.ts';
 import type { DecidedStep, ObservedStep } from '../step-run.ts';
+import { newestEntry } from './log-entries.ts';
 
-/** The recorded values without the changes by hand that an adoption has accepted. Null if the log has none. */
-export function lastPlaybookValues({ recorded, owned, declared }: ObservedStep): JsonObject | null {
+/** A step with `reconcile: adopt` is never applied, so its facts would grow for ever. */
+const MOST_SUPERSEDED = 8;
+
+/** Empty unless the resource's last fact is an adoption. */
+export function memoryOfAdoption({ urn, ownership, owned }: ObservedStep): FieldMemory {
+  const entry = ownership.entryOf(urn ?? '') ?? owned;
+  return (entry?.isAdoption && entry.memory) || {};
+}
+
+/** The values before the first of the adoptions since the last apply, and then those of each adoption. */
+function versionsOf(run: ObservedStep, recorded: JsonObject): readonly JsonObject[] {
+  const { before_adoption: displaced, adoption } = memoryOfAdoption(run);
+  return [displaced, ...listOf(adoption?.superseded), {}].map((fields) => {
+    const isAbsent = (field: string) => memberOf(fields, field) === null && run.declared[field] !== null;
+    const values = Object.entries({ ...recorded, ...objectOf(fields) }).filter(([field]) => !isAbsent(field));
+    return objectOf(hideLike(Object.fromEntries(values), [run.declared]));
+  });
+}
+
+/**
+ * The values from which the step differs only by its edits: the applied ones, with each accepted value that the playbook
+ * has taken over. Null if the log has none.
+ */
+export function lastPlaybookValues(run: ObservedStep): JsonObject | null {
+  const { recorded, declared } = run;
   if (!isJsonObject(recorded)) return null;
-  const displaced = owned?.isAdoption ? owned.memory?.before_adoption : undefined;
-  return objectOf(hideLike({ ...recorded, ...objectOf(displaced) }, [declared]));
+  const versions = versionsOf(run, recorded);
+  const [applied = recorded] = versions;
+  return versions.every((one) => jsonEquals(one, applied)) ? applied : objectOf(caughtUp(declared, versions));
+}
+
+/** Value by value: the `declared` one if any of the `versions` has it, and else that of the oldest. */
+function caughtUp(declared: Json | undefined, versions: readonly (Json | undefined)[]): Json | undefined {
+  if (versions.some((one) => jsonEquals(one, declared))) return declared;
+  const oldest = versions.find((one) => one != null);
+  if (Array.isArray(declared) && Array.isArray(oldest)) return caughtUpList(declared, oldest, versions);
+  if (!isJsonObject(declared) || !isJsonObject(oldest)) return versions[0];
+  const members = keysOfBoth(oldest, declared).map((key) => {
+    const inner = versions.map((one) => memberOf(one, key));
+    return [key, caughtUp(memberOf(declared, key), inner)];
+  });
+  return Object.fromEntries(members.filter(([, value]) => value !== undefined));
+}
+
+function caughtUpList(declared: readonly Json[], oldest: readonly Json[], versions: readonly (Json | undefined)[]) {
+  const staying = declared.map((element, at) => {
+    const inner = versions.map((one) => sameElementIn(one, declared, at));
+    return caughtUp(element, inner);
+  });
+  const isIn = (list: Json | undefined, at: number) => sameElementIn(list, oldest, at) !== undefined;
+  const removed = oldest.filter((_, at) => !isIn(declared, at) && versions.every((one) => isIn(one, at)));
+  return [...staying.filter((element) => element !== undefined), ...removed];
 }
 
 export function withValuesBeforeAdoption(run: DecidedStep, fact: ProviderFact): ProviderFact {
-  const matchesPlaybook = run.edited !== null || Object.keys(run.diff).length === 0;
-  if (matchesPlaybook) return fact;
-  const values = lastPlaybookValues(run) ?? run.declared;
-  const displaced = mapMembers(run.diff, (_, field) => values[field] ?? null);
-  return { ...fact, memory: { ...fact.memory, before_adoption: displaced } };
+  const [adopted, { recorded, declared }] = [objectOf(fact.desired), run];
+  const isFirst = newestEntry(run) === null;
+  const displacedIn = (values: JsonObject, fields = keysOfBoth(values, adopted)): JsonObject =>
+    Object.fromEntries(
+      fields.filter((key) => !jsonEquals(values[key], adopted[key])).map((key) => [key, values[key] ?? null]),
+    );
+  const [applied = declared, ...accepted] = isJsonObject(recorded) ? versionsOf(run, recorded) : [];
+  const displaced = isFirst ? displacedIn(applied, Object.keys(run.diff)) : displacedIn(applied);
+  // The playbook's own version comes last, so that it is never the one to go.
+  const superseded = (isFirst ? [] : [...accepted, lastPlaybookValues(run) ?? applied])
+    .filter((one, at, all) => ![applied, adopted, ...all.slice(at + 1)].some((other) => jsonEquals(one, other)))
+    .slice(-MOST_SUPERSEDED)
+    .map((values) => displacedIn(values));
+  const unapplied = isFirst ? Object.keys(displaced) : neverAppliedFields(run);
+  const adoption = { ...(superseded.length > 0 && { superseded }), ...(unapplied.length > 0 && { unapplied }) };
+  const hasDisplaced = Object.keys(displaced).length > 0;
+  if (!hasDisplaced && superseded.length === 0 && !holdsHidden(adopted)) return fact;
+  return { ...fact, memory: { ...fact.memory, ...(hasDisplaced && { before_adoption: displaced }), adoption } };
+}
+
+/** The fields in which the playbook differed from the resource when an adoption took that over. */
+export function neverAppliedFields(run: ObservedStep): readonly string[] {
+  return listOf(memoryOfAdoption(run).adoption?.unapplied).map(String);
+}
+
+/** Whether the log remembers values that an adoption has displaced. */
+export function hasDisplacedValues(run: ObservedStep): boolean {
+  const { before_adoption: displaced, adoption } = memoryOfAdoption(run);
+  return (displaced ?? adoption?.superseded) !== undefined;
 }

@@ -1,3 +1,4 @@
+import { loggedValues, mayHavePlaceholders } from '../../core/changes/unloggable.ts';
 import type { StoredFields } from '../../core/documents/terraform-records.ts';
 import { type Owned, stackName } from '../../core/log/fold.ts';
 import { withoutMovedValues } from '../../core/secrets/former-plain-text.ts';
@@ -5,7 +6,7 @@ import { isHarmless } from '../../core/secrets/harmless-values.ts';
 import type { Declaration, Observation } from '../../core/steps/action-spec.ts';
 import { printAddress } from '../../core/steps/address.ts';
 import type { Playbook, Step } from '../../core/steps/step.ts';
-import { displayObject, type Json } from '../../core/values/value.ts';
+import { displayObject, type Json, jsonEquals, type ValueObject } from '../../core/values/value.ts';
 import { openReader, readTarget, recordedTarget, type Sessions, unknownKind } from '../../ownership/cloud-readers.ts';
 import { formerEntries, ownedEntries } from '../../ownership/identity/list-entries.ts';
 import { hasOtherId, isNameTaken, Ownership } from '../../ownership/identity/resource-index.ts';
@@ -72,9 +73,12 @@ export async function findSubjects(request: DriftRequest, sessions: Sessions): P
     ...ensured.map(({ owned, item }) => [owned?.urn, item.step] as const),
     ...located.map(({ urn, declaredBy }) => [urn, declaredBy] as const),
   ]);
+  const desiredOf = new Map(ensured.map(({ item }) => [item.step.address, item.declaration.desired]));
+  const expectedOf = (item: Owned) =>
+    withLoggedValues(request, item, desiredOf.get(stepOf.get(item.urn)?.address ?? ''));
   const owned = [...model.owned.values(), ...(request.overtaken ?? [])]
     .filter((item) => isOfStack(request, item))
-    .map((item) => ownedResource(request, logged, item, sessions, stepOf.get(item.urn)));
+    .map((item) => ownedResource(request, logged, expectedOf(item), sessions, stepOf.get(item.urn)));
   const ownership = await withAliases(request, logged, [...owned, ...declared]);
   const all = merge(ownership, owned, declared).map((resource) => subjectOf(request, resource));
   return {
@@ -84,6 +88,15 @@ export async function findSubjects(request: DriftRequest, sessions: Sessions): P
     playbooks,
     located: new Map(located.map(({ step, urn }) => [step ?? '', { urn, id: null }])),
   };
+}
+
+/** Only the stored entry tells whether there are any: `owned` also hides the values that have moved into a secret. */
+function withLoggedValues({ catalogues, state }: DriftRequest, owned: Owned, desired: ValueObject | undefined): Owned {
+  if (!mayHavePlaceholders(owned)) return owned;
+  const traits = catalogues.get(owned.provider)?.traitsOf(owned.resourceType) ?? {};
+  const stored = state.model.owned.get(owned.urn) ?? owned;
+  const hasNone = jsonEquals(loggedValues(stored, desired, traits), stored.lastDesired);
+  return hasNone ? owned : { ...owned, lastDesired: loggedValues(owned, desired, traits) };
 }
 
 function subjectOf({ playbook, options }: DriftRequest, resource: Resource): DriftSubject {

@@ -14,7 +14,7 @@ test('drift watches the settings of a cluster beside the declared ones', async (
   ]);
 });
 
-test('drift says that it has not checked a variable that an adoption has hidden', async () => {
+test('drift goes on comparing a variable that an adoption could not accept', async () => {
   const image = 'cr.yandex/x/app:1';
   const cloud = await openServices({
     web: ['serverless.container', { name: 'web', image, environment: { LEVEL: 'info' } }],
@@ -30,6 +30,6 @@ test('drift says that it has not checked a variable that an adoption has hidden'
   await adopted(cloud);
   await deploy('trace');
   const report = await cloud.json('drift', 'playbook.yaml');
-  expect(report.not_checked).toContainEqual(expect.objectContaining({ reason: 'secrets', count: 1 }));
-  expect(report.diagnostics).toMatchObject([{ code: 'SECRET_NOT_COMPARED' }]);
+  expect(report.resources).toMatchObject([{ drift: 'modified', desired: { environment: { LEVEL: 'info' } } }]);
+  expect(report.diagnostics).toEqual([]);
 });

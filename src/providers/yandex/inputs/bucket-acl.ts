@@ -50,7 +50,7 @@ export const PREDEFINED_ACLS: ReadonlyMap<string, readonly JsonObject[]> = new M
   ['authenticated-read', [{ group: 'all-authenticated-users', access: 'read' }]],
 ]);
 /** Live ACLs that are none of the predefined ones. `acl` takes neither. */
-const CUSTOM_ACL = 'custom';
+export const CUSTOM_ACL = 'custom';
 export const CUSTOM_PUBLIC_ACL = 'custom-public';
 
 const ENTRY = itemNaming('grants', 'service_account', [choiceField('access', ['read', 'write'], { required: true })]);

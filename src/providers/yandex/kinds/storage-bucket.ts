@@ -8,6 +8,7 @@ import { added, defineKind, reference } from '../define-kind.ts';
 import {
   ACL_TRAITS,
   aclRow,
+  CUSTOM_ACL,
   CUSTOM_PUBLIC_ACL,
   GRANTS,
   liveAcl,
@@ -135,7 +136,7 @@ export const storageBucket = defineKind({
           : "yc can't list versions of objects, and one that is left stops the delete. Remove those with an S3 client.",
     },
   },
-  traits: { mustBeEmpty: true, ...ACL_TRAITS },
+  traits: { mustBeEmpty: true, summaries: { acl: CUSTOM_ACL }, ...ACL_TRAITS },
   watching: {
     settings: {
       access_logs: settingAt('logging'),

@@ -24,6 +24,7 @@ import {
   mapAt,
   objectOf,
   omit,
+  textAt,
   type ValueObject,
 } from '../../../core/values/value.ts';
 import { changeOfFields, undeclaredAmong } from '../../kit/build-change.ts';
@@ -50,6 +51,7 @@ const POSITIONS = 100;
 type Compared = Pick<Target, 'declaration' | 'desired' | 'recorded' | 'interrupted' | 'history' | 'mayShow'> & {
   /** The plan knew the digest, so `recorded` has the live label only if the hidden inputs are unchanged. */
   readonly isPlanned?: boolean;
+  readonly purpose?: Target['purpose'];
 };
 
 /** The fields of a live resource and its change, with warnings about what no diff can show. */
@@ -70,6 +72,7 @@ export function compare(
   const actual = {
     ...withoutCredentials({ ...omit(spelledAsDeclared(live, desired), unset), ...narrowed(live, desired) }, known),
     ...concealed(live, target),
+    ...codeByVersion(live, target),
     labels: comparedLabels(live, target),
   };
   const labels = keepsLabel ? { ...actual.labels, [SPEC_LABEL]: specOf(desired) } : actual.labels;
@@ -111,6 +114,18 @@ export function compare(
     ...(kindOf(live.kind).isMachine && { unsentFields: unsentOfMachine(target), successorNeeds: NEEDS_NEW_DISK }),
     ...(adopted && { asRecorded: adopted.recorded }),
   };
+}
+
+const CODE = 'package_sha256';
+const OF_VERSION = 'version ';
+
+/** Code that somebody else has deployed has no digest. From its adoption on, the id of its version stands for it. */
+function codeByVersion({ fields, version }: Live, { desired, recorded, history, purpose }: Compared): JsonObject {
+  if (version === undefined || fields[CODE] !== '') return {};
+  const isAccepted = [desired, objectOf(recorded)].some((values) => textAt(values, CODE).startsWith(OF_VERSION));
+  // Up to release 0.15.0, an adoption logged the empty digest, which `drift` must not find equal.
+  const isLoggedEmpty = desired[CODE] === '' && history?.memory !== undefined;
+  return purpose === 'adopt' || isAccepted || isLoggedEmpty ? { [CODE]: OF_VERSION + version.id } : {};
 }
 
 /** An adoption leaves the digest of the former inputs on the resource, so another digest is nobody's change. */

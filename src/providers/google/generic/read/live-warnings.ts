@@ -3,9 +3,9 @@ import { isAtOrBelow } from '../../../../core/changes/baseline.ts';
 import { advice, sentence } from '../../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import { inlineValue } from '../../../../core/text/inline-value.ts';
-import { hasPath, valueAt, withoutPositions } from '../../../../core/value-paths.ts';
+import { hasPath, textsIn, valueAt, withoutPositions } from '../../../../core/value-paths.ts';
 import { holdsHidden } from '../../../../core/values/redaction-marks.ts';
-import { type JsonObject, objectOf } from '../../../../core/values/value.ts';
+import { type Json, type JsonObject, objectOf } from '../../../../core/values/value.ts';
 import { uncheckedLine } from '../../../kit/unchecked.ts';
 import type { Target } from '../../../read-records.ts';
 import { isNewerPath } from '../input/newer-names.ts';
@@ -113,8 +113,12 @@ function linesToLetGo({ schema, unchecked }: Resource, path: string): string {
 function deployNote({ input, merged: { findings } }: Decided): Diagnostic[] {
   // `drift` compares with the applied values themselves.
   const declaresApplied = input.history !== null && input.applied === undefined;
+  const { before_adoption: displaced = null, adoption } = input.memory ?? {};
+  const beforeAdoption: readonly Json[] = textsIn([displaced, adoption?.superseded ?? null]);
+  const isUnedited = (node: FieldNode, image: Json) =>
+    declaresApplied || node.applied === image || beforeAdoption.includes(image);
   const deployed = ofKind(findings, 'changed').find(
-    ({ node, after }) => node.field.path.endsWith('containers.image') && (declaresApplied || node.applied === after),
+    ({ node, after }) => node.field.path.endsWith('containers.image') && isUnedited(node, after),
   );
   if (deployed === undefined) return [];
   const { path, rules } = deployed.node.field;
