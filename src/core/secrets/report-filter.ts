@@ -9,6 +9,8 @@ import { isCredentialText } from './credential-texts.ts';
 import { isInArguments, isInNamedValue, isPlainWord, optionOf } from './env-and-header-values.ts';
 import { isHarmless } from './harmless-values.ts';
 import { isNamedLikeSecret } from './secret-keys.ts';
+import { onlyKeyMarks } from './ssh-key-lists.ts';
+import { SSH_ITEMS } from './ssh-keys.ts';
 
 export interface FieldCatalogue {
   /**
@@ -65,7 +67,7 @@ const RESOURCE_NAME = /^(projects|folders|organizations)\//;
 
 /**
  * The filter for one resource. Without a catalogue or a type, no field is known, and only plain words and harmless
- * values are shown. `resource` tells a DNS record's type.
+ * values are shown. `resource` tells a DNS record's type, and a metadata item's name.
  */
 export function reportFilter(
   catalogue: FieldCatalogue | undefined,
@@ -92,6 +94,7 @@ export function reportFilter(
     if (recordType === 'TXT') return REDACTED;
     if (recordType !== undefined && !text.includes('://')) return text;
     if (isHarmless(text) && ![element, key].some(isNamedLikeSecret)) return text;
+    if (isOfSshKeys(path === 'value' ? textAt(objectOf(resource), 'key') : element, key)) return onlyKeyMarks(text);
     if (NESTED_SCHEDULE.test(path)) return text;
     const labels = keys.findIndex((one) => LABELS.test(one));
     // A metric's `labels` are no map: they describe its labels.
@@ -138,6 +141,11 @@ export function reportFilter(
     sentence: shownSentence,
     path: (path) => hidden().reduce(withoutName, path),
   };
+}
+
+/** `pair` is the name of the name-value pair that has the `key`, if any. */
+function isOfSshKeys(pair: string, key: string): boolean {
+  return SSH_ITEMS.includes(key === 'value' ? pair : key) || key === 'ssh_public_key';
 }
 
 /** A record's name may end in its type. */

@@ -1,8 +1,10 @@
 // Edits a playbook's files so that its steps declare the live values. Each edit is proved by loading the result.
+
 import { dirname, join, resolve, sep } from 'node:path';
 import type { SourcePosition } from '../../core/diagnostics.ts';
 import type { EditObstacle } from '../../core/documents/playbook-edit.ts';
 import { isCredentialText } from '../../core/secrets/credential-texts.ts';
+import { hasHiddenLine, hasKeyMarks } from '../../core/secrets/ssh-key-lists.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { holdsHiddenSetting } from '../../core/values/redaction-marks.ts';
 import { isJsonObject, type Json, type JsonObject, once } from '../../core/values/value.ts';
@@ -173,9 +175,9 @@ function attemptFor(difference: StepDifference, input: JsonObject, editable: Rea
 }
 
 function obstacleOfValue({ desired, actual, isPending, isOfFile }: StepDifference): EditObstacle | null {
-  if (holdsSecret(desired) || holdsSecret(actual)) return 'secret';
+  if (holdsSecret(desired) || holdsSecret(actual) || hasHiddenLine(actual)) return 'secret';
   if (isPending) return 'pending';
-  if (isOfFile) return 'not_written';
+  if (isOfFile || hasKeyMarks(actual)) return 'not_written';
   // A live text with braces would be read as a template.
   return JSON.stringify(actual).includes('{{') ? 'template' : null;
 }

@@ -1,5 +1,6 @@
+import { gainsKey } from '../../core/secrets/ssh-key-lists.ts';
 import { holdsHidden } from '../../core/values/redaction-marks.ts';
-import { type Json, objectOf } from '../../core/values/value.ts';
+import { type Json, objectOf, textAt } from '../../core/values/value.ts';
 import { widening } from './access-widening.ts';
 import type { DangerRule } from './dangers.ts';
 
@@ -42,14 +43,10 @@ export function protectsIfOn(name: string): DangerRule {
 
 /** Each line of the item is a key that lets somebody log in. A hidden value can't be compared. */
 export function admitsKeys(name: string): DangerRule {
-  const keysIn = (items: readonly Json[]) => {
-    const { value = '' } = items.map(objectOf).findLast(({ key }) => key === name) ?? {};
-    const lines = holdsHidden(value) ? [] : String(value).split('\n');
-    // The user, the type and the key, without the comment.
-    return lines.map((line) => line.trim().split(/\s+/, 2).join(' ')).filter(Boolean);
-  };
+  const listIn = (items: readonly Json[]) =>
+    textAt(items.map(objectOf).findLast(({ key }) => key === name) ?? {}, 'value');
   return widening(
-    (_, had, has) => (keysIn(has).some((key) => !keysIn(had).includes(key)) ? [`${name} has a new key`] : []),
+    (_, had, has) => (gainsKey(listIn(had), listIn(has)) ? [`${name} has a new key`] : []),
     'public-access',
   );
 }

@@ -1,5 +1,5 @@
 // What lies around a team's resources in its project, and the ways in which people change that by hand.
-import { sshFingerprint } from '../../../src/providers/kit/ssh-keys.ts';
+import { sshFingerprint } from '../../../src/core/secrets/ssh-keys.ts';
 import { type Cloud, ORG } from '../cloud/google.ts';
 import { google } from '../cloud/playbooks.ts';
 import { byHand, SHOP } from './watching.ts';

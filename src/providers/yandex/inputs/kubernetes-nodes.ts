@@ -1,6 +1,7 @@
 // The inputs for what a node group gives each of its nodes, beyond their size, and the settings that no input has.
 
 import * as z from 'zod/mini';
+import { sshKeyMarks } from '../../../core/secrets/ssh-keys.ts';
 import { valueAt } from '../../../core/value-paths.ts';
 import {
   isUnknown,
@@ -14,7 +15,6 @@ import {
   type ValueObject,
 } from '../../../core/values/value.ts';
 import { choiceField, type InputPath, mapField, problem, type Reading, scalar, textField } from '../../kit/inputs.ts';
-import { sshKeyMarks } from '../../kit/ssh-keys.ts';
 import { added } from '../define-kind.ts';
 import type { Field, WatchedSettings, Words } from '../kind-types.ts';
 import { listArgument, pairsArgument } from '../yc/flag-values.ts';

@@ -1,5 +1,7 @@
 import * as z from 'zod/mini';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import { gainsKey } from '../../../core/secrets/ssh-key-lists.ts';
+import { sshFingerprint } from '../../../core/secrets/ssh-keys.ts';
 import { type Json, type JsonObject, mapAt, referencesIn, textAt } from '../../../core/values/value.ts';
 import { widening } from '../../kit/access-widening.ts';
 import { externalAddress, restricts } from '../../kit/dangers.ts';
@@ -123,6 +125,12 @@ const GAINS_SSH_KEY = widening(
   'public-access',
 );
 
+/** The field only counts several keys, and `other_ssh_keys` judges those. */
+const EXCHANGES_SSH_KEY = widening((_, [had = ''], [has = '']) => {
+  const isCount = [had, has].some((key) => key !== '' && sshFingerprint(String(key)) === null);
+  return !isCount && gainsKey(String(had), String(has)) ? ['the nodes have a new SSH key'] : [];
+}, 'public-access');
+
 const size = z._default(int, 0);
 const row = z.object({
   ...base,
@@ -163,7 +171,12 @@ export const kubernetesNodeGroup = defineKind({
   service: 'kubernetes',
   command: COMMAND,
   noun: 'node group',
-  dangers: { nat: externalAddress, security_group_id: restricts(), other_ssh_keys: GAINS_SSH_KEY },
+  dangers: {
+    nat: externalAddress,
+    security_group_id: restricts(),
+    ssh_public_key: EXCHANGES_SSH_KEY,
+    other_ssh_keys: GAINS_SSH_KEY,
+  },
   plural: 'node groups',
   data: 'none',
   scope: { through: 'cluster_id' },

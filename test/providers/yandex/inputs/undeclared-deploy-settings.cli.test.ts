@@ -181,6 +181,20 @@ test("an exchange of one of a node group's SSH keys is dangerous drift", async (
   });
 });
 
+test("an exchange of a node group's declared SSH key is dangerous drift, and its removal is not", async () => {
+  const cloud = await withNodes();
+  const keyOf = (letter: string) => `ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIA${letter.repeat(42)}`;
+  declareServices(cloud, edited(NODES, { nodes: { ssh_username: 'ops', ssh_public_key: keyOf('a') } }));
+  await cloud.applied();
+  const driftWith = async (keys: string) => {
+    inConsole(cloud, NODE_GROUP, (group) => Object.assign(templateOf(group), { metadata: { 'ssh-keys': keys } }));
+    return (await driftOfLog(cloud)).stdout;
+  };
+  expect(await driftWith(`ops:${keyOf('b')}`)).toContain('1 modified (1 public access)');
+  expect(await driftWith(`ops:${keyOf('a')}\nops:${keyOf('b')}`)).toContain('1 modified (1 public access)');
+  expect(await driftWith('')).toContain('1 modified,');
+});
+
 test('an edit of one member of a map keeps the members that the step does not declare', async () => {
   const steps = (performance_diagnostics: object) =>
     edited({ ...NETWORK, ...only(EVERYTHING, 'pg') }, { pg: { performance_diagnostics } });

@@ -4,6 +4,7 @@ import type { Copy, FieldMemory, Spelling } from '../../../../core/log/facts.ts'
 import { hideAt, undeclaredPayloads } from '../../../../core/secrets/env-and-header-values.ts';
 import { hideLike } from '../../../../core/secrets/secret-keys.ts';
 import { SOURCES } from '../../../../core/secrets/secret-sources.ts';
+import { withoutKeyMarks } from '../../../../core/secrets/ssh-key-lists.ts';
 import type { PresentObservation } from '../../../../core/steps/action-spec.ts';
 import {
   canonicalJson,
@@ -169,7 +170,7 @@ export async function compareLive(
   const seen: PresentObservation = {
     kind: 'present',
     state: null,
-    resource: before,
+    resource: withoutKeyMarks(before),
     id: live.name,
     byName: resource.name === '',
     creationMark: creationMarkIn(live.body, resource),

@@ -180,6 +180,8 @@ function mergeScalar(input: MergeInput, node: FieldNode, declared: Json): Merged
   if (live === undefined && declared !== null && mayBeOmitted)
     return { ...merged, findings: lackedEmpty(input, node, declared) };
   if (isSameScalar(input, node, declared)) return isZero ? { ...merged, findings: returnedEmpty(input, node) } : merged;
+  // A list of SSH keys is shown as the declared one if it has the same keys. The keys of logins stay in it.
+  if (typeof live === 'string' && seen === declared) return { ...merged, next: live };
   const spelling = input.spellings.find(
     ({ path, sent, answered }) => path === field.path && sent === declared && answered === live,
   );

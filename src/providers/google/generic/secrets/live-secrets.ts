@@ -4,7 +4,8 @@ import { isCredentialText } from '../../../../core/secrets/credential-texts.ts';
 import { namedValuesIn, undeclaredPayloads, undeclaredValues } from '../../../../core/secrets/env-and-header-values.ts';
 import { hideCopies, hideLike, hideSecretPlaces, redactedPlaces } from '../../../../core/secrets/secret-keys.ts';
 import { secretWords } from '../../../../core/secrets/secret-words.ts';
-import { eachLeaf, type Keys, memberAt, withoutPositions } from '../../../../core/value-paths.ts';
+import { shownKeyLists } from '../../../../core/secrets/ssh-key-lists.ts';
+import { eachLeaf, type Keys, mapLeaves, memberAt, withoutPositions } from '../../../../core/value-paths.ts';
 import { holdsHidden, isHidden, REDACTED } from '../../../../core/values/redaction-marks.ts';
 import {
   isJsonObject,
@@ -183,7 +184,10 @@ export function concealer(live: JsonObject, schema: Field, known: KnownSecrets &
     isMarked(value, field) ||
     (isNewerFreeText(value, field) && !isOwn(value, field)) ||
     hidden.get(field.path)?.includes(value) === true;
-  return (part: Json, field: Field) => hideWhere(part, field, hides);
+  const lists = shownKeyLists(live, known.declared, known.applied);
+  const withKeyMarks = (part: Json) =>
+    mapLeaves(part, (leaf) => lists.find(({ text }) => text === leaf)?.shown ?? leaf) as Json;
+  return (part: Json, field: Field) => hideWhere(lists.length === 0 ? part : withKeyMarks(part), field, hides);
 }
 
 /** The fields along a path of keys. `value` reveals lists that the API table does not describe. */

@@ -1,9 +1,9 @@
 // The metadata items that let people into a machine. No key, user or comment is shown or stored.
 import { asSet, type FoundFields, fingerprint, isAtOrBelow, type Setting } from '../../../../core/changes/baseline.ts';
-import { LONGEST_LOGIN_MS, type Omission } from '../../../../core/changes/ignored-by-drift.ts';
+import type { Omission } from '../../../../core/changes/ignored-by-drift.ts';
+import { expiryOf, lastingKeysIn, linesOf, SSH_ITEMS, sshFingerprint } from '../../../../core/secrets/ssh-keys.ts';
 import { valueAt, withValue } from '../../../../core/value-paths.ts';
 import { type Json, type JsonObject, listOf, objectOf, omit, textAt } from '../../../../core/values/value.ts';
-import { sshFingerprint } from '../../../kit/ssh-keys.ts';
 import { LOGIN_ITEMS } from '../../generic/merge/settings.ts';
 import type { BaselineHook, BaselineUse, DeclaredResource } from '../../generic/model/hooks.ts';
 import type { Reads } from '../../read-kit/cached-reads.ts';
@@ -11,13 +11,8 @@ import { projectItems } from './overrides.ts';
 
 export const METADATA_ITEMS = 'metadata.items';
 
-/** `sshKeys` is the older name, which guests still read. */
-export const SSH_ITEMS = ['ssh-keys', 'sshKeys'];
 /** Each line asks for a new Windows password, once. */
 const WINDOWS_ITEM = 'windows-keys';
-
-/** `USER:TYPE KEY google-ssh {"userName":…,"expireOn":…}` */
-const EXPIRING = /^\S+\s+\S+\s+google-ssh\s+(\{.*\})$/;
 
 /** A machine's baseline has its own lasting SSH keys, and those of its project, which open it too. */
 export const LOGIN_KEYS: BaselineHook = { amend: withLoginKeys, inherited: keysOfProject };
@@ -52,11 +47,21 @@ function withLoginKeys(fields: FoundFields, live: JsonObject): FoundFields {
       return name === WINDOWS_ITEM ? { reason: 'login_keys', path } : [];
     }),
   );
+  const besideDeclared = loginItems
+    .filter(({ name }) => !watched.some((one) => one.name === name))
+    .flatMap(({ name, path }) => shortLoginsIn(items.find(({ key }) => key === name) ?? {}, path));
   // Any other kind leaves these items out whole.
   const others = fields.omitted.filter(
     ({ reason, path }) => reason !== 'undeclared_values' || !loginItems.some((item) => item.path === path),
   );
-  return { ...fields, settings: [...fields.settings, ...settings], omitted: [...others, ...logins] };
+  return { ...fields, settings: [...fields.settings, ...settings], omitted: [...others, ...logins, ...besideDeclared] };
+}
+
+/** The keys of a live item that the comparison with a declared list leaves out. */
+export function shortLoginsIn(item: JsonObject, path: string): readonly Omission[] {
+  const value = SSH_ITEMS.includes(textAt(item, 'key')) ? textAt(item, 'value') : '';
+  const lasting = lastingKeysIn(value, Date.now());
+  return linesOf(value).flatMap((line) => (lasting.includes(line) ? [] : { reason: 'login_keys', path }));
 }
 
 /**
@@ -111,11 +116,6 @@ export function markOfKeys(value: string): Json {
   return marks.size === 0 ? 0 : asSet([...marks]);
 }
 
-/** The lines of a metadata item's value that never expire, or later than a login's key would. */
-export function lastingKeysIn(value: string, now: number): readonly string[] {
-  return linesOf(value).filter((line) => (expiryOf(line) ?? Number.POSITIVE_INFINITY) > now + LONGEST_LOGIN_MS);
-}
-
 /** OpenSSH's fingerprint of each public key, by its mark. */
 function shownKeysOf(value: string): ReadonlyMap<Json, string> {
   const pairs = linesOf(value).flatMap((line) => {
@@ -141,23 +141,6 @@ function isRewrittenByLogins(item: JsonObject): boolean {
   const key = textAt(item, 'key');
   if (!SSH_ITEMS.includes(key)) return key === WINDOWS_ITEM;
   return linesOf(textAt(item, 'value')).some((line) => expiryOf(line) !== null);
-}
-
-function linesOf(value: string): readonly string[] {
-  return value
-    .split('\n')
-    .map((line) => line.trim())
-    .filter((line) => line !== '');
-}
-
-/** The expiry time of an SSH key's line. Null unless the line has one in the form that the guest agent reads. */
-function expiryOf(line: string): number | null {
-  try {
-    const time = Date.parse(textAt(objectOf(JSON.parse(EXPIRING.exec(line)?.[1] ?? '{}')), 'expireOn'));
-    return Number.isNaN(time) ? null : time;
-  } catch {
-    return null;
-  }
 }
 
 /** Options may stand before the key, so the whole line counts. */

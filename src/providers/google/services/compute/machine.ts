@@ -1,6 +1,7 @@
 import { editWords, FOR_ONE_APPLY, NEW_NAME, REPLACE, stepEdit } from '../../../../core/advised-edits.ts';
 import { advice } from '../../../../core/command-hints.ts';
 import { shortList } from '../../../../core/diagnostics.ts';
+import { SSH_ITEMS } from '../../../../core/secrets/ssh-keys.ts';
 import { valueAt } from '../../../../core/value-paths.ts';
 import {
   isMap,
@@ -208,7 +209,7 @@ const LOGIN_GUARDS = ['enable-oslogin', 'enable-oslogin-2fa', 'block-project-ssh
 export const METADATA_DANGERS = [
   opensIfOn('serial-port-enable'),
   ...LOGIN_GUARDS.map(protectsIfOn),
-  admitsKeys('ssh-keys'),
+  ...SSH_ITEMS.map(admitsKeys),
 ];
 
 const STORAGE_SCOPES = ['devstorage.read_only', 'devstorage.read_write', 'devstorage.full_control'];

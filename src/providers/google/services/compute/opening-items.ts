@@ -1,11 +1,10 @@
 // The items of a project's metadata that open its machines. No key, user or script leaves this file.
 import type { OrphanDanger } from '../../../../core/documents/authors-and-unmanaged.ts';
+import { lastingKeysIn, SSH_ITEMS, sshFingerprint } from '../../../../core/secrets/ssh-keys.ts';
 import { type JsonObject, listAt, objectOf, textAt } from '../../../../core/values/value.ts';
 import { switchIn } from '../../../kit/metadata-switches.ts';
-import { sshFingerprint } from '../../../kit/ssh-keys.ts';
 import type { LiveAsset } from '../../definition/audit-names.ts';
 import { type Answer, mapAnswer, type Reads } from '../../read-kit/cached-reads.ts';
-import { lastingKeysIn, SSH_ITEMS } from './login-keys.ts';
 import { itemOfProject, METADATA_KIND, readMetadata } from './project-metadata.ts';
 
 interface Opening {

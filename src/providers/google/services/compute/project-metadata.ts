@@ -2,6 +2,7 @@ import { diagnostic } from '../../../../core/diagnostics.ts';
 import { undeclaredValues } from '../../../../core/secrets/env-and-header-values.ts';
 import { isSecretLeaf } from '../../../../core/secrets/secret-keys.ts';
 import { ResolvedSecrets, SOURCES } from '../../../../core/secrets/secret-sources.ts';
+import { shownKeyLists, withoutKeyMarks } from '../../../../core/secrets/ssh-key-lists.ts';
 import type { ChangeContext, Observation } from '../../../../core/steps/action-spec.ts';
 import { isHidden, OTHER_SECRET, REDACTED } from '../../../../core/values/redaction-marks.ts';
 import {
@@ -32,7 +33,7 @@ import type { ApiRequest } from '../../transport/client.ts';
 import { scrubRefusal } from '../../transport/scrub-error-text.ts';
 import { failed, noop, notSent } from '../../write-kit/results.ts';
 import { projectScriptWarnings } from './boot-scripts.ts';
-import { asKeyRing } from './login-keys.ts';
+import { asKeyRing, shortLoginsIn } from './login-keys.ts';
 import { METADATA_DANGERS } from './machine.ts';
 
 export const METADATA_KIND = 'compute.projects.metadata';
@@ -180,19 +181,18 @@ async function observe(target: Target, reads: Reads, secret = knownSecret(target
     return found(target, {}, { id: nameOf(desired), actual: displayObject(desired), undeclared });
   }
   if (live === undefined) return ABSENT;
-  const value = shownValue(live, target, secret);
+  const key = textAt(desired, 'key');
+  const [list] = shownKeyLists({ key, value: live }, displayObject(desired), target.recorded ?? null);
+  const value = list?.shown ?? shownValue(live, target, secret);
   // Without a step, the target is the fact itself.
   const applied = recorded ?? (target.declaration.secrets?.has('value') ? {} : desired);
   const sources = secret === undefined && SOURCES in desired && { [SOURCES]: objectOf(applied)[SOURCES] ?? null };
-  return found(
-    target,
-    { key: textAt(desired, 'key'), value },
-    {
-      id: nameOf(desired),
-      actual: { ...displayObject(desired), value, ...sources },
-      comparedSecrets: secret === undefined ? [] : ['value'],
-    },
-  );
+  return found(target, withoutKeyMarks({ key, value }), {
+    id: nameOf(desired),
+    actual: { ...displayObject(desired), value, ...sources },
+    ...(list && { omitted: async () => shortLoginsIn({ key, value: live }, 'value') }),
+    comparedSecrets: secret === undefined ? [] : ['value'],
+  });
 }
 
 /** `plain` is the desired value with its secret. */

@@ -1,9 +1,11 @@
 // The SSH keys in a state. `drift` compares them with the live ones as a baseline's.
+
+import { SSH_ITEMS } from '../../../../core/secrets/ssh-keys.ts';
 import { valueAt, withValue } from '../../../../core/value-paths.ts';
 import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import type { TranslatedStep } from '../../definition/terraform-attributes.ts';
 import { LOGIN_ITEMS } from '../../generic/merge/settings.ts';
-import { METADATA_ITEMS, markOfKeys, SSH_ITEMS } from './login-keys.ts';
+import { METADATA_ITEMS, markOfKeys } from './login-keys.ts';
 
 export const METADATA_ACTION = 'compute.projects.metadata.ensure';
 
