@@ -75,18 +75,16 @@ export function nextCommands(listed: DriftReport, run: DriftRun) {
   if (removals.length === 0 && !open.some(isPlanned)) return null;
   const commands = new Commands({ ...run, whole }, open, removals);
   const undoing = commands.undoing();
-  const left = notUndone(listed, open, removals, commands);
-  const waiting = commands.waitingWork();
-  const isUndoAlone =
-    waiting.stranded.length === 0 &&
-    open.filter(hasChange).every((one) => isOnlyToUndo(one) && !left.resources.some(({ entry }) => entry === one));
+  const changed = open.filter(hasChange);
+  const accepted = changed.filter((entry) => commands.accepts(entry));
   return {
     undo: undoing.map(({ command }) => command),
-    accept: isUndoAlone ? [] : commands.accepting(),
+    accept: commands.accepting(),
+    acceptsOnly: accepted.length < changed.length ? accepted : null,
     recheck: commands.rechecking(),
     dependencies: [...new Map(undoing.flatMap((one) => one.dependencies).map((one) => [one.urn, one])).values()],
-    notUndone: left,
-    waiting,
+    notUndone: notUndone(listed, open, removals, commands),
+    waiting: commands.waitingWork(),
   };
 }
 
@@ -177,16 +175,23 @@ class Commands {
     });
   }
 
+  accepts(entry: DriftEntry): boolean {
+    return hasChange(entry) && !isOnlyToUndo(entry) && this.#nameOf(entry) !== undefined;
+  }
+
   accepting(): readonly Advice[] {
-    const byScope = groupBy(this.#open.filter(hasChange), ({ stack }) => this.#scopeOf(stack, this.#run.isOfStacks));
-    return [...byScope].flatMap(([scope, entries]) => {
+    const isSpared = (member: Member) =>
+      this.#isBystander(member) || (member.entry !== undefined && isOnlyToUndo(member.entry));
+    const accepted = this.#open.filter((entry) => this.accepts(entry));
+    const byScope = groupBy(accepted, ({ stack }) => this.#scopeOf(stack, this.#run.isOfStacks));
+    return [...byScope].map(([scope, entries]) => {
       const adopt = (...words: readonly Word[]) => infra('adopt', ...stackWords(scope, this.#run), '--write', ...words);
       const members = this.#membersOf(scope);
-      if (!members.some((member) => this.#isBystander(member))) return [adopt()];
+      if (!members.some(isSpared)) return adopt();
       const targets = entries.flatMap((entry) => this.#nameOf(entry) ?? []);
-      const spared = reachedFrom(targets, members).filter((member) => this.#isBystander(member));
+      const spared = reachedFrom(targets, members).filter(isSpared);
       const excludes = spared.map(({ name }) => name);
-      return targets.length === 0 ? [] : [adopt(...selectionWords(scope, targets, excludes))];
+      return adopt(...selectionWords(scope, targets, excludes));
     });
   }
 

@@ -105,7 +105,7 @@ describe("beside another resource's harmless change", () => {
 
 test('without other changes, the commands name no step', async () => {
   const cloud = await shop();
-  await open(cloud);
+  await patchFirewall(cloud, { priority: 1100 });
   await patchMail(cloud);
   expect(await printed(cloud)).toMatchObject({
     undo: ['plan playbook.yaml --revert'],
@@ -172,7 +172,21 @@ test('a dangerous change gets the undo alone, unless the undo makes data expire'
   await patchLogs({ versioning: { enabled: false } });
   expect((await printed(cloud)).accept).toEqual([]);
   await patchLogs({ lifecycle: { rule: [] } });
-  expect((await printed(cloud)).accept).toEqual(['adopt playbook.yaml --write']);
+  expect((await printed(cloud)).accept).toEqual(['adopt playbook.yaml --write --target logs']);
+});
+
+test('the adoption leaves out a dangerous change, also of a dependency', async () => {
+  const cloud = await shop();
+  cloud.declare([
+    ssh(),
+    google('orders', 'pubsub.topics.ensure', { name: TOPIC, labels: { team: 'shop' } }, {}, { depends_on: ['ssh'] }),
+  ]);
+  await open(cloud);
+  await labelTopic(cloud);
+  const { text, accept } = await printed(cloud);
+  expect(text).toContain('To accept only orders: infra adopt playbook.yaml --write --target orders --exclude ssh');
+  await cloud.confirm(accept.join());
+  expect((await printed(cloud)).text).toContain('Drift: 1 modified (1 public access)');
 });
 
 test('a hidden finding of a dependency is not accepted, and the report says that the undo puts it back', async () => {

@@ -20,6 +20,8 @@ import { restoreFirst } from './terraform-drift.ts';
 export interface WaysOut {
   readonly undo: readonly string[];
   readonly accept: readonly string[];
+  /** The resources that `accept` is for, if it leaves out other changed ones. */
+  readonly acceptsOnly: readonly DriftEntry[] | null;
   /** For each drifted stack whose playbook was not read, the `drift` that reads it. */
   readonly recheck: readonly string[];
   readonly dependencies: readonly AppliedDependency[];
@@ -48,6 +50,7 @@ function commandSteps(
   const step = (label: string, commands: readonly string[]) =>
     commands.length === 0 ? [] : [{ label, lines: commands.map((command) => ({ command })) }];
   const lost = resources.filter(({ hasLostData, ignored }) => hasLostData && ignored === null);
+  const accepted = ways.acceptsOnly?.map((one) => briefName(one, names));
   const cautions = [
     ...(lost.length === 0 ? [] : [restoreFirst(shortList(lost.map((one) => briefName(one, names))))]),
     ...notUndoneSentences(ways, names),
@@ -58,7 +61,7 @@ function commandSteps(
     ...step('To undo it, apply this plan:', ways.undo),
     ...step('To get an undo, run drift with the playbook:', ways.recheck),
     ...cautions.map((label) => ({ label })),
-    ...step('To accept it:', ways.accept),
+    ...step(accepted ? `To accept only ${shortList(accepted)}:` : 'To accept it:', ways.accept),
   ];
 }
 

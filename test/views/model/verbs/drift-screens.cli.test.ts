@@ -168,8 +168,8 @@ test('a column that the step lacks, beside a dangerous change', async () => {
     To undo it, apply this plan:
       infra plan playbook.yaml --target ssh
     No update can put rows back. A plan shows the other ways.
-    To accept it:
-      infra adopt playbook.yaml --write
+    To accept only rows:
+      infra adopt playbook.yaml --write --target rows
     "
   `);
 });
