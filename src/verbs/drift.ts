@@ -50,6 +50,9 @@ export async function findDrift(request: DriftRequest, sessions = readSessions()
   const report = reportOf(request, checks, resources, unchecked);
   return {
     ...report,
+    uncomparedSecrets: checks.flatMap(({ entry, uncomparedSecrets }) =>
+      entry === null ? [] : uncomparedSecrets.map((one) => ({ ...one, urn: entry.urn, stack: entry.stack })),
+    ),
     playbookSteps: mayNeedCommands(request, resources)
       ? await playbookSteps(request, subjects, resources, sessions)
       : [],

@@ -6,6 +6,7 @@ import type { Code, Diagnostic, SourcePosition } from '../diagnostics.ts';
 import type { ProviderFact } from '../log/facts.ts';
 import { forbids } from '../policies/findings.ts';
 import type { Priced } from '../prices/price.ts';
+import type { UncomparedSecret } from '../secrets/uncompared-secrets.ts';
 import type { WriteChange } from '../steps/action-spec.ts';
 import type { LiveMembership } from '../steps/authoritative-grants.ts';
 import type { PlaceKey } from '../steps/common-keys.ts';
@@ -172,6 +173,8 @@ export interface ChangedPlace extends TerraformPlace {
   readonly neededBy: readonly string[];
 }
 
+export type OwnedSecret = UncomparedSecret & Pick<DriftEntry, 'urn' | 'stack'>;
+
 export type DriftSummary = Readonly<Record<Verdict | 'ignored' | 'no_baseline', number>>;
 
 export function countVerdicts(resources: readonly DriftEntry[]): Omit<DriftSummary, 'no_baseline'> {
@@ -189,6 +192,8 @@ export interface DriftReport
   readonly summary: DriftSummary;
   /** The things that the comparison of resources left unchecked. `driftGaps` adds the other gaps of the report. */
   readonly gaps?: readonly Gap[];
+  /** The secrets behind the gap `secrets`. Not part of the JSON. */
+  readonly uncomparedSecrets?: readonly OwnedSecret[];
   /** The fields, keys and grants that `drift` deliberately does not compare. */
   readonly leftOut?: readonly LeftOut[];
   /**

@@ -87,6 +87,8 @@ export interface Gap {
   readonly items?: readonly string[];
   /** Under `secrets`: the steps whose secret the cloud returns, but this run was not given. */
   readonly unset?: readonly string[];
+  /** Under `secrets`: for each other stack whose `unset` secret is missing or differs, the command that checks it. */
+  readonly commands?: readonly string[];
   /** Under `secrets`: how many of them come from other steps, as a generated password does. */
   readonly linked?: number;
   /** Under `secrets`: the report is a plan, whose reader may expect it to send a new value. */

@@ -30,6 +30,7 @@ export interface UncomparedSecret {
   readonly address: string;
   /** The top-level field that has it. */
   readonly field: string;
+  readonly place: string;
   readonly sort: 'linked' | 'supplied' | 'unset';
   /** Of an `unset` one whose value the run could have been given: its sources, such as `env.DSN`. */
   readonly missed?: readonly string[] | undefined;
@@ -44,10 +45,10 @@ export function uncomparedSecretsOf(
     const [place, field] = [placeText(desired, keys), String(keys[0])];
     const secret = step && placedSecrets(step).find((one) => one.place === place)?.secret;
     const hasSources = listAt(objectOf(desired), SOURCES).some((one) => textAt(objectOf(one), 'name') === place);
-    if (secret === undefined ? hasSources : isFromSteps(secret)) return { address, field, sort: 'linked' };
+    if (secret === undefined ? hasSources : isFromSteps(secret)) return { address, field, place, sort: 'linked' };
     const isUnset = memberAt(live.resource, keys) !== undefined && !hasSources && secret?.reveal() === undefined;
-    if (!isUnset) return { address, field, sort: 'supplied' };
-    return { address, field, sort: 'unset', missed: secret?.refs.length === 0 ? secret.sources : undefined };
+    if (!isUnset) return { address, field, place, sort: 'supplied' };
+    return { address, field, place, sort: 'unset', missed: secret?.refs.length === 0 ? secret.sources : undefined };
   });
 }
 

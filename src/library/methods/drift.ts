@@ -1,4 +1,4 @@
-import type { Advice } from '../../core/command-hints.ts';
+import { type Advice, infra } from '../../core/command-hints.ts';
 import { type Diagnostic, DiagnosticError } from '../../core/diagnostics.ts';
 import { type DriftEntry, type DriftReport, driftGaps } from '../../core/documents/reports.ts';
 import { stackName } from '../../core/log/fold.ts';
@@ -12,6 +12,7 @@ import { stacksOfPlaybooks } from '../../plan/declared/in-playbook.ts';
 import { DEFAULT_OPTIONS } from '../../plan/engine-ports.ts';
 import { nextCommands, stacksToUndo } from '../../verbs/drift/next-commands.ts';
 import { hasFindings, runDrift } from '../../verbs/drift/run.ts';
+import { withSecretsOfOtherStacks } from '../../verbs/drift/secrets-of-other-stacks.ts';
 import type { WaysOut } from '../../views/model/watching/drift-steps.ts';
 import { SILENT_LISTENER } from '../caller.ts';
 import { hasSeveralStacks } from '../flags.ts';
@@ -32,7 +33,7 @@ import { warnOfPlaybookFlags, watchOptions } from '../run/watch-options.ts';
 import { requireSomeLog, withLogs } from '../wiring/logs.ts';
 import { withReaders } from '../wiring/providers.ts';
 import { authorityOf } from '../workspace/built-in-credentials.ts';
-import { listsPlaybooks, selectStack, withEphemeralStacks } from '../workspace/configuration.ts';
+import { listsPlaybooks, selectStack, settingsOfStack, withEphemeralStacks } from '../workspace/configuration.ts';
 import { hasLogOnStdin, type LoadedPlaybook, openWorkspace } from '../workspace/workspace.ts';
 
 interface DriftResult {
@@ -46,16 +47,14 @@ interface DriftResult {
 
 export async function drift(given: Call): Promise<DriftResult> {
   if (given.flags.fromTerraform.length > 0) return besideTerraform(given);
-  const { call, loaded, workspace, owned, stacks, unloaded, ...checked } = await checkStacks(given);
+  const checked = await checkStacks(given);
+  const { call, loaded, workspace, owned, stacks, unloaded, unstreamed } = checked;
+  const compared = await withAllSecrets(given, checked);
+  streamRest(call, compared, unstreamed);
   const { flags } = call;
   const report = given.findsUnapplied
-    ? await (await import('./drift/unapplied.ts')).withUnapplied(
-        { ...call, loaded },
-        workspace,
-        checked.report,
-        unloaded,
-      )
-    : checked.report;
+    ? await (await import('./drift/unapplied.ts')).withUnapplied({ ...call, loaded }, workspace, compared, unloaded)
+    : compared;
   const hasNews = hasFindings(flags.known === null ? report : driftWithoutKnown(report), flags.strict);
   // If --stack has not led to the stack's playbook, a printed --stack won't either.
   const isListed = (stack: string) => stack !== flags.stack && listsPlaybooks(selectStack(workspace.config, stack));
@@ -85,6 +84,16 @@ function printsCommands({ listener, flags, known }: Call): boolean {
 
 /** Checks stacks of infra.yaml with their own playbooks, which an undo must know. One that fails is left out. */
 async function recheck(given: Call, stacks: readonly string[]): Promise<ReadonlyMap<string, DriftReport>> {
+  const reports = new Map<string, DriftReport>();
+  for (const stack of stacks) {
+    const report = await checkSilently(given, { stacks: [stack] });
+    if (report !== null) reports.set(stack, report);
+  }
+  return reports;
+}
+
+/** A further check, of the `selection` alone and with the playbooks of infra.yaml. Null if it fails. */
+async function checkSilently(given: Call, selection: Partial<Call['flags']>): Promise<DriftReport | null> {
   const plain = {
     stack: null,
     sets: [],
@@ -95,17 +104,27 @@ async function recheck(given: Call, stacks: readonly string[]): Promise<Readonly
     who: false,
     grants: false,
   };
-  const silent = { ...given, playbooks: [], known: undefined, listener: SILENT_LISTENER };
-  const reports = new Map<string, DriftReport>();
-  for (const stack of stacks) {
-    try {
-      const { report } = await checkStacks({ ...silent, flags: { ...given.flags, ...plain, stacks: [stack] } });
-      reports.set(stack, report);
-    } catch (error) {
-      if (!(error instanceof DiagnosticError)) throw error;
-    }
+  const flags = { ...given.flags, ...plain, ...selection };
+  try {
+    return (await checkStacks({ ...given, playbooks: [], known: undefined, listener: SILENT_LISTENER, flags })).report;
+  } catch (error) {
+    if (error instanceof DiagnosticError) return null;
+    throw error;
   }
-  return reports;
+}
+
+function withAllSecrets(
+  given: Call,
+  { call, loaded, workspace, stacks, report }: Awaited<ReturnType<typeof checkStacks>>,
+) {
+  const { config } = workspace;
+  const isListed = (stack: string) =>
+    (stack === config.stack || settingsOfStack(config, stack) !== null) && listsPlaybooks(selectStack(config, stack));
+  return withSecretsOfOtherStacks(report, {
+    has: (stack) => call.flags.stack === null && !stacks.has(stack) && isListed(stack),
+    check: async (stack, targets) => (hasLogOnStdin(workspace) ? null : await checkSilently(given, { stack, targets })),
+    commandFor: (stack) => completeCommands({ ...call, loaded }, infra('drift', '--stack', stack)),
+  });
 }
 
 /** The result's `stacks` are those whose playbooks were read. */
@@ -165,7 +184,6 @@ async function checkStacks(given: Call) {
   const pruning = found.undeclared.length > 0 && prunesByDefault([...each.values()]) && { prunesByDefault: true };
   const report = { ...found, ...pruning, diagnostics: [...notices, ...found.diagnostics] };
   listener.names?.addSteps(report.resources.flatMap(declaredStep));
-  streamRest(call, report, isStreamedLast ? report.resources : []);
   const ofPlaybook = loaded ? stacksOfPlaybooks([loaded.playbook], loaded.options) : [];
   return {
     call,
@@ -173,6 +191,7 @@ async function checkStacks(given: Call) {
     workspace,
     report,
     unloaded,
+    unstreamed: isStreamedLast ? report.resources : [],
     owned: ownedResources(catalogues, state.model),
     stacks: new Set(isOfStacks ? named : ofPlaybook),
   };

@@ -20,6 +20,7 @@ export function joinDrift(stacks: readonly string[], first: DriftReport, others:
     summary: mapMembers(first.summary, total) as DriftSummary,
     gaps: joinGaps(all.map(({ stack, gaps = [] }) => ({ gaps: gaps.map((gap) => withStackInSteps(gap, stack)) }))),
     leftOut: joinLeftOut(all.flatMap(({ leftOut = [] }) => leftOut)),
+    uncomparedSecrets: all.flatMap(({ uncomparedSecrets = [] }) => uncomparedSecrets),
     unallowed: all.flatMap(({ unallowed = [] }) => unallowed),
     sighted: all.flatMap(({ sighted = [] }) => sighted),
     playbookSteps: all.flatMap(({ playbookSteps = [] }) => playbookSteps),

@@ -15,7 +15,7 @@ const WORDS: Readonly<Record<GapReason, Wording>> = {
     `${count(number, 'stack')} that infra.yaml does not list (${shortList(names)}; another repository on this log may own ${number === 1 ? 'it' : 'them'})`,
   other_stacks: (number, names) =>
     `${count(number, 'other stack')} of infra.yaml (${shortList(names)}; --all checks ${number === 1 ? 'it' : 'them'} too)`,
-  secrets: (number, names, { unset = [] }) => secretWords(number, names, unset.map(escapeText)),
+  secrets: (number, names, gap) => secretWords(number, names, gap),
   no_baseline: (number) =>
     `the undeclared fields of ${count(number, 'resource')} without a baseline (adopt --baseline records one)`,
   unread: (number) => `${count(number, 'resource')} that could not be read`,
@@ -99,18 +99,23 @@ function otherCloudWords({ otherCloud }: Gap): readonly string[] {
   return otherCloud === undefined ? [] : [`for those of ${otherCloud.title}, run: ${escapeText(otherCloud.command)}`];
 }
 
-function secretWords(number: number, supplied: readonly string[], unset: readonly string[]): string {
+function secretWords(number: number, supplied: readonly string[], { unset = [], commands }: Gap): string {
   const named = (steps: readonly string[], why: string) =>
     steps.length === 0
       ? []
       : `the ${steps.length === 1 ? 'secret of step' : 'secrets of steps'} ${steps.join(', ')} (${why})`;
   const parts = [
     named(supplied, 'a new value is sent only with a new revision'),
-    named(unset, 'this run lacks the value to compare'),
+    named(unset.map(escapeText), commands ? otherValueWords(commands) : 'this run lacks the value to compare'),
   ].flat();
   return (
     parts.join(', and ') || `${count(number, 'secret')} that can't be compared (a new revision sends a secret again)`
   );
+}
+
+function otherValueWords(commands: readonly string[]): string {
+  const whose = commands.length === 1 ? "that stack's" : "each stack's";
+  return `this run has another value, or none; run ${escapeText(commands.join(' and '))} with ${whose} variables`;
 }
 
 function bindingsOf(buckets: readonly string[]): string {
@@ -169,8 +174,8 @@ const FEW_WORDS: Readonly<Partial<Record<GapReason, Wording>>> = {
 
 /** The first sentence of a failure's warning. */
 const FAILURES: Readonly<Record<FailureReason, Wording>> = {
-  secrets: (_, __, { unset = [] }) =>
-    `The ${unset.length === 1 ? 'secret of step' : 'secrets of steps'} ${escapeText(shortList(unset))} could not be compared: this run lacks the value.`,
+  secrets: (_, __, { unset = [], commands }) =>
+    `The ${unset.length === 1 ? 'secret of step' : 'secrets of steps'} ${escapeText(shortList(unset))} could not be compared: ${commands ? otherValueWords(commands) : 'this run lacks the value'}.`,
   unread: (number) => `${count(number, 'resource')} could not be read.`,
   unread_metadata: (number) => `The metadata of ${count(number, 'machine')} could not be read.`,
   unread_results: (_, __, { items = [] }) =>

@@ -6,7 +6,7 @@ import { countVerdicts, type DriftEntry, type DriftReport, driftGaps } from '../
 import { groupBy } from '../../../core/graph.ts';
 import { UNSCOPED } from '../../../core/log/facts.ts';
 import { countKnown, driftWithoutKnown } from '../../../core/news/known-findings.ts';
-import { stackPrefix } from '../../../core/steps/address.ts';
+import { isUrn, stackPrefix } from '../../../core/steps/address.ts';
 import { count, escapeText, stackPhrase } from '../../text.ts';
 import { authorTexts, briefAuthor } from '../authors.ts';
 import { type DangerLine, notQuotedBy } from '../danger-kinds.ts';
@@ -20,7 +20,18 @@ import { priceDetails, priceLines } from '../prices.ts';
 import { namedEntry } from '../resource-names.ts';
 import { urnResource } from '../resources.ts';
 import { stackLine } from '../stacks.ts';
-import { type Detail, type Entry, entry, type Ink, type Line, list, type Status, type View, view } from '../view.ts';
+import {
+  type Detail,
+  type Entry,
+  entry,
+  type Ink,
+  type Line,
+  list,
+  type ResourceNames,
+  type Status,
+  type View,
+  view,
+} from '../view.ts';
 import { briefName, driftSteps, type WaysOut } from '../watching/drift-steps.ts';
 import {
   type DriftVerdict,
@@ -107,14 +118,15 @@ function viewOf(
     const isStackTold = stacks.length < 2 || names?.of(item.urn, item.stack)?.step.startsWith(stackPrefix(item.stack));
     return namedEntry(names, item, resourceEntry(item, report, { verbose, now, namesStack: !isStackTold }));
   };
-  const unread = unreadWarnings(groups.get('unchecked') ?? [], names);
+  const addresses = stacks.length < 2 ? names : names && withStacks(names);
+  const unread = unreadWarnings(groups.get('unchecked') ?? [], addresses);
   const isListed = (group: Group) => (group === 'in_sync' ? verbose : group !== 'unchecked' || unread.length === 0);
   const [dangerous, ...lists] = GROUPS.filter(([group]) => isListed(group)).map(([group, title, ink]) =>
     list((states && BESIDE_TERRAFORM[group]) ?? title, ink, groups.get(group)?.map(entryOf) ?? []),
   );
   const dangers = ranked([
-    ...driftDangerLines(report, now, names),
-    ...dangerousGrantLines(grants, now, names, report.place_names).map(asStanding),
+    ...driftDangerLines(report, now, addresses),
+    ...dangerousGrantLines(grants, now, addresses, report.place_names).map(asStanding),
   ]);
   const undeclared = undeclaredSection(withoutUnappliedPrunes(report), detail);
   const gaps = driftGaps(whole);
@@ -122,34 +134,28 @@ function viewOf(
   const hasStacks = stacks.length > 0 && !stacks.includes(UNSCOPED);
   const source = states ? ` from ${statesWords(states)}` : hasStacks ? ` of ${noun} ${stackNames}` : '';
   const heading = verdict.isAllClear ? headlineVerdict(verdict, gaps) : `${verdict.verdict}`;
-  const nextSteps = () => (states ? terraformSteps(report, verbose) : driftSteps(report, waysOut(report), names));
+  const nextSteps = () => (states ? terraformSteps(report, verbose) : driftSteps(report, waysOut(report), addresses));
   const claimsSync = whole.resources.length > 0 && !hasFinding(report);
   const { failures = [], ...end } = ending(
     {
       summary: verdict.isAllClear ? verdict : `${[verdict.verdict, verdict.counts].filter(Boolean).join(': ')}.`,
       gaps,
       limits: states && (verbose || claimsSync) ? [REFRESHED] : [],
-      facts: [
-        ...stackLines(report, whole, verbose),
-        // An only price stands in its entry.
-        ...(verbose || report.resources.flatMap(priceDetails).length > 1
-          ? priceLines(report.resources, undefined, detail)
-          : []),
-        ...violationLines(violations, report.resources.length, detail),
-      ],
+      facts: closingFacts(report, whole, detail),
       next: hasAdvice ? [...nextSteps(), ...unappliedSteps(report)] : [],
     },
     detail,
   );
+  const told = notQuotedBy(report.diagnostics, dangers).filter((item) => verbose || !isStandingNote(item));
   return view({
     title: `Drift${source} on ${targetWords(report.target)}`,
     // The title says "Drift" already.
     headline: heading === 'Drift' ? null : hasStacks ? [`${heading} in ${noun} `, { code: stackNames }] : [heading],
     dangers,
-    worst: worstDrift(report, names),
+    worst: worstDrift(report, addresses),
     sections: [
       ...(dangerous ? [dangerous] : []),
-      violationsSection(violations, names),
+      violationsSection(violations, addresses),
       grantsSection(grants, now, states !== undefined, names, report.place_names),
       ...unappliedSections(report, names),
       ...lists,
@@ -158,10 +164,43 @@ function viewOf(
       ...leftOutSections(report.leftOut ?? [], verbose),
     ],
     resources: () => report.resources.map(({ urn, desired }) => urnResource(urn, desired)),
-    diagnostics: notQuotedBy(report.diagnostics, dangers).filter((item) => verbose || !isStandingNote(item)),
+    diagnostics: stacks.length < 2 ? told : told.map((item) => withStackInAddress(item, whole)),
     ...end,
     failures: failures.flatMap((one) => (one.reason === 'unread' && unread.length > 0 ? unread : one)),
   });
+}
+
+function closingFacts(report: DriftReport, whole: DriftReport, detail: Detail): readonly Line[] {
+  const { verbose } = detail;
+  return [
+    ...stackLines(report, whole, verbose),
+    // An only price stands in its entry.
+    ...(verbose || report.resources.flatMap(priceDetails).length > 1
+      ? priceLines(report.resources, undefined, detail)
+      : []),
+    ...violationLines(report.violations ?? [], report.resources.length, detail),
+  ];
+}
+
+/** Stacks of one playbook have the same steps. So a line that has no room for the resource says `prod:ssh`. */
+function withStacks(names: ResourceNames): ResourceNames {
+  const of: ResourceNames['of'] = (urn, stack) => {
+    const named = names.of(urn, stack);
+    return named && { ...named, step: addressIn(stack, named.step) };
+  };
+  return { ...names, of };
+}
+
+function withStackInAddress(item: Diagnostic, { resources }: DriftReport): Diagnostic {
+  const [owner, ...others] = resources.filter(({ urn }) => urn === item.urn);
+  return item.address === null || others.length > 0
+    ? item
+    : { ...item, address: addressIn(owner?.stack, item.address) };
+}
+
+function addressIn(stack: string | null | undefined, step: string): string {
+  const prefix = stack === UNSCOPED || isUrn(step) ? '' : stackPrefix(stack ?? undefined);
+  return step.startsWith(prefix) ? step : prefix + step;
 }
 
 /** A grant that no stack owns may be years old. */
