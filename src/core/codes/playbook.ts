@@ -163,6 +163,10 @@ export const PLAYBOOK = {
     "No template reads a key of a loop's entry",
     "An element of the step's loop has a key that no template of the step reads, such as the misspelt `szie` in `{ name: web, szie: 10 }`. That key has no effect.",
   ),
+  OUTPUT_SHAPE: warn(
+    'An output is declared as in Terraform',
+    "An output is its value alone, so `{ value: x, description: y }` gives that whole map. If `sensitive` or `secret` in it is true, reports hide `value`. It is no secret, though: `infra output`, JSON, stored plans, the log and other stacks' plans still have it.",
+  ),
   UNUSED_VARIABLE: warn(
     'The playbook never mentions a given key',
     'You passed a variable with `--set` or `--workload` that the playbook never uses, so its name may be misspelt. If the playbook declares its variables under `inputs`, this is an error.',

@@ -10,7 +10,7 @@ import { secretWords } from './secret-words.ts';
  * secret.
  */
 const SIGN_OF_SECRETS = new RegExp(
-  String.raw`${secretWords('key', 'word ending', 'sign')}|(\b|_)${secretWords('last word', 'whole name', 'file variable')}(\b|_)|-----BEGIN|\buse["']?:(?! *["']?infra/)`,
+  String.raw`${secretWords('key', 'word ending', 'sign')}|(\b|_)${secretWords('last word', 'whole name', 'file variable')}(\b|_)|-----BEGIN|\b(sensitive|no_log)["']?\s*:|\buse["']?:(?! *["']?infra/)`,
   'i',
 );
 /** Fields such as `authToken` suggest a secret. The key `auth` alone does not: only its contents can. */

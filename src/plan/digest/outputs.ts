@@ -1,7 +1,8 @@
 // The changes of published outputs in a digest.
 import type { Difference } from '../../core/documents/events.ts';
 import type { DigestInput } from '../../core/documents/plan.ts';
-import { canonicalJson, display, type JsonObject, jsonEquals, omit } from '../../core/values/value.ts';
+import { hidingOf } from '../../core/values/terraform-outputs.ts';
+import { canonicalJson, display, type Json, type JsonObject, jsonEquals, omit } from '../../core/values/value.ts';
 import type { PlannedOutput } from '../published-outputs.ts';
 
 /** No key without a change, and none for a stack that no stack needs: such plans keep the digests of the releases. */
@@ -33,16 +34,15 @@ export function outputDifferences(
   };
   return [...new Set([...before.keys(), ...after.keys()])]
     .filter((address) => !isCovered(before.get(address), after.get(address)))
-    .map((address) => ({
-      address,
-      field: 'output',
-      then: worded(before.get(address)),
-      now: worded(after.get(address)),
-    }));
+    .map((address) => {
+      const [then, now] = [before.get(address), after.get(address)];
+      const shown = hidingOf([then, now]);
+      return { address, field: 'output', then: worded(then, shown), now: worded(now, shown) };
+    });
 }
 
-function worded(entry: JsonObject | undefined): string {
+function worded(entry: JsonObject | undefined, shown: (value: Json) => Json): string {
   if (entry === undefined) return '(no change)';
-  const [before, after] = [canonicalJson(entry['before']), canonicalJson(entry['after'])];
+  const [before, after] = ['before', 'after'].map((side) => canonicalJson(shown(entry[side] ?? null)));
   return entry['change'] === 'withdraw' ? `withdraw ${before}` : `${before} -> ${after}`;
 }

@@ -2,6 +2,7 @@
 import { type Phrase, phrase } from '../../core/steps/reason-phrases.ts';
 import { didYouMean, editDistance } from '../../core/text/did-you-mean.ts';
 import { readInputs } from '../modules/inputs.ts';
+import { warnOfTerraformShapes } from '../modules/output-shapes.ts';
 import { type ModuleTool, readUse } from '../modules/use-step.ts';
 import { RESERVED_NAMES } from '../template/variable-names.ts';
 import type { Findings } from '../yaml/diagnostic-collector.ts';
@@ -66,12 +67,23 @@ export function readPlaybook(tree: TreeNode | null, findings: Findings) {
   const isNoetl = scalarOf(child(root, 'apiVersion')) === 'noetl.io/v2';
   const variables = ['data', 'files', 'filesets'].filter((key) => filled(root, key) !== null);
   const steps = readSteps(items, { variables, isNoetl }, findings);
-  const [declarations, outputs] = [part('inputs'), part('outputs')];
+  const declarations = mapByName(root, 'inputs', '{ type: string }', findings);
+  const outputs = mapByName(root, 'outputs', '<value>', findings);
+  warnOfTerraformShapes(outputs, findings);
+  // Each template that reads an input would fail too.
+  if (declarations === null && filled(root, 'inputs') !== null) return null;
   const inputs = declarations && readInputs(declarations, findings);
   if (inputs?.size !== declarations?.entries.size) return null;
   const [files, filesets] = [part('files'), part('filesets')];
   const unprotect = readUnprotect(root, findings);
   return { root, inputs, outputs, name: name ?? '', workload, defaults, data, files, filesets, unprotect, steps };
+}
+
+/** Null if the key is missing, or an error was reported. */
+function mapByName(root: MapNode, key: string, member: string, findings: Findings): MapNode | null {
+  const node = filled(root, key);
+  if (node === null || node.kind === 'map') return node;
+  return findings.mustBe(key, 'a mapping', node, `${key}: { <name>: ${member} }`);
 }
 
 /** A module that only computes its outputs needs no step. Null: an error was reported. */

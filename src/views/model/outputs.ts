@@ -2,14 +2,17 @@ import { shortList } from '../../core/diagnostics.ts';
 import type { OutputChange, Plan } from '../../core/documents/plan.ts';
 import { groupBy } from '../../core/graph.ts';
 import { stackPrefix } from '../../core/steps/address.ts';
-import { type JsonObject, omit, scalarText } from '../../core/values/value.ts';
+import { hideSensitive, hidingOf } from '../../core/values/terraform-outputs.ts';
+import { type Json, type JsonObject, omit, scalarText } from '../../core/values/value.ts';
 import { count, escapeText } from '../text.ts';
 import { type Entry, type EntrySection, entry, list } from './view.ts';
 
 export const OUTPUTS = 'Outputs';
 
-function rowsOf(outputs: JsonObject) {
-  return Object.entries(outputs).map(([name, value]) => [escapeText(name), escapeText(scalarText(value))] as const);
+function rowsOf(outputs: JsonObject, shown = (value: Json) => value) {
+  return Object.entries(outputs).map(
+    ([name, value]) => [escapeText(name), escapeText(scalarText(shown(value)))] as const,
+  );
 }
 
 /** Below the steps of a plan or an apply. The published outputs that change have their own sections. */
@@ -17,7 +20,7 @@ export function outputsSection(plan: Pick<Plan, 'outputs' | 'output_changes' | '
   const { outputs = {}, output_changes = [], unchanged_outputs = [] } = plan;
   const published = output_changes.map(({ stack, name }) => stackPrefix(stack) + name);
   const unchanged = new Set(unchanged_outputs.map(escapeText));
-  const rows = rowsOf(omit(outputs, published));
+  const rows = rowsOf(omit(outputs, published), hideSensitive);
   const entries = rows.map(([name, text]) => entry(name, { text, isRepeat: unchanged.has(name) }));
   return list(OUTPUTS, 'info', entries);
 }
@@ -68,7 +71,11 @@ function changeEntry(output: OutputChange): Entry {
 function changeText({ change, before, after, secret, outcome }: OutputChange): string {
   if (secret && change === 'publish') return 'a secret, so only its name is recorded';
   const verb = (outcome === undefined ? PLANNED : DONE)[change];
-  const [old, now] = [scalarText(before), secret ? 'a secret, which is not published' : scalarText(after)];
+  const shown = hidingOf([before, after]);
+  const [old, now] = [
+    scalarText(shown(before)),
+    secret ? 'a secret, which is not published' : scalarText(shown(after)),
+  ];
   if (change === 'withdraw') return secret ? verb : `${verb} ${old}`;
   return change === 'publish' ? `${verb} ${now}` : `${verb} ${old} -> ${now}`;
 }

@@ -1,0 +1,80 @@
+import { expect, test } from 'vitest';
+import { complaintsOf, emulatedFolder } from '../../support/cloud/emulated-life.ts';
+import { OUTPUTS, openNeeds, published, writeBase } from '../../support/scenes/needs.ts';
+
+const HOOK = 'madeup9f8e7d';
+const HEADER = 'apiVersion: infra/v1\nmetadata: { name: shop }\n';
+const FORMATS = ['human', 'markdown', 'html', 'github', 'sarif', 'junit', 'dot', 'mermaid'];
+
+function withOutput(output: string) {
+  const folder = emulatedFolder({ HOOK });
+  folder.write(`${HEADER}outputs:\n  pager: ${output}\n`);
+  return folder;
+}
+
+test.each([
+  `{ value: ${HOOK}, sensitive: true }`,
+  '{ value: "{{ env.HOOK }}", secret: true }',
+  `{ value: [${HOOK}], sensitive: "{{ 1 < 2 }}" }`,
+])('only scripts get the value of %s', async (output) => {
+  const { run, plan } = withOutput(output);
+  expect(complaintsOf(await plan())).toEqual([expect.stringMatching(/^OUTPUT_SHAPE.*JSON, stored plans, the log/)]);
+  for (const format of FORMATS) {
+    const { code, stdout, stderr } = await run('plan', '-v', '--format', format);
+    expect([code, stdout + stderr], format).toEqual([0, expect.not.stringContaining(HOOK)]);
+  }
+  expect((await run('plan', '--format', 'json')).stdout).toContain(HOOK);
+  expect((await run('output')).stdout).toContain(HOOK);
+});
+
+test('the advised line hides the value from scripts too, and ends the warning', async () => {
+  const { diagnostics } = await withOutput('{ value: "{{ env.HOOK }}", sensitive: true }').plan();
+  const [, advised = ''] = /`pager: (.*\| secret.*)`/.exec(diagnostics.map(({ hint }) => hint).join()) ?? [];
+  expect(advised).toContain('env.HOOK');
+  const plan = await withOutput(advised).plan();
+  expect([complaintsOf(plan), JSON.stringify(plan)]).toEqual([[], expect.not.stringContaining(HOOK)]);
+});
+
+test.each([
+  [`{ value: ${HOOK}, description: The hook, sensitive: false }`, 1],
+  [`{ value: ${HOOK}, unit: url }`, 0],
+])('%s is shown, with %i warnings', async (output, warnings) => {
+  const { run, plan } = withOutput(output);
+  expect(complaintsOf(await plan())).toHaveLength(warnings);
+  expect((await run('plan', '-v')).stdout).toContain(`"${HOOK}"`);
+});
+
+test("a module's output warns once, and stays hidden where the caller passes it on", async () => {
+  const { write, run, plan } = emulatedFolder();
+  write(`${HEADER}outputs: { pager: { value: ${HOOK}, sensitive: true } }`, 'm.yaml');
+  write(
+    `${HEADER}workflow: [{ step: a, use: ./m.yaml }, { step: b, use: ./m.yaml }]\noutputs: { all: "{{ steps.a.outputs }}" }`,
+  );
+  expect(complaintsOf(await plan())).toHaveLength(1);
+  expect(JSON.stringify(await run('plan', '-v'))).not.toContain(HOOK);
+});
+
+test('a published value is hidden when it is marked, changed, found stale and withdrawn', async () => {
+  const stacks = await openNeeds('base');
+  const declare = (value: string, sensitive = true) => writeBase(stacks, { ...OUTPUTS, pager: { value, sensitive } });
+  async function expectHidden(line: string) {
+    const { output } = await stacks.runFlat(line);
+    expect(output).toContain('redacted');
+    expect(output).not.toContain(HOOK);
+  }
+  const applying = async () => `apply --stack base --confirm ${(await stacks.cloud.json('plan --stack base')).digest}`;
+
+  declare(HOOK, false);
+  await stacks.confirmFlat('apply --stack base');
+  declare(HOOK);
+  await expectHidden('plan --stack base');
+  await expectHidden(await applying());
+  expect(published(stacks)).toMatchObject({ pager: { value: HOOK, sensitive: true } });
+
+  declare(`${HOOK}2`);
+  const stale = await applying();
+  declare(`${HOOK}3`);
+  await expectHidden(stale);
+  writeBase(stacks, OUTPUTS);
+  await expectHidden('plan --stack base');
+});
