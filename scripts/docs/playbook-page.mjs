@@ -1,8 +1,9 @@
-// Fills the generated parts of docs/reference/playbook.md and values.md. The examples' values come from the real evaluator.
+// Fills the generated parts of docs/reference/playbook.md, values.md and the guide to modules. The examples' values come from the real evaluator.
 import { fillParts, table } from './generated-files.mjs';
 
 export const PLAYBOOK_EXPORTS = `
 export { LOOP_KEYS, ROOT_KEYS, STEP_KEYS, TOOL_KEYS } from './src/playbook/syntax/keys.ts';
+export { INPUT_KEYS } from './src/playbook/modules/input-keys.ts';
 export { CALLER_KEYS } from './src/playbook/config/user-config.ts';
 export { Budget } from './src/playbook/template/cost-budget.ts';
 export { evaluateTemplate } from './src/playbook/template/evaluator.ts';

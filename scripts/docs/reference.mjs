@@ -33,6 +33,7 @@ const pages = {
   'docs/reference/actions.md': actionsPage(code),
   'docs/reference/shipped-modules.md': shippedPage(code, current('docs/reference/shipped-modules.md')),
   'docs/reference/playbook.md': playbookPage(code, current('docs/reference/playbook.md')),
+  'docs/guides/modules.md': playbookPage(code, current('docs/guides/modules.md')),
   'docs/reference/values.md': playbookPage(code, current('docs/reference/values.md')),
 };
 keepCurrent('docs', pages);

@@ -15,7 +15,7 @@ import { Missing } from '../template/path-lookup.ts';
 import { secretOf, sourcesIn } from '../template/secret-propagation.ts';
 import type { Findings } from '../yaml/diagnostic-collector.ts';
 import { child, nodeAt, type TreeNode } from '../yaml/tree.ts';
-import { conform, type DeclaredInput, hasSecret, type InputCheck } from './inputs.ts';
+import { conform, type DeclaredInput, hasSecret, type InputCheck, placeholderFor } from './inputs.ts';
 
 /** The `with` of a step that uses a module. */
 export interface Arguments {
@@ -130,8 +130,8 @@ export class InputValues implements InputSource {
     const takesKey = isPlaceKey(key) && String(spec.default).includes(`infra.${key}`);
     const asKey = takesKey ? `write ${key}: ${EXAMPLE_PLACES[key]} in defaults or on the step, or ` : '';
     const hint = given
-      ? `${asKey}with: { ${key}: <${spec.type}> }`
-      : `--set ${key}=<${spec.type}>, or a --workload file`;
+      ? `${asKey}with: { ${key}: ${placeholderFor(spec)} }`
+      : `--set ${key}=${placeholderFor(spec)}, or a --workload file`;
     const place = given ? nodeAt(given.node, [child(given.node, 'with') ? 'with' : 'use']) : entry;
     const findings = this.#of.findings.apart();
     findings.add('MISSING_KEY', detail, place, { hint });

@@ -19,11 +19,10 @@ import {
 import { outlineOf } from '../render/deferred-templates.ts';
 import { asNumber, asWritten, withoutDecimals } from '../template/known-values.ts';
 import type { Findings } from '../yaml/diagnostic-collector.ts';
-import { checkShape, literalValue } from '../yaml/parse-with-schema.ts';
+import { checkShape, literalValue, parseShape } from '../yaml/parse-with-schema.ts';
 import { describeValue, type Entry, entryOf, type MapNode, nodeAt, type TreeNode } from '../yaml/tree.ts';
-
-const TYPE_NAMES = ['string', 'number', 'integer', 'boolean', 'array', 'object'] as const;
-type InputType = (typeof TYPE_NAMES)[number];
+import { meantDeclaration } from './input-habits.ts';
+import { type InputType, TYPE_NAMES } from './input-keys.ts';
 
 const TYPES: Readonly<Record<InputType, { readonly noun: string; accepts(value: Json): boolean }>> = {
   string: { noun: 'a string', accepts: (value) => typeof value === 'string' },
@@ -69,11 +68,7 @@ export interface DeclaredInput {
 export function readInputs(inputs: MapNode, findings: Findings): ReadonlyMap<string, DeclaredInput> {
   const declared = new Map<string, DeclaredInput>();
   for (const [name, entry] of inputs.entries) {
-    const field = { key: `inputs.${name}`, value: literalValue(entry.value), node: entry.value, findings };
-    const spec =
-      entry.value.kind === 'map'
-        ? checkShape(inputSchema(), field)
-        : findings.invalid(`${field.key} must be a mapping with a type.`, entry, `${name}: { type: string }`);
+    const spec = readDeclaration(entry, findings);
     if (spec === null) continue;
     refuseIdleKeys(spec, entry.value, findings);
     for (const other of spec.requires?.filter((one) => !inputs.entries.has(one)) ?? []) {
@@ -83,6 +78,21 @@ export function readInputs(inputs: MapNode, findings: Findings): ReadonlyMap<str
     declared.set(name, { spec: withDecimalDefaults(spec, entry.value), entry });
   }
   return declared;
+}
+
+/** The errors of a declaration whose meaning is clear are not counted, so the rest of its module is still checked. */
+function readDeclaration({ key: name, value: node }: Entry, findings: Findings): InputSpec | null {
+  const parsed = parseShape(inputSchema(), literalValue(node));
+  if (parsed.success) return parsed.data;
+  const key = `inputs.${name}`;
+  const value = findings.uncounted(() => meantDeclaration(node, key, findings));
+  return value && checkShape(inputSchema(), { key, value, node, findings });
+}
+
+/** Stands for a missing value in a hint. */
+export function placeholderFor(spec: InputSpec): string {
+  const choices = spec.secret ? undefined : (spec.enum as Json[] | undefined);
+  return `<${choices?.map(scalarText).join(' or ') ?? spec.type}>`;
 }
 
 /** `literalValue` has made strings of the decimals in the defaults of properties. */
@@ -178,6 +188,7 @@ function unmet(value: Json, spec: InputSpec): string | null {
 }
 
 function hintFor(value: Value | undefined, spec: InputSpec): string | null {
+  if (spec.properties) return `keys: ${Object.keys(spec.properties).join(', ')}`;
   if (spec.type !== 'string' || typeof value === 'object') return null;
   if (typeof value === 'string') return didYouMean(value, spec.enum?.map(String) ?? []);
   return 'put it in quotes, or end its template with `| string`';
@@ -200,7 +211,7 @@ function conformMembers(value: Rendered, { items, properties }: InputSpec, keys:
     const member = memberAt(value, [key]) ?? (spec.default as Json | undefined);
     if (member !== undefined) return [key, conform(member, spec, [...keys, key], check)];
     const isMisspelt = unknown.some((one) => nearest(one, names) === key);
-    if (!isMisspelt) check.report([...keys, key], 'MISSING_KEY', 'is required', null);
+    if (!isMisspelt) check.report([...keys, key], 'MISSING_KEY', 'is required', `${key}: ${placeholderFor(spec)}`);
     return [key, null];
   });
   return Object.fromEntries(members);
