@@ -35,7 +35,7 @@ export const VERB_GROUPS: Readonly<Record<string, readonly Verb[]>> = {
   ],
   'Write playbooks': [
     ['validate', 'check playbooks, without network, credentials or log', () => import('./commands/validate.ts')],
-    ['explain', 'explain an error code, a kind of resource or a shipped module', () => import('./commands/explain.ts')],
+    ['explain', 'explain an error code, a key, a kind of resource or a module', () => import('./commands/explain.ts')],
     ['fmt', 'format playbooks, keeping their comments', () => import('./commands/fmt.ts')],
     ['console', 'evaluate expressions against a playbook', () => import('./commands/console.ts')],
     ['graph', "draw a playbook's steps and their dependencies", () => import('./commands/graph.ts')],

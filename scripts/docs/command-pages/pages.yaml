@@ -256,7 +256,7 @@ validate:
     - { title: Find a typo, in: written, edit: [labels, lables], run: [validate shop.yaml], exit: 3 }
 
 explain:
-  purpose: Looks up an error code, the inputs of a kind of resource, a module that ships with `infra`, or the counterpart of a Terraform type. It works offline.
+  purpose: Looks up an error code, a key of a playbook, the inputs of a kind of resource, a module that ships with `infra`, or the counterpart of a Terraform type. It works offline.
   see: "[error codes](../reference/errors.md), [actions](../reference/actions.md)"
   exits: { 0: The explanation is printed. }
   examples:

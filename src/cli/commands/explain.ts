@@ -8,12 +8,13 @@ export const command: CommandSpec = {
   operands: [
     [
       '<subject>',
-      'an error code, a module, a policy, a service, kind or field of Google or Yandex, or a type of Terraform',
+      "an error code, a playbook's key, a module, a policy, a cloud's service, kind or field, or a type of Terraform",
     ],
   ],
   flags: ['apiVersion', 'docs', ...ANSWER_FLAGS],
   examples: [
     'infra explain DIGEST_STALE',
+    'infra explain loop',
     'infra explain infra/postgres',
     'infra explain modules/queue.yaml',
     'infra explain infra/baseline',

@@ -4,9 +4,10 @@ import { CLOUD_NAMES, isCloudName } from '../../../core/cloud-names.ts';
 import { BLOCK_REASONS } from '../../../core/codes/block-reasons.ts';
 import type { CodeEntry } from '../../../core/codes/entry.ts';
 import { RETIRED_CODES } from '../../../core/codes/retired.ts';
-import { CODES, failure } from '../../../core/diagnostics.ts';
+import { CODES, DiagnosticError, failure } from '../../../core/diagnostics.ts';
 import { terraformTypeOf } from '../../../core/documents/terraform-equivalents.ts';
-import { didYouMean, namesWithWord } from '../../../core/text/did-you-mean.ts';
+import { pointerFor } from '../../../core/terraform-habit-hints.ts';
+import { didYouMean, editDistance, namesWithWord } from '../../../core/text/did-you-mean.ts';
 import { scalarText } from '../../../core/values/value.ts';
 import { EXIT } from '../../../library/exit-codes.ts';
 import { packageRoot } from '../../../library/system/package-root.ts';
@@ -18,23 +19,60 @@ import { block, escapeText } from '../../../views/text.ts';
 
 const REASONS = Object.entries(BLOCK_REASONS).map(([reason, texts]) => ({ reason, ...texts }));
 
+/** One edit turns such a word into another word, as `poll` into `pool`. */
+const SHORT_WORD = 7;
+
 const modules = () => import('../../../playbook/modules/describe.ts');
+const playbookKeys = () => import('./keys.ts');
 
 export async function answerOn(cwd: string, subject: string, version: string | null, docs?: DocsRequest) {
   if (subject === 'infra' || subject === 'infra/') return listModules();
   if (/^infra\/(?!baseline$)[^/.]*$/.test(subject)) return explainModule((await modules()).describeShipped(subject));
   const reason = REASONS.find((one) => one.reason === subject);
   if (reason !== undefined) return { text: `${reasonText(reason)}\n`, keys: { code: 'BLOCKED', ...reason } };
+  const key = (await playbookKeys()).explainKey(subject);
+  if (key !== null) return withNamesakes(cwd, subject, key);
   const ownModule = mayBePolicy(subject) ? await moduleAt(cwd, subject) : null;
   if (ownModule !== null) return explainModule(ownModule);
   const policies = mayBePolicy(subject) ? await (await import('./policies.ts')).explainPolicies(cwd, subject) : null;
   if (policies !== null) return policies;
   if (terraformTypeOf(subject) !== null && !isCode(subject)) return explainType(subject);
+  const pointer = await pointerToKey(subject);
+  if (pointer !== null) throw failure('USAGE', `A playbook has no key ${subject}.`, pointer);
   if (isForeignType(subject)) throw foreignType(subject);
   const isKind = isCloudName(subject) || subject.includes('.');
   if (isKind) return explainKind(subject, version, docs);
   if (isCode(subject)) return explainCode(subject.toUpperCase());
   throw await unknownWord(subject);
+}
+
+/** A key's name may also be that of a code in lower case, of a policy, or of some kinds. */
+async function withNamesakes(cwd: string, word: string, key: { readonly text: string; readonly keys: object }) {
+  const other = isCode(word) ? await explainCode(word.toUpperCase()) : await policiesIfValid(cwd, word);
+  const { commonKinds } = await import('../../../library/wiring/catalogues.ts');
+  const named = new RegExp(`[./]${word}s?$`);
+  const kinds = [...(await modules()).shippedModules(), ...(await commonKinds())].filter((name) => named.test(name));
+  const texts = [key.text, other?.text, kinds.length > 0 && `Kinds and modules of that name:\n  ${kinds.join(', ')}\n`];
+  return { text: texts.filter(Boolean).join('\n'), keys: { ...key.keys, ...other?.keys } };
+}
+
+/** A folder such as `data` has no policies, and that is no error of somebody who asks about the key. */
+async function policiesIfValid(cwd: string, word: string) {
+  try {
+    return await (await import('./policies.ts')).explainPolicies(cwd, word);
+  } catch (error) {
+    if (error instanceof DiagnosticError) return null;
+    throw error;
+  }
+}
+
+/** For another tool's key, such as `for_each`, or one of ours with a typo. */
+async function pointerToKey(word: string) {
+  if (isCode(word)) return null;
+  const near = (await playbookKeys()).KEY_NAMES.filter(
+    (name) => name.length > SHORT_WORD && editDistance(word, name) <= 1,
+  );
+  return pointerFor('stepKey', word) ?? pointerFor('playbookKey', word) ?? didYouMean(word, near);
 }
 
 async function moduleAt(cwd: string, path: string): Promise<ModuleDescription | null> {
@@ -48,9 +86,9 @@ async function unknownWord(word: string) {
   const known = [...(await modules()).shippedModules(), ...(await commonKinds())];
   const hint =
     namesWithWord(word, known) ??
-    didYouMean(word, Object.keys(CODES)) ??
-    `explain ${CLOUD_NAMES.join(' or ')} for their kinds, or infra for the shipped modules`;
-  return failure('USAGE', `There is no code, kind, module or policy ${word}.`, hint);
+    didYouMean(word, [...(await playbookKeys()).KEY_NAMES, ...Object.keys(CODES)]) ??
+    `explain ${CLOUD_NAMES.join(' or ')} for their kinds, playbook for its keys, or infra for the shipped modules`;
+  return failure('USAGE', `There is no code, key, kind, module or policy ${word}.`, hint);
 }
 
 /** A path, or a name that is no code and no kind. */
@@ -70,7 +108,7 @@ function isForeignType(subject: string): boolean {
 }
 
 function foreignType(subject: string) {
-  const detail = `${subject} is no code, and no type of Terraform's providers for Google or Yandex.`;
+  const detail = `infra does not know ${subject}. Of Terraform's types, it explains only those for Google and Yandex.`;
   const guide = join(packageRoot(), 'docs/reference/terraform-equivalents.md');
   const hint = `for random_id, random_password, provisioners and data "external", see ${guide}; keep the resources of other services in Terraform`;
   return failure('USAGE', detail, hint);
