@@ -3,6 +3,7 @@ import { type Cloud, expectExit, stepAt } from '../../support/cloud/google.ts';
 import { google } from '../../support/cloud/playbooks.ts';
 import { applySteps, PROJECT } from '../../support/cloud/resources.ts';
 import { rewinding } from '../../support/cloud/shared-set-up.ts';
+import { openWorkload } from '../../support/cloud/workloads.ts';
 import {
   image,
   item,
@@ -73,6 +74,24 @@ describe('replace_on', () => {
     expect((await plan(script('two'), ON_SCRIPT)).change).toBe('replace');
     await adopt(cloud);
     expect((await plan(script('two'), ON_SCRIPT)).change).toBe('replace');
+  });
+
+  it('takes no script for an edit that adopt --write has left alone', async () => {
+    const { cloud, plan } = await open();
+    await cloud.outOfBand('PATCH', `/compute/v1/${NAME}`, script('echo Hotfix 2', 'web'));
+    await cloud.confirm('adopt playbook.yaml --write');
+    for (const team of ['shop', 'web'])
+      expect((await plan(script('one', team), { replace_on: ['metadata'] })).change).toBe('update');
+  });
+
+  it('like replace: true, spares a disk whose growth by hand was accepted', async () => {
+    const { cloud, plan } = await openWorkload('compute.disks', `${ZONE}/disks/data`, { sizeGb: 10 });
+    await cloud.outOfBand('POST', `/compute/v1/${PROJECT}/${ZONE}/disks/data/resize`, { sizeGb: '20' });
+    await plan({}, { protect: false });
+    await adopt(cloud);
+    for (const keys of [{ replace: true }, { replace_on: ['sizeGb'] }])
+      expect((await plan({}, { ...keys, protect: false })).change).toBe('blocked');
+    expect((await plan({ sizeGb: 15 }, { replace: true, protect: false })).change).toBe('replace');
   });
 
   it.each([
