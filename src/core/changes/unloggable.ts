@@ -3,6 +3,7 @@
 
 import type { Owned } from '../log/fold.ts';
 import { pairName } from '../secrets/env-and-header-values.ts';
+import { hasHiddenLine } from '../secrets/ssh-key-lists.ts';
 import type { ResourceTraits } from '../steps/action-spec.ts';
 import { holdsHidden, isHidden } from '../values/redaction-marks.ts';
 import {
@@ -26,6 +27,10 @@ type Summaries = Pick<ResourceTraits, 'summaries'>;
 
 const NOT_RECORDED = '(not recorded)';
 
+function hasPlaceholder(value: Json): boolean {
+  return holdsHidden(value) || hasHiddenLine(value);
+}
+
 function isSummary({ summaries }: Summaries, field: string, value: Json): boolean {
   return summaries?.[field] === value;
 }
@@ -33,7 +38,7 @@ function isSummary({ summaries }: Summaries, field: string, value: Json): boolea
 /** The differences whose live value the log can't hold. No adoption accepts them. */
 export function unloggableDifferences(change: Differing, traits: Summaries): readonly LeafDiff[] {
   return differencesOf(change).filter(
-    ({ path, actual }) => !isModifier(path) && (holdsHidden(actual) || isSummary(traits, path, actual)),
+    ({ path, actual }) => !isModifier(path) && (hasPlaceholder(actual) || isSummary(traits, path, actual)),
   );
 }
 
@@ -58,7 +63,7 @@ function knownAt({ logged, declared }: Known, key: string): Known {
 
 function unhidden(live: Json, known: Known): Json | undefined {
   const { logged, declared } = known;
-  if (!holdsHidden(live) || jsonEquals(live, declared)) return live;
+  if (!hasPlaceholder(live) || jsonEquals(live, declared)) return live;
   if (isHidden(declared)) return declared;
   const whole = logged ?? declared;
   if (isJsonObject(live) && isJsonObject(whole)) {

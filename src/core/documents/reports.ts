@@ -53,6 +53,8 @@ export interface DriftEntry
    * restart. `data-loss`: it loses data. Not part of the JSON.
    */
   readonly undoObstacle?: 'immutable' | 'blocked' | 'data-loss' | undefined;
+  /** The changed declared values that the log can't hold, so that no adoption accepts them. Not part of the JSON. */
+  readonly unloggablePaths?: readonly string[];
   /** Beside a state: only its existence was checked. Not part of the JSON. */
   readonly isUncompared?: boolean;
   /** `--revert` would put back a value that the report leaves out, such as an autoscaler's. Not part of the JSON. */

@@ -4,14 +4,17 @@ import { dangersOfPastChange } from '../../core/changes/dangers.ts';
 import { comparableSides, driftFrom, driftVerdict } from '../../core/changes/diff.ts';
 import { differencesOf } from '../../core/changes/differences.ts';
 import type { Omission } from '../../core/changes/ignored-by-drift.ts';
+import { unloggableDifferences } from '../../core/changes/unloggable.ts';
 import { type Diagnostic, detailText, hasErrors } from '../../core/diagnostics.ts';
 import type { DriftEntry } from '../../core/documents/reports.ts';
 import { groupBy } from '../../core/graph.ts';
 import type { Violation } from '../../core/policies/findings.ts';
+import { withoutOption } from '../../core/secrets/env-and-header-values.ts';
+import { isHarmless } from '../../core/secrets/harmless-values.ts';
 import type { ReportFilter } from '../../core/secrets/report-filter.ts';
 import { type UncomparedSecret, uncomparedSecretsOf } from '../../core/secrets/uncompared-secrets.ts';
 import type { Declaration, Observation, PresentObservation } from '../../core/steps/action-spec.ts';
-import { memberAt } from '../../core/value-paths.ts';
+import { memberAt, textsIn } from '../../core/value-paths.ts';
 import { REDACTED } from '../../core/values/redaction-marks.ts';
 import { type Json, listOf, objectOf } from '../../core/values/value.ts';
 import type { Ownership } from '../../ownership/identity/resource-index.ts';
@@ -106,6 +109,7 @@ async function checkSubject(request: CheckRequest, subject: DriftSubject, around
   const stale = (await around.stale).get(urn) ?? [];
   const words = subject.declaration?.action.words;
   const isSecretVersion = subject.declaration?.action.secrets?.hasPayload;
+  const unloggable = ownedLive && subject.isAdoptable ? await unloggablePaths(request, subject, ownedLive, around) : [];
   const filter = filterOf(request, subject, live);
   return {
     violations: isOwnedElsewhere ? [] : await violationsOf(request, subject, seen),
@@ -116,6 +120,7 @@ async function checkSubject(request: CheckRequest, subject: DriftSubject, around
           source: declaredBy?.source,
           step: declaredBy && { address: declaredBy.address, action: declaredBy.action, words },
           isEnforced,
+          unloggablePaths: unloggable.map(filter.path),
           hasLostData: owned !== null && !isSecretVersion && hasLostData(around.ownership, owned, seen),
           irreversible: undeclared.irreversible.map((one) => ({ ...one, paths: one.paths.map(filter.path) })),
           hasUnlistedChange: undeclared.hasUnlistedChange,
@@ -144,6 +149,25 @@ async function checkSubject(request: CheckRequest, subject: DriftSubject, around
         : uncomparedSecretsOf({ address: declaredBy?.address ?? step ?? urn, step: declaredBy, desired }, ownedLive),
     resolved: owned === null && step !== null && !('why' in seen) ? [step, { urn, id }] : null,
   };
+}
+
+async function unloggablePaths(
+  { catalogues }: CheckRequest,
+  { declaration, desired, observe }: DriftSubject,
+  live: PresentObservation,
+  { peers }: Surroundings,
+): Promise<readonly string[]> {
+  if (declaration === null || live.change.kind === 'none') return [];
+  const { provider, resourceType } = declaration.action;
+  const driftIn = (seen: PresentObservation) => ({
+    diff: driftFrom(desired, seen, declaration.fields),
+    leaves: seen.change.leaves,
+  });
+  // A report shows a variable such as `512Mi`, which the log does not get.
+  const texts = differencesOf(driftIn(live)).flatMap(({ actual }) => textsIn(actual));
+  const seen = texts.map(withoutOption).some(isHarmless) ? await observe(peers, 'log') : live;
+  const traits = catalogues.get(provider)?.traitsOf(resourceType) ?? {};
+  return pathsOf(unloggableDifferences(driftIn(seen.kind === 'present' ? seen : live), traits));
 }
 
 function unreturnedValues(live: PresentObservation | null): readonly Omission[] {

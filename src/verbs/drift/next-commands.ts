@@ -1,4 +1,6 @@
 // The commands that undo and accept a report's changes. They do no more than the report lists.
+import { isAtOrBelow, isRelated } from '../../core/changes/baseline.ts';
+import { differencesOf } from '../../core/changes/differences.ts';
 import { type Advice, infra, PLAYBOOK, type Word } from '../../core/command-hints.ts';
 import {
   type AppliedDependency,
@@ -81,6 +83,9 @@ export function nextCommands(listed: DriftReport, run: DriftRun) {
     undo: undoing.map(({ command }) => command),
     accept: commands.accepting(),
     acceptsOnly: accepted.length < changed.length ? accepted : null,
+    toDeclare: changed.flatMap((entry) =>
+      isOnlyToUndo(entry) ? [] : unignored(entry, entry.unloggablePaths).map((path) => ({ entry, path })),
+    ),
     recheck: commands.rechecking(),
     dependencies: [...new Map(undoing.flatMap((one) => one.dependencies).map((one) => [one.urn, one])).values()],
     notUndone: notUndone(listed, open, removals, commands),
@@ -176,7 +181,7 @@ class Commands {
   }
 
   accepts(entry: DriftEntry): boolean {
-    return hasChange(entry) && !isOnlyToUndo(entry) && this.#nameOf(entry) !== undefined;
+    return hasAcceptableChange(entry) && !isOnlyToUndo(entry) && this.#nameOf(entry) !== undefined;
   }
 
   accepting(): readonly Advice[] {
@@ -406,6 +411,20 @@ function isPlanned(entry: DriftEntry): boolean {
 
 function hasChange(entry: DriftEntry): boolean {
   return entry.fields.length > 0 || entry.hasStaleResult === true || hasUndeclaredChange(entry);
+}
+
+/** An adoption leaves a stale result as it is. */
+function hasAcceptableChange(entry: DriftEntry): boolean {
+  const { unloggablePaths = [] } = entry;
+  const declared = unignored(
+    entry,
+    differencesOf(entry).map(({ path }) => path),
+  );
+  return hasUndeclaredChange(entry) || declared.some((path) => !unloggablePaths.some((one) => isRelated(path, one)));
+}
+
+function unignored({ ignored_fields }: DriftEntry, paths: readonly string[] = []): readonly string[] {
+  return paths.filter((path) => !Object.keys(ignored_fields).some((field) => isAtOrBelow(path, field)));
 }
 
 function hasUndeclaredChange({ unmanaged_fields: fields, ignored_fields: ignored }: DriftEntry): boolean {

@@ -40,12 +40,15 @@ interface Resource {
   readonly declaration: Declaration | null;
   /** The step of the run's playbooks that declares it. */
   readonly declaredBy: Step | undefined;
-  observe(peers: readonly Declaration[]): Promise<Observation>;
+  /** A read for the `log` hides harmless values too, as an adoption's does. */
+  observe(peers: readonly Declaration[], shownIn?: 'log'): Promise<Observation>;
 }
 
 /** One resource to check. */
 export interface DriftSubject extends Resource {
   readonly expected: Expectation;
+  /** Unset beside Terraform. */
+  readonly isAdoptable?: true;
   /** Whether an apply of the run's playbook would correct it. Undefined without a playbook. */
   readonly isEnforced?: boolean | undefined;
 }
@@ -103,7 +106,7 @@ function subjectOf({ playbook, options }: DriftRequest, resource: Resource): Dri
   const { owned, declaredBy } = resource;
   const isEnforced = declaredBy !== undefined && reconcileOf(declaredBy, options) === 'enforce';
   const expected = expectationOfLog(owned, declaredBy, playbook !== null);
-  return { ...resource, expected, isEnforced: playbook === null ? undefined : isEnforced };
+  return { ...resource, expected, isAdoptable: true, isEnforced: playbook === null ? undefined : isEnforced };
 }
 
 /** Reads a project if the resources or the selecting words may name it both by id and by number. */
@@ -135,13 +138,14 @@ export function ownedResource(
   const { urn, stack, step, resourceId } = owned;
   const fromFact = ownership.declarationOf(owned);
   const declaration = fromFact && withSecrets(ofState, withSecretsOf(declaredBy, fromFact));
-  const observe: Resource['observe'] = async (peers): Promise<Observation> => {
+  const observe: Resource['observe'] = async (peers, shownIn): Promise<Observation> => {
     if (declaration === null) return { kind: 'unreadable', why: unknownKind(urn) };
     const opened = await openReader(request, stack, declaration);
     const entries = (sort?: 'former') => (sort === 'former' ? formerEntries : ownedEntries)(ownership);
     const clears = declaredBy?.droppedFields === 'clear';
     const target = { ...recordedTarget(declaration, resourceId, owned.memory, clears), entries };
-    const seen = await readTarget(opened, { ...target, peers, checksUndeclared: true, mayShow: isHarmless }, sessions);
+    const mayShow = shownIn === 'log' ? undefined : isHarmless;
+    const seen = await readTarget(opened, { ...target, peers, checksUndeclared: true, mayShow }, sessions);
     const isReplaced = hasOtherId(owned, seen) || (isNameTaken(seen) && resourceId !== null);
     return isReplaced ? { kind: 'absent' } : seen;
   };

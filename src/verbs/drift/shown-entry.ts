@@ -261,6 +261,7 @@ const ENTRY = record<DriftEntry>({
   known: plain,
   isEnforced: plain,
   hasStaleResult: plain,
+  unloggablePaths: list(path),
   stalePaths: list(path),
   hasLostData: plain,
   undoObstacle: plain,

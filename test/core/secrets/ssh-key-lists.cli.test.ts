@@ -64,6 +64,14 @@ describe.each([
     expect(await cloud.drift()).toMatchObject({ code: 2, stdout: expect.stringContaining(SAM.fingerprint) });
   });
 
+  test('are not accepted with a line that is no key', async () => {
+    const cloud = await standing();
+    await set(cloud, [...OURS, 'Canary 1']);
+    await cloud.confirm('adopt playbook.yaml --write');
+    expect(cloud.readText('.infra/eventlog.jsonl') + cloud.readText('playbook.yaml')).not.toMatch(/redacted|Canary/);
+    expect(await cloud.drift()).toMatchObject({ code: 2, stdout: expect.stringContaining('To keep') });
+  });
+
   test('gain and lose a short key that the playbook names', async () => {
     const cloud = await standing();
     const short = expiringKey(60);

@@ -11,7 +11,7 @@ import { rewinding } from '../../support/cloud/shared-set-up.ts';
 import { openYcCloudInside } from '../../support/cloud/yandex.ts';
 import { openOrganisation, PROJECT, topic } from '../../support/scenes/several-stacks.ts';
 import { bucket, open, patchFirewall, ssh } from '../../support/scenes/undeclared-fields.ts';
-import { byHand, MACHINE, machine, openShop, SHOP } from '../../support/scenes/watching.ts';
+import { byHand, MACHINE, machine, openShop, SHOP, setMetadata } from '../../support/scenes/watching.ts';
 import {
   DISK,
   declareWorkflow,
@@ -22,7 +22,7 @@ import {
   SUBNET,
   MACHINE as VM,
 } from '../../support/scenes/yandex.ts';
-import { declareServices } from '../../support/yandex-services/steps.ts';
+import { declareServices, openServices } from '../../support/yandex-services/steps.ts';
 import { printed } from './support/printed.ts';
 
 const [TOPIC, MAIL] = [`${SHOP}/topics/orders`, `${SHOP}/subscriptions/mail`];
@@ -187,6 +187,40 @@ test('the adoption leaves out a dangerous change, also of a dependency', async (
   expect(text).toContain('To accept only orders: infra adopt playbook.yaml --write --target orders --exclude ssh');
   await cloud.confirm(accept.join());
   expect((await printed(cloud)).text).toContain('Drift: 1 modified (1 public access)');
+});
+
+test.each(['Theirs-1', '512Mi'])("the log can't hold the item %s, so the advice is to declare it", async (value) => {
+  const vm = (limit: string) =>
+    machine({
+      metadata: {
+        items: [
+          { key: 'limit', value: limit },
+          { key: 'level', value: 'info' },
+        ],
+      },
+    });
+  const cloud = await openShop([vm('1Gi')]);
+  await setMetadata(cloud, { limit: value, level: 'debug' });
+  const sentence = 'To keep metadata.items[limit].value of vm, declare the live value and apply.';
+  cloud.resetRequests();
+  const { text, accept } = await printed(cloud);
+  expect(cloud.requests).toEqual([...new Set(cloud.requests)]);
+  expect(text).toContain(`${sentence} To accept the rest:`);
+  await cloud.confirm(accept.join());
+  expect(await printed(cloud)).toMatchObject({ text: expect.stringContaining(sentence), accept: [] });
+  cloud.declare([vm(value)]);
+  await cloud.applied();
+  expect((await cloud.drift()).code).toBe(0);
+});
+
+test('on Yandex, the advice for a changed variable is to declare it', async () => {
+  const input = { name: 'api', image: 'cr.yandex/crp00000000000000001/api:1', environment: { LIMIT: '1Gi' } };
+  const cloud = await openServices({ api: ['serverless.container', input] });
+  cloud.fake.change((state) => Object.assign(state, JSON.parse(JSON.stringify(state).replaceAll('"1Gi"', '"2Gi"'))));
+  expect(await printed(cloud)).toMatchObject({
+    text: expect.stringContaining('To keep environment.LIMIT of api'),
+    accept: [],
+  });
 });
 
 test('a hidden finding of a dependency is not accepted, and the report says that the undo puts it back', async () => {

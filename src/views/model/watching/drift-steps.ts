@@ -22,6 +22,8 @@ export interface WaysOut {
   readonly accept: readonly string[];
   /** The resources that `accept` is for, if it leaves out other changed ones. */
   readonly acceptsOnly: readonly DriftEntry[] | null;
+  /** The changed values that no adoption accepts. */
+  readonly toDeclare: readonly { readonly entry: DriftEntry; readonly path: string }[];
   /** For each drifted stack whose playbook was not read, the `drift` that reads it. */
   readonly recheck: readonly string[];
   readonly dependencies: readonly AppliedDependency[];
@@ -50,19 +52,31 @@ function commandSteps(
   const step = (label: string, commands: readonly string[]) =>
     commands.length === 0 ? [] : [{ label, lines: commands.map((command) => ({ command })) }];
   const lost = resources.filter(({ hasLostData, ignored }) => hasLostData && ignored === null);
-  const accepted = ways.acceptsOnly?.map((one) => briefName(one, names));
   const cautions = [
     ...(lost.length === 0 ? [] : [restoreFirst(shortList(lost.map((one) => briefName(one, names))))]),
     ...notUndoneSentences(ways, names),
     ...waitingSentences(ways.waiting).map(escapeText),
     ...dependencySentences(ways.dependencies).map((one) => escapeText(namedText(one, names))),
+    ...declareSentences(ways, names),
   ];
   return [
     ...step('To undo it, apply this plan:', ways.undo),
     ...step('To get an undo, run drift with the playbook:', ways.recheck),
     ...cautions.map((label) => ({ label })),
-    ...step(accepted ? `To accept only ${shortList(accepted)}:` : 'To accept it:', ways.accept),
+    ...step(acceptLabel(ways, names), ways.accept),
   ];
+}
+
+function declareSentences({ toDeclare }: WaysOut, names: ResourceNames | undefined): readonly string[] {
+  const values = toDeclare.map(({ entry, path }) => `${escapeText(path)} of ${briefName(entry, names)}`);
+  if (values.length === 0) return [];
+  return [`To keep ${shortList(values)}, declare the live ${values.length === 1 ? 'value' : 'values'} and apply.`];
+}
+
+function acceptLabel({ acceptsOnly, toDeclare }: WaysOut, names: ResourceNames | undefined): string {
+  if (acceptsOnly === null) return toDeclare.length === 0 ? 'To accept it:' : 'To accept the rest:';
+  const part = toDeclare.some(({ entry }) => acceptsOnly.includes(entry)) ? 'the rest of ' : '';
+  return `To accept only ${part}${shortList(acceptsOnly.map((one) => briefName(one, names)))}:`;
 }
 
 const WHY_LEFT: Readonly<Record<NotUndone['resources'][number]['why'], (resources: string) => string>> = {
