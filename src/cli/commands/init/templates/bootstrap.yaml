@@ -89,11 +89,11 @@ workflow:
     input: { billing_account: "{{ workload.billing_account }}" }
 
   - step: apis
-    loop: { in: "{{ workload.enabled | map(attribute='project') }}", iterator: project }
+    loop: "{{ workload.enabled | map(attribute='project') }}"
     action: google.serviceusage.services.enable
     input:
-      project_id: "{{ iter.project }}"
-      services: "{{ workload.enabled | selectattr('project', 'eq', iter.project) | map(attribute='api') | unique }}"
+      project_id: "{{ item }}"
+      services: "{{ workload.enabled | selectattr('project', 'eq', item) | map(attribute='api') | unique }}"
 
   - step: log
     action: google.storage.buckets.ensure
@@ -110,46 +110,46 @@ workflow:
 
   # Each provider admits the jobs that meet all its conditions, and marks them with its identity's name.
   - step: providers
-    loop: &identities { in: "{{ workload.identities }}", iterator: identity }
+    loop: "{{ workload.identities }}"
     action: google.iam.workloadIdentityPools.providers.ensure
     input:
       pool: infra-{{ workload.repository_id }}
-      name: "{{ iter.identity.key }}"
+      name: "{{ item.key }}"
       oidc: { issuerUri: __issuer__ }
-      attributeCondition: assertion.__idClaim__ == '{{ workload.repository_id }}' && {{ iter.identity.value.conditions | join(' && ') }}
+      attributeCondition: assertion.__idClaim__ == '{{ workload.repository_id }}' && {{ item.value.conditions | join(' && ') }}
       attributeMapping:
-        google.subject: "'{{ iter.identity.key }}:' + assertion.__runClaim__"
-        attribute.identity: "'{{ iter.identity.key }}-' + assertion.__idClaim__"
+        google.subject: "'{{ item.key }}:' + assertion.__runClaim__"
+        attribute.identity: "'{{ item.key }}-' + assertion.__idClaim__"
 
   - step: accounts
-    loop: *identities
+    loop: "{{ workload.identities }}"
     action: google.iam.serviceAccounts.ensure
-    input: { name: "infra-{{ iter.identity.key }}-{{ workload.repository_id }}" }
+    input: { name: "infra-{{ item.key }}-{{ workload.repository_id }}" }
 
   - step: sign_in
     depends_on: [pool]
-    loop: *identities
+    loop: "{{ workload.identities }}"
     action: google.iam.bindings.ensure
     input:
-      resource: //iam.googleapis.com/{{ steps.accounts[iter.identity.key].resource.name }}
+      resource: //iam.googleapis.com/{{ steps.accounts[item.key].resource.name }}
       role: roles/iam.workloadIdentityUser
-      member: principalSet://iam.googleapis.com/projects/{{ steps.project.resource.projectNumber }}/locations/global/workloadIdentityPools/infra-{{ workload.repository_id }}/attribute.identity/{{ iter.identity.key }}-{{ workload.repository_id }}
+      member: principalSet://iam.googleapis.com/projects/{{ steps.project.resource.projectNumber }}/locations/global/workloadIdentityPools/infra-{{ workload.repository_id }}/attribute.identity/{{ item.key }}-{{ workload.repository_id }}
 
   - step: log_access
-    loop: *identities
+    loop: "{{ workload.identities }}"
     action: google.iam.bindings.ensure
     input:
       resource: "{{ steps.log.resource }}"
-      roles: "{{ iter.identity.value.log_roles }}"
-      member: "{{ steps.accounts[iter.identity.key].resource.member }}"
+      roles: "{{ item.value.log_roles }}"
+      member: "{{ steps.accounts[item.key].resource.member }}"
 
   - step: readers
-    loop: { in: "{{ workload.reads | map(attribute='role') }}", iterator: role }
+    loop: "{{ workload.reads | map(attribute='role') }}"
     action: google.iam.roles.ensure
     input:
-      name: "{{ iter.role }}"
+      name: "{{ item }}"
       title: Reads the settings that infra plans
-      includedPermissions: "{{ workload.reads | selectattr('role', 'eq', iter.role) | map(attribute='permission') | unique | sort }}"
+      includedPermissions: "{{ workload.reads | selectattr('role', 'eq', item) | map(attribute='permission') | unique | sort }}"
 
   - step: access
     loop:

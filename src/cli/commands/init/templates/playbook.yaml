@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=./infra.schema.json
 # A playbook declares what should exist. Try it without an account:
 #   infra plan --stack dev --emulator
+# For loops, grants and modules, read docs/by-example.md of infra. infra --help ends with the manual's path.
 apiVersion: infra/v1
 # The log knows this playbook's resources by its name. Keep it, and give a copy another one.
 metadata: { name: __playbookName__ }

@@ -69,39 +69,39 @@ workflow:
       disabled: false
 
   - step: accounts
-    loop: &identities { in: "{{ workload.identities }}", iterator: identity }
+    loop: "{{ workload.identities }}"
     action: yandex.iam.service_account.ensure
-    input: { name: "infra-{{ iter.identity.key }}-{{ workload.repository_id }}" }
+    input: { name: "infra-{{ item.key }}-{{ workload.repository_id }}" }
 
   - step: sign_in
-    loop: *identities
+    loop: "{{ workload.identities }}"
     action: yandex.iam.federated_credential.ensure
     replace: true
     input:
-      service_account_dependency: accounts[{{ iter.identity.key }}]
+      service_account_dependency: accounts[{{ item.key }}]
       federation_dependency: federation
-      external_subject_id: "{{ workload.subject }}:environment:{{ iter.identity.value.environment }}"
+      external_subject_id: "{{ workload.subject }}:environment:{{ item.value.environment }}"
 
   # yc can't grant a role on a bucket.
   - step: log_access
-    loop: *identities
+    loop: "{{ workload.identities }}"
     action: yandex.iam.grant.ensure
     input:
-      role: "{{ iter.identity.value.log_role }}"
-      service_account_dependency: accounts[{{ iter.identity.key }}]
+      role: "{{ item.value.log_role }}"
+      service_account_dependency: accounts[{{ item.key }}]
       folder_id: "{{ workload.folder_id }}"
 
   # A mistyped folder is found here, by the plan.
   - step: folders
-    loop: &places { in: "{{ workload.grants | map(attribute='place') }}", iterator: place }
+    loop: "{{ workload.grants | map(attribute='place') }}"
     action: yandex.resourcemanager.folder.get
-    settings: { folder_id: "{{ iter.place }}" }
-    input: { id: "{{ iter.place }}" }
+    settings: { folder_id: "{{ item }}" }
+    input: { id: "{{ item }}" }
 
   - step: access
     depends_on: [folders]
     loop:
-      - *places
+      - { in: "{{ workload.grants | map(attribute='place') }}", iterator: place }
       - in: "{{ workload.grants | selectattr('place', 'eq', iter.place) | map(attribute='identity') }}"
         iterator: identity
       - in: "{{ workload.grants | selectattr('place', 'eq', iter.place) | selectattr('identity', 'eq', iter.identity) | map(attribute='role') }}"
