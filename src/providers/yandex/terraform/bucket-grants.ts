@@ -16,10 +16,16 @@ const GRANT_TYPES = new Map([
   ['AuthenticatedUsers', 'GRANT_TYPE_ALL_AUTHENTICATED_USERS'],
 ]);
 
+/** Yandex takes `bucket-owner-full-control` as another name for `private`. */
+export function predefinedAclOf(values: JsonObject): string {
+  const name = textAt(values, 'acl');
+  return ['', 'bucket-owner-full-control'].includes(name) ? 'private' : name;
+}
+
 /** The rows of the ACL, as `yc` shows them. Null if the attributes have an unknown form. */
 export function aclRowsOf(values: JsonObject): readonly AclRow[] | null {
   const written = objectsIn(values['grant']);
-  const blocks = written.length > 0 ? written : blocksOfAcl(textAt(values, 'acl') || 'private');
+  const blocks = written.length > 0 ? written : blocksOfAcl(predefinedAclOf(values));
   const rows = blocks?.map(rowsOfBlock);
   return rows?.every(({ length }) => length > 0) ? rows.flat() : null;
 }
@@ -61,9 +67,9 @@ export function withSeparateGrants(bucket: JsonObject, all: readonly Instance[])
   return { ...bucket, acl: part['acl'] ?? null, grant: part['grant'] ?? [] };
 }
 
-/** Whether an IAM binding of the state may show in the bucket's ACL. */
+/** Whether an IAM binding of the state may show in the bucket's ACL. Only a primitive role can, such as `editor`. */
 export function hasBindings(bucket: JsonObject, all: readonly Instance[]): boolean {
-  return partsOf(bucket, BUCKET_BINDING_TYPE, all).length > 0;
+  return partsOf(bucket, BUCKET_BINDING_TYPE, all).some((binding) => !textAt(binding, 'role').includes('.'));
 }
 
 export function isAclComparable(bucket: JsonObject, all: readonly Instance[]): boolean {

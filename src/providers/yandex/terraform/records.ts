@@ -25,7 +25,13 @@ import { formerUrns } from '../watching/former-urns.ts';
 import { grantKind } from '../watching/uncovered-grants.ts';
 import { NO_FOLDER } from '../yc/settings.ts';
 import { findOtherKind, otherKindOfType } from '../yc/undeclarable-kinds.ts';
-import { BUCKET_BINDING_TYPE, BUCKET_GRANT_TYPE, BUCKET_TYPE, isAclComparable } from './bucket-grants.ts';
+import {
+  BUCKET_BINDING_TYPE,
+  BUCKET_GRANT_TYPE,
+  BUCKET_TYPE,
+  isAclComparable,
+  predefinedAclOf,
+} from './bucket-grants.ts';
 import { CHILD_TYPES } from './child-types.ts';
 import { folderNamedBy } from './claims.ts';
 import { attributesOf } from './drift-attributes.ts';
@@ -273,7 +279,7 @@ function separateAcl(bucket: Instance, parts: readonly Instance[]): Pick<Surroun
 /** A grant with a `uri` is for all users, or for all who have signed in. */
 function opensBucket({ values }: Instance): boolean {
   return (
-    !['', 'private'].includes(textAt(values, 'acl')) ||
+    predefinedAclOf(values) !== 'private' ||
     objectsIn(values['grant']).some(({ uri }) => uri) ||
     listOf(values['members']).some((member) => isEverybody(String(member)))
   );

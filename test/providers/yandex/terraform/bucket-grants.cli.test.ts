@@ -80,3 +80,21 @@ test.each(['yandex_storage_bucket.grant', 'yandex_storage_bucket_grant'])(
     expect((await cloud.run(['explain', name])).stdout).toContain('input.grants');
   },
 );
+
+const OF_OWNER = {
+  'yandex_storage_bucket.dumps': { id: BUCKET, bucket: BUCKET, folder_id: FOLDER, acl: 'bucket-owner-full-control' },
+};
+const UPLOADER = {
+  'yandex_storage_bucket_iam_binding.ci': { bucket: BUCKET, role: 'storage.uploader', members: ['userAccount:ajeci'] },
+};
+
+test.each([
+  ["the owner's ACL", OF_OWNER, 'ALL_USERS READ'],
+  ["the owner's ACL and a primitive role", { ...OF_OWNER, ...BINDING }, 'ALL_USERS READ'],
+  ["a service's role", { ...inline([]), ...UPLOADER }, 'ajebob FULL_CONTROL'],
+])('a new grant is drift beside %s', async (_, state, grant) => {
+  const cloud = await beside(state);
+  expect((await cloud.report(DRIFT)).code).toBe(0);
+  grantByHand(cloud, grant);
+  expect((await cloud.report(DRIFT)).code).toBe(2);
+});
