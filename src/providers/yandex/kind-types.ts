@@ -49,6 +49,8 @@ export interface Field {
   readonly knownIds?: readonly string[];
   /** The live value is reported only to steps that set the field. A new field needs this to keep older digests. */
   readonly onlyIfSet?: true;
+  /** Whether `adopt --write` accepts this live value by removing the whole input. */
+  readonly isAcceptedByRemoval?: (live: Json) => boolean;
   /** See `FoundFields.onUnlessSet`. */
   readonly isOnUnlessSet?: true;
   /** A step that drops the input counts as declaring `usual` from then on. */

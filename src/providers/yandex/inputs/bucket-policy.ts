@@ -4,7 +4,7 @@ import { ofField } from '../../../core/changes/field-dangers.ts';
 import { inlineValue } from '../../../core/text/inline-value.ts';
 import { matchesPattern } from '../../../core/text/pattern.ts';
 import { scalarTextsIn } from '../../../core/value-paths.ts';
-import { canonicalJson, type Json, jsonEquals, objectOf, omit } from '../../../core/values/value.ts';
+import { canonicalJson, type Json, type JsonObject, jsonEquals, objectOf, omit } from '../../../core/values/value.ts';
 import { widening } from '../../kit/access-widening.ts';
 import type { DangerRule } from '../../kit/dangers.ts';
 
@@ -58,8 +58,23 @@ const DENIES = widening(
   'protection-off',
 );
 
-export const POLICY_DANGERS = [OPENS, ALLOWS, DENIES];
+export function rulesOfPolicy(policy: Json = null): readonly Json[] {
+  return [objectOf(policy)['Statement'] ?? []].flat();
+}
+
+function deniesAll({ policy }: JsonObject): boolean {
+  return 'Statement' in objectOf(policy) && rulesOfPolicy(policy).length === 0;
+}
+
+const SHUTS_OUT: DangerRule = {
+  kind: 'stopped-workload',
+  needsBothSides: false,
+  find: (_path, _had, _has, [before, after]) =>
+    deniesAll(after) && !deniesAll(before) ? [ofField('policy', 'has no rules, which denies all access')] : [],
+};
+
+export const POLICY_DANGERS = [OPENS, ALLOWS, DENIES, SHUTS_OUT];
 
 export function allowsEverybody(policy: Json = null): boolean {
-  return withEffect('Allow', [objectOf(policy)['Statement'] ?? []].flat()).some(isForAll);
+  return withEffect('Allow', rulesOfPolicy(policy)).some(isForAll);
 }

@@ -27,7 +27,7 @@ import {
 } from '../../kit/inputs.ts';
 import type { Field, Words } from '../kind-types.ts';
 import { properties, propertyRule, repeated } from '../yc/flag-values.ts';
-import { POLICY_DANGERS } from './bucket-policy.ts';
+import { POLICY_DANGERS, rulesOfPolicy } from './bucket-policy.ts';
 import { setField, sorted } from './fields.ts';
 import { domainRule } from './formats.ts';
 
@@ -136,7 +136,11 @@ export const BUCKET_SETTINGS: readonly Field[] = [
     '--website-settings',
     canonicalJson(site),
   ]),
-  setting(mapField('policy', readPolicy), (policy) => ['--policy', canonicalJson(policy)]),
+  {
+    ...setting(mapField('policy', readPolicy), (policy) => ['--policy', canonicalJson(policy)]),
+    // `Statement: []` would deny all access.
+    isAcceptedByRemoval: (live) => rulesOfPolicy(live).length === 0,
+  },
 ];
 
 function corsArgument(rule: Json): string {

@@ -14,7 +14,8 @@ export function leavesOf({ fields }: KindDefinition, { diff, fixed }: Change, ru
     if (sides === undefined) return [];
     const isRefused = rules[field] === 'fixed' || Boolean(one.refusal?.(sides.desired, sides.actual));
     const changeable = fixed.includes(field) || isRefused ? 'no' : 'yes';
-    return differences({ ...sides, path: field }, one).map((leaf): Leaf => ({ field, ...leaf, changeable }));
+    const unset = one.isAcceptedByRemoval?.(sides.actual) && { unsetPath: field };
+    return differences({ ...sides, path: field }, one).map((leaf): Leaf => ({ field, ...leaf, changeable, ...unset }));
   });
 }
 

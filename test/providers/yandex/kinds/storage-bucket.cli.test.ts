@@ -53,3 +53,38 @@ test('a new rule that deletes objects is a danger, and versioning cannot be disa
     { change: 'blocked', diagnostics: [{ detail: expect.stringContaining('write suspended') }] },
   ]);
 });
+
+const RULE = { Effect: 'Allow', Principal: { CanonicalUser: 'ajeann' }, Action: 's3:GetObject' };
+const withRules = (...Statement: readonly object[]) =>
+  edited(BUCKET, { files: { policy: { Version: '2012-10-17', Statement } } });
+
+test.each([{}, { Version: '2012-10-17', Statement: [] }])(
+  'accepting the live policy %j removes the input, and writes no policy without rules',
+  async (policy) => {
+    const cloud = await openServices(withRules(RULE));
+    cloud.fake.change(({ services }) => {
+      for (const { row } of Object.values(services['storage bucket'] ?? {})) Object.assign(row, { policy });
+    });
+    await cloud.confirm('adopt playbook.yaml --write');
+    expect(cloud.readText('playbook.yaml')).not.toContain('policy');
+    expect((await cloud.drift()).code).toBe(0);
+    expect((await cloud.plan()).plan.steps).toMatchObject([{ change: 'none' }]);
+    await cloud.yc('storage', 'bucket', 'update', '--name', 'files', '--policy', JSON.stringify({ Statement: [RULE] }));
+    expect((await cloud.drift()).code).toBe(2);
+  },
+);
+
+test('--revert sends no policy without rules in place of a new policy', async () => {
+  const cloud = await openServices(BUCKET);
+  await cloud.yc('storage', 'bucket', 'update', '--name', 'files', '--policy', JSON.stringify({ Statement: [RULE] }));
+  expect((await cloud.plan('--revert')).plan.steps).toMatchObject([{ change: 'none' }]);
+});
+
+test('a declared policy without rules is a danger, once', async () => {
+  const cloud = await openServices(withRules(RULE));
+  declareServices(cloud, withRules());
+  expect((await cloud.plan()).plan.steps).toMatchObject([{ change: 'update', dangers: ['stopped-workload'] }]);
+  await cloud.applied();
+  declareServices(cloud, edited(withRules(), { files: { max_size_gib: 5 } }));
+  expect((await cloud.plan()).plan.steps).toMatchObject([{ change: 'update', dangers: [] }]);
+});
