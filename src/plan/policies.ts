@@ -1,7 +1,7 @@
 // Checks a step against the user's policies. Each step is checked when it is planned, and again just before its write.
 import { dangerNames, dangersBetween } from '../core/changes/dangers.ts';
 import { type Diagnostic, detailText, problemKey } from '../core/diagnostics.ts';
-import { type ChangeKind, goesWithContainer, type PlanStep } from '../core/documents/plan.ts';
+import { type ChangeKind, goesWithContainer, hasPendingWrite, type PlanStep } from '../core/documents/plan.ts';
 import {
   findingDiagnostic,
   isPolicyError,
@@ -13,7 +13,7 @@ import {
 import { mapLeaves } from '../core/value-paths.ts';
 import { holdsHidden, isHidden, REDACTED } from '../core/values/redaction-marks.ts';
 import { displayObject, isKnown, type Json, objectOf } from '../core/values/value.ts';
-import { showStep } from './show-step.ts';
+import { liftsProtection, showStep } from './show-step.ts';
 import type { StepRun } from './step-run.ts';
 
 const METHODS: Readonly<Record<ChangeKind, readonly Method[]>> = {
@@ -33,14 +33,25 @@ const METHODS: Readonly<Record<ChangeKind, readonly Method[]>> = {
 
 /**
  * Checks a planned step against the user's `policies`, and returns the findings as diagnostics. A read step, an
- * unchanged step and a blocked step have none. For a held step or an adoption, errors become warnings. Unlike
- * `judgeStep` it is asynchronous, because a plan judges many steps in a row with no request in between, and must still
- * notice Ctrl-C.
+ * unchanged step and a blocked step have none. For a held step or an adoption, errors become warnings. A lifted
+ * protection is the exception to both. Unlike `judgeStep` it is asynchronous, because a plan judges many steps in a row
+ * with no request in between, and must still notice Ctrl-C.
  */
 export async function judgePlanned(policies: Policies, run: StepRun): Promise<readonly Diagnostic[]> {
   const findings: PolicyFinding[] = [];
   for (const subject of subjectsOf(run)) findings.push(...(await policies.judgeInTurns(subject)));
-  return asDiagnostics(findings, run, run.held !== null);
+  return distinct([...asDiagnostics(findings, run, run.held !== null), ...judgeLiftedProtection(policies, run)]);
+}
+
+/**
+ * Judges a `protect: false` that the step records without a write. Only the policies on dangers see it, so that the
+ * resource's older violations block nothing.
+ */
+export function judgeLiftedProtection(policies: Policies | undefined, run: StepRun): readonly Diagnostic[] {
+  if (policies === undefined || hasPendingWrite(run) || !liftsProtection(run)) return [];
+  const change = run.change === 'adopt' ? 'adopt' : 'update';
+  const lifting = { change, methods: METHODS.update, isOnlyDanger: true, dangers: () => ['protection-off'] };
+  return policies.judge({ ...subjectOf(run), ...lifting, openingSecret: () => undefined }).map(findingDiagnostic);
 }
 
 export function judgeStep(policies: Policies | undefined, run: StepRun, isHeld: boolean): readonly Diagnostic[] {

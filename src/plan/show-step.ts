@@ -169,7 +169,7 @@ function groupOf({
 }
 
 /** The cloud's own deletion protection is a field, and has its own danger. */
-function liftsProtection(run: PlannedStep): boolean {
+export function liftsProtection(run: PlannedStep): boolean {
   const { item, ownership, live } = run;
   if (item.step.protect !== false || run.kind !== 'ensure' || live === null) return false;
   const entry = run.record !== null || hasPendingWrite(run) ? newestEntry(run) : null;

@@ -139,8 +139,10 @@ export class Judge implements Policies {
     if (catalogue === undefined) return [];
     const kinds = catalogue.kindsOf(subject.declaration);
     const { forKinds, naming } = this.#ofStack(subject.stack);
-    const own = forKinds(kinds.join(' '))(subject.methods.join(' '));
-    const holder = subject.methods.includes('DELETE') ? null : (catalogue.holderOf?.(subject) ?? null);
+    const { methods, isOnlyDanger } = subject;
+    const ofKind = forKinds(kinds.join(' '))(methods.join(' '));
+    const own = isOnlyDanger ? ofKind.filter((rule) => rule.compiled().readsDangers) : ofKind;
+    const holder = isOnlyDanger || methods.includes('DELETE') ? null : (catalogue.holderOf?.(subject) ?? null);
     if (own.length === 0 && holder === null) return [];
     const ofHolder = (holder === null ? [] : naming(holder.kind)).filter(
       (rule) =>

@@ -17,6 +17,7 @@ import { mention, sentence } from '../core/command-hints.ts';
 import { blockedBy, causeOf, type Diagnostic, diagnostic, failure, faultOf, isError } from '../core/diagnostics.ts';
 import type { Outcome } from '../core/documents/plan.ts';
 import { altersFold, stackName } from '../core/log/fold.ts';
+import { isPolicyError } from '../core/policies/findings.ts';
 import type { Step } from '../core/steps/step.ts';
 import { display, type Reference, referencesIn, type Value, type ValueObject } from '../core/values/value.ts';
 import { readSessions } from '../ownership/cloud-readers.ts';
@@ -29,7 +30,7 @@ import { ownDigest } from '../plan/digest/digest-input.ts';
 import type { EnginePorts, PlanRequest } from '../plan/engine-ports.ts';
 import { isCertain } from '../plan/intents/resolve-intent.ts';
 import { staysOpen } from '../plan/intents/unanswered-creates.ts';
-import { judgeStep } from '../plan/policies.ts';
+import { judgeLiftedProtection, judgeStep } from '../plan/policies.ts';
 import type { PreparedStep } from '../plan/prepare/link-steps.ts';
 import { checkLocally, type Prepared, prepare } from '../plan/prepare/prepare.ts';
 import { resolveReferences, type StepResult } from '../plan/prepare/references.ts';
@@ -161,6 +162,10 @@ async function carryOut(exec: Exec, run: StepRun, why: Diagnostic): Promise<Step
   if (run.kind === 'delete' || run.change === 'adopt') requireConfirm(exec, run);
   const isAdopted = run.change === 'adopt' && !run.facts.some((fact) => altersFold(run.ownership.model, fact));
   if (isAdopted) return ended('adopted');
+  const findings = judgeLiftedProtection(exec.ports.policies, run);
+  const forbidden = findings.find(isPolicyError);
+  if (forbidden !== undefined) return ended('refused', run.locate(forbidden));
+  for (const found of findings) run.note(found);
   await walk(exec, [run]);
   return run.end === null || run.end.outcome === 'skipped' ? ended('failed', whyStopped(exec) ?? why) : run.end;
 }

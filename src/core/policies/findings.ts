@@ -20,6 +20,8 @@ export interface PolicySubject extends StepResource {
   readonly methods: readonly Method[];
   /** The resource was not read, so it may exist although `live` is null. */
   readonly isUnread: boolean;
+  /** Only the policies that read `step.dangers` apply. */
+  readonly isOnlyDanger?: boolean;
   /** The kinds of danger that the change has, such as `data-loss`. */
   dangers(): readonly string[];
   /** The path of a secret that the write sets, and whose value decides whether it has the danger `public-access`. */
