@@ -94,7 +94,8 @@ function exitOfStep(step: AppliedStep, signal: SignalName | null): ExitCode {
       return strongest([EXIT.refused, exitOfDiagnostics(uncertain, signal)]);
     }
     case 'held': {
-      const isUnwanted = step.hold?.reason === 'excluded' || step.hold?.reason === 'dependency';
+      const reason = step.hold?.reason;
+      const isUnwanted = reason === 'excluded' || reason === 'inside_excluded' || reason === 'dependency';
       return step.change === 'read' || isUnwanted ? EXIT.done : EXIT.pending;
     }
     case 'changed':

@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { isMade } from '../../src/core/log/fold.ts';
 import type { AnyCloud } from '../support/cloud/any-cloud.ts';
-import { google } from '../support/cloud/playbooks.ts';
+import { ORG } from '../support/cloud/google.ts';
+import { enable, google, project } from '../support/cloud/playbooks.ts';
 import { openProjectWith } from '../support/cloud/resources.ts';
 import { infraInside } from '../support/program/cli-host.ts';
 import { ROOT } from '../support/program/cli-process.ts';
@@ -15,6 +16,7 @@ interface Scene {
   readonly cloud: AnyCloud;
   readonly parent: string;
   readonly child: string;
+  readonly nested: readonly [container: string, content: string];
   removeGrant(): void;
   editParent(): void;
   changeParentByHand(): Promise<unknown>;
@@ -39,6 +41,7 @@ async function onGoogle(): Promise<Scene> {
     cloud,
     parent: 'topic',
     child: 'worker',
+    nested: ['secret', 'password'],
     removeGrant: () => cloud.declare(steps('shop').slice(0, -1), place),
     editParent: () => cloud.declare(steps('web'), place),
     changeParentByHand: async () => {
@@ -50,13 +53,14 @@ async function onGoogle(): Promise<Scene> {
 }
 
 async function onYandex(): Promise<Scene> {
-  const kept = ['net', 'gateway', 'routes', 'account', 'kms', 'secret', 'password', 'key'];
+  const kept = ['net', 'gateway', 'routes', 'account', 'kms', 'secret', 'password', 'key', 'zone', 'web'];
   const steps = only(EVERYTHING, ...kept, 'reader');
   const cloud = await openServices(steps);
   return {
     cloud,
     parent: 'net',
     child: 'routes',
+    nested: ['zone', 'web'],
     removeGrant: () => declareServices(cloud, only(steps, ...kept)),
     editParent: () => declareServices(cloud, edited(steps, { net: { labels: { team: 'web' } } })),
     changeParentByHand: async () => {
@@ -129,6 +133,26 @@ describe.each([
     const [review = '', confirm = ''] = recipe.match(/(?<=^infra ).*/gm) ?? [];
     expect(await cloud.report(confirm.replace('DIGEST', await cloud.digestOf(review)))).toMatchObject({ code: 0 });
     expect(await stillFound(cloud)).toEqual([parent]);
+  });
+
+  test('a grant on an excluded resource is adopted', async () => {
+    const { cloud, parent } = await allFound();
+    await cloud.confirm(`adopt playbook.yaml --include-found --exclude ${parent} --exclude secret`);
+    expect(await stillFound(cloud)).not.toContain('reader');
+  });
+
+  test.each(['before', 'after'])('the contents of an excluded resource need a target, %s an apply', async (when) => {
+    const { cloud, nested } = await open();
+    const [container, content] = nested;
+    loseLog(cloud);
+    if (when === 'after') await cloud.applied();
+    const line = `adopt playbook.yaml --include-found --exclude ${container}`;
+    expect(await text(cloud, line)).toContain('inside a resource that --exclude leaves out');
+    await cloud.confirm(line);
+    await cloud.applied();
+    expect(new Set(await stillFound(cloud))).toEqual(new Set(nested));
+    await cloud.confirm(`${line} --target ${content}`);
+    expect(await stillFound(cloud)).toEqual([container]);
   });
 
   test.each(['unchanged', 'changed by hand', 'forgotten'])(
@@ -229,6 +253,34 @@ describe.each([
     const report = await text(cloud, `adopt playbook.yaml --include-found --target ${child}`);
     expect(report.match(/destroy and --prune may then delete it/g)).toHaveLength(1);
   });
+});
+
+test('contents stay found at any depth, also if they name their parent by its result', async () => {
+  const cloud = await openProjectWith(
+    [
+      google('pool', 'iam.workloadIdentityPools.ensure', { name: 'pipelines', location: 'global' }),
+      google('issuer', 'iam.workloadIdentityPools.providers.ensure', {
+        name: '{{ steps.pool.resource.name }}/providers/forge',
+        attributeMapping: { 'google.subject': 'assertion.sub' },
+        oidc: { issuerUri: 'https://forge.example' },
+      }),
+      google('data', 'bigquery.datasets.ensure', { name: 'sales', location: 'EU' }),
+      google('table', 'bigquery.datasets.tables.ensure', { dataset: 'sales', name: 'orders' }),
+      project('project', { project_id: 'acme-shop', parent: ORG }),
+      ...['iam', 'bigquery'].map((api) =>
+        enable(api, { project_id: 'acme-shop', service_name: `${api}.googleapis.com` }),
+      ),
+    ],
+    { project: 'acme-shop' },
+  );
+  loseLog(cloud);
+  const heldWithout = async (step: string) => {
+    const { steps } = await cloud.json(`adopt playbook.yaml --include-found --exclude ${step}`);
+    return steps.flatMap(({ address, held }: Row) => (held === null ? [] : address));
+  };
+  expect(await heldWithout('pool')).toEqual(['pool', 'issuer']);
+  expect(await heldWithout('data')).toEqual(['data', 'table']);
+  expect(await heldWithout('project')).toHaveLength(7);
 });
 
 // Release 0.14.0 printed these digests.

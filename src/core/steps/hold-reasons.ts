@@ -5,7 +5,15 @@ import { type Hint, hintText } from '../command-hints.ts';
 import { keeperIn, mentions, type Phrase, phrase, phraseSentence } from './reason-phrases.ts';
 
 type PlainHold = {
-  readonly reason: 'dry_run' | 'report' | 'adopt' | 'excluded' | 'dependency' | 'no_auth' | 'protected';
+  readonly reason:
+    | 'dry_run'
+    | 'report'
+    | 'adopt'
+    | 'excluded'
+    | 'inside_excluded'
+    | 'dependency'
+    | 'no_auth'
+    | 'protected';
   /** The edit that ends a protection, which the report's closing lines repeat. */
   readonly remedy?: Remedy | undefined;
 };

@@ -35,6 +35,7 @@ import { adoptsFound, isNamed, isTargeted } from '../prepare/selection.ts';
 import { claimsOnContents } from '../stack-isolation.ts';
 import type { Deciding, ObservedStep, StepRun } from '../step-run.ts';
 import { blockingDependency, plannedSteps } from './dependencies.ts';
+import { staysWithExcluded } from './excluded-contents.ts';
 import { publishKey, trackSettledKey } from './issued-keys.ts';
 import { type Observed, type Reading, type Unowned, type Unusable, wayToRead } from './read-resource.ts';
 import { namesakeOfGone, namesakeWarning } from './recreated-resources.ts';
@@ -500,6 +501,7 @@ function decideAcceptance(prepared: Prepared, run: Deciding, seen: PresentObserv
   // Adopting one found resource must not make its dependencies deletable, even if they have changes to accept.
   const takesDependency = !isNamedStep && !isRecorded && !isDeletable(run);
   if (adoptsFound(prepared) && takesDependency) setHold(run, run.held ?? { reason: 'dependency' });
+  if (!isDone && staysWithExcluded(prepared, run)) setHold(run, run.held ?? { reason: 'inside_excluded' });
 }
 
 /** The warnings about the effects of an update. An adoption sends none. */

@@ -9,6 +9,7 @@ const FROZEN: Wording = Object.freeze({
   report: () => 'reconcile is report',
   adopt: () => 'reconcile is adopt',
   excluded: () => 'left out by --exclude',
+  inside_excluded: () => 'inside a resource that --exclude leaves out; --target adopts it',
   dependency: () => '--include-found adopts only the steps that --target names',
   no_auth: () => 'no auth',
   protected: () => 'protected',

@@ -14,6 +14,7 @@ const RELEASED: Record<keyof Wording, readonly [words: string, ...parts: Phrase[
   report: ['reconcile is report'],
   adopt: ['reconcile is adopt'],
   excluded: ['left out by --exclude'],
+  inside_excluded: ['inside a resource that --exclude leaves out; --target adopts it'],
   dependency: ['--include-found adopts only the steps that --target names'],
   no_auth: ['no auth'],
   protected: ['protected'],
