@@ -14,7 +14,12 @@ export function graphOfPlaybook(
   playbook: Playbook,
   options: VerbOptions,
 ): Omit<GraphReport, 'playbooks'> {
-  const { declared, steps, order, diagnostics } = prepare({ catalogues }, playbook, options, 'plan');
+  const { declared, steps, order, diagnostics } = prepare(
+    { catalogues },
+    playbook,
+    { ...options, offline: true },
+    'plan',
+  );
   throwErrors(unknownTargets([...declared.values()], [...options.targets, ...options.excludes]));
   const selected = (addresses: readonly string[]) => addresses.filter((address) => steps.has(address));
   const graphStep = ({ step, spec, declaration, stack, dependsOn, after }: PreparedStep): GraphStep => ({

@@ -178,6 +178,11 @@ export interface Declaration {
    * so they select nothing: a destroy of a grant must not take the resource along.
    */
   readonly awaitedGrants?: readonly string[];
+  /**
+   * For a read by a cloud's id: the ensure steps whose resource may have that id. The read is planned after them, and
+   * then depends only on the one that updates its resource. They select nothing.
+   */
+  readonly mayRead?: readonly string[];
   /** The inferred dependencies that can't be derived from the resource's fields later, so its fact must record them. */
   readonly recordedOrder?: readonly string[];
   /**

@@ -538,7 +538,7 @@ function isOnlyTarget({ steps, options: { targets } }: Prepared, item: PreparedS
 
 /**
  * Lets other steps refer to the live resource. They see all its fields if the step leaves it unchanged, and only its
- * identifiers, such as `name` and `id`, if the step will change it. Does nothing if the resource does not exist, or if
+ * unchanged identifiers, such as `id`, if the step will change it. Does nothing if the resource does not exist, or if
  * the step is blocked or deletes it.
  */
 function publishLive(run: Deciding): void {
@@ -551,7 +551,8 @@ function publishLive(run: Deciding): void {
   else {
     const { identifiers } = run.item.catalogue.results;
     const fields = Object.entries(isJsonObject(live.resource) ? live.resource : {});
-    run.publish(Object.fromEntries(fields.filter(([key]) => identifiers.includes(key))), false);
+    const stays = (key: string) => identifiers.includes(key) && (run.held !== null || !(key in run.diff));
+    run.publish(Object.fromEntries(fields.filter(([key]) => stays(key))), false);
   }
 }
 

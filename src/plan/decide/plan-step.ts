@@ -6,6 +6,7 @@ import type { StepRun } from '../step-run.ts';
 import { decideStep, type PlanReplacement } from './decide.ts';
 import { plannedSteps } from './dependencies.ts';
 import { observeStep } from './read-resource.ts';
+import { dropUnrelatedSources } from './read-steps.ts';
 import { secretNotes } from './secret-notes.ts';
 import { planWork } from './set-decision.ts';
 import { unprotectedDataNotes } from './unprotected-data.ts';
@@ -19,6 +20,7 @@ export async function planStep(context: PlanContext, run: StepRun, planReplaceme
   markDisposable(run);
   const { item } = run;
   run.dependencies = await plannedSteps(context, item.dependsOn);
+  if (run.kind === 'read') dropUnrelatedSources(run);
   const opened = await context.open(item);
   if (opened.kind === 'open') run.provider = opened.provider;
   try {

@@ -43,10 +43,25 @@ export async function sendRead(run: StepRun, session: ReadSession): Promise<Read
   return absent.length > 0 ? { kind: 'nothing_to_read' } : { kind: 'refused', why: [answer.why] };
 }
 
+/** Of the steps in `Declaration.mayRead`, keeps as dependencies only those that may update the read's resource. */
+export function dropUnrelatedSources(run: StepRun): void {
+  const { step, declaration, dependsOn, soft = [] } = run.item;
+  const possible = soft.filter((one) => declaration.mayRead?.includes(one) && !step.sources?.steps.includes(one));
+  if (possible.length === 0) return;
+  const mayBeRead = (write: StepRun) =>
+    isKnown(run.desired) ? overlapOf(run, write) === 'same' : write.item.step.selectedStack === step.selectedStack;
+  const awaited = run.dependencies.filter((other) => hasPendingWrite(other) && isUpdate(other) && mayBeRead(other));
+  const stays = (address: string) => !possible.includes(address) || awaited.some((one) => one.address === address);
+  run.dependencies = run.dependencies.filter(({ address }) => stays(address));
+  // `soft` stays whole: it tells the digest that the steps have been reordered.
+  run.item = { ...run.item, dependsOn: dependsOn.filter(stays) };
+}
+
+const isUpdate = ({ change }: StepRun) => change === 'update' || change === 'move';
+
 function overlapOf({ item, desired }: StepRun, write: StepRun): Overlap {
   const { step, catalogue, declaration } = item;
-  const isUpdate = write.change === 'update' || write.change === 'move';
-  if (!isUpdate || step.hasOlderReferences || write.item.step.provider !== step.provider) return 'some';
+  if (!isUpdate(write) || step.hasOlderReferences || write.item.step.provider !== step.provider) return 'some';
   const references = referencesIn(step.inputWithReferences?.() ?? step.input);
   const update: PlannedUpdate = {
     declaration: write.item.declaration,

@@ -68,7 +68,7 @@ export function prepare(
   });
   const nodesOf = (among: typeof all) => runnable.map((step) => among.get(step.address) ?? unlinked(step));
   const selection = selectSteps(request, nodesOf(all));
-  const declared = isConverging(request) ? withAwaitedGrants(all, selection) : all;
+  const declared = isConverging(request) ? withOrderAmongSelected(all, selection, options) : all;
   const nodes = nodesOf(declared);
   const steps = new Map(declared);
   for (const address of declared.keys()) if (!selection.has(address)) steps.delete(address);
@@ -109,9 +109,16 @@ export function prepare(
   };
 }
 
-function withAwaitedGrants(all: Prepared['declared'], selection: ReadonlySet<string>): Prepared['declared'] {
+function withOrderAmongSelected(
+  all: Prepared['declared'],
+  selection: ReadonlySet<string>,
+  { offline }: VerbOptions,
+): Prepared['declared'] {
   const selected = [...all.values()].filter(({ step }) => selection.has(step.address));
-  const ordered = withSoftDependencies(selected, ({ declaration }) => declaration.awaitedGrants ?? []);
+  const withGrants = withSoftDependencies(selected, ({ declaration }) => declaration.awaitedGrants ?? []);
+  const ordered = withSoftDependencies(withGrants, ({ step, declaration }) =>
+    offline || step.hasOlderReferences ? [] : (declaration.mayRead ?? []),
+  );
   return ordered === selected ? all : new Map([...all, ...ordered.map((item) => [item.step.address, item] as const)]);
 }
 

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { type Cloud, expectExit, ORG, openCloudInside, stepAt } from '../../support/cloud/google.ts';
 import { enable, folder, google, grant, project, type Step } from '../../support/cloud/playbooks.ts';
+import { changes, declareServices, openServices, type Steps } from '../../support/yandex-services/steps.ts';
 
 const ID = 'acme-shop';
 const shop = (labels = {}) => project('shop', { project_id: ID, parent: ORG, labels });
@@ -124,4 +125,34 @@ it('lists projects, APIs and metadata after the steps that write an element', as
   const found = [];
   for (const [steps] of cases) found.push(await waits(cloud, steps));
   expect(found).toEqual(cases.map(([, expected]) => expected));
+});
+
+it('reads a folder by its id after its own rename, and waits for no other folder', async () => {
+  const cloud = await openCloudInside();
+  const named = (name: string) => folder(name, { parent: ORG, display_name: name });
+  const renamed = (name: string) => folder(name, { parent: ORG, display_name: 'next', was: { display_name: name } });
+  cloud.write({ steps: [named('dev'), named('prod')] });
+  await cloud.converge();
+  const read = google('read', 'cloudresourcemanager.folders.describe', { name: cloud.folderNamed('prod').name });
+  expect(await waits(cloud, [read, renamed('dev'), named('prod'), named('further')])).toBe(false);
+  expect(await waits(cloud, [read, named('dev'), renamed('prod')])).toBe(true);
+  expect(JSON.stringify((await cloud.applied()).outputs)).toContain('"displayName":"next"');
+});
+
+it.each(['net', 'read'])("gives the new name of a renamed Yandex resource as the result of '%s'", async (source) => {
+  const cloud = await openServices({ net: ['vpc.network', { name: 'first' }] });
+  const { id } = (await cloud.yc('vpc', 'network', 'get', '--name', 'first')) as { id: string };
+  const steps = (name: string): Steps => ({
+    read: ['', { id }, { action: 'yandex.vpc.network.get' }],
+    user: ['iam.service_account', { name: 'user', description: `{{ steps.${source}.resource.name }}` }],
+    net: ['vpc.network', { name }],
+    other: ['vpc.network', { name: `beside-${name}` }],
+  });
+  declareServices(cloud, steps('first'));
+  expect(stepAt((await cloud.plan()).plan, 'read').depends_on).toEqual([]);
+  await cloud.applied();
+  declareServices(cloud, steps('second'));
+  expect(stepAt((await cloud.plan()).plan, 'read').depends_on).toEqual(['net']);
+  await cloud.applied();
+  expect(await changes(cloud)).not.toHaveProperty('user');
 });

@@ -190,6 +190,7 @@ function declare(draft: Draft, identity: Identity | undefined, places: FolderRes
   const { desired, options, lookups } = withIds(draft, places);
   const logicalId = draft.step.logicalId ?? undefined;
   const awaitedGrants = order.grantsFor(draft);
+  const mayRead = order.possibleSources(draft);
   return {
     address,
     action: spec,
@@ -205,6 +206,7 @@ function declare(draft: Draft, identity: Identity | undefined, places: FolderRes
     dependsOn: order.inferredFor(draft),
     softDependsOn: order.softFor(draft),
     ...(awaitedGrants && { awaitedGrants }),
+    ...(mayRead && { mayRead }),
     needs: order.containersOf(draft),
     batchKey: spec.kind === 'read' ? null : (resource?.batchKey?.(desired) ?? null),
   };

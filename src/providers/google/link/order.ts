@@ -7,7 +7,7 @@ import { awaitedGrants } from './awaited-grants.ts';
 import { type Draft, declaredTree, type FolderResolver, isEnsure, isFolder } from './folder-references.ts';
 import { InferredEdges } from './inferred-edges.ts';
 import { alsoUsedBy, byName, parentOf, preparersOf, usedBy } from './name-index.ts';
-import { overlapOf } from './read-overlap.ts';
+import { describesFolder, overlapOf } from './read-overlap.ts';
 import { withIds } from './step-urns.ts';
 
 const PROJECT_STAGES: readonly Stage[] = ['creation', 'billing', 'apis', 'access'];
@@ -32,6 +32,7 @@ export class Order {
   readonly #ancestors = new Map<Draft, readonly string[]>();
   readonly #soft = new Map<Draft, string[]>();
   #grants: ReadonlyMap<Draft, readonly Draft[]> = new Map();
+  #folders: readonly string[] = [];
 
   constructor(drafts: readonly Draft[], places: FolderResolver) {
     this.#places = places;
@@ -51,6 +52,7 @@ export class Order {
     if (!written.some(isRead)) return;
     this.#orderReads(written);
     this.#awaitWrites(written);
+    this.#folders = written.filter((draft) => isEnsure(draft) && isFolder(draft)).map(({ address }) => address);
   }
 
   /** The addresses that a step needs, without those that it names itself. */
@@ -67,6 +69,11 @@ export class Order {
   /** The addresses of the grants that a step's resource needs. They select no step, so they need no bearing. */
   grantsFor(draft: Draft): readonly string[] | undefined {
     return this.#grants.get(draft)?.map(({ address }) => address);
+  }
+
+  /** See `Declaration.mayRead`. */
+  possibleSources(draft: Draft): readonly string[] | undefined {
+    return describesFolder(draft) ? this.#folders : undefined;
   }
 
   containersOf(draft: Draft): readonly string[] {

@@ -21,10 +21,17 @@ export function overlapOfUpdate(read: Pick<PlannedUpdate, 'declaration' | 'desir
   // A resource and those inside it are updated separately, unless one is an element of the other's list.
   const isApart = read.declaration.action.generic !== undefined && types[0] !== types[1] && !types.some(isPart);
   const [reader, writer] = [subjectOf(read), subjectOf(update)];
+  if (describesFolder(reader) && writer.resource?.nesting !== undefined && read.desired['name'] === update.id)
+    return 'same';
   const overlap = isApart && !shows(reader, writer) ? 'none' : overlapOf(reader, writer);
   // A move changes the list of the former parent, and all that the contents inherit.
   const reachesFurther = update.isMove || (update.isStated && update.declaration.action.generic !== undefined);
   return overlap === 'none' && reachesFurther ? 'some' : overlap;
+}
+
+/** Such a read has the folder's id, whereas the step that ensures the folder has its display name. */
+export function describesFolder({ spec }: Pick<StepWithSpec, 'spec'>): boolean {
+  return spec.kind === 'read' && spec.resourceType === 'cloudresourcemanager.folders';
 }
 
 const isPart = (resourceType: string) => RULE_BOOK.ofKind(resourceType).naming.part !== undefined;

@@ -204,6 +204,13 @@ export function readSources({ action, folderId, values }: Draft, writes: readonl
     .map(addressOf);
 }
 
+/** See `Declaration.mayRead`. */
+export function possibleSources({ action }: Draft, writes: readonly ResourceDraft[]): readonly string[] {
+  const { definition, verb } = action;
+  if (verb !== 'get' || definition?.naming.asId !== undefined) return [];
+  return writes.filter((other) => isEnsure(other) && other.definition === definition).map(addressOf);
+}
+
 export function addressOf({ step }: Draft): string {
   return step.address;
 }

@@ -30,7 +30,15 @@ import { withSpec } from '../read/spec.ts';
 import { checkResultForms } from './check-result-formats.ts';
 import { checkNeighbours, stepFinder } from './cross-step-checks.ts';
 import { circularPermissions } from './database-permission-cycles.ts';
-import { addressOf, bindDependencies, deleteOrder, inferredOrder, readOrder, readSources } from './dependencies.ts';
+import {
+  addressOf,
+  bindDependencies,
+  deleteOrder,
+  inferredOrder,
+  possibleSources,
+  readOrder,
+  readSources,
+} from './dependencies.ts';
 import { type Draft, draftOf, hasResource, type ResourceDraft, withOneMissingStack } from './drafts.ts';
 import { checkNestedResults } from './nested-results.ts';
 
@@ -78,7 +86,10 @@ export function link(steps: readonly Step[], stackOf: (step: Step) => string | n
       hindrances: action.definition ? hindrancesOf(action.definition, step) : {},
       changedByHand: action.definition?.changedByHand ?? [],
       dependsOn: earlier.filter((address) => !step.dependsOn.includes(address)),
-      ...(!hasResource(draft) && { softDependsOn: readSources(draft, resources) }),
+      ...(!hasResource(draft) && {
+        softDependsOn: readSources(draft, resources),
+        mayRead: possibleSources(draft, resources),
+      }),
       batchKey: null,
       ...(recordedOrder.length === 0 ? {} : { recordedOrder }),
       ...own,
