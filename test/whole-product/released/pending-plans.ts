@@ -7,6 +7,7 @@ export const STACKS = ['0.4.0/stacks', '0.5.0/stacks', '0.6.0/stacks', '0.7.0/st
 export const JOINED = '0.6.0/joined';
 export const STAGED = '0.7.0/staged';
 export const PRICED = '0.12.0/priced';
+export const ACCEPTED = '0.15.0/accepted';
 
 /** For each fixture, the plans that were reviewed and not applied. */
 export const PENDING = [
@@ -25,6 +26,7 @@ export const PENDING = [
   { fixture: '0.13.0/embedded', plans: ['updates'] },
   { fixture: '0.13.0/freed', plans: ['unprotect', 'unprotect-yc', 'replacement', 'lapsed-create', 'lapsed-prune'] },
   { fixture: '0.14.0/newer', plans: ['updates', 'prune', 'services'] },
+  { fixture: ACCEPTED, plans: ['grants'] },
 ];
 
 type Run = (cwd: string, ...argv: readonly string[]) => ReturnType<typeof json>;
