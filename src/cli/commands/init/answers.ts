@@ -199,6 +199,15 @@ function checkFlag(flags: Flags, key: Key, question: Question, cloud: CloudName)
     throw failure('USAGE', `${flagWords(flags, key).join(' ')}: expected ${question.expected}.`, SEE_HELP);
 }
 
+/** The values that the person gave, each with its flag. infra.yaml may answer for the stack, so only its flag counts. */
+export function givenAnswers(flags: Flags, answers: Answers): readonly Pick<Placeholder, 'flag' | 'text'>[] {
+  const isGiven = (key: Key) => flags[key] !== null || (key !== 'stack' && answers[key] !== QUESTIONS[key].fallback);
+  return ANSWER_KEYS.filter((key) => key !== 'ci' && isGiven(key)).map((key) => ({
+    flag: flagOf(key),
+    text: answers[key],
+  }));
+}
+
 export function answerWarnings({ subject }: Answers): readonly string[] {
   if (subject === QUESTIONS.subject.fallback || subject.includes('@')) return [];
   return [

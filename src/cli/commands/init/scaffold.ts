@@ -20,6 +20,8 @@ import { environmentLines, lastingStacks, type NewStack, previewStack, stackLine
 export interface Scaffold {
   /** The text of each file, by its path. */
   readonly files: Readonly<Record<string, string>>;
+  /** The files that the answers are meant for: the pipeline's, if there is one. */
+  readonly answered: readonly string[];
   readonly nextSteps: readonly Hint[];
   /** The pipeline's file, if it plans several stacks of one environment for every change. */
   readonly sharedPipeline: string | null;
@@ -84,7 +86,8 @@ export async function scaffoldOf(request: Request): Promise<Scaffold> {
       : [];
   const [first, ...rest] = part.nextSteps;
   const nextSteps = [joinHints([...setStack, ...part.configEdits, first], ' '), ...rest];
-  return { files, nextSteps, sharedPipeline: part.sharedPipeline };
+  const answered = Object.keys(answers.ci === 'none' ? files : part.templates);
+  return { files, answered, nextSteps, sharedPipeline: part.sharedPipeline };
 }
 
 function configLines(stacks: readonly NewStack[]) {

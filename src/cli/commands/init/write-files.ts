@@ -30,6 +30,7 @@ import {
   writtenBootstrap,
 } from './bootstrap-name.ts';
 import { chooseCloud, choosePipeline, playbookByCloud, refuseFolderAsProject } from './choose-cloud.ts';
+import { ignoredAnswerWarnings } from './ignored-answers.ts';
 import { ownTarball } from './own-tarball.ts';
 import { scaffoldOf } from './scaffold.ts';
 import { DEV } from './stacks.ts';
@@ -82,6 +83,7 @@ export async function init(request: Pick<Invocation, 'host' | 'flags'>, ask: Ask
   const bootstrap = answers.ci === 'none' ? USUAL_BOOTSTRAP : await bootstrapName(host.cwd, names, playbooks);
   const {
     files: scaffold,
+    answered,
     nextSteps,
     sharedPipeline,
   } = await scaffoldOf({
@@ -117,6 +119,7 @@ export async function init(request: Pick<Invocation, 'host' | 'flags'>, ask: Ask
     kept,
     placeholders,
     warnings: [
+      ...(await ignoredAnswerWarnings(host.cwd, flags, answers, { files: scaffold, answered })),
       ...answerWarnings(answers),
       ...(await branchWarnings(host.cwd, answers.branch, withBranch)),
       ...variableWarnings(created.length > 0 ? access?.usedEnv : []),

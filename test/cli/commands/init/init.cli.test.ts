@@ -151,10 +151,19 @@ test('an existing repository keeps its files, and its stack and playbooks go int
   expect(readdirSync(cwd)).not.toContain('playbook.yaml');
 });
 
-test.each(FORGES)('%s: a second run writes nothing', async (kind) => {
+test.each(FORGES)('%s: a second run writes nothing, and names the files that lack its flags', async (kind) => {
   await succeed(`init --ci ${kind}`, { cwd });
-  expect(await succeed(`init --ci ${kind} --project acme-other`, { cwd })).toMatch(/^(Kept .*\n)+$/);
+  expect(await succeed(`init --ci ${kind} --project acme-other --repository-id 4711`, { cwd })).toMatch(
+    /^(Kept .*\n)+\nWarning: --project, --repository-id had no effect on bootstrap\.yaml, \.git.*\n$/,
+  );
   expect(read('playbook.yaml')).not.toContain('acme-other');
+});
+
+test('a second run warns only of a flag that the files lack', async () => {
+  const pipeline = 'init --ci github --project acme-ci --repository-id 4711';
+  for (const line of ['init --project acme-shop-dev', pipeline, pipeline, 'init --ci github'])
+    expect(await succeed(line, { cwd })).not.toContain('no effect');
+  expect(await succeed('init --project acme-shop', { cwd })).toContain('--project had no effect on playbook.yaml');
 });
 
 test('no symbolic link is followed', async () => {
