@@ -381,6 +381,7 @@ const byKind: ReferenceTable['byKind'] = {
   'billingbudgets.budgets': () =>
     below('notificationsRule', { pubsubTopic: TOPIC, monitoringNotificationChannels: CHANNEL }),
   binding: () => ({ member: MEMBER, role: ROLE }),
+  'cloudbuild.triggers': () => ({ serviceAccount: ACCOUNT_NAME }),
   'cloudfunctions.functions': () => ({
     ...ENCRYPTED,
     ...functionRuntime(),

@@ -1,5 +1,6 @@
 import { stringAt } from '../../../json.ts';
-import { type Habits, type Host, type StoreRequest, stored } from '../request.ts';
+import { refusal } from '../fields.ts';
+import { type Habits, type Host, isStrict, type StoreRequest, stored } from '../request.ts';
 
 /** Google names a trigger that has no name. */
 function freeName(request: StoreRequest): string {
@@ -15,6 +16,11 @@ const TRIGGERS: Habits = {
   secondId: 'id',
   mainPath: (name) => name.replace(/^projects\/[^/]+(?=\/triggers)/, '$&/locations/global'),
   id: (trigger, request) => stringAt(trigger, 'name') || freeName(request),
+  check: (trigger, _, request) => {
+    const account = stringAt(trigger, 'serviceAccount');
+    if (isStrict(request) && account && !/^projects\/[^/]+\/serviceAccounts\/[^/]+$/.test(account))
+      throw refusal('Request contains an invalid argument.');
+  },
   rewrites: (_, request) => ({ id: stored(request)?.['id'] ?? request.world.nextUuid(), resourceName: request.name }),
 };
 

@@ -1,6 +1,6 @@
 import { freeAddress } from '../addresses.ts';
 import { checkFixed, refusal } from '../fields.ts';
-import { type Habits, type Host, idOf, isStrict, type StoreRequest } from '../request.ts';
+import { type Habits, type Host, idOf, isStrict, type StoreRequest, stored } from '../request.ts';
 import { effectiveMaintenance } from './memorystore.ts';
 
 function checkEnablesOnlyReplicas({ query }: StoreRequest): void {
@@ -28,6 +28,8 @@ const INSTANCES: Habits = {
     locationId: `${idOf(request, 'locations')}-b`,
     authorizedNetwork: `projects/${idOf(request, 'projects')}/global/networks/default`,
   }),
+  // A create ignores the second range.
+  rewrites: (_, request) => (stored(request) === undefined ? { secondaryIpRange: undefined } : {}),
   check: (instance, live = {}, request) => {
     const [wanted, installed] = [instance, live].map(({ maintenanceVersion }) => maintenanceVersion);
     if (wanted && installed && wanted < installed) throw refusal('The maintenance version cannot be downgraded.');
@@ -37,6 +39,8 @@ const INSTANCES: Habits = {
     );
     if (isStrict(request) && hasReplicas && !keepsReplicas) throw refusal('Read replicas cannot be disabled.');
     if (isStrict(request) && keepsReplicas && !hasReplicas) checkEnablesOnlyReplicas(request);
+    else if (isStrict(request) && /secondary_?ip_?range/i.test(request.query['updateMask'] ?? ''))
+      throw refusal('A secondary IP range can only be set while read replicas are being enabled.');
   },
   setters: { upgrade: (_, { body }) => ({ redisVersion: body['redisVersion'] }) },
 };

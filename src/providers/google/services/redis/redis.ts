@@ -2,7 +2,7 @@ import { type JsonObject, objectOf, textAt } from '../../../../core/values/value
 import { keepsFor, protects, withDefault } from '../../../kit/dangers.ts';
 import { given, PICKED, pinned, VARIES, ZERO } from '../../definition/field-facts.ts';
 import { allocatedRange, EFFECTIVE_MAINTENANCE, isUpgrade, MAINTENANCE } from '../../generic/model/common-rules.ts';
-import { type Completion, type ForeseenRefusal, refine } from '../../generic/model/kind-rules.ts';
+import { type Completion, type ForeseenRefusal, refine, type Same } from '../../generic/model/kind-rules.ts';
 import { primaryFirst } from '../../generic/model/replication-order.ts';
 import { describeService, hostLabel, PAGE_SIZE } from '../../generic/model/service-rules.ts';
 import { projectOf } from '../../tables/names.ts';
@@ -34,6 +34,12 @@ const withBackupMode: Completion = (request) => {
   const backups = objectOf(body[BACKUPS]);
   const automatedBackupMode = 'fixedFrequencySchedule' in backups ? 'ENABLED' : 'DISABLED';
   return { ...request, body: { ...body, [BACKUPS]: { automatedBackupMode, ...backups } } };
+};
+
+/** Only the update that turns read replicas on takes a second range. An instance that was created with them has none. */
+const sameSecondRange: Same = (declared, live, instance, step) => {
+  const enablesReplicas = step['readReplicasMode'] === WITH_REPLICAS && instance['readReplicasMode'] !== WITH_REPLICAS;
+  return live == null ? !enablesReplicas : allocatedRange(declared, live, instance, step);
 };
 
 const LEAST_GB_FOR_REPLICAS = 5;
@@ -73,7 +79,7 @@ export const refinement = [
       // Google returns the block that it took from the range.
       serverRewritten: ['reservedIpRange'],
       keptByPrune: { readReplicasMode: true },
-      same: { reservedIpRange: (declared, live) => declared === live, secondaryIpRange: allocatedRange },
+      same: { reservedIpRange: (declared, live) => declared === live, secondaryIpRange: sameSecondRange },
     },
     update: { ownUpdates: [['readReplicasMode', 'secondaryIpRange']], refusal: whyReplicasAreRefused },
     health: {

@@ -46,3 +46,14 @@ it("plans no downgrade after Redis's maintenance, which Google would refuse", as
   expect(await plan({})).toMatchObject({ change: 'none', diagnostics: [{ code: 'FIELD_MOVED' }] });
   expect(await statusOf(cloud, 'PATCH', 'redis', `v1/${PROJECT}/${name}`, ours)).toBe(400);
 });
+
+it.each(['ENABLED', 'DISABLED'] as const)(
+  'creates Redis with a second range that Google ignores: replicas %s',
+  async (mode) => {
+    const input = { tier: 'STANDARD_HA', memorySizeGb: 5, ...replicas(mode), secondaryIpRange: 'auto' };
+    const { plan, apply } = await openWorkload('redis.instances', `${HERE}/instances/main`, input);
+    expect(await plan({})).toMatchObject({ change: 'none' });
+    const { queries } = await apply({ ...replicas('ENABLED'), displayName: 'Sessions' });
+    expect(JSON.stringify(queries).includes('secondaryIpRange')).toBe(mode === 'DISABLED');
+  },
+);
