@@ -160,7 +160,7 @@ export const PROVIDERS = {
   ),
   BUILT_IN_PARTS: warn(
     'The create makes further parts',
-    "Yandex Cloud can't create a PostgreSQL cluster without a user and a database. So infra adds one of each, named `infra_initial`, which nothing uses.",
+    "Yandex Cloud can't create a PostgreSQL cluster without a user and a database. So infra adds one of each, named `infra_initial`, which nothing uses. GKE gives a standard cluster without `nodePools` a `default-pool`.",
   ),
   NOT_READY: entry(
     'provider',

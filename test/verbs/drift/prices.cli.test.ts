@@ -131,6 +131,6 @@ test("a change inside a list's element has its price", async () => {
     monthly: 63.07,
     monthly_before: 52.56,
     unpriced: [],
-    assumes: ['the minimum of 1 instance'],
+    assumes: ['the minimum of 1 instance', expect.stringContaining('limits without cpuIdle: true')],
   });
 });

@@ -386,6 +386,8 @@ interface CreateRules {
   readonly followUp?: {
     readonly option: string;
     readonly method: Method;
+    /** The notes for a create without the option. */
+    readonly skipped: (fields: JsonObject) => readonly Diagnostic[];
     /** The warnings for a live resource that the call has not reached. */
     readonly unfinished: (live: ReadContext['live']) => readonly Diagnostic[];
   };

@@ -15,6 +15,7 @@ import { dataLoss } from '../deletion/data-loss.ts';
 import { unbindingWarnings } from '../deletion/unbind-policies.ts';
 import { Validator } from '../input/validate.ts';
 import { mergeBehind, settableValues } from '../merge/comparison.ts';
+import { followUpWrite } from '../model/requests.ts';
 import type { Resource } from '../model/resource.ts';
 import { hasDelete } from '../write/in-place-changes.ts';
 import { derivedRemarks, writeOnlyNotes } from './live-warnings.ts';
@@ -31,7 +32,8 @@ export function assessCreate(resource: Resource, replaces: PresentObservation | 
   if (obstacle !== null) return obstructed(obstacle);
   const doubt = rules.create.doubt?.(fields);
   const doubts = doubt == null ? [] : [diagnostic('DOUBTFUL_VALUE', doubt.detail, { hint: doubt.hint })];
-  return { obstacles: [], warnings: [...doubts, ...writeOnlyNotes(resource)] };
+  const parts = followUpWrite(resource) === null ? (rules.create.followUp?.skipped(fields) ?? []) : [];
+  return { obstacles: [], warnings: [...doubts, ...parts, ...writeOnlyNotes(resource)] };
 }
 
 /** If the value is a typo, Google refuses the create only after the delete. */

@@ -1,6 +1,6 @@
 // Google makes no cluster without a pool. A step's option deletes that pool right after the create.
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
-import { listOf, objectOf } from '../../../../core/values/value.ts';
+import { type JsonObject, listOf, objectOf } from '../../../../core/values/value.ts';
 import { type AfterRead, withOmitted } from '../../generic/model/hooks.ts';
 import type { Live } from '../../generic/model/requests.ts';
 import { unwatchedDefaultPool } from './managed-pools.ts';
@@ -10,8 +10,16 @@ const OPTION = 'removeDefaultNodePool';
 export const REMOVE_DEFAULT_POOL = {
   option: OPTION,
   method: { verb: 'DELETE', path: 'projects/*/locations/*/clusters/*/nodePools/default-pool', operation: true },
+  skipped: comingPool,
   unfinished: leftoverPool,
 } as const;
+
+function comingPool({ nodePools, autopilot }: JsonObject): Diagnostic[] {
+  if (listOf(nodePools).length > 0 || objectOf(autopilot)['enabled'] === true) return [];
+  const detail = 'The cluster comes with a node pool named default-pool, whose machines are billed.';
+  const hint = `If your pools have steps of their own, write beside "input": options: { ${OPTION}: true }`;
+  return [diagnostic('BUILT_IN_PARTS', detail, { severity: 'note', hint })];
+}
 
 /** Reports a default pool that `drift` does not watch, or that a killed run has left behind. */
 export const noteDefaultPool: AfterRead = (seen, { resource, live, target }) => {

@@ -1,5 +1,14 @@
 import type { BilledResource, Formula } from '../../../../core/prices/catalogue.ts';
-import { type Fields, minimumOf, type Part, part, parts, times, unlisted } from '../../../../core/prices/formula.ts';
+import {
+  type Assume,
+  type Fields,
+  minimumOf,
+  type Part,
+  part,
+  parts,
+  times,
+  unlisted,
+} from '../../../../core/prices/formula.ts';
 import { amountOf } from '../../generic/model/common-rules.ts';
 
 export const formulas: Readonly<Record<string, Formula>> = { 'run.services': serviceParts };
@@ -19,16 +28,21 @@ function serviceParts({ fields }: BilledResource): readonly Part[] {
     );
     const isManual = fields.text('scaling.scalingMode') === 'MANUAL';
     const count = isManual ? fields.number('scaling.manualInstanceCount', 0) : minimumOf(least, 'instance', assume);
-    return count === 0 ? [] : times(count, instanceParts(fields.at('template')));
+    return count === 0 ? [] : times(count, instanceParts(fields.at('template'), assume));
   });
 }
 
-function instanceParts(template: Fields): readonly Part[] {
+const ALWAYS_BILLED = 'CPU billed all the time: limits without cpuIdle: true often cost five times as much';
+
+function instanceParts(template: Fields, assume: Assume): readonly Part[] {
   const resources = template.list('containers').map((container) => container.at('resources'));
   const total = (limit: string, usual: string) =>
     resources.reduce((sum, one) => sum + amountOf(one.at('limits').text(limit) || usual), 0);
   // A container that declares resources has its CPU all the time, unless it also says `cpuIdle`.
   const rate = resources.some((one) => one.has('') && !one.isOn('cpuIdle')) ? 'run' : 'run idle';
+  // A GPU leaves no choice.
+  if (!template.has('nodeSelector.accelerator') && resources.some((one) => one.has('') && !one.has('cpuIdle')))
+    assume(rate, ALWAYS_BILLED);
   return [
     ...part('CPU', () => ({ [`${rate} cpu`]: total('cpu', '1') })),
     ...part('memory', () => ({ [`${rate} memory`]: total('memory', '512Mi') / 2 ** 30 })),

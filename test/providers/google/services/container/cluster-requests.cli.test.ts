@@ -90,3 +90,15 @@ it("turns a new cluster's disk driver off after its create", async () => {
   ];
   expect([writes, stepAt(plan, 'it').would_call]).toMatchObject([requests, requests]);
 });
+
+it.each([
+  [{ initialNodeCount: 1 }, {}, true],
+  [{ initialNodeCount: 1 }, { options: { removeDefaultNodePool: true } }, false],
+  [{ nodePools: [{ name: 'web', initialNodeCount: 1 }] }, {}, false],
+  [{ autopilot: { enabled: true } }, {}, false],
+])('names the default pool that a new cluster keeps: %j %j', async (input, keys, isNamed) => {
+  const cloud = await openStrictProject();
+  cloud.declare(ensureNamed('container.clusters', NEW_CLUSTER, input, keys));
+  const { stdout } = await cloud.run(['plan', 'playbook.yaml']);
+  expect(/note\[BUILT_IN_PARTS].*default-pool.*removeDefaultNodePool/s.test(stdout)).toBe(isNamed);
+});
