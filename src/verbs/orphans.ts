@@ -42,6 +42,7 @@ import { logGapIn } from '../plan/deletion/incomplete-log.ts';
 import { earlierRequest } from '../plan/intents/messages.ts';
 import type { Prepared } from '../plan/prepare/prepare.ts';
 import type { CleanUpRequest } from './orphans/plan-destroy.ts';
+import { pruneObstacles } from './orphans/prune-obstacles.ts';
 import { logGaps, type ReportRequest, refuseUnknown, reportEntry, stackNotice } from './watching/owned-report-parts.ts';
 
 export interface OrphansRequest extends ReportRequest {
@@ -118,7 +119,7 @@ export async function findOrphans(request: OrphansRequest): Promise<FoundOrphans
     command: 'orphans',
     target: request.target,
     stack,
-    orphans: orphans.map((item) => reportEntry(ownership, state, item)),
+    orphans: orphanEntries(request, ownership, orphans),
     conflicts: conflictsOf(state.marks ?? new Map(), aliases, stack).filter(
       ({ urn, stacks }) => !(stacks.every(request.isListedStack) && isSharedByDesign(ownership, urn)),
     ),
@@ -161,6 +162,11 @@ export async function findOrphans(request: OrphansRequest): Promise<FoundOrphans
     read,
     logGap: logGapIn(state.diagnostics),
   };
+}
+
+function orphanEntries({ state, playbooks }: OrphansRequest, ownership: Ownership, orphans: readonly Owned[]) {
+  const obstaclesOf = pruneObstacles(ownership, playbooks);
+  return orphans.map((item) => ({ ...reportEntry(ownership, state, item), obstacles: obstaclesOf(item) }));
 }
 
 /** The resources that the log has, and does not know to be deleted. */

@@ -140,6 +140,8 @@ export interface FailedList {
   readonly hasDiagnostic?: boolean;
   /** The searched project has not enabled the API. The users of its other resources still count as checked. */
   readonly isOfUnusedApi?: boolean;
+  /** The project may have databases or buckets of that API all the same, so the search is incomplete. */
+  readonly mayHideStores?: boolean;
   /** The only kinds that its resources can use. Default: they may use anything. */
   readonly usedKinds?: readonly string[] | undefined;
   /** Set for the cloud's index of all kinds: how to make it searchable. No clean-up takes a finding without it. */

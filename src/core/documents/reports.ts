@@ -242,7 +242,13 @@ export function isOnlyToUndo(entry: DriftEntry): boolean {
   return isDangerousDrift(entry) && entry.undoObstacle === undefined;
 }
 
-export type OrphanEntry = Omit<Printed<typeof orphan>, 'price'> & Priced;
+export type PruneObstacle = 'skipped' | 'found' | 'protected';
+
+export type OrphanEntry = Omit<Printed<typeof orphan>, 'price'> &
+  Priced & {
+    /** Why a plain prune would leave it, as far as the log and the playbooks tell. Not part of the JSON. */
+    readonly obstacles?: readonly PruneObstacle[];
+  };
 
 /** A live IAM grant that no stack owns, on a resource that a stack manages, or on its project or folder. */
 export interface UncoveredGrant extends Omit<Printed<typeof grant>, 'group'> {
@@ -370,10 +376,11 @@ export function orphansGaps({ gaps = [], unmanaged, diagnostics }: OrphansReport
   return [...gaps, ...gapsOf({ unread_assets }), ...(unmanaged === undefined ? [] : searchGaps(unmanaged))];
 }
 
-/** A project has no resources of an API that it does not use, so the refusal of that list is no failure. */
+/** A project rarely has resources of an API that it does not use, so the refusal of that list is no failure. */
 function searchGaps({ notSearched, failedLists = [] }: UnmanagedReport): readonly Gap[] {
   const failures = failedLists.filter(
-    ({ kind, why, isOfUnusedApi }) => why !== null && (!isOfUnusedApi || kind === 'assets'),
+    ({ kind, why, isOfUnusedApi, mayHideStores }) =>
+      why !== null && (!isOfUnusedApi || mayHideStores || kind === 'assets'),
   );
   const causes = [...new Set(failures.flatMap(({ why, hasDiagnostic }) => (hasDiagnostic ? [] : (why ?? []))))];
   return judgedGap('not_searched', notSearched, failures.length > 0).map((gap) => ({ ...gap, causes }));

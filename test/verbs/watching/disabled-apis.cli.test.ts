@@ -76,3 +76,11 @@ test('a run without a playbook warns of gcloud at an endpoint that only config.y
   const { stdout } = await infraInside(['inventory', '--from', SHOP, '--format', 'json'], { cwd: cloud.folder, env });
   expect(stdout).toContain(atEndpoint('gcloud services enable'));
 });
+
+test("a search gives no all-clear while Cloud SQL's API is off, since instances run without it", async () => {
+  const cloud = await shop();
+  disable(cloud, `^/v1/${SHOP}/instances`, 'sqladmin.googleapis.com', 'acme-shop');
+  const { stdout } = await cloud.run(['orphans', 'playbook.yaml', '--unmanaged']);
+  expect(stdout).toMatch(/sqladmin\.googleapis\.com is disabled.*Incomplete/s);
+  expect(stdout).not.toContain('No orphans');
+});

@@ -18,7 +18,7 @@ import { type RefusedList, refusalWarnings, refusedList } from '../inventory/ref
 import { nameByNumber, parseScope, surveyOf } from '../inventory/survey-scope.ts';
 import { idOf } from '../names.ts';
 import { type Reads, valueOr } from '../read-kit/cached-reads.ts';
-import { SEARCH_NEEDS } from '../services/cloudasset/cloudasset.ts';
+import { SEARCH_NEEDS, STORES_WITHOUT_API } from '../services/cloudasset/cloudasset.ts';
 import { ownerOf } from '../tables/names.ts';
 import { isNumber } from '../transport/failure-details.ts';
 import { enableCommand } from '../transport/gcloud-command.ts';
@@ -79,16 +79,24 @@ export async function trySearch(around: Around['around'], reads: Reads): Promise
   return refusalWarnings(await lackedBySearch(surveys.flatMap((one) => (one.kind === 'failed' ? [] : one.found))));
 }
 
-/** An API that a searched project does not use is nothing to tell, unless that may be the caller's own project. */
+/**
+ * An API that a searched project does not use is nothing to tell, unless that may be the caller's own project, or its
+ * data stores run without it.
+ */
 function failedList({ kind, place, why, disabled, usedKinds }: RefusedList): FailedList {
   const home = homeOf(place);
   const isUntold = disabled?.isCallers === 'unknown';
+  const mayHideStores = disabled !== undefined && STORES_WITHOUT_API.includes(kind ?? '');
+  const ofStores = mayHideStores
+    ? `${disabled.api} is disabled in the project ${disabled.project}, but ${kind} can exist without it. Enable that API to list them.`
+    : null;
   return {
     kind: kind ?? 'assets',
     place: home,
-    why: isUntold ? null : detailText(why),
+    why: isUntold ? ofStores : detailText(why),
     hasDiagnostic: !isUntold,
     isOfUnusedApi: isUntold || (home !== null && disabled?.project === idOf(home)),
+    mayHideStores,
     usedKinds,
     remedy: kind === null ? searchRemedy(disabled) : undefined,
   };

@@ -1,10 +1,11 @@
 import { type Hint, hintText } from '../../../core/command-hints.ts';
-import type { Diagnostic } from '../../../core/diagnostics.ts';
+import { type Diagnostic, shortList } from '../../../core/diagnostics.ts';
 import { KINDS_WITHOUT_ASSETS } from '../../../core/documents/inventory.ts';
 import {
   type OrphanEntry,
   type OrphansReport,
   orphansGaps,
+  type PruneObstacle,
   whyTerraformMayOwn,
 } from '../../../core/documents/reports.ts';
 import type { Gap } from '../../../core/documents/unchecked-reasons.ts';
@@ -130,7 +131,7 @@ export function orphansEnding(report: OrphansReport, removal: WrittenRemoval | n
     ],
     next:
       removal === null
-        ? [...revokeGrantsSteps(grants), ...waysOut(report, isWatched), ...accepting]
+        ? [...revokeGrantsSteps(grants), ...waysOut(report, isWatched, names), ...accepting]
         : removalSteps(report, removal),
   };
 }
@@ -224,16 +225,19 @@ function isInClosingLines({ code, severity }: Diagnostic): boolean {
   return code === 'NO_STATE_READ' || (code === 'NOT_PRUNED' && severity === 'note');
 }
 
-function waysOut(report: OrphansReport, isWatched: boolean): readonly NextStep[] {
+function waysOut(report: OrphansReport, isWatched: boolean, names: ResourceNames | undefined): readonly NextStep[] {
   const { unmanaged, states } = report;
   return [
-    ...ownedWaysOut(report),
+    ...ownedWaysOut(report, names),
     ...(unmanaged === undefined ? [] : unmanagedWaysOut(unmanaged, states !== undefined)),
     ...(unmanaged?.resources.length && !isWatched ? [KEEP_WATCHING] : []),
   ];
 }
 
-function ownedWaysOut({ orphans, commands, unmanaged, diagnostics }: OrphansReport): readonly NextStep[] {
+function ownedWaysOut(
+  { orphans, commands, unmanaged, diagnostics }: OrphansReport,
+  names: ResourceNames | undefined,
+): readonly NextStep[] {
   const mayBeOthers = diagnostics.some(({ code }) => code === 'NO_PLAYBOOK');
   if (orphans.length === 0 || mayBeOthers || !commands) return [];
   const { prune, forget } = commands;
@@ -247,13 +251,33 @@ function ownedWaysOut({ orphans, commands, unmanaged, diagnostics }: OrphansRepo
           ['them', 'one'],
           ['the orphans', 'an orphan'],
         ];
-  const [all, one] = unmanaged?.resources.length ? beside : alone;
+  const [all = 'them', one] = unmanaged?.resources.length ? beside : alone;
   return [
-    prune === null
-      ? { label: `To delete ${all}, rerun orphans with: --plan-destroy clean-up.yaml` }
-      : { label: `To delete ${all}, apply this plan:`, lines: [{ command: prune }] },
+    ...(prune === null
+      ? [{ label: `To delete ${all}, rerun orphans with: --plan-destroy clean-up.yaml` }]
+      : [...obstacleSteps(orphans, names), { label: pruneLabel(orphans, all), lines: [{ command: prune }] }]),
     { label: `To keep ${one}, and stop managing it:`, lines: [{ command: forget }] },
   ];
+}
+
+const PAST_OBSTACLE: Readonly<Record<PruneObstacle, (names: string) => string>> = {
+  skipped: (names) => `A plan skips ${names}. To delete a skipped step's resource, write enabled in place of when.`,
+  found: (names) => `A plan holds ${names} (older than this stack), unless you add --include-found.`,
+  protected: (names) => `A plan holds ${names} (protected), and says how to end that protection.`,
+};
+
+function obstacleSteps(orphans: readonly OrphanEntry[], names: ResourceNames | undefined): readonly NextStep[] {
+  return Object.entries(PAST_OBSTACLE).flatMap(([obstacle, words]) => {
+    const kept = orphans.filter(({ obstacles }) => obstacles?.some((one) => one === obstacle));
+    const steps = new Set(kept.map(({ urn, stack }) => names?.of(urn, stack)?.step ?? urn));
+    return steps.size === 0 ? [] : { label: words(escapeText(shortList([...steps]))) };
+  });
+}
+
+function pruneLabel(orphans: readonly OrphanEntry[], all: string): string {
+  const kept = orphans.filter(({ obstacles = [] }) => obstacles.length > 0).length;
+  if (kept === orphans.length) return 'To see that plan:';
+  return `To delete ${kept === 0 ? all : 'the other orphans that nothing needs'}, apply this plan:`;
 }
 
 function doubtsOf(report: OrphansReport): readonly Entry[] {

@@ -95,3 +95,6 @@ export const USED_KINDS_BESIDE_SEARCH: typeof USED_KINDS = {
 /** Matches the kinds, and their APIs, that a project may have while the API is off there. The console makes them so. */
 export const MADE_WITHOUT_API =
   /^(apikeys|cloudresourcemanager|essentialcontacts|iam|logging|orgpolicy|sqladmin|storage)\./;
+
+/** Those of them that hold data, and cost money. */
+export const STORES_WITHOUT_API: readonly string[] = ['sqladmin.instances', 'storage.buckets'];
