@@ -5,7 +5,8 @@
 //   unchanged, write this in the step db of app.yaml:
 //     protect: "{{ false if infra.stack == 'prod' else omit }}"
 //
-// Only a lifted protection gets such a template. A lasting value, such as a size or a name, becomes a variable.
+// Only a lifted protection gets such a template. A lasting value, such as a size or a name, becomes a variable,
+// unless it only undoes an edit.
 
 import { type Advice, advice, type Hint, joinHints, lineToPaste, type PlainEdit, sentence } from './command-hints.ts';
 import { shortList } from './diagnostics.ts';
@@ -26,6 +27,8 @@ export interface AdvisedEdit extends PlainEdit {
   readonly otherStacks: readonly string[];
   /** The form in which it changes `stack` alone. */
   readonly alone?: OwnVariable | Choice | undefined;
+  /** It takes back an edit of a template or its variable. The plain value would not suit the other stacks. */
+  readonly undoesTemplate?: boolean;
 }
 
 interface OwnVariable {
@@ -198,6 +201,8 @@ export function wordSharing(edits: readonly AdvisedEdit[]): Hint {
   const isHalf = shared.some(({ isForOneStack, alone }) => isForOneStack && alone === undefined);
   const sparing = shared.filter(({ alone }) => alone !== undefined && !(isHalf && 'variable' in alone));
   const steps = new Set(shared.map(({ step }) => step)).size === 1 ? 'that step' : 'those steps';
+  if (sparing.length === 0 && shared.some(({ undoesTemplate }) => undoesTemplate))
+    return ` The value comes from a template that reaches ${others} too, so undo your edit where you made it.`;
   if (sparing.length === 0) return ` An edit of ${steps} reaches ${others} too.`;
   // Without these, the lines would replace nothing.
   const replacing = shared.filter(({ key }) => key === REPLACE.key || key === replaceOnFields([]).key);

@@ -63,6 +63,8 @@ export interface FileReaders {
   ownFileFor(stack: string, variable: string): string | undefined;
   /** The same for a variable that no file has yet. */
   ownFileForNew(stack: string, variable: string): string | undefined;
+  /** Whether a file that only this stack reads has the variable. */
+  isInOwnFile(stack: string, variable: string): boolean;
 }
 
 export interface ListedStacksQuery {

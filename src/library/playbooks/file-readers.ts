@@ -45,6 +45,10 @@ export function fileReadersOf(
         playbooksOf(settings).some(reads) ? { name, isEphemeral: settings.isEphemeral } : [],
       );
     },
+    isInOwnFile(stack, variable) {
+      const own = workloadsOf(settingsOfStack(config, stack)).filter((path) => !othersWorkloads(stack).includes(path));
+      return mentions(own.map(textOf), variable);
+    },
     ownFileFor: (stack, variable) => ownFile(stack, variable, (text) => readsOf(text, variable) === 1),
     ownFileForNew: (stack, variable) =>
       ownFile(

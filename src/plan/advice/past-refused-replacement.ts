@@ -46,8 +46,8 @@ import { protectionOfStep } from '../facts/protection-opt-out.ts';
 import type { PreparedStep } from '../prepare/link-steps.ts';
 import type { StepRun } from '../step-run.ts';
 import { emptyingHint } from './not-pruned.ts';
-import { wayPast } from './past-protection.ts';
-import { editedStep, placeEdit, placeRelease } from './place-edits.ts';
+import { goesOnlyIfEmpty, wayPast } from './past-protection.ts';
+import { editedStep, placeEdit, placeRelease, withPlacedEdits } from './place-edits.ts';
 
 export const GIVE_KEYS = 'Give every element a key, and plan without --replace.';
 const OLD_ONE_STAYS = 'The old one stays until you delete it.';
@@ -55,14 +55,14 @@ export const UNPIN_ID = 'Remove resource_id from the step.';
 
 export const advisesSuccessor = ({ replacement }: Diagnostic) => replacement?.advisesSuccessor === true;
 
-function destroyWouldKeep({ why }: Reason): Hint {
-  return sentence`A replacement deletes the resource, but destroy would keep it: ${phraseSentence(why)}.`;
+function mustStay({ why }: Reason): Hint {
+  return sentence`A replacement would delete the resource, which must stay: ${phraseSentence(why)}.`;
 }
 
 /** The error for a resource that stays for `reason`, with the way past it. */
 export function refusalFor(context: PlanContext, run: StepRun, owned: Owned, reason: Reason): Diagnostic {
   const { ownership, address, item } = run;
-  const detail = destroyWouldKeep(reason);
+  const detail = mustStay(reason);
   // A reason hides those after it, so its hint names their remedies too.
   const lifting = isProtected(withoutGuard(protectionOfStep(run)))
     ? sentence` ${wordRemedy({ lead: 'In that apply, also ', verb: 'write', edits: placeRelease(context, editedStep(item)), isTemporary: true })}`
@@ -92,19 +92,34 @@ export function refusalFor(context: PlanContext, run: StepRun, owned: Owned, rea
       hint: sentence`It is ${phraseSentence(reason.why)}. ${renameHint(context, run)}`,
     });
   const takesConsent = reason.protection && takesWord(reason.protection, 'replacement', 'own protect: false');
-  const way = takesConsent && takesProtectFalse(ownership, owned) ? wayPastDefault(context, run, owned) : null;
-  if (way !== null) {
-    const isStore = !ownership.hasTrait(owned, 'takesOthersAlong');
-    return diagnostic('PROTECTED', detail, {
-      hint: way,
-      replacement: { hasCompleteHint: true, advisesSuccessor: isStore },
-    });
-  }
-  const hint = sentence`The resource is protected. ${keeping ?? sentence`${past}${then}`}`;
+  const isByDefault = takesConsent === true && takesProtectFalse(ownership, owned);
+  const atOnce = isByDefault ? wayPastDefault(context, run, owned) : null;
+  const replacing = atOnce ?? sentence`${past}${then}`;
+  if (isByDefault && !ownership.hasTrait(owned, 'takesOthersAlong'))
+    return refusalForStore(context, run, { detail, keeping, replacing });
   return diagnostic('PROTECTED', detail, {
-    hint,
-    replacement: { hasCompleteHint: true, advisesSuccessor: keeping !== null },
+    hint: sentence`The resource is protected. ${atOnce ?? keeping ?? replacing}`,
+    replacement: { hasCompleteHint: true, advisesSuccessor: atOnce === null && keeping !== null },
   });
+}
+
+/**
+ * A store's data is worth a successor beside it. So the way of `replacing` it comes second, and only once a replacement
+ * is asked for. It is left out beside a way of `keeping` the store, whose new name may be a typo.
+ */
+function refusalForStore(
+  context: PlanContext,
+  run: StepRun,
+  { detail, keeping, replacing }: { readonly detail: Hint; readonly keeping: Hint | null; readonly replacing: Hint },
+): Diagnostic {
+  const refusal = diagnostic('PROTECTED', detail, {
+    hint: sentence`It holds data, so it is protected. ${keeping ?? renameHint(context, run)} ${OLD_ONE_STAYS}`,
+    replacement: { hasCompleteHint: true, advisesSuccessor: true },
+  });
+  if (run.deletion === null || keeping !== null) return refusal;
+  // Each way is followed by its own lines to paste.
+  const { hint } = withPlacedEdits(context, run.item, refusal);
+  return { ...refusal, hint: sentence`${hint ?? ''} ${replacing}` };
 }
 
 /** For a hint whose lines to paste belong to an earlier apply. */
@@ -114,14 +129,9 @@ function replaceInWords(context: PlanContext, item: PreparedStep): string {
   return `add ${editWords(REPLACE)} to ${placeOfKeys(item)}${FOR_ONE_APPLY}${reach}`;
 }
 
-/**
- * The edit that gets a step past its default protection in one plan. Only a machine is offered `protect: false`: any
- * other resource's data is worth a successor beside it. Null for a machine whose step the user can't edit.
- */
+/** The edit that gets a step past its default protection in one plan. Null if the user can't edit the step. */
 function wayPastDefault(context: PlanContext, run: StepRun, owned: Owned): Hint | null {
   const { address, item, ownership, deletion } = run;
-  if (!ownership.hasTrait(owned, 'takesOthersAlong'))
-    return sentence`It holds data, so it is protected. ${oldNameHint(run, owned) ?? renameHint(context, run)} ${OLD_ONE_STAYS}`;
   if (item.step.module?.isShipped) return null;
   const isAsked = deletion !== null;
   const isImmutable = hasImmutableEdit(run);
@@ -136,7 +146,7 @@ function wayPastDefault(context: PlanContext, run: StepRun, owned: Owned): Hint 
   const planning = flags.length === 0 ? '' : `, and plan with ${flags.join(' ')}`;
   const loses = item.spec.words?.loss ?? 'its data';
   return wordRemedy({
-    lead: 'The resource is protected. To replace it, ',
+    lead: goesOnlyIfEmpty(ownership, item) ? 'To replace it, empty it, and ' : 'To replace it, ',
     verb: 'add',
     edits,
     sequel: `${FOR_ONE_APPLY}${planning}`,
@@ -257,7 +267,7 @@ function wayToFollow(item: PreparedStep, run: StepRun): Follower | null {
 
 export function refusalForLostStore(context: PlanContext, store: Owned, reason: Reason): Diagnostic {
   const hint = sentence`No step declares ${mention(store.urn)} any more. ${wayToKeep(context, store) ?? 'Declare it again.'}`;
-  return diagnostic('PROTECTED', destroyWouldKeep(reason), { hint, replacement: { hasCompleteHint: true } });
+  return diagnostic('PROTECTED', mustStay(reason), { hint, replacement: { hasCompleteHint: true } });
 }
 
 export function wayPastUsers(context: PlanContext, run: StepRun, users: readonly Pick<Owned, 'step' | 'urn'>[]) {

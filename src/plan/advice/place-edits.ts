@@ -28,6 +28,7 @@ import { StepInFile } from '../../playbook/edit/written-steps.ts';
 import type { Planning } from '../context.ts';
 import { playbookOf } from '../declared/undeclared-resources.ts';
 import type { PreparedStep } from '../prepare/link-steps.ts';
+import { undoesEdit } from './mistaken-edits.ts';
 
 /** A rollback and a clean-up plan no playbook. */
 export interface Advising extends Pick<Planning, 'ownership'>, Partial<Pick<Planning, 'prepared'>> {
@@ -133,13 +134,34 @@ export function placeEdit(
   edit: PlainEdit,
   depth = step.chain.length - 1,
 ): readonly AdvisedEdit[] {
+  const { rendered, chain } = step;
+  return placeInChain(context, step, edit, depth).map((placed) => {
+    const mayBeUndo = rendered !== undefined && !edit.liftsProtection && placed.otherStacks.length > 0;
+    if (!mayBeUndo || !undoesEdit(context.ownership.model, rendered, edit, placed) || isOwnValue(context, placed))
+      return placed;
+    // A variable would keep the mistaken value for the other stacks.
+    const written = chain.find(({ name, file }) => name === placed.step && file === placed.file);
+    const expression = written?.expressionAt(keysOf(placed)) ?? '';
+    return { ...placed, alone: undefined, undoesTemplate: !CONSTANT.test(expression) };
+  });
+}
+
+const CONSTANT = /^(?:'[^']*'|[\d.]+|true|false|omit)$/;
+
+/** The stack has a value of its own already: in its file, or in a template on its name. */
+function isOwnValue({ ports }: Advising, { alone, stack }: AdvisedEdit): boolean {
+  if (alone === undefined) return false;
+  return 'otherwise' in alone || ports?.fileReaders?.isInOwnFile(stack, alone.variable) === true;
+}
+
+function placeInChain(context: Advising, step: EditedStep, edit: PlainEdit, depth: number): readonly AdvisedEdit[] {
   const { stack, chain, address } = step;
   const written = chain[depth];
   if (written?.isInShippedModule) {
     const input = written.inputFor(keysOf(edit), edit.value);
-    if (input === undefined) return edit.under === undefined ? placeEdit(context, step, edit, depth - 1) : [];
+    if (input === undefined) return edit.under === undefined ? placeInChain(context, step, edit, depth - 1) : [];
     const value = input.value ?? successorOf(String(input.present));
-    return placeEdit(context, step, { ...edit, under: ['with'], key: input.key, value, turnsOff: false }, depth - 1);
+    return placeInChain(context, step, { ...edit, under: ['with'], key: input.key, value, turnsOff: false }, depth - 1);
   }
   const file = written?.file ?? step.file;
   const files = written === undefined ? [file ?? []].flat() : chain.slice(0, depth + 1).map((one) => one.file);

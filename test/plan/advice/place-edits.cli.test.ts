@@ -301,3 +301,31 @@ test('the advice to close a protected public grant unprotects it in prod alone',
     },
   ]);
 });
+
+test('the undo of a mistaken size needs no variable, which would keep the mistake for dev', async () => {
+  const steps = [disk({})];
+  const { printed } = await openRepository(steps);
+  steps[0] = disk({}, { size_gib: 10 });
+  const text = prose(await printed('plan'));
+  expect(text).toMatch(/write size_gib: 20\..* An edit of that step reaches stack dev too\./);
+  expect(text).not.toContain('workload');
+});
+
+test('a mistaken variable that both stacks read is undone where it was edited', async () => {
+  const workload = { size: 20 };
+  const { printed } = await openRepository([disk({}, { size_gib: '{{ workload.size }}' })], workload);
+  workload.size = 10;
+  const text = prose(await printed('plan'));
+  expect(text).toContain('reaches stack dev too, so undo your edit where you made it.');
+  expect(text).not.toContain('prod.yaml');
+});
+
+test('dev keeps a value that it has applied, and that prod undoes', async () => {
+  const steps = [disk({})];
+  const { cloud, printed, changes, paste } = await openRepository(steps);
+  steps[0] = disk({}, { size_gib: 10 });
+  await printed('plan');
+  await cloud.applied('--stack', 'dev', '--replace', 'store');
+  paste(await printed('plan'));
+  expect([await changes('plan', 'prod'), await changes('plan', 'dev')]).toEqual([[], []]);
+});
