@@ -93,6 +93,8 @@ export interface Gap {
   readonly linked?: number;
   /** Under `secrets`: the report is a plan, whose reader may expect it to send a new value. */
   readonly isOfPlan?: boolean;
+  /** Under `other_providers`: how many of them are in no cloud, as a `random_id` is. */
+  readonly cloudless?: number;
   /** Under `other_providers`: some are of a cloud that takes another credential, and this command checks them. */
   readonly otherCloud?: { readonly title: string; readonly command: string };
 }

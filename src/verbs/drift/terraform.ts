@@ -201,17 +201,21 @@ function isPlaceOf(resources: readonly DriftEntry[]): (place: TerraformPlace) =>
   return (place) => keys.has(keyOf(place));
 }
 
+/** Terraform's helpers, which make a value or a local file. */
+const CLOUDLESS = /^(archive|cloudinit|local|null|random|template|terraform|time|tls)_/;
+
 function gapsOfStates(states: readonly StateClaims[], isChecked: (place: TerraformPlace) => boolean): readonly Gap[] {
   const gap = (reason: PlainReason, of: (state: StateClaims) => readonly string[]) => {
     const all = states.flatMap(of);
-    return all.length === 0 ? [] : { ...plainGap(reason, all.length), names: [...new Set(all)].sort(compareText) };
+    return all.length === 0 ? [] : [{ ...plainGap(reason, all.length), names: [...new Set(all)].sort(compareText) }];
   };
+  const cloudless = states.flatMap(({ foreign }) => foreign).filter((type) => CLOUDLESS.test(type)).length;
   return [
     gap('unconverted_resources', ({ unconverted }) => unconverted),
     gap('unconverted_fields', ({ unconvertedFields }) =>
       unconvertedFields.flatMap(({ place, name }) => (isChecked(place) ? name : [])),
     ),
-    gap('other_providers', ({ foreign }) => foreign),
+    gap('other_providers', ({ foreign }) => foreign).map((one) => ({ ...one, cloudless })),
     gap('leaving_instances', ({ leaving }) => leaving),
   ].flat();
 }

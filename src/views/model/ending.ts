@@ -85,7 +85,9 @@ export function noDrift(
   { inSync, compared = inSync, others = [] }: { inSync: number; compared?: number; others?: readonly string[] },
   gaps: readonly Gap[],
 ): AllClear {
-  const leftOut = gaps.reduce((sum, { reason, count }) => sum + (OF_RESOURCES.includes(reason) ? count : 0), 0);
+  const leftOut = gaps
+    .filter(({ reason }) => OF_RESOURCES.includes(reason))
+    .reduce((sum, { count, cloudless = 0 }) => sum + count - cloudless, 0);
   const isWhole = leftOut === 0 && !gaps.some(({ reason }) => OF_OWNERS.includes(reason));
   const synced = leftOut === 0 ? `${inSync} in sync` : `${inSync} of ${compared + leftOut} in sync`;
   return { verdict: isWhole ? 'No drift' : null, counts: [synced, ...others].join(', ') };

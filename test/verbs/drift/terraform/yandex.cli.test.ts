@@ -408,6 +408,16 @@ describe('a state with the resources of both clouds', () => {
   const topic = { id: 'projects/acme-logs/topics/gone', name: 'gone', project: 'acme-logs' };
   const others = { 'google_pubsub_topic.gone': topic, 'random_id.suffix': { id: 'x' } };
 
+  test('a random_id is in no cloud, so it does not count against the verdict', async () => {
+    const { cloud, network } = await openNetwork();
+    const summaryWith = async (further: typeof others | Pick<typeof others, 'random_id.suffix'>) => {
+      await driftBeside(cloud, [{ ...further, 'yandex_vpc_network.main': network }]);
+      return (await cloud.run('drift --from-terraform tf --credential yc_profile'.split(' '))).stdout;
+    };
+    expect(await summaryWith({ 'random_id.suffix': { id: 'x' } })).toMatch(/No drift: 1 in sync.*other\s+providers/s);
+    expect(await summaryWith(others)).toContain('1 of 2 in sync');
+  });
+
   test("with Yandex's credential, Google's are counted with their command", async () => {
     const { cloud, network } = await openNetwork();
     const { code, verdicts, gaps } = await driftBeside(cloud, [{ ...others, 'yandex_vpc_network.main': network }]);
