@@ -78,6 +78,8 @@ interface CloudResponse {
 interface UnreadPart {
   /** The resource whose grants could not be read. */
   readonly grantsOn?: string | undefined;
+  /** The caller lacks the permission to read them. */
+  readonly isDenied?: boolean | undefined;
   /** Some of the log's facts could not be read, so the run must delete nothing. */
   readonly hidesFacts?: boolean;
 }
@@ -296,8 +298,8 @@ export function onePerCause(found: readonly Diagnostic[]): readonly Diagnostic[]
 
 const MAX_LISTED = 10;
 
-export function shortList(names: readonly string[]): string {
-  return names.slice(0, MAX_LISTED).join(', ') + unlisted(names);
+export function shortList(names: readonly string[], most = MAX_LISTED): string {
+  return names.slice(0, most).join(', ') + unlisted(names, most);
 }
 
 /** Like `shortList`, for URNs, addresses of steps, or sentences that mention them. */
@@ -306,8 +308,8 @@ export function resourceList(items: readonly Hint[]): Hint {
   return sentence`${joinHints(listed, ', ')}${unlisted(items)}`;
 }
 
-function unlisted({ length }: readonly unknown[]): string {
-  return length > MAX_LISTED ? `, and ${length - MAX_LISTED} more` : '';
+function unlisted({ length }: readonly unknown[], most = MAX_LISTED): string {
+  return length > most ? `, and ${length - most} more` : '';
 }
 
 /** Warns of the data that a delete takes along, and names at most `most` of its holders. */

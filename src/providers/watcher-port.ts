@@ -232,7 +232,8 @@ export function uncheckedGrants(
   const detail = sentence`The grants on ${resource} are unchecked: ${why.detail}`;
   const warning = diagnostic('GRANTS_UNCHECKED', detail, { urn, hint: why.hint });
   const problem: Diagnostic = isRequired ? { ...why, severity: 'error', detail, urn: urn ?? why.urn } : warning;
-  return { grants: [], diagnostics: [{ ...problem, unread: { grantsOn: resource } }] };
+  const isDenied = why.code === 'PERMISSION_DENIED' || why.code === 'NOT_VISIBLE';
+  return { grants: [], diagnostics: [{ ...problem, unread: { grantsOn: resource, isDenied } }] };
 }
 
 /** One missing role is usually the cause for all, so only the first of the `causes` is quoted. */

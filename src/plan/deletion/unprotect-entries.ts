@@ -86,7 +86,8 @@ export async function leftoverEntries(run: Planning, planned: readonly StepRun[]
         ? diagnostic('UNPROTECT_DONE', sentence`${mention(urn)} is deleted, so its entry can go.`, more)
         : [];
     const detail = sentence`The step ${address} declares ${mention(urn)}. If that step is lost or mistyped, this entry may let a prune delete the resource.`;
-    return diagnostic('UNPROTECT_DECLARED', detail, more);
+    const hint = 'Remove the entry from unprotect, unless you are about to destroy the stack.';
+    return diagnostic('UNPROTECT_DECLARED', detail, { ...more, hint });
   });
 }
 

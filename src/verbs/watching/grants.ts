@@ -127,7 +127,7 @@ export async function withUnownedGrants(
       ? diagnostic('GRANTS_UNCHECKED', detailText(why), {
           urn: why.urn,
           hint: why.hint,
-          unread: { grantsOn: why.unread?.grantsOn },
+          unread: { grantsOn: why.unread?.grantsOn, isDenied: why.unread?.isDenied },
         })
       : why;
   // An entry may also accept that a declared grant is not created yet.

@@ -84,9 +84,11 @@ export function renderHtml(view: View, { command, version }: Pick<RunContext, 'c
   `.source;
 }
 
+const NAMES_IN_HEADLINE = 3;
+
 /** The worst findings are the headline, and the summary follows them. Without any, the summary is the headline. */
 function heading(view: View, verdict: string): Markup {
-  const { title, worst = worstOfPlan(view).join(' ') } = view;
+  const { title, worst = worstOfPlan(view, NAMES_IN_HEADLINE).join(' ') } = view;
   // After the semicolon a summary counts what does not change. The list of what was not checked can be long.
   const [, main = verdict, rest = ''] = /^(.*?(?:;|(?= Not checked:)))( .*)$/.exec(verdict) ?? [];
   const summary = html`${main}${rest !== '' && html`<span class="rest">${rest}</span>`}`;

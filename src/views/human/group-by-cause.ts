@@ -1,7 +1,7 @@
 // One cause with many effects is one message. A cloud names the resource in each refusal, so the texts are compared
 // without that name.
-import { hintText } from '../../core/command-hints.ts';
-import { type Diagnostic, detailText, detailWithUses, isError } from '../../core/diagnostics.ts';
+import { hintText, sentence } from '../../core/command-hints.ts';
+import { type Diagnostic, detailText, detailWithUses, isError, shortList } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import { withoutKeys } from '../../core/steps/address.ts';
 import { memberOf } from '../../core/values/value.ts';
@@ -80,6 +80,22 @@ export function withSharedDoubtsOnce(view: View): View {
   return { ...view, sections, diagnostics: [...view.diagnostics, ...[...shared.values()].flat()] };
 }
 
+/** One warning for the policies that one cause hides. Each kind has a permission of its own, but one role has them all. */
+export function withUncheckedGrantsOnce(view: View): View {
+  const placeOf = ({ unread }: Diagnostic) => unread?.grantsOn ?? '';
+  const causeOf = (one: Diagnostic) =>
+    one.unread?.isDenied ? 'denied' : withoutNames(diagnosticKey(one).replaceAll(placeOf(one), ''), [placeOf(one)]);
+  const unchecked = view.diagnostics.filter((one) => one.code === 'GRANTS_UNCHECKED' && placeOf(one) !== '');
+  const groups = [...groupBy(unchecked, causeOf).values()].filter(({ length }) => length > 1);
+  const joined = groups.flatMap(([first, ...others]) => {
+    if (first === undefined) return [];
+    const alike = first.unread?.isDenied ? 'A permission is also missing for' : 'The same holds for';
+    return { ...first, detail: sentence`${first.detail} ${alike} ${shortList(others.map(placeOf))}.` };
+  });
+  const told = new Set(groups.flat());
+  return { ...view, diagnostics: [...view.diagnostics.filter((one) => !told.has(one)), ...joined] };
+}
+
 /** The notes of several steps that have left for one stack under their own names, each with its form for them all. */
 function sharedOffers(steps: readonly StepEntry[], labels: View['labels']): ReadonlyMap<Diagnostic, Diagnostic> {
   const notes = steps.flatMap(({ step, name }) =>
@@ -102,9 +118,13 @@ export function withOneCause<Item>(items: readonly Item[], causeOf: (item: Item)
     .map(([, group]) => group);
 }
 
-/** Only the last part of a name goes: the same refusal in another project may have another cause. */
 function withoutOwnName(text: string, { about }: Entry): string {
   const names = [about?.urn, memberOf(about?.desired ?? null, 'name')].filter((name) => typeof name === 'string');
+  return withoutNames(text, names);
+}
+
+/** Only the last part of a name goes: the same refusal in another project may have another cause. */
+function withoutNames(text: string, names: readonly string[]): string {
   const own = new Set(names.flatMap((name) => name.split(/[/:]/).at(-1)?.match(WORD) ?? []));
   return text.replace(WORD, (word) => (own.has(word) ? '' : word));
 }

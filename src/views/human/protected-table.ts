@@ -28,9 +28,12 @@ export function protectedTable(
   const fits = !room.hasWindow || whole.every(({ name, text }) => displayWidth(`  ${name}  ${text}`) <= room.width);
   const entries = fits ? whole : withSubjects(({ subject }) => subject.replace(/"[^" ]*\/([^" ]+)"/, '$1'));
   const waiting = rows.filter(({ alsoKeptBy }) => alsoKeptBy !== undefined);
-  const keepers = [...new Set(waiting.map(({ alsoKeptBy = '' }) => labelOf(alsoKeptBy)))];
+  // A secret's version stays with the secret, so a chain of keepers may lead back to a waiting row.
+  const keepers = [...new Set(waiting.map(({ alsoKeptBy = '' }) => labelOf(alsoKeptBy)))].filter(
+    (keeper) => !waiting.some(({ name }) => name === keeper),
+  );
   const names = hintText(addressList(waiting.map(({ name }) => name)));
-  const later = `${names} can't go before ${keepers.join(', ')}, so plan again after the edits below.`;
+  const later = `${names} can't go before ${keepers.join(', ') || 'the others'}, so plan again after the edits below.`;
   const undeclared = rows.filter(({ diagnostics }) => diagnostics.some(({ code }) => code === 'NOT_PRUNED'));
   const which = undeclared.length === rows.length ? 'them' : hintText(addressList(undeclared.map(({ name }) => name)));
   const notes = [

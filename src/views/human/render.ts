@@ -9,7 +9,7 @@ import { block, escapeText } from '../text.ts';
 import { briefPlan } from './brief-plan.ts';
 import { diagnosticsBlock } from './diagnostics.ts';
 import { folded } from './fold-entries.ts';
-import { withSharedDoubtsOnce, withSharedNotesOnce } from './group-by-cause.ts';
+import { withSharedDoubtsOnce, withSharedNotesOnce, withUncheckedGrantsOnce } from './group-by-cause.ts';
 import { sectionLines, withOneOutcomeTable } from './sections.ts';
 import { type HumanOptions, paint } from './style.ts';
 import {
@@ -81,7 +81,7 @@ function shortened(whole: View, options: HumanOptions): View {
   if (options.brief) return briefPlan(whole, options.names);
   if (options.verbose) return whole;
   const once = withSharedNotesOnce(withSharedDoubtsOnce(withGrantsOnce(withAbsentAuthorsOnce(whole))));
-  const short = withSharedLinesOnce(folded(once, options));
+  const short = withSharedLinesOnce(folded(withUncheckedGrantsOnce(once), options));
   return { ...short, dangers: withSharedDangersOnce(short.dangers.filter(({ isInEntry }) => !isInEntry)) };
 }
 

@@ -2,7 +2,7 @@ import { type Advice, hintText } from '../../core/command-hints.ts';
 import { type Diagnostic, detailWithUses, isError, shortList } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import { diagnosticKey, sortDiagnostics } from '../human/diagnostics.ts';
-import { withSharedDoubtsOnce, withSharedNotesOnce } from '../human/group-by-cause.ts';
+import { withSharedDoubtsOnce, withSharedNotesOnce, withUncheckedGrantsOnce } from '../human/group-by-cause.ts';
 import { entryLines } from '../human/sections.ts';
 import { type DangerLine, dangerGroups, totalOf } from '../model/danger-kinds.ts';
 import {
@@ -52,7 +52,7 @@ export function renderMarkdown(
   report: View,
   { command, room }: { readonly command: string; readonly room?: number },
 ): string {
-  const view = withSharedLinesOnce(withSharedNotesOnce(withSharedDoubtsOnce(report)));
+  const view = withSharedLinesOnce(withSharedNotesOnce(withSharedDoubtsOnce(withUncheckedGrantsOnce(report))));
   const stepErrors = view.sections.flatMap(({ entries }) =>
     entries.flatMap((item) => item.diagnostics.filter(isError)),
   );

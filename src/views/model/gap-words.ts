@@ -133,7 +133,9 @@ const FEW_WORDS: Readonly<Partial<Record<GapReason, Wording>>> = {
   unlisted_stacks: (number, names) => `${number === 1 ? 'stack' : 'stacks'} ${shortList(names)} (not in infra.yaml)`,
   other_stacks: (_, names) => `${shortList(names)} (--all)`,
   secrets: (number, supplied, { linked = 0, isOfPlan }) =>
-    count(number - linked, 'secret value') + (isOfPlan && supplied.length > 0 ? ' (resend with revision)' : ''),
+    isOfPlan && supplied.length > 0
+      ? `${count(number - linked, 'secret')} (to resend, raise revision)`
+      : count(number - linked, 'secret value'),
   no_baseline: (number) => `undeclared fields of ${count(number, 'resource')} (adopt --baseline)`,
   unread: (number) => `${count(number, 'resource')} (offline)`,
   unread_variables: (number) => `variables of ${count(number, 'function')}`,

@@ -45,3 +45,18 @@ test('a resource that was read and conflicts with its step is not called unread'
   expect(stdout).toContain('error[CONFLICT]');
   expect(stdout).not.toContain('could not be read');
 });
+
+test.each([403, 400])('unchecked grants with one cause share a warning: %i', async (status) => {
+  const cloud = await openProject();
+  cloud.declare(['one', 'two', 'three'].map((name) => topicNamed(name, name)));
+  await cloud.applied();
+  const other = { kind: 'respond', status, body: { error: { code: status, message: 'No.' } } } as const;
+  cloud.emulator.addFault({
+    path: 'topics.*getIamPolicy',
+    action: status === 403 ? refusal('pubsub.topics.getIamPolicy') : other,
+  });
+  const { stdout } = await cloud.drift('--grants');
+  expect(stdout.match(/GRANTS_UNCHECKED/g)).toHaveLength(1);
+  expect(stdout).toMatch(/topics\/one.*topics\/three.*topics\/two/s);
+  expect((await cloud.report('drift playbook.yaml --grants')).diagnostics).toHaveLength(3);
+});

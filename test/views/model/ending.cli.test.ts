@@ -85,8 +85,8 @@ test('plan and drift name the step of a supplied secret that they cannot compare
     google('key', 'secretmanager.secrets.versions.ensure', { secret: SECRET, data }),
   ]);
   for (const line of ['plan playbook.yaml', 'drift --grants playbook.yaml', 'drift --grants --stack prod'])
-    await expectGap(cloud, line.split(' '), 'secrets', '(1 secret value|secret of step key)');
-  expect((await cloud.run(['plan', 'playbook.yaml'])).stdout).toContain('1 secret value (resend with revision).');
+    await expectGap(cloud, line.split(' '), 'secrets', '(1 secret|secret of step key)');
+  expect((await cloud.run(['plan', 'playbook.yaml'])).stdout).toContain('1 secret (to resend, raise revision).');
   expect((await cloud.run(['drift', 'playbook.yaml'])).stdout).toContain('1 secret value.');
   const { stdout } = await cloud.run(['plan', 'playbook.yaml', '-v']);
   expect(stdout).toContain('the secret of step key (a new value is sent only with a new revision)');

@@ -95,7 +95,7 @@ export function stoppedLines(steps: readonly Stopped[], listed: number, detail: 
 
 /**
  * A line for each reason for which a change is held. Without `-v`, it only counts the steps that a held one keeps, and
- * leaves out those that a next step names, such as the `hinted` ones.
+ * leaves out those that a next step names, such as the `hinted` ones, and the protected ones that wait for those.
  */
 export function heldLines(
   steps: readonly PlanStep[],
@@ -108,11 +108,20 @@ export function heldLines(
   if (detail.verbose) return holdReasonLines(held, detail);
   const isNamed = ({ address, hold }: PlanStep) =>
     hinted?.has(address) || hold?.remedy !== undefined || (hold?.reason === 'retained' && hold.unprotect !== undefined);
-  const causes = firstHolds(held);
-  const unnamed = causes.filter((step) => !isNamed(step));
-  const kept = unnamed.length === 0 ? 0 : held.length - causes.length;
+  const addresses = new Set(held.map(({ address }) => address));
+  const waits = ({ hold }: PlanStep) => hold?.reason === 'retained' && addresses.has(hold.protection?.alsoKeptBy ?? '');
+  const unnamed = firstHolds(held).filter((step) => !isNamed(step) && !waits(step));
+  const kept = countKeptBy(unnamed, held);
   const rest = kept === 0 ? [] : [{ warning: `Held because those stay: ${kept} more. -v names them.` }];
   return [...holdReasonLines(unnamed, detail), ...rest];
+}
+
+/** The number of `held` steps that stay for the `causes`, however indirectly. */
+function countKeptBy(causes: readonly PlanStep[], held: readonly PlanStep[]): number {
+  const byKeeper = groupBy(held, ({ hold }) => (hold?.reason === 'retained' ? hold.keeper : undefined));
+  const reached = new Set(causes);
+  for (const { address } of reached) for (const step of byKeeper.get(address) ?? []) reached.add(step);
+  return reached.size - causes.length;
 }
 
 /** Without the steps that are held only because another of them stays. */
@@ -143,8 +152,15 @@ const HOLD_REMEDIES: Readonly<Partial<Record<Hold['reason'], string>>> = {
   dry_run: 'To end the dry run, set dry_run: false under defaults, or in the step.',
 };
 
-/** Says how to lift the holds that a key of the playbook causes, in the order of the applies. */
-export function holdRemedies(steps: readonly PlanStep[], labelOf = (address: string) => address): readonly NextStep[] {
+/**
+ * Says how to lift the holds that a key of the playbook causes, in the order of the applies. `planned` still has the
+ * remedies that the closing hints have taken from `steps`.
+ */
+export function holdRemedies(
+  steps: readonly PlanStep[],
+  labelOf = (address: string) => address,
+  planned = steps,
+): readonly NextStep[] {
   const held = steps.filter(isHeldChange);
   // A prune has a hint of its own, and its former step may now mean another resource.
   const ofSteps = held.filter(({ address }) => !isUrn(address));
@@ -161,10 +177,11 @@ export function holdRemedies(steps: readonly PlanStep[], labelOf = (address: str
     ...(showsUrn ? [`To keep ${steps.length === 1 ? 'it' : 'one'} unmanaged, run infra forget with its URN.`] : []),
     ...(hasFound ? ['To delete a resource that is older than this stack, pass --include-found.'] : []),
   ];
+  const needsApply = planned.some(({ address, hold }) => !isUrn(address) && hold?.remedy !== undefined);
   return [
     ...labels.map((label) => ({ label })),
     ...protectionRemedies(ofSteps),
-    ...unprotectBlocks(held, steps.length === 1 ? () => 'it' : labelOf),
+    ...unprotectBlocks(held, steps.length === 1 ? () => 'it' : labelOf, needsApply),
   ];
 }
 

@@ -3,10 +3,16 @@
 import { shortList } from '../../../core/diagnostics.ts';
 import type { PlanStep } from '../../../core/documents/plan.ts';
 import { groupBy } from '../../../core/graph.ts';
+import { isUrn } from '../../../core/steps/address.ts';
 import { escapeText } from '../../text.ts';
 import type { NextStep } from '../ending.ts';
 
-export function unprotectBlocks(steps: readonly PlanStep[], labelOf: (address: string) => string): readonly NextStep[] {
+/** `followsApply`: other advice asks for an apply first, which would warn of an entry whose step is still there. */
+export function unprotectBlocks(
+  steps: readonly PlanStep[],
+  labelOf: (address: string) => string,
+  followsApply: boolean,
+): readonly NextStep[] {
   const offers = steps.flatMap(({ address, hold, words }) =>
     hold?.reason === 'retained' && hold.unprotect !== undefined ? { ...hold.unprotect, address, words } : [],
   );
@@ -18,7 +24,8 @@ export function unprotectBlocks(steps: readonly PlanStep[], labelOf: (address: s
     const what = escapeText(shortList(own.map(({ address }) => labelOf(address))));
     const where = `${hasKey ? 'the list unprotect in ' : ''}${escapeText(file)}`;
     const snippet = [...(hasKey ? [] : ['unprotect:']), ...entries].join('\n');
-    return { label: `To delete ${what}, add this to ${where}:`, lines: [{ snippet }] };
+    const when = followsApply && own.some(({ address }) => !isUrn(address)) ? ' after that apply' : '';
+    return { label: `To delete ${what}, add this to ${where}${when}:`, lines: [{ snippet }] };
   });
 }
 

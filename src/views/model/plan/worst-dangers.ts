@@ -40,10 +40,10 @@ export function worstCounts(steps: readonly PlanStep[], deletes: readonly PlanSt
 }
 
 /** `Data lost: orders, files.` for each of the worst kinds. None for a view that is no plan. */
-export function worstOfPlan({ sections, dangers, labels }: View): readonly string[] {
+export function worstOfPlan({ sections, dangers, labels }: View, mostNames?: number): readonly string[] {
   if (!sections.some(({ layout }) => layout === 'steps')) return [];
   return dangerGroups(dangers.filter(isWorst)).map(({ title, members }) => {
     const names = new Set(members.map(({ name }) => labels?.get(name) ?? name));
-    return `${title}: ${shortList([...names])}.`;
+    return `${title}: ${shortList([...names], mostNames)}.`;
   });
 }

@@ -123,7 +123,7 @@ export function planView(plan: Plan, given: PlanOptions): View {
         digest: verdict.hasDigest && !options.isBeforePrompt ? plan.digest : null,
         next: [
           ...(advice?.hints ?? []),
-          ...holdRemedies(advice?.steps ?? shown, labelOf),
+          ...holdRemedies(advice?.steps ?? shown, labelOf, shown),
           ...pruneOffer(options),
           ...(verdict.next ?? []),
         ],

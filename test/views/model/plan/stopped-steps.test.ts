@@ -13,3 +13,13 @@ it('names the held steps of the five commonest reasons, and counts the others', 
   ]);
   expect(heldLines(steps, 20, { verbose: true, showReads: false })).toHaveLength(8);
 });
+
+it('counts only the steps that stay for the named ones', () => {
+  const held = (address: string, keeper?: string) =>
+    ({ address, change: 'delete', held: 'found', hold: { reason: 'retained', text: 'found', keeper } }) as PlanStep;
+  const steps = [held('vm'), held('subnet', 'vm'), held('net', 'subnet'), held('db'), held('user', 'db')];
+  expect(heldLines(steps, 20, { verbose: false, showReads: false }, new Set(['db']))).toEqual([
+    { warning: 'Held (found): vm' },
+    { warning: 'Held because those stay: 2 more. -v names them.' },
+  ]);
+});

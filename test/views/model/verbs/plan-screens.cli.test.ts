@@ -156,7 +156,7 @@ test('a held destroy', async () => {
       deletion_protection: "{{ false if infra.stack == 'dev' else omit }}"
     And this in the steps db, project of playbook.yaml:
       protect: "{{ false if infra.stack == 'dev' else omit }}"
-    To delete machine, uploads, add this to playbook.yaml:
+    To delete machine, uploads, add this to playbook.yaml after that apply:
     unprotect:
       # Deletes the Compute Engine instance, and the data on its disks with autoDelete.
       - google:compute:instances:projects/acme-dev/zones/europe-west1-b/instances/worker
@@ -164,6 +164,39 @@ test('a held destroy', async () => {
       - google:storage:buckets:b/uploads-dev
     "
   `);
+});
+
+test('a destroy that deletes some resources does not repeat its table of held ones', async () => {
+  const run = await applied(SHOP.replace(/ {2}- step: project\n.*\n.*\n/, ''));
+  const text = await run('destroy');
+  expect(text).toContain("db/databases[app], db/secret can't go before db/instance, so");
+  expect(text.match(/^Held.*/gm)).toEqual(['Held, because they are protected (5):']);
+  const listed = await run('plan', (playbook) => `${playbook}unprotect: ["google:storage:buckets:b/uploads-dev"]`);
+  expect(listed).toMatch(/Remove the entry from unprotect, unless you are about to destroy/);
+});
+
+test("a page's headline names three deletes, and counts the others", async () => {
+  const disks = [...'abcde'].map(
+    (name) =>
+      `  - { step: ${name}, action: google.compute.disks.ensure, protect: false, input: { name: ${name}, sizeGb: 10 } }\n`,
+  );
+  const run = await applied(SHOP.replace(/(?<=workflow:\n).*/s, disks.join('')));
+  expect(await run('destroy --format html')).toMatch(/<h1 class="worst">Data lost: (\w, ){3}and 2 more\.<\/h1>/);
+});
+
+test("a store's replacement is named once it is asked for, after the way that keeps its data", async () => {
+  const moved = (text: string) => text.replace('location: EU', 'location: US');
+  expect(await screen('plan', moved)).not.toContain('protect:');
+  const text = await screen('plan --replace uploads', moved);
+  expect(text.replace(/\s+/g, ' ')).toMatch(/another name.* To replace it, .*add protect: false .*; you lose /);
+  const [line] = /protect: ".*/.exec(text) ?? [];
+  const released = (playbook: string) => moved(playbook).replace('step: uploads,', `$& ${line},`);
+  expect(await screen('plan --replace uploads', released)).toContain('1 to replace');
+});
+
+test('a mistyped name is undone in its template, which prod reads too', async () => {
+  const text = await screen('plan', (playbook) => playbook.replace('"uploads-', '"upload-'));
+  expect(text.replace(/\s+/g, ' ')).toMatch(/former name uploads-dev again.*undo your edit where you made it/);
 });
 
 test('a comment without its command still names the renamed steps', async () => {
