@@ -76,9 +76,6 @@ const HABITS = {
     [['templatefile'], 'name the file under `files` in the playbook, and write `files.<name> | render(port=80)`'],
     [['fileset'], 'name the folder under `filesets` in the playbook, and read it as `filesets.<name>`'],
     [['yamldecode', 'jsondecode'], 'name the file under `data` in the playbook, and read it as `data.<name>`'],
-    [['jsonencode'], 'use a filter: `value | tojson`'],
-    [['merge'], 'use a filter: `first | combine(second)`'],
-    [['lookup', 'try', 'coalesce'], 'use a filter: `value | default(other)`'],
   ],
 } satisfies Record<string, readonly Habit[]>;
 

@@ -105,6 +105,14 @@ export async function loadPlaybooks(source: PlanSource, settings: LoadSettings):
     await checkOverrides(first.variables.workload, readers, first.file.findings);
   }
   const compiler = new TemplateCompiler();
+  const results = await renderWithParser(playbooks, compiler, environment);
+  const hitsLimit = results.some(({ diagnostics }) => diagnostics.some(({ code }) => code.endsWith('_LIMIT')));
+  if (!compiler.lacksHints || hitsLimit || results.every(({ playbook }) => playbook !== null)) return results;
+  await compiler.loadHints();
+  return renderUntilSettled(playbooks, compiler, environment);
+}
+
+async function renderWithParser(playbooks: readonly Unrendered[], compiler: TemplateCompiler, environment: ExposedEnv) {
   try {
     return renderUntilSettled(playbooks, compiler, environment);
   } catch (error) {
@@ -297,12 +305,15 @@ function finish(open: OpenPlaybook, order: Order, tokens: StepTokens): LoadResul
   }
   const checked = built.map((step) => tokens.check(withStackGuard(step, open), findings));
   context.variables.hideTokens = (value) => tokens.hideIn(value);
-  warnOfUnusedKeys(written.steps, context.defaults, findings);
+  // A template that fails may be the one that was meant to read the key.
+  const unbroken = written.steps.filter(({ name }) => !builder.broken.has(name));
+  warnOfUnusedKeys(unbroken, context.defaults, findings);
   for (const use of oneUseOfEachModule(context)) {
     const own = [...use.results.own.values()].map((entry) => entry.written);
     warnOfUnusedKeys(own, use.defaults, use.findings);
   }
   for (const warning of context.variables.attributes.takeWarnings()) findings.push(warning);
+  for (const warning of context.variables.warnings.list()) findings.push(warning);
   const found = findings.list().map((item) => tokens.scrub(item));
   const undecided = () => entriesOf(context).filter((entry) => entry.isUndecided || builder.broken.has(entry.name));
   const { steps, unchecked = 0, diagnostics } = withUnreadNeeds(open.variables.needs, checked, undecided, found);

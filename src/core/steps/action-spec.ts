@@ -13,7 +13,7 @@ import type { CreationMark } from './creation-mark.ts';
 import type { FileInput, InputFile } from './local-files.ts';
 import type { Access, LateAccess } from './member-access.ts';
 import type { Readiness } from './readiness.ts';
-import type { ResultSources } from './result-shape.ts';
+import type { ResultShape, ResultSources } from './result-shape.ts';
 import type { StepKind } from './step.ts';
 
 /** The description of one action of a provider. It is the same for every step with that action. */
@@ -114,6 +114,8 @@ export interface FieldMarks {
   isFixed?(path: Keys): boolean;
   /** The fields inside the one at `path`, which has no list positions. Null if it takes any key, as a map does. */
   keysAt?(path: Keys): readonly string[] | null;
+  /** The resource's fields at every depth. Only for hints, since the cloud may return newer ones. */
+  fieldShapes?(): Readonly<Record<string, ResultShape>>;
   /** If the kind's `labels` are no labels of the user's: whether a key of them has a meaning for this input. */
   labelTest?: ((input: ValueObject) => (key: string) => boolean) | undefined;
 }

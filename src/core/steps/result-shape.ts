@@ -42,6 +42,8 @@ export interface ResultSources {
    * example, `resource.projectNumber` is the `123` of `resource.name`, `projects/123`.
    */
   readonly derivedResults?: readonly { readonly path: string; readonly tailOf: string }[] | undefined;
+  /** Whether `resource.name` is a path that ends in the kind's collection and an id, as `projects/p/topics/t` does. */
+  readonly hasFullName?: (() => boolean) | undefined;
   readonly member?: MemberResult | undefined;
 }
 

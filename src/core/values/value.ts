@@ -140,6 +140,8 @@ export interface Reference {
   readonly isPayload?: boolean;
   /** The reference is to a key's secret, which the cloud returns only once, in the create. No later read can get it. */
   readonly isIssued?: boolean;
+  /** Only among a template's required results: a filter will refuse the map that has this one, whatever its value. */
+  readonly refusal?: { readonly detail: string; readonly hint: string };
 }
 
 /** A template that applies a filter or a condition to a step's result. It is evaluated once that result is known. */

@@ -17,7 +17,7 @@ interface Evaluation {
 /** Loads a playbook, against which the result evaluates expressions. */
 export async function openConsole(call: Call): Promise<{ evaluate(expression: string): Evaluation }> {
   const { scope } = await openPlaybook(call);
-  await scope.variables.compiler.loadParser();
+  await scope.variables.compiler.loadHints();
   return { evaluate: (expression) => evaluate(expression, scope) };
 }
 

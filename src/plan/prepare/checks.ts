@@ -1,13 +1,11 @@
-import { advice, type Hint, harmless } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, type SourcePosition } from '../../core/diagnostics.ts';
 import type { Ordering } from '../../core/graph.ts';
 import { nameInUrn } from '../../core/steps/address.ts';
 import { AUTHORITATIVE } from '../../core/steps/authoritative-grants.ts';
 import type { ActionCatalogue, Catalogues, PlanCatalogue } from '../../core/steps/catalogue.ts';
 import type { Hold } from '../../core/steps/hold-reasons.ts';
-import { type Misfit, misfit, type ResultShape } from '../../core/steps/result-shape.ts';
+import { type Misfit, misfit } from '../../core/steps/result-shape.ts';
 import type { Step } from '../../core/steps/step.ts';
-import { didYouMean, nearest } from '../../core/text/did-you-mean.ts';
 import { pathKeys } from '../../core/value-paths.ts';
 import {
   displayObject,
@@ -21,6 +19,7 @@ import {
 } from '../../core/values/value.ts';
 import type { LinkedStep } from '../../ownership/identity/step-resources.ts';
 import { positionOf } from './references.ts';
+import { misfitHint, type Referred, resultHint } from './result-hints.ts';
 
 // Finds the mistakes that involve several steps of a playbook, such as dependency cycles. These checks send no request.
 
@@ -134,26 +133,28 @@ export function impossibleReferences(
   mayUseExecKeys: (step: Step) => boolean,
 ): readonly Diagnostic[] {
   const byAddress = lazily(() => new Map(steps.map((step) => [step.address, step])));
-  const found: Diagnostic[] = [];
+  const found = new Map<string, Diagnostic>();
   // A step that refers to another step also depends on it, so steps without dependencies need no check.
   for (const step of steps.filter(({ dependsOn }) => dependsOn.length > 0))
     for (const [path, required] of requiredByPath(step))
       for (const ref of required) {
         const other = byAddress().get(ref.address);
-        if (other === undefined) continue;
-        const shape = resultShape(catalogues, other, mayUseExecKeys(step));
-        const wrong = misfit(shape, pathKeys(ref.path));
-        if (wrong === null) continue;
-        const detail = `the result of step ${ref.address} never has ${JSON.stringify(ref.path)}${EXEC_KEYS.includes(ref.path) ? ' outside of infra exec' : ''}.`;
-        const at = { address: step.address, source: positionOf(step, `input.${path}`) };
-        found.push(
-          diagnostic('TEMPLATE_UNDEFINED', detail, {
-            ...at,
-            hint: belowResource(shape, ref.path) ?? misfitHint(wrong),
-          }),
-        );
+        // An output has no action. One that fails is only a warning, which `showOutputs` gives.
+        if (other === undefined || (ref.refusal !== undefined && step.action === '')) continue;
+        const result = referred(catalogues, other, mayUseExecKeys(step));
+        const fault = ref.refusal ?? misfit(result.shape, pathKeys(ref.path));
+        if (fault === null) continue;
+        const source = positionOf(step, `input.${path}`);
+        // Loops repeat one mistake for each of their elements.
+        const key = `${positionText(source)} ${other.name} ${ref.path}`;
+        if (found.has(key)) continue;
+        const error =
+          'detail' in fault
+            ? diagnostic('TEMPLATE_INVALID', fault.detail, { hint: fault.hint })
+            : neverHas(ref, result, fault);
+        found.set(key, { ...error, address: step.address, source });
       }
-  return found;
+  return [...found.values()];
 }
 
 /**
@@ -167,54 +168,24 @@ function requiredByPath({ input, secrets }: Step): readonly (readonly [string, r
   ];
 }
 
-function resultShape(
+function neverHas({ address, path }: Reference, other: Referred, wrong: Misfit): Diagnostic {
+  const keys = pathKeys(path);
+  const isOfExec = EXEC_KEYS.includes(path);
+  const detail = `the result of step ${address} never has ${JSON.stringify(path)}${isOfExec ? ' outside of infra exec' : ''}.`;
+  const hint = isOfExec ? misfitHint(wrong, keys) : resultHint(other, keys, wrong);
+  return diagnostic('TEMPLATE_UNDEFINED', detail, { hint });
+}
+
+function referred(
   catalogues: Catalogues<ActionCatalogue & PlanCatalogue>,
   step: Step,
   withExecKeys: boolean,
-): ResultShape {
+): Referred {
   const catalogue = catalogues.get(step.provider);
   const action = catalogue?.findAction(step.action, null) ?? null;
   const returned = action === null ? 'any' : (catalogue?.results.shapeOf(action) ?? 'any');
   const hasMember = action?.member !== undefined && typeof returned === 'object' && 'keys' in returned;
   const resource = hasMember ? { keys: { ...returned.keys, member: 'value' as const } } : returned;
   const more = withExecKeys ? Object.fromEntries(EXEC_KEYS.map((key) => [key, 'any' as const])) : {};
-  return { keys: { ...RESULT_KEYS, resource, ...more } };
-}
-
-/** Terraform has a resource's attributes directly below its address. */
-function belowResource(shape: ResultShape, path: string): string | null {
-  const [key = ''] = pathKeys(path);
-  if (EXEC_KEYS.includes(path)) return null;
-  const wrong = misfit(shape, ['resource', ...pathKeys(path)]);
-  if (wrong !== null) {
-    const { before, within } = wrong;
-    const isOwnKey = misfit(shape, [key]) === null || nearest(key, ['resource']) !== null;
-    const near =
-      before.length === 1 && !isOwnKey && within !== 'value' && 'keys' in within
-        ? nearest(key, Object.keys(within.keys))
-        : null;
-    return near && `did you mean "resource.${near}"?`;
-  }
-  // Where any key fits, that is no sign that the resource has this one.
-  const takesAnyKey = misfit(shape, ['resource', '']) === null;
-  const isMisspelt = takesAnyKey && meantKey(key, ['resource', ...Object.keys(RESULT_KEYS)]) !== null;
-  return isMisspelt ? null : `did you mean "resource.${path}"?`;
-}
-
-/** Whoever writes `uri` or `url` wants an address. The `urn` would be accepted in its place, and be sent. */
-function meantKey(key: string, known: readonly string[]): string | null {
-  return didYouMean(key, /^ur[il]$/.test(key) ? known.filter((one) => one !== 'urn') : known);
-}
-
-function misfitHint({ before, key, within }: Misfit): Hint {
-  if (within === 'value') return `${before.join('.')} is one plain value: refer to it as a whole`;
-  if ('items' in within) return `${before.join('.')} is a list: choose an item, such as [0]`;
-  const known = Object.keys(within.keys);
-  // Terraform's service accounts have a `member` attribute, so its users are likely to try that key.
-  if (key === 'member' && known.includes('email'))
-    return 'write the type before the address: serviceAccount:{{ steps.<step>.resource.email }}';
-  // Terraform's Redis instances have an `auth_string` attribute, so its users are likely to try that key.
-  if (/^auth_?string$/i.test(key) && known.includes('authEnabled'))
-    return advice`no step reads this secret; let the client run: ${harmless('gcloud redis instances get-auth-string <instance> --region <region>')}`;
-  return meantKey(key, known) ?? `it has ${known.join(', ')}`;
+  return { step, action, shape: { keys: { ...RESULT_KEYS, resource, ...more } } };
 }

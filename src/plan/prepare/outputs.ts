@@ -1,9 +1,9 @@
-import { type Diagnostic, diagnosticsOf } from '../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic, diagnosticsOf } from '../../core/diagnostics.ts';
 import { stackPrefix } from '../../core/steps/address.ts';
 import { isSecretOutput, isUnreadAddress } from '../../core/steps/needed-outputs.ts';
 import { BLANK_STEP, type Output, type Playbook, type Step } from '../../core/steps/step.ts';
 import { holdsHidden, REDACTED } from '../../core/values/redaction-marks.ts';
-import { display, OMITTED, referencesIn, unknownsIn, type Value } from '../../core/values/value.ts';
+import { display, OMITTED, referencesIn, requiredBy, unknownsIn, type Value } from '../../core/values/value.ts';
 import type { LinkRequest } from './link-steps.ts';
 import { asShown, type Results, resolveReferences, type StepResult } from './references.ts';
 
@@ -75,9 +75,18 @@ export function showOutputs(
   const outputs = Object.fromEntries(
     resolved.map(({ name, value, isSecret }) => [name, isSecret && published.has(name) ? REDACTED : display(value)]),
   );
-  const warnings = resolved.flatMap(({ errors }) => errors).map((one): Diagnostic => ({ ...one, severity: 'warning' }));
+  const warnings = resolved
+    .flatMap((one) => [...one.errors, ...comingErrors(one)])
+    .map((one): Diagnostic => ({ ...one, severity: 'warning' }));
   const known = all.filter((_, index) => unknownsIn(resolved[index]?.value ?? null).length === 0);
   return { outputs, known, warnings };
+}
+
+/** The errors that an output is sure to have once its results are known. */
+function comingErrors({ name, value, source }: Omit<Output, 'isSecret'>): readonly Diagnostic[] {
+  return unknownsIn(value)
+    .flatMap(({ unknown }) => requiredBy(unknown).flatMap(({ refusal }) => refusal ?? []))
+    .map(({ detail, hint }) => diagnostic('TEMPLATE_INVALID', detail, { address: `outputs.${name}`, source, hint }));
 }
 
 /** The outputs that their stacks publish, by the names that a plan shows. */

@@ -1,5 +1,6 @@
 // Templates that compute with a step's result. They are evaluated again once it is known.
 
+import { hintText } from '../../core/command-hints.ts';
 import { type Diagnostic, DiagnosticError, failure, scrubbed } from '../../core/diagnostics.ts';
 import { isCollection, type Rendered, type RenderedObject, Secret } from '../../core/secrets/secret.ts';
 import { mapLeaves } from '../../core/value-paths.ts';
@@ -24,8 +25,9 @@ import { closePayload, lateSecret, sourceOfResult } from '../secrets/deferred-se
 import type { Template } from '../template/compiler.ts';
 import { evaluateTemplate, type Operand, type Scope } from '../template/evaluator.ts';
 import { type Expression, TemplateError, unlessFailing } from '../template/expression.ts';
+import { filteredResults } from '../template/filtered-results.ts';
 import { type Known, withoutDecimals } from '../template/known-values.ts';
-import { fingerprintOf, readPaths, requiredResults } from '../template/lookahead.ts';
+import { fingerprintOf, piecesOf, readPaths, requiredResults } from '../template/lookahead.ts';
 import { asLoopResult, follow, Missing, type Path, readerOf } from '../template/path-lookup.ts';
 import { awaitedBy, isPending, NeedsResult } from '../template/pending-values.ts';
 import { markedSources, revealed, sourcesIn } from '../template/secret-propagation.ts';
@@ -123,7 +125,8 @@ function waitingValue(deferral: Deferral): Rendered {
   const refs = [...(steps?.refs ?? []), ...awaitedBy(variables)];
   const marked = markedIn(template);
   const sources = [...sourcesIn(variables), ...marked];
-  const required = requiredResults(template, scope);
+  const required = [...requiredResults(template, scope), ...filteredResults(template, scope)];
+  scope.noteJoined?.(piecesOf(template, scope));
   if (sources.length === 0 && !refs.some(({ isPayload }) => isPayload)) {
     const fingerprint = fingerprintOf([text, variables, steps?.declared ?? [], refs.map(referenceText)], scope.budget);
     const waiting = new DeferredTemplate({ text, fingerprint, required }, later);
@@ -281,7 +284,10 @@ export function resultOf({ reference, prefix, declared }: ResolvedReference, res
     if (value !== undefined) return reference.isPayload ? Secret.of(value, sourceOfResult(reference)) : value;
   } catch (error) {
     if (!(error instanceof DiagnosticError && error.diagnostics[0]?.code === 'TEMPLATE_UNDEFINED')) throw error;
-    return new Missing(`the result of step ${reference.address} has no ${JSON.stringify(reference.path)}`);
+    const { hint } = error.diagnostics[0];
+    return new Missing(`the result of step ${reference.address} has no ${JSON.stringify(reference.path)}`, () =>
+      hint === null ? null : hintText(hint),
+    );
   }
   throw new NeedsResult();
 }

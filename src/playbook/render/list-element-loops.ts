@@ -25,6 +25,7 @@ import { outlineOf } from './deferred-templates.ts';
 
 const FORM_KEYS = ['$loop', '$when', '$value'];
 const LOOP_KEYS = ['in', 'iterator'];
+const LONG_FORM = 'write $loop: { in: <the list>, iterator: each }, and read the element as iter.each';
 
 /** The value of `iter`. Null outside of a loop. */
 export type Iterators = RenderedObject | null;
@@ -72,7 +73,7 @@ function loopsIn(loop: TreeNode | null): readonly TreeNode[] {
 }
 
 function iterate(loop: TreeNode, outer: Iterators, scope: ElementScope): readonly Iterators[] {
-  if (loop.kind !== 'map') throw wrong(`$loop must be { in, iterator }, not ${describe(loop)}.`, loop);
+  if (loop.kind !== 'map') throw wrong(`$loop must be { in, iterator }, not ${describe(loop)}.`, loop, LONG_FORM);
   checkForm(loop, LOOP_KEYS, '$loop');
   const [source, iterator] = [required(loop, 'in', '$loop'), required(loop, 'iterator', '$loop')];
   const name = scalarOf(iterator);

@@ -1,3 +1,4 @@
+import type { Diagnostic } from '../../core/diagnostics.ts';
 import { type Rendered, type RenderedObject, Secret } from '../../core/secrets/secret.ts';
 import { isPlaceKey } from '../../core/steps/common-keys.ts';
 import {
@@ -17,8 +18,10 @@ import { closePayload } from '../secrets/deferred-secrets.ts';
 import { isRenderedMap } from '../template/combine-filter.ts';
 import { isTemplate, type Template } from '../template/compiler.ts';
 import type { Budget } from '../template/cost-budget.ts';
+import { doubledName, NAMED_STEPS, type NamedStep } from '../template/doubled-names.ts';
 import { evaluateTemplate, type Operand, type Scope } from '../template/evaluator.ts';
 import { TemplateError } from '../template/expression.ts';
+import type { TemplateSite } from '../template/hints/template-site.ts';
 import { asWritten, type Known, withoutDecimals } from '../template/known-values.ts';
 import { visitPaths } from '../template/lookahead.ts';
 import { type Passed, PassedError, SkippedResult } from '../template/passed-template-text.ts';
@@ -27,7 +30,16 @@ import { awaitedBy, NeedsResult } from '../template/pending-values.ts';
 import { holdsSecret, redacted, revealed, secretsIn, sourcesIn } from '../template/secret-propagation.ts';
 import { ITEM, undefinedVariable } from '../template/variable-names.ts';
 import { Findings } from '../yaml/diagnostic-collector.ts';
-import { type ListNode, type MapNode, mayOmit, positionText, scalarOf, type TreeNode } from '../yaml/tree.ts';
+import {
+  type ListNode,
+  type MapNode,
+  mayOmit,
+  positionOf,
+  positionText,
+  type SourceLocation,
+  scalarOf,
+  type TreeNode,
+} from '../yaml/tree.ts';
 import { defer, markedIn, outlineOf, pendingResult, reachedAt } from './deferred-templates.ts';
 import { type KeyLevel, placeValue } from './inherited-keys.ts';
 import { expandElement, type Iterators, isForm, type ListElement, refuseStrayForm } from './list-element-loops.ts';
@@ -56,6 +68,10 @@ export interface LoopVariables {
   readonly iterSources?: Sources;
   /** NoETL has no `item` without `iter.`. */
   readonly isNoetl?: boolean;
+  /** For hints: all elements of the innermost loop, each loop's key, and the expressions that give the keys. */
+  readonly elements?: readonly Rendered[];
+  readonly keys?: readonly string[];
+  readonly keyExpressions?: readonly string[];
 }
 
 /** Renders the YAML nodes of one step instance. Methods report errors to `findings` and return undefined. */
@@ -90,6 +106,10 @@ export class Renderer implements Scope {
   readonly #context: RenderContext;
   readonly #loop: LoopVariables;
   readonly #unknown: Reference[] = [];
+  /** The names that templates have read, and that are known beforehand. */
+  #declaredNames: Map<string, NamedStep> | undefined;
+  /** Of the current template. */
+  #node: TreeNode | null = null;
   #isLoopList = false;
   #reads = new Reads();
   #sources = NO_SOURCES;
@@ -211,6 +231,7 @@ export class Renderer implements Scope {
   attempt<T>(node: TreeNode, work: () => T): T | undefined {
     const reads = new Reads();
     this.#reads = reads;
+    this.#node = node;
     this.templates += 1;
     this.isEntrywise = false;
     this.noteAttribute = (use) => this.#context.variables.attributes.note(node, use);
@@ -237,7 +258,49 @@ export class Renderer implements Scope {
     const wrongType = error.code === 'TEMPLATE_INVALID' ? [...this.#reads].at(-1) : undefined;
     const place = error.place ?? wrongType ?? node;
     const reader = place.origin === node.origin ? '' : ` The template at ${positionText(node)} reads it.`;
-    this.findings.add(error.code, error.message + reader, place, { hint: error.hint });
+    const hint = this.isTracing
+      ? null
+      : this.#context.variables.compiler.hintFor(error, node, () => this.#siteOf(node, place, error));
+    this.findings.add(error.code, error.message + reader, place, { hint });
+  }
+
+  #siteOf(node: TreeNode, place: SourceLocation, { message }: TemplateError): TemplateSite {
+    const { variables, results } = this.#context;
+    const { elements = [], keys, keyExpressions } = this.#loop;
+    // A renderer of its own, so that the search gives the step no dependency.
+    const reader = new Renderer({ ...this.#context, findings: new Findings() }, { ...this.#loop, iter: this.#iter });
+    const valueAt = (name: string, path: Path) => {
+      try {
+        const value = reader.lookup(name, path);
+        return value instanceof Missing ? undefined : value;
+      } catch (error) {
+        if (error instanceof TemplateError || error instanceof NeedsResult) return undefined;
+        throw error;
+      }
+    };
+    return {
+      text: String(scalarOf(node)),
+      message,
+      place,
+      steps: [...results.names()],
+      iter: this.#iter,
+      hasBareItem: this.#hasBareItem,
+      elements,
+      key: keys?.at(-1),
+      keyExpression: keyExpressions?.at(-1),
+      valueAt,
+      workload: variables.trees.workload,
+    };
+  }
+
+  noteJoined(values: readonly Rendered[]): void {
+    const warning = this.dependencies.size === 0 ? null : doubledName(values, this.#declaredNames);
+    if (warning !== null) this.warn(warning);
+  }
+
+  warn(warning: Diagnostic): void {
+    const source = this.#node && this.findings.locate(positionOf(this.#node));
+    this.#context.variables.warnings.push({ ...warning, source });
   }
 
   lookup(name: string, path: Path): Operand {
@@ -251,6 +314,8 @@ export class Renderer implements Scope {
     const resolved = results.resolve(name, path);
     const { reference, declared } = resolved;
     if (declared !== undefined) {
+      const named = NAMED_STEPS.get(reference);
+      if (named !== undefined) this.#declaredNames = (this.#declaredNames ?? new Map()).set(declared, named);
       this.declaredBy.push(reference.address);
       this.#reads.addValue(declared, () => fromSteps([reference.address]));
     }
@@ -384,9 +449,12 @@ export class Renderer implements Scope {
 
   /** The template to compile for a written one: in a short loop, `item` means `iter.item`. Throws TemplateError. */
   speltOut(written: string): string {
+    return this.#hasBareItem ? this.#context.variables.compiler.spellOutItem(written) : written;
+  }
+
+  get #hasBareItem(): boolean {
     const { iter, isNoetl } = this.#loop;
-    const hasItem = iter !== null && ITEM in iter && !isNoetl && !this.isResult(ITEM);
-    return hasItem ? this.#context.variables.compiler.spellOutItem(written) : written;
+    return iter !== null && ITEM in iter && !isNoetl && !this.isResult(ITEM);
   }
 
   #template(written: string, isUsedWhole: boolean): Rendered {
@@ -429,7 +497,14 @@ export class Renderer implements Scope {
     return defer({
       text,
       template,
-      scope: { lookup, budget, isTracing, needsSecrets },
+      scope: {
+        lookup,
+        budget,
+        isTracing,
+        needsSecrets,
+        warn: this.warn.bind(this),
+        noteJoined: this.noteJoined.bind(this),
+      },
       hideTokens: (value) => variables.hideTokens(value),
       steps: {
         has,

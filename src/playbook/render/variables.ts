@@ -1,3 +1,4 @@
+import type { Diagnostic } from '../../core/diagnostics.ts';
 import { type Rendered, Secret } from '../../core/secrets/secret.ts';
 import { isPublicText, isSecretField } from '../../core/secrets/secret-keys.ts';
 import { isPlaceKey, PLACE_KEYS } from '../../core/steps/common-keys.ts';
@@ -7,6 +8,7 @@ import { memberAt } from '../../core/value-paths.ts';
 import { type JsonObject, OMITTED } from '../../core/values/value.ts';
 import type { TemplateCompiler } from '../template/compiler.ts';
 import { Budget } from '../template/cost-budget.ts';
+import { doubledName } from '../template/doubled-names.ts';
 import { evaluateTemplate, type Scope } from '../template/evaluator.ts';
 import { TemplateError, unlessFailing } from '../template/expression.ts';
 import { asWritten, type Known } from '../template/known-values.ts';
@@ -15,6 +17,7 @@ import { bracedTextsIn, type Passed } from '../template/passed-template-text.ts'
 import { childOf, follow, formatPath, Missing, type Path } from '../template/path-lookup.ts';
 import { NeedsResult } from '../template/pending-values.ts';
 import { secretOf } from '../template/secret-propagation.ts';
+import { Findings } from '../yaml/diagnostic-collector.ts';
 import { type JsonFile, JsonNode } from '../yaml/large-json.ts';
 import {
   childrenOf,
@@ -22,6 +25,7 @@ import {
   mayOmit,
   nodeAt,
   type Origin,
+  positionOf,
   type ScalarNode,
   type TreeNode,
 } from '../yaml/tree.ts';
@@ -80,6 +84,8 @@ export class Variables implements Scope {
   readonly budget: Budget;
   /** Shared with the playbook's modules. */
   readonly attributes: AttributeUses;
+  /** Of templates that work, but hardly as meant. Also shared. */
+  readonly warnings: Findings;
   /** Removes tokens from the values that deferred templates read. The loader sets it once it knows the tokens. */
   hideTokens: <T extends Rendered>(value: T) => T = (value) =>
     this.#sources.root ? this.#sources.root.hideTokens(value) : value;
@@ -114,6 +120,7 @@ export class Variables implements Scope {
     const { workload, data, files, filesets, environment, inputs, root } = sources;
     this.budget = (isTracing ? root?.tracing : root)?.budget ?? new Budget();
     this.attributes = root && !isTracing ? root.attributes : new AttributeUses();
+    this.warnings = root && !isTracing ? root.warnings : new Findings();
     this.#dataValues = root ? root.#dataValues : new Map();
     this.#dataNodes = root ? root.#dataNodes : new Map();
     this.#jsonFiles = root ? root.#jsonFiles : new Set();
@@ -285,7 +292,13 @@ export class Variables implements Scope {
     const noteAttribute = (use: AttributeUse) => this.attributes.note(node, use);
     const lookup: Scope['lookup'] = (name, path) =>
       name === 'iter' && iter !== null ? this.read(iter, name, path) : this.lookup(name, path);
-    const [template, scope] = [this.compiler.compile(text), { budget, isTracing, needsSecrets, lookup }];
+    const warn = (warning: Diagnostic | null) =>
+      warning && this.warnings.push({ ...warning, source: positionOf(node) });
+    const noteJoined = (values: readonly Rendered[]) => warn(doubledName(values));
+    const [template, scope] = [
+      this.compiler.compile(text),
+      { budget, isTracing, needsSecrets, lookup, warn, noteJoined },
+    ];
     try {
       const value = evaluateTemplate(template, { ...scope, noteAttribute, probe: (read) => this.#reads.probe(read) });
       budget.charge(value);
@@ -418,7 +431,11 @@ export class Variables implements Scope {
       // A template for another tool (NoETL's keychain, cloud-init) stays text.
       const isOurs = USES_VARIABLE.test(text) || (this.#needs !== undefined && USES_NEEDS.test(text));
       if (iter === null && !isOurs) return text;
-      throw error.place === null ? new TemplateError(error.code, error.message, error.hint, node) : error;
+      if (error.place !== null) throw error;
+      // The hint for another path would be sought among the loops and steps of the template that reads this one.
+      const { mistake } = error;
+      const isSameForReader = mistake !== undefined && (!('name' in mistake) || this.has(mistake.name));
+      throw new TemplateError(error.code, error.message, error.hint, node).about(isSameForReader ? mistake : undefined);
     }
   }
 }

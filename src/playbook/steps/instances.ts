@@ -21,6 +21,7 @@ import { checkToolKeys, onlyKeys, withDefaults } from '../syntax/keys.ts';
 import type { Route } from '../syntax/next-routes.ts';
 import type { WrittenStep } from '../syntax/workflow.ts';
 import { isTemplate } from '../template/compiler.ts';
+import { NAMED_STEPS } from '../template/doubled-names.ts';
 import { defined, type Operand } from '../template/evaluator.ts';
 import { TemplateError } from '../template/expression.ts';
 import { SkippedResult } from '../template/passed-template-text.ts';
@@ -187,6 +188,7 @@ export class WorkflowEntry {
     const member = written === MEMBER_RESULT ? action.member : undefined;
     const reference = { address: instance + brackets(keys), path: member?.path ?? written };
     const prefix = member?.prefix;
+    if (written === 'resource.name') NAMED_STEPS.set(reference, { step: this.name, action });
     if (action.secrets?.hasPayload && reference.path === 'value')
       return { reference: { ...reference, isPayload: true } };
     if (reference.path === action.secrets?.issued)

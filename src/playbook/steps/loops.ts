@@ -175,12 +175,14 @@ function iterate(loop: Loop, outer: Iteration, context: RenderContext): readonly
     const own = isKnownMap(value) ? sourcesOfEntry(ofList, element) : sourcesAt(ofList, [index]);
     return joinSources([ofOuter, placedAt([loop.iterator], own)]);
   };
+  const all = elements.map(({ element }) => element);
   const variable = loop.isShort && !renderer.isResult(ITEM) ? ITEM : `iter.${loop.iterator}`;
   return elements.map(({ key, element, index }) => ({
     keys: [...outer.keys, key?.text ?? String(index)],
     keyExpressions: [...outer.keyExpressions, key === null ? INDEX : variable + key.path],
     iter: { ...outer.iter, [loop.iterator]: element, index },
     isPositional: outer.isPositional || key === null,
+    elements: all,
     isNoetl: loop.step.isNoetl,
     sources,
     iterSources: iterSources(element, index),

@@ -1,17 +1,24 @@
+import type { Hint } from '../../core/command-hints.ts';
+import type { SourceLocation } from '../yaml/tree.ts';
 import type { Budget } from './cost-budget.ts';
 import {
   type Expression,
   exceeded,
   invalid,
+  type Mistake,
   type Parse,
   parsePath,
   TemplateError,
   unlessFailing,
 } from './expression.ts';
+import type { TemplateSite } from './hints/template-site.ts';
 
 /** Longest expression, in UTF-16 units; the library's tokenizer is quadratic in white space. */
 const MAX_EXPRESSION = 1024;
 const TOO_LONG = `An expression is longer than ${MAX_EXPRESSION} characters`;
+
+/** The errors of one load that get a search for their hint. */
+const MOST_SEARCHES = 200;
 
 const OPENING = /\{[{%#]/;
 /** A script's `${#list[@]}` and `{%s}` are plain text. */
@@ -41,6 +48,28 @@ export class TemplateCompiler {
   #parse: (text: string) => Expression = () => {
     throw new ParserNeeded();
   };
+
+  #hintFor: ((mistake: Mistake, site: TemplateSite) => Hint | null) | undefined;
+  readonly #hints = new Map<string, Hint | null>();
+  /** An error has gone without its best hint, because `loadHints` has not been called. */
+  lacksHints = false;
+
+  async loadHints(): Promise<void> {
+    await this.loadParser();
+    this.#hintFor = (await import('./hints/template-hints.ts')).hintFor;
+  }
+
+  /** A loop repeats its error in each pass, and gets the first pass's hint. */
+  hintFor({ mistake, hint, message }: TemplateError, place: SourceLocation, site: () => TemplateSite): Hint | null {
+    if (mistake === undefined) return hint;
+    this.lacksHints = this.#hintFor === undefined;
+    if (this.#hintFor === undefined) return hint;
+    const key = JSON.stringify([place.origin.file, place.offset, message, mistake]);
+    // The search reads variables, which may fail in the same way.
+    if (!this.#hints.has(key) && this.#hints.size < MOST_SEARCHES)
+      this.#hints.set(key, null).set(key, this.#hintFor(mistake, site()));
+    return this.#hints.get(key) ?? hint;
+  }
 
   async loadParser(): Promise<void> {
     this.#parse = (await import('./parser.ts')).parseExpression;
@@ -125,13 +154,23 @@ function split(text: string, opening: RegExp, parse: Parse): (string | Expressio
   return [...pieces, rest].filter((part) => part !== '');
 }
 
+const FOR_STATEMENT: ReadonlyMap<string, string> = new Map([
+  ['if', 'write {{ A if CONDITION else B }}'],
+  ['for', "repeat a list's element with `$loop`, or build a string with `| map(...) | join(...)`"],
+  ['set', 'name the value under `workload`'],
+]);
+
 function findOpening(source: string, opening: RegExp): number {
   const match = opening.exec(source);
   if (match === null) return -1;
   if (match[0] === '{{') return match.index;
   const hint = `write {{ '${match[0]}' }} for the literal text`;
   if (match[0] === '{#') throw invalid('Comments `{# #}` are not accepted in templates.', hint);
-  throw invalid('Statements `{% %}` are not accepted, only expressions `{{ }}`.', hint);
+  const instead = FOR_STATEMENT.get(/^\{%[-+]?\s*(\w+)/.exec(source.slice(match.index))?.[1] ?? '');
+  throw invalid(
+    'Statements `{% %}` are not accepted, only expressions `{{ }}`.',
+    instead ? `${instead}; or ${hint}` : hint,
+  );
 }
 
 /** The `}}` that ends an expression: not inside a string and not inside a map literal. */

@@ -1,3 +1,4 @@
+import type { Diagnostic } from '../../core/diagnostics.ts';
 import { isCollection, type Rendered, Secret } from '../../core/secrets/secret.ts';
 import { isUnknown, OMITTED, type Reference, unknownOf, type Value } from '../../core/values/value.ts';
 import { isRenderedMap } from './combine-filter.ts';
@@ -28,6 +29,11 @@ export type Operand = Rendered | Missing;
 
 const OMIT = new Missing('`omit` is not a value', () => 'it must be the whole value of a key or of a list element');
 
+const NO_ELSE = new Missing(
+  'the condition does not hold and there is no else',
+  () => "add `else ''`, or `else omit` to leave the key out",
+);
+
 /** The names that a template can use, and the work that it may do. */
 export interface Scope {
   readonly budget: Budget;
@@ -49,6 +55,9 @@ export interface Scope {
   readonly deferMember?: (member: Expression) => Rendered;
   /** Hears which attributes the filters found in their items. */
   readonly noteAttribute?: ((use: AttributeUse) => void) | undefined;
+  /** Hears which values are joined into one string. */
+  noteJoined?(values: readonly Rendered[]): void;
+  warn?(warning: Diagnostic): void;
 }
 
 /** The value may be or contain unknown values, or be OMITTED. Throws TemplateError or NeedsResult. */
@@ -56,7 +65,7 @@ export function evaluateTemplate({ parts, whole }: Template, scope: Scope): Rend
   const operands = parts.map((part) => (typeof part === 'string' ? part : evaluate(part, scope)));
   if (whole && operands[0] === OMIT) return OMITTED;
   const values = operands.map(defined);
-  return whole ? (values[0] ?? null) : concatenate(scope.isProse ? values.map(redactedIfSecret) : values, scope.budget);
+  return whole ? (values[0] ?? null) : concatenate(scope.isProse ? values.map(redactedIfSecret) : values, scope);
 }
 
 function redactedIfSecret(value: Rendered): Rendered {
@@ -95,7 +104,7 @@ function evaluate(expression: Expression, scope: Scope): Operand {
       const { condition, then, otherwise } = expression;
       return choose(evaluate(condition, scope), scope, (holds) => {
         const branch = holds ? then : otherwise;
-        return branch ? evaluate(branch, scope) : new Missing('the condition does not hold and there is no else');
+        return branch ? evaluate(branch, scope) : NO_ELSE;
       });
     }
   }
@@ -144,8 +153,9 @@ type Of<K extends Expression['kind']> = Extract<Expression, { readonly kind: K }
 export function defined(operand: Operand): Rendered {
   if (!(operand instanceof Missing)) return operand;
   if (operand instanceof Lacking) return false;
-  const hint = operand.hint() ?? 'use `| default(...)` if the value is optional';
-  throw new TemplateError('TEMPLATE_UNDEFINED', `${operand.what}.`, hint, operand.place);
+  throw new TemplateError('TEMPLATE_UNDEFINED', `${operand.what}.`, operand.hint(), operand.place).about(
+    operand.mistake,
+  );
 }
 
 /** Throws unless the whole value is known. A list or map may still hold secrets. */
@@ -212,10 +222,21 @@ export function member(expression: Expression, scope: Scope): Operand {
     else throw invalid(`A key in brackets is a string or a number, not ${typeName(key)}.`);
   }
   if (root.kind === 'name' && root.name === 'omit' && path.length === 0) return OMIT;
-  if (root.kind === 'name') return withPaidHint(scope.lookup(root.name, path), scope.budget);
+  if (root.kind === 'name') return variable(root.name, path, scope);
   const base = evaluate(root, scope);
   if (base instanceof Missing) return base;
   return withPaidHint(follow(isEntrywise(base, scope) ? base : known(base), path, null, null), scope.budget);
+}
+
+function variable(name: string, path: Path, scope: Scope): Operand {
+  // A rendered text has other variables than the template around it.
+  const mistake = scope.isInText ? undefined : { name, path };
+  try {
+    return withPaidHint(scope.lookup(name, path), scope.budget, mistake);
+  } catch (error) {
+    const isOfPath = error instanceof TemplateError && error.place === null && !(error instanceof SkippedResult);
+    throw isOfPath && ['TEMPLATE_UNDEFINED', 'UNKNOWN_STEP'].includes(error.code) ? error.about(mistake) : error;
+  }
 }
 
 /**
@@ -237,7 +258,7 @@ function binary(expression: Of<'binary'>, scope: Scope): Operand {
   const right = evaluate(expression.right, scope);
   if (FALSE_IF_LACKING.includes(operator) && (left instanceof Lacking || right instanceof Lacking))
     return operator === 'not in';
-  if (operator === '~') return concatenate([defined(left), defined(right)], scope.budget);
+  if (operator === '~') return concatenate([defined(left), defined(right)], scope);
   if (operator === '+' && Array.isArray(left) && Array.isArray(right)) {
     scope.budget.steps(left.length + right.length);
     return [...left, ...right];
@@ -250,7 +271,9 @@ function binary(expression: Of<'binary'>, scope: Scope): Operand {
 }
 
 /** Joins values into a string. References become parts of an unknown string. */
-function concatenate(values: readonly Rendered[], budget: Budget): Rendered {
+function concatenate(values: readonly Rendered[], scope: Scope): Rendered {
+  const { budget } = scope;
+  scope.noteJoined?.(values);
   if (values.some(holdsSecret))
     return derive('Joining strings', values.map(known), budget, (...plain) =>
       plain.map((part) => toText(part, budget)).join(''),

@@ -25,12 +25,18 @@ export interface FilterArguments {
   readonly named: ReadonlyMap<string, Expression>;
 }
 
+/** What a template got wrong, for the search for a hint: an expression that does not parse, or a path to nothing. */
+export type Mistake =
+  | { readonly expression: string }
+  | { readonly name: string; readonly path: readonly (string | number)[] };
+
 /** The renderer catches this and reports it at the template's position. */
 export class TemplateError extends Error {
   readonly code: Code;
   readonly hint: Hint | null;
   /** Set if the fault is not in the template but in a workload value or data file that it reads. */
   readonly place: SourceLocation | null;
+  mistake: Mistake | undefined;
 
   constructor(
     code: TemplateError['code'],
@@ -43,6 +49,12 @@ export class TemplateError extends Error {
     this.code = code;
     this.hint = hint;
     this.place = place;
+  }
+
+  /** The first mistake that is noted stays, since it is the innermost. */
+  about(mistake: Mistake | undefined): this {
+    this.mistake ??= mistake;
+    return this;
   }
 }
 

@@ -1,3 +1,4 @@
+import { didYouMean } from '../../core/text/did-you-mean.ts';
 import { invalid } from './expression.ts';
 import { asNumber, asWritten, isKnownMap, type Known, type KnownMap } from './known-values.ts';
 import { typeName } from './operators.ts';
@@ -9,14 +10,19 @@ export function bindArguments<T>(
   named: Iterable<readonly [string, T]>,
 ): ReadonlyMap<string, T> {
   if (parameters !== null && positional.length > parameters.length)
-    throw invalid(`The filter takes ${parameters.length} arguments, not ${positional.length}.`);
+    throw invalid(`The filter takes ${parameters.length} arguments, not ${positional.length}.`, listed(parameters));
   const bound = new Map(positional.map((argument, index) => [parameters?.[index] ?? String(index), argument]));
   for (const [key, argument] of named) {
-    if (parameters !== null && !parameters.includes(key)) throw invalid(`The filter has no argument "${key}".`);
+    if (parameters !== null && !parameters.includes(key))
+      throw invalid(`The filter has no argument "${key}".`, didYouMean(key, parameters) ?? listed(parameters));
     if (bound.has(key)) throw invalid(`The filter is given its argument "${key}" twice.`);
     bound.set(key, argument);
   }
   return bound;
+}
+
+function listed(parameters: readonly string[]): string | null {
+  return parameters.length === 0 ? null : `its arguments: ${parameters.join(', ')}`;
 }
 
 /** For a filter that takes any number of them. Refuses named arguments other than `names`. */

@@ -1,3 +1,4 @@
+import { didYouMean } from '../../core/text/did-you-mean.ts';
 import { splitAtMost } from '../../core/text/search.ts';
 import { combine } from './combine-filter.ts';
 import type { Budget } from './cost-budget.ts';
@@ -123,20 +124,27 @@ const SYNTAX: ReadonlyMap<string, Filter> = new Map([
 
 export function filterNamed(name: string): Filter {
   const found = FILTERS.get(name) ?? SYNTAX.get(name);
-  if (found === undefined) throw invalid(`There is no filter "${name}" that can be used here.`);
+  if (found === undefined)
+    throw invalid(`There is no filter "${name}" that can be used here.`, didYouMean(name, FILTERS.keys()));
   return found;
 }
 
 function map(value: Known, args: Arguments, budget: Budget): Known {
-  if (isKnownMap(value)) throw invalid('map needs a list, not a map.', "map_values keeps a map's keys");
+  if (isKnownMap(value))
+    throw invalid(
+      'map needs a list, not a map.',
+      "write `| values` before it for a list; map_values keeps a map's keys",
+    );
   const list = lists.listOf(value, 'map');
   budget.steps(list.length);
   const name = args.get('0');
   if (name === undefined && args.has('attribute')) {
     const given = bindArguments(['attribute', 'default'], [], args);
-    return list.map((item) => attributeOrDefault(item, given, budget));
+    return list.map((item) => attributeOrDefault(item, list, given, budget));
   }
   if (typeof name !== 'string') throw invalid('map takes attribute= or the name of a filter.');
+  const isAttribute = !FILTERS.has(name) && isKnownMap(list[0]) && lists.attributeOf(list[0], name) !== undefined;
+  if (isAttribute) throw invalid(`There is no filter "${name}".`, `write attribute='${name}'`);
   const { parameters, apply } = filterNamed(name);
   const positional = [...args].filter(([key]) => isPosition(key)).map(([, argument]) => argument);
   const passed = bindArguments(
@@ -161,13 +169,15 @@ function mapValues(value: Known, args: Arguments, budget: Budget): Known {
   return Object.fromEntries(entries.map(([key], index) => [key, values[index] ?? null]));
 }
 
-function attributeOrDefault(item: Known, args: Arguments, budget: Budget): Known {
+function attributeOrDefault(item: Known, list: readonly Known[], args: Arguments, budget: Budget): Known {
   const [attribute = null, otherwise] = [args.get('attribute'), args.get('default')];
   const found = lists.attributeOf(item, attribute);
   if (found !== undefined) return found;
   if (otherwise !== undefined) return copied(otherwise, budget);
   const detail = `An item has no attribute ${JSON.stringify(attribute)}.`;
-  throw new TemplateError('TEMPLATE_UNDEFINED', detail, 'add default=... to map');
+  const isOptional = list.some((other) => lists.attributeOf(other, attribute) !== undefined);
+  const hint = isOptional ? 'add default=... to map' : lists.hintForAttribute(item, attribute);
+  throw new TemplateError('TEMPLATE_UNDEFINED', detail, hint);
 }
 
 /** `map` can put one large argument into a list many times. */

@@ -3,7 +3,7 @@ import { invalid, TemplateError } from './expression.ts';
 import { shown } from './filter-arguments.ts';
 import { asNumber, asWritten, isKnownMap, type Known } from './known-values.ts';
 import { compare, identityOf, operatorNamed, toText, truthy, typeName } from './operators.ts';
-import { itemOf, Missing, type Path, readerOf } from './path-lookup.ts';
+import { childOf, hintForKey, itemOf, Missing, type Path, readerOf } from './path-lookup.ts';
 import { isPending, NeedsResult } from './pending-values.ts';
 import { textLength } from './value-size.ts';
 
@@ -56,8 +56,9 @@ function sieve(value: Known, args: Arguments, budget: Budget, filter: string, is
 }
 
 export function listOf(value: Known, filter: string): readonly Known[] {
-  if (!Array.isArray(value)) throw invalid(`${filter} needs a list, not ${typeName(value)}.`);
-  return value as readonly Known[];
+  if (Array.isArray(value)) return value as readonly Known[];
+  const hint = isKnownMap(value) ? "write `| values` before it for the map's values, or `| list` for its keys" : null;
+  throw invalid(`${filter} needs a list, not ${typeName(value)}.`, hint);
 }
 
 function element(list: readonly Known[], index: number, filter: string): Known {
@@ -93,11 +94,26 @@ export function attributeOf(item: Known, attribute: Known): Known | undefined {
   return member;
 }
 
+/** For the first key of the attribute that the item lacks. */
+export function hintForAttribute(item: Known, attribute: Known): string | null {
+  let owner: Known | undefined = item;
+  for (const key of attributePath(attribute)) {
+    if (isKnownMap(owner) && !Object.hasOwn(owner, key)) return hintForKey(String(key), owner);
+    owner = childOf(owner, key);
+  }
+  return null;
+}
+
 /** The item itself if the filter has no `attribute`. */
 export function attributeOrItem(item: Known, args: Arguments): Known {
   const attribute = args.get('attribute') ?? null;
   const value = attribute === null ? item : attributeOf(item, attribute);
-  if (value === undefined) throw new TemplateError('TEMPLATE_UNDEFINED', `An item has no attribute "${attribute}".`);
+  if (value === undefined)
+    throw new TemplateError(
+      'TEMPLATE_UNDEFINED',
+      `An item has no attribute "${attribute}".`,
+      hintForAttribute(item, attribute),
+    );
   return value;
 }
 

@@ -94,6 +94,26 @@ export function evaluateKnownParts(template: Template, scope: Scope): void {
   for (const part of template.parts) if (typeof part === 'object') evaluate(part, true);
 }
 
+/** Undefined if the expression fails, or must compute with a result. */
+export function valueSoFar(expression: Expression, scope: Scope): Rendered | undefined {
+  try {
+    return unlessFailing(() => evaluateTemplate({ parts: [expression], whole: true }, scope));
+  } catch (error) {
+    if (error instanceof NeedsResult) return undefined;
+    throw error;
+  }
+}
+
+/** The pieces of a string that waits for a result. Null stands for a piece that is more than a text or a path. */
+export function piecesOf({ parts }: Template, scope: Scope): readonly Rendered[] {
+  const pieces = (part: string | Expression): readonly Rendered[] => {
+    if (typeof part === 'string') return [part];
+    if (part.kind === 'binary' && part.operator === '~') return partsOf(part).flatMap(pieces);
+    return [['name', 'literal'].includes(rootOf(part).kind) ? (valueSoFar(part, scope) ?? null) : null];
+  };
+  return parts.flatMap(pieces);
+}
+
 /** The parts of an expression that are always evaluated, and may not be undefined. */
 function unconditionalParts(expression: Expression): readonly Expression[] {
   if (optionalOperand(expression) !== null) return [];

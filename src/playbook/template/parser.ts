@@ -1,13 +1,12 @@
 import { parse, tokenize } from '@huggingface/jinja';
-import { hintText } from '../../core/command-hints.ts';
 import { pointerFor } from '../../core/terraform-habit-hints.ts';
-import { didYouMean } from '../../core/text/did-you-mean.ts';
+import { didYouMean, editDistance } from '../../core/text/did-you-mean.ts';
 import { Decimal } from '../../core/values/decimal.ts';
-import { type Expression, exceeded, type FilterArguments, invalid } from './expression.ts';
+import { type Expression, exceeded, type FilterArguments, invalid, TemplateError } from './expression.ts';
 import { FILTERS } from './filters.ts';
 import { operatorNamed } from './operators.ts';
 
-const FILTER_NAMES = ['default', 'secret', 'render', ...FILTERS.keys()];
+export const FILTER_NAMES = ['default', 'secret', 'render', ...FILTERS.keys()];
 const CONSTANTS = new Map(
   Object.entries({ true: true, True: true, false: false, False: false, none: null, None: null }),
 );
@@ -40,9 +39,13 @@ const ESCAPE = /\\([^ntrbfvxu'"\\aNU0-7\n\P{ASCII}])|\\./gsu;
 
 /** Parses a Jinja expression and refuses the syntax that playbooks don't have. Throws TemplateError. */
 export function parseExpression(text: string): Expression {
-  const [node, ...others] = parseBody(text);
-  if (node === undefined || others.length > 0) throw invalid(`\`${text.trim()}\` is not one expression.`);
-  return convert(node, 0);
+  try {
+    const [node, ...others] = parseBody(text);
+    if (node === undefined || others.length > 0) throw invalid(`\`${text.trim()}\` is not one expression.`);
+    return convert(node, 0);
+  } catch (error) {
+    throw error instanceof TemplateError ? error.about({ expression: text }) : error;
+  }
 }
 
 function parseBody(text: string): readonly JinjaNode[] {
@@ -195,8 +198,8 @@ function filterOf(node: JinjaNode, below: Convert): Expression {
 function callOf(node: JinjaNode, below: Convert): Expression {
   const name = node.callee.type === 'Identifier' ? node.callee.value : null;
   if (name !== 'dict' && name !== 'range') {
-    const hint = pointerFor('function', String(name)) ?? 'use a filter: `value | filter`';
-    throw invalid('Calls are not accepted in templates, except dict() and range().', hintText(hint));
+    const hint = pointerFor('function', String(name)) ?? `filters: ${FILTER_NAMES.join(', ')}`;
+    throw invalid('Calls are not accepted in templates, except dict() and range().', hint);
   }
   const { positional: items, named } = argumentsOf(node, below);
   if (name === 'range')
@@ -211,10 +214,9 @@ function filterName(filter: JinjaNode): string {
   if (type !== 'Identifier') throw invalid('A filter is a name.');
   const name = String(value);
   if (FILTER_NAMES.includes(name)) return name;
-  throw invalid(
-    `There is no filter "${name}".`,
-    didYouMean(name, FILTER_NAMES) ?? `filters: ${FILTER_NAMES.join(', ')}`,
-  );
+  // `urlencode` is no typo of `b64encode`.
+  const near = FILTER_NAMES.filter((known) => editDistance(name.toLowerCase(), known) <= 2);
+  throw invalid(`There is no filter "${name}".`, didYouMean(name, near) ?? `filters: ${FILTER_NAMES.join(', ')}`);
 }
 
 function argumentsOf({ args = [] }: JinjaNode, below: Convert): FilterArguments {

@@ -1,9 +1,10 @@
+import { shortList } from '../../core/diagnostics.ts';
 import { type Rendered, Secret } from '../../core/secrets/secret.ts';
 import { didYouMean } from '../../core/text/did-you-mean.ts';
 import type { SourceLocation } from '../yaml/tree.ts';
 import { gatherer } from './collect-leaves.ts';
 import type { Budget } from './cost-budget.ts';
-import { invalid } from './expression.ts';
+import { invalid, type Mistake } from './expression.ts';
 import { isKnownMap, type Known, type KnownMap } from './known-values.ts';
 import { SURROGATE, typeName } from './operators.ts';
 import { isPending, NeedsResult } from './pending-values.ts';
@@ -14,6 +15,8 @@ import { memberCount, PARSING, PER_KEY } from './value-size.ts';
 export type Segment = string | number;
 export type Path = readonly Segment[];
 
+export const IF_OPTIONAL = 'use `| default(...)` if the value is optional';
+
 /** An undefined value. Using it is an error, except with `default` and `is defined`. */
 export class Missing {
   readonly what: string;
@@ -21,8 +24,15 @@ export class Missing {
   readonly hint: (budget?: Budget) => string | null;
   /** The place in a data file that lacks the value. */
   readonly place: SourceLocation | null;
+  readonly mistake: Mistake | undefined;
 
-  constructor(what: string, hint: Missing['hint'] = () => null, place: SourceLocation | null = null) {
+  constructor(
+    what: string,
+    hint: Missing['hint'] = () => IF_OPTIONAL,
+    place: SourceLocation | null = null,
+    mistake?: Mistake,
+  ) {
+    this.mistake = mistake;
     this.what = what;
     this.hint = hint;
     this.place = place;
@@ -33,9 +43,9 @@ export class Missing {
 export class Lacking extends Missing {}
 
 /** A misspelt key in a loop asks for its hint in each pass. */
-export function withPaidHint(found: Rendered | Missing, budget: Budget): Rendered | Missing {
+export function withPaidHint(found: Rendered | Missing, budget: Budget, mistake?: Mistake): Rendered | Missing {
   if (found instanceof Lacking) return found;
-  return found instanceof Missing ? new Missing(found.what, () => found.hint(budget), found.place) : found;
+  return found instanceof Missing ? new Missing(found.what, () => found.hint(budget), found.place, mistake) : found;
 }
 
 /** An edit distance takes the square of a name's length. */
@@ -47,6 +57,20 @@ export function similarKey(name: string, maps: readonly KnownMap[], budget?: Bud
   if (work > MOST_WORK_FOR_HINT) return null;
   budget?.read(work);
   return didYouMean(name, new Set(maps.flatMap(Object.keys)));
+}
+
+/** Never `default`, which would hide a wrong name for good. */
+export function hintForKey(name: string, map: KnownMap, budget?: Budget): string | null {
+  const count = memberCount(map);
+  if (count === 0 || count > MOST_KEYS_TO_LIST) return similarKey(name, [map], budget);
+  return similarKey(name, [map], budget) ?? `it has ${shortList(likeliestFirst(name, Object.keys(map)))}`;
+}
+
+const MOST_KEYS_TO_LIST = 1000;
+
+function likeliestFirst(name: string, keys: readonly string[]): readonly string[] {
+  const overlaps = (key: string) => Number(key.includes(name) || name.includes(key));
+  return keys.toSorted((a, b) => overlaps(b) - overlaps(a));
 }
 
 type MemberReader = (path: Path) => Rendered | Missing;
@@ -103,11 +127,12 @@ function followSecret(secret: Secret, path: Path): Rendered | Missing {
 function missing(value: Known, key: Segment, where: string, place: SourceLocation | null): Missing {
   const name = JSON.stringify(key);
   if (isKnownMap(value))
-    return new Missing(`${where} has no ${name}`, (budget) => similarKey(String(key), [value], budget), place);
+    return new Missing(`${where} has no ${name}`, (budget) => hintForKey(String(key), value, budget), place);
   const problem = Array.isArray(value)
     ? `has ${value.length} items and no [${name}]`
     : `is ${typeName(value)} and has no ${name}`;
-  return new Missing(`${where} ${problem}`, () => null, place);
+  const mayBeOptional = value === null || (Array.isArray(value) && typeof key === 'number');
+  return new Missing(`${where} ${problem}`, () => (mayBeOptional ? IF_OPTIONAL : null), place);
 }
 
 /** Reads own keys and list positions only, so that a template can't reach JavaScript's prototypes. */

@@ -15,18 +15,14 @@ const OUT_OF_SCOPE: ReadonlyMap<string, string> = new Map([
   ['filesets', '`filesets` is only available in a playbook that names folders under `filesets:`.'],
 ]);
 
-/** Hints for names that a module's author may mistake for variables. */
-const HINTS: ReadonlyMap<string, string> = new Map([
-  ['iter', "a module gets the elements of its caller's loop through `with`"],
-  ...['inputs', 'with', 'var'].map((name) => [name, 'read an input as workload.<name>'] as const),
-]);
+const ITER_IN_MODULE = "a module gets the elements of its caller's loop through `with`";
 
 export function undefinedVariable(name: string, steps: Iterable<string>): TemplateError {
   const outOfScope = OUT_OF_SCOPE.get(name);
-  if (outOfScope !== undefined) return new TemplateError('TEMPLATE_UNDEFINED', outOfScope, HINTS.get(name));
+  if (outOfScope !== undefined)
+    return new TemplateError('TEMPLATE_UNDEFINED', outOfScope, name === 'iter' ? ITER_IN_MODULE : null);
   const hint =
-    HINTS.get(name) ??
     didYouMean(name, [...RESERVED_NAMES, 'data', 'infra', ...steps]) ??
-    'variables: workload.<key>, iter.<iterator>, data.<name>, env.<NAME>, steps.<step>.<path>';
+    'variables: workload.<key>, item, iter.<iterator>, data.<name>, env.<NAME>, steps.<step>.<path>';
   return new TemplateError('TEMPLATE_UNDEFINED', `There is no variable "${name}".`, hint);
 }

@@ -143,6 +143,7 @@ function actionsOf(definition: Kind): readonly (readonly [string, GoogleAction])
       listKeys: action.expand?.keys,
       declaredResults: action.declaredResults,
       derivedResults: action.derivedResults,
+      hasFullName: action.hasFullName,
       member: action.member,
     };
     return [spec.name, { spec, action, definition, resource }];

@@ -5,7 +5,7 @@ import { folder, project } from '../../support/cloud/playbooks.ts';
 const IMPOSSIBLE: readonly (readonly [path: string, hint: string])[] = [
   ['resource.nmae', 'did you mean "name"?'],
   ['resouce.name', 'did you mean "resource"?'],
-  ['resource.projectNumber', 'it has name, state,'],
+  ['resource.projectNumber', 'it has managementProject, name, state,'],
   ['resource.name.text', 'resource.name is one plain value'],
   ['changed', 'it has provider, action, backend, urn, resource'],
 ];

@@ -74,7 +74,7 @@ it.each([
   [{ outputs: { x: '{{ env.HOME }}' } }, "can't read `env`"],
   [{ outputs: { x: '{{ steps.outer.resource.name }}' } }, 'no step "outer"'],
   [{ outputs: { x: '{{ workload.private }}' } }, 'no "private"'],
-  [{ outputs: { x: '{{ inputs.id }}' } }, 'read an input as workload.<name>'],
+  [{ outputs: { x: '{{ inputs.id }}' } }, 'write workload.id'],
   [{ outputs: { x: '{{ iter.tier }}' } }, 'through `with`'],
   [{ outputs: { x: "{{ 'docker ps --format {{.Names}}' | render({}) }}" } }, "write {{ '{{' }}"],
   [{ workflow: [{ ...topic('topic', ''), input: { name: 'nonsense' } }] }, 'nonsense'],

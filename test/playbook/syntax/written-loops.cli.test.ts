@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { stepAt } from '../../support/cloud/google.ts';
+import { ensure, openDraft, topic, writeDraft } from '../../support/scenes/drafts.ts';
 import { errorsIn, evaluate } from '../../support/scenes/language.ts';
-import { ensure, openDraft, topic, writeDraft } from '../drafts.ts';
 
 const WORKLOAD = 'workload: { names: [orders, mails], days: { orders: 1, mails: 2 }, count: 2 }';
 const SECRET = ensure('secret', 'secretmanager.secrets', 'name: db, replication: { automatic: {} }');

@@ -5,7 +5,7 @@ import { type InputField, type LinkProblem, problem, readInput } from '../../kit
 import type { ActionDefinition, LinkedStep, ParsedInput } from './define-resource.ts';
 
 /** An action of a hand-written kind: one whose API has no plain create, get and delete. */
-type ApiAction = Pick<ActionDefinition, 'name' | 'kind' | 'input' | 'desired' | 'check' | 'secrets'>;
+type ApiAction = Pick<ActionDefinition, 'name' | 'kind' | 'input' | 'desired' | 'check' | 'secrets' | 'hasFullName'>;
 
 /** Gives the action the generic kinds' rules for secrets, waiting and organisation limits. */
 export function apiAction(fields: Declaration['fields'], action: ApiAction): ActionDefinition {

@@ -52,6 +52,7 @@ export function actionsOf(api: ApiKind): ActionDefinition[] {
     input: inputsOf(api, verb),
     declaredResults: verb === 'ensure' ? declaredResults(api) : [],
     member: verb === 'ensure' || verb === 'describe' ? memberOf(api, verb) : undefined,
+    hasFullName: () => api.collections().every(hasFullName),
     generic: marksOf(api),
     ...(verb === 'ensure' && issued !== undefined && { secrets: { issued: `resource.${issued.field}` } }),
     ...(verb === 'describe' && hasPayload && { secrets: { hasPayload } }),
@@ -110,6 +111,7 @@ function marksOf(api: ApiKind): NonNullable<ActionDefinition['generic']> {
   });
   const [isFixed, isOutputOnly] = [has((field) => field.isFixed), has((field) => field.isOutputOnly)];
   return {
+    fieldShapes: () => Object.assign({}, ...api.collections().map((one) => shapesBelow(new Field(one)))),
     labelTest: api.rules.shortForm.labelTest,
     isWriteOnly: has((field) => field.isWriteOnly),
     isSecret: has((field) => field.isSecret),
@@ -153,6 +155,26 @@ function returnedName(api: ApiKind, name: string): string | undefined {
   if (hasIdAsName(resource.collection)) return resource.idsOf(name).at(-1);
   const isKept = CONVENTIONS.some(({ service, keepsNames }) => keepsNames && service === api.service);
   return isKept && !/^\d+$/.test(resource.project) ? name : undefined;
+}
+
+/** The older APIs, whose resources say their `kind`, have short names. */
+function hasFullName(collection: Collection): boolean {
+  return collection.create !== undefined && !hasIdAsName(collection) && !new Field(collection).keys.includes('kind');
+}
+
+/** A type may contain itself, so each level is made when it is read. */
+function shapesBelow(owner: Field): Readonly<Record<string, ResultShape>> {
+  const shapeOf = (field: Field): ResultShape => {
+    if (field.type === 'list') return { items: shapeOf(field.item) };
+    if (field.type === 'map' || field.type === 'any') return 'any';
+    if (field.keys.length === 0) return 'value';
+    return {
+      get keys() {
+        return shapesBelow(field);
+      },
+    };
+  };
+  return Object.fromEntries(owner.keys.map((key) => [key, shapeOf(owner.at(key))]));
 }
 
 function resultShape(api: ApiKind): ResultShape {

@@ -76,7 +76,7 @@ it.each([
   ['name', 'did you mean "resource.name"'],
   ['member', 'did you mean "resource.member"'],
   ['emial', 'did you mean "resource.email"'],
-  ['url', 'it has provider'],
+  ['url', 'its fields are under "resource"'],
   ['resource.membr', 'did you mean "member"'],
   ['resouce.name', 'did you mean "resource"'],
 ])('steps.robot.%s gets a hint', async (path, hint) => {

@@ -95,6 +95,7 @@ export const kind: ResourceDefinition = {
   actions: [
     {
       name: 'cloudresourcemanager.folders.ensure',
+      hasFullName: () => true,
       kind: 'ensure',
       converge: 'ensure_folder',
       declaredResults: [sameAsInput('resource.displayName', ['display_name', 'displayName'])],

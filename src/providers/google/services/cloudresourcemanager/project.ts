@@ -103,6 +103,7 @@ export const kind: ResourceDefinition = {
   actions: [
     {
       name: 'cloudresourcemanager.projects.ensure',
+      hasFullName: () => true,
       kind: 'ensure',
       converge: 'ensure_project',
       declaredResults: [
@@ -132,6 +133,7 @@ export const kind: ResourceDefinition = {
     },
     {
       name: 'cloudresourcemanager.projects.describe',
+      hasFullName: () => true,
       kind: 'read',
       derivedResults,
       input: [projectIdField],

@@ -84,6 +84,7 @@ export const kind: ResourceDefinition = {
   actions: [
     apiAction(FIELDS, {
       name: `${TYPE}.ensure`,
+      hasFullName: () => true,
       kind: 'ensure',
       input: INPUT,
       secrets: { inputs: ['data'], hasPayload: true },

@@ -1,5 +1,5 @@
 // Small playbooks in flow style, as a new user writes them.
-import { type Cloud, ORG, openCloudInside } from '../support/cloud/google.ts';
+import { type Cloud, ORG, openCloudInside } from '../cloud/google.ts';
 
 export function ensure(step: string, kind: string, input: string, keys = ''): string {
   return `step: ${step}, ${keys && `${keys}, `}action: google.${kind}.ensure, input: { ${input} }`;

@@ -1,0 +1,150 @@
+// Rewrites an expression from Terraform's, Python's or Ansible's spelling into ours. It works on the text, because the
+// parser refuses most of it. The result is only ever shown, and only if it parses.
+
+import { unlessFailing } from '../expression.ts';
+import { FILTER_NAMES, parseExpression } from '../parser.ts';
+
+/** Other tools' names for filters that take the same arguments. */
+// biome-ignore format: a table
+const FILTER_SYNONYMS: ReadonlyMap<string, string> = new Map(Object.entries({
+  keys: 'list', tolist: 'list', len: 'length', count: 'length', size: 'length', d: 'default', try: 'default',
+  str: 'string', tostring: 'string', tonumber: 'float', tobool: 'bool', strip: 'trim', trimspace: 'trim',
+  sorted: 'sort', distinct: 'unique', toset: 'unique', setunion: 'union', setproduct: 'product', merge: 'combine',
+  jsonencode: 'tojson', to_json: 'tojson', to_nice_json: 'tojson', jsondecode: 'fromjson', from_json: 'fromjson',
+  yamlencode: 'toyaml', to_yaml: 'toyaml', to_nice_yaml: 'toyaml',
+  base64encode: 'b64encode', base64decode: 'b64decode', sensitive: 'secret',
+}));
+
+const KEYWORD = /^(?:and|or|not|in|is|if|else)$/;
+/** In a masked text: a name, string or bracket, and the members that follow it. */
+const OPERAND = String.raw`(?:\b\w+|'_*'|\(_*\)|\[_*\]|\{_*\})(?:\.\w+|\[_*\])*`;
+const MOST_EDITS = 20;
+
+/** Null unless some rule applies, and the result is a valid expression. */
+export function inOurSyntax(expression: string): string | null {
+  const text = rewritten(expression.trim());
+  return unlessFailing(() => parseExpression(text)) === undefined ? null : text;
+}
+
+/** The same length, with `_` for all that is inside a string or a bracket. */
+function masked(text: string): string {
+  let depth = 0;
+  return text
+    .replace(/'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"/gs, ({ length }) => `'${'_'.repeat(length - 2)}'`)
+    .replace(/./gs, (character) => {
+      if (')]}'.includes(character)) depth -= 1;
+      const shown = depth > 0 ? '_' : character;
+      if ('([{'.includes(character)) depth += 1;
+      return shown;
+    });
+}
+
+/** Gets the text of the pattern's groups. Null leaves the match as it is. */
+type Edit = (...groups: readonly string[]) => string | null;
+
+/** Replaces the matches that are outside of strings and brackets. */
+function replaced(text: string, pattern: string, edit: Edit): string {
+  const matches = [...masked(text).matchAll(new RegExp(pattern, 'dgs'))];
+  return matches.reduceRight((done, { 0: { length }, index, indices = [] }) => {
+    const next = edit(...indices.slice(1).map((range) => (range ? text.slice(...range) : '')));
+    return next === null ? done : done.slice(0, index) + next + done.slice(index + length);
+  }, text);
+}
+
+function atCommas(text: string): readonly string[] {
+  return [...masked(text).matchAll(/[^,]+/g)].map(({ 0: { length }, index }) =>
+    text.slice(index, index + length).trim(),
+  );
+}
+
+/** In parentheses, unless a filter can follow it as it is. */
+function grouped(text: string): string {
+  return /^[\w.'()[\]{}|]+$/.test(masked(text).replace(/\s*\|\s*/g, '|')) ? text : `(${text})`;
+}
+
+function filterCalled(name: string): string | undefined {
+  return FILTER_NAMES.includes(name) ? name : FILTER_SYNONYMS.get(name);
+}
+
+/** `a.name(b)` is `name(a, b)`, but for the order of `split`. */
+function call(name: string, [first, ...rest]: readonly string[], isMethod: boolean): string | null {
+  if (first === undefined || (!isMethod && ['range', 'dict', 'map', 'list'].includes(name))) return null;
+  const [value, [second, third]] = [grouped(first), rest];
+  if (second !== undefined) {
+    // Ansible's `lookup` starts with the name of a plugin.
+    if (name === 'lookup' && /^['"]/.test(first)) return first.slice(1, -1) === 'env' ? `env[${second}]` : null;
+    if (name === 'get' || name === 'lookup') return `${value}[${second}] | default(${third ?? 'none'})`;
+    if (name === 'join' || (name === 'split' && !isMethod)) {
+      const [operand, separator] = /^['"]/.test(second) && !/^['"]/.test(first) ? [first, second] : [second, first];
+      return `${grouped(operand)} | ${name}(${separator})`;
+    }
+    if (name === 'startswith') return `(${value}[:${grouped(second)} | length] == ${second})`;
+    if (name === 'endswith') return `(${value}[-(${grouped(second)} | length):] == ${second})`;
+    if (name === 'contains') return `(${grouped(second)} in ${value})`;
+    if (name === 'concat') return `(${[first, ...rest].map(grouped).join(' + ')})`;
+    if (name === 'min' || name === 'max') return `[${[first, ...rest].join(', ')}] | ${name}`;
+    if (name === 'coalesce') return value + rest.map((one) => ` | default(${one}, true)`).join('');
+    if (name === 'merge' || name === 'try')
+      return value + rest.map((one) => ` | ${filterCalled(name)}(${one})`).join('');
+  }
+  // Python's methods of these names do something else.
+  const filter = isMethod && ['format', 'count'].includes(name) ? undefined : filterCalled(name);
+  return filter === undefined ? null : `${value} | ${filter}${rest.length === 0 ? '' : `(${rest.join(', ')})`}`;
+}
+
+/** `[for x in LIST : x.name]` and `LIST[*].name`. A looped step is a map. */
+function attributes(list: string, path: string): string {
+  const isStep = /^steps(?:\.\w+|\[_*\])$/.test(masked(list));
+  return `${grouped(list)}${isStep ? ' | values' : ''}${path && ` | map(attribute='${path.slice(1)}')`}`;
+}
+
+function comprehension(inside: string): string | null {
+  const {
+    name,
+    list = '',
+    element,
+    path = '',
+  } = (
+    /^\s*for (?<name>\w+) in (?<list>[^:]+): *(?<element>\w+)(?<path>(?:\.\w+)*)\s*$/.exec(inside) ??
+    /^\s*(?<element>\w+)(?<path>(?:\.\w+)*) for (?<name>\w+) in (?<list>(?!.* if ).+)$/.exec(inside)
+  )?.groups ?? {};
+  return name !== undefined && name === element ? attributes(list.trim(), path) : null;
+}
+
+/** A filter's name is no operand. */
+const START = String.raw`(?<![\w.)\]]|\|\s*)`;
+
+const RULES: readonly (readonly [pattern: string, edit: Edit])[] = [
+  [String.raw`\s*&&\s*`, () => ' and '],
+  [String.raw`\s*\|\|\s*`, () => ' or '],
+  [String.raw`!(?!=)\s*`, () => 'not '],
+  [String.raw`(?<![\w.])null\b`, () => 'none'],
+  [String.raw`\bis (not )?undefined\b`, (not) => (not ? 'is defined' : 'is not defined')],
+  [
+    String.raw`^([^?:]+)\?([^?:]+):(.+)$`,
+    (test, then, other) => `${then.trim()} if ${test.trim()} else ${rewritten(other.trim())}`,
+  ],
+  [String.raw`${START}(${OPERAND}(?:\s*\|\s*\w+\b(?:\(_*\))?)+)(?=[.[])`, (filtered) => `(${filtered})`],
+  [
+    String.raw`${START}(${OPERAND})\[(_)\]((?:\.\w+)+)`,
+    (list, key, path) => (key === '*' ? attributes(list, path) : null),
+  ],
+  [String.raw`${START}\[(_+)\]`, comprehension],
+  [String.raw`${START}(\w+)\((_*)\)`, (name, args) => (KEYWORD.test(name) ? null : call(name, atCommas(args), false))],
+  [
+    String.raw`${START}(${OPERAND})\.(\w+)\((_*)\)`,
+    (owner, name, args) => call(name, [owner, ...atCommas(args)], true),
+  ],
+  [String.raw`(?<=\|\s*)(\w+)`, (name) => filterCalled(name) ?? null],
+];
+
+function rewritten(written: string): string {
+  let text = replaced(written, '(?<=[([{])(_+)', (inside) => atCommas(inside).map(rewritten).join(', '));
+  for (let edits = 0; edits < MOST_EDITS; edits += 1) {
+    const before = text;
+    // One rule at a time, since an edit may need an earlier rule again.
+    for (const [pattern, edit] of RULES) if (text === before) text = replaced(text, pattern, edit);
+    if (text === before) break;
+  }
+  return text;
+}

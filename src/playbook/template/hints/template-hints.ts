@@ -1,0 +1,35 @@
+// The hints that take a search. This folder is loaded only after a template has failed.
+
+import { advice, type Hint, inlineYaml } from '../../../core/command-hints.ts';
+import { mayHoldSecret } from '../../../core/secrets/line-may-hold-secret.ts';
+import { textOf } from '../../../core/text/source-text.ts';
+import { positionOf } from '../../yaml/tree.ts';
+import { type Mistake, unlessFailing } from '../expression.ts';
+import { inOurSyntax } from './foreign-syntax.ts';
+import { hintForPath } from './meant-paths.ts';
+import type { TemplateSite } from './template-site.ts';
+
+/** Nobody pastes a longer one, and rewriting is quadratic. */
+const LONGEST_EXPRESSION = 300;
+
+const KEY_OR_STRING = /(\w\[|attribute=)?(?:'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*")/gs;
+const PASSWORD = /\brandom_(?:password|string)\b|\blookup\(\s*['"][\w.]*password['"]/;
+const GENERATE = "give a secret version's step the input `generate: { length: 32 }`, and read steps.<step>.value";
+
+/** Null if the error's own hint is the best that is known. */
+export function hintFor(mistake: Mistake, site: TemplateSite): Hint | null {
+  if ('path' in mistake) return unlessFailing(() => hintForPath(mistake.name, mistake.path, site)) ?? null;
+  const { expression } = mistake;
+  if (PASSWORD.test(expression)) return GENERATE;
+  const mended = expression.length > LONGEST_EXPRESSION ? null : inOurSyntax(expression);
+  if (mended === null) return /\s\?\s.*:/.test(expression) ? 'write `A if CONDITION else B`' : null;
+  return advice`write ${inlineYaml(`{{ ${withoutSecrets(mended, expression, site)} }}`)}`;
+}
+
+/** A string in the template of a password may be that password. */
+function withoutSecrets(mended: string, written: string, { place, message }: TemplateSite): string {
+  const source = positionOf(place);
+  const isShown = message.includes(written.trim()) || !mayHoldSecret(textOf(source) ?? '', source.line, true);
+  if (isShown) return mended;
+  return mended.replace(KEY_OR_STRING, (text, key) => (key || !/\w/.test(text) ? text : "'...'"));
+}
