@@ -39,12 +39,12 @@ describe('a Cloud Run service', () => {
   const fields = (tag: number, value: string, ...more: object[]) => ({
     template: { containers: [{ image: `gcr.io/acme/app:${tag}`, env: [{ name: 'PAYMENTS', value }, ...more] }] },
   });
-  const declare = (cloud: Cloud, input: object, keys = {}) =>
+  const declareApp = (cloud: Cloud, input: object, keys = {}) =>
     cloud.declare([google('app', 'run.services.ensure', { name: NAME, ...input }, keys)]);
   const deploy = (cloud: Cloud, body: object) => cloud.outOfBand('PATCH', `/v2/${NAME}`, body, 'run');
   const open = rewinding(async () => {
     const cloud = await openStrictProject();
-    declare(cloud, fields(1, url('main')));
+    declareApp(cloud, fields(1, url('main')));
     await cloud.applied();
     return cloud;
   });
@@ -57,7 +57,7 @@ describe('a Cloud Run service', () => {
     expect(cloud.readText('playbook.yaml')).toContain('app:2');
     expect(await drifted(cloud)).toEqual([VARIABLE]);
     for (const line of ADOPTIONS) expect((await stepOf(cloud, line)).change).toBe('none');
-    declare(cloud, fields(2, url('spare')));
+    declareApp(cloud, fields(2, url('spare')));
     await cloud.confirm(`${verb} playbook.yaml`);
     expect(await drifted(cloud)).toEqual([]);
   });
@@ -65,7 +65,7 @@ describe('a Cloud Run service', () => {
   test('settles under reconcile: adopt, while an added variable stays drift', async () => {
     const cloud = await open();
     await deploy(cloud, fields(2, url('main'), { name: 'PROXY', value: url('proxy') }));
-    declare(cloud, fields(1, url('main')), { reconcile: 'adopt' });
+    declareApp(cloud, fields(1, url('main')), { reconcile: 'adopt' });
     await cloud.applied();
     expect(await verdictOfPlan(cloud)).toMatchObject({
       change: 'none',
@@ -89,16 +89,16 @@ describe('a Cloud Run service', () => {
     const before = await verdictOfPlan(cloud);
     expect(before).toEqual({ change: 'update', dangers: ['outside-change'], codes: ['DEPLOYED_ELSEWHERE'] });
     await cloud.confirm(line);
-    declare(cloud, fields(1, url('main')));
+    declareApp(cloud, fields(1, url('main')));
     expect(await verdictOfPlan(cloud)).toEqual(before);
-    declare(cloud, fields(3, url('main')));
+    declareApp(cloud, fields(3, url('main')));
     expect((await verdictOfPlan(cloud)).dangers).toEqual([]);
   });
 
   test('is replaced for no accepted image, until an apply has recorded the step', async () => {
     const cloud = await open();
     const changeTo = async (tag: number, value = url('main')) => {
-      declare(cloud, fields(tag, value), { replace_on: ['template.containers.image'] });
+      declareApp(cloud, fields(tag, value), { replace_on: ['template.containers.image'] });
       return (await verdictOfPlan(cloud)).change;
     };
     for (const tag of [2, 3]) {
@@ -116,9 +116,9 @@ describe('a Cloud Run service', () => {
 
   test.each(ADOPTIONS)('keeps its secret and its pending revision through %s', async (line) => {
     const cloud = await open();
-    declare(cloud, fields(1, SECRET), { revision: 1 });
+    declareApp(cloud, fields(1, SECRET), { revision: 1 });
     await cloud.applied();
-    declare(cloud, fields(1, SECRET), { revision: 2 });
+    declareApp(cloud, fields(1, SECRET), { revision: 2 });
     await deploy(cloud, fields(2, url('main')));
     const [{ diff, diagnostics }] = (await cloud.confirm(line)).steps;
     expect(Object.keys(diff)).toEqual(['template']);
@@ -130,12 +130,32 @@ describe('a Cloud Run service', () => {
     expect(await drifted(cloud)).toEqual([VARIABLE]);
   });
 
+  test.each(ADOPTIONS)('still awaits a rotated password after %s, which prints no sources', async (line) => {
+    const cloud = await open();
+    const secret = `${PROJECT}/secrets/db`;
+    const steps = (revision: number) => [
+      google('db', 'secretmanager.secrets.ensure', { name: secret, replication: { automatic: {} } }),
+      google('password', 'secretmanager.secrets.versions.ensure', { secret, generate: { length: 20 } }, { revision }),
+      google('app', 'run.services.ensure', { name: NAME, ...fields(1, '{{ steps.password.value }}') }),
+    ];
+    cloud.declare(steps(1));
+    await cloud.applied();
+    cloud.declare(steps(2));
+    await cloud.applied('--target', 'password');
+    await deploy(cloud, fields(2, 'the former password'));
+    const { stdout } = await cloud.run([...line.split(' '), '-v']);
+    expect(stdout).toContain('DRIFT_ACCEPTED');
+    expect(stdout).not.toContain('@sources');
+    await cloud.confirm(line);
+    expect((await stepOf(cloud, 'plan playbook.yaml')).diff).toHaveProperty('@sources');
+  });
+
   test('is compared with the playbook where an earlier release has logged a placeholder', async () => {
     const cloud = await open();
     logPlaceholder(cloud, url('main'), '***redacted***');
     await deploy(cloud, fields(1, url('stranger')));
     expect(await drifted(cloud)).toEqual([VARIABLE]);
-    declare(cloud, fields(1, url('main')), { replace_on: ['template'] });
+    declareApp(cloud, fields(1, url('main')), { replace_on: ['template'] });
     expect(await verdictOfPlan(cloud)).toMatchObject({ change: 'update', dangers: ['outside-change'] });
     await cloud.confirm('adopt playbook.yaml');
     expect(await lastDesired(cloud)).toMatchObject(fields(1, url('main')));

@@ -35,7 +35,8 @@ test.each([
   await run('plan playbook.yaml');
   const { digest } = await run('adopt playbook.yaml');
   expect((await run(`adopt playbook.yaml --confirm ${digest}`)).code).toBe(0);
-  expect((await run('drift playbook.yaml --strict')).code).toBe(0);
+  // The log can't hold them, so they stay drift.
+  expect((await run('drift playbook.yaml')).code).toBe(2);
 });
 
 test('the script of an added element is hidden too', async () => {
