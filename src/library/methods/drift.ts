@@ -1,4 +1,4 @@
-import { type Advice, infra } from '../../core/command-hints.ts';
+import type { Advice } from '../../core/command-hints.ts';
 import { type Diagnostic, DiagnosticError } from '../../core/diagnostics.ts';
 import { type DriftEntry, type DriftReport, driftGaps } from '../../core/documents/reports.ts';
 import { stackName } from '../../core/log/fold.ts';
@@ -12,7 +12,6 @@ import { stacksOfPlaybooks } from '../../plan/declared/in-playbook.ts';
 import { DEFAULT_OPTIONS } from '../../plan/engine-ports.ts';
 import { nextCommands, stacksToUndo } from '../../verbs/drift/next-commands.ts';
 import { hasFindings, runDrift } from '../../verbs/drift/run.ts';
-import { withSecretsOfOtherStacks } from '../../verbs/drift/secrets-of-other-stacks.ts';
 import type { WaysOut } from '../../views/model/watching/drift-steps.ts';
 import { SILENT_LISTENER } from '../caller.ts';
 import { hasSeveralStacks } from '../flags.ts';
@@ -33,8 +32,9 @@ import { warnOfPlaybookFlags, watchOptions } from '../run/watch-options.ts';
 import { requireSomeLog, withLogs } from '../wiring/logs.ts';
 import { withReaders } from '../wiring/providers.ts';
 import { authorityOf } from '../workspace/built-in-credentials.ts';
-import { listsPlaybooks, selectStack, settingsOfStack, withEphemeralStacks } from '../workspace/configuration.ts';
+import { listsPlaybooks, selectStack, withEphemeralStacks } from '../workspace/configuration.ts';
 import { hasLogOnStdin, type LoadedPlaybook, openWorkspace } from '../workspace/workspace.ts';
+import { withAllSecrets } from './drift/other-stacks.ts';
 
 interface DriftResult {
   readonly report: DriftReport;
@@ -49,7 +49,7 @@ export async function drift(given: Call): Promise<DriftResult> {
   if (given.flags.fromTerraform.length > 0) return besideTerraform(given);
   const checked = await checkStacks(given);
   const { call, loaded, workspace, owned, stacks, unloaded, unstreamed } = checked;
-  const compared = await withAllSecrets(given, checked);
+  const compared = await withAllSecrets(checked, (selection) => checkSilently(given, selection));
   streamRest(call, compared, unstreamed);
   const { flags } = call;
   const report = given.findsUnapplied
@@ -111,20 +111,6 @@ async function checkSilently(given: Call, selection: Partial<Call['flags']>): Pr
     if (error instanceof DiagnosticError) return null;
     throw error;
   }
-}
-
-function withAllSecrets(
-  given: Call,
-  { call, loaded, workspace, stacks, report }: Awaited<ReturnType<typeof checkStacks>>,
-) {
-  const { config } = workspace;
-  const isListed = (stack: string) =>
-    (stack === config.stack || settingsOfStack(config, stack) !== null) && listsPlaybooks(selectStack(config, stack));
-  return withSecretsOfOtherStacks(report, {
-    has: (stack) => call.flags.stack === null && !stacks.has(stack) && isListed(stack),
-    check: async (stack, targets) => (hasLogOnStdin(workspace) ? null : await checkSilently(given, { stack, targets })),
-    commandFor: (stack) => completeCommands({ ...call, loaded }, infra('drift', '--stack', stack)),
-  });
 }
 
 /** The result's `stacks` are those whose playbooks were read. */
