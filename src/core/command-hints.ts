@@ -145,6 +145,11 @@ export function lineToPaste(line: string): Advice {
   return [{ text: `\`${line}\``, isHarmless: true, line }];
 }
 
+/** Several lines of YAML, which end a hint. */
+export function linesToPaste(lines: readonly string[]): Advice {
+  return lines.map((line) => ({ text: `\n${line}`, isHarmless: true, line }));
+}
+
 export function inlineYaml(text: string): Advice {
   return [{ text, isHarmless: true, isYaml: true }];
 }

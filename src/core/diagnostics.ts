@@ -105,8 +105,23 @@ interface InPlaybook {
   readonly awaits?: readonly string[];
   /** An unknown action or input key. If it is Terraform's word, the library hints at `infra`'s equivalent. */
   readonly unknownWord?: UnknownWord;
+  readonly strayKey?: StrayKey;
+  /** For a missing key: its name, with those that may stand in its place. */
+  readonly missing?: readonly string[];
   /** For a detail that starts by naming its stack: the rest, which other stacks of the playbook may share. */
   readonly detailInAnyStack?: string;
+}
+
+/** An unknown key, which may be a missing one under another name or in another place. */
+export interface StrayKey {
+  readonly key: string;
+  /** The keys inside its value, at any depth. */
+  readonly inner: readonly string[];
+  /** The hint names no key that it may mean. */
+  readonly isUnexplained?: boolean | undefined;
+  readonly isBesideInput?: boolean;
+  /** For a key of a step itself: the step's name. */
+  readonly step?: string | undefined;
 }
 
 interface InDigest {

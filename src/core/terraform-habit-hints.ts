@@ -11,6 +11,12 @@ const VERSION = advice`\`${finished('infra --version')}\` prints the version`;
 const LOG =
   'there is no state file: an event log records the owned resources, and `eventlog` in infra.yaml says where it is';
 
+const FOR_EACH = ['for_each', 'foreach', 'forEach', 'with_items', 'with_list', 'with_dict'];
+/** The keys with which other tools repeat a step. */
+export const FOREIGN_LOOP_KEYS = [...FOR_EACH, 'count'];
+/** Other tools' names for `workflow`. */
+export const FOREIGN_WORKFLOW_KEYS = ['resource', 'resources', 'steps', 'tasks'];
+
 // biome-ignore format: a table
 const HABITS = {
   command: [
@@ -58,14 +64,29 @@ const HABITS = {
   ],
   playbookKey: [
     [['variable', 'variables', 'locals'], 'write variables under `workload`, or with their types under `inputs`'],
-    [['resource', 'resources', 'steps'], 'each resource is a step under `workflow`'],
+    [FOREIGN_WORKFLOW_KEYS, 'each resource is a step under `workflow`'],
     [['module', 'modules'], 'a step under `workflow` names a module with `use`'],
     [['provider', 'providers'], 'write `auth` and other shared settings under `defaults`'],
     [['backend', 'terraform'], LOG],
+    [['name', 'description'], 'write it under `metadata`'],
+  ],
+  /** On a step, or in `defaults`. */
+  sharedKey: [
+    [['folder_id', 'folderId', 'folder'], 'on Yandex Cloud, write `settings: { folder_id: <folder id> }`'],
+    [['cloud_id'], 'remove it: on Yandex Cloud, the folder under `settings` is enough'],
+    [['project_id', 'projectId'], 'write `project`'],
+    [['zone_id'], 'write `zone`, in `defaults`'],
+    [['credential', 'credentials'], 'a step signs in by `auth`, such as `auth: { type: gcp_adc }`'],
   ],
   stepKey: [
-    [['for_each', 'foreach'], 'repeat a step with `loop: { in: <list or map>, iterator: each }`'],
-    [['count'], 'repeat a step with `loop`, or switch it on and off with `enabled`'],
+    [FOR_EACH, 'repeat a step with `loop: [a, b]`, and read `item`; for a map, write `loop: "{{ workload.<map> }}"`, and read `item.key` and `item.value`'],
+    [['count'], 'repeat a step with `loop: "{{ range(3) }}"`, and read the number as `item`; or switch it on and off with `enabled`'],
+    [['needs', 'after', 'requires', 'depends', 'dependencies'], 'write `depends_on`'],
+    [['if', 'condition'], 'write `when` to skip the step, or `enabled` to declare nothing'],
+    [['description'], 'write `desc`'],
+    [['register'], 'remove it: templates read the result as `steps.<step>.resource`'],
+    [['state'], 'remove it: an action that ends in `ensure` makes the resource, and one that ends in `delete` deletes it'],
+    [['properties', 'params', 'parameters', 'arguments'], 'an action takes `input`, and a module `with`'],
     [['prevent_destroy'], 'write `protect: true`'],
     [['ignore_changes'], 'list those fields under `create_only`'],
     [['lifecycle'], 'on the step, write `protect: true` for prevent_destroy, and `create_only` for ignore_changes'],

@@ -138,3 +138,9 @@ export function pathKeys(path: string): readonly string[] {
 export function withoutPositions(path: string): string {
   return path.replace(/\[.*?\]/g, '');
 }
+
+/** The keys of the maps in a value, at any depth. */
+export function keysIn(value: Value | undefined): string[] {
+  if (Array.isArray(value)) return value.flatMap(keysIn);
+  return isMap(value) ? Object.entries(value).flatMap(([key, member]) => [key, ...keysIn(member)]) : [];
+}

@@ -4,7 +4,6 @@ import { DiagnosticError } from '../core/diagnostics.ts';
 import { type Caller, FailureAfterResult, MethodFailure } from './caller.ts';
 import { type FlagName, type FlagNameOf, type Flags, flagsFrom, type METHOD_FLAGS } from './flags.ts';
 import { completeHints } from './hints/next-command.ts';
-import { withTerraformHints } from './hints/terraform-hints.ts';
 import type { Call, VerbName } from './run/call.ts';
 import { ProviderCatalogues } from './wiring/catalogues.ts';
 import { EarlyLogs } from './wiring/logs-read-while-loading.ts';
@@ -100,5 +99,6 @@ async function forCaller(call: Call, error: unknown): Promise<unknown> {
   if (error instanceof FailureAfterResult)
     return new FailureAfterResult(error.result, await forCaller(call, error.cause));
   if (error instanceof MethodFailure || !(error instanceof DiagnosticError)) return error;
-  return new MethodFailure(completeHints(call, await withTerraformHints(error.diagnostics)));
+  const { explainMistakes } = await import('./hints/playbook-mistakes.ts');
+  return new MethodFailure(completeHints(call, await explainMistakes(error.diagnostics)));
 }

@@ -1,4 +1,5 @@
 import { type Diagnostic, hasErrors } from '../core/diagnostics.ts';
+import type { GuessTables } from '../core/steps/action-tables.ts';
 import type { ActionCatalogue, Catalogues } from '../core/steps/catalogue.ts';
 import type { AllowedFolder } from '../core/steps/local-files.ts';
 import type { NeededStacks } from '../core/steps/needed-outputs.ts';
@@ -25,6 +26,8 @@ import { Renderer } from './render/render.ts';
 import { Variables } from './render/variables.ts';
 import { checkOverrides, type PlaybooksReading, readWorkload } from './render/workload.ts';
 import { StepTokens, type TokenOf } from './secrets/tokens.ts';
+import type { ActionGuesser } from './steps/actions.ts';
+import { brokenStepOf, withFieldHint } from './steps/broken-steps.ts';
 import { buildDefaults, StepBuilder } from './steps/build.ts';
 import { type PlaybookContext, type SharedSteps, StepIndex, WorkflowEntry } from './steps/instances.ts';
 import { Order } from './steps/order.ts';
@@ -39,6 +42,8 @@ import { child, type MapNode, nodeAt, scalarOf } from './yaml/tree.ts';
 
 export interface LoadSettings {
   readonly catalogues: Catalogues<ActionCatalogue>;
+  /** Called only for a cloud of which the playbook has an unknown action. */
+  readonly guessTables?: (provider: string) => Promise<GuessTables>;
   readonly allowedFolders?: readonly AllowedFolder[];
   /** False for a command that uploads and prunes nothing, and so works without the folders of filesets. */
   readonly needsFilesets?: boolean;
@@ -104,22 +109,38 @@ export async function loadPlaybooks(source: PlanSource, settings: LoadSettings):
     const readers = { playbooks: all, defaults: settings.project?.defaults ?? null, others: settings.playbooksReading };
     await checkOverrides(first.variables.workload, readers, first.file.findings);
   }
-  const compiler = new TemplateCompiler();
-  const results = await renderWithParser(playbooks, compiler, environment);
+  const tools: RenderTools = { compiler: new TemplateCompiler(), guesser: { providers: new Set(), guess: null } };
+  const results = await renderWithParser(playbooks, tools, environment);
+  const needsHints = tools.compiler.lacksHints || tools.guesser.providers.size > 0;
   const hitsLimit = results.some(({ diagnostics }) => diagnostics.some(({ code }) => code.endsWith('_LIMIT')));
-  if (!compiler.lacksHints || hitsLimit || results.every(({ playbook }) => playbook !== null)) return results;
-  await compiler.loadHints();
-  return renderUntilSettled(playbooks, compiler, environment);
+  if (!needsHints || hitsLimit || results.every(({ playbook }) => playbook !== null)) return results;
+  await loadHints(tools, settings);
+  return renderWithParser(playbooks, tools, environment);
 }
 
-async function renderWithParser(playbooks: readonly Unrendered[], compiler: TemplateCompiler, environment: ExposedEnv) {
+async function loadHints({ compiler, guesser }: RenderTools, { guessTables }: LoadSettings): Promise<void> {
+  await compiler.loadHints();
+  if (guesser.providers.size === 0) return;
+  const { guessAction } = await import('./steps/action-hints.ts');
+  const tables = new Map<string, GuessTables | undefined>();
+  for (const provider of guesser.providers) tables.set(provider, await guessTables?.(provider));
+  guesser.guess = (unknown) => guessAction(unknown, tables.get(unknown.catalogue.provider));
+}
+
+/** Each of them loads more code once a rendering has shown the need. */
+interface RenderTools {
+  readonly compiler: TemplateCompiler;
+  readonly guesser: ActionGuesser;
+}
+
+async function renderWithParser(playbooks: readonly Unrendered[], tools: RenderTools, environment: ExposedEnv) {
   try {
-    return renderUntilSettled(playbooks, compiler, environment);
+    return renderUntilSettled(playbooks, tools, environment);
   } catch (error) {
     if (!(error instanceof ParserNeeded)) throw error;
   }
-  await compiler.loadParser();
-  return renderUntilSettled(playbooks, compiler, environment);
+  await tools.compiler.loadParser();
+  return renderUntilSettled(playbooks, tools, environment);
 }
 
 function refusalOf({ findings }: ParsedFile): LoadResult {
@@ -127,15 +148,11 @@ function refusalOf({ findings }: ParsedFile): LoadResult {
 }
 
 /** A late step may show that a variable is secret. All that was rendered or reported with it is then discarded. */
-function renderUntilSettled(
-  playbooks: readonly Unrendered[],
-  compiler: TemplateCompiler,
-  { usedAsSecret }: ExposedEnv,
-) {
+function renderUntilSettled(playbooks: readonly Unrendered[], tools: RenderTools, { usedAsSecret }: ExposedEnv) {
   for (;;) {
     const known = usedAsSecret.size;
     const fresh = playbooks.map((one) => ({ ...one, file: { ...one.file, findings: one.file.findings.copy() } }));
-    const results = render(fresh, compiler);
+    const results = render(fresh, tools);
     if (usedAsSecret.size === known) return results;
   }
 }
@@ -213,11 +230,11 @@ function hasOwnName({ file, written: { name, root } }: Unrendered, others: reado
 }
 
 /** Each phase covers every playbook before the next one starts, because references cross playbooks. */
-function render(unrendered: readonly Unrendered[], compiler: TemplateCompiler): readonly LoadResult[] {
+function render(unrendered: readonly Unrendered[], tools: RenderTools): readonly LoadResult[] {
   const uses = new Map<string, number>();
   for (const { name } of unrendered.flatMap(({ written }) => written.steps)) uses.set(name, (uses.get(name) ?? 0) + 1);
   const shared: SharedSteps = new Map();
-  const playbooks = unrendered.map((playbook) => openPlaybook(playbook, compiler, shared));
+  const playbooks = unrendered.map((playbook) => openPlaybook(playbook, tools, shared));
   for (const { written, context, settings } of playbooks)
     for (const step of written.steps) {
       const prefix = (settings.addressPrefix ?? '') + (uses.get(step.name) === 1 ? '' : `${written.name}/`);
@@ -252,7 +269,7 @@ function oneUseOfEachModule(context: PlaybookContext): ReadonlySet<PlaybookConte
   return new Set(new Map(inModules.map((entry) => [entry.written, entry.context])).values());
 }
 
-function openPlaybook(playbook: Unrendered, compiler: TemplateCompiler, shared: SharedSteps) {
+function openPlaybook(playbook: Unrendered, { compiler, guesser }: RenderTools, shared: SharedSteps) {
   const { written, variables } = playbook;
   const { catalogues, project, callerGuard, executionId = null } = playbook.settings;
   const { findings } = playbook.file;
@@ -278,6 +295,7 @@ function openPlaybook(playbook: Unrendered, compiler: TemplateCompiler, shared: 
     results: new StepIndex(written.name, shared),
     executionId,
     catalogues,
+    guesser,
     defaults: mergeDefaults(project?.defaults ?? null, written.defaults),
     guards: guards.flatMap((level) => level ?? []),
     scope: null,
@@ -319,7 +337,11 @@ function finish(open: OpenPlaybook, order: Order, tokens: StepTokens): LoadResul
   const { steps, unchecked = 0, diagnostics } = withUnreadNeeds(open.variables.needs, checked, undecided, found);
   // Checking the steps below a limit would take long, and bury the one error that matters.
   if (diagnostics.some(({ code }) => code === 'YAML_LIMIT')) return { playbook: null, partial: null, diagnostics };
-  if (hasErrors(diagnostics)) return { playbook: null, partial: partialOf(built, open, tokens), diagnostics };
+  if (hasErrors(diagnostics)) {
+    const entries = entriesOf(context);
+    const hinted = diagnostics.map((item) => withFieldHint(item, entries));
+    return { playbook: null, partial: partialOf(built, open, tokens), diagnostics: hinted };
+  }
   const { stack = null } = open.settings;
   const outputsRead = open.variables.needs?.outputsRead ?? [];
   const idle = entriesOf(context).filter(
@@ -375,6 +397,12 @@ function partialOf(built: readonly Step[], open: OpenPlaybook, tokens: StepToken
   const steps = open.hasBrokenGuard ? running.map(pinned) : running;
   const valid = steps.filter((step) => !open.builder.broken.has(step.name) && !tokens.leakFrom(step));
   const addresses = new Set(valid.map(({ address }) => address));
-  const sound = valid.filter(({ dependsOn }) => dependsOn.every((address) => addresses.has(address)));
-  return { steps, sound: new Set(sound.map(({ address }) => address)) };
+  const loaded = valid.filter(({ dependsOn }) => dependsOn.every((address) => addresses.has(address)));
+  const sound = new Set(loaded.map(({ address }) => address));
+  const broken = entriesOf(open.context)
+    .filter((entry) => entry.skip === null && !entry.isEmptyLoop && !sound.has(entry.steps[0]?.address ?? ''))
+    .flatMap((entry) => brokenStepOf(entry, open.builder) ?? [])
+    .filter(({ step }) => !tokens.leakFrom(step))
+    .map(({ step, isWhole }) => ({ step: open.hasBrokenGuard || !isWhole ? pinned(step) : step, isWhole }));
+  return { steps, sound, broken };
 }

@@ -126,6 +126,10 @@ export interface InputProblem {
   readonly code: Code;
   readonly detail: string;
   readonly hint?: Hint;
+  /** For a missing key: its name, with those that may stand in its place. */
+  readonly missing?: readonly string[];
+  /** For an unknown key: the hint names no key that it may mean. */
+  readonly isUnexplained?: boolean;
 }
 
 /**

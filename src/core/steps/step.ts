@@ -333,6 +333,15 @@ export interface PartialPlaybook {
   readonly steps: readonly Step[];
   /** The addresses of the steps that have no error, and that refer to no step with an error. */
   readonly sound: ReadonlySet<string>;
+  /** One for each other entry of the workflow, if its action is known. */
+  readonly broken?: readonly BrokenStep[];
+}
+
+/** A step of which only the input can be checked. A value that could not be rendered is unknown. */
+export interface BrokenStep {
+  readonly step: Step;
+  /** It has all the keys that were written, so a key that it lacks is a further mistake. */
+  readonly isWhole: boolean;
 }
 
 /**

@@ -101,3 +101,18 @@ export function namesWithWord(word: string, known: readonly string[]): string | 
   const closest = found.toSorted((a, b) => lastPart(a).length - lastPart(b).length).slice(0, MOST_WITH_WORD);
   return closest.length === 0 ? null : `did you mean ${closest.map((name) => `"${name}"`).join(' or ')}?`;
 }
+
+/**
+ * Like `didYouMean`. It also finds the inputs that add one word, such as a unit: `memory_gib` for `memory`.
+ * `inner` are the keys inside its value.
+ */
+export function meantInput(key: string, known: readonly string[], inner: readonly string[]): string | null {
+  const longer = known.filter((one) => one.replace(/_[^_]+$/, '') === key);
+  const quoted = (keys: readonly string[]) => [...new Set(keys)].map((one) => `"${one}"`);
+  if (longer.length > 0) return `did you mean ${quoted(longer).join(' or ')}?`;
+  const isWrapper = inner.length > 0 && inner.every((one) => known.includes(one));
+  return (
+    didYouMean(key, known) ??
+    (isWrapper ? `did you mean ${quoted(inner).join(' and ')}, without "${key}" around?` : null)
+  );
+}

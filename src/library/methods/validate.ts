@@ -10,7 +10,6 @@ import { isPattern, orderOfStacks } from '../../playbook/config/stacks.ts';
 import { InvalidPlaybooks, SILENT_LISTENER } from '../caller.ts';
 import { type Flags, hasSeveralStacks } from '../flags.ts';
 import { completeHints } from '../hints/next-command.ts';
-import { withTerraformHints } from '../hints/terraform-hints.ts';
 import { openSelected } from '../playbooks/load-joined-stacks.ts';
 import { inStack, withUsualPlaybook } from '../playbooks/resolve-stack-flag.ts';
 import type { Call } from '../run/call.ts';
@@ -43,8 +42,10 @@ export async function validate(given: Call): Promise<{ readonly report: Validate
     listener: { ...SILENT_LISTENER, warnNow: (found) => listener.warnNow(found) },
   });
   const diagnostics = distinct(results.flatMap((result) => result.diagnostics));
-  if (diagnostics.some(isError))
-    throw new InvalidPlaybooks(completeHints(given, await withTerraformHints(diagnostics)));
+  if (diagnostics.some(isError)) {
+    const { explainMistakes } = await import('../hints/playbook-mistakes.ts');
+    throw new InvalidPlaybooks(completeHints(given, await explainMistakes(diagnostics)));
+  }
   const all = (key: 'playbooks' | 'stacks' | 'unchecked') => [...new Set(results.flatMap((result) => result[key]))];
   const steps = results.reduce((sum, result) => sum + result.steps, 0);
   const report = {

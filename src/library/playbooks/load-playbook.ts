@@ -7,6 +7,7 @@ import { mentions } from '../../playbook/files/playbook-files.ts';
 import { type LoadSettings, loadPlaybooks } from '../../playbook/load.ts';
 import type { TokenOf } from '../../playbook/secrets/tokens.ts';
 import type { Call, VerbName } from '../run/call.ts';
+import { guessTables } from '../wiring/catalogues.ts';
 import { allowedFoldersOf } from '../workspace/allowed-folders.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
 import { publisherOf, readNeeds } from './needed-outputs.ts';
@@ -58,6 +59,7 @@ async function loadWithNeeds(
   const { host, flags, command, catalogues } = call;
   const settings: LoadSettings = {
     catalogues,
+    guessTables,
     allowedFolders: allowedFoldersOf(call, config),
     // A destroy prunes what the stack's other playbooks don't declare.
     needsFilesets: NEEDS_FILESETS.includes(command) || (command === 'destroy' && isBystander === true),

@@ -12,6 +12,7 @@ import type { TerraformResource } from '../../core/documents/terraform-import.ts
 import type { ProviderFact } from '../../core/log/facts.ts';
 import type { PolicyCatalogue } from '../../core/policies/catalogue.ts';
 import type { PriceCatalogues } from '../../core/prices/catalogue.ts';
+import type { GuessTables } from '../../core/steps/action-tables.ts';
 import type { LazyCatalogues, ProviderCatalogue } from '../../core/steps/catalogue.ts';
 import type { ProviderSchema } from '../../core/values/json-schema.ts';
 import { isJsonObject, type Json } from '../../core/values/value.ts';
@@ -73,6 +74,13 @@ export async function terraformHint(word: UnknownWord): Promise<Hint | null> {
   const name = 'guessedType' in word ? word.guessedType : 'type' in word ? word.type : word.action;
   const dictionary = await dictionaryOf(name);
   return (await import('../../providers/kit/terraform/explain-types.ts')).hintFor(dictionary, word);
+}
+
+export async function guessTables(provider: string): Promise<GuessTables> {
+  const { descriptions, terraform } = CLOUDS[cloudOf(provider)];
+  const { actionOfType } = await import('../../providers/kit/terraform/explain-types.ts');
+  const dictionary = await terraform.dictionary();
+  return { ...(await descriptions.actionTables()), actionOfType: (type) => actionOfType(dictionary, type) };
 }
 
 export async function readTerraform(text: string, path: string): Promise<TerraformDocument> {

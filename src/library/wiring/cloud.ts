@@ -13,6 +13,7 @@ import type { StateRecords } from '../../core/documents/terraform-records.ts';
 import type { PolicyCatalogue } from '../../core/policies/catalogue.ts';
 import type { PriceCatalogue } from '../../core/prices/catalogue.ts';
 import type { Declaration, InputProblem } from '../../core/steps/action-spec.ts';
+import type { ActionTables } from '../../core/steps/action-tables.ts';
 import type { ProviderCatalogue } from '../../core/steps/catalogue.ts';
 import type { ProviderSchema } from '../../core/values/json-schema.ts';
 import type { OwnAuthority } from '../../ownership/cloud-readers.ts';
@@ -77,6 +78,10 @@ interface Descriptions {
   explain(name: string, version: string | null, docs?: DocsRequest): Promise<Explanation>;
   /** The kinds that `infra explain` suggests for an unknown word. */
   commonKinds(): Promise<readonly string[]>;
+  /** Its inputs are infra's own and not the API's fields, so a step that guesses them gets its kind's example. */
+  readonly hasOwnInputs: boolean;
+  /** For the hint of an unknown action. */
+  actionTables(): Promise<ActionTables>;
   /** Its part of the playbook's JSON Schema. `services` are those whose fields the user wants in full. */
   schema(services: readonly string[], docs?: DocsRequest): Promise<ProviderSchema>;
 }

@@ -66,6 +66,8 @@ export const google: CloudDefinition<GoogleCloud> = {
     },
     commonKinds: async () =>
       [(await google.descriptions.explain('google', null)).facts['known_in_depth']].flat().map(String),
+    hasOwnInputs: false,
+    actionTables: async () => (await import('../../providers/google/describe/action-tables.ts')).googleActionTables,
     schema: async (services, docs) => {
       const { googleSchema } = await import('../../providers/google/describe/json-schema.ts');
       return withDocs(docs, (describe) => googleSchema(services, describe));

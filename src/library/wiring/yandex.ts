@@ -50,6 +50,8 @@ export const yandex: CloudDefinition = {
   descriptions: {
     explain: async (name) => (await import('../../providers/yandex/describe/explain.ts')).explainYandex(name),
     commonKinds: async () => [(await yandex.descriptions.explain('yandex', null)).facts['kinds']].flat().map(String),
+    hasOwnInputs: true,
+    actionTables: async () => (await import('../../providers/yandex/describe/action-tables.ts')).yandexActionTables,
     schema: async () => (await import('../../providers/yandex/describe/json-schema.ts')).yandexSchema(),
   },
   terraform: {

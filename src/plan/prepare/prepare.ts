@@ -15,6 +15,7 @@ import { keepsFirstUrn } from '../../ownership/identity/stable-urns.ts';
 import type { EnginePorts, VerbOptions } from '../engine-ports.ts';
 import { graphOf } from '../graph/edges.ts';
 import { isRefusedResult } from './awaited-reads.ts';
+import { independentErrors } from './broken-inputs.ts';
 import { cycles, duplicateUrns, impossibleReferences, refusedAuthorities } from './checks.ts';
 import { withoutLaterEnvironments } from './environment-order.ts';
 import { withoutNeededEntries } from './idle-unchecked.ts';
@@ -137,7 +138,10 @@ export function withKeysOf(ownership: Ownership, prepared: Prepared, open: reado
  * Checks the steps that did load from a playbook with load errors, and returns their errors, so that one run reports
  * all the mistakes.
  */
-export function partialErrors(request: LinkRequest, { steps, sound }: PartialPlaybook): readonly Diagnostic[] {
+export function partialErrors(
+  request: LinkRequest,
+  { steps, sound, broken = [] }: PartialPlaybook,
+): readonly Diagnostic[] {
   const loaded = steps.filter(({ address }) => sound.has(address));
   const linked = linkSteps(request, loaded);
   const addresses = new Set(steps.map(({ address }) => address));
@@ -146,6 +150,7 @@ export function partialErrors(request: LinkRequest, { steps, sound }: PartialPla
   return [
     // Drop `UNKNOWN_STEP`: the step that seems to be missing may only have failed to load.
     ...withoutConsequences(linked, steps, isUnloaded).filter((item) => isError(item) && item.code !== 'UNKNOWN_STEP'),
+    ...broken.flatMap((one) => independentErrors(request, one)),
     ...badReferences(request, steps),
     ...cycles(topologicalOrder(graphOf(nodes)), nodes),
     ...duplicatesIn(request, linked),

@@ -325,7 +325,7 @@ function blockEntry(key: string, value: Json): string {
 }
 
 /** One line that is valid in a block and in a flow collection. */
-function flowText(value: Json, asJson: boolean): string {
+export function flowText(value: Json, asJson: boolean): string {
   const textOf = (part: Json) => flowText(part, asJson);
   if (Array.isArray(value)) return `[${value.map(textOf).join(', ')}]`;
   if (typeof value === 'string' && !asJson && needsNoQuotes(value)) return value;

@@ -1,10 +1,10 @@
 // A step that uses a module, and what a module may not say.
 import { COMMON_KEYS } from '../../core/steps/common-keys.ts';
 import type { Reconcile, Step } from '../../core/steps/step.ts';
-import { SHORT_KEYS, STEP_KEYS } from '../syntax/keys.ts';
+import { refuseUnknownKeys, SHORT_KEYS, STEP_KEYS } from '../syntax/keys.ts';
 import { isTemplate } from '../template/compiler.ts';
 import type { Findings } from '../yaml/diagnostic-collector.ts';
-import { checkKeys, literalText } from '../yaml/parse-with-schema.ts';
+import { literalText } from '../yaml/parse-with-schema.ts';
 import { entryOf, filled, type MapNode, mapNode, nodeAt, scalarOf } from '../yaml/tree.ts';
 
 const CALLERS_KEYS = ['auth', 'endpoint', 'stack', 'prune'];
@@ -46,7 +46,8 @@ export function readUse(step: MapNode, name: string, findings: Findings): Module
     const detail = `${what} has both \`use\` and \`${ofAction.key}\`.`;
     return findings.invalid(detail, ofAction, "a module's inputs go under `with`");
   }
-  checkKeys(step, [...Object.keys(STEP_KEYS), ...USE_KEYS], what, findings);
+  const shared = Object.entries(SHORT_KEYS).filter(([key]) => USE_KEYS.includes(key));
+  refuseUnknownKeys(step, { ...STEP_KEYS, ...Object.fromEntries(shared) }, what, name, findings);
   const given = filled(step, 'with');
   if (given !== null && given.kind !== 'map' && !isTemplate(String(scalarOf(given))))
     return findings.mustBe('with', 'a mapping of inputs', given);

@@ -4,7 +4,8 @@ import { brackets } from '../../core/steps/address.ts';
 import { AUTHORITATIVE } from '../../core/steps/authoritative-grants.ts';
 import { flattened, joinSources, NO_SOURCES } from '../../core/steps/result-sources.ts';
 import { BLANK_STEP, type GuardSpec, type Playbook, type Step } from '../../core/steps/step.ts';
-import { didYouMean } from '../../core/text/did-you-mean.ts';
+import { didYouMean, meantInput } from '../../core/text/did-you-mean.ts';
+import { keysIn } from '../../core/value-paths.ts';
 import { knownLater } from '../../core/values/placeholders.ts';
 import { display, lazily, omit, referencesIn, scalarText, type ValueObject } from '../../core/values/value.ts';
 import { tighten } from '../modules/use-step.ts';
@@ -14,6 +15,7 @@ import { readUntil } from '../render/until.ts';
 import { SecretInput } from '../secrets/secret-input.ts';
 import { addGuards, readGuard } from '../syntax/guard.ts';
 import { onlyKeys, withDefaults } from '../syntax/keys.ts';
+import { literalValue } from '../yaml/parse-with-schema.ts';
 import { child, entryOf, filled, type MapNode, mapNode, nodeAt, positionOf, scalarOf } from '../yaml/tree.ts';
 import { withoutStrayLabels } from './default-labels.ts';
 import { awaitedSources, sourcesOfPart } from './input-sources.ts';
@@ -47,6 +49,10 @@ export class SkippedPositions extends Map<string, never> {
 export class StepBuilder {
   /** The names of the entries that have an error. */
   readonly broken = new Set<string>();
+  /** Those of them with an error outside their action and input. A key that they seem to lack may be the faulty one. */
+  readonly withBrokenKeys = new Set<string>();
+  /** Those of them whose input could not be rendered. */
+  readonly withoutInput = new Set<string>();
   #count = 0;
 
   /** Gives each entry that is not skipped its steps. */
@@ -91,6 +97,7 @@ export class StepBuilder {
     const { node } = entry.written;
     const before = findings.reports;
     const iterations = entry.iterations() ?? [];
+    if (entry.iterations() === null) checkWithoutLoop(entry);
     if (entry.iterations()?.length === 0) warnOfIdleAuthority(entry);
     const guard = iterations.length === 0 ? null : guardOf(entry);
     const [steps, fieldsOf] = [new Map<string, Step>(), fieldReader(node)];
@@ -106,7 +113,7 @@ export class StepBuilder {
       findings.add('YAML_LIMIT', detail, node, { hint: SPLIT_HINT });
       return [];
     }
-    if (findings.reports === before && steps.size > 0) checkOwnKeys(entry);
+    if (findings.reports === before && steps.size > 0 && !this.broken.has(entry.name)) checkOwnKeys(entry);
     if (findings.reports > before) this.broken.add(entry.name);
     return [...steps.values()];
   }
@@ -142,6 +149,17 @@ export class StepBuilder {
     return [...own, ...ofSkippedInModule];
   }
 
+  #inputOf(entry: WorkflowEntry, chosen: ChosenTool, renderer: Renderer): Pick<Step, 'input' | 'secrets'> {
+    if (chosen.guess !== undefined) this.broken.add(entry.name);
+    const before = renderer.findings.reports;
+    const read = readInput(entry, chosen, renderer);
+    if (renderer.findings.reports === before || Object.keys(read.input).length > 0) return read;
+    this.withoutInput.add(entry.name);
+    // A faulty template may read another step than it means, and so close a cycle.
+    renderer.dependencies.clear();
+    return read;
+  }
+
   #instance(
     entry: WorkflowEntry,
     iteration: Iteration,
@@ -153,12 +171,13 @@ export class StepBuilder {
     const { tool, catalogue, action } = chosen;
     const { scope, findings } = entry.context;
     const renderer = new Renderer(entry.context, iteration);
-    const { input: given, secrets } = readInput(entry, chosen, renderer);
+    const { input: given, secrets } = this.#inputOf(entry, chosen, renderer);
     const ofInput = renderer.takeSources();
     const ownTool = entry.written.tool.kind === 'provider' ? entry.written.tool.node : null;
     const input = action.traits?.checksOwnKeys
       ? withoutStrayLabels(given, chosen, ownTool, () => new Renderer(entry.context, iteration))
       : checkInputKeys(entry, chosen, renderer, given);
+    const afterInput = findings.reports;
     const level = entry.context.keys(iteration);
     const rendered = {
       tool,
@@ -200,6 +219,7 @@ export class StepBuilder {
       ...(action.inputKeys.includes('was') && !isInLoopedModule(entry) ? elementOf(iteration) : {}),
       dependsOn: [...new Set([...renderer.dependencies, ...iteration.dependencies, ...(scope?.dependencies ?? [])])],
     };
+    if (findings.reports > afterInput) this.withBrokenKeys.add(entry.name);
     const ofModifiers = flattened(renderer.takeSources());
     const sourcesOf = (own: ValueObject, dependsOn: readonly string[]) => {
       const awaited = dependsOn.length === 0 ? NO_SOURCES : awaitedSources(own, shared);
@@ -225,6 +245,13 @@ export class StepBuilder {
       };
     });
   }
+}
+
+/** A loop's error hides neither an unknown action nor an unknown input. */
+function checkWithoutLoop(entry: WorkflowEntry): void {
+  // The loop may only wait for another stack, and the step then counts as unchecked.
+  const chosen = entry.context.variables.hasUnreadNeeds ? null : entry.toolWithoutLoop();
+  if (chosen && !chosen.action.traits?.checksOwnKeys) checkInputKeys(entry, chosen, new Renderer(entry.context), {});
 }
 
 function statesProtect({ written: { tool } }: WorkflowEntry, renderer: Renderer): boolean {
@@ -253,7 +280,7 @@ function isInLoopedModule({ context }: WorkflowEntry): boolean {
   return context.scope?.address.some(({ keys }) => keys.length > 0) === true;
 }
 
-function placeOf({ written, prefix, context: { scope, findings } }: WorkflowEntry) {
+export function placeOf({ written, prefix, context: { scope, findings } }: WorkflowEntry) {
   const source = findings.locate(positionOf(written.node));
   return { source, ...(prefix === '' ? {} : { prefix }), ...(scope && { module: scope.module }) };
 }
@@ -328,8 +355,16 @@ function checkInputKeys(entry: WorkflowEntry, { action, tool }: ChosenTool, rend
     const isIgnored = near === null && entry.context.executionId !== null;
     if (isIgnored) ignored.push(key);
     const detail = `The input of ${action.name} has no key "${key}"${isIgnored ? ': it has no effect' : ''}.`;
-    const hint = action.hintForKey?.(key) ?? near ?? `keys: ${action.inputKeys.join(', ') || 'none'}`;
-    const fields = { hint, address: entry.address, inPlaybook: { unknownWord: { action: action.name, path: [key] } } };
+    const written = child(node, key);
+    const inner = keysIn(input[key] ?? (written && literalValue(written)));
+    const meant = action.hintForKey?.(key) ?? meantInput(key, action.inputKeys, inner);
+    const hint = meant ?? `keys: ${action.inputKeys.join(', ') || 'none'}`;
+    const strayKey = { key, inner, isUnexplained: meant === null };
+    const fields = {
+      hint,
+      address: entry.address,
+      inPlaybook: { unknownWord: { action: action.name, path: [key] }, strayKey },
+    };
     renderer.findings.add(isIgnored ? 'KEY_IGNORED' : 'UNKNOWN_KEY', detail, place, fields);
   }
   return ignored.length === 0 ? input : omit(input, ignored);
@@ -347,7 +382,7 @@ function descriptionOf({ written, context }: WorkflowEntry, iteration: Iteration
   return value === undefined ? null : scalarText(display(value));
 }
 
-function blankStep(name: string, node: MapNode): Step {
+export function blankStep(name: string, node: MapNode): Step {
   return { ...BLANK_STEP, address: name, name, source: positionOf(node), provider: '', action: '', input: {} };
 }
 

@@ -6,6 +6,7 @@ import type { ActionCatalogue, Catalogues } from '../../core/steps/catalogue.ts'
 import type { CommonKeys } from '../../core/steps/common-keys.ts';
 import { MEMBER_RESULT } from '../../core/steps/result-shape.ts';
 import type { Skip, Step, StepModule } from '../../core/steps/step.ts';
+import { FOREIGN_LOOP_KEYS } from '../../core/terraform-habit-hints.ts';
 import { didYouMean, nearest } from '../../core/text/did-you-mean.ts';
 import { declaring, withDeclared } from '../../core/values/declared-results.ts';
 import type { Unknown, Value, ValueObject } from '../../core/values/value.ts';
@@ -27,12 +28,13 @@ import { TemplateError } from '../template/expression.ts';
 import { SkippedResult } from '../template/passed-template-text.ts';
 import { asLoopResult, formatPath, type Path } from '../template/path-lookup.ts';
 import { child, type MapNode, scalarOf } from '../yaml/tree.ts';
-import { type ChosenAction, chooseAction } from './actions.ts';
+import { type ActionGuesser, type ChosenAction, chooseAction } from './actions.ts';
 import { type Iteration, iterationsOf } from './loops.ts';
 
 export interface PlaybookContext extends RenderContext {
   readonly results: StepIndex;
   readonly catalogues: Catalogues<ActionCatalogue>;
+  readonly guesser: ActionGuesser;
   readonly defaults: MapNode | null;
   /** The guards of defaults, infra.yaml and the caller, most specific first. */
   readonly guards: readonly GuardLevel[];
@@ -119,6 +121,8 @@ export class WorkflowEntry {
   /** Follows the path after the name of a step that uses a module. */
   output(path: Path, reader: Variables): Operand {
     const iterations = this.iterations();
+    if (iterations === null && this.context.findings.failed && !reader.hasUnreadNeeds)
+      return pendingResult(this.resolve(path, formatPath));
     const open = iterations && below(iterations, path, this.address, 'loop');
     if (open)
       return byKeys(open, path.length, ({ keys }) => ({ outputs: defined(this.output([...keys, 'outputs'], reader)) }));
@@ -134,7 +138,11 @@ export class WorkflowEntry {
 
   iterations(): readonly Iteration[] | null {
     const read = () => iterationsOf(this.written, this.context);
-    return this.written.node.entries.has('loop') ? this.#once('loop', read) : read();
+    const { node, tool, isRefused } = this.written;
+    if (isRefused) return null;
+    if (node.entries.has('loop')) return this.#once('loop', read);
+    // Such a key was reported, and each template that reads its element would only repeat that.
+    return 'node' in tool && FOREIGN_LOOP_KEYS.some((key) => node.entries.has(key)) ? null : read();
   }
 
   /** Its loop may be empty only because the run does without the folder of a fileset. */
@@ -147,16 +155,13 @@ export class WorkflowEntry {
   }
 
   /** Iterations share one tool, unless a template chooses the action. */
-  toolOf(iteration: Iteration): ChosenTool | null {
+  toolOf(iteration: LoopVariables & Keyed): ChosenTool | null {
     const { defaults, findings, tools } = this.context;
     const { name, tool } = this.written;
     if (tool.kind !== 'provider') return null;
     const shared = tools.get(this.written);
     if (shared?.defaults === defaults) return shared.chosen;
-    const varies = ACTION_KEYS.some((key) => {
-      const text = scalarOf(child(tool.node, key) ?? child(defaults, key));
-      return typeof text === 'string' && isTemplate(text);
-    });
+    const varies = this.#hasTemplatedAction(tool.node);
     return this.#once(varies ? `tool${brackets(iteration.keys)}` : 'tool', () => {
       const before = findings.reports;
       const chosen = chooseAction(tool.node, name, this.context, new Renderer(this.context, iteration));
@@ -166,9 +171,22 @@ export class WorkflowEntry {
       const [input, own] = [child(merged, 'input'), child(tool.node, 'input')];
       const hasDefaults = input !== own && input?.kind === 'map';
       const defaultedInputs = hasDefaults ? [...input.entries.keys()].filter((key) => !child(own, key)) : [];
-      const filled = { tool: merged, defaultedInputs, catalogue: chosen.catalogue, action: chosen.action };
+      const filled = { tool: merged, defaultedInputs, ...chosen };
       if (!varies && findings.reports === before) tools.set(this.written, { defaults, chosen: filled });
       return filled;
+    });
+  }
+
+  /** The tool of a step whose loop has an error. Null if it may depend on the loop. */
+  toolWithoutLoop(): ChosenTool | null {
+    const { tool, isRefused } = this.written;
+    return isRefused || tool.kind !== 'provider' || this.#hasTemplatedAction(tool.node) ? null : this.toolOf(NO_LOOP);
+  }
+
+  #hasTemplatedAction(tool: MapNode): boolean {
+    return ACTION_KEYS.some((key) => {
+      const text = scalarOf(child(tool, key) ?? child(this.context.defaults, key));
+      return typeof text === 'string' && isTemplate(text);
     });
   }
 
@@ -255,6 +273,7 @@ export class WorkflowEntry {
   }
 }
 
+const NO_LOOP = { keys: [], iter: null, sources: [] };
 const ACTION_KEYS = ['action', 'provider', 'service', 'runtime'];
 
 /** The keys for one step. Undefined if it has none. */

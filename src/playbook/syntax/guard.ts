@@ -3,7 +3,7 @@ import { type GuardSpec, NO_GUARD } from '../../core/steps/step.ts';
 import { isTemplate } from '../template/compiler.ts';
 import type { Findings } from '../yaml/diagnostic-collector.ts';
 import { type Key, mappingOf, optional, parseAs, valueType } from '../yaml/key-table.ts';
-import { asMap, checkKeys, literalText } from '../yaml/parse-with-schema.ts';
+import { checkKeys, literalText } from '../yaml/parse-with-schema.ts';
 import { child, type MapNode, positionText, type SourceLocation, type TreeNode } from '../yaml/tree.ts';
 import { scalar } from './value-types.ts';
 
@@ -39,8 +39,10 @@ export interface GuardLevel {
 
 /** Reads the key `guard` of a mapping, if it has one. */
 export function readGuard(owner: MapNode | null, source: string, findings: Findings): GuardLevel | null {
-  const node = asMap(child(owner, 'guard'), 'guard', findings);
+  const node = child(owner, 'guard');
   if (node === null) return null;
+  if (node.kind !== 'map')
+    return findings.mustBe('guard', 'a mapping', node, `keys: ${Object.keys(GUARD_KEYS).join(', ')}`);
   checkKeys(node, Object.keys(GUARD_KEYS), 'guard', findings);
   const spec = { ...NO_GUARD };
   for (const [key, rule] of GUARD_ENTRIES) spec[rule.field] = readPin(child(node, key), `guard.${key}`, rule, findings);

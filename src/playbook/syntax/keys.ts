@@ -2,16 +2,18 @@
 
 import * as z from 'zod/mini';
 import { CLOUD_NAMES, isCloudName, VOCABULARIES } from '../../core/cloud-names.ts';
+import { advice, finished, type Hint } from '../../core/command-hints.ts';
 import type { ActionSpec } from '../../core/steps/action-spec.ts';
 import { MODIFIER_KEYS } from '../../core/steps/step.ts';
-import { pointerFor } from '../../core/terraform-habit-hints.ts';
+import { FOREIGN_WORKFLOW_KEYS, pointerFor } from '../../core/terraform-habit-hints.ts';
 import { didYouMean } from '../../core/text/did-you-mean.ts';
+import { keysIn } from '../../core/value-paths.ts';
 import { omit, once } from '../../core/values/value.ts';
 import { inputSchema } from '../modules/inputs.ts';
 import { isTemplate } from '../template/compiler.ts';
 import type { Findings } from '../yaml/diagnostic-collector.ts';
 import { ignored, type Key, type KeyTable, optional, required, valueType } from '../yaml/key-table.ts';
-import { checkKeys } from '../yaml/parse-with-schema.ts';
+import { literalValue } from '../yaml/parse-with-schema.ts';
 import {
   child,
   type Entry,
@@ -305,10 +307,49 @@ export function checkRootKeys(root: MapNode, findings: Findings): void {
   for (const [key, entry] of root.entries) {
     if (table[key] === null) findings.add('KEY_IGNORED', ignoredNote(key), entry);
     if (Object.hasOwn(ROOT_KEYS, key) || key.startsWith('x-')) continue;
+    const shared = hasEffect(DEFAULTS_KEYS, key) && key !== 'input' ? 'write it under `defaults`' : null;
     const hint =
-      pointerFor('playbookKey', key) ?? didYouMean(key, Object.keys(ROOT_KEYS)) ?? 'start keys of your own with `x-`';
-    findings.add('UNKNOWN_KEY', `A playbook has no key "${key}".`, entry, { hint });
+      pointerFor('playbookKey', key) ??
+      shared ??
+      didYouMean(key, keysWithEffect(table)) ??
+      'start keys of your own with `x-`';
+    const strayKey = { key: FOREIGN_WORKFLOW_KEYS.includes(key) ? 'workflow' : key, inner: [] };
+    findings.add('UNKNOWN_KEY', `A playbook has no key "${key}".`, entry, { hint, inPlaybook: { strayKey } });
   }
+}
+
+const keysWithEffect = (table: KeyTable) => Object.keys(table).filter((key) => table[key] !== null);
+
+/** `step` is undefined for `defaults`. If the key turns out to be a field of the step's action, it gets another hint. */
+export function refuseUnknownKeys(
+  map: MapNode,
+  table: KeyTable,
+  what: string,
+  step: string | undefined,
+  findings: Findings,
+): void {
+  for (const [key, entry] of map.entries) {
+    if (Object.hasOwn(table, key)) continue;
+    const hint = unknownKeyHint(key, table);
+    const strayKey = { key, inner: keysIn(literalValue(entry.value)), step, isBesideInput: 'input' in table };
+    findings.add('UNKNOWN_KEY', `${what} has no key "${key}".`, entry, { hint, inPlaybook: { strayKey } });
+  }
+}
+
+function unknownKeyHint(key: string, table: KeyTable): Hint {
+  const known = keysWithEffect(table);
+  const near = didYouMean(key, known);
+  if (table === LOOP_KEYS) return near ?? `keys: ${known.join(', ')}`;
+  const listing = (subject: string) => advice`\`${finished(`infra explain ${subject}`)}\` lists the keys`;
+  if (table === DEFAULTS_KEYS) {
+    if (hasEffect(SHORT_STEP_KEYS, key)) return 'write it on each step that needs it';
+    return pointerFor('sharedKey', key) ?? near ?? listing('defaults');
+  }
+  if (key === 'prune') return 'write it under `defaults`';
+  if (!known.includes('action')) return pointerFor('stepKey', key) ?? near ?? `keys: ${known.join(', ')}`;
+  if (hasEffect(TOOL_KEYS, key)) return "remove it: only another cloud's steps take it";
+  if (hasEffect(STEP_KEYS, key)) return 'write it on the step, beside `tool`';
+  return pointerFor('stepKey', key) ?? pointerFor('sharedKey', key) ?? near ?? listing('step');
 }
 
 /** Reports unknown keys in a part of a step, and notes NoETL's. `what` names the part. */
@@ -319,7 +360,7 @@ export function checkStepKeys(map: MapNode, table: KeyTable, what: string, addre
     hasUnknown ||= !Object.hasOwn(table, key);
     if (table[key] === null) findings.add('KEY_IGNORED', ignoredNote(key), entry, { address });
   }
-  if (hasUnknown) checkKeys(map, Object.keys(table), what, findings);
+  if (hasUnknown) refuseUnknownKeys(map, table, what, address, findings);
 }
 
 export function checkToolKeys(tool: MapNode, provider: string, step: string, findings: Findings): void {
@@ -327,7 +368,7 @@ export function checkToolKeys(tool: MapNode, provider: string, step: string, fin
 }
 
 export function checkDefaultsKeys(defaults: MapNode | null, findings: Findings): void {
-  if (defaults !== null) checkKeys(defaults, Object.keys(DEFAULTS_KEYS), 'defaults', findings);
+  if (defaults !== null) refuseUnknownKeys(defaults, DEFAULTS_KEYS, 'defaults', undefined, findings);
 }
 
 /** The playbook's defaults override those of infra.yaml. */

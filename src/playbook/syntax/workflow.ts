@@ -33,6 +33,8 @@ export interface WrittenStep extends Routing {
   readonly name: string;
   readonly node: MapNode;
   readonly tool: StepTool;
+  /** Its tool has an error, and is left empty. The step stays, so that references to it are no further errors. */
+  readonly isRefused?: true;
   readonly isNoetl: boolean;
   /** The names in depends_on with their places. */
   readonly dependsOn: readonly { readonly name: string; readonly node: TreeNode }[];
@@ -136,8 +138,10 @@ function readStep(item: TreeNode, { variables, isNoetl }: Dialect, findings: Fin
   const name = node && readName(node, variables, findings);
   if (node === null || name === null) return null;
   const tool = readAnyTool(node, name, isNoetl, findings);
-  if (tool === null) return null;
-  return { name, node, tool, isNoetl, ...readRouting(node, name, findings), dependsOn: readDependsOn(node, findings) };
+  const step = { name, node, isNoetl, ...readRouting(node, name, findings), dependsOn: readDependsOn(node, findings) };
+  return tool === null
+    ? { ...step, tool: { kind: 'provider', node: mapNode([], node) }, isRefused: true }
+    : { ...step, tool };
 }
 
 function readName(step: MapNode, variables: readonly string[], findings: Findings): string | null {
@@ -186,7 +190,8 @@ function readShortTool(step: MapNode, name: string, isNoetl: boolean, findings: 
       hint,
     });
   }
-  checkStepKeys(step, SHORT_STEP_KEYS, what, name, findings);
+  // A module with such an error is still opened, so that the run finds its other errors.
+  findings.uncounted(() => checkStepKeys(step, SHORT_STEP_KEYS, what, name, findings));
   return { kind: 'provider', node: mapNode(entries, step) };
 }
 

@@ -54,8 +54,18 @@ export class Findings {
     return this.invalid(`${what} must be ${expected}, not ${describe(node)}.`, node, hint);
   }
 
-  missing(what: string, key: string, place: SourceLocation, hint: string | null = null): null {
-    return this.add('MISSING_KEY', `${what} lacks the key "${key}".`, place, { hint });
+  missing(
+    what: string,
+    key: string,
+    place: SourceLocation,
+    hint: string | null = null,
+    address: string | null = null,
+  ): null {
+    return this.add('MISSING_KEY', `${what} lacks the key "${key}".`, place, {
+      hint,
+      address,
+      inPlaybook: { missing: [key] },
+    });
   }
 
   push(found: Diagnostic): void {

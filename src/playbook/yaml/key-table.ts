@@ -61,8 +61,14 @@ export function readValue<T>(type: ValueType<T>, { key, value, node, findings }:
   if (result.success) return result.data;
   const [issue] = result.error.issues;
   const isMisspelt = issue?.code === 'invalid_value' && typeof value === 'string';
-  const hint = isMisspelt ? didYouMean(value, issue.values.map(String)) : null;
+  const hint = isMisspelt ? didYouMean(value, issue.values.map(String)) : exampleHint(type, key);
   return findings.invalid(`${key} must be ${type.expected}, not ${describeValue(value)}.`, node, hint);
+}
+
+/** The mapping that a key's description has as its example. */
+function exampleHint(type: ValueType | Key, key: string): string | null {
+  const example = 'description' in type ? /`(\{ .*? \})`/.exec(type.description)?.[1] : undefined;
+  return example === undefined ? null : `${key}: ${example}, for example`;
 }
 
 /** Reads a key that takes no template. */

@@ -1,7 +1,6 @@
 import type * as z from 'zod/mini';
 import type { Code } from '../../core/diagnostics.ts';
-import { pointerFor } from '../../core/terraform-habit-hints.ts';
-import { didYouMean, editDistance } from '../../core/text/did-you-mean.ts';
+import { didYouMean } from '../../core/text/did-you-mean.ts';
 import type { Json } from '../../core/values/value.ts';
 import type { Findings } from './diagnostic-collector.ts';
 import { describe, type Entry, entryOf, type MapNode, nodeAt, type TreeNode } from './tree.ts';
@@ -49,10 +48,12 @@ export function checkShape<T>(schema: z.ZodMiniType<T>, field: Field, code?: Cod
     const isMissing = path.length > 0 && place.kind === 'map' && place === nodeAt(node, path.slice(0, -1));
     const found = isMissing ? ', but it is missing' : `, not ${describe(place)}`;
     const expected = `expected ${expectationOf(issue)}${issue.code === 'invalid_type' ? found : ''}`;
+    const keys = issue.code === 'invalid_type' && issue.expected === 'object' ? keysAt(schema, path) : [];
     findings.add(
       code ?? 'INVALID_VALUE',
       `${what}: ${issue.message === NO_MESSAGE ? expected : issue.message}.`,
       place,
+      { hint: keys.length === 0 ? null : `keys: ${keys.join(', ')}` },
     );
   }
   return null;
@@ -106,14 +107,6 @@ export function checkKeys(map: MapNode, known: readonly string[], what: string, 
   for (const [key, entry] of map.entries) if (!known.includes(key)) reportUnknown(entry, known, what, findings, code);
 }
 
-/** A step has too many keys to list, and its unknown key is most often a field that is indented too little. */
-function besideInputHint(key: string, known: readonly string[]): string {
-  const near = didYouMean(key, known);
-  if (near !== null && known.some((one) => editDistance(key, one) <= 1)) return near;
-  const indent = 'it is a field of the resource, indent it under "input"';
-  return near === null ? `if ${indent}; docs/reference/playbook.md lists the keys of a step` : `${near} If ${indent}.`;
-}
-
 function reportUnknown(
   entry: Omit<Entry, 'value'>,
   known: readonly string[],
@@ -121,11 +114,9 @@ function reportUnknown(
   findings: Findings,
   code?: Code,
 ) {
-  const isOfStep = known.includes('step') || known.includes('action');
-  const pointer = isOfStep ? pointerFor('stepKey', entry.key) : undefined;
-  const hasInput = isOfStep && known.includes('input');
-  const hint = pointer ?? (hasInput ? besideInputHint : didYouMean)(entry.key, known) ?? `keys: ${known.join(', ')}`;
-  findings.add(code ?? 'UNKNOWN_KEY', `${what} has no key "${entry.key}".`, entry, { hint });
+  const { key } = entry;
+  const hint = didYouMean(key, known) ?? `keys: ${known.join(', ')}`;
+  findings.add(code ?? 'UNKNOWN_KEY', `${what} has no key "${key}".`, entry, { hint });
 }
 
 /** Null if the node is missing, or an error was reported. */

@@ -2,7 +2,8 @@ import * as z from 'zod/mini';
 import type { Hint } from '../../core/command-hints.ts';
 import type { Code } from '../../core/diagnostics.ts';
 import type { InputProblem } from '../../core/steps/action-spec.ts';
-import { nearest } from '../../core/text/did-you-mean.ts';
+import { meantInput } from '../../core/text/did-you-mean.ts';
+import { keysIn } from '../../core/value-paths.ts';
 import {
   isKnown,
   isMap,
@@ -40,6 +41,8 @@ export interface InputField {
   readonly mayBeEmpty?: boolean;
   /** Its value is one of a few words. */
   readonly isChoice?: boolean;
+  /** Completes "must be". */
+  readonly expected?: string;
   /**
    * The schema of the value itself. The elements of a list or a map have fields of their own, because any of them may
    * be unknown.
@@ -59,6 +62,11 @@ export interface InputReading {
 
 export function problem(path: InputPath, detail: string, code: Code = 'INVALID_VALUE', hint?: Hint): LinkProblem {
   return { path, code, detail, isFormat: false, ...(hint === undefined ? {} : { hint }) };
+}
+
+/** `keys` has the missing key, with those that may stand in its place. */
+export function missingKey(keys: readonly string[], detail: string, hint?: Hint): LinkProblem {
+  return { ...problem([], detail, 'MISSING_KEY', hint), missing: keys };
 }
 
 /** Reads a map by its fields. `noun` is what messages call its keys. */
@@ -112,9 +120,17 @@ function comparable(value: Value): Value {
   return isUnknown(value) ? JSON.stringify(value.parts ?? value.template) : value;
 }
 
-function missing({ key, aliases }: InputField, noun: string): LinkProblem {
-  const hint = aliases.length === 0 ? undefined : `It may also be written ${aliases.join(', ')}.`;
-  return problem([], `The ${noun} "${key}" is missing.`, 'MISSING_KEY', hint);
+function missing({ key, aliases, isChoice, expected, item, members }: InputField, noun: string): LinkProblem {
+  const sentences = [
+    (isChoice || members) && `It is ${expected}.`,
+    (item?.isChoice || item?.members) && `It is a list, and each entry is ${item.expected}.`,
+    aliases.length > 0 && `It may also be written ${aliases.join(', ')}.`,
+  ];
+  return missingKey(
+    [key, ...aliases],
+    `The ${noun} "${key}" is missing.`,
+    sentences.filter(Boolean).join(' ') || undefined,
+  );
 }
 
 function unknownKeys(fields: readonly InputField[], input: ValueObject, noun: string): LinkProblem[] {
@@ -122,8 +138,9 @@ function unknownKeys(fields: readonly InputField[], input: ValueObject, noun: st
     .filter((key) => !fields.some((field) => field.key === key || field.aliases.includes(key)))
     .map((key) => {
       const known = inputKeysOf(fields);
-      const close = nearest(key, known);
-      const hint = close === null ? `Known ${noun}s: ${known.join(', ') || 'none'}.` : `Did you mean "${close}"?`;
+      const hint =
+        meantInput(key, known, keysIn(input[key]))?.replace('did', 'Did') ??
+        `Known ${noun}s: ${known.join(', ') || 'none'}.`;
       return problem([key], `The action has no ${noun} "${key}".`, 'UNKNOWN_KEY', hint);
     });
 }
@@ -186,7 +203,7 @@ function field<T>(key: string, options: FieldOptions, definition: Definition<T>)
     const brokenRule = issue?.code === 'custom' && issue.params?.['detail'];
     return rejected(path, brokenRule || `"${key}" must be ${expected}.`);
   };
-  return { key, aliases, required, schema, read };
+  return { key, aliases, required, expected, schema, read };
 }
 
 const anyText = lazily(() => z.string());
@@ -278,7 +295,8 @@ export function objectField(key: string, members: readonly InputField[], finish:
     const reading = readMembers(members, value, path);
     return reading.problems.length > 0 || reading.isPartial ? reading : finish(reading.value, path);
   };
-  return { ...mapField(key, read), members };
+  const expected = `a map with the keys ${members.map((member) => member.key).join(', ')}`;
+  return { ...field(key, DECISIVE, { schema: anyMap, expected, finish: read }), members };
 }
 
 /** A list of `item`, under its key. `finish` checks or orders the items once each of them is valid. */

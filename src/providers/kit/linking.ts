@@ -1,6 +1,7 @@
 import { type Diagnostic, diagnostic, type SourcePosition } from '../../core/diagnostics.ts';
 import type { Declaration, InputProblem } from '../../core/steps/action-spec.ts';
 import type { Step } from '../../core/steps/step.ts';
+import { keysIn, memberAt } from '../../core/value-paths.ts';
 
 /** A draft is a step whose own keys were read, before it is linked to other steps. Null: the step is invalid. */
 export interface DraftResult<Draft> {
@@ -26,14 +27,28 @@ export function draftAll<Draft>(
 }
 
 /** A problem at its place in the playbook. Its path starts at `root`, a key of the step's tool. */
-export function stepDiagnostic(step: Step, { path, code, detail, hint }: InputProblem, root = 'input'): Diagnostic {
+export function stepDiagnostic(
+  step: Step,
+  { path, code, detail, hint, missing, isUnexplained }: InputProblem,
+  root = 'input',
+): Diagnostic {
   const isUnknownInput = code === 'UNKNOWN_KEY' && root === 'input';
   const unknownWord = { action: step.action, path: path.map(String) };
+  const strayKey = {
+    key: String(path.at(-1)),
+    isUnexplained,
+    inner: isUnknownInput ? keysIn(memberAt(step.input, unknownWord.path)) : [],
+  };
   return diagnostic(code, detail, {
     address: step.address,
     source: sourceOf(step, [root, ...path]),
     hint: hint ?? null,
-    inPlaybook: { path: [root, ...path], ...(isUnknownInput && { unknownWord }) },
+    inPlaybook: {
+      path: [root, ...path],
+      ...(isUnknownInput && { unknownWord }),
+      ...(code === 'UNKNOWN_KEY' && { strayKey }),
+      ...(missing && { missing }),
+    },
   });
 }
 

@@ -3,6 +3,7 @@
 import { isAtOrBelow } from '../../core/changes/baseline.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { InputProblem, PresentObservation } from '../../core/steps/action-spec.ts';
+import { editDistance, nearest } from '../../core/text/did-you-mean.ts';
 import type { WriteOperation } from '../write-records.ts';
 import { about } from './linking.ts';
 
@@ -14,7 +15,18 @@ export function uncheckedHint(tablesDate: string, paths: readonly string[]): str
   return `If it is newer than infra's tables of ${tablesDate}, write beside "input": ${uncheckedLine(paths)}`;
 }
 
-/** For a name that is more likely misplaced than new. */
+/** Whether a known name is at most two edits away, and differs in more than its numbers, as a later version's would not. */
+export function isLikelyTypo(name: string, known: readonly string[]): boolean {
+  const withoutNumbers = (text: string) => text.replace(/\d+/g, '0');
+  const near = nearest(name, known);
+  return (
+    near !== null &&
+    editDistance(name.toLowerCase(), near.toLowerCase()) <= 2 &&
+    !known.some((one) => withoutNumbers(one) === withoutNumbers(name))
+  );
+}
+
+/** For a name that is more likely misspelt or misplaced than new. */
 export function uncheckedMention(tablesDate: string): string {
   return `If it is newer than infra's tables of ${tablesDate}, the step's key "unchecked" lets it through.`;
 }

@@ -94,7 +94,7 @@ function defineAction(
 }
 
 /** The nearest key would be `folder_dependency`, which opens every bucket of the folder. */
-function hintForBucket(key: string): string | null {
+export function hintForBucket(key: string): string | null {
   return key.includes('bucket')
     ? "in the bucket's own step, write grants: [{ service_account_dependency: <step>, access: read }]"
     : null;

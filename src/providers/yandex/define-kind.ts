@@ -14,7 +14,7 @@ import {
   unknownOf,
   type ValueObject,
 } from '../../core/values/value.ts';
-import { type InputField, mapField, problem, textField } from '../kit/inputs.ts';
+import { type InputField, mapField, missingKey, problem, textField } from '../kit/inputs.ts';
 import { CHANGES } from './inputs/change-modes.ts';
 import { setField } from './inputs/fields.ts';
 import { descriptionRule, idRule, zoneRule } from './inputs/formats.ts';
@@ -286,7 +286,7 @@ export function checkChoices(
     if (second !== undefined)
       return problem([second], `"${first}" and "${second}" are both given.`, 'INPUT_CONFLICT', 'Keep one of them.');
     if (first !== undefined || !required) return [];
-    return problem([], `The step needs one of ${keys.map((key) => `"${key}"`).join(', ')}.`, 'MISSING_KEY');
+    return missingKey(keys, `The step needs one of ${keys.map((key) => `"${key}"`).join(', ')}.`);
   });
   return [...new Map(problems.map((one) => [one.detail, one])).values()];
 }

@@ -69,6 +69,8 @@ function definitionOf(pool: MemoryPool): CloudDefinition {
     descriptions: {
       explain: unsupported,
       commonKinds: async () => [],
+      hasOwnInputs: false,
+      actionTables: async () => ({ ownNames: () => [], grantOn: () => 'this cloud has no grants' }),
       schema: unsupported,
     },
     terraform: {

@@ -3,7 +3,7 @@
 import { type CommonKeys, EXAMPLE_PLACES, type PlaceKey } from '../../../core/steps/common-keys.ts';
 import { withDeclared } from '../../../core/values/declared-results.ts';
 import { isUnknown, type Unknown, type Value } from '../../../core/values/value.ts';
-import { type InputPath, type LinkProblem, problem } from '../../kit/inputs.ts';
+import { type InputPath, type LinkProblem, missingKey } from '../../kit/inputs.ts';
 
 /** A parent or reference that the step gives by its short name, with the full name that it stands for. */
 export interface ShortName {
@@ -54,7 +54,13 @@ export class InputCompletion {
     const ignoresKey = this.#isTargetWritten && inputs.some(([, place]) => place !== null && place in this.#keys);
     const why = ignoresKey ? ' A step that deletes or is authoritative takes no place from the keys.' : '';
     const detail = `${subject} needs ${inputs.map(([key]) => `"${key}"`).join(' and ')}.${why}`;
-    this.problems.push(problem([], detail, 'MISSING_KEY', `write ${ways.join(', and ')}${otherWay}`));
+    this.problems.push(
+      missingKey(
+        inputs.map(([key]) => key),
+        detail,
+        `write ${ways.join(', and ')}${otherWay}`,
+      ),
+    );
   }
 }
 

@@ -7,8 +7,7 @@ import { examplesIn, inOrderOfUse, inputAt, membersOf, NO_EXAMPLE, rowOf } from 
 import type { InputField } from '../../kit/inputs.ts';
 import { ACTIONS, GENERIC_KINDS, type GoogleAction, RULE_BOOK } from '../actions.ts';
 import type { GenericDefinition } from '../generic/definition.ts';
-import { optionsOf } from '../generic/input/parse.ts';
-import { type ApiKind, type Collection, mayOmitName } from '../generic/model/collections.ts';
+import { type ApiKind, type Collection, mayOmitName, optionsOf } from '../generic/model/collections.ts';
 import { Field } from '../generic/model/field.ts';
 import { namingOf } from '../generic/model/name-templates.ts';
 import { BOOKKEEPING, type Default, profileOf, TOP_IDS, TOP_TIMES } from '../generic/model/profile.ts';

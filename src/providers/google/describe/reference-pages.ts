@@ -19,6 +19,11 @@ export function usualPage(path: string): string {
     .join('.');
 }
 
+/** The names of the other pages, by their collections' paths. */
+export function unusualPagesOf(service: string): Reference['pages'] {
+  return REFERENCES[service]?.pages ?? {};
+}
+
 /** The collections' own pages in Google's REST reference. None for a service whose reference is at no known place. */
 export function referencePagesOf(collections: readonly Collection[]): string[] {
   const links = collections.flatMap(({ service, version, base, pattern, parentPattern, rules }) => {

@@ -2,6 +2,7 @@
 import { advice, finished, type Hint } from '../../../core/command-hints.ts';
 import { type DiagnosticError, failure } from '../../../core/diagnostics.ts';
 import type { TerraformWords, UnknownWord } from '../../../core/documents/terraform-equivalents.ts';
+import type { ActionOfType } from '../../../core/steps/action-tables.ts';
 import { didYouMean, nearestFew } from '../../../core/text/did-you-mean.ts';
 import { type Argument, argumentAt, pathsOf } from './arguments.ts';
 
@@ -21,6 +22,8 @@ export interface Dictionary {
   counterpartOf(type: string): Counterpart | null;
   /** The advice for a type or data source without a counterpart, where that is known. */
   insteadOf?(type: string): string | undefined;
+  /** The form of an action's input, which may differ from that of Terraform's argument: `a string`. */
+  formOf?(action: string, input: string): string | undefined;
   /** The types that have an argument of this name, and that may become this action. */
   typesWith(argument: string, action: string): readonly string[];
 }
@@ -72,25 +75,45 @@ function otherTypesHint({ insteadOf, listingOf, types }: Dictionary, type: strin
 export function hintFor(dictionary: Dictionary, word: UnknownWord): Hint | null {
   if ('action' in word) return argumentHint(dictionary, word.action, word.path);
   if ('guessedType' in word) return guessHint(dictionary, word.guessedType);
-  const counterpart = dictionary.counterpartOf(word.type);
-  if (counterpart === null) return otherTypesHint(dictionary, word.type);
-  const { authoritative } = counterpart.input;
-  const more = authoritative === undefined ? '' : `, with the input authoritative: ${authoritative}`;
-  return advice`write action: ${counterpart.actions[0]}${more}; ${mapsThem(word.type)}`;
+  const ours = exactAction(dictionary, word.type);
+  if (ours === null) return otherTypesHint(dictionary, word.type);
+  return advice`write action: ${ours.action}${impliedInput(ours)}; ${mapsThem(word.type)}`;
 }
 
 function guessHint(dictionary: Dictionary, guess: string): Hint | null {
+  const type = typeSpelled(dictionary, guess);
+  const ours = exactAction(dictionary, type);
+  return ours && advice`Terraform's ${type} is "${ours.action}" here${impliedInput(ours)}; ${mapsThem(type)}`;
+}
+
+export function actionOfType(dictionary: Dictionary, guess: string): ActionOfType | null {
+  return exactAction(dictionary, typeSpelled(dictionary, guess));
+}
+
+/** Empty if the guess is no type, neither in the singular. */
+function typeSpelled({ types }: Dictionary, guess: string): string {
   const spellings = [guess, guess.replace(/s$/, ''), guess.replace(/es$/, ''), guess.replace(/ies$/, 'y')];
-  const type = spellings.find((one) => dictionary.types.includes(one));
-  const action = type && dictionary.counterpartOf(type)?.actions[0];
-  return action ? advice`Terraform's ${type} is "${action}" here; ${mapsThem(type)}` : null;
+  return spellings.find((one) => types.includes(one)) ?? '';
+}
+
+function exactAction(dictionary: Dictionary, type: string): ActionOfType | null {
+  const counterpart = type === '' ? null : dictionary.counterpartOf(type);
+  if (counterpart === null) return null;
+  const { name = '', authoritative } = counterpart.input;
+  const isRegional = name.includes('/regions/') || (type.includes('_regional_') && name.includes('/locations/'));
+  return { action: counterpart.actions[0], isRegional, authoritative };
+}
+
+function impliedInput({ authoritative, isRegional }: ActionOfType): string {
+  if (authoritative !== undefined) return `, with the input authoritative: ${authoritative}`;
+  return isRegional ? ', with the input region: "{{ infra.region }}"' : '';
 }
 
 function argumentHint(dictionary: Dictionary, action: string, path: readonly string[]): Hint | null {
   const argument = path.at(-1) ?? '';
   const holder = ['input', ...path.slice(0, -1).filter((key) => !/^\d+$/.test(key))].join('.');
   const kindOf = (name: string) => name.replace(/\.\w+$/, '');
-  for (const type of dictionary.typesWith(argument, action)) {
+  for (const type of dictionary.typesWith(argument, action).toSorted((a, b) => a.length - b.length)) {
     const counterpart = dictionary.counterpartOf(type);
     if (counterpart === null || kindOf(counterpart.actions[0]) !== kindOf(action)) continue;
     const { arguments: all, keysOf } = counterpart;
@@ -106,17 +129,22 @@ function argumentHint(dictionary: Dictionary, action: string, path: readonly str
     if (keys.length === 0) continue;
     const ours = keys.map((key) => placeOf(key, holder, argument, counterpart.input)).join(', ');
     const remedy = /^"\w+"$/.test(ours) ? `did you mean ${ours}?` : `write ${ours}.`;
-    return advice`${remedy} "${argument}" is Terraform's word; ${mapsThem(type)}`;
+    const form = holder === 'input' && keys.length === 1 && dictionary.formOf?.(action, ours.replaceAll('"', ''));
+    return advice`${remedy}${form ? ` It is ${form}.` : ''} "${argument}" is Terraform's word; ${mapsThem(type)}`;
   }
   return null;
 }
 
 /** Describes where a key of the step goes, relative to `holder`. */
 function placeOf(key: string, holder: string, argument: string, input: Counterpart['input']): string {
-  if (!key.startsWith('input')) return `"${key}" beside "input"`;
+  if (!key.startsWith('input')) return `${nested(key)} beside "input"`;
   if (key === 'input') return 'its fields as the input itself';
   const name = key.slice(key.startsWith(`${holder}.`) ? holder.length + 1 : 'input.'.length);
   if (input[name]?.includes(argument)) return `it as part of ${name}: ${input[name]}`;
+  return nested(name);
+}
+
+function nested(name: string): string {
   const keys = name.split('.');
   return keys.length === 1 ? `"${name}"` : `${keys.join(': { ')}: ...${' }'.repeat(keys.length - 1)}`;
 }

@@ -3,7 +3,7 @@ import type { ActionSpec, InputProblem } from '../../../core/steps/action-spec.t
 import type { UsedKeys, WrittenInput } from '../../../core/steps/common-keys.ts';
 import type { Step } from '../../../core/steps/step.ts';
 import { textAt, type ValueObject } from '../../../core/values/value.ts';
-import { type InputField, type LinkProblem, problem, readInput, textField } from '../../kit/inputs.ts';
+import { type InputField, type LinkProblem, missingKey, problem, readInput, textField } from '../../kit/inputs.ts';
 import { withCommonLabels } from '../../kit/labels.ts';
 import { type DraftResult, stepDiagnostic } from '../../kit/linking.ts';
 import { ACTIONS, kindOf, type YandexAction } from '../actions.ts';
@@ -100,12 +100,13 @@ function readValues(step: Step, action: YandexAction, report: Report): ValueObje
   report('unchecked', ...remarks);
   report('input', ...ofLabels, ...problems);
   if (verb !== 'ensure' || definition === null) return values;
-  if (problems.length === 0) report('input', ...checkChoices(definition, values));
+  const refused = Object.entries(written).filter(([key]) => problems.some(({ path }) => path[0] === key));
+  report('input', ...checkChoices(definition, { ...Object.fromEntries(refused), ...values }));
   if (problems.length === 0) report('input', ...checkValues(definition, values));
   const needed = definition.input.neededToCreate;
   if (step.resourceId === null && needed?.every((key) => (step.input[key] ?? '') === '' || values[key] === false)) {
     const hint = `A new ${definition.noun} needs one of ${needed.join(', ')}.`;
-    report('input', problem([], `The input "${needed[0]}" is missing.`, 'MISSING_KEY', hint));
+    report('input', missingKey(needed, `The input "${needed[0]}" is missing.`, hint));
   }
   const packed = 'archive' in values ? definition.input.archive?.read(step.file, values) : undefined;
   report('input', ...(packed?.problems ?? []));
@@ -114,7 +115,9 @@ function readValues(step: Step, action: YandexAction, report: Report): ValueObje
 
 function readOwner({ step, folderId, action }: Draft, stack: string | null, report: Report): Owner {
   const { values, problems } = readInput(IDENTITY, step.identity ?? {}, 'identity key');
-  for (const found of problems) report('identity', { hint: 'identity: { project: <name>, owner: <name> }', ...found });
+  const hint = 'identity: { project: <name>, owner: <name> }';
+  if (step.identity === null) report('identity', missingKey(['identity'], NO_IDENTITY, `in defaults, write ${hint}`));
+  else for (const found of problems) report('identity', { hint, ...found });
   report('stack', ...stackProblems(stack));
   const logicalId = step.logicalId ?? derivedLogicalId(step, kindOf(action.spec.resourceType));
   report('logical_id', ...logicalIdProblems(step, logicalId));
@@ -132,6 +135,7 @@ function readOwner({ step, folderId, action }: Draft, stack: string | null, repo
   };
 }
 
+const NO_IDENTITY = 'The identity is missing: a resource of Yandex Cloud carries its project and owner as labels.';
 const NO_STACK = 'The stack is missing: a resource of Yandex Cloud carries the name of its stack as a label.';
 
 /** One `--stack` mends all steps that lack a stack, so only the first is an error. */
@@ -144,7 +148,7 @@ export function withOneMissingStack(diagnostics: readonly Diagnostic[]): Diagnos
 
 function stackProblems(stack: string | null): readonly InputProblem[] {
   if (stack === null) {
-    return [problem([], NO_STACK, 'MISSING_KEY', 'Set stack on the step or in defaults, or pass --stack.')];
+    return [missingKey(['stack'], NO_STACK, 'Set stack on the step or in defaults, or pass --stack.')];
   }
   const detail = labelRule('The stack')(stack);
   return detail === null ? [] : [problem([], detail)];

@@ -4,7 +4,7 @@ import type { InputProblem } from '../../../core/steps/action-spec.ts';
 import { didYouMean } from '../../../core/text/did-you-mean.ts';
 import { isUnknown, type ValueObject } from '../../../core/values/value.ts';
 import { type InputReading, type LinkProblem, problem, readInput, textField } from '../../kit/inputs.ts';
-import { uncheckedHint, uncheckedRemarks } from '../../kit/unchecked.ts';
+import { isLikelyTypo, uncheckedHint, uncheckedMention, uncheckedRemarks } from '../../kit/unchecked.ts';
 import type { YandexAction } from '../actions.ts';
 import { TABLES_DATE } from '../inputs/platforms.ts';
 
@@ -32,13 +32,11 @@ export function readWithUnchecked(
   const withHint = (found: LinkProblem): LinkProblem => {
     const [key = ''] = found.path;
     if (found.code !== 'INVALID_VALUE' || !isNewer(key)) return found;
-    const near = didYouMean(String(written[key]), knownIds.get(key) ?? []);
-    return {
-      ...found,
-      hint: [near ?? [], uncheckedHint(TABLES_DATE, [...entries.filter((one) => knownIds.has(one)), key])]
-        .flat()
-        .join(' '),
-    };
+    const [value, known] = [String(written[key]), knownIds.get(key) ?? []];
+    const offer = isLikelyTypo(value, known)
+      ? uncheckedMention(TABLES_DATE)
+      : uncheckedHint(TABLES_DATE, [...entries.filter((one) => knownIds.has(one)), key]);
+    return { ...found, hint: [didYouMean(value, known) ?? [], offer].flat().join(' ') };
   };
   const problems = reading.problems.map(withHint);
   if (Array.isArray(unchecked ?? []) && entries.every((key) => knownIds.has(key)))

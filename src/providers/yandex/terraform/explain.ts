@@ -12,8 +12,8 @@ import {
 import type { InputField } from '../../kit/inputs.ts';
 import { type Argument, argumentAt, parseArguments, sampleOf } from '../../kit/terraform/arguments.ts';
 import type { Counterpart, Dictionary } from '../../kit/terraform/explain-types.ts';
-import { actionName, kindOf } from '../actions.ts';
-import { inputsOf } from '../define-kind.ts';
+import { ACTIONS, actionName, kindOf } from '../actions.ts';
+import { inputsOf, withArticle } from '../define-kind.ts';
 import type { KindDefinition } from '../kind-types.ts';
 import PROVIDER from './arguments.json' with { type: 'json' };
 import { BUCKET_GRANT_TYPE, BUCKET_TYPE } from './bucket-grants.ts';
@@ -65,7 +65,16 @@ const UNREAD: Readonly<Record<string, Readonly<Record<string, readonly string[]>
   authorized_key: { 'output_to_lockbox.secret_id': ['lockbox_id'] },
 };
 
+function formOf(action: string, key: string): string | undefined {
+  const field = ACTIONS.get(action)?.definition?.fields.find(({ input }) => input.key === key);
+  if (field?.needs !== undefined) return `the name of the step of ${withArticle(field.needs.kind)}`;
+  return field?.input.item === undefined
+    ? field?.input.expected
+    : `a list, and each entry is ${field.input.item.expected}`;
+}
+
 export const yandexDictionary: Dictionary = {
+  formOf,
   types: [...ARGUMENTS.keys()],
   listingOf: () => 'yandex',
   counterpartOf: (type) => {

@@ -1,6 +1,6 @@
 import type { InputProblem } from '../../../core/steps/action-spec.ts';
 import { textAt, type ValueObject } from '../../../core/values/value.ts';
-import { type InputField, numberField, problem, readInput, textField } from '../../kit/inputs.ts';
+import { type InputField, missingKey, numberField, readInput, textField } from '../../kit/inputs.ts';
 import { idRule } from '../inputs/formats.ts';
 
 /** A step's `settings`. Timeouts are in seconds. */
@@ -43,7 +43,10 @@ export function readSettings(given: ValueObject | null): {
   };
   if (given !== null) return { settings, problems };
   const detail = 'settings.folder_id is missing: infra never uses the folder of a profile.';
-  return { settings, problems: [problem([], detail, 'MISSING_KEY', 'settings: { folder_id: <folder id> }')] };
+  return {
+    settings,
+    problems: [missingKey(['settings', 'folder_id', 'folder'], detail, 'settings: { folder_id: <folder id> }')],
+  };
 }
 
 export function listLimit({ inventoryLimit }: YandexSettings): number {

@@ -2,7 +2,7 @@
 
 import type { WrittenInput } from '../../../../core/steps/common-keys.ts';
 import { mapAt, onceWeakly, textAt, type ValueObject } from '../../../../core/values/value.ts';
-import { problem } from '../../../kit/inputs.ts';
+import { missingKey } from '../../../kit/inputs.ts';
 import { withCommonLabels } from '../../../kit/labels.ts';
 import { InputCompletion } from '../../definition/place-keys.ts';
 import type { ApiKind, Collection } from '../model/collections.ts';
@@ -48,7 +48,7 @@ function withPlaceFields(kind: ApiKind, verb: Verb, step: WrittenInput, isShort:
   else if (placeField === 'region') completion.refuseMissing(`google.${kind.name}`, [['region', 'region']]);
   else {
     const detail = `google.${kind.name} needs "${placeField}". No key gives it, because data can't be moved later.`;
-    completion.problems.push(problem([], detail, 'MISSING_KEY', `write ${placeField}: EU, or a region, in the input`));
+    completion.problems.push(missingKey([placeField], detail, `write ${placeField}: EU, or a region, in the input`));
   }
   return { ...input, ...added };
 }

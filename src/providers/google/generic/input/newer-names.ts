@@ -2,7 +2,7 @@
 
 import type { Field } from '../model/field.ts';
 
-const folded = (name: string) => name.replace(/[_-]/g, '').toLowerCase();
+export const folded = (name: string) => name.replace(/[_-]/g, '').toLowerCase();
 
 /** Google takes `source_ranges` for `sourceRanges`, so another spelling would get a known field past its rules. */
 export function mayBeNewer(name: string, known: readonly string[]): boolean {
@@ -26,17 +26,17 @@ export function isNewerPath(schema: Field, path: string): boolean {
 }
 
 /**
- * The path of the nearest other field of this name. `holders` are the objects around the misplaced key, innermost first.
+ * The nearest other field of this name. `holders` are the objects around the misplaced key, innermost first.
  * Of two fields that are equally near, the one that needs fewer steps outwards wins.
  */
-export function likeliestPlace(key: string, holders: readonly Field[]): string | null {
+export function likeliestPlace(key: string, holders: readonly Field[]): Field | null {
   const searched = new Set<string>();
   const isNew = ({ type, typeName }: Field) => type === 'object' && !searched.has(typeName) && searched.add(typeName);
   let level: readonly Field[] = [];
   for (let distance = 0; distance < holders.length || level.length > 0; distance += 1) {
     const objects = [...level, ...holders.slice(distance, distance + 1)].filter(isNew);
     const found = objects.find(({ writableKeys }) => writableKeys.includes(key));
-    if (found !== undefined) return found.at(key).path;
+    if (found !== undefined) return found.at(key);
     level = objects.flatMap((object) => object.writableKeys.map((member) => object.at(member).innermost));
   }
   return null;

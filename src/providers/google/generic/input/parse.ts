@@ -3,12 +3,12 @@ import type { Code } from '../../../../core/diagnostics.ts';
 import type { WrittenInput } from '../../../../core/steps/common-keys.ts';
 import { didYouMean } from '../../../../core/text/did-you-mean.ts';
 import { valueAt, withoutPositions } from '../../../../core/value-paths.ts';
-import { display, isKnown, isMap, once, type Value, type ValueObject } from '../../../../core/values/value.ts';
-import { formatProblem, type LinkProblem, scalar } from '../../../kit/inputs.ts';
+import { display, isKnown, isMap, omit, type Value, type ValueObject } from '../../../../core/values/value.ts';
+import { formatProblem, type LinkProblem, missingKey, scalar } from '../../../kit/inputs.ts';
 import type { ParsedInput } from '../../definition/define-resource.ts';
 import { bareProject } from '../../names.ts';
 import { lastId, relativeName, showPattern } from '../../tables/names.ts';
-import { type ApiKind, type Collection, mayOmitName } from '../model/collections.ts';
+import { type ApiKind, type Collection, mayOmitName, optionsOf } from '../model/collections.ts';
 import { Field } from '../model/field.ts';
 import { namingOf } from '../model/name-templates.ts';
 import { carriedName } from '../model/requests.ts';
@@ -33,7 +33,10 @@ export function parseStep(
     validator.report('UNKNOWN_KEY', [key], `google.${kind.name} has no field "${key}".`);
   const isSound = validator.problems.length + completion.problems.length === 0;
   const located = isSound ? locate(kind, verb, written, validator) : null;
-  if (located === null) return { desired: {}, problems: [...completion.problems, ...validator.problems] };
+  if (located === null) {
+    const ofFields = verb === 'ensure' ? unlocatedProblems(kind, step) : [];
+    return { desired: {}, problems: [...completion.problems, ...validator.problems, ...ofFields] };
+  }
   const resource = verb === 'ensure' ? withLabels(located, step, completion) : located;
   const { shortNames } = completion;
   const ofFields = new Validator(kind.name, resource.unchecked);
@@ -56,6 +59,30 @@ export function parseStep(
       ...(resource.rules.input.check?.(desired) ?? []),
     ],
   };
+}
+
+/** Without a name, the step may mean any collection of its kind. These are its fields' problems in the likeliest one. */
+function unlocatedProblems(kind: ApiKind, { input, modifiers = {} }: WrittenInput): readonly LinkProblem[] {
+  const { version, unchecked } = modifiers;
+  const aliases = Object.values(kind.rules.naming.aliases ?? {}).flat();
+  const reserved = Object.keys(input).filter((key) => key.startsWith(MODIFIER));
+  const fields = omit(kind.rules.input.normalize?.(input) ?? input, [
+    'name',
+    'parent',
+    'project',
+    ...namingOf(kind).inputs,
+    ...aliases,
+    ...reserved,
+  ]);
+  const ofCollections = kind
+    .collections(String(version ?? ''))
+    .filter(({ type }) => type !== undefined)
+    .map((collection) => {
+      const validator = new Validator(kind.name, [unchecked ?? []].flat().map(String));
+      validator.members(fields, Field.of(collection), []);
+      return validator.problems.filter(({ isFormat }) => !isFormat);
+    });
+  return ofCollections.sort((a, b) => a.length - b.length)[0] ?? [];
 }
 
 export function idFormOf({ rules, kind, create }: Collection): IdForm | undefined {
@@ -103,9 +130,12 @@ function readModifiers(kind: ApiKind, modifiers: ValueObject, validator: Validat
     revision,
     allow_restart: allowRestart,
   } = modifiers;
-  const refuse = (key: string, expected: string) =>
-    validator.report('INVALID_VALUE', ['..', key], `"${key}" must be ${expected}.`);
-  if (options != null && !isMap(options)) refuse('options', 'a map of query parameters');
+  const refuse = (key: string, expected: string, hint: string | null = null) =>
+    validator.report('INVALID_VALUE', ['..', key], `"${key}" must be ${expected}.`, hint);
+  if (options != null && !isMap(options)) {
+    const known = new Set(kind.collections().flatMap((collection) => [...optionsOf(collection).keys()]));
+    refuse('options', 'a map of query parameters', `options: ${[...known].join(', ') || 'none'}`);
+  }
   if (allowRestart != null && typeof allowRestart !== 'boolean') refuse('allow_restart', 'true or false');
   if (revision != null && scalar(revision) === null) refuse('revision', 'a number or a string');
   if (createOnly != null && !isPaths(createOnly))
@@ -164,8 +194,11 @@ function locate(kind: ApiKind, verb: Verb, written: ValueObject, validator: Vali
   // A collection at the root of its API needs no `parent`.
   const resource =
     key === 'parent' || key in written ? Resource.find(kind, written, !isKnown(written[key] ?? null)) : null;
-  if (resource === null && !(key in written))
-    return refuse('MISSING_KEY', [], `The input of google.${kind.name}.${verb} needs "${key}".`);
+  if (resource === null && !(key in written)) {
+    const detail = `The input of google.${kind.name}.${verb} needs "${key}".`;
+    validator.problems.push(missingKey([key], detail, `${locatorHint(kind, all, key)}, in the input`));
+    return null;
+  }
   const given = () => JSON.stringify(display(written[key] ?? null));
   const path = resource === null ? '' : pathToCheck(resource);
   if (/[?#]/.test(path))
@@ -247,13 +280,6 @@ function readFields(resource: Resource, verb: Verb, validator: Validator): Value
   };
 }
 
-/** The query parameters of all methods, with their notations. */
-export const optionsOf = once(({ get, list, create, update, delete: remove, own = {}, rules }: Collection) => {
-  const methods = [get, list, create, update, remove, ...Object.values(own)];
-  const ofRules = rules.create.followUp === undefined ? [] : [[rules.create.followUp.option, 'b'] as const];
-  return new Map([...methods.flatMap((method) => Object.entries(method?.options ?? {})), ...ofRules]);
-});
-
 function checkOptions({ collection, desired, fields, name, rules }: Resource, verb: Verb, validator: Validator): void {
   const options = isMap(desired['@options']) ? desired['@options'] : {};
   for (const [key, value] of Object.entries(options)) {
@@ -272,8 +298,10 @@ function checkOptions({ collection, desired, fields, name, rules }: Resource, ve
     const offered = Object.entries(collection[used]?.options ?? {});
     const missing = offered.find(([key, type]) => type.endsWith('*') && !(key in given))?.[0];
     if (missing === undefined) continue;
-    const hint = `write options: { ${missing}: ... } beside "input"`;
-    validator.report('MISSING_KEY', [], `Google needs the option "${missing}" to ${used} this kind.`, hint);
+    const option = new Field(collection, optionsOf(collection).get(missing));
+    const values = option.type === 'enum' ? `, with one of ${option.values.filter(Boolean).join(', ')}` : '';
+    const hint = `write options: { ${missing}: ... } beside "input"${values}`;
+    validator.problems.push(missingKey([missing], `Google needs the option "${missing}" to ${used} this kind.`, hint));
     return;
   }
 }

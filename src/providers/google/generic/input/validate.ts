@@ -1,19 +1,20 @@
 import { isAtOrBelow } from '../../../../core/changes/baseline.ts';
 import { advice, finished, type Hint, hintText, joinHints } from '../../../../core/command-hints.ts';
 import type { Code } from '../../../../core/diagnostics.ts';
-import { MODIFIER_KEYS } from '../../../../core/steps/step.ts';
 import { didYouMean } from '../../../../core/text/did-you-mean.ts';
 import { isHidden } from '../../../../core/values/redaction-marks.ts';
 import { isMap, isUnknown, type Value, type ValueObject } from '../../../../core/values/value.ts';
-import type { LinkProblem } from '../../../kit/inputs.ts';
-import { uncheckedHint, uncheckedMention, uncheckedRemarks } from '../../../kit/unchecked.ts';
+import { type LinkProblem, problem } from '../../../kit/inputs.ts';
+import { isLikelyTypo, uncheckedHint, uncheckedMention, uncheckedRemarks } from '../../../kit/unchecked.ts';
 import { TABLES_DATE } from '../../tables/tables.ts';
 import type { Field, FieldType } from '../model/field.ts';
 import { FROM_ENVIRONMENT } from '../secrets/newer-secrets.ts';
+import { durationHint, listHint, mapHint, nestedForm, pairHint, topLevelHint } from './field-hints.ts';
 import { isLaterVersion, likeliestPlace, mayBeNewer } from './newer-names.ts';
 
 type Path = readonly string[];
 
+const PLACE_FIELDS = ['location', 'region', 'zone'];
 const WHOLE_NUMBER = { form: /^-?\d+$/, expected: 'a whole number' };
 export const SCALARS: Partial<Record<FieldType, { readonly form: RegExp; readonly expected: string }>> = {
   text: { form: /^/, expected: 'a string' },
@@ -92,12 +93,12 @@ export class Validator {
       case 'any':
         return value;
       case 'list':
-        if (!Array.isArray(value) || value.includes(null))
-          return this.#expect(path, Array.isArray(value) ? 'a list without empty elements' : 'a list');
+        if (!Array.isArray(value)) return this.#expect(path, 'a list', listHint(field));
+        if (value.includes(null)) return this.#expect(path, 'a list without empty elements');
         return value.map((item, index) => this.value(item, field.item, [...path, String(index)]));
       case 'map':
       case 'object':
-        return isMap(value) ? this.members(value, field, path) : this.#expect(path, 'a map');
+        return isMap(value) ? this.members(value, field, path) : this.#expect(path, 'a map', mapHint(value, field));
       case 'enum':
         return this.#choice(value, field, path);
       default:
@@ -116,7 +117,7 @@ export class Validator {
   #scalar(value: Value, type: FieldType, path: Path): Value {
     const text = String(value);
     if (typeof value === 'object' || !SCALARS[type]?.form.test(text))
-      return this.#expect(path, SCALARS[type]?.expected ?? type);
+      return this.#expect(path, SCALARS[type]?.expected ?? type, type === 'duration' ? durationHint(text) : null);
     if (type === 'int64') return value;
     if (type === 'boolean') return text.toLowerCase() === 'true';
     return type === 'integer' || type === 'number' ? Number(text) : text;
@@ -141,7 +142,9 @@ export class Validator {
       return value;
     }
     this.newer.add(field.path);
-    return this.#isUnchecked(field) ? value : this.#expect(path, expected, this.#offeringUnchecked(near, field));
+    if (this.#isUnchecked(field)) return value;
+    const hint = isLikelyTypo(value, named) ? this.#mentioningUnchecked(near) : this.#offeringUnchecked(near, field);
+    return this.#expect(path, expected, hint);
   }
 
   #isUnchecked({ path }: Field): boolean {
@@ -152,6 +155,11 @@ export class Validator {
     if (this.#unchecked === null) return first;
     const offer = uncheckedHint(TABLES_DATE, [...this.#unchecked, path]);
     return first === null ? offer : joinHints([first, offer], hintText(first).endsWith('?') ? ' ' : '. ');
+  }
+
+  /** A line to paste would lead past the real field or value, and Google may ignore the wrong one. */
+  #mentioningUnchecked(...likelier: readonly (string | null)[]): string {
+    return [...likelier, this.#unchecked && uncheckedMention(TABLES_DATE)].filter(Boolean).join(' ');
   }
 
   #expect(path: Path, expected: string, hint: Hint | null = null): null {
@@ -171,23 +179,33 @@ export class Validator {
     const isNewer = mayBeNewer(key, field.keys);
     if (isNewer) this.newer.add(field.at(key).path);
     if (isNewer && this.#isUnchecked(field.at(key))) return value;
-    const hint = this.#hintOnUnknown(key, field, parent, isNewer);
-    return this.report('UNKNOWN_KEY', path, `google.${this.#kind} has no field ${quote(path)}.`, hint);
+    const hint =
+      (parent.length === 0 ? topLevelHint(key, value, field) : null) ?? this.#meantField(key, value, field, isNewer);
+    const detail = `google.${this.#kind} has no field ${quote(path)}.`;
+    if (hint !== null) return this.report('UNKNOWN_KEY', path, detail, hint);
+    const explain = finished(`infra explain google.${[this.#kind, field.path].filter(Boolean).join('.')}`);
+    const listing = advice`\`${explain}\` lists the fields`;
+    // Google's new fields are in camel case, so this is another tool's word.
+    const offer = isNewer && !key.includes('_') ? this.#offeringUnchecked(listing, field.at(key)) : null;
+    this.problems.push({ ...problem(path, detail, 'UNKNOWN_KEY', offer ?? listing), isUnexplained: true });
+    return null;
   }
 
-  #hintOnUnknown(key: string, field: Field, parent: Path, isNewer: boolean): Hint | null {
-    if (parent.length === 0 && MODIFIER_KEYS.includes(key)) return `write "${key}" beside "input", not inside it`;
+  #meantField(key: string, value: Value, field: Field, isNewer: boolean): Hint | null {
     const near = didYouMean(key, field.writableKeys);
+    const pair = near === null ? pairHint(key, field) : null;
+    if (pair !== null) return pair;
+    const ownPlace = PLACE_FIELDS.includes(key) && PLACE_FIELDS.find((one) => field.writableKeys.includes(one));
+    if (ownPlace) return `did you mean "${ownPlace}"?`;
     const place = isNewer ? likeliestPlace(key, this.#holders) : null;
     if (place !== null) {
-      const elsewhere = `did you mean "${place}"${place === key ? ', directly under "input"' : ''}?`;
-      // A line to paste would lead past the real field, and Google may ignore the misplaced one.
-      const mention = this.#unchecked === null ? null : uncheckedMention(TABLES_DATE);
-      return [elsewhere, near && `Or ${near}`, mention].filter(Boolean).join(' ');
+      const elsewhere = `did you mean "${place.path}"${place.path === key ? ', directly under "input"' : ''}?`;
+      return this.#mentioningUnchecked(elsewhere, `That is \`${nestedForm(place, value)}\`.`, near && `Or ${near}`);
     }
-    const explain = finished(`infra explain google.${[this.#kind, field.path].filter(Boolean).join('.')}`);
-    const hint = near ?? advice`\`${explain}\` lists the fields`;
-    return isNewer ? this.#offeringUnchecked(hint, field.at(key)) : hint;
+    if (near !== null) return isNewer ? this.#mentioningUnchecked(near) : near;
+    if (field.path === '' && (key === 'project' || PLACE_FIELDS.includes(key)))
+      return `remove it: this step's name takes no ${key} from the input`;
+    return null;
   }
 }
 

@@ -174,3 +174,10 @@ export function kindNames(service: string): string[] {
   const paths = versionsOf(service).flatMap((version) => Object.keys(tableOf(service, version).collections));
   return [...new Set(paths.map((path) => `${service}.${kindsOfPath(path)[0]}`))].sort();
 }
+
+/** The query parameters of all methods, with their notations. */
+export const optionsOf = once(({ get, list, create, update, delete: remove, own = {}, rules }: Collection) => {
+  const methods = [get, list, create, update, remove, ...Object.values(own)];
+  const ofRules = rules.create.followUp === undefined ? [] : [[rules.create.followUp.option, 'b'] as const];
+  return new Map([...methods.flatMap((method) => Object.entries(method?.options ?? {})), ...ofRules]);
+});

@@ -28,7 +28,11 @@ it.each([
   ],
   ['name:', 'needs "project"', google('it', 'storage.buckets.ensure', { name: 'b/logs' })],
   ['rootPassword:', 'must come from the environment', database('in-plain-text')],
-  ['action:', 'did you mean "google.pubsub.topics.ensure"', google('it', 'pubsub.topic.ensure', {})],
+  [
+    'action:',
+    'did you mean "google.pubsub.topics.ensure"',
+    google('it', 'pubsub.topic.ensure', { name: `${PROJECT}/topics/audit` }),
+  ],
   ['version:', 'takes no "version"', folder('it', { parent: ORG, display_name: 'team' }, { version: 'v1' })],
 ])('refuses a mistake offline, at the line of `%s`: %s', async (line, message, step) => {
   const cloud = await openProject();

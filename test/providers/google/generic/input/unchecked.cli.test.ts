@@ -30,7 +30,7 @@ async function withLiveBucket(fields: object) {
 }
 
 test.each([
-  [/^did you mean "labels"\? .* of 20\d\d-\d\d, .*unchecked: \[lables\]$/, topic({ lables: {} })],
+  [/^did you mean "labels"\? .* of 20\d\d-\d\d, .*"unchecked" lets it through\.$/, topic({ lables: {} })],
   [/unchecked: \[warmth, depth\]$/, topic({ warmth: 1, depth: 2 }, ['warmth'])],
   [/^did you mean "kmsKeyName"/, topic({ kms_key_name: 'k' }, ['kms_key_name'])],
   [/^did you mean "JSON"\?$/, topic({ schemaSettings: { encoding: 'json' } }, ['schemaSettings'])],
@@ -40,7 +40,7 @@ test.each([
     google('it', 'cloudresourcemanager.projects.ensure', { project_id: 'acme-logs' }, { unchecked: ['warmth'] }),
   ],
   [
-    /^did you mean "lifecycle\.rule\.condition\.isLive"\? If it is newer [^[]* "unchecked"[^[]*$/,
+    /^did you mean "lifecycle\.rule\.condition\.isLive"\? That is `lifecycle: \{ rule: \[.*`\. If it is newer [^[]* "unchecked"[^[]*$/,
     bucket({ lifecycle: { rule: [{ action: { type: 'Delete' }, condition: { age: 30 }, isLive: false }] } }),
   ],
   [/^did you mean "lifecycle\.rule\.condition\.age"\? /, bucket({ lifecycle: { rule: [{ action: { age: 30 } }] } })],

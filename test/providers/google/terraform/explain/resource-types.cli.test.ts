@@ -173,11 +173,11 @@ describe('a playbook', () => {
 
   test.each([
     ['google_pubsub_topic', 'write action: google.pubsub.topics.ensure; `infra explain google_pubsub_topic` maps'],
-    ['google_project_iam_binding', 'projects.iam.ensure_binding, with the input authoritative: roles'],
+    ['google_project_iam_binding', '\n  authoritative: roles'],
     ['yandex_vpc_network', 'write action: yandex.vpc.network.ensure'],
     ['google_pubsub_topc', 'did you mean "google_pubsub_topic"?'],
   ])('with the action %s gets one error that names ours', async (action, hint) => {
-    expect(await errorsOf({ action, input: TOPIC })).toMatchObject([
+    expect(await errorsOf({ action, input: action.startsWith('yandex') ? { name: 'main' } : TOPIC })).toMatchObject([
       { code: 'UNKNOWN_ACTION', address: 'one', hint: expect.stringContaining(hint) },
     ]);
   });
@@ -202,7 +202,10 @@ describe('a playbook', () => {
       { action: 'google.iam.bindings.ensure', input: { bucket: 'acme-files' } },
       'write it as part of resource: //storage',
     ],
-    [{ action: 'yandex.vpc.subnet.ensure', input: { v4_cidr_blocks: ['10.0.0.0/24'] } }, 'did you mean "ipv4_cidr"? "'],
+    [
+      { action: 'yandex.vpc.subnet.ensure', input: { v4_cidr_blocks: ['10.0.0.0/24'] } },
+      'did you mean "ipv4_cidr"? It is a string. "',
+    ],
     [
       {
         action: 'google.cloudresourcemanager.projects.ensure',
