@@ -115,3 +115,28 @@ test.each([
   writeDraft(cloud, steps('"{{ steps.app.resource }}"'));
   expect(stepAt((await cloud.plan()).plan, 'may').change).toBe('none');
 });
+
+test('a grant takes the name of an account that a step only reads', async () => {
+  const cloud = await openDraft([ensure('app', 'iam.serviceAccounts', 'name: shop-app')]);
+  await cloud.applied();
+  const grant = 'resource: "{{ steps.found.resource.name }}", role: roles/viewer, member: "user:ann@acme.example"';
+  writeDraft(cloud, [
+    'step: found, action: google.iam.serviceAccounts.describe, input: { name: shop-app }',
+    ensure('may', 'iam.bindings', grant),
+  ]);
+  await cloud.applied();
+  expect(stepAt((await cloud.plan()).plan, 'may')).toMatchObject({
+    change: 'none',
+    urn: expect.stringContaining('//iam.googleapis.com/projects/acme-shop/'),
+  });
+});
+
+test('a prune keeps the resources of a short loop under a false when', async () => {
+  const steps = (when: boolean) => [SECRET, topic('t', 'name: "{{ item }}"', `loop: [orders], when: ${when}`)];
+  const cloud = await openDraft(steps(true));
+  await cloud.applied();
+  writeDraft(cloud, steps(false));
+  await cloud.applied('--prune');
+  writeDraft(cloud, steps(true));
+  expect(stepAt((await cloud.plan()).plan, 't[orders]').change).toBe('none');
+});

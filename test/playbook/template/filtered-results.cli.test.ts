@@ -39,7 +39,7 @@ test('in an output it is one warning, before and after the apply', async () => {
   expect((await cloud.plan()).plan.diagnostics).toMatchObject(warnings);
 });
 
-test.each([
+test.each<readonly [string, number]>([
   ...['length', 'list', 'items', 'dict2items', 'tojson', 'combine({})'].map(
     (filter) => [`steps.all | ${filter} | hash(8)`, 0] as const,
   ),
