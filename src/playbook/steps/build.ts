@@ -1,5 +1,6 @@
 import { CLOUD_NAMES } from '../../core/cloud-names.ts';
-import type { ExpandedInput } from '../../core/steps/action-spec.ts';
+import type { DiagnosticFields } from '../../core/diagnostics.ts';
+import type { ActionSpec, ExpandedInput } from '../../core/steps/action-spec.ts';
 import { brackets } from '../../core/steps/address.ts';
 import { AUTHORITATIVE } from '../../core/steps/authoritative-grants.ts';
 import { flattened, joinSources, NO_SOURCES } from '../../core/steps/result-sources.ts';
@@ -7,7 +8,15 @@ import { BLANK_STEP, type GuardSpec, type Playbook, type Step } from '../../core
 import { didYouMean, meantInput } from '../../core/text/did-you-mean.ts';
 import { keysIn } from '../../core/value-paths.ts';
 import { knownLater } from '../../core/values/placeholders.ts';
-import { display, lazily, omit, referencesIn, scalarText, type ValueObject } from '../../core/values/value.ts';
+import {
+  display,
+  lazily,
+  omit,
+  referencesIn,
+  scalarText,
+  type Value,
+  type ValueObject,
+} from '../../core/values/value.ts';
 import { tighten } from '../modules/use-step.ts';
 import { Positions, type RenderedTool } from '../render/positions.ts';
 import { Renderer } from '../render/render.ts';
@@ -356,18 +365,31 @@ function checkInputKeys(entry: WorkflowEntry, { action, tool }: ChosenTool, rend
     if (isIgnored) ignored.push(key);
     const detail = `The input of ${action.name} has no key "${key}"${isIgnored ? ': it has no effect' : ''}.`;
     const written = child(node, key);
-    const inner = keysIn(input[key] ?? (written && literalValue(written)));
-    const meant = action.hintForKey?.(key) ?? meantInput(key, action.inputKeys, inner);
-    const hint = meant ?? `keys: ${action.inputKeys.join(', ') || 'none'}`;
-    const strayKey = { key, inner, isUnexplained: meant === null };
     const fields = {
-      hint,
       address: entry.address,
-      inPlaybook: { unknownWord: { action: action.name, path: [key] }, strayKey },
+      ...unknownInput(action, key, input[key] ?? (written && literalValue(written)), input),
     };
     renderer.findings.add(isIgnored ? 'KEY_IGNORED' : 'UNKNOWN_KEY', detail, place, fields);
   }
   return ignored.length === 0 ? input : omit(input, ignored);
+}
+
+function unknownInput(action: ActionSpec, key: string, value: Value, input: ValueObject): DiagnosticFields {
+  const { inputKeys, resourceType } = action;
+  const inner = keysIn(value);
+  // Most kinds take their id as `name`. In Terraform, a project's `name` is its title.
+  const id = `${resourceType}_id`;
+  const lacksId = inputKeys.includes(id) && key in input && !(id in input || resourceType in input);
+  if (key === 'name' && lacksId && /^[a-z\d-]+$/.test(String(value)))
+    return { hint: `did you mean "${id}"?`, inPlaybook: { strayKey: { key: id, inner }, path: ['input', key] } };
+  const meant = action.hintForKey?.(key) ?? meantInput(key, inputKeys, inner);
+  return {
+    hint: meant ?? `keys: ${inputKeys.join(', ') || 'none'}`,
+    inPlaybook: {
+      unknownWord: { action: action.name, path: [key] },
+      strayKey: { key, inner, isUnexplained: meant === null },
+    },
+  };
 }
 
 /** Uses a renderer of its own, because a reference in `desc` gives no order. */

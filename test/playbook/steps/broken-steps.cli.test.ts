@@ -41,11 +41,17 @@ test.each([
   [
     'a Yandex key',
     ensuring('yandex.vpc.subnet', { ...SUBNET, ipv4_cidr: '10.0.1.0/99', zone: 'ru-central1-a' }),
-    ['10.0.1.0/99', 'zone_id'],
+    ['ipv4_cidr "10.0.1.0/99"', 'zone_id'],
   ],
   ['the key action', { step: 'it', acton: `${TOPICS}.ensure`, input: {} }, ['acton']],
   ["a cloud's name", ensuring('gcp.pubsub.topics', {}), [`write action: ${TOPICS}.ensure`]],
   ['a place', ensuring('google.storage.buckets', { name: 'acme-files', region: 'EU' }), ['mean "location"']],
+  [
+    "a project's id",
+    ensuring('google.cloudresourcemanager.projects', { name: 'acme-new', parent: 'folders/123456' }),
+    ['mean "project_id"'],
+  ],
+  ["a table's name", ensuring('google.bigquery.datasets.tables', {}), ['beside "dataset"']],
   ['a required key', ensuring(TOPICS, { nmae: 'orders' }), ['nmae']],
   ['an indent', ensuring('google.storage.buckets', { name: 'acme-files' }, { location: 'EU' }), ['indent it']],
 ])('a mistake in %s hides no other error, and causes none', async (_, step, words) => {

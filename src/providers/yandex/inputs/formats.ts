@@ -119,7 +119,8 @@ export function privateCidrRule(text: string): string | null {
 }
 
 export function subnetCidrRule(text: string): string | null {
-  const { prefix = 16 } = ipv4Network(text) ?? {};
+  const prefix = ipv4Network(text)?.prefix;
+  if (prefix === undefined) return `The ipv4_cidr ${cidrRule(text)}`;
   return prefix >= 16 && prefix <= 28
     ? privateCidrRule(text)
     : `A subnet has a prefix from /16 to /28, not /${prefix}.`;

@@ -257,7 +257,10 @@ function lacksFieldsToFind({ name, key, rules }: Resource, verb: Verb): boolean 
 function locatorHint(kind: ApiKind, all: readonly Collection[], key: 'name' | 'parent'): string {
   const forms = (patterns: readonly string[]) => [...new Set(patterns.map(showPattern))].join(' or ');
   if (key === 'parent') return `write parent: ${forms(all.map(({ parentPattern }) => parentPattern))}`;
-  const short = namingOf(kind).ofNames.length > 0 ? 'a short name, or ' : '';
+  const [template] = namingOf(kind).ofNames;
+  const holders = (template?.pieces ?? []).filter(({ sort }) => sort === 'holder').map((piece) => `"${piece.key}"`);
+  const beside = holders.length === 0 ? '' : ` beside ${holders.join(' and ')}`;
+  const short = template === undefined ? '' : `a short name${beside}, or `;
   return `write name: ${short}${forms(all.map(({ pattern }) => pattern))}`;
 }
 
