@@ -163,7 +163,10 @@ describe('in a company that has enabled only the APIs that it uses', () => {
     ]);
     await enableAsTold(stdout);
     const both = [await run(drift), await run(orphans)].map((ended) => ended.stdout + ended.stderr).join('');
-    expect(both).not.toMatch(/gcloud |warning|unchecked/);
+    expect(both).not.toMatch(/gcloud |unchecked/);
+    expect(both.match(/warning.*/g)).toEqual([
+      expect.stringMatching(/sqladmin.* is disabled in the project acme-data/),
+    ]);
     const unmanaged = [...ids.filter((id) => id !== 'ledger'), 'cache', 'mail'];
     expect(unmanaged.filter((id) => !both.includes(`/${id}`))).toEqual([]);
     expect(writes()).toEqual([]);
