@@ -10,7 +10,7 @@ import { overtakenClaims } from '../../ownership/claims.ts';
 import { isTargeted } from '../../ownership/identity/target-selection.ts';
 import { stacksOfPlaybooks } from '../../plan/declared/in-playbook.ts';
 import { DEFAULT_OPTIONS } from '../../plan/engine-ports.ts';
-import { nextCommands, stacksToUndo } from '../../verbs/drift/next-commands.ts';
+import { createCommand, nextCommands, stacksToUndo } from '../../verbs/drift/next-commands.ts';
 import { hasFindings, runDrift } from '../../verbs/drift/run.ts';
 import type { WaysOut } from '../../views/model/watching/drift-steps.ts';
 import { SILENT_LISTENER } from '../caller.ts';
@@ -71,6 +71,8 @@ export async function drift(given: Call): Promise<DriftResult> {
   const typed = (commands: readonly Advice[]) => commands.map((one) => completeCommands({ ...call, loaded }, one));
   const waysOut = (listed: DriftReport) => {
     const next = nextCommands(listed, run);
+    const create = next === null ? createCommand(listed) : null;
+    if (create !== null) return { create: completeCommands({ ...call, loaded }, create) };
     return next && { ...next, undo: typed(next.undo), accept: typed(next.accept), recheck: typed(next.recheck) };
   };
   return { report, owned, waysOut, hasFindings: hasNews };

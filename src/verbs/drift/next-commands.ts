@@ -93,6 +93,13 @@ export function nextCommands(listed: DriftReport, run: DriftRun) {
   };
 }
 
+/** The plan that creates the steps which nobody has applied. The nightly job has its own advice for those. */
+export function createCommand({ resources, unapplied }: DriftReport): Advice | null {
+  const isNew = ({ drift, ignored, isEnforced }: DriftEntry) =>
+    drift === 'not_managed' && ignored === null && isEnforced !== false;
+  return unapplied === undefined && resources.some(isNew) ? infra('plan', PLAYBOOK) : null;
+}
+
 /** The stacks in which a plan would deal with a change. */
 export function stacksToUndo({ resources }: DriftReport): readonly string[] {
   return [

@@ -144,7 +144,10 @@ test('a change that no update can put back gets no undo, and accepting it ends t
     expirationTime: '4102444800000',
   });
   const { text, undo, accept } = await printed(cloud);
-  expect([undo, text]).toEqual([[], expect.stringMatching(/Modified dangerously.*No update can put rows back/)]);
+  expect([undo, text]).toEqual([
+    [],
+    expect.stringMatching(/Modified dangerously.*No update can put back the changed fields of rows/),
+  ]);
   expect((await cloud.plan()).plan.summary).toMatchObject({ blocked: 1 });
 
   await patchMail(cloud);
@@ -335,6 +338,14 @@ describe('beside work that waits in the playbook', () => {
     await setBrowsers(cloud, 'ann', 'eve');
     cloud.declare(steps().with(7, noBrowsers), { prune: true });
     expect(await undone(cloud, (await printed(cloud)).undo)).toEqual([expect.stringContaining('user:eve')]);
+  });
+
+  test('a step that is not created yet gets its plan, if there is nothing to undo', async () => {
+    const cloud = await shop();
+    cloud.declare([...steps(), fresh]);
+    const { undo, text } = await printed(cloud);
+    expect(text).toContain('To create the new resources, apply this plan:');
+    expect(await undone(cloud, undo)).toEqual(['fresh']);
   });
 
   test('a drifted step that needs a new one gets no undo, and the report says so', async () => {

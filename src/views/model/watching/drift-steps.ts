@@ -17,7 +17,10 @@ import type { ResourceNames } from '../view.ts';
 import { acceptGrantsSteps, revokeGrantsSteps } from './ignore-entries.ts';
 import { restoreFirst } from './terraform-drift.ts';
 
-export interface WaysOut {
+/** A whole plan would also undo changes, so only a report without an undo has `create`. */
+export type WaysOut = UndoOrAccept | { readonly create: string };
+
+interface UndoOrAccept {
   readonly undo: readonly string[];
   readonly accept: readonly string[];
   /** The resources that `accept` is for, if it leaves out other changed ones. */
@@ -51,6 +54,7 @@ function commandSteps(
 ): readonly NextStep[] {
   const step = (label: string, commands: readonly string[]) =>
     commands.length === 0 ? [] : [{ label, lines: commands.map((command) => ({ command })) }];
+  if ('create' in ways) return step('To create the new resources, apply this plan:', [ways.create]);
   const lost = resources.filter(({ hasLostData, ignored }) => hasLostData && ignored === null);
   const cautions = [
     ...(lost.length === 0 ? [] : [restoreFirst(shortList(lost.map((one) => briefName(one, names))))]),
@@ -67,27 +71,27 @@ function commandSteps(
   ];
 }
 
-function declareSentences({ toDeclare }: WaysOut, names: ResourceNames | undefined): readonly string[] {
+function declareSentences({ toDeclare }: UndoOrAccept, names: ResourceNames | undefined): readonly string[] {
   const values = toDeclare.map(({ entry, path }) => `${escapeText(path)} of ${briefName(entry, names)}`);
   if (values.length === 0) return [];
   return [`To keep ${shortList(values)}, declare the live ${values.length === 1 ? 'value' : 'values'} and apply.`];
 }
 
-function acceptLabel({ acceptsOnly, toDeclare }: WaysOut, names: ResourceNames | undefined): string {
+function acceptLabel({ acceptsOnly, toDeclare }: UndoOrAccept, names: ResourceNames | undefined): string {
   if (acceptsOnly === null) return toDeclare.length === 0 ? 'To accept it:' : 'To accept the rest:';
   const part = toDeclare.some(({ entry }) => acceptsOnly.includes(entry)) ? 'the rest of ' : '';
   return `To accept only ${part}${shortList(acceptsOnly.map((one) => briefName(one, names)))}:`;
 }
 
 const WHY_LEFT: Readonly<Record<NotUndone['resources'][number]['why'], (resources: string) => string>> = {
-  immutable: (resources) => `No update can put ${resources} back. A plan shows the other ways.`,
+  immutable: (resources) => `No update can put back the changed fields of ${resources}. A plan shows other ways.`,
   unenforced: (resources) => `No step enforces ${resources}, so no plan undoes that.`,
   fields: (resources) => `The undo leaves some changes of ${resources}.`,
   untracked: (resources) => `The undo leaves out ${resources} (not adopted).`,
   fault: (resources) => `The undo does not repair ${resources}.`,
 };
 
-function notUndoneSentences({ notUndone, undo }: WaysOut, names: ResourceNames | undefined): readonly string[] {
+function notUndoneSentences({ notUndone, undo }: UndoOrAccept, names: ResourceNames | undefined): readonly string[] {
   const { resources, grants, violations } = notUndone;
   const told = resources.filter(({ why }) => undo.length > 0 || why === 'immutable' || why === 'unenforced');
   const others = [

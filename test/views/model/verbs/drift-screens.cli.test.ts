@@ -141,7 +141,7 @@ test('a column that the step lacks, beside a dangerous change', async () => {
             + type: INTEGER
 
     Drift: 1 modified, 5 in sync. Not checked: IAM (--grants).
-    No update can put rows back. A plan shows the other ways.
+    No update can put back the changed fields of rows. A plan shows other ways.
     To accept it:
       infra adopt playbook.yaml --write
     "
@@ -167,7 +167,7 @@ test('a column that the step lacks, beside a dangerous change', async () => {
     Drift: 2 modified (1 public access), 4 in sync. Not checked: IAM (--grants).
     To undo it, apply this plan:
       infra plan playbook.yaml --target ssh
-    No update can put rows back. A plan shows the other ways.
+    No update can put back the changed fields of rows. A plan shows other ways.
     To accept only rows:
       infra adopt playbook.yaml --write --target rows
     "
