@@ -6,16 +6,16 @@ import type { AnyCloud } from '../../../support/cloud/any-cloud.ts';
 import { selectionOf } from '../../../support/cloud/fixtures.ts';
 import { ROOT } from '../../../support/program/cli-process.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
-import { type Edit, edited, type Owned } from './edits.ts';
+import { type Edit, edited, kindOf, type Owned } from './edits.ts';
 import { openGoogleFixture } from './google.ts';
 import { printed } from './printed.ts';
 import { openYandexFixture } from './yandex.ts';
 
 /** It is wrong on purpose. */
 const LEFT_OUT = ['twelve-mistakes'];
-const ALL = readdirSync(join(ROOT, 'fixtures/playbooks')).filter((name) => !LEFT_OUT.includes(name));
+export const ALL_FIXTURES = readdirSync(join(ROOT, 'fixtures/playbooks')).filter((name) => !LEFT_OUT.includes(name));
 const WITH_STACKS = ['landing-zone', 'two-stages'];
-const ON_YANDEX = ALL.filter((name) => name.startsWith('yandex-'));
+const ON_YANDEX = ALL_FIXTURES.filter((name) => name.startsWith('yandex-'));
 
 /** These have about a thousand kinds of change, which on a busy machine outlast one test's time limit. */
 const LARGE = ['web-service', 'two-stages'];
@@ -29,7 +29,7 @@ function sharesOf(name: string): readonly Share[] {
 
 /** Each group takes minutes, and has a test file of its own so that they run at once. */
 export const FIXTURES = {
-  google: ALL.filter((name) => ![...WITH_STACKS, ...ON_YANDEX].includes(name)).flatMap(sharesOf),
+  google: ALL_FIXTURES.filter((name) => ![...WITH_STACKS, ...ON_YANDEX].includes(name)).flatMap(sharesOf),
   stacks: WITH_STACKS.flatMap(sharesOf),
   yandex: ON_YANDEX.flatMap(sharesOf),
 };
@@ -85,12 +85,6 @@ export async function expectEachUndo({ name, part, parts }: Share): Promise<void
   const faults = Object.entries(results).filter(([, result]) => !/^(ended|explained)/.test(result));
   expect(Object.fromEntries(faults)).toEqual({});
   expect(Object.values(results)).toContain('ended');
-}
-
-/** Alike resources have the same kinds of change. */
-function kindOf({ resource_type: type }: Owned, { keys }: Edit): string {
-  const fields = keys.slice(2).filter((key) => !/^\d+$|^[a-z\d]{20}$|\//.test(key));
-  return `${type} ${fields.join('.')}`;
 }
 
 /** Returns a function that puts the log back. */

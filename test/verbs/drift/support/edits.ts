@@ -5,6 +5,8 @@ import type { AnyCloud } from '../../../support/cloud/any-cloud.ts';
 export interface Edit {
   readonly keys: readonly string[];
   readonly value: Json;
+  /** The API's table has the field, and the step does not declare it. */
+  readonly isUndeclared?: boolean;
 }
 
 /** An entry of `log owned`. */
@@ -35,4 +37,10 @@ export function edited(holder: Json | undefined, { keys: [key, ...rest], value }
 /** The edits of one record. Each key of `values` is a path with dots. */
 export function editsAt(record: readonly string[], values: JsonObject): readonly Edit[] {
   return Object.entries(values).map(([path, value]) => ({ keys: [...record, ...path.split('.')], value }));
+}
+
+/** Alike resources have the same kinds of change. */
+export function kindOf({ resource_type: type }: Owned, { keys }: Edit): string {
+  const fields = keys.slice(2).filter((key) => !/^\d+$|^[a-z\d]{20}$|\//.test(key));
+  return `${type} ${fields.join('.')}`;
 }

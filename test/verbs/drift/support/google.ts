@@ -131,11 +131,15 @@ function genericEdits({ resource_type: type, resource_id: id, last_desired: desi
   const pathOf = ({ keys }: Edit) => keys.filter((one) => one !== '0').join('.');
   return fieldEdits(schema, memberAt(resources, place) as Json)
     .filter((edit) => !createOnly.some((path) => pathOf(edit).startsWith(path)))
-    .map(({ keys, value }) => ({ keys: ['resources', ...place, ...keys], value }));
+    .map(({ keys, value }) => ({
+      keys: ['resources', ...place, ...keys],
+      value,
+      isUndeclared: memberAt(desired, keys) === undefined,
+    }));
 }
 
 /** A part, such as a router's NAT, is an element of a list in its parent. */
-function placeOf(id: string, resources: JsonObject): readonly string[] | null {
+export function placeOf(id: string, resources: JsonObject): readonly string[] | null {
   const keyOf = (name: string) => Object.keys(resources).find((one) => one.endsWith(`/${name}`));
   const [, parentId = '', list = '', name] = /^(.*)\/(\w+)\/([^/]+)$/.exec(id) ?? [];
   const [key, parent = ''] = [keyOf(id), keyOf(parentId)];

@@ -149,7 +149,7 @@ const CHANGES: Readonly<Record<string, Readonly<Record<string, Change>>>> = {
     retry_settings: [`${INVOKE}.retry_settings`, { retry_attempts: '2', interval: '20s' }],
     dead_letter_queue: [
       `${INVOKE}.dead_letter_queue`,
-      { queue_id: 'yrn:yc:ymq:ru-central1:b1g:a', service_account_id: ID },
+      { queue_id: 'yrn:yc:ymq:ru-central1:b1g:by-hand', service_account_id: ID },
     ],
   },
   logging_group: {
