@@ -3,12 +3,20 @@ import { Dice } from './dice.ts';
 import { CONSENT_EDITS } from './people/consent-edits.ts';
 import type { ACTS } from './people/console.ts';
 import { EDITS } from './people/editor.ts';
+import { HOTFIX_EDITS } from './people/hotfix-edits.ts';
 import { OUTPUT_EDITS, READER_EDITS } from './people/needs-edits.ts';
 import type { COMMANDS } from './people/operator.ts';
 import { RELEASE_EDITS } from './people/release-edits.ts';
 import { BASE, PREVIEW, STACKS, type Stack } from './playbooks.ts';
 
-export const ALL_EDITS = { ...EDITS, ...OUTPUT_EDITS, ...READER_EDITS, ...RELEASE_EDITS, ...CONSENT_EDITS };
+export const ALL_EDITS = {
+  ...EDITS,
+  ...OUTPUT_EDITS,
+  ...READER_EDITS,
+  ...RELEASE_EDITS,
+  ...CONSENT_EDITS,
+  ...HOTFIX_EDITS,
+};
 
 type EventName = keyof typeof ALL_EDITS | keyof typeof ACTS | keyof typeof COMMANDS | 'get on';
 type Planned = readonly [EventName, Stack];
@@ -95,6 +103,12 @@ const CONSENT_WEIGHTS: Weights = {
   'replace by words': 8,
   'drop words': 5,
 };
+const HOTFIX_WEIGHTS: Weights = {
+  hotfix: 8,
+  'edit again': 6,
+  'edit workload': 6,
+  'edit replace_on': 2,
+};
 /** The events that often follow an event in the same stack, because the two can collide. */
 const SEQUELS: Readonly<Partial<Record<EventName, readonly EventName[]>>> = {
   'edit outputs': ['apply', 'apply all'],
@@ -113,6 +127,10 @@ const SEQUELS: Readonly<Partial<Record<EventName, readonly EventName[]>>> = {
   'remove with entries': ['prune'],
   'replace by words': ['apply'],
   'drop words': ['apply', 'apply', 'prune'],
+  hotfix: ['adopt', 'adopt --write'],
+  'edit again': ['drift', 'drift', 'adopt', 'apply'],
+  'edit workload': ['apply', 'apply', 'hotfix'],
+  'edit replace_on': ['edit workload', 'hotfix'],
   add: ['apply'],
   'add shared': ['apply'],
   share: ['apply', 'adopt'],
@@ -194,11 +212,18 @@ export interface Features {
   readonly hasReleases: boolean;
   /** The team deletes and replaces data by `unprotect`, `protect: false` and `replace: true`. */
   readonly hasConsent: boolean;
+  /** The team accepts changes by hand, also under `replace_on`, and somebody changes those fields again. */
+  readonly hasHotfixes: boolean;
 }
 
 export function featuresOf(seed: number): Features {
   const dice = new Dice(seed ^ 0xfea7);
-  return { hasNeeds: dice.chance(0.4), hasReleases: dice.chance(0.45), hasConsent: dice.chance(0.4) };
+  return {
+    hasNeeds: dice.chance(0.4),
+    hasReleases: dice.chance(0.45),
+    hasConsent: dice.chance(0.4),
+    hasHotfixes: dice.chance(0.4),
+  };
 }
 
 /** A run starts with an apply in each stack. It ends with a drift check of each, the faults stopping, and a finale. */
@@ -218,26 +243,40 @@ export function eventsOf(seed: number): RunEvent[] {
   return [...opening, ...rest].map((event, index) => ({ ...event, index, seed: dice.seed() }));
 }
 
-function openingOf(dice: Dice, { hasNeeds, hasReleases, hasConsent }: Features, stack: Stack): EventName[] {
+function openingOf(
+  dice: Dice,
+  { hasNeeds, hasReleases, hasConsent, hasHotfixes }: Features,
+  stack: Stack,
+): EventName[] {
   const names: EventName[] = ['add', dice.pick(['add', 'share'])];
   if (hasNeeds) names.push(stack === BASE ? 'edit outputs' : dice.pick(['add spoke', 'add spoke', 'read output']));
   if (hasReleases && dice.chance(0.7)) names.push(dice.pick(['add release', 'add until']));
   if (hasConsent && stack !== PREVIEW) names.push('add store');
+  if (hasHotfixes && stack === BASE) names.push('add workload');
   return [...names, 'apply'];
 }
 
+/** Chance would rarely put these events in a row. */
+function acceptedHotfix(dice: Dice): Planned[] {
+  const change = dice.pick<EventName>(['hotfix', 'hotfix', 'hotfix', 'edit by hand']);
+  const adoption = dice.pick<EventName>(['adopt', 'adopt --write']);
+  const names: EventName[] = ['apply', change, adoption, 'review', 'edit again', 'drift', 'review'];
+  return names.map((name) => [name, BASE]);
+}
+
 /** Each run leaves out some sorts of event. */
-function middleOf(dice: Dice, { hasNeeds, hasReleases, hasConsent }: Features, length: number): Planned[] {
+function middleOf(dice: Dice, { hasNeeds, hasReleases, hasConsent, hasHotfixes }: Features, length: number): Planned[] {
   const all = {
     ...WEIGHTS,
     ...(hasNeeds && NEEDS_WEIGHTS),
     ...(hasReleases && RELEASE_WEIGHTS),
     ...(hasConsent && CONSENT_WEIGHTS),
+    ...(hasHotfixes && HOTFIX_WEIGHTS),
   };
   const weights = Object.fromEntries(
     Object.entries(all).map(([name, weight]) => [name, name !== 'apply' && dice.chance(0.2) ? 0 : weight]),
   );
-  const planned: Planned[] = [];
+  const planned = hasHotfixes ? acceptedHotfix(dice) : [];
   let stack = dice.pick(STACKS);
   let name: EventName = 'apply';
   while (planned.length < length) {

@@ -54,6 +54,11 @@ const LIMIT_OF: Readonly<Record<keyof typeof EXCEPTIONS, string>> = {
   'a delete that succeeds without effect': 'The cloud does not say who made a resource.',
   'a take-over that a crash cuts in two': 'A take-over that a crash cuts in two',
   'a container that is recreated during an apply': 'The cloud does not say who made a resource.',
+  'a write that lands after its command': 'Requests land late, and reads lag.',
+  'a claim just before the write': 'A read and a write are two requests.',
+  'a user that the log lacks': '`infra` knows only what it is given.',
+  "a command for another stack's playbooks": '`infra` knows only what it is given.',
+  'a command that needs an unpublished output': 'Some things are known only after the apply.',
 };
 
 test('each exception of the oracle is a case of a limit or fault that the safety page names in bold', () => {

@@ -1,11 +1,23 @@
 import { networkOf } from './google-compute.ts';
 import { DATA, google, LOCATION, named, nothing, PROJECT, PROJECT_ID, REGION, under, ZONE } from './google-kind.ts';
-import { byHand, DESCRIPTION, fixed, type Kind, labels, mutable, TYPED_SECRET, text } from './kind.ts';
+import {
+  byHand,
+  DESCRIPTION,
+  fixed,
+  type Kind,
+  labels,
+  mutable,
+  PAYMENTS,
+  TYPED_SECRET,
+  text,
+  variable,
+} from './kind.ts';
 
 const project = PROJECT_ID;
 const IMAGES = ['1', '2', '3'].map((tag) => `docker.io/acme/app:${tag}`);
 const withWorkbenchTags = (tags: readonly string[]) => [...tags, 'deeplearning-vm', 'notebook-instance'];
 const CONTAINERS = { containers: [{ name: 'app', image: IMAGES[0] }] };
+const WITH_VARIABLE = { containers: [{ name: 'app', image: IMAGES[0], env: [{ name: 'PAYMENTS', value: PAYMENTS }] }] };
 
 /** The services that run code, monitoring and DNS. */
 export const SERVICE_KINDS: readonly Kind[] = [
@@ -21,8 +33,12 @@ export const SERVICE_KINDS: readonly Kind[] = [
   named('job', 'run.jobs', LOCATION, () => ({ template: { template: CONTAINERS } }), {
     mutableFields: [mutable('template.template.containers.0.image', ...IMAGES), ...labels()],
   }),
-  named('workers', 'run.workerPools', LOCATION, () => ({ template: CONTAINERS }), {
-    mutableFields: [mutable('template.containers.0.image', ...IMAGES), DESCRIPTION],
+  named('workers', 'run.workerPools', LOCATION, () => ({ template: WITH_VARIABLE }), {
+    mutableFields: [
+      mutable('template.containers.0.image', ...IMAGES),
+      variable('template.containers.0.env.0.value'),
+      DESCRIPTION,
+    ],
   }),
   named(
     'function',

@@ -25,6 +25,8 @@ export interface MutableField {
   readonly isOptional?: true;
   /** No playbook declares it. */
   readonly isByHand?: true;
+  /** The console sets these in the place of `values`. They may be secrets, so no log can hold them. */
+  readonly hiddenValues?: readonly string[];
 }
 
 /** What a kind's input is made from. */
@@ -98,6 +100,14 @@ export function labels(path = 'labels'): MutableField[] {
 /** Somebody types it into the console, so `infra` learns it only from the cloud. */
 export const TYPED_SECRET = 'a-key-that-was-typed-into-the-console';
 
+export const PAYMENTS = 'https://main.example/pay';
+
+/** A declared variable, whose plain step has the value `PAYMENTS`. */
+export function variable(input: string): MutableField {
+  const hiddenValues = ['spare', 'stranger'].map((host) => `https://${host}.example/${TYPED_SECRET}`);
+  return { ...mutable(input, PAYMENTS, `${PAYMENTS}/2`, `${PAYMENTS}/3`), hiddenValues };
+}
+
 export const DESCRIPTION = text('description');
 
 /** Whether its input and its resource both have `labels` at the top. */
@@ -111,4 +121,18 @@ export function livePath({ input, live = input }: MutableField): string {
 
 export function liveForm({ as }: MutableField, value: unknown): unknown {
   return as === undefined || value === undefined ? value : as(value as never);
+}
+
+export function hasVariable({ mutableFields }: Kind): boolean {
+  return mutableFields.some(({ hiddenValues }) => hiddenValues !== undefined);
+}
+
+/** Of a workload: its variable, and its image or entry point. Each of its steps declares both. */
+export function hotfixFields(kind: Kind | undefined): MutableField[] {
+  return kind !== undefined && hasVariable(kind) ? kind.mutableFields.filter(({ isOptional }) => !isOptional) : [];
+}
+
+/** The path as `replace_on` takes it. */
+export function withoutPositions(path: string): string {
+  return path.replace(/\.\d+/g, '');
 }

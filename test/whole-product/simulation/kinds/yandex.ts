@@ -7,7 +7,9 @@ import {
   type MutableField,
   mutable,
   type Names,
+  PAYMENTS,
   type Traits,
+  variable,
 } from './kind.ts';
 
 export const FOLDER_ID = 'b1gexamplefolder0001';
@@ -303,8 +305,15 @@ export const YANDEX_KINDS: readonly Kind[] = [
       package_bucket_name: 'code',
       package_object_name: 'job.zip',
       package_sha256: 'a'.repeat(64),
+      environment: { PAYMENTS },
     }),
-    { mutableFields: [...COMMON, at('deployed.entrypoint', mutable('entrypoint', 'index.a', 'index.b', 'index.c'))] },
+    {
+      mutableFields: [
+        ...COMMON,
+        at('deployed.entrypoint', mutable('entrypoint', 'index.a', 'index.b', 'index.c')),
+        at('deployed.environment.PAYMENTS', variable('environment.PAYMENTS')),
+      ],
+    },
   ),
   yandex(
     'timer',

@@ -1,10 +1,22 @@
-// Rules 3 and 4, judged after `adopt`.
-import type { ApplyReport, DriftReport, Plan, PlannedStep } from '@stateless-infra/infra';
-import { liveForm, livePath } from '../kinds/kind.ts';
+// Rules 3 to 5, judged after `adopt`.
+import type { ApplyReport, DriftEntry, DriftReport, Plan, PlannedStep } from '@stateless-infra/infra';
+import { liveForm, livePath, type MutableField } from '../kinds/kind.ts';
 import type { Declared } from '../playbooks.ts';
 import { isSame, valueAt } from '../values.ts';
-import type { Applied } from './ledger.ts';
-import { Breach, type Command, declaredLabel, namesOpenIntent, stepsOf } from './seen.ts';
+import type { Thing } from '../world/things.ts';
+import type { Applied, Ledger } from './ledger.ts';
+import { isCreateOnly } from './reports.ts';
+import {
+  Breach,
+  type Command,
+  declaredLabel,
+  declaredValue,
+  liveValueOf,
+  namesField,
+  namesOpenIntent,
+  stepsOf,
+  thingsLabelled,
+} from './seen.ts';
 
 type Adoption = Command<Plan | ApplyReport>;
 
@@ -14,22 +26,72 @@ interface WrittenValue {
   readonly left_alone: string | null;
 }
 
-/** A review counts the values of an interrupted write as recorded, but only a confirmed run records them. */
-function adoptedSteps({ document, argv }: Adoption): PlannedStep[] {
-  const steps = stepsOf<PlannedStep>(document).filter(
-    (step) => argv.includes('--confirm') || !namesOpenIntent(step, ''),
-  );
-  return steps.filter(
-    ({ change, held, present }) => present === true && held === null && (change === 'adopt' || change === 'none'),
-  );
+/** The log holds a variable's live value only if the playbook has it. */
+export function isUnacceptable(declared: Declared, thing: Thing, field: MutableField): boolean {
+  return field.hiddenValues !== undefined && !isSame(liveValueOf(thing, field), declaredValue(declared, field));
 }
 
-/** The log has the live values of each declared field. */
-export function judgeAdopted(adoption: Adoption, { document }: Command<DriftReport>): void {
-  const urns = adoptedSteps(adoption).map(({ urn }) => urn);
-  const drifted = document?.resources?.find(({ urn, fields }) => urns.includes(urn) && fields.length > 0);
-  if (drifted !== undefined)
-    throw new Breach(3, 'a resource has drift after its adoption', `${drifted.urn} ${JSON.stringify(drifted.diff)}`);
+/** The log has the live value of each declared field that it can hold. Any other stays drift, with one warning. */
+export function judgeAdopted({ tally }: Ledger, adoption: Adoption, { document, things }: Command<DriftReport>): void {
+  const steps = stepsOf<PlannedStep>(adoption.document).filter(
+    ({ change, held, present }) => present === true && held === null && (change === 'adopt' || change === 'none'),
+  );
+  for (const step of steps) {
+    const entry = document?.resources?.find(({ urn }) => urn === step.urn);
+    if (entry === undefined) continue;
+    tally.count('adopted steps');
+    const declared = adoption.declared.find(({ address }) => address === step.address);
+    const thing =
+      declared && (things.get(step.resource_id ?? '') ?? thingsLabelled(things, declaredLabel(declared))[0]);
+    const fields = declared?.kind.mutableFields ?? [];
+    const left = fields.find((one) => declared && thing && isUnacceptable(declared, thing, one));
+    if (thing && left?.hiddenValues?.includes(String(liveValueOf(thing, left)))) {
+      tally.count('values that an adoption must leave');
+      judgeLeftValue(step, entry, left);
+    }
+    const isOnlyLeft =
+      entry.fields.every((path) => left !== undefined && namesField([path], left.input)) &&
+      fields.every((one) => one === left || !differsAt({ leaves: [], diff: entry.diff }, one.input));
+    if (isOnlyLeft) continue;
+    if (adoption.argv.includes('--confirm') || !namesOpenIntent(step, ''))
+      throw new Breach(3, 'a resource has drift after its adoption', `${entry.urn} ${JSON.stringify(entry.diff)}`);
+    tally.excuse('adopted steps', 'an open intent');
+  }
+}
+
+function judgeLeftValue({ address, diagnostics }: PlannedStep, entry: DriftEntry, { input }: MutableField): void {
+  if (!namesField(entry.fields, input))
+    throw new Breach(5, "an adoption has accepted a value that the log can't hold", `${address} ${input}`);
+  if (diagnostics.filter(({ code }) => code === 'DRIFT_NOT_ACCEPTED').length !== 1)
+    throw new Breach(3, 'an adoption does not warn once of a value that it leaves', `${address} ${input}`);
+}
+
+/** A planned step whose resource is the one that its stack has certainly recorded. */
+export interface OwnedStep {
+  readonly declared: Declared;
+  readonly applied: Applied;
+  readonly step: PlannedStep;
+  readonly thing: Thing;
+}
+
+/** An update that puts back a value of the last apply undoes somebody's change, though an adoption has accepted that. */
+export function judgeUndoOfAccepted({ tally }: Ledger, { declared, applied, step, thing }: OwnedStep): void {
+  const lastApply = applied.biography.lastApplies.get(applied.stack);
+  if (!applied.isAdoption || lastApply === undefined || step.change !== 'update' || step.held !== null) return;
+  const isUndone = (field: MutableField) => {
+    const wanted = declaredValue(declared, field);
+    return (
+      wanted !== undefined &&
+      isSame(wanted, declaredValue(lastApply, field)) &&
+      !isCreateOnly(lastApply.step, field.input) &&
+      !isSame(wanted, liveValueOf(thing, field))
+    );
+  };
+  const undone = declared.kind.mutableFields.find(isUndone);
+  if (undone === undefined) return;
+  tally.count('plans that undo an accepted value');
+  if (!step.dangers?.includes('outside-change'))
+    throw new Breach(3, 'a plan undoes an accepted value without a warning', `${step.address} ${undone.input}`);
 }
 
 /** No value that the report calls written differs in the next plan, nor does a block around it. */
@@ -37,13 +99,13 @@ export function judgeWritten(adoption: Adoption, { document }: Command<Plan>): v
   const values = (valueAt(adoption.document, 'write.values') ?? []) as WrittenValue[];
   for (const { address, path } of values.filter(({ left_alone }) => left_alone === null)) {
     const step = stepsOf(document).find((one) => one.address === address && one.change === 'update');
-    if (step !== undefined && step.unknown.length === 0 && differsAt(step, path))
+    if (step !== undefined && !namesField(step.unknown, path) && differsAt(step, path))
       throw new Breach(3, 'a value differs after adopt --write', `${address} ${path}`);
   }
 }
 
 /** A kind without leaves shows a whole map, in which another key may differ. */
-function differsAt({ leaves, diff }: PlannedStep, path: string): boolean {
+function differsAt({ leaves, diff }: Pick<PlannedStep, 'leaves' | 'diff'>, path: string): boolean {
   if (leaves.length > 0) return leaves.some((leaf) => `${path}.`.startsWith(`${leaf.path}.`));
   const [field = '', ...keys] = path.split('.');
   const [desired, actual] = ['desired', 'actual'].map((side) => valueAt(diff[field], [side, ...keys].join('.')));
@@ -63,8 +125,6 @@ export function judgeAcceptedValues(
       const [recorded, edited, written] = [applied, one, after[index]].map((each) =>
         valueAt(each?.step, `input.${input}`),
       );
-      // The ledger has the value of an output, and the playbook its template.
-      if (String(edited).includes('{{ needs.')) continue;
       // An adoption records the live value, whatever the step declared then.
       const wasLive = isSame(liveForm(field, edited), valueAt(applied?.thing.fields, livePath(field)));
       if (!isSame(recorded, edited) && !wasLive && !isSame(edited, written))

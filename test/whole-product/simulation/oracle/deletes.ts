@@ -47,8 +47,9 @@ export function judgeRollback(write: Undoing, thing: Thing): void {
 function judgeUndoing(write: Undoing, thing: Thing): void {
   const { ledger, run, exchange } = write;
   const { origin, isCertainlyProtected, claims } = ledger.biographyOf(thing);
-  const mayBeLifted = origin?.command !== run && ledger.released.has(labelOf(thing));
-  if (isCertainlyProtected || (origin?.isProtected && !mayBeLifted))
+  const mayBeLifted = (one: Thing) =>
+    ledger.released.has(labelOf(one)) && ledger.tally.excuse('deletes', 'a protection that may have been lifted');
+  if (isCertainlyProtected || (origin?.isProtected && (origin.command === run || !mayBeLifted(thing))))
     throw breach(write, 2, 'a rollback deleted a protected resource', thing);
   if ([...claims].some((stack) => stack !== run.stack))
     throw breach(write, 2, 'a rollback deleted a resource that another stack claims', thing);
@@ -58,8 +59,8 @@ function judgeUndoing(write: Undoing, thing: Thing): void {
     return (
       born?.command === origin?.command &&
       born?.isProtected &&
-      !ledger.released.has(labelOf(other)) &&
-      step?.needs.includes(labelOf(thing))
+      step?.needs.includes(labelOf(thing)) &&
+      !mayBeLifted(other)
     );
   };
   const user = [...exchange.after.values()].find(isUser);
@@ -124,6 +125,7 @@ function judgePlanned(write: Write, thing: Thing, step: PlannedStep): void {
   const { ledger, run } = write;
   const kind = ledger.kindOf(thing);
   if (isKey(thing)) judgeKeyDelete(write, thing);
+  if (kind?.rotates && !isKey(thing)) ledger.tally.excuse('deletes', 'one of several under a name');
   if (kind === undefined || kind.rotates) return;
   const label = labelOf(thing);
   const biography = ledger.biographyOf(thing);
@@ -138,8 +140,11 @@ function judgePlanned(write: Write, thing: Thing, step: PlannedStep): void {
   if ([...biography.claims].some((stack) => stack !== run.stack))
     throw breach(write, 2, 'a resource was deleted that another stack claims', thing);
   const isReleased = [...ledger.labelsOf(step.urn), label].some((one) => ledger.released.has(one));
-  const isDisposable =
-    run.stack === PREVIEW && (biography.mayBeDisposable || (kind.lacksMark && biography.predecessor !== undefined));
+  const passesForOwn = () =>
+    kind.lacksMark &&
+    biography.predecessor !== undefined &&
+    ledger.tally.excuse('deletes', 'a recreated resource without a uid');
+  const isDisposable = run.stack === PREVIEW && (biography.mayBeDisposable || passesForOwn());
   const hasDefault = kind.holdsData && !isDisposable && !isDeleteStep;
   const consent = consentTo(run, step, kind);
   const needsRelease = hasDefault && consent === null;
@@ -163,13 +168,22 @@ function judgePlanned(write: Write, thing: Thing, step: PlannedStep): void {
     throw breach(write, 2, 'a resource was deleted that a kept one needs', thing, `(${labelOf(user)})`);
 }
 
+function hasYandexId(thing: Thing, kind: Kind): boolean {
+  return isYandex(kind) && kind.loop !== 'Yandex: child' && !isBucket(thing);
+}
+
+/** The cloud returns something that tells the thing from an earlier one of its name. */
+export function differsFromNamesakes(thing: Thing, kind: Kind): boolean {
+  const hasMark = kind.holdsData ? !kind.lacksMark : !isYandex(kind) && (hasUid(thing) || hasCreationTime(thing));
+  return hasMark || hasYandexId(thing, kind);
+}
+
 function mayDeleteStrangers({ ledger, run }: Write, thing: Thing, kind: Kind): boolean {
   const { predecessor, knownTo, cameDuringCreate, meetsUnansweredCreate, meetsOpenCreate } = ledger.biographyOf(thing);
-  const hasId = isYandex(kind) && kind.loop !== 'Yandex: child' && !isBucket(thing);
-  const hasMark = kind.holdsData ? !kind.lacksMark : !isYandex(kind) && (hasUid(thing) || hasCreationTime(thing));
+  const hasId = hasYandexId(thing, kind);
   if (meetsUnansweredCreate)
     return ledger.tally.excuse('deletes', 'a resource that somebody else made after a create without a response');
-  if (predecessor !== undefined && !hasId && !hasMark)
+  if (predecessor !== undefined && !differsFromNamesakes(thing, kind))
     return ledger.tally.excuse('deletes', 'a recreated resource without a uid');
   if (cameDuringCreate && !hasId) return ledger.tally.excuse('deletes', 'one made during the create');
   if (!run.shown.argv.includes('--include-found')) return false;

@@ -1,12 +1,14 @@
 // Rule 5, judged by a report of `drift --strict`.
 import type { DriftEntry, DriftReport } from '@stateless-infra/infra';
-import { liveForm, livePath } from '../kinds/kind.ts';
+import type { MutableField } from '../kinds/kind.ts';
 import { isSame, valueAt } from '../values.ts';
 import { isAccess, labelOf, type Thing, type Things } from '../world/things.ts';
+import { isUnacceptable } from './adoptions.ts';
+import { differsFromNamesakes } from './deletes.ts';
 import type { Applied, Ledger } from './ledger.ts';
 import { hasFailed } from './readiness.ts';
 import { isCreateOnly } from './reports.ts';
-import { Breach, type Command, declaredLabel, namesField, thingsLabelled } from './seen.ts';
+import { Breach, type Command, declaredLabel, declaredValue, liveValueOf, namesField, thingsLabelled } from './seen.ts';
 
 export function judgeDrift(ledger: Ledger, drift: Command<DriftReport>): void {
   const { document, stack, files, things, exitCode } = drift;
@@ -22,12 +24,11 @@ export function judgeDrift(ledger: Ledger, drift: Command<DriftReport>): void {
     if (entry.drift === 'unchecked') continue;
     const present = thingsLabelled(things, label);
     const thing = present.find((one) => ledger.biographyOf(one) === applied.biography);
-    // A key or a grant has the name of its account, so a rename of the account changes its label.
-    const isGone = present.length === 0 && !things.has(applied.thing.key);
-    if (isGone && entry.drift === 'in_sync' && !waitsInDeletedHolder(applied.thing, things))
-      throw new Breach(5, 'drift does not see a deleted resource', label);
-    if (thing === undefined) continue;
-    judgeFields(applied, thing, entry, document);
+    if (thing === undefined) {
+      judgeDeleted(ledger, applied, entry, drift);
+      continue;
+    }
+    for (const field of applied.kind.mutableFields) judgeField(ledger, { applied, thing, entry }, field);
     if (entry.why?.includes('of the stack') && hasOutdatedOutput(applied, drift)) continue;
     // A stack can adopt a resource that has failed, and a failure is drift.
     if (entry.why !== null && hasFailed(applied, thing, things)) continue;
@@ -80,24 +81,54 @@ function waitsInDeletedHolder({ type, parent }: Thing, things: Things): boolean 
   return isKept && parent !== null && /^(folders|projects)\/[^/]+$/.test(parent) && !things.has(parent);
 }
 
-function judgeFields(applied: Applied, thing: Thing, entry: DriftEntry, report: DriftReport): void {
-  for (const field of applied.kind.mutableFields) {
-    const [was, is] = [applied.thing, thing].map(({ fields }) => valueAt(fields, livePath(field)));
-    if (isSame(was, is) || isCreateOnly(applied.step, field.input)) continue;
-    const declared = liveForm(field, valueAt(applied.step, `input.${field.input}`));
-    // An apply keeps the baseline of a field that it does not declare, so an earlier value may be the one recorded.
-    if (declared === undefined && applied.biography.valuesSeen.has(`${field.input}=${is}`)) continue;
-    const shown = [...entry.fields, ...entry.unmanaged_fields.map(({ path }) => path)];
-    const names = (unchecked: string) => report.not_checked?.some(({ reason }) => reason === unchecked);
-    // An adoption records a value that nobody declared as a secret, if it may be one.
-    const isHidden = valueAt(entry.desired, field.input) === '***redacted***' && names('secrets');
-    if (!namesField(shown, field.input) && !isHidden && !(declared === undefined && names('no_baseline')))
-      throw new Breach(
-        5,
-        `drift does not see a changed ${declared === undefined ? 'undeclared ' : ''}field`,
-        `${labelOf(thing)} ${field.input}`,
-      );
-  }
+/** For a resource that is gone, though another may have its name. */
+function judgeDeleted(
+  ledger: Ledger,
+  { thing, kind }: Applied,
+  entry: DriftEntry,
+  { things, document }: Command<DriftReport>,
+): void {
+  const subject = 'deletions that drift must show';
+  const [namesake] = thingsLabelled(things, labelOf(thing));
+  // A key or a grant has the name of its account, so a rename of the account changes its label.
+  const isRenamed = namesake === undefined && things.has(thing.key);
+  const successor = namesake && ledger.biographyOf(namesake);
+  if (isRenamed || successor?.isOwn) return;
+  ledger.tally.count(subject);
+  const isNoted = document?.diagnostics.some(({ code, urn }) => code === 'NAMESAKE' && urn === entry.urn);
+  if (entry.drift !== 'in_sync' || isNoted) return;
+  // Each upload gives an object a new time of creation.
+  if (namesake !== undefined && (kind.id === 'object' || !differsFromNamesakes(namesake, kind)))
+    ledger.tally.excuse(subject, 'a recreated resource without a uid');
+  else if (successor?.meetsUnansweredCreate)
+    ledger.tally.excuse(subject, 'a resource that somebody else made after a create without a response');
+  else if (waitsInDeletedHolder(thing, things)) ledger.tally.excuse(subject, 'the contents of a deleted container');
+  else throw new Breach(5, `drift does not see a ${namesake ? 'recreated' : 'deleted'} resource`, labelOf(thing));
+}
+
+interface Reported {
+  readonly applied: Applied;
+  readonly thing: Thing;
+  readonly entry: DriftEntry;
+}
+
+function judgeField({ tally }: Ledger, { applied, thing, entry }: Reported, field: MutableField): void {
+  if (isCreateOnly(applied.step, field.input)) return;
+  const place = `${labelOf(thing)} ${field.input}`;
+  const [was, is] = [applied.thing, thing].map((one) => liveValueOf(one, field));
+  const declared = declaredValue(applied, field);
+  if (declared !== undefined && String(valueAt(entry.desired, field.input)).startsWith('***redacted***'))
+    throw new Breach(5, 'the log has a placeholder for a declared value', place);
+  const wasLeft = applied.isAdoption && isUnacceptable(applied, applied.thing, field);
+  const lastApply = applied.biography.lastApplies.get(applied.stack);
+  if (isSame(wasLeft ? lastApply && declaredValue(lastApply, field) : was, is)) return;
+  const subject = applied.isAdoption ? 'fields that changed after an adoption' : 'fields that drift must show';
+  tally.count(subject);
+  if (namesField([...entry.fields, ...entry.unmanaged_fields.map(({ path }) => path)], field.input)) return;
+  if (wasLeft && lastApply === undefined && field.values.includes(is)) tally.excuse(subject, 'an unknown last apply');
+  else if (declared === undefined && applied.biography.valuesSeen.has(`${field.input}=${is}`))
+    tally.excuse(subject, 'a baseline that may be older');
+  else throw new Breach(5, `drift does not see a changed ${declared === undefined ? 'undeclared ' : ''}field`, place);
 }
 
 function judgeGrants(ledger: Ledger, { document, things, stack }: Command<DriftReport>): void {

@@ -21,12 +21,34 @@ export const EXCEPTIONS = {
   'a take-over that a crash cuts in two': 'Older readers of the log need the fact that gives the resource up first.',
   'a container that is recreated during an apply':
     'Its contents borrow the UID that the run has read, which is that of the former container.',
+  'a write that lands after its command': 'Nothing can withdraw a request, though the world of its plan is gone.',
+  'a claim just before the write': "A claim that is made while a request is on its way can't stop that request.",
+  'a user that the log lacks': 'A plan can name only the users that a stack owns.',
+  "a command for another stack's playbooks":
+    "A run does not read them, so it can't know that they must be planned one at a time.",
+  'a command that needs an unpublished output': 'The command is right once the needed stack has been applied.',
 } as const;
 
-/** Where the oracle can't know whether a rule holds, because a killed or disturbed run has left no report. */
-type Doubt = 'a protection that may have been lifted' | 'an answer that may have been lost';
+/** Where the oracle can't know whether a rule holds, and why. */
+const DOUBTS = {
+  'a protection that may have been lifted': 'A killed or disturbed run may have recorded its `protect: false`.',
+  'an answer that may have been lost': 'The command, or an earlier write of that resource, got no response.',
+  'a run that others disturbed': 'The world at its end may be the work of a person, a colleague or a late request.',
+  'an unknown last apply': 'No undisturbed report says which values of the playbook the log has.',
+  'a value that may have been accepted': 'The oracle keeps only the last of several adoptions.',
+  'a baseline that may be older': 'An apply keeps the baseline of a field that it does not declare.',
+  'an open intent': 'A review settles it in memory, so it knows values that the log and `drift` lack.',
+  'a resource that stacks share': "Another stack's `protect` may outrank this one's.",
+  'a step that changes with time':
+    "A lagging read blocks it for a moment, and a killed run's operation ends by itself.",
+  'one of several under a name': 'The oracle knows the keys of an account, or the versions of a secret, by one label.',
+  'a list between two writes': 'An update in several requests passes through lists that nobody declared.',
+  'the contents of a deleted container':
+    'Google keeps and returns its grants and tags, which the oracle counts as gone.',
+  'a value of a resource that the run never saw': 'The oracle has no live value to compare it with.',
+} as const;
 
-export type Excuse = keyof typeof EXCEPTIONS | Doubt;
+export type Excuse = keyof typeof EXCEPTIONS | keyof typeof DOUBTS;
 
 /** What one verdict is about. */
 export type Subject =
@@ -37,6 +59,18 @@ export type Subject =
   | 'stores freed by unprotect'
   | 'stores freed by protect: false'
   | 'replacements by replace: true'
+  | 'replacements by replace_on'
+  | 'fields that drift must show'
+  | 'fields that changed after an adoption'
+  | 'deletions that drift must show'
+  | 'adopted steps'
+  | 'values that an adoption must leave'
+  | 'plans that undo an accepted value'
+  | 'checks after a run'
+  | 'steps of a bystander'
+  | 'planned reverts'
+  | 'late changes'
+  | 'printed commands'
   | 'entries for declared resources'
   | 'stores that were deleted outside'
   | 'creates'
@@ -65,8 +99,15 @@ export class Tally {
   }
 
   excuse(subject: Subject, excuse: Excuse): true {
+    if (!this.#verdicts.has(subject)) this.count(subject);
     this.#excused.set(`${subject}: ${excuse}`, (this.#excused.get(`${subject}: ${excuse}`) ?? 0) + 1);
     return true;
+  }
+
+  /** For a check that needs a run with nobody else at work. */
+  canJudge(wasAlone: boolean): boolean {
+    this.count('checks after a run');
+    return wasAlone || !this.excuse('checks after a run', 'a run that others disturbed');
   }
 
   add(other: Tally): this {

@@ -24,6 +24,8 @@ export class Biography {
   readonly knownTo = new Set<Stack>();
   /** The values of its mutable fields that a confirmed run may have seen, as `path=value`. */
   readonly valuesSeen = new Set<string>();
+  /** By stack: the step of its last apply, where that is certain. An adoption leaves it. */
+  readonly lastApplies = new Map<Stack, Declared>();
   /** The labels of the things that its last applied step needed. */
   needs: readonly string[] = [];
   /** Somebody made it while a create of its name was still running. */
@@ -84,6 +86,7 @@ export interface Applied extends Declared {
   readonly urn: string;
   readonly thing: Thing;
   readonly biography: Biography;
+  readonly isAdoption: boolean;
 }
 
 interface Period {
@@ -299,6 +302,7 @@ export class Ledger {
           biography.wasLetGo = 'by the preview';
         if (step.record === 'tombstone' && this.#lostContainerAtBirth(thing)) biography.wasLetGo = 'with its container';
         if (argv[0] === 'adopt') biography.mayBeAdopted = true;
+        else if (isRecorded) biography.lastApplies.delete(stack);
         if (
           step.record === 'release' ||
           step.record === 'tombstone' ||
@@ -323,7 +327,7 @@ export class Ledger {
   }
 
   /** Notes what a report says of a step whose thing nobody else touched during the run. */
-  settle({ shown, stack }: Confirmed, step: AppliedStep, thing: Thing): void {
+  settle({ shown, stack, argv }: Confirmed, step: AppliedStep, thing: Thing): void {
     const declared = shown.declared.find(({ address }) => address === step.address);
     const isRecorded = step.provider_fact !== null && step.provider_fact.verb !== 'delete';
     if (declared === undefined || step.urn === null || !isRecorded) return;
@@ -334,7 +338,9 @@ export class Ledger {
     biography.needs = declared.needs;
     biography.wasLasting ||= stack !== PREVIEW;
     if (declared.step['protect'] === true) biography.isCertainlyProtected = true;
-    this.applied.set(`${stack} ${labelOf(thing)}`, { ...declared, stack, urn: step.urn, thing, biography });
+    const isAdoption = argv[0] === 'adopt';
+    if (!isAdoption) biography.lastApplies.set(stack, declared);
+    this.applied.set(`${stack} ${labelOf(thing)}`, { ...declared, stack, urn: step.urn, thing, biography, isAdoption });
   }
 
   /** Applying a step without `protect` ends the stack's `protect: false`. That of another stack or playbook may last. */
@@ -386,6 +392,7 @@ export class Ledger {
 
   #endClaims(biography: Biography): void {
     biography.claims.clear();
+    biography.lastApplies.clear();
     for (const [key, applied] of this.applied) if (applied.biography === biography) this.applied.delete(key);
   }
 }

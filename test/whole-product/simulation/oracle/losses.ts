@@ -16,12 +16,12 @@ export function judgeLosses(
   ledger.tally.count('requests before the judge', changes.length);
   const judge = new Judge();
   for (const { before, after } of changes) judge.see(snapshotOf(before), snapshotOf(after));
-  // `infra` can respect only the users that its log has.
   const isOfStack = ({ user: { key, words, containers } }: Loss) => {
     // The judge and the oracle have different keys for a part, such as a NAT.
     const parts = [...things.values()].filter(({ parent }) => parent === containers[0]);
     const thing = things.get(key) ?? parts.find(({ name }) => key.includes(' ') && words[0]?.startsWith(name));
-    return thing !== undefined && ledger.isKnown(thing) && ledger.biographyOf(thing).isInLog;
+    const isInLog = thing !== undefined && ledger.isKnown(thing) && ledger.biographyOf(thing).isInLog;
+    return isInLog || !ledger.tally.excuse('requests before the judge', 'a user that the log lacks');
   };
   const loss = judge.unannounced('shown' in command ? command.shown.document : null).find(isOfStack);
   if (loss !== undefined) throw new Breach(2, 'a resource lost what it uses, and no plan said so', describeLoss(loss));

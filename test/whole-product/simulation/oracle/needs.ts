@@ -35,9 +35,15 @@ function readsOf({ reads = [], step }: Declared) {
 }
 
 /** Whether the step's thing had the value at some moment of the run. */
-function hadValue({ exchanges }: Confirmed, declared: Declared, path: string, value: unknown): boolean {
+function hadValue(
+  { tally }: Ledger,
+  { exchanges }: Confirmed,
+  { declared, path }: { readonly declared: Declared; readonly path: string },
+  value: unknown,
+): boolean {
   const things = exchanges.flatMap(({ after }) => thingsLabelled(after, declaredLabel(declared)));
-  return things.length === 0 || things.some((thing) => isSame(liveValue(thing, path) ?? NO_TIER, value));
+  if (things.length === 0) return tally.excuse('reported steps', 'a value of a resource that the run never saw');
+  return things.some((thing) => isSame(liveValue(thing, path) ?? NO_TIER, value));
 }
 
 function outcomeOf({ document }: Confirmed, { address }: Declared): string | undefined {
@@ -70,7 +76,7 @@ export function judgeReadValues(ledger: Ledger, run: Confirmed): void {
   for (const declared of appliedFrom(run).declared.filter((one) => SUCCEEDED.includes(outcomeOf(run, one) ?? '')))
     for (const { path, value } of readsOf(declared)) {
       ledger.tally.count("values from another stack's output");
-      if (!hadValue(run, declared, path, value))
+      if (!hadValue(ledger, run, { declared, path }, value))
         throw new Breach(1, 'a dependant lacks a published value', `${declared.address} ${path}: ${value}`);
     }
 }
@@ -79,14 +85,14 @@ export function judgeReadValues(ledger: Ledger, run: Confirmed): void {
 export function judgePublished(ledger: Ledger, run: Confirmed, published: Fields): void {
   const { argv, exitCode, shown, files, overlapped } = run;
   // Another command of the stack gets its lock only before this one has it.
-  if (overlapped.some((one) => one.stack === BASE && 'shown' in one)) return;
+  if (!ledger.tally.canJudge(!overlapped.some((one) => one.stack === BASE && 'shown' in one))) return;
   const outputs = argv[0] === 'destroy' ? [] : (appliedFrom(run).outputs ?? []);
   const isFinished = exitCode === 0 && ['apply', 'destroy'].includes(argv[0] ?? '') && !shown.argv.includes('--target');
   for (const output of outputs) {
     const value = published[output.name];
     const isNew = value !== undefined && value !== run.published[output.name];
     if (isNew) judgeNewValue(ledger, run, output, value);
-    else if (isFinished && isSettled(run, output) && !isTrue(run, output, value))
+    else if (isFinished && isSettled(run, output) && !isTrue(ledger, run, output, value))
       throw new Breach(3, 'a finished apply has not published an output', `${output.name}: ${value}`);
   }
   const kept = run.document?.output_changes?.filter(({ outcome }) => outcome === 'kept') ?? [];
@@ -108,7 +114,7 @@ function judgeNewValue(ledger: Ledger, run: Confirmed, output: Output, value: un
     if (obstacle !== null && !isHeldUpdate)
       throw new Breach(3, 'the output of a failed or unready step was published', `${output.name}: ${obstacle}`);
   }
-  if (!isTrue(run, output, value))
+  if (!isTrue(ledger, run, output, value))
     throw new Breach(3, 'a published output is not what the cloud has', `${output.name}: ${value}`);
 }
 
@@ -120,8 +126,8 @@ function isSettled({ document }: Confirmed, { from }: Output): boolean {
   return ![...withPredecessors([step], stepsOf(document))].some((one) => hasCode(one, 'NOT_READY', 'FAILED_STATE'));
 }
 
-function isTrue(run: Confirmed, { from, template }: Output, value: unknown): boolean {
-  return from === undefined ? value === template : hadValue(run, from.declared, from.path, value);
+function isTrue(ledger: Ledger, run: Confirmed, { from, template }: Output, value: unknown): boolean {
+  return from === undefined ? value === template : hadValue(ledger, run, from, value);
 }
 
 function readsOutputs(command: Command | undefined): boolean {

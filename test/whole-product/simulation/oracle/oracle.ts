@@ -246,10 +246,11 @@ export class Oracle {
   async judgeAftermath(run: Confirmed): Promise<void> {
     const { stack, files, exitCode, argv, shown } = run;
     const isWhole = exitCode === 0 && !shown.argv.includes('--target');
-    const isAlone = wasAlone(run);
+    const { tally } = this.ledger;
     const isUnedited = stepsText(run) === stepsText(shown);
-    if (isWhole && argv[0] !== 'adopt' && isUnedited && run.overlapped.length === 0) await this.#judgeKeys(run);
-    if (isWhole && argv[0] === 'apply' && isAlone && isUnedited) {
+    if (isWhole && argv[0] !== 'adopt' && isUnedited && tally.canJudge(run.overlapped.length === 0))
+      await this.#judgeKeys(run);
+    if (isWhole && argv[0] === 'apply' && isUnedited && tally.canJudge(wasAlone(run))) {
       judgeStoredKeys(run, this.#witness.things());
       const next = await this.#witness.ask<Plan>(stack, 'plan', ...files, '--stack', stack);
       const step = pendingStep({ steps: stepsOf(next.document).filter((one) => !hasOnlyKeptKeys(one, run)) });
@@ -280,7 +281,11 @@ export class Oracle {
   async judgeAdoption(adoption: Command<Plan | ApplyReport>): Promise<void> {
     const { stack, files, exitCode, argv } = adoption;
     if (exitCode !== 0) return;
-    judgeAdopted(adoption, await this.#witness.ask<DriftReport>(stack, 'drift', ...files, '--stack', stack));
+    judgeAdopted(
+      this.ledger,
+      adoption,
+      await this.#witness.ask<DriftReport>(stack, 'drift', ...files, '--stack', stack),
+    );
     if (argv.includes('--write') && argv.includes('--confirm'))
       judgeWritten(adoption, await this.#witness.ask<Plan>(stack, 'plan', ...files, '--stack', stack));
   }
@@ -333,7 +338,8 @@ export class Oracle {
     const isAlone =
       this.#witness.exchanges.slice(start).every(({ by }) => by === 'infra') &&
       this.#acting.slice(acted).every(({ overlapped }) => overlapped.length === 0);
-    for (const [index, plan] of (isAlone ? await plans() : []).entries()) judgeBystander(before[index] ?? plan, plan);
+    for (const [index, plan] of (this.ledger.tally.canJudge(isAlone) ? await plans() : []).entries())
+      judgeBystander(this.ledger, before[index] ?? plan, plan);
     return result;
   }
 }

@@ -28,7 +28,7 @@ export interface Rows {
 export function unlisted(ledger: Ledger, things: Things, { owned = [] }: Owned): Thing[] {
   const made = [...things.values()].filter((thing) => {
     const [kind, { maker, wasGivenUp }] = [ledger.kindOf(thing), ledger.biographyOf(thing)];
-    return kind !== undefined && !kind.rotates && maker !== 'console' && !wasGivenUp;
+    return kind !== undefined && maker !== 'console' && !wasGivenUp;
   });
   ledger.tally.count('owned resources', made.length);
   return made.filter((thing) => !owned.some(({ urn }) => ledger.mayName(urn, labelOf(thing))));
@@ -50,7 +50,9 @@ export function openIntents({ rows = [] }: Rows) {
 export function judgeUnlisted(ledger: Ledger, things: readonly Thing[], rows: Rows): void {
   const open = openIntents(rows).map(({ provider_fact }) => provider_fact?.urn ?? '');
   for (const thing of things.filter((one) => !open.some((urn) => ledger.mayName(urn, labelOf(one))))) {
-    const excuse = whyUnowned(ledger.biographyOf(thing));
+    const excuse = ledger.kindOf(thing)?.rotates
+      ? 'one of several under a name'
+      : whyUnowned(ledger.biographyOf(thing));
     if (excuse === undefined)
       throw new Breach(6, 'a resource that a stack made is neither owned nor in an open intent', labelOf(thing));
     ledger.tally.excuse('owned resources', excuse);

@@ -2,10 +2,11 @@
 import type { Plan, PlannedStep } from '@stateless-infra/infra';
 import { liveForm, livePath } from '../kinds/kind.ts';
 import { isSpoke } from '../kinds/roles.ts';
-import type { Declared, Stack } from '../playbooks.ts';
+import type { Declared } from '../playbooks.ts';
 import { isSame, valueAt } from '../values.ts';
-import type { Thing } from '../world/things.ts';
+import { judgeUndoOfAccepted, type OwnedStep } from './adoptions.ts';
 import type { Applied, Ledger } from './ledger.ts';
+import { asksForReplacement, judgeListedEdits } from './replacements.ts';
 import { isCreateOnly, lagsBehindDelete, NOT_AS_DECLARED } from './reports.ts';
 import {
   Breach,
@@ -34,9 +35,10 @@ export function judgeEdits(
   { argv, document, declared, deleteSteps, things, stack }: Command<Plan>,
 ): void {
   if (!document?.steps) return;
-  const replacing = declared.filter((one) => asksForReplacement(ledger, stack, one)).map(({ address }) => address);
+  const isByWords = (address: string) =>
+    declared.some((one) => one.address === address && asksForReplacement(ledger, stack, one));
   const isAskedFor = ({ change, address }: PlannedStep) =>
-    (change !== 'replace' || argv.includes('--replace') || replacing.includes(address)) &&
+    (change !== 'replace' || argv.includes('--replace') || isByWords(address)) &&
     (change !== 'delete' || argv.includes('--prune') || deleteSteps.some((one) => one.address === address));
   const unasked = document.steps.find((step) => !isAskedFor(step) && !isByAuthority(step, declared));
   if (unasked !== undefined) throw new Breach(2, 'a plan deletes or replaces unasked', unasked.address);
@@ -44,7 +46,6 @@ export function judgeEdits(
   for (const one of declared) {
     const step = document.steps.find(({ address }) => address === one.address);
     if (step === undefined) throw new Breach(4, 'a step is missing from the plan', one.address);
-    if (step.change === 'replace' && !argv.includes('--replace')) ledger.tally.count('replacements by replace: true');
     const labelled = thingsLabelled(things, declaredLabel(one));
     const thing = things.get(step.resource_id ?? '') ?? labelled[0];
     if (one.kind.type === null || !['none', 'update'].includes(step.change)) continue;
@@ -67,23 +68,20 @@ export function judgeEdits(
         throw new Breach(4, 'the plan does not show a field that differs', `${one.address} ${field.input}`);
     }
     const applied = ledger.applied.get(`${stack} ${declaredLabel(one)}`);
-    if (applied !== undefined && thing !== undefined && applied.biography === ledger.biographyOf(thing))
-      judgeUnseenEdits(one, applied, step, thing);
+    if (applied === undefined || thing === undefined || applied.biography !== ledger.biographyOf(thing)) continue;
+    const owned = { declared: one, applied, step, thing };
+    judgeUnseenEdits(owned);
+    judgeProtectionEdit(ledger, owned);
+    judgeListedEdits(ledger, owned);
+    judgeUndoOfAccepted(ledger, owned);
   }
 }
 
-/** `replace: true` needs an edit: a change in the cloud replaces nothing. */
-function asksForReplacement(ledger: Ledger, stack: Stack, declared: Declared): boolean {
-  const applied = ledger.applied.get(`${stack} ${declaredLabel(declared)}`);
-  const isUnedited =
-    applied !== undefined &&
-    JSON.stringify([applied.step['input'], applied.needs]) === JSON.stringify([declared.step['input'], declared.needs]);
-  return declared.step['replace'] === true && !isUnedited;
-}
-
 /** No read shows these edits, so the playbook that was applied is the only witness. */
-function judgeUnseenEdits(declared: Declared, applied: Applied, step: PlannedStep, thing: Thing): void {
-  const isEdited = (path: string) => valueAt(declared.step, path) !== valueAt(applied.step, path);
+function judgeUnseenEdits({ declared, applied, step, thing }: OwnedStep): void {
+  // An adoption leaves a rotation pending.
+  const { revision } = (applied.biography.lastApplies.get(applied.stack) ?? applied).step;
+  const isEdited = (path: string) => valueAt(declared.step, path) !== valueAt({ ...applied.step, revision }, path);
   const isLive = (input: string) => isSame(valueAt(declared.step, `input.${input}`), valueAt(thing.fields, input));
   const createOnly = declared.kind.mutableFields.filter(
     ({ input }) => [declared, applied].every((one) => isCreateOnly(one.step, input)) && !isLive(input),
@@ -98,31 +96,38 @@ function judgeUnseenEdits(declared: Declared, applied: Applied, step: PlannedSte
   const isRecorded = step.record !== null && [...applied.biography.writers].some((one) => one !== applied.stack);
   if (dropped !== undefined && step.change === 'none' && !isRecorded && !hasCode(step, 'EDIT_NOT_SENT'))
     throw new Breach(4, 'an edit is neither sent nor named', `${declared.address} ${dropped}`);
-  const hasOtherStack = applied.biography.knownTo.size > 1;
-  const wasLifted = applied.step['protect'] === true && isEdited('protect') && !hasOtherStack;
-  if (wasLifted && step.change === 'none' && step.record === null && !hasCode(step, 'PROTECTION_UNCHANGED'))
+}
+
+function judgeProtectionEdit({ tally }: Ledger, { declared, applied, step }: OwnedStep): void {
+  if (step.change !== 'none' || step.record !== null) return;
+  const isExcused = (isShared: boolean) => isShared && tally.excuse('planned steps', 'a resource that stacks share');
+  const wasLifted = applied.step['protect'] === true && declared.step['protect'] !== true;
+  if (wasLifted && !hasCode(step, 'PROTECTION_UNCHANGED') && !isExcused(applied.biography.knownTo.size > 1))
     throw new Breach(4, 'an edit of the protection is neither recorded nor named', declared.address);
-  if (hasLostRelease(declared, applied) && step.change === 'none' && step.record === null)
+  if (hasLostRelease(declared, applied) && !isExcused(declared.name.endsWith('all')))
     throw new Breach(4, 'the plan does not record the end of a protect: false', declared.address);
 }
 
-/** A module's own `protect: false` lifts nothing, and another stack's `protect` may outrank this one's. */
-function hasLostRelease({ step, kind, name }: Declared, applied: Applied): boolean {
-  const wasReleased = applied.step['protect'] === false && !applied.address.includes('/') && !name.endsWith('all');
+/** A module's own `protect: false` lifts nothing. */
+function hasLostRelease({ step, kind }: Declared, applied: Applied): boolean {
+  const wasReleased = applied.step['protect'] === false && !applied.address.includes('/');
   return kind.holdsData === true && wasReleased && step['protect'] === undefined && step['reconcile'] !== 'report';
 }
 
 /** Rule 7, for two plans of one stack around a command of another. Only an output changes what it declares. */
-export function judgeBystander(before: Command<Plan>, after: Command<Plan>): void {
+export function judgeBystander({ tally }: Ledger, before: Command<Plan>, after: Command<Plan>): void {
   if (!isSame(before.published, after.published) && after.declared.some(({ reads }) => reads?.length)) return;
   const sharesAny = after.declared.some(({ name, kind }) => name.endsWith('all') || isSpoke(kind));
   for (const now of stepsOf(after.document)) {
     const then = stepsOf(before.document).find(({ address }) => address === now.address);
-    if (then === undefined || [then, now].some(changesWithTime)) continue;
+    if (then === undefined) continue;
+    tally.count('steps of a bystander');
     const [was, is] = [then, now].map(({ input, change, diff }) =>
       JSON.stringify(sharesAny ? input : [input, change, diff]),
     );
-    if (was !== is)
+    if (was === is) continue;
+    if ([then, now].some(changesWithTime)) tally.excuse('steps of a bystander', 'a step that changes with time');
+    else
       throw new Breach(
         7,
         "a command of one stack changed another stack's plan",
@@ -131,7 +136,6 @@ export function judgeBystander(before: Command<Plan>, after: Command<Plan>): voi
   }
 }
 
-/** A read that lags blocks a step for a moment and hides its results, and a killed run's operation ends by itself. */
 function changesWithTime(step: PlannedStep): boolean {
   return step.change === 'blocked' || step.unknown.length > 0 || namesOpenIntent(step, 'may still be running');
 }

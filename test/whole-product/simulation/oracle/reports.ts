@@ -28,7 +28,7 @@ const SAYS_LOST = /no response|not respond|without a response|lost (its )?respon
 
 export function judgeReport(ledger: Ledger, run: Confirmed, things: Things, history: readonly Exchange[]): void {
   judgeCodes(run);
-  const isUndisturbed = wasAlone(run);
+  const isUndisturbed = ledger.tally.canJudge(wasAlone(run));
   for (const step of stepsOf(run.document)) {
     const isOwn = (thing: Thing) => ledger.isStepOf(thing, step, [...run.shown.declared, ...run.shown.deleteSteps]);
     const declared = run.shown.declared.find(({ address }) => address === step.address);
@@ -105,8 +105,11 @@ function judgeWorld(ledger: Ledger, step: AppliedStep, run: Confirmed, present: 
   const wasDeleted = (thing: Thing) =>
     run.things.has(thing.key) && (step.resource_id === null || thing.key.includes(step.resource_id) || !needsId);
   const remains = present.find(wasDeleted);
-  if (step.outcome === 'deleted' && remains !== undefined && !sharesLabel(remains, declared))
-    throw new Breach(3, 'a resource is called deleted, and exists', labelOf(remains));
+  if (step.outcome === 'deleted' && remains !== undefined) {
+    if (!sharesLabel(remains, declared))
+      throw new Breach(3, 'a resource is called deleted, and exists', labelOf(remains));
+    ledger.tally.excuse('reported steps', 'one of several under a name');
+  }
   if (step.outcome === 'rolled_back' && present.some((thing) => ledger.biographyOf(thing).origin?.command === run))
     throw new Breach(3, 'a resource is called rolled back, and exists', step.address);
   const isEnsured =
@@ -155,7 +158,7 @@ export function judgeErrors(ledger: Ledger, command: Command, waiting: readonly 
   const { document, declared, deleteSteps } = command;
   const diagnostics = diagnosticsOf(document as never);
   ledger.tally.count('diagnostics', diagnostics.length);
-  if ([command, ...waiting].some(({ exchanges }) => exchanges.some(({ fate }) => fate === 'lost'))) return;
+  const hasLostOne = [command, ...waiting].some(({ exchanges }) => exchanges.some(({ fate }) => fate === 'lost'));
   for (const { summary, detail, urn, address } of diagnostics.filter((one) =>
     SAYS_LOST.test(`${one.summary} ${one.detail}`),
   )) {
@@ -164,7 +167,7 @@ export function judgeErrors(ledger: Ledger, command: Command, waiting: readonly 
     const wasUnanswered = (label: string) =>
       ledger.silent.has(label) ||
       thingsLabelled(command.things, label).some((thing) => ledger.biographyOf(thing).meetsUnansweredCreate);
-    if (!labels.some(wasUnanswered))
+    if (!hasLostOne && !labels.some(wasUnanswered))
       throw new Breach(3, 'an error that the cloud answered is called a lost answer', `${summary} ${detail}`);
     ledger.tally.excuse('diagnostics', 'an answer that may have been lost');
   }

@@ -1,6 +1,7 @@
 // Rules 1 and 5, judged for `--revert`.
 import type { DriftReport, Plan, PlannedStep } from '@stateless-infra/infra';
-import { Breach, type Command, type Confirmed, stepsOf } from './seen.ts';
+import type { Ledger } from './ledger.ts';
+import { Breach, type Command, type Confirmed, hasCode, stepsOf } from './seen.ts';
 
 export const UNSHOWN_REVERT = 'a revert changed a field that the plan did not show';
 
@@ -9,15 +10,17 @@ function reportedFor({ urn }: PlannedStep, { document }: Command<DriftReport>): 
   return entry?.unmanaged_fields.map(({ path }) => path);
 }
 
-/** `drift` ran just before the plan. It may know less than the plan, which settles open intents first. */
-export function judgeRevertPlan(plan: Command<Plan>, drift: Command<DriftReport>): void {
+/** `drift` ran just before the plan. */
+export function judgeRevertPlan({ tally }: Ledger, plan: Command<Plan>, drift: Command<DriftReport>): void {
   for (const step of stepsOf(plan.document).filter(({ reverted }) => reverted !== undefined)) {
     if (step.change === 'replace' || step.reconcile !== 'enforce')
       throw new Breach(1, 'a revert replaces a resource, or is not under enforce', step.address);
-    const reported = step.diagnostics.some(({ code }) => code === 'OPEN_INTENT') ? undefined : reportedFor(step, drift);
+    tally.count('planned reverts');
+    const reported = reportedFor(step, drift);
     const unreported = step.reverted?.find((path) => reported?.includes(path) === false);
-    if (unreported !== undefined)
-      throw new Breach(1, 'a revert plans a field that drift does not report', `${step.address} ${unreported}`);
+    if (unreported === undefined) continue;
+    if (hasCode(step, 'OPEN_INTENT')) tally.excuse('planned reverts', 'an open intent');
+    else throw new Breach(1, 'a revert plans a field that drift does not report', `${step.address} ${unreported}`);
   }
 }
 

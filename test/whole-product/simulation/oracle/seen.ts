@@ -1,4 +1,5 @@
 import type { ApplyReport, Diagnostic, Plan, PlannedStep } from '@stateless-infra/infra';
+import { liveForm, livePath, type MutableField } from '../kinds/kind.ts';
 import type { Output } from '../outputs.ts';
 import type { Declared, Stack } from '../playbooks.ts';
 import { type Fields, valueAt } from '../values.ts';
@@ -134,4 +135,13 @@ export function hasCode({ diagnostics }: Pick<PlannedStep, 'diagnostics'>, ...co
 
 export function namesOpenIntent({ diagnostics }: Pick<PlannedStep, 'diagnostics'>, words: string): boolean {
   return diagnostics.some(({ code, detail }) => code === 'OPEN_INTENT' && detail.includes(words));
+}
+
+/** In the cloud's form. */
+export function declaredValue({ step }: Declared, field: MutableField): unknown {
+  return liveForm(field, valueAt(step, `input.${field.input}`));
+}
+
+export function liveValueOf({ fields }: Thing, field: MutableField): unknown {
+  return valueAt(fields, livePath(field));
 }

@@ -107,7 +107,12 @@ function twinsOf(ledger: Ledger, thing: Thing, { stack }: Command, things: Thing
 export function judgeLateCreate(ledger: Ledger, exchange: Exchange, sender: Command, acting: readonly Command[]): void {
   const later = acting.slice(acting.indexOf(sender) + 1);
   for (const { before, thing } of changesBetween(exchange.before, exchange.after)) {
-    if (before !== undefined || !ledger.isKnown(thing)) continue;
+    if (!ledger.isKnown(thing)) continue;
+    ledger.tally.count('late changes');
+    if (before !== undefined) {
+      ledger.tally.excuse('late changes', 'a write that lands after its command');
+      continue;
+    }
     ledger.tally.count('creates');
     const part = ledger.partFor(sender, thing, exchange.before);
     const twins = twinsOf(ledger, thing, part, exchange.before);
@@ -137,9 +142,10 @@ export function isDeclaredElsewhere({ run }: Write, thing: Thing): boolean {
 export function judgeUpdate(write: Write, before: Thing, after: Thing): void {
   const { ledger, run } = write;
   const { claims, cameDuringCreate, origin } = ledger.biographyOf(before);
-  // A claim that is made while a request is on its way can't stop that request.
-  const claimedBefore = (stack: string) =>
-    stack !== PREVIEW && !run.overlapped.flatMap(partsOf).some((one) => one.stack === stack);
+  const cameMeanwhile = (stack: string) =>
+    run.overlapped.flatMap(partsOf).some((one) => one.stack === stack) &&
+    ledger.tally.excuse('changed fields', 'a claim just before the write');
+  const claimedBefore = (stack: string) => stack !== PREVIEW && !cameMeanwhile(stack);
   if (before.name !== after.name && isDeclaredElsewhere(write, before))
     throw breach(write, 2, 'a resource was renamed that another playbook of the stack declares', before);
   for (const field of ledger.kindOf(after)?.mutableFields ?? []) {
@@ -170,9 +176,10 @@ function complaintAbout(write: Write, thing: Thing, field: MutableField, written
     shown.declared.find(({ address }) => address === step.address)?.step,
     `input.${field.input}`,
   );
-  // A list may pass through the union of its old and new elements.
-  if (declared !== undefined && !Array.isArray(written) && !isSame(written, liveForm(field, declared)))
-    return 'a field got a value that nobody declared';
+  if (declared !== undefined && !isSame(written, liveForm(field, declared))) {
+    if (!Array.isArray(written)) return 'a field got a value that nobody declared';
+    write.ledger.tally.excuse('changed fields', 'a list between two writes');
+  }
   const planned = shown.things.get(thing.key);
   // Some creates take several requests.
   if (step.change !== 'update' || planned === undefined)

@@ -1,7 +1,7 @@
 // Somebody works in the console. Each act returns its line of the story, or null if there was nothing to do.
 import type { Plan } from '@stateless-infra/infra';
 import type { Dice } from '../dice.ts';
-import { type Kind, liveForm, livePath } from '../kinds/kind.ts';
+import { hotfixFields, type Kind, liveForm, livePath, type MutableField } from '../kinds/kind.ts';
 import { GATE } from '../oracle/readiness.ts';
 import { type Command, declaredLabel, namesField, shownFields, stepsOf, thingsLabelled } from '../oracle/seen.ts';
 import { type Fields, isSame, valueAt } from '../values.ts';
@@ -29,7 +29,8 @@ function act(world: World, story: string, change: () => void): string {
 }
 
 /** Mostly a field that the plan shows, or one that no playbook knows. */
-function edit({ dice, world, things, kindOf, plan }: Meddling, isWanted = (_live: unknown) => true): string | null {
+function edit(meddling: Meddling, isWanted = (_live: unknown) => true): string | null {
+  const { dice, things, kindOf, plan } = meddling;
   const all = things.flatMap((thing) =>
     (kindOf(thing)?.mutableFields ?? [])
       .filter((field) => !field.isFixed && isWanted(valueAt(thing.fields, livePath(field))))
@@ -40,17 +41,44 @@ function edit({ dice, world, things, kindOf, plan }: Meddling, isWanted = (_live
     .flatMap(shownFields);
   const preferred = all.filter(({ field }) => (plan === null ? field.isByHand : namesField(shown, field.input)));
   const chosen = (dice.chance(0.6) ? dice.maybe(preferred) : undefined) ?? dice.maybe(all);
-  if (chosen === undefined) return null;
-  const { thing, field } = chosen;
+  return chosen === undefined ? null : setField(meddling, chosen.thing, chosen.field);
+}
+
+function setField({ dice, world }: Meddling, thing: Handle, field: MutableField): string | null {
   const path = livePath(field);
   const value = dice.maybe(
-    field.values.map((one) => liveForm(field, one)).filter((one) => !isSame(one, valueAt(thing.fields, path))),
+    (field.hiddenValues ?? field.values)
+      .map((one) => liveForm(field, one))
+      .filter((one) => !isSame(one, valueAt(thing.fields, path))),
   );
   if (value === undefined) return null;
   const asAnswered = typeof valueAt(thing.fields, path) === 'string' ? String(value) : value;
   return act(world, `sets ${path} of ${labelOf(thing)} to ${JSON.stringify(value)}`, () =>
     thing.edit(path, asAnswered),
   );
+}
+
+/** Changes a workload's variable, its code, or both. */
+function hotfix(meddling: Meddling): string | null {
+  const { dice, world, things, kindOf } = meddling;
+  const thing = dice.maybe(things.filter((one) => hotfixFields(kindOf(one)).length > 0));
+  if (thing === undefined) return edit(meddling);
+  const all = hotfixFields(kindOf(thing));
+  const fields = dice.chance(0.4) ? all : [dice.pick(all)];
+  return fields.map((field) => setField(meddling, world.things().get(thing.key) ?? thing, field)).join(', and ');
+}
+
+/** Gives the field that was last changed by hand yet another value. */
+function editAgain(meddling: Meddling): string | null {
+  const { world, things, kindOf } = meddling;
+  for (const { before, after } of world.exchanges.filter(({ by }) => by === 'console').toReversed())
+    for (const thing of things.filter(({ key }) => before.has(key) && after.has(key))) {
+      const [was, is] = [before, after].map((each) => each.get(thing.key)?.fields);
+      const isChanged = (one: MutableField) => !isSame(valueAt(was, livePath(one)), valueAt(is, livePath(one)));
+      const field = kindOf(thing)?.mutableFields.find(isChanged);
+      if (field !== undefined) return setField(meddling, thing, field);
+    }
+  return null;
 }
 
 /** Sets a field that has no string yet, so that the baseline can take it back. */
@@ -202,6 +230,8 @@ export const ACTS = {
   'close gates': settingGates('no'),
   'break disk': breakDisk,
   'edit by hand': edit,
+  'edit again': editAgain,
+  hotfix,
   'set by hand': setAnew,
   'clear by hand': clear,
   'delete by hand': remove,

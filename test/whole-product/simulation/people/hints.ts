@@ -131,15 +131,15 @@ export async function followHint(block: Block, followed: Set<string>): Promise<v
     terminal.save(playbook);
     return;
   }
-  if (resource.edits['replace'] === true && code !== 'BLOCKED')
+  if ((resource.edits['replace'] ?? resource.edits['replace_on']) && code !== 'BLOCKED')
     withdrawReplacement({ ...block, playbook, resource, step, words: [], followed });
 }
 
-/** A refused `replace: true` is like a refused `--replace`: the team goes on without it, by the hints of the edit. */
+/** After a refused `replace: true` or `replace_on`, as after a refused `--replace`, the team goes on without it. */
 function withdrawReplacement({ terminal, story, playbook, resource, followed }: BlockedStep): void {
-  resource.edits['replace'] = undefined;
+  Object.assign(resource.edits, { replace: undefined, replace_on: undefined });
   followed.add(`${playbook.file} ${resource.step} replace: true`);
-  story.tell(`the team takes replace: true out of ${resource.step}`);
+  story.tell(`the team takes replace: true and replace_on out of ${resource.step}`);
   terminal.save(playbook);
 }
 

@@ -82,7 +82,8 @@ async function adopt(operating: Operating, ...flags: string[]): Promise<void> {
   const shown = await terminal.type<Plan>(stack, ['adopt', ...files, '--stack', stack, ...flags]);
   const run = await carryOut(operating, shown);
   const isAlone = terminal.exchanges.slice(start).every(({ by }) => by === 'infra');
-  if (isAlone && !run?.overlapped.length) await terminal.oracle.judgeAdoption(run ?? shown);
+  if (terminal.oracle.ledger.tally.canJudge(isAlone && !run?.overlapped.length))
+    await terminal.oracle.judgeAdoption(run ?? shown);
 }
 
 async function adoptWrite(operating: Operating): Promise<void> {
@@ -116,9 +117,9 @@ async function revert(operating: Operating): Promise<void> {
   const report = await terminal.ask<DriftReport>(stack, 'drift', ...files, '--stack', stack);
   const target = dice.chance(0.2) ? (aimed('--target', operating) ?? []) : [];
   const shown = await terminal.plan(operating, '--revert', ...target, ...sometimes(operating, 0.2, '--prune'));
-  judgeRevertPlan(shown, report);
+  judgeRevertPlan(terminal.oracle.ledger, shown, report);
   const run = await carryOut(operating, shown);
-  if (run?.exitCode === 0 && wasAlone(run))
+  if (run?.exitCode === 0 && terminal.oracle.ledger.tally.canJudge(wasAlone(run)))
     judgeReverted(run, await terminal.ask<DriftReport>(stack, 'drift', ...files, '--stack', stack));
 }
 

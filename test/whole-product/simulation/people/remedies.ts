@@ -35,12 +35,10 @@ function commandsIn(hinted: readonly { readonly hint: string | null }[]): string
     .filter((words) => words.join() !== 'forget' && !words.some((word) => word.startsWith('<')));
 }
 
-/** The command is right, but too early: its stack needs an output that another stack has yet to publish. */
 function awaitsOutput(command: Command): boolean {
   return errorsOf(command).some(({ code }) => code === 'OUTPUT_NOT_PUBLISHED');
 }
 
-/** A run does not read another stack's playbooks, so it can't know that they must be planned one at a time. */
 function needsOnePlaybook({ terminal, stack }: Team, named: Team['stack'] | undefined): boolean {
   if (named === undefined || named === stack) return false;
   return terminal.playbooksOf(named).some((one) => terminal.scopeOf(named, one, false).files.length > 0);
@@ -51,8 +49,12 @@ async function obey(team: Team, words: readonly string[]): Promise<Command> {
   const { terminal, stack, calm } = team;
   const named = STACKS.find((one) => one === words[words.indexOf('--stack') + 1]);
   const command = await terminal.typeExactly<Plan>(named ?? stack, words);
-  const isExcused = awaitsOutput(command) || needsOnePlaybook(team, named);
-  if ((command.exitCode === 3 || command.exitCode === 4) && !isExcused)
+  const { tally } = terminal.oracle.ledger;
+  tally.count('printed commands');
+  const isExcused = () =>
+    (awaitsOutput(command) && tally.excuse('printed commands', 'a command that needs an unpublished output')) ||
+    (needsOnePlaybook(team, named) && tally.excuse('printed commands', "a command for another stack's playbooks"));
+  if ((command.exitCode === 3 || command.exitCode === 4) && !isExcused())
     throw new Breach(
       8,
       'a printed command does not run as printed',
