@@ -185,6 +185,8 @@ interface Definition<T> {
   readonly schema: () => z.ZodMiniType<T>;
   /** Completes `"key" must be`, for a value that the schema refuses. */
   readonly expected: string;
+  /** The edit that mends a value which the schema refuses, if it is sure. */
+  readonly hintFor?: (value: Value) => Hint | undefined;
   /** Converts other forms of the value to the schema's type. */
   readonly coerce?: (value: Value) => unknown;
   /** Reads a value that fits the schema. */
@@ -193,7 +195,7 @@ interface Definition<T> {
 
 function field<T>(key: string, options: FieldOptions, definition: Definition<T>): InputField {
   const { aliases = [], required = false, isStatic = false, holdsUpChecks: isPartial = false } = options;
-  const { schema, expected, coerce, finish } = definition;
+  const { schema, expected, hintFor, coerce, finish } = definition;
   const read: InputField['read'] = (value, path) => {
     if (isUnknown(value))
       return isStatic ? { value: null, problems: [notStatic(key, path)] } : { value, problems: [], isPartial };
@@ -201,7 +203,7 @@ function field<T>(key: string, options: FieldOptions, definition: Definition<T>)
     if (result.success) return finish(result.data, path);
     const [issue] = result.error.issues;
     const brokenRule = issue?.code === 'custom' && issue.params?.['detail'];
-    return rejected(path, brokenRule || `"${key}" must be ${expected}.`);
+    return rejected(path, brokenRule || `"${key}" must be ${expected}.`, 'INVALID_VALUE', hintFor?.(value));
   };
   return { key, aliases, required, expected, schema, read };
 }
@@ -245,8 +247,14 @@ export function textField(key: string, options: TextOptions = {}): InputField {
 
 export function choiceField(key: string, choices: readonly string[], options: TextOptions = {}): InputField {
   const schema = lazily(() => z.enum(choices));
+  // Terraform and the cloud's API often have AES_256 for aes-256.
+  const loosely = (text: string | null) => text?.toLowerCase().replaceAll('_', '-');
+  const hintFor = (value: Value) => {
+    const meant = choices.find((choice) => loosely(choice) === loosely(scalar(value)));
+    return meant && `Write ${meant}.`;
+  };
   return {
-    ...field(key, options, { schema, expected: `one of ${choices.join(', ')}`, ...asText(options) }),
+    ...field(key, options, { schema, expected: `one of ${choices.join(', ')}`, hintFor, ...asText(options) }),
     isChoice: true,
   };
 }

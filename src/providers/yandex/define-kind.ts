@@ -299,11 +299,26 @@ export function alternativesTo({ fields, input }: KindDefinition, key: string): 
 }
 
 /** Checks valid inputs against each other. */
-export function checkValues({ input }: KindDefinition, values: ValueObject): readonly InputProblem[] {
+export function checkValues({ input, fields }: KindDefinition, values: ValueObject): readonly InputProblem[] {
   const unpaired = (input.together ?? [])
     .filter(([one, other]) => (values[one] === undefined) !== (values[other] === undefined))
-    .map(([one, other]) => problem([], `"${one}" and "${other}" are given together or not at all.`, 'MISSING_KEY'));
+    .map(([one, other]) => {
+      const [given, missing] = values[one] === undefined ? [other, one] : [one, other];
+      const field = fields.find((each) => each.input.key === missing);
+      const fitting = (field?.candidates ?? []).filter(
+        (value) => !input.check?.({ ...values, [missing]: value }).length,
+      );
+      const hint = field?.pinsFile
+        ? `Add ${missing}, with what sha256sum prints for the file.`
+        : hintToAdd(missing, fitting, given);
+      return problem([], `"${one}" and "${other}" are given together or not at all.`, 'MISSING_KEY', hint);
+    });
   return [...unpaired, ...(input.check?.(values) ?? [])];
+}
+
+function hintToAdd(missing: string, [first, ...others]: readonly Json[], given: string): string {
+  if (first === undefined) return `Add ${missing}, or remove ${given}.`;
+  return `Add ${missing}: ${first}.${others.length > 0 ? ` The other inputs also allow ${others.join(', ')}.` : ''}`;
 }
 
 export function withArticle({ noun }: KindDefinition): string {

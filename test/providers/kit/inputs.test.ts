@@ -95,3 +95,13 @@ test('the check across members waits for an invalid member or an unknown boolean
   ]);
   expect(readInput([rules], { rules: [{ on: LATE }] })).toMatchObject({ problems: [], isPartial: true });
 });
+
+test.each([
+  ['PRODUCTION', 'Write production.'],
+  ['AES_256', 'Write aes-256.'],
+  ['rsa-2048', 'Write RSA_2048.'],
+  ['aes-257', undefined],
+])('the choice %s is refused, with the hint %s', (a, hint) => {
+  const { problems } = readInput([choiceField('a', ['production', 'aes-256', 'RSA_2048'])], { a });
+  expect(problems.map((found) => [found.code, found.hint])).toEqual([['INVALID_VALUE', hint]]);
+});

@@ -14,7 +14,7 @@ type Effect = string | null | ((live: JsonObject | null, value: Json) => string 
 /** By an option's name, or by a member's path, which covers the members inside it. */
 export type Additions = Readonly<Record<string, Effect>>;
 
-/** These address, guard or bill a request in any API. */
+/** These address, guard, version or bill a request, whichever kind sends it. */
 const PLUMBING: Additions = {
   updateMask: null,
   requestId: null,
@@ -22,6 +22,7 @@ const PLUMBING: Additions = {
   ifGenerationMatch: null,
   ifMetagenerationMatch: null,
   userProject: null,
+  accessPolicyVersion: null,
 };
 
 export function additionNotes(request: ApiRequest, context: ChangeContext, ofKind: Additions = {}): Diagnostic[] {

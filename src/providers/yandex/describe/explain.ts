@@ -63,7 +63,9 @@ function explainKind(definition: KindDefinition): Explanation {
 function rowsOf(field: Field, definition: KindDefinition): Explanation['fields'] {
   const { input, needs, secret } = field;
   const effects = effectTraits(definition.effects ?? [], fieldKey(field));
-  const traits = [...(secret === undefined ? [] : ['secret']), changeText(field, definition), ...effects];
+  const pair = definition.input.together?.find((keys) => keys.includes(input.key)) ?? [];
+  const partner = pair.filter((key) => key !== input.key).map((key) => `needs ${key}`);
+  const traits = [...partner, ...(secret === undefined ? [] : ['secret']), changeText(field, definition), ...effects];
   if (needs === undefined) return [rowOf(input, traits)];
   const step = `names the step of ${withArticle(needs.kind)}`;
   if (needs.byId === undefined) return [rowOf(input, [step, ...traits])];

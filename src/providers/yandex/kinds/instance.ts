@@ -147,10 +147,16 @@ export const instance = defineKind({
     {
       input: choiceField('platform_id', MACHINE_PLATFORM_IDS),
       knownIds: MACHINE_PLATFORM_IDS,
+      candidates: [...new Set(['standard-v3', ...MACHINE_PLATFORM_IDS])],
       change: 'restart',
       flag: '--platform',
     },
-    { input: numberField('core_fraction', { min: 5, max: 100 }), change: 'restart', flag: '--core-fraction' },
+    {
+      input: numberField('core_fraction', { min: 5, max: 100 }),
+      candidates: [100, 50, 20, 5],
+      change: 'restart',
+      flag: '--core-fraction',
+    },
     { input: numberField('cores', { required: true, min: 2, max: 288 }), change: 'restart', flag: '--cores' },
     {
       input: numberField('memory_gib', { required: true, min: 0.5, max: 4608, step: 0.25 }),

@@ -1,5 +1,6 @@
 // The inputs of the six basic kinds: network, subnet, security group, address, disk and machine.
 import { expect, test } from 'vitest';
+import { explainYandex } from '../../../../src/providers/yandex/describe/explain.ts';
 import { expectRefused, type Refusal } from '../support/gateway.ts';
 import {
   address,
@@ -115,4 +116,22 @@ const ACCEPTED: readonly [what: string, step: ReturnType<typeof network>][] = [
 
 test.each(ACCEPTED)('%s is accepted', (_what, step) => {
   expect(said(linked(gateway(step)).diagnostics)).toBe('');
+});
+
+test.each([
+  [{ core_fraction: '' }, 'Add core_fraction: 100. The other inputs also allow 50, 20.'],
+  [{ core_fraction: '', cores: 8, memory_gib: 8 }, 'Add core_fraction: 100.'],
+  [{ core_fraction: '', platform_id: 'standard-v2', memory_gib: 0.5 }, 'Add core_fraction: 5.'],
+  [{ core_fraction: '', cores: 3 }, 'Add core_fraction, or remove platform_id.'],
+  [{ platform_id: '', core_fraction: 5, memory_gib: 0.5 }, 'Add platform_id: standard-v2.'],
+  [{ user_data_file: 'init.yaml' }, 'Add user_data_sha256, with what sha256sum prints for the file.'],
+  [{ docker_compose_sha256: 'a'.repeat(64) }, 'Add docker_compose_file, or remove docker_compose_sha256.'],
+])('half of a pair, %j, gets the hint: %s', (input, hint) => {
+  const { diagnostics } = linked(gateway(instance({ cores: 2, memory_gib: 2, ...input })));
+  expect(diagnostics.filter(({ code }) => code === 'MISSING_KEY')).toMatchObject([{ hint }]);
+});
+
+test('explain names the other half of a pair', () => {
+  expect(JSON.stringify(explainYandex('yandex.compute.instance.platform_id'))).toContain('needs core_fraction');
+  expect(JSON.stringify(explainYandex('yandex.compute.instance.core_fraction'))).toContain('needs platform_id');
 });

@@ -63,7 +63,6 @@ const dataset = refine('bigquery.datasets', {
   },
   lists: { sets: ['access'], sharedWithEntries: grantedEntries },
   requests: {
-    additions: { accessPolicyVersion: null },
     rewrite: guardingAccess,
   },
   accessEffect,

@@ -7,7 +7,6 @@ import {
   isMap,
   type Json,
   type JsonObject,
-  listAt,
   listOf,
   objectOf,
   textAt,
@@ -16,7 +15,7 @@ import {
 } from '../../../../core/values/value.ts';
 import { allowsEach, machinesRunAs, runsAs } from '../../../kit/access-widening.ts';
 import { externalAddress, opensIfSet, protects, stopsAt } from '../../../kit/dangers.ts';
-import { formatProblem, type LinkProblem, problem } from '../../../kit/inputs.ts';
+import { type LinkProblem, problem } from '../../../kit/inputs.ts';
 import { admitsKeys, opensIfOn, protectsIfOn } from '../../../kit/metadata-switches.ts';
 import { DEFAULT_ACCOUNT } from '../../definition/field-facts.ts';
 import {
@@ -48,6 +47,7 @@ import { isSwitchable, schedulingCalls } from './machine-scheduling.ts';
 import { itemsOfProject } from './overrides.ts';
 import { usersAmong } from './resource-users.ts';
 import { NEEDS_STOP, noteRestart, RESTART } from './restart.ts';
+import { shortScopes } from './short-scopes.ts';
 
 const defaultAccount: Same = (declared, live) => declared === 'default' && DEFAULT_ACCOUNT.test(String(live));
 
@@ -72,19 +72,6 @@ function surplusElements({ serviceAccounts, networkInterfaces }: ValueObject): r
       ),
     ),
   ];
-}
-
-/** gcloud's other aliases, such as `storage-ro`, are not the end of their scope's URL. */
-function shortScopes({ serviceAccounts }: ValueObject): readonly LinkProblem[] {
-  const accounts: readonly Value[] = Array.isArray(serviceAccounts) ? serviceAccounts : [];
-  const detail =
-    '"cloud-platform" is a short name of Terraform and gcloud. It is sent as it is, and Google may refuse it.';
-  const hint = 'Write https://www.googleapis.com/auth/cloud-platform';
-  return accounts.flatMap((account, at) =>
-    isMap(account) && listAt(account, 'scopes').includes('cloud-platform')
-      ? formatProblem(['serviceAccounts', String(at), 'scopes'], { detail, hint, isDoubt: true })
-      : [],
-  );
 }
 
 const accountCalls: CallsFor = (edit) =>
@@ -342,6 +329,7 @@ const addressOfMachines = opensIfSet('each of its machines has an external addre
 
 const template = refine('compute.instanceTemplates', {
   traits: { isTemplate: true },
+  input: { check: shortScopes },
   changes: { knownInDepth: true, fixed: ['properties', 'description', 'sourceInstance', 'sourceInstanceParams'] },
   compare: {
     same: {

@@ -23,6 +23,7 @@ import { anyCpuPlatform, synonyms, within } from '../../generic/model/common-rul
 import { inherit } from '../../generic/model/inherit.ts';
 import { ignoreCase, refine, type Same } from '../../generic/model/kind-rules.ts';
 import { describeService, hostLabel } from '../../generic/model/service-rules.ts';
+import { shortScopes } from '../compute/short-scopes.ts';
 import {
   betaApiCalls,
   completeCluster,
@@ -112,7 +113,7 @@ function blocksThatStayOff(desired: ValueObject): LinkProblem[] {
 }
 
 const pool = refine('container.clusters.nodePools', {
-  input: { check: (desired) => warnIfStaysOff(displayObject(desired), 'autoscaling') },
+  input: { check: (desired) => [...warnIfStaysOff(displayObject(desired), 'autoscaling'), ...shortScopes(desired)] },
   changes: {
     knownInDepth: true,
     fixed: [
@@ -187,7 +188,7 @@ function workloadPoolOf(cluster: ValueObject): string {
 const cluster = refine('container.clusters', {
   order: { bringsPool: workloadPoolOf },
   coversMethods: { updateMaster: 'initialClusterVersion' },
-  input: { check: blocksThatStayOff },
+  input: { check: (desired) => [...blocksThatStayOff(desired), ...shortScopes(desired)] },
   requests: {
     additions: {
       'addonsConfig.gcePersistentDiskCsiDriverConfig': 'until the update after the create',

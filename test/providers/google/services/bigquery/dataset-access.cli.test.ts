@@ -4,6 +4,7 @@ import { confirmedWrites, deviations, expectGuarded, planSteps } from '../../../
 import { google } from '../../../../support/cloud/playbooks.ts';
 import { applySteps, FOREIGN_PROJECT, openProject, PROJECT } from '../../../../support/cloud/resources.ts';
 import { heldClock, until } from '../../../../support/time-limits.ts';
+import { notesOf } from '../../support/edits.ts';
 import { openStrict } from '../support/one-step.ts';
 
 const NAME = `${PROJECT}/datasets/sales`;
@@ -53,6 +54,13 @@ it.each([
   expect(await deviations(cloud)).toEqual([]);
   expect(await confirmedWrites(cloud, 'destroy')).toEqual([`PATCH ${PATH}`]);
   expect(await accessOf(cloud)).toEqual([OWNERS, VIEW]);
+});
+
+it("has no note about the policy's version, which changes nothing", async () => {
+  const cloud = await openDataset();
+  cloud.write({ steps: [grant()] });
+  const { plan } = await cloud.plan();
+  expect(plan.steps.map((step) => [step.change, notesOf(step)])).toEqual([['create', []]]);
 });
 
 it('loses no entry that was added between its read and its write', async () => {

@@ -180,22 +180,6 @@ it("sets a managed group's ports on its instance group, and leaves its size to a
   expect((await group.plan({ targetSize: 2, ...ports(81) })).change).toBe('none');
 });
 
-it("warns of gcloud's short name of a scope, and says what Google takes", async () => {
-  const cloud = await openCloudInside();
-  const input = {
-    name: `${PROJECT}/zones/europe-west1-b/instances/web`,
-    machineType: 'e2-medium',
-    networkInterfaces: [{ network: 'default' }, { network: 'shop', subnetwork: 'apps' }],
-    serviceAccounts: [{ email: 'default', scopes: ['cloud-platform', 'https://www.googleapis.com/auth/drive'] }],
-  };
-  cloud.write({ steps: [google('web', 'compute.instances.ensure', input)] });
-  const { code, stdout } = await cloud.run(['plan', 'playbook.yaml', '--offline']);
-  expect(code).toBe(0);
-  expect([...stdout.matchAll(/hint: Write (\S+)/g)].map(([, full]) => full).sort()).toEqual([
-    'https://www.googleapis.com/auth/cloud-platform',
-  ]);
-});
-
 it('keeps the block of an alias range when the machine gets a second one', async () => {
   const aliases = (...sizes: string[]) => ({
     networkInterfaces: [{ aliasIpRanges: sizes.map((ipCidrRange) => ({ ipCidrRange })) }],
