@@ -32,7 +32,7 @@ function hasPlaceholder(value: Json): boolean {
 }
 
 function isSummary({ summaries }: Summaries, field: string, value: Json): boolean {
-  return summaries?.[field] === value;
+  return summaries?.[field]?.some((word) => word === value) === true;
 }
 
 /** The differences whose live value the log can't hold. No adoption accepts them. */

@@ -504,8 +504,8 @@ export interface ResourceTraits {
   readonly howToKeepAttached?: string;
   /** Fields of which an update makes only some edits. For any other, a hint offers `replace_on`. */
   readonly partlyFixedFields?: readonly string[];
-  /** By field, the word that a read gives for any value which no step can declare, such as the ACL `custom`. */
-  readonly summaries?: Readonly<Record<string, string>>;
+  /** By field, the words that a read gives for the values which no step can declare, such as the ACL `custom`. */
+  readonly summaries?: Readonly<Record<string, readonly string[]>>;
   /** The top-level fields whose former values stay in use until a roll-out has ended, such as a group's template. */
   readonly rolledOutFields: readonly string[] | null;
   /** The resource is a key: a credential that other steps use, and that must work until they have its successor. */

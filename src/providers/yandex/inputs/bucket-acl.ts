@@ -50,8 +50,9 @@ export const PREDEFINED_ACLS: ReadonlyMap<string, readonly JsonObject[]> = new M
   ['authenticated-read', [{ group: 'all-authenticated-users', access: 'read' }]],
 ]);
 /** Live ACLs that are none of the predefined ones. `acl` takes neither. */
-export const CUSTOM_ACL = 'custom';
+const CUSTOM_ACL = 'custom';
 export const CUSTOM_PUBLIC_ACL = 'custom-public';
+export const CUSTOM_ACLS = [CUSTOM_ACL, CUSTOM_PUBLIC_ACL];
 
 const ENTRY = itemNaming('grants', 'service_account', [choiceField('access', ['read', 'write'], { required: true })]);
 
@@ -148,7 +149,7 @@ function inFlag(constant: string): string {
 
 /** Whether only `grants` tells who is in the ACL of these live fields. */
 export function hasCustomAcl(fields: JsonObject): boolean {
-  return fields['acl'] === CUSTOM_ACL || fields['acl'] === CUSTOM_PUBLIC_ACL;
+  return CUSTOM_ACLS.includes(textAt(fields, 'acl'));
 }
 
 export function areDeclarable(grants: Json): boolean {

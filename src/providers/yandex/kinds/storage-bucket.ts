@@ -8,7 +8,7 @@ import { added, defineKind, reference } from '../define-kind.ts';
 import {
   ACL_TRAITS,
   aclRow,
-  CUSTOM_ACL,
+  CUSTOM_ACLS,
   CUSTOM_PUBLIC_ACL,
   GRANTS,
   liveAcl,
@@ -136,7 +136,7 @@ export const storageBucket = defineKind({
           : "yc can't list versions of objects, and one that is left stops the delete. Remove those with an S3 client.",
     },
   },
-  traits: { mustBeEmpty: true, summaries: { acl: CUSTOM_ACL }, ...ACL_TRAITS },
+  traits: { mustBeEmpty: true, summaries: { acl: CUSTOM_ACLS }, ...ACL_TRAITS },
   watching: {
     settings: {
       access_logs: settingAt('logging'),

@@ -173,6 +173,6 @@ async function planned({ cloud, selection }: Sweep): Promise<ReadonlyMap<string,
 /** By URN: how many of the last fact's desired values stand for many. Such a value would equal each later one. */
 function placeholders({ rows }: AnyCloud): ReadonlyMap<string, number> {
   const facts = rows.filter((row) => row['type'] === 'provider.fact').map((row) => Object(row['provider_fact']));
-  const count = (text: string) => countMarks(text) + (text.match(/"acl":"custom"/g)?.length ?? 0);
+  const count = (text: string) => countMarks(text) + (text.match(/"acl":"custom/g)?.length ?? 0);
   return new Map(facts.map(({ urn, desired }) => [urn, count(JSON.stringify(desired ?? null))]));
 }

@@ -142,9 +142,11 @@ const CHANGES: Readonly<Record<string, (who: Author) => readonly JsonObject[]>> 
     deploy(who, 'image.args.args', [url(who)]),
   ],
   serverless_function: (who) => [deploy(who, 'environment.PAYMENTS', url(who)), deploy(who, 'description', '')],
-  storage_bucket: (who) => [
-    { 'acl.grants': [{ grant_type: 'GRANT_TYPE_ACCOUNT', grantee_id: idOf(who), permission: 'PERMISSION_READ' }] },
-  ],
+  storage_bucket: (who) => {
+    const reader = { grant_type: 'GRANT_TYPE_ACCOUNT', grantee_id: idOf(who), permission: 'PERMISSION_READ' };
+    const everybody = { grant_type: 'GRANT_TYPE_ALL_USERS', permission: 'PERMISSION_READ' };
+    return [{ 'acl.grants': [reader] }, { 'acl.grants': [reader, everybody] }];
+  },
 };
 
 export function hiddenValues(fixture: FixtureCloud, owned: readonly Owned[]): readonly Case[] {
