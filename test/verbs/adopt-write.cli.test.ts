@@ -58,6 +58,13 @@ it('refuses a file that changed since the review, and a review without --write',
   expect([cloud.readText('playbook.yaml'), cloud.rows.length]).toEqual([changed, rows]);
 });
 
+it('leaves a stored plan that leads a command without a playbook to the file', async () => {
+  const cloud = await withAssets();
+  await cloud.outOfBand('PATCH', BUCKET, { storageClass: 'NEARLINE' });
+  await reviewAndWrite(cloud);
+  expect(await cloud.run(['drift'])).toMatchObject({ code: 0, stderr: expect.stringContaining('using playbook.yaml') });
+});
+
 it('edits the playbook after an adoption that left it as it was', async () => {
   const cloud = await withAssets();
   await cloud.outOfBand('PATCH', BUCKET, { storageClass: 'NEARLINE' });

@@ -239,7 +239,7 @@ export interface DigestInput {
   /** The names of the deferred stacks, if there are any. */
   readonly deferred?: readonly string[] | undefined;
   /** Only for `adopt --write`: the SHA-256 of each file that the run may edit, by path. */
-  readonly files?: Readonly<Record<string, string>>;
+  readonly files?: Readonly<Record<string, string>> | undefined;
 }
 
 export function hasDeferred({ deferred = [] }: Pick<Plan, 'deferred'>): boolean {

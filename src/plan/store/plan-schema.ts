@@ -81,6 +81,7 @@ const digestInput = z.object({
   steps: digestEntries,
   outputs: z.optional(digestEntries),
   deferred: z.optional(texts),
+  files: z.optional(z.record(z.string(), z.string())),
 });
 
 const dataFiles = z.optional(z.record(z.string(), z.array(z.object({ path: z.string(), text: z.string() }))));
