@@ -38,7 +38,9 @@ const DOUBTS = {
   'a value that may have been accepted': 'The oracle keeps only the last of several adoptions.',
   'a baseline that may be older': 'An apply keeps the baseline of a field that it does not declare.',
   'an open intent': 'A review settles it in memory, so it knows values that the log and `drift` lack.',
-  'a resource that stacks share': "Another stack's `protect` may outrank this one's.",
+  'a resource that stacks share':
+    "Another stack may have changed it or sent the same edit, and its `protect` may outrank this one's.",
+  'a write of an earlier run': 'A step that resumes an operation reports a change that it has not sent.',
   'a step that changes with time':
     "A lagging read blocks it for a moment, and a killed run's operation ends by itself.",
   'one of several under a name': 'The oracle knows the keys of an account, or the versions of a secret, by one label.',

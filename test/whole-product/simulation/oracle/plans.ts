@@ -70,7 +70,7 @@ export function judgeEdits(
     const applied = ledger.applied.get(`${stack} ${declaredLabel(one)}`);
     if (applied === undefined || thing === undefined || applied.biography !== ledger.biographyOf(thing)) continue;
     const owned = { declared: one, applied, step, thing };
-    judgeUnseenEdits(owned);
+    judgeUnseenEdits(ledger, owned);
     judgeProtectionEdit(ledger, owned);
     judgeListedEdits(ledger, owned);
     judgeUndoOfAccepted(ledger, owned);
@@ -78,7 +78,7 @@ export function judgeEdits(
 }
 
 /** No read shows these edits, so the playbook that was applied is the only witness. */
-function judgeUnseenEdits({ declared, applied, step, thing }: OwnedStep): void {
+function judgeUnseenEdits({ tally }: Ledger, { declared, applied, step, thing }: OwnedStep): void {
   // An adoption leaves a rotation pending.
   const { revision } = (applied.biography.lastApplies.get(applied.stack) ?? applied).step;
   const isEdited = (path: string) => valueAt(declared.step, path) !== valueAt({ ...applied.step, revision }, path);
@@ -92,10 +92,10 @@ function judgeUnseenEdits({ declared, applied, step, thing }: OwnedStep): void {
     ...createOnly.map(({ input }) => `input.${input}`),
   ];
   const dropped = (paths as string[]).find((path) => isEdited(path) && valueAt(declared.step, path) !== undefined);
-  // Another stack may have sent the same edit. Then this one only has to record it.
+  if (dropped === undefined || step.change !== 'none' || hasCode(step, 'EDIT_NOT_SENT')) return;
   const isRecorded = step.record !== null && [...applied.biography.writers].some((one) => one !== applied.stack);
-  if (dropped !== undefined && step.change === 'none' && !isRecorded && !hasCode(step, 'EDIT_NOT_SENT'))
-    throw new Breach(4, 'an edit is neither sent nor named', `${declared.address} ${dropped}`);
+  if (!isRecorded) throw new Breach(4, 'an edit is neither sent nor named', `${declared.address} ${dropped}`);
+  tally.excuse('planned steps', 'a resource that stacks share');
 }
 
 function judgeProtectionEdit({ tally }: Ledger, { declared, applied, step }: OwnedStep): void {
@@ -122,11 +122,11 @@ export function judgeBystander({ tally }: Ledger, before: Command<Plan>, after: 
     const then = stepsOf(before.document).find(({ address }) => address === now.address);
     if (then === undefined) continue;
     tally.count('steps of a bystander');
-    const [was, is] = [then, now].map(({ input, change, diff }) =>
-      JSON.stringify(sharesAny ? input : [input, change, diff]),
-    );
+    const [was, is] = [then, now].map(({ input, change, diff }) => JSON.stringify([input, change, diff]));
     if (was === is) continue;
-    if ([then, now].some(changesWithTime)) tally.excuse('steps of a bystander', 'a step that changes with time');
+    if (sharesAny && JSON.stringify(then.input) === JSON.stringify(now.input))
+      tally.excuse('steps of a bystander', 'a resource that stacks share');
+    else if ([then, now].some(changesWithTime)) tally.excuse('steps of a bystander', 'a step that changes with time');
     else
       throw new Breach(
         7,

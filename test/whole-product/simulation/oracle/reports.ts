@@ -61,13 +61,16 @@ function judgeOutcome(
 ): void {
   const changes = ({ by, before, after }: Exchange) =>
     (by === 'infra' || by === 'late' ? changesBetween(before, after) : []).filter(({ thing }) => isOwn(thing));
-  // A resumed operation was sent by an earlier run.
-  const sent = step.diagnostics.length > 0 || run.exchanges.some(isPoll) ? history : run.exchanges;
   const { name, kind } = run.shown.declared.find(({ address }) => address === step.address) ?? {};
   // The write of a policy names all its members, also those that it leaves as they are.
   const isAbout = ({ isWrite, fate, request }: Exchange) =>
     isWrite && fate === 'answered' && kind?.loop !== 'Google: IAM' && namesResource(request, name, step.resource_id);
-  if (step.outcome === 'changed' && !sent.some((one) => changes(one).length > 0 || isAbout(one))) {
+  const hasWrite = (exchanges: readonly Exchange[]) => exchanges.some((one) => changes(one).length > 0 || isAbout(one));
+  const resumes = () =>
+    (step.diagnostics.length > 0 || run.exchanges.some(isPoll)) &&
+    hasWrite(history) &&
+    ledger.tally.excuse('reported steps', 'a write of an earlier run');
+  if (step.outcome === 'changed' && !hasWrite(run.exchanges) && !resumes()) {
     const isUnanswered = ({ by, isWrite, fate, request, answer }: Exchange) =>
       by === 'infra' && isWrite && (fate === 'lost' || /"code":\s*5\d\d/.test(answer)) && request.includes(name ?? '');
     if (wasAlone(run) || !run.exchanges.some(isUnanswered))
