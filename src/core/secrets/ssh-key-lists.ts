@@ -33,6 +33,13 @@ export function gainsKey(before: string, after: string): boolean {
   return keysIn(after).some((key) => !had.has(key));
 }
 
+/** Whether the `declared` list has the keys of a `shown` one with marks, in any order and with any comments. */
+export function spellsOutMarks(declared: string, shown: string): boolean {
+  const keysIn = (list: string) =>
+    [...new Set(linesOf(list).flatMap((line) => (line.startsWith('#') ? [] : identityOf(line))))].sort().join('\n');
+  return hasKeyMarks(shown) && keysIn(declared) === keysIn(shown);
+}
+
 /** The list for a report that shows no free text. */
 export function onlyKeyMarks(list: string): string {
   return [...new Set(linesOf(list).map((line) => markOf(line) ?? REDACTED))].join('\n');

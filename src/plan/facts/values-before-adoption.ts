@@ -4,6 +4,7 @@
 import { sameElementIn } from '../../core/changes/same-element.ts';
 import type { FieldMemory, ProviderFact } from '../../core/log/facts.ts';
 import { hideLike } from '../../core/secrets/secret-keys.ts';
+import { spellsOutMarks } from '../../core/secrets/ssh-key-lists.ts';
 import { holdsHidden } from '../../core/values/redaction-marks.ts';
 import {
   isJsonObject,
@@ -52,6 +53,7 @@ export function lastPlaybookValues(run: ObservedStep): JsonObject | null {
 /** Value by value: the `declared` one if any of the `versions` has it, and else that of the oldest. */
 function caughtUp(declared: Json | undefined, versions: readonly (Json | undefined)[]): Json | undefined {
   if (versions.some((one) => jsonEquals(one, declared))) return declared;
+  if (versions.slice(1).some((accepted) => isOwnSpelling(declared, accepted))) return declared;
   const oldest = versions.find((one) => one != null);
   if (Array.isArray(declared) && Array.isArray(oldest)) return caughtUpList(declared, oldest, versions);
   if (!isJsonObject(declared) || !isJsonObject(oldest)) return versions[0];
@@ -60,6 +62,13 @@ function caughtUp(declared: Json | undefined, versions: readonly (Json | undefin
     return [key, caughtUp(memberOf(declared, key), inner)];
   });
   return Object.fromEntries(members.filter(([, value]) => value !== undefined));
+}
+
+/** An adoption logs a value as a read gives it: a link for a name, a string for a number, a mark for an SSH key. */
+function isOwnSpelling(declared: Json | undefined, accepted: Json | undefined): boolean {
+  if (typeof accepted !== 'string' || declared === undefined || typeof declared === 'object') return false;
+  const text = String(declared);
+  return accepted === text || accepted.endsWith(`/${text}`) || spellsOutMarks(text, accepted);
 }
 
 function caughtUpList(declared: readonly Json[], oldest: readonly Json[], versions: readonly (Json | undefined)[]) {

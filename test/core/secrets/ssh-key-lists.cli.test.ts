@@ -97,3 +97,20 @@ describe.each([
     expect(await newsWith(ANN.line, SAM.line)).toEqual([2, 1]);
   });
 });
+
+test('an accepted key that the playbook takes over is no edit for replace_on', async () => {
+  const declared = (lines: readonly string[]) => {
+    const step = machine({ metadata: { items: [item(lines)] } });
+    return { ...step, tool: { ...Object(step['tool']), replace_on: ['metadata.items[ssh-keys]'], protect: false } };
+  };
+  const cloud = await openShop([declared(OURS)]);
+  const changeWith = async (lines: readonly string[]) => {
+    cloud.declare([declared(lines)]);
+    return (await cloud.json('plan playbook.yaml')).steps[0].change;
+  };
+  await setMetadata(cloud, { 'ssh-keys': [...OURS, ANN.line].join('\n') });
+  await cloud.confirm('adopt playbook.yaml');
+  await setMetadata(cloud, { 'ssh-keys': [...OURS, ANN.line, SAM.line].join('\n') });
+  expect(await changeWith(['# Ann', ANN.line, ...OURS])).toBe('update');
+  expect(await changeWith([OPS.line, ANN.line])).toBe('replace');
+});

@@ -6,6 +6,7 @@ import { PROJECT } from '../../support/cloud/resources.ts';
 import { rewinding } from '../../support/cloud/shared-set-up.ts';
 import { openStrictProject } from '../../support/cloud/workloads.ts';
 import type { YcCloud } from '../../support/cloud/yandex.ts';
+import { byHand, MACHINE, machine, openShop } from '../../support/scenes/watching.ts';
 import { declareServices, openServices, type Steps } from '../../support/yandex-services/steps.ts';
 
 const ADOPTIONS = ['adopt playbook.yaml', 'adopt playbook.yaml --write'];
@@ -162,6 +163,26 @@ describe('a Cloud Run service', () => {
   });
 });
 
+test('an accepted link is no edit for replace_on once the playbook has its short name', async () => {
+  const declared = (machineType: string) => {
+    const step = machine({ machineType });
+    const keys = { replace_on: ['machineType'], protect: false, allow_restart: true };
+    return [{ ...step, tool: { ...Object(step['tool']), ...keys } }];
+  };
+  const cloud = await openShop(declared('e2-small'));
+  const types = 'https://www.googleapis.com/compute/v1/projects/acme-shop/zones/us-east1-b/machineTypes';
+  const resize = (type: string) =>
+    byHand(cloud, 'ann', `PATCH compute compute/v1/${MACHINE}`, { machineType: `${types}/${type}` });
+  const changeTo = async (type: string) => {
+    cloud.declare(declared(type));
+    return (await verdictOfPlan(cloud)).change;
+  };
+  await resize('e2-medium');
+  await cloud.confirm('adopt playbook.yaml');
+  await resize('e2-micro');
+  expect([await changeTo('e2-medium'), await changeTo('e2-standard-2')]).toEqual(['update', 'replace']);
+});
+
 describe('on Yandex', () => {
   function deploy(cloud: YcCloud, kind: string, serial: number, edit: (row: object) => object): void {
     cloud.fake.change(({ services }) => {
@@ -189,16 +210,19 @@ describe('on Yandex', () => {
     expect(await drifted(cloud)).toEqual([]);
   });
 
-  test('a custom ACL stays drift, also if an earlier release has logged it', async () => {
+  test.each([
+    ['custom', []],
+    ['custom-public', ['--grants', 'grant-type=grant-type-all-users,permission=permission-read']],
+  ])('the ACL %s stays drift, also if an earlier release has logged it', async (summary, more) => {
     const cloud = await openServices({ files: ['storage.bucket', { name: 'files', acl: 'private' }] });
     const grant = 'grant-type=grant-type-account,grantee-id=ajeann00000000000001,permission=permission-read';
-    await cloud.yc(...`storage bucket update --name files --grants ${grant}`.split(' '));
+    await cloud.yc(...`storage bucket update --name files --grants ${grant}`.split(' '), ...more);
     for (const line of ADOPTIONS)
       expect(await stepOf(cloud, line)).toMatchObject({
         change: 'none',
         diagnostics: [{ code: 'DRIFT_NOT_ACCEPTED' }],
       });
-    logPlaceholder(cloud, 'private', 'custom');
+    logPlaceholder(cloud, 'private', summary);
     expect(await drifted(cloud)).toEqual(['acl']);
   });
 
