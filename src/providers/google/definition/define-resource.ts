@@ -232,6 +232,8 @@ export interface ResourceDefinition extends ReadDefinition {
     /** The resource's segment in a path of display names, and in its URN. */
     readonly nameOf: (desired: ValueObject) => string;
     readonly mayHold: (outer: Identified, inner: Placed) => boolean;
+    /** The type whose read finds such a resource by its id. */
+    readonly describedBy: string;
   };
   /**
    * The organisations, folders, projects and billing accounts that the playbook's `guard` checks, by the input that

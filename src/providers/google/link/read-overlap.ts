@@ -4,7 +4,7 @@ import type { ActionSpec } from '../../../core/steps/action-spec.ts';
 import type { Overlap, PlannedUpdate } from '../../../core/steps/catalogue.ts';
 import { placeholdersOf, unknownTest } from '../../../core/values/placeholders.ts';
 import { display, knownAfterApply, referencesIn, type ValueObject } from '../../../core/values/value.ts';
-import { actionNamed, RULE_BOOK } from '../actions.ts';
+import { actionNamed, RESOURCES, RULE_BOOK } from '../actions.ts';
 import type { LinkedStep } from '../definition/define-resource.ts';
 import { mainName } from '../tables/name-forms.ts';
 import { lastId } from '../tables/names.ts';
@@ -31,7 +31,7 @@ export function overlapOfUpdate(read: Pick<PlannedUpdate, 'declaration' | 'desir
 
 /** Such a read has the folder's id, whereas the step that ensures the folder has its display name. */
 export function describesFolder({ spec }: Pick<StepWithSpec, 'spec'>): boolean {
-  return spec.kind === 'read' && spec.resourceType === 'cloudresourcemanager.folders';
+  return spec.kind === 'read' && RESOURCES.some(({ nesting }) => nesting?.describedBy === spec.resourceType);
 }
 
 const isPart = (resourceType: string) => RULE_BOOK.ofKind(resourceType).naming.part !== undefined;

@@ -123,7 +123,7 @@ const OF_VERSION = 'version ';
 function codeByVersion({ fields, version }: Live, { desired, recorded, history, purpose }: Compared): JsonObject {
   if (version === undefined || fields[CODE] !== '') return {};
   const isAccepted = [desired, objectOf(recorded)].some((values) => textAt(values, CODE).startsWith(OF_VERSION));
-  // Up to release 0.15.0, an adoption logged the empty digest, which `drift` must not find equal.
+  // Up to release 0.15.0, an adoption logged an empty `package_sha256`, which `drift` must not find equal.
   const isLoggedEmpty = desired[CODE] === '' && history?.memory !== undefined;
   return purpose === 'adopt' || isAccepted || isLoggedEmpty ? { [CODE]: OF_VERSION + version.id } : {};
 }

@@ -136,7 +136,7 @@ export const kind: ResourceDefinition = {
   },
   urn: (desired) => (typeof desired['parent'] === 'string' ? `${URN}${desired['parent']}/${nameOf(desired)}` : null),
   placeKey: 'parent',
-  nesting: { nameOf, mayHold },
+  nesting: { nameOf, mayHold, describedBy: 'cloudresourcemanager.folders' },
   places: ({ parent }) => ({ parent }),
   policyOf: (_desired, resourceId) => resourceId,
   fromForeign,
