@@ -117,7 +117,7 @@ export interface StrayKey {
   readonly key: string;
   /** The keys inside its value, at any depth. */
   readonly inner: readonly string[];
-  /** The hint names no key that it may mean. */
+  /** The hint names no key that it surely means. */
   readonly isUnexplained?: boolean | undefined;
   readonly isBesideInput?: boolean;
   /** For a key of a step itself: the step's name. */

@@ -40,8 +40,8 @@ export interface ActionSpec extends ResultSources {
   readonly waitsLong?: boolean;
   /** Every key that the step's `input` accepts, including aliases. */
   readonly inputKeys: readonly string[];
-  /** The hint for a key that it lacks, where the nearest one would mislead. */
-  readonly hintForKey?: ((key: string) => string | null) | undefined;
+  /** The hint for a key that it lacks, where the nearest one would mislead. The key stands `insteadOf` a needed one. */
+  readonly hintForKey?: ((key: string, input: ValueObject) => { hint: string; insteadOf: string } | null) | undefined;
   /** The inputs that name local files, which are read before the plan. */
   readonly fileInputs?: readonly FileInput[] | undefined;
   /** The desired field with the checksum of those files. It has a placeholder if they were not read. */

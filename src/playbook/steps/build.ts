@@ -382,12 +382,13 @@ function unknownInput(action: ActionSpec, key: string, value: Value, input: Valu
   const lacksId = inputKeys.includes(id) && key in input && !(id in input || resourceType in input);
   if (key === 'name' && lacksId && /^[a-z\d-]+$/.test(String(value)))
     return { hint: `did you mean "${id}"?`, inPlaybook: { strayKey: { key: id, inner }, path: ['input', key] } };
-  const meant = action.hintForKey?.(key) ?? meantInput(key, inputKeys, inner);
+  const own = action.hintForKey?.(key, input);
+  const meant = own?.hint ?? meantInput(key, inputKeys, inner);
   return {
     hint: meant ?? `keys: ${inputKeys.join(', ') || 'none'}`,
     inPlaybook: {
       unknownWord: { action: action.name, path: [key] },
-      strayKey: { key, inner, isUnexplained: meant === null },
+      strayKey: { key: own?.insteadOf ?? key, inner, isUnexplained: meant === null },
     },
   };
 }

@@ -264,6 +264,7 @@ function binary(expression: Of<'binary'>, scope: Scope): Operand {
     return [...left, ...right];
   }
   const [first, second] = [known(left), outlined(right)];
+  if (operator === '+' && typeof first === 'string' && typeof second === 'string') scope.noteJoined?.([first, second]);
   const apply = (a: Known, b: Known) => operatorNamed(operator)(a, b, scope.budget);
   const readsOnlyKeys = operator.endsWith('in') && isCollection(second) && !Array.isArray(second);
   if (readsOnlyKeys && typeof first === 'string') return apply(first, second);

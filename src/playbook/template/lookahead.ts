@@ -108,7 +108,12 @@ export function valueSoFar(expression: Expression, scope: Scope): Rendered | und
 export function piecesOf({ parts }: Template, scope: Scope): readonly Rendered[] {
   const pieces = (part: string | Expression): readonly Rendered[] => {
     if (typeof part === 'string') return [part];
-    if (part.kind === 'binary' && part.operator === '~') return partsOf(part).flatMap(pieces);
+    if (part.kind === 'binary' && ['~', '+'].includes(part.operator)) return partsOf(part).flatMap(pieces);
+    if (part.kind === 'filter' && part.name === 'format') {
+      const format = valueSoFar(part.operand, scope);
+      const texts = typeof format === 'string' && !/%(?!s)/.test(format) ? format.split('%s') : [];
+      return [...texts.flatMap((text, at) => [text, ...part.args.positional.slice(at, at + 1).flatMap(pieces)]), null];
+    }
     return [['name', 'literal'].includes(rootOf(part).kind) ? (valueSoFar(part, scope) ?? null) : null];
   };
   return parts.flatMap(pieces);

@@ -138,6 +138,7 @@ function actionsOf(definition: Kind): readonly (readonly [string, GoogleAction])
       words: planWordsFor(definition, action, RULE_BOOK),
       stableResults: { ...SET_AT_CREATION, ...RULE_BOOK.ofService(definition.service).stableResults },
       inputKeys: [...new Set([...inputKeysOf(action.input), ...(action.expand?.keys ?? [])])],
+      hintForKey: action.hintForKey,
       fileInputs: action.fileInputs,
       fileField: action.fileField,
       listKeys: action.expand?.keys,

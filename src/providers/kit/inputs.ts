@@ -51,6 +51,8 @@ export interface InputField {
   readonly item?: InputField;
   readonly members?: readonly InputField[];
   readonly read: (value: Value, path: InputPath) => Reading;
+  /** The hint for a step without it, where its type does not say what to write. */
+  readonly ifMissing?: string;
 }
 
 export interface InputReading {
@@ -120,8 +122,10 @@ function comparable(value: Value): Value {
   return isUnknown(value) ? JSON.stringify(value.parts ?? value.template) : value;
 }
 
-function missing({ key, aliases, isChoice, expected, item, members }: InputField, noun: string): LinkProblem {
+function missing(field: InputField, noun: string): LinkProblem {
+  const { key, aliases, isChoice, expected, item, members, ifMissing } = field;
   const sentences = [
+    ifMissing,
     (isChoice || members) && `It is ${expected}.`,
     (item?.isChoice || item?.members) && `It is a list, and each entry is ${item.expected}.`,
     aliases.length > 0 && `It may also be written ${aliases.join(', ')}.`,

@@ -1,5 +1,6 @@
 import { compareText } from '../../core/graph.ts';
 import type { ActionSpec, Words } from '../../core/steps/action-spec.ts';
+import type { ValueObject } from '../../core/values/value.ts';
 import { type InputField, inputKeysOf, textField } from '../kit/inputs.ts';
 import { ReadFailed, unknownKind } from '../kit/reader-support.ts';
 import { AT_REST, isChild, isIssued } from './children/child.ts';
@@ -82,7 +83,7 @@ function defineAction(
     resourceType,
     converge: { ensure: `ensure_${resourceType}`, delete: 'destroy', read: 'single' }[kind],
     inputKeys: inputKeysOf(input),
-    hintForKey: definition?.isGrant ? hintForBucket : undefined,
+    hintForKey: definition?.isGrant ? hintForGrantKey : undefined,
     fileInputs: verb === 'ensure' && definition?.input.archive !== undefined ? ['archive'] : undefined,
     fileField: definition?.input.archive?.digestKey,
     member: definition?.isAccount && verb !== 'list' && verb !== 'delete' ? ACCOUNT_AS_MEMBER : undefined,
@@ -94,10 +95,16 @@ function defineAction(
 }
 
 /** The nearest key would be `folder_dependency`, which opens every bucket of the folder. */
-export function hintForBucket(key: string): string | null {
-  return key.includes('bucket')
-    ? "in the bucket's own step, write grants: [{ service_account_dependency: <step>, access: read }]"
-    : null;
+function hintForGrantKey(key: string, input: ValueObject) {
+  return key.includes('bucket') ? { hint: hintForBucket(input), insteadOf: 'folder_dependency' } : null;
+}
+
+/** The bucket's own input that does what this grant on it would do. */
+export function hintForBucket({ role, subject, member, members }: ValueObject): string {
+  const isPublic = [subject, member, members].flat().includes('system:allUsers');
+  const access = /(?:editor|uploader|admin)$/.test(String(role)) ? 'write' : 'read';
+  const input = isPublic ? 'public_read: true' : `grants: [{ service_account_dependency: <step>, access: ${access} }]`;
+  return `in the bucket's own step, write ${input}`;
 }
 
 /** Product names by service. The other services' nouns name their product already. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ensuring, said } from '../../support/scenes/mistakes.ts';
+import { ensuring, errorsOf, said } from '../../support/scenes/mistakes.ts';
 
 const twice = (step: object) => ['one', 'two'].map((name) => ({ ...step, step: name }));
 const containing = (...words: readonly string[]) => words.map((word) => expect.stringContaining(word));
@@ -47,4 +47,52 @@ test.each([
   const errors = await said([ensuring(kind, { name: 'acme-main', ...input })]);
   expect(errors).toEqual(containing(words));
   expect(errors.join()).not.toContain('unchecked: [');
+});
+
+const GRANT = { role: 'roles/viewer', member: 'user:ann@acme.example' };
+
+test.each([
+  [{ project: 'acme-logs' }, /^write resource: projects\/<id>/],
+  [{ project_id: 'acme-logs' }, /^write resource: projects\/<id>/],
+  [{ folder: '123456' }, /^write resource: folders\/<number>/],
+  [{ topic: 'orders' }, /pubsub.googleapis.com.*\{topic\}/],
+  [{ name: 'orders' }, /^write resource: "\{\{ steps.<step>.resource/],
+  [{ service: 'api', location: 'europe-west1', project: 'acme-logs' }, /^write resource: "\{\{ steps.<step>.resource/],
+  [{ resource: 'projects/acme-logs', project: 'acme-logs' }, /^keys: /],
+])('a grant on %j is sent to no other resource, and does not also lack one', async (place, hint) => {
+  const errors = await errorsOf([ensuring('google.iam.bindings', { ...GRANT, ...place })]);
+  expect(errors.length).toBeGreaterThan(0);
+  for (const error of errors) expect(error).toMatchObject({ code: 'UNKNOWN_KEY', hint: expect.stringMatching(hint) });
+});
+
+test('a grant without a resource is told its forms', async () => {
+  expect(await said([ensuring('google.iam.bindings', GRANT)])).toEqual(containing('projects/<id>'));
+});
+
+test.each([
+  [{ role: 'storage.viewer', subject: 'system:allUsers' }, /public_read: true/],
+  [{ role: 'storage.viewer', service_account_id: 'ajeexample0000000001' }, /access: read/],
+  [{ role: 'storage.editor', service_account_id: 'ajeexample0000000001' }, /access: write/],
+])("a Yandex grant of %j on a bucket gets the bucket's input for it", async (grant, hint) => {
+  for (const kind of ['yandex.iam.grant', 'yandex.storage.bucket.iam_binding']) {
+    const errors = await errorsOf([ensuring(kind, { ...grant, bucket: 'acme-files' })]);
+    expect(errors).toMatchObject([{ hint: expect.stringMatching(hint) }]);
+  }
+});
+
+test.each([
+  ['pubsub.subscriptions', { topic: 'orders', ackDeadline: 20 }, /^did you mean "ackDeadlineSeconds"\?/],
+  ['compute.subnetworks', { network: 'main', ipRange: '10.0.0.0/24' }, /^did you mean "ipCidrRange"/],
+  ['redis.instances', { tier: 'BASIC', memorySizeGb: 1, version: 'REDIS_7_0' }, /^did you mean "redisVersion"/],
+  ['redis.instances', { tier: 'BASIC', memorySizeGb: 1, version: 'v1beta1' }, /beside "input"/],
+])('a shortened field of %s, as in %j, leads to the whole name', async (kind, input, hint) => {
+  const errors = await errorsOf([ensuring(`google.${kind}`, { name: 'main', ...input })]);
+  const stray = errors.find(({ code }) => code === 'UNKNOWN_KEY');
+  expect(stray?.hint).toMatch(hint);
+  expect(stray?.hint).not.toContain('unchecked: [');
+});
+
+test('a variable in a playbook that has none is to be declared', async () => {
+  const [error] = await errorsOf([ensuring('google.pubsub.topics', { name: '{{ workload.topic }}' })]);
+  expect(error?.hint).toBe('declare it under workload or inputs');
 });

@@ -14,6 +14,10 @@ const STEPS = [
 test.each([
   ['v1/topics/{{ steps.t.resource.name }}:publish', true],
   ["{{ 'topics/' ~ steps.all.web.resource.name }}", true],
+  ["{{ 'topics/' + steps.t.resource.name }}", true],
+  ["{{ 'projects/-/serviceAccounts/' + steps.app.resource.name }}", true],
+  ["{{ 'projects/%s/topics/%s' | format(infra.project, steps.t.resource.name) }}", true],
+  ["{{ 'topics/%s/%s' | format('of', steps.t.resource.name) }}", false],
   ['{{ steps.app.resource.uniqueId | lower }}/topics/{{ steps.t.resource.name }}', true],
   ['projects/-/serviceAccounts/{{ steps.app.resource.name }}', true],
   ['projects/{{ steps.project.resource.name }}', true],

@@ -96,9 +96,10 @@ function inWorkload([first = '', ...rest]: Path, site: TemplateSite): string | n
   const workload = site.valueAt('workload', []);
   const variables = keysOf(workload);
   if (variables.includes(name) || nearest(name, variables) !== null) return null;
-  return PLACE_KEYS.some((key) => key === name) && site.valueAt('infra', [name]) !== undefined
-    ? write('infra', name)
-    : null;
+  if (PLACE_KEYS.some((key) => key === name) && site.valueAt('infra', [name]) !== undefined)
+    return write('infra', name);
+  // Every run has `action`, which nobody declared.
+  return variables.every((one) => one === 'action') ? 'declare it under workload or inputs' : null;
 }
 
 function inInfra(key: string, site: TemplateSite): string | null {

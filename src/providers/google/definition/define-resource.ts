@@ -57,6 +57,7 @@ export interface ActionDefinition extends ResultSources {
   readonly input: readonly InputField[];
   readonly generic?: FieldMarks;
   readonly secrets?: ActionSpec['secrets'];
+  readonly hintForKey?: ActionSpec['hintForKey'];
   readonly fileInputs?: ActionSpec['fileInputs'];
   readonly fileField?: ActionSpec['fileField'];
   readonly expand?: ListInputs;

@@ -17,7 +17,8 @@ function grantOn({ kind, result }: GrantHolder, written: JsonObject): GrantStep 
   if (kind === null)
     return on({ '<target>': '<step>' }, `<target> is one of ${targets.map(({ input }) => input).join(', ')}.`);
   const target = targets.find((one) => kindName(one.kind) === kind);
-  if (target === undefined) return hintForBucket(kind) ?? `${kindName(grant)} takes no ${kind} as its resource`;
+  if (kind.includes('bucket')) return hintForBucket(written);
+  if (target === undefined) return `${kindName(grant)} takes no ${kind} as its resource`;
   if (result !== undefined) return on({ [target.field]: `{{ ${result}.id }}` });
   const given = [target.input, target.field].find((key) => key in written);
   if (given !== undefined) return on({ [given]: textAt(written, given) });

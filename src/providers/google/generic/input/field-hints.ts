@@ -7,6 +7,8 @@ import { labelsFieldOf } from './complete.ts';
 import { folded } from './newer-names.ts';
 
 const MOST_KEYS = 20;
+const MOST_GUESSES = 3;
+const API_VERSION = /^(?:v\d\w*|alpha|beta)$/;
 
 const shown = (value: Value) => (typeof value === 'boolean' ? String(value) : '...');
 
@@ -70,7 +72,9 @@ export function nestedForm(field: Field, value: Value): string {
 
 /** For a key directly under `input` that infra knows in another place. */
 export function topLevelHint(key: string, value: Value, { collection }: Field): string | null {
-  if (MODIFIER_KEYS.includes(key)) return `write "${key}" beside "input", not inside it`;
+  // A database or a cluster has a version too.
+  const isOwnVersion = key === 'version' && !API_VERSION.test(String(value));
+  if (MODIFIER_KEYS.includes(key) && !isOwnVersion) return `write "${key}" beside "input", not inside it`;
   const labels = key === 'labels' ? labelsFieldOf(collection) : null;
   if (labels !== null) return `this kind has its labels in "${labels.path}"`;
   const { create, update, delete: remove, rules } = collection;
@@ -80,6 +84,15 @@ export function topLevelHint(key: string, value: Value, { collection }: Field): 
   const option = [...optionsOf(collection).keys()].find((name) => folded(name) === folded(key) && isOfWrite(name));
   if (option === undefined) return null;
   return `it is an option of the request: write options: { ${option}: ${shown(value)} } beside "input"`;
+}
+
+/** The few fields that have all the words of the key, as `ackDeadlineSeconds` has for `ackDeadline`. */
+export function longerNameHint(key: string, { writableKeys }: Field): string | null {
+  const wordsOf = (name: string) => name.split(/_|(?<=[a-z\d])(?=[A-Z])/).map((word) => word.toLowerCase());
+  const longer = writableKeys.filter((one) => wordsOf(key).every((word) => wordsOf(one).includes(word)));
+  if (longer.length === 0 || longer.length > MOST_GUESSES) return null;
+  const shortestFirst = longer.toSorted((a, b) => a.length - b.length);
+  return `did you mean ${shortestFirst.map((one) => `"${one}"`).join(' or ')}?`;
 }
 
 /** For a key in an object that keeps its entries in a list of pairs, as a machine's `metadata` does. */

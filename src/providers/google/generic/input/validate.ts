@@ -9,7 +9,7 @@ import { isLikelyTypo, uncheckedHint, uncheckedMention, uncheckedRemarks } from 
 import { TABLES_DATE } from '../../tables/tables.ts';
 import type { Field, FieldType } from '../model/field.ts';
 import { FROM_ENVIRONMENT } from '../secrets/newer-secrets.ts';
-import { durationHint, listHint, mapHint, nestedForm, pairHint, topLevelHint } from './field-hints.ts';
+import { durationHint, listHint, longerNameHint, mapHint, nestedForm, pairHint, topLevelHint } from './field-hints.ts';
 import { isLaterVersion, likeliestPlace, mayBeNewer } from './newer-names.ts';
 
 type Path = readonly string[];
@@ -187,7 +187,9 @@ export class Validator {
     const listing = advice`\`${explain}\` lists the fields`;
     // Google's new fields are in camel case, so this is another tool's word.
     const offer = isNewer && !key.includes('_') ? this.#offeringUnchecked(listing, field.at(key)) : null;
-    this.problems.push({ ...problem(path, detail, 'UNKNOWN_KEY', offer ?? listing), isUnexplained: true });
+    const longer = longerNameHint(key, field);
+    const guess = longer !== null && offer !== null ? this.#mentioningUnchecked(longer) : longer;
+    this.problems.push({ ...problem(path, detail, 'UNKNOWN_KEY', guess ?? offer ?? listing), isUnexplained: true });
     return null;
   }
 

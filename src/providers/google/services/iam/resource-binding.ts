@@ -1,7 +1,8 @@
 import { diagnostic } from '../../../../core/diagnostics.ts';
-import type { Observation } from '../../../../core/steps/action-spec.ts';
+import type { ActionSpec, Observation } from '../../../../core/steps/action-spec.ts';
+import { nearest } from '../../../../core/text/did-you-mean.ts';
 import { isUnknown, omit, textAt, type ValueObject } from '../../../../core/values/value.ts';
-import { type LinkProblem, textField } from '../../../kit/inputs.ts';
+import { inputKeysOf, type LinkProblem, textField } from '../../../kit/inputs.ts';
 import type { Target } from '../../../read-records.ts';
 import type { ResourceDefinition } from '../../definition/define-resource.ts';
 import { grantProblems, removalProblems } from '../../definition/grant-inputs.ts';
@@ -18,10 +19,13 @@ export const RESOURCE_GRANTS = 'iam.bindings';
 const CONTAINER =
   /^(?:(?:organizations|folders)\/\d+|(?:projects|billingAccounts)\/[\w.:-]+|folders\/by-display-name\/.+)$/;
 
+const RESOURCE_FORMS =
+  '"{{ steps.<step>.resource }}", a name like //pubsub.googleapis.com/projects/acme-logs/topics/audit, or projects/<id> for a whole project';
+
 function resourceProblem(resource: string): string | null {
   if (CONTAINER.test(resource) || takesGrants(resource)) return null;
   return splitFullName(resource) === null
-    ? `"${resource}" is not a full resource name. Write it like //pubsub.googleapis.com/projects/acme-logs/topics/audit, or as "{{ steps.<step>.resource }}".`
+    ? `"${resource}" is not a full resource name. Write ${RESOURCE_FORMS}.`
     : `Google's API has no getIamPolicy for "${resource}". Check the name, or grant the role on the project.`;
 }
 
@@ -36,7 +40,10 @@ const grant = defineBinding({
   start: '//',
   actions: 'iam',
   permissions: '<service>.<collection>',
-  field: textField('resource', { required: true, normalize: grantedResource, rule: resourceProblem }),
+  field: {
+    ...textField('resource', { required: true, normalize: grantedResource, rule: resourceProblem }),
+    ifMissing: `write resource: ${RESOURCE_FORMS}`,
+  },
   takesFolder: true,
 });
 
@@ -56,6 +63,7 @@ export const kind: ResourceDefinition = {
       ...action,
       name: `${RESOURCE_GRANTS}.${action.kind}`,
       check: action.kind === 'ensure' ? check : checkRemoval,
+      hintForKey: resourceHint([...inputKeysOf(action.input), ...(action.expand?.keys ?? [])]),
     };
   }),
   order: { ...grant.order, parent: (desired) => splitFullName(textAt(desired, 'resource'))?.name ?? '' },
@@ -65,6 +73,21 @@ export const kind: ResourceDefinition = {
   linkSteps: (desired, stepAt) => withOurMember(linkResource(desired, stepAt)),
   observe,
 };
+
+const CONTAINER_KEYS = [
+  [/^project(?:_id|Id)?$/, 'projects/<id>'],
+  [/^folder(?:_id|Id)?$/, 'folders/<number>'],
+] as const;
+
+/** Other tools name the resource by keys of its kind. Beside such a key, `project` only says where the resource is. */
+function resourceHint(known: readonly string[]): ActionSpec['hintForKey'] {
+  return (key, input) => {
+    const strays = Object.keys(input).filter((one) => nearest(one, known) === null);
+    if ('resource' in input || !strays.includes(key)) return null;
+    const [, container] = (strays.length === 1 && CONTAINER_KEYS.find(([form]) => form.test(key))) || [];
+    return { hint: `write resource: ${container ?? RESOURCE_FORMS}`, insteadOf: 'resource' };
+  };
+}
 
 function check(values: ValueObject): readonly LinkProblem[] {
   return grantProblems(checkable(values), limitsOf(textAt(values, 'resource')));

@@ -28,7 +28,11 @@ const AUDIT_ACTION = 'iam.auditConfigs.ensure';
 
 /** Whether an IAM type may become the action. */
 export function takesGrantTypes(action: string): boolean {
-  return /^google\.iam\.(bindings|auditConfigs)\.|_binding$/.test(action);
+  return takesGrantsOfAnyKind(action) || action.endsWith('_binding');
+}
+
+export function takesGrantsOfAnyKind(action: string): boolean {
+  return /^google\.iam\.(bindings|auditConfigs)\./.test(action);
 }
 
 export function isGrantAction(action: string): boolean {

@@ -62,6 +62,14 @@ export function counterpartOfGrants(type: string): Counterpart | null {
   };
 }
 
+/** Of the `types` with this argument, those that it points to: `topic` names one kind, but `project` or `name` none. */
+export function grantTypesMeantBy(argument: string, types: readonly string[]): readonly string[] {
+  if (GRANT_KEYS.has(argument) && argument !== 'service') return types;
+  const holderOf = (type: string) => IAM_TYPE.exec(type)?.[1] ?? '';
+  const named = types.filter((type) => `_${holderOf(type)}`.endsWith(`_${argument.replace(/_(?:id|name)$/, '')}`));
+  return new Set(named.map(holderOf)).size === 1 ? named : [];
+}
+
 /** The full name of the resource with the policy. Null if Google has no policy for it. */
 function resourceOfGrants(holder: string, all: readonly Argument[]): string | null {
   const candidates = kindsOf(holder).length > 0 ? candidatesOf(holder) : collectionsOf(holder);

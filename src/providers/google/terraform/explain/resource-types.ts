@@ -12,7 +12,7 @@ import {
 } from '../../definition/terraform-attributes.ts';
 import type { WrittenType } from '../../definition/terraform-rules.ts';
 import { Field } from '../../generic/model/field.ts';
-import { takesGrantTypes } from '../../services/iam/terraform-grants.ts';
+import { takesGrantsOfAnyKind, takesGrantTypes } from '../../services/iam/terraform-grants.ts';
 import { serviceNames } from '../../tables/tables.ts';
 import { ARGUMENTS, argumentsOf, definitionOf } from '../argument-table.ts';
 import { hasTrait } from '../attribute-traits.ts';
@@ -22,7 +22,7 @@ import { keysOfSwitch } from '../convert/switches-to-keys.ts';
 import { folded, nameTemplate } from '../find-kind-and-name.ts';
 import { INSTEAD, TYPES, WRITTEN_TYPES } from '../service-rules.ts';
 import { collectionsOf, fieldOfBlock } from './api-counterparts.ts';
-import { counterpartOfGrants } from './iam-types.ts';
+import { counterpartOfGrants, grantTypesMeantBy } from './iam-types.ts';
 
 const PREFIX = 'google_';
 
@@ -39,11 +39,12 @@ export const googleDictionary: Dictionary = {
     return written === undefined ? counterpartOfGrants(type) : ofWritten(type, written);
   },
   insteadOf: (name) => INSTEAD.get(name.slice(PREFIX.length)),
-  typesWith: (argument, action) =>
-    [...ARGUMENTS]
-      .filter(([type, row]) => mayBecome(type, action) && row.split(/\W+/).includes(argument))
-      .map(([type]) => PREFIX + type)
-      .sort((a, b) => a.length - b.length),
+  typesWith: (argument, action) => {
+    const types = [...ARGUMENTS].flatMap(([type, row]) =>
+      mayBecome(type, action) && row.split(/\W+/).includes(argument) ? type : [],
+    );
+    return (takesGrantsOfAnyKind(action) ? grantTypesMeantBy(argument, types) : types).map((type) => PREFIX + type);
+  },
 };
 
 /** Spares `typesWith` from reading the tables of every other service. */
