@@ -38,8 +38,11 @@ export function judgeAdopted({ tally }: Ledger, adoption: Adoption, { document, 
   );
   for (const step of steps) {
     const entry = document?.resources?.find(({ urn }) => urn === step.urn);
-    if (entry === undefined) continue;
     tally.count('adopted steps');
+    if (entry === undefined) {
+      tally.excuse('adopted steps', 'a step that drift lists under another name');
+      continue;
+    }
     const declared = adoption.declared.find(({ address }) => address === step.address);
     const thing =
       declared && (things.get(step.resource_id ?? '') ?? thingsLabelled(things, declaredLabel(declared))[0]);

@@ -44,6 +44,10 @@ const DOUBTS = {
   'a step that changes with time':
     "A lagging read blocks it for a moment, and a killed run's operation ends by itself.",
   'one of several under a name': 'The oracle knows the keys of an account, or the versions of a secret, by one label.',
+  'a key or version that rotates':
+    "Its step makes a second one under the same label, and retires the old one after that step's own users.",
+  'a step that drift lists under another name':
+    'The oracle pairs the two reports by URN, of which a resource may have several.',
   'a list between two writes': 'An update in several requests passes through lists that nobody declared.',
   'the contents of a deleted container':
     'Google keeps and returns its grants and tags, which the oracle counts as gone.',

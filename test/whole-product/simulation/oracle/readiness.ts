@@ -121,15 +121,17 @@ export function judgeOrder(write: Write, thing: Thing): void {
 export function judgePhase(write: Write, thing: Thing): void {
   const { ledger, run, exchange } = write;
   const removal = stepFor(write, thing, 'delete');
-  if (run.argv[0] !== 'apply' || removal === undefined || isAccess(thing) || ledger.kindOf(thing)?.rotates) return;
+  if (run.argv[0] !== 'apply' || removal === undefined || isAccess(thing)) return;
   const planned = stepsOf(run.shown.document);
   const selected = planned.filter(({ change, held }) => held === null && change !== 'skipped' && change !== 'delete');
   if (withPredecessors(selected, planned).has(removal)) return;
   ledger.tally.count('removals of the second phase');
-  for (const declared of run.shown.declared.filter(({ kind }) => kind.type !== null && !kind.rotates)) {
+  for (const declared of run.shown.declared.filter(({ kind }) => kind.type !== null)) {
     const isSelected = selected.some(({ address }) => address === declared.address);
     const obstacle = isSelected ? lastingObstacle(ledger, run, declared, exchange) : null;
-    if (obstacle !== null)
+    if (obstacle === null) continue;
+    if (!declared.kind.rotates && !ledger.kindOf(thing)?.rotates)
       throw breach(write, 2, 'a removal went ahead of a step', thing, `(${declared.address}: ${obstacle})`);
+    ledger.tally.excuse('removals of the second phase', 'a key or version that rotates');
   }
 }

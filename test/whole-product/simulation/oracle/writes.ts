@@ -97,7 +97,10 @@ function twinsOf(ledger: Ledger, thing: Thing, { stack }: Command, things: Thing
     const { maker, wasGivenUp, landedAfterRepeat } = ledger.biographyOf(other);
     return maker === stack && !wasGivenUp && !landedAfterRepeat;
   };
-  return ledger.kindOf(thing)?.rotates ? [] : thingsLabelled(things, labelOf(thing)).filter(isTwin);
+  const twins = thingsLabelled(things, labelOf(thing)).filter(isTwin);
+  if (twins.length === 0 || !ledger.kindOf(thing)?.rotates) return twins;
+  ledger.tally.excuse('creates', 'a key or version that rotates');
+  return [];
 }
 
 /**
