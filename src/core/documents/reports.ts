@@ -137,6 +137,8 @@ export interface PlaybookStep {
   readonly dependsOn: readonly string[];
   /** It differs from its last apply. `unknown` if that depends on a file that was not read. */
   readonly isEdited: boolean | 'unknown';
+  /** It differs only because an adoption has accepted other values. */
+  readonly lacksAccepted: boolean;
   /** No stack owns the resource that it ensures. */
   readonly isNew: boolean;
   readonly isAuthoritative: boolean;

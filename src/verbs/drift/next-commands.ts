@@ -45,6 +45,7 @@ interface Member {
   readonly urn: string | null;
   readonly dependsOn: readonly string[];
   readonly isEdited: boolean | 'unknown';
+  readonly lacksAccepted?: boolean;
   readonly isNew?: boolean;
   readonly isAuthoritative?: boolean;
   /** Undefined unless the run has checked it. */
@@ -163,7 +164,7 @@ class Commands {
     return {
       stranded: drifted.filter((one) => isStranded(one) && !isImmutable(one)).map(strandedBy),
       edited: drifted
-        .filter((one) => one.isEdited === true && this.#isOpen(one) && !isStranded(one))
+        .filter((one) => one.isEdited === true && !one.lacksAccepted && this.#isOpen(one) && !isStranded(one))
         .map(({ name }) => name),
     };
   }

@@ -1,6 +1,7 @@
 import type { DriftEntry, PlaybookStep } from '../../core/documents/reports.ts';
-import { stackName } from '../../core/log/fold.ts';
+import { type Owned, stackName } from '../../core/log/fold.ts';
 import { isAuthoritative } from '../../core/steps/authoritative-grants.ts';
+import { objectOf } from '../../core/values/value.ts';
 import type { Sessions } from '../../ownership/cloud-readers.ts';
 import { prepareAll } from '../../plan/decide/read-without-planning.ts';
 import { isEdited } from './edited-steps.ts';
@@ -24,17 +25,28 @@ export async function playbookSteps(
     const { step, spec, declaration } = item;
     const owned = checked.get(step.address) ?? (declaration.urn === null ? null : ownership.entryOf(declaration.urn));
     const clearsField = step.droppedFields === 'clear' && withDropped.has(step.address);
+    const differsFrom = (entry: Owned | null) => isEdited({ access: request, ownership, sessions }, item, entry);
+    const differs = clearsField || (await differsFrom(owned));
+    const applied = differs === true && !clearsField ? beforeAdoption(owned) : null;
     return {
       address: step.address,
       stack: stackName(item.stack),
       urn: spec.kind === 'read' ? null : (declaration.urn ?? step.address),
       dependsOn: item.dependsOn,
-      isEdited: clearsField || (await isEdited({ access: request, ownership, sessions }, item, owned)),
+      isEdited: differs,
+      lacksAccepted: applied !== null && (await differsFrom(applied)) === false,
       isNew: spec.kind === 'ensure' && declaration.urn !== null && owned === null,
       isAuthoritative: isAuthoritative(step),
     };
   });
   return await Promise.all(steps);
+}
+
+/** The entry with the playbook's values, or null unless an adoption has put others in their place. */
+function beforeAdoption(owned: Owned | null): Owned | null {
+  const displaced = owned?.isAdoption ? owned.memory?.before_adoption : undefined;
+  if (owned === null || displaced === undefined) return null;
+  return { ...owned, lastDesired: { ...objectOf(owned.lastDesired), ...objectOf(displaced) } };
 }
 
 export function hasChange(entries: readonly DriftEntry[]): boolean {

@@ -75,6 +75,28 @@ describe('a Cloud Run service', () => {
     expect(await drifted(cloud)).toEqual(['template.containers[0].env[PROXY]']);
   });
 
+  test('is called edited by drift only after an edit, and not for an accepted image', async () => {
+    const cloud = await open();
+    await deploy(cloud, fields(2, url('main')));
+    await cloud.confirm('adopt playbook.yaml');
+    await deploy(cloud, fields(3, url('main')));
+    const printed = async () => (await cloud.run(['drift', 'playbook.yaml'])).stdout;
+    expect(await printed()).not.toContain('your edit');
+    declareApp(cloud, fields(4, url('main')));
+    expect(await printed()).toContain('The undo also applies your edit of app');
+  });
+
+  test('does not accept a variable that comes back after its removal was accepted', async () => {
+    const cloud = await open();
+    await deploy(cloud, { template: { containers: [{ image: 'gcr.io/acme/app:1' }] } });
+    await cloud.confirm('adopt playbook.yaml');
+    expect(await drifted(cloud)).toEqual([]);
+    await deploy(cloud, fields(1, url('spare')));
+    await cloud.confirm('adopt playbook.yaml');
+    expect(await drifted(cloud)).toEqual([VARIABLE]);
+    expect((await stepOf(cloud, 'adopt playbook.yaml')).change).toBe('none');
+  });
+
   test('is taken over by a first adoption, with the declared variable', async () => {
     const cloud = await open();
     cloud.writeText('.infra/eventlog.jsonl', '');
