@@ -92,11 +92,13 @@ const HABITS = {
     [['lifecycle'], 'on the step, write `protect: true` for prevent_destroy, and `create_only` for ignore_changes'],
     [['source', 'module'], 'name a module with `use`, and give its inputs under `with`'],
   ],
+  /** Also the plugins of Ansible's `lookup`. */
   function: [
     [['file', 'filebase64'], 'name the file under `files` in the playbook, and read it as `files.<name>`'],
-    [['templatefile'], 'name the file under `files` in the playbook, and write `files.<name> | render(port=80)`'],
-    [['fileset'], 'name the folder under `filesets` in the playbook, and read it as `filesets.<name>`'],
+    [['templatefile', 'template'], 'name the file under `files` in the playbook, and write `files.<name> | render(port=80)`'],
+    [['fileset', 'fileglob'], 'name the folder under `filesets` in the playbook, and read it as `filesets.<name>`'],
     [['yamldecode', 'jsondecode'], 'name the file under `data` in the playbook, and read it as `data.<name>`'],
+    [['lookup', 'query'], 'read a variable as `workload.<name>` or `env.<NAME>`, and a file that the playbook names under `files` as `files.<name>`'],
   ],
 } satisfies Record<string, readonly Habit[]>;
 

@@ -21,6 +21,10 @@ async function outputsAfterApplying(playbook = '') {
   const folder = emulatedFolder();
   for (const [name, text] of FILES) folder.write(text, name);
   folder.write('exports.handler = () => {};', 'report.js');
+  folder.write(
+    'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIHh4eHh4eHh4eHh4eHh4eHh4eHh4eHh4eHh4eHh4eHh4 deploy@laptop\n',
+    'deploy.pub',
+  );
   folder.write(playbook);
   expect(complaintsOf(await folder.apply())).toEqual([]);
   return JSON.parse((await folder.run('output', '--format', 'json')).stdout).outputs;

@@ -86,6 +86,7 @@ async function unknownWord(word: string) {
   const known = [...(await modules()).shippedModules(), ...(await commonKinds())];
   const hint =
     namesWithWord(word, known) ??
+    pointerFor('function', word) ??
     didYouMean(word, [...(await playbookKeys()).KEY_NAMES, ...Object.keys(CODES)]) ??
     `explain ${CLOUD_NAMES.join(' or ')} for their kinds, playbook for its keys, or infra for the shipped modules`;
   return failure('USAGE', `There is no code, key, kind, module or policy ${word}.`, hint);

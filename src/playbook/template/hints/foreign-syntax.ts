@@ -72,7 +72,8 @@ function call(name: string, [first, ...rest]: readonly string[], isMethod: boole
   const [value, [second, third]] = [grouped(first), rest];
   if (second !== undefined) {
     // Ansible's `lookup` starts with the name of a plugin.
-    if (name === 'lookup' && /^['"]/.test(first)) return first.slice(1, -1) === 'env' ? `env[${second}]` : null;
+    if (name === 'lookup' && /^['"]/.test(first))
+      return /^.(?:ansible\.builtin\.)?env.$/.test(first) ? `env[${second}]` : null;
     if (name === 'get' || name === 'lookup') return `${value}[${second}] | default(${third ?? 'none'})`;
     if (name === 'join' || (name === 'split' && !isMethod)) {
       const [operand, separator] = /^['"]/.test(second) && !/^['"]/.test(first) ? [first, second] : [second, first];

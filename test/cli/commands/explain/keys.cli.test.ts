@@ -49,6 +49,8 @@ test('a folder does not hide the key of its name', async () => {
 test.each([
   ['for_each', 'loop'],
   ['count', 'loop'],
+  ['lookup', '`files`'],
+  ['templatefile', '`files`'],
   ['variables', 'workload'],
   ['depend_on', '"depends_on"'],
   ['defualts', '"defaults"'],

@@ -49,6 +49,12 @@ test.each([
   ['item.size', 'one element has "szie"', '[{ id: a, size: 1 }, { id: b, szie: 2 }]'],
   ['infra.project_number', 'projects.describe', ''],
   ['random_password(8)', 'generate:', ''],
+  ["lookup('file', 'key.pub') | trim", 'name the file under `files`', ''],
+  ["lookup('ansible.builtin.template', 'init.j2')", '| render(', ''],
+  ["lookup('file', 'teams.yaml') | from_yaml", 'under `data`', ''],
+  ["query('fileglob', 'site/*')", 'under `filesets`', ''],
+  ["lookup('ansible.builtin.env', 'USER')", 'write {{ env[', ''],
+  ["lookup('vars', 'env')", '`workload.<name>`', ''],
 ])('%s gets "%s", and no default', async (written, hint, loop) => {
   const errors = await errorsIn(await openDraft(steps(written, loop), ROOT));
   expect(errors).toContain(hint);
