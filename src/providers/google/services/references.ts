@@ -280,7 +280,7 @@ const functionRuntime = () => ({
   vpcConnector: CONNECTOR_ID,
   ...below(['secretEnvironmentVariables', 'secretVolumes'], { secret: SECRET_ID }),
 });
-const authorizedNetwork = () => ({ authorizedNetwork: completedByTerraform(NETWORK_ID) });
+const authorizedNetwork = () => ({ authorizedNetwork: { ...completedByTerraform(NETWORK_ID), takesNoLink: true } });
 const dataprocNetwork = () => ({
   networkUri: completedByTerraform(NETWORK_ID),
   subnetworkUri: completedByTerraform(SUBNET_ID),

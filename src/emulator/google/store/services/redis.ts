@@ -31,6 +31,8 @@ const INSTANCES: Habits = {
   // A create ignores the second range.
   rewrites: (_, request) => (stored(request) === undefined ? { secondaryIpRange: undefined } : {}),
   check: (instance, live = {}, request) => {
+    if (stored(request) === undefined && /^https:/.test(String(instance['authorizedNetwork'])))
+      throw refusal('invalid authorized_network format, value should be full path to network resource');
     const [wanted, installed] = [instance, live].map(({ maintenanceVersion }) => maintenanceVersion);
     if (wanted && installed && wanted < installed) throw refusal('The maintenance version cannot be downgraded.');
     if (isStrict(request) && request.verb !== 'upgrade') checkFixed(['redisVersion'], instance, live);

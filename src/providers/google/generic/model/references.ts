@@ -35,6 +35,8 @@ export interface Reference {
   readonly takesOthers?: boolean;
   /** For `completed`: the start of a link, if the field takes no relative name. */
   readonly base?: string;
+  /** The field takes a relative name and no link, so a create sends the name that a link leads to. */
+  readonly takesNoLink?: boolean;
   /**
    * The meaning of a bare id in a Terraform state. Null: only Google can tell. By default, the import completes an
    * id if a playbook's would be.

@@ -12,13 +12,14 @@ import {
   scalarText,
 } from '../../../../core/values/value.ts';
 import { hostOf } from '../../tables/conventions.ts';
-import { encodeName, fill, lastId } from '../../tables/names.ts';
+import { encodeName, fill, lastId, relativeName } from '../../tables/names.ts';
 import { type CollectionTable, type Method, mergePatch } from '../../tables/tables.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import { isUnspecified } from '../merge/scalars.ts';
 import type { Slots } from './calls.ts';
 import type { Field } from './field.ts';
 import type { Updated } from './kind-rules.ts';
+import { type References, referringValues } from './references.ts';
 import { CREATE_LABELS, type Resource } from './resource.ts';
 
 /** A resource as it was last read. */
@@ -161,13 +162,20 @@ export function createWrite(resource: Resource): ApiWrite {
   const isSent = (value: Json, { type, path }: Field) =>
     value !== null && (value !== '' || type === 'text' || type === 'any') && !later.includes(path);
   const defaults = { ...rules.requests.defaults, ...objectOf(display(resource.desired[CREATE_LABELS] ?? null)) };
-  const fields = mergePatch(defaults, filtered(resource.fields, schema, isSent));
+  const fields = withoutRefusedLinks(mergePatch(defaults, filtered(resource.fields, schema, isSent)), rules.references);
   if (rules.naming.part !== undefined) return partWrite(resource, 'create', () => fields);
   const where = (isBeside: boolean) =>
     Object.fromEntries(Object.entries(fields).filter(([key]) => schema.at(key).isBeside === isBeside));
   const body = method.wrapper === undefined ? fields : { ...where(true), [method.wrapper]: where(false) };
   const path = encodeName(resource.collectionName);
   return { method, build: () => standardRequest(resource, 'create', { path, name, body }) };
+}
+
+function withoutRefusedLinks(fields: JsonObject, references: References): JsonObject {
+  let result = fields;
+  for (const { path, value, reference } of referringValues(references, fields))
+    if (reference.takesNoLink && typeof value === 'string') result = withValue(result, path, relativeName(value));
+  return result;
 }
 
 /** Null unless the step asks for the kind's call after a create. */

@@ -1,10 +1,21 @@
 import { expect, it } from 'vitest';
 import { PROJECT } from '../../../../support/cloud/resources.ts';
 import { openWorkload } from '../../../../support/cloud/workloads.ts';
+import { ensure, openDraft } from '../../../../support/scenes/drafts.ts';
 import { statusOf } from '../../support/edits.ts';
 import { replicas } from '../support/inputs.ts';
 
 const HERE = 'locations/us-east1';
+
+it("sends a network's link as the path that Redis takes, and then plans no change", async () => {
+  const cache = 'name: cache, tier: BASIC, memorySizeGb: 1, authorizedNetwork: "{{ steps.network.resource.selfLink }}"';
+  const cloud = await openDraft([
+    ensure('network', 'compute.networks', 'name: main, autoCreateSubnetworks: false'),
+    ensure('cache', 'redis.instances', cache),
+  ]);
+  await cloud.applied();
+  expect((await cloud.plan('--detailed-exitcode')).code).toBe(0);
+});
 
 it("warns of Redis's connections for fewer replicas, but not for the first or for more", async () => {
   const { plan, apply } = await openWorkload('redis.instances', `${HERE}/instances/main`, {
