@@ -12,8 +12,8 @@ const LOG =
   'there is no state file: an event log records the owned resources, and `eventlog` in infra.yaml says where it is';
 
 const FOR_EACH = ['for_each', 'foreach', 'forEach', 'with_items', 'with_list', 'with_dict'];
-/** The keys with which other tools repeat a step. */
-export const FOREIGN_LOOP_KEYS = [...FOR_EACH, 'count'];
+/** The keys with which other tools repeat a step, or name its element. */
+export const FOREIGN_LOOP_KEYS = [...FOR_EACH, 'count', 'loop_control'];
 /** Other tools' names for `workflow`. */
 export const FOREIGN_WORKFLOW_KEYS = ['resource', 'resources', 'steps', 'tasks'];
 
@@ -81,6 +81,7 @@ const HABITS = {
   stepKey: [
     [FOR_EACH, 'repeat a step with `loop: [a, b]`, and read `item`; for a map, write `loop: "{{ workload.<map> }}"`, and read `item.key` and `item.value`'],
     [['count'], 'repeat a step with `loop: "{{ range(3) }}"`, and read the number as `item`; or switch it on and off with `enabled`'],
+    [['loop_control'], 'remove it, and read the element as `item`; or write `loop: { in: <list>, iterator: <name> }`, and read `iter.<name>`'],
     [['needs', 'after', 'requires', 'depends', 'dependencies'], 'write `depends_on`'],
     [['if', 'condition'], 'write `when` to skip the step, or `enabled` to declare nothing'],
     [['description'], 'write `desc`'],

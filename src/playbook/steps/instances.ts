@@ -140,9 +140,9 @@ export class WorkflowEntry {
     const read = () => iterationsOf(this.written, this.context);
     const { node, tool, isRefused } = this.written;
     if (isRefused) return null;
-    if (node.entries.has('loop')) return this.#once('loop', read);
     // Such a key was reported, and each template that reads its element would only repeat that.
-    return 'node' in tool && FOREIGN_LOOP_KEYS.some((key) => node.entries.has(key)) ? null : read();
+    if ('node' in tool && FOREIGN_LOOP_KEYS.some((key) => node.entries.has(key))) return null;
+    return node.entries.has('loop') ? this.#once('loop', read) : read();
   }
 
   /** Its loop may be empty only because the run does without the folder of a fileset. */

@@ -18,6 +18,11 @@ test.each([
     ensuring(TOPICS, { name: '{{ each.key }}', lables: {} }, { for_each: ['a'] }),
     ['lables', 'for_each'],
   ],
+  [
+    "another tool's name for the element",
+    ensuring(TOPICS, { name: '{{ team }}' }, { loop: ['web'], loop_control: { loop_var: 'team' } }),
+    ['read the element as `item`'],
+  ],
   ['an action', ensuring('yandex.vpc.networks', { name: 'main', descripton: 'x' }), ['no action', 'descripton']],
   ['a regional action', ensuring('google.compute.regionDisks', { name: 'data', sizeGB: 9 }), ['no action', 'sizeGB']],
   ['a template', ensuring(TOPICS, { name: BAD, lables: {} }), ['nme', 'lables']],
