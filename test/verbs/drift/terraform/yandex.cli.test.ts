@@ -182,9 +182,10 @@ test('a bucket is compared with its separate policy, and a versioning that is of
 });
 
 test.each([
-  ['iam_binding', { role: 'storage.viewer', members: ['userAccount:ajeann'] }, 'modified acl:drift'],
+  ['iam_binding', { role: 'viewer', members: ['userAccount:ajeann'] }, 'modified acl:drift'],
+  ['iam_binding', { role: 'storage.viewer', members: ['userAccount:ajeann'] }, 'modified acl'],
   ['grant', { acl: null, grant: [{ id: 'ajeann', uri: null }] }, 'modified acl:drift'],
-  ['iam_binding', { role: 'storage.viewer', members: ['system:allUsers'] }, 'in_sync'],
+  ['iam_binding', { role: 'viewer', members: ['system:allUsers'] }, 'in_sync'],
   ['grant', { acl: 'public-read' }, 'in_sync'],
   ['grant', { grant: [{ uri: 'http://acs.amazonaws.com/groups/global/AllUsers' }] }, 'in_sync'],
 ])('a public ACL beside the separate %s %j is %s', async (type, part, verdict) => {
