@@ -1,4 +1,5 @@
 import type { Diagnostic } from '../core/diagnostics.ts';
+import type { ApplyReport, Plan } from '../core/documents/plan.ts';
 import type { Gap } from '../core/documents/unchecked-reasons.ts';
 import type { KnownFindings, Night } from '../core/news/finding-lifecycle.ts';
 import type { ExitCode } from '../library/exit-codes.ts';
@@ -26,14 +27,32 @@ export interface Invocation {
   readonly flagWarnings: readonly Diagnostic[];
   readonly watch?: Watch | undefined;
   /** Runs another command line. */
-  runOther(argv: readonly string[], host: Host, watch?: Watch): Promise<ExitCode>;
+  runOther(argv: readonly string[], host: Host): Promise<ExitCode>;
 }
 
-/** Joins a nightly job of `infra ci` to the `drift` or `orphans` that it runs. */
+/** Joins a job of `infra ci` to the command that it runs. */
 export interface Watch {
+  /** Not called after a bug or a wrong flag. A failure that follows a result replaces it. */
+  take(result: CommandResult): void;
+  readonly night?: NightWatch | undefined;
+}
+
+/** The result or the failure that a command has printed. */
+export interface CommandResult {
+  /** Without those of the report's steps. */
+  readonly diagnostics: readonly Diagnostic[];
+  /** Null after a failure, and for `drift` and `orphans`. */
+  readonly report: Plan | ApplyReport | null;
+  readonly markdown: string;
+  /** Workflow commands for GitHub's runner. */
+  readonly annotations: string;
+  /** The Markdown without a plan's digest and command, for a comment whose merge applies it. */
+  unconfirmed(): Promise<string>;
+}
+
+/** For `drift` and `orphans`. */
+export interface NightWatch {
   readonly known: KnownFindings;
-  /** `--unapplied` is given. */
-  readonly findsUnapplied: boolean;
   /** Not called if the command ends without a report. */
   take(report: NightReport): void;
 }
@@ -41,4 +60,6 @@ export interface Watch {
 export interface NightReport extends NightViews {
   readonly night: Night;
   readonly gaps: readonly Gap[];
+  /** `drift` has found no resource to compare. */
+  readonly hasNoResource?: boolean;
 }

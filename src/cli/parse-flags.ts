@@ -45,8 +45,9 @@ export function watchRepeats(parser: Command): () => readonly Diagnostic[] {
       values.set(key, value);
     });
   }
-  return () =>
-    [...replaced].map((name) =>
-      diagnostic('FLAG_UNUSED', `Only the last --${name} counts: the earlier value has no effect.`),
-    );
+  return () => [...replaced].map(repeatedFlag);
+}
+
+export function repeatedFlag(name: string): Diagnostic {
+  return diagnostic('FLAG_UNUSED', `Only the last --${name} counts: the earlier value has no effect.`);
 }

@@ -1,11 +1,10 @@
-import { Argument, Command, CommanderError } from 'commander';
+import { Command, CommanderError } from 'commander';
 import { EXIT, type ExitCode } from '../library/exit-codes.ts';
-import { idleFlags, withoutRefused } from '../library/unused-flags.ts';
 import { VERSION } from '../library/version.ts';
-import type { CommandSpec, Verb, Watch } from './command.ts';
+import type { Verb } from './command.ts';
+import { configure, runCommand } from './command-line.ts';
 import type { Host } from './host/host.ts';
 import { reportFailure } from './output/failure.ts';
-import { addFlags, readFlags, watchRepeats } from './parse-flags.ts';
 
 /** By the headings of `--help`. Only the command that is called is loaded. */
 export const VERB_GROUPS: Readonly<Record<string, readonly Verb[]>> = {
@@ -61,7 +60,7 @@ const ABOUT =
 const EXAMPLES = ['infra plan org.yaml', 'infra apply org.yaml --confirm <digest>', 'infra plan org.yaml --emulator'];
 
 /** Runs one command line, given without the program's name. Never throws. */
-export async function runCli(given: readonly string[], host: Host, watch?: Watch): Promise<ExitCode> {
+export async function runCli(given: readonly string[], host: Host): Promise<ExitCode> {
   const argv = given[0] === 'help' ? [...given.slice(1), '--help'] : given;
   const verb = VERBS.find(([name]) => name === argv.find((word) => !word.startsWith('-')))?.[0];
   const program = rootCommand(host);
@@ -83,19 +82,12 @@ export async function runCli(given: readonly string[], host: Host, watch?: Watch
         .helpOption('-h, --help', '--help shows this help, and -h a summary');
       if (name !== verb) continue;
       const { command } = await load();
-      const repeats = watchRepeats(configure(parser, command));
+      const readLine = configure(parser, command);
       const isShort = help !== null && !argv.includes('--help');
       const examples = isShort ? help.shortenHelp(parser, command.examples) : command.examples;
       parser.addHelpText('after', examplesText(examples, fold));
       parser.action(async () => {
-        const operands = parser.processedArgs.flat().filter((item) => typeof item === 'string');
-        const flags = readFlags(parser);
-        const flagWarnings = [...repeats(), ...idleFlags(name, { operands, flags: await withoutRefused(host, flags) })];
-        if (flagWarnings.length > 0) {
-          const { openStderrLog } = await import('./output/stderr-log.ts');
-          (await openStderrLog(host, flags)).diagnostics(flagWarnings);
-        }
-        code = await command.run({ host, operands, flags, flagWarnings, watch, runOther: runCli });
+        code = await runCommand(name, command, readLine(), { host, runOther: runCli });
       });
     }
     await program.parseAsync(argv, { from: 'user' });
@@ -129,15 +121,6 @@ function rootCommand(host: Host): Command {
       writeErr: () => {},
       getOutHasColors: () => false,
     });
-}
-
-function configure(parser: Command, { operands, flags }: CommandSpec): Command {
-  for (const [syntax, help, choices] of operands) {
-    const operand = new Argument(syntax, help);
-    parser.addArgument(choices === undefined ? operand : operand.choices(choices));
-  }
-  addFlags(parser, flags);
-  return parser;
 }
 
 function examplesText(examples: readonly string[], fold: (line: string) => string): string {

@@ -46,8 +46,8 @@ export function calling<Name extends MethodName>(
       host,
       listener: output,
       prompter,
-      known: invocation.watch?.known,
-      findsUnapplied: invocation.watch?.findsUnapplied,
+      known: invocation.watch?.night?.known,
+      findsUnapplied: invocation.flags.unapplied,
       listenForInterrupts: (awaitsSteps, waitingFor) => {
         const interrupts = listenForInterrupts(host, awaitsSteps, waitingFor);
         listening.push(interrupts);

@@ -38,7 +38,8 @@ export async function showPlanOrApply(
     output.preview(view);
     return run.askAndConfirm(questionAbout(result.report, question), digest);
   }
-  await output.result(result.report, { view, json });
+  const unconfirmed = (detail: Detail) => addTo(viewOf(result, detail, true), detail);
+  await output.result(result.report, { view, json, forJob: { report: result.report, unconfirmed } });
   return exitCode();
 }
 
@@ -53,10 +54,10 @@ function isTypedByPerson({ host, flags }: MethodRun): boolean {
   return isAtTerminal && !isInCi && !isForProgram;
 }
 
-function viewOf(result: PlannedOrApplied, detail: Detail): View {
+function viewOf(result: PlannedOrApplied, detail: Detail, isAppliedByMerge = false): View {
   const options = { ...detail, applyCommand: result.applyCommand, pruneCommand: result.pruneCommand };
   return result.kind === 'planned'
-    ? planView(result.report, options)
+    ? planView(result.report, { ...options, isAppliedByMerge })
     : applyView(result.report, {
         ...options,
         recoverCommand: result.recoverCommand,

@@ -12,7 +12,7 @@ interface CommandLine {
   readonly program: Command;
 }
 
-interface UsageError {
+export interface UsageError {
   readonly problem: DiagnosticError;
   /** For a word that other tools have: the way to do the same with infra. */
   readonly pointer?: Hint | undefined;

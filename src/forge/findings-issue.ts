@@ -19,7 +19,7 @@ import { type Memory, memoryIn, memoryText, NO_MEMORY, withoutMemory } from './i
 /** The subject of a nightly check, in the words of its issue and of the job's log. */
 export interface IssueTopic {
   /** It marks the issue, so that the next run finds it. */
-  readonly command: string;
+  readonly command: 'drift' | 'orphans';
   readonly title: (name: string) => string;
   readonly findingsAre: string;
 }

@@ -2,7 +2,13 @@ import { expect, test } from 'vitest';
 import { read, SOURCE_PATHS } from './source-files.ts';
 
 const ENGINE = SOURCE_PATHS.filter((path) => /^src\/(verbs|apply|plan|ownership)\//.test(path));
-const PAGES = ['architecture', 'maintainers/engine', 'maintainers/commands', 'maintainers/folders'];
+const PAGES = [
+  'architecture',
+  'maintainers/engine',
+  'maintainers/commands',
+  'maintainers/folders',
+  'maintainers/ci-jobs',
+];
 
 const matching = (pattern: RegExp, paths: readonly string[]) => paths.filter((path) => pattern.test(read(path)));
 const filesNamedIn = (text: string) => [...text.matchAll(/`([\w/-]+\.ts)`/g)].map(([, path]) => `src/${path}`);

@@ -7,11 +7,12 @@ import { openGitlab } from '../../forge/gitlab.ts';
 import { HttpClient } from '../../http/client.ts';
 import { readProxy } from '../../http/proxy.ts';
 import type { ExitCode } from '../../library/exit-codes.ts';
-import { type Flags, flagWords, hasSeveralStacks, reworded, STACKS_FLAGS } from '../../library/flags.ts';
+import { type Flags, hasSeveralStacks, reworded } from '../../library/flags.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
 import type { Host } from '../host/host.ts';
 import { checkingEnvironments } from './ci/guarded-environments.ts';
-import { clockOf, hasFlag, type Job, type JobRequest, type JobRunner } from './ci/job-flags.ts';
+import { type JobVerb, parseJobCommand, runJobCommand } from './ci/job-command.ts';
+import { clockOf, type Job, type JobRequest, type JobRunner } from './ci/job-flags.ts';
 import { requireStacksInMatrix } from './ci/matrix.ts';
 import { drift, orphans } from './ci/nightly.ts';
 import { apply, exitOfPlanJob, plan } from './ci/plan-and-apply-jobs.ts';
@@ -53,22 +54,22 @@ export const command: CommandSpec = {
 
 async function ci(invocation: Invocation): Promise<ExitCode> {
   const { host, flags } = invocation;
-  const [verb = '', ...given] = invocation.operands;
-  const words = [...given, ...flagWords(flags, 'stack', ...STACKS_FLAGS, 'changedFrom', 'latest', 'unapplied')];
+  const [verb = '', ...words] = invocation.operands;
   const name = flags.name ?? defaultName(flags);
   if (!/^\w[\w./-]{0,99}$/.test(name))
     throw failure('USAGE', '--name takes letters, digits, dots, slashes and hyphens.');
-  if (hasFlag(words, '--confirm'))
+  if (words.some((word) => /^--confirm(=|$)/.test(word)))
     throw failure('USAGE', '--confirm after -- would replace the reviewed digest.', 'put it before --');
   if (flags.confirm !== null && verb !== 'apply')
     throw failure('USAGE', `--confirm is for infra ci apply, not for ${verb}.`);
-  if (words.includes('--unapplied') && verb !== 'drift')
-    throw failure('USAGE', `--unapplied is for infra ci drift, not for ${verb}.`);
-  if (hasFlag(words, '--latest') && verb !== 'apply')
-    throw failure('USAGE', `--latest is for infra ci apply, not for ${verb}.`);
-  if (hasFlag(words, '--changed-from') && verb !== 'plan' && verb !== 'apply')
+  const { parsedAs, run } = JOBS[verb] ?? PLAN_JOB;
+  const command = await parseJobCommand(parsedAs, words, flags);
+  const { unapplied, latest, changedFrom, untrusted } = command.flags;
+  if (unapplied && verb !== 'drift') throw failure('USAGE', `--unapplied is for infra ci drift, not for ${verb}.`);
+  if (latest !== null && verb !== 'apply') throw failure('USAGE', `--latest is for infra ci apply, not for ${verb}.`);
+  if (changedFrom !== null && verb !== 'plan' && verb !== 'apply')
     throw failure('USAGE', `--changed-from is for infra ci plan and infra ci apply, not for ${verb}.`);
-  if (hasFlag(words, '--changed-from') && hasFlag(words, '--untrusted'))
+  if (changedFrom !== null && untrusted)
     throw failure('USAGE', "--changed-from can't be used with --untrusted.", 'leave it out of the job for forks');
   if (hasSeveralStacks(flags) && (verb === 'preview' || verb === 'destroy'))
     throw failure(
@@ -76,23 +77,30 @@ async function ci(invocation: Invocation): Promise<ExitCode> {
       `infra ci ${verb} is for the one stack of a pull request.`,
       'leave --all, --stacks and --env out',
     );
-  return runJob({ host, flags, name, words, runner: runnerOf(invocation) }, verb);
+  const request = { host, flags, name, command, runner: runnerOf(invocation) };
+  // A fork's job has no token, so it can't comment.
+  if (untrusted && verb === 'plan') return exitOfPlanJob(await runVerb(request, 'plan', command));
+  return runOnForge(request, verb, run);
 }
 
-const JOBS: Readonly<Record<string, (job: Job) => Promise<ExitCode>>> = {
-  plan: checkingEnvironments(plan),
-  apply,
-  drift: checkingEnvironments(drift),
-  orphans: checkingEnvironments(orphans),
-  preview: applyPreview,
-  destroy: destroyPreview,
+interface JobKind {
+  /** The command whose flags may follow `--`. */
+  readonly parsedAs: JobVerb;
+  run(job: Job): Promise<ExitCode>;
+}
+
+const PLAN_JOB: JobKind = { parsedAs: 'plan', run: checkingEnvironments(plan) };
+const JOBS: Readonly<Record<string, JobKind>> = {
+  plan: PLAN_JOB,
+  apply: { parsedAs: 'apply', run: apply },
+  drift: { parsedAs: 'drift', run: checkingEnvironments(drift) },
+  orphans: { parsedAs: 'orphans', run: checkingEnvironments(orphans) },
+  preview: { parsedAs: 'plan', run: applyPreview },
+  destroy: { parsedAs: 'destroy', run: destroyPreview },
 };
 
-async function runJob(request: JobRequest, verb: string): Promise<ExitCode> {
+async function runOnForge(request: JobRequest, verb: string, run: JobKind['run']): Promise<ExitCode> {
   const { env } = request.host;
-  const { words } = request;
-  if (words.includes('--untrusted') && verb !== 'preview' && verb !== 'destroy')
-    return exitOfPlanJob(await runVerb(request, verb, words));
   if (!env['GITHUB_ACTIONS'] && !env['GITLAB_CI'])
     throw failure(
       'USAGE',
@@ -104,7 +112,7 @@ async function runJob(request: JobRequest, verb: string): Promise<ExitCode> {
   try {
     const forge = await (env['GITHUB_ACTIONS'] ? openGithub : openGitlab)(env, http, clockOf(request));
     const job = { ...request, forge };
-    const code = await (JOBS[verb] ?? plan)(job);
+    const code = await run(job);
     if ((verb === 'plan' || verb === 'drift') && isComplete(code)) await requireStacksInMatrix(job);
     return code;
   } finally {
@@ -121,8 +129,10 @@ function defaultName({ stack, all, stacks, environments }: Flags): string {
 
 function runnerOf({ host, runOther }: Invocation): JobRunner {
   return {
-    run: (argv, access, watch) =>
-      withoutWorkflowCommands({ ...host, ...access }, (quoted) => runOther(argv, quoted, watch)),
+    run: (verb, line, access, watch) =>
+      withoutWorkflowCommands({ ...host, ...access }, (quoted) =>
+        runJobCommand(verb, line, { host: quoted, watch, runOther }),
+      ),
     say: (line) => host.stderr.write(`${line}\n`),
     annotate: (commands) => host.stdout.write(commands),
   };

@@ -50,9 +50,10 @@ async function show(
       view: (detail) => driftView(part, detail, { ...options, whole: report }),
       diagnostics: part.diagnostics,
     });
-  watch?.take({
+  watch?.night?.take({
     night: nightOfDrift(report, flags.strict),
     gaps: driftGaps(report),
+    hasNoResource: report.resources.length === 0,
     spentIgnores: spentIgnoresOf(report),
     whole: (waiting) => markdown(driftToTell(report, flags.strict, waiting)),
     news: (waiting) => markdown(onlyNewDrift(driftToTell(report, flags.strict, waiting), flags.strict)),

@@ -51,7 +51,7 @@ async function show(
   await output.result(report, { view, terraform, json: () => orphansDocument(report) });
   const markdown = (viewOf: (detail: Detail) => View) =>
     output.viewIn('markdown', { view: viewOf, diagnostics: report.diagnostics });
-  watch?.take({
+  watch?.night?.take({
     night: nightOfOrphans(report),
     gaps: orphansGaps(report),
     spentIgnores: spentIgnoresOf(report),

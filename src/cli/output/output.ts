@@ -4,6 +4,7 @@ import { enablingIn } from '../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, failure, messageOf } from '../../core/diagnostics.ts';
 import { FORMAT_VERSION } from '../../core/documents/enums.ts';
 import type { Difference, EngineEvent, StreamEvent } from '../../core/documents/events.ts';
+import type { ApplyReport, Plan } from '../../core/documents/plan.ts';
 import type { Listener } from '../../library/caller.ts';
 import { StepNames } from '../../library/run/step-names.ts';
 import { checkWritable, isSameFile, refuseExisting, replaceFile, writeNew } from '../../library/system/output-files.ts';
@@ -32,8 +33,11 @@ import type { Progress, StderrLog } from './stderr-log.ts';
 type ViewOf = (detail: Detail) => View;
 
 /** A result in each form. `human` is for plain text, such as a playbook. NDJSON is written as events. */
-type Renderers = { json(): object; terraform?(): Promise<string> } & Viewed;
+type Renderers = { json(): object; terraform?(): Promise<string>; readonly forJob?: ForJob } & Viewed;
 type Viewed = { readonly view: ViewOf } | { human(options: HumanOptions): string };
+
+/** A plan or its apply, and its view without the digest and the confirming command. */
+type ForJob = { readonly report: Plan | ApplyReport; readonly unconfirmed: ViewOf };
 
 type Diagnosed = { readonly diagnostics: readonly Diagnostic[]; readonly steps?: readonly Diagnosed[] };
 
@@ -163,6 +167,7 @@ export class Output implements Listener {
       const problems = all.filter(({ severity, code }) => repeated.includes(severity) || isUntold(code));
       this.#logDiagnostics(problems);
     }
+    await this.#handToJob(result);
     const lacksApis = isPlaybook && report.diagnostics.some(enablingIn);
     await this.writeFiles(async (wanted) => {
       const text = await this.#render(result, wanted);
@@ -184,6 +189,7 @@ export class Output implements Listener {
     if (format !== 'human' && format !== 'ndjson') host.stdout.write(await this.#render(result, format));
     if (flags.logFormat === 'json') this.log.diagnostics(reasons);
     else host.stderr.write(await this.#render(result, 'human', host.stderr));
+    await this.#handToJob(result);
     await this.writeFiles(async (wanted, path) => {
       // An error in place of the playbook, or of the known report, would block the next attempt.
       const isKnown = flags.known !== null && (await isSameFile(host.cwd, path, flags.known));
@@ -208,6 +214,19 @@ export class Output implements Listener {
         this.log.diagnostics([diagnostic('OUTPUT_WRITE', detail)]);
       }
     }
+  }
+
+  async #handToJob(result: Result): Promise<void> {
+    const { watch } = this.#settings;
+    if (watch === undefined) return;
+    const { forJob, diagnostics } = result;
+    watch.take({
+      diagnostics: [...diagnostics, ...this.#earlyWarnings],
+      report: forJob?.report ?? null,
+      markdown: await this.#render(result, 'markdown'),
+      annotations: await this.#render(result, 'github'),
+      unconfirmed: () => this.#render(forJob ? { ...result, view: forJob.unconfirmed } : result, 'markdown'),
+    });
   }
 
   #logDiagnostics(items: readonly Diagnostic[]): void {

@@ -69,15 +69,6 @@ export function renderMarkdown(
   return joinWithinLimit(parts, room);
 }
 
-/** For a comment whose last line has the digest, and whose merge applies it. */
-export function withoutConfirmation(markdown: string, digest: string): string {
-  const paragraphs = markdown.trim().split('\n\n');
-  const isCommand = (text = '') => text.endsWith(` --confirm ${digest}</pre>`);
-  const isLeftOut = (text: string, at: number) =>
-    text === `Digest: ${digest}` || isCommand(text) || isCommand(paragraphs[at + 1]);
-  return paragraphs.filter((text, at) => !isLeftOut(text, at)).join('\n\n');
-}
-
 function prose(name: string, priority: number, linesOf: (clip: Clip) => readonly string[]): Part {
   return { name, priority, lines: linesOf(whole), shorter: () => [linesOf(clipped)], frame: joined };
 }

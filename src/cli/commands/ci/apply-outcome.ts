@@ -1,5 +1,6 @@
 // Words the end of an apply job for the merged pull request. The cloud's answers stay in the job's log.
 import { DiagnosticError, diagnosticsOf, isError } from '../../../core/diagnostics.ts';
+import { type ApplyReport, hasDeferred } from '../../../core/documents/plan.ts';
 import {
   type ComparedStack,
   filesSelecting,
@@ -7,7 +8,6 @@ import {
   selectedForJob,
 } from '../../../core/documents/stack-selection.ts';
 import { closureOf } from '../../../core/graph.ts';
-import { type JsonObject, listAt, textAt } from '../../../core/values/value.ts';
 import { publishOutcome } from '../../../forge/apply-comment.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics } from '../../../library/exit-codes.ts';
 import { hasSeveralStacks } from '../../../library/flags.ts';
@@ -17,27 +17,27 @@ import { orderOfStacks } from '../../../playbook/config/stacks.ts';
 import { code } from '../../../views/markdown/escape.ts';
 import { escapeText } from '../../../views/text.ts';
 import { type JobGroup, jobGroups } from '../init/job-groups.ts';
-import { flagsOfCommand, hasFlag, type Job } from './job-flags.ts';
+import type { Job } from './job-flags.ts';
 import { hasHalfCreated } from './missing-access.ts';
-import { diagnosticsIn } from './run-verb.ts';
+import { appliedIn, diagnosticsIn, type VerbResult } from './run-verb.ts';
 
 export interface JobEnd {
   readonly exit: ExitCode;
   /** The codes of its errors. */
   readonly codes: readonly string[];
-  /** The apply's report. Empty if the job ended before it. */
-  readonly report: JsonObject;
+  /** Null if the job ended before its apply could write. */
+  readonly report: ApplyReport | null;
 }
 
-export function endOfReport(exit: ExitCode, report: JsonObject): JobEnd {
-  const errors = diagnosticsIn(report).filter(({ severity }) => severity === 'error');
-  return { exit, codes: errors.map((one) => textAt(one, 'code')), report };
+export function endOfReport(exit: ExitCode, result: VerbResult): JobEnd {
+  const errors = diagnosticsIn(result).filter(isError);
+  return { exit, codes: errors.map((one) => one.code), report: appliedIn(result) };
 }
 
 export function endOfError(error: unknown): JobEnd {
-  if (!(error instanceof DiagnosticError)) return { exit: EXIT.bug, codes: ['BUG'], report: {} };
+  if (!(error instanceof DiagnosticError)) return { exit: EXIT.bug, codes: ['BUG'], report: null };
   const codes = error.diagnostics.filter(isError).map((one) => one.code);
-  return { exit: exitOfDiagnostics(error.diagnostics), codes, report: {} };
+  return { exit: exitOfDiagnostics(error.diagnostics), codes, report: null };
 }
 
 /** A failure to post changes no exit code: the job of an older pipeline may only read pull requests. */
@@ -65,10 +65,10 @@ interface Surroundings {
   readonly playbook: string | undefined;
 }
 
-/** Only the job's own words are known if infra.yaml is what has failed. */
+/** Only the job's own flags are known if infra.yaml is what has failed. */
 async function surroundingsOf(job: Job): Promise<Surroundings> {
-  const flags = flagsOfCommand(job);
-  const named = job.words.find((word, at) => isYaml(word) && !job.words[at - 1]?.startsWith('-'));
+  const { flags, operands } = job.command;
+  const named = operands.find(isYamlFile);
   try {
     const config = await readConfiguration({ host: job.host, flags });
     const stacks =
@@ -82,15 +82,15 @@ async function surroundingsOf(job: Job): Promise<Surroundings> {
       get: (name) => groups.flatMap((one) => (one.after.includes(name) ? one.name : [])),
     });
     const waiting = groups.filter(({ name }) => later.has(name) && !own.includes(name));
-    return { stacks, waiting, playbook: named ?? (settings.get(stacks[0] ?? '')?.playbooks ?? playbooks).find(isYaml) };
+    return {
+      stacks,
+      waiting,
+      playbook: named ?? (settings.get(stacks[0] ?? '')?.playbooks ?? playbooks).find(isYamlFile),
+    };
   } catch (error) {
     diagnosticsOf(error);
     return { stacks: flags.stack === null ? flags.stacks : [flags.stack], waiting: [], playbook: named };
   }
-}
-
-function isYaml(path: string): boolean {
-  return !path.startsWith('-') && isYamlFile(path);
 }
 
 function successText({ name, forge }: Job): string {
@@ -132,7 +132,7 @@ function causeOf({ codes, report, exit }: JobEnd): string {
   const causes = codes.filter((one) => !SEQUELS.includes(one));
   const shown = [...new Set(causes.length > 0 ? causes : codes)].filter((one) => /^[A-Z_]+$/.test(one));
   if (shown.length > 0) return `: \`${shown.join('`, `')}\``;
-  if (listAt(report, 'deferred').length > 0) return ': a stack is deferred';
+  if (report !== null && hasDeferred(report)) return ': a stack is deferred';
   return exit === EXIT.pending ? ': a step is held' : '';
 }
 
@@ -180,7 +180,7 @@ function newPullRequest(job: Job, stacks: readonly ComparedStack[], { playbook }
   const lead = 'open a new pull request';
   const files = job.selection === undefined ? [playbook ?? []].flat() : filesSelecting(job.selection, stacks);
   // The selection has failed, or has found nothing.
-  if (hasFlag(job.words, '--changed-from') || (job.selection && files.length === 0))
+  if (job.command.flags.changedFrom !== null && (job.selection === undefined || files.length === 0))
     return `${lead} that touches the same files as this one.`;
   if (files.length === 0) return `${lead}.`;
   const line = files.every(isYamlFile) ? 'comment' : 'blank';

@@ -1,61 +1,47 @@
 // `--changed-from` and `--latest`: a job plans and applies only the stacks that its pull request changes.
-import { Command } from 'commander';
 import { failure } from '../../../core/diagnostics.ts';
 import { type SelectionReason, type StackSelection, selectedForJob } from '../../../core/documents/stack-selection.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { type EnvVars, sha256Hex } from '../../../core/values/value.ts';
 import { SILENT_LISTENER } from '../../../library/caller.ts';
 import { EXIT } from '../../../library/exit-codes.ts';
-import { type FlagList, flagWords, hasSeveralStacks, STACKS_FLAGS } from '../../../library/flags.ts';
+import { type Flags, flagWords, hasSeveralStacks } from '../../../library/flags.ts';
 import { code } from '../../../views/markdown/escape.ts';
 import { count, escapeText } from '../../../views/text.ts';
 import { listenForInterrupts } from '../../host/signals.ts';
-import { addFlags, readFlags } from '../../parse-flags.ts';
-import { hasFlag, type Job } from './job-flags.ts';
-import { runVerb, showResult, type VerbResult } from './run-verb.ts';
+import { withFlags } from './job-command.ts';
+import type { Job } from './job-flags.ts';
+import { runVerb, showResult, textOnly, type VerbResult } from './run-verb.ts';
 
 /** The digest of a job that selects no stack. Posted comments have it, so it must not change. */
 const EMPTY_DIGEST = sha256Hex('infra ci: no stack is selected');
 
-const SELECTION_FLAGS = ['changedFrom', 'latest'] as const;
 /** GitHub refuses a comment of more than 65,536 characters, and the job adds further paragraphs. */
 const COMMENT_ROOM = 63_500;
 const MOST_REMOVED = 20;
 
-/** The job with its `selection`, and with words that name only the selected stacks. Throws DiagnosticError. */
-export async function withSelection(job: Job, verb: 'plan' | 'apply'): Promise<Job> {
-  const { host, words } = job;
-  if (!hasFlag(words, '--changed-from') && !hasFlag(words, '--latest')) return job;
-  const { callMethod } = await import('../../../library/methods.ts');
-  const { command } = await (verb === 'plan' ? import('../plan.ts') : import('../apply.ts'));
-  const { flags, rest } = parse(words, [...command.flags, ...SELECTION_FLAGS]);
+/** The job with its `selection`, and with a command that names only the selected stacks. Throws DiagnosticError. */
+export async function withSelection(job: Job): Promise<Job> {
+  const { host, command } = job;
+  const { flags, operands, mistake } = command;
   const { changedFrom: base, latest: tip } = flags;
+  if (base === null && tip === null) return job;
+  if (mistake !== null) throw mistake.problem;
   if (base === null) throw failure('USAGE', '--latest needs --changed-from.');
-  const unknown = rest.find((word) => word.startsWith('-'));
-  if (unknown !== undefined) throw failure('USAGE', `infra ${verb} has no flag ${unknown.split('=')[0]}.`);
-  const [other] = [...rest, ...flagWords(flags, 'sets', 'workloads')];
+  const [other] = [...operands, ...flagWords(flags, 'sets', 'workloads')];
   if (other !== undefined) {
     const detail = `${other} can't be used with --changed-from, which takes each stack's playbooks and variables from infra.yaml.`;
     throw failure('USAGE', detail);
   }
+  const { callMethod } = await import('../../../library/methods.ts');
   const selection = await callMethod(
     'ci',
     { ...flags, base, tip, pipelineFiles: pipelineFiles(host.env) },
     { host, listener: SILENT_LISTENER, listenForInterrupts: (awaitsSteps) => listenForInterrupts(host, awaitsSteps) },
   );
   for (const line of logLines(selection)) job.runner.say(line);
-  const names = selectedForJob(selection).map(({ name }) => name);
-  const stacks = hasSeveralStacks(flags) ? ['--stacks', names.join()] : [];
-  return { ...job, selection, words: [...parse(words, [...SELECTION_FLAGS, ...STACKS_FLAGS]).rest, ...stacks] };
-}
-
-function parse(words: readonly string[], known: FlagList) {
-  const parser = new Command().configureOutput({ outputError: () => undefined }).exitOverride(({ message }) => {
-    throw failure('USAGE', message.replace(/^error: /, ''));
-  });
-  addFlags(parser, known);
-  const { operands, unknown } = parser.parseOptions([...words]);
-  return { flags: readFlags(parser), rest: [...operands, ...unknown] };
+  const stacks = hasSeveralStacks(flags) ? selectedForJob(selection).map(({ name }) => name) : [];
+  return { ...job, selection, command: withFlags(command, { all: false, environments: [], stacks }) };
 }
 
 /** A new release of infra, or other flags, may plan any stack differently. */
@@ -68,13 +54,13 @@ function pipelineFiles(env: EnvVars): readonly string[] {
   ].flat();
 }
 
-/** Runs the command with the job's words. If no stack is selected, it neither signs in nor reads the log or a cloud. */
-export function runSelected(job: Job, verb: 'plan' | 'apply', words: readonly string[]): Promise<VerbResult> {
+/** Runs the job's command with these further flags. If no stack is selected, it neither signs in nor reads the log or a cloud. */
+export function runSelected(job: Job, verb: 'plan' | 'apply', flags: Partial<Flags>): Promise<VerbResult> {
   if (job.selection === undefined || selectedForJob(job.selection).length > 0)
-    return runVerb(job, verb, [...words, ...job.words]);
+    return runVerb(job, verb, withFlags(job.command, flags));
   job.runner.say(`Nothing to do: no stack of ${job.name} is changed.`);
   const markdown = `Nothing to do: no stack of ${code(job.name)} is changed.\n`;
-  return showResult(job, { code: EXIT.done, markdown, json: {}, digest: EMPTY_DIGEST });
+  return showResult(job, { ...textOnly(markdown), code: EXIT.done, digest: EMPTY_DIGEST });
 }
 
 /** The apply job's checks, before it signs in. Throws DiagnosticError (DIGEST_STALE). */

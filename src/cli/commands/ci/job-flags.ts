@@ -1,51 +1,39 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import { Command, CommanderError } from 'commander';
 import type { StackSelection } from '../../../core/documents/stack-selection.ts';
 import type { Clock, Forge } from '../../../forge/forge.ts';
 import type { ExitCode } from '../../../library/exit-codes.ts';
-import { type Flags, METHOD_FLAGS } from '../../../library/flags.ts';
+import type { Flags } from '../../../library/flags.ts';
 import type { System } from '../../../library/system/system.ts';
 import type { Invocation, Watch } from '../../command.ts';
-import { addFlags, readFlags } from '../../parse-flags.ts';
+import type { JobCommand, JobVerb } from './job-command.ts';
 
 /** The job's log, and the program that writes to it. */
 export interface JobRunner {
-  /** Runs a command line of infra, which prints as usual. */
-  run(argv: readonly string[], access: Pick<System, 'env' | 'jobTokens'>, watch?: Watch): Promise<ExitCode>;
+  /** Runs a command of infra, which prints as usual. */
+  run(verb: JobVerb, command: JobCommand, access: Pick<System, 'env' | 'jobTokens'>, watch: Watch): Promise<ExitCode>;
   /** A line for the person who reads the log. */
   say(line: string): void;
   /** Workflow commands for GitHub's runner. */
   annotate(commands: string): void;
 }
 
+/** `flags` has only those before `--`. */
 export interface JobRequest extends Pick<Invocation, 'host' | 'flags'> {
   readonly runner: JobRunner;
   /** It names the comment and the issue. */
   readonly name: string;
-  /** The command's playbooks and flags. */
-  readonly words: readonly string[];
+  readonly command: JobCommand;
 }
 
 export interface Job extends JobRequest {
   readonly forge: Forge;
-  /** Set under `--changed-from`. The words then name the selected stacks, and lack that flag. */
+  /** Set under `--changed-from`. The command then names only the selected stacks. */
   readonly selection?: StackSelection;
 }
 
-export function hasFlag(words: readonly string[], flag: string): boolean {
-  return words.some((word) => word === flag || word.startsWith(`${flag}=`));
-}
-
-/** The flags among the job's words that `plan` knows. The command itself reports a wrong one. */
-export function flagsOfCommand({ words }: JobRequest): Flags {
-  const parser = new Command().exitOverride().configureOutput({ outputError: () => undefined });
-  addFlags(parser, METHOD_FLAGS.plan);
-  try {
-    parser.parseOptions([...words]);
-  } catch (error) {
-    if (!(error instanceof CommanderError)) throw error;
-  }
-  return readFlags(parser);
+/** The flags that make the job's command carry a plan out. */
+export function confirming({ command, forge }: Job, digest: string): Partial<Flags> {
+  return { confirm: digest, actor: command.flags.actor ?? forge.actor };
 }
 
 export function clockOf({ host, runner }: JobRequest): Clock {

@@ -8,7 +8,7 @@ import { pipelineStacks, type StackSettings } from '../../../playbook/config/sta
 import { readTextFile } from '../../../playbook/files/playbook-files.ts';
 import { USUAL_BOOTSTRAP, writtenBootstrap } from '../init/bootstrap-name.ts';
 import { awaitedStacks } from '../init/job-groups.ts';
-import { flagsOfCommand, type JobRequest } from './job-flags.ts';
+import type { JobRequest } from './job-flags.ts';
 
 /** Each is a key, and the lines below it. */
 const MATRIX = /^( *)matrix:.*(?:\r?\n(?:\1[ -].*| *#.*| *$))*/gm;
@@ -40,7 +40,7 @@ export async function requireStacksInMatrix(job: JobRequest): Promise<void> {
   if (stacks.length === 0) return;
   const { text } = await readTextFile(resolve(cwd, file), `${file} of INFRA_PIPELINE`);
   const hasEnvironments = project?.environments.size !== 0 && text.search(ENV_FLAG) !== -1;
-  const rulesFrom = hasEnvironments ? flagsOfCommand(job).rulesFrom : null;
+  const rulesFrom = hasEnvironments ? job.command.flags.rulesFrom : null;
   const ruled =
     rulesFrom === null ? project : (await readConfiguration({ ...job, flags: { ...job.flags, rulesFrom } })).project;
   const pipeline = { file, text, stacks, settings: ruled?.stacks ?? new Map() };

@@ -1,16 +1,14 @@
 import { blockedFailure, DiagnosticError, diagnosticsOf, failure, shortList } from '../../../core/diagnostics.ts';
 import { isUrn } from '../../../core/steps/address.ts';
-import { type JsonObject, listAt, mapAt, objectOf, textAt } from '../../../core/values/value.ts';
 import { publishPlan, requireSameInQueue, reviewedDigest } from '../../../forge/plan-comment.ts';
 import { EXIT, type ExitCode } from '../../../library/exit-codes.ts';
-import { withoutConfirmation } from '../../../views/markdown/render.ts';
 import { count, escapeText } from '../../../views/text.ts';
 import { endOfError, endOfReport, type JobEnd, tellOutcome } from './apply-outcome.ts';
 import { requireAppliable, runSelected, selectionNotices, withSelection } from './changed-stacks.ts';
 import { earlierChange } from './earlier-jobs.ts';
-import { clockOf, type Job } from './job-flags.ts';
+import { clockOf, confirming, type Job } from './job-flags.ts';
 import { commentOn, deniedReads, explainMissingWrites, missingReads, uncheckedDeletes } from './missing-access.ts';
-import { failedText, isComplete, type VerbResult } from './run-verb.ts';
+import { appliedIn, failedText, isComplete, type VerbResult } from './run-verb.ts';
 
 /** A failed plan also replaces the comment, so that no older digest stays on show. */
 export async function plan(given: Job, jobNotices: readonly string[] = []): Promise<ExitCode> {
@@ -20,35 +18,35 @@ export async function plan(given: Job, jobNotices: readonly string[] = []): Prom
     await publishPlan(given.forge, given.name, failed).catch(diagnosticsOf);
     throw error;
   };
-  const job = await withSelection(given, 'plan').catch(publishFailure);
+  const job = await withSelection(given).catch(publishFailure);
   // The job's machine is discarded, so a saved plan would serve nobody.
-  const result = await runSelected(job, 'plan', ['--no-save']).catch(publishFailure);
+  const result = await runSelected(job, 'plan', { save: false }).catch(publishFailure);
   const { code, digest } = result;
-  const markdown = isComplete(code) && digest !== null ? withoutConfirmation(result.markdown, digest) : result.markdown;
+  const markdown = isComplete(code) && digest !== null ? (await result.unconfirmed()).trim() : result.markdown;
   const notices = [...jobNotices, ...selectionNotices(job, markdown)];
   const earlier = await earlierChange(job, result);
-  const lacking = await missingReads(job, result.json);
-  const denied = lacking === null ? await deniedReads(job, result.json) : null;
-  const warnings = [denied, earlier?.warning, uncheckedDeletes(result.json)].filter((one) => one != null);
+  const lacking = await missingReads(job, result);
+  const denied = lacking === null ? await deniedReads(job, result) : null;
+  const warnings = [denied, earlier?.warning, uncheckedDeletes(result)].filter((one) => one != null);
   const shown = {
     markdown: [...notices, ...(lacking === null ? [] : [commentOn(lacking)]), ...warnings, markdown].join('\n\n'),
     digest: isComplete(code) ? digest : null,
-    deferred: deferredIn(result.json),
+    deferred: deferredIn(result),
   };
   for (const warning of warnings) job.runner.say(warning.replaceAll('**', ''));
   job.runner.say(await publishPlan(job.forge, job.name, shown));
   if (lacking !== null) throw new DiagnosticError([lacking]);
   // Only the merge can publish those outputs, so a failed check would keep them away for good.
   if (earlier?.explainsFailure) return EXIT.done;
-  if (isComplete(code) && digest === null && !job.words.includes('--offline'))
+  if (isComplete(code) && digest === null && !job.command.flags.offline)
     throw failure('AUTH_REQUIRED', "The plan is not live, so it can't be applied.", "check the job's sign-in");
   if (shown.digest !== null) await requireSameInQueue(job.forge, job.name, shown.digest);
   return exitOfPlanJob(result);
 }
 
 /** `plan` counts a blocked step as a valid result. A passed job would let a change be merged whose apply fails. */
-export function exitOfPlanJob({ code, json }: VerbResult): ExitCode {
-  const blocked = Number(mapAt(json, 'summary')['blocked']);
+export function exitOfPlanJob({ code, report }: VerbResult): ExitCode {
+  const blocked = report?.summary.blocked ?? 0;
   if (!(isComplete(code) && blocked > 0)) return code;
   const detail = `The plan has ${count(blocked, 'blocked step')}, so its apply would fail.`;
   throw blockedFailure('blocked_steps', detail, 'fix the problems that the plan lists');
@@ -61,7 +59,7 @@ export async function apply(given: Job): Promise<ExitCode> {
       await tellOutcome(job, endOfError(error));
       throw error;
     };
-  const job = await withSelection(given, 'apply').catch(tellFailure(given));
+  const job = await withSelection(given).catch(tellFailure(given));
   const end = await applyReviewed(job).catch(tellFailure(job));
   await tellOutcome(job, end);
   return end.exit;
@@ -70,26 +68,26 @@ export async function apply(given: Job): Promise<ExitCode> {
 async function applyReviewed(job: Job): Promise<JobEnd> {
   const digest = job.flags.confirm ?? (await reviewedDigest(job.forge, job.name, clockOf(job)));
   requireAppliable(job, digest);
-  const { code, json } = await runSelected(job, 'apply', ['--confirm', digest, '--actor', job.forge.actor]);
-  await explainMissingWrites(job, json);
-  const deferred = deferredIn(json);
+  const result = await runSelected(job, 'apply', confirming(job, digest));
+  const { code } = result;
+  await explainMissingWrites(job, result);
+  const deferred = deferredIn(result);
   if (deferred.length > 0)
     job.runner.say(`Deferred, and not applied: ${deferred.join(', ')}. Open another pull request to review that plan.`);
-  return endOfReport(code === EXIT.pending && deferred.length === 0 ? exitOfHeldApply(job, json) : code, json);
+  return endOfReport(code === EXIT.pending && deferred.length === 0 ? exitOfHeldApply(job, result) : code, result);
 }
 
 /** A prune may be held for months, and a failed job would keep every later environment from being applied. */
-function exitOfHeldApply({ runner }: Job, json: JsonObject): ExitCode {
-  const held = listAt(json, 'steps')
-    .map(objectOf)
+function exitOfHeldApply({ runner }: Job, result: VerbResult): ExitCode {
+  const held = (appliedIn(result)?.steps ?? [])
     .filter(({ outcome, change }) => outcome === 'held' && change !== 'read')
-    .map((step) => textAt(step, 'address'));
+    .map(({ address }) => address);
   // Only the removal of something undeclared has a URN as its address.
   if (!held.every(isUrn)) return EXIT.pending;
   runner.say(`Held, and not removed: ${escapeText(shortList(held))}. All other steps are applied, so the job passes.`);
   return EXIT.done;
 }
 
-function deferredIn(json: JsonObject): readonly string[] {
-  return listAt(json, 'deferred').map((entry) => textAt(objectOf(entry), 'stack'));
+function deferredIn({ report }: VerbResult): readonly string[] {
+  return report?.deferred?.map(({ stack }) => stack) ?? [];
 }

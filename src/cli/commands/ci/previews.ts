@@ -4,14 +4,15 @@ import type { PullRequest } from '../../../forge/forge.ts';
 import { previewComment, publishPreview } from '../../../forge/preview-comment.ts';
 import { EXIT, type ExitCode } from '../../../library/exit-codes.ts';
 import { readConfiguration } from '../../../library/workspace/configuration.ts';
-import { flagsOfCommand, type Job } from './job-flags.ts';
+import { type JobCommand, type JobVerb, withFlags } from './job-command.ts';
+import { confirming, type Job } from './job-flags.ts';
 import { explainMissingWrites } from './missing-access.ts';
 import { runVerb, type VerbResult } from './run-verb.ts';
 
 export async function applyPreview(job: Job): Promise<ExitCode> {
   const { pull, stack } = await previewOf(job);
   // The pull request that brings previews must be able to pass.
-  if (!(await isEphemeral(job, stack, flagsOfCommand(job).rulesFrom))) {
+  if (!(await isEphemeral(job, stack, job.command.flags.rulesFrom))) {
     job.runner.say(`Nothing is applied. Previews start once the protected branch calls ${stack} ephemeral.`);
     return EXIT.done;
   }
@@ -20,27 +21,27 @@ export async function applyPreview(job: Job): Promise<ExitCode> {
     job.runner.say(`Pull request ${pull.number} is closed or has a newer commit, so nothing is applied.`);
     return EXIT.done;
   }
-  const words = [...job.words, '--prune', '--stack', stack];
-  const { code, markdown, json } = await planAndConfirm(job, ['plan', 'apply'], words);
+  const result = await planAndConfirm(job, ['plan', 'apply'], withFlags(job.command, { prune: true, stack }));
+  const { code, markdown } = result;
   const state = code === EXIT.done ? 'is at' : 'is incomplete at';
   await publishPreview(
     job.forge,
     pull.number,
     `The preview \`${stack}\` ${state} commit \`${pull.head}\`.\n\n${markdown}`,
   );
-  await explainMissingWrites(job, json);
+  await explainMissingWrites(job, result);
   return code;
 }
 
 export async function destroyPreview(job: Job): Promise<ExitCode> {
   const { pull, stack } = await previewOf(job);
-  if (!(await isEphemeral(job, stack, flagsOfCommand(job).rulesFrom))) {
+  if (!(await isEphemeral(job, stack, job.command.flags.rulesFrom))) {
     if ((await previewComment(job.forge, pull.number)) !== undefined) throw notEphemeral('The protected branch', stack);
     // The pull request that brings previews has had none.
     job.runner.say(`Nothing is destroyed. The protected branch did not call ${stack} ephemeral.`);
     return EXIT.done;
   }
-  const { code, markdown } = await planAndConfirm(job, ['destroy', 'destroy'], [...job.words, '--stack', stack]);
+  const { code, markdown } = await planAndConfirm(job, ['destroy', 'destroy'], withFlags(job.command, { stack }));
   const isGone = code === EXIT.done;
   const text = `The preview \`${stack}\` ${isGone ? 'is destroyed' : 'is not wholly destroyed'}.\n\n${markdown}`;
   await publishPreview(job.forge, pull.number, text, { onlyUpdate: isGone });
@@ -49,29 +50,25 @@ export async function destroyPreview(job: Job): Promise<ExitCode> {
 
 async function planAndConfirm(
   job: Job,
-  [plan, apply]: readonly [string, string],
-  words: readonly string[],
+  [plan, apply]: readonly [JobVerb, JobVerb],
+  command: JobCommand,
 ): Promise<VerbResult> {
-  const planned = await runVerb(job, plan, ['--no-save', ...withoutLockTimeout(words)]);
+  // A plan takes no lock, and would warn of that flag.
+  const planned = await runVerb(job, plan, withFlags(command, { save: false, lockTimeoutMs: null }));
   if (planned.code !== EXIT.done) return planned;
   if (planned.digest === null)
     throw failure('AUTH_REQUIRED', "The plan is not live, so it can't be applied.", "check the job's sign-in");
-  return runVerb(job, apply, ['--confirm', planned.digest, '--actor', job.forge.actor, ...words]);
-}
-
-/** A plan takes no lock, and would warn of the flag. */
-function withoutLockTimeout(words: readonly string[]): readonly string[] {
-  return words.filter((word, at) => !word.startsWith('--lock-timeout') && words[at - 1] !== '--lock-timeout');
+  return runVerb(job, apply, withFlags(command, confirming(job, planned.digest)));
 }
 
 /** Throws DiagnosticError unless the job is for a pull request of the repository itself, whose stack is ephemeral. */
 async function previewOf(job: Job): Promise<{ readonly pull: PullRequest; readonly stack: string }> {
-  const { forge, words } = job;
+  const { forge, command } = job;
   const { pullRequest: pull } = forge;
   if (pull === null) throw failure('USAGE', 'A preview belongs to a pull request, and this job has none.');
   if (forge.isFromFork) throw failure('USAGE', `Pull request ${pull.number} comes from a fork, which gets no preview.`);
   const stack = `pr-${pull.number}`;
-  if (words.some((word) => /^--(stack|config)(=|$)/.test(word)))
+  if (command.flags.stack !== null || command.flags.config !== null)
     throw failure(
       'USAGE',
       `A preview is the stack ${stack} of this folder's infra.yaml.`,

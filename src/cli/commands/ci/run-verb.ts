@@ -1,21 +1,24 @@
-import { appendFile, mkdtemp, readFile, rm } from 'node:fs/promises';
+import { appendFile, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { hintText } from '../../../core/command-hints.ts';
+import type { Diagnostic } from '../../../core/diagnostics.ts';
+import type { ApplyReport } from '../../../core/documents/plan.ts';
 import type { JobAccess } from '../../../core/job-sign-in.ts';
-import { type JsonObject, listAt, objectOf, omit, scalarText, textAt } from '../../../core/values/value.ts';
+import { omit } from '../../../core/values/value.ts';
 import { jobIdentity } from '../../../forge/job-identity.ts';
-import type { ShownPlan } from '../../../forge/plan-comment.ts';
 import { HttpClient } from '../../../http/client.ts';
 import { readProxy } from '../../../http/proxy.ts';
 import { EXIT, type ExitCode } from '../../../library/exit-codes.ts';
 import { signInJob } from '../../../library/wiring/job-sign-in.ts';
-import type { Watch } from '../../command.ts';
+import type { CommandResult, NightWatch } from '../../command.ts';
+import type { JobCommand, JobVerb } from './job-command.ts';
 import { clockOf, type JobRequest } from './job-flags.ts';
 
-export interface VerbResult extends ShownPlan {
+export interface VerbResult extends CommandResult {
   readonly code: ExitCode;
-  readonly json: JsonObject;
+  /** Null if the plan failed or was not live. */
+  readonly digest: string | null;
 }
 
 /** The command does not get these, so no playbook can see them. */
@@ -32,19 +35,18 @@ const NO_SIGN_IN: JobAccess = { env: {} };
 /** Runs the command, and shows its result in the job's summary, annotations and outputs. */
 export async function runVerb(
   job: JobRequest,
-  verb: string,
-  words: readonly string[],
-  watch?: Watch,
+  verb: JobVerb,
+  command: JobCommand,
+  night?: NightWatch,
 ): Promise<VerbResult> {
-  const { annotations, ...result } = await runUnshown(job, verb, words, watch);
-  return showResult(job, result, annotations);
+  return showResult(job, await runUnshown(job, verb, command, night));
 }
 
-export async function showResult(job: JobRequest, result: VerbResult, annotations = ''): Promise<VerbResult> {
+export async function showResult(job: JobRequest, result: VerbResult): Promise<VerbResult> {
   const { env } = job.host;
-  const record = recordOf(result.json);
+  const record = recordOf(appliedIn(result));
   if (record !== null) job.runner.say(record);
-  if (env['GITHUB_ACTIONS']) job.runner.annotate(annotations);
+  if (env['GITHUB_ACTIONS']) job.runner.annotate(result.annotations);
   if (env['GITHUB_STEP_SUMMARY'])
     await appendFile(env['GITHUB_STEP_SUMMARY'], record === null ? result.markdown : `${result.markdown}\n${record}\n`);
   if (env['GITHUB_OUTPUT'] && result.digest !== null)
@@ -53,32 +55,29 @@ export async function showResult(job: JobRequest, result: VerbResult, annotation
 }
 
 /** A job's log is a witness outside the event log: `log verify --head` takes the row. */
-function recordOf({ execution_id: run, head }: JsonObject): string | null {
-  if (run == null) return null;
-  return `This was run ${scalarText(run)}.${typeof head === 'string' ? ` Last log row: ${head}` : ''}`;
+function recordOf(report: ApplyReport | null): string | null {
+  if (report === null) return null;
+  return `This was run ${report.execution_id}.${report.head === null ? '' : ` Last log row: ${report.head}`}`;
 }
 
 /** Signs in unless the playbook is untrusted, and runs the command. Only the job's log gets its result. */
 export async function runUnshown(
   job: JobRequest,
-  verb: string,
-  words: readonly string[],
-  watch?: Watch,
-): Promise<VerbResult & { readonly annotations: string }> {
+  verb: JobVerb,
+  command: JobCommand,
+  night?: NightWatch,
+): Promise<VerbResult> {
   const { env } = job.host;
   // GitHub empties RUNNER_TEMP even after a job that was killed.
   const folder = await mkdtemp(join(env['RUNNER_TEMP'] || tmpdir(), 'infra-ci-'));
-  const read = (format: string) => readFile(join(folder, format), 'utf8').catch(() => '');
   try {
-    const access = words.includes('--untrusted') ? NO_SIGN_IN : await signIn(job, folder);
-    const outs = ['markdown', 'json', 'github'].flatMap((format) => ['--out', `${format}=${join(folder, format)}`]);
+    const access = command.flags.untrusted ? NO_SIGN_IN : await signIn(job, folder);
     const given = { env: { ...omit(env, JOB_TOKENS), ...access.env }, jobTokens: access.tokens };
-    const code = await job.runner.run([verb, ...outs, ...words], given, watch);
+    const results: CommandResult[] = [];
+    const code = await job.runner.run(verb, command, given, { take: (one) => results.push(one), night });
     if (!isComplete(code) && access.afterFailure !== undefined) job.runner.say(hintText(access.afterFailure));
-    const markdown = (await read('markdown')) || failedText(verb);
-    const json = objectOf(JSON.parse((await read('json')) || '{}'));
-    const digest = textAt(json, 'digest') || null;
-    return { code, markdown, json, digest, annotations: await read('github') };
+    const result = results.at(-1) ?? textOnly(failedText(verb));
+    return { ...result, code, digest: result.report?.digest ?? null };
   } finally {
     await rm(folder, { recursive: true, force: true });
   }
@@ -95,9 +94,18 @@ async function signIn(job: JobRequest, folder: string): Promise<JobAccess> {
   }
 }
 
-/** The report's own diagnostics, and then those of its steps. */
-export function diagnosticsIn(report: JsonObject): readonly JsonObject[] {
-  return [report, ...listAt(report, 'steps')].flatMap((part) => listAt(objectOf(part), 'diagnostics').map(objectOf));
+/** Null if the command has ended before it could write. */
+export function appliedIn({ report }: Pick<CommandResult, 'report'>): ApplyReport | null {
+  return report !== null && 'execution_id' in report ? report : null;
+}
+
+/** The command's own diagnostics, and then those of its steps. */
+export function diagnosticsIn({ diagnostics, report }: CommandResult): readonly Diagnostic[] {
+  return [...diagnostics, ...(report?.steps.flatMap((step) => step.diagnostics) ?? [])];
+}
+
+export function textOnly(markdown: string): CommandResult {
+  return { diagnostics: [], report: null, markdown, annotations: '', unconfirmed: async () => markdown };
 }
 
 /** Stands for the report of a command that has none. */

@@ -44,6 +44,8 @@ import { type Detail, type Line, type StepEntry, type View, view, wantsEverythin
 export interface PlanOptions extends Detail, Pruning {
   /** The command that applies this plan, without ` --confirm <digest>`. */
   readonly applyCommand: string;
+  /** For a pull request's comment, whose last line has the digest. The view has neither it nor the command. */
+  readonly isAppliedByMerge?: boolean;
 }
 
 /** By the command that confirms the plan. */
@@ -120,7 +122,7 @@ export function planView(plan: Plan, given: PlanOptions): View {
           ...forbiddenLines(named, options),
           ...(verdict.facts ?? []),
         ],
-        digest: verdict.hasDigest && !options.isBeforePrompt ? plan.digest : null,
+        digest: verdict.hasDigest && asksToConfirm(options) ? plan.digest : null,
         next: [
           ...(advice?.hints ?? []),
           ...holdRemedies(advice?.steps ?? shown, labelOf, shown),
@@ -263,9 +265,13 @@ function verdictOn(plan: Plan, options: PlanOptions): Verdict {
   return { hasDigest: true, facts, next: confirmationSteps(plan, options) };
 }
 
-function confirmationSteps(plan: Plan, { applyCommand, isBeforePrompt }: PlanOptions): readonly NextStep[] {
-  const command = `${applyCommand} --confirm ${plan.digest}`;
-  return isBeforePrompt ? [] : [{ label: `To ${confirmingVerb(plan)} exactly this:`, lines: [{ command }] }];
+function asksToConfirm({ isBeforePrompt, isAppliedByMerge }: PlanOptions): boolean {
+  return !isBeforePrompt && !isAppliedByMerge;
+}
+
+function confirmationSteps(plan: Plan, options: PlanOptions): readonly NextStep[] {
+  const command = `${options.applyCommand} --confirm ${plan.digest}`;
+  return asksToConfirm(options) ? [{ label: `To ${confirmingVerb(plan)} exactly this:`, lines: [{ command }] }] : [];
 }
 
 /** The log names only one of the steps that share a resource, so the others are not renamed. */

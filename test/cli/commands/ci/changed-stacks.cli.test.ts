@@ -295,7 +295,7 @@ test('each wrong use is refused before any request', async () => {
     [`plan --env prod -- ${base} --untrusted`, "can't be used with --untrusted"],
     [`plan --stack prod-pay -- pay.yaml ${base}`, "pay.yaml can't be used with --changed-from"],
     [`plan --stack prod-pay -- --workload more.yaml ${base}`, "--workload can't be used with --changed-from"],
-    [`plan --env prod -- --prnue ${base}`, 'infra plan has no flag --prnue'],
+    [`plan --env prod -- --prnue ${base}`, "Unknown option '--prnue'"],
     [`plan --all --env prod -- ${base}`, 'both select stacks'],
     [`plan --env prdo -- ${base}`, 'no environment "prdo"'],
     [`plan -- ${base}`, 'add --env, --stacks or --all'],

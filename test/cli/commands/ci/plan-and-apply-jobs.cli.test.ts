@@ -38,6 +38,25 @@ describe.each(FORGES)('%s', (kind) => {
   });
 });
 
+test('a comment without its command still names the renamed steps', async () => {
+  const { forge, pull, ci, change } = await openPull('github');
+  await ci('plan');
+  await ci('apply', forge.merge(pull));
+  change('step: topic', 'step: sales');
+  const second = forge.open();
+  await ci('plan', { name: 'pull_request', pull: second });
+  expect(second.comments[0]?.body).toMatch(
+    /records 1 renamed step \(sales\), with no cloud change\.\n\nMerging commit/,
+  );
+});
+
+test('a wrong flag replaces the comment, so that no older digest stays', async () => {
+  const { pull, ci } = await openPull('github');
+  await ci('plan');
+  expect(await ci('plan -- p.yaml --emulator --prnue')).toMatchObject(ended(3, 'did you mean --prune?'));
+  expect(pull.comments.map(({ body }) => body)).toEqual([expect.stringContaining('no plan that can be applied')]);
+});
+
 test("GitHub gets a summary and the digest, obeys none of the verb's lines, and keeps no file", async () => {
   const { cwd, ci } = await openPull('github');
   const env = {

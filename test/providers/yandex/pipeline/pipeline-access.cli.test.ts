@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
+import type { CommandResult } from '../../../../src/cli/command.ts';
 import type { JobRequest } from '../../../../src/cli/commands/ci/job-flags.ts';
 import { explainMissingWrites } from '../../../../src/cli/commands/ci/missing-access.ts';
 import { findCommand } from '../../../../src/emulator/yc/commands.ts';
@@ -191,8 +192,9 @@ test('a denied apply job asks for a new plan only after a create that stopped ha
   const adviceAfter = async (change: string, ...codes: readonly string[]) => {
     const said: string[] = [];
     const job = { host: { cwd, env: {} }, runner: { say: (line: string) => said.push(line) } } as unknown as JobRequest;
-    const diagnostics = ['PERMISSION_DENIED', ...codes].map((code) => ({ code }));
-    await explainMissingWrites(job, { steps: [{ change, diagnostics }] });
+    const diagnostics = ['PERMISSION_DENIED', ...codes].map((code) => ({ code, detail: '' }));
+    const report = { execution_id: '1', steps: [{ change, diagnostics }] };
+    await explainMissingWrites(job, { diagnostics: [], report } as unknown as CommandResult);
     return said.join();
   };
   expect(await adviceAfter('create', 'PARTLY_DONE')).toContain('open a new pull request');

@@ -2,7 +2,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { withoutConfirmation } from '../../../../src/views/markdown/render.ts';
 import { infraInside } from '../../../support/program/cli-host.ts';
 import { expectExit } from '../../../support/program/cli-process.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
@@ -197,12 +196,6 @@ test("a store's replacement is named once it is asked for, after the way that ke
 test('a mistyped name is undone in its template, which prod reads too', async () => {
   const text = await screen('plan', (playbook) => playbook.replace('"uploads-', '"upload-'));
   expect(text.replace(/\s+/g, ' ')).toMatch(/former name uploads-dev again.*undo your edit where you made it/);
-});
-
-test('a comment without its command still names the renamed steps', async () => {
-  const comment = await screen('plan --format markdown', (text) => text.replace('step: orders', 'step: sales'));
-  const digest = /--confirm (.*)<\/pre>/.exec(comment)?.[1] ?? '';
-  expect(withoutConfirmation(comment, digest)).toMatch(/records 1 renamed step \(sales\), with no cloud change\.$/);
 });
 
 test('the apply of a held prune has its remedy once', async () => {
