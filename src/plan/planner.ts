@@ -5,6 +5,7 @@ import { warnOfEarlierEnvironments } from './passes/earlier-environments.ts';
 import { warnOfManagers } from './passes/managed-claims.ts';
 import { warnOfMissedVersions } from './passes/missed-versions.ts';
 import { warnOfMissingLog } from './passes/missing-log.ts';
+import { warnOfMissingPayloads } from './passes/missing-payloads.ts';
 import {
   awaitDeletedUsers,
   awaitUpdatedUsers,
@@ -99,6 +100,7 @@ const PASSES: readonly Pass[] = [
   nameFoundResources,
   warnOfManagers,
   warnOfMissedVersions,
+  warnOfMissingPayloads,
   nameResourcesOfSkipped,
   nameLeftoverEntries,
   warnOfEarlierEnvironments,

@@ -147,13 +147,13 @@ function refusalOf({ findings }: ParsedFile): LoadResult {
   return { playbook: null, partial: null, diagnostics: findings.list() };
 }
 
-/** A late step may show that a variable is secret. All that was rendered or reported with it is then discarded. */
-function renderUntilSettled(playbooks: readonly Unrendered[], tools: RenderTools, { usedAsSecret }: ExposedEnv) {
+/** A late step may show that a variable is secret, or more than a payload. All that was rendered is then discarded. */
+function renderUntilSettled(playbooks: readonly Unrendered[], tools: RenderTools, environment: ExposedEnv) {
   for (;;) {
-    const known = usedAsSecret.size;
+    const known = environment.discoveries;
     const fresh = playbooks.map((one) => ({ ...one, file: { ...one.file, findings: one.file.findings.copy() } }));
     const results = render(fresh, tools);
-    if (usedAsSecret.size === known) return results;
+    if (environment.discoveries === known) return results;
   }
 }
 

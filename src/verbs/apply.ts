@@ -24,6 +24,7 @@ import type { ApplyRequest, ApplyResult, EnginePorts } from '../plan/engine-port
 import { newPlaces } from '../plan/guard.ts';
 import { staysOpen } from '../plan/intents/unanswered-creates.ts';
 import { checkApis } from '../plan/missing-apis.ts';
+import { missingPayloads } from '../plan/passes/missing-payloads.ts';
 import { withPolicyWarnings } from '../plan/policies.ts';
 import { showOutputs } from '../plan/prepare/outputs.ts';
 import { checkLocally, type Prepared, prunesUndeclared } from '../plan/prepare/prepare.ts';
@@ -85,10 +86,6 @@ async function applyLocked(ports: EnginePorts, request: ApplyRequest, prepared: 
   const { digestInput, steps } = planned;
   const runs = [...steps.values()];
   const settlements = runs.flatMap(({ settlement }) => settlement ?? []);
-  await journal.resolveIntents(
-    runs.flatMap((run) => (staysOpen(run, ports.clock.now()) ? [] : (run.settlement ?? []))),
-  );
-
   const begun = new Set([
     ...recorded,
     ...log.stackRows.flatMap((row) =>
@@ -100,6 +97,12 @@ async function applyLocked(ports: EnginePorts, request: ApplyRequest, prepared: 
   ]);
   const stale = checkConfirmation(request, planned, begun);
   const brokenLeases = log.diagnostics.filter(({ code }) => code === 'LEASE_EXPIRED');
+  const missing = stale === null ? missingPayloads(runs) : [];
+  if (missing.length > 0) return refusal([...missing, ...brokenLeases]);
+  await journal.resolveIntents(
+    runs.flatMap((run) => (staysOpen(run, ports.clock.now()) ? [] : (run.settlement ?? []))),
+  );
+
   if (stale !== null) return refusal([...stale.diagnostics, ...brokenLeases], stale.differences);
   const forbidden = policyErrorsOf(runs);
   if (forbidden.length > 0) return refusal([...forbidden, ...brokenLeases]);

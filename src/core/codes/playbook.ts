@@ -130,6 +130,11 @@ export const PLAYBOOK = {
     'A secret stands where it would be shown',
     "You used a secret in a place that plans or other processes can see: a resource's name, a condition, a loop, a key outside `input`, or most Yandex inputs. See docs/reference/secrets.md.",
   ),
+  PAYLOAD_MISSING: entry(
+    'usage',
+    "A secret version's variable is missing",
+    'A plan needs no variable that is only the payload of a secret version, and warns if it would add that version. An apply that lacks the variable then refuses before its first write. The digest stays valid. See docs/reference/secrets.md.',
+  ),
   SECRET_USED: note('A step uses a secret', "The plan names the secret's source and its field, and never its value."),
   SECRET_NOT_COMPARED: note(
     'A secret is not compared',

@@ -62,6 +62,7 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   PLACE_CONFLICT: 'Write the full name, or give the step the key that you mean.',
   PLACE_UNUSED: "Remove the key, or write the place in the step's input.",
   SECRET_MISPLACED: 'Use the secret only in a field of `input` that may hold a secret.',
+  PAYLOAD_MISSING: 'Set the variable for the apply, list it under `expose_env`, and confirm the same digest.',
   SECRET_USED: 'Check that you expect this field to get this secret.',
   SECRET_NOT_COMPARED: 'To compare the secret, give `infra drift` the playbook, and set the secret\'s environment variable.',
   STEP_SKIPPED: 'If the step should run, check its `when`, `next`, `--target` and `--exclude`.',

@@ -1,6 +1,7 @@
 // A secret that is computed from other steps' results is never recorded. The log records those results instead, such as
 // a secret version's name, so that a plan notices when the secret's sources change.
 
+import { DiagnosticError } from '../diagnostics.ts';
 import type { Step } from '../steps/step.ts';
 import { placeText } from '../value-paths.ts';
 import {
@@ -77,6 +78,7 @@ export class ResolvedSecrets {
    * or a payload is missing. Throws DiagnosticError.
    */
   reveal(secret: Secret, payloads: ReadonlyMap<string, string> = new Map()): Json | undefined {
+    if (secret.whyMissing !== null) throw new DiagnosticError([secret.whyMissing]);
     return secret.reveal(({ address, path }) => {
       const ofStep = secret.refs.filter((one) => one.address === address);
       const ref = ofStep.find((one) => one.path === path) ?? ofStep.find((one) => one.tailOf === path);

@@ -1,4 +1,4 @@
-import { DiagnosticError } from '../diagnostics.ts';
+import { type Diagnostic, DiagnosticError } from '../diagnostics.ts';
 import { Decimal } from '../values/decimal.ts';
 import { isHidden, REDACTED } from '../values/redaction-marks.ts';
 import { isUnknown, type Json, type Reference, type ReferenceLookup, type Value } from '../values/value.ts';
@@ -16,6 +16,7 @@ interface SecretOrigin {
   readonly refs?: readonly Reference[];
   readonly required?: readonly Reference[];
   readonly form?: string | null;
+  readonly whyMissing?: Diagnostic | null;
 }
 
 /** A value that must not be shown or stored. Printing or serialising it gives `***redacted***`. */
@@ -31,16 +32,19 @@ export class Secret {
    * notices an edit of the string without reading the payload. Otherwise null.
    */
   readonly form: string | null;
+  /** Set for a version's payload whose variable this run lacks: the error of any attempt to send it. */
+  readonly whyMissing: Diagnostic | null;
   readonly #read: (results: ReferenceLookup) => Json | undefined;
 
   constructor(
-    { sources, refs = [], required = [], form = null }: SecretOrigin,
+    { sources, refs = [], required = [], form = null, whyMissing = null }: SecretOrigin,
     read: (results: ReferenceLookup) => Json | undefined,
   ) {
     this.sources = [...new Set(sources)];
     this.refs = refs;
     this.required = required;
     this.form = form;
+    this.whyMissing = whyMissing;
     this.#read = read;
   }
 

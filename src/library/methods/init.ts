@@ -28,6 +28,7 @@ interface Loaded {
   readonly steps: readonly (AccessStep & { readonly stack: string | null })[];
   readonly deferred: readonly string[];
   readonly usedEnv: readonly string[];
+  readonly payloadEnv: readonly string[];
   readonly errors: readonly Diagnostic[];
   /** Sentences about the steps that did not load. */
   readonly gaps: readonly string[];
@@ -47,10 +48,12 @@ export async function deriveAccess(call: Call, { cloud, bootstrap, jobs }: Acces
   }));
   const derived = (await cloud.derivation())(environments, bootstrap);
   const gaps = all.flatMap((one) => one.gaps);
+  const usedEnv = [...new Set(all.flatMap((one) => one.usedEnv))].sort();
   return {
     ...derived,
     warnings: [...gaps, ...derived.warnings],
-    usedEnv: [...new Set(all.flatMap((one) => one.usedEnv))].sort(),
+    usedEnv,
+    applyOnlyEnv: [...new Set(all.flatMap((one) => one.payloadEnv))].filter((name) => !usedEnv.includes(name)).sort(),
     // A stack that is loaded alone may need values that only its job has, so its errors are only gaps.
     errors: joined.errors,
     isComplete: gaps.length === 0,
@@ -66,7 +69,7 @@ async function load(given: Call, selection: Partial<Pick<Flags, 'stack' | 'stack
     return await withPlaybookRun(
       call,
       await openSelected(call),
-      async ({ loaded: { playbook, options, usedEnv } }) => ({
+      async ({ loaded: { playbook, options, usedEnv, payloadEnv } }) => ({
         steps: [...prepare(call, playbook, options, 'plan').steps.values()].map(
           ({ step, declaration, held, reconcile }) => ({
             declaration,
@@ -77,6 +80,7 @@ async function load(given: Call, selection: Partial<Pick<Flags, 'stack' | 'stack
         ),
         deferred: (playbook.deferred ?? []).map(({ stack }) => stack),
         usedEnv,
+        payloadEnv,
         errors: [],
         gaps:
           uncheckedIn(playbook) === 0
@@ -87,6 +91,6 @@ async function load(given: Call, selection: Partial<Pick<Flags, 'stack' | 'stack
   } catch (error) {
     const errors = diagnosticsOf(error).filter(isError);
     const gap = `No role is derived for ${subject}: ${hintText(errors[0]?.detail ?? '')} Once infra validate passes, run infra init --access.`;
-    return { steps: [], deferred: [], usedEnv: [], errors, gaps: [gap] };
+    return { steps: [], deferred: [], usedEnv: [], payloadEnv: [], errors, gaps: [gap] };
   }
 }

@@ -387,6 +387,7 @@ class StackLoader {
       readEventlogs,
       scope,
       usedEnv: all.flatMap((one) => one.usedEnv),
+      payloadEnv: all.flatMap((one) => one.payloadEnv),
       mayWrite,
       playbook,
       options,

@@ -164,6 +164,7 @@ export async function openSource(call: Call, inputs: PlaybookInputs, storedDiges
     playbook,
     scope,
     usedEnv: [...scope.variables.environment.used],
+    payloadEnv: [...scope.variables.environment.payloads],
     source: storable,
     fullSource: source,
     options,

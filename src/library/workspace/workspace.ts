@@ -27,8 +27,10 @@ export interface LoadedPlaybook extends Workspace {
   readonly playbook: Playbook;
   /** The variables of the playbook's templates. */
   readonly scope: RenderContext;
-  /** The environment variables that its templates use. */
+  /** The environment variables that its templates use, other than as a whole payload. */
   readonly usedEnv: readonly string[];
+  /** Those that are the whole payload of a secret version. */
+  readonly payloadEnv: readonly string[];
   /** Safe to store and to print. */
   readonly source: PlanSource;
   /** With its file contents, even if they hold a secret. */

@@ -93,6 +93,8 @@ export class Renderer implements Scope {
   isProse = false;
   /** The input of a `dry_run` step is never sent, so it needs no secret. */
   isDry = false;
+  /** The nodes that give a secret version's payload. */
+  payloads: readonly TreeNode[] = [];
   readsSkipped = false;
   /** The number of templates that it has run. */
   templates = 0;
@@ -372,8 +374,10 @@ export class Renderer implements Scope {
     const inherited = this.#context.inherited?.(node);
     if (inherited) return this.#noteSecrets(this.attempt(node, () => this.#take(inherited(this.isTracing))));
     if (node.kind === 'list') return this.#list(node, isUsedWhole);
-    const unset = this.isDry ? this.#context.variables.environment.unsetSecret(String(node.value)) : null;
-    const value = unset ?? this.attempt(node, () => this.#template(String(node.value), isUsedWhole));
+    const [text, { environment }] = [String(node.value), this.#context.variables];
+    const payload = this.payloads.includes(node) ? environment.payload(text) : null;
+    const unset = this.isDry ? environment.unsetSecret(text) : null;
+    const value = payload ?? unset ?? this.attempt(node, () => this.#template(text, isUsedWhole));
     if (value === OMITTED && node.overrides) return this.#member(node.overrides, isUsedWhole);
     return this.isTracing ? (value ?? null) : this.#noteSecrets(value);
   }

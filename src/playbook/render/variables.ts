@@ -222,6 +222,7 @@ export class Variables implements Scope {
     const name = String(path[0]);
     const standIn = path.length === 1 ? environment.standIn(name, isTracing) : null;
     const value = standIn ?? environment.missing(name) ?? this.read(this.#roots.get('env') ?? {}, 'env', path);
+    if (!isTracing) environment.asked.add(name);
     if (!isTracing && !(value instanceof Missing)) environment.used.add(name);
     return value;
   }

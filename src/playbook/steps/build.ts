@@ -25,7 +25,17 @@ import { SecretInput } from '../secrets/secret-input.ts';
 import { addGuards, readGuard } from '../syntax/guard.ts';
 import { onlyKeys, withDefaults } from '../syntax/keys.ts';
 import { literalValue } from '../yaml/parse-with-schema.ts';
-import { child, entryOf, filled, type MapNode, mapNode, nodeAt, positionOf, scalarOf } from '../yaml/tree.ts';
+import {
+  child,
+  entryOf,
+  filled,
+  type MapNode,
+  mapNode,
+  nodeAt,
+  positionOf,
+  scalarOf,
+  type TreeNode,
+} from '../yaml/tree.ts';
 import { withoutStrayLabels } from './default-labels.ts';
 import { awaitedSources, sourcesOfPart } from './input-sources.ts';
 import { type ChosenTool, commonKeysOf, type PlaybookContext, type WorkflowEntry } from './instances.ts';
@@ -296,13 +306,15 @@ export function placeOf({ written, prefix, context: { scope, findings } }: Workf
 
 function readInput(
   { written, context }: WorkflowEntry,
-  { tool, action }: ChosenTool,
+  chosen: ChosenTool,
   renderer: Renderer,
 ): Pick<Step, 'input' | 'secrets'> {
+  const { tool, action } = chosen;
   const { variables } = context;
   const node = child(tool, 'input');
   if (node === null) return { input: {} };
   renderer.isDry = scalarOf(child(tool, 'dry_run')) === true;
+  renderer.payloads = payloadsOf(context, chosen);
   const read = new SecretInput({
     step: written.name,
     action,
@@ -311,8 +323,21 @@ function readInput(
     environment: variables.environment,
   }).split();
   renderer.isDry = false;
+  renderer.payloads = [];
   for (const { isWritten } of read.secrets?.values() ?? []) if (isWritten) variables.noteWrittenSecret();
   return read;
+}
+
+/** `exec` has no plan that could refuse before the first write, and a module can't read `env`. */
+function payloadsOf({ executionId, scope }: PlaybookContext, { tool, action }: ChosenTool): readonly TreeNode[] {
+  if (executionId !== null || scope !== null || !action.secrets?.hasPayload) return [];
+  const keys = new Set(action.secrets.inputs?.map((path) => path.split('.').at(-1)));
+  const search = (node: TreeNode | null): readonly TreeNode[] => {
+    if (node?.kind === 'list') return node.items.flatMap(search);
+    const entries = node?.kind === 'map' ? [...node.entries.values()] : [];
+    return entries.flatMap(({ key, value }) => (keys.has(key) ? value : search(value)));
+  };
+  return search(child(tool, 'input'));
 }
 
 function untilOf({ written, context, address }: WorkflowEntry, { tool, action }: ChosenTool, renderer: Renderer) {
@@ -344,11 +369,12 @@ function expand(rendered: RenderedInstance, chosen: ChosenTool, renderer: Render
 }
 
 /** Renders the input again when it is first asked for, with a reference in place of each result of another step. */
-function withReferences({ context }: WorkflowEntry, iteration: Iteration, { tool }: ChosenTool): () => ValueObject {
+function withReferences({ context }: WorkflowEntry, iteration: Iteration, chosen: ChosenTool): () => ValueObject {
   return lazily(() => {
     const renderer = new Renderer(context, iteration);
     renderer.keepsReferences = true;
-    return context.findings.tentatively(() => renderer.input(child(tool, 'input'), '')) ?? {};
+    renderer.payloads = payloadsOf(context, chosen);
+    return context.findings.tentatively(() => renderer.input(child(chosen.tool, 'input'), '')) ?? {};
   });
 }
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { complaintsOf, emulatedFolder } from '../../support/cloud/emulated-life.ts';
-import { OUTPUTS, openNeeds, published, writeBase } from '../../support/scenes/needs.ts';
+import { OUTPUTS, openNeeds, published, topicNamed, writeBase } from '../../support/scenes/needs.ts';
 
 const HOOK = 'madeup9f8e7d';
 const HEADER = 'apiVersion: infra/v1\nmetadata: { name: shop }\n';
@@ -52,6 +52,24 @@ test("a module's output warns once, and stays hidden where the caller passes it 
   );
   expect(complaintsOf(await plan())).toHaveLength(1);
   expect(JSON.stringify(await run('plan', '-v'))).not.toContain(HOOK);
+});
+
+test('infra output and a stack that reads a marked output get the whole map', async () => {
+  const stacks = await openNeeds();
+  const pager = { value: HOOK, sensitive: true };
+  writeBase(stacks, { ...OUTPUTS, pager });
+  const labels = {
+    hook: '{{ needs.shared.outputs.pager.value }}',
+    mark: '{{ needs.shared.outputs.pager.sensitive | string | lower }}',
+  };
+  stacks.writeWorkflow([topicNamed('alerts', 'alerts', { labels })]);
+  await stacks.confirmFlat('apply --stack base');
+  expect((await stacks.cloud.json('output --stack base')).outputs.pager).toEqual(pager);
+  expect(JSON.parse((await stacks.cloud.run(['output', '--stack', 'base', 'pager'])).stdout)).toEqual(pager);
+  await stacks.confirmFlat('apply --stack app');
+  expect(await stacks.cloud.outOfBand('GET', '/v1/projects/acme-dev/topics/alerts')).toMatchObject({
+    labels: { hook: HOOK, mark: 'true' },
+  });
 });
 
 test('a published value is hidden when it is marked, changed, found stale and withdrawn', async () => {

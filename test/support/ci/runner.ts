@@ -43,6 +43,13 @@ export function setVariable(forge: FakeForge, name: string, value: string): void
   variablesSet.set(forge, { ...variablesSet.get(forge), [name]: value });
 }
 
+const secretsSet = new WeakMap<FakeForge, Readonly<Record<string, Texts>>>();
+
+/** Stores secrets that only the jobs of one environment get. */
+export function setSecrets(forge: FakeForge, environment: string, secrets: Texts): void {
+  secretsSet.set(forge, { ...secretsSet.get(forge), [environment]: secrets });
+}
+
 /** The job that plans, applies or checks the pipeline's last stack. */
 export function jobFor(repository: string, forge: FakeForge, event: CiEvent): Job {
   const job = jobsFor(repository, forge, event).at(-1);
@@ -139,7 +146,8 @@ function githubJobs(
   return lines.map(([key, matrix]) => {
     const job = jobs[key];
     const step = job.steps.at(-1);
-    Object.assign(context, { env: expand(env), matrix });
+    const secrets = secretsSet.get(forge)?.[job.environment] ?? {};
+    Object.assign(context, { env: expand(env), matrix, secrets, runner: { temp: join(repository, '.runner') } });
     const action = readYaml(repository, step.uses, 'action.yml');
     Object.assign(context, { inputs: { name: action.inputs.name.default, ...expand(step.with) } });
     const earlier: string[] = job.steps.slice(0, -1).map(({ uses = '' }) => uses);
@@ -159,7 +167,7 @@ function githubJobs(
       env: {
         ...forge.variables(event),
         ...(job.permissions['id-token'] === 'write' && forge.idTokenVariables(event, job.environment)),
-        ...expand({ ...env, ...install.env, ...run.env }),
+        ...expand({ ...env, ...step.env, ...install.env, ...run.env }),
       },
     };
   });
@@ -189,6 +197,7 @@ function gitlabJobs(repository: string, forge: FakeForge, event: CiEvent): Job[]
       env: {
         ...given,
         ...line,
+        ...secretsSet.get(forge)?.[job.environment?.name],
         ...mapTexts({ ...job.variables, ...exported }, (text) =>
           text.replace(/\$(\w+)/g, (_all, variable) => given[variable] ?? ''),
         ),

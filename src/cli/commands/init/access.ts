@@ -31,8 +31,10 @@ export interface AccessUpdate extends Omit<DerivedAccess, 'entries'> {
   readonly bootstrapFile: string;
   readonly added: readonly AccessEntry[];
   readonly unneeded: readonly AccessEntry[];
-  /** The environment variables that the pipeline's playbooks use. */
+  /** The environment variables that each job needs. */
   readonly usedEnv: readonly string[];
+  /** Those that only an apply job needs. */
+  readonly applyOnlyEnv: readonly string[];
   readonly text: string;
   readonly isWritten: boolean;
   /** There was no such file, so `added` is all that it has. */
@@ -78,8 +80,19 @@ export async function updateAccess(request: Request, name: string): Promise<Acce
     );
   const unneeded = derived.isComplete ? without(before?.entries ?? [], derived.entries) : [];
   const warnings = [...unknown, ...derived.warnings];
-  const { proposals, usedEnv } = derived;
-  return { bootstrapFile: bootstrap.file, added, unneeded, proposals, warnings, usedEnv, text, isWritten, isNew };
+  const { proposals, usedEnv, applyOnlyEnv } = derived;
+  return {
+    bootstrapFile: bootstrap.file,
+    added,
+    unneeded,
+    proposals,
+    warnings,
+    usedEnv,
+    applyOnlyEnv,
+    text,
+    isWritten,
+    isNew,
+  };
 }
 
 function newFile({ lists }: PipelineAccess): string {

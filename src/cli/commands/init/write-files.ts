@@ -122,7 +122,7 @@ export async function init(request: Pick<Invocation, 'host' | 'flags'>, ask: Ask
       ...(await ignoredAnswerWarnings(host.cwd, flags, answers, { files: scaffold, answered })),
       ...answerWarnings(answers),
       ...(await branchWarnings(host.cwd, answers.branch, withBranch)),
-      ...variableWarnings(created.length > 0 ? access?.usedEnv : []),
+      ...(created.length > 0 && access !== null ? variableWarnings(access) : []),
     ],
     access: written.length > 0 || flags.access ? access : null,
     nextSteps,
@@ -131,11 +131,15 @@ export async function init(request: Pick<Invocation, 'host' | 'flags'>, ask: Ask
 }
 
 /** A new pipeline's jobs have no config.yaml, so their templates read no environment variable. */
-function variableWarnings(names: readonly string[] = []): readonly string[] {
-  if (names.length === 0) return [];
+function variableWarnings({ usedEnv, applyOnlyEnv }: AccessUpdate): readonly string[] {
+  const warning = (names: readonly string[], whoNeeds: string) =>
+    names.length === 0
+      ? []
+      : `The playbooks read ${names.map((name) => `env.${name}`).join(', ')}${whoNeeds} each variable, and a config.yaml that lists it under expose_env: docs/ci.md of infra shows how.`;
   return [
-    `The playbooks read ${names.map((name) => `env.${name}`).join(', ')}. The pipeline's jobs need each variable, and a config.yaml that lists it under expose_env: docs/ci.md of infra shows how.`,
-  ];
+    warning(usedEnv, ". The pipeline's jobs need"),
+    warning(applyOnlyEnv, ' just to add secret versions. Only the apply job needs'),
+  ].flat();
 }
 
 function namesBranch(text: string, branch: string): boolean {

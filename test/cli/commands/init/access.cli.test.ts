@@ -100,6 +100,19 @@ test('a new pipeline names the environment variables that its jobs will lack', a
   expect((await repository([TOPIC])).printed).not.toContain('The playbooks read');
 });
 
+test('a new pipeline names the variables that only its apply job needs', async () => {
+  const version = (secret: string, data: string) =>
+    step(secret, 'secretmanager.secrets.versions.ensure', { secret, data });
+  const { printed } = await repository([
+    version('one', '{{ env.VENDOR }}'),
+    version('two', '{{ env.SHARED }}'),
+    version('three', 'Bearer {{ env.SHARED }}'),
+  ]);
+  const warnings = printed.replace(/\s+/g, ' ');
+  expect(warnings).toContain("The playbooks read env.SHARED. The pipeline's jobs need each variable");
+  expect(warnings).toContain('The playbooks read env.VENDOR just to add secret versions. Only the apply job needs');
+});
+
 test("in the pipeline's own project, only Pub/Sub is written", async () => {
   const { printed, grants } = await repository([TOPIC, BUCKET].map((one) => ({ ...one, project: 'acme-ci' })));
   expect(printed).toMatch(/dev and prod share the project acme-ci.*Move these steps.*: dev:files, prod:files\./s);

@@ -16,6 +16,8 @@ const PASSWORD = 'correct/horse "battery"';
 const VERSION = 'projects/acme-logs/secrets/key/versions/3';
 const REF = { address: 'key', path: 'value', isPayload: true };
 const OF_PAYLOAD = new Secret({ sources: ['steps.key.value'], refs: [REF] }, (result) => result(REF));
+const whyMissing = diagnostic('PAYLOAD_MISSING', 'It is missing.');
+const MISSING = new Secret({ sources: ['env.VENDOR'], whyMissing }, () => 'stand-in');
 const payload = (bytes: Buffer) => ok({ payload: { data: bytes.toString('base64') } });
 
 const writeWith = (secret: Secret, change: WriteChange = 'create') =>
@@ -39,6 +41,7 @@ test('a delete reads no payload', async () => {
 
 test.each([
   ['is a secret, and it is empty', Secret.of(''), []],
+  ['is missing', MISSING, []],
   ['is empty', OF_PAYLOAD, [payload(Buffer.from(''))]],
   ['is not UTF-8 text', OF_PAYLOAD, [payload(Buffer.from([0xff]))]],
   ['could not be read', OF_PAYLOAD, [refusal(403)]],
