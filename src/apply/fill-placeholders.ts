@@ -23,13 +23,13 @@ import {
 import { stepDangers } from '../plan/dangers/step-dangers.ts';
 import { expressionValue, type Results, resultAt } from '../plan/prepare/references.ts';
 import { dangerContextOf } from '../plan/show-step.ts';
-import type { PlannedStep } from '../plan/step-run.ts';
+import type { PlannedStep, StepRun } from '../plan/step-run.ts';
 
 /**
  * The planned step for the apply's report: each "known after apply" placeholder is replaced by the result that the run
  * has produced, and the step's dangers are judged again with those values.
  */
-export function withKnownValues(planned: PlanStep, run: PlannedStep, results: Results): PlanStep {
+export function withKnownValues(planned: PlanStep, run: StepRun, results: Results): PlanStep {
   if (isKnown(run.item.step.input) && isKnown(run.item.declaration.desired)) return planned;
   const known = knownResults(run, results);
   const inText = (text: string) =>
@@ -55,12 +55,15 @@ export function withKnownValues(planned: PlanStep, run: PlannedStep, results: Re
     desired,
     diff: Object.fromEntries(Object.entries(filled(planned.diff)).filter(isLeft)),
     leaves,
+    resets: planned.resets && filled(planned.resets).filter(differs),
     // The arguments of a `yc` command must stay strings, even where the result that fills one is a number.
     would_call: planned.would_call.map((call) => ('argv' in call ? { argv: call.argv.map(inText) } : filled(call))),
     diagnostics: planned.diagnostics.map((found) => ({ ...found, detail: rewordWhole(found.detail, inText) })),
   };
-  const context = dangerContextOf(run);
-  const change = run.live && { ...run.live.change, diff: step.diff };
+  // A replacement's dangers are about the old resource.
+  const judged = run.beforeDelete ?? run;
+  const context = dangerContextOf(judged);
+  const change = judged.live && { ...judged.live.change, diff: step.diff };
   const dangers =
     change && dangersBetween(context.catalogue, run.item.spec.resourceType, filled(comparableSides(change)));
   return { ...step, dangers: stepDangers(step, { ...context, change: change && dangers && { ...change, dangers } }) };

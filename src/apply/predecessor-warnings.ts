@@ -66,6 +66,8 @@ function isRefusedCreate(run: StepRun): boolean {
   if (run.change !== 'create' || run.item.spec.isGrant || !run.endedAs('failed', 'uncertain')) return false;
   // The create went through, and its resource is only not ready.
   if (run.end?.isReadAnew) return false;
+  // The resource exists, and a later request has failed.
+  if (run.end?.diagnostics.some(({ code }) => code === 'PARTLY_DONE')) return false;
   const errors = run.end?.diagnostics.filter(isError) ?? [];
   if (run.endedAs('uncertain'))
     return errors.some(({ response }) => REFUSALS.some((code) => response?.answer?.startsWith(code)));

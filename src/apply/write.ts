@@ -113,6 +113,7 @@ async function replace(execution: Execution, run: StepRun, deletion: StepRun): P
   await writeBatch(unreported, [deletion]);
   const isGone = deletion.endedAs('deleted', 'absent');
   if (isGone) {
+    run.beforeDelete = run.withValues(run.desired);
     run.ownership = run.ownership.withFacts(journal.facts.filter(({ verb }) => verb === 'delete'));
     run.observation = { kind: 'absent' };
     run.settlement = null;

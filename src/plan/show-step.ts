@@ -21,6 +21,7 @@ import { newestEntry, ownEntry } from './facts/log-entries.ts';
 import { endsOptOut, onlyEndsOptOut, releasesFromLock } from './facts/protection-opt-out.ts';
 import { onlyRecordsName, ownFact } from './facts/step-facts.ts';
 import { hasDisplacedValues, lastPlaybookValues, neverAppliedFields } from './facts/values-before-adoption.ts';
+import { dangersOfResets, resetsOf } from './resets.ts';
 import { reachedStacks } from './stack-isolation.ts';
 import type { PlannedStep } from './step-run.ts';
 
@@ -82,6 +83,7 @@ export function showStep(run: PlannedStep): PlanStep {
   };
   if (step.file?.packedNames) shown.packedNames = step.file.packedNames;
   if (change?.followed && run.change === 'update') shown.followed = change.followed.map(({ path }) => path);
+  if (run.change === 'replace') shown.resets = resetsOf(run);
   if (item.revert !== undefined) shown.reverted = Object.keys(item.revert.fields);
   if (run.change === 'create' && run.former?.resourceType === item.spec.resourceType) shown.formerUrn = run.former.urn;
   if (recordsEndOfOptOut(run)) shown.endsOptOut = true;
@@ -133,6 +135,7 @@ export function dangerContextOf(run: PlannedStep): DangerContext {
     ofDefaults: () =>
       (kind === 'ensure' && catalogue.traitsOf(spec.resourceType).dangersOfDefaults?.(run.desired)) || [],
     ofAccepted: dangersOfAccepted(run),
+    ofResets: (resets) => dangersOfResets(run, resets),
     startsEmpty: startsEmpty(run),
     ofLostData: dangersOfLostData(run),
     followsReplacement: dependencies.some((other) => other.change === 'replace'),

@@ -286,6 +286,8 @@ export class StepRun {
   // plan.
   result: StepResult = NO_RESULT;
   intent: LoggedIntent | null = null;
+  /** For a replacement whose old resource is gone: the step as it was before that delete. */
+  beforeDelete: StepRun | null = null;
   /**
    * The new key that this step has created, or whose secret this step stores. It is cleared as soon as the secret is
    * stored.

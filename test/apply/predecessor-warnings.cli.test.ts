@@ -53,6 +53,22 @@ it('suggests no deletion for a missing permission', async () => {
   expect((await cloud.converge('--prune')).report.diagnostics).toEqual([]);
 });
 
+it('suggests no deletion if only a request after the create is refused', async () => {
+  const cache = (name: string, fields = {}) =>
+    google('cache', 'redis.instances.ensure', {
+      name: `${PROJECT}/locations/europe-west1/instances/${name}`,
+      tier: 'BASIC',
+      memorySizeGb: 1,
+      ...fields,
+    });
+  const cloud = await renamed([cache('old')], [cache('new', { maintenanceVersion: '20200101_00_00' })]);
+  const body = { error: { code: 400, status: 'INVALID_ARGUMENT', message: 'Refused.' } };
+  cloud.emulator.addFault({ method: 'PATCH', path: '/instances/new', action: { kind: 'respond', status: 400, body } });
+  const { report } = await cloud.converge();
+  expect(stepAt(report, 'cache').diagnostics.map(({ code }) => code)).toContain('PARTLY_DONE');
+  expect(report.diagnostics.map(({ code }) => code)).not.toContain('PREDECESSOR_STAYS');
+});
+
 it('names the same plan where the successor is blocked', async () => {
   const cloud = await renamed([topic('old')], [topic('new')]);
   refuse(cloud, 'GET', 400, 'FAILED_PRECONDITION');

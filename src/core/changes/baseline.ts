@@ -96,6 +96,20 @@ export interface UndeclaredFields extends FoundFields {
   readonly undo: Undo;
   /** The values that have changed in the field, for its verdict. */
   valueChangesOf(field: ChangedField): readonly ValueChange[];
+  /**
+   * Where a setting's value comes from, if its field tells. `create`: a new resource has it too, or gets one that the
+   * cloud picks. `person`: the cloud never sets it.
+   */
+  sourceOf?(setting: Setting): 'create' | 'person' | null;
+}
+
+/** Whether the setting has a value that a resource without it may lack: no default, and nothing that the cloud sets. */
+export function mayBeChosen(setting: Setting, now: UndeclaredFields): boolean {
+  const { path, keys, mark, of, isDeployedCode } = setting;
+  if (mark === null || of !== undefined || isDeployedCode || isMovedByCloud(path, now)) return false;
+  const isMeant = mark === false && isInFields(path, now.onUnlessSet ?? []);
+  if (isEmptyMark(mark) && !isMeant && !now.differsFromUnset?.(keys, mark)) return false;
+  return now.sourceOf?.(setting) !== 'create';
 }
 
 /** Finds the live fields that `desired` does not declare. `desired` comes from a step or from a fact. */

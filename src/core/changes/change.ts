@@ -47,6 +47,15 @@ export interface DroppedField {
   readonly actual: Json;
 }
 
+/** A live value that an update would leave as it is, and that the new resource of a replacement won't have. */
+export interface Reset extends FieldDiff {
+  readonly path: string;
+  /** Why an update leaves it. `moved`: the cloud has changed a declared size, as an autoscaler does. */
+  readonly cause: 'undeclared' | 'create_only' | 'moved';
+  /** The log shows that somebody has set the live value outside infra. */
+  readonly isOutside?: boolean;
+}
+
 /** A field that no step declares, and that differs from its resource's baseline. */
 export interface UnmanagedField {
   readonly path: string;

@@ -155,6 +155,10 @@ export const GOOGLE = {
     'The machine is restarted',
     'The change needs a stopped machine. Under `allow_restart: true`, `apply` stops the machine, changes it and starts it again.',
   ),
+  DISCARDS_DATA: warn(
+    "A local SSD's data is discarded",
+    'The step stops or suspends a machine with a local SSD, and has the option `discardLocalSsd: true`.',
+  ),
   RESTART_UNUSED: warn(
     'The key allow_restart has no effect',
     'The step has `allow_restart`, but on Google that key applies only to Compute instances.',

@@ -1,4 +1,4 @@
-import type { FieldDetails } from '../changes/change.ts';
+import type { FieldDetails, Reset } from '../changes/change.ts';
 import type { Danger } from '../changes/dangers.ts';
 import type { Diagnostic } from '../diagnostics.ts';
 import type { ProviderFact } from '../log/facts.ts';
@@ -64,6 +64,8 @@ export interface PlanStep extends Omit<Printed<typeof plannedStep>, DerivedStepK
   readonly diagnostics: readonly Diagnostic[];
   /** The effects of the step that a reviewer must see, gravest first. */
   readonly dangers: readonly Danger[];
+  /** For a replacement: the values that change beyond `diff`. The JSON has them among its `leaves`. */
+  readonly resets?: readonly Reset[] | undefined;
   /** How the text views word the step's resource. Not part of the JSON. */
   readonly words?: Words | undefined;
   /** The step's stack owns the resource already, so `record: own` only renews the fact. Not part of the JSON. */

@@ -3,6 +3,7 @@ import type { CreationMark } from '../steps/creation-mark.ts';
 import { type Json, jsonEquals } from '../values/value.ts';
 import {
   type Authority,
+  type Baseline,
   type ExecutionId,
   type FieldMemory,
   type Origin,
@@ -47,6 +48,8 @@ export interface Owned {
   readonly memory?: FieldMemory | undefined;
   /** The newest fact of this claim is an adoption. */
   readonly isAdoption?: true | undefined;
+  /** `baselineAsCreated` at the time of the claim's first adoption, or false if it had none. */
+  readonly baselineBeforeAdoption?: Baseline | false | undefined;
   /**
    * The stack created the resource while the stack was ephemeral, and no other stack has claimed the resource since.
    */
@@ -384,6 +387,7 @@ function claimOf(fact: ProviderFact, before: Owned | undefined): Owned {
     formerKeys: undefined,
     memory: fact.memory,
     isAdoption: fact.verb === 'adopt' || undefined,
+    baselineBeforeAdoption: baselineBeforeAdoption(fact, before),
     isEphemeral: fact.ephemeral || undefined,
     creationMark: fact.creation_mark,
     authoritative: fact.authoritative,
@@ -391,6 +395,20 @@ function claimOf(fact: ProviderFact, before: Owned | undefined): Owned {
     hasOwnRelease: fact.own_release || undefined,
     offeredTo: fact.offered_to,
   };
+}
+
+/**
+ * The baseline of a resource that `infra` created, without anything that an adoption has accepted since. So it shows
+ * which values the cloud sets by itself. Null if the log has no such baseline.
+ */
+export function baselineAsCreated({ baselineBeforeAdoption, origin, memory }: Owned): Baseline | null {
+  return (baselineBeforeAdoption ?? (origin === 'created' && memory?.baseline)) || null;
+}
+
+function baselineBeforeAdoption(fact: ProviderFact, before: Owned | undefined): Owned['baselineBeforeAdoption'] {
+  if (fact.verb === 'adopt') return (before && baselineAsCreated(before)) ?? false;
+  const isCreatedAgain = fact.origin === 'created' && before?.origin !== 'created';
+  return isCreatedAgain ? undefined : before?.baselineBeforeAdoption;
 }
 
 /** The other playbooks that have recorded a claim, sorted. `newer` is its newest fact, or its state in a later log. */

@@ -1,5 +1,5 @@
 import type { FindUndeclared } from '../changes/baseline.ts';
-import type { Change } from '../changes/change.ts';
+import type { Change, Reset } from '../changes/change.ts';
 import type { InputEdit, Unsent } from '../changes/edits-since-apply.ts';
 import type { FieldDanger } from '../changes/field-dangers.ts';
 import type { Omission } from '../changes/ignored-by-drift.ts';
@@ -277,6 +277,8 @@ export type Observation =
        * fields.
        */
       readonly undeclared?: FindUndeclared | undefined;
+      /** For a replacement: the values that it changes, and that neither `change` nor `undeclared` has. */
+      readonly furtherResets?: (() => readonly Reset[]) | undefined;
       /** Further live values, before or after the update, that only the graph of uses reads. Nothing stores or prints them. */
       readonly usage?: ((side: 'before' | 'after') => JsonObject) | undefined;
       /**

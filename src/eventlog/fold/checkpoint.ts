@@ -4,7 +4,7 @@ import type { Mark } from '../event-log.ts';
 import type { Checkpoint } from './fold-log.ts';
 
 /** Raise this when the stored fields or the reading of rows change. */
-export const CHECKPOINT_FORMAT = 24;
+export const CHECKPOINT_FORMAT = 25;
 const BATCH = 512;
 
 type Resources = Pick<Checkpoint, 'model' | 'marks'>;
@@ -79,6 +79,7 @@ function packOwned(owned: Owned) {
     owned.formerKeys ?? null,
     owned.hasOwnRelease ?? null,
     owned.offeredTo ?? null,
+    owned.baselineBeforeAdoption ?? null,
   ] as const;
   return [...identity, lastDesired, lastExecutionId, origin, began, credential, step, playbook, ...optional] as const;
 }
@@ -111,6 +112,7 @@ function unpackOwned(urn: string, fields: ReturnType<typeof packOwned>): Owned {
     formerKeys: fields[22] ?? undefined,
     hasOwnRelease: fields[23] ?? undefined,
     offeredTo: fields[24] ?? undefined,
+    baselineBeforeAdoption: fields[25] ?? undefined,
   };
 }
 

@@ -235,7 +235,8 @@ const OWN_FACT = new RegExp(
   `^\\{"global_sequence":(\\d{1,15}),"type":"provider\\.fact","recorded_at":${CAPTURED},"execution_id":${EXECUTION_ID},` +
     `"actor":\\{"user":${TEXT},"host":${TEXT}\\},"infra":${TEXT},"target":${CAPTURED},` +
     `"provider_fact":\\{"urn":${CAPTURED},"provider":${TEXT},"service":${TEXT},"resource_type":${TEXT},` +
-    '"verb":"(?:ensure","outcome":"(?:changed|noop)|adopt","outcome":"adopted)",' +
+    // An adoption keeps a part of the fact before it, so neither may be skipped.
+    '"verb":"ensure","outcome":"(?:changed|noop)",' +
     `"stack":${CAPTURED},"execution_id":${EXECUTION_ID}(,"resource_id":${TEXT})?,"origin":"(?:created|adopted|found)"` +
     `(?:,"step":${TEXT})?(?:,"digest":${CAPTURED})?(,"credential":${TEXT})?(?:,"playbook":${CAPTURED})?,"desired":`,
 );

@@ -65,11 +65,13 @@ export function outsideChanges(step: Step, context: OutsideContext): readonly Da
   const isFirst = ({ path }: LeafDiff) => neverApplied.some((field) => isAtOrBelow(path, field));
   const outside = changesByOthers([...since(recorded), ...accepted.filter((one) => !isFirst(one))], context);
   const takenOver = accepted.filter(isFirst).map(located);
-  return writes.flatMap((write) => {
+  const ofWrites = writes.flatMap((write) => {
     const undoing = reverted.some((path) => isRelated(path, write.path)) ? [write] : partsUndoing(write, outside);
     if (undoing.length > 0) return undoing.map((part) => overwritten(part));
     return partsUndoing(write, takenOver).flatMap((part) => firstWrite(part, context));
   });
+  const resets = step.resets?.filter(({ isOutside }) => isOutside) ?? [];
+  return [...ofWrites, ...resets.map((reset) => overwritten(reset))];
 }
 
 function firstWrite(write: LeafDiff, { isSettingOfParent }: OutsideContext): readonly Danger[] {

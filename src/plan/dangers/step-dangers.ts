@@ -1,6 +1,6 @@
 // Finds the dangers of a planned step, from its change, its diagnostics' codes and its values. A danger may quote a
 // diagnostic's text, but no decision here depends on that text.
-import type { Change, FieldDetails } from '../../core/changes/change.ts';
+import type { Change, FieldDetails, Reset } from '../../core/changes/change.ts';
 import type { DangerCatalogue } from '../../core/changes/dangers.ts';
 import {
   type Danger,
@@ -32,6 +32,8 @@ export interface DangerContext extends OutsideContext {
   readonly ofDefaults?: (() => readonly Danger[]) | undefined;
   /** For an adoption: the dangers of the live values that it accepts, beside its `unmanaged_fields`. */
   readonly ofAccepted?: readonly DescribedDanger[];
+  /** For a replacement: the dangers of losing these values. */
+  readonly ofResets?: (resets: readonly Reset[]) => readonly Danger[];
   /** The step's former resource holds data, which the new one does not get. */
   readonly startsEmpty?: boolean;
   /** For the create of a data store that was deleted outside: the dangers in place of a plain outside change. */
@@ -51,6 +53,7 @@ export interface DangerContext extends OutsideContext {
  * about a step's input is listed on the plan and not on the step, so its danger needs a rule on the field.
  */
 const BY_CODE: ReadonlyMap<string, DangerKind> = new Map<Code, DangerKind>([
+  ['DISCARDS_DATA', 'data-loss'],
   ['STOPS_WORKLOADS', 'stopped-workload'],
   ['RESTARTS', 'stopped-workload'],
   ['INTERRUPTS', 'stopped-workload'],
@@ -180,6 +183,7 @@ function valueDangers(step: Step, context: DangerContext): readonly Danger[] {
     ...ofValues,
     ...((mayCreate && ofDefaults?.()) || []),
     ...ofOld.filter((danger) => danger.kind === 'role-lost' || (isTemplate && !isListed(danger))),
+    ...(context.ofResets?.(step.resets ?? []) ?? []).filter((danger) => !isListed(danger)),
   ];
 }
 

@@ -36,7 +36,9 @@ function isToldNote({ code }: Diagnostic): boolean {
 
 function rowOf({ step, act, text, sign, ink }: StepEntry, name: string, names: Detail['names']): Entry {
   const differing = step.present === true ? differencesOf(step).map(({ path }) => path) : [];
-  const paths = [...differing, ...(step.followed ?? [])].map((path) => fieldName(path));
+  const paths = [...differing, ...(step.followed ?? []), ...(step.resets ?? []).map(({ path }) => path)].map((path) =>
+    fieldName(path),
+  );
   const fields = paths.length === 0 ? '' : `: ${shortList(paths)}`;
   const { byUrn } = subjectOf(step);
   const head = byUrn === undefined ? text : `${act} ${namedText(byUrn, names)}`;

@@ -1,4 +1,4 @@
-import type { FieldDetails, Leaf, UnmanagedField } from '../../core/changes/change.ts';
+import type { FieldDetails, Leaf, Reset, UnmanagedField } from '../../core/changes/change.ts';
 import { dangerNames, otherStacksOf } from '../../core/changes/dangers.ts';
 import { OUTCOMES, SUMMARY_KEYS } from '../../core/documents/enums.ts';
 import type { AppliedStep, ApplyReport, Plan, PlanStep } from '../../core/documents/plan.ts';
@@ -43,7 +43,7 @@ export function stepDocument(step: PlanStep): Printed<typeof plannedStep> {
     state: step.state,
     desc: step.desc,
     ...(step.reconcile === 'adopt' ? { import: step.change === 'adopt' && step.recorded === null } : {}),
-    ...fieldDetails(step),
+    ...fieldDetails(step.resets ? { ...step, leaves: [...(step.leaves ?? []), ...step.resets.map(resetLeaf)] } : step),
     ...(step.unmanaged_fields && { unmanaged_fields: unmanagedFields(step.unmanaged_fields) }),
     kind: step.kind,
     dangers: dangerNames(step.dangers),
@@ -59,6 +59,11 @@ export function stepDocument(step: PlanStep): Printed<typeof plannedStep> {
 
 export function fieldDetails({ dropped = [], leaves = [], spellings = [] }: FieldDetails) {
   return { dropped, leaves: leaves.map(leafDocument), spellings };
+}
+
+/** Nobody has asked whether an update could change it. */
+function resetLeaf({ path, desired, actual }: Reset): Leaf {
+  return { field: path.replace(/[.[].*/s, ''), path, desired, actual, changeable: 'unknown' };
 }
 
 function leafDocument({ field, path, desired, actual, changeable }: Leaf) {

@@ -86,11 +86,11 @@ export function withoutValuesIn<Step extends PlanStep>(
 }
 
 /** Null if the danger's text repeats no values of the step's entry. */
-function shortWords({ change, diff, unmanaged_fields = [] }: PlanStep, danger: Danger): string | null {
+function shortWords({ change, diff, unmanaged_fields = [], resets = [] }: PlanStep, danger: Danger): string | null {
   if (!('text' in danger) || danger.path === null) return null;
   const { kind, path, subject, gist = null } = danger;
   if (kind === 'outside-change') return gist;
-  const shown = [...Object.keys(diff), ...unmanaged_fields.map((field) => field.path)];
+  const shown = [...Object.keys(diff), ...[...unmanaged_fields, ...resets].map((field) => field.path)];
   if (change !== 'create' && !shown.some((field) => isRelated(field, path))) return null;
   const isToldByField = (kind === 'public-access' || kind === 'data-expiry') && subject === path;
   return gist ?? (isToldByField ? path : null);

@@ -1,6 +1,6 @@
 import { diffArrays } from 'diff/lib/diff/array.js';
 import { isRelated } from '../../core/changes/baseline.ts';
-import type { Differing, FieldDetails } from '../../core/changes/change.ts';
+import type { Differing, FieldDetails, Reset } from '../../core/changes/change.ts';
 import { differencesOf } from '../../core/changes/differences.ts';
 import { type Diagnostic, shortList } from '../../core/diagnostics.ts';
 import type { Spelling } from '../../core/log/facts.ts';
@@ -36,7 +36,7 @@ export function diffDetails(differing: Shown, style: DiffStyle, places?: PlaceNa
     style !== 'change' || isWarned ? [] : differences.filter(({ changeable }) => changeable === 'unknown');
   const onlyDoubted = doubted.length === 1 ? doubted[0]?.path : undefined;
   const details = differences.flatMap(({ path, desired, actual }) => {
-    const [from, to] = style === 'change' ? [actual, desired] : [desired, actual];
+    const [from, to] = style === 'change' ? [spelledLike(desired, actual), desired] : [desired, actual];
     if (path === SOURCES) return changedSources(from, to);
     const field = { path, from, to, remark: remarkOn(path, differing, path === onlyDoubted) };
     return style === 'compare' ? comparedField(field, places) : changedField(field, places);
@@ -44,6 +44,28 @@ export function diffDetails(differing: Shown, style: DiffStyle, places?: PlaceNa
   if (doubted.length < 2) return details;
   const fields = new Set(doubted.map(({ path }) => fieldName(withoutPositions(path))));
   return [...details, `(Google may refuse the change of ${shortList([...fields])})`];
+}
+
+/** Google returns a link for a path. Beside a path of the same collection, only the link's own path is shown. */
+function spelledLike(path: Json, link: Json): Json {
+  if (typeof path !== 'string' || typeof link !== 'string' || !link.startsWith('https://www.googleapis.com/'))
+    return link;
+  const collection = path.slice(0, path.lastIndexOf('/') + 1);
+  const own = collection + link.slice(link.lastIndexOf('/') + 1);
+  return collection !== '' && own !== path && link.endsWith(`/${own}`) ? own : link;
+}
+
+const RESET_REMARKS: Readonly<Record<Reset['cause'], string>> = {
+  undeclared: 'not declared',
+  create_only: 'set only by a create',
+  moved: 'the cloud has changed it',
+};
+
+/** One detail for each value that a replacement changes beyond its diff. */
+export function resetDetails(resets: readonly Reset[] = [], places?: PlaceNames): readonly EntryDetail[] {
+  return resets.map(({ path, actual, desired, cause }) =>
+    changedField({ path, from: actual, to: desired, remark: `  (${RESET_REMARKS[cause]})` }, places),
+  );
 }
 
 function remarkOn(path: string, { reverted }: Shown, isDoubted: boolean): string {

@@ -86,4 +86,5 @@ export const losses: Losses = {
   'tpu.nodes': 'the files on its boot disk',
   'tpu.queuedResources': "the files on its nodes' boot disks",
   'translate.adaptiveMtDatasets.adaptiveMtFiles': 'its sentences',
+  'workflows.workflows': 'its executions, and cancels the running ones',
 };

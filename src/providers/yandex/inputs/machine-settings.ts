@@ -36,7 +36,7 @@ export function switchItems(values: JsonObject): readonly (readonly [string, str
     .map(([key, { item, on, off }]) => [item, values[key] === true ? on : off]);
 }
 
-const USUAL_METADATA_OPTIONS: JsonObject = {
+export const USUAL_METADATA_OPTIONS: JsonObject = {
   gce_http_endpoint: 'ENABLED',
   gce_http_token: 'ENABLED',
   aws_v1_http_endpoint: 'ENABLED',

@@ -1,7 +1,14 @@
 // A machine's metadata, for its baseline and for the inputs that declare an item. No outline has a value.
 
 import * as z from 'zod/mini';
-import { asSet, fingerprint, KEY_MARKS, PRESENT, type UndeclaredFields } from '../../../core/changes/baseline.ts';
+import {
+  asSet,
+  fingerprint,
+  KEY_MARKS,
+  PRESENT,
+  type Setting,
+  type UndeclaredFields,
+} from '../../../core/changes/baseline.ts';
 import { causeOf, DiagnosticError, diagnostic, failure } from '../../../core/diagnostics.ts';
 import type { Baseline } from '../../../core/log/facts.ts';
 import { sshFingerprint, sshKeyMarks } from '../../../core/secrets/ssh-keys.ts';
@@ -50,6 +57,11 @@ export function sentMetadata(desired: ValueObject): JsonObject {
   const key = desired['ssh_public_key'] ?? listAt(desired, 'ssh_public_keys')[0];
   const sent = typeof key === 'string' ? sshFingerprint(key) : null;
   return { ...declaredMetadata(desired), ...(sent !== null && { [SSH_KEYS]: [sent] }) };
+}
+
+/** Whether the step's create sends this item too. Of the SSH keys, only their number tells. */
+export function isSentItem({ path, value }: Setting, desired: ValueObject): boolean {
+  return declaredMetadata(desired)[path.slice(PREFIX.length)] === value;
 }
 
 /** Reports and rules get the number of an outline's SSH keys, and the baseline a mark for each. */
@@ -109,8 +121,9 @@ export async function withMetadata(live: Live, target: Target, yc: Yc): Promise<
       ...(yc.tape?.isReplay ? presumed : { metadata: outlineOf(items) }),
     };
   }
+  const isReplaced = target.declaration.replacedBy !== undefined;
   // A recording has no values, and may be older than this read.
-  if (!checksUndeclared || yc.tape?.isReplay) return { ...live, ...presumed };
+  if (!(checksUndeclared || isReplaced) || yc.tape?.isReplay) return { ...live, ...presumed };
   const read = await discovery(() => readItems(live, yc));
   if (read.kind !== 'failed') return { ...live, metadata: outlineOf(read.found) };
   return { ...live, ...presumed, warnings: [...live.warnings, diagnostic('METADATA_UNCHECKED', read.why.detail)] };

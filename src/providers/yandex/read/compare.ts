@@ -43,6 +43,7 @@ import { managedLabels, NONCE_LABEL } from '../ownership-labels.ts';
 import { undoOf } from '../watching/undo-drift.ts';
 import { undoingAclOnce, watchedAcl, withReplacedGrants } from './bucket-grants.ts';
 import { withoutCredentials } from './credentials.ts';
+import { furtherResets, sourceOfSetting } from './resets.ts';
 import { specDigest, specOf } from './spec.ts';
 
 /** The number of loop positions to try for a digest that was made before the elements had keys. */
@@ -60,7 +61,15 @@ export function compare(
   target: Compared,
 ): Pick<
   PresentObservation,
-  'actual' | 'change' | 'warnings' | 'restart' | 'undeclared' | 'asRecorded' | 'unsentFields' | 'successorNeeds'
+  | 'actual'
+  | 'change'
+  | 'warnings'
+  | 'restart'
+  | 'undeclared'
+  | 'furtherResets'
+  | 'asRecorded'
+  | 'unsentFields'
+  | 'successorNeeds'
 > {
   const { declaration, desired } = target;
   const { fields, noun, hidden, input } = kindOf(live.kind);
@@ -93,6 +102,7 @@ export function compare(
   return {
     actual,
     undeclared: undeclaredOf(live),
+    furtherResets: () => furtherResets(live, target, outgrown),
     change: {
       ...withReplacedGrants(change, live),
       fixed: [...hiddenFields, ...change.fixed],
@@ -209,9 +219,12 @@ export function undeclaredOf(
     const all = kindOf(kind).fields;
     // A list of ids shows the same as the field of one id, so only one of them is watched.
     const listed = all.filter(({ input }) => input.key in objectOf(desired)).map(({ isListOf }) => isListOf);
+    // A step that declares such an input now has made the read look it up. No baseline has it.
+    const assigned = unwatchedParts(live, objectOf(desired)).map(({ path }) => path);
     const settable = all.filter(
       (field) =>
         field.change !== null &&
+        !assigned.includes(fieldKey(field)) &&
         field.isListOf === undefined &&
         fieldKey(field) in fields &&
         !(fieldKey(field) in METADATA_ITEMS) &&
@@ -249,6 +262,7 @@ export function undeclaredOf(
       withoutInput: Object.keys({ ...watchedSettings, ...acl?.values }),
       onUnlessSet: settable.filter(({ isOnUnlessSet }) => isOnUnlessSet).map(fieldKey),
       differsFromUnset: (keys) => !isEmptyMark(defaultAt(keys) ?? null),
+      sourceOf: (setting) => sourceOfSetting(kindOf(kind), setting, objectOf(desired)),
       undo: undoingAclOnce(undoOf(all, watchedFields)),
       omitted: unwatchedParts(live, objectOf(desired)),
       ...(live.isMetadataPresumed && { presumed: ['metadata'] }),

@@ -14,7 +14,7 @@ import { isJsonObject, type JsonObject, jsonEquals, omit } from '../../../core/v
 import { shellQuote } from '../../shell.ts';
 import { escapeHint, escapeText } from '../../text.ts';
 import { type EntryDetail, fieldDetail, isOfField, type ValueLine } from '../details.ts';
-import { diffDetails, spellingDetails, unmanagedDetails } from '../diff.ts';
+import { diffDetails, resetDetails, spellingDetails, unmanagedDetails } from '../diff.ts';
 import {
   type PlaceNames,
   titled,
@@ -268,7 +268,7 @@ function fieldsOf(
         { ...step, leaves: step.leaves?.map((leaf) => ({ ...leaf, changeable: 'yes' })) },
         'change',
         places,
-      );
+      ).concat(resetDetails(step.resets, places));
     case 'adopt':
       return [...diffDetails(step, 'compare', places), ...unmanagedDetails(step, places)];
     case 'delete':

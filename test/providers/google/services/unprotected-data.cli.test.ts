@@ -28,6 +28,15 @@ it('shows the delete of waiting or retained messages as a loss, by the live topi
   expect((await cloud.plan()).plan.steps.map(({ change }) => change)).toEqual(STEPS.map(() => 'create'));
 });
 
+it("shows a workflow's delete as the loss of its executions", async () => {
+  const name = `${PROJECT}/locations/europe-west1/workflows/refunds`;
+  const cloud = await openProjectWith([
+    google('it', 'workflows.workflows.ensure', { name, sourceContents: 'main: {}' }),
+  ]);
+  const { steps } = await cloud.json('destroy playbook.yaml');
+  expect(steps[0].danger_details).toMatchObject([{ name: 'data-loss', text: expect.stringContaining('executions') }]);
+});
+
 it("refuses a queue's delete and a new TTL by the guide's policy, and lets a TTL be removed", async () => {
   const guide = readFileSync(new URL('../../../../docs/guides/policies.md', import.meta.url), 'utf8');
   const [, methods = '', condition = ''] = /No data is deleted .*\[(.*)\].*`\*` \| `(.*)`/.exec(guide) ?? [];

@@ -43,6 +43,7 @@ import { canClear, changeability, findObstacles, unsendableEmpties } from '../wr
 import { formOf } from './equivalent-strings.ts';
 import { isChanged, type Merged, type MergeInput, type MergeNote, ofKind } from './field-node.ts';
 import { merge } from './merge.ts';
+import { furtherResets } from './resets.ts';
 import { isAbsent } from './scalars.ts';
 import { undeclaredFields } from './settings.ts';
 import { hasIdleRevision, whyUnsent } from './unsent-edits.ts';
@@ -196,6 +197,7 @@ export async function compareLive(
   // Extended in place: a spread with new keys gives each of thousands of observations a hidden class of its own.
   return Object.assign(withReadiness(seen, readinessOf(resource, live.body, circumstances)), {
     undeclared: (desired) => undeclaredFields(input, concealed, desired, inherited),
+    furtherResets: () => furtherResets(resource, input, merged, concealed),
     whyUnsent: (edit) => whyUnsent(resource, decided, change, edit),
   } satisfies Partial<PresentObservation>);
 }

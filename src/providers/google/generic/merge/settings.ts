@@ -81,7 +81,22 @@ export function undeclaredFields(
     differsFromUnset: (keys, empty) => differsFromUnset(empty, input.schema.atKeys(keys)),
     hasDefaultAt: (keys) => hasDefaultAt(keys, live, input.schema),
     valueChangesOf: (field) => valueChangesOf(field, input, { createOnly, isWatched }),
+    sourceOf: ({ keys, isKeyRing }) => (!isKeyRing && comesWithCreate(keys, input) ? 'create' : null),
   };
+}
+
+/** Whether the live value, or a whole object around it, is a default or one that Google picks. */
+function comesWithCreate(keys: Keys, { schema, live }: MergeInput): boolean {
+  return keys.some((_, at) => {
+    const own = keys.slice(0, at + 1);
+    const [field, value] = [schema.atKeys(own), memberAt(live, own)];
+    if (value === undefined) return false;
+    const around = { holder: objectOf(memberAt(live, keys.slice(0, at))), resource: live };
+    const { isPicked, created } = profileOf(field);
+    // A declared element that lacks its key, such as a boot disk's `source`, gets one.
+    const isKey = schema.rules.lists.keyed?.[field.path.replace(/\.?[^.]*$/, '')] === keys[at];
+    return isPicked || isKey || (created ? created.accepts(value, around) : isDefault(value, field, around));
+  });
 }
 
 /** Never for a number or a switch, whose zero may mean something else than its default. */

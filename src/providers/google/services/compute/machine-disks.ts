@@ -1,5 +1,6 @@
 // What the disks of a machine or a template need in a request.
 
+import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import { withValue } from '../../../../core/value-paths.ts';
 import { type JsonObject, listOf, objectOf, omit, textAt } from '../../../../core/values/value.ts';
 import type { EditEffect } from '../../../kit/edit-effects.ts';
@@ -85,6 +86,13 @@ export const BOOT_DISK_GROWTH: EditEffect = {
   hint: 'A public image grows it when the machine boots. With any other image, grow it inside the machine.',
   holdsFor: ({ desired }, { before }) => Number(desired) > Number(elementAt(before, 'disks', 0)['diskSizeGb']),
 };
+
+/** The warning for a stop or a suspension of this machine. */
+export function discardedData(machine: JsonObject, options: JsonObject): Diagnostic[] {
+  if (!disksOf(machine).some(isLocalSsd) || String(options['discardLocalSsd']) !== 'true') return [];
+  const hint = 'To keep it, write options: { discardLocalSsd: false }.';
+  return [diagnostic('DISCARDS_DATA', 'Stopping the machine discards the data on its local SSD.', { hint })];
+}
 
 export function whyNoRestart(machine: JsonObject, options: JsonObject): ForeseenRefusal | null {
   // Google returns only the hash of a key that the customer supplies.

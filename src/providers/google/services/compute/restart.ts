@@ -11,7 +11,7 @@ import { within } from '../../generic/model/common-rules.ts';
 import type { AroundWrite, DeclaredResource, WriteSteps } from '../../generic/model/hooks.ts';
 import { isWithin } from '../../generic/write/method-for-field.ts';
 import { done, uncertain, unfinished } from '../../write-kit/results.ts';
-import { whyNoRestart } from './machine-disks.ts';
+import { discardedData, whyNoRestart } from './machine-disks.ts';
 
 // Stops a machine for a change and starts it again. The step's intent stays open until the machine runs, so that the
 // next run knows that it has to start it.
@@ -45,8 +45,21 @@ const hasStatus = (machine: JsonObject, statuses: readonly string[]) => statuses
 
 export const isStoppedOrStopping = (machine: JsonObject) => hasStatus(machine, [...STOPPED, ...STOPPING]);
 
-/** Adds to an observation that its machine has to be stopped, or has to be started after an interrupted restart. */
+/** Adds to an observation that its machine has to be stopped, and what that loses, or that it has to be started again. */
 export function noteRestart(
+  resource: DeclaredResource,
+  read: PresentObservation,
+  wasRestarting: boolean,
+): PresentObservation {
+  const seen = withRestartNeed(resource, read, wasRestarting);
+  const { live } = mergeBehind(read).input;
+  const status = seen.change.diff['status']?.desired;
+  const halts = (status === 'TERMINATED' || status === 'SUSPENDED') && !isStoppedOrStopping(live);
+  if (seen.restart !== 'needed' && !halts) return seen;
+  return { ...seen, warnings: [...seen.warnings, ...discardedData(live, resource.options)] };
+}
+
+function withRestartNeed(
   resource: DeclaredResource,
   seen: PresentObservation,
   wasRestarting: boolean,

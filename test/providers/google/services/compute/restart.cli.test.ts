@@ -86,6 +86,14 @@ describe('a change that needs a stopped machine', () => {
       (await machine.plan(edit, discarding)).diagnostics.map(({ code }) => code);
     expect(await codes({})).toContain('EDIT_NOT_SENT');
     expect(await codes(LARGER)).not.toContain('EDIT_NOT_SENT');
+    const loses = async (edit: JsonObject, tool: JsonObject) =>
+      (await machine.plan(edit, tool)).dangers.includes('data-loss');
+    expect(await loses({}, discarding)).toBe(false);
+    expect(await loses(LARGER, { ...ALLOWED, options: { discardLocalSsd: false } })).toBe(false);
+    expect(await loses({ status: 'TERMINATED' }, discarding)).toBe(true);
+    expect(await loses(LARGER, discarding)).toBe(true);
+    const { stdout } = await machine.cloud.run(['plan', 'playbook.yaml']);
+    expect(stdout).not.toContain('https://www.googleapis.com');
     const { queries } = await machine.apply(LARGER, { ...ALLOWED, options: { discardLocalSsd: false } });
     expect(queries[0]).toMatchObject({ discardLocalSsd: ['false'] });
   });
