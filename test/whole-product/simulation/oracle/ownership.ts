@@ -75,8 +75,12 @@ function whyUnowned(biography: Biography): Excuse | undefined {
  */
 export function judgeLiveRun(alive: Command, speaker: Command, said: readonly Diagnostic[], { rows = [] }: Rows): void {
   const open = openIntents({ rows: rows.filter(({ recorded_at }) => Date.parse(recorded_at) <= speaker.startedAt) });
-  const isAlive = ({ recorded_at, provider_fact }: (typeof open)[number]) =>
-    partsOf(alive).some(({ stack }) => stack === provider_fact?.stack) && Date.parse(recorded_at) > alive.startedAt;
+  const mayHaveOpened = (command: Command, { recorded_at, provider_fact }: (typeof open)[number]) =>
+    partsOf(command).some(({ stack }) => stack === provider_fact?.stack) && Date.parse(recorded_at) > command.startedAt;
+  // A colleague's apply that was killed meanwhile had its stack's lock, so those intents are its own.
+  const killed = alive.overlapped.filter((one) => one !== speaker && 'shown' in one && one.exitCode === null);
+  const isAlive = (intent: (typeof open)[number]) =>
+    mayHaveOpened(alive, intent) && !killed.some((one) => mayHaveOpened(one, intent));
   for (const { urn, detail } of said) {
     const meant = open.filter(
       ({ provider_fact }) => provider_fact?.urn === urn || detail.includes(`${provider_fact?.urn},`),
