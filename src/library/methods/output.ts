@@ -38,7 +38,9 @@ async function playbookOrName(given: Call): Promise<readonly [Call, string | nul
 async function read(run: PlaybookRun, name: string | null): Promise<OutputReport> {
   const { ports, request, listener, loaded } = run;
   const { outputs, diagnostics: found } = await readOutputs(ports, request, name);
-  const diagnostics = [...loaded.notices.filter(({ severity }) => severity !== 'note'), ...completeHints(run, found)];
+  // Scripts read the table of an output in Terraform's shape, so only plans and `validate` warn of that.
+  const notices = loaded.notices.filter(({ severity, code }) => severity !== 'note' && code !== 'OUTPUT_SHAPE');
+  const diagnostics = [...notices, ...completeHints(run, found)];
   if (name !== null) throwErrors(diagnostics);
   listener.stream({ type: 'output_result', outputs });
   streamCounts(listener, { outputs: Object.keys(outputs) });

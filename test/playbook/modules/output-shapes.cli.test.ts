@@ -24,7 +24,9 @@ test.each([
     expect([code, stdout + stderr], format).toEqual([0, expect.not.stringContaining(HOOK)]);
   }
   expect((await run('plan', '--format', 'json')).stdout).toContain(HOOK);
-  expect((await run('output')).stdout).toContain(HOOK);
+  const { stdout: table } = await run('output');
+  expect(table).toContain(HOOK);
+  expect(table).not.toContain('OUTPUT_SHAPE');
 });
 
 test('the advised line hides the value from scripts too, and ends the warning', async () => {
