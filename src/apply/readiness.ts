@@ -163,6 +163,7 @@ function readAgain(run: StepRun, { fact }: StepEnd): Promise<Observation> {
       history: target.history && { ...target.history, memory: fact?.memory ?? target.history.memory },
       checksUndeclared: false,
       storesNewKey: false,
+      remadeVersion: undefined,
       readsAlone: true,
     });
 }

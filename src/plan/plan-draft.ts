@@ -8,6 +8,7 @@ import { hasUnplacedEdits, withPlacedEdits } from './advice/place-edits.ts';
 import type { Authorities } from './authority/authoritative-steps.ts';
 import type { PlanContext, Planning } from './context.ts';
 import { blockersOf } from './decide/blocked-dependants.ts';
+import { mayLockOut } from './decide/ended-credentials.ts';
 import { planResource } from './decide/plan-resource.ts';
 import { rewordDiagnostics } from './decide/set-decision.ts';
 import { type LeavingClaims, seenByStack } from './declared/shared-between-stacks.ts';
@@ -134,7 +135,7 @@ export class PlanDraft {
 
   #mayBeRevised(run: StepRun): boolean {
     const isJudgedLater =
-      removesResource(run) || mayEndAccess(run) || run.wanted.length > 0 || isBlockedByContents(run);
+      removesResource(run) || mayEndAccess(run) || mayLockOut(run) || run.wanted.length > 0 || isBlockedByContents(run);
     return (
       isJudgedLater || this.underAuthority.has(run.address) || blockersOf(run).some((one) => this.underReview.has(one))
     );

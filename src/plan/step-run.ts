@@ -219,6 +219,7 @@ export class StepRun {
   /** The steps of `item.dependsOn`, once they are planned. */
   dependencies: readonly StepRun[] = [];
   emptyValues: Target['emptyValues'];
+  remadeVersion: Target['remadeVersion'];
   /**
    * True if the resource's name waits for a read step that only the apply sends. The plan then can't tell whether the
    * resource exists.
@@ -441,6 +442,7 @@ export class StepRun {
       emptyValues: this.emptyValues,
       deletedId: this.deletedId,
       storesNewKey: this.storesNewKey,
+      remadeVersion: this.remadeVersion,
       stackUrns: () => urnsOfStack(this.ownership.model, this.stack),
       dependencies: () => this.plannedDependencies,
     };

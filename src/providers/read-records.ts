@@ -1,6 +1,6 @@
 // The arguments and results of a `ReadSession`.
 
-import type { FieldHistory } from '../core/changes/change.ts';
+import type { FieldDiff, FieldHistory } from '../core/changes/change.ts';
 import type { Diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import type { OwnershipModel } from '../core/log/fold.ts';
@@ -56,6 +56,11 @@ export interface Target {
   readonly stackUrns?: (() => readonly string[]) | undefined;
   /** This run makes a key whose secret the step stores. So the step writes, whatever is live. */
   readonly storesNewKey?: boolean | undefined;
+  /**
+   * The resource may hold an earlier secret version of the same name as the declared one, so it must get that again.
+   * Has their creation times, as far as they are known.
+   */
+  readonly remadeVersion?: FieldDiff | undefined;
   /**
    * How to judge a declared empty value that the resource lacks, and that the log says nothing about. It is `unsent` if
    * the resource was there before its step, and was sent if a step has `created` it. `exec` leaves them `untracked`.

@@ -28,6 +28,9 @@ export function isModifier(path: string): boolean {
 /** The key of a diff that deploys new content. No `desired` has it, so facts and released digests stay as they are. */
 export const SOURCE_CONTENT = '@source_content';
 
+/** The key of a diff that sends a secret version which has an earlier one's name. No `desired` has it either. */
+export const REMADE_VERSION = '@secret_version';
+
 function splitMap(path: string, { desired, actual }: FieldDiff): readonly LeafDiff[] {
   const whole = [{ path, desired, actual }];
   if (!isMapOrNull(desired) || !isMapOrNull(actual)) return whole;

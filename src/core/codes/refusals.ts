@@ -61,6 +61,14 @@ export const REFUSALS = {
     'A key is deleted',
     "The step rotates a key. `apply` makes a new key, updates the steps that use it, and then deletes this step's earlier keys. Anything else that still uses an earlier key loses access.",
   ),
+  UNOWNED_KEYS: warn(
+    'Other keys stay valid',
+    'The step makes a key beside keys that the event log does not have. Somebody made them by hand, or the log was lost. infra never deletes them.',
+  ),
+  USERS_LOSE_ACCESS: warn(
+    'A password or key stops working for some users',
+    "The plan changes a password or a key, and does not update everything that uses it. It is not blocked, because a leak can't wait.",
+  ),
   KEY_STAYS: warn(
     'The old key is not deleted yet',
     '`apply` deletes a rotated key only after every resource that uses it has the new key. One of them does not have it yet, or the run has stopped, so both keys work for now. Once all have the new key, the next apply deletes the old one, and makes no further key.',

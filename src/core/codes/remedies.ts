@@ -127,6 +127,8 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   STAYS_PUBLIC: 'Remove the grant with the delete step in the hint, or change the field that makes the resource public, and apply.',
   MAYBE_RENAMED: "To rename the old resource instead, copy the warning's last line into the step: `was:` into its `input`, or `logical_id:` beside it.",
   KEY_GOES: 'Make sure that the applications which use the key read the new secret version.',
+  UNOWNED_KEYS: 'Delete each of those keys once nothing uses it.',
+  USERS_LOSE_ACCESS: 'Update the named users in the same plan, or right after it.',
   KEY_STAYS: 'Apply the key\'s step together with the steps that use the key.',
   KEY_NOT_STORED: 'Apply the key\'s step together with the step that stores its secret. If the key exists already, change its `revision` to make a new key.',
   PREDECESSOR_STAYS: 'Delete only the old resource: plan with `--prune --target <urn>`, as the warning shows, and apply. Then plan the whole playbook again.',

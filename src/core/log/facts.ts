@@ -141,6 +141,10 @@ export type FieldMemory = {
   readonly hidden?: readonly string[];
   /** The immutable version that has the fact's variables, with a fingerprint of each. Releases up to 0.13.0 lack it. */
   readonly deployed?: { readonly version: string; readonly marks: readonly string[] };
+  /** Of a secret's version. `is_remade`: an earlier version may have had its name. Releases up to 0.15.0 lack it. */
+  readonly version?: { readonly created_at?: string; readonly is_remade?: boolean };
+  /** The creation times of the secret versions that the resource was given, by name. Releases up to 0.15.0 lack it. */
+  readonly used_versions?: Readonly<Record<string, string>>;
 };
 
 /** A declared empty value that the cloud has, and whether its responses show it. */

@@ -43,7 +43,7 @@ export function sourcesOf(step: Step): readonly Value[] {
 }
 
 /** The addresses of the key steps, such as for service account keys, whose secrets this step uses. */
-export function keysUsedBy({ secrets }: Pick<Step, 'secrets'>): readonly string[] {
+export function keysUsedBy({ secrets }: { readonly secrets?: Secrets | undefined }): readonly string[] {
   if (secrets === undefined) return [];
   const refs = [...secrets.values()].flatMap((secret) => secret.refs);
   return [...new Set(refs.flatMap(({ isIssued, address }) => (isIssued ? address : [])))];

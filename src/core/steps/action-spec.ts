@@ -70,6 +70,7 @@ export interface ActionSpec extends ResultSources {
     readonly mayBeSecret?: readonly string[];
     /**
      * The step manages a secret version: `steps.<step>.value` is the payload of the version named by `resource.name`.
+     * If a later version can have the same name, `resource.createTime` tells them apart.
      */
     readonly hasPayload?: boolean;
     /**

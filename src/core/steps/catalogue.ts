@@ -40,13 +40,25 @@ import type { GuardSpec, Step } from './step.ts';
 export interface ProviderCatalogue extends ActionCatalogue, OwnershipCatalogue, PlanCatalogue, FieldCatalogue {}
 
 /**
- * Whether a resource keeps running with a secret's older version, because it reads the latest only when it starts.
- * `written` are the fields that the plan updates.
+ * Why a resource keeps a secret's older version: it reads the `latest` only when it starts, it names a `fixed` version,
+ * or an earlier revision is `pinned`.
  */
+export type MissedVersion = 'latest' | 'fixed' | 'pinned';
+
+/** A resource that may read a secret. */
+export interface SecretReader {
+  readonly type: string;
+  readonly desired: ValueObject;
+  /** The fields that the plan updates. */
+  readonly written: readonly string[];
+  readonly live: PresentObservation | null;
+}
+
+/** Null if the reader gets the version, or does not read its secret. `resource` is empty until the version exists. */
 export type MissesVersion = (
-  version: ValueObject,
-  resource: { readonly type: string; readonly desired: ValueObject; readonly written: readonly string[] },
-) => boolean;
+  version: { readonly desired: ValueObject; readonly resource: JsonObject },
+  reader: SecretReader,
+) => MissedVersion | null;
 
 /** What a run knows of a resource besides its fact. */
 export interface LiveState {
@@ -393,7 +405,7 @@ export interface LateValues {
 export interface UpdateFacts {
   /** The fields that a step may declare instead of `field`, such as the other members of a "one of" group. */
   alternativesTo(resourceType: string, field: string): readonly string[];
-  /** Only for the kind of a secret's version. */
+  /** Only for the kinds that add a secret's versions. */
   missesVersion(resourceType: string): MissesVersion | undefined;
   /**
    * Returns the check for whether another step's values stop the container of a resource of this type, as a step can

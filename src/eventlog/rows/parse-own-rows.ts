@@ -202,6 +202,7 @@ function isFieldMemory(value: LosslessJson | undefined): value is LosslessObject
   const hasPath = (entry: LosslessJson) => isLosslessObject(entry) && typeof entry['path'] === 'string';
   const isListOfFields = (list: LosslessJson = []) => Array.isArray(list) && list.every(hasPath);
   if (!isLosslessObject(value) || !isLosslessObject(value['baseline'] ?? {})) return false;
+  if (!['version', 'used_versions'].every((key) => isLosslessObject(value[key] ?? {}))) return false;
   const copies = value['copies'] ?? [];
   if (!Array.isArray(copies) || !copies.every(isLosslessObject)) return false;
   if (value['keys'] !== undefined && !isKeyMemory(value['keys'])) return false;

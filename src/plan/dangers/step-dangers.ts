@@ -57,6 +57,7 @@ const BY_CODE: ReadonlyMap<string, DangerKind> = new Map<Code, DangerKind>([
   ['STOPS_WORKLOADS', 'stopped-workload'],
   ['RESTARTS', 'stopped-workload'],
   ['INTERRUPTS', 'stopped-workload'],
+  ['USERS_LOSE_ACCESS', 'stopped-workload'],
   ['IRREVERSIBLE', 'irreversible'],
   ['MANAGED_ELSEWHERE', 'managed-elsewhere'],
   ['GRANTS_LOST', 'role-lost'],

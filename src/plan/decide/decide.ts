@@ -468,7 +468,8 @@ function decideAdopt(prepared: Prepared, run: Deciding, seen: Observation): void
   run.present = presence(seen);
   if (seen.kind === 'unreadable' || seen.kind === 'not_visible') block(run, seen.why);
   else if (seen.kind === 'absent' || run.present === false) {
-    const absent = seen.kind === 'absent' ? NOTHING_TO_ADOPT : softDeleted('ADOPT_ABSENT', run, "It can't be adopted.");
+    const absent =
+      seen.kind === 'absent' ? nothingToAdopt(seen.warnings) : softDeleted('ADOPT_ABSENT', run, "It can't be adopted.");
     // When `infra adopt` covers several resources, a missing resource is only a warning, so that the others are still
     // adopted.
     if (prepared.verb === 'adopt' && !isOnlyTarget(prepared, item))
@@ -560,6 +561,13 @@ const NOTHING_TO_ADOPT = diagnostic(
   'ADOPT_ABSENT',
   'it does not exist, so there is nothing to adopt. Create it with reconcile: enforce, or correct the step.',
 );
+
+function nothingToAdopt(warnings: readonly Diagnostic[] = []): Diagnostic {
+  const keys = warnings.find(({ code }) => code === 'UNOWNED_KEYS');
+  if (keys === undefined) return NOTHING_TO_ADOPT;
+  const detail = sentence`the log has no key of this step, and the cloud does not return a key's secret again. So an apply makes a new key. ${keys.detail}`;
+  return diagnostic('ADOPT_ABSENT', detail, { hint: keys.hint });
+}
 
 function notVisible({ retryable }: Diagnostic, consequence: string): Diagnostic {
   const detail = `It does not exist, or this identity may not see it: the cloud returns the same error for both. ${consequence}`;

@@ -16,6 +16,7 @@ import type { PlanContext } from '../context.ts';
 import { hasMovedHere } from '../declared/moved-between-stacks.ts';
 import { isPruning } from '../declared/undeclared-resources.ts';
 import { clearTakenName } from '../deletion/freed-names-and-contents.ts';
+import { remadeVersionOf } from '../facts/secret-versions.ts';
 import {
   findByNonce,
   type IntentEvidence,
@@ -90,6 +91,7 @@ export async function observeStep(context: PlanContext, run: StepRun, opened: Op
   run.history = named.history;
   run.entries = named.entries;
   run.emptyValues = named.emptyValues;
+  run.remadeVersion = named.remadeVersion;
   const resolved = await session.resolve(named);
   if (resolved.kind === 'failed' && isRejectedAuth(run, resolved.why))
     return { kind: 'auth_rejected', why: resolved.why };
@@ -236,6 +238,7 @@ export function targetOf(context: TargetContext, run: StepRun, hasMoved: boolean
     urnsOf: (id) => ownership.withBareId(id).map(({ urn }) => urn),
     stackUrns: () => [...urnsOfStack(ownership.model, run.stack), ...declaredUrns(context, run.stack)],
     storesNewKey: run.storesNewKey,
+    remadeVersion: remadeVersionOf(run),
     dependencies: () => run.plannedDependencies,
     entries: (sort) =>
       sort === 'former'

@@ -54,6 +54,7 @@ import {
   withServingValues,
   withValuesOfOldMachines,
 } from './result-sources.ts';
+import { currentVersions, hasSameVersions, loggedVersions, withVersions } from './secret-versions.ts';
 import { unacceptedDifferences, withoutUnaccepted } from './unaccepted-values.ts';
 import { hasDisplacedValues, withValuesBeforeAdoption } from './values-before-adoption.ts';
 
@@ -93,9 +94,12 @@ export function stepFact(run: DecidedStep, outcome: FactOutcome, overrides: Fact
   };
 }
 
-function memoryKey({ item, kind, live }: DecidedStep): Pick<ProviderFact, 'memory'> {
-  const memory = live?.change.memory ?? {};
-  return kind !== 'delete' && (item.spec.traits?.keepsFieldMemory || memory.deployed) ? { memory } : {};
+function memoryKey(run: DecidedStep): Pick<ProviderFact, 'memory'> {
+  const { item, kind, live } = run;
+  const [memory, versions] = [live?.change.memory ?? {}, loggedVersions(run)];
+  if (kind !== 'delete' && (item.spec.traits?.keepsFieldMemory || memory.deployed))
+    return { memory: { ...memory, ...versions } };
+  return Object.keys(versions).length === 0 ? {} : { memory: versions };
 }
 
 function claimKeys(run: DecidedStep): Partial<ProviderFact> {
@@ -152,7 +156,7 @@ function takenOrigin({ takenClaims, observation }: DecidedStep): Origin | null {
  * it if this run is interrupted.
  */
 export function intendedFact(run: DecidedStep): ProviderFact {
-  const asRead = withKeptBaseline(run, writtenFact(run, run.liveId));
+  const asRead = withKeptBaseline(run, withVersions(writtenFact(run, run.liveId), currentVersions(run)));
   const fact = withFollowedValues(run, withoutClearedFields(run, asRead, newestEntry(run)));
   if (!run.issuesKey) return fact;
   const seen = run.observation;
@@ -221,8 +225,12 @@ function ownFactsOfWrite(run: DecidedStep, result: WriteResult): readonly Provid
   if (result.kind === 'stale') return [];
   const learned = result.kind === 'noop' || result.memory === undefined ? {} : { memory: result.memory };
   const hasCreated = isCreate(run) && result.kind !== 'noop';
-  const completed = (fact: ProviderFact) =>
-    withKeptBaseline(run, { ...(hasCreated ? asCreated(fact, result) : fact), ...learned }, result.undeclared);
+  const isFinished = result.kind === 'done' || result.kind === 'noop';
+  const versions = isFinished ? currentVersions(run, result.resource) : loggedVersions(run);
+  const completed = (fact: ProviderFact) => {
+    const written = withVersions({ ...(hasCreated ? asCreated(fact, result) : fact), ...learned }, versions);
+    return withKeptBaseline(run, written, result.undeclared);
+  };
   // A write that did not finish may have sent some of its requests. Record their effect, because the next run needs it
   // to find the resource.
   if (result.kind !== 'done' && result.kind !== 'noop') {
@@ -279,7 +287,8 @@ export function factsWithoutWrite(run: DecidedStep): readonly ProviderFact[] {
     desired,
     origin: takenOrigin(run) ?? (ownEntry(run) === null ? firstOrigin(run) : null),
   });
-  const fact = mayServeFormerValues(run) ? withFormerSources(unchanged, ownEntry(run)) : unchanged;
+  const current = withVersions(unchanged, currentVersions(run));
+  const fact = mayServeFormerValues(run) ? withFormerSources(current, ownEntry(run)) : current;
   if (!addsToLog(run, fact) && !refreshesClaim(run, fact) && !refreshesSources(run, fact)) return [];
   return [...takeOverFacts(run), ...withRename(run, withKeptBaseline(run, fact))];
 }
@@ -320,8 +329,8 @@ function hasOutdatedStep(run: DecidedStep): boolean {
 function refreshesSources(run: DecidedStep, { results_of: sources = [], memory }: ProviderFact): boolean {
   const logged = run.owned?.memory;
   const runsNewVersion = memory?.deployed !== undefined && memory.deployed.version !== logged?.deployed?.version;
-  if (jsonEquals(sources, run.owned?.resultsOf ?? []) && memory?.serving === logged?.serving && !runsNewVersion)
-    return false;
+  const hasSameSources = jsonEquals(sources, run.owned?.resultsOf ?? []) && hasSameVersions(memory, logged);
+  if (hasSameSources && memory?.serving === logged?.serving && !runsNewVersion) return false;
   return ownEntry(run) !== null && run.item.spec.secrets?.issued === undefined;
 }
 

@@ -1,35 +1,159 @@
-import { diagnostic, shortList } from '../../core/diagnostics.ts';
+// A new password or key may miss some of its users. That blocks nothing, because a leaked password can't wait.
+
+import { advice, distinctHints, type Hint, joinHints, sentence } from '../../core/command-hints.ts';
+import { diagnostic, resourceList } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
+import { groupBy } from '../../core/graph.ts';
+import type { Owned } from '../../core/log/fold.ts';
+import type { MissedVersion, SecretReader } from '../../core/steps/catalogue.ts';
 import { withDeclared } from '../../core/values/declared-results.ts';
 import { lazily, objectOf, type ValueObject } from '../../core/values/value.ts';
+import { StepResources } from '../../ownership/identity/step-resources.ts';
+import { useGraph, userName } from '../../ownership/uses/use-graph.ts';
+import { acceptsPayloadOf, changesPassword, mayLockOut, rotatesKey } from '../decide/ended-credentials.ts';
+import { planOfStack } from '../deletion/remaining-users.ts';
+import { isVersionStep } from '../facts/secret-versions.ts';
 import type { PlanDraft } from '../plan-draft.ts';
+import type { PreparedStep } from '../prepare/link-steps.ts';
+import type { StepRun } from '../step-run.ts';
 
-/** Warns of the running services that a secret's new version does not reach. */
+/** A resource that outlasts the plan. Only a step of this run's playbooks has an `item`, and only a planned one a `run`. */
+interface Existing extends SecretReader {
+  readonly name: Hint;
+  readonly owned: Owned | null;
+  readonly item?: PreparedStep | undefined;
+  readonly run?: StepRun | undefined;
+}
+
+type Reason = MissedVersion | 'left_out' | 'held' | 'elsewhere';
+
+interface Behind {
+  readonly user: Existing;
+  readonly reason: Reason;
+}
+
+const REASONS: Readonly<Record<Reason, { readonly words: (users: Hint) => Hint; readonly hint: string }>> = {
+  left_out: {
+    words: (users) => sentence`${users}, which this plan leaves out.`,
+    hint: 'Plan without --target and --exclude, or apply the rest right after.',
+  },
+  held: {
+    words: (users) => sentence`${users}, which this plan holds or blocks.`,
+    hint: 'Let those steps write too, or update their resources right after.',
+  },
+  elsewhere: { words: (users) => sentence`${users}, which this run does not plan.`, hint: '' },
+  latest: {
+    words: (users) =>
+      sentence`the running instances of ${users}: a variable reads the latest version only when it is deployed or started.`,
+    hint: "In place of latest, give the variable the version from this step's result. If a module sets it, put that version into a further, plain variable. Each rotation then deploys.",
+  },
+  fixed: {
+    words: (users) => sentence`${users}, where a variable names a fixed version.`,
+    hint: "Give the variable the version from this step's result.",
+  },
+  pinned: {
+    words: (users) => sentence`the earlier revisions of ${users}, which pinned traffic or a tag still serves.`,
+    hint: 'Move the traffic and the tags to the newest revision.',
+  },
+};
+
+/** Names the users that a secret's new version does not reach. If that ends their access, it is a danger. */
 export function warnOfMissedVersions(draft: PlanDraft): void {
   const existing = lazily(() => existingResources(draft));
-  for (const run of draft.runs) {
-    if (run.kind !== 'ensure' || !hasPendingWrite(run)) continue;
-    const misses = run.item.catalogue.updates.missesVersion(run.item.spec.resourceType);
-    const missed = misses ? existing().filter((resource) => misses(run.desired, resource)) : [];
-    if (missed.length === 0) continue;
-    const names = shortList(missed.map(({ address }) => address));
-    const detail = `The new version does not reach the running instances of ${names}: a variable reads the version latest only when an instance starts.`;
-    const hint =
-      "In place of latest, give the variable this step's resource.version. If a module sets it, put that version into a further, plain variable. Each rotation then deploys.";
-    draft.diagnostics.push(run.locate(diagnostic('NOT_IN_EFFECT', detail, { hint })));
+  const setters = draft.runs.filter((run) => changesPassword(run));
+  for (const version of draft.runs) {
+    if (!isVersionStep(version) && !rotatesKey(version)) continue;
+    const setter = setters.find((run) => changesPassword(run, version.address));
+    if (setter === undefined && !hasPendingWrite(version)) continue;
+    const key = [version, ...version.dependencies].find(rotatesKey);
+    const users = existing().filter(({ run }) => run !== version);
+    // The old key waits for the steps that take the new one: see decide/key-users.ts.
+    const takers = key === undefined ? users.filter((user) => takesResultOf(draft, user, version)) : [];
+    const unwritten = takers.flatMap((user) => whyUnwritten(user, version) ?? []);
+    const misses = version.item.catalogue.updates.missesVersion(version.item.spec.resourceType);
+    const resource = objectOf(objectOf(version.result.data)['resource']);
+    const others = users.filter((user) => !unwritten.some((one) => one.user === user));
+    const readers = others.flatMap((user) => {
+      const reason = misses?.({ desired: version.desired, resource }, user);
+      return reason == null || (reason === 'fixed' && key !== undefined) ? [] : { user, reason };
+    });
+    const endsOldKey = key?.keyUsers?.lagging.length === 0;
+    report(draft, version, [...unwritten, ...readers], setter ?? (endsOldKey ? key : undefined));
+    const refusing = unwritten.filter(({ user }) => acceptsPayloadOf(user.item, version.address));
+    const early = takers.filter(({ run }) => run !== undefined && hasPendingWrite(run));
+    if (setter === undefined && mayLockOut(version)) warnOfEarlyUsers(version, early, refusing);
   }
 }
 
-/** The declared resources that outlast the plan, also those that `--target` leaves out. */
-function existingResources({ runs, context: { prepared, ownership } }: PlanDraft) {
+/** `ending` is the step whose write ends the old value. */
+function report(draft: PlanDraft, version: StepRun, behind: readonly Behind[], ending: StepRun | undefined): void {
+  for (const [reason, group] of groupBy(behind, (one) => one.reason)) {
+    const missed = REASONS[reason].words(resourceList(group.map(({ user }) => user.name)));
+    const hint = reason === 'elsewhere' ? plansOfStacks(draft, group) : REASONS[reason].hint;
+    if (ending === undefined) {
+      const detail = sentence`The new version does not reach ${missed}`;
+      draft.diagnostics.push(version.locate(diagnostic('NOT_IN_EFFECT', detail, { hint })));
+    } else {
+      const noun = rotatesKey(ending) ? 'key' : 'password';
+      ending.note(diagnostic('USERS_LOSE_ACCESS', sentence`The old ${noun} stops working for ${missed}`, { hint }));
+    }
+  }
+}
+
+/** For a plan that gives the new password to those who sign in with it, and not to the resource that checks it. */
+function warnOfEarlyUsers(version: StepRun, early: readonly Existing[], refusing: readonly Behind[]): void {
+  if (early.length === 0 || refusing.length === 0) return;
+  const [users, checkers] = [early.map(({ name }) => name), refusing.map(({ user }) => user.name)];
+  const detail = sentence`The new password goes to ${resourceList(users)}, while ${resourceList(checkers)} still accepts only the old one.`;
+  version.note(diagnostic('USERS_LOSE_ACCESS', detail, { hint: 'Apply these steps together.' }));
+}
+
+function plansOfStacks({ context: { ports } }: PlanDraft, group: readonly Behind[]): Hint {
+  const plans = distinctHints(group.flatMap(({ user: { owned } }) => (owned ? [planOfStack(ports, owned.stack)] : [])));
+  const quoted = plans.map((plan) => advice`\`${plan}\``);
+  return advice`Right after this apply, plan and apply those users: ${joinHints(quoted, ', ')}`;
+}
+
+function takesResultOf({ context }: PlanDraft, { item, owned }: Existing, version: StepRun): boolean {
+  if (item?.step.sources?.steps.includes(version.address)) return true;
+  if (owned === null || version.urn === null) return false;
+  return useGraph(context).usedBy(owned, ['result']).includes(context.ownership.keyOf(version.urn));
+}
+
+/** Null if the plan gives the user the version, or if the user has it already. */
+function whyUnwritten(user: Existing, version: StepRun): Behind | null {
+  const { run, item, owned } = user;
+  if (run !== undefined) return hasPendingWrite(run) || run.change === 'none' ? null : { user, reason: 'held' };
+  const isLogged = !hasPendingWrite(version) && version.liveId === version.owned?.resourceId;
+  if (isLogged && Number(owned?.lastExecutionId) >= Number(version.owned?.lastExecutionId)) return null;
+  return { user, reason: item === undefined ? 'elsewhere' : 'left_out' };
+}
+
+/** The resources of all stacks that outlast the plan, except grants. */
+function existingResources({ runs, context: { prepared, ownership } }: PlanDraft): readonly Existing[] {
   const planned = new Map(runs.map((run) => [run.address, run]));
-  return [...prepared.declared].flatMap(([address, { spec, declaration }]) => {
+  const resources = new StepResources(ownership, prepared.declared);
+  const accounted = new Set(runs.flatMap((run) => (run.kind === 'delete' && hasPendingWrite(run) ? run.urn : [])));
+  const declared = [...prepared.declared].flatMap(([address, item]): readonly Existing[] => {
+    if (item.spec.kind !== 'ensure') return [];
     const run = planned.get(address);
+    const owned = run?.owned ?? resources.ownedOf(item);
+    accounted.add(owned?.urn ?? null);
     const writes = run !== undefined && hasPendingWrite(run);
-    const logged = ownership.entryOf(declaration.urn ?? '');
-    const exists = run === undefined ? logged !== null : run.live !== null;
-    if (spec.kind !== 'ensure' || !exists || (writes && run.change !== 'update')) return [];
-    const desired = run === undefined ? objectOf(logged?.lastDesired) : (withDeclared(run.desired) as ValueObject);
-    return { address, type: spec.resourceType, desired, written: writes ? Object.keys(run.diff) : [] };
+    const isRead = run !== undefined && run.observation !== null;
+    const exists = isRead ? run.live !== null : owned !== null;
+    if (item.spec.isGrant || !exists || (writes && run.change !== 'update')) return [];
+    const desired = isRead ? (withDeclared(run.desired) as ValueObject) : objectOf(owned?.lastDesired);
+    const written = writes ? Object.keys(run.diff) : [];
+    return [
+      { name: address, type: item.spec.resourceType, desired, written, live: run?.live ?? null, owned, item, run },
+    ];
   });
+  const undeclared = [...ownership.model.owned.values()]
+    .filter((owned) => !accounted.has(owned.urn) && !ownership.hasTrait(owned, 'isGrant'))
+    .map((owned) => {
+      const desired = objectOf(owned.lastDesired);
+      return { name: userName(owned), type: owned.resourceType, desired, written: [], live: null, owned };
+    });
+  return [...declared, ...undeclared];
 }

@@ -47,6 +47,7 @@ import { NONCE_LABEL, ownerOf, ownerOfUrn, ownerOptions, ownershipLabels } from 
 import { withPlannedGrants } from './read/bucket-grants.ts';
 import { specLabel, withSpec } from './read/spec.ts';
 import { resultShape } from './step-results.ts';
+import { missesVersionOf } from './uses/missed-versions.ts';
 import { uses } from './uses/use-graph-facts.ts';
 import { flagNotes } from './yc/added-flags.ts';
 import {
@@ -151,7 +152,7 @@ export const yandexCatalogue: ProviderCatalogue = {
   },
   updates: {
     alternativesTo: (resourceType, field) => alternativesTo(kindOf(resourceType), field),
-    missesVersion: () => undefined,
+    missesVersion: missesVersionOf,
     stoppedBy: () => undefined,
   },
   aliases: null,

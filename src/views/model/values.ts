@@ -1,4 +1,4 @@
-import { isModifier, SOURCE_CONTENT } from '../../core/changes/differences.ts';
+import { isModifier, REMADE_VERSION, SOURCE_CONTENT } from '../../core/changes/differences.ts';
 import { SOURCES } from '../../core/secrets/secret-sources.ts';
 import { inlineValue, isLongText, remarkedValue } from '../../core/text/inline-value.ts';
 import { isJsonObject, type Json, objectOf } from '../../core/values/value.ts';
@@ -75,6 +75,7 @@ function textLines(text: string): readonly string[] {
 /** A field's path in the playbook's words. */
 export function fieldName(path: string): string {
   if (path === SOURCE_CONTENT) return 'the checksum of its source';
+  if (path === REMADE_VERSION) return 'the creation time of its secret version';
   if (path === '@options') return 'request options';
   return escapeText(isModifier(path) ? `step option ${path.slice(1)}` : path);
 }

@@ -1,6 +1,8 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { type Cloud, codesOf, stepAt } from '../../support/cloud/google.ts';
 import { google } from '../../support/cloud/playbooks.ts';
 import { openProject } from '../../support/cloud/resources.ts';
+import { rewinding } from '../../support/cloud/shared-set-up.ts';
 
 const PLACE = { project: 'acme-logs', region: 'europe-west1' };
 
@@ -43,4 +45,92 @@ test('only a rotation warns, and only of the services that keep the old version'
   cloud.declare(shop(2), PLACE);
   expect(await missed()).toEqual(['short, linked, function']);
   expect(await missed('--target', 'password')).toEqual(['short, linked, function, deployed']);
+});
+
+describe('a password that its database user gets', () => {
+  const service = (name: string, version: string, fields = {}, keys = {}) => {
+    const env = [{ name: 'DB', valueSource: { secretKeyRef: { secret: 'db', version } } }];
+    return google(
+      name,
+      'run.services.ensure',
+      { name, template: { containers: [{ image: 'app:1', env }] }, ...fields },
+      keys,
+    );
+  };
+  const NUMBER = '{{ steps.password.resource.version }}';
+  const database = (revision: number) => [
+    ...shop(revision).slice(0, 2),
+    google('instance', 'sqladmin.instances.ensure', {
+      name: 'main',
+      databaseVersion: 'POSTGRES_16',
+      settings: { edition: 'ENTERPRISE', tier: 'db-custom-1-3840' },
+    }),
+    google('user', 'sqladmin.instances.users.ensure', {
+      instance: 'main',
+      name: 'app',
+      password: '{{ steps.password.value }}',
+    }),
+  ];
+  const open = rewinding(async () => {
+    const cloud = await openProject();
+    cloud.declare([...database(1), service('app', NUMBER)], PLACE);
+    await cloud.applied();
+    return cloud;
+  });
+  async function stopped(cloud: Cloud, ...flags: string[]): Promise<string[]> {
+    const { steps, digest } = (await cloud.plan(...flags)).plan;
+    expect(digest).toBeTypeOf('string');
+    return steps.flatMap(({ danger_details: dangers }) =>
+      dangers.flatMap(({ name, text }) => (name === 'stopped-workload' ? text : [])),
+    );
+  }
+
+  test('is a danger for a service that is left out or held, unless the old one still works', async () => {
+    const cloud = await open();
+    cloud.declare([...database(2), service('app', NUMBER)], PLACE);
+    expect(await stopped(cloud)).toEqual([]);
+    expect(await stopped(cloud, '--target', 'password')).toEqual([]);
+    const leftOut = [expect.stringContaining('password stops working for app, which this plan leaves out')];
+    expect(await stopped(cloud, '--target', 'user')).toEqual(leftOut);
+    const warnings = stepAt((await cloud.plan('--target', 'user')).plan, 'user').diagnostics;
+    expect(codesOf(warnings)).toContain('USERS_LOSE_ACCESS');
+    expect(await stopped(cloud, '--target', 'app')).toEqual([
+      expect.stringContaining('password goes to app, while user still accepts only the old one'),
+    ]);
+    const { diagnostics } = await cloud.applied('--target', 'password');
+    expect(diagnostics).toContainEqual(
+      expect.objectContaining({ detail: expect.stringContaining('reach user, app,') }),
+    );
+    expect(await stopped(cloud, '--target', 'user')).toEqual(leftOut);
+    cloud.declare([...database(2), service('app', NUMBER, {}, { reconcile: 'report' })], PLACE);
+    expect(await stopped(cloud)).toEqual([expect.stringContaining('app, which this plan holds')]);
+  });
+
+  test('is a danger for pinned traffic, and for a reader in another stack', async () => {
+    const cloud = await open();
+    cloud.declare([service('other', 'latest')], { ...PLACE, stack: 'team' });
+    await cloud.applied();
+    const traffic = [{ type: 'TRAFFIC_TARGET_ALLOCATION_TYPE_REVISION', revision: 'app-00001-abc', percent: 100 }];
+    cloud.declare([...database(2), service('app', NUMBER, { traffic })], PLACE);
+    expect((await stopped(cloud)).sort()).toEqual([
+      expect.stringContaining('the earlier revisions of app,'),
+      expect.stringMatching(/running instances of .*other.*stack team/),
+    ]);
+  });
+
+  test('is sent again if its secret was recreated by hand with as many versions', async () => {
+    const cloud = await open();
+    const secrets = '/v1/projects/acme-logs/secrets';
+    await cloud.outOfBand('DELETE', `${secrets}/db`);
+    await cloud.outOfBand('POST', `${secrets}?secretId=db`, { replication: { automatic: {} } });
+    await cloud.outOfBand('POST', `${secrets}/db:addVersion`, { payload: { data: btoa('by-hand-1') } });
+    await cloud.applied();
+    expect(cloud.emulator.requests.filter(({ method }) => method !== 'GET')).toEqual(
+      expect.arrayContaining([
+        expect.objectContaining({ body: expect.objectContaining({ password: 'by-hand-1' }) }),
+        expect.objectContaining({ query: expect.objectContaining({ forceNewRevision: ['true'] }) }),
+      ]),
+    );
+    expect((await cloud.plan('--detailed-exitcode')).code).toBe(0);
+  });
 });

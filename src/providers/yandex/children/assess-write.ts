@@ -3,6 +3,7 @@
 import { NEW_LOGICAL_ID, NEW_NAME, stepEdit } from '../../../core/advised-edits.ts';
 import { advice, type Hint } from '../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic, failure } from '../../../core/diagnostics.ts';
+import { unownedKeysWarning } from '../../../core/secrets/unowned-keys.ts';
 import { outermostUse, withoutKeys } from '../../../core/steps/address.ts';
 import { phrase } from '../../../core/steps/reason-phrases.ts';
 import { type Assessment, bySeverity, obstructed, type Write } from '../../../core/steps/write-assessment.ts';
@@ -11,14 +12,15 @@ import { grantsLost } from '../../kit/lost-grants.ts';
 import type { Target } from '../../read-records.ts';
 import { CHILD_KINDS } from '../actions.ts';
 import { furtherUsers } from '../deletion/users-outside-run.ts';
+import { isId } from '../inputs/formats.ts';
 import type { KindDefinition } from '../kind-types.ts';
 import type { Reads } from '../yc/reads.ts';
 import type { ChildKind } from './child.ts';
 import { entryClaims } from './entry-claims.ts';
-import { childId } from './identity.ts';
+import { childId, declaredParent, markerOf, shortDigest } from './identity.ts';
 import { changedFields, findChild, removalOf, writesEntries } from './observe.ts';
 import { listersOf, misfitInParent, missingListed, protectionOf } from './obstacles.ts';
-import { type Child, itemsIn } from './parents.ts';
+import { type Child, itemsIn, readParent } from './parents.ts';
 
 export async function assessChild(
   definition: ChildKind,
@@ -60,7 +62,21 @@ export async function assessChild(
 async function problemsOfWrite(definition: ChildKind, target: Target, reads: Reads, hasEntries: boolean) {
   const missing = (await misfitInParent(definition, target, reads)) ?? (await missingListed(definition, target, reads));
   const claims = hasEntries && target.plan ? await entryClaims(target, target.plan.logged, reads) : [];
-  return [...(missing === null ? [] : [missing]), ...claims];
+  const keys = hasEntries ? await unownedKeys(definition, target, reads) : [];
+  return [...(missing === null ? [] : [missing]), ...claims, ...keys];
+}
+
+/** The plan has read the account's keys already. A step knows its own by their marker, even without the log. */
+async function unownedKeys(definition: ChildKind, { plan, desired, declaration, peers = [] }: Target, reads: Reads) {
+  const parent = definition.child.keys && declaredParent(definition, desired);
+  if (plan === null || !parent || !isId(parent.id) || (await readParent(parent, reads)) === null) return [];
+  const steps = [declaration, ...peers].filter(({ action }) => action.resourceType === definition.kind);
+  const markers = steps.map(({ urn }) => shortDigest(urn));
+  const others = (await reads.items(definition, parent)).filter((one) => !markers.includes(markerOf(one)?.step ?? ''));
+  return unownedKeysWarning(
+    others.map(({ key }) => key),
+    plan.logged,
+  );
 }
 
 async function assessDelete(definition: ChildKind, found: Child, target: Target, reads: Reads): Promise<Assessment> {

@@ -32,7 +32,7 @@ export type ChildTarget = Pick<
   Target,
   'declaration' | 'desired' | 'resourceId' | 'recorded' | 'interrupted' | 'peers'
 > &
-  Partial<Pick<Target, 'pending' | 'history'>> & {
+  Partial<Pick<Target, 'pending' | 'history' | 'purpose'>> & {
     /** The values that were last sent, if the plan has computed them already. */
     readonly applied?: JsonObject | undefined;
   };
@@ -167,7 +167,7 @@ export async function describeChild(
   // An update gets a new id from the server, so other steps must not see the present one.
   const changed = keyOf === undefined ? Object.keys(diffFields(target.desired, actual, definition.fieldRules)) : [];
   const isSuperseded = definition.child.keys?.needsNew(changed) ?? changed.length > 0;
-  const resource = isSuperseded ? {} : { id, kind: definition.kind, ...own.outputs };
+  const resource = isSuperseded && target.purpose !== 'adopt' ? {} : { id, kind: definition.kind, ...own.outputs };
   // A grant, and an item that the server issues, have no fields that anybody can edit.
   const isSettable = keyOf !== undefined && definition.isGrant !== true;
   return {

@@ -64,6 +64,7 @@ export function usageOf(live: Live, change: Change, desired: ValueObject, side: 
   return {
     used_ids: [...live.uses.filter((id) => !ended.includes(id)), ...ofDeployments],
     is_redeployed: deploys(live, change),
+    tagged_ids: ofDeployments,
   };
 }
 

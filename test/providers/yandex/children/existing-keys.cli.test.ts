@@ -108,3 +108,19 @@ test("resource_id does not take another step's key", async () => {
   declareServices(cloud, stray(idsOf(cloud)[0] ?? ''));
   expect(await changes(cloud)).toEqual({ stray: 'blocked' });
 });
+
+test('only a plan that makes a key names the keys that no stack owns', async () => {
+  const cloud = await withStrays();
+  const strangers = idsOf(cloud).at(-1);
+  const named = async (revision: number) => {
+    const input = { service_account_dependency: 'account', lockbox_dependency: 'secret', json_entry: 'second' };
+    declareServices(cloud, { ...BASE, own: ['iam.authorized_key', input, { revision }] });
+    const diagnostics = (await cloud.plan()).plan.steps.flatMap((step) => step.diagnostics);
+    return diagnostics.flatMap(({ code, detail }) => (code === 'UNOWNED_KEYS' ? detail : []));
+  };
+  const warning = [`No stack owns the key ${strangers}, which stays valid beside the step's new key.`];
+  expect(await named(1)).toEqual(warning);
+  await cloud.applied();
+  expect(await named(1)).toEqual([]);
+  expect(await named(2)).toEqual(warning);
+});

@@ -94,7 +94,7 @@ const REMEDIES: readonly (readonly [RegExp, (block: BlockedStep) => unknown])[] 
   [/\((\w+)\) is in the way\..* Delete that /, deleteById],
   [/or delete the others|Keep one\. Delete the others/, deleteTwins],
   [
-    /Enable a version/,
+    /Enable the newest version/,
     ({ world, error }) =>
       world.byHand('enables a version', () => world.google.enableVersions(nameIn(error.detail) ?? '')),
   ],

@@ -6,6 +6,7 @@ import { withDiff } from '../../../../core/changes/diff.ts';
 import { advice } from '../../../../core/command-hints.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { KeyMemory } from '../../../../core/log/facts.ts';
+import { unownedKeysWarning } from '../../../../core/secrets/unowned-keys.ts';
 import type { Observation, PresentObservation } from '../../../../core/steps/action-spec.ts';
 import { type Assessment, NO_OBJECTION, obstructed } from '../../../../core/steps/write-assessment.ts';
 import { display, isJsonObject, type Json, jsonEquals, mapMembers, objectOf } from '../../../../core/values/value.ts';
@@ -18,7 +19,7 @@ import { REVISION, type Resource } from '../model/resource.ts';
 import { observe, observeLive } from '../read/observe.ts';
 import { withLookups } from '../read/project-number-lookups.ts';
 import { type OwnKeys, ownKeys } from './own-keys.ts';
-import { isGoogles, listKeys, namesOf, readKey, unlikeNew } from './read.ts';
+import { isGoogles, isSameKey, listKeys, namesOf, readKey, unlikeNew } from './read.ts';
 
 export async function observeKey(resource: Resource, target: Target, reads: Reads): Promise<Observation> {
   if (resource.name !== '') return observeNamed(resource, target, reads);
@@ -34,9 +35,25 @@ export async function observeKey(resource: Resource, target: Target, reads: Read
   const live = await readOwnKeys(resource, own, reads);
   if (live.kind === 'failed') return unreadable(live, target);
   const [newest] = live.value;
-  if (newest === undefined) return absent(alike);
+  const unowned = () => unownedKeys(resource, target, { listed: listed.value, alike, live: live.value });
+  if (newest === undefined) return absent(alike, unowned());
   const seen = await observeLive(resource, newest, asLastApplied(resource, target, own.applied), reads);
-  return seen.kind === 'present' ? withNextWrite(resource, target, seen, { own, live: live.value, alike }) : seen;
+  return seen.kind === 'present'
+    ? withNextWrite(resource, target, seen, { own, live: live.value, alike, unowned })
+    : seen;
+}
+
+function unownedKeys(
+  { rules }: Resource,
+  { plan }: Target,
+  { listed, alike, live }: Readonly<Record<'listed' | 'alike' | 'live', readonly Live[]>>,
+): readonly Diagnostic[] {
+  if (plan === null) return [];
+  const others = namesOf(rules.secrets.issued?.isListedByHolder ? listed : alike);
+  return unownedKeysWarning(
+    others.filter((name) => !live.some((own) => isSameKey(own.name, name))),
+    plan.logged,
+  );
 }
 
 function withDeclaredFields(resource: Resource, keys: readonly Live[], reads: Reads): Promise<readonly Live[]> {
@@ -76,6 +93,8 @@ interface FoundKeys {
   readonly live: readonly Live[];
   /** All keys that have the declared fields. */
   readonly alike: readonly Live[];
+  /** The warning for a write that makes a key. */
+  unowned(): readonly Diagnostic[];
 }
 
 /**
@@ -97,7 +116,7 @@ function withNextWrite(resource: Resource, target: Target, seen: PresentObservat
   if (!needsNewKey) return { ...shown, rotation, warnings: [...seen.warnings, ...keysThatGo(older, false, own)] };
   const refusal = whyNotCreatable(resource, alike);
   if (refusal !== undefined) return refusedOnlyFor(shown, refusal);
-  const warnings = [...seen.warnings, ...keysThatGo(namesOf(live), true, own)];
+  const warnings = [...seen.warnings, ...keysThatGo(namesOf(live), true, own), ...found.unowned()];
   return { ...refusedOnlyFor(shown), rotation, warnings, issuing: intentOf(namesOf(live), [...alike, ...live]) };
 }
 
@@ -110,8 +129,8 @@ function refusedOnlyFor(seen: PresentObservation, ...refusals: readonly Diagnost
   return { ...seen, change: { ...seen.change, refusals } };
 }
 
-function absent(existing: readonly Live[]): Observation {
-  return { kind: 'absent', issuing: intentOf([], existing) };
+function absent(existing: readonly Live[], warnings: readonly Diagnostic[] = []): Observation {
+  return { kind: 'absent', warnings, issuing: intentOf([], existing) };
 }
 
 function whyNotCreatable(resource: Resource, [namesake]: readonly Live[]): Diagnostic | undefined {

@@ -1,5 +1,6 @@
 import type { Change, Diff, Differing, FieldHistory, Leaf } from '../../../../core/changes/change.ts';
 import { withDiff } from '../../../../core/changes/diff.ts';
+import { REMADE_VERSION } from '../../../../core/changes/differences.ts';
 import type { Copy, FieldMemory, Spelling } from '../../../../core/log/facts.ts';
 import { hideAt, undeclaredPayloads } from '../../../../core/secrets/env-and-header-values.ts';
 import { hideLike } from '../../../../core/secrets/secret-keys.ts';
@@ -75,6 +76,7 @@ export interface MergeHistory {
   readonly secrets?: DeclaredSecrets;
   /** The `@sources` that were sent to the live resource. Default: the declared ones. */
   readonly sources?: Json | undefined;
+  readonly remadeVersion?: Target['remadeVersion'];
   readonly copies?: Copies | undefined;
   readonly emptyValues?: Target['emptyValues'];
   /** After a create: the top-level fields that the create request had. */
@@ -136,14 +138,20 @@ export async function compareLive(
   const hasNewRevision =
     REVISION in resource.desired && !jsonEquals(display(resource.desired[REVISION] ?? null), actual[REVISION]);
   const redeployed = hasNewRevision ? deployableSources(resource) : (unsent?.outdated ?? []);
-  const decided = { input, merged, mergeHistory, isRevised: resource.isRevised(actual), redeployed };
+  const remade = isWritten ? undefined : mergeHistory.remadeVersion;
+  const resends = remade !== undefined && mergeHistory.sources !== undefined && SOURCES in resource.desired;
+  const restarted = remade === undefined ? [] : fieldsReadingSecrets(resource);
+  const isRevised = resends || resource.isRevised(actual);
+  const decided = { input, merged, mergeHistory, isRevised, redeployed, restarted };
   const { fixed, refusals } = findObstacles(resource, decided);
   const clashes = resource.rules.lists.clashes?.(objectOf(merged.next), mergeHistory.shared ?? {}) ?? [];
   const payloads = undeclaredPayloads(live.body, input.declared, input.applied ?? null);
   const concealed = input.conceal(live.body, resource.schema);
   const before = objectOf(hideAt(concealed, payloads));
   const ofFields = diffOf(resource, merged, actual);
-  const diff = { ...ofFields, ...unsent?.diff };
+  // While the version is still to be added, the fields that take its result show the update.
+  const isShown = Object.values(resource.desired).every(isKnown) && (resends || restarted.length > 0);
+  const diff = { ...ofFields, ...unsent?.diff, ...(remade && isShown && { [REMADE_VERSION]: remade }) };
   const followed = [
     ...ofKind(merged.findings, 'derived').map(({ path, after }) => ({ path, desired: after })),
     ...movedBySources(resource, diff, decided.isRevised),
@@ -200,6 +208,12 @@ export async function compareLive(
     furtherResets: () => furtherResets(resource, input, merged, concealed),
     whyUnsent: (edit) => whyUnsent(resource, decided, change, edit),
   } satisfies Partial<PresentObservation>);
+}
+
+/** The fields whose secrets an instance reads once, when it starts. A job reads them for each execution. */
+function fieldsReadingSecrets({ rules: { health }, fields }: Resource): readonly string[] {
+  const deploying = health.execution === undefined ? (health.repair?.fields ?? []) : [];
+  return deploying.filter((key) => JSON.stringify(fields[key] ?? null).includes('"secret":'));
 }
 
 /** Any other kind is spared the further merge. */

@@ -20,6 +20,8 @@ export interface IssuedSecret {
   readonly uniqueField?: string;
   /** The time that a new key may need before it works. An old key is deleted only after that. */
   readonly worksAfterMs?: number;
+  /** All keys of one list give the same access, whatever their fields. */
+  readonly isListedByHolder?: true;
   /** The defaults of the fields that no read returns. */
   readonly unanswered?: JsonObject;
   /** Whether Google itself holds and rotates this key of the list. */

@@ -288,6 +288,7 @@ async function compareWithLog(resource: Resource, live: Live, target: Target, re
     droppedElements: Object.keys(declaration.fields).filter((path) => path.endsWith(']')),
     secrets: new DeclaredSecrets(resource, target),
     sources: sentSources(resource, target),
+    remadeVersion: target.remadeVersion,
     unanswered,
     createdWith: unanswered === 'create' ? Object.keys(sentInCreate(resource)) : undefined,
     emptyValues: target.emptyValues,

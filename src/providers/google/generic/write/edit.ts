@@ -33,6 +33,8 @@ export interface Decided {
   readonly isRevised: boolean;
   /** The sources that are sent although their fields don't differ. */
   readonly redeployed: readonly Source[];
+  /** The fields that are deployed unchanged, so that new instances read a secret version again. */
+  readonly restarted: readonly string[];
 }
 
 /** The edit that `apply` sends: with secrets, and with the live values that it carries along. */
@@ -50,7 +52,8 @@ export function editToShow(resource: Resource, decided: Decided): Edit {
 
 /** The edit that enters the plan's digest: the declared values, and the dropped fields that are cleared. */
 export function logicalEdit(resource: Resource, decided: Decided): Edit {
-  const scope = scopeOf(resource, decided);
+  // No digest covers the creation time of a secret version, or the restart that follows from it.
+  const scope = { ...scopeOf(resource, decided), redeploys: decided.redeployed.length > 0 };
   const isPruned = ({ node }: Changed) =>
     node.list === null && ofKind(decided.merged.findings, 'dropped').some(({ path }) => path === node.path);
   const labels = resource.fields['labels'] === null ? [] : decided.input.droppedLabels.map((key) => ['labels', key]);
@@ -107,7 +110,7 @@ export function revisedFields({ fields, schema, createOnly, collection }: Resour
 type Scope = Pick<Edit, 'paths' | 'changes' | 'before' | 'redeploys'>;
 type Values = Pick<Merged, 'managed' | 'next'> & { readonly untouched: JsonObject };
 
-function scopeOf(resource: Resource, { input, merged, isRevised, redeployed }: Decided): Scope {
+function scopeOf(resource: Resource, { input, merged, isRevised, redeployed, restarted }: Decided): Scope {
   const changes = ofKind(merged.findings, 'changed');
   const written = [...changes, ...ofKind(merged.findings, 'derived')];
   const paths = [...written.map(pathOfChange), ...(isRevised ? revisedFields(resource).map((key) => [key]) : [])];
@@ -115,11 +118,12 @@ function scopeOf(resource: Resource, { input, merged, isRevised, redeployed }: D
     ...repairFields(resource, input.live).flatMap((key) => (topLevelKeys({ paths }).includes(key) ? [] : [[key]])),
   );
   paths.push(...redeployed.map(({ sentAs }) => sentAs));
+  paths.push(...restarted.flatMap((key) => (topLevelKeys({ paths }).includes(key) ? [] : [[key]])));
   const isAnsweredOtherwise = (key: string) => key in resource.fields && resource.fields[key] !== input.live[key];
   if (paths.length > 0)
     paths.push(...(resource.rules.update.sentAlong ?? []).filter(isAnsweredOtherwise).map((key) => [key]));
   const distinct = [...new Map(paths.map((keys) => [keys.join('.'), keys])).values()];
-  return { paths: distinct, changes, before: input.live, redeploys: redeployed.length > 0 };
+  return { paths: distinct, changes, before: input.live, redeploys: redeployed.length + restarted.length > 0 };
 }
 
 function declaredValues({ fields, schema }: Resource): JsonObject {

@@ -186,7 +186,8 @@ async function observe(target: Target, reads: Reads, secret = knownSecret(target
   const value = list?.shown ?? shownValue(live, target, secret);
   // Without a step, the target is the fact itself.
   const applied = recorded ?? (target.declaration.secrets?.has('value') ? {} : desired);
-  const sources = secret === undefined && SOURCES in desired && { [SOURCES]: objectOf(applied)[SOURCES] ?? null };
+  const sent = target.remadeVersion === undefined ? (objectOf(applied)[SOURCES] ?? null) : null;
+  const sources = secret === undefined && SOURCES in desired && { [SOURCES]: sent };
   return found(target, withoutKeyMarks({ key, value }), {
     id: nameOf(desired),
     actual: { ...displayObject(desired), value, ...sources },

@@ -11,6 +11,7 @@ const accountKey = refine('iam.serviceAccounts.keys', {
     issued: {
       field: 'privateKeyData',
       isGoogles: isSystemKey,
+      isListedByHolder: true,
       createdAt: 'validAfterTime',
       worksAfterMs: 60_000,
       unanswered: { privateKeyType: 'TYPE_GOOGLE_CREDENTIALS_FILE' },

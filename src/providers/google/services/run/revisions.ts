@@ -23,7 +23,7 @@ export const PINNABLE_REVISIONS: Revisions = {
 };
 
 /** A tag gives a revision an address of its own, so it serves even with no share of the traffic. A worker pool splits its instances. */
-function pinsEarlier(desired: JsonObject, live: Json | undefined, isOutdated: boolean): boolean {
+export function pinsEarlier(desired: JsonObject, live: Json | undefined, isOutdated: boolean): boolean {
   const revisionOf = (fields: Json | undefined) => textAt(objectOf(objectOf(fields)['template']), 'revision');
   const created = textAt(objectOf(live), 'latestCreatedRevision') || revisionOf(live);
   const latest = lastId(revisionOf(desired) || (isOutdated ? '' : created));

@@ -3,7 +3,7 @@ import { NEW_REVISION } from '../../../../core/advised-edits.ts';
 import type { InputEdit, Unsent } from '../../../../core/changes/edits-since-apply.ts';
 import { type Advice, advice, infra, onRealCloud, SOME_URN } from '../../../../core/command-hints.ts';
 import { blockedBy, type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
-import { SOURCES } from '../../../../core/secrets/secret-sources.ts';
+import { keysUsedBy, SOURCES } from '../../../../core/secrets/secret-sources.ts';
 import type { ChangeContext, Observation } from '../../../../core/steps/action-spec.ts';
 import { LANDING_MINUTES } from '../../../../core/steps/creation-mark.ts';
 import { REDACTED } from '../../../../core/values/redaction-marks.ts';
@@ -217,7 +217,7 @@ async function observe(target: Target, reads: Reads): Promise<Observation> {
   if ('enabled' in target.desired && target.resourceId !== null) return ofTerraform(own, target);
   const usable = usableVersions(versions, target);
   if (usable.length === 0) return ABSENT;
-  return chooseVersion(own, usable.find(isEnabled), target);
+  return chooseVersion(own, usable.find(isEnabled), versions[0], target);
 }
 
 /** A Terraform state means exactly the version with its id, and may have it as disabled. */
@@ -235,17 +235,28 @@ function usableVersions(versions: readonly Version[], { deletedId }: Target): re
   return versions.filter(({ number, state }) => state !== 'DESTROYED' && number > (deleted?.number ?? 0));
 }
 
-/** `own` is the version of the step's fact, and `newest` the newest enabled one. */
-function chooseVersion(own: Version | undefined, newest: Version | undefined, target: Target): Observation {
+/** `own` is the version of the step's fact, `newest` the newest enabled one, and `last` the newest of all. */
+function chooseVersion(
+  own: Version | undefined,
+  newest: Version | undefined,
+  last: Version | undefined,
+  target: Target,
+): Observation {
   const { interrupted, recorded } = target;
   const intended = interrupted?.fact;
   const wasAdded = intended !== undefined && newest !== undefined && newest.number > numberOf(intended.resource_id);
   if (wasAdded) return rotation(newest, intended.desired, target) ?? inUse(newest, target);
-  if (own === undefined)
-    return newest === undefined ? { kind: 'absent', remnant: allDisabled(target) } : inUse(newest, target);
-  const rotating = rotation(newest ?? own, recorded, target);
-  if (rotating !== null) return rotating;
-  if (!isEnabled(own)) return { kind: 'absent', remnant: notEnabled(own, target) };
+  const applied = target.remadeVersion && isJsonObject(recorded) ? omit(recorded, [SOURCES]) : recorded;
+  // An adoption adds no version, and leaves a pending rotation to the next apply.
+  const isAdopting = target.purpose === 'adopt' && own !== undefined && isEnabled(own);
+  const current = newest ?? own;
+  const rotating = current && rotation(isAdopting ? own : current, applied, target);
+  if (rotating) return rotating;
+  if (own === undefined) {
+    if (newest === undefined) return { kind: 'absent', remnant: allDisabled(target) };
+    return inUse(newest, target, last === undefined || last === newest ? [] : [maybeRetired(newest, last, target)]);
+  }
+  if (!isEnabled(own)) return { kind: 'absent', remnant: notEnabled(own, newest, target) };
   return inUse(own, target, newest === undefined || newest === own ? [] : [superseded(own, newest, target)]);
 }
 
@@ -267,27 +278,40 @@ const NEXT_VERSION: Unsent = {
 
 /**
  * Null unless the step asks for a new version. The intent then records the newest version so far, by which a resumed
- * run tells whether one was added. The resource is empty, so that other steps wait for the new name.
+ * run tells whether one was added. Unless the step is adopted, the resource is empty, so that other steps wait
+ * for the new name.
  */
-function rotation({ id, state }: Version, applied: Json | undefined, target: Target): Observation | null {
+function rotation({ id, state, resource }: Version, applied: Json | undefined, target: Target): Observation | null {
   if (!isJsonObject(applied)) return null;
   const declared = displayObject(target.desired);
   const changed = ['revision', SOURCES].filter((key) => key in declared && !jsonEquals(declared[key], applied[key]));
   const before = Object.fromEntries(changed.map((key) => [key, applied[key] ?? null]));
   return changed.length === 0
     ? null
-    : found(target, {}, { id, state, actual: { ...declared, ...before }, whyUnsent: () => null });
+    : found(target, target.purpose === 'adopt' ? resource : {}, {
+        id,
+        state,
+        actual: { ...declared, ...before },
+        whyUnsent: () => null,
+      });
 }
 
 function allDisabled({ desired }: Target): Diagnostic {
   const detail = `All versions of ${secretOf(desired)} are disabled. A new one would undo that, so infra adds none.`;
   return blockedBy('disabled_version', detail, {
-    hint: advice`Enable a version, or add one with \`${onRealCloud('gcloud secrets versions add')}\`.`,
+    hint: advice`Enable the newest version, or add one with \`${onRealCloud('gcloud secrets versions add')}\`.`,
   });
 }
 
-function notEnabled({ id, state }: Version, target: Target): Diagnostic {
-  return blockedBy('disabled_version', `The step's version ${id} is ${state.toLowerCase()}.`, { hint: waysOn(target) });
+/** An older version holds a password or a key that was retired, so no hint leads to one. */
+function notEnabled({ id, state, number }: Version, newest: Version | undefined, target: Target): Diagnostic {
+  const hint = (newest?.number ?? 0) > number ? waysOn(target) : wayToAdd(target);
+  return blockedBy('disabled_version', `The step's version ${id} is ${state.toLowerCase()}.`, { hint });
+}
+
+function maybeRetired(taken: Version, { number, state }: Version, target: Target): Diagnostic {
+  const detail = `Version ${number} is ${state.toLowerCase()}, so the step takes the older version ${taken.number}, whose value may be retired.`;
+  return diagnostic('NEWER_VERSION', detail, { hint: advice`Apply only this step first. ${wayToAdd(target)}` });
 }
 
 function superseded(own: Version, newest: Version, target: Target): Diagnostic {
@@ -295,8 +319,15 @@ function superseded(own: Version, newest: Version, target: Target): Diagnostic {
   return diagnostic('NEWER_VERSION', detail, { hint: waysOn(target) });
 }
 
-function waysOn({ desired }: Target): Advice {
-  return advice`Change ${NEW_REVISION} to add a version. To take over the newest enabled one: ${infra('forget', kind.urn(desired) ?? SOME_URN)}`;
+function wayToAdd({ declaration }: Target): Advice {
+  const [key] = keysUsedBy(declaration);
+  return key === undefined
+    ? advice`Change ${NEW_REVISION} to add a version.`
+    : advice`Change the "revision" of ${key} to store a new key.`;
+}
+
+function waysOn(target: Target): Advice {
+  return advice`${wayToAdd(target)} To take over the newest enabled one: ${infra('forget', kind.urn(target.desired) ?? SOME_URN)}`;
 }
 
 function payloadOf(desired: ValueObject): string {

@@ -117,7 +117,7 @@ async function observe(
 ): Promise<Observation> {
   const { desired, recorded } = target;
   const applied = isJsonObject(recorded) ? omit(recorded, ['content']) : recorded;
-  const ofObject = { ...ofFields(target), recorded: applied };
+  const ofObject = { ...ofFields(target), recorded: applied, remadeVersion: undefined };
   const seen = await generic.observe(ofObject, reads);
   if (seen.kind !== 'present') return seen;
   const ofField = (edit: InputEdit) => seen.whyUnsent?.(edit) ?? null;
@@ -127,7 +127,11 @@ async function observe(
   const lacksChecksum = seen.isListed && !('md5Hash' in objectOf(seen.resource));
   if (lacksChecksum) return observe(generic, { ...target, peers: [] }, reads, plain);
   const { [REVISION]: revision = null } = isJsonObject(recorded) ? recorded : displayObject(desired);
-  const uploaded = { content: liveContent(seen, target, plain), ...(REVISION in desired && { [REVISION]: revision }) };
+  const uploaded = {
+    content: liveContent(seen, target, plain),
+    ...(REVISION in desired && { [REVISION]: revision }),
+    ...(target.remadeVersion && SOURCES in desired && { [SOURCES]: null }),
+  };
   const observation: PresentObservation = {
     ...withoutSecretHashes(seen, target),
     actual: Object.assign({}, seen.actual, uploaded),

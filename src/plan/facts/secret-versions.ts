@@ -1,0 +1,103 @@
+// A recreated secret numbers its versions from 1 again, so a version's name does not tell its payload. Its creation time
+// does. Facts keep that time in their memory, which no digest covers.
+
+import type { FieldDiff } from '../../core/changes/change.ts';
+import { hasPendingWrite } from '../../core/documents/plan.ts';
+import type { FieldMemory, ProviderFact } from '../../core/log/facts.ts';
+import { SOURCES } from '../../core/secrets/secret-sources.ts';
+import { type Json, jsonEquals, objectOf, textAt } from '../../core/values/value.ts';
+import type { DecidedStep, DeclaredStep, ObservedStep, StepRun } from '../step-run.ts';
+import { newestEntry } from './log-entries.ts';
+
+/** A version whose payload or number a step takes. Its name and time are empty until it exists. */
+interface UsedVersion {
+  readonly urn: string | null;
+  readonly name: string;
+  readonly createdAt: string;
+  /** A run has added it under a name that an earlier version may have had. */
+  readonly isRemade: boolean;
+}
+
+export function isVersionStep({ item }: DeclaredStep): boolean {
+  return item.spec.secrets?.hasPayload === true && item.spec.kind !== 'delete';
+}
+
+/** The version steps of this plan whose results the step takes. */
+export function versionStepsOf({ item: { step }, dependencies }: DeclaredStep): readonly StepRun[] {
+  return dependencies.filter((other) => isVersionStep(other) && step.sources?.steps.includes(other.address));
+}
+
+/** Whether the step adds a version to a secret that has lost the logged one. */
+function remakes(run: DecidedStep): boolean {
+  return hasPendingWrite(run) && run.owned !== undefined && run.liveId !== run.owned.resourceId;
+}
+
+function usedVersions(run: ObservedStep): readonly UsedVersion[] {
+  const planned = versionStepsOf(run).map((version) => {
+    const resource = objectOf(objectOf(version.result.data)['resource']);
+    const isRemade = version.owned?.memory?.version?.is_remade === true;
+    return { urn: version.urn, name: textAt(resource, 'name'), createdAt: textAt(resource, 'createTime'), isRemade };
+  });
+  const published = (run.item.step.sources?.urns ?? []).flatMap((urn) => {
+    const { resourceId, memory: { version } = {} } = run.ownership.entryOf(urn) ?? {};
+    if (version === undefined) return [];
+    return { urn, name: resourceId ?? '', createdAt: version.created_at ?? '', isRemade: version.is_remade === true };
+  });
+  return [...planned, ...published];
+}
+
+/**
+ * Set if the step's resource may hold an earlier version of the same name as the one that it uses now. Has the creation
+ * times of both, or null for one that is not known.
+ */
+export function remadeVersionOf(run: StepRun): FieldDiff | undefined {
+  const { step, reconcile } = run.item;
+  if (step.sources === undefined || run.kind !== 'ensure' || reconcile === 'adopt') return undefined;
+  const [versions, steps] = [usedVersions(run), versionStepsOf(run)];
+  if (versions.length === 0) return undefined;
+  const entry = newestEntry(run);
+  const logged = entry?.memory?.used_versions;
+  const isBehind = ({ urn, name, createdAt, isRemade }: UsedVersion, index: number) => {
+    const version = steps[index];
+    if (version !== undefined && (remakes(version) || (entry === null && version.change === 'create'))) return true;
+    if (logged !== undefined) return createdAt !== '' && (logged[name] ?? createdAt) !== createdAt;
+    // A fact without times is older than any version that is marked as remade.
+    return isRemade && (entry?.resultsOf?.includes(urn ?? '') ?? SOURCES in objectOf(entry?.lastDesired));
+  };
+  const remade = versions.find(isBehind);
+  return remade && { desired: remade.createdAt || null, actual: logged?.[remade.name] ?? null };
+}
+
+/** What the log knows of versions, for a fact that gives the resource none. */
+export function loggedVersions(run: DecidedStep): FieldMemory {
+  if (run.kind !== 'ensure' || (run.item.step.sources === undefined && !isVersionStep(run))) return {};
+  const entry = newestEntry(run);
+  const { version, used_versions: used } = entry === null ? currentVersions(run) : (entry.memory ?? {});
+  return { ...(version && { version }), ...(used && { used_versions: used }) };
+}
+
+/** What the log knows once the step has succeeded. `written` is the resource that its write has returned. */
+export function currentVersions(run: DecidedStep, written?: Json): FieldMemory {
+  if (run.kind !== 'ensure') return {};
+  const used = usedVersions(run).flatMap(({ name, createdAt }) => (createdAt === '' ? [] : [[name, createdAt]]));
+  const version = isVersionStep(run) ? ownVersion(run, written) : {};
+  return {
+    ...(Object.keys(version).length > 0 && { version }),
+    ...(used.length > 0 && { used_versions: Object.fromEntries(used) }),
+  };
+}
+
+function ownVersion(run: DecidedStep, written: Json | undefined): NonNullable<FieldMemory['version']> {
+  const createdAt = textAt(objectOf(written ?? run.live?.resource), 'createTime');
+  const isRemade = remakes(run) || run.owned?.memory?.version?.is_remade === true;
+  return { ...(createdAt !== '' && { created_at: createdAt }), ...(isRemade && { is_remade: true }) };
+}
+
+export function withVersions(fact: ProviderFact, versions: FieldMemory): ProviderFact {
+  return Object.keys(versions).length === 0 ? fact : { ...fact, memory: { ...fact.memory, ...versions } };
+}
+
+export function hasSameVersions(one: FieldMemory = {}, other: FieldMemory = {}): boolean {
+  const versionsIn = ({ version, used_versions: used }: FieldMemory) => [version ?? null, used ?? null];
+  return jsonEquals(versionsIn(one), versionsIn(other));
+}
