@@ -8,7 +8,7 @@ export const EXIT_MEANINGS = {
   auth: 'Authentication failed, or a permission is missing.',
   refused: '`infra` refused to go on, for example because of a stale digest, a guard, a lock or a blocked step.',
   provider: 'A request to the cloud failed, or the event log could not be read or written.',
-  uncertain: 'The apply is partly done, or the outcome of a request is not known. Run the same apply again.',
+  uncertain: 'The apply is partly done, or the outcome of a request is not known. The report says how to go on.',
   declined: 'You did not answer `yes` when `infra` asked whether to go on.',
   sigint: 'Interrupted by SIGINT.',
   sigterm: 'Interrupted by SIGTERM.',

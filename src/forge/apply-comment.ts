@@ -22,7 +22,7 @@ export async function publishOutcome(
   return merged.number;
 }
 
-async function hasFailedLast(forge: Forge, pullRequest: number, name: string): Promise<boolean> {
+export async function hasFailedLast(forge: Forge, pullRequest: number, name: string): Promise<boolean> {
   const [failed, done] = [markerOf(name, true), markerOf(name, false)];
   const comments = await forge.ownComments(pullRequest);
   return (

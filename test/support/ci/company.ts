@@ -28,7 +28,9 @@ export const RULES = '--prune --rules-from .infra-rules/infra.yaml';
 /** An applied repository, whose present state is also the base and has the rules. */
 export async function openCompany(files: Readonly<Record<string, string>> = {}, kind: ForgeKind = 'github') {
   const forge = await new FakeForge(kind).start();
-  const projects = [{ projectId: 'acme-shop', services: ['pubsub.googleapis.com'] }];
+  const projects = [
+    { projectId: 'acme-shop', services: ['pubsub', 'run', 'sqladmin'].map((api) => `${api}.googleapis.com`) },
+  ];
   const cloud = closeAfterwards(await startGoogleEmulator({ seed: { projects } }));
   const cwd = temporaryFolder();
   const write = (path: string, text: string) => {

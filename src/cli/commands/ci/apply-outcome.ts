@@ -15,10 +15,11 @@ import { readConfiguration } from '../../../library/workspace/configuration.ts';
 import { selectedNames } from '../../../library/workspace/selected-stack-names.ts';
 import { orderOfStacks } from '../../../playbook/config/stacks.ts';
 import { code } from '../../../views/markdown/escape.ts';
+import { wayOnAfter } from '../../../views/model/plan/way-on.ts';
 import { escapeText } from '../../../views/text.ts';
 import { type JobGroup, jobGroups } from '../init/job-groups.ts';
+import { hasSucceededBefore } from './earlier-runs.ts';
 import type { Job } from './job-flags.ts';
-import { hasHalfCreated } from './missing-access.ts';
 import { appliedIn, diagnosticsIn, type VerbResult } from './run-verb.ts';
 
 export interface JobEnd {
@@ -42,6 +43,12 @@ export function endOfError(error: unknown): JobEnd {
 
 /** A failure to post changes no exit code: the job of an older pipeline may only read pull requests. */
 export async function tellOutcome(job: Job, end: JobEnd): Promise<void> {
+  if (end.codes.includes('DIGEST_STALE') && (await hasSucceededBefore(job))) {
+    job.runner.say(
+      'An earlier run of this job has applied the reviewed plan, so the pull request is told of no failure.',
+    );
+    return;
+  }
   const hasFailed = end.exit !== EXIT.done;
   const around = hasFailed ? await surroundingsOf(job) : null;
   const markdown = around ? failureText(job, end, around) : successText(job);
@@ -136,7 +143,7 @@ function causeOf({ codes, report, exit }: JobEnd): string {
   return exit === EXIT.pending ? ': a step is held' : '';
 }
 
-/** After these, the reviewed digest may still hold. */
+/** If these end a job before its first step or after its last, the reviewed digest may still hold. */
 const PASSING_EXITS: readonly ExitCode[] = [
   EXIT.bug,
   EXIT.auth,
@@ -148,7 +155,8 @@ const PASSING_EXITS: readonly ExitCode[] = [
 const PASSING_REFUSALS: readonly string[] = ['LOCK_HELD', 'LOCK_STALE', 'LEASE_LOST'];
 
 function canRunAgain({ exit, codes, report }: JobEnd): boolean {
-  if (hasHalfCreated(report) || codes.some((one) => one.startsWith('TEMPLATE_'))) return false;
+  const way = report && wayOnAfter(report);
+  if (way !== null) return way === 'same_digest';
   return PASSING_EXITS.includes(exit) || codes.some((one) => PASSING_REFUSALS.includes(one));
 }
 

@@ -29,6 +29,8 @@ export interface Job extends JobRequest {
   readonly forge: Forge;
   /** Set under `--changed-from`. The command then names only the selected stacks. */
   readonly selection?: StackSelection;
+  /** The reviewed digest, once an apply job has read it. */
+  readonly digest?: string;
 }
 
 /** The flags that make the job's command carry a plan out. */

@@ -10,8 +10,8 @@ import {
   detailWithUses,
   diagnostic,
 } from '../../../core/diagnostics.ts';
-import type { ApplyReport } from '../../../core/documents/plan.ts';
 import { ACCESS_FILE } from '../../../playbook/config/pipeline-access.ts';
+import { wayOnAfter } from '../../../views/model/plan/way-on.ts';
 import { escapeText } from '../../../views/text.ts';
 import type { CommandResult } from '../../command.ts';
 import { readsAccessFile, writtenBootstrap } from '../init/bootstrap-name.ts';
@@ -40,9 +40,9 @@ export async function explainMissingWrites(job: JobRequest, result: CommandResul
   const lead = `${account} can't apply this plan, so nothing was changed.`;
   const refused = await remedyFor(job, found, 'PREFLIGHT_REFUSED', lead);
   if (refused !== null) throw new DiagnosticError([refused]);
-  const rerun = hasHalfCreated(appliedIn(result))
-    ? 'open a new pull request: a half-created resource needs a new plan'
-    : RUN_AGAIN;
+  const report = appliedIn(result);
+  const rerun =
+    report && wayOnAfter(report) === 'new_plan' ? 'open a new pull request: the rest needs a new plan' : RUN_AGAIN;
   const denied = await remedyFor(job, found, 'PERMISSION_DENIED', `${account} lacks access.`, rerun);
   if (denied !== null) job.runner.say(escapeText(`${detailText(denied)} ${hintText(denied.hint ?? '')}`));
 }
@@ -67,14 +67,6 @@ function detailsOf(diagnostics: readonly Diagnostic[], code: Code): readonly str
 /** A denied write is `OUTCOME_UNKNOWN` on a cloud whose errors don't prove that nothing has changed. */
 function underlyingCode({ code, reason }: Diagnostic) {
   return reason === 'denied' ? 'PERMISSION_DENIED' : code;
-}
-
-/** A replacement has one `PARTLY_DONE` for its delete alone, after which the same digest still works. */
-export function hasHalfCreated(report: ApplyReport | null): boolean {
-  return (report?.steps ?? []).some(({ change, diagnostics }) => {
-    const { length } = detailsOf(diagnostics, 'PARTLY_DONE');
-    return (change === 'create' && length > 0) || (change === 'replace' && length > 1);
-  });
 }
 
 async function remedyFor(

@@ -59,14 +59,16 @@ export async function apply(given: Job): Promise<ExitCode> {
       await tellOutcome(job, endOfError(error));
       throw error;
     };
-  const job = await withSelection(given).catch(tellFailure(given));
-  const end = await applyReviewed(job).catch(tellFailure(job));
+  const selected = await withSelection(given).catch(tellFailure(given));
+  const digest =
+    given.flags.confirm ?? (await reviewedDigest(given.forge, given.name, clockOf(given)).catch(tellFailure(selected)));
+  const job = { ...selected, digest };
+  const end = await applyReviewed(job, digest).catch(tellFailure(job));
   await tellOutcome(job, end);
   return end.exit;
 }
 
-async function applyReviewed(job: Job): Promise<JobEnd> {
-  const digest = job.flags.confirm ?? (await reviewedDigest(job.forge, job.name, clockOf(job)));
+async function applyReviewed(job: Job, digest: string): Promise<JobEnd> {
   requireAppliable(job, digest);
   const result = await runSelected(job, 'apply', confirming(job, digest));
   const { code } = result;

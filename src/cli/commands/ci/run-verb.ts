@@ -10,6 +10,7 @@ import { jobIdentity } from '../../../forge/job-identity.ts';
 import { HttpClient } from '../../../http/client.ts';
 import { readProxy } from '../../../http/proxy.ts';
 import { EXIT, type ExitCode } from '../../../library/exit-codes.ts';
+import type { System } from '../../../library/system/system.ts';
 import { signInJob } from '../../../library/wiring/job-sign-in.ts';
 import type { CommandResult, NightWatch } from '../../command.ts';
 import type { JobCommand, JobVerb } from './job-command.ts';
@@ -60,24 +61,36 @@ function recordOf(report: ApplyReport | null): string | null {
   return `This was run ${report.execution_id}.${report.head === null ? '' : ` Last log row: ${report.head}`}`;
 }
 
-/** Signs in unless the playbook is untrusted, and runs the command. Only the job's log gets its result. */
-export async function runUnshown(
+/** Runs the command. Only the job's log gets its result. */
+export function runUnshown(
   job: JobRequest,
   verb: JobVerb,
   command: JobCommand,
   night?: NightWatch,
 ): Promise<VerbResult> {
+  return withAccess(job, async (access, afterFailure) => {
+    const results: CommandResult[] = [];
+    const code = await job.runner.run(verb, command, access, { take: (one) => results.push(one), night });
+    if (!isComplete(code) && afterFailure !== undefined) job.runner.say(hintText(afterFailure));
+    const result = results.at(-1) ?? textOnly(failedText(verb));
+    return { ...result, code, digest: result.report?.digest ?? null };
+  });
+}
+
+/** Signs in unless the playbook is untrusted. `use` gets the cloud's tokens, and none of the job's own. */
+export async function withAccess<Result>(
+  job: JobRequest,
+  use: (access: Pick<System, 'env' | 'jobTokens'>, afterFailure: JobAccess['afterFailure']) => Promise<Result>,
+): Promise<Result> {
   const { env } = job.host;
   // GitHub empties RUNNER_TEMP even after a job that was killed.
   const folder = await mkdtemp(join(env['RUNNER_TEMP'] || tmpdir(), 'infra-ci-'));
   try {
-    const access = command.flags.untrusted ? NO_SIGN_IN : await signIn(job, folder);
-    const given = { env: { ...omit(env, JOB_TOKENS), ...access.env }, jobTokens: access.tokens };
-    const results: CommandResult[] = [];
-    const code = await job.runner.run(verb, command, given, { take: (one) => results.push(one), night });
-    if (!isComplete(code) && access.afterFailure !== undefined) job.runner.say(hintText(access.afterFailure));
-    const result = results.at(-1) ?? textOnly(failedText(verb));
-    return { ...result, code, digest: result.report?.digest ?? null };
+    const access = job.command.flags.untrusted ? NO_SIGN_IN : await signIn(job, folder);
+    return await use(
+      { env: { ...omit(env, JOB_TOKENS), ...access.env }, jobTokens: access.tokens },
+      access.afterFailure,
+    );
   } finally {
     await rm(folder, { recursive: true, force: true });
   }

@@ -1,11 +1,9 @@
-import { type Diagnostic, detailText, isError, problemKey } from '../../../core/diagnostics.ts';
+import { type Diagnostic, detailText, problemKey } from '../../../core/diagnostics.ts';
 import {
   type AppliedStep,
   type ApplyReport,
   type ChangeKind,
-  hasDeferred,
   isPending,
-  type Outcome,
   type RunHead,
   summarizeOutcomes,
   unprunedIn,
@@ -34,6 +32,7 @@ import { preflightSummary } from '../plan/preflight.ts';
 import { countDoubts, doubtAbout, holdSentence, isRoutineNote, keeping, staysForOthers, urnOf } from '../plan/step.ts';
 import { forbiddenLines, heldLines, holdRemedies, stoppedLines } from '../plan/stopped-steps.ts';
 import { formerAddresses, knownAs, pruneOffer, undeclaredResources, undeclaredSection } from '../plan/undeclared.ts';
+import { isResumable, needsNewPlan, wayOnAfter } from '../plan/way-on.ts';
 import { namedText } from '../resource-names.ts';
 import { stepResource } from '../resources.ts';
 import { deferredNames, deferredSection, deferredSentence, runTitle, stackLines } from '../stacks.ts';
@@ -352,24 +351,6 @@ function changeCounts(steps: readonly AppliedStep[]): Readonly<Record<string, nu
   return counts;
 }
 
-/** Confirming the same digest again retries these. Other outcomes need a new plan. */
-const RESUMABLE: ReadonlySet<Outcome> = new Set<Outcome>(['failed', 'rolled_back', 'pending', 'uncertain']);
-
-/** The resource exists now. Its repair is an update, which the confirmed digest does not cover. */
-function isHalfCreated({ change, outcome, diagnostics }: AppliedStep): boolean {
-  const stays = (change === 'create' || change === 'replace') && outcome !== 'rolled_back';
-  return stays && diagnostics.some(({ cause }) => cause === 'between_requests' || cause === 'failed_operation');
-}
-
-/** The same digest would fail again, and an edit of the template changes the digest. */
-function hasFailedTemplate({ outcome, diagnostics }: AppliedStep): boolean {
-  return outcome === 'failed' && diagnostics.some((found) => isError(found) && found.code.startsWith('TEMPLATE_'));
-}
-
-function needsNewPlan(step: AppliedStep): boolean {
-  return isHalfCreated(step) || hasFailedTemplate(step);
-}
-
 /** Its own hint has a plain `infra recover`. */
 function advisesRecovery({ diagnostics }: AppliedStep): boolean {
   return diagnostics
@@ -392,14 +373,16 @@ function continuation(report: ApplyReport, options: ApplyOptions): readonly Next
     label,
     lines: [{ command: isOwnPlan ? options.applyCommand : options.planCommand }],
   });
-  if (steps.some((step) => RESUMABLE.has(step.outcome) || isNotStarted(step))) {
+  const way = wayOnAfter(report);
+  if (way === null) return [];
+  if (steps.some(isResumable)) {
     const recovery = {
       label: 'To learn only how the uncertain requests ended:',
       lines: [{ command: options.recoverCommand }],
     };
     const uncertain = steps.some((step) => step.outcome === 'uncertain' && !advisesRecovery(step)) ? [recovery] : [];
     if (digest === null) return uncertain;
-    if (steps.some(needsNewPlan)) return [planAgain(FIX_AND_PLAN), ...uncertain];
+    if (way === 'new_plan') return [planAgain(FIX_AND_PLAN), ...uncertain];
     const command = `${options.applyCommand} --confirm ${digest}`;
     return [
       { label: 'To go on with the remaining steps, if nothing else has changed:', lines: [{ command }] },
@@ -407,5 +390,5 @@ function continuation(report: ApplyReport, options: ApplyOptions): readonly Next
     ];
   }
   if (summary.blocked > 0 || summary.refused > 0) return [planAgain(FIX_AND_PLAN)];
-  return hasDeferred(report) ? [planAgain(`To apply ${deferredNames(report)}, review a new plan:`)] : [];
+  return [planAgain(`To apply ${deferredNames(report)}, review a new plan:`)];
 }

@@ -1,4 +1,4 @@
-import { appendFileSync } from 'node:fs';
+import { appendFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
@@ -61,6 +61,55 @@ test.each(FORGES)('%s: a failure adds one comment, and its later success one mor
   for (const environment of ['dev', 'dev', 'prod']) expect(await job(environment, merge)).toMatchObject({ code: 0 });
   expect(outcomes().slice(1)).toEqual([expect.stringContaining('The apply of <code>dev</code> has now succeeded.')]);
   expect(pull.comments.slice(0, 2).map(({ body }) => body)).toEqual(plans);
+});
+
+const APP = `  - { step: app, action: google.run.services.ensure, input: { name: projects/acme-shop/locations/europe-west1/services/app, template: { containers: [{ image: shop/app }] } } }\n`;
+const DATABASE = `  - { step: db, action: google.sqladmin.instances.ensure, input: { name: db, region: europe-west1, databaseVersion: POSTGRES_16, settings: { edition: ENTERPRISE, tier: db-custom-1-3840 } } }\n`;
+const LATE_MISTAKE = `  - { step: late, action: google.pubsub.topics.ensure, input: { name: late, labels: { size: "n{{ steps.app.resource.uri | int }}" } } }\n`;
+const answer = (status: number) =>
+  ({ kind: 'respond', status, body: { error: { code: status, message: 'No.' } } }) as const;
+const LEFT_FAILED = { kind: 'lroErrorAfter', error: { code: 9, message: 'It did not start.' } } as const;
+
+test.each([
+  ['a denied write', APP, answer(403), true],
+  ['a rejected request', APP, answer(400), true],
+  ['a failed deploy', APP, LEFT_FAILED, true],
+  ['a create that leaves a broken database', DATABASE, LEFT_FAILED, false],
+  ['a template that fails on a result', APP + LATE_MISTAKE, null, false],
+])('after %s, the report and the comment foretell the result of another run', async (_, steps, action, works) => {
+  const { forge, pull, cloud, cwd, release, plan, apply, outcomes } = await openJobs();
+  release('pay.yaml');
+  appendFileSync(join(cwd, 'pay.yaml'), steps);
+  expect(await plan()).toMatchObject({ code: 0 });
+  const merge = forge.merge(pull);
+  if (action !== null) cloud.addFault({ method: 'POST', path: '/services\\?|/instances', action });
+  const { code, output } = await apply(merge);
+  expect(code, output).not.toBe(0);
+  const foretold = {
+    sameDigest: /To go on with the remaining steps.*--confirm/.test(output),
+    newPlan: output.includes('then plan again'),
+    sameJob: outcomes().join().includes('run the job again'),
+  };
+  expect(foretold, output).toEqual({ sameDigest: works, newPlan: !works, sameJob: works });
+  cloud.clearFaults();
+  const again = await apply(merge);
+  expect(again.code === 0, again.output).toBe(works);
+});
+
+test('a successful job that is run again, after a later merge or on another machine, posts no failure', async () => {
+  const { cwd, release, job, merged, outcomes, checkOut } = await openJobs();
+  release('cart.yaml');
+  const merge = await merged();
+  expect((await job('dev', merge)).code).toBe(0);
+  checkOut('.infra-latest');
+  edit(cwd, '.infra-latest/cart.yaml', 'v2', 'v3');
+  const repeated = { code: 5, output: expect.stringContaining('An earlier run of this job has applied') };
+  expect(await job('dev', { ...merge, latest: true })).toMatchObject(repeated);
+  rmSync(join(cwd, '.infra/plans'), { recursive: true });
+  expect(await job('dev', merge)).toMatchObject(repeated);
+  expect(outcomes()).toEqual([]);
+  await job('prod', { ...merge, latest: true });
+  expect(outcomes()).toEqual([expect.stringContaining('<code>prod</code> has not succeeded')]);
 });
 
 test('after a refusal in dev, the files of the comment bring the change to dev and to prod', async () => {

@@ -189,15 +189,17 @@ test('a plan job whose read is denied says how to get the access', async () => {
 test('a denied apply job asks for a new plan only after a create that stopped halfway', async () => {
   const cwd = temporaryFolder();
   await succeed(`init ${PIPELINE}`, { cwd });
-  const adviceAfter = async (change: string, ...codes: readonly string[]) => {
+  const adviceAfter = async (change: string, ...partly: readonly object[]) => {
     const said: string[] = [];
     const job = { host: { cwd, env: {} }, runner: { say: (line: string) => said.push(line) } } as unknown as JobRequest;
-    const diagnostics = ['PERMISSION_DENIED', ...codes].map((code) => ({ code, detail: '' }));
-    const report = { execution_id: '1', steps: [{ change, diagnostics }] };
+    const diagnostics = [{ code: 'PERMISSION_DENIED', detail: '' }, ...partly];
+    const report = { execution_id: '1', steps: [{ change, outcome: 'failed', diagnostics }] };
     await explainMissingWrites(job, { diagnostics: [], report } as unknown as CommandResult);
     return said.join();
   };
-  expect(await adviceAfter('create', 'PARTLY_DONE')).toContain('open a new pull request');
+  expect(await adviceAfter('create', { code: 'PARTLY_DONE', cause: 'between_requests' })).toContain(
+    'open a new pull request',
+  );
   expect(await adviceAfter('create')).toContain('run this job again');
-  expect(await adviceAfter('replace', 'PARTLY_DONE')).toContain('run this job again');
+  expect(await adviceAfter('replace', { code: 'PARTLY_DONE' })).toContain('run this job again');
 });

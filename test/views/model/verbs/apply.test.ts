@@ -197,7 +197,7 @@ describe('the hint to resume', () => {
     expect(text).not.toContain('--confirm');
   });
 
-  test('after a failed deploy is one: a new plan', () => {
+  test('after a failed create that no deploy repairs is one: a new plan', () => {
     const why = failureOfOperationError('run', { code: 13, message: 'The container failed to start.' }).diagnostic;
     const { partly = why } = partlyDone({ kind: 'failed', why }, [], null);
     const step = appliedStep('failed', { address: 'app', change: 'create', diagnostics: [why, partly] });

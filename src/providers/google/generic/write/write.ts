@@ -127,7 +127,11 @@ class Writer {
     if (succeeded.length === 0 && !wasKept) return this.#isUnproven ? uncertain(this.#operation, stopped.why) : stopped;
     // The stack owns a resource even if its create was only partly done.
     const { id, undeclared } = seen;
-    return { ...partlyDone(stopped, succeeded, normalized), ...this.#creation(), id, memory, undeclared };
+    const ended = { ...partlyDone(stopped, succeeded, normalized), ...this.#creation(), id, memory, undeclared };
+    // Only another deploy is left, and the confirmed digest covers that.
+    const failure = failureOf(seen);
+    const deploysAgain = succeeded.length === 0 && failure?.isRepairable && !failure.isOfExecution && !isPending(seen);
+    return deploysAgain && ended.partly ? { ...ended, partly: { ...ended.partly, cause: 'failed_deploy' } } : ended;
   }
 
   #runWithHook(): Promise<WriteResult> {

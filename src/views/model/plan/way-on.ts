@@ -1,0 +1,34 @@
+// Whether the digest of an unfinished apply still works. The report's ending and a job's comment both ask here.
+import { isError } from '../../../core/diagnostics.ts';
+import { type AppliedStep, type ApplyReport, hasDeferred, type Outcome } from '../../../core/documents/plan.ts';
+import { isNotStarted } from './outcome.ts';
+
+/** Confirming the same digest again retries these. Other outcomes need a new plan. */
+const RESUMABLE: ReadonlySet<Outcome> = new Set<Outcome>(['failed', 'rolled_back', 'pending', 'uncertain']);
+
+/** Null if no step and no stack is left to do. */
+export function wayOnAfter(report: ApplyReport): 'same_digest' | 'new_plan' | null {
+  const { steps } = report;
+  if (steps.some(isResumable)) return steps.some(needsNewPlan) ? 'new_plan' : 'same_digest';
+  const isStopped = steps.some(({ outcome }) => outcome === 'blocked' || outcome === 'refused');
+  return isStopped || hasDeferred(report) ? 'new_plan' : null;
+}
+
+export function isResumable(step: AppliedStep): boolean {
+  return RESUMABLE.has(step.outcome) || isNotStarted(step);
+}
+
+export function needsNewPlan(step: AppliedStep): boolean {
+  return isHalfCreated(step) || hasFailedTemplate(step);
+}
+
+/** The resource exists now, and the confirmed digest does not cover its repair. It does cover another deploy. */
+function isHalfCreated({ change, outcome, diagnostics }: AppliedStep): boolean {
+  const stays = (change === 'create' || change === 'replace') && outcome !== 'rolled_back';
+  return stays && diagnostics.some(({ cause }) => cause === 'between_requests' || cause === 'failed_operation');
+}
+
+/** The same digest would fail again, and an edit of the template changes the digest. */
+function hasFailedTemplate({ outcome, diagnostics }: AppliedStep): boolean {
+  return outcome === 'failed' && diagnostics.some((found) => isError(found) && found.code.startsWith('TEMPLATE_'));
+}
