@@ -39,15 +39,19 @@ export async function openGitlab(env: EnvVars, http: HttpClient, clock: Clock): 
     },
     mergedPullRequest: async () => {
       const branch = env['CI_COMMIT_BRANCH'] ?? '';
+      const isMerged = (request: JsonObject) => request['state'] === 'merged' && request['target_branch'] === branch;
       const madeCommit = (request: JsonObject) =>
-        request['state'] === 'merged' &&
-        request['target_branch'] === branch &&
+        isMerged(request) &&
         // A fast-forward merge has no merge commit.
         (request['merge_commit_sha'] ?? request['squash_commit_sha'] ?? request['sha']) === commit;
       const latest = { state: 'merged', target_branch: branch, order_by: 'updated_at' };
+      const linked = await api.list(`${project}/repository/commits/${commit}/merge_requests`);
+      // If GitLab rebases as it fast-forwards, no field of the merge request has the new commit. Only this link is left.
+      const forwarded = linked.filter((request) => isMerged(request) && request['merge_commit_sha'] == null);
       const merged =
-        (await api.list(`${project}/repository/commits/${commit}/merge_requests`)).find(madeCommit) ??
-        (await api.glance(`${project}/merge_requests`, latest)).find(madeCommit);
+        linked.find(madeCommit) ??
+        (await api.glance(`${project}/merge_requests`, latest)).find(madeCommit) ??
+        (forwarded.length === 1 ? forwarded[0] : undefined);
       if (merged === undefined) return null;
       const mergedAt = Date.parse(textAt(merged, 'merged_at'));
       return { number: Number(merged['iid']), head: textAt(merged, 'sha'), mergedAt };

@@ -68,6 +68,12 @@ describe.each(FORGES)('%s', (kind) => {
   });
 });
 
+test('a merge request that GitLab rebases as it merges is applied', async () => {
+  const { forge, pull, ci } = await openPull('gitlab');
+  await ci('plan');
+  expect(await ci('apply', forge.merge(pull, true, forge.commit()))).toMatchObject(APPLIED);
+});
+
 test("GitHub's merge queue passes only the reviewed plan, and leaves its comment alone", async () => {
   const { pull, ci, change } = await openPull('github');
   await ci('plan');
