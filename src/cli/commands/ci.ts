@@ -80,7 +80,18 @@ async function ci(invocation: Invocation): Promise<ExitCode> {
   const request = { host, flags, name, command, runner: runnerOf(invocation) };
   // A fork's job has no token, so it can't comment.
   if (untrusted && verb === 'plan') return exitOfPlanJob(await runVerb(request, 'plan', command));
+  if (name === 'default' && flags.name === null && (verb === 'plan' || verb === 'drift'))
+    warnOfSharedName(request, verb);
   return runOnForge(request, verb, run);
+}
+
+/** Only the flags before `--` name a job. Another default name would orphan the comments of waiting pull requests. */
+function warnOfSharedName({ command, runner }: JobRequest, verb: 'plan' | 'drift'): void {
+  if (defaultName(command.flags) === 'default') return;
+  const [post, jobs] = verb === 'plan' ? ['comment', 'each plan job and its apply job'] : ['issue', 'each job'];
+  runner.say(
+    `warning: This job is named default, whichever stacks follow --, so it shares its ${post} with any other such job. Give ${jobs} a --name.`,
+  );
 }
 
 interface JobKind {

@@ -57,6 +57,16 @@ test('a wrong flag replaces the comment, so that no older digest stays', async (
   expect(pull.comments.map(({ body }) => body)).toEqual([expect.stringContaining('no plan that can be applied')]);
 });
 
+test.each([
+  ['plan -- p.yaml --emulator --stack prod', true],
+  ['plan --name default -- p.yaml --emulator --stack prod', false],
+  ['plan -- p.yaml --emulator', false],
+])('ci %s keeps the name default, and warns of a shared comment: %s', async (line, warns) => {
+  const { pull, ci } = await openPull('github');
+  expect((await ci(line)).output.includes('shares its comment')).toBe(warns);
+  expect(pull.comments[0]?.body).toMatch(/^<!-- infra plan: default -->/);
+});
+
 test("GitHub gets a summary and the digest, obeys none of the verb's lines, and keeps no file", async () => {
   const { cwd, ci } = await openPull('github');
   const env = {
