@@ -22,7 +22,7 @@ export interface ComparedStack {
   readonly reason: SelectionReason | null;
   /** An edit of any of these selects it. So does one of the pipeline's files, which are not listed. */
   readonly files: readonly string[];
-  /** Its playbooks and files of variables: those of `files` in which a new comment changes no resource. */
+  /** Its playbooks, files of variables and own modules: those of `files` in which a new comment changes no resource. */
   readonly sources: readonly string[];
   /** The stacks that need it directly. */
   readonly neededBy: readonly string[];

@@ -1,6 +1,6 @@
 // Loads each stack of one checkout offline, and keeps what it has read.
 import { existsSync } from 'node:fs';
-import { join, relative, resolve, sep } from 'node:path';
+import { dirname, join, relative, resolve, sep } from 'node:path';
 import { DiagnosticError } from '../../../core/diagnostics.ts';
 import { uncheckedIn } from '../../../core/steps/needed-outputs.ts';
 import type { Output } from '../../../core/steps/step.ts';
@@ -119,6 +119,7 @@ async function readStack(request: CheckoutRequest, stack: string, earlier: Check
       needed,
       isBystander: true,
     });
+    sources = [...sources, ...ownModules(loaded, call.host.cwd)];
     await openProvidersFiles(call, loaded);
     return loaded;
   };
@@ -135,6 +136,15 @@ async function readStack(request: CheckoutRequest, stack: string, earlier: Check
     // A name that a step declares is known before its apply.
     outputs: (loaded?.playbook.outputs ?? []).map((output) => ({ ...output, value: withDeclared(output.value) })),
   };
+}
+
+/** The modules that a pull request can edit: neither shipped nor installed. */
+function ownModules({ fullSource }: LoadedPlaybook, root: string): readonly string[] {
+  const paths = fullSource.files.flatMap(({ fullPath, modules = {} }) =>
+    Object.values(modules).flatMap(({ path, home }) => (home === null ? [] : resolve(dirname(fullPath), path))),
+  );
+  const inCheckout = [...new Set(paths)].filter((path) => isInside(path, root)).map((path) => relative(root, path));
+  return inCheckout.filter((path) => !isInstalled(path)).map(withSlashes);
 }
 
 /** Rethrows a bug. */

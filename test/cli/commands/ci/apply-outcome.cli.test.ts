@@ -161,6 +161,18 @@ test('a late job names the stacks that no later merge covers, of the skipped job
   expect(filesIn(comment)).toEqual(['pay.yaml']);
 });
 
+test("after a module's change, the comment offers the module instead of each playbook that uses it", async () => {
+  const uses = '  - { step: queue, use: ./modules/queue.yaml }\n';
+  const queue = playbook('queue')
+    .replace(/^defaults.*\n/m, '')
+    .replace('{{ infra.stack }}', 'queue-{{ infra.stack }}');
+  const files = { 'cart.yaml': playbook('cart', uses), 'pay.yaml': playbook('pay', uses), 'modules/queue.yaml': queue };
+  const { forge, pull, release, job, outcomes } = await openJobs(files);
+  release('modules/queue.yaml');
+  await job('dev', forge.merge(pull));
+  expect(filesIn(outcomes()[0])).toEqual(['modules/queue.yaml']);
+});
+
 test('a pipeline without a selection names all stacks of the job, and one playbook', async () => {
   const { release, job, merged, outcomes, refuse } = await openJobs({}, 'github', false);
   release('pay.yaml');
