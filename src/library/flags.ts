@@ -255,7 +255,7 @@ export const FLAGS = {
   ),
   latest: single(
     '--latest <dir>',
-    "with ci apply --changed-from: refuse if a selected stack differs in this checkout of the branch's newest commit",
+    "with --changed-from: refuse if another merge has changed a selected stack in this checkout of the branch's newest commit",
   ),
   unapplied: toggle(
     '--unapplied',

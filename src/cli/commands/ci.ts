@@ -66,9 +66,11 @@ async function ci(invocation: Invocation): Promise<ExitCode> {
   const command = await parseJobCommand(parsedAs, words, flags);
   const { unapplied, latest, changedFrom, untrusted } = command.flags;
   if (unapplied && verb !== 'drift') throw failure('USAGE', `--unapplied is for infra ci drift, not for ${verb}.`);
-  if (latest !== null && verb !== 'apply') throw failure('USAGE', `--latest is for infra ci apply, not for ${verb}.`);
+  if (latest !== null && verb !== 'plan' && verb !== 'apply')
+    throw failure('USAGE', `--latest is for infra ci plan and infra ci apply, not for ${verb}.`);
   if (changedFrom !== null && verb !== 'plan' && verb !== 'apply')
     throw failure('USAGE', `--changed-from is for infra ci plan and infra ci apply, not for ${verb}.`);
+  if (latest !== null && changedFrom === null && untrusted) throw failure('USAGE', '--latest needs --changed-from.');
   if (changedFrom !== null && untrusted)
     throw failure('USAGE', "--changed-from can't be used with --untrusted.", 'leave it out of the job for forks');
   if (hasSeveralStacks(flags) && (verb === 'preview' || verb === 'destroy'))

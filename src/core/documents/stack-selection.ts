@@ -28,6 +28,11 @@ export interface ComparedStack {
   readonly neededBy: readonly string[];
   /** How it differs in the checkout of `--latest`. Null if it does not, or without that flag. */
   readonly atTip: StackDifference | { readonly kind: 'tip_fails' } | null;
+  /**
+   * How it differs between the base and the checkout of `--latest`, if the change touches it or a stack that it needs.
+   * A plan of such a stack would undo another merge.
+   */
+  readonly behindTip: StackDifference | null;
   /** A later merge selects it too: it differs at the tip, or needs a stack that does. */
   readonly isCoveredLater: boolean;
 }

@@ -73,6 +73,7 @@ function compareStacks(
   const edges = [...change.stacks].flatMap(([stack, { needs }]) => needs.map((need) => ({ stack, need })));
   const users = groupBy(edges, ({ need }) => need);
   const stacks = new Map<string, ComparedStack>();
+  const touched = new Set<string>();
   for (const [name, { environment, needs, files, sources, doubt }] of change.stacks) {
     const needed = needs.flatMap((need) => stacks.get(need) ?? []);
     const changedNeed = needed.find(({ reason }) => reason !== null);
@@ -83,6 +84,7 @@ function compareStacks(
       (failsOnlyIn(base) ? { kind: 'base_fails' } : null) ??
       (changedNeed ? { kind: 'needs', stack: changedNeed.name } : doubt && { kind: doubt });
     const later = tip && differenceOf(name, change, tip, configPath);
+    if ((reason !== null && 'path' in reason) || needs.some((need) => touched.has(need))) touched.add(name);
     stacks.set(name, {
       name,
       environment,
@@ -92,10 +94,18 @@ function compareStacks(
       sources,
       neededBy: users.get(name)?.map(({ stack }) => stack) ?? [],
       atTip: later ?? (failsOnlyIn(tip) ? { kind: 'tip_fails' } : null),
+      behindTip: touched.has(name) && tip !== change ? mergedSince(name, { base, tip, configPath }) : null,
       isCoveredLater: later !== null || needed.some(({ isCoveredLater }) => isCoveredLater),
     });
   }
   return [...stacks.values()];
+}
+
+/** Another merge's edit of the stack. One of the pipeline's files does not count, nor does a tip that can't load it. */
+function mergedSince(stack: string, { base, tip, configPath }: Omit<Checkouts, 'change'>): StackDifference | null {
+  if (base === null || tip === null || tip.stacks.get(stack)?.doubt === 'fails') return null;
+  if (!base.stacks.has(stack) && !tip.stacks.has(stack)) return null;
+  return differenceOf(stack, base, { ...tip, pipeline: base.pipeline }, configPath);
 }
 
 /** A stack whose environment is gone, or that had none, may have no job left. So every job names it. */

@@ -362,6 +362,7 @@ function mergeRequestVariables({ number, isFork, head }: Pull, { base, forkPoint
     ...(forkPoint !== undefined && { CI_MERGE_REQUEST_DIFF_BASE_SHA: forkPoint }),
     CI_PIPELINE_SOURCE: 'merge_request_event',
     CI_MERGE_REQUEST_IID: String(number),
+    CI_MERGE_REQUEST_TARGET_BRANCH_NAME: 'main',
     CI_MERGE_REQUEST_PROJECT_ID: '4711',
     CI_MERGE_REQUEST_SOURCE_PROJECT_ID: isFork ? '9000' : '4711',
   };

@@ -8,6 +8,7 @@ import { requireAppliable, runSelected, selectionNotices, withSelection } from '
 import { earlierChange } from './earlier-jobs.ts';
 import { clockOf, confirming, type Job } from './job-flags.ts';
 import { commentOn, deniedReads, explainMissingWrites, missingReads, uncheckedDeletes } from './missing-access.ts';
+import { requireCurrentBranch } from './old-branch.ts';
 import { appliedIn, failedText, isComplete, type VerbResult } from './run-verb.ts';
 
 /** A failed plan also replaces the comment, so that no older digest stays on show. */
@@ -19,6 +20,7 @@ export async function plan(given: Job, jobNotices: readonly string[] = []): Prom
     throw error;
   };
   const job = await withSelection(given).catch(publishFailure);
+  await requireCurrentBranch(job, jobNotices);
   // The job's machine is discarded, so a saved plan would serve nobody.
   const result = await runSelected(job, 'plan', { save: false }).catch(publishFailure);
   const { code, digest } = result;

@@ -14,11 +14,15 @@ const USUAL_CANCELLING = 'auto_cancel: { on_new_commit: conservative }';
 /** A merge queue's `.infra-rules` is the commit that its entry was made on. */
 const GITHUB_BASE = `\${{ github.event_name == 'merge_group' && '.infra-rules' || '.infra-base' }}`;
 
+/** The job's script sets `latest` only for a merge request without a merged result. */
+const GITLAB_BASE = `.infra-base \${latest:+--latest "$latest"}`;
+
 /** The templates' values for a pipeline that plans whole environments. */
 export const ALL_STACKS: Values = {
   planCheckout: 'persist-credentials: false',
   checkOutBase: [],
   checkOutLatest: [],
+  checkOutdatedJobs: [],
   planSelection: [],
   applySelection: [],
   driftFlags: '--who',
@@ -28,15 +32,24 @@ export const ALL_STACKS: Values = {
 };
 
 export async function changedOnlyValues({ ci, branch }: Answers): Promise<Values> {
-  const { base = '', latest = '' } = await fill(
-    { base: `${TEMPLATES}/${ci}-base.yml`, latest: `${TEMPLATES}/${ci}-latest.yml` },
+  const {
+    base = '',
+    latest = '',
+    outdated = '',
+  } = await fill(
+    {
+      base: `${TEMPLATES}/${ci}-base.yml`,
+      latest: `${TEMPLATES}/${ci}-latest.yml`,
+      outdated: `${TEMPLATES}/gitlab-outdated.yml`,
+    },
     { branch },
   );
   return {
     planCheckout: 'fetch-depth: 2, persist-credentials: false',
     checkOutBase: linesOf(base),
     checkOutLatest: linesOf(latest),
-    planSelection: `--changed-from ${ci === 'github' ? GITHUB_BASE : '.infra-base'}`,
+    checkOutdatedJobs: linesOf(outdated),
+    planSelection: `--changed-from ${ci === 'github' ? GITHUB_BASE : GITLAB_BASE}`,
     applySelection: '--changed-from .infra-rules --latest .infra-latest',
     driftFlags: '--who --unapplied',
     noCancelling: NO_CANCELLING,

@@ -1,5 +1,5 @@
 // The jobs under `--changed-from` and `--latest`, with folders for the checkouts.
-import { appendFileSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { appendFileSync, cpSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { selectionNotices } from '../../../../src/cli/commands/ci/changed-stacks.ts';
@@ -155,6 +155,33 @@ test("a file's name brings no markup, mention or command into the comment or the
   expect(line.replace(/<\/?code>|&#\d+;/g, '')).not.toMatch(/[@`<>[\]#]/);
 });
 
+test('a plan job with --latest fails only if another merge has changed a stack that the change touches', async () => {
+  const { cloud, cwd, write, checkOut, release, plan, comment } = await openCompany();
+  const planAfter = (merge: () => void) => {
+    rmSync(join(cwd, '.infra-latest'), { recursive: true, force: true });
+    cpSync(join(cwd, '.infra-base'), join(cwd, '.infra-latest'), { recursive: true });
+    merge();
+    cloud.resetRequests();
+    return plan(' --latest .infra-latest');
+  };
+  release('pay.yaml');
+  expect(await planAfter(() => release('.infra-latest/cart.yaml'))).toMatchObject({ code: 0 });
+  expect(await planAfter(() => write('.infra-latest/pay.yaml', 'workflow: ['))).toMatchObject({ code: 0 });
+  expect(await planAfter(() => write('.infra-latest/vendor/infra.tgz', 'newer'))).toMatchObject({ code: 0 });
+  const reader = () => edit(cwd, '.infra-latest/infra.yaml', 'prod-cart: {', 'prod-cart: { needs: [prod-pay],');
+  expect(await planAfter(reader)).toMatchObject({ code: 0 });
+  expect(await planAfter(() => edit(cwd, '.infra-latest/pay.yaml', 'release: v1', 'release: v3'))).toEqual(
+    ended(5, 'rebase the branch'),
+  );
+  expect(comment()).toMatch(/Rebase this branch.*pay\.yaml.*prod-pay.*has no plan that can be applied/s);
+  expect(cloud.requests).toEqual([]);
+
+  // The stack is now selected only because the base can't load it.
+  for (const folder of ['.infra-base', '.infra-rules']) checkOut(folder);
+  rmSync(join(cwd, '.infra-base/pay.yaml'));
+  expect(await planAfter(() => write('.infra-latest/pay.yaml', playbook('pay')))).toMatchObject({ code: 0 });
+});
+
 test('the list of reasons gives way to a long plan', () => {
   const stacks = Array.from({ length: 400 }, (_, index) => ({
     name: `team${index}`,
@@ -290,7 +317,7 @@ test('each wrong use is refused before any request', async () => {
     [`apply --env prod -- ${base} --latest .`, "--latest . is the job's own folder"],
     [`apply --env prod -- ${base} --latest missing`, '--latest missing is not a folder'],
     ['apply --env prod -- --latest .infra-base', '--latest needs --changed-from'],
-    [`plan --env prod -- ${base} --latest .infra-base`, '--latest is for infra ci apply'],
+    ['drift --env prod -- --latest .infra-base', '--latest is for infra ci plan and infra ci apply'],
     ...['drift', 'orphans', 'preview', 'destroy'].map((verb) => [`${verb} -- ${base}`, `not for ${verb}`]),
     [`plan --env prod -- ${base} --untrusted`, "can't be used with --untrusted"],
     [`plan --stack prod-pay -- pay.yaml ${base}`, "pay.yaml can't be used with --changed-from"],

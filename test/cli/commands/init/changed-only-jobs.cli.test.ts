@@ -206,6 +206,15 @@ describe.each(FORGES)('%s', (kind) => {
   });
 });
 
+test("GitLab's plan job of an old branch fails, and that of a current one passes", async () => {
+  const { history, pipeline, review } = await openCompany('gitlab', false);
+  const old = history.open(release('cart', 'v2'));
+  history.merge(history.open((folder) => appendFileSync(join(folder, 'cart.yaml'), '\n\n\n\n')));
+  expect(await pipeline(history.pushed(old, false))).toMatchObject({ codes: [EXIT.refused, EXIT.refused], stacks: [] });
+  expect(digestsOn(old)).toEqual([]);
+  expect(await review(history.open(release('cart', 'v2')))).toEqual(CART);
+});
+
 test("GitLab's plan job fails without a base", async () => {
   const { forge, history, pipeline } = await openCompany('gitlab', false);
   const pull = history.open(release('cart', 'v2'));

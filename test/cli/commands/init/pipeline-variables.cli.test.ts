@@ -3,7 +3,8 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { initialised } from '../../../support/ci/repository.ts';
+import { initialised, succeed } from '../../../support/ci/repository.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 async function gitlabJobs() {
   const { cwd, printed } = await initialised('gitlab');
@@ -67,4 +68,17 @@ test.each([
   const curl = project === null ? 'curl() { return 22; }' : 'curl() { printf %s "$PROJECT"; }';
   const ended = runLines(cwd, curl, jobs['infra-settings'].script, { PROJECT: JSON.stringify(project) });
   expect(ended).toMatchObject({ status, stderr: expect.stringContaining(message) });
+});
+
+test('with --changed-only, the check fails on a push while GitLab would drop an older job', async () => {
+  const cwd = temporaryFolder();
+  await succeed('init --ci gitlab --changed-only --project acme-ci --repository-id 4711', { cwd });
+  const { script } = parse(readFileSync(join(cwd, '.gitlab-ci.yml'), 'utf8'))['infra-settings'];
+  const check = (source: string, isOn: boolean) =>
+    runLines(cwd, 'curl() { printf %s "$PROJECT"; }', script, {
+      CI_PIPELINE_SOURCE: source,
+      PROJECT: JSON.stringify({ [ROLE]: 'no_one_allowed', ci_forward_deployment_enabled: isOn }),
+    });
+  expect(check('push', true)).toMatchObject({ status: 1, stderr: expect.stringContaining('outdated deployment') });
+  expect([check('push', false).status, check('schedule', true).status]).toEqual([0, 0]);
 });

@@ -8,3 +8,9 @@
   git fetch --quiet --depth 1 origin "$base"
   rm -rf .infra-base
   git worktree add --quiet --force --detach .infra-base FETCH_HEAD
+# Without a merged result, this job plans the branch alone. It fails if __branch__, in .infra-rules, has changed the same stacks.
+- |
+  latest=
+  if [ -z "${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-}" ] && [ "${CI_MERGE_REQUEST_TARGET_BRANCH_NAME:-}" = "__branch__" ]; then
+    latest=.infra-rules
+  fi

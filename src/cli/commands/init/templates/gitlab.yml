@@ -112,6 +112,7 @@ infra-settings:
           echo 'Pipeline variables could change what infra runs. Under Settings > CI/CD > Variables, set "Minimum role to use pipeline variables" to "No one allowed". Then run this job again.' >&2
           exit 1 ;;
       esac
+    __checkOutdatedJobs__
 
 # A fork's merge request is planned offline, without sign-in. The plan is in the job's log.
 infra-fork:
